@@ -13,6 +13,7 @@ export type {
   Sibling,
   StoryOperation,
   StoryRow,
+  UntriedFault,
 } from './check/check.js'
 export type { HistoryFailure, HistoryModel, HistoryOperation, HistoryResult } from './check/history.js'
 export type { Arrived, Happened, Happening, Lane, Moment, Sent, SpaceTime } from './check/space-time.js'

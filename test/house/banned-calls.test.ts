@@ -26,6 +26,7 @@ const EXCEPTIONS: Readonly<Record<string, string>> = {
   'src/check/protocols/host/guard.ts performance': 'tells slow work from a protocol that never returns',
   'src/check/protocols/host/guard.ts process': 'lets Ctrl-C end a long run',
   'src/check/protocols/host/thread-time.ts process': 'tells a busy machine from a protocol that never returns',
+  'src/check/protocols/timer-census.ts stackTraceLimit': 'finds the line that sets a timer, for a note on slow runs',
   'src/check/protocols/worker-pool.ts setInterval': 'tells worker threads that the time is over',
   'src/check/protocols/worker-pool.ts setImmediate': 'lets an interrupt in between two chunks of runs',
   'src/simulate/study/run/trials.ts setImmediate': 'lets an interrupt in between two trials; no result depends on when',

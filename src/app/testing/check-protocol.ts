@@ -21,7 +21,7 @@ import {
   type FaultKind,
   finish,
   misspeltExport,
-  replayCommand,
+  storyCommands,
 } from '../../check/protocols/index.js'
 import type { CheckResult } from '../../results/index.js'
 import { renderCheckText } from '../../results/report/check/index.js'
@@ -141,7 +141,7 @@ export function checkProtocol<C, S, M>(
     if (result.counterexample === null) throw new CheckFailure(result)
     const story = options.story ?? join(mkdtempSync(join(tmpdir(), 'nines-')), `${own.name}.story.yaml`)
     writeFileSync(story, result.counterexample.scenario)
-    throw new CheckFailure({ ...result, replay: replayCommand(story, {}, [own.file]) })
+    throw new CheckFailure({ ...result, ...storyCommands(result, story, {}, [own.file]) })
   } catch (error) {
     if (!(error instanceof CheckError)) throw error
     // A test runner prints only the message.

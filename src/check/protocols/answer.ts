@@ -14,5 +14,7 @@ export interface Answer {
   readonly omissions?: readonly string[]
   /** Of a schedule that once broke a property. */
   readonly reproduction?: Reproduction
+  /** Whether the user selected the faults of a search, by an option or in a kept counterexample. */
+  readonly hasSelectedFaults?: boolean
   readonly notes: readonly (string | false)[]
 }

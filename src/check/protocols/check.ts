@@ -14,12 +14,15 @@ import type { SearchOptions } from './search/search.js'
 import { type Case, counterexampleOf } from './story/counterexample.js'
 import { replaySchedule } from './story/regression.js'
 import { faultKinds, isOwnCondition, type NamedConditions, type Subject } from './subject.js'
+import { untriedFaults } from './untried.js'
 import type { Work } from './work.js'
 
 export interface CheckOptions extends Partial<Omit<SearchOptions, 'strategy'>>, ExhaustiveOptions {
   /** The name of the file, for the result. */
   readonly file: string
   readonly strategy?: SearchOptions['strategy'] | 'exhaustive'
+  /** Whether a schedule that breaks a property is shortened. */
+  readonly shorten?: boolean
 }
 
 export const DEFAULT_RUNS = 2000
@@ -37,7 +40,7 @@ export function* check(of: Case, options: CheckOptions): Work<CheckResult> {
   const { strategy = 'guided', seed = scenario.seed, runs = DEFAULT_RUNS, depth, file } = options
   const search = { strategy: strategy === 'exhaustive' ? 'guided' : strategy, seed, runs, depth } as const
   const answer = yield* schedule !== undefined
-    ? replaySchedule(of, schedule, search)
+    ? replaySchedule(of, schedule, search, options.shorten === true)
     : strategy === 'exhaustive'
       ? searchExhaustively(of, options)
       : searchRandomly(of, search)
@@ -56,7 +59,11 @@ export function* check(of: Case, options: CheckOptions): Work<CheckResult> {
   // A loop that retries for ever breaks no invariant. Only a property of liveness shows that the code gets past it.
   const isLive = properties.some(({ name, outcome }) => outcome === 'holds' && isLiveness(subject, name))
   const silence = silenceOf(subject.unreached, isLive)
+  const untried = finding === null && answer.hasSelectedFaults ? untriedFaults(answer) : []
+  const withheld = untried.filter(({ why }) => why === 'withheld').map(({ kind }) => kind)
   const caveats = [
+    ...(withheld.length > 0 ? [`for a verdict on the other faults, leave ${withheld.join(', ')} out of --faults`] : []),
+    ...(of.mutant === undefined ? [] : [`the mutant has a bug, but no run showed it${remedyForMiss(answer)}`]),
     ...(isLive ? [] : silence),
     ...unfound.map(({ text }) => `${text} with these settings, but no run showed it; raise --runs`),
     ...(gap === null ? [] : [gap.message]),
@@ -77,6 +84,7 @@ export function* check(of: Case, options: CheckOptions): Work<CheckResult> {
     properties,
     ...(risks.length > 0 && { risks }),
     explored,
+    ...(untried.length > 0 && { untried }),
     ...(reproduction && { reproduction }),
     counterexample,
     notes:
@@ -93,6 +101,9 @@ export function* check(of: Case, options: CheckOptions): Work<CheckResult> {
         : [],
   }
 }
+
+const remedyForMiss = ({ explored }: Answer): string =>
+  explored.scope === undefined ? '; raise --runs, or select more faults and properties' : '; widen --scope'
 
 const isLiveness = ({ eventually }: Subject, property: string): boolean =>
   property === 'progress' || eventually.some(([name]) => name === property)

@@ -7,7 +7,7 @@ const option = (name: string, value: string | number | undefined): string[] =>
   value === undefined ? [] : [`--${name}`, String(value)]
 
 /** The command that plays a story. `modules` are the files of users' protocols. */
-export function replayCommand(file: string, { mutant }: Pick<Target, 'mutant'>, modules: readonly string[]): string {
+function replayCommand(file: string, { mutant }: Pick<Target, 'mutant'>, modules: readonly string[]): string {
   return shellCommand([
     'nines',
     'check',
@@ -15,6 +15,17 @@ export function replayCommand(file: string, { mutant }: Pick<Target, 'mutant'>, 
     ...option('mutant', mutant),
     ...modules.filter(module => module !== file).flatMap(module => option('protocol', module)),
   ])
+}
+
+/** The commands for the counterexample of a result, which was saved as `file`. */
+export function storyCommands(
+  { counterexample }: CheckResult,
+  file: string,
+  of: Pick<Target, 'mutant'>,
+  modules: readonly string[],
+): Pick<CheckResult, 'replay' | 'shorten'> {
+  const replay = replayCommand(file, of, modules)
+  return counterexample?.unfinished === undefined ? { replay } : { replay, shorten: `${replay} --shorten` }
 }
 
 /** The command that searches for a counterexample to one property. */

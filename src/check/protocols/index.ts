@@ -1,13 +1,14 @@
 export { type CheckOptions, check, DEFAULT_RUNS } from './check.js'
 export { CheckError } from './check-error.js'
-export { propertyCommand, replayCommand, searchCommand } from './command.js'
+export { propertyCommand, searchCommand, storyCommands } from './command.js'
 export { defaultScenarioOf } from './default-scenario.js'
 export { HandHost, type HandOptions, type InFlight } from './hand-host.js'
-export { allowLoading, exitIfStuck, watched, watchThisThread, within } from './host/guard.js'
+export { allowLoading, exitIfStuck, terminations, watched, watchThisThread, within } from './host/guard.js'
 export {
   ARM_KILL,
   DISARM_KILL,
   type ExitEffects,
+  isPacket,
   KILL,
   type ProcessPhase,
   RESET,
@@ -16,8 +17,9 @@ export {
   START,
   START_LATE,
   type StepAccount,
+  UncaughtException,
 } from './host/runtime.js'
-export { CONTRACT, STATE_INVARIANT, unsupported } from './host/step.js'
+export { CONTRACT, STATE_INVARIANT, UNCAUGHT_EXCEPTION, unsupported } from './host/step.js'
 export { MemoryStorage } from './host/storage.js'
 export { misspeltExport } from './misspelt.js'
 export { matters, mutantNamed, mutantsFor } from './mutants.js'

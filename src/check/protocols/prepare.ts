@@ -11,7 +11,7 @@ import { SECOND } from '../../base/units/index.js'
 import { withMetric } from '../../results/index.js'
 import type { Scenario, Service } from '../../scenario/index.js'
 import { CheckError } from './check-error.js'
-import { forbidsCrashes, requireBudget, requireKnownRoles } from './host/budget.js'
+import { forbidsCrashes, mayCrash, requireBudget, requireKnownRoles } from './host/budget.js'
 import { guarded, watchThisThread } from './host/guard.js'
 import { runtimeOf } from './host/runtime.js'
 import { statedWorkloadOf } from './host/workload.js'
@@ -20,7 +20,8 @@ import { chooseProperties } from './properties/choice.js'
 import { unclaimedBy } from './properties/claims.js'
 import { demandedOf, membersOfCheck, modelOf } from './replicated.js'
 import { type FaultKind, faultKinds, plainSubject, type Subject } from './subject.js'
-import { auditedSurvey, behaviourOf } from './survey.js'
+import { auditedSurvey, behaviourOf, type Survey } from './survey.js'
+import type { TimerCensus } from './timer-census.js'
 
 /** What to check, as plain data that worker threads receive. */
 export interface Target {
@@ -40,32 +41,43 @@ export interface Prepared extends Subject {
   /** Properties and faults that are left out, with the reason. */
   readonly skipped: ReadonlyMap<string, string>
   readonly spared: ReadonlyMap<FaultKind, string>
+  /** The selected faults among them that could act on the protocol, so that its check is incomplete. */
+  readonly withheld: readonly FaultKind[]
+  /** False if the budget lets no member crash in the role that it has without faults. */
+  readonly isCrashable: boolean
+  /** A run without faults in which the program throws; null if there is none. */
+  readonly throwing: Survey | null
   /** The addresses that never answered in a run without faults. */
   readonly unreached: readonly string[]
 }
 
 /** @throws CheckError for unknown names, and for a protocol that breaks the contract without any fault */
-export function prepare(target: Target): Prepared {
+export function prepare(target: Target, census?: TimerCensus): Prepared {
   const service = target.scenario.services[target.service]
   if (service.redundancy.kind === 'own') watchThisThread()
   return guarded(() => {
     let subject = subjectOfModel(target) ?? subjectOf(target.scenario, service)
-    const seen = [...auditedSurvey(subject, true).waits]
+    const seen = [...auditedSurvey(subject, true, census).waits]
     subject = withTimeScales(subject, seen)
     const { redundancy } = service
     const own = redundancy.kind === 'own' ? ownProtocol(redundancy.name) : undefined
     let unreached: string[] = []
+    let last: Survey | undefined
     // A timer that is set later can be so short that messages were too slow for it, or so long that the run ended first.
     for (let round = 1, isLast = false; !isLast; round++) {
       const before = subject
-      const found = auditedSurvey(before, false)
+      const found = auditedSurvey(before, false, census)
+      last = found
       requireKnownRoles(subject.budget, found.host.members)
       unreached = found.host.members
         .filter(({ state }) => state !== null)
         .flatMap(({ state }) => before.protocol.unreached?.(state) ?? [])
       seen.push(...found.waits)
       subject = withTimeScales(before, seen)
-      isLast = round === 3 || (subject.tick === before.tick && subject.patience === before.patience)
+      isLast =
+        round === 3 ||
+        found.violation !== null ||
+        (subject.tick === before.tick && subject.patience === before.patience)
       const behaviour = isLast
         ? behaviourOf(before, found, own?.traits?.keepsLog)
         : { ...before.behaviour, pace: found.pace }
@@ -74,19 +86,25 @@ export function prepare(target: Target): Prepared {
     const invariants = subject.traits.invariants?.(subject.config) ?? Object.entries(own?.invariants ?? {})
     const exclusive = withMetric(target.scenario.expectations, 'two-at-once', service.id).length > 0
     const protocol = target.mutant === undefined ? subject.protocol : mutantNamed(target, target.mutant).protocol
+    const { members } = last!.host
+    const stateInvariants = subject.model === null ? stateInvariantsFor(redundancy) : null
+    const isBuiltInMutant = target.mutant !== undefined && subject.module === null
     return {
       ...subject,
       name: subject.protocol.name,
       protocol,
       unreached: [...new Set(unreached)],
+      throwing: last!.violation === null ? null : last!,
       // A mutant must run on until it harms clients, because that harm is what is scored and priced.
-      brokenInvariant: target.mutant === undefined && subject.model === null ? stateInvariantsFor(redundancy) : null,
+      brokenInvariant: target.mutant === undefined ? stateInvariants : null,
+      mutatedInvariant: isBuiltInMutant ? (stateInvariants ?? (() => null)) : null,
       ...chooseProperties(
         { ...subject, invariants, eventually: Object.entries(own?.eventually ?? {}) },
         target,
         exclusive,
       ),
       ...chooseFaults(subject, target.faults),
+      isCrashable: members.some((_, m) => mayCrash(subject, members, m)),
     }
   })
 }
@@ -103,6 +121,8 @@ export function unsurveyed(target: Target): Prepared {
     ...subject,
     name: subject.protocol.name,
     unreached: [],
+    throwing: null,
+    isCrashable: true,
     ...chooseProperties({ ...subject, ...conditions }, target, false),
     ...chooseFaults(subject, target.faults),
   }
@@ -175,7 +195,7 @@ function withTimeScales(subject: Subject, seen: readonly number[]): Subject {
 function chooseFaults(
   { protocol, budget, traits, silence, module, model }: Subject,
   asked?: readonly string[],
-): Pick<Prepared, 'faults' | 'spared'> {
+): Pick<Prepared, 'faults' | 'spared' | 'withheld'> {
   const unknown = asked?.find(name => name !== 'none' && !faultKinds.includes(name as FaultKind))
   if (unknown !== undefined)
     throw new CheckError(`there is no fault \`${unknown}\``, `use none, or some of ${faultKinds.join(', ')}`)
@@ -213,5 +233,6 @@ function chooseFaults(
     const [[kind, reason]] = spared
     throw new CheckError(`\`${kind}\` cannot be injected: ${reason}`, 'select other faults, or none')
   }
-  return { faults, spared }
+  const withheld = asked === undefined ? [] : [...spared.keys()].filter(kind => !useless[kind])
+  return { faults, spared, withheld }
 }

@@ -2,9 +2,10 @@ import type { Mutant } from '../../algorithms/protocols/mutants/index.js'
 import { type MutantScore, type MutantsResult, version } from '../../results/index.js'
 import { matters, mutantsFor } from './mutants.js'
 import { prepare } from './prepare.js'
-import { advance, findingOf } from './sampling.js'
+import { advance } from './sampling.js'
 import { Search, type SearchOptions } from './search/search.js'
 import type { Case } from './story/counterexample.js'
+import { findingOf } from './story/finding.js'
 import type { Resumption, Work } from './work.js'
 
 /** Searches for every mutant of the protocols of some services of one scenario. */

@@ -61,6 +61,8 @@ export interface Subject {
   readonly keepsHistory: boolean
   /** The invariants of one member's state, which a built-in protocol states; null where none are asserted. */
   readonly brokenInvariant: ((config: unknown, state: unknown) => string | null) | null
+  /** The same for a mutant of a built-in protocol, where they only explain a step that throws; else null. */
+  readonly mutatedInvariant: Subject['brokenInvariant']
   readonly behaviour: FaultFreeBehaviour
   /** The order that opens a session; null for none. */
   readonly opensSession: Plain
@@ -116,6 +118,7 @@ export function plainSubject(
     workload: null,
     keepsHistory: false,
     brokenInvariant: null,
+    mutatedInvariant: null,
     behaviour: {
       isStore: false,
       keepsValues: false,

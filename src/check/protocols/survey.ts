@@ -3,11 +3,12 @@ import { CheckError } from './check-error.js'
 import { audit } from './host/audit.js'
 import { Host } from './host/host.js'
 import { isRuntimeTimer } from './host/runtime.js'
-import type { Violation } from './host/step.js'
+import { UNCAUGHT_EXCEPTION, type Violation } from './host/step.js'
 import { hasReads } from './host/workload.js'
 import { Monitor } from './properties/monitor.js'
 import { LivenessPhase, RECOVERY } from './search/liveness-phase.js'
 import { decidesOnce, type FaultFreeBehaviour, type Subject } from './subject.js'
+import type { TimerCensus } from './timer-census.js'
 
 /** A run without faults. */
 export interface Survey extends Pick<FaultFreeBehaviour, 'applies' | 'pace' | 'term'> {
@@ -23,12 +24,14 @@ export interface Survey extends Pick<FaultFreeBehaviour, 'applies' | 'pace' | 't
 const FIRST_VALUE = 4700
 
 /** Runs a protocol without faults, to learn its times and what it does for clients. With `atStart` no time passes. */
-function survey(subject: Subject, atStart: boolean, firstValue = FIRST_VALUE): Survey {
+function survey(subject: Subject, atStart: boolean, census?: TimerCensus, firstValue = FIRST_VALUE): Survey {
   const monitor = new Monitor(subject)
   const host = new Host(subject, [], { draw: law => quantile(law, 0.5) }, monitor)
+  census?.watch(host)
   host.start()
   host.written = firstValue
   const liveness = new LivenessPhase(host, false)
+  census?.watch(host)
   const applies = (): boolean[] => host.members.map(({ machine }) => machine.count > 0)
   const serves = (): boolean => host.members.some(({ status }) => status?.serving)
   const write = (length: number, isDone = (): boolean => false): void =>
@@ -59,11 +62,12 @@ function survey(subject: Subject, atStart: boolean, firstValue = FIRST_VALUE): S
   return { liveness, host, monitor, applies: applies(), pace, term, waits, violation: monitor.violation }
 }
 
-/** The same, for a protocol that must keep the contract. */
-export function auditedSurvey(subject: Subject, atStart: boolean): Survey {
-  const found = audit(subject, audited => survey(audited, atStart))
-  if (found.violation !== null) throw new CheckError(found.violation.message, found.violation.help ?? '')
-  return found
+/** The same, for a protocol that must keep the contract. An uncaught exception is a finding, and no breach of that. */
+export function auditedSurvey(subject: Subject, atStart: boolean, census?: TimerCensus): Survey {
+  const found = audit(subject, audited => survey(audited, atStart, census))
+  const { violation } = found
+  if (violation === null || violation.property === UNCAUGHT_EXCEPTION) return found
+  throw new CheckError(violation.message, violation.help ?? '')
 }
 
 const NOT_A_STORE = 'if the protocol is not a store, export `traits = { keepsLog: false }`'
@@ -120,6 +124,6 @@ function dependsOnValues(subject: Subject, { host }: Survey): boolean {
     return false
   const memory = ({ members }: Host): string =>
     JSON.stringify(members.map(({ state, storage }) => [subject.protocol.opaque === true || state, storage.stored()]))
-  const other = survey({ ...subject, config: structuredClone(subject.config) }, false, 2 * FIRST_VALUE)
+  const other = survey({ ...subject, config: structuredClone(subject.config) }, false, undefined, 2 * FIRST_VALUE)
   return memory(other.host) !== memory(host)
 }

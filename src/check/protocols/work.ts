@@ -1,4 +1,4 @@
-import { seconds, stopWhen } from './host/guard.js'
+import { stopWhen } from './host/guard.js'
 import type { Violation } from './host/step.js'
 import type { Target } from './prepare.js'
 import { type Outcome, outcomesOf, type Recipe } from './search/run.js'
@@ -24,8 +24,6 @@ export interface Pause {
   describe(seconds: number): string
   /** True at the first pause of a search, and of the shortening of its failure. The time limit counts from here. */
   readonly begins?: boolean
-  /** With `begins`: seconds, if the caller allows more. */
-  readonly limit?: number
   /** A failure whose shortening may take long. */
   readonly found?: Found
   readonly batch?: Batch
@@ -43,21 +41,16 @@ export type Work<T> = Generator<Pause, T, Resumption>
 export const hasFailure = (outcomes: readonly Outcome[]): boolean =>
   outcomes.some(({ violation }) => violation !== null)
 
-/** Seconds after the end of a search in which its last runs may still finish. */
-export const OVERTIME = 3
-
-/** Does the work on this thread. */
+/** Does the work on this thread, without a time limit. */
 export function finish<T>(work: Work<T>): T {
-  let deadline = Infinity
-  stopWhen(() => seconds() > deadline + OVERTIME)
+  stopWhen(null)
   let pause = work.next()
   while (!pause.done) {
-    const { batch, begins, limit = Infinity } = pause.value
-    if (begins) deadline = seconds() + limit
+    const { batch } = pause.value
     const outcomes: Outcome[][] = []
     for (const chunk of batch?.chunks ?? [])
       if (!outcomes.some(hasFailure)) outcomes.push(outcomesOf(batch!.subject, chunk, false))
-    pause = work.next({ outcomes, end: seconds() < deadline ? null : 'time' })
+    pause = work.next({ outcomes, end: null })
   }
   return pause.value
 }

@@ -4,7 +4,7 @@ import { CheckError } from './check-error.js'
 import { seconds, stopWhen, watchWorkers } from './host/guard.js'
 import { type Outcome, outcomesOf } from './search/run.js'
 import type { Task, WorkerData } from './search-worker.js'
-import { type Batch, type Found, hasFailure, OVERTIME, type Resumption, type Work } from './work.js'
+import { type Batch, type Found, hasFailure, type Resumption, type Work } from './work.js'
 
 export interface SearchPoolOptions {
   readonly workers: number
@@ -17,6 +17,8 @@ export interface SearchPoolOptions {
 
 const turn = (): Promise<void> => new Promise(resolve => setImmediate(resolve))
 
+/** Seconds after the end of a search in which its last runs may still finish. */
+const OVERTIME = 3
 /** Most bugs are found before a thread has loaded. */
 const BATCHES_ALONE = 2
 /** Milliseconds between two looks at the clock while the main thread waits for the others. */
@@ -29,7 +31,6 @@ export class SearchPool {
   #isReady = false
   #batches = 0
   #began = 0
-  #limit = Infinity
   /** The time, by the clock of the guard, at which runs that are under way are stopped. */
   #stopsAt = Infinity
   readonly #stopFlag = new Int32Array(new SharedArrayBuffer(4))
@@ -45,8 +46,8 @@ export class SearchPool {
     stopWhen(() => this.#mustStop())
     let pause = work.next()
     while (!pause.done) {
-      const { batch, begins, limit = Infinity, found, describe } = pause.value
-      if (begins) this.#begin(limit)
+      const { batch, begins, found, describe } = pause.value
+      if (begins) this.#begin()
       if (found) await onFound?.(found)
       onProgress(() => describe(Math.max(0, now() - this.#began)))
       await turn()
@@ -56,11 +57,10 @@ export class SearchPool {
     return pause.value
   }
 
-  #begin(limit: number): void {
+  #begin(): void {
     const { now, time = Infinity } = this.#options
     this.#began = now()
-    this.#limit = limit
-    this.#stopsAt = seconds() + Math.min(time, limit) + OVERTIME
+    this.#stopsAt = seconds() + time + OVERTIME
   }
 
   async close(): Promise<void> {
@@ -71,7 +71,7 @@ export class SearchPool {
 
   #end(): Resumption['end'] {
     const { stop, now, time = Infinity } = this.#options
-    return stop.requested ? 'interrupt' : now() - this.#began >= Math.min(time, this.#limit) ? 'time' : null
+    return stop.requested ? 'interrupt' : now() - this.#began >= time ? 'time' : null
   }
 
   /** Whether runs that are under way must stop. The worker threads are told. */

@@ -23,7 +23,7 @@ export interface CheckResult {
   readonly strategy: 'random' | 'pct' | 'guided' | 'exhaustive' | 'replay'
   /** Seed of the search. */
   readonly seed: string
-  /** `unknown` after an interrupt, at a limit of an exhaustive search, and if no selected fault occurred. */
+  /** `unknown` after an interrupt, at a limit of an exhaustive search, if no selected fault occurred, if the protocol withholds one, and if a mutant was not found. */
   readonly verdict: Verdict
   /** Built-in properties, then invariants. A Node program has its own conditions first. */
   readonly properties: readonly CheckedProperty[]
@@ -31,6 +31,8 @@ export interface CheckResult {
   readonly risks?: readonly Risk[]
   /** What the verdict rests on. */
   readonly explored: Explored
+  /** The selected kinds of faults that no run had; absent for none, and after a failure. */
+  readonly untried?: readonly UntriedFault[]
   /** How a kept counterexample was tried; absent for other files. */
   readonly reproduction?: Reproduction
   /** Null unless the verdict is `fail`. */
@@ -41,6 +43,8 @@ export interface CheckResult {
   readonly cost?: BugCost
   /** The command that replays the counterexample. */
   readonly replay?: string
+  /** The command that goes on shortening the counterexample, if that is `unfinished`. */
+  readonly shorten?: string
   /** The command that repeats the search. */
   readonly reproduce?: string
 }
@@ -56,6 +60,14 @@ export interface CheckedProperty {
   readonly exercised?: false
   /** False if it is about something that a Node program does not have, such as a leader; else absent. */
   readonly applies?: false
+}
+
+/** A kind of fault that was selected, but not injected. */
+export interface UntriedFault {
+  /** As `--faults` names it. */
+  readonly kind: string
+  /** `withheld`: the fault budget forbids it, so the verdict is `unknown`. `no-effect`: it cannot act on the protocol. `not-drawn`: the search was too short. */
+  readonly why: 'withheld' | 'no-effect' | 'not-drawn'
 }
 
 /** A property that the settings of `replication` do not claim. */
@@ -121,7 +133,7 @@ export interface Scope {
 
 /** A run that breaks a property. */
 export interface Counterexample {
-  /** The property; `contract` if the protocol threw or misused its host, `state-invariant` if a built-in one's state is inconsistent. */
+  /** The property; `uncaught-exception` if a Node program threw, `contract` if another protocol threw or misused its host, `state-invariant` if a built-in one's state is inconsistent. */
   readonly property: string
   /** What went wrong. */
   readonly message: string
@@ -129,6 +141,8 @@ export interface Counterexample {
   readonly help: string
   /** Number of steps before the run was shortened. */
   readonly foundSteps: number
+  /** Why the shortening ended early: `stopped` by the time limit or an interrupt, or at its `limit` of work; else absent. */
+  readonly unfinished?: 'stopped' | 'limit'
   /** Names of the members of the shortened run. */
   readonly members: readonly string[]
   /** True for a user's protocol, which knows its members by their indices; else absent. */
@@ -204,8 +218,10 @@ export interface StoryRow {
   readonly broken: readonly string[]
   /** True for a sync that is prompt and answers no client, which reports fold into an earlier step; else absent. */
   readonly routine?: true
-  /** True for a step that a Node program does not notice, such as an acknowledgement of TCP, which reports leave out; else absent. */
+  /** True for a step that a Node program does not notice, such as an acknowledgement of TCP or the timeout of a finished request, which reports leave out; else absent. */
   readonly folded?: true
+  /** For an HTTP response or a further call of a file: the earlier step, from 1, in whose row reports show it; else absent. */
+  readonly partOf?: number
 }
 
 /** The nearest run that passes. */

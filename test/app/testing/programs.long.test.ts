@@ -316,6 +316,6 @@ describe('no tick and no count without a chance to fail', () => {
 
   it('an error names the line of the TypeScript', () => {
     const member = 'interface A {\n  a: 1\n}\nexport function start(): A {\n  throw new Error("no")\n}'
-    expect(checked(member, {})).toMatchObject({ status: 2, stderr: expect.stringContaining('no (member.ts:5:') })
+    expect(checked(member, {})).toMatchObject({ status: 1, stderr: expect.stringContaining('no (member.ts:5:') })
   })
 })

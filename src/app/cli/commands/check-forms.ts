@@ -78,6 +78,7 @@ export function addCheck(program: Command, environment: Environment, report: (co
       '--refit',
       'mark the steps of a schedule that cannot happen as optional; a counterexample does not need this',
     )
+    .option('--shorten', 'go on shortening a counterexample, and write the result to a new file')
     .option('--mutants', 'plant known bugs in the protocol, and list which are found')
     .option('--mutant <name>', 'plant one bug, and print its counterexample')
     .option('--model <name>', 'histories: register, cas-register, multi-register, append, queue, set, counter or lock')

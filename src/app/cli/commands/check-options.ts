@@ -29,12 +29,12 @@ export interface CheckCommandOptions extends Omit<CheckOptions, 'file'> {
 const ofSearch = ['service', 'strategy', 'runs', 'seed', 'faults', 'depth', 'scope', 'story', 'mutants'] as const
 
 const unused = {
-  histories: [...ofSearch, 'properties', 'refit', 'mutant', 'variant'],
+  histories: [...ofSearch, 'properties', 'refit', 'shorten', 'mutant', 'variant'],
   // It would replace the user's file by the text of one variant.
   '--refit': ['variant'],
   'a file with a schedule': ['service', 'strategy', 'depth', 'scope', 'mutants', 'initial'],
-  'a schedule without `breaks`': ['runs', 'seed', 'faults', 'story'],
-  'a file without a schedule': ['refit', 'initial'],
+  'a schedule without `breaks`': ['runs', 'seed', 'faults', 'story', 'shorten'],
+  'a file without a schedule': ['refit', 'shorten', 'initial'],
   '--mutants': ['mutant', 'story'],
   'exhaustive search': ['runs', 'depth', 'faults', 'mutants'],
   'pct search': ['scope'],

@@ -10,11 +10,12 @@ import {
   mutantNamed,
   mutantsFor,
   propertyCommand,
-  replayCommand,
   SearchPool,
   STATE_INVARIANT,
   score,
   searchCommand,
+  storyCommands,
+  UNCAUGHT_EXCEPTION,
   watched,
   within,
 } from '../../../check/protocols/index.js'
@@ -165,9 +166,9 @@ async function checkCase(
     say(`The run has ${counted(steps, 'step')}${where}. Shortening it; Ctrl-C stops that.`)
   })
   if (result.strategy === 'replay') {
-    const isNew = result.counterexample !== null && result.explored.runs > 1
+    const isNew = result.counterexample !== null && (result.explored.runs > 1 || options.shorten === true)
     const story = isNew ? await save(result.counterexample!.scenario) : null
-    return story === null ? result : { ...result, replay: replayCommand(story, of, options.modules) }
+    return story === null ? result : { ...result, ...storyCommands(result, story, of, options.modules) }
   }
   const reproduce = searchCommand(
     of,
@@ -187,11 +188,11 @@ async function checkCase(
     !stop.requested &&
     // The simulator has its own rules for `replication`, and `nines run` counts their losses.
     !checksReplication(of.scenario.services[of.service]) &&
-    ![CONTRACT, STATE_INVARIANT].includes(result.counterexample.property)
+    ![CONTRACT, STATE_INVARIANT, UNCAUGHT_EXCEPTION].includes(result.counterexample.property)
   return {
     ...result,
     ...(isPriced && { cost: await costOf(of) }),
-    ...(story !== null && { replay: replayCommand(story, of, options.modules) }),
+    ...(story !== null && storyCommands(result, story, of, options.modules)),
     reproduce,
   }
 }

@@ -1,5 +1,6 @@
 import type { Effects, FaultBudget, Input, Protocol, Status, Stored } from '../../../algorithms/protocols/index.js'
 import { distance } from '../../../base/diagnostics/index.js'
+import { setUpError } from './errors.js'
 
 /** What both adapters need to know about foreign code. */
 export interface Binding<C, M> {
@@ -87,7 +88,7 @@ export function requireFields(binding: object, own: readonly string[]): void {
 
 export function requireFunctions(object: unknown, what: string, names: readonly string[]): void {
   const missing = names.find(name => typeof (object as Record<string, unknown> | null)?.[name] !== 'function')
-  if (missing !== undefined) throw new TypeError(`${what} must have a function \`${missing}\``)
+  if (missing !== undefined) throw setUpError(new TypeError(`${what} must have a function \`${missing}\``))
 }
 
 /** A whole number from 0 to `count` - 1. Hosts differ in whether they round a draw. */

@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url'
 import type { Stored } from '../../../algorithms/protocols/index.js'
-import { RESTART, type Runtime, START } from '../../../check/protocols/index.js'
+import { allowLoading, RESTART, type Runtime, START, terminations } from '../../../check/protocols/index.js'
 import { type AdaptedProtocol, adapt, requireFields, requireFunctions } from './binding.js'
 import type { CallbackBinding } from './callback-binding.js'
 import { decode, MAIN_REALM } from './encoding.js'
@@ -25,34 +25,51 @@ const NEVER_SIMULATED = [
 /** Turns code with timers, promises, sockets and files into a protocol. */
 export function callbackProtocol<C, M>(binding: CallbackBinding<C, M>): AdaptedProtocol<C, M> {
   requireValid(binding)
-  const file = fileURLToPath(binding.entry)
-  const loop = new EventLoop()
-  const files = new ProjectFiles(file)
-  const modules = new Modules(loop, files, binding.replace ?? {})
-  const shared: Evaluated = new Map()
-  const load: Program<C, M>['load'] = use =>
-    modules.loadEntry(file, binding.shareModules ? shared : new Map(), exported => {
-      requireFunctions(exported, `the exports of ${file}`, ['start'])
-      use(exported as Entry<C, M>)
-    })
-  const program = { binding, loop, load, files }
-  // Shared modules belong to no process. Otherwise the first run would differ from its replay.
-  if (binding.shareModules) loop.turn(loaderOf(program), () => load(() => {}), loop.inside.flush)
-  loop.globals.share()
+  const files = new ProjectFiles(fileURLToPath(binding.entry))
+  const omissions = new Set<string>()
+  let program = programOf(binding, files, omissions)
+  let builtAfter = terminations()
   const describe = (message: M): string => {
     if (isPacket(message)) return describePacket(message)
     return binding.describe ? binding.describe(decode(message, MAIN_REALM)) : JSON.stringify(message).slice(0, 60)
   }
-  const init = (config: C, self: number, stored: Stored) => new Machine(program, config, self, stored)
+  const init = (config: C, self: number, stored: Stored): Machine<C, M> => {
+    // Terminated work can leave a module half evaluated, or a promise job in the queue. So its context is given up.
+    if (builtAfter !== terminations()) {
+      allowLoading()
+      program.loop.close()
+      program = programOf(binding, files, omissions)
+      builtAfter = terminations()
+    }
+    return new Machine(program, config, self, stored)
+  }
   const protocol: AdaptedProtocol<C, M> = {
     ...adapt(binding, init),
     describe,
     runtimeTimers: [SOCKET_TIMER, START, RESTART, ...NODE_TIMERS],
     isStarting: ({ member }) => member === undefined,
-    omissions: () => [...loop.omissions],
+    omissions: () => [...omissions],
     unreached: running => (running as Machine<C, M>).unreached(),
   }
   return Object.assign(protocol, { runtime: runtimeFor(binding) })
+}
+
+/** A new context with the simulated Node, in which no module of the program has been compiled yet. */
+function programOf<C, M>(binding: CallbackBinding<C, M>, files: ProjectFiles, omissions: Set<string>): Program<C, M> {
+  const file = fileURLToPath(binding.entry)
+  const loop = new EventLoop(omissions)
+  const modules = new Modules(loop, files, binding.replace ?? {})
+  const shared: Evaluated = new Map()
+  const load: Program<C, M>['load'] = (own, use) =>
+    modules.loadEntry(file, binding.shareModules ? shared : own, exported => {
+      requireFunctions(exported, `the exports of ${file}`, ['start'])
+      use(exported as Entry<C, M>)
+    })
+  const program = { binding, loop, load, files }
+  // Shared modules belong to no process. Otherwise the first run would differ from its replay.
+  if (binding.shareModules) loop.turn(loaderOf(program), () => load(shared, () => {}), loop.inside.flush)
+  loop.globals.share()
+  return program
 }
 
 function requireValid<C, M>(binding: CallbackBinding<C, M>): void {
@@ -74,6 +91,7 @@ function runtimeFor<C, M>({ shareModules }: CallbackBinding<C, M>): Runtime<Mach
     isKillArmed: machine => machine.isKillArmed,
     isConnected: machine => machine.isConnected,
     takes: ({ member }, kind) => member?.[kind === 'write' ? 'request' : 'read'] !== undefined,
+    moduleCount: machine => machine.modules.size,
     lastStep: machine => machine.account,
     determinism: shareModules
       ? 'remove `shareModules`, because a module keeps state between starts'

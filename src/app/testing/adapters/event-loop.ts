@@ -6,6 +6,7 @@ import { packageRoot } from '../../../base/modules/index.js'
 import type { Inside } from '../simulated-node/main.js'
 import type { Kernel, Loop } from '../simulated-node/system.js'
 import { VIEWS } from './encoding.js'
+import { noteCaller, setUpError } from './errors.js'
 import { ProcessGlobals } from './process-globals.js'
 import { PromiseWatch } from './promise-watch.js'
 
@@ -33,6 +34,18 @@ const SHARED = {
 
 const real = createRequire(import.meta.url)
 
+/**
+ * The modules of Node that the simulated ones ask for at their first use. Node cannot load one of its own modules a
+ * second time, so they are loaded before the first step, where no time limit can strike.
+ */
+const LAZY_MODULES = (
+  'assert assert/strict async_hooks constants crypto dgram diagnostics_channel dns dns/promises fs/promises http https ' +
+  'net os perf_hooks querystring readline stream/consumers stream/web string_decoder tls util/types zlib'
+).split(' ')
+
+/** Enough to reach the program's own line from the depth of a simulated module. */
+const STACK_FRAMES = 30
+
 /** Node intercepts every read of a context's global object, which is slow. Lexical bindings are read directly. */
 const BIND = 'let { Array, Date, Error, JSON, Map, Math, Number, Object, Promise, Set, String, Symbol } = globalThis'
 
@@ -47,7 +60,7 @@ export class EventLoop {
   /** The files that are being evaluated, the innermost last. */
   readonly loading: string[] = []
   /** Sentences on what the program was checked without, such as an option that has no effect. */
-  readonly omissions = new Set<string>()
+  readonly omissions: Set<string>
   /** Node empties the promise queue of the context after every script. */
   readonly #emptyScript = new Script('')
   readonly #ticks: (() => void)[] = []
@@ -60,7 +73,9 @@ export class EventLoop {
   #callbacks = 0
   #failure: { readonly error: unknown } | null = null
 
-  constructor() {
+  constructor(omissions: Set<string>) {
+    this.omissions = omissions
+    for (const name of LAZY_MODULES) real(`node:${name}`)
     const loop: Loop = {
       kernel: () => this.#current().kernel,
       setImmediate: run => {
@@ -75,6 +90,7 @@ export class EventLoop {
         this.fail(error)
         throw error
       },
+      noteCaller,
       lacks: what => this.lacks(what),
       omit: text => void this.omissions.add(text),
       async: this.#promises,
@@ -89,6 +105,7 @@ export class EventLoop {
       },
     }
     runInContext(BIND, this.context)
+    runInContext(`Error.stackTraceLimit = ${STACK_FRAMES}`, this.context)
     const filename = join(packageRoot(), 'dist/chunks/simulated-node.cjs')
     const exported: { inside?: Inside } = {}
     const options = { filename, parsingContext: this.context }
@@ -100,6 +117,11 @@ export class EventLoop {
     this.inside = exported.inside!
     runInContext('Date = globalThis.Date', this.context)
     this.globals = new ProcessGlobals(this.context)
+  }
+
+  /** Gives up the loop, whose last turn may have been terminated. */
+  close(): void {
+    this.#promises.stop()
   }
 
   /** The turn will throw this, whatever the program catches. */
@@ -114,7 +136,7 @@ export class EventLoop {
   lacks(what: string): never {
     const error = new Error(`${what} is not simulated; give a substitute in \`replace\`, or leave it out`)
     const name = this.#loadingPackage()
-    this.#lacks.add(error)
+    this.#lacks.add(setUpError(error))
     if (name === undefined) this.fail(error)
     else this.omissions.add(`the package ${name} was checked without ${what}, which it tried while it loaded`)
     throw error
@@ -144,7 +166,7 @@ export class EventLoop {
 
   /** Runs `act`, then ticks, promise jobs and immediates in Node's order, until none is left. `observe` runs last. */
   turn(owner: LoopOwner, act: () => void, observe?: () => void): void {
-    // A time limit ends a turn without running its `finally`.
+    // A time limit of the caller, such as a test runner, ends a turn without running its `finally`.
     if (this.#owner !== null) this.#abandon()
     this.#owner = owner
     this.globals.switchTo(owner.kernel.process)

@@ -21,7 +21,9 @@ import type { Kernel } from '../simulated-node/system.js'
 import { copyOf, drawBelow, type MemberStatus, type Running, requireFunctions } from './binding.js'
 import type { CallbackBinding, CallbackHost, CallbackMember } from './callback-binding.js'
 import { decode, encode } from './encoding.js'
+import { uncaughtError } from './errors.js'
 import type { EventLoop, LoopOwner } from './event-loop.js'
+import type { Evaluated } from './modules.js'
 import { NO_EFFECTS, NOTHING_STORED } from './no-effects.js'
 import { isPacket } from './packets.js'
 import type { ProjectFiles } from './project-files.js'
@@ -37,7 +39,7 @@ export interface Program<C, M> {
   readonly loop: EventLoop
   readonly files: ProjectFiles
   /** Evaluates the modules of a process. `use` gets their entry, at once unless one has a top-level `await`. */
-  load(use: (entry: Entry<C, M>) => void): void
+  load(modules: Evaluated, use: (entry: Entry<C, M>) => void): void
 }
 
 export const SOCKET_TIMER = 'tcp-timeout'
@@ -62,6 +64,8 @@ export class Machine<C, M> implements Running<M>, LoopOwner {
   phase: ProcessPhase = 'running'
   account: StepAccount = { event: null, isNoticed: true }
   isKillArmed = false
+  /** Those that its last process has evaluated. */
+  modules: Evaluated = new Map()
   readonly #kernel: Kernel
   /** Code that catches the error of `process.exit` runs on until the step ends. It then acts on this spare machine. */
   #afterExit: Machine<C, M> | null = null
@@ -134,7 +138,12 @@ export class Machine<C, M> implements Running<M>, LoopOwner {
   }
 
   uncaught(error: unknown): void {
-    if (error instanceof CheckError || !this.#program.loop.inside.reportException(error)) throw error
+    if (error instanceof CheckError) throw error
+    try {
+      if (!this.#program.loop.inside.reportException(error)) throw error
+    } catch (last) {
+      throw uncaughtError(last)
+    }
   }
 
   #take(input: Input<M>): void {
@@ -179,8 +188,9 @@ export class Machine<C, M> implements Running<M>, LoopOwner {
 
   #start(): void {
     const { loop, load } = this.#program
-    const fail = (error: unknown): void => loop.fail(error)
+    const fail = (error: unknown): void => loop.fail(uncaughtError(error))
     this.phase = 'running'
+    this.modules = new Map()
     const run = (entry: Entry<C, M>): void => {
       const started = entry.start(this.#host())
       if (typeof (started as Promise<unknown> | undefined)?.then !== 'function') this.#adopt(started)
@@ -188,7 +198,7 @@ export class Machine<C, M> implements Running<M>, LoopOwner {
     }
     // A listener of `uncaughtException` must not hide that the program never started.
     try {
-      load(run)
+      load(this.modules, run)
     } catch (error) {
       fail(error)
     }

@@ -4,6 +4,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url'
 import { isTypeScript } from '../../../base/modules/index.js'
 import { allowLoading } from '../../../check/protocols/index.js'
 import { type Compiled, compile } from './compile.js'
+import { setUpError, uncaughtError } from './errors.js'
 import type { EventLoop } from './event-loop.js'
 import type { ProjectFiles } from './project-files.js'
 import { resolveFile } from './resolve.js'
@@ -40,7 +41,8 @@ export class Modules {
     const pending = this.#begin(file, evaluated, [])
     const finish = (): void => use(this.#load(file, evaluated))
     if (pending === undefined) finish()
-    else inside.settled(inside.inOrder([() => pending, finish]), undefined, error => this.#loop.fail(error))
+    else
+      inside.settled(inside.inOrder([() => pending, finish]), undefined, error => this.#loop.fail(uncaughtError(error)))
   }
 
   #load(file: string, evaluated: Evaluated): unknown {
@@ -50,7 +52,7 @@ export class Modules {
     try {
       const done = this.#evaluate(file, this.#compile(file), evaluated, [])
       if (this.#compile(file).awaits && !this.#loop.finish(done as object))
-        throw new Error(`${file} waits at its top level, so \`require\` cannot load it; use \`import\``)
+        throw setUpError(new Error(`${file} waits at its top level, so \`require\` cannot load it; use \`import\``))
     } catch (error) {
       evaluated.delete(file)
       this.#loop.failedToLoad(error)
@@ -63,7 +65,11 @@ export class Modules {
   #begin(file: string, evaluated: Evaluated, importers: readonly string[]): Promise<void> | undefined {
     if (importers.includes(file)) return undefined
     if (evaluated.has(file) || !this.#mustWait(file)) return evaluated.get(file)?.pending
-    if (!this.#waiting.has(file)) this.#waiting.set(file, compile(file, this.#loop.context, true))
+    if (!this.#waiting.has(file))
+      this.#waiting.set(
+        file,
+        asSetUp(() => compile(file, this.#loop.context, true)),
+      )
     const module = this.#register(file, evaluated)
     const done = this.#evaluate(file, this.#waiting.get(file)!, evaluated, [...importers, file])
     module.pending = this.#loop.inside.inOrder([() => done, () => (module.pending = undefined)])
@@ -93,7 +99,10 @@ export class Modules {
 
   #compile(file: string): Compiled {
     if (!this.#compiled.has(file)) {
-      this.#compiled.set(file, compile(file, this.#loop.context))
+      this.#compiled.set(
+        file,
+        asSetUp(() => compile(file, this.#loop.context)),
+      )
       this.#files.addPackageOf(file)
     }
     return this.#compiled.get(file)!
@@ -167,7 +176,11 @@ export class Modules {
     }
     if (isBuiltin(name)) return null
     const key = `${isImport} ${from} ${name}`
-    if (!this.#resolved.has(key)) this.#resolved.set(key, resolveFile(name, from, isImport))
+    if (!this.#resolved.has(key))
+      this.#resolved.set(
+        key,
+        asSetUp(() => resolveFile(name, from, isImport)),
+      )
     const file = this.#resolved.get(key)!
     return extname(file) === '.node' ? this.#loop.lacks(`the addon \`${name}\` of ${basename(from)}`) : file
   }
@@ -179,6 +192,15 @@ export class Modules {
       String(place).startsWith('file:') ? fileURLToPath(place) : String(place)
     const createRequire = (place: string | URL): unknown => this.#requirer(fileOf(place), evaluated)
     return this.#loop.inside.absent('module', { isBuiltin, builtinModules, createRequire })
+  }
+}
+
+/** A program with a file that cannot be found or compiled cannot be checked. */
+function asSetUp<T>(work: () => T): T {
+  try {
+    return work()
+  } catch (error) {
+    throw setUpError(error as Error)
   }
 }
 

@@ -1,8 +1,8 @@
 import { Buffer } from 'node:buffer'
+import { isPacket as isAnyPacket } from '../../../check/protocols/index.js'
 import type { Packet } from '../simulated-node/system.js'
 
-export const isPacket = (message: unknown): message is Packet =>
-  typeof message === 'object' && message !== null && '$socket' in message
+export const isPacket = isAnyPacket as (message: unknown) => message is Packet
 
 const MOST_CHARACTERS = 48
 

@@ -1,4 +1,4 @@
-import { after, coded } from './system.js'
+import { after, coded, kernel, rememberCaller } from './system.js'
 
 // Node's own classes report the errors of listeners, and time out, on the real event loop.
 
@@ -48,7 +48,13 @@ export class MessageEvent extends Event {
 
 type Listener = ((event: Event) => void) | { handleEvent(event: Event): void }
 
+let hasAbortListeners: (target: EventTarget) => boolean
+
 export class EventTarget {
+  static {
+    hasAbortListeners = target => (target.#listeners.get('abort')?.size ?? 0) > 0
+  }
+
   /** By type: the listeners, and whether each is called only once. */
   readonly #listeners = new Map<string, Map<Listener, boolean>>()
 
@@ -76,6 +82,9 @@ export class EventTarget {
   }
 }
 
+/** The signals of calls that have ended. Their timeout still goes off, but a counterexample leaves it out. */
+const finishedWaits = new WeakSet<AbortSignal>()
+
 const exception = (message: string, name: string): Error => new DOMException(message, name)
 
 export class AbortSignal extends EventTarget {
@@ -89,7 +98,14 @@ export class AbortSignal extends EventTarget {
 
   static timeout(delay: number): AbortSignal {
     const signal = new AbortSignal()
-    after('abort', delay, () => abort(signal, exception('The operation was aborted due to timeout', 'TimeoutError')))
+    const blameCaller = rememberCaller()
+    after('abort', delay, () => {
+      if (finishedWaits.has(signal) && !hasAbortListeners(signal) && signal.onabort === null)
+        kernel().account().isNoticed = false
+      const reason = exception('The operation was aborted due to timeout', 'TimeoutError')
+      abort(signal, reason)
+      blameCaller(reason)
+    })
     return signal
   }
 
@@ -135,7 +151,11 @@ export interface Abortable {
 export function whenAborted(signal: Abortable['signal'], act: () => void): () => void {
   if (signal?.aborted) act()
   else signal?.addEventListener('abort', act, { once: true })
-  return () => signal?.removeEventListener('abort', act)
+  return () => {
+    if (!signal) return
+    signal.removeEventListener('abort', act)
+    finishedWaits.add(signal)
+  }
 }
 
 /** What Node's functions with a `signal` option fail with. */

@@ -6,7 +6,7 @@ import { decoded, FetchAgent } from './fetch-agent.js'
 import { Headers, type HeadersInit } from './headers.js'
 import { ClientRequest } from './http-client.js'
 import { type IncomingMessage, pairsOf } from './http-messages.js'
-import { coded, noteIgnored, notSimulated } from './system.js'
+import { coded, noteIgnored, notSimulated, rememberCaller } from './system.js'
 import { toWeb } from './web-streams.js'
 
 interface Init extends Abortable {
@@ -164,10 +164,11 @@ export class Response extends Body {
 
 export async function fetch(input: string | URL | Request, init?: Init): Promise<Response> {
   noteIgnored('fetch', init ?? {}, 'dispatcher integrity')
+  const blameCaller = rememberCaller()
   let request = new Request(input, init)
   for (let redirects = 0; ; redirects++) {
     request.signal?.throwIfAborted()
-    const response = await exchange(request)
+    const response = await exchange(request, blameCaller)
     const { status } = response
     const location = [301, 302, 303, 307, 308].includes(status) ? response.headers.get('location') : null
     if (location === null || request.redirect === 'manual')
@@ -185,7 +186,10 @@ export async function fetch(input: string | URL | Request, init?: Init): Promise
   }
 }
 
-function exchange({ url, method, headers, content, signal }: Request): Promise<Response> {
+function exchange(
+  { url, method, headers, content, signal }: Request,
+  blameCaller: (error: unknown) => void,
+): Promise<Response> {
   return new Promise((resolve, reject) => {
     const body = passage()
     const request = new ClientRequest([
@@ -193,6 +197,8 @@ function exchange({ url, method, headers, content, signal }: Request): Promise<R
       { method, agent, headers: { ...USUAL_HEADERS, ...Object.fromEntries(headers) } },
     ])
     const fail = (before: unknown, during: unknown): void => {
+      blameCaller(before)
+      blameCaller(during)
       reject(before)
       body.destroy(during as Error)
     }

@@ -2,7 +2,7 @@ import { type Abortable, abortError } from './abort.js'
 import { storeChanges, takeSync } from './disk.js'
 import { calls, nameOf, type Target } from './file-calls.js'
 import { type Sequence, sequences } from './file-sequences.js'
-import { kernel, nextTick } from './system.js'
+import { kernel, nextTick, rememberCaller } from './system.js'
 import { flushConnections } from './tcp.js'
 import { type Outcome, submit } from './thread-pool.js'
 
@@ -50,7 +50,9 @@ export function callLater(name: Name, values: readonly unknown[], done: Done): v
   const sequence = sequenceOf(name, values)
   const options = name === 'readFile' ? values[1] : name === 'writeFile' || name === 'appendFile' ? values[2] : null
   const signal = (options as Abortable | null | undefined)?.signal
+  const blameCaller = rememberCaller()
   const finish: Done = (...results) => {
+    blameCaller(results[0])
     kernel().account().isNoticed = true
     done(...results)
   }

@@ -3,7 +3,7 @@ import { Agent, type Created } from './http-agent.js'
 import { type HeaderList, type IncomingMessage, OutgoingMessage, readMessages } from './http-messages.js'
 import { hasNoBody } from './http-server.js'
 import type { Socket, SocketOptions } from './net.js'
-import { bound, coded, ignoring, nextTick, noteIgnored } from './system.js'
+import { bound, coded, ignoring, nextTick, noteIgnored, rememberCaller } from './system.js'
 
 interface RequestOptions extends SocketOptions {
   readonly protocol?: string
@@ -22,6 +22,7 @@ interface RequestOptions extends SocketOptions {
 const hangUp = (): Error => coded('ECONNRESET', 'socket hang up')
 
 export class ClientRequest extends OutgoingMessage {
+  readonly #blameCaller = rememberCaller()
   readonly method: string
   readonly path: string
   readonly host: string
@@ -72,6 +73,7 @@ export class ClientRequest extends OutgoingMessage {
       socket?.emit('free')
       const reason = error ?? this.#error ?? (this.aborted ? null : hangUp())
       this.destroyed = true
+      this.#blameCaller(reason)
       if (reason !== null) this.emit('error', reason)
       this.emit('close')
     }),
@@ -85,6 +87,7 @@ export class ClientRequest extends OutgoingMessage {
     const emit = bound((name: string, ...values: unknown[]) => this.emit(name, ...values))
     const failed = (error: Error): void => {
       hasFailed = true
+      this.#blameCaller(error)
       if (!this.res?.complete) emit('error', error)
     }
     const closed = (): void => {

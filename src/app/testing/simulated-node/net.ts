@@ -4,7 +4,18 @@ import { Duplex } from 'node:stream'
 import type { NodeTimer, Timeout } from '../adapters/timers.js'
 import { type Abortable, abortError, whenAborted } from './abort.js'
 import { bindError, freePort, memberAt, noteAttempt, notFound, resolved, seenAs, socketError } from './addresses.js'
-import { after, bound, coded, completed, ignoring, kernel, nextTick, noteIgnored, pure } from './system.js'
+import {
+  after,
+  bound,
+  coded,
+  completed,
+  ignoring,
+  kernel,
+  nextTick,
+  noteIgnored,
+  pure,
+  rememberCaller,
+} from './system.js'
 import { Connection, listeners } from './tcp.js'
 
 export type Listener = (...values: never[]) => void
@@ -35,6 +46,8 @@ function optionsOf(values: readonly unknown[]): [SocketOptions, (() => void) | u
 }
 
 export class Socket extends Duplex {
+  /** For a socket that a server has accepted, the caller is the one that made the server. */
+  blameCaller = rememberCaller()
   connecting = false
   bytesRead = 0
   bytesWritten = 0
@@ -163,6 +176,7 @@ export class Socket extends Duplex {
     this.setTimeout(0)
     this.#connection?.close()
     this.#connection = null
+    this.blameCaller(error)
     done(error)
     this.#waiting?.()
     setImmediate(() => this.emit('close', error !== null))
@@ -209,6 +223,7 @@ export class Socket extends Duplex {
 
 export class Server extends EventEmitter {
   maxConnections = Infinity
+  readonly #blameCaller = rememberCaller()
   protected readonly sockets = new Set<Socket>()
   readonly #options: SocketOptions
   #bound: { readonly port: number | string; readonly host: string } | null = null
@@ -240,6 +255,7 @@ export class Server extends EventEmitter {
       listeners().set(port, { host, accept: bound(connection => this.#accept(connection)) })
       whenAborted(signal, () => this.close())
     }
+    this.#blameCaller(error)
     nextTick(() => (error ? this.emit('error', error) : this.listening && this.emit('listening')))
     return this
   }
@@ -250,6 +266,7 @@ export class Server extends EventEmitter {
       return void this.emit('drop', { remoteAddress: seenAs(connection.peer), remotePort: connection.clientPort })
     }
     const socket = Socket.accepted(connection, this.#options)
+    socket.blameCaller = this.#blameCaller
     this.sockets.add(socket)
     socket.on('close', () => this.sockets.delete(socket) && this.#closeIfDrained())
     this.emit('connection', socket)

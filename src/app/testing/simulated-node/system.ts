@@ -90,6 +90,8 @@ export interface Loop {
   fail(error: Error): never
   /** The same for a part of Node that is not simulated, unless a package only probes it. */
   lacks(what: string): never
+  /** Lets the report of an uncaught `error` name the line of the program at which `caller` was made. */
+  noteCaller(error: unknown, caller: Error): void
   /** The stores of `AsyncLocalStorage`. They follow promises once `followPromises` was called. */
   readonly async: { frame: ReadonlyMap<object, unknown> | undefined; followPromises(): void }
   /** Globals of the main context: those that the program gets too, and some others. */
@@ -140,6 +142,15 @@ export function bound<A extends unknown[], R>(run: (...values: A) => R, frame = 
 }
 
 export const nextTick = (run: () => void): void => loop.nextTick(bound(run))
+
+/**
+ * Notes the line of the program that is making the present call. The returned function ties it to an error of that call,
+ * which comes in a later step and so has no line of the program in its stack.
+ */
+export function rememberCaller(): (error: unknown) => void {
+  const caller = new Error()
+  return error => loop.noteCaller(error, caller)
+}
 
 /** A timeout that counterexamples call `name`. */
 export const after = (name: string, delay: unknown, run: () => void): Timeout =>

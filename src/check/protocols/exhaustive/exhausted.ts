@@ -5,8 +5,9 @@ import { guarded, guardedOnce } from '../host/guard.js'
 import { CONTRACT } from '../host/step.js'
 import { hasReads, writesOf } from '../host/workload.js'
 import { prepare } from '../prepare.js'
-import { searchRandomly, shrinkStory } from '../sampling.js'
+import { searchRandomly } from '../sampling.js'
 import type { Case, Finding } from '../story/counterexample.js'
+import { shrinkStory } from '../story/finding.js'
 import { checksBuiltIn, type FaultKind } from '../subject.js'
 import type { Work } from '../work.js'
 import { Explorer } from './explorer.js'
@@ -75,11 +76,18 @@ export function* searchExhaustively(of: Case, { scope: given, symmetry = true }:
     states: 1_000_000,
     ...given,
   }
-  const explorer = guarded(() => new Explorer(subject, scope, symmetry))
+  const newExplorer = (): Explorer => guarded(() => new Explorer(subject, scope, symmetry))
+  let explorer = newExplorer()
+  let terminatedAt = -1
   const describe = (seconds: number): string =>
     `${explorer.states} states, ${Math.round(explorer.states / (seconds || 1))} a second, depth ${explorer.depth}`
   for (let begins = true; !explorer.isOver && (yield { describe, begins }).end === null; begins = false) {
-    guardedOnce(() => explorer.expand(256))
+    const stepsBefore = explorer.steps
+    if (!guardedOnce(() => explorer.expand(256), stepsBefore === terminatedAt)) {
+      // A state that is half recorded could hide its successors, so the search begins again.
+      terminatedAt = stepsBefore
+      explorer = newExplorer()
+    }
     for (const state of explorer.atRisk.splice(0)) if (explorer.failure === null) guarded(() => explorer.recover(state))
   }
   const { failure, states, steps, depth, isComplete, cuts, events } = explorer

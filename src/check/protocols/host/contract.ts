@@ -81,10 +81,15 @@ export function thrown(error: unknown, module: { readonly file: string; readonly
   return `${name}: ${message.slice(0, 300)}${place === null ? '' : ` (${place})`}`
 }
 
+/** The frames from the script of the guard outwards. They lead to the user's test, which has only started the check. */
+const CALLERS_OF_GUARD = /^ +at evalmachine.*(\n +at (?!async ).*)*/gm
+
 /** The innermost call in the user's own files, or else in the user's packages. */
-function placeIn(stack: string, { file, url }: { readonly file: string; readonly url: string }): string | null {
+export function placeIn(stack: string, { file, url }: { readonly file: string; readonly url: string }): string | null {
   const own = packageRoot()
-  const calls = [...stack.matchAll(/^\s+at (?:.*? \()?((?:file:|\/|[A-Z]:\\).*?):(\d+:\d+)\)?$/gm)]
+  const calls = [
+    ...stack.replace(CALLERS_OF_GUARD, '').matchAll(/^\s+at (?:.*? \()?((?:file:|\/|[A-Z]:\\).*?):(\d+:\d+)\)?$/gm),
+  ]
     .map(([, path, line]) => ({ path: path.startsWith('file:') ? fileURLToPath(path) : path, line }))
     .filter(({ path }) => !/^(dist|src|\.cache)[\\/]/.test(relative(own, path)))
   const call = calls.find(({ path }) => !path.includes('node_modules')) ?? calls[0]

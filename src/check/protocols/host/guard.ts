@@ -1,7 +1,9 @@
 import { type Context, createContext, Script } from 'node:vm'
 import type { Input } from '../../../algorithms/protocols/index.js'
+import { forgetHalfLoaded, loadingModules } from '../../../base/modules/index.js'
 import { CheckError } from '../check-error.js'
 import { shown } from './contract.js'
+import { isPacket } from './runtime.js'
 import { processorTime } from './thread-time.js'
 import { Board, newBoard, Watchdog } from './watchdog.js'
 
@@ -29,7 +31,8 @@ class Activity {
   board: Board | null = null
   /** Whether the search is over; null during work that must not be stopped. */
   mustStop: (() => boolean) | null = null
-  #calls = 0
+  /** The calls since the present work began. Repeated work gives each call the same number. */
+  callCount = 0
   #limit = CALL_LIMIT
   /** The clock and the processor time, at most `READING_PERIOD` before the last call began. */
   #reading = { at: -Infinity, used: 0 }
@@ -40,7 +43,8 @@ class Activity {
   #input: Input<unknown> | null = null
 
   begin(names: readonly string[], member: number, input: Input<unknown> | null): void {
-    if (this.board !== null || (++this.#calls & 31) === 0) this.#readClock()
+    this.callCount += 1
+    if (this.board !== null || (this.callCount & 31) === 0) this.#readClock()
     this.#limit = CALL_LIMIT
     this.#names = names
     this.#member = member
@@ -98,8 +102,10 @@ class Activity {
     const input = this.#input
     if (input === null) return 'before the start'
     const member = this.#names[this.#member]
-    if (input.kind === 'message')
-      return `${member}, on the message ${shown(input.message)} from ${this.#names[input.from]}`
+    if (input.kind === 'message') {
+      const what = isPacket(input.message) ? 'a packet' : `the message ${shown(input.message)}`
+      return `${member}, on ${what} from ${this.#names[input.from]}`
+    }
     return `${member}, on the ${input.kind === 'timer' ? `timer \`${input.name}\`` : `input \`${input.kind}\``}`
   }
 }
@@ -130,6 +136,8 @@ const TRUSTED_AFTER = 20
 const GROWTH = 5
 /** A call that was terminated with fewer milliseconds of processor time was waiting. */
 const WAITING = 50
+/** A call that was waiting in so many attempts in a row never returns. */
+const MOST_WAITS = 2
 const MOST_GRACE = 600_000
 /** Further milliseconds, after which a call that could not be terminated ends the process. */
 const BLOCKED = 4000
@@ -140,6 +148,15 @@ const LOADING = 30_000
 let watchdog: Watchdog | null = null
 let isStuck = false
 let stopRule: (() => boolean) | null = null
+let terminated = 0
+/** The modules that were loading when the first work began, such as a test file that calls the checker. */
+let callers: readonly string[] | undefined
+
+/**
+ * How often work on this thread was terminated. That can happen between any two statements, and runs no `finally`. So
+ * whatever work builds up for later work must be thrown away when this number changes.
+ */
+export const terminations = (): number => terminated
 
 /** From now on, a call on this thread that blocks ends the process. A worker thread passes the board that it was given. */
 export function watchThisThread(given?: SharedArrayBuffer): void {
@@ -188,8 +205,9 @@ export function exitIfStuck(code: number): void {
  */
 export function guarded<T>(work: () => T): T {
   let allowance = wasQuick ? USUAL : longest
-  // The first wait may be that of a process that was suspended.
-  for (let waits = 0; waits < 2; ) {
+  // A stall of the machine looks like a call that waits. But it does not strike the same call again and again.
+  let waitingCall = 0
+  for (let waits = 0; waits < MOST_WAITS; ) {
     const began = performance.now()
     activity.deadline = began + allowance.work
     try {
@@ -199,6 +217,8 @@ export function guarded<T>(work: () => T): T {
       if (done !== null) return done.value
       const { elapsed, used, limit } = activity.lastCall()
       if (used >= limit || allowance.grace === MOST_GRACE) break
+      if (activity.callCount !== waitingCall) waits = 0
+      waitingCall = activity.callCount
       waits = used < WAITING ? waits + 1 : 0
       // At the share of the processor that it has had, the call reaches its limit within this time.
       const needed = waits > 0 ? 2 * USUAL.grace : Math.ceil((limit * elapsed) / used)
@@ -234,13 +254,21 @@ export function stoppable<T>(work: () => T): { readonly value: T } | null {
   }
 }
 
-/** The same for work that cannot be repeated. It should take milliseconds. */
-export function guardedOnce(work: () => void): void {
-  if (within(ONCE, work) === null) throw stuck()
+/**
+ * Guards work that changes its own state, and should take milliseconds. Returns false if a stall of the machine has
+ * terminated it, so that this state is useless. With `wasTerminated`, the same work has been terminated before.
+ */
+export function guardedOnce(work: () => void, wasTerminated: boolean): boolean {
+  if (within(ONCE, work) !== null) return true
+  const { used, limit } = activity.lastCall()
+  if (used >= limit || wasTerminated) throw stuck()
+  return false
 }
 
 /** The value of some work; null if it takes longer than `timeout` milliseconds. `place` names work that notes no calls. */
 export function within<T>(timeout: number, work: () => T, place?: string): { readonly value: T } | null {
+  callers ??= loadingModules()
+  activity.callCount = -1
   activity.begin([], 0, null)
   context ??= createContext({})
   context.work = work
@@ -256,12 +284,12 @@ export function within<T>(timeout: number, work: () => T, place?: string): { rea
     return { value: call.runInContext(context, { timeout, breakOnSigint, displayErrors: false }) }
   } catch (error) {
     const code = (error as { readonly code?: string } | null)?.code
-    if (code === 'ERR_SCRIPT_EXECUTION_INTERRUPTED') {
-      process.emit('SIGINT')
-      throw STOPPED
-    }
-    if (code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw error
-    return null
+    if (code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT' && code !== 'ERR_SCRIPT_EXECUTION_INTERRUPTED') throw error
+    terminated += 1
+    forgetHalfLoaded(callers)
+    if (code === 'ERR_SCRIPT_EXECUTION_TIMEOUT') return null
+    process.emit('SIGINT')
+    throw STOPPED
   } finally {
     if (board !== null) board.limit = outer
   }

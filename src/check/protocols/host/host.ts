@@ -3,13 +3,23 @@ import { membersOf } from '../../../algorithms/quorum/index.js'
 import type { Law } from '../../../base/laws/index.js'
 import { CheckError } from '../check-error.js'
 import type { Subject } from '../subject.js'
-import { requireStatus, shown, thrown } from './contract.js'
+import { requireStatus, shown } from './contract.js'
 import { describe } from './describe.js'
 import { type EffectsHost, effectsOf } from './effects.js'
 import { activity, isTooSlow } from './guard.js'
 import { endProcess, type Member, newMember, type Timer, timerOf } from './member.js'
 import { ARM_KILL, DISARM_KILL, isTimerStep, KILL, RESET, type Runtime, runtimeOf, START_LATE } from './runtime.js'
-import { CONTRACT, type Envelope, KEY, type Observation, STATE_INVARIANT, type Step, type Violation } from './step.js'
+import {
+  CONTRACT,
+  type Envelope,
+  KEY,
+  type Observation,
+  STATE_INVARIANT,
+  type Step,
+  UNCAUGHT_EXCEPTION,
+  type Violation,
+} from './step.js'
+import { violationOf } from './step-error.js'
 import { commandFor } from './workload.js'
 
 /** Decides when things happen. The host tells it what there is to decide. */
@@ -44,7 +54,6 @@ interface ClientSession {
 /** More effects in one step mean an endless loop, which would fill the memory before a time limit ends it. */
 const MOST_EFFECTS = 100_000
 
-const UNCAUGHT = 'an error that nothing catches would end the process'
 const OWN_BUG = 'this is a bug in the built-in protocol, and not in the scenario'
 
 /** Runs the members of a protocol step by step. It has no queue of events: every strategy and replay brings its own order. */
@@ -112,9 +121,11 @@ export class Host implements EffectsHost {
     step.index = this.steps.length
     this.steps.push(step)
     this.#execute(step, step.member, this.members[step.member])
+    const broken = this.judge.violation?.property
+    const isHalfDone = broken === CONTRACT || broken === UNCAUGHT_EXCEPTION
     if (this.late.delete(step.member)) {
       if (this.late.size === 0) this.#judgeStart()
-    } else if (this.judge.violation?.property !== CONTRACT) this.judge.checkStep(this.members, step.member, this.now)
+    } else if (!isHalfDone) this.judge.checkStep(this.members, step.member, this.now)
     this.scheduler.stepped?.(step, before)
   }
 
@@ -275,14 +286,7 @@ export class Host implements EffectsHost {
         this.judge.violation ??= { property: STATE_INVARIANT, message: `${subject.names[m]}: ${broken}`, help: OWN_BUG }
     } catch (error) {
       if (isTooSlow(error)) throw error
-      const known = error instanceof CheckError
-      const what = known ? error.message : `the protocol threw ${thrown(error, subject.module)}`
-      const help = known
-        ? error.help
-        : protocol.opaque
-          ? UNCAUGHT
-          : 'any input can arrive in any state: handle it or ignore it'
-      this.judge.violation ??= { property: CONTRACT, message: `${activity.place()}: ${what}`, help }
+      this.judge.violation ??= violationOf(error, subject, m, member.state)
     }
   }
 

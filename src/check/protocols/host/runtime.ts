@@ -41,12 +41,21 @@ export interface Runtime<S = unknown> {
   isConnected(state: S): boolean
   /** Whether the program has a function for this request of a simulated client. */
   takes(state: S, kind: 'write' | 'read'): boolean
+  /** The number of modules that its last process has evaluated. */
+  moduleCount(state: S): number
   lastStep(state: S): StepAccount
   /** The remedy for a program that is not deterministic. */
   readonly determinism: string
   /** What no search can bring about. */
   readonly neverSimulated: readonly string[]
 }
+
+/** What a step throws for an error that the program has not caught. It has the name and the stack of that error. */
+export class UncaughtException extends Error {}
+
+/** Whether a message is one between the sockets of a Node program, whose fields mean nothing to its author. */
+export const isPacket = (message: unknown): boolean =>
+  typeof message === 'object' && message !== null && '$socket' in message
 
 /** Undefined unless the protocol is a Node program. */
 export const runtimeOf = (protocol: AnyProtocol): Runtime | undefined =>

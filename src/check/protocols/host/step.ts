@@ -94,6 +94,9 @@ export interface Violation {
 /** The property that a protocol breaks when it throws or misuses its host. It is always checked. */
 export const CONTRACT = 'contract'
 
+/** The property that a Node program breaks with an error that would end its process. It is always checked. */
+export const UNCAUGHT_EXCEPTION = 'uncaught-exception'
+
 /** The property that a built-in protocol breaks when a member's state is inconsistent. Like `contract`, it cannot be deselected. */
 export const STATE_INVARIANT = 'state-invariant'
 

@@ -1,6 +1,6 @@
 import { CheckError } from '../check-error.js'
 import { shown } from '../host/contract.js'
-import { CONTRACT, STATE_INVARIANT } from '../host/step.js'
+import { CONTRACT, STATE_INVARIANT, UNCAUGHT_EXCEPTION } from '../host/step.js'
 import { allowsStaleReads, decidesOnce, type Subject } from '../subject.js'
 import { replicationProperties } from './claims.js'
 
@@ -52,7 +52,7 @@ export function chooseProperties(
 ): Choice {
   const { protocol, traits, budget, invariants, eventually, workload } = subject
   const own = [...invariants, ...eventually].map(([name]) => name)
-  const taken = own.find(name => builtInProperties.has(name) || name === CONTRACT || name === '')
+  const taken = own.find(name => builtInProperties.has(name) || [CONTRACT, UNCAUGHT_EXCEPTION, ''].includes(name))
   if (taken !== undefined)
     throw new CheckError(`an invariant cannot be called \`${taken}\``, 'give it a name that no built-in property has')
   const twice = own.find((name, i) => own.indexOf(name) < i)
@@ -65,7 +65,8 @@ export function chooseProperties(
       `give a list with some of ${[...weakProperties.keys()].join(', ')}`,
     )
   const all = [...knownProperties(subject).keys(), ...own]
-  const isImplied = also === CONTRACT || (also === STATE_INVARIANT && subject.module === null)
+  const isImplied =
+    also === CONTRACT || also === UNCAUGHT_EXCEPTION || (also === STATE_INVARIANT && subject.module === null)
   const named = [...(asked ?? []), ...(also && !isImplied ? [also] : [])]
   const unknown = named.find(name => !all.includes(name))
   if (unknown !== undefined)

@@ -264,6 +264,17 @@ export class Monitor implements Judge {
     return false
   }
 
+  /** Looks at a condition at a time when it is not due, so an error in it breaks nothing. */
+  holds([name, condition]: NamedConditions[number], members: readonly Member[], now: number): boolean {
+    const views = viewsOf(this.#subject, members, now)
+    try {
+      activity.callsInvariant(name)
+      return condition(views, this.#subject.config, this.ledger.history?.slice() ?? unrecorded) === true
+    } catch {
+      return false
+    }
+  }
+
   /** The conditions that do not hold, each with its own text, if it returned one. */
   unmet(conditions: NamedConditions, members: readonly Member[], now: number): [name: string, text: string][] {
     const unmet: [string, string][] = []

@@ -1,7 +1,7 @@
 import { quantile } from '../../../base/laws/index.js'
 import { SeedTree } from '../../../base/random/index.js'
 import { audit } from '../host/audit.js'
-import { guarded, stoppable } from '../host/guard.js'
+import { guarded, stoppable, terminations } from '../host/guard.js'
 import { Host } from '../host/host.js'
 import { START_LATE } from '../host/runtime.js'
 import { receiving, stepOf, type Violation } from '../host/step.js'
@@ -67,6 +67,7 @@ const isAudited = (number: number): boolean => number <= 4 || number % 256 === 0
 export function outcomesOf(subject: Subject, recipes: readonly Recipe[], mayStop = true): Outcome[] {
   const outcomes: Outcome[] = []
   const runRest = (): void => {
+    dropTerminated()
     for (const recipe of recipes.slice(outcomes.length)) {
       if (outcomes.at(-1)?.violation) return
       const run = (of: Subject): Run => execute(of, recipe)
@@ -79,8 +80,15 @@ export function outcomesOf(subject: Subject, recipes: readonly Recipe[], mayStop
       outcomes.push(omissions === undefined ? outcome : { ...outcome, omissions })
     }
   }
+  let attempt = { terminations: terminations(), firstRun: 0 }
+  /** No outcome of an attempt that was terminated counts, because nothing shows which of its runs was hit. */
+  function dropTerminated(): void {
+    if (terminations() !== attempt.terminations) outcomes.length = attempt.firstRun
+    attempt = { terminations: terminations(), firstRun: outcomes.length }
+  }
   if (mayStop) stoppable(() => guarded(runRest))
   else guarded(runRest)
+  dropTerminated()
   return outcomes
 }
 

@@ -9,6 +9,7 @@ import type { Violation } from '../host/step.js'
 import { prepare, type Target } from '../prepare.js'
 import { membersOfCheck, modelOf } from '../replicated.js'
 import { faultKinds, type Subject } from '../subject.js'
+import { idleTimers } from './idle-timers.js'
 import type { Played } from './loose-play.js'
 import { nearestPassing } from './nearest-passing.js'
 import type { Story } from './player.js'
@@ -29,6 +30,7 @@ export interface Finding {
   readonly foundSteps: number
   /** The number of members in the search, if the run has fewer. */
   readonly searchedMembers?: number
+  readonly unfinished?: Counterexample['unfinished']
 }
 
 /** Smaller groups tolerate no fault, and have other bugs. */
@@ -60,7 +62,7 @@ export function* shrink(
       const smaller = withMembers(of, size)
       if (smaller === null) break
       yield () => choices(shrinker.best, size).some(kept => shrinker.tryMembers(smaller.subject, kept))
-      if (shrinker.subject === smaller.subject) of = smaller.of
+      if (shrinker.subject.names.length === size) of = smaller.of
     }
     yield* shrinker.tidy()
   }
@@ -70,9 +72,10 @@ export function* shrink(
     played: shrinker.best,
     foundSteps: story.steps.length,
     searchedMembers: given.scenario.schedule?.searchedMembers ?? (of === given ? undefined : subject.names.length),
+    ...(shrinker.isExhausted && subject.protocol.opaque && { unfinished: 'limit' }),
   })
   for (const attempt of attempts()) {
-    if ((yield shortest()) || stoppable(attempt) === null) break
+    if ((yield shortest()) || stoppable(attempt) === null) return { ...shortest(), unfinished: 'stopped' }
   }
   return shortest()
 }
@@ -83,7 +86,8 @@ export function withMembers(of: Case, size: number): Pick<Finding, 'of' | 'subje
   if (scenario?.services[0].members.length !== size) return null
   const resized = { ...of, scenario, original: original!, service: 0 }
   try {
-    return { of: resized, subject: prepare(resized) }
+    const subject = prepare(resized)
+    return subject.throwing === null ? { of: resized, subject } : null
   } catch (error) {
     if (error instanceof CheckError) return null
     throw error
@@ -105,13 +109,17 @@ function choices({ story, host }: Played, size: number): number[][] {
 export function counterexampleOf(finding: Finding, seed: string): Counterexample {
   const { subject, played, foundSteps } = finding
   const { property, message, help = '' } = played.violation!
-  const told = guarded(() => tell(subject, played))
-  const nearest = stoppable(() => nearestPassing(subject, played, told.story))?.value ?? null
+  const idle = stoppable(() => idleTimers(subject, played))?.value ?? new Set()
+  const told = guarded(() => tell(subject, played, idle))
+  const sought = stoppable(() => nearestPassing(subject, played, told.story))
+  const nearest = sought?.value ?? null
+  const unfinished = sought === null ? 'stopped' : finding.unfinished
   return {
     property,
     message,
     help,
     foundSteps,
+    ...(unfinished && { unfinished }),
     round: subject.traits.round,
     members: subject.names,
     ...(subject.module !== null && { numbered: true }),

@@ -1,13 +1,15 @@
 import type { Reproduction } from '../../../results/index.js'
 import type { Schedule } from '../../../scenario/index.js'
 import type { Answer } from '../answer.js'
+import { CheckError } from '../check-error.js'
 import { audit } from '../host/audit.js'
 import { guarded } from '../host/guard.js'
 import { prepare } from '../prepare.js'
-import { searchRandomly, shrinkStory } from '../sampling.js'
+import { searchRandomly } from '../sampling.js'
 import type { SearchOptions } from '../search/search.js'
 import type { Work } from '../work.js'
 import { type Case, withMembers } from './counterexample.js'
+import { shrinkStory } from './finding.js'
 import { searchNearby } from './nearby.js'
 import { replay } from './replay.js'
 
@@ -31,7 +33,12 @@ export function impossibleSteps(of: Case, schedule: Schedule): readonly number[]
  * Plays a schedule. Any change of the protocol can make a failing run pass or impossible, whether or not it repairs the
  * bug. So a schedule that once broke a property passes only if the runs near it and the ordinary search pass too.
  */
-export function* replaySchedule(given: Case, schedule: Schedule, options: SearchOptions): Work<Answer> {
+export function* replaySchedule(
+  given: Case,
+  schedule: Schedule,
+  options: SearchOptions,
+  shortens: boolean,
+): Work<Answer> {
   const of = caseOf(given, schedule)
   const subject = prepare(of)
   const played = guarded(() => audit(subject, one => replay(one, schedule, false)))
@@ -47,7 +54,11 @@ export function* replaySchedule(given: Case, schedule: Schedule, options: Search
     isComplete: true,
     notes: [skips],
   }
-  if (breaks === '') return answer
+  if (breaks === '') {
+    const thrown = subject.throwing?.violation
+    if (thrown && violation === null) throw new CheckError(thrown.message, 'check the program without this schedule')
+    return answer
+  }
   const exact: Reproduction = {
     property: breaks,
     foundBy: violation && 'schedule',
@@ -55,7 +66,10 @@ export function* replaySchedule(given: Case, schedule: Schedule, options: Search
     nearbyRuns: 0,
     ordinaryRuns: 0,
   }
-  if (violation !== null) return { ...answer, reproduction: exact }
+  if (violation !== null) {
+    const finding = shortens ? yield* shrinkStory(of, subject, story, violation) : answer.finding
+    return { ...answer, finding, reproduction: exact }
+  }
 
   const { runs, steps, failing, isComplete } = yield* searchNearby(subject, schedule, options.seed)
   const explored = { ...answer.explored, runs: 1 + runs, steps: story.steps.length + steps }

@@ -1,18 +1,32 @@
 import { guarded } from '../host/guard.js'
+import { isTimerStep, RESTART } from '../host/runtime.js'
 import type { Step } from '../host/step.js'
 import type { Subject } from '../subject.js'
 import { type Played, playLoosely, SOON, shapeOf } from './loose-play.js'
 import type { Story } from './player.js'
+import { FAULT_GROUPS, withoutFaults } from './without-faults.js'
 
 /** Steps that all attempts together may take. A count keeps the result the same on every machine. */
 const EFFORT = 1_500_000
+/** A step of a core with ticks, and one of a Node program, takes about as long as so many steps of a state machine. */
+const TICK_STEP = 8
+const NODE_STEP = 25
+/** Evaluating a module takes about as long as so many steps of its program. */
+const STEPS_PER_MODULE = 2
+/** Setting up an attempt takes as long as so many steps. */
+const ATTEMPT = 20
 /** Pairs of steps are removed from stories up to this length. */
 const SHORT = 60
+const SHORT_OF_PROGRAM = 24
 
 /** Delta debugging (Zeller and Hildebrandt 2002): keeps every change after which the same property still breaks. */
 export class Shrinker {
   subject: Subject
   best: Played
+  /** Whether the effort ran out before every single step had been tried. */
+  isExhausted = false
+  /** Late timers stand for pauses, also after the steps of the pauses themselves have been removed. */
+  readonly #mayBeLate: boolean
   readonly #property: string
   /** Whether the property breaks only in the liveness phase after the story. */
   readonly #settles: boolean
@@ -21,6 +35,7 @@ export class Shrinker {
   constructor(subject: Subject, story: Story, property: string) {
     this.subject = subject
     this.#property = property
+    this.#mayBeLate = subject.faults.has('pause')
     this.#settles = playLoosely(subject, story, false).violation === null
     this.best = playLoosely(subject, story, this.#settles)
   }
@@ -31,8 +46,9 @@ export class Shrinker {
 
   /** Yields between attempts, so that its caller can notice an interrupt. */
   *shorten(): Generator<() => void> {
-    const { budget, faults } = this.subject
-    const late = (): boolean => this.#try({ lateTimers: this.best.story.lateTimers || faults.has('pause') }, 0)
+    const { budget } = this.subject
+    const late = (): boolean => this.#try({ lateTimers: this.best.story.lateTimers || this.#mayBeLate }, 0)
+    yield* this.#removeFaults()
     // Where safety depends on clocks, a story is easier to believe if its timers are punctual.
     if (budget.drift === null) yield late
     yield () => this.#try({ steps: [] })
@@ -40,9 +56,10 @@ export class Shrinker {
     if (this.best.story.lateTimers) return
     // Punctual timers hold each other in place. So the story is shortened with late ones, and then made punctual again.
     const punctual = this.best
+    const mayGain = this.#mayBeLate || this.#effort <= 0
     this.#effort = EFFORT
     yield late
-    yield* this.#remove()
+    if (mayGain) yield* this.#remove()
     yield () => this.#try({ steps: hurried(this.#steps) }, 0)
     const loose = this.best
     this.best = punctual
@@ -71,7 +88,8 @@ export class Shrinker {
         envelope: step.envelope && envelopes.get(step.envelope)!,
       }))
     this.#effort = EFFORT / 4
-    return this.#try({ steps, drift: kept.map(m => this.best.story.drift[m]) }, 0, subject)
+    const faults = this.best.host.runtime === undefined ? subject.faults : this.subject.faults
+    return this.#try({ steps, drift: kept.map(m => this.best.story.drift[m]) }, 0, { ...subject, faults })
   }
 
   /** Makes times, values and clocks as plain as possible. */
@@ -95,6 +113,7 @@ export class Shrinker {
     }
     yield* this.#exactClocks()
     yield* this.#plainDraws()
+    yield* this.#removeFaults()
     yield* this.#remove()
     yield change(({ draws }) => ({ draws: draws.map(Math.round) }))
     const values = [...new Set(this.#steps.filter(({ kind }) => kind === 'write').map(({ value }) => value))]
@@ -108,6 +127,15 @@ export class Shrinker {
       session: sessions.indexOf(session),
     }))
     yield () => this.#try({ lateTimers: false }, 0)
+  }
+
+  /** No later attempt can bring back a kind that is gone, as removing a message would bring back a loss. */
+  *#removeFaults(): Generator<() => void> {
+    for (const kinds of this.best.host.runtime === undefined ? [] : FAULT_GROUPS) {
+      if (!kinds.some(kind => this.subject.faults.has(kind))) continue
+      const { subject, story } = withoutFaults(this.subject, this.best.story, kinds)
+      yield () => this.#try(story, 0, subject)
+    }
   }
 
   /** Without its draws, a step of a Node program splits no message and holds back no call. */
@@ -130,7 +158,9 @@ export class Shrinker {
       length = this.#steps.length
       yield* this.#removeClasses()
       for (let size = Math.max(1, length >> 1); size >= 1; size >>= 1) yield* this.#removeChunks(size)
-      if (this.#steps.length < length || length > SHORT) continue
+      this.isExhausted = this.#effort <= 0
+      const short = this.best.host.runtime === undefined ? SHORT : SHORT_OF_PROGRAM
+      if (this.#steps.length < length || length > short) continue
       for (let a = 0; a < this.#steps.length && this.#effort > 0; a++) {
         yield () => this.#steps.some((_, b) => b > a && this.#effort > 0 && this.#without((_, i) => i === a || i === b))
       }
@@ -181,14 +211,24 @@ export class Shrinker {
   #try(change: Partial<Story>, saves = 1, subject = this.subject): boolean {
     const play = (): Played => playLoosely(subject, { ...this.best.story, ...change }, this.#settles)
     const played = subject.module === null ? play() : guarded(play)
-    // A group that is stuck takes many steps after the story, which must not use up the effort.
-    this.#effort -= (3 * played.story.steps.length + played.host.steps.length) / 4 + 20
+    this.#effort -= costOf(played)
     if (played.violation?.property !== this.#property || played.story.steps.length > this.#steps.length - saves)
       return false
     this.best = played
     this.subject = subject
     return true
   }
+}
+
+function costOf({ story, host }: Played): number {
+  const { subject, members, runtime, steps } = host
+  // A group that is stuck takes many steps after the story. Where they are cheap, they must not use up the effort.
+  if (!subject.protocol.opaque) return (3 * story.steps.length + steps.length) / 4 + ATTEMPT
+  const modules = Math.max(...members.map(({ state }) => (state === null ? 0 : (runtime?.moduleCount(state) ?? 0))))
+  const starts = members.length + steps.filter(step => step.kind === 'restart' || isTimerStep(step, RESTART)).length
+  return (
+    (runtime === undefined ? TICK_STEP : NODE_STEP) * (steps.length + STEPS_PER_MODULE * modules * starts + ATTEMPT)
+  )
 }
 
 const hurried = (steps: readonly Step[]): Step[] => steps.map(step => ({ ...step, at: SOON }))

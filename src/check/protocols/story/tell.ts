@@ -10,6 +10,7 @@ import { commandText } from '../properties/monitor.js'
 import type { Subject } from '../subject.js'
 import { changedFields, dataOf, undoneFields, valueText } from './changes.js'
 import { isSegment, type Played, withoutNumbers } from './loose-play.js'
+import { RowParts } from './parts-of-rows.js'
 import { Player } from './player.js'
 import { arrivalText, eventText, lossTexts, statusChanges, syncText, writesText } from './wording.js'
 
@@ -25,19 +26,22 @@ const MOST_FIELDS = 4
 /** A process that ends or begins is drawn like a member that does. */
 const SHOWN_KINDS = { ended: 'crash', running: 'restart', unstarted: 'timer' } as const
 
+const STOPS_HOLDING = ' stops holding'
+
 /** The program takes no part in these. */
 const STEPS_OF_HOST: readonly Step['kind'][] = ['pause', 'resume', 'clock-step']
 
 type Fields = { readonly [key: string]: Plain }
 type Request = Extract<Observation, { kind: 'asked' }>
 
-/** Executes a run once more, and notes what each step changes, up to the failure. */
+/** Executes a run once more, and notes what each step changes, up to the failure. `idle` has timers that do not matter. */
 export function tell(
   subject: Subject,
   played: Played,
+  idle: ReadonlySet<Step>,
 ): Pick<Counterexample, 'story' | 'afterFaults' | 'operations' | 'ending'> {
   const { story: given, host, violation } = played
-  const narrator = new Narrator(subject, played)
+  const narrator = new Narrator(subject, played, idle)
   const story = given.steps.map(step => narrator.perform(step))
   const breaksLater = violation !== null && story.at(-1)?.broken.includes(violation.property) !== true
   const later = breaksLater ? host.steps.slice(story.length, story.length + MOST_READ) : []
@@ -60,6 +64,7 @@ function withoutRepeats(rows: readonly StoryRow[]): StoryRow[] {
   let count = 0
   return rows.filter(({ member, from, kind, event, effects, routine, folded }) => {
     if (folded) return false
+    if (effects.at(-1)?.endsWith(STOPS_HOLDING)) return true
     if (routine) return isTold[member] === true
     const text = `${event.replace(/, sent [^`]*$/, '')} ${effects}`
     const shape = `${member} ${from} ${withoutNumbers(text)}`
@@ -105,10 +110,14 @@ class Narrator {
   readonly #lateTimers = new Set<string>()
   /** By member: its fields before its last step, and the effects that were told of that step. */
   readonly #last: { readonly fields: Fields; readonly effects: string[] }[] = []
+  readonly #idle: ReadonlySet<Step>
+  readonly #parts: RowParts
+  /** Whether the condition of `eventually` that breaks in the end held after the last step. */
+  #holds = false
   #observed: Observation[] = []
   #notes: string[] = []
 
-  constructor(subject: Subject, played: Played) {
+  constructor(subject: Subject, played: Played, idle: ReadonlySet<Step>) {
     const { story, host: original } = played
     this.#played = played
     this.#player = new Player(subject, story, {
@@ -119,6 +128,8 @@ class Narrator {
           this.#notes.push(what === '' ? String(value) : `${what}: ${valueText(value)}`)
       },
     })
+    this.#idle = idle
+    this.#parts = new RowParts(this.#player.host)
     this.#places = new Map(original.envelopes.map((envelope, place) => [envelope, place]))
     this.#arriving = new Set(
       original.steps
@@ -129,6 +140,7 @@ class Narrator {
     this.#fields = members.map(({ state }) => fieldsOf(subject, state))
     this.#statuses = members.map(({ status }) => status)
     this.#written = members.map(({ storage }) => storage.unsynced.map(() => 0))
+    this.#noteCondition()
   }
 
   perform(given: Step): StoryRow {
@@ -170,6 +182,7 @@ class Narrator {
       ...(monitor.violation === null && !isRetransmission ? this.#missingTexts(step, sent) : []),
     ]
     if (monitor.violation === null) this.#hideUndone(m, known, effects)
+    effects.push(...this.#noteCondition())
     if (isRunning) this.#statuses[m] = status
     const broken = monitor.violation === null ? [] : [...new Set([monitor.violation.property, ...monitor.broken])]
     const isCall =
@@ -191,8 +204,31 @@ class Narrator {
       effects,
       broken,
     }
-    if (account?.isNoticed === false && effects.length === 0 && broken.length === 0) return { ...row, folded: true }
-    return isRoutine ? { ...row, routine: true } : row
+    const isNeedless = account?.isNoticed === false || this.#idle.has(given)
+    const isFolded = isNeedless && effects.length === 0 && broken.length === 0
+    const marked: StoryRow = isFolded ? { ...row, folded: true } : isRoutine ? { ...row, routine: true } : row
+    if (host.runtime === undefined || step.index >= this.#played.story.steps.length) return marked
+    // Calls that hold back the output end in their order, so they cannot race.
+    const isOnlyCall = unsynced.length === 1 || unsynced.every(({ held }) => held !== undefined)
+    const isKeyStep = effects.at(-1)?.endsWith(STOPS_HOLDING) === true
+    const facts = {
+      envelope,
+      endsOnlyCall: isOnlyCall && !isSlow && !isKeyStep,
+      isUnusual: arrival !== '' || isKeyStep,
+    }
+    return this.#parts.place(marked, step.index + 1, facts)
+  }
+
+  /** No single step breaks a condition of `eventually`. But the steps at which it turns false show where to look. */
+  #noteCondition(): string[] {
+    const { subject, members, now, runtime } = this.#player.host
+    const condition = subject.eventually.find(([name]) => name === this.#played.violation?.property)
+    if (runtime === undefined || condition === undefined) return []
+    // These conditions are written for the time when all members run.
+    if (members.some(({ state, phase }) => state === null || phase !== 'running')) return []
+    const held = this.#holds
+    this.#holds = this.#player.monitor.holds(condition, members, now)
+    return held && !this.#holds ? [`\`${condition[0]}\`${STOPS_HOLDING}`] : []
   }
 
   /** What a step has sent, from the place `first` on, and no step of the story receives. */

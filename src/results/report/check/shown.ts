@@ -5,14 +5,14 @@ import { operationsTable } from '../histories/operations-table.js'
 
 const MOST_OPERATIONS = 16
 
-/** A step as reports show it, with the numbers of the syncs that are folded into it. */
+/** A step as reports show it, with the numbers of the later steps that share its row. */
 export interface ShownRow extends StoryRow {
   readonly step: number
-  readonly syncs: readonly number[]
+  readonly parts: readonly number[]
 }
 
-/** All steps up to the failure. A routine sync becomes an effect of the step of its member before it. */
-export function shownRows({ story, afterFaults, sibling }: Counterexample): ShownRow[] {
+/** All steps up to the failure. A routine sync becomes an effect of the step of its member before it, and a part joins its row. */
+export function shownRows({ story, afterFaults, sibling, members }: Counterexample): ShownRow[] {
   const rows: ShownRow[] = []
   const lastOf = new Map<number, number>()
   for (const [i, row] of [...story, ...(afterFaults?.story ?? [])].entries()) {
@@ -20,17 +20,44 @@ export function shownRows({ story, afterFaults, sibling }: Counterexample): Show
     if (i === story.length) lastOf.clear()
     if (row.folded && sibling?.step !== step) continue
     const last = lastOf.get(member)
-    if (row.routine && last !== undefined && sibling?.step !== step) {
+    const whole = row.partOf === undefined ? -1 : rows.findLastIndex(earlier => earlier.step === row.partOf)
+    if (whole >= 0) {
+      const parts = [...rows[whole].parts, step]
+      const joined = row.kind === 'receive' ? withResponse(rows[whole], row, members) : withCall(rows[whole], row)
+      rows[whole] = { ...rows[whole], ...joined, parts }
+    } else if (row.routine && last !== undefined && sibling?.step !== step) {
       const earlier = rows[last]
-      const syncs = [...earlier.syncs, step]
+      const parts = [...earlier.parts, step]
       const all = earlier.effects.at(-1)?.startsWith('syncs ')
         ? earlier.effects.with(-1, 'syncs its writes')
         : [...earlier.effects, event]
-      rows[last] = { ...earlier, status, effects: [...all, ...effects], syncs }
-    } else lastOf.set(member, rows.push({ ...row, step, syncs: [] }) - 1)
+      rows[last] = { ...earlier, status, effects: [...all, ...effects], parts }
+    } else lastOf.set(member, rows.push({ ...row, step, parts: [] }) - 1)
   }
   return rows
 }
+
+/** The first line of an HTTP request or response with its body, from the event of its arrival. */
+const httpText = ({ event }: StoryRow): string => /`TCP \S+ "?(.*?)"?(?:, end)?`/.exec(event)![1]
+
+/** The row of a request becomes that of the whole exchange. */
+function withResponse(request: StoryRow, response: StoryRow, members: readonly string[]): Partial<StoryRow> {
+  const client = members[response.member]
+  const ofClient = response.effects.map((effect, i) => (i === 0 ? `then at ${client}: ${effect}` : effect))
+  return {
+    event: `answers \`${httpText(request)}\` from ${client} with \`${httpText(response)}\``,
+    effects: [...withoutLastCall(request.effects), ...ofClient],
+  }
+}
+
+/** A call is told by its effects. One without any is named only if it is the last, to show how far the work has got. */
+function withCall({ effects }: StoryRow, call: StoryRow): Partial<StoryRow> {
+  const added = call.effects.length > 0 ? call.effects : [call.event]
+  return { status: call.status, effects: [...withoutLastCall(effects), ...added] }
+}
+
+const withoutLastCall = (effects: readonly string[]): readonly string[] =>
+  /^(completes|goes on with) /.test(effects.at(-1) ?? '') ? effects.slice(0, -1) : effects
 
 /** What stands between the steps of the file and those after them. */
 export const FAULTS_END = 'no faults from here on; repeated steps are left out'

@@ -26,9 +26,25 @@ export function summaryOf(result: CheckResult | MutantsResult): string {
   return [
     `${service}: ${result.reproduction === undefined ? '' : 'not reproduced; '}no property broke in ${extentOf(result)}`,
     ...(result.risks ?? []).map(({ text }) => text),
+    ...gapsOf(result),
     ...(idle.length > 0 ? [`not exercised: ${idle.join(', ')}`] : []),
     ...(counts.length > 0 && counts.every(count => count === 0) ? ['no fault occurred'] : []),
   ].join('; ')
+}
+
+const UNTRIED = {
+  withheld: 'not injected, because the fault budget forbids it',
+  'no-effect': 'without effect on this protocol',
+  'not-drawn': 'not drawn in these runs',
+} as const
+
+/** What a search without a failure was asked to try or to find, and did not. */
+function gapsOf({ untried = [], mutant, counterexample }: CheckResult): string[] {
+  const faults = Object.entries(UNTRIED).flatMap(([reason, text]) => {
+    const kinds = untried.filter(({ why }) => why === reason).map(({ kind }) => kind)
+    return kinds.length === 0 ? [] : [`${text}: ${kinds.join(', ')}`]
+  })
+  return mutant !== null && counterexample === null ? ['the bug of the mutant was not found', ...faults] : faults
 }
 
 /** The properties that were selected, but that no run could have broken. */
@@ -49,8 +65,8 @@ export function renderCheckText(result: CheckResult, options: TextOptions = {}):
   const how =
     strategy === 'replay' ? strategy : `${strategy} search${strategy === 'exhaustive' ? '' : ` · seed ${result.seed}`}`
   const risks = counterexample === null ? (result.risks ?? []) : []
-  const lines =
-    risks.length === 0 ? [] : [{ text: `but ${risks.map(({ text }) => text).join(', and ')}`, warning: true }]
+  const allowed = risks.length === 0 ? [] : [`but ${risks.map(({ text }) => text).join(', and ')}`]
+  const lines = [...allowed, ...gapsOf(result)].map(text => ({ text, warning: true }))
   addHeadline(page, { verdict: result.verdict, name: result.name, how, lines })
   page.addTitle(
     result.service,
@@ -70,6 +86,7 @@ export function renderCheckText(result: CheckResult, options: TextOptions = {}):
   addFacts(page, exploredFacts(result))
   for (const note of result.notes) page.addField('note', note)
   if (result.replay !== undefined) page.addCommand('replay', result.replay)
+  if (result.shorten !== undefined) page.addCommand('shorten', result.shorten)
   if (result.reproduce !== undefined) page.addCommand('reproduce', result.reproduce)
   return page.toString()
 }
@@ -104,9 +121,14 @@ function addProperties(page: Page, { properties: all, counterexample, risks = []
   }
 }
 
+const UNFINISHED = {
+  stopped: 'the shortening was stopped by --time or Ctrl-C',
+  limit: 'the shortening reached its limit of work',
+} as const
+
 export function counterexampleFacts(found: Counterexample): Fact[] {
   const facts: Fact[] = []
-  const { story, members, drift, ending, sibling, foundSteps } = found
+  const { story, members, drift, ending, sibling, foundSteps, unfinished } = found
   const folded = story.filter(row => row.folded).length
   const unseen = folded === 0 ? '' : ` and ${folded} that the program does not notice`
   const length = story.length === 0 ? 'no fault is needed' : counted(story.length - folded, 'step') + unseen
@@ -114,6 +136,7 @@ export function counterexampleFacts(found: Counterexample): Fact[] {
     label: 'counterexample',
     value: foundSteps > story.length && story.length > 0 ? `${length}, shortened from ${grouped(foundSteps)}` : length,
   })
+  if (unfinished !== undefined) facts.push({ label: '', value: UNFINISHED[unfinished] })
   const drifting = drift.flatMap((ppm, m) =>
     ppm === 0 ? [] : [`${members[m]} ${Math.abs(ppm) / 10_000}% ${ppm > 0 ? 'fast' : 'slow'}`],
   )

@@ -42,7 +42,7 @@ export function checkSections(result: CheckResult): Content {
   ]
 }
 
-function counterexampleSection({ file, service, replay }: CheckResult, given: Counterexample): Content {
+function counterexampleSection({ file, service, replay, shorten }: CheckResult, given: Counterexample): Content {
   const found = withMemberNumbers(given)
   const { story, members, afterFaults } = found
   const shown = shownRows(found)
@@ -72,6 +72,7 @@ function counterexampleSection({ file, service, replay }: CheckResult, given: Co
     folded('All steps', table({ titles: ['step', 'time', 'event', 'effects'], rows })),
     folded('The scenario that replays it', code(found.scenario)),
     code(replay),
+    code(shorten),
   )
 }
 

@@ -23,13 +23,14 @@ export function timelineOfCounterexample(service: string, found: Shown): Timelin
     found.story[sentIn - 1]?.folded && !places.has(sentIn)
       ? places.get(story.findLast(row => row.member === sender && row.step < sentIn)?.step ?? 0)
       : places.get(sentIn)
-  for (const { step, syncs, at, member: lane, kind, from, event, effects, sentIn, status } of story) {
+  for (const { step, parts, at, member: lane, kind, from, event, effects, sentIn, status } of story) {
     const cause = events.length
     const quoted = /`(.*)`/.exec(event)?.[1].replace(/^TCP \d+ (?:"(.*)"$)?/, '$1') ?? event
-    const text = kind === 'receive' ? quoted : kind === 'timer' ? `${quoted} timer` : event
+    const text =
+      kind === 'receive' && !event.startsWith('answers') ? quoted : kind === 'timer' ? `${quoted} timer` : event
     const sent = sentIn === undefined ? undefined : placeOf(from, sentIn)
     const sender = from >= 0 && { peer: from, ...(sent !== undefined && { cause: sent }) }
-    for (const one of [step, ...syncs]) places.set(one, cause)
+    for (const one of [step, ...parts]) places.set(one, cause)
     events.push({ at, lane, kind: KINDS.get(kind) ?? 'note', text, step, ...sender })
     if (effects.length > 0) events.push({ at, lane, kind: 'status', text: effects.join(', '), cause, step })
     if (status !== undefined && hasRoles) changes.push({ event: cause, lane, ...status })
