@@ -2,7 +2,7 @@
 // section for each map inside it that has no block of its own.
 import assert from 'node:assert/strict'
 import { posix } from 'node:path'
-import { type JsonSchema, type Metric, metrics, scenarioJsonSchema } from '../../src/scenario/index.js'
+import { type JsonSchema, type Metric, metrics, languageSchema } from '../../src/scenario/index.js'
 import { type PageGenerator, read, withBlocks, withBlocksOfKind } from './blocks.js'
 
 type Schemas = { readonly [key: string]: JsonSchema }
@@ -97,7 +97,7 @@ function allSections(): Section[] {
     for (const [key, value] of Object.entries(schema.properties as Schemas))
       for (const map of mapsIn(value)) add(path === ROOT ? topPath(key, map) : `${path}.${key}`, map, section)
   }
-  const schema = scenarioJsonSchema()
+  const schema = languageSchema()
   add(ROOT, schema)
   for (const [name, definition] of Object.entries(schema.definitions as Schemas))
     for (const map of mapsIn(definition)) add(`$${name}`, map)

@@ -44,6 +44,8 @@ export interface IncidentHistory extends RecordedDowntime, TimeSpan {
   readonly summed: number
   /** The number of separate times with at least one incident. */
   readonly outages: number
+  /** The length of the shortest of them; null if there is none. */
+  readonly shortestOutage: number | null
   /** The whole durations of the closed incidents; null if there is none. */
   readonly repair: { readonly mean: number; readonly median: number; readonly longest: number } | null
   /** All months that the period touches. */

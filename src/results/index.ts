@@ -34,6 +34,7 @@ export { notesOnComparing } from './compare/notes-on-comparing.js'
 export { type AsWritten, asWritten, keeps, NO_UPPER_BOUND, type Operator, type Unit } from './comparison.js'
 export type { IncidentHistory, RecordedDowntime, RecordedGroup, RecordedMonth } from './incident-history.js'
 export {
+  confirm,
   type Decision,
   decide,
   isProven,
@@ -180,3 +181,5 @@ export type { FaultSpan, MemberLoad, TrafficOverTime, TrafficSeries } from './tr
 export { chosenVariant, variantOption } from './variant-option.js'
 export { exitCode, worst } from './verdict.js'
 export { version } from './version.js'
+export { getsShare, type MeetingDraws, notesOnCertainty, type RangeShare, rangeShareOf, withShare } from './run/ranges.js'
+export { isWorseThanModel, type RecordCheck, type RecordedFigure } from './run/record.js'

@@ -56,6 +56,24 @@ export function decide<D extends VerdictDoubt>(limit: TargetLimit, evidence: Ver
   return doubt === undefined ? { verdict, by: 'interval' } : { verdict: 'unknown', by: 'doubt', doubt }
 }
 
+/** What a verdict must also hold against: the ranges of the file, and the record of the real system. */
+export interface ModelEvidence {
+  /** The share of the ranges that must agree with the verdict; absent if their middle decides. */
+  readonly certainty?: number
+  /** The share of the ranges that meets the target; absent if it is not known. */
+  readonly share?: MetricBounds
+  /** Whether the real system was worse than the model allows. */
+  readonly isRefuted?: boolean
+}
+
+/** A verdict of `decide` stands, or becomes unknown. A refuted model is too good, so what it misses stays missed. */
+export function confirm(verdict: Verdict, { certainty, share, isRefuted = false }: ModelEvidence): Verdict {
+  if (verdict === 'pass' && isRefuted) return 'unknown'
+  if (certainty === undefined || verdict === 'unknown') return verdict
+  const { low, high } = share ?? { low: 0, high: 1 }
+  return (verdict === 'pass' ? low : 1 - high) >= certainty ? verdict : 'unknown'
+}
+
 /** Whether formulas prove a target. A figure without an upper bound proves none. */
 export const isProven = (limit: TargetLimit, high: number | null): boolean =>
   high !== null && decide(limit, { formula: { low: high, high } }).verdict === 'pass'

@@ -4,7 +4,7 @@ import type { Scenario } from './scenario.js'
 /**
  * SHA-256 in hex of everything in a scenario that affects its trials. It is the same for two files that resolve to
  * equal scenarios. It leaves out the question, the description, the schedule, whether `trials` and `lag` are stated, the
- * marks of placeholders, the warm-ups of earlier releases and the places of expectations in their file.
+ * marks of placeholders, `certainty`, the warm-ups of earlier releases and the places of expectations in their file.
  */
 export function scenarioDigest(scenario: Scenario): string {
   const {
@@ -14,6 +14,7 @@ export function scenarioDigest(scenario: Scenario): string {
     variants: _variants,
     defaultTrials: _default,
     placeholders: _marks,
+    certainty: _certainty,
     schedule: _steps,
     earlierWarmup: _earlier,
     warmupWithoutLockDelay: _undelayed,

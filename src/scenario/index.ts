@@ -194,3 +194,5 @@ export {
   unsampled,
 } from './traffic/sampled-traffic.js'
 export { hasTooManyRequests, requestExpectations, timeOnly } from './traffic/time-only.js'
+export { withoutNeedlessRequests } from './traffic/time-only.js'
+export { languageSchema } from './json-schema.js'

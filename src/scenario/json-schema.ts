@@ -2,8 +2,8 @@ import { byText } from '../base/numerics/index.js'
 import { root } from './language/root.js'
 import type { JsonSchema } from './shape/shape.js'
 
-/** JSON Schema (draft 7) of scenario files for editors. It is generated from the shapes that read the files. */
-export function scenarioJsonSchema(): JsonSchema {
+/** JSON Schema (draft 7) of a file whose named values are written out. It is generated from the shapes that read it. */
+export function languageSchema(): JsonSchema {
   const definitions = new Map<string, JsonSchema>()
   const schema = root.schema({ definitions })
   return {
@@ -12,5 +12,41 @@ export function scenarioJsonSchema(): JsonSchema {
     description: 'A cluster, its failures, and the targets to check.',
     ...schema,
     definitions: Object.fromEntries([...definitions].sort(([a], [b]) => byText(a, b))),
+  }
+}
+
+const NAMED_VALUE = 'named-value'
+
+/** JSON Schema (draft 7) of scenario files for editors. A `$name` may stand for any value. */
+export function scenarioJsonSchema(): JsonSchema {
+  const schema = withNames(languageSchema())
+  const named = { type: 'string', pattern: '^\\$[^\\s\\d$]\\S*$', description: 'an entry of `values`' }
+  return { ...schema, definitions: { ...(schema.definitions as JsonSchema), [NAMED_VALUE]: named } }
+}
+
+const mapValues = (schemas: unknown, change: (schema: JsonSchema) => JsonSchema): JsonSchema =>
+  Object.fromEntries(Object.entries(schemas as Record<string, JsonSchema>).map(([key, one]) => [key, change(one)]))
+
+/** Conditions such as `if` and `not` stay as they are. */
+function withNames(schema: JsonSchema): JsonSchema {
+  const entries = Object.entries(schema).map(([keyword, value]) => {
+    if (typeof value !== 'object') return [keyword, value]
+    if (keyword === 'properties') return [keyword, mapValues(value, orName)]
+    if (keyword === 'definitions') return [keyword, mapValues(value, withNames)]
+    if (['anyOf', 'oneOf', 'allOf'].includes(keyword)) return [keyword, (value as JsonSchema[]).map(withNames)]
+    if (keyword !== 'items' && keyword !== 'additionalProperties') return [keyword, value]
+    return [keyword, Array.isArray(value) ? value.map(orName) : orName(value as JsonSchema)]
+  })
+  return Object.fromEntries(entries)
+}
+
+/** Editors show the description and the default of the outer schema. */
+function orName(schema: JsonSchema): JsonSchema {
+  if (typeof schema !== 'object') return schema
+  const { description, default: usual, ...rest } = withNames(schema)
+  return {
+    ...(description !== undefined && { description }),
+    ...(usual !== undefined && { default: usual }),
+    anyOf: [rest, { $ref: `#/definitions/${NAMED_VALUE}` }],
   }
 }

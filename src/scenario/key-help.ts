@@ -1,4 +1,4 @@
-import { scenarioJsonSchema } from './json-schema.js'
+import { languageSchema } from './json-schema.js'
 
 /** The keywords that the schema of scenarios uses. */
 interface Schema {
@@ -28,7 +28,7 @@ let root: Schema | undefined
 
 /** What the schema says about the value at a path of keys. Lists do not appear in the path. */
 export function helpAt(path: readonly string[]): KeyHelp {
-  root ??= scenarioJsonSchema() as Schema
+  root ??= languageSchema() as Schema
   const inside = (forms: readonly Schema[], key: string): Schema[] =>
     formsOf(
       forms.flatMap(({ properties = {}, additionalProperties: other }) =>
@@ -58,7 +58,7 @@ export interface KeyUse {
 
 /** All keys, shortest paths first. A map that several keys share is listed under the first of them. */
 export function keyUses(): KeyUse[] {
-  root ??= scenarioJsonSchema() as Schema
+  root ??= languageSchema() as Schema
   const uses: KeyUse[] = []
   const seen = new Set<Schema>()
   const open: [prefix: string, schema: Schema][] = [['', root]]

@@ -13,10 +13,11 @@ import type { ReadFile, Reading } from './shape/reading.js'
 import { extend } from './text/extend.js'
 import { otherFormat } from './text/other-format.js'
 import { parseTree } from './text/parse.js'
-import { placeholdersIn } from './text/placeholders.js'
+import { placeholdersLeftIn } from './text/placeholders.js'
 import { printTree } from './text/print-tree.js'
 import { type MapTree, withEntry } from './text/tree.js'
 import { withMiddles } from './text/uncertain.js'
+import { checkValues, warnOfUnusedValues, withoutUnusedValues, withValuesWrittenOut } from './text/values.js'
 import { variantNamesIn, variantTree } from './variants/choice.js'
 
 export interface LoadOptions {
@@ -78,7 +79,8 @@ export function loadScenario(text: string, file: string, options: LoadOptions = 
   const tables = new Map<string, string>()
   const readTable = cachedReader(readFile, tables)
   const made = asked === null ? null : readTree(asked, readTable, problems)
-  const placeholders = [...sources.values()].reduce((sum, one) => sum + placeholdersIn(one.text), 0)
+  if (tree !== null && !hasErrors(problems)) warnOfUnusedValues(tree, problems)
+  const placeholders = asked === null ? 0 : placeholdersLeftIn(withoutUnusedValues(asked), sources.values())
   if (made !== null && placeholders > 0 && !hasErrors(problems)) problems.push(...loneEntry(made.parsed, made.scenario))
   const helped = asked !== null && hasErrors(problems) ? withLinesToWrite(asked, problems) : problems
   const other = hasErrors(problems) ? otherFormat(source) : null
@@ -95,7 +97,9 @@ export function loadScenario(text: string, file: string, options: LoadOptions = 
   return { ...found, scenario, tree: made.tree, draft: draftOf(made.parsed, asked, readTable), original }
 }
 
-function draftOf(parsed: Root, tree: MapTree, readFile: ReadFile): Draft {
+/** Its values are written out, so an edit changes one use of a `$name` and leaves the others. */
+function draftOf(parsed: Root, written: MapTree, readFile: ReadFile): Draft {
+  const tree = withValuesWrittenOut(written, [])
   return new Draft(parsed, { tree, edits: [] }, edited => {
     const problems: Problem[] = []
     const made = readTree(edited, readFile, problems)
@@ -125,15 +129,30 @@ export function readTree(
   problems: Problem[],
 ): { readonly scenario: Scenario; readonly parsed: Root; readonly tree: MapTree } {
   const reading: Reading = { problems, where: [], readFile, broken: new WeakSet() }
-  const { tree, uncertain } = withMiddles(written, problems)
+  const ofNames: Problem[] = []
+  checkValues(written, ofNames)
+  // The middles come first, so that a named range is listed once.
+  const { tree: withNames, uncertain } = withMiddles(written, problems)
+  const tree = withValuesWrittenOut(withNames, ofNames)
   const parsed = withTimesInTrial(root.read(tree, reading), reading)
   const scenario = resolve(parsed, reading)
   const expect = parsed.expect.filter(line => !isDifference(line))
   if (!hasErrors(problems)) warnOfImplausible({ ...parsed, expect }, scenario, reading)
   const subjects = [...scenario.expectations, ...(scenario.differences ?? [])].map(({ subject }) => subject)
   const whole = withReads(scenario, subjects)
-  return { scenario: uncertain.length === 0 ? whole : { ...whole, uncertain }, parsed, tree }
+  // A name that was not replaced would be reported again as a wrong value.
+  if (ofNames.length > 0) problems.splice(0, problems.length, ...ofNames, ...problems.filter(isApartFrom(ofNames)))
+  const { certainty } = parsed
+  const guessed = uncertain.length > 0 && { uncertain, ...(certainty !== null && { certainty }) }
+  return { scenario: { ...whole, ...guessed }, parsed, tree }
 }
+
+const isApartFrom =
+  (others: readonly Problem[]) =>
+  ({ span }: Problem): boolean =>
+    !others.some(
+      ({ span: other }) => span && other?.file === span.file && span.start < other.end && other.start < span.end,
+    )
 
 /** Variants of a file name the same CSV files, which are read once. */
 function cachedReader(readFile: ReadFile, tables: Map<string, string>): ReadFile {

@@ -79,6 +79,8 @@ export interface Scenario {
   readonly costs?: Costs
   /** Paths of the values that are not known exactly. The scenario has the middle of their ranges. */
   readonly uncertain?: readonly string[]
+  /** The share of the values in those ranges that must agree with a verdict; absent without ranges, or if the middle decides. */
+  readonly certainty?: number
   readonly limits: Limits
   /** Steps that `nines check` plays; absent if there are none. */
   readonly schedule?: Schedule

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { keyUses, metrics, scenarioJsonSchema } from '../../src/scenario/index.js'
+import { keyUses, metrics, languageSchema } from '../../src/scenario/index.js'
 import { ROOT } from '../support/sources.js'
 
 const pages = ['scenario.md', ...readdirSync(`${ROOT}/docs/reference/scenario`).map(name => `scenario/${name}`)].map(
@@ -21,7 +21,7 @@ describe('the scenario reference', () => {
 
   it('has an example of every top-level key', () => {
     const examples = [...text.matchAll(/^```yaml(\n[\s\S]*?)^```$/gm)].map(([, yaml]) => yaml).join('')
-    const keys = Object.keys(scenarioJsonSchema().properties as object)
+    const keys = Object.keys(languageSchema().properties as object)
     expect(keys.filter(key => !examples.includes(`\n${key}:`))).toEqual([])
   })
 

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
 import { healthChecks, policies } from '../../src/algorithms/balancers/index.js'
 import { builtIn } from '../../src/algorithms/protocols/built-in.js'
-import { loadScenario, scenarioJsonSchema } from '../../src/scenario/index.js'
+import { loadScenario, languageSchema } from '../../src/scenario/index.js'
 import { compile, runTrial } from '../../src/simulate/cluster/index.js'
 
-const schema = scenarioJsonSchema()
+const schema = languageSchema()
 
 const visited = new Set<string>()
 

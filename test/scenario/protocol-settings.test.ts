@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { type Problem, plain } from '../../src/base/diagnostics/index.js'
-import { type JsonSchema, loadScenario, scenarioJsonSchema } from '../../src/scenario/index.js'
+import { type JsonSchema, loadScenario, languageSchema } from '../../src/scenario/index.js'
 
 const head = `version: 1
 name: x
@@ -16,7 +16,7 @@ const codes = (protocol: string): string[] =>
 type Schemas = { readonly [key: string]: JsonSchema }
 
 /** The settings of every protocol of the language, as its schema has them. */
-const language = scenarioJsonSchema()
+const language = languageSchema()
 const settings = Object.entries(protocolsIn(language))
   // The presets of stores take values as their products spell them. `stores.test.ts` has those.
   .filter(([protocol]) => !['own', 'kafka', 'mysql', 'cassandra'].includes(protocol))

@@ -6,6 +6,7 @@ import { type Downtimes, runStudy, type StudyOptions } from '../../simulate/stud
 import { withAdvice } from './advice/index.js'
 import { callback, checkOptions, flag, type OptionRule, oneOf, text, wholeFrom } from './check-options.js'
 import { loadFile } from './files/index.js'
+import { atMiddle, withRanges } from './ranges/index.js'
 
 export interface RunFileOptions
   extends Omit<StudyOptions, 'file' | 'workers' | 'onDowntimes' | 'onRows' | 'onTrialRows' | 'store' | 'text'> {
@@ -68,9 +69,11 @@ export async function runFile(path: string, options: RunFileOptions = {}): Promi
     const onDowntimes = (all: Downtimes): void => {
       downtimes = all
     }
-    const result = await runStudy(scenario, { ...rest, stop, workers, file: path, text: original?.text, onDowntimes })
+    const result = await runStudy(atMiddle(scenario), { ...rest, stop, workers, file: path, text: original?.text, onDowntimes })
     signal?.throwIfAborted()
-    return { result: await withAdvice(result, { scenario, draft }), downtimes, problems, sources }
+    const judged = await withRanges(await withAdvice(result, { scenario, draft }), { scenario, original: original! }, stop)
+    signal?.throwIfAborted()
+    return { result: judged, downtimes, problems, sources }
   } finally {
     signal?.removeEventListener('abort', abort)
   }

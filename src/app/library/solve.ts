@@ -27,7 +27,7 @@ export function solve(loaded: Solvable, options: SolveOptions = {}): SolveResult
   checkOptions(options, rules)
   const { cutSets, maxOrder } = options
   if (maxOrder !== undefined && cutSets === undefined) throw new TypeError('option `maxOrder` needs `cutSets`')
-  const { scenario, draft, tree, problems } = loaded as LoadedScenario
+  const { scenario, draft, original, tree, problems } = loaded as LoadedScenario
   if (scenario === null || tree === null) {
     const error = problems.find(({ severity }) => severity === 'error')
     throw new Error(`the scenario has errors${error === undefined ? '' : `: ${plain(error.message)}`}`)
@@ -40,6 +40,7 @@ export function solve(loaded: Solvable, options: SolveOptions = {}): SolveResult
   return solveScenario(scenario, {
     file,
     draft,
+    original,
     cutSets: cutSets === undefined ? null : { most: cutSets, maxOrder: maxOrder ?? null },
     reproduce: shellCommand(['nines', 'solve', operand(file), ...variantOption(scenario), ...flags]),
   })

@@ -33,6 +33,7 @@ import { solvingPages } from './codes-solving.js'
 import { standbyPages } from './codes-standby.js'
 import { storePages } from './codes-stores.js'
 import { syntaxPages } from './codes-syntax.js'
+import { valuePages } from './codes-values.js'
 import { failureWarningPages } from './codes-warnings.js'
 import { withoutEffectPages } from './codes-without-effect.js'
 import { escapeControls } from './escape.js'
@@ -73,6 +74,7 @@ export const pages: readonly CodePage[] = [
   ...dataTargetPages,
   ...storePages,
   ...partialOutagePages,
+  ...valuePages,
   ...variantPages,
   ...schedulePages,
   ...calendarErrorPages,

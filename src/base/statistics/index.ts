@@ -3,6 +3,7 @@
  */
 export { quantileRanks, type Ranks } from './clusters.js'
 export { type Cycle, cyclesOf } from './cycles.js'
+export { byCorrelation, drawnMeans, type NoisyDraw } from './drawn-means.js'
 export { type Amounts, exchangeableGroups } from './exchangeable.js'
 export { diagnoseTail, type TailDiagnosis } from './heavy-tail.js'
 export {

@@ -1,3 +1,5 @@
+import type { RangeShare } from './ranges.js'
+import type { RecordCheck } from './record.js'
 import type { Interval as Estimate, QuantileTable } from '../../base/statistics/index.js'
 import type { Advice, LossAdvice } from '../solve/advice.js'
 import type { Tolerance } from '../tolerance.js'
@@ -82,6 +84,8 @@ export interface RunResult {
   readonly text?: string
   /** The longest outage of the main service, or else of the first that had one. Absent without `text`. */
   readonly worstOutage?: WorstOutage
+  /** The record of `--against`, beside the model. */
+  readonly record?: RecordCheck
   /** Notes that concern the use of the figures. */
   readonly notes: readonly Note[]
   /** Number of events over all trials. */
@@ -380,6 +384,8 @@ export interface ExpectationResult {
   readonly exact?: true
   /** The exact figure by formula in `unit`, if it decides the verdict or the trials contradict it. */
   readonly formula?: number
+  /** Present for a target on availability or downtime in a file with `uncertain` ranges. */
+  readonly ranges?: RangeShare
 }
 
 export interface Note {

@@ -1,4 +1,6 @@
 import { z } from 'zod'
+import { rangeShareSchema } from './ranges-schema.js'
+import { recordSchema } from './record-schema.js'
 import { byPhase } from '../../base/units/index.js'
 import type { SameKeys } from '../schema-keys.js'
 import { adviceSchema, lossAdviceSchema } from '../solve/advice-schema.js'
@@ -75,6 +77,7 @@ const expectation = z.strictObject({
   failedShare: number.optional(),
   exact: z.literal(true).optional(),
   formula: number.optional(),
+  ranges: rangeShareSchema.optional(),
 })
 
 const phases = z.strictObject({ ...byPhase(() => time), crew: time.optional(), spare: time.optional() })
@@ -329,6 +332,7 @@ const runResult = z.strictObject({
   operations: z.array(operationSchema).optional(),
   text: z.string().optional(),
   worstOutage: worstOutage.optional(),
+  record: recordSchema.optional(),
   notes: z.array(
     z.strictObject({
       code: z.string(),

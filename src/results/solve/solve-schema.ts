@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { rangeShareSchema } from '../run/ranges-schema.js'
 import { kindsSchema } from '../run/cause-shares.js'
 import { solvedDurabilitySchema } from '../run/durability-schema.js'
 import { solvedCausesSchema } from '../run/equal-causes.js'
@@ -33,6 +34,7 @@ const expectation = z.strictObject({
   why: z.string(),
   ...beside,
   asWritten: asWrittenSchema.optional(),
+  ranges: rangeShareSchema.optional(),
 })
 
 const worths = { birnbaum: number, fussellVesely: number, raw: rate, rrw: rate.nullable() }

@@ -184,6 +184,7 @@ const ofScenario: Rules<keyof Scenario> = {
   compared: null,
   costs: null,
   uncertain: null,
+  certainty: null,
   limits: null,
   schedule: null,
 }

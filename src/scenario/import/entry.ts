@@ -9,8 +9,10 @@ export interface OutputEntry {
   readonly note?: string
   /** Whether the user must replace the value. */
   readonly guessed?: boolean
-  /** Entries with one anchor share their value. The first defines it, and the others are aliases. */
-  readonly anchor?: string
+  /** Its name under `values`, which all entries of this name share. It must not depend on the order of the files. */
+  readonly name?: string
+  /** With this, the entry gets its name only if another entry has the same group. */
+  readonly group?: string
   /** Whether it is written as a comment. */
   readonly off?: boolean
 }

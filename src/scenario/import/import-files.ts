@@ -19,6 +19,7 @@ import { leftOutText } from './traces/omissions.js'
 import type { TraceReader } from './traces/reader.js'
 import { tracedSystemOf } from './traces/system.js'
 import { type JoinedSystem, join } from './writing/join.js'
+import { namesOf } from './writing/named-values.js'
 import { type Printed, print } from './writing/print.js'
 import { scenarioOf } from './writing/scenario.js'
 import { type TracedDraft, tracedDraftOf } from './writing/traced.js'
@@ -54,13 +55,14 @@ export async function importFiles(
     const warning = validate(printed, sources[0]).find(({ code }) => code === LONE_ENTRY)
     const { services } = joined
     const guessed = services.flatMap(({ dependencies }) => [...dependencies.values()]).filter(one => one.guessed)
+    const nameOf = namesOf(guessed)
     return {
       ...printed,
       services: [
         ...services.map(({ name, product }) => (product === undefined ? name : `${name} (${product.note})`)),
         ...(draft?.services.map(({ key }) => key) ?? []),
       ],
-      guessedDependencies: new Set(guessed.map(one => one.anchor ?? one)).size,
+      guessedDependencies: new Set(guessed.map(one => nameOf(one) ?? one)).size,
       traced: draft && {
         ...{ spans: traces.store.count, routes: draft.routes.map(({ key }) => key) },
         ...{ dependencies: draft.dependencies, decided: draft.decided, questions: draft.questions.length },

@@ -19,6 +19,7 @@ import { withProviderFaults } from './provider-faults.js'
 import { traffic } from './sampled-traffic.js'
 import { schedule } from './schedule.js'
 import { services } from './services.js'
+import { certainty, values } from './values.js'
 import { detectors, workload } from './watchers.js'
 
 /** The keys of a patch are checked when it is applied, because they depend on the rest of the file. */
@@ -115,6 +116,9 @@ export const fields = {
     'months of 30 days, months of a twelfth of 365.25 days, or calendar months',
   ),
   'start-date': maybe(located(date), 'first day, for the gregorian calendar'),
+  values: maybe(values, 'figures with names; `$name` stands for one wherever a whole value does', {
+    misspellings: ['variables', 'vars', 'parameters', 'params', 'constants'],
+  }),
   ...nestedFields,
   network: preset(network, {}, 'latency and loss by link class'),
   crews: preset(crews, {}, 'the people who repair, by name', {
@@ -130,6 +134,10 @@ export const fields = {
   expect: preset(expectations, [], 'the targets (SLOs) to check', {
     misspellings: ['expects', 'expectations', 'objectives', 'slo', 'slos', 'sla', 'target', 'targets'],
   }),
+  certainty: maybe(
+    certainty,
+    'the share of the values in the `uncertain` ranges that must meet a target on availability or downtime for a PASS, or miss it for a FAIL; without this key, the middle of the ranges decides',
+  ),
   costs: maybe(costs, 'prices, for `nines compare` and the advice of `nines solve`', {
     misspellings: ['cost', 'prices'],
   }),

@@ -60,7 +60,10 @@ export function report(
   severity: 'error' | 'warning' = 'error',
 ): void {
   if (full(reading, severity)) return
-  const found = problem(code, severity, message, { ...details, span: spanOf(place) })
+  const { use } = place
+  const ofUse = use === undefined ? [] : [{ span: spanOf(use.place), text: say`${`$${use.name}`} is used here` }]
+  const secondary = [...ofUse, ...(details.secondary ?? [])]
+  const found = problem(code, severity, message, { ...details, secondary, span: spanOf(place) })
   // A value with an anchor is read once for each alias. But one map may lack several keys.
   const same = (p: Problem) =>
     p.code === code &&

@@ -2,6 +2,7 @@ import { makeSource } from '../../base/diagnostics/index.js'
 import type { ScenarioEdit } from '../../results/index.js'
 import { parseTree } from './parse.js'
 import { entryOf, type MapTree, type Path, type Tree, withEntry, withoutKeys } from './tree.js'
+import { withValueOpened } from './values.js'
 
 /** The value at a path; undefined if there is none. */
 export function valueAt(tree: Tree | undefined, path: Path): Tree | undefined {
@@ -15,7 +16,8 @@ export function valueAt(tree: Tree | undefined, path: Path): Tree | undefined {
  *
  * @throws Error if the value is not YAML
  */
-export function withEdit(tree: MapTree, { path, value }: ScenarioEdit): MapTree {
+export function withEdit(written: MapTree, { path, value }: ScenarioEdit): MapTree {
+  const tree = withValueOpened(written, path)
   if (value === null) return valueAt(tree, path) === undefined ? tree : (replaced(tree, path, null) as MapTree)
   // Paths of CSV files in the value are relative to the name of its source.
   const parsed = parseTree(makeSource(tree.place.source.file, `value: ${value}`), [])

@@ -1,7 +1,8 @@
 import { makeSource, type Problem, type SourceText, say, words } from '../../base/diagnostics/index.js'
 import { type ReadFile, report } from '../shape/reading.js'
 import { parseTree } from './parse.js'
-import { entryOf, inLongForm, isNull, type MapEntry, type MapTree, type ScalarTree, type Tree } from './tree.js'
+import { entryOf, inLongForm, isNull, type MapEntry, type MapTree, type Path, type ScalarTree, type Tree } from './tree.js'
+import { VALUES } from './values.js'
 
 interface Extending {
   readonly problems: Problem[]
@@ -63,11 +64,15 @@ function fetch(name: ScalarTree, chain: readonly string[], extending: Extending)
   return tree === null ? null : extend(tree, extending, chain)
 }
 
-/** Merges `over` over `base`. `prepare` may remove entries from a map of `base`, given the keys that `over` has there. */
+/**
+ * Merges `over` over `base`. `prepare` may remove entries from a map of `base`, given the keys that `over` has there.
+ * A named value is replaced as a whole, because a range merged into a distribution would be neither.
+ */
 export function merge(
   base: MapTree,
   over: MapTree,
   prepare: (map: MapTree, keys: readonly string[]) => MapTree = map => map,
+  path: Path = [],
 ): MapTree {
   const upper = new Map(over.entries.map(entry => [entry.key, entry]))
   const entries: MapEntry[] = []
@@ -77,8 +82,8 @@ export function merge(
     const below = inLongForm(entry.key, entry.value)
     const above = top && (below.kind === 'map' ? inLongForm(top.key, top.value) : top.value)
     if (top === undefined) entries.push(entry)
-    else if (above?.kind === 'map' && below.kind === 'map')
-      entries.push({ ...top, value: merge(below, above, prepare) })
+    else if (above?.kind === 'map' && below.kind === 'map' && path[0] !== VALUES)
+      entries.push({ ...top, value: merge(below, above, prepare, [...path, top.key]) })
     else if (!isNull(top.value)) entries.push(top)
   }
   // A null that removes nothing stays, and is reported as a key without a value.

@@ -1,3 +1,7 @@
+import { lineAt, type SourceText } from '../../base/diagnostics/index.js'
+import { parseTree } from './parse.js'
+import type { MapTree, Place, Tree } from './tree.js'
+
 /** The comment with which an import marks a value that its files do not contain. */
 export const PLACEHOLDER_MARK = 'FILL IN'
 
@@ -5,3 +9,43 @@ export const PLACEHOLDER_MARK = 'FILL IN'
 const marked = new RegExp(String.raw`^[^#\n]*#[ \t]*${PLACEHOLDER_MARK}\b`, 'gm')
 
 export const placeholdersIn = (text: string): number => text.match(marked)?.length ?? 0
+
+/** The number of marks in some files, without those whose whole value is absent from the tree that they merge to. */
+export function placeholdersLeftIn(merged: MapTree, sources: Iterable<SourceText>): number {
+  let count = 0
+  for (const source of sources) {
+    const marks = [...source.text.matchAll(marked)]
+    if (marks.length === 0) continue
+    const left = new Set(leavesOf(merged).flatMap(place => (place.source === source ? [place.start] : [])))
+    const byLine = leavesByLine(source)
+    const lines = source.text.split('\n')
+    for (const { index } of marks) {
+      let line = lineAt(source, index)
+      // A long comment stands above its value.
+      while (lines[line]?.trimStart().startsWith('#')) line++
+      if (byLine.get(line)?.some(({ start }) => left.has(start)) ?? true) count++
+    }
+  }
+  return count
+}
+
+const partsOf = (tree: Tree): readonly Tree[] =>
+  tree.kind === 'map' ? tree.entries.map(({ value }) => value) : tree.kind === 'list' ? tree.items : []
+
+const leavesOf = (tree: Tree): Place[] => (partsOf(tree).length === 0 ? [tree.place] : partsOf(tree).flatMap(leavesOf))
+
+/** For each line of a file, the places of the single values under the keys and items that begin in it. */
+function leavesByLine(source: SourceText): ReadonlyMap<number, readonly Place[]> {
+  const byLine = new Map<number, Place[]>()
+  const visit = (tree: Tree): void => {
+    for (const [i, part] of partsOf(tree).entries()) {
+      const { start } = tree.kind === 'map' ? tree.entries[i].keyPlace : part.place
+      const line = lineAt(source, start)
+      byLine.set(line, [...(byLine.get(line) ?? []), ...leavesOf(part)])
+      visit(part)
+    }
+  }
+  const own = parseTree(source, [])
+  if (own !== null) visit(own)
+  return byLine
+}

@@ -57,12 +57,13 @@ function oneOrigin(tree: Tree, expected: string): boolean {
 }
 
 function origin(place: Place): string {
-  const { source, start, byDefault } = place
+  const { source, start, byDefault, use } = place
   if (byDefault) return 'default'
-  return source.text === '' ? source.file : `${source.file}:${lineAt(source, start) + 1}`
+  const line = source.text === '' ? source.file : `${source.file}:${lineAt(source, start) + 1}`
+  return use === undefined ? line : `${line}, $${use.name}`
 }
 
-/** Adds the origin of a value as a comment: `default` or `file:line`. */
+/** Adds the origin of a value as a comment: `default`, `file:line`, or `file:line, $name`. */
 export function withOrigin(line: string, place: Place): string {
   return `${line.padEnd(comments)} # ${origin(place)}`
 }
@@ -73,7 +74,7 @@ function printScalar(text: string, type: 'text' | 'number' | 'boolean' | 'null')
 
 /** Without quotes if YAML reads the same text back, otherwise in double quotes, whose escapes are those of JSON. */
 export function printText(text: string): string {
-  const bare = /^[\p{L}\p{N}](?:[\p{L}\p{N} ._/()<>=%+-]*[\p{L}\p{N}._/()%+-])?$/u.test(text)
+  const bare = /^(?:\$(?=\p{L}[\p{L}\p{N}_.-]*$))?[\p{L}\p{N}](?:[\p{L}\p{N} ._/()<>=%+-]*[\p{L}\p{N}._/()%+-])?$/u.test(text)
   const other = /^(true|false|null|yes|no|[-+]?(\d[\d_]*\.?\d*([eE][-+]?\d+)?|0x[\da-fA-F]+|0o[0-7]+))$/i.test(text)
   return bare && !other ? text : JSON.stringify(text)
 }

@@ -6,6 +6,8 @@ export interface Place {
   readonly start: number
   readonly end: number
   readonly byDefault: boolean
+  /** Present for a part of `values` that stands in for a `$name`: the name, and where the file has it. */
+  readonly use?: { readonly name: string; readonly place: Place }
 }
 
 /** A YAML document without YAML syntax: anchors are resolved, keys are unique, and every part has a place. */

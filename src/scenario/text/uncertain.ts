@@ -2,6 +2,7 @@ import { type Problem, say, words } from '../../base/diagnostics/index.js'
 import { report } from '../shape/reading.js'
 import { along, rangeOf, type ValueRange } from './range.js'
 import { type MapTree, mapTree, type ScalarTree, type Tree, withText } from './tree.js'
+import { VALUES, valuesIn, withoutUnusedValues } from './values.js'
 
 /** The range in `{ uncertain: 40d..90d }`; null for any other value. */
 export function uncertainIn(tree: Tree): ScalarTree | null {
@@ -14,8 +15,10 @@ export function uncertainIn(tree: Tree): ScalarTree | null {
 /** Replaces each uncertain value by the middle of its range, and lists the paths of these values. */
 export function withMiddles(whole: MapTree, problems: Problem[]): { tree: MapTree; uncertain: string[] } {
   const uncertain: string[] = []
+  const used = valuesIn(withoutUnusedValues(whole))
   const tree = mapTree(whole, (part, path) => {
     if (path[0] === 'variants') return part
+    if (path[0] === VALUES && path.length === 2 && !used?.has(path[1])) return part
     const written = path.length === 0 ? null : uncertainIn(part)
     if (written === null) return null
     uncertain.push(path.join('.'))

@@ -50,3 +50,9 @@ export function timeOnly(scenario: Scenario): Scenario {
 }
 
 const forBalancers: ReadonlySet<string> = new Set(['drain', 'maintenance', 'ready', 'weight'])
+
+/** The scenario for questions about time alone: with only these targets, and without requests unless outages depend on them. */
+export function withoutNeedlessRequests(scenario: Scenario, expectations: readonly Expectation[]): Scenario {
+  const { traffic: _, ...asked } = { ...scenario, expectations }
+  return breaches(asked, 'time-only').length > 0 ? { ...scenario, expectations } : timeOnly(asked)
+}

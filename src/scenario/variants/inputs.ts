@@ -4,9 +4,11 @@ import { LAW_NAMES } from '../shape/law.js'
 import { along, quantityOf, rangeOf, roundedPercent, type ValueRange } from '../text/range.js'
 import { type MapEntry, type MapTree, mapTree, type Path, type Tree, withText } from '../text/tree.js'
 import { uncertainIn } from '../text/uncertain.js'
+import { usesIn, VALUES, withoutUnusedValues } from '../text/values.js'
 
 /** A value of a scenario that is not known exactly. */
 export interface UncertainInput {
+  /** Its path, or the name of a value. */
   readonly name: string
   /** Its range, for reports. */
   readonly range: string
@@ -42,23 +44,38 @@ export const SYSTEM = [
 /**
  * Every other duration, rate, law of time, and share or probability of a fault, from `1 / factor` to `factor` times its value, uniform on
  * a logarithmic scale. A law is scaled as a whole, so that it keeps its shape. Of an availability, the up time is scaled.
+ * Where `values` has such figures, they are the only inputs.
  */
 export function scaledInputs(tree: MapTree, factor: number): UncertainInput[] {
-  return inputsWhere(tree, (part, path) => {
-    if (!SYSTEM.includes(path[0]) || path.includes('at') || path.includes('uncertain')) return null
-    // Settings of Prometheus are known exactly.
-    if (path[0] === 'detectors' && ['prometheus', 'min-outage'].includes(path[2])) return null
-    if (path.at(-2) === 'errors' && path.at(-1) === 'share') return scaledShare(part, factor)
-    if (path.at(-2) === 'warning' && path.at(-1) === 'share') return scaledShare(part, factor)
-    if (path.at(-2) === 'standby' && ['fails', 'dormancy'].includes(path.at(-1)!)) return scaledShare(part, factor)
-    if (path[0] === 'faults' && path.length === 3 && ['probability', 'hits'].includes(path[2]))
-      return scaledShare(part, factor)
-    const isLaw = part.kind === 'map' && part.entries.length === 1 && LAW_NAMES.includes(part.entries[0].key)
-    const scale = path.at(-1) === 'availability' ? withUpTime : scaled
-    if (!(part.kind === 'scalar' || isLaw) || scale(part, 1) === null) return null
-    const valueAt = (share: number): Tree => scale(part, exp((2 * share - 1) * log(factor))) ?? part
-    return { range: `1/${factor}..${factor} times`, valueAt }
+  const named = namedInputs(tree, factor)
+  if (named.length > 0) return named
+  return inputsWhere(tree, (part, path) => (SYSTEM.includes(path[0]) ? scaledAt(part, path, factor) : null))
+}
+
+/** The first use of a value in the system tells what it is, such as an availability. */
+function namedInputs(tree: MapTree, factor: number): UncertainInput[] {
+  const uses = usesIn(tree)
+  const isOfSystem = ([section]: Path): boolean => [...SYSTEM, 'kubernetes', 'operations'].includes(section)
+  return inputsWhere(tree, (part, [section, name, ...inner]) => {
+    const use = section === VALUES ? uses.get(name)?.find(isOfSystem) : undefined
+    return use === undefined ? null : scaledAt(part, [...use, ...inner], factor)
   })
+}
+
+function scaledAt(part: Tree, path: Path, factor: number): Found | null {
+  if (path.includes('at') || path.includes('uncertain')) return null
+  // Settings of Prometheus are known exactly.
+  if (path[0] === 'detectors' && ['prometheus', 'min-outage'].includes(path[2])) return null
+  if (path.at(-2) === 'errors' && path.at(-1) === 'share') return scaledShare(part, factor)
+  if (path.at(-2) === 'warning' && path.at(-1) === 'share') return scaledShare(part, factor)
+  if (path.at(-2) === 'standby' && ['fails', 'dormancy'].includes(path.at(-1)!)) return scaledShare(part, factor)
+  if (path[0] === 'faults' && path.length === 3 && ['probability', 'hits'].includes(path[2]))
+    return scaledShare(part, factor)
+  const isLaw = part.kind === 'map' && part.entries.length === 1 && LAW_NAMES.includes(part.entries[0].key)
+  const scale = path.at(-1) === 'availability' ? withUpTime : scaled
+  if (!(part.kind === 'scalar' || isLaw) || scale(part, 1) === null) return null
+  const valueAt = (share: number): Tree => scale(part, exp((2 * share - 1) * log(factor))) ?? part
+  return { range: `1/${factor}..${factor} times`, valueAt }
 }
 
 /** A share, up to 100%. One that is 100% stays so, and so does a number of nodes. */
@@ -100,7 +117,7 @@ type Found = Pick<UncertainInput, 'range'> & { valueAt(share: number): Tree }
 /** Aliases of one YAML anchor are one input. */
 function inputsWhere(tree: MapTree, find: (part: Tree, path: Path) => Found | null): UncertainInput[] {
   const all = new Map<Tree, Found & { readonly keys: string[] }>()
-  mapTree(tree, (part, path) => {
+  mapTree(withoutUnusedValues(tree), (part, path) => {
     if (path[0] === 'variants') return part
     const found = find(part, path)
     if (found === null) return null
@@ -108,7 +125,7 @@ function inputsWhere(tree: MapTree, find: (part: Tree, path: Path) => Found | nu
     return part
   })
   return [...all].map(([{ place }, { keys, range, valueAt }]) => ({
-    name: keys.length === 1 ? keys[0] : `${keys[0]} and ${keys.length - 1} more`,
+    name: keys[0].replace(/^values\./, '') + (keys.length === 1 ? '' : ` and ${keys.length - 1} more`),
     range,
     at: share => keys.map(key => ({ key, keyPlace: place, value: valueAt(share) })),
   }))

@@ -14,6 +14,7 @@ import {
   type Tree,
   withoutKeys,
 } from '../text/tree.js'
+import { VALUES, withValueOpened } from '../text/values.js'
 
 /** Keys that all variants of a comparison share. */
 const SHARED = ['version', 'extends', 'seed', 'trials', 'precision', 'variants']
@@ -32,6 +33,7 @@ const NAMED: ReadonlyMap<string, string> = new Map(
     faults: 'fault',
     failures: 'failure',
     operations: 'operation',
+    values: 'value',
   }),
 )
 
@@ -54,7 +56,9 @@ export function patched(tree: MapTree, changes: readonly MapEntry[], problems: P
     }
     if (Object.hasOwn(fields, change.key)) return merge(whole, { ...tree, entries: [change] }, withoutRivals)
     const steps = fromTop(whole, change, reading)
-    return steps === null ? whole : (replaced(whole, steps, change.value, '', reading) as MapTree)
+    if (steps === null) return whole
+    const path = steps.map(({ key }) => key)
+    return replaced(withValueOpened(whole, path), steps, change.value, '', reading) as MapTree
   }, tree)
 }
 
@@ -121,7 +125,7 @@ function replaced(tree: Tree, steps: readonly Step[], value: Tree, parent: strin
   const { key, rest } = firstKey(steps, isKafka ? [steps.map(({ key }) => key).join('.')] : keys)
   const old = entryOf(map, key)
   const noun = NAMED.get(parent)
-  if (old === undefined && noun !== undefined && (rest.length > 0 || value.kind !== 'map')) {
+  if (old === undefined && noun !== undefined && (rest.length > 0 || value.kind !== 'map' || parent === VALUES)) {
     reportUnknownName(reading, noun, { value: key, place }, keys)
     return tree
   }

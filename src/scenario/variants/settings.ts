@@ -1,6 +1,7 @@
 import { root } from '../language/root.js'
 import type { Original } from '../load.js'
 import { type MapTree, mapTree } from '../text/tree.js'
+import { VALUES } from '../text/values.js'
 import { SYSTEM } from './inputs.js'
 
 export interface PathSetting {
@@ -18,7 +19,7 @@ export function settingsOf({ tree }: Original, read: MapTree): PathSetting[] {
       if (isNumber && wanted(path) && !found.has(path.join('.'))) found.set(path.join('.'), part.text)
       return null
     })
-  collect(tree, ([section]) => SYSTEM.includes(section) || section === 'kubernetes')
+  collect(tree, ([section]) => [VALUES, ...SYSTEM, 'kubernetes'].includes(section))
   collect(
     root.complete(read) as MapTree,
     ([section, , key]) => section === 'services' && (key === 'protocol' || key === 'standby'),

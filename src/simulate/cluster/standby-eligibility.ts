@@ -17,7 +17,7 @@ import type { Plan } from './world/plan.js'
 const ofScenario: Keys<Scenario> = [
   'version', 'name', 'description', 'seed', 'horizon', 'warmup', 'earlierWarmup', 'trials', 'precision', 'fidelity',
   'defaultTrials', 'placeholders', 'question', 'variant', 'variants', 'start', 'calendar', 'startDate', 'domains',
-  'nodes', 'network', 'services', 'faults', 'expectations', 'compared', 'differences', 'costs', 'uncertain', 'limits',
+  'nodes', 'network', 'services', 'faults', 'expectations', 'compared', 'differences', 'costs', 'uncertain', 'certainty', 'limits',
   'warmupWithoutLockDelay', 'detectors', 'crews', 'spares', 'operations', 'restarts', 'kubernetes',
 ]
 // biome-ignore format: as above

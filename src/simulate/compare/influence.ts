@@ -3,7 +3,7 @@ import { SeedTree } from '../../base/random/index.js'
 import { sobolIndices, type TrialObservation } from '../../base/statistics/decisions/index.js'
 import { INFINITE_LATENCY, type InfluenceResult, isAbout, type Note, traitsOf, version } from '../../results/index.js'
 import type { Measure, Scenario } from '../../scenario/index.js'
-import { readVariant, scaledInputs, type UncertainInput, uncertainInputs } from '../../scenario/variants/index.js'
+import { isNeededFor, readVariant, scaledInputs, type UncertainInput, uncertainInputs } from '../../scenario/variants/index.js'
 import { formulaFor, Model, outagePrices } from '../../solve/model/index.js'
 import type { Plan } from '../cluster/index.js'
 import { BatchRunner, eventsOfPiece, isRare, largestOf, turn, unseenFaultsOf } from '../study/index.js'
@@ -17,6 +17,7 @@ import { CannotCompare, type ComparisonInput, type Execution } from './request.j
 import { swingsOf } from './swings.js'
 
 const MOST_INPUTS = 50
+const MOST_NAMED = 3
 const FACTOR = 2
 const POINTS = { solved: 300, simulated: 100 }
 const FEWEST_POINTS = 20
@@ -55,16 +56,29 @@ export async function whatMatters(
   execution: Execution,
 ): Promise<InfluenceResult | null> {
   const [{ scenario, original }] = input.files
-  const inputs = inputsOf(input, factor)
-  const ends = inputs.flatMap(({ name, at }) =>
+  const all = inputsOf(input, factor)
+  const ends = all.flatMap(({ name, at }) =>
     [0, 1].flatMap(share => readVariant(original, { name, changes: at(share) }, [])?.scenario ?? []),
   )
   const { by, otherwise, notes } = decidingMeasure(input, [scenario, ...ends], 'nothing-else')
+  const needed = all.filter(one => otherwise !== null || isNeededFor(by, original, one))
+  // If none is needed, the report shows that by indices of zero.
+  const inputs = needed.length > 0 ? needed : all
+  requireFew(inputs)
   // Failed requests come first. Where none fails, the latency is left.
   const failed = otherwise && (await influenceOn(otherwise, input, inputs, factor, execution))
   const found =
     otherwise !== null && failed?.mean !== 0 ? failed : await influenceOn(by, input, inputs, factor, execution)
-  return found && { ...found, notes: [...found.notes, ...notes] }
+  const leftOut = all.filter(one => !inputs.includes(one))
+  return found && { ...found, notes: [...found.notes, ...notes, ...notesOnLeftOut(leftOut, by)] }
+}
+
+function notesOnLeftOut(inputs: readonly UncertainInput[], by: Measure): Note[] {
+  if (inputs.length === 0) return []
+  const names = inputs.slice(0, MOST_NAMED).map(({ name }) => name)
+  const others = inputs.length > MOST_NAMED ? ` and ${inputs.length - MOST_NAMED} more inputs` : ''
+  const message = `${textOf(by)} does not depend on ${names.join(', ')}${others}, so the analysis leaves that out`
+  return [{ code: 'R562', severity: 'note', message }]
 }
 
 async function influenceOn(
@@ -138,10 +152,13 @@ function inputsOf(input: ComparisonInput, factor: number | undefined): Uncertain
   })
   const written = uncertainInputs(tree)
   const scaled = factor !== undefined || typed.length + written.length === 0 ? scaledInputs(tree, factor ?? FACTOR) : []
-  const isTyped = ({ name }: UncertainInput): boolean => typed.some(input => `.${name}.`.includes(`.${input.name}.`))
-  const inputs = [...[...scaled, ...written].filter(input => !isTyped(input)), ...typed]
-  if (inputs.length > 0 && inputs.length <= MOST_INPUTS) return inputs
-  const help = 'mark the inputs in the file, as in `mtbf: { uncertain: 40d..90d }`'
+  const isTyped = ({ name }: UncertainInput): boolean => typed.some(input => `.values.${name}.`.includes(`.${input.name}.`))
+  return [...[...scaled, ...written].filter(input => !isTyped(input)), ...typed]
+}
+
+function requireFew(inputs: readonly UncertainInput[]): void {
+  if (inputs.length > 0 && inputs.length <= MOST_INPUTS) return
+  const help = 'name the inputs under `values`, or mark them as in `mtbf: { uncertain: 40d..90d }`'
   throw new CannotCompare(`--what-matters supports 1 to ${MOST_INPUTS} inputs, and here are ${inputs.length}`, help)
 }
 

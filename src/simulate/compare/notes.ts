@@ -51,8 +51,15 @@ export function notesOf(
     ...onBaseline(design),
     ...design.notes,
     ...notesOnComparing({ uncertain }),
+    ...(design.runs.some(({ scenario }) => scenario.certainty !== undefined) ? [WITHOUT_SHARES] : []),
     ...notesOnProtocols(...design.runs.map(({ scenario }) => scenario)),
   ]
+}
+
+const WITHOUT_SHARES: Note = {
+  code: 'R561',
+  severity: 'warning',
+  message: 'with `certainty`, a comparison decides no target on availability or downtime; `nines run --variant` does',
 }
 
 const CODES: Partial<Record<VariantDoubt['kind'], string>> = { 'unfinished-requests': 'R438', 'retry-storm': 'R448' }

@@ -8,6 +8,9 @@ import {
   type Verdict,
   version,
   worst,
+  confirm,
+  getsShare,
+  withShare,
 } from '../../results/index.js'
 import type { Measure } from '../../scenario/index.js'
 import { differingKeys } from '../../scenario/variants/index.js'
@@ -48,6 +51,11 @@ export function resultOf(
   ending: ComparisonEnd,
   timelines: boolean,
 ): CompareResult {
+  // A comparison knows no share of the ranges, so with `certainty` it cannot decide a --target.
+  const certainty =
+    design.question === 'target' && getsShare(design.by)
+      ? design.runs.find(({ scenario }) => scenario.certainty !== undefined)?.scenario.certainty
+      : undefined
   const { runs, by, question, seed, availability } = design
   const selection = selectionStateOf(design)
   const known = new Map<string, Estimates>()
@@ -85,14 +93,14 @@ export function resultOf(
         finding: question === 'ranking' && test.unseen !== null ? 'unknown' : test.finding,
         pairing: test.difference.pairing,
       },
-      meets: selection.meets[v] ?? null,
-      ...(targets[v].length > 0 && { targets: targets[v] }),
+      meets: selection.meets[v] ? confirm(selection.meets[v], { certainty }) : null,
+      ...(targets[v].length > 0 && { targets: targets[v].map(one => withShare(one, runs[v].scenario.certainty)) }),
       ...(requests[v] && { requests: requests[v] }),
       cost: costs[v],
       ...figuresOf(design, runs[v], studies[v], measure => of(measure)[v], traced),
     }
   })
-  const answered = blind.length > 0 || undecided ? 'unknown' : verdictOnAnswer(design, selection)
+  const answered = blind.length > 0 || undecided ? 'unknown' : confirm(verdictOnAnswer(design, selection), { certainty })
   const breakEven = design.rules.matters === null ? breakEvenOf(design) : null
   const blindNames = blind.map(({ name }) => name)
   const placeholders = Math.max(...design.input.files.map(({ scenario }) => scenario.placeholders ?? 0))

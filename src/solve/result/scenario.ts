@@ -5,6 +5,7 @@ import {
   type GroupImportance,
   kindsOf,
   limitsLosses,
+  notesOnCertainty,
   type SolvedCause,
   type SolvedFailover,
   type SolvedService,
@@ -25,6 +26,7 @@ import {
   servicesUsed,
   unplannedTargets,
 } from '../../scenario/index.js'
+import type { Original } from '../../scenario/variants/index.js'
 import { adviceByFormula, adviceOnLosses, improvements, withDurabilityAdvice } from '../advice/index.js'
 import {
   assumptionsOf,
@@ -55,6 +57,7 @@ import {
   wideBoundsOf,
 } from '../model/index.js'
 import { type Effort, effortsOf } from './efforts.js'
+import { withSolvedShares } from './ranges.js'
 import { solvedUnplanned } from './unplanned.js'
 
 export interface SolveScenarioOptions {
@@ -62,6 +65,8 @@ export interface SolveScenarioOptions {
   readonly file: string
   /** The scenario's file. Without it, additional nodes and domains are not considered. */
   readonly draft?: Draft | null
+  /** The file as it was written. Without it, targets get no share of its ranges. */
+  readonly original?: Original
   /** Null for no cut sets. */
   readonly cutSets: CutSetsAsked | null
   readonly reproduce: string
@@ -84,7 +89,7 @@ class NoFormulaError extends Error {
  */
 export function solveScenario(
   scenario: Scenario,
-  { file, draft = null, cutSets, reproduce, searches = true, details = true }: SolveScenarioOptions,
+  { file, draft = null, original, cutSets, reproduce, searches = true, details = true }: SolveScenarioOptions,
 ): SolveResult {
   const refusal = (why: string): Error => new NoFormulaError(`${file} has no formula, because ${why}`)
   const [breach] = breaches(scenario, 'fault-tree')
@@ -100,7 +105,7 @@ export function solveScenario(
     solved[s] =
       unplanned === null ? whole : { ...whole, unplanned: solvedUnplanned(unplanned, s, whole, draft, effort) }
   }
-  const expectations = judged(model, solved, unplanned)
+  const expectations = withSolvedShares(judged(model, solved, unplanned), scenario, original)
   const losing = expectations.filter(one => searches && one.verdict === 'fail' && limitsLosses(one))
   const services = solved.map((service, s) => {
     const lossAdvice = losing.some(({ subject }) => subject === service.id)
@@ -132,6 +137,7 @@ export function solveScenario(
       ...notesOnGroups(model),
       ...notesOnProviders(scenario),
       ...notesOnProtocols(scenario),
+      ...notesOnCertainty(scenario),
     ],
     reproduce,
   }

@@ -1,6 +1,6 @@
-import { scenarioJsonSchema } from '../../../src/scenario/index.js'
+import { languageSchema } from '../../../src/scenario/index.js'
 
-export const SCHEMA = scenarioJsonSchema()
+export const SCHEMA = languageSchema()
 
 export const isMap = value => typeof value === 'object' && value !== null && !Array.isArray(value)
 

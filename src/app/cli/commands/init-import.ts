@@ -1,6 +1,7 @@
 import { basename, dirname, isAbsolute, join, normalize } from 'node:path'
 import {
   decodeText,
+  escapeControls,
   makeSource,
   type Problem,
   reasonOf,
@@ -79,8 +80,20 @@ export async function imported(
     ...omitted.map(one => `- ${one}`),
     `${marked} are marked FILL IN; replace them before you rely on a result`,
   ]
-  const summary = `${lines.flatMap(line => wrap(line, 80, 2)).join('\n')}\n`
+  const summary = `${[...lines.flatMap(line => wrap(line, 80, 2)), ...linesOfOwnFile(text, path)].join('\n')}\n`
   return { scenario: { path, text }, beside: [], modules: [], summary }
+}
+
+/** The start of the file that keeps the team's figures, with the draft's first MTBF as an example. */
+function linesOfOwnFile(draft: string, path: string): string[] {
+  const example = /^ {2}([\w-]+-mtbf: \w+) /m.exec(draft)?.[1]
+  if (path === '-' || example === undefined) return []
+  const name = basename(path)
+  return [
+    'to keep your figures when you import again, put them in a file beside the draft:',
+    `  extends: ${/^\w[\w.-]*$/.test(name) ? name : escapeControls(JSON.stringify(name))}`,
+    `  values: { ${example} }`,
+  ]
 }
 
 function linesOfTraces({ spans, usedSpans, routes, dependencies, decided, questions }: TracesUsed): string[] {

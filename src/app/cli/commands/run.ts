@@ -4,6 +4,8 @@ import { designName, limitedTo, renderForecast, renderStudies } from '../../../r
 import type { Scenario } from '../../../scenario/index.js'
 import type { TrialStore } from '../../../simulate/study/index.js'
 import { withAdvice } from '../../library/advice/index.js'
+import { atMiddle, withRanges } from '../../library/ranges/index.js'
+import type { RecordJudge } from '../against.js'
 import type { ColorChoice } from '../appearance.js'
 import type { Environment } from '../environment.js'
 import { workersOf } from '../executing.js'
@@ -34,6 +36,7 @@ export interface RunOptions {
   readonly shard?: Part['shard']
   readonly resume?: string
   readonly service?: string
+  readonly against?: string
   readonly format: OutputFormat
   readonly light?: boolean
   readonly output?: string
@@ -62,6 +65,9 @@ export async function run(files: readonly string[], options: RunOptions, environ
   if (options.shard !== undefined && (files.length > 1 || options.dryRun || options.trace !== undefined)) {
     throw usageError(environment, '--shard takes a single scenario, without --dry-run and --trace')
   }
+  if (options.against !== undefined && (files.length > 1 || options.dryRun || options.shard !== undefined)) {
+    throw usageError(environment, '--against takes a single scenario, without --dry-run and --shard')
+  }
   return runLoaded(await loadAll(environment, files, options.color, options.variant), options, environment)
 }
 
@@ -76,6 +82,7 @@ export async function runLoaded(
   if (service !== undefined) for (const loaded of scenarios) requireService(loaded, service, environment)
   if (options.timeOnly) for (const loaded of scenarios) refuseRequests(loaded, environment)
   if (options.traffic === 'sampled') for (const loaded of scenarios) refuseUnsampled(loaded, environment)
+  const judgeByRecord = await recordOf(scenarios[0], options, environment)
   const store = parts ?? (await journalOf(scenarios, options, environment))
   await checkOutput(environment, options.output ?? null)
   if (options.shard !== undefined) return runShard(scenarios[0], { shard: options.shard, store }, options, environment)
@@ -84,7 +91,7 @@ export async function runLoaded(
     return refused.length > 0 ? EXIT.usage : EXIT.ok
   }
   if (options.trace !== undefined) await trace(scenarios[0], options.trace, options, environment)
-  const { results, rows, interrupted, full } = await studies(scenarios, options, environment, store)
+  const { results, rows, interrupted, full } = await studies(scenarios, options, environment, store, judgeByRecord)
   const text = await renderResults(
     environment,
     {
@@ -126,6 +133,12 @@ function requireService({ file, scenario }: RunnableFile, service: string, envir
   )
 }
 
+async function recordOf(loaded: RunnableFile, options: RunOptions, environment: Environment): Promise<RecordJudge | undefined> {
+  if (options.against === undefined) return undefined
+  const { recordJudgeOf } = await import('../against.js')
+  return recordJudgeOf(options.against, loaded, options, environment)
+}
+
 async function journalOf(
   files: readonly RunnableFile[],
   { resume, seed, dryRun }: RunOptions,
@@ -165,6 +178,7 @@ async function studies(
   options: RunOptions,
   environment: Environment,
   store?: TrialStore,
+  judgeByRecord?: RecordJudge,
 ) {
   const { runStudy } = await environment.experiments()
   const results: RunResult[] = []
@@ -191,7 +205,7 @@ async function studies(
         ...(options.format === 'csv' && { onTrialRows }),
       }
       try {
-        const result = await runStudy(scenario, {
+        const result = await runStudy(atMiddle(scenario), {
           ...study(options, environment, file),
           ...wanted,
           store,
@@ -205,7 +219,9 @@ async function studies(
           onTurn,
           stop,
         })
-        results.push(await withAdvice(result, { scenario, draft }))
+        const advised = await withAdvice(result, { scenario, draft })
+        const judged = await withRanges(advised, { scenario, original }, stop)
+        results.push((await judgeByRecord?.(judged, stop)) ?? judged)
       } finally {
         progress.clear()
       }

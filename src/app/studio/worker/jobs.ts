@@ -21,6 +21,7 @@ import {
 import { runStudy, trafficOfRun, variationIn, worstTimelines } from '../../../simulate/study/index.js'
 import { solveScenario } from '../../../solve/result/index.js'
 import { withAdvice } from '../../library/advice/index.js'
+import { atMiddle, withRanges } from '../../library/ranges/index.js'
 import { systemOf, variantSystemsOf } from '../../library/system/index.js'
 import { calculate } from './calculation.js'
 import { type Headline, headlinesOf } from './headlines.js'
@@ -40,7 +41,7 @@ function study(carried: EmbeddedScenario, progress: Progress, withText: boolean)
     trials: carried.study.trials,
     precision: 0,
   }
-  return runStudy(scenario, {
+  return runStudy(atMiddle(scenario), {
     ...{ ...fixed, file, workers: 1, text: withText ? original.text : undefined },
     onProgress: made =>
       progress(() => {
@@ -94,7 +95,8 @@ export const jobs = {
     return (await study(carried, progress, false)).fingerprint
   },
   async run(carried: EmbeddedScenario, progress: Progress): Promise<Outcome> {
-    const result = runResultSchema.parse(await withAdvice(await study(carried, progress, true), read(carried)))
+    const advised = await withAdvice(await study(carried, progress, true), read(carried))
+    const result = runResultSchema.parse(await withRanges(advised, read(carried)))
     const timelines = worstTimelines(read(carried).scenario, result)
     const traffic = trafficOfRun(read(carried).scenario, result)
     const system = systemOf(read(carried).scenario)
@@ -104,7 +106,7 @@ export const jobs = {
     const { scenario, draft, file, original } = read(carried)
     const reproduce = shellCommand(['nines', 'solve', operand(file), ...variantOption(scenario)])
     const result = solveResultSchema.parse({
-      ...solveScenario(scenario, { file, draft, cutSets: null, reproduce }),
+      ...solveScenario(scenario, { file, draft, original, cutSets: null, reproduce }),
       text: original.text,
     })
     return outcomeOf({ result, system: systemOf(scenario) })

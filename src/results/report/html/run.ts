@@ -12,6 +12,8 @@ import { measuredShares, serviceTable, systemFigure } from '../system/index.js'
 import { adviceFigure, hasMoreChanges, lossAdviceFigure } from './advice.js'
 import { durabilitySection } from './durability.js'
 import type { PageExtras } from './embedded.js'
+import { rangeNotes } from './ranges.js'
+import { recordFigures } from './run-record.js'
 import { answerOfRun, riskNotes } from './run-answer.js'
 import { causeTable, phaseFigures, riskTable } from './run-causes.js'
 import { certaintyFigures } from './run-certainty.js'
@@ -80,7 +82,7 @@ export function runSections(result: RunResult, entry: PageExtras = {}): Content 
     { ...report, headline, method, notes: urgent },
     {
       answer: answerOfRun(subjects),
-      figures: riskNotes(subjects),
+      figures: [riskNotes(subjects), rangeNotes(result.expectations), recordFigures(result.record)],
       system: system !== undefined && systemFigure(system, services[0] && measuredShares(services[0])),
       overview,
       links: watching.links,

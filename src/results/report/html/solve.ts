@@ -24,6 +24,7 @@ import { changeRemarks, solveReport } from '../solve/report.js'
 import { serviceTable, solvedShares, systemFigure } from '../system/index.js'
 import { adviceFigure, changesFigure, hasMoreChanges, lossAdviceFigure } from './advice.js'
 import { durabilitySection } from './durability.js'
+import { rangeNotes } from './ranges.js'
 import { riskFigure } from './risks.js'
 import { causesTitle } from './run-causes.js'
 import { assumptionsFigure } from './run-certainty.js'
@@ -65,6 +66,7 @@ export function solveSections(stored: SolveResult, system?: SystemView): Content
     { ...report, notes: urgent },
     {
       answer: [verdict, first === undefined ? 'The scenario has no service' : sentenceOf(first, result), '.'],
+      figures: rangeNotes(result.expectations),
       system: system !== undefined && systemFigure(system, first && solvedShares(first)),
       overview: [
         isAboutLoss ? durability : section('What takes it down', causeTable(down.slice(0, 1), period, system)),

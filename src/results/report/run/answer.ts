@@ -21,6 +21,7 @@ import {
 import { formulaLines, observed, shortfall } from '../format/expectation.js'
 import { firstOutageLines } from '../format/first-outage.js'
 import { availabilityInterval, availabilityValue, counted, duration, durationInterval } from '../format/numbers.js'
+import { rangesLines } from '../format/ranges.js'
 import {
   byUrgency,
   FOR_CHECK,
@@ -38,6 +39,7 @@ import { availabilityText, downtimeIn, periodOf } from './facts.js'
 import { dataRisks, failoverDataOf } from './failover-facts.js'
 import { pagerAnswer, pagersOf } from './paging.js'
 import { operationFacts, reactionFacts } from './reaction-facts.js'
+import { recordFacts } from './record-facts.js'
 import { explainRestores, isMostlyOfFailovers } from './restore-facts.js'
 import { slaLines } from './sla-facts.js'
 
@@ -60,7 +62,8 @@ export function answerOf(result: RunResult, format: ReportFormat, details: boole
   const rows = explained(entries, { result, format, details }).map((row, i) => {
     const { target } = entries[i]
     const isChecked = details || i === 0 || target?.verdict !== 'pass'
-    const lines = target === undefined ? [] : [...(isChecked ? formulaLines(target) : []), ...firstOutageLines(target)]
+    const own = target === undefined ? [] : [...(isChecked ? formulaLines(target) : []), ...firstOutageLines(target)]
+    const lines = [...rangesLines(target, format), ...own]
     return lines.length === 0 ? row : { ...row, lines: [...lines, ...(row.lines ?? [])] }
   })
   const shown = new Set(entries.flatMap(({ subject }) => subject ?? []))
@@ -78,6 +81,7 @@ export function answerOf(result: RunResult, format: ReportFormat, details: boole
         valueTitle: 'observed',
         rows: format === 'text' && !details ? withFewPasses(rows) : rows,
       },
+      format !== 'html' && factsBlock(recordFacts(result.record)),
       format !== 'html' &&
         factsBlock(pagersOf(result).flatMap((pager, _, all) => pagerAnswer(pager, !details && all.length < 3))),
       factsBlock([...operationFacts(result), ...reactionFacts(result)]),
@@ -237,6 +241,8 @@ const OF_OPEN_TARGETS = ['R415', 'R504']
 
 function isUrgent({ code, severity, services }: Note, shown: ReadonlySet<Subject>, result: RunResult): boolean {
   const { expectations } = result
+  // The lines of the record say the same.
+  if (code === 'R563') return false
   if (expectations.length > 0 && DOUBTS.includes(code)) return false
   if (expectations.length > 0 && OF_OPEN_TARGETS.includes(code) && expectations.every(one => one.verdict !== 'unknown'))
     return false

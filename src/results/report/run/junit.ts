@@ -3,6 +3,7 @@ import { withPlaceholders } from '../document/headline.js'
 import { OUTCOMES, type RefusedFile, type TestCase, toJunit } from '../document/junit.js'
 import { observed, shortfall } from '../format/expectation.js'
 import { designName } from '../format/heading.js'
+import { rangesText } from '../format/ranges.js'
 import { withExactFigures } from './exact-figures.js'
 
 /** A suite for each study, and a test case for each expectation. */
@@ -17,7 +18,7 @@ export function renderJunit(results: readonly RunResult[], refused: readonly Ref
         name: claimName(seen, scenario.file, e.name === '' ? e.text : e.name),
         outcome: OUTCOMES[e.verdict],
         type: e.verdict === 'fail' ? 'expectation' : 'inconclusive',
-        message: `${e.text}: observed ${observed(e)}; ${shortfall(e)}`,
+        message: `${e.text}: observed ${observed(e)}; ${[shortfall(e), rangesText(e)].filter(Boolean).join('; ')}`,
       }),
     ),
     output: `seed: ${scenario.seed}\nfingerprint: ${fingerprint}\nreproduce: ${reproduce}`,

@@ -15,6 +15,9 @@ import { toText } from '../document/to-text.js'
 import { decisive, observed, verdictOf } from '../format/expectation.js'
 import { designName } from '../format/heading.js'
 import { availabilityInterval, counted } from '../format/numbers.js'
+import { lowestShareText, rangesText } from '../format/ranges.js'
+import { capitalized } from '../document/blocks.js'
+import { findingOf } from './record-facts.js'
 import { figureOf, mainSubjects, riskLines, risksText, subjectOf } from './answer.js'
 import { totalLine } from './brief.js'
 import { causeRanking, requestCauseRanking } from './cause-rankings.js'
@@ -77,6 +80,8 @@ export function renderVerdict(stored: RunResult, options: TextOptions = {}): str
     `${text} ${value}`,
     target?.verdict === 'fail' && subject && mainCause(subject, target),
     risks && `with ${risks}`,
+    lowestShareText(result.expectations, target),
+    result.record && findingOf(result.record),
     placeholderText(result.scenario),
   ]
   return verdictLine(verdictOf(result), `${designName(result.scenario)}  ${parts.filter(Boolean).join('; ')}`, options)
@@ -99,7 +104,7 @@ function renderSummary(result: RunResult): string {
   const { scenario, trials, expectations, services, notes } = result
   const warnings = notes.filter(({ severity }) => severity === 'warning').map(({ code }) => code)
   const study = `${counted(trials.done, 'trial')} × ${formatDuration(scenario.horizon)}${trials.incomplete ? ', interrupted' : ''}`
-  const risks = riskLines(result)
+  const risks = [...riskLines(result), ...(result.record ? [capitalized(findingOf(result.record))] : [])]
     .map(line => `${line}. `)
     .join('')
   const remark = `${risks}Seed ${scenario.seed}, ${study}.${warnings.length === 0 ? '' : ` Warnings: ${[...new Set(warnings)].join(', ')}.`}`
@@ -108,7 +113,7 @@ function renderSummary(result: RunResult): string {
       ? { titles: ['service', 'availability'], rows: services.map(s => [s.id, availabilityInterval(s.unavailability)]) }
       : {
           titles: ['verdict', 'target', 'observed'],
-          rows: decisive(expectations).map(e => [e.verdict, e.text, observed(e)]),
+          rows: decisive(expectations).map(e => [e.verdict, e.text, [observed(e), rangesText(e)].filter(Boolean).join('; ')]),
         }
   return toShortMarkdown(
     { verdict: verdictOf(result), name: designName(scenario), placeholders: scenario.placeholders },

@@ -13,6 +13,7 @@ import { type Blocks, type Brief, type ExpectationRow, factsBlock, type ReportFo
 import { COLUMNS } from '../document/page.js'
 import { factor } from '../format/expectation.js'
 import { counted, duration, percent } from '../format/numbers.js'
+import { rangesLines } from '../format/ranges.js'
 import { shardsText } from '../format/shards.js'
 import { adviceBlock, inMetricOf } from '../run/advice.js'
 import {
@@ -105,7 +106,7 @@ export function answerOf(
   const entries = [
     ...(hasLosses ? [] : figures),
     ...targets.map(target => ({
-      row: targetRow(target),
+      row: targetRow(target, format),
       isOfLosses: limitsLosses(target),
       durability:
         isAbout(target.metric, 'durability') && result.services.find(({ id }) => id === target.subject)?.durability,
@@ -202,13 +203,13 @@ export function figureRow(service: SolvedService): ExpectationRow {
   return { verdict: 'none', text: `availability(${service.id})`, name: '', value: shortAvailability(service), why: '' }
 }
 
-const targetRow = (target: SolvedExpectation): ExpectationRow => ({
+const targetRow = (target: SolvedExpectation, format: ReportFormat): ExpectationRow => ({
   ...target,
   value:
     solvedText(target) +
     (target.low !== null && target.low === target.high && target.verdict !== 'unknown' ? ' (exact)' : ''),
   why: solvedShortfall(target),
-  lines: solvedFirstOutageLines(target),
+  lines: [...rangesLines(target, format), ...solvedFirstOutageLines(target)],
 })
 
 function explanationOf(

@@ -10,6 +10,7 @@ import { ASSUMED, verdictOf } from '../format/expectation.js'
 import { designName, referralOf } from '../format/heading.js'
 import { priceOfChange } from '../format/money.js'
 import { duration, percent } from '../format/numbers.js'
+import { lowestShareText } from '../format/ranges.js'
 import { kindText } from '../format/service-kind.js'
 import { CUT_SHORT, effectText } from '../run/advice.js'
 import { totalLine } from '../run/brief.js'
@@ -78,6 +79,7 @@ export function renderSolveVerdict(stored: SolveResult, options: TextOptions = {
   const parts = [
     row && `${row.text} ${row.value}`,
     cause && `${percent(cause.downtime, 1)} caused by: ${cause.label}`,
+    lowestShareText(result.expectations, target),
     open > 0 && `${open} of ${result.expectations.length} not solved`,
     placeholderText(result.scenario),
   ]

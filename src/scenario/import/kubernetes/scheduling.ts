@@ -160,5 +160,5 @@ export function volumeOf(claims: readonly YamlField[]): PodRules {
   const volume = guess('volume', kind, `or ${VOLUMES.filter(other => other !== kind).join(', or ')}`, place)
   const zones = kind === 'zonal' ? USUAL_ZONES : 0
   // A pod whose node is lost needs another one in its zone.
-  return { settings: [{ ...volume, anchor: `${kind}-disk` }], machines: 2 * zones, zones }
+  return { settings: [{ ...volume, name: `${kind}-volumes`, group: `${kind} volumes` }], machines: 2 * zones, zones }
 }

@@ -47,7 +47,8 @@ export function shareDependencies(pool: JoinedService, homes: Homes): void {
   for (const home of new Set(unitsOf(pool).flatMap(unit => homes.get(unit) ?? []))) {
     for (const [needed, written] of home.dependencies) {
       if (pool.dependencies.has(needed) || reachedFrom(needed).has(pool)) continue
-      const shared = written.guessed ? { anchor: `${home.name}-${needed.name}`, ...written } : written
+      const name = `${home.name}-needs-${needed.name}`
+      const shared = written.guessed ? { name, group: name, ...written } : written
       for (const { dependencies } of [home, pool]) dependencies.set(needed, shared)
     }
   }
@@ -91,7 +92,7 @@ export function addDependency(
 ): void {
   const earlier = from.dependencies.get(to)
   // An address says more than an order of starts.
-  if (from === to || (earlier !== undefined && (declared || earlier.anchor === undefined))) return
+  if (from === to || (earlier !== undefined && (declared || earlier.group === undefined))) return
   if (reachedFrom(to).has(from))
     return system.omit(place, `the dependency of \`${from.name}\` on \`${to.name}\` would close a circle`)
   if (declared === 'needed' || declared === 'optional')
@@ -101,6 +102,6 @@ export function addDependency(
     to.product === undefined && units.length > 0 && units.every(isOptional) ? ['soft', 'hard'] : ['hard', 'soft']
   if (!declared) return void from.dependencies.set(to, guess(to.name, kind, `or ${other}`, place))
   // Services that share a line through an anchor of YAML share the guess.
-  const anchor = `${to.name}-${lineAt(place.source, place.offset) + 1}`
-  from.dependencies.set(to, { ...guess(to.name, kind, 'start order', place), anchor })
+  const group = `${to.name}:${lineAt(place.source, place.offset) + 1}`
+  from.dependencies.set(to, { ...guess(to.name, kind, 'start order', place), name: `${to.name}-dependency`, group })
 }

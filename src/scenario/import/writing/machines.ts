@@ -71,7 +71,7 @@ function clusterOf({
   const units = workloads.map(([unit]) => unit)
   const [count, zones] = [nodeCountOf(units), zoneCountOf(units)]
   const node = names.take('node', count)
-  const nodeCount = { ...guess('count', count, 'nodes of the cluster'), anchor: 'nodes' }
+  const nodeCount = { ...guess('count', count, 'nodes of the cluster'), name: 'node-count' }
   const settingsOf = (unit: ImportedUnit): readonly OutputEntry[] => {
     const all = unit.settings.map(one =>
       unit.isDaemon && one.key === 'replicas' ? { ...nodeCount, key: one.key } : one,

@@ -3,6 +3,7 @@ import { PLACEHOLDER_MARK as MARK, placeholdersIn } from '../../index.js'
 import { type OutputEntry, quoted } from '../entry.js'
 import type { ImportPlace } from '../place.js'
 import type { ImportOmission, System } from '../system.js'
+import { withNamedValues } from './named-values.js'
 import type { TracedDraft } from './traced.js'
 
 export interface Printed {
@@ -28,14 +29,14 @@ export function print(
   const page = new Page(sources)
   page.addComment(`Imported from ${sources.map(source => page.nameOf(source)).join(', ')}.`)
   page.addComment(
-    'Values marked FILL IN are placeholders for what the files do not contain. Replace them and remove their marks, which every report counts. A value with `&name` also applies wherever `*name` stands. Other comments name the file and line of a value, or a default of its product.',
+    'Values marked FILL IN are placeholders for what the files do not contain. Every report counts them. Replace them in a file of your own that `extends` this one, so that you can import again. An entry of `values` applies wherever its `$name` stands. Other comments name the file and line of a value, or a default of its product.',
   )
   for (const [i, { text, lines }] of (traced?.questions ?? []).entries()) {
     page.add('#')
     page.addComment(`${i + 1}. ${text}`, '', 3)
     for (const line of lines) page.add(`#      ${line}`)
   }
-  for (const entry of withAliases(entries)) {
+  for (const entry of withNamedValues(entries)) {
     if (typeof entry.value !== 'string') page.add('')
     page.addEntry(entry, '', undefined)
   }
@@ -57,22 +58,6 @@ export function print(
   }
   const text = `${page.lines.join('\n')}\n`
   return { text, origins: page.origins, guesses: placeholdersIn(text), omissions }
-}
-
-/** The first of several entries with one anchor defines it. Only that one is marked. */
-function withAliases(entries: readonly OutputEntry[]): OutputEntry[] {
-  const all = (one: OutputEntry): OutputEntry[] => (typeof one.value === 'string' ? [one] : one.value.flatMap(all))
-  const anchors = entries.flatMap(all).flatMap(({ anchor }) => anchor ?? [])
-  const defined = new Set<string>()
-  const visit = (one: OutputEntry): OutputEntry => {
-    const { key, value, anchor } = one
-    if (typeof value !== 'string') return { ...one, value: value.map(visit) }
-    if (anchor === undefined || anchors.indexOf(anchor) === anchors.lastIndexOf(anchor)) return one
-    if (defined.has(anchor)) return { key, value: `*${anchor}` }
-    defined.add(anchor)
-    return { ...one, value: `&${anchor} ${value}` }
-  }
-  return entries.map(visit)
 }
 
 const lineOf = ({ source, offset }: ImportPlace): number => lineAt(source, offset) + 1

@@ -21,7 +21,7 @@ const ofScenario: Keys<Scenario> = [
   'version', 'name', 'description', 'seed', 'horizon', 'warmup', 'earlierWarmup', 'trials', 'precision', 'fidelity',
   'defaultTrials', 'placeholders', 'question', 'variant', 'variants',
   'start', 'calendar', 'startDate', 'domains', 'nodes', 'network', 'services', 'faults', 'expectations', 'compared',
-  'differences', 'costs', 'uncertain', 'limits', 'warmupWithoutLockDelay',
+  'differences', 'costs', 'uncertain', 'certainty', 'limits', 'warmupWithoutLockDelay',
 ]
 // biome-ignore format: as above
 const ofPlan: Keys<Plan> = [

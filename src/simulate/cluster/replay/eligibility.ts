@@ -18,7 +18,7 @@ import { hasOnly, type Keys } from '../world/has-only.js'
 // biome-ignore format: a key on each line would fill pages
 export const withoutEffect = [
   'earlierWarmup', 'warmupWithoutLockDelay', 'defaultTrials', 'placeholders', 'question', 'variant', 'variants',
-  'compared', 'differences', 'costs', 'uncertain',
+  'compared', 'differences', 'costs', 'uncertain', 'certainty',
 ] as const satisfies Keys<Scenario>
 
 // biome-ignore format: as above

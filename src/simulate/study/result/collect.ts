@@ -13,6 +13,7 @@ import {
   type ServiceResult,
   shellCommand,
   version,
+  withShare,
   worst,
 } from '../../../results/index.js'
 import { allDetectors, machinesOf, pagerAt, type Scenario, type Workload } from '../../../scenario/index.js'
@@ -73,7 +74,7 @@ export function collect(
   const written = sampled?.scenario ?? scenario
   const seen = trials.length > 0
   const judged = scenario.expectations.map(target => verdictOn(study, { ...target, level: atLook(target.level) }))
-  const expectations = judged.map(({ result }) => result)
+  const expectations = judged.map(({ result }) => withShare(result, scenario.certainty))
   const ofWorkloads = (which: (workload: Workload) => boolean): number[] =>
     scenario.workloads.flatMap((workload, w) => (which(workload) ? [w] : []))
   const isLeftToForcing = context.stopped === 'precision' && (context.forced?.size ?? 0) > 0

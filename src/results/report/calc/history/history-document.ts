@@ -49,6 +49,7 @@ export function historyDocument(facts: HistoryFacts, notes: readonly string[]): 
     open,
     openDowntime: history.openDowntime,
     outages,
+    shortestOutage: history.shortestOutage,
     mttr: repair?.mean ?? null,
     medianRepair: repair?.median ?? null,
     longestRepair: repair?.longest ?? null,

@@ -1,0 +1,24 @@
+/** Judges a run by the ranges of its file. This folder needs no module of Node, so the studio uses it too. */
+import type { RunResult } from '../../../results/index.js'
+import type { Scenario } from '../../../scenario/index.js'
+import type { Original } from '../../../scenario/variants/index.js'
+import type { StudyOptions } from '../../../simulate/study/index.js'
+
+export interface RangedFile {
+  readonly scenario: Scenario
+  readonly original: Original
+}
+
+/** The scenario for a study whose result goes to `withRanges`. With `certainty`, a study alone would leave its targets open. */
+export function atMiddle(scenario: Scenario): Scenario {
+  const { certainty, ...rest } = scenario
+  return certainty === undefined ? scenario : rest
+}
+
+/** The result with the share of the ranges that meets each target, and with the verdicts that `certainty` leaves. */
+export async function withRanges(result: RunResult, file: RangedFile, stop?: StudyOptions['stop']): Promise<RunResult> {
+  if (file.scenario.uncertain === undefined) return result
+  // A file without ranges does not load their analysis.
+  const { rangedRun } = await import('./ranged-run.js')
+  return rangedRun(result, file, stop ?? { requested: false })
+}

@@ -1,0 +1,99 @@
+/** Places a record among the periods of a model, and takes the PASS from a service that it refutes. */
+import { byText, sum } from '../../../base/numerics/index.js'
+import { MINUTE } from '../../../base/units/index.js'
+import {
+  confirm,
+  isWorseThanModel,
+  type Note,
+  operand,
+  type RecordCheck,
+  type RecordedFigure,
+  type RunResult,
+  shellCommand,
+  worst,
+} from '../../../results/index.js'
+import type { RangedFile } from '../ranges/index.js'
+import { PERIODS_PER_TAIL, type PeriodFigure, type Periods, type PeriodsAsked, simulatePeriods } from './periods.js'
+
+/** What a list of incidents says. Times are in microseconds. */
+export interface PastOutages extends Record<PeriodFigure, number> {
+  readonly file: string
+  /** The time that it covers. */
+  readonly length: number
+  /** The shortest outage; null if there is none, or the file does not say. */
+  readonly shortest: number | null
+  /** Whether maintenance was taken out of it. */
+  readonly unplanned: boolean
+}
+
+const BINS = 24
+/** A cause with a smaller share is not named. */
+const NOTABLE = 0.25
+
+/**
+ * The result with its `record`; null if it was stopped.
+ *
+ * @throws UnfitPeriodError
+ */
+export async function withRecord(
+  result: RunResult,
+  file: RangedFile,
+  past: PastOutages,
+  options: Pick<PeriodsAsked, 'service' | 'workers' | 'stop'>,
+): Promise<RunResult | null> {
+  const { service } = options
+  const { length } = past
+  const shortest = Math.min(MINUTE, past.shortest ?? MINUTE)
+  const own = file.scenario.expectations.find(({ subject }) => subject === service)
+  const unplanned = past.unplanned || own?.unplanned === true
+  const periods = await simulatePeriods(result, file, { ...options, length, shortest, unplanned })
+  if (periods === null) return null
+  const outages = placed(past.outages, periods.outages)
+  const downtime = placed(past.downtime, periods.downtime)
+  const record: RecordCheck = {
+    service,
+    agrees: [outages, downtime].every(({ observed, low, high }) => low <= observed && observed <= high),
+    ...{ file: past.file, length, periods: periods.outages.values.length, shortest, ...(unplanned && { unplanned }) },
+    outages,
+    downtime,
+  }
+  const isRefuted = isWorseThanModel(record)
+  const expectations = result.expectations.map(target => {
+    const verdict = confirm(target.verdict, { isRefuted: isRefuted && target.subject === service })
+    return verdict === target.verdict ? target : { ...target, verdict, why: 'the record is worse than the model allows' }
+  })
+  return {
+    ...result,
+    verdict: worst(expectations.map(({ verdict }) => verdict)),
+    expectations,
+    record,
+    notes: [...result.notes, ...notesOf(record)],
+    reproduce: `${result.reproduce} ${shellCommand(['--against', operand(past.file), '--service', service])}`,
+  }
+}
+
+/**
+ * A record of a right model is one more period, so each of the n + 1 ranks is equally likely for it. It is above the k-th
+ * largest of n periods with a chance of at most k / (n + 1) = 1 / 80. Two figures with two sides each add up to 5%.
+ */
+export function placed(observed: number, { values, causes }: Periods[PeriodFigure]): RecordedFigure {
+  const sorted = values.toSorted((a, b) => a - b)
+  const k = Math.floor((sorted.length + 1) / PERIODS_PER_TAIL)
+  const high = sorted[sorted.length - k]
+  // The chart has room beyond the record and the range.
+  const step = Math.max(1, Math.ceil((1.15 * Math.max(observed, high)) / BINS))
+  const counts = new Array<number>(BINS).fill(0)
+  for (const value of sorted) counts[Math.min(BINS - 1, Math.floor(value / step))]++
+  const [largest] = [...causes].sort(([a, x], [b, y]) => y - x || byText(a, b))
+  const cause = largest !== undefined && largest[1] >= NOTABLE * sum([...causes.values()]) ? largest[0] : null
+  return { observed, low: sorted[k - 1], high, mean: sum(sorted) / sorted.length, cause, step, counts }
+}
+
+function notesOf(record: RecordCheck): Note[] {
+  const { agrees, service } = record
+  if (agrees) return []
+  const services = [service]
+  return isWorseThanModel(record)
+    ? [{ code: 'R563', severity: 'warning', message: `the record of ${service} is worse than the model allows`, services }]
+    : [{ code: 'R564', severity: 'note', message: `the record of ${service} is better than the model allows`, services }]
+}

@@ -1,0 +1,43 @@
+import type { RangeShare } from '../../index.js'
+
+/** With a wider interval, the estimate would say more than is known. */
+const WIDEST = 0.5
+
+/** A share that is not all or none is never rounded to that. */
+function percentage(share: number, round: (value: number) => number = Math.round): number {
+  const digits = share > 0.99 || share < 0.01 ? 10 : 1
+  const rounded = round(100 * share * digits) / digits
+  return share > 0 && share < 1 ? Math.min(99.9, Math.max(0.1, rounded)) : rounded
+}
+
+/** `53% of the values in your ranges meet it (46–60%)` */
+export function shareOfRanges({ meeting, low, high }: RangeShare): string {
+  const ends = `${percentage(low, Math.floor)}–${percentage(high, Math.ceil)}%`
+  return high - low > WIDEST
+    ? `${ends} of the values in your ranges meet it`
+    : `${percentage(meeting)}% of the values in your ranges meet it (${ends})`
+}
+
+/** The same with the input to measure, unless all draws agree; empty for a target without a share. */
+export function rangesText({ ranges }: { readonly ranges?: RangeShare } = {}): string {
+  if (ranges === undefined) return ''
+  const { meeting, low, high, first, trials } = ranges
+  const isUnanimous = (meeting === 1 && low > 0.9) || (meeting === 0 && high < 0.1)
+  const remedy = high - low > WIDEST && trials > 0 ? '; more --trials narrow that' : ''
+  return shareOfRanges(ranges) + remedy + (isUnanimous ? '' : `; measure ${first} first`)
+}
+
+/** The line under a target. A page has all of them in one place. */
+export const rangesLines = (target: { readonly ranges?: RangeShare } | undefined, format: string): string[] =>
+  format === 'html' || target?.ranges === undefined ? [] : [rangesText(target)]
+
+/** For one line on all targets: the lowest share, with its target unless that is the one that the line is about. */
+export function lowestShareText<T extends { readonly text: string; readonly ranges?: RangeShare }>(
+  targets: readonly T[],
+  shown: T | undefined,
+): string {
+  const ranged = targets.filter(({ ranges }) => ranges !== undefined)
+  const [lowest] = ranged.sort((a, b) => a.ranges!.meeting - b.ranges!.meeting)
+  if (lowest === undefined) return ''
+  return (lowest.text === shown?.text ? '' : `${lowest.text}: `) + rangesText(lowest)
+}

@@ -1,0 +1,10 @@
+import { z } from 'zod'
+
+export const rangeShareSchema = z.strictObject({
+  meeting: z.number(),
+  low: z.number(),
+  high: z.number(),
+  first: z.string(),
+  draws: z.number(),
+  trials: z.number(),
+})

@@ -1,0 +1,76 @@
+/** The share of the values in a file's ranges that meet a target, and the verdict that `certainty` makes of it. */
+import { clopperPearson } from '../../base/statistics/index.js'
+import { confirm } from '../judge.js'
+import { isAbout } from '../metrics/questions.js'
+import type { Note, Verdict } from './result.js'
+
+/** How many of the values in the `uncertain` ranges meet a target in the long run. */
+export interface RangeShare {
+  /** The estimated share. */
+  readonly meeting: number
+  /** Lower end of its 95% confidence interval. Draws that are undecided count as misses. */
+  readonly low: number
+  /** Upper end of that interval. Draws that are undecided count as meeting the target. */
+  readonly high: number
+  /** The path or the name of the input that moves the downtime most. */
+  readonly first: string
+  /** Number of sets of values that were drawn. */
+  readonly draws: number
+  /** Number of trials of all draws together; 0 if formulas judged them. */
+  readonly trials: number
+}
+
+/** Numbers of draws that meet a target: beyond doubt, by their estimates, and with every doubt in their favour. */
+export interface MeetingDraws {
+  readonly surely: number
+  readonly likely: number
+  readonly possibly: number
+}
+
+export function rangeShareOf(
+  { surely, likely, possibly }: MeetingDraws,
+  sample: Pick<RangeShare, 'first' | 'draws' | 'trials'>,
+): RangeShare {
+  const { draws } = sample
+  const meeting = Math.min(possibly, Math.max(surely, likely)) / draws
+  return { meeting, low: clopperPearson(surely, draws).low, high: clopperPearson(possibly, draws).high, ...sample }
+}
+
+/** Whether a target gets a share, and `certainty` applies to it. */
+export const getsShare = ({ metric }: { readonly metric: string }): boolean => isAbout(metric, 'uptime')
+
+interface JudgedAtMiddle {
+  readonly metric: string
+  readonly verdict: Verdict | 'not-solved'
+  readonly why: string
+}
+
+/** A target with its share, if that is known, and with the verdict that `certainty` leaves it. */
+export function withShare<T extends JudgedAtMiddle>(target: T, certainty: number | undefined, ranges?: RangeShare): T {
+  const { verdict } = target
+  if (!getsShare(target) || verdict === 'not-solved') return target
+  const judged = { ...target, ...(ranges && { ranges }) }
+  if (confirm(verdict, { certainty, share: ranges }) === verdict) return judged
+  return { ...judged, verdict: 'unknown', why: whyOpen(verdict, certainty!, ranges) }
+}
+
+function whyOpen(verdict: Verdict, certainty: number, ranges: RangeShare | undefined): string {
+  if (ranges === undefined) return '`certainty` needs the share of the ranges, which `nines run` and `nines solve` give'
+  const isMet = verdict === 'pass'
+  const asked = `${Number((100 * certainty).toPrecision(6))}% of the values ${isMet ? 'meet' : 'miss'} it`
+  const isRuledOut = (isMet ? ranges.high : 1 - ranges.low) < certainty
+  const remedy = ranges.trials > 0 ? '; more --trials narrow the share' : ''
+  return isRuledOut ? `fewer than ${asked}` : `it is not shown that ${asked}${remedy}`
+}
+
+/** Warns that `certainty` leaves some targets to the middle of the ranges. */
+export function notesOnCertainty(scenario: {
+  readonly certainty?: number
+  readonly expectations: readonly { readonly metric: string; readonly text: string }[]
+}): Note[] {
+  const others = scenario.expectations.filter(target => !getsShare(target))
+  if (scenario.certainty === undefined || others.length === 0) return []
+  const rest = others.length > 1 ? ` and ${others.length - 1} more` : ''
+  const message = `\`certainty\` covers only availability and downtime; the middle of the ranges decides ${others[0].text}${rest}`
+  return [{ code: 'R560', severity: 'warning', message }]
+}
