@@ -2,7 +2,7 @@
 // section for each map inside it that has no block of its own.
 import assert from 'node:assert/strict'
 import { posix } from 'node:path'
-import { type JsonSchema, type Metric, metrics, languageSchema } from '../../src/scenario/index.js'
+import { type JsonSchema, languageSchema, type Metric, metrics } from '../../src/scenario/index.js'
 import { type PageGenerator, read, withBlocks, withBlocksOfKind } from './blocks.js'
 
 type Schemas = { readonly [key: string]: JsonSchema }

@@ -97,6 +97,15 @@ export type { MonthlyDowntime } from './run/monthly-downtime.js'
 export type { OperationResult } from './run/operations.js'
 export type * from './run/paging.js'
 export type { CrewResult, QueueResult, SparesResult } from './run/queues.js'
+export {
+  getsShare,
+  type MeetingDraws,
+  notesOnCertainty,
+  type RangeShare,
+  rangeShareOf,
+  withShare,
+} from './run/ranges.js'
+export { isWorseThanModel, type RecordCheck, type RecordedFigure } from './run/record.js'
 export type { LossBin, LossCause, ReplicationResult, StaleReads, WorstLoss } from './run/replication.js'
 export type {
   BudgetUse,
@@ -181,5 +190,3 @@ export type { FaultSpan, MemberLoad, TrafficOverTime, TrafficSeries } from './tr
 export { chosenVariant, variantOption } from './variant-option.js'
 export { exitCode, worst } from './verdict.js'
 export { version } from './version.js'
-export { getsShare, type MeetingDraws, notesOnCertainty, type RangeShare, rangeShareOf, withShare } from './run/ranges.js'
-export { isWorseThanModel, type RecordCheck, type RecordedFigure } from './run/record.js'

@@ -32,7 +32,7 @@ export { runInOf } from './faults/run-in.js'
 export { dependsOnUnrepaired, hasUnrepairedParts } from './faults/unrepaired.js'
 export { handOverOf, preventionOf, warningsOf } from './faults/warnings.js'
 export { headingOf } from './heading.js'
-export { scenarioJsonSchema } from './json-schema.js'
+export { languageSchema, scenarioJsonSchema } from './json-schema.js'
 export { helpAt, keyUses } from './key-help.js'
 export { wrongDefault } from './language/own-protocol.js'
 export { cassandraReleases, kafkaReleases, mysqlReleases } from './language/product-releases.js'
@@ -193,6 +193,4 @@ export {
   samplesWindows,
   unsampled,
 } from './traffic/sampled-traffic.js'
-export { hasTooManyRequests, requestExpectations, timeOnly } from './traffic/time-only.js'
-export { withoutNeedlessRequests } from './traffic/time-only.js'
-export { languageSchema } from './json-schema.js'
+export { hasTooManyRequests, requestExpectations, timeOnly, withoutNeedlessRequests } from './traffic/time-only.js'

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { keyUses, metrics, languageSchema } from '../../src/scenario/index.js'
+import { keyUses, languageSchema, metrics } from '../../src/scenario/index.js'
 import { ROOT } from '../support/sources.js'
 
 const pages = ['scenario.md', ...readdirSync(`${ROOT}/docs/reference/scenario`).map(name => `scenario/${name}`)].map(

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { healthChecks, policies } from '../../src/algorithms/balancers/index.js'
 import { builtIn } from '../../src/algorithms/protocols/built-in.js'
-import { loadScenario, languageSchema } from '../../src/scenario/index.js'
+import { languageSchema, loadScenario } from '../../src/scenario/index.js'
 import { compile, runTrial } from '../../src/simulate/cluster/index.js'
 
 const schema = languageSchema()

@@ -9,6 +9,8 @@ const EXCEPTIONS = {
   'law.empirical.': 'names a CSV file, where the generator writes a list',
   'workload.arrivals.replay': 'names a CSV file',
   'services.protocol.own': 'names a module that the command line loads',
+  values: 'is written out before the file is read',
+  certainty: 'changes no trial, only the verdicts of a file with ranges',
   schedule: 'only `nines check` reads it',
 }
 

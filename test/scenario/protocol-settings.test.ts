@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { type Problem, plain } from '../../src/base/diagnostics/index.js'
-import { type JsonSchema, loadScenario, languageSchema } from '../../src/scenario/index.js'
+import { type JsonSchema, languageSchema, loadScenario } from '../../src/scenario/index.js'
 
 const head = `version: 1
 name: x

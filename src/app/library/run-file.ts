@@ -69,9 +69,20 @@ export async function runFile(path: string, options: RunFileOptions = {}): Promi
     const onDowntimes = (all: Downtimes): void => {
       downtimes = all
     }
-    const result = await runStudy(atMiddle(scenario), { ...rest, stop, workers, file: path, text: original?.text, onDowntimes })
+    const result = await runStudy(atMiddle(scenario), {
+      ...rest,
+      stop,
+      workers,
+      file: path,
+      text: original?.text,
+      onDowntimes,
+    })
     signal?.throwIfAborted()
-    const judged = await withRanges(await withAdvice(result, { scenario, draft }), { scenario, original: original! }, stop)
+    const judged = await withRanges(
+      await withAdvice(result, { scenario, draft }),
+      { scenario, original: original! },
+      stop,
+    )
     signal?.throwIfAborted()
     return { result: judged, downtimes, problems, sources }
   } finally {

@@ -1,5 +1,3 @@
-import type { RangeShare } from './ranges.js'
-import type { RecordCheck } from './record.js'
 import type { Interval as Estimate, QuantileTable } from '../../base/statistics/index.js'
 import type { Advice, LossAdvice } from '../solve/advice.js'
 import type { Tolerance } from '../tolerance.js'
@@ -11,6 +9,8 @@ import type { UNPLANNED_FIELDS } from './maintenance.js'
 import type { OperationResult } from './operations.js'
 import type { PagingResult } from './paging.js'
 import type { PhaseTimes } from './phase-times.js'
+import type { RangeShare } from './ranges.js'
+import type { RecordCheck } from './record.js'
 
 export type { Estimate, QuantileTable }
 

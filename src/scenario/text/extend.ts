@@ -1,7 +1,16 @@
 import { makeSource, type Problem, type SourceText, say, words } from '../../base/diagnostics/index.js'
 import { type ReadFile, report } from '../shape/reading.js'
 import { parseTree } from './parse.js'
-import { entryOf, inLongForm, isNull, type MapEntry, type MapTree, type Path, type ScalarTree, type Tree } from './tree.js'
+import {
+  entryOf,
+  inLongForm,
+  isNull,
+  type MapEntry,
+  type MapTree,
+  type Path,
+  type ScalarTree,
+  type Tree,
+} from './tree.js'
 import { VALUES } from './values.js'
 
 interface Extending {

@@ -74,7 +74,8 @@ function printScalar(text: string, type: 'text' | 'number' | 'boolean' | 'null')
 
 /** Without quotes if YAML reads the same text back, otherwise in double quotes, whose escapes are those of JSON. */
 export function printText(text: string): string {
-  const bare = /^(?:\$(?=\p{L}[\p{L}\p{N}_.-]*$))?[\p{L}\p{N}](?:[\p{L}\p{N} ._/()<>=%+-]*[\p{L}\p{N}._/()%+-])?$/u.test(text)
+  const bare =
+    /^(?:\$(?=\p{L}[\p{L}\p{N}_.-]*$))?[\p{L}\p{N}](?:[\p{L}\p{N} ._/()<>=%+-]*[\p{L}\p{N}._/()%+-])?$/u.test(text)
   const other = /^(true|false|null|yes|no|[-+]?(\d[\d_]*\.?\d*([eE][-+]?\d+)?|0x[\da-fA-F]+|0o[0-7]+))$/i.test(text)
   return bare && !other ? text : JSON.stringify(text)
 }

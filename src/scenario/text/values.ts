@@ -137,7 +137,9 @@ function reportUnknown(name: string, place: Place, known: readonly string[], pro
   const help = isFew ? say`known names: ${listing(known, 'and')}` : say`add ${name} to ${VALUES}`
   report({ problems }, 'S180', place, say`there is no value ${name}`, {
     suggestion:
-      meant === null ? null : { text: say`did you mean ${replacement}?`, edits: [{ span: spanOf(place), replacement }] },
+      meant === null
+        ? null
+        : { text: say`did you mean ${replacement}?`, edits: [{ span: spanOf(place), replacement }] },
     help: meant === null ? [help] : [],
   })
 }

@@ -3,7 +3,13 @@ import { SeedTree } from '../../base/random/index.js'
 import { sobolIndices, type TrialObservation } from '../../base/statistics/decisions/index.js'
 import { INFINITE_LATENCY, type InfluenceResult, isAbout, type Note, traitsOf, version } from '../../results/index.js'
 import type { Measure, Scenario } from '../../scenario/index.js'
-import { isNeededFor, readVariant, scaledInputs, type UncertainInput, uncertainInputs } from '../../scenario/variants/index.js'
+import {
+  isNeededFor,
+  readVariant,
+  scaledInputs,
+  type UncertainInput,
+  uncertainInputs,
+} from '../../scenario/variants/index.js'
 import { formulaFor, Model, outagePrices } from '../../solve/model/index.js'
 import type { Plan } from '../cluster/index.js'
 import { BatchRunner, eventsOfPiece, isRare, largestOf, turn, unseenFaultsOf } from '../study/index.js'
@@ -152,7 +158,8 @@ function inputsOf(input: ComparisonInput, factor: number | undefined): Uncertain
   })
   const written = uncertainInputs(tree)
   const scaled = factor !== undefined || typed.length + written.length === 0 ? scaledInputs(tree, factor ?? FACTOR) : []
-  const isTyped = ({ name }: UncertainInput): boolean => typed.some(input => `.values.${name}.`.includes(`.${input.name}.`))
+  const isTyped = ({ name }: UncertainInput): boolean =>
+    typed.some(input => `.values.${name}.`.includes(`.${input.name}.`))
   return [...[...scaled, ...written].filter(input => !isTyped(input)), ...typed]
 }
 

@@ -2,15 +2,15 @@ import { sum } from '../../base/numerics/index.js'
 import {
   type ComparedVariant,
   type CompareResult,
+  confirm,
   type Estimate,
   type ExpectationResult,
+  getsShare,
   INFINITE_LATENCY,
   type Verdict,
   version,
-  worst,
-  confirm,
-  getsShare,
   withShare,
+  worst,
 } from '../../results/index.js'
 import type { Measure } from '../../scenario/index.js'
 import { differingKeys } from '../../scenario/variants/index.js'
@@ -100,7 +100,8 @@ export function resultOf(
       ...figuresOf(design, runs[v], studies[v], measure => of(measure)[v], traced),
     }
   })
-  const answered = blind.length > 0 || undecided ? 'unknown' : confirm(verdictOnAnswer(design, selection), { certainty })
+  const answered =
+    blind.length > 0 || undecided ? 'unknown' : confirm(verdictOnAnswer(design, selection), { certainty })
   const breakEven = design.rules.matters === null ? breakEvenOf(design) : null
   const blindNames = blind.map(({ name }) => name)
   const placeholders = Math.max(...design.input.files.map(({ scenario }) => scenario.placeholders ?? 0))

@@ -20,6 +20,14 @@ export { leftOutOf } from './left-out.js'
 export { Model } from './model.js'
 export { figuresOverTime } from './over-time/targets.js'
 export { hasUnmodelledFault, presetDoubt } from './preset-limits.js'
+export {
+  RANGES_PER_ANSWER,
+  type SolvedTarget,
+  sharesByFormula,
+  solvedTargets,
+  strongestInput,
+  WORK_OF_START,
+} from './range-shares.js'
 export { resyncOf } from './replication/awaited.js'
 export { figuresOfLosses, lossFor } from './replication/losses.js'
 export { overcountOf } from './replication/uncounted.js'
@@ -36,4 +44,3 @@ export { singlePointsOfFailure } from './structure/single-points.js'
 export { toleranceFields } from './structure/tolerance.js'
 export type { CompiledTopEvent } from './structure/top-event.js'
 export { UnplannedModel } from './unplanned.js'
-export { RANGES_PER_ANSWER, type SolvedTarget, sharesByFormula, solvedTargets, strongestInput, WORK_OF_START } from './range-shares.js'

@@ -133,7 +133,11 @@ function requireService({ file, scenario }: RunnableFile, service: string, envir
   )
 }
 
-async function recordOf(loaded: RunnableFile, options: RunOptions, environment: Environment): Promise<RecordJudge | undefined> {
+async function recordOf(
+  loaded: RunnableFile,
+  options: RunOptions,
+  environment: Environment,
+): Promise<RecordJudge | undefined> {
   if (options.against === undefined) return undefined
   const { recordJudgeOf } = await import('../against.js')
   return recordJudgeOf(options.against, loaded, options, environment)

@@ -28,7 +28,15 @@ export async function solveScenarios(
   // Cut sets turn the details of text on too.
   const details = options.format !== 'text' || (searches && (options.details === true || cutSets !== null))
   const results = scenarios.map(({ scenario, draft, file, original }) => ({
-    ...solveScenario(scenario, { file, draft, original, cutSets, searches, details, reproduce: commandOf([file], options) }),
+    ...solveScenario(scenario, {
+      file,
+      draft,
+      original,
+      cutSets,
+      searches,
+      details,
+      reproduce: commandOf([file], options),
+    }),
     text: original.text,
   }))
   await emit(

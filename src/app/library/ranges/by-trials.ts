@@ -31,23 +31,25 @@ export async function sharesByTrials(
 ): Promise<RangeShare[]> {
   const simulated = await simulateDraws(result, file, targets, effort)
   if (simulated === null) return []
-  const { draws, used, unreadable, trials } = simulated
+  const { draws, used, undecided, trials } = simulated
   const inputs = draws.logarithmsAt(used)
   return targets.map((target, t) => {
     const figures = simulated.figures.map(all => all[t])
     const stream = new SeedTree(result.scenario.seed).stream('ranges', 'plausible')
     const means = drawnMeans(figures, inputs, () => stream.unit())
-    const seen = sum(figures.flatMap(({ halves }) => halves)) / (2 * figures.length)
+    const seen = sum(figures.flatMap(({ halves }) => halves)) / Math.max(1, 2 * figures.length)
     const estimates = means?.estimates ?? figures.map(({ byFormula }) => Math.max(seen, byFormula))
     const judge = judgeOf(target, file.scenario)
     const count = (verdicts: readonly Verdict[], wanted: Verdict): number => verdicts.filter(v => v === wanted).length
     const sets =
       means === null
         ? [figures.map(one => judge(0, (RARE_MEAN * seen + one.known) * one.factors.high))]
-        : Array.from({ length: PLAUSIBLE.sets }, () => means.plausible().map((u, j) => withDoubts(judge, u, figures[j])))
+        : Array.from({ length: PLAUSIBLE.sets }, () =>
+            means.plausible().map((u, j) => withDoubts(judge, u, figures[j])),
+          )
     const fewest = (wanted: Verdict): number =>
       sets.map(set => count(set, wanted)).sort((a, b) => a - b)[means === null ? 0 : PLAUSIBLE.leftOut]
-    const all = used.length + unreadable
+    const all = used.length + undecided
     const likely = count(
       estimates.map(u => judge(u, u)),
       'pass',
@@ -71,7 +73,9 @@ function judgeOf(target: Expectation, { calendar }: Scenario): Judge {
   const scale = unit === 'duration' ? yearLength(calendar) : 1
   return (low, high) => {
     const interval =
-      unit === 'nines' ? { low: nines(Math.min(1, high)), high: nines(Math.min(1, low)) } : { low: scale * low, high: scale * high }
+      unit === 'nines'
+        ? { low: nines(Math.min(1, high)), high: nines(Math.min(1, low)) }
+        : { low: scale * low, high: scale * high }
     return decide(limit, { interval }).verdict
   }
 }

@@ -8,7 +8,7 @@ import {
   withShare,
   worst,
 } from '../../../results/index.js'
-import type { Expectation } from '../../../scenario/index.js'
+import type { Expectation, Scenario } from '../../../scenario/index.js'
 import { type SolvedTarget, sharesByFormula, solvedTargets, WORK_OF_START } from '../../../solve/model/index.js'
 import { workOfTrials } from '../advice/budget.js'
 import { sharesByTrials } from './by-trials.js'
@@ -49,8 +49,7 @@ async function sharesOf(
     standsForTrials(solved[t], result.expectations[scenario.expectations.indexOf(target)]),
   )
   const byTrials = targets.filter(target => !byFormula.includes(target))
-  const { done } = result.trials
-  const ofRun = WORK_OF_START + done * workOfTrials(scenario)(result.events / done)
+  const ofRun = workOfRun(result, scenario)
   const work = byFormula.length > 0 && byTrials.length > 0 ? ofRun / 2 : ofRun
   const shares = [
     ...sharesByFormula(file, byFormula, work, LIMITS),
@@ -58,6 +57,9 @@ async function sharesOf(
   ]
   return new Map([...byFormula, ...byTrials].map((target, t) => [target, shares[t]]))
 }
+
+export const workOfRun = ({ events, trials }: RunResult, scenario: Scenario): number =>
+  WORK_OF_START + trials.done * workOfTrials(scenario)(events / trials.done)
 
 /** Whether the formula decides the run, or agrees with its trials and is narrower than they are or close. */
 function standsForTrials(solved: SolvedTarget | null, { formula, observed, verdict }: ExpectationResult): boolean {

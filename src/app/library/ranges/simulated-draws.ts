@@ -11,6 +11,7 @@ import { presetDoubt, RANGES_PER_ANSWER } from '../../../solve/model/index.js'
 import { workOfTrials } from '../advice/budget.js'
 import { type CountedTrial, Replays } from '../advice/replays.js'
 import type { RangedFile } from './index.js'
+import { unlessRunaway, withFewEvents } from './runaway.js'
 
 export interface Effort {
   /** The work of the run, in events. */
@@ -36,15 +37,17 @@ export interface SimulatedDraws {
   readonly used: readonly number[]
   /** For each of those, a figure for each target. */
   readonly figures: readonly (readonly DrawnFigure[])[]
-  /** The number of draws whose values did not fit each other. */
-  readonly unreadable: number
+  /** The number of draws whose values did not fit each other, or had too many events. */
+  readonly undecided: number
   readonly trials: number
+  /** The work of all this, in events. */
+  readonly work: number
 }
 
 /** With more draws the trials of each would say too little. These give a share to ±7%. */
 const MOST_DRAWS = 200
 /** Reading a draw, compiling it and finding its rare outages takes so many times the work of reading alone. */
-const WORK_PER_READING = 4
+const WORK_PER_READING = 6
 /** Replayed draws share trials. With fewer groups of trials than this, their error would not be known. */
 const FEWEST_CLUSTERS = 20
 
@@ -57,12 +60,20 @@ export async function simulateDraws(
 ): Promise<SimulatedDraws | null> {
   const { seed, options } = result.scenario
   const { fidelity } = variationIn(options)
-  const planOf = (drawn: Scenario): Plan => compile(withoutNeedlessRequests(vary(drawn, { fidelity }).scenario, targets))
+  const planOf = (drawn: Scenario): Plan =>
+    compile(withoutNeedlessRequests(vary(drawn, { fidelity }).scenario, targets))
   const middle = planOf(scenario)
   const workOfDraw = WORK_PER_READING * workOfReading(original)
-  const other = new RangeDraws(original, seed, 1).scenarioAt(0)
-  const source = trialSourceOf(result, middle, other && planOf(other), targets)
-  let left = RANGES_PER_ANSWER * work - workOfDraw - source.used
+  // The events of the run may be those of requests, which the draws leave out.
+  const isLikeRun = scenario.workloads.length === 0
+  const events = isLikeRun ? result.events / result.trials.done : runTrial(middle, seed, 1).events
+  const workOf = workOfTrials(middle.scenario)
+  const planAt = (draws: RangeDraws, draw: number): Plan | null => {
+    const drawn = draws.scenarioAt(draw)
+    return drawn && planOf(withFewEvents(drawn, events))
+  }
+  const source = trialSourceOf(result, middle, planAt(new RangeDraws(original, seed, 1), 0), workOf(events))
+  let left = RANGES_PER_ANSWER * work - workOfDraw - source.used - (isLikeRun ? 0 : workOf(events))
   const count = Math.max(1, Math.min(MOST_DRAWS, Math.floor(left / (workOfDraw + 2 * source.cost))))
   const half = Math.max(1, Math.floor((left / count - workOfDraw) / (2 * source.cost)))
   const clusters = Math.min(count, Math.max(FEWEST_CLUSTERS, Math.floor(source.shared / (2 * half))))
@@ -71,25 +82,34 @@ export async function simulateDraws(
   const figures: DrawnFigure[][] = []
   let draw = 0
   // Some draws have more events than the middle. The draws are in a random order, so the first ones are a sample too.
-  for (; draw < count && (draw === 0 || left > 0); draw++) {
+  for (; draw < count && (draw === 0 || left >= workOfDraw + 2 * half * source.cost); draw++) {
     await turn()
     if (stop.requested) return null
     left -= workOfDraw
-    const drawn = draws.scenarioAt(draw)
-    if (drawn === null) continue
-    const plan = planOf(drawn)
+    const plan = planAt(draws, draw)
+    if (plan === null) continue
     const cluster = used.length % clusters
     const trialOf = source.trialsOf(plan)
-    const sums = targets.map((): [number, number] => [0, 0])
-    for (let i = 0; i < 2 * half; i++) {
-      const { summary, work: ofTrial } = trialOf(2 * half * cluster + i + 1)
-      left -= ofTrial
-      for (const [t, target] of targets.entries()) sums[t][i % 2] += shareDown(summary, plan, target) / half
+    const sums = unlessRunaway(() => {
+      const halves = targets.map((): [number, number] => [0, 0])
+      for (let i = 0; i < 2 * half; i++) {
+        const trial = trialOf(2 * half * cluster + i + 1)
+        left -= trial.work
+        for (const [t, target] of targets.entries()) halves[t][i % 2] += shareDown(trial.summary, plan, target) / half
+      }
+      return halves
+    })
+    if (sums === null) {
+      left -= workOf(plan.scenario.limits.eventsPerTrial)
+      continue
     }
     used.push(draw)
-    figures.push(targets.map((target, t) => ({ halves: sums[t], cluster, ...doubtsOf(plan, target, 2 * half * clusters) })))
+    figures.push(
+      targets.map((target, t) => ({ halves: sums[t], cluster, ...doubtsOf(plan, target, 2 * half * clusters) })),
+    )
   }
-  return { draws, used, figures, unreadable: draw - used.length, trials: 2 * half * used.length }
+  const trials = 2 * half * used.length
+  return { draws, used, figures, undecided: draw - used.length, trials, work: RANGES_PER_ANSWER * work - left }
 }
 
 interface TrialSource {
@@ -102,13 +122,12 @@ interface TrialSource {
   readonly used: number
 }
 
-/** Replays the subsystems that no range touches, if that saves at least half of the work of a trial. */
-function trialSourceOf(
-  result: RunResult,
-  middle: Plan,
-  drawn: Plan | null,
-  targets: readonly Expectation[],
-): TrialSource {
+/**
+ * Replays the subsystems that no range touches, if that saves at least half of the work of a trial.
+ *
+ * @param cost the work of a whole trial
+ */
+function trialSourceOf(result: RunResult, middle: Plan, drawn: Plan | null, cost: number): TrialSource {
   const { scenario } = middle
   const workOf = workOfTrials(scenario)
   const whole: TrialSource['trialsOf'] = plan => trial => {
@@ -117,14 +136,11 @@ function trialSourceOf(
   }
   const replays = new Replays(result, scenario)
   // A replay has only the figures of services.
-  const isOfServices = targets.every(target => subjectOf(scenario, target).kind === 'service')
+  const isOfServices = scenario.expectations.every(target => subjectOf(scenario, target).kind === 'service')
   const isDivisible = drawn !== null && isOfServices && replays.trialsOf(middle, true) !== null
-  const replayed = isDivisible ? replays.trialsOf(drawn, false)?.(1) : undefined
-  // The events of the run may be those of requests, which the draws leave out.
-  const hasRequests = result.workloads.length > scenario.workloads.length || result.scenario.options.length > 0
-  const cost = hasRequests ? whole(middle)(1).work : workOf(result.events / result.trials.done)
-  const used = (replayed?.work ?? 0) + (hasRequests ? cost : 0)
-  if (replayed === undefined || replayed.cost > cost / 2) return { trialsOf: whole, cost, shared: Infinity, used }
+  const replayed = isDivisible ? unlessRunaway(() => replays.trialsOf(drawn, false)?.(1)) : undefined
+  const used = replayed === null ? workOf(drawn!.scenario.limits.eventsPerTrial) : (replayed?.work ?? 0)
+  if (!replayed || replayed.cost > cost / 2) return { trialsOf: whole, cost, shared: Infinity, used }
   const trialsOf: TrialSource['trialsOf'] = plan => replays.trialsOf(plan, false) ?? whole(plan)
   return { trialsOf, cost: replayed.cost, shared: replays.free, used }
 }

@@ -60,7 +60,9 @@ export async function withRecord(
   const isRefuted = isWorseThanModel(record)
   const expectations = result.expectations.map(target => {
     const verdict = confirm(target.verdict, { isRefuted: isRefuted && target.subject === service })
-    return verdict === target.verdict ? target : { ...target, verdict, why: 'the record is worse than the model allows' }
+    return verdict === target.verdict
+      ? target
+      : { ...target, verdict, why: 'the record is worse than the model allows' }
   })
   return {
     ...result,
@@ -94,6 +96,20 @@ function notesOf(record: RecordCheck): Note[] {
   if (agrees) return []
   const services = [service]
   return isWorseThanModel(record)
-    ? [{ code: 'R563', severity: 'warning', message: `the record of ${service} is worse than the model allows`, services }]
-    : [{ code: 'R564', severity: 'note', message: `the record of ${service} is better than the model allows`, services }]
+    ? [
+        {
+          code: 'R563',
+          severity: 'warning',
+          message: `the record of ${service} is worse than the model allows`,
+          services,
+        },
+      ]
+    : [
+        {
+          code: 'R564',
+          severity: 'note',
+          message: `the record of ${service} is better than the model allows`,
+          services,
+        },
+      ]
 }

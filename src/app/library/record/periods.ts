@@ -1,13 +1,17 @@
 /** Simulates periods that are as long as a record, and counts their outages as people would. */
-import { hasErrors, messageOf, type Problem } from '../../../base/diagnostics/index.js'
+import { messageOf, type Problem } from '../../../base/diagnostics/index.js'
 import { bucketsOf } from '../../../base/statistics/index.js'
+import { SECOND } from '../../../base/units/index.js'
 import type { RunResult } from '../../../results/index.js'
 import { type Scenario, withoutNeedlessRequests } from '../../../scenario/index.js'
 import { type Original, RangeDraws, withHorizon, workOfReading } from '../../../scenario/variants/index.js'
-import { BatchRunner, variationIn, vary } from '../../../simulate/study/index.js'
+import { compile, type Plan, runTrial } from '../../../simulate/cluster/index.js'
+import { BatchRunner, turn, variationIn, vary } from '../../../simulate/study/index.js'
 import type { TrialSummary } from '../../../simulate/tallies/index.js'
 import { workOfTrials } from '../advice/budget.js'
 import type { RangedFile } from '../ranges/index.js'
+import { workOfRun } from '../ranges/ranged-run.js'
+import { unlessRunaway, withFewEvents } from '../ranges/runaway.js'
 
 /** The scenario has no form with the length of the record. */
 export class UnfitPeriodError extends Error {
@@ -42,50 +46,53 @@ const DRAWS = { fewest: PERIODS_PER_TAIL, most: 400 }
  *
  * @throws UnfitPeriodError
  */
-export async function simulatePeriods(result: RunResult, file: RangedFile, asked: PeriodsAsked): Promise<Periods | null> {
+export async function simulatePeriods(
+  result: RunResult,
+  file: RangedFile,
+  asked: PeriodsAsked,
+): Promise<Periods | null> {
   const { seed, options } = result.scenario
   const { fidelity } = variationIn(options)
-  const scenarios = scenariosOf(file, asked.length, seed).map(one => {
-    const { scenario } = vary(one, { fidelity })
-    return withoutNeedlessRequests(scenario, [])
-  })
-  const batches = new BatchRunner(scenarios, { seed, workers: asked.workers })
+  const prepared = (one: Scenario): Scenario => withoutNeedlessRequests(vary(one, { fidelity }).scenario, [])
+  const problems: Problem[] = []
+  const period = withHorizon(file.original, asked.length, problems)
+  if (period === null) throw new UnfitPeriodError(messageOf(problems.find(({ severity }) => severity === 'error')!))
+  const middle = prepared(period.scenario)
+  const s = middle.services.findIndex(({ id }) => id === asked.service)
+  const periods: Periods = { outages: { values: [], causes: new Map() }, downtime: { values: [], causes: new Map() } }
+  const add = ({ causes }: Plan, { services }: TrialSummary): void =>
+    addPeriod(periods, services[s], asked, cause => causes[cause].label)
+  const batches = new BatchRunner([middle], { seed, workers: asked.workers })
   try {
-    const workOf = workOfTrials(scenarios[0])
-    const work = Math.max(WORK, result.trials.done * workOf(result.events / result.trials.done))
-    const tails = Math.floor(work / workOf(batches.eventsPerTrial(0)) / PERIODS_PER_TAIL)
+    const events = batches.eventsPerTrial(0)
+    const work = Math.max(WORK, workOfRun(result, file.scenario))
+    const tails = Math.floor(work / workOfTrials(middle)(events) / PERIODS_PER_TAIL)
     const count = PERIODS_PER_TAIL * Math.max(1, Math.min(MOST_TAILS, tails)) - 1
-    const periods: Periods = { outages: { values: [], causes: new Map() }, downtime: { values: [], causes: new Map() } }
-    // Short ranges keep all threads busy, and let an interrupt through.
-    const size = Math.max(1, Math.min(Math.floor(count / scenarios.length), Math.floor(count / PERIODS_PER_TAIL)))
-    function* ranges(): Generator<{ variant: number; first: number; count: number }> {
-      for (let done = 0; done < count && !asked.stop.requested; done += size)
-        yield { variant: (done / size) % scenarios.length, first: done + 1, count: Math.min(size, count - done) }
+    // The truth may be anywhere in the ranges of a file, so its periods come from all over them.
+    const drawn = middle.uncertain === undefined ? [] : drawnFrom({ ...file.original, tree: period.tree }, seed, count)
+    const plans = drawn.map(one => compile(withFewEvents(prepared(one), events)))
+    let done = 0
+    while (done < count && plans.length > 0 && !asked.stop.requested) {
+      const place = done % plans.length
+      const trial = unlessRunaway(() => runTrial(plans[place], seed, done + 1))
+      if (trial === null) plans.splice(place, 1)
+      else add(plans[place], trial)
+      done = periods.outages.values.length
+      await turn()
     }
-    await batches.run(ranges(), count, (variant, trials) => {
-      const { plan } = batches.plans.of(variant)
-      const s = plan.scenario.services.findIndex(({ id }) => id === asked.service)
-      for (const { services } of trials) addPeriod(periods, services[s], asked, cause => plan.causes[cause].label)
-    })
+    const addAll = (_: number, trials: readonly TrialSummary[]): void => {
+      for (const trial of trials) add(batches.plans.of(0).plan, trial)
+    }
+    if (done < count) await batches.extend(new Map([[0, done]]), count, addAll, () => asked.stop.requested)
     return periods.outages.values.length < count ? null : periods
   } finally {
     await batches.close()
   }
 }
 
-/** The truth may be anywhere in the ranges of a file, so its periods come from all over them. */
-function scenariosOf({ scenario, original }: RangedFile, length: number, seed: string): Scenario[] {
-  const problems: Problem[] = []
-  const period = withHorizon(original, length, problems)
-  if (period === null || hasErrors(problems))
-    throw new UnfitPeriodError(messageOf(problems.find(({ severity }) => severity === 'error')!))
-  const drawn = scenario.uncertain === undefined ? [] : drawnFrom({ ...original, tree: period.tree }, seed)
-  return drawn.length > 0 ? drawn : [period.scenario]
-}
-
-function drawnFrom(original: Original, seed: string): Scenario[] {
-  const affordable = Math.floor(WORK / 4 / workOfReading(original))
-  const draws = new RangeDraws(original, seed, Math.max(DRAWS.fewest, Math.min(DRAWS.most, affordable)))
+function drawnFrom(original: Original, seed: string, periods: number): Scenario[] {
+  const affordable = Math.max(DRAWS.fewest, Math.floor(WORK / 4 / workOfReading(original)))
+  const draws = new RangeDraws(original, seed, Math.min(DRAWS.most, affordable, periods))
   return Array.from({ length: draws.count }, (_, draw) => draws.scenarioAt(draw) ?? []).flat()
 }
 
@@ -105,7 +112,7 @@ function addPeriod(
     total += length
     const label = labelOf(charges.reduce((most, one) => (one.downtime > most.downtime ? one : most)).cause)
     outages.causes.set(label, (outages.causes.get(label) ?? 0) + 1)
-    downtime.causes.set(label, (downtime.causes.get(label) ?? 0) + Math.round(length / 1e6))
+    downtime.causes.set(label, (downtime.causes.get(label) ?? 0) + Math.round(length / SECOND))
   }
   // Beyond `outages-kept`, a trial has only a histogram of its shorter outages.
   for (const { value, count: inBucket } of bucketsOf(dropped)) {

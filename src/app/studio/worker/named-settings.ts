@@ -38,7 +38,9 @@ export function namedSettingsOf({ carried, service, causes = [] }: SettingsReque
   const ids = [...reached].map(({ id }) => id)
   const members = [...reached].flatMap(one => one.members)
   const wanted: Labelled[] = [
-    ...all.flatMap(({ path }): Labelled[] => (/^values\.[^.]+$/.test(path) ? [[path, path.replace('values.', '')]] : [])),
+    ...all.flatMap(({ path }): Labelled[] =>
+      /^values\.[^.]+$/.test(path) ? [[path, path.replace('values.', '')]] : [],
+    ),
     ...waitsOf(all, ids).slice(0, MOST_WAITS),
     ...partsOf(scenario, members, causes, everyZone.length > 0),
     ...[...reached].map(

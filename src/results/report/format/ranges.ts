@@ -1,4 +1,5 @@
 import type { RangeShare } from '../../index.js'
+import type { ReportFormat } from '../document/blocks.js'
 
 /** With a wider interval, the estimate would say more than is known. */
 const WIDEST = 0.5
@@ -11,7 +12,7 @@ function percentage(share: number, round: (value: number) => number = Math.round
 }
 
 /** `53% of the values in your ranges meet it (46–60%)` */
-export function shareOfRanges({ meeting, low, high }: RangeShare): string {
+function shareOfRanges({ meeting, low, high }: RangeShare): string {
   const ends = `${percentage(low, Math.floor)}–${percentage(high, Math.ceil)}%`
   return high - low > WIDEST
     ? `${ends} of the values in your ranges meet it`
@@ -19,7 +20,7 @@ export function shareOfRanges({ meeting, low, high }: RangeShare): string {
 }
 
 /** The same with the input to measure, unless all draws agree; empty for a target without a share. */
-export function rangesText({ ranges }: { readonly ranges?: RangeShare } = {}): string {
+export function rangesText({ ranges }: { readonly ranges?: RangeShare }): string {
   if (ranges === undefined) return ''
   const { meeting, low, high, first, trials } = ranges
   const isUnanimous = (meeting === 1 && low > 0.9) || (meeting === 0 && high < 0.1)
@@ -27,9 +28,15 @@ export function rangesText({ ranges }: { readonly ranges?: RangeShare } = {}): s
   return shareOfRanges(ranges) + remedy + (isUnanimous ? '' : `; measure ${first} first`)
 }
 
-/** The line under a target. A page has all of them in one place. */
-export const rangesLines = (target: { readonly ranges?: RangeShare } | undefined, format: string): string[] =>
-  format === 'html' || target?.ranges === undefined ? [] : [rangesText(target)]
+/** The columns under a target. */
+const ROOM = 74
+
+/** The lines under a target. A page has those of all targets in one place. */
+export function rangesLines(target: { readonly ranges?: RangeShare }, format: ReportFormat): string[] {
+  if (format === 'html' || target.ranges === undefined) return []
+  const text = rangesText(target)
+  return format === 'text' && text.length > ROOM ? text.split(/; (?=measure )/) : [text]
+}
 
 /** For one line on all targets: the lowest share, with its target unless that is the one that the line is about. */
 export function lowestShareText<T extends { readonly text: string; readonly ranges?: RangeShare }>(

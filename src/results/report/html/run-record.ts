@@ -19,10 +19,7 @@ export function recordFigures(record: RecordCheck | undefined): Content {
     linear(values, value => (Number.isInteger(value) ? grouped(value) : ''))
   return [
     html`<p class="note${isWorseThanModel(record) && ' warning'}"><b>${capitalized(findingOf(record))}:</b> ${[comparisonOf(record), ...sentences].join('. ')}.</p>`,
-    grid(
-      chart(record, 'outages', grouped, wholeNumbers),
-      chart(record, 'downtime', downtimeText, durations),
-    ),
+    grid(chart(record, 'outages', grouped, wholeNumbers), chart(record, 'downtime', downtimeText, durations)),
   ]
 }
 
@@ -42,7 +39,9 @@ function chart(
       finding: `${capitalized(name)}: ${text(observed)} is ${side} the model's ${text(low)} to ${text(high)}`,
       key: `${counted(record.periods, 'simulated period')} of ${formatDuration(record.length)}. The shaded range has 97.5% of them.`,
       titles: [name, 'periods', 'share'],
-      rows: counts.flatMap((count, i) => (count === 0 ? [] : [[binText(i), grouped(count), percent(count, record.periods)]])),
+      rows: counts.flatMap((count, i) =>
+        count === 0 ? [] : [[binText(i), grouped(count), percent(count, record.periods)]],
+      ),
     },
     drawing(record[name], `record: ${text(observed)}`, scaleOf([0, step * counts.length]), name === 'outages' ? 1 : 0),
   )
@@ -60,7 +59,10 @@ function drawing(
   const width = at(step) - at(0)
   const columns = counts.map((count, i) => {
     const height = Math.max(1, (HEIGHT * count) / most)
-    return count > 0 && html`<rect class="bar" x="${at(i * step)}%" width="${0.9 * width}%" y="${base - height}" height="${height}"/>`
+    return (
+      count > 0 &&
+      html`<rect class="bar" x="${at(i * step)}%" width="${0.9 * width}%" y="${base - height}" height="${height}"/>`
+    )
   })
   const x = at(observed + unit / 2)
   const anchor = x < 20 ? 'start' : x > 80 ? 'end' : 'middle'

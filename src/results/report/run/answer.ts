@@ -63,7 +63,7 @@ export function answerOf(result: RunResult, format: ReportFormat, details: boole
     const { target } = entries[i]
     const isChecked = details || i === 0 || target?.verdict !== 'pass'
     const own = target === undefined ? [] : [...(isChecked ? formulaLines(target) : []), ...firstOutageLines(target)]
-    const lines = [...rangesLines(target, format), ...own]
+    const lines = target === undefined ? [] : [...rangesLines(target, format), ...own]
     return lines.length === 0 ? row : { ...row, lines: [...lines, ...(row.lines ?? [])] }
   })
   const shown = new Set(entries.flatMap(({ subject }) => subject ?? []))

@@ -37,7 +37,8 @@ export function diagnosisOf(record: RecordCheck): string {
   return [
     isOftener &&
       `outages are ${times(often)} as frequent as modelled: look for causes that the model lacks, and at its MTBFs${of(outages)}`,
-    isLonger && `outages last ${times(long)} as long as modelled: look at the times to detect and repair${of(downtime)}`,
+    isLonger &&
+      `outages last ${times(long)} as long as modelled: look at the times to detect and repair${of(downtime)}`,
   ]
     .filter(Boolean)
     .join('; ')

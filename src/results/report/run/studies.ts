@@ -7,6 +7,7 @@ import {
   type ServiceResult,
   type WorkloadResult,
 } from '../../index.js'
+import { capitalized } from '../document/blocks.js'
 import { placeholderText, verdictLine } from '../document/headline.js'
 import type { RefusedFile } from '../document/junit.js'
 import type { TextOptions } from '../document/page.js'
@@ -16,14 +17,13 @@ import { decisive, observed, verdictOf } from '../format/expectation.js'
 import { designName } from '../format/heading.js'
 import { availabilityInterval, counted } from '../format/numbers.js'
 import { lowestShareText, rangesText } from '../format/ranges.js'
-import { capitalized } from '../document/blocks.js'
-import { findingOf } from './record-facts.js'
 import { figureOf, mainSubjects, riskLines, risksText, subjectOf } from './answer.js'
 import { totalLine } from './brief.js'
 import { causeRanking, requestCauseRanking } from './cause-rankings.js'
 import { isReplicated, lossRanking } from './data-facts.js'
 import { withExactFigures } from './exact-figures.js'
 import { renderJunit } from './junit.js'
+import { findingOf } from './record-facts.js'
 import { runReport } from './report.js'
 
 export interface StudiesOptions extends TextOptions {
@@ -113,7 +113,11 @@ function renderSummary(result: RunResult): string {
       ? { titles: ['service', 'availability'], rows: services.map(s => [s.id, availabilityInterval(s.unavailability)]) }
       : {
           titles: ['verdict', 'target', 'observed'],
-          rows: decisive(expectations).map(e => [e.verdict, e.text, [observed(e), rangesText(e)].filter(Boolean).join('; ')]),
+          rows: decisive(expectations).map(e => [
+            e.verdict,
+            e.text,
+            [observed(e), rangesText(e)].filter(Boolean).join('; '),
+          ]),
         }
   return toShortMarkdown(
     { verdict: verdictOf(result), name: designName(scenario), placeholders: scenario.placeholders },

@@ -119,7 +119,8 @@ export function historyOf(list: IncidentList, asked: Asked): IncidentHistory | P
     openDowntime: counted.length === closed.length ? 0 : downtime - lengthOf(unionOf(closed)),
     summed: lengthOf(counted),
     outages: outages.length,
-    shortestOutage: outages.length === 0 ? null : outages.reduce((least, one) => Math.min(least, one.to - one.from), Infinity),
+    shortestOutage:
+      outages.length === 0 ? null : outages.reduce((least, one) => Math.min(least, one.to - one.from), Infinity),
     repair:
       repairs.length === 0
         ? null

@@ -1,0 +1,43 @@
+import { expect, it } from 'vitest'
+import { placed } from '../../../src/app/library/record/against.js'
+import { runStudy } from '../../../src/simulate/study/index.js'
+import { oneServer } from '../../support/guesses.js'
+import { played } from './transcript.js'
+
+const HOUR = 3_600_000_000
+const record = (outages, hours, rest = {}) =>
+  JSON.stringify({ form: 'history', known: 2160 * HOUR, outages, downtime: hours * HOUR, ...rest })
+
+const files = {
+  'shop.yaml': oneServer('15d'),
+  'blips.yaml': oneServer('15d').replace('30m', '{ constant: 5s }'),
+  'usual.json': record(6, 3),
+  'often.json': record(30, 3),
+  'long.json': record(6, 30),
+  'seconds.json': record(6, 0.01, { shortestOutage: 2_000_000 }),
+  'hours.json': record(6, 3, { serviceTime: { hours: ['Mon-Fri 9-17'] } }),
+  'broken.json': record(-1, 3),
+  'empty.csv': 'Start,End\n',
+}
+const output = async options =>
+  (await played(`$ nines run ${options} --trials 20 --workers 1`, files, { runStudy })).replace(/\s+/g, ' ')
+
+it.each([
+  ['shop.yaml --against usual.json', /agrees with the model.*often misses outages up to.*under 1m are left out.*PASS/],
+  ['shop.yaml --against often.json', /too optimistic.*times as frequent as modelled(?!.*as long).*exit 3/],
+  ['shop.yaml --against long.json', /too optimistic(?!.*as frequent).*times as long as modelled.*exit 3/],
+  ['blips.yaml --against usual.json', /the model gives 0 to 0.*has no such outages/],
+  ['blips.yaml --against seconds.json', /agrees with the model.*under 2s are left out/],
+  ['shop.yaml --against hours.json', /without --hours.*exit 2/],
+  ['shop.yaml --against broken.json', /lacks a valid.*exit 2/],
+  ['shop.yaml --against empty.csv', /nines calc history.*exit 2/],
+  ['shop.yaml --against usual.json --service shpo', /did you mean `shop`.*exit 2/],
+  ['shop.yaml blips.yaml --against usual.json', /single scenario.*exit 2/],
+])('run %s', async (options, expected) => {
+  expect(await output(options)).toMatch(expected)
+})
+
+it('leaves one of 80 ranks outside the range on each side', () => {
+  const values = Array.from({ length: 799 }, (_, i) => i + 1)
+  expect(placed(0, { values, causes: new Map() })).toMatchObject({ low: 10, high: 790, mean: 400 })
+})
