@@ -39,8 +39,8 @@ export function judge(promise: Threshold, estimate: Estimate | null, context: Ju
   return judgedTarget(promise, estimate, decision, context)
 }
 
-export const isDecidedByFormula = ({ formula, verdict }: ExpectationResult): boolean =>
-  formula !== undefined && verdict !== 'unknown'
+export const isDecidedByFormula = ({ formula, verdict, withdrawn = verdict }: ExpectationResult): boolean =>
+  formula !== undefined && withdrawn !== 'unknown'
 
 const BY_INTERVAL = {
   pass: 'the whole interval meets it',

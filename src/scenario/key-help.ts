@@ -1,4 +1,8 @@
+import { makeSource } from '../base/diagnostics/index.js'
 import { languageSchema } from './json-schema.js'
+import { parseTree } from './text/parse.js'
+import { flowOf } from './text/print-tree.js'
+import { valuesIn } from './text/values.js'
 
 /** The keywords that the schema of scenarios uses. */
 interface Schema {
@@ -90,4 +94,11 @@ function describe(forms: readonly Schema[]): string {
   return usual === undefined
     ? description
     : `${description} (default: ${typeof usual === 'string' ? usual : JSON.stringify(usual)})`
+}
+
+/** The entries of `values` in the text of a file; none while it is not YAML. */
+export function valuesInText(text: string): { readonly key: string; readonly text: string }[] {
+  const tree = parseTree(makeSource('', text), [])
+  const values = tree === null ? [] : (valuesIn(tree)?.values() ?? [])
+  return [...values].map(({ key, value }) => ({ key, text: flowOf(value) }))
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { helpOf } from '../../src/base/diagnostics/index.js'
-import { editedText, loadScenario, printResolved, scenarioDigest } from '../../src/scenario/index.js'
+import { editedText, loadScenario, printResolved, scenarioDigest, valuesInText } from '../../src/scenario/index.js'
 import { isNeededFor, scaledInputs } from '../../src/scenario/variants/index.js'
 
 const shop = `version: 1
@@ -31,7 +31,7 @@ const withDb = shop.replace(
 describe('named values', () => {
   it('are printed as a file of the same meaning, with their origins', () => {
     const printed = printResolved(load(shop))
-    expect(printed).toMatch(/mtbf: 60d +# own\.yaml:5, \$mtbf/)
+    expect(printed).toMatch(/mtbf: \{ exponential: 60d \} +# own\.yaml:5, \$mtbf/)
     expect(codesOf(printed)).toEqual([])
     expect(digestOf(printed)).toBe(digestOf(shop))
   })
@@ -76,6 +76,10 @@ describe('named values', () => {
     const needed = inputs.filter(input => isNeededFor(scenario.expectations[0], original, input))
     expect(inputs.map(({ name }) => name)).toEqual(['mtbf', 'repair.detect', 'repair.repair', 'mail-mtbf'])
     expect(needed).toEqual(inputs.slice(0, 3))
+  })
+
+  it('are offered to the editor', () => {
+    expect(valuesInText(shop.replace('$mtbf', '$'))[0]).toEqual({ key: 'mtbf', text: '60d' })
   })
 
   it('leave `certainty` out of a scenario without ranges', () => {

@@ -43,7 +43,9 @@ export async function recordJudgeOf(
     if (result.trials.incomplete) return result
     try {
       const judged = await withRecord(result, loaded, past, { service, workers, stop })
-      return judged ?? { ...result, trials: { ...result.trials, incomplete: true, stopped: 'interrupted' } }
+      if (judged === null) return { ...result, trials: { ...result.trials, incomplete: true, stopped: 'interrupted' } }
+      const flags = ['--against', operand(file), ...(options.service === undefined ? [] : ['--service', service])]
+      return { ...judged, reproduce: `${judged.reproduce} ${shellCommand(flags)}` }
     } catch (error) {
       if (!(error instanceof UnfitPeriodError)) throw error
       const message = `${loaded.file} cannot be simulated for the ${formatDuration(past.length)} of \`${file}\`: ${error.message}`
@@ -69,7 +71,7 @@ const historyCommand = (file: string): string =>
 function fromList(text: string, file: string, command: IncidentCommand): PastOutages {
   const list = readIncidents(text, nameOf(file), incidentOptionsOf(command))
   const history = 'code' in list ? list : historyOf(list, { from: null, to: null })
-  const help = say`--against takes no such options: give them to ${'nines calc history'} with ${'-o record.json'}, and use that file here`
+  const help = say`only ${'nines calc history'} has options for reading a list; with ${'-o record.json'} it writes a file for ${'--against'}`
   const { known, outages, downtime, shortestOutage } = orExit<IncidentHistory>(
     'code' in history ? { ...history, help: [...history.help, help] } : history,
     command,

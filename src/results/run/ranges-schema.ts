@@ -6,5 +6,6 @@ export const rangeShareSchema = z.strictObject({
   high: z.number(),
   first: z.string(),
   draws: z.number(),
+  skipped: z.number(),
   trials: z.number(),
 })

@@ -16,6 +16,8 @@ export interface RangeShare {
   readonly first: string
   /** Number of sets of values that were drawn. */
   readonly draws: number
+  /** Those of them without a figure, because their values do not fit each other or their trials do not end. */
+  readonly skipped: number
   /** Number of trials of all draws together; 0 if formulas judged them. */
   readonly trials: number
 }
@@ -29,7 +31,7 @@ export interface MeetingDraws {
 
 export function rangeShareOf(
   { surely, likely, possibly }: MeetingDraws,
-  sample: Pick<RangeShare, 'first' | 'draws' | 'trials'>,
+  sample: Pick<RangeShare, 'first' | 'draws' | 'skipped' | 'trials'>,
 ): RangeShare {
   const { draws } = sample
   const meeting = Math.min(possibly, Math.max(surely, likely)) / draws
@@ -51,7 +53,7 @@ export function withShare<T extends JudgedAtMiddle>(target: T, certainty: number
   if (!getsShare(target) || verdict === 'not-solved') return target
   const judged = { ...target, ...(ranges && { ranges }) }
   if (confirm(verdict, { certainty, share: ranges }) === verdict) return judged
-  return { ...judged, verdict: 'unknown', why: whyOpen(verdict, certainty!, ranges) }
+  return { ...judged, verdict: 'unknown', withdrawn: verdict, why: whyOpen(verdict, certainty!, ranges) }
 }
 
 function whyOpen(verdict: Verdict, certainty: number, ranges: RangeShare | undefined): string {

@@ -386,6 +386,8 @@ export interface ExpectationResult {
   readonly formula?: number
   /** Present for a target on availability or downtime in a file with `uncertain` ranges. */
   readonly ranges?: RangeShare
+  /** The verdict of the model itself, if `certainty` or a record has made it `unknown`. */
+  readonly withdrawn?: Verdict
 }
 
 export interface Note {

@@ -78,6 +78,7 @@ const expectation = z.strictObject({
   exact: z.literal(true).optional(),
   formula: number.optional(),
   ranges: rangeShareSchema.optional(),
+  withdrawn: verdict.optional(),
 })
 
 const phases = z.strictObject({ ...byPhase(() => time), crew: time.optional(), spare: time.optional() })

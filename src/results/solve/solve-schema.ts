@@ -35,6 +35,7 @@ const expectation = z.strictObject({
   ...beside,
   asWritten: asWrittenSchema.optional(),
   ranges: rangeShareSchema.optional(),
+  withdrawn: z.enum(['pass', 'unknown', 'fail']).optional(),
 })
 
 const worths = { birnbaum: number, fussellVesely: number, raw: rate, rrw: rate.nullable() }

@@ -48,7 +48,18 @@ export interface SolveResult {
 export interface SolvedExpectation
   extends Pick<
     ExpectationResult,
-    'text' | 'name' | 'metric' | 'subject' | 'unplanned' | 'op' | 'threshold' | 'unit' | 'why' | 'asWritten' | 'ranges'
+    | 'text'
+    | 'name'
+    | 'metric'
+    | 'subject'
+    | 'unplanned'
+    | 'op'
+    | 'threshold'
+    | 'unit'
+    | 'why'
+    | 'asWritten'
+    | 'ranges'
+    | 'withdrawn'
   > {
   /** `not-solved`: formulas do not cover this target, and it does not count for the overall verdict. */
   readonly verdict: Verdict | 'not-solved'

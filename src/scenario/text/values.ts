@@ -65,12 +65,17 @@ export function withValuesWrittenOut(tree: MapTree, problems: Problem[]): MapTre
   if (values === null) return tree
   return mapTree(withoutKeys(tree, [VALUES]), (part, path) => {
     if (path[0] === 'variants') return part
+    const range = entryOf(part, 'uncertain')?.value
+    const inRange = range === undefined ? null : nameIn(range)
+    if (inRange !== null) {
+      reportInRange(inRange, part.place, problems)
+      return part
+    }
     const name = nameIn(part)
     if (name === null) return null
     const entry = values.get(name)
-    if (entry === undefined) reportUnknown(name, part.place, [...values.keys()], problems)
-    else if (path.at(-1) === 'uncertain') reportInRange(name, part.place, problems)
-    else return usedAt(entry.value, { name, place: part.place })
+    if (entry !== undefined) return usedAt(entry.value, { name, place: part.place })
+    reportUnknown(name, part.place, [...values.keys()], problems)
     return part
   })
 }

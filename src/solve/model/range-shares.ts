@@ -93,7 +93,7 @@ export function sharesByFormula(
       known.map(({ draw }) => draw),
       known.map(({ value }) => value),
     )
-    return rangeShareOf(meeting, { first, draws: draws.count, trials: 0 })
+    return rangeShareOf(meeting, { first, draws: draws.count, skipped: draws.count - known.length, trials: 0 })
   })
 }
 

@@ -15,8 +15,13 @@ export async function tried(given: Files, beside: Files = {}) {
 export async function imported(given: Files, beside: Files = {}) {
   const { code, text, err } = await tried(given, beside)
   expect(code, err).toBe(0)
-  return { text, err, said: parse(text), comments: text.replace(/\n *# +/g, ' ') }
+  return { text, err, said: withValuesWrittenOut(parse(text)), comments: text.replace(/\n *# +/g, ' ') }
 }
+
+const withValuesWrittenOut = ({ values = {}, ...draft }) =>
+  JSON.parse(JSON.stringify(draft), (_, value) =>
+    typeof value === 'string' && value[0] === '$' ? values[value.slice(1)] : value,
+  )
 
 /** A Deployment `web`, with further keys of its specification, of its pod and of its container. */
 export const deployment = (spec = '', pod = '', container = ''): string => `---

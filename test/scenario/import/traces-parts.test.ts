@@ -27,7 +27,9 @@ describe('replicas', () => {
       many(16, i => ({ ...cart(200), instance: String(i % 4), resource: resourceOf(i) })),
     )
     expect(said.nodes.web.count).toBe(count)
-    expect(/^ {2}web:(?: +# (.*))?/m.exec(text)[1] ?? '').toBe(remark)
+    // A long remark stands above its line.
+    const [, above, beside] = /^(?: {2}# (.*)\n)? {2}web:[^#\n]*(?:# (.*))?/m.exec(text)
+    expect(above ?? beside ?? '').toBe(remark)
   })
 
   it('are those of production, whose traces keep a callee with another label', async () => {
@@ -210,7 +212,7 @@ describe('a managed service in manifests', () => {
     const { said, text, err } = await imported({ 'compose.yaml': compose })
     expect(said.services.web['depends-on']).toEqual({ rds: 'hard' })
     expect(said.services.jobs['depends-on']).toEqual({ rds: 'hard', 'azure-redis': 'hard' })
-    expect(text).toMatch(/docs\/model\/providers\.md.*\n +availability: 99.95% # FILL IN/)
+    expect(text).toMatch(/docs\/model\/providers\.md.*\n +[\w-]+-availability: 99.95% # FILL IN/)
     expect(text + err).not.toContain('hunter')
   })
 

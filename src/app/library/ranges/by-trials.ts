@@ -60,7 +60,7 @@ export async function sharesByTrials(
       possibly: all - fewest('fail'),
     }
     const first = strongestInput(draws, used, means?.estimates ?? figures.map(({ known }) => known))
-    return rangeShareOf(meeting, { first, draws: all, trials })
+    return rangeShareOf(meeting, { first, draws: all, skipped: undecided, trials })
   })
 }
 

@@ -3,7 +3,7 @@ import type { Scenario } from '../../../scenario/index.js'
 import { KernelLimitError } from '../../../simulate/kernel/index.js'
 
 /** A trial of a draw may have this many times the events of one with the middle of the ranges, and so many more. */
-const ALLOWED = { times: 10, more: 20_000 }
+const ALLOWED = { times: 5, more: 20_000 }
 
 /** @param usual the events of a trial with the middle of the ranges */
 export function withFewEvents(drawn: Scenario, usual: number): Scenario {

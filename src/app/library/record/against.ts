@@ -5,11 +5,9 @@ import {
   confirm,
   isWorseThanModel,
   type Note,
-  operand,
   type RecordCheck,
   type RecordedFigure,
   type RunResult,
-  shellCommand,
   worst,
 } from '../../../results/index.js'
 import type { RangedFile } from '../ranges/index.js'
@@ -62,7 +60,7 @@ export async function withRecord(
     const verdict = confirm(target.verdict, { isRefuted: isRefuted && target.subject === service })
     return verdict === target.verdict
       ? target
-      : { ...target, verdict, why: 'the record is worse than the model allows' }
+      : { ...target, verdict, withdrawn: target.verdict, why: 'the record is worse than the model allows' }
   })
   return {
     ...result,
@@ -70,7 +68,6 @@ export async function withRecord(
     expectations,
     record,
     notes: [...result.notes, ...notesOf(record)],
-    reproduce: `${result.reproduce} ${shellCommand(['--against', operand(past.file), '--service', service])}`,
   }
 }
 

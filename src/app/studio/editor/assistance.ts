@@ -6,6 +6,14 @@ import { element } from '../elements.js'
 import { reader } from '../simulator.js'
 import { placeAfter } from './key-path.js'
 
+/** The entries of `values` after a `$`. */
+async function completeName(context: CompletionContext): Promise<CompletionResult | null> {
+  const name = context.matchBefore(/\$[\w.-]*/)
+  if (name === null) return null
+  const values = await reader.ask('values', context.state.doc.toString())
+  return { from: name.from, options: values.map(({ key, text }) => ({ label: `$${key}`, detail: text })) }
+}
+
 async function complete(context: CompletionContext): Promise<CompletionResult | null> {
   const { from, text } = context.matchBefore(/[\w.%-]*/)!
   // A list that opens at every digit would take the Enter after a number.
@@ -32,4 +40,7 @@ async function hover({ state }: EditorView, at: number): Promise<Tooltip | null>
 }
 
 /** Completion and hover from the schema of scenarios. */
-export const assistance: Extension = [autocompletion({ override: [complete], icons: false }), hoverTooltip(hover)]
+export const assistance: Extension = [
+  autocompletion({ override: [complete, completeName], icons: false }),
+  hoverTooltip(hover),
+]

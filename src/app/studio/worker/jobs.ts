@@ -9,7 +9,7 @@ import {
 import { articleOf, type EmbeddedScenario, type PageEntry, studyOf } from '../../../results/report/html/index.js'
 import { availabilityInterval, counted } from '../../../results/report/index.js'
 import { systemPreview, systemThumbnail } from '../../../results/report/system/index.js'
-import { editedText, helpAt } from '../../../scenario/index.js'
+import { editedText, helpAt, valuesInText } from '../../../scenario/index.js'
 import {
   type CompareRequest,
   ComparisonInput,
@@ -81,6 +81,7 @@ async function runComparison(
 export const jobs = {
   lint,
   help: helpAt,
+  values: valuesInText,
   outage,
   record,
   replay,

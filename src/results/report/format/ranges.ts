@@ -22,10 +22,11 @@ function shareOfRanges({ meeting, low, high }: RangeShare): string {
 /** The same with the input to measure, unless all draws agree; empty for a target without a share. */
 export function rangesText({ ranges }: { readonly ranges?: RangeShare }): string {
   if (ranges === undefined) return ''
-  const { meeting, low, high, first, trials } = ranges
+  const { meeting, low, high, first, draws, skipped, trials } = ranges
   const isUnanimous = (meeting === 1 && low > 0.9) || (meeting === 0 && high < 0.1)
   const remedy = high - low > WIDEST && trials > 0 ? '; more --trials narrow that' : ''
-  return shareOfRanges(ranges) + remedy + (isUnanimous ? '' : `; measure ${first} first`)
+  const lacking = skipped === 0 ? '' : `; ${skipped} of ${draws} draws were invalid or did not end`
+  return shareOfRanges(ranges) + lacking + remedy + (isUnanimous ? '' : `; measure ${first} first`)
 }
 
 /** The columns under a target. */

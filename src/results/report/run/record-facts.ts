@@ -32,7 +32,7 @@ export function diagnosisOf(record: RecordCheck): string {
   const often = outages.observed / outages.mean
   const long = downtime.observed / outages.observed / (downtime.mean / outages.mean)
   const isLonger = downtime.observed > downtime.high && (long >= LONGER || long >= often)
-  const isOftener = outages.observed > outages.high || often >= LONGER || !isLonger
+  const isOftener = outages.observed > outages.high || !isLonger
   const of = ({ cause }: RecordedFigure): string => (cause === null ? '' : ` (first "${cause}")`)
   return [
     isOftener &&
