@@ -97,11 +97,11 @@ export type { MonthlyDowntime } from './run/monthly-downtime.js'
 export type { OperationResult } from './run/operations.js'
 export type * from './run/paging.js'
 export type { CrewResult, QueueResult, SparesResult } from './run/queues.js'
+export type { RangeShare } from './run/range-share.js'
 export {
   getsShare,
   type MeetingDraws,
   notesOnCertainty,
-  type RangeShare,
   rangeShareOf,
   withShare,
 } from './run/ranges.js'

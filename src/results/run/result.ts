@@ -6,13 +6,14 @@ import type { DurabilityResult } from './durability.js'
 import type { FailoverData, FailoverSteps, PresetResult, WarningCounts } from './failover.js'
 import type { ForcingResult } from './forcing.js'
 import type { UNPLANNED_FIELDS } from './maintenance.js'
+import type { Note } from './note.js'
 import type { OperationResult } from './operations.js'
 import type { PagingResult } from './paging.js'
 import type { PhaseTimes } from './phase-times.js'
-import type { RangeShare } from './ranges.js'
+import type { RangeShare } from './range-share.js'
 import type { RecordCheck } from './record.js'
 
-export type { Estimate, QuantileTable }
+export type { Estimate, Note, QuantileTable }
 
 import type { AsWritten, Unit } from '../comparison.js'
 import type { TraceLine } from '../trace/trace-line.js'
@@ -388,15 +389,4 @@ export interface ExpectationResult {
   readonly ranges?: RangeShare
   /** The verdict of the model itself, if `certainty` or a record has made it `unknown`. */
   readonly withdrawn?: Verdict
-}
-
-export interface Note {
-  /** Code for `nines explain`. */
-  readonly code: string
-  /** `warning`: the note may change the meaning of the figures. */
-  readonly severity: 'note' | 'warning'
-  /** Readable text. */
-  readonly message: string
-  /** Ids of the services that it concerns; absent if it concerns the whole run. */
-  readonly services?: readonly string[]
 }

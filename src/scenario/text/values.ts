@@ -15,7 +15,7 @@ import {
 
 export const VALUES = 'values'
 
-/** A name begins with a letter, so that a price such as `$40` is no reference. */
+/** A name begins with a letter, so that a price such as `$40` stays as it is. */
 const REFERENCE = /^\$(\p{L}[\p{L}\p{N}_.-]*)$/u
 
 /** More names than this are not listed in an error. */
@@ -121,7 +121,7 @@ export function checkValues(tree: MapTree, problems: Problem[]): void {
   }
 }
 
-/** Warns of the values that nothing uses. One that an extending file has made needless is no mistake of its own file. */
+/** Warns of the values that nothing uses. It spares those whose uses an extending file has replaced. */
 export function warnOfUnusedValues(tree: MapTree, problems: Problem[]): void {
   const values = valuesIn(tree)
   if (values === null) return

@@ -74,7 +74,8 @@ export function resultOf(
     (question === 'baseline' && selection.tests.some(test => test?.finding === 'unknown'))
   const ranked = question === 'ranking' && selection.unseen === null && blind.length === 0 && !undecided
   const order = orderOf(design, estimates, ranked || (undecided && question === 'ranking') ? selection.leader : null)
-  const best = ranked ? selection.leader : order.find(v => selection.meets[v] === 'pass')
+  const meets = selection.meets.map(verdict => verdict && confirm(verdict, { certainty }))
+  const best = ranked ? selection.leader : order.find(v => meets[v] === 'pass')
   const requests = requestFiguresOf(design.requests, runs, studies, of)
   const traced = timelines && question !== 'curve' && ending.stopped !== 'interrupted'
   const settings = question === 'ranking' || question === 'target' ? differingKeys(runs.map(({ tree }) => tree)) : []
@@ -93,7 +94,7 @@ export function resultOf(
         finding: question === 'ranking' && test.unseen !== null ? 'unknown' : test.finding,
         pairing: test.difference.pairing,
       },
-      meets: selection.meets[v] ? confirm(selection.meets[v], { certainty }) : null,
+      meets: meets[v] ?? null,
       ...(targets[v].length > 0 && { targets: targets[v].map(one => withShare(one, runs[v].scenario.certainty)) }),
       ...(requests[v] && { requests: requests[v] }),
       cost: costs[v],
@@ -120,7 +121,7 @@ export function resultOf(
     stopped: ending.stopped,
     best: best === undefined ? null : runs[best].name,
     tied: selection.tied.map(v => runs[v].name),
-    open: selection.open.map(v => runs[v].name),
+    open: (certainty === undefined ? selection.open : order).map(v => runs[v].name),
     level: LEVEL,
     matters: design.rules.matters ?? breakEven,
     ...(breakEven !== null && { mattersByPrices: true }),

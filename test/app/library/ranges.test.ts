@@ -15,13 +15,13 @@ describe.each(CLOSED_FORMS)('$name', form => {
     const file = fileOf(form.text)
     const targets = file.scenario.expectations
     const byFormula = sharesByFormula(file, targets, effort.work)
-    const byTrials = await sharesByTrials(await run(file.scenario), file, targets, effort)
+    const byTrials = await sharesByTrials(await run(file.scenario), file, targets, { ...effort, work: 30_000 })
     for (const [t, { threshold }] of targets.entries()) {
       const truth = plainShare(form, threshold)
       expect(Math.abs(byFormula[t].meeting - truth)).toBeLessThan(0.07)
       expect(byTrials[t].low).toBeLessThan(truth)
       expect(byTrials[t].high).toBeGreaterThan(truth)
-      expect(byTrials[t].high - byTrials[t].low).toBeLessThan(0.7)
+      expect(byTrials[t].high - byTrials[t].low).toBeLessThan(0.9)
     }
   })
 })

@@ -27,9 +27,9 @@ describe('replicas', () => {
       many(16, i => ({ ...cart(200), instance: String(i % 4), resource: resourceOf(i) })),
     )
     expect(said.nodes.web.count).toBe(count)
-    // A long remark stands above its line.
+    // A long remark stands above its line, and the mark stays on it.
     const [, above, beside] = /^(?: {2}# (.*)\n)? {2}web:[^#\n]*(?:# (.*))?/m.exec(text)
-    expect(above ?? beside ?? '').toBe(remark)
+    expect([beside, above].filter(Boolean).join(': ')).toBe(remark)
   })
 
   it('are those of production, whose traces keep a callee with another label', async () => {

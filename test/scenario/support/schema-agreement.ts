@@ -1,6 +1,6 @@
 import { Ajv } from 'ajv'
 import { helpOf, makeSource, messageOf, type Problem } from '../../../src/base/diagnostics/index.js'
-import { scenarioJsonSchema } from '../../../src/scenario/index.js'
+import { languageSchema } from '../../../src/scenario/index.js'
 import { root } from '../../../src/scenario/language/root.js'
 import { readingAside } from '../../../src/scenario/shape/reading.js'
 import { parseTree } from '../../../src/scenario/text/parse.js'
@@ -139,7 +139,7 @@ export function draws(seed: number): Draw {
 
 /** Reads scenarios with the schema and with the program, and keeps where they disagree. */
 export class Agreement {
-  readonly #accepts = new Ajv({ strict: true, strictRequired: false, strictTypes: false }).compile(scenarioJsonSchema())
+  readonly #accepts = new Ajv({ strict: true, strictRequired: false, strictTypes: false }).compile(languageSchema())
   readonly #sampler: Sampler
   readonly #draw: Draw
   readonly #keys: readonly string[]
@@ -151,7 +151,7 @@ export class Agreement {
 
   constructor(seed: number) {
     this.#draw = draws(seed)
-    this.#sampler = new Sampler(scenarioJsonSchema(), this.#draw)
+    this.#sampler = new Sampler(languageSchema(), this.#draw)
     this.places = this.#sampler.places()
     this.#keys = [...new Set(this.places.map(path => path.findLast(step => typeof step === 'string') as string))]
   }

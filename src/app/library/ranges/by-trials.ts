@@ -14,7 +14,7 @@ import {
 import type { Expectation, Scenario } from '../../../scenario/index.js'
 import { metricNamed } from '../../../scenario/variants/index.js'
 import { strongestInput } from '../../../solve/model/index.js'
-import type { RangedFile } from './index.js'
+import type { RangedFile } from './ranged-file.js'
 import { type DrawnFigure, type Effort, simulateDraws } from './simulated-draws.js'
 
 /** So many plausible sets of true figures are judged. The interval leaves out 2.5% of them at each end. */

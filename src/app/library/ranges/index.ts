@@ -1,13 +1,8 @@
 /** Judges a run by the ranges of its file. This folder needs no module of Node, so the studio uses it too. */
 import type { RunResult } from '../../../results/index.js'
 import type { Scenario } from '../../../scenario/index.js'
-import type { Original } from '../../../scenario/variants/index.js'
 import type { StudyOptions } from '../../../simulate/study/index.js'
-
-export interface RangedFile {
-  readonly scenario: Scenario
-  readonly original: Original
-}
+import type { RangedFile } from './ranged-file.js'
 
 /** The scenario for a study whose result goes to `withRanges`. With `certainty`, a study alone would leave its targets open. */
 export function atMiddle(scenario: Scenario): Scenario {

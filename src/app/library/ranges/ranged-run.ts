@@ -12,7 +12,7 @@ import type { Expectation, Scenario } from '../../../scenario/index.js'
 import { type SolvedTarget, sharesByFormula, solvedTargets, WORK_OF_START } from '../../../solve/model/index.js'
 import { workOfTrials } from '../advice/budget.js'
 import { sharesByTrials } from './by-trials.js'
-import type { RangedFile } from './index.js'
+import type { RangedFile } from './ranged-file.js'
 
 /** A run compiles no larger diagram for a draw. */
 const LIMITS = { maxNodes: 50_000 }

@@ -10,7 +10,7 @@ import type { TrialSummary } from '../../../simulate/tallies/index.js'
 import { presetDoubt, RANGES_PER_ANSWER } from '../../../solve/model/index.js'
 import { workOfTrials } from '../advice/budget.js'
 import { type CountedTrial, Replays } from '../advice/replays.js'
-import type { RangedFile } from './index.js'
+import type { RangedFile } from './ranged-file.js'
 import { unlessRunaway, withFewEvents } from './runaway.js'
 
 export interface Effort {

@@ -10,7 +10,7 @@ import {
   type RunResult,
   worst,
 } from '../../../results/index.js'
-import type { RangedFile } from '../ranges/index.js'
+import type { RangedFile } from '../ranges/ranged-file.js'
 import { PERIODS_PER_TAIL, type PeriodFigure, type Periods, type PeriodsAsked, simulatePeriods } from './periods.js'
 
 /** What a list of incidents says. Times are in microseconds. */

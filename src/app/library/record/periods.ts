@@ -9,7 +9,7 @@ import { compile, type Plan, runTrial } from '../../../simulate/cluster/index.js
 import { BatchRunner, turn, variationIn, vary } from '../../../simulate/study/index.js'
 import type { TrialSummary } from '../../../simulate/tallies/index.js'
 import { workOfTrials } from '../advice/budget.js'
-import type { RangedFile } from '../ranges/index.js'
+import type { RangedFile } from '../ranges/ranged-file.js'
 import { workOfRun } from '../ranges/ranged-run.js'
 import { unlessRunaway, withFewEvents } from '../ranges/runaway.js'
 

@@ -1,6 +1,6 @@
 /** Moves the placeholders of a draft to `values`, where a file that extends the draft can replace them. */
 import { byText, groupBy } from '../../../base/numerics/index.js'
-import { quantityOf } from '../../text/range.js'
+import { quantityOf } from '../../variants/index.js'
 import { entry, type OutputEntry } from '../entry.js'
 import { figures } from '../figures.js'
 
