@@ -19,9 +19,11 @@ const NAMED_VALUE = 'named-value'
 
 /** JSON Schema (draft 7) of scenario files for editors. A `$name` may stand for any value. */
 export function scenarioJsonSchema(): JsonSchema {
-  const schema = withNames(languageSchema())
+  const { required, allOf, ...schema } = withNames(languageSchema())
+  // A file with `extends` may have its name and its nodes from the other file.
+  const ofWholeFile = { if: { required: ['extends'] }, else: { required, allOf } }
   const named = { type: 'string', pattern: '^\\$[^\\s\\d$]\\S*$', description: 'an entry of `values`' }
-  return { ...schema, definitions: { ...(schema.definitions as JsonSchema), [NAMED_VALUE]: named } }
+  return { ...schema, ...ofWholeFile, definitions: { ...(schema.definitions as JsonSchema), [NAMED_VALUE]: named } }
 }
 
 const mapValues = (schemas: unknown, change: (schema: JsonSchema) => JsonSchema): JsonSchema =>
