@@ -35,6 +35,7 @@ export { notesOnComparing } from './compare/notes-on-comparing.js'
 export { type AsWritten, asWritten, keeps, NO_UPPER_BOUND, type Operator, type Unit } from './comparison.js'
 export type { IncidentHistory, RecordedDowntime, RecordedGroup, RecordedMonth } from './incident-history.js'
 export {
+  confirm,
   type Decision,
   decide,
   isProven,
@@ -106,6 +107,15 @@ export type { MonthlyDowntime } from './run/monthly-downtime.js'
 export type { OperationResult } from './run/operations.js'
 export type * from './run/paging.js'
 export type { CrewResult, QueueResult, SparesResult } from './run/queues.js'
+export type { RangeShare } from './run/range-share.js'
+export {
+  getsShare,
+  type MeetingDraws,
+  notesOnCertainty,
+  rangeShareOf,
+  withShare,
+} from './run/ranges.js'
+export { isWorseThanModel, type RecordCheck, type RecordedFigure } from './run/record.js'
 export type { LossBin, LossCause, ReplicationResult, StaleReads, WorstLoss } from './run/replication.js'
 export type {
   BudgetUse,

@@ -1,4 +1,8 @@
-import { scenarioJsonSchema } from './json-schema.js'
+import { makeSource } from '../base/diagnostics/index.js'
+import { languageSchema } from './json-schema.js'
+import { parseTree } from './text/parse.js'
+import { flowOf } from './text/print-tree.js'
+import { valuesIn } from './text/values.js'
 
 /** The keywords that the schema of scenarios uses. */
 interface Schema {
@@ -28,7 +32,7 @@ let root: Schema | undefined
 
 /** What the schema says about the value at a path of keys. Lists do not appear in the path. */
 export function helpAt(path: readonly string[]): KeyHelp {
-  root ??= scenarioJsonSchema() as Schema
+  root ??= languageSchema() as Schema
   const inside = (forms: readonly Schema[], key: string): Schema[] =>
     formsOf(
       forms.flatMap(({ properties = {}, additionalProperties: other }) =>
@@ -58,7 +62,7 @@ export interface KeyUse {
 
 /** All keys, shortest paths first. A map that several keys share is listed under the first of them. */
 export function keyUses(): KeyUse[] {
-  root ??= scenarioJsonSchema() as Schema
+  root ??= languageSchema() as Schema
   const uses: KeyUse[] = []
   const seen = new Set<Schema>()
   const open: [prefix: string, schema: Schema][] = [['', root]]
@@ -90,4 +94,11 @@ function describe(forms: readonly Schema[]): string {
   return usual === undefined
     ? description
     : `${description} (default: ${typeof usual === 'string' ? usual : JSON.stringify(usual)})`
+}
+
+/** The entries of `values` in the text of a file; none while it is not YAML. */
+export function valuesInText(text: string): { readonly key: string; readonly text: string }[] {
+  const tree = parseTree(makeSource('', text), [])
+  const values = tree === null ? [] : (valuesIn(tree)?.values() ?? [])
+  return [...values].map(({ key, value }) => ({ key, text: flowOf(value) }))
 }

@@ -6,11 +6,14 @@ import type { DurabilityResult } from './durability.js'
 import type { FailoverData, FailoverSteps, PresetResult, WarningCounts } from './failover.js'
 import type { ForcingResult } from './forcing.js'
 import type { UNPLANNED_FIELDS } from './maintenance.js'
+import type { Note } from './note.js'
 import type { OperationResult } from './operations.js'
 import type { PagingResult } from './paging.js'
 import type { PhaseTimes } from './phase-times.js'
+import type { RangeShare } from './range-share.js'
+import type { RecordCheck } from './record.js'
 
-export type { Estimate, QuantileTable }
+export type { Estimate, Note, QuantileTable }
 
 import type { AsWritten, Unit } from '../comparison.js'
 import type { TraceLine } from '../trace/trace-line.js'
@@ -82,6 +85,8 @@ export interface RunResult {
   readonly text?: string
   /** The longest outage of the main service, or else of the first that had one. Absent without `text`. */
   readonly worstOutage?: WorstOutage
+  /** The record of `--against`, beside the model. */
+  readonly record?: RecordCheck
   /** Notes that concern the use of the figures. */
   readonly notes: readonly Note[]
   /** Number of events over all trials. */
@@ -380,15 +385,8 @@ export interface ExpectationResult {
   readonly exact?: true
   /** The exact figure by formula in `unit`, if it decides the verdict or the trials contradict it. */
   readonly formula?: number
-}
-
-export interface Note {
-  /** Code for `nines explain`. */
-  readonly code: string
-  /** `warning`: the note may change the meaning of the figures. */
-  readonly severity: 'note' | 'warning'
-  /** Readable text. */
-  readonly message: string
-  /** Ids of the services that it concerns; absent if it concerns the whole run. */
-  readonly services?: readonly string[]
+  /** Present for a target on availability or downtime in a file with `uncertain` ranges. */
+  readonly ranges?: RangeShare
+  /** The verdict of the model itself, if `certainty` or a record has made it `unknown`. */
+  readonly withdrawn?: Verdict
 }

@@ -12,6 +12,8 @@ import { monthlyDowntimeSchema } from './monthly-downtime.js'
 import { operationSchema } from './operations.js'
 import { pagingSchema } from './paging-schema.js'
 import { crewSchema, sparesSchema } from './queue-schema.js'
+import { rangeShareSchema } from './ranges-schema.js'
+import { recordSchema } from './record-schema.js'
 import { replicationSchema } from './replication-schema.js'
 import type { RunResult } from './result.js'
 import { sampledTrafficSchema } from './sampled-traffic.js'
@@ -75,6 +77,8 @@ const expectation = z.strictObject({
   failedShare: number.optional(),
   exact: z.literal(true).optional(),
   formula: number.optional(),
+  ranges: rangeShareSchema.optional(),
+  withdrawn: verdict.optional(),
 })
 
 const phases = z.strictObject({ ...byPhase(() => time), crew: time.optional(), spare: time.optional() })
@@ -329,6 +333,7 @@ const runResult = z.strictObject({
   operations: z.array(operationSchema).optional(),
   text: z.string().optional(),
   worstOutage: worstOutage.optional(),
+  record: recordSchema.optional(),
   notes: z.array(
     z.strictObject({
       code: z.string(),

@@ -3,6 +3,7 @@ import { kindsSchema } from '../run/cause-shares.js'
 import { solvedDurabilitySchema } from '../run/durability-schema.js'
 import { solvedCausesSchema } from '../run/equal-causes.js'
 import { headingFields } from '../run/heading-schema.js'
+import { rangeShareSchema } from '../run/ranges-schema.js'
 import { asWrittenSchema } from '../run/schema.js'
 import type { SameKeys } from '../schema-keys.js'
 import { adviceSchema, lossAdviceSchema } from './advice-schema.js'
@@ -33,6 +34,8 @@ const expectation = z.strictObject({
   why: z.string(),
   ...beside,
   asWritten: asWrittenSchema.optional(),
+  ranges: rangeShareSchema.optional(),
+  withdrawn: z.enum(['pass', 'unknown', 'fail']).optional(),
 })
 
 const worths = { birnbaum: number, fussellVesely: number, raw: rate, rrw: rate.nullable() }

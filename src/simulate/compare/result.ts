@@ -2,11 +2,14 @@ import { sum } from '../../base/numerics/index.js'
 import {
   type ComparedVariant,
   type CompareResult,
+  confirm,
   type Estimate,
   type ExpectationResult,
+  getsShare,
   INFINITE_LATENCY,
   type Verdict,
   version,
+  withShare,
   worst,
 } from '../../results/index.js'
 import type { Measure } from '../../scenario/index.js'
@@ -48,6 +51,11 @@ export function resultOf(
   ending: ComparisonEnd,
   timelines: boolean,
 ): CompareResult {
+  // A comparison knows no share of the ranges, so with `certainty` it cannot decide a --target.
+  const certainty =
+    design.question === 'target' && getsShare(design.by)
+      ? design.runs.find(({ scenario }) => scenario.certainty !== undefined)?.scenario.certainty
+      : undefined
   const { runs, by, question, seed, availability } = design
   const selection = selectionStateOf(design)
   const known = new Map<string, Estimates>()
@@ -66,7 +74,8 @@ export function resultOf(
     (question === 'baseline' && selection.tests.some(test => test?.finding === 'unknown'))
   const ranked = question === 'ranking' && selection.unseen === null && blind.length === 0 && !undecided
   const order = orderOf(design, estimates, ranked || (undecided && question === 'ranking') ? selection.leader : null)
-  const best = ranked ? selection.leader : order.find(v => selection.meets[v] === 'pass')
+  const meets = selection.meets.map(verdict => verdict && confirm(verdict, { certainty }))
+  const best = ranked ? selection.leader : order.find(v => meets[v] === 'pass')
   const requests = requestFiguresOf(design.requests, runs, studies, of)
   const traced = timelines && question !== 'curve' && ending.stopped !== 'interrupted'
   const settings = question === 'ranking' || question === 'target' ? differingKeys(runs.map(({ tree }) => tree)) : []
@@ -85,14 +94,15 @@ export function resultOf(
         finding: question === 'ranking' && test.unseen !== null ? 'unknown' : test.finding,
         pairing: test.difference.pairing,
       },
-      meets: selection.meets[v] ?? null,
-      ...(targets[v].length > 0 && { targets: targets[v] }),
+      meets: meets[v] ?? null,
+      ...(targets[v].length > 0 && { targets: targets[v].map(one => withShare(one, runs[v].scenario.certainty)) }),
       ...(requests[v] && { requests: requests[v] }),
       cost: costs[v],
       ...figuresOf(design, runs[v], studies[v], measure => of(measure)[v], traced),
     }
   })
-  const answered = blind.length > 0 || undecided ? 'unknown' : verdictOnAnswer(design, selection)
+  const answered =
+    blind.length > 0 || undecided ? 'unknown' : confirm(verdictOnAnswer(design, selection), { certainty })
   const breakEven = design.rules.matters === null ? breakEvenOf(design) : null
   const blindNames = blind.map(({ name }) => name)
   const placeholders = Math.max(...design.input.files.map(({ scenario }) => scenario.placeholders ?? 0))
@@ -111,7 +121,7 @@ export function resultOf(
     stopped: ending.stopped,
     best: best === undefined ? null : runs[best].name,
     tied: selection.tied.map(v => runs[v].name),
-    open: selection.open.map(v => runs[v].name),
+    open: (certainty === undefined ? selection.open : order).map(v => runs[v].name),
     level: LEVEL,
     matters: design.rules.matters ?? breakEven,
     ...(breakEven !== null && { mattersByPrices: true }),
