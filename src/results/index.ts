@@ -152,6 +152,7 @@ export type { CallResult, ClassResult, WorkloadResult } from './run/workload.js'
 export {
   type Advice,
   type AdvisedChange,
+  AS_IT_IS,
   LARGE_GAIN,
   type LossAdvice,
   type LossChange,

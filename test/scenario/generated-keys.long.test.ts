@@ -11,6 +11,8 @@ const EXCEPTIONS = {
   'services.protocol.own': 'names a module that the command line loads',
   values: 'is written out before the file is read',
   certainty: 'changes no trial, only the verdicts of a file with ranges',
+  'services.stateful': 'changes no trial, only advice',
+  'costs.per-pod-month': 'is a price',
   schedule: 'only `nines check` reads it',
 }
 

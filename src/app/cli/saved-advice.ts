@@ -1,7 +1,7 @@
 /** `--save-advice` writes the advice for a scenario as variants, which `nines compare` runs. */
 import { dirname, relative, sep } from 'node:path'
 import { escapeControls, operand, shellCommand } from '../../base/diagnostics/index.js'
-import type { Advice, AdvisedChange, LossAdvice } from '../../results/index.js'
+import { type Advice, type AdvisedChange, AS_IT_IS, type LossAdvice } from '../../results/index.js'
 import { mostBytes } from '../../scenario/index.js'
 import {
   areSameFiles,
@@ -55,7 +55,7 @@ export async function withSavedAdvice<Result extends { readonly services: readon
     return result
   }
   const pieces = advised.flatMap(service => variantsFor(service, advised.length > 1 ? `${service.id}-` : ''))
-  const text = textOf(environment, path, file, [{ name: 'as-it-is', comments: [], edits: [] }, ...pieces])
+  const text = textOf(environment, path, file, [{ name: AS_IT_IS, comments: [], edits: [] }, ...pieces])
   await environment.files.write(path, text).catch(error => {
     throw fileError(environment, 'write', path, error)
   })

@@ -82,3 +82,6 @@ export interface ScenarioEdit {
 
 /** A change of crews or spares comes early in the advice if it removes this share of the downtime. */
 export const LARGE_GAIN = 0.25
+
+/** In a file of saved advice, the name of the variant without a change. */
+export const AS_IT_IS = 'as-it-is'

@@ -36,6 +36,9 @@ export type ChangeKind = keyof typeof WEIGHTS
 export const isStructural = (kind: ChangeKind): boolean =>
   ['members', 'domains', 'provider', 'region', 'soft'].includes(kind)
 
+/** One decision makes such a change for all parts, at almost no cost for each. */
+export const isMechanism = (kind: ChangeKind): boolean => ['restart', 'alert', 'pods'].includes(kind)
+
 /** A time or a rate of the file is halved, and nothing says how. */
 export const isHalving = (kind: ChangeKind): boolean => ['detect', 'delay', 'down', 'up'].includes(kind)
 
@@ -62,6 +65,8 @@ export interface CandidateChange extends Described {
 /** A change of the scenario's file, and the resulting scenario. */
 export interface Revision extends Described {
   readonly kind: 'members' | 'domains'
+  /** A group that must hold no data. The instruction ends with that condition. */
+  readonly withoutData?: string
   readonly draft: Draft
   readonly scenario: Scenario
 }

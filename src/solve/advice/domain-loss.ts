@@ -11,6 +11,7 @@ import {
 import type { Model } from '../model/index.js'
 import { homesOf, overAnotherDomain } from './another-domain.js'
 import type { Revision } from './design.js'
+import { ifWithoutData } from './instructions.js'
 import { moreMembers } from './more-members.js'
 
 /** More changes would not be one piece of advice. */
@@ -37,10 +38,12 @@ export function survivingDomainLoss(draft: Draft, model: Model, s: number): Revi
       all.push(next)
     }
   }
-  const words = all.map(({ instruction }, i) =>
-    i === 0 ? instruction : instruction[0].toLowerCase() + instruction.slice(1),
-  )
-  const instruction = words.length > 2 ? `${words.slice(0, -1).join(', ')}, and ${words.at(-1)}` : words.join(' and ')
+  const words = all.map(({ instruction, withoutData }, i) => {
+    const bare = withoutData === undefined ? instruction : instruction.replace(ifWithoutData([withoutData]), '')
+    return i === 0 ? bare : bare[0].toLowerCase() + bare.slice(1)
+  })
+  const changes = words.length > 2 ? `${words.slice(0, -1).join(', ')}, and ${words.at(-1)}` : words.join(' and ')
+  const instruction = changes + ifWithoutData(all.flatMap(({ withoutData }) => withoutData ?? []))
   const what = all.map(change => change.what).join('; ')
   return all
     .slice(-1)

@@ -15,6 +15,10 @@ export function addingNodes(group: string, more: number, count: number, remark =
   return `Add ${more === 1 ? `${further(count)} ${group} node` : `${more} ${group} nodes`}${aside && ` (${aside})`}`
 }
 
+/** `, if db holds no data`; empty without groups. */
+export const ifWithoutData = (groups: readonly string[]): string =>
+  groups.length === 0 ? '' : `, if ${groups.join(' and ')} ${groups.length === 1 ? 'holds' : 'hold'} no data`
+
 const MOST_NAMED = 3
 
 /** `a, b and c`, or `17 services (a, b, c, …)`. */

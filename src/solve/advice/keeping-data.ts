@@ -164,6 +164,8 @@ export function adviceOnLosses(model: Model, s: number, draft: Draft | null): Lo
 export const weakensData = (after: Scenario, before: Scenario): boolean =>
   before.services.some((service, s) => {
     const changed = after.services[s]
+    // The reads of a service are missing where a design was not read again.
+    if (changed === undefined) return false
     if (gainsBareMembers(changed, service)) return true
     if (service.replication === undefined || changed.replication === undefined) return false
     const losesWrites = whyFailoversKeepWrites(service) !== null && whyFailoversKeepWrites(changed) === null

@@ -13,7 +13,7 @@ import {
 } from '../../scenario/index.js'
 import type { Model } from '../model/index.js'
 import type { Revision } from './design.js'
-import { addingNodes } from './instructions.js'
+import { addingNodes, ifWithoutData } from './instructions.js'
 import { shardChanges } from './shard-changes.js'
 
 /**
@@ -40,14 +40,14 @@ export function moreMembers(draft: Draft, model: Model, s: number, several = 1, 
     const names = joined.join(' and ')
     const where = from.groupsOf(id).length === 1 ? '' : `, in ${joined.length === 1 ? 'group' : 'groups'} ${names}`
     const count = read.scenario.nodes.filter(({ group }) => joined.includes(group)).length
-    const condition = mayHoldData ? `, if ${names} holds no data` : ''
+    const condition = ifWithoutData(mayHoldData ? [names] : [])
     const instruction = addingNodes(names, more, count, remark || (where && `${n + more} members in all`)) + condition
     const inAll = (times: number): number => count + more * (times - 1)
     const repeated = (times: number): string =>
       addingNodes(names, more * times, inAll(times), more === 1 ? remark.replace(/\d+$/, `${inAll(times)}`) : '') +
       condition
     const described = { what: `${id}: ${what}${where}`, instruction, names: joined, ...(where === '' && { repeated }) }
-    return [{ kind: 'members', ...described, ...read }]
+    return [{ kind: 'members', ...described, ...read, ...(mayHoldData && { withoutData: names }) }]
   }
   if (isProtocol(redundancy)) {
     if (!needsQuorum(services[s])) return grown(1, 'one more backup')

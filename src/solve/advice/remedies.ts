@@ -5,7 +5,7 @@ import { type EqualCauses, failingOverIn, isProviderFault, LARGE_CAUSE } from '.
 import { type ReadDraft, type RepairNeeds, type Service, writtenIndex } from '../../scenario/index.js'
 import { layoutOf, type Model } from '../model/index.js'
 import { overAnotherDomain } from './another-domain.js'
-import { type ChangeKind, type Described, isHalving, type Revision } from './design.js'
+import { type ChangeKind, type Described, isHalving, isMechanism, type Revision } from './design.js'
 import { survivingDomainLoss } from './domain-loss.js'
 import { fasterByHand, fasterFailover, longerTimeout } from './failover-settings.js'
 import { failureOf, failureSettings, fasterRestore, nodeNamed, operationSettings } from './failure-settings.js'
@@ -50,9 +50,7 @@ export const unavailabilityOf = (causes: readonly Blame[]): number => sum(causes
 
 const OPERATION = 'operations/'
 
-/** One decision changes these everywhere, so two like settings are also tried as one. */
-const MECHANISMS: readonly ChangeKind[] = ['restart', 'alert', 'pods']
-/** These too, but they cost something for each part, so they are tried as one from three on. */
+/** One decision also changes these everywhere. But they cost something for each part, so they are tried as one from three on. */
 const BY_POLICY: readonly ChangeKind[] = ['failover', 'rollback', 'canary', 'restore', 'members']
 /** A halved time needs work for each part. It is not asked of one whose causes are this small beside their mean. */
 const SMALL_BESIDE_MEAN = 0.1
@@ -60,7 +58,7 @@ const SMALL_BESIDE_MEAN = 0.1
 /** Those of some like settings that are also tried as one; none if they are too few, or if one of them is worth its own piece. */
 function triedTogether(all: readonly Aimed[], whole: number): readonly Aimed[] {
   const { kind } = all[0].setting
-  if (MECHANISMS.includes(kind)) return all.length >= 2 ? all : []
+  if (isMechanism(kind)) return all.length >= 2 ? all : []
   const amounts = all.map(({ causes }) => unavailabilityOf(causes))
   if (!BY_POLICY.includes(kind) && amounts.some(amount => amount >= LARGE_CAUSE * whole)) return []
   const least = isHalving(kind) ? (SMALL_BESIDE_MEAN * sum(amounts)) / all.length : 0

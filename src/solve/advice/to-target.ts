@@ -7,6 +7,7 @@ import {
   type ChangeKind,
   type Described,
   isHalving,
+  isMechanism,
   isOfProviders,
   isOfWaits,
   isStructural,
@@ -146,9 +147,12 @@ function alternativesTo<J extends Judged>(
   goal: Goal,
 ): Piece<J>[] {
   // A later step is worth a second row only if it is enough by itself.
-  const others = singles.filter(({ what, judged }) =>
-    steps.every((step, i) => step.what !== what || (i > 0 && judged.isEnough)),
-  )
+  const isNew = ({ what, judged }: Piece<J>): boolean =>
+    steps.every((step, i) => step.what !== what || (i > 0 && judged.isEnough))
+  // A mechanism for one part is no alternative to the same mechanism for all of them.
+  const isPartOfStep = ({ what, remedy }: Piece<J>): boolean =>
+    isMechanism(remedy.kind) && steps.some(step => step.remedy.keys.length > 1 && step.remedy.keys.includes(what))
+  const others = singles.filter(piece => isNew(piece) && !isPartOfStep(piece))
   const own = others.filter(isOwn).sort((a, b) => Number(b.judged.isEnough) - Number(a.judged.isEnough))
   const isOfLargest = actsOn(largestOwnCause(goal.causes))
   const ofLargest = steps.some(isOfLargest) ? [] : own.filter(isOfLargest)

@@ -37,5 +37,5 @@ workload: { users: { to: shop, arrivals: 9/s, service: 100ms, timeout: 10s } }
 
 it.each(['run', 'solve'])('%s advises in the metric of the target', async command => {
   const out = await output(server('expect: [downtime(shop) <= 1h]'), `${command} a.yaml`)
-  expect(out).toMatch(/would help .*: down [\d.]+[smh][^%]* a year ✓/)
+  expect(out).toMatch(/would help .*:\s+down\s+[\d.]+[smh][^%]*\sa\s+year\s+✓/)
 })

@@ -51,7 +51,7 @@ describe('the short text of solve', () => {
   it('shows the service that nothing depends on if there is no target', () => {
     const text = renderSolveText(solved(CHECKOUT.replace(/expect:.*/s, '')))
     expect(text.match(/availability\(\w+\)/g)).toEqual(['availability(checkout)'])
-    expect(text).toContain('Add a second cache node: 99.977%, 63% less downtime')
+    expect(text).toContain('Add a second cache node, if cache holds no data: 99.977%')
   })
 
   it('has the wording of an earlier version for its results', () => {
@@ -131,7 +131,7 @@ describe('advice', () => {
     const steps = Array.from({ length }, (_, i) => step(9 + i, i === length - 1))
     const lines = linesOf({ steps, alternatives: [step(20, true), step(21, true), spare] })
     expect(lines).toHaveLength(4)
-    expect(lines[2]).toMatch(/^or (just )?keep a spare: 99.50%/)
+    expect(lines[2]).toMatch(/^or (instead )?keep a spare: 99.50%/)
   })
 
   it('says what it could not reach or confirm', () => {

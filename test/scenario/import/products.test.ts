@@ -10,7 +10,19 @@ const env = (variables: object) =>
   `env: ${JSON.stringify(Object.entries(variables).map(([name, value]) => ({ name, value })))}`
 const numbered = (name: string, count: number, body: string) =>
   Array.from({ length: count }, (_, i) => `  ${name}${i + 1}: { ${body} }\n`).join('')
-const services = async (a: string, beside = {}) => (await imported({ a }, beside)).said.services
+const withoutStateful = all =>
+  Object.fromEntries(Object.entries(all).map(([name, { stateful: _, ...keys }]) => [name, keys]))
+const services = async (a: string, beside = {}) => withoutStateful((await imported({ a }, beside)).said.services)
+
+it.each([
+  ['postgres', true],
+  ['redis', true],
+  ['redis-exporter', undefined],
+  ['shop', undefined],
+])('says of %s whether it holds data', async (image, stateful) => {
+  const { said } = await imported({ a: workload('db', 1, `{ image: ${image} }`) })
+  expect(said.services.db.stateful).toBe(stateful)
+})
 
 it.each([
   [
@@ -194,7 +206,7 @@ it('puts Patroni in place of the backend of its proxy, with etcd as its store', 
     a: `services:\n${numbered('pg', 2, 'image: x, environment: [PATRONI_SCOPE=s]')}${numbered('e', 3, 'image: x, command: etcd')}  lb: { image: haproxy }`,
     b: 'backend be\n option httpchk /primary\n server a pg1:5432 check\n server b pg2:5432 check',
   })
-  expect(said.services).toEqual({
+  expect(withoutStateful(said.services)).toEqual({
     lb: { on: 'lb', 'depends-on': { pg: 'hard' } },
     pg: { on: ['pg1', 'pg2'], protocol: { patroni: { store: ['e1', 'e2', 'e3'] } } },
     e: { on: ['e1', 'e2', 'e3'], protocol: 'etcd' },

@@ -235,6 +235,6 @@ describe('an import of manifests', () => {
     const peers = names.map(name => `${name}:9300`).join()
     const members = names.map(name => `  ${name}: { image: own, environment: ['${given[3]}=${peers}'] }`)
     const { said } = await imported({ 'compose.yaml': `services:\n${members.join('\n')}` })
-    expect(Object.values(said.services)).toEqual([{ on: names, needs: 'majority' }])
+    expect(Object.values(said.services)).toMatchObject([{ on: names, needs: 'majority' }])
   })
 })

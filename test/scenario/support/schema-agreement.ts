@@ -103,6 +103,7 @@ const beyondSchema: { readonly [kind: string]: RegExp } = {
   'a share of one, in any notation without a percent sign': /^S107 a share of .* is ambiguous/,
   'the grammar of hours': /^S106 .* in `hours`/,
   'the range of a time in a text': /^S107 this time must be from \w+ to \w+ in /,
+  'the range of a certainty, in any notation': /^S184 /,
   'the contents of alert rules': /^S131 /,
   'the grammar of PromQL': /^S275 .* is not the selector of a metric/,
   'a sum of weights, an order of parameters': /^S118 /,

@@ -13,10 +13,11 @@ expect: [${targets}]`),
   )[1]
 
 describe('what advice says of itself', () => {
-  it('calls a target out of reach only where the providers prove it', () => {
-    const remarkOf = sla => adviceRemark(solved(sla, 'availability(s) >= 99.995%').advice)
-    expect(remarkOf('99.99%')).toContain('no change of your own reaches 99.995%')
-    expect(remarkOf('99.9999%')).toContain('three steps do not reach 99.995%')
+  it('promises only what its steps reach', () => {
+    const { advice } = solved('99.99%', 'availability(s) >= 99.9999%')
+    expect(adviceRemark(advice)).toContain('none of these reaches 99.9999%; after the steps you can promise 99.9%')
+    expect(advice.steps.at(-1).unavailability).toBeLessThan(0.001 / 1.1)
+    expect(advice.steps.at(-1).unavailability).toBeGreaterThan(0.0005 / 1.1 / 2)
   })
 
   it('names a target that formulas do not check', () => {

@@ -28,12 +28,14 @@ async function adviceOfRun(text) {
 
 describe('the steps to a target', () => {
   it('remove a single point of failure', () => {
-    expect(stepsOf(CHECKOUT)).toEqual(['Add a second cache node and put cache-2 in zone eu-1b ✓'])
+    expect(stepsOf(CHECKOUT)).toEqual([
+      'Add a second cache node and put cache-2 in zone eu-1b, if cache holds no data ✓',
+    ])
   })
 
   it('join a node that gains nothing by itself with its move to another zone', () => {
     const text = file(`${zones(2)}nodes: { n: { in: a } }\nservices: { s: { on: n } }`)
-    expect(stepsOf(text)).toEqual(['Add a second n node and put n-2 in zone b ✓'])
+    expect(stepsOf(text)).toEqual(['Add a second n node and put n-2 in zone b, if n holds no data ✓'])
   })
 
   it('add as many nodes as the loss of a zone needs', () => {
@@ -53,7 +55,7 @@ describe('the steps to a target', () => {
       file('nodes: { n: { mtbf: 100d, mttr: 25m } }\nservices: { s: { on: n } }'),
     )
     expect([...steps, ...alternatives].map(({ instruction, meets }) => [instruction, meets])).toEqual([
-      ['Add a second n node', true],
+      ['Add a second n node, if n holds no data', true],
       ['Repair n in 12m 30s instead of 25m', true],
       ['Make n crash half as often', true],
     ])

@@ -62,11 +62,11 @@ faults:${risk('a', often, 'east', '20%')}${risk('b', often, 'east', '100%')}${ri
   const row = risk('leak', 'mtbf: 30d, repair: { detect: 4h, repair: 1h }', 'site', '20%')
   const table = `expect: [availability(site) >= 99.9%]\n${site}${row}${risk('blip', 'mtbf: 1y, for: 10m', 'site', '100%')}`
 
-  it('advise to halve the time to detect, or the share', () => {
+  it('advise to detect it sooner, but not to limit what is no release', () => {
     const { steps, alternatives } = solved(table).services[0].advice!
     const edits = [...steps, ...alternatives].filter(({ meets }) => meets).flatMap(one => one.edits!)
-    expect(edits).toContainEqual({ path: ['faults', 'leak', 'repair', 'detect'], value: '2h' })
-    expect(edits).toContainEqual({ path: ['faults', 'leak', 'errors', 'share'], value: '10%' })
+    expect(edits).toContainEqual({ path: ['faults', 'leak', 'repair', 'detect'], value: '5m' })
+    expect(edits.filter(({ path }) => path.includes('share'))).toEqual([])
   })
 
   it('rank the risks, and mark those over a quarter of the budget', () => {

@@ -56,8 +56,10 @@ export async function withRecord(
     downtime,
   }
   const isRefuted = isWorseThanModel(record)
+  // The outages of a service also fail the requests of its workloads.
+  const subjects = [service, ...result.workloads.filter(one => one.service === service).map(({ id }) => id)]
   const expectations = result.expectations.map(target => {
-    const verdict = confirm(target.verdict, { isRefuted: isRefuted && target.subject === service })
+    const verdict = confirm(target.verdict, { isRefuted: isRefuted && subjects.includes(target.subject) })
     return verdict === target.verdict
       ? target
       : { ...target, verdict, withdrawn: target.verdict, why: 'the record is worse than the model allows' }

@@ -1,5 +1,5 @@
 /** The two variants that the answer of a ranking is about. */
-import type { ComparedVariant, CompareResult, Estimate } from '../../index.js'
+import { AS_IT_IS, type ComparedVariant, type CompareResult, type Estimate } from '../../index.js'
 import { cheapestOf, leadOf } from './findings.js'
 import { bestMissesTarget, standingOf } from './targets.js'
 
@@ -43,7 +43,9 @@ export function pairOf(result: CompareResult): Pair | null {
     cheapest === ahead || cheapest === undefined
       ? rest.find(({ cost }) => cost && cost.running < ahead.cost!.running)
       : cheapest
-  const behind = reference ?? cheaper ?? rivalOf(result) ?? rest[0]
+  // Saved advice asks what a change gains over today's design, and not over the next best change.
+  const today = rest.find(({ name }) => name === AS_IT_IS)
+  const behind = reference ?? cheaper ?? today ?? rivalOf(result) ?? rest[0]
   const { difference, cost } = reference === undefined ? behind : ahead
   const turned = (estimate?: Estimate): Estimate | null =>
     (reference === undefined ? estimate : negated(estimate)) ?? null

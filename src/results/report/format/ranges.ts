@@ -1,5 +1,4 @@
 import type { RangeShare } from '../../index.js'
-import type { ReportFormat } from '../document/blocks.js'
 
 /** With a wider interval, the estimate would say more than is known. */
 const WIDEST = 0.5
@@ -27,16 +26,6 @@ export function rangesText({ ranges }: { readonly ranges?: RangeShare }): string
   const remedy = high - low > WIDEST && trials > 0 ? '; more --trials narrow that' : ''
   const lacking = skipped === 0 ? '' : `; ${skipped} of ${draws} draws were invalid or did not end`
   return shareOfRanges(ranges) + lacking + remedy + (isUnanimous ? '' : `; measure ${first} first`)
-}
-
-/** The columns under a target. */
-const ROOM = 74
-
-/** The lines under a target. A page has those of all targets in one place. */
-export function rangesLines(target: { readonly ranges?: RangeShare }, format: ReportFormat): string[] {
-  if (format === 'html' || target.ranges === undefined) return []
-  const text = rangesText(target)
-  return format === 'text' && text.length > ROOM ? text.split(/; (?=measure )/) : [text]
 }
 
 /** For one line on all targets: the lowest share, with its target unless that is the one that the line is about. */

@@ -21,7 +21,6 @@ import {
 import { formulaLines, observed, shortfall } from '../format/expectation.js'
 import { firstOutageLines } from '../format/first-outage.js'
 import { availabilityInterval, availabilityValue, counted, duration, durationInterval } from '../format/numbers.js'
-import { rangesLines } from '../format/ranges.js'
 import {
   byUrgency,
   FOR_CHECK,
@@ -38,6 +37,7 @@ import { type Explained, type Explanation, explainService, explainWorkload } fro
 import { availabilityText, downtimeIn, periodOf } from './facts.js'
 import { dataRisks, failoverDataOf } from './failover-facts.js'
 import { pagerAnswer, pagersOf } from './paging.js'
+import { rangesLines } from './range-lines.js'
 import { operationFacts, reactionFacts } from './reaction-facts.js'
 import { recordFacts } from './record-facts.js'
 import { explainRestores, isMostlyOfFailovers } from './restore-facts.js'

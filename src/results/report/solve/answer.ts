@@ -13,7 +13,6 @@ import { type Blocks, type Brief, type ExpectationRow, factsBlock, type ReportFo
 import { COLUMNS } from '../document/page.js'
 import { factor } from '../format/expectation.js'
 import { counted, duration, percent } from '../format/numbers.js'
-import { rangesLines } from '../format/ranges.js'
 import { shardsText } from '../format/shards.js'
 import { adviceBlock, inMetricOf } from '../run/advice.js'
 import {
@@ -28,6 +27,7 @@ import {
 } from '../run/brief.js'
 import { explainSolvedDurability, untargetedDurability } from '../run/durability-facts.js'
 import { shownTargets } from '../run/maintenance.js'
+import { rangesLines } from '../run/range-lines.js'
 import { survivalFacts } from '../run/reaction-facts.js'
 import { riskRanking, riskTableOf } from '../run/risks.js'
 import { asCausesOfRun, causesBlock } from './causes.js'

@@ -22,6 +22,10 @@ export const LEAST_SHARE = 0.005
 /** The name by which causes and timelines know a domain. */
 export const domainName = ({ kind, id }: SystemDomain): string => `${kind} ${id}`
 
+/** The same for a reader, who would stumble over `host host`. */
+export const domainTitle = (domain: SystemDomain): string =>
+  domain.id === domain.kind ? domain.id : domainName(domain)
+
 function serviceOfCause({ services, faults }: SystemView, id: string): string | undefined {
   const fault = faults.find(one => one.id === id)
   return fault?.service ?? fault?.leaderOf ?? services.find(one => id.startsWith(`${one.id}/failover`))?.id

@@ -4,7 +4,7 @@ import { type Content, html, type Markup } from '../drawing/markup.js'
 import { counted, percent } from '../format/numbers.js'
 import { type ChangedParts, isChangedService } from './changes.js'
 import { groupedBy, sum } from './geometry.js'
-import { domainName, LEAST_SHARE, type Marks } from './marks.js'
+import { domainTitle, LEAST_SHARE, type Marks } from './marks.js'
 import { type ServiceFacts as Facts, serviceFactsOf } from './service-facts.js'
 import { SHADES } from './symbols.js'
 
@@ -87,7 +87,7 @@ function otherCauses({ domains, nodes, services }: SystemView, marks: Marks, cha
   const used = new Set(services.flatMap(service => service.nodes))
   const items = [
     ...domains.map(domain => ({
-      label: domainName(domain),
+      label: domainTitle(domain),
       ...marks.of([domain]),
       isChanged: changed?.domains.has(domain.id),
     })),

@@ -2,7 +2,7 @@ import type { SystemService, SystemView } from '../../index.js'
 import { counted } from '../format/numbers.js'
 import { kindOf } from './columns.js'
 import { sum } from './geometry.js'
-import { domainName, type Marks } from './marks.js'
+import { domainTitle, type Marks } from './marks.js'
 
 /** A service as the main service sees it. */
 export interface ServiceFacts {
@@ -55,5 +55,5 @@ function placementOf({ rule, details, isProvider, nodes: own }: SystemService, {
   const places = [...new Set(own.map(n => nodes[n].domain))].filter(d => d >= 0).map(d => domains[d])
   if (places.length === 0) return rule
   const kind = places.every(place => kindOf(place) === kindOf(places[0])) ? kindOf(places[0]) : 'domain'
-  return `${rule}, in ${places.length === 1 ? domainName(places[0]) : counted(places.length, kind)}`
+  return `${rule}, in ${places.length === 1 ? domainTitle(places[0]) : counted(places.length, kind)}`
 }
