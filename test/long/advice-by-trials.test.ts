@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { withAdvice } from '../../src/app/library/advice/index.js'
 import { causeRanking } from '../../src/results/report/run/cause-rankings.js'
+import { mainCauses } from '../../src/results/report/run/ranking.js'
 import { editedText } from '../../src/scenario/index.js'
 import { runStudy } from '../../src/simulate/study/index.js'
 import { load } from '../solve/advice/taking-advice.js'
@@ -60,7 +61,7 @@ describe('advice by trials', () => {
     ['a process that hangs', HANGS, '99.98%', /^Kill a hung process of app after 1m/],
     ['a slow supervisor', KILLED, '99.95%', /^Restart the process of app in 2m instead of 4m/],
     ['a lost member that still votes', NEVER_REMOVED, '99.99%', /^Remove a replaced member from s/],
-    ['a fault at night', AT_NIGHT, '99.96%', /^Let ops respond in 25m instead of 50m outside its hours/],
+    ['a fault at night', AT_NIGHT, '99.96%', /^Page ops outside its hours, with an answer in 15m instead of 50m/],
   ])('for %s keeps its figures in a long run with other seeds', async (_, body, slo, first) => {
     const text = file(body, `availability(s) >= ${slo}`)
     const { steps, before, trials } = (await advised(text)).advice
@@ -94,28 +95,25 @@ describe('advice by trials', () => {
     expect((await advised(text)).advice.unchecked).toEqual(['outage-length(s)'])
   })
 
-  it('goes on after a second provider', async () => {
+  it('copies all providers that alone miss the target to a second region, in one step', async () => {
     const body =
       'services: { a: { availability: 99.999% }, b: { availability: 99.999% }, s: { of: [a, b], needs: all } }'
     const { steps } = (await advised(file(body, 'availability(s) >= 99.99999%'))).advice
-    expect(
-      steps
-        .slice(0, 2)
-        .map(({ instruction }) => instruction)
-        .sort(),
-    ).toEqual(['Add a second, independent provider for a', 'Add a second, independent provider for b'])
+    expect(steps).toMatchObject([
+      { instruction: expect.stringMatching(/^Copy . and . to a second region/), meets: true },
+    ])
+    expect(steps[0].unavailability / (2 * 1e-5 * 1e-5)).toBeCloseTo(1, 3)
   })
 
-  it('puts the changes of the team first, and says what it can promise', async () => {
+  it('puts a large cause of the team before a provider', async () => {
     const body = `services: { cdn: { availability: 99.94% }, s: { depends-on: cdn } }
 faults: { release: { mtbf: 30d, for: 25m, errors: { service: s, share: 50% } } }`
-    const { steps, alternatives, providers, promise } = (await advised(file(body, 'availability(s) >= 99.95%'))).advice
-    expect(steps.map(({ edits }) => edits.every(({ path }) => path[1] === 'release'))).toEqual([true, true, true])
-    expect(alternatives.map(({ instruction }) => instruction)).toContain(
-      'If s can work without cdn, make that dependency soft',
-    )
+    const { steps, providers } = (await advised(file(body, 'availability(s) >= 99.95%'))).advice
+    expect(steps.map(({ instruction, meets }) => [instruction, meets])).toEqual([
+      ['Roll release back in 12m 30s instead of 25m', false],
+      ['Buy an SLA of 99.99% for cdn', true],
+    ])
     expect(providers).toBeCloseTo(0.0006, 10)
-    expect(promise).toBe(0.001)
   })
 
   it.each([
@@ -169,12 +167,15 @@ it('the causes of a company are added up by kind, as their rates say', async () 
   const whole = minutes.failovers + minutes.providers + minutes.releases
   for (const [kind, own] of Object.entries(minutes))
     expect(Math.abs(service.kinds.find(one => one.kind === kind).share - own / whole), kind).toBeLessThan(0.03)
-  expect(causeRanking(service, 3).rows[0][0]).toMatch(/^failovers of 12 services \(largest: db\d+\)$/)
+  expect(causeRanking(service, 3).rows[0][0]).toMatch(/^failovers of 12 services \(db\d+, db\d+, …\)$/)
 })
 
 it('a sum of nodes that each take the service down says so', async () => {
   const body = `nodes: { ${many(8, i => `n${i}: { mtbf: ${60 + i}d, mttr: 1h }`)} }
 services: { s: { on: [${many(8, i => `n${i}`)}], needs: all } }`
   const [service] = (await runText(file(body, 'availability(s) >= 99%'))).services
-  expect(causeRanking(service, 3).rows[0][0]).toMatch(/^8 single points of failure \(largest: n\d\)$/)
+  const [sum, largest] = causeRanking(service, 3).rows
+  expect(sum[0]).toMatch(/^crashes of 7 nodes \(n\d, n\d, …\)$/)
+  expect(mainCauses(service, 2).map(({ singlePoint }) => singlePoint)).toEqual([true, true])
+  expect(largest[0]).toMatch(/^n\d crashes$/)
 })

@@ -19,6 +19,7 @@ services: { db: { on: db, standby: { promotion: 1m, hand-over: 6s } } }`
 const FILES = {
   'one person': withCrew('count: 1'),
   'office hours': withCrew('hours: Mon-Fri 09:00-17:00, response: 1h'),
+  'a single database': 'nodes: { db: { mtbf: 20d, mttr: 4h } }\nservices: { db: { on: db, stateful: true } }',
   spares: withCrew('count: 2', 'spares: { count: 0, restock: 6d }'),
   'a cold standby with a manual failover': withCrew(
     'count: 1',
@@ -43,6 +44,8 @@ describe('advice on people, spares and warnings', () => {
     ['office hours', 'Let ops work around the clock'],
     ['office hours', 'Let ops work every day, 09:00-17:00'],
     ['office hours', 'Let ops respond in 30m instead of 1h'],
+    ['office hours', 'Page ops outside its hours, with an answer in 1h'],
+    ['a single database', 'Give db a standby that takes over in 90s'],
     ['spares', 'Keep a spare for db'],
     ['spares', 'Restock db in 3d instead of 6d'],
     ['a cold standby with a manual failover', 'Automate the failover of db'],
@@ -85,11 +88,11 @@ services: { db: { on: db, needs: 2 } }`
   const adviceOf = (text: string) => servicesOf(load(text))[0].advice!
   const said = (changes: readonly { instruction: string }[]) => changes.map(({ instruction }) => instruction)
 
-  it('shorten the waits, end by the estimate without a mark, and pass a run', async () => {
+  it('shorten the waits, end by an estimate whose upper bound meets the target, and pass a run', async () => {
     const text = file(STORE, '99.95%')
     const { steps, alternatives } = adviceOf(text)
-    expect(said(steps)).toEqual(['Keep a second spare for db', 'Let site work every day, 09:00-17:00'])
-    expect(steps[1]).toMatchObject({ meets: false, isEstimate: true })
+    expect(said(steps)).toEqual(['Keep a second spare for db', 'Page site outside its hours, with an answer in 30m'])
+    expect(steps[1]).toMatchObject({ meets: true, isEstimate: true })
     expect(alternatives[0].instruction).toContain('Add a fourth db node')
     const on = fake({ files: { 'a.yaml': editedText(text, steps[1].edits!)! }, experiments })
     await main(['run', 'a.yaml', '--trials', '200'], { ...on.environment, cpus: 1 })
@@ -120,12 +123,12 @@ describe('a failing run that mostly waits', () => {
   }
 
   it('names the hours or the spares', async () => {
-    expect(await told(FILES['office hours'])).toContain('Let ops work around the clock')
+    expect(await told(FILES['office hours'])).toContain('Page ops outside its hours')
     expect(await told(FILES.spares)).toContain('Keep 4 spares for db instead of none')
   })
 
   it('names them where formulas have no advice', async () => {
     const outages = 'faults: [{ at: 5d, every: 7d, for: 1m, crash: db, crew: ops }]'
-    expect(await told(`${FILES['office hours']}\n${outages}`)).toMatch(/longer hours|Let ops work/)
+    expect(await told(`${FILES['office hours']}\n${outages}`)).toMatch(/Page ops outside its hours/)
   })
 })

@@ -71,17 +71,20 @@ services: { s: { on: [a, b], protocol: { multi-paxos: { quorums: { weights: { a-
 
 describe.each(systems)('%s', (_, system) => {
   const text = `horizon: 90d\nstart: steady\n${system}`
+  // Weighted quorums of 13 members take long to solve, so the tests share the solution.
+  let solution: ReturnType<typeof solve> | undefined
+  const solved = () => (solution ??= solve(load(text))).services[0]
 
   it('has all the downtime of solve among its kinds of outages', () => {
     const kinds = new OutageKinds(load(text).scenario!).of(0)
-    const { unavailability } = solve(load(text)).services[0]
+    const { unavailability } = solved()
     expect(kinds.reduce((sum, kind) => sum + kind.unavailability, 0)).toBeGreaterThan(0.999 * unavailability)
   })
 
   it.each(sized([1 / 1.3], [1 / 4, 1 / 1.3, 4]))(
     'is not judged against what solve proves, at %f times the downtime',
     async margin => {
-      const { total } = solve(load(text)).services[0]
+      const { total } = solved()
       const loaded = load(`${text}\n${atMost(margin * total)}`)
       const proven = solve(loaded).verdict
       expect(proven).toBe(margin > 1 ? 'pass' : 'fail')

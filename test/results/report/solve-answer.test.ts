@@ -30,9 +30,9 @@ describe('the short text of solve', () => {
             about 47.5% of months are over the budget
             caused by   cache crashes      63%  single point of failure
                         zone eu-1a fails   37%  single point of failure
-                        6 others           <1%
-            would help  Add a second cache node and put cache-2 in zone eu-1b:
-                        99.99986% ✓
+                        2 others           <1%
+            would help  Add a second cache node and put cache-2 in zone eu-1b, if
+                        cache holds no data: 99.99986% ✓
                         by formulas
 
         no target       sessions 99.939%, db 99.999915%, edge 99.9999918%

@@ -60,13 +60,24 @@ const failuresOf = ({ nodes, services }: File, service: string): Body[] =>
 
 const halve = (body: Body, key: string): void => void (body[key] = scaled(body[key], 0.5))
 
-/** Changes of a crew, of the spares of a group, and of the warnings of a service, by their words. */
+/** Changes of a crew, of the spares of a group, and of the standby and the warnings of a service, by their words. */
 const settings: { readonly [change: string]: (file: File, name: string, count: number) => unknown } = {
   'a crew of ': (file, name, count) => (inside(file, 'crews', name).count = count),
   'around the clock': (file, name) => delete inside(file, 'crews', name).hours,
   'every day'(file, name) {
     const crew = inside(file, 'crews', name)
     crew.hours = (crew.hours as string).replace(/^\D+/, 'Mon-Sun ')
+  },
+  'a pager'(file, name) {
+    const crew = inside(file, 'crews', name)
+    // The crews of these files answer more slowly by day than the 15m of a pager.
+    crew['off-hours'] = crew.response
+  },
+  'a standby'(file, name) {
+    const service = inside(file, 'services', name)
+    grow(file, service, 'one more')
+    delete service.needs
+    service.standby = { detector: { timeout: '30s' }, promotion: '1m' }
   },
   'response in half the time': (file, name) => halve(inside(file, 'crews', name), 'response'),
   'a stock of ': (file, name, count) => (inside(file, 'nodes', name, 'spares').count = count),

@@ -15,9 +15,9 @@ expect: [${targets}]`),
 describe('what advice says of itself', () => {
   it('promises only what its steps reach', () => {
     const { advice } = solved('99.99%', 'availability(s) >= 99.9999%')
-    expect(adviceRemark(advice)).toContain('none of these reaches 99.9999%; after the steps you can promise 99.9%')
-    expect(advice.steps.at(-1).unavailability).toBeLessThan(0.001 / 1.1)
-    expect(advice.steps.at(-1).unavailability).toBeGreaterThan(0.0005 / 1.1 / 2)
+    expect(adviceRemark(advice)).toContain('none of these reaches 99.9999%; after the steps you can promise 99.95%')
+    // A quarter of the release's 0.1% is left, and half of the provider's 0.01%.
+    expect(advice.steps.at(-1).unavailability).toBeCloseTo(0.0003, 6)
   })
 
   it('names a target that formulas do not check', () => {

@@ -73,8 +73,8 @@ function changesOf(variant: ComparedVariant, reference: ComparedVariant): Conten
     const [now, old] = [variant, reference].map(
       ({ settings }) => settings![path] && cut(settings![path], LONGEST_VALUE, '…'),
     )
-    const valueOf = (value: string | undefined): Content => (value === undefined ? 'not set' : named(value))
-    return html`<li>${named(path)}: <span class="aside">${valueOf(old)} →</span> ${valueOf(now)}</li>`
+    const written = (value: string | undefined): Content => (value === undefined ? 'not set' : named(value))
+    return html`<li>${named(path)}: <span class="aside">${written(old)} →</span> ${written(now)}</li>`
   })
   const more = paths.length > MOST_CHANGES && html`<li>and ${counted(paths.length - MOST_CHANGES, 'more change')}</li>`
   return paths.length > 0 && html`<p>Changes from ${named(reference.name)}</p><ul class="changes">${items}${more}</ul>`
