@@ -123,7 +123,9 @@ describe('the page', () => {
       .filter((part, i) => i === 0 || !part.startsWith('s'))
     expect(office).not.toContain('class="changed"')
     expect(rented).toContain('class="changed"')
-    expect(wordsOf(rented)).toMatch(/Changes from office.*faults.uplink: \{ mtbf: 122d.*without faults.power-cut/)
+    expect(wordsOf(rented)).toMatch(
+      /faults.uplink: not set → \{ mtbf: 122d.*faults.power-cut: \{ mtbf: 182d.* → not set/,
+    )
   })
 
   it('has the losses of a script for one trial, and recommends what meets the target with least downtime', async () => {
