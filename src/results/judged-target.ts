@@ -45,7 +45,7 @@ export const isDecidedByFormula = ({ formula, verdict, withdrawn = verdict }: Ex
 const BY_INTERVAL = {
   pass: 'the whole interval meets it',
   fail: 'the whole interval misses it',
-  unknown: 'the interval straddles the threshold',
+  unknown: 'the confidence interval lies on both sides of the target',
 } as const
 
 /** @param observed the estimate that is shown */

@@ -3,7 +3,7 @@ import type { Scenario } from './scenario.js'
 
 /**
  * SHA-256 in hex of everything in a scenario that affects its trials. It is the same for two files that resolve to
- * equal scenarios. It leaves out the question, the description, the schedule, whether `trials` and `lag` are stated, the
+ * equal scenarios. It leaves out the question, the description, the schedule, whether `trials`, `lag` and settings are stated, the
  * marks of placeholders, `certainty`, the warm-ups of earlier releases and the places of expectations in their file.
  */
 export function scenarioDigest(scenario: Scenario): string {
@@ -15,6 +15,7 @@ export function scenarioDigest(scenario: Scenario): string {
     defaultTrials: _default,
     placeholders: _marks,
     certainty: _certainty,
+    statedSettings: _stated,
     schedule: _steps,
     earlierWarmup: _earlier,
     warmupWithoutLockDelay: _undelayed,

@@ -10,6 +10,7 @@ import {
 } from './failure-edits.js'
 import type { DomainBody, Nested } from './language/domains.js'
 import type { NodeGroup } from './language/nodes.js'
+import { productKeyOf } from './language/product-keys.js'
 import type { Root } from './language/root.js'
 import type { ServiceEntry } from './language/services.js'
 import { pagersIn } from './language/watchers.js'
@@ -94,7 +95,7 @@ export class Draft {
 
   /** What the edited file has at a path, in one line; null if it has nothing. */
   textAt(path: Path): string | null {
-    const written = valueAt(this.#tree(), path)
+    const written = valueAt(this.#tree(), this.#spelt(path))
     return written === undefined ? null : flowOf(written)
   }
 
@@ -224,10 +225,20 @@ export class Draft {
   #written(path: Path): Path {
     const [section, id, key, ...inner] = path
     const store = section === 'services' ? this.#service(id)?.value.store?.value : undefined
-    if (store === undefined) return path
+    if (store === undefined) return this.#spelt(path)
     const preset = [section, id, 'protocol', store.rules.preset!]
     if (key === 'standby') return [...preset, ...inner]
     return key === 'replicas' && store.replicas !== undefined ? [...preset, 'replication_factor'] : path
+  }
+
+  /** The path with the product's own keys where the file has these, so that an edit adds no second spelling. */
+  #spelt(path: Path): Path {
+    const spelt: string[] = []
+    for (const key of path) {
+      const alias = productKeyOf(key)
+      spelt.push(alias !== undefined && valueAt(this.#tree(), [...spelt, alias]) !== undefined ? alias : key)
+    }
+    return spelt
   }
 
   #tree(): MapTree {

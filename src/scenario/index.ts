@@ -63,7 +63,7 @@ export type { Call, Calls } from './services/calls.js'
 export { checkedMembers, checksReplication } from './services/checked-members.js'
 export { isAutoscaled, machinesBehind, machinesOf } from './services/controllers.js'
 export { needsPeers, onlyIsolates, replicasNeeded } from './services/coordinators.js'
-export { isDefault, ownersOf, presetOf, productOf } from './services/failover-owners.js'
+export { ownersOf, presetOf, productOf } from './services/failover-owners.js'
 export { faultsWithCoverage, unvalidatedFaults } from './services/faults-of-presets.js'
 export { hasLeader, keepsLog, logsRequests, needsQuorum } from './services/keeps-log.js'
 export {
@@ -130,6 +130,7 @@ export { firstQuorums, mayLead } from './services/service-quorums.js'
 export { hasPrimary, isProtocol, replicationOf, shapeOf } from './services/service-shape.js'
 export { type Copyset, fatalLosses, MOST_DRAWN_REPLICAS, placementUnits, type Sharding } from './services/sharding.js'
 export { nodesByMember, standbyOf } from './services/standby.js'
+export { isDefault } from './services/stated-settings.js'
 export { gainsBareMembers, hasBareMembers, hasPlainQuorum, memberCountOf } from './services/stateful.js'
 export {
   areErasedOnlyTogether,

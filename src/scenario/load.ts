@@ -1,5 +1,7 @@
 import { hasErrors, makeSource, type Problem, type SourceText, sortProblems } from '../base/diagnostics/index.js'
 import { Draft } from './draft.js'
+import { withoutErrorsOfPlaceholders, withoutErrorsUnderGuessedKeys } from './guesses/own-errors.js'
+import { type ErrorsWith, withTriedSuggestions } from './guesses/tried.js'
 import { withLinesToWrite } from './guesses/with-lines.js'
 import { isDifference } from './language/expectations.js'
 import { type Root, root } from './language/root.js'
@@ -9,6 +11,7 @@ import { withTimesInTrial } from './resolve/calendar.js'
 import { resolve } from './resolve/resolve.js'
 import type { Scenario } from './scenario.js'
 import { withReads } from './services/reads.js'
+import { statedSettingsIn } from './services/stated-settings.js'
 import type { ReadFile, Reading } from './shape/reading.js'
 import { extend } from './text/extend.js'
 import { otherFormat } from './text/other-format.js'
@@ -62,12 +65,28 @@ export interface Original {
  * because of the text, and reads other files only through `readFile`.
  */
 export function loadScenario(text: string, file: string, options: LoadOptions = {}): LoadedScenario {
+  const loaded = loadUntried(text, file, options)
+  if (loaded.scenario !== null) return loaded
+  const errorsWith: ErrorsWith = texts => {
+    const readFile: ReadFile = (path, from) => {
+      const found = options.readFile?.(path, from) ?? { reason: NO_FILES }
+      return 'text' in found ? { ...found, text: texts.get(found.file) ?? found.text } : found
+    }
+    const { problems } = loadUntried(texts.get(file) ?? text, file, { ...options, readFile })
+    return problems.filter(({ severity }) => severity === 'error')
+  }
+  return { ...loaded, problems: withTriedSuggestions(loaded.problems, loaded.sources, errorsWith) }
+}
+
+const NO_FILES = 'no other files can be read here'
+
+function loadUntried(text: string, file: string, options: LoadOptions): LoadedScenario {
   const problems: Problem[] = []
   const source = makeSource(file, text)
   const sources = new Map([[file, source]])
   const texts = new Map<string, string>()
   const readFile: ReadFile = (path, from) => {
-    const found = options.readFile?.(path, from) ?? { reason: 'no other files can be read here' }
+    const found = options.readFile?.(path, from) ?? { reason: NO_FILES }
     if ('text' in found) texts.set(found.file, found.text)
     return found
   }
@@ -82,7 +101,10 @@ export function loadScenario(text: string, file: string, options: LoadOptions = 
   if (tree !== null && !hasErrors(problems)) warnOfUnusedValues(tree, problems)
   const placeholders = asked === null ? 0 : placeholdersLeftIn(withoutUnusedValues(asked), sources.values())
   if (made !== null && placeholders > 0 && !hasErrors(problems)) problems.push(...loneEntry(made.parsed, made.scenario))
-  const helped = asked !== null && hasErrors(problems) ? withLinesToWrite(asked, problems) : problems
+  const helped =
+    asked !== null && hasErrors(problems)
+      ? withoutErrorsUnderGuessedKeys(asked, withLinesToWrite(asked, problems))
+      : problems
   const other = hasErrors(problems) ? otherFormat(source) : null
   const found = {
     problems: other === null ? sortProblems(helped, [...sources.keys()]) : [other],
@@ -135,7 +157,9 @@ export function readTree(
   const { tree: withNames, uncertain } = withMiddles(written, problems)
   const tree = withValuesWrittenOut(withNames, ofNames)
   const parsed = withTimesInTrial(root.read(tree, reading), reading)
+  const ofReading = [...problems]
   const scenario = resolve(parsed, reading)
+  problems.push(...withoutErrorsOfPlaceholders(ofReading, problems.splice(ofReading.length)))
   const expect = parsed.expect.filter(line => !isDifference(line))
   if (!hasErrors(problems)) warnOfImplausible({ ...parsed, expect }, scenario, reading)
   const subjects = [...scenario.expectations, ...(scenario.differences ?? [])].map(({ subject }) => subject)
@@ -143,8 +167,9 @@ export function readTree(
   // A name that was not replaced would be reported again as a wrong value.
   if (ofNames.length > 0) problems.splice(0, problems.length, ...ofNames, ...problems.filter(isApartFrom(ofNames)))
   const { certainty } = parsed
+  const statedSettings = hasErrors(problems) ? [] : statedSettingsIn(tree, scenario)
   const guessed = uncertain.length > 0 && { uncertain, ...(certainty !== null && { certainty }) }
-  return { scenario: { ...whole, ...guessed }, parsed, tree }
+  return { scenario: { ...whole, ...guessed, ...(statedSettings.length > 0 && { statedSettings }) }, parsed, tree }
 }
 
 const isApartFrom =

@@ -23,11 +23,13 @@ const json = (line: string) => JSON.parse(nines(`${line} --format json`))
 /** The variant that the answer of each comparison names first. */
 const ANSWERS = {
   'active-standby': 'after-10s',
+  autoscaling: 'scales-from-eight',
   balancers: 'least-connections',
   'careful-rollout': 'probe-and-pre-stop',
   'cassandra-ring': '12-in-fixed-groups',
   'cheapest-way': 'spare-and-standby',
   'consistent-hashing': 'maglev',
+  consul: 'multiplier-1',
   'detect-or-repair': 'faster-repair',
   'disaster-recovery': 'pilot-light',
   'false-alarms': 'careful',
@@ -44,6 +46,7 @@ const ANSWERS = {
   'raft-broken-links': 'both-options',
   'raft-election-timeouts': '150-200ms',
   'raft-three-or-five': 'five',
+  'redis-cluster': 'timeout-5s',
   releases: 'hourly-with-canary',
   'replaced-member': 'removed',
   'retry-storm': 'budget',

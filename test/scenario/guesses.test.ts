@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { parse, stringify } from 'yaml'
+import { parse, parseDocument, stringify, visit } from 'yaml'
 import { helpOf } from '../../src/base/diagnostics/index.js'
 import { DAY, HOUR } from '../../src/base/units/index.js'
 import { loadScenario } from '../../src/scenario/index.js'
@@ -27,11 +27,31 @@ const merged = (base, more) =>
     ? { ...base, ...Object.fromEntries(Object.entries(more).map(([key, value]) => [key, merged(base[key], value)])) }
     : more
 
+/** The range of the innermost entry or item around a place that an example can replace. */
+function entryAt(text, at, example) {
+  const ranges = []
+  visit(parseDocument(text), {
+    Pair: (_, { key, value }) => void ranges.push([key.range[0], value.range[1]]),
+    Seq: (_, { items }) => void ranges.push(...items.map(({ range }) => range.slice(0, 2))),
+  })
+  const around = ranges.filter(([start, end]) => start <= at && at < end).reverse()
+  return (
+    around.find(([start, end]) => errorsOf(text.slice(0, start) + example + text.slice(end)).length === 0) ?? around[0]
+  )
+}
+
 /** Does what the help says, as a reader would. */
 function mended(text, problem) {
   const [edit] = problem.suggestion?.edits ?? []
   if (edit !== undefined) return text.slice(0, edit.span.start) + edit.replacement + text.slice(edit.span.end)
-  const [, removed, added = '{}'] = /^remove `(.*?)`(?:, and add `(.*)` to the file)?$/.exec(helpOf(problem)[0])
+  const [, example] = /^write, for example, `(.*)`$/.exec(helpOf(problem)[0]) ?? []
+  if (example !== undefined) {
+    const [start, end] = entryAt(text, problem.span.start, example)
+    return text.slice(0, start) + example + text.slice(end)
+  }
+  const [, removed, added = '{}'] = /^remove `(.*?)`(?:, and add (?:lines such as )?`(.*)` to the file)?$/.exec(
+    helpOf(problem)[0],
+  )
   let isRemoved = false
   const without = (key, value) => {
     if (key !== removed || isRemoved) return value
@@ -64,7 +84,7 @@ describe('a natural guess gets one error, with lines that mend it', () => {
       'providers: { stripe: { availability: 99.9% } }', 'slo: 99.9%', 'expect: 99.9%', 'expect: { shop: 99.9% }',
       'expect: [availability >= 99.9%]', 'expect: [shop >= 99.9%]', 'expect: [uptime(shop) >= 99.9%]',
       'expect:\n  - availability(shop): 99.9%', 'deployments: { api: { on: web } }', 'releases: { every: 1w }',
-      '  pods: { on: api }\nkubernetes: { api: { on: web } }', 'topology: { racks: { r: {} } }',
+      'topology: { racks: { r: {} } }',
       '  both: { any-of: [db, shop] }', 'maintenance: Sundays', 'on-call: { response: 15m }'].map(top => ({ top })),
     { zones: 'regions: { eu: { mtbf: 3y, mttr: 4h } }\nzones: { a: { in: eu, mtbf: 1y, mttr: 2h } }' },
     { horizon: 'duration: 1y' },
@@ -83,8 +103,9 @@ describe('a natural guess gets one error, with lines that mend it', () => {
       ({ top: `  db2: { on: web, standby: {} }\nfaults: { x: { mtbf: 30d, for: 10m, crash: ${leader} } }` })),
     ...['drain-nodes: web', 'drain: web', 'rollout: { deployment: api }', 'deploy: api', 'rolling-restart: shop'].map(order =>
       ({ top: `kubernetes: { deployments: { api: { on: web } } }\noperations: { x: { at: 1h, ${order} } }` })),
-    ...['crews: { ops: 2 }', 'network: { latency: 1ms }', 'workload: { u: { to: shop, rps: 100 } }', 'zones: { z: { mtbf: 9000, mttr: 1h } }',
-      'workload: { u: { service: shop, arrivals: 1/s } }'].map(top => ({ top, ...(top.startsWith('zones') && { zones: '' }) })),
+    ...['crews: { ops: 2 }', 'network: { latency: 1ms }', 'workload: { u: { to: shop, rps: 100 } }', 
+      'workload: { u: { service: shop, arrivals: 1/s } }'].map(top => ({ top })),
+    ...['keepalived: { advert_int: 1s }', 'sentinel: { down-after: 5s }'].map(service => ({ service })),
   ]
 
   it.each(guesses)('%j', guess => {
@@ -105,7 +126,7 @@ it.each([
   ['faults: { x: { cron: "0 14 * * *", for: 1h, crash: web } }', 'at: daily 14:00'],
   ['  half: { on: web, needs: 51% }', 'needs: 2'],
 ])('the lines for `%s` keep its meaning', (top, lines) => {
-  expect(errorsOf(fileOf({ top })).map(({ suggestion }) => suggestion.edits[0].replacement)).toEqual([lines])
+  expect(errorsOf(fileOf({ top })).map(problem => /`(.*)`/.exec(helpOf(problem)[0])[1])).toEqual([lines])
 })
 
 describe('natural spellings', () => {

@@ -36,7 +36,7 @@ expect:
       '1:1 S102 missing key `name` (`name`: the name of the report)',
       '2:12 S106 a month is not a unit of duration; write days: `1 month` in `horizon` (did you mean `30d`?)',
       '4:8 S101 unknown key `mtfb` in zone `a` (did you mean `mtbf`?)',
-      '5:24 S105 a duration needs a unit: `45` in `mttr` of zone `b` (add a unit, for example `45s`)',
+      '5:24 S105 a duration needs a unit: `45` in `mttr` of zone `b` (write the unit after the number: `ms`, `s`, `m`, `h`, `d`, `y`)',
       '7:28 S211 there are no domains of the kind `zons` (did you mean `zones`?)',
       '9:15 S201 there is no node or group of nodes `wbe` (did you mean `web`?)',
       '9:48 S202 services depend on each other in a circle: `shop` on `shop`',
@@ -111,7 +111,7 @@ expect:
 
   it('ask for a unit only where one is missing', () => {
     const mtbf = (text: string) => toldOf(`nodes: { web: { mtbf: ${text}, mttr: 5m } }`)
-    expect(mtbf('30')).toEqual([expect.stringMatching(/S105 .*\(add a unit, for example `30s`\)$/)])
+    expect(mtbf('30')).toEqual([expect.stringMatching(/S105 .*\(write the unit after the number: `ms`, .*`y`\)$/)])
     expect(mtbf('.inf')).toEqual([
       '4:23 S106 an infinite quantity cannot be used: `.inf` in `mtbf` of node `web` (expected a duration such as `30s`)',
     ])
@@ -235,12 +235,12 @@ expect:
   })
 
   it('carry edits that mend the file', () => {
-    const text = `${head}nodes: { web: { mtfb: 60d, mttr: 300 } }`
+    const text = `${head}nodes: { web: { mtfb: 60d, mttr: 1h30 } }`
     const edits = loadScenario(text, 'x').problems.flatMap(p => p.suggestion?.edits ?? [])
     const mended = edits
       .sort((a, b) => b.span.start - a.span.start)
       .reduce((t, { span, replacement }) => t.slice(0, span.start) + replacement + t.slice(span.end), text)
-    expect(mended).toBe(`${head}nodes: { web: { mtbf: 60d, mttr: 300s } }`)
+    expect(mended).toBe(`${head}nodes: { web: { mtbf: 60d, mttr: 1h30m } }`)
     expect(loadScenario(mended, 'x').problems).toEqual([])
   })
 

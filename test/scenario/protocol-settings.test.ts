@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { type Problem, plain } from '../../src/base/diagnostics/index.js'
+import { helpOf, type Problem } from '../../src/base/diagnostics/index.js'
 import { type JsonSchema, languageSchema, loadScenario } from '../../src/scenario/index.js'
 
 const head = `version: 1
@@ -130,11 +130,13 @@ describe('every setting of every protocol', () => {
   // A key of one letter has no slip that resembles it.
   it.each(settings.filter(([, key]) => key.length > 1))('%s: %s is offered where it is misspelt', (protocol, key) => {
     const slip = key[0] === key[1] ? key[0] + key : key[1] + key[0] + key.slice(2)
-    const found = problemsOf(textOf(`{ ${protocol}: { ${slip}: 1 } }`)).find(p => p.code === 'S101')
-    expect(found?.suggestion === null || found === undefined ? '' : plain(found.suggestion.text)).toBe(
-      `did you mean \`${key}\`?`,
-    )
-    expect(found?.suggestion?.edits[0].replacement).toBe(key)
+    const isValid = (value: string) =>
+      problemsOf(textOf(`{ ${protocol}: { ${key}: ${value} } }`)).every(({ severity }) => severity !== 'error')
+    const value = ['1', '3', 'false', '1s', '100ms', '1m', '1%', '1MiB'].find(isValid)
+    const found = problemsOf(textOf(`{ ${protocol}: { ${slip}: ${value ?? 1} } }`)).find(p => p.code === 'S101')
+    // One click must give a valid file. With a value that the key does not take, the help lists the keys.
+    expect(found?.suggestion?.edits[0].replacement).toBe(value && key)
+    expect(helpOf(found).join()).toContain(`\`${key}\``)
   })
 })
 

@@ -135,7 +135,6 @@ describe('a preset of a store', () => {
     ['protocol: { kafka: { min_insync_replicas: 2 } }', 'S101'],
     ['protocol: { mysql: { rpl_semi_sync_master_enabled: perhaps } }', 'S106'],
     ['protocol: { mysql: { fails: 5% } }', 'S102'],
-    ['protocol: { cassandra: { max_hint_window_in_ms: 1000 } }', 'S101'],
     ['protocol: kafka, shards: 5', 'S234'],
     ['protocol: kafka, standby: {}', 'S110'],
     [

@@ -16,7 +16,7 @@ function offered(line: string): string {
 
 describe('a suggestion', () => {
   it('is accepted in place of what was typed', () => {
-    expect(checkSuggestions(100, 11)).toBeGreaterThan(20)
+    expect(checkSuggestions(150, 11)).toBeGreaterThan(20)
   })
 
   it.each([

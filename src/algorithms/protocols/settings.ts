@@ -29,7 +29,7 @@ export interface BuiltInSetting extends Omit<Setting, 'is' | 'default'> {
   /** Range of a count. A duration with a `least` above 0 must be positive. */
   readonly least?: number
   readonly most?: number
-  /** Of a duration whose key names its unit: the length of that unit. The key then takes a bare number too. */
+  /** Of a duration that a product's own file has as a bare number: the length of its unit. The key then takes both. */
   readonly unit?: number
   /** Of a duration with a `unit` and without a default: -1 means the same as leaving it out. */
   readonly mayBeUnlimited?: true
@@ -107,6 +107,11 @@ export function manyOrNone<const D extends number>(byDefault: D, about: string, 
 /** A time above 0. */
 export function positive<const D extends string | null>(byDefault: D, about: string) {
   return { is: 'duration', default: byDefault, about, least: 1 } as const
+}
+
+/** A time above 0, which the product's own file has as a number of `unit`s. */
+export function positiveIn<const D extends string>(unit: number, byDefault: D, about: string) {
+  return { ...positive(byDefault, about), unit } as const
 }
 
 /** Settings that several replicated logs share. */

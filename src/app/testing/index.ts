@@ -1,4 +1,4 @@
-/** Checks of protocols for test runners, and adapters for foreign code. */
+/** Checks of targets and protocols for test runners, and adapters for foreign code. */
 export {
   type AdaptedProtocol,
   type Batch,
@@ -13,4 +13,5 @@ export {
   type TickHost,
   tickProtocol,
 } from './adapters/index.js'
+export { assertTargets, TargetFailure } from './assert-targets.js'
 export { CheckFailure, type CheckProtocolOptions, checkProtocol, type ProtocolModule } from './check-protocol.js'

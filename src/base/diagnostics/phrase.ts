@@ -59,4 +59,5 @@ function clip(text: string): string {
 /** A kind of domains is the user's word, and may be in the plural already. `chassis` and `bus` are not. */
 export const inSingular = (noun: string): string => noun.replace(/(?<=[^sui])s$/, '')
 
-export const inPlural = (noun: string): string => (noun.endsWith('s') ? noun : `${noun}s`)
+export const inPlural = (noun: string): string =>
+  noun.endsWith('s') ? noun : /(x|z|ch|sh)$/.test(noun) ? `${noun}es` : `${noun.replace(/(?<=[^aeiou])y$/, 'ie')}s`

@@ -13,6 +13,8 @@ export interface Label {
 export interface Suggestion {
   readonly text: Phrase
   readonly edits: readonly { readonly span: Span; readonly replacement: string }[]
+  /** The help to give in its place if the changed file turns out to be wrong. */
+  readonly otherwise?: readonly Phrase[]
 }
 
 /** A mistake in the user's input, as data. Renderers lay out the sentences. */

@@ -1,7 +1,7 @@
 import { type Decimal, leadingDecimal, printDecimal, refuseComma, refuseNumber, wholeMultiple } from './decimal.js'
 import { DURATION_UNITS, unitIndex, YEAR } from './duration-units.js'
 import { fromIso } from './iso-duration.js'
-import { accept, type Parsed, parseCorrecting, type Refusal, refuse, tooLong } from './parsed.js'
+import { accept, type Parsed, parseCorrecting, type Refusal, refuse, refuseWithoutUnit, tooLong } from './parsed.js'
 
 /** The longest duration: 285 years, within 2^53 µs. */
 export const LONGEST_DURATION = 285 * YEAR
@@ -62,6 +62,9 @@ function readPart(text: string, start: number, previous: number): Part | Refusal
   const name = unitText[1]
   const at = start + number.length + unitText[0].length - name.length
   if (name === '') {
+    // Zero is the same in every unit.
+    if (previous < 0 && number.value.digits !== 0n)
+      return refuseWithoutUnit('duration', start, number.length, ['ms', 's', 'm', 'h', 'd', 'y'])
     const unit = NEXT_SMALLER[previous] ?? 's'
     const end = start + number.length
     return refuse('a duration needs a unit', start, number.length, `${text.slice(0, end)}${unit}${text.slice(end)}`)

@@ -11,6 +11,8 @@ export interface Refusal {
   readonly suggestion?: string
   /** An example of a valid text, if the written one cannot be corrected. */
   readonly example?: string
+  /** The units that a bare number may take. Only its author knows which one is meant, so there is no suggestion. */
+  readonly units?: readonly string[]
   /** The maximum, if the value is too large. */
   readonly most?: string
   readonly at?: number
@@ -31,6 +33,11 @@ export function accept<T>(value: T): Parsed<T> {
 
 export function refuse(reason: string, at: number, length: number, suggestion?: string): Refusal {
   return suggestion === undefined ? { ok: false, reason, at, length } : { ok: false, reason, at, length, suggestion }
+}
+
+/** The refusal of a number that lacks one of these units. */
+export function refuseWithoutUnit(noun: string, at: number, length: number, units: readonly string[]): Refusal {
+  return { ok: false, reason: `a ${noun} needs a unit`, at, length, units }
 }
 
 /** A refusal without a correction, with an example instead. */

@@ -8,7 +8,7 @@ import {
   tenTo,
 } from './decimal.js'
 import { DURATION_UNITS, SECOND, UNIT_PATTERNS, unitLength } from './duration-units.js'
-import { accept, type Parsed, parseCorrecting, refuse, tooLong } from './parsed.js'
+import { accept, type Parsed, parseCorrecting, refuse, refuseWithoutUnit, tooLong } from './parsed.js'
 
 /** The texts that `parseRate` accepts, as a regular expression without flags. */
 export const RATE_PATTERN = `^\\s*\\+?${DECIMAL_PATTERN}\\s*/\\s*(${UNIT_PATTERNS.join('|')})\\s*$`
@@ -43,9 +43,11 @@ function readRate(text: string): Parsed<number> {
   const rest = trimmed.slice(number.length)
   const per = /^\s*\/\s*(.*)$/.exec(rest)
   const { digits, exponent } = number.value
+  if (rest === '' && digits !== 0n)
+    return refuseWithoutUnit('rate', start, number.length, ['/s', '/m', '/h', '/d', '/y'])
   if (per === null) {
     const amount = THOUSANDS.test(rest) ? printDecimal({ digits, exponent: exponent + 3 }) : written
-    const meant = perOf(rest.replace(THOUSANDS, ''))
+    const meant = digits === 0n && rest === '' ? 's' : perOf(rest.replace(THOUSANDS, ''))
     const suggestion = meant === null ? undefined : `${amount}/${meant}`
     return refuse(
       'a rate must be a number per unit of time',
@@ -58,7 +60,7 @@ function readRate(text: string): Parsed<number> {
   if (length === undefined) {
     const at = start + trimmed.length - per[1].length
     const reason = `\`${per[1]}\` is not a unit of time; a rate must be per us, ms, s, m, h, d, w or y`
-    return refuse(reason, at, Math.max(1, per[1].length), per[1] === '' ? `${written}/s` : undefined)
+    return refuse(reason, at, Math.max(1, per[1].length))
   }
   const numerator = digits * BigInt(SECOND) * tenTo(Math.max(0, exponent))
   const perSecond = nearestQuotient(numerator, BigInt(length) * tenTo(Math.max(0, -exponent)))
@@ -68,7 +70,6 @@ function readRate(text: string): Parsed<number> {
 
 /** The unit of `per second` or `rps`, and the default for an empty text; null for other words. */
 function perOf(rest: string): string | null {
-  if (rest === '') return 's'
   const { unit, second, minute } = PER.exec(rest)?.groups ?? {}
   return unit ?? (second === undefined ? (minute === undefined ? null : 'm') : 's')
 }

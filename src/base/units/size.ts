@@ -1,5 +1,5 @@
 import { DECIMAL_PATTERN, leadingDecimal, refuseComma, refuseNumber, wholeMultiple } from './decimal.js'
-import { accept, type Parsed, parseCorrecting, refuse, tooLong } from './parsed.js'
+import { accept, type Parsed, parseCorrecting, refuse, refuseWithoutUnit, tooLong } from './parsed.js'
 
 /** Bytes in each unit: powers of 1024 with an i, of 1000 without. */
 const UNITS: readonly (readonly [name: string, bytes: number])[] = [
@@ -34,7 +34,7 @@ function readSize(text: string): Parsed<number> {
   if (comma !== undefined) return comma
   const written = trimmed.slice(0, number.length)
   const name = trimmed.slice(number.length).trimStart()
-  if (name === '') return refuse('a size needs a unit', start, trimmed.length, `${written}B`)
+  if (name === '') return refuseWithoutUnit('size', start, trimmed.length, ['B', 'KiB', 'MiB', 'GiB'])
   const unit = UNITS.find(([known]) => known === name)
   if (unit === undefined) {
     const meant = UNITS.find(([known]) => known.toLowerCase() === name.toLowerCase()) ?? shortened(name)

@@ -174,6 +174,7 @@ const ofScenario: Rules<keyof Scenario> = {
   trials: null,
   defaultTrials: null,
   placeholders: null,
+  statedSettings: null,
   variant: null,
   variants: null,
   precision: null,

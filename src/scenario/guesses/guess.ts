@@ -25,6 +25,8 @@ export interface Lines {
   readonly note?: string
   /** Whether the parent goes as a whole, and not only the entry. */
   readonly movesParent?: true
+  /** Whether the note is all that can be said, because the entry may mean several things. */
+  readonly isOnlyNote?: true
 }
 
 /** A pattern for paths with spaces between their keys, and the lines for what it matches, or null if it has none. */

@@ -31,10 +31,6 @@ export const ofMachines: readonly Guess[] = [
     () => ({ note: 'it has no effect on availability; a comment can keep it' }),
   ],
   [
-    /^(nodes|zones|racks|regions) \S+ mtbf$/,
-    ({ text }) => (/^\d{3,}$/.test(text) ? { instead: `mtbf: ${text}h`, note: 'data sheets count hours' } : null),
-  ],
-  [
     /^nodes \S+ afr$/,
     ({ text }) => {
       const share = Number(shareOr(text, '0%').replace('%', ''))
@@ -93,8 +89,13 @@ export const ofMachines: readonly Guess[] = [
   [/^(deployments|stateful-sets)$/, ({ key, value }) => ({ add: `kubernetes: { ${key}: ${value} }` })],
   [
     /^kubernetes (?!(deployments|stateful-sets|replica-sets|control-plane)$)\S+$/,
-    ({ key, tree, value }) =>
-      keysOf(tree).includes('on') ? { add: `kubernetes: { deployments: { ${printText(key)}: ${value} } }` } : null,
+    ({ tree }) =>
+      keysOf(tree).includes('on')
+        ? {
+            note: 'workloads go under `deployments` or `stateful-sets`; etcd and the API server are the `control-plane`',
+            isOnlyNote: true,
+          }
+        : null,
   ],
   [
     /^(topology|infrastructure)$/,

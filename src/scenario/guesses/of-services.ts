@@ -1,4 +1,5 @@
 /** What people write for services before they have read the manual. */
+import { protocolNames } from '../language/stores.js'
 import { flowOf, printText } from '../text/print-tree.js'
 import type { Tree } from '../text/tree.js'
 import {
@@ -55,7 +56,19 @@ const PRODUCTS: Readonly<Record<string, string>> = {
   redis: 'redis-sentinel',
 }
 
+/** The protocol or preset that a word names, such as `redis-sentinel` for `sentinel`. */
+const protocolNamed = (word: string): string | undefined =>
+  protocolNames.find(name => name === word || (word === 'sentinel' && name === 'redis-sentinel'))
+
 export const ofServices: readonly Guess[] = [
+  [
+    /^services \S+ \S+$/,
+    ({ key, tree, value }) => {
+      const name = protocolNamed(key)
+      if (name === undefined) return null
+      return { instead: tree.kind === 'map' ? `protocol: { ${name}: ${value} }` : `protocol: ${name}` }
+    },
+  ],
   [/^services \S+ (standby|failover|failover-time|primary)$/, ofScalar(standbyFor)],
   [
     /^services \S+ standby (failover|failover-time|timeout|detector|detection)$/,

@@ -2,19 +2,17 @@
 import { messageOf, type Phrase, type Problem, say, words } from '../../base/diagnostics/index.js'
 import { flowOf, printText } from '../text/print-tree.js'
 import { type MapTree, type Place, spanOf, type Tree } from '../text/tree.js'
-import type { Lines, Written } from './guess.js'
+import { keysOf, type Lines, sectionOf, type Written } from './guess.js'
 import { ofMachines } from './of-machines.js'
 import { ofPlans } from './of-plans.js'
 import { ofServices } from './of-services.js'
+import { isIn } from './own-errors.js'
 
 const GUESSES = [...ofMachines, ...ofServices, ...ofPlans]
 
 /** No guess is deeper. */
 const MOST_DEPTH = 6
 const LONGEST_LINE = 400
-
-const isIn = ({ source, start, end }: Place, { severity, span }: Problem): boolean =>
-  severity === 'error' && span?.file === source.file && span.start >= start && span.start < Math.max(end, start + 1)
 
 /** All errors within such an entry become one. */
 export function withLinesToWrite(root: MapTree, problems: readonly Problem[]): Problem[] {
@@ -30,16 +28,8 @@ export function withLinesToWrite(root: MapTree, problems: readonly Problem[]): P
       if (own.length === 0) continue
       const path = [...above, key]
       const text = tree.kind === 'scalar' ? tree.text : ''
-      const lines = linesFor({
-        root,
-        path,
-        parent,
-        tree,
-        key,
-        text,
-        owner: printText(above.at(-1) ?? ''),
-        value: flowOf(tree),
-      })
+      const written = { root, path, parent, tree, key, text, owner: printText(above.at(-1) ?? ''), value: flowOf(tree) }
+      const lines = linesFor(written)
       if (lines === null || (lines.instead ?? lines.add ?? '').length > LONGEST_LINE) {
         visit(tree, path)
         continue
@@ -52,8 +42,10 @@ export function withLinesToWrite(root: MapTree, problems: readonly Problem[]): P
         own.includes(problem) ||
         (problem.span?.start === parent.place.start && supplied.some(name => messageOf(problem).includes(name))) ||
         // An entry in the wrong place leaves its name undefined for those that use it.
-        (lines.add !== undefined && problem.code === 'S201' && messageOf(problem).endsWith(`\`${key}\``))
-      found = [...found.filter(problem => !isMended(problem)), withLines(own[0], lines, place, path)]
+        ((lines.add !== undefined || lines.isOnlyNote === true) &&
+          problem.code === 'S201' &&
+          messageOf(problem).endsWith(`\`${key}\``))
+      found = [...found.filter(problem => !isMended(problem)), withLines(own[0], lines, place, written)]
     }
   }
   visit(root, [])
@@ -71,23 +63,34 @@ function linesFor(written: Written): Lines | null {
 /** The words of a user are shortened in messages, but these must be copied whole. */
 const unclipped = (line: string): Phrase => words(`\`${line}\``)
 
-function withLines(
-  problem: Problem,
-  { instead, add, note, movesParent }: Lines,
-  place: Place,
-  path: readonly string[],
-): Problem {
-  const removal = say`remove ${path.at(movesParent ? -2 : -1)!}`
-  const help: Phrase[] = [
-    ...(instead === undefined
-      ? [add === undefined ? removal : say`${removal}, and add ${unclipped(add)} to the file`]
-      : []),
-    ...(note === undefined ? [] : [words(note)]),
-  ]
-  const edits = instead === undefined ? [] : [{ span: spanOf(place), replacement: instead }]
+/**
+ * Whether the lines have a figure that the entry lacks, or pick one of several services. They then show the form, and
+ * the user must fill in what is true.
+ */
+function isExample(lines: string, { root, path, value }: Written): boolean {
+  const services = keysOf(sectionOf(root, 'services'))
+  const wordsOf = (text: string): string[] => text.match(/[a-z][\w-]*|\d+(\.\d+)?/gi) ?? []
+  const own = wordsOf(`${path.join(' ')} ${value}`)
+  const isChoice = (word: string): boolean => /^\d/.test(word) || (services.length > 1 && services.includes(word))
+  return wordsOf(lines).some(word => isChoice(word) && !own.includes(word))
+}
+
+function withLines(problem: Problem, lines: Lines, place: Place, written: Written): Problem {
+  const { instead, add, note, movesParent, isOnlyNote } = lines
+  const notes = note === undefined ? [] : [words(note)]
+  if (isOnlyNote) return { ...problem, help: notes, suggestion: null }
+  if (instead === undefined) {
+    const removal = say`remove ${written.path.at(movesParent ? -2 : -1)!}`
+    const addition = add !== undefined && isExample(add, written) ? words('add lines such as') : words('add')
+    const help = add === undefined ? removal : say`${removal}, and ${addition} ${unclipped(add)} to the file`
+    return { ...problem, help: [help, ...notes], suggestion: null }
+  }
+  if (isExample(instead, written))
+    return { ...problem, help: [say`write, for example, ${unclipped(instead)}`, ...notes], suggestion: null }
+  const edits = [{ span: spanOf(place), replacement: instead }]
   return {
     ...problem,
-    help,
-    suggestion: instead === undefined ? null : { text: say`write ${unclipped(instead)}`, edits },
+    help: notes,
+    suggestion: { text: say`write ${unclipped(instead)}`, edits, otherwise: problem.help },
   }
 }

@@ -1,10 +1,11 @@
 /** The preset `cassandra`: quorums without a primary. */
 import { moreThanHalf } from '../../algorithms/quorum/index.js'
-import { suggest, words } from '../../base/diagnostics/index.js'
+import { suggest } from '../../base/diagnostics/index.js'
 import { refine } from '../shape/collection.js'
-import { type KeyRefusal, maybe, preset } from '../shape/object.js'
+import { maybe, preset } from '../shape/object.js'
 import { count, duration, flag, scalar } from '../shape/scalar.js'
 import { type Located, located } from '../shape/shape.js'
+import { withProductKeys } from './product-keys.js'
 import { cassandraReleases, releaseKey } from './product-releases.js'
 import { presetObject } from './release.js'
 import type { Copies } from './replication.js'
@@ -70,14 +71,8 @@ const fields = {
   }),
 }
 
-const inMilliseconds: KeyRefusal = {
-  code: 'S101',
-  why: words('unknown key `max_hint_window_in_ms`'),
-  help: words('write a duration with its unit: `max_hint_window: 3h`'),
-}
-
 export const cassandra = refine(
-  presetObject(cassandraReleases, fields, [], { max_hint_window_in_ms: inMilliseconds }),
+  presetObject(cassandraReleases, withProductKeys(fields)),
   (keys, { place }): StoreBody => {
     const { replication_factor: replicas, hinted_handoff_enabled: keepsHints, max_hint_window: window } = keys
     const both = keys.consistency ?? { value: 'ONE', place: { ...place, byDefault: true } }

@@ -9,6 +9,7 @@ import { located } from '../shape/shape.js'
 import { upTime } from '../shape/up-time.js'
 import { needs as neededMembers } from './needs.js'
 import { supervisor } from './processes.js'
+import { withProductKeys } from './product-keys.js'
 import { kubernetesReleases, releaseKey } from './product-releases.js'
 import { presetObject } from './release.js'
 import { schedulingKeys } from './scheduling.js'
@@ -34,23 +35,23 @@ const amount = scalar<Amount>({
   },
 })
 
-const probe = {
+const probe = withProductKeys({
   'initial-delay': preset(duration, '0s', 'time after the start of the container without probes'),
   period: preset(positiveDuration, '10s', 'time between probes'),
   timeout: preset(positiveDuration, '1s', 'time after which a probe without an answer fails'),
   'failure-threshold': preset(count(1, 1_000), 3, 'number of failures in a row after which the kubelet acts'),
-} satisfies KeyFields
+})
 
 const readiness = object({
   ...probe,
-  'success-threshold': preset(count(1, 1_000), 1, 'successes in a row that make the pod ready'),
+  ...withProductKeys({ 'success-threshold': preset(count(1, 1_000), 1, 'successes in a row that make the pod ready') }),
 })
 
 const budget = object(
-  {
+  withProductKeys({
     'min-available': maybe(amount, 'ready pods that must remain'),
     'max-unavailable': maybe(amount, 'replicas that may be missing'),
-  },
+  }),
   [exactlyOne(['min-available', 'max-unavailable'])],
 )
 
@@ -63,7 +64,7 @@ const failure = object(
   [needs('effect', ['for'])],
 )
 
-export const podKeys = {
+export const podKeys = withProductKeys({
   on: required(oneOrMany(reference('a node or a group of nodes')), 'the nodes that may run its pods'),
   replicas: preset(count(1, mostReplicas), 1, 'number of pods at first', { misspellings: ['count'] }),
   ...schedulingKeys,
@@ -84,11 +85,13 @@ export const podKeys = {
   }),
   failures: preset(mapOf('failure', failure), {}, 'ways in which a container fails, by name'),
   meant: maybe(flag, 'whether its risky settings are intended, which suppresses their warnings'),
-} satisfies KeyFields
+})
 
 const autoscaler = object({
-  'min-replicas': preset(count(1, mostReplicas), 1, 'minimum number of replicas', { misspellings: ['min'] }),
-  'max-replicas': required(count(1, mostReplicas), 'maximum number of replicas', { misspellings: ['max'] }),
+  ...withProductKeys({
+    'min-replicas': preset(count(1, mostReplicas), 1, 'minimum number of replicas', { misspellings: ['min'] }),
+    'max-replicas': required(count(1, mostReplicas), 'maximum number of replicas', { misspellings: ['max'] }),
+  }),
   target: preset(share, '80%', 'intended busy share of the `concurrency` of ready pods'),
   tolerance: preset(share, '10%', 'relative distance from the target that changes nothing'),
   period: preset(positiveDuration, '15s', 'time between decisions'),
@@ -97,11 +100,11 @@ const autoscaler = object({
 
 const scaling = { autoscaler: maybe(located(autoscaler), 'the HorizontalPodAutoscaler', { misspellings: ['hpa'] }) }
 
-const updating = {
+const updating = withProductKeys({
   strategy: preset(choice(['rolling-update', 'recreate']), 'rolling-update', 'how a rollout replaces pods'),
   'max-surge': preset(amount, '25%', 'pods beyond the replicas in a rolling update, rounded up'),
   'max-unavailable': preset(amount, '25%', 'replicas that may be missing in a rolling update, rounded down'),
-} satisfies KeyFields
+})
 
 const ordering = {
   'pod-management': preset(

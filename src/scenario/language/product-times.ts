@@ -12,11 +12,14 @@ const isNumber = (tree: Tree): boolean =>
 /** About thirty years. */
 const LONGEST = 1e12 * MILLISECOND
 
-/** A duration, or a number of `unit`s from `least` on. */
+/** A duration, or a number of `unit`s. With a `least` above 0 it is at least a millisecond: keepalived takes 0.5 seconds. */
 export const durationOrNumber = (unit: number, least: number): Shape<number> =>
   byForm<number>([
     { when: tree => !isNumber(tree), shape: least > 0 ? positiveDuration : duration },
-    { when: isNumber, shape: refine(numberBetween(least, LONGEST / unit), count => Math.round(count * unit)) },
+    {
+      when: isNumber,
+      shape: refine(numberBetween((least * MILLISECOND) / unit, LONGEST / unit), count => Math.round(count * unit)),
+    },
   ])
 
 export const milliseconds: Shape<Located<number>> = located(durationOrNumber(MILLISECOND, 1))

@@ -6,6 +6,7 @@ import { reference } from '../shape/reference.js'
 import { bytes, choice, count, drift, duration, flag, positiveDuration, share, size } from '../shape/scalar.js'
 import { type Located, located, type Shape } from '../shape/shape.js'
 import { detector } from './detector.js'
+import { withProductKeys } from './product-keys.js'
 import { durationOrNumber, orUnlimited } from './product-times.js'
 import { placedQuorums, someMembers, weights } from './quorums.js'
 import { releaseShape } from './release.js'
@@ -26,7 +27,7 @@ export function fieldsOf(settings: BuiltInSettings): KeyFields {
     fields[key] =
       byDefault === null ? maybe(shape, about, { misspellings }) : preset(shape, byDefault, about, { misspellings })
   }
-  return fields
+  return withProductKeys(fields)
 }
 
 function placedShapeOf(setting: BuiltInSetting): Shape<Located<unknown>> {

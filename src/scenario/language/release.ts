@@ -121,14 +121,14 @@ const unplaced = (value: unknown): unknown => (isLocated(value) ? value.value : 
 const valuesOf = ({ read }: ReadPreset): KeyValues =>
   Object.fromEntries(Object.entries(read).map(([key, value]) => [key, unplaced(value)]))
 
-const NAME_IT: Phrase = words('write the `release` that you run')
+const NAME_IT: Phrase = words('state your version of the product with `release`')
 
 function warnOfDefaults(preset: ReadPreset, { since, after = {}, matters }: ReleaseChange): void {
   const { product, fields, placeOf, reading } = preset
   const [key] = Object.keys(after).filter(key => key in fields && placeOf(key).byDefault)
   if (key === undefined || matters?.(valuesOf(preset)) === false) return
   const message = say`${words(`since ${product} ${since}`)}, the default of ${key} is ${String(after[key])}, and this file gets ${String(fields[key].preset)}`
-  report(reading, 'S335', placeOf(key), message, { help: [say`${NAME_IT}, or ${key}`] }, 'warning')
+  report(reading, 'S335', placeOf(key), message, { help: [say`${NAME_IT}, or set ${key} yourself`] }, 'warning')
 }
 
 function applyLimits(preset: ReadPreset, { since, limits }: ReleaseChange): void {

@@ -22,6 +22,8 @@ const stores = {
 
 const cases: { readonly [name: string]: TaggedCase<ProtocolBody | StoreBody> } = { ...builtInCases, ...stores }
 
+export const protocolNames: readonly string[] = Object.keys(cases)
+
 /** `raft`, or `{ raft: { heartbeat: 100ms } }`. */
 export const protocol = taggedOrWord('protocol', { ...cases, own: ownCase }, Object.keys(cases))
 

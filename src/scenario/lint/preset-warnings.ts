@@ -18,7 +18,7 @@ export function presetWarnings(
 
 function evenVoters(id: string, n: number): ConfigWarning[] {
   if (n === 0 || n % 2 === 1) return []
-  const help = [say`with one voter less it tolerates the same number of failures, ${n / 2 - 1}`]
+  const help = [words(`${n} voters tolerate no more failures than ${n - 1}; use ${n - 1} or ${n + 1}`)]
   return [{ code: 'S304', message: say`${id} has ${n} voters, whose majority is ${n / 2 + 1}`, help }]
 }
 

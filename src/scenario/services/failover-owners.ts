@@ -75,7 +75,7 @@ function ownersOfPods({ pods }: Service): Owners {
 }
 
 /** Whether the setting that owns a step has the value of its default; for a distribution, the same mean. */
-export function isDefault(service: Service, { setting, value }: Owner): boolean {
+export function hasDefaultValue(service: Service, { setting, value }: Owner): boolean {
   const described = describedOf(service)
   const keys: KeyFields = described === null ? { ...controlPlaneKeys, ...podKeys } : fieldsOf(described.settings)
   const key = keys[setting]

@@ -10,6 +10,7 @@ import {
   spanOf,
   type Tree,
   treeOf,
+  withText,
 } from '../text/tree.js'
 import { spacedEntry } from '../text/unspaced-colon.js'
 import { failedSince, inWhere, type Reading, readingAside, report, within } from './reading.js'
@@ -25,6 +26,8 @@ export interface KeyField<T> {
   readonly preset: PlainYaml | null
   /** Another name of the key. */
   readonly alias: string | null
+  /** The unit of a bare number under the alias, such as `ms` for `down-after-milliseconds`. */
+  readonly aliasUnit?: string
   /** Names that other tools use, for suggestions only. */
   readonly misspellings: readonly string[]
 }
@@ -147,7 +150,7 @@ function match(fields: KeyFields, refused: Refusals, tree: MapTree, reading: Rea
       const { code, why, help } = refused[entry.key]
       report(reading, code, entry.keyPlace, say`${why}${inWhere(reading)}`, { help: [help] })
     } else if (key === undefined) unknown.push(entry)
-    else if (!present.has(key)) present.set(key, entry)
+    else if (!present.has(key)) present.set(key, withUnitOfAlias(entry, fields[key]))
     else
       report(
         reading,
@@ -171,6 +174,15 @@ function match(fields: KeyFields, refused: Refusals, tree: MapTree, reading: Rea
   return present
 }
 
+/** `down-after-milliseconds: 5000` is read as `5000ms`. */
+function withUnitOfAlias(entry: MapEntry, { alias, aliasUnit }: KeyField<unknown>): MapEntry {
+  const { key, value } = entry
+  if (key !== alias || aliasUnit === undefined || value.kind !== 'scalar' || !BARE_NUMBER.test(value.text)) return entry
+  return { ...entry, value: withText(value, `${value.text}${aliasUnit}`) }
+}
+
+const BARE_NUMBER = /^\d+(\.\d+)?$/
+
 /** YAML reads `{ hours: Sat,Sun }` as two keys. */
 const isRestOfHours = ({ key, value }: MapEntry): boolean => isNull(value) && parseHours(key).ok
 
@@ -190,7 +202,9 @@ function reportUnknownKey(entry: MapEntry, meant: string | null, fields: KeyFiel
   const taken = keys.find(key => fields[key].misspellings.includes(entry.key)) ?? suggest(entry.key, keys)
   report(reading, 'S101', entry.keyPlace, say`unknown key ${entry.key}${inWhere(reading)}`, {
     suggestion:
-      text === null || meant === null ? null : { text, edits: [{ span: spanOf(entry.keyPlace), replacement: meant }] },
+      text === null || meant === null
+        ? null
+        : { text, edits: [{ span: spanOf(entry.keyPlace), replacement: meant }], otherwise: [keyList(keys)] },
     help: meant === null ? [...(taken === null ? [] : [say`did you mean ${taken}?`]), keyList(keys)] : [],
   })
 }
@@ -211,7 +225,8 @@ function complete(fields: KeyFields, tree: Tree): Tree {
   for (const key of Object.keys(fields)) {
     const { alias, preset, shape } = fields[key]
     const written = tree.entries.find(e => e.key === key || e.key === alias)
-    if (written !== undefined) entries.push({ ...written, key, value: shape.complete(written.value) })
+    if (written !== undefined)
+      entries.push({ ...written, key, value: shape.complete(withUnitOfAlias(written, fields[key]).value) })
     else if (preset !== null) {
       const value = shape.complete(treeOf(preset, tree.place))
       if (!isEmpty(value)) entries.push({ key, keyPlace: value.place, value })
@@ -227,13 +242,18 @@ function isEmpty(tree: Tree): boolean {
 function schemaOf(fields: KeyFields, rules: readonly KeyRule[], schemas: Schemas): JsonSchema {
   const properties: { [key: string]: JsonSchema } = {}
   for (const key of Object.keys(fields)) {
-    const { shape, about, preset, alias } = fields[key]
+    const { shape, about, preset, alias, aliasUnit } = fields[key]
     const schema = shape.schema(schemas)
     // Draft 7 ignores other keys beside a $ref.
     const described = '$ref' in schema ? { allOf: [schema], description: about } : { ...schema, description: about }
     const empty = preset === null || (typeof preset === 'object' && Object.keys(preset).length === 0)
     properties[key] = empty ? described : { ...described, default: preset }
-    if (alias !== null) properties[alias] = { ...described, description: `The same as \`${key}\`.` }
+    if (alias === null) continue
+    const bare = { type: ['number', 'string'], minimum: 0, pattern: BARE_NUMBER.source }
+    properties[alias] =
+      aliasUnit === undefined
+        ? { ...described, description: `The same as \`${key}\`.` }
+        : { anyOf: [schema, bare], description: `The same as \`${key}\`. A bare number is in \`${aliasUnit}\`.` }
   }
   const must = Object.keys(fields).filter(key => fields[key].required && fields[key].alias === null)
   const twice = Object.entries(fields).flatMap(([key, { alias, required }]) => {

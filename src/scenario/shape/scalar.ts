@@ -56,7 +56,12 @@ export function reportRefusal(refusal: Refusal, tree: ScalarTree, expected: stri
   const bare = /^[+-]?[\d._]+(e[+-]?\d+)?$/i.test(tree.text)
   const place = bare ? tree.place : partOf(tree, refusal.at ?? 0, Math.max(1, refusal.length ?? tree.text.length))
   const message = say`${words(refusal.reason)}: ${tree.text}${inWhere(reading)}`
-  const { suggestion, most } = refusal
+  const { suggestion, most, units } = refusal
+  if (units !== undefined) {
+    const help = [words(`write the unit after the number: ${units.map(unit => `\`${unit}\``).join(', ')}`)]
+    report(reading, bare ? 'S105' : 'S106', place, message, { help })
+    return
+  }
   if (most !== undefined) {
     report(reading, 'S203', tree.place, message, { suggestion: replacing(tree, most, say`the maximum is ${most}`) })
     return

@@ -16,7 +16,7 @@ import type { Plan } from './world/plan.js'
 // biome-ignore format: a key on each line would fill pages
 const ofScenario: Keys<Scenario> = [
   'version', 'name', 'description', 'seed', 'horizon', 'warmup', 'earlierWarmup', 'trials', 'precision', 'fidelity',
-  'defaultTrials', 'placeholders', 'question', 'variant', 'variants', 'start', 'calendar', 'startDate', 'domains',
+  'defaultTrials', 'placeholders', 'statedSettings', 'question', 'variant', 'variants', 'start', 'calendar', 'startDate', 'domains',
   'nodes', 'network', 'services', 'faults', 'expectations', 'compared', 'differences', 'costs', 'uncertain', 'certainty', 'limits',
   'warmupWithoutLockDelay', 'detectors', 'crews', 'spares', 'operations', 'restarts', 'kubernetes',
 ]

@@ -171,7 +171,7 @@ function* onFailures({ runs, by, checks, earlier }: ComparisonDesign): Generator
       measure.quantile === 1
         ? 'a request fails'
         : `over ${Number((100 * (1 - measure.quantile)).toPrecision(9))}% of requests fail`
-    const found = `${textOf(measure)} is infinite where ${limit}`
+    const found = `${textOf(measure)} has no value where ${limit}`
     const instead = `--by '${textOf(failuresOf(measure.subject))}' compares the failed requests`
     if (runs.every(({ evidence }) => isInfinite(evidence(measure))))
       yield warning('R438', `${found}, as in every variant; ${instead}`)
@@ -179,8 +179,8 @@ function* onFailures({ runs, by, checks, earlier }: ComparisonDesign): Generator
       yield note(
         'R438',
         certain.length === names.length
-          ? `${textOf(measure)} is infinite for ${some(names)}, because ${limit}`
-          : `${textOf(measure)} may be infinite for ${some(names)}, if ${limit}`,
+          ? `${textOf(measure)} has no value for ${some(names)}, because ${limit}`
+          : `${textOf(measure)} may have no value for ${some(names)}: perhaps ${limit}`,
       )
     if (earlier?.map(old => old.evidence(measure)).some(old => old instanceof LatencyEvidence && !old.complete))
       yield warning(

@@ -156,7 +156,7 @@ describe('downtime per window', () => {
   it.each([
     ['4h/m', '`m` is a minute', '4h/month', 3],
     ['4h', 'needs a window', '4h/y', 2],
-    ['4/y', 'needs a unit', '4s/y', 0],
+    ['4/y', 'needs a unit', undefined, 0],
     ['4h/', 'the window must be day', undefined, 3],
     ['4h/moon', 'the window must be day', undefined, 3],
     ['slo/prod.yaml', 'does not begin with a number', undefined, 0],

@@ -91,7 +91,8 @@ describe('a parameter of a law', () => {
 
 describe('what is no duration is refused, with the place and what to write instead', () => {
   it.each([
-    ['30', 'a duration needs a unit', '30s', 0],
+    ['30', 'a duration needs a unit', undefined, 0],
+    ['0', 'a duration needs a unit', '0s', 0],
     ['1h30', 'a duration needs a unit', '1h30m', 2],
     ['3M', '`M` may mean minutes or months', undefined, 1],
     ['PT5X', 'does not begin with a number', undefined, 0],

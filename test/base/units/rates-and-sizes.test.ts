@@ -34,8 +34,8 @@ describe('rates', () => {
   })
 
   it.each([
-    ['200', 'a number per unit of time', '200/s'],
-    ['200/', 'is not a unit of time', '200/s'],
+    ['200', 'a rate needs a unit', undefined],
+    ['200/', 'is not a unit of time', undefined],
     ['5/month', 'is not a unit of time', undefined],
     ['5 per minute', 'a number per unit of time', '5/minute'],
     ['200 rps', 'a number per unit of time', '200/s'],
@@ -83,7 +83,7 @@ describe('sizes', () => {
   })
 
   it.each([
-    ['4', 'needs a unit', '4B'],
+    ['4', 'needs a unit', undefined],
     ['4K', 'unknown unit', '4KiB'],
     ['4Mi', 'unknown unit', '4MiB'],
     ['4kib', 'unknown unit', '4KiB'],

@@ -26,12 +26,13 @@ describe('the owner of the wait', () => {
       const required = kind === 'redis-cluster' ? 'other-masters: m' : ''
       const protocol = kind === 'standby' ? 'standby: {}' : `protocol: { ${kind}: { ${required} } }`
       const text = `version: 1\nname: x\nhorizon: 1h\nnodes: { n: { count: 3 }, m: { count: 2 } }\nservices: { s: { on: n, ${protocol} } }`
-      const service = loadScenario(text, 'x.yaml').scenario?.services[0]
+      const { scenario } = loadScenario(text, 'x.yaml')
+      const service = scenario?.services[0]
       if (service === undefined) return [`${kind} needs settings`]
       const owners = Object.values(ownersOf(service)).filter(
         ({ setting, value }) => setting !== 'detector' && value > 0,
       )
-      return owners.filter(owner => !isDefault(service, owner)).map(({ setting }) => `${kind} ${setting}`)
+      return owners.filter(owner => !isDefault(scenario, service, owner)).map(({ setting }) => `${kind} ${setting}`)
     })
     expect(others).toEqual([])
   })

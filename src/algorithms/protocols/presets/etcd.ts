@@ -1,6 +1,6 @@
 import { words } from '../../../base/diagnostics/index.js'
 import { type Law, quantile, uniform } from '../../../base/laws/index.js'
-import { SECOND } from '../../../base/units/index.js'
+import { MILLISECOND, SECOND } from '../../../base/units/index.js'
 import { moreThanHalf } from '../../quorum/index.js'
 import type { BuiltInProtocol } from '../built-in-protocol.js'
 import type { Effects, Protocol } from '../contract.js'
@@ -12,7 +12,7 @@ import { settings as ofRaft } from '../raft/settings.js'
 import type { RaftState } from '../raft/state.js'
 import { transfer } from '../raft/transfer.js'
 import { releaseSetting } from '../releases.js'
-import { positive } from '../settings.js'
+import { positiveIn } from '../settings.js'
 import { withDiskStalls } from './disk-stalls.js'
 import { presets } from './presets.js'
 import { Relay } from './relay.js'
@@ -21,10 +21,14 @@ import { etcdReleases } from './releases.js'
 const settings = {
   release: releaseSetting(etcdReleases),
   'heartbeat-interval': {
-    ...positive('100ms', 'time between heartbeats, and the length of a tick'),
+    ...positiveIn(MILLISECOND, '100ms', 'time between heartbeats, and the length of a tick'),
     slips: ['heartbeat'],
   },
-  'election-timeout': positive('1s', 'a follower starts an election after one to two times this silence'),
+  'election-timeout': positiveIn(
+    MILLISECOND,
+    '1s',
+    'a follower starts an election after one to two times this silence',
+  ),
   'pre-vote': ofRaft['pre-vote'],
   prefer: { ...ofRaft.prefer, about: `${ofRaft.prefer.about}, as a job with \`etcdctl move-leader\` would` },
   members: { ...ofRaft.members, about: 'initial voters; by default all members' },

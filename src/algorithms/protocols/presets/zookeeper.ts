@@ -17,7 +17,7 @@ import { zooKeeperReleases } from './releases.js'
 
 const settings = {
   release: releaseSetting(zooKeeperReleases),
-  tickTime: { ...ofZab['tick-time'], slips: ['tick-time'] },
+  tickTime: { ...ofZab['tick-time'], unit: MILLISECOND, slips: ['tick-time'] },
   initLimit: { ...ofZab['init-limit'], slips: ['init-limit'] },
   syncLimit: { ...ofZab['sync-limit'], slips: ['sync-limit'] },
   observers: ofZab.observers,

@@ -19,7 +19,7 @@ export interface Found {
   readonly score: number
 }
 
-/** The best section of each page, best first. Without the words in a row, all of them count, and then any. */
+/** The best section of each page, best first. Without the words in a row, most of them must stand together. */
 export async function searchManual(environment: Environment, asked: string): Promise<Found[]> {
   const pages = (await pagesOf(environment)).map(path => ({ path, sections: sectionsOf(textOf(environment, path)) }))
   const search = (judge: (section: Section, path: string) => Found): Found[] =>
@@ -121,13 +121,13 @@ const titleOf = (page: string, heading: string): string => (heading === page ? p
 /** Not the head of a table, nor a lead-in to a block that is left out. */
 const isSentence = (text: string): boolean => text.endsWith('.')
 
-/** At least half of the words must be in the heading or in one sentence. Each further word counts far more than a title. */
+/** At least two thirds of the words must be in the heading or in one sentence. Each further word counts far more than a title. */
 function judgedByStems({ page, heading, sentences }: Section, stems: readonly string[], path: string): Found {
   const countIn = (text: string): number => stemsOf(text).filter(stem => stems.includes(stem)).length
   const counts = sentences.map(sentence => countIn(`${heading} ${sentence}`))
   const most = Math.max(0, ...counts)
   const mentions = Math.min(MOST_MENTIONS, counts.filter(count => count === most).length)
   const score =
-    2 * most < stems.length || most === 0 ? 0 : 4 * TITLE * most * most + TITLE * countIn(heading) + mentions
+    3 * most < 2 * stems.length || most === 0 ? 0 : 4 * TITLE * most * most + TITLE * countIn(heading) + mentions
   return { title: titleOf(page, heading), path, excerpt: sentences[counts.indexOf(most)] ?? '', score }
 }

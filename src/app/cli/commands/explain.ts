@@ -69,9 +69,13 @@ function meaningsOf(asked: string): string[] {
 function endsWith(path: string, name: string): boolean {
   const [keys, asked] = [path.split('.'), name.split('.')]
   const fits = (own: readonly string[]): boolean =>
-    asked.every((key, i) => [key, 'NAME'].includes(own[own.length - asked.length + i]))
+    asked.every((key, i) => isSameKey(own[own.length - asked.length + i], key))
   return fits(keys) || fits(keys.filter(key => key !== 'NAME'))
 }
+
+/** Products spell a key in many ways: `pre-vote`, `PreVote` and `pre_vote`. */
+const isSameKey = (own: string | undefined, asked: string): boolean =>
+  own === 'NAME' || (own !== undefined && normalized(own).replaceAll('-', '') === asked.replaceAll('-', ''))
 
 const tailOf = (path: string): string => path.split('.').slice(-2).join('.')
 
@@ -89,5 +93,5 @@ function unknown(asked: string, environment: Environment): Error {
   ])
   const help =
     meant === null ? 'try a code such as S101, a key such as mtbf, or a term such as SLO' : `did you mean ${meant}?`
-  return usageError(environment, `there is no code, key or term \`${asked}\``, help)
+  return usageError(environment, `\`${asked}\` was not found among the codes, keys and terms, nor in the manual`, help)
 }

@@ -24,7 +24,7 @@ type PrintYearly = (estimate: Estimate, period: string) => string
 function yearly(cost: YearlyCost, print: PrintYearly): string {
   return cost.seen
     ? print(cost.perYear, 'a year')
-    : `none seen; at most ${rounded(cost.mostIncidents)} detectable incidents a year`
+    : `the trials had none, so it happens at most ${rounded(cost.mostIncidents)} times a year in a way that they would show`
 }
 
 /** A correct protocol has such costs too, under faults that it does not claim to tolerate. */

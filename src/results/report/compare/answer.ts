@@ -18,6 +18,7 @@ import {
   failedText,
   isRough,
   knownValue,
+  NO_LATENCY,
   periodOfValue,
   pointText,
   shownMetric,
@@ -211,7 +212,7 @@ export function rangeOf({ variants, by }: CompareResult): Sentence {
     .flatMap(({ estimate }): Estimate[] => (estimate ? [estimate] : []))
     .sort((a, b) => sign * (a.value - b.value))
   const [least, most] = [0, -1].map(end => pointText(sorted.at(end) ?? null, by))
-  if (most === 'inf' && least !== most)
+  if (most === NO_LATENCY && least !== most)
     return sentence`${nameIn(by.text)} rises from ${least} until too many requests fail`
   const range = least === most ? `is ${least}` : `lies between ${least} and ${most}`
   return sentence`${nameIn(by.text)} ${range}${periodOfValue(by)}`

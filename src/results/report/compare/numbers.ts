@@ -65,13 +65,16 @@ const decimalsFor = (x: number, digits: number): number =>
 export const withDigits = (x: number, digits: number): string =>
   x === 0 ? '0' : grouped(x.toFixed(decimalsFor(x, digits)))
 
+/** Stands for a percentile that falls among the failed requests. */
+export const NO_LATENCY = 'no answer'
+
 /** Whether a value is finite. A latency is not if it is that of a failed request. */
 export const isBounded = (value: number): boolean => Math.abs(value) < INFINITE_LATENCY
 
 /** An interval of durations with an infinite end. */
 function openText({ low, value, high, level }: Estimate, plus: string): string {
   const [from, middle, to] = [low, value, high].map(
-    x => (x < 0 ? '-' : x > 0 ? plus : '') + (isBounded(x) ? duration(Math.abs(x)) : 'inf'),
+    x => (x < 0 ? '-' : x > 0 ? plus : '') + (isBounded(x) ? duration(Math.abs(x)) : NO_LATENCY),
   )
   return low === high ? middle : withInterval(middle, from, to, level)
 }
@@ -82,7 +85,7 @@ export function valueText(value: number | undefined, { metric, unit }: Metric, d
   if (metric === 'cost') return money(value)
   if (unit === 'unavailability')
     return value === 0 ? '100%' : formatAvailability(value, decimalsFor(100 * value, digits))
-  if (unit === 'duration') return isBounded(value) ? duration(value, digits) : 'inf'
+  if (unit === 'duration') return isBounded(value) ? duration(value, digits) : NO_LATENCY
   if (metric === 'imbalance') return withDigits(value, digits)
   if (metric === 'reliability' && value > 0.999 && value < 1)
     return valueText(1 - value, { metric, unit: 'unavailability' }, digits)

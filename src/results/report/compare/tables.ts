@@ -19,7 +19,6 @@ import {
   downtimeText,
   estimateText,
   failedText,
-  isBounded,
   isRough,
   knownValue,
   periodOfValue,
@@ -190,9 +189,7 @@ export function requestTable(result: CompareResult): VariantTable | null {
     title,
     cell: ({ requests }) => (requests![title] === null ? 'no data' : text(requests!)),
   })
-  // A percentile that falls among the failed requests has no value. `inf` would rank it, so it stays where it decides.
-  const latency = (one: Estimate): string =>
-    isBounded(one.value) || by.metric === 'latency' ? pointText(one, LATENCY) : '–'
+  const latency = (one: Estimate): string => pointText(one, LATENCY)
   const usual = [
     column('failed', ({ failed }) => failedText(failed!)),
     column('p50', ({ p50 }) => latency(p50!)),

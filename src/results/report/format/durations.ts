@@ -19,13 +19,23 @@ export function quantileText(table: QuantileTable): string {
   return `p50 ${duration(p50)} · p90 ${duration(p90)} · p99 ${duration(p99)} · max ${duration(max)}${all}`
 }
 
-/** A phase in words that follow `waiting to`. */
-export const phaseWords = (phase: ChargePhase): string =>
-  phase === 'crew' ? 'get a person' : phase === 'spare' ? 'get a spare' : phase
+const PHASE_NOUNS: Readonly<Record<ChargePhase, string>> = {
+  detect: 'detection',
+  crew: 'waiting for a person',
+  spare: 'waiting for a spare',
+  decide: 'election or decision',
+  restore: 'restart or promotion',
+  repair: 'repair',
+}
 
-/** The phases of outages that took any time: `detect 3s · repair 5m`. */
-export function phasesText(phases: PhaseTimes, print: (time: number) => string): string {
-  return CHARGE_PHASES.filter(phase => (phases[phase] ?? 0) > 0)
+/** The label before the phases of outages. */
+export const TIME_SPENT = 'time spent on'
+
+export const phaseWords = (phase: ChargePhase): string => PHASE_NOUNS[phase]
+
+/** The phases of outages that took longer than `least`: `detection 3s · repair 5m`. */
+export function phasesText(phases: PhaseTimes, print: (time: number) => string, least = 0): string {
+  return CHARGE_PHASES.filter(phase => (phases[phase] ?? 0) > least)
     .map(phase => `${phaseWords(phase)} ${print(phases[phase]!)}`)
     .join(' · ')
 }

@@ -17,3 +17,13 @@ export function manyNines(unavailability: number): string {
   const whole = Math.round(count)
   return Math.abs(count - whole) < 1e-9 ? `${whole} nines` : `more than ${Math.floor(count)} nines`
 }
+
+/**
+ * A figure after a word such as `about ` or `at most `. Two hedges are never stacked: 10.4 nines alone are `more than
+ * 10 nines`, but as an estimate `about 10 nines`, and as an upper bound `at most 11 nines`.
+ */
+export function hedged(hedge: string, figure: string): string {
+  const [, whole] = /^more than (\d+) nines$/.exec(figure) ?? []
+  if (hedge === '' || whole === undefined) return hedge + figure
+  return `${hedge}${Number(whole) + (/^at (most|best)/.test(hedge) ? 1 : 0)} nines`
+}

@@ -37,7 +37,7 @@ export function formulaLines(e: ExpectationResult): string[] {
   if (e.formula === undefined || e.observed === null) return []
   return [
     isDecidedByFormula(e)
-      ? `the simulation gives ${inUnit(e.observed, e)}`
+      ? `as a cross-check, the simulation gives ${inUnit(e.observed, e)}`
       : `the formula gives ${inUnit(exactly(e.formula), e)}`,
   ]
 }
@@ -88,12 +88,13 @@ const SPENT: { readonly [metric: string]: string } = {
 /** How far an expectation missed its threshold. */
 function excess(e: ExpectationResult): string {
   if (e.metric === 'two-at-once' && e.op === '<=' && e.threshold === 0) return 'split brain: two members served at once'
-  if (e.metric === 'detection' && e.observed?.value === INFINITE_LATENCY) return 'too many incidents have no page'
+  if (e.metric === 'detection' && e.observed?.value === INFINITE_LATENCY)
+    return 'too many incidents never trigger the alert'
   if (e.threshold === 0 && e.op === '<=' && isAboutData(e)) return ''
   if (e.observed === null || e.threshold === 0) return e.why
   const ratio = (e.formula ?? e.observed.value) / e.threshold
   if (e.unit === 'unavailability') return `${factor(ratio)} times the allowed ${SPENT[e.metric] ?? 'downtime'}`
-  return e.op.startsWith('<') && e.unit !== 'nines' ? `${factor(ratio)} times what is allowed` : e.why
+  return e.op.startsWith('<') && e.unit !== 'nines' ? `${factor(ratio)} times the limit of the target` : e.why
 }
 
 export function factor(ratio: number): string {

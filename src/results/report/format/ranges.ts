@@ -25,7 +25,9 @@ export function rangesText({ ranges }: { readonly ranges?: RangeShare }): string
   const isUnanimous = (meeting === 1 && low > 0.9) || (meeting === 0 && high < 0.1)
   const remedy = high - low > WIDEST && trials > 0 ? '; more --trials narrow that' : ''
   const lacking = skipped === 0 ? '' : `; ${skipped} of ${draws} draws were invalid or did not end`
-  return shareOfRanges(ranges) + lacking + remedy + (isUnanimous ? '' : `; measure ${first} first`)
+  return (
+    shareOfRanges(ranges) + lacking + remedy + (isUnanimous ? '' : `; measure ${first} first, because it matters most`)
+  )
 }
 
 /** For one line on all targets: the lowest share, with its target unless that is the one that the line is about. */

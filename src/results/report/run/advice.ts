@@ -4,7 +4,7 @@ import { formatAvailability, formatNines } from '../../../base/units/index.js'
 import { type Advice, type AdvisedChange, LARGE_GAIN } from '../../index.js'
 import { type Block, type Fact, factsBlock, type ReportFormat } from '../document/blocks.js'
 import { COLUMNS, LABEL } from '../document/page.js'
-import { availabilityAfter } from '../format/exact.js'
+import { availabilityAfter, hedged } from '../format/exact.js'
 import { factor } from '../format/expectation.js'
 import { counted, duration, grouped, percent } from '../format/numbers.js'
 
@@ -12,8 +12,8 @@ const TITLE = 'would help'
 export const MOST_ROWS = 3
 /** A change is worth a row if it removes this share of the downtime. */
 export const NOTABLE = 0.05
-export const CUT_SHORT = 'the search was cut short'
-const TO_CONFIRM = 'confirm an estimate with nines run or compare'
+export const CUT_SHORT = 'the search was cut short, so other changes may help more'
+const TO_CONFIRM = 'only the estimate meets the target: try the change in nines compare'
 
 /** A change as a row. Its text begins with `and` if it builds on the row above, and with `or` if it does not. */
 export interface AdviceRow extends AdvisedChange {
@@ -81,13 +81,13 @@ export const shortensWaits = (rows: readonly AdvisedChange[]): boolean =>
   rows.some(({ edits = [] }) => edits.some(({ path }) => path[0] === 'crews' || path[2] === 'spares'))
 
 export const methodOf = (trials?: number): string =>
-  trials === undefined ? 'by formulas' : `by ${grouped(trials)} paired trials`
+  trials === undefined ? 'by formulas' : `each change was simulated in ${counted(trials, 'trial')}`
 
-/** `alone allow 99.94% at best: 1.2 times the error budget`; null without providers. */
+/** `use 1.2 times the error budget, and cap you at 99.94%`, after the word `providers`; null without providers. */
 export function providersText({ providers, target }: Advice): string | null {
   if (providers === undefined || target === 0) return null
   const used = providers > target ? `${factor(providers / target)} times` : `${percent(providers, target)} of`
-  return `alone allow ${formatAvailability(providers)} at best: ${used} the error budget`
+  return `use ${used} the error budget, and cap you at ${formatAvailability(providers)}`
 }
 
 /** A change that was not tried saves at most the downtime of its causes. */
@@ -112,21 +112,25 @@ export function adviceRemark(advice: Advice, rows = adviceRows(advice), measured
     notLargest = '',
   } = advice
   const all = [...steps, ...alternatives]
-  const untried = unchecked.length === 0 ? '' : `not checked against ${uncheckedText(unchecked)}`
+  const untried = unchecked.length === 0 ? '' : `the changes were not checked against ${uncheckedText(unchecked)}`
   if (all.some(({ isBound }) => isBound))
-    return ['by the shares of the causes; try a change with nines compare', untried].filter(Boolean).join('; ')
+    return ['these limits follow from the shares of the causes; try a change with nines compare', untried]
+      .filter(Boolean)
+      .join('; ')
   const isNear = all.some(({ unavailability }) => unavailability <= target)
   const goal = formatAvailability(Math.min(1, target))
-  const outcome = isNear ? `only a run can confirm ${goal}` : `none of these reaches ${goal}`
+  const outcome = isNear ? `only a run can confirm ${goal}` : `none of these changes reaches ${goal}`
   const ofPromise =
     promise === undefined
       ? null
-      : `${outcome}; ${steps.length > 0 ? `after ${steps.length > 1 ? 'the steps' : 'the first'} ` : ''}you can promise ${formatAvailability(promise)}`
+      : `${outcome}; ${steps.length > 0 ? `after ${steps.length > 1 ? 'all steps' : 'the first change'} ` : ''}you can promise ${formatAvailability(promise)}`
   const unmet = ofPromise ?? (all.some(({ meets }) => meets) ? '' : outcome)
   const caveat = rows.some(row => isUnconfirmed(row, target)) ? TO_CONFIRM : unmet
   const isApart = before !== null && measured !== null && Math.abs(measured - before) > (NOTABLE / 2) * before
   const judge = methodOf(trials)
-  const method = isApart ? `${judge}, which give ${availabilityAfter(before, target)} as it is` : judge
+  const method = isApart
+    ? `${judge}; by that method the unchanged system has ${availabilityAfter(before, target)}`
+    : judge
   const parts = [method, why, caveat, notLargest, untried, truncated ? CUT_SHORT : '']
   return parts.filter(part => part !== '').join('; ')
 }
@@ -189,7 +193,11 @@ export function outcomeText(row: AdviceRow, target?: number, inMetric?: InMetric
   const figure = inMetric?.(unavailability) ?? availabilityAfter(unavailability, target)
   const spread = inMetric === undefined ? marginText(margin, figure) : ''
   const qualifier = isBound ? 'at best ' : isEstimate && spread === '' ? 'about ' : ''
-  return figure.replace(/(?=\d)/, qualifier) + spread + (meets ? ' ✓' : '')
+  return (
+    (figure.startsWith('down ') ? `down ${qualifier}${figure.slice('down '.length)}` : hedged(qualifier, figure)) +
+    spread +
+    (meets ? ' ✓' : '')
+  )
 }
 
 /** In points of a percentage, rounded up to its last digit. Empty where the rounding of that figure covers it. */

@@ -36,7 +36,10 @@ export const QUALIFYING = [
 ]
 
 /** The end of a report on a file in which nothing fails. An availability of 100% would be no finding. */
-export const FOR_CHECK: Brief = { notes: [], closing: 'Nothing to measure; `nines check` answers this' }
+export const FOR_CHECK: Brief = {
+  notes: [],
+  closing: 'This scenario is written for `nines check`, and has no availability to report',
+}
 
 const ORDER: readonly ExpectationRow['verdict'][] = ['fail', 'unknown', 'not-solved', 'pass', 'none']
 

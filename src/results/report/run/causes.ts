@@ -146,7 +146,7 @@ function faultWords(fault: CausingFault): Word[] {
   const { effect, name, strikes, parts } = fault
   if (isProviderFault(fault)) return ['provider ', { name: parts[0] }, ' is down']
   if (fault.share !== undefined && effect !== 'erase')
-    return [{ name }, ...inBrackets([[`${inPercent(fault.share)}% of `, { name: parts[0] }]])]
+    return [{ name }, ...inBrackets([[`${inPercent(fault.share)}% errors in `, { name: parts[0] }]])]
   // A failure mode without a name of its own has that of its effect.
   const named = name.replace(' ', '-') === effect ? [] : [[{ name }]]
   if (effect in ofLinks) return [ofLinks[effect], ...inBrackets(named)]

@@ -57,7 +57,7 @@ const losesToConflicts = ({ conflicts, lostWrites }: ReplicationResult): boolean
 function noLossText({ guarantee, rpo, lostWrites }: ReplicationResult): string {
   if (guarantee !== undefined) return 'cannot lose an acknowledged write'
   const seen = rpo === null ? 'in these trials' : `in ${counted(rpo.count, 'failover')}`
-  return `lost no write ${seen}${lostWrites?.high === 0 ? '' : ', but it can'}`
+  return `no write was lost ${seen}${lostWrites?.high === 0 ? '' : ', but its settings allow a loss'}`
 }
 
 /** A smaller share of stale reads is left to the details. */

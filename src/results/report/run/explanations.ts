@@ -11,7 +11,7 @@ import {
 } from '../../index.js'
 import { type Block, type ExpectationRow, factsBlock, type ReportFormat } from '../document/blocks.js'
 import { COLUMNS } from '../document/page.js'
-import { phasesText } from '../format/durations.js'
+import { phasesText, TIME_SPENT } from '../format/durations.js'
 import { factor } from '../format/expectation.js'
 import { compareCommand } from '../format/heading.js'
 import { counted, duration, durationValue, grouped, percent } from '../format/numbers.js'
@@ -42,6 +42,8 @@ export interface Explained {
 
 const MOST_CAUSES = 3
 const FEW_OUTAGES = 5
+/** A phase with a smaller share of the downtime is left to the details. */
+const MINOR_PHASE = 0.05
 /** Beside fewer outages, a reader would wonder how the causes are known. */
 const FEW_TO_RANK = 30
 /** Another balancer has little to gain unless the busiest member works this many times the mean. */
@@ -62,7 +64,10 @@ export function explainService(service: ServiceResult, context: Explained): Expl
     }
   const { phases, downtime, advice } = service
   // Most systems wait for repairs and nothing else, which needs no line.
-  const waits = phases.repair < 0.9 * downtime ? phasesText(phases, time => percent(time, downtime)) : ''
+  const waits =
+    phases.repair < 0.9 * downtime
+      ? phasesText(phases, time => percent(time, downtime), details ? 0 : MINOR_PHASE * downtime)
+      : ''
   // The waits of the trials say nothing of those in outages that they did not have.
   const queues = service.forcing === undefined ? queueLines(service, result) : []
   const isRepeated = target?.metric === 'downtime' && service.budget === null && !periodOf(result).isTrial
@@ -71,7 +76,7 @@ export function explainService(service: ServiceResult, context: Explained): Expl
     ...(isRepeated ? [] : [downtimeLine(service, result)]),
     outagesLine(service, result),
     ...(service.formulaCauses !== undefined && service.outages.count < FEW_TO_RANK
-      ? ['the causes come from the formula']
+      ? ['the trials had too few outages, so the causes below come from the formula']
       : []),
   ]
   const isBrief = format === 'text' && !details
@@ -88,7 +93,7 @@ export function explainService(service: ServiceResult, context: Explained): Expl
       // Under a missed target, one screen needs the room for what would help.
       ...(isBrief && target?.verdict !== 'pass' ? [] : survives),
       ...maintenance,
-      waits !== '' && factsBlock([{ label: 'waiting to', value: waits }, ...queues]),
+      waits !== '' && factsBlock([{ label: TIME_SPENT, value: waits }, ...queues]),
       advice !== undefined &&
         adviceBlock(advice, format, details, service.unavailability.value, inMetricOf(target, periodOf(result).year)),
       target?.verdict === 'fail' &&
@@ -121,7 +126,7 @@ function outagesLine({ outages, measured, months, forcing }: ServiceResult, resu
     forcing === undefined && count < FEW_OUTAGES && count < measured / year && !isTrial
       ? `${count === 0 ? 'no outage' : `only ${counted(count, 'outage')}`} in ${counted(Math.round(measured / year), 'simulated year')}`
       : rate < 0.95
-        ? `an outage in ${grouped(rounded(1 / rate))} ${isTrial ? 'trials' : 'years'}`
+        ? `one outage every ${grouped(rounded(1 / rate))} ${isTrial ? 'trials' : 'years'}`
         : `${counted(rounded(rate), 'outage')} a ${isTrial ? 'trial' : 'year'}`
   if (forcing !== undefined) return `${often}, mean ${duration(forcing.meanOutage)}`
   const length = outages.lengths === null ? '' : `, median ${duration(outages.lengths.p50)}`
@@ -179,8 +184,8 @@ function remedyOf(service: ServiceResult, { metric, op }: ExpectationResult): Bl
   const value = !effect
     ? usual
     : found.owner.isLeast
-      ? `Not ${found.text}: ${effect}`
-      : `Lower ${found.text}: ${effect}`
+      ? `The setting ${found.text} cannot help: ${effect}`
+      : `Lower the setting ${found.text}: ${effect}`
   // Under the line that says why formulas give no advice.
   return factsBlock([{ label: service.advice === undefined ? 'would help' : '', value }])
 }
@@ -218,7 +223,9 @@ export function explainWorkload(workload: WorkloadResult, { result, target }: Ex
         factsBlock([{ label: 'would help', value: 'Retries add to the overload; limit them: retry-budget: 10%' }]),
       target?.verdict === 'fail' &&
         isUneven &&
-        factsBlock([{ label: 'would help', value: 'Another balancer might; compare them:', command }]),
+        factsBlock([
+          { label: 'would help', value: 'The load is uneven, so another balancing policy may help:', command },
+        ]),
     ],
   }
 }

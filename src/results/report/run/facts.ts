@@ -11,7 +11,7 @@ import {
 } from '../../index.js'
 import type { Fact } from '../document/blocks.js'
 import { fitForYears } from '../format/data-loss.js'
-import { phasesText, quantileText, simulatedTime } from '../format/durations.js'
+import { phasesText, quantileText, simulatedTime, TIME_SPENT } from '../format/durations.js'
 import {
   atLeast,
   availabilityInterval,
@@ -110,7 +110,7 @@ export function brokenFacts(period: 'month' | 'year', found: PeriodsBroken | nul
 
 function phaseFacts({ phases, downtime }: ServiceResult): Fact[] {
   const value = phasesText(phases, time => percent(time, downtime))
-  return value === '' ? [] : [{ label: 'waiting to', value }]
+  return value === '' ? [] : [{ label: TIME_SPENT, value }]
 }
 
 function countFacts({ outages, measured }: ServiceResult, scenario: ScenarioSummary): Fact[] {

@@ -83,9 +83,11 @@ export function waitLines({ services, expectations }: RunResult): string[] {
 /** A share is that of the mean, to which a few long failovers may add more than a usual one takes. */
 function ownedText({ step, owner, share, text }: WaitOwner, { whole, steps }: FailoverSteps): string {
   const { p50, mean } = steps.find(other => other.step === step)!.lengths
-  if (p50 < mean / 2) return `the longest ones wait for ${text}`
+  if (p50 < mean / 2) return `the longest failovers wait for the setting ${text}`
   const isLonger = owner.unit === 'duration' && owner.value > 1.1 * whole.p95
-  return isLonger ? `it depends most on ${text}` : `${percent(share, 1)} of it is ${text}`
+  return isLonger
+    ? `that time depends most on the setting ${text}`
+    : `${percent(share, 1)} of that time is due to the setting ${text}`
 }
 
 /** With `replication`, its exact losses stand in place of the least that stale promotions lose. */
@@ -108,8 +110,8 @@ export function dataRisks(service: ServiceResult, result: RunResult): string[] {
     risks.push(`${some} lost writes, at least ${duration(lost / stalePromotions)} of them${average}`)
   }
   if (staleWrites > 0)
-    risks.push(`${counted(staleWrites, 'stale write')} of a former lock holder accepted, in all trials`)
-  if (dual > 0) risks.push(`split brain: two leaders served at once for ${duration(dual)}, in all trials`)
+    risks.push(`${counted(staleWrites, 'stale write')} of a former lock holder got through, summed over all trials`)
+  if (dual > 0) risks.push(`split brain: two leaders served at once for ${duration(dual)}, summed over all trials`)
   return [...risks, ...lossRisks(service, result)]
 }
 
@@ -144,7 +146,7 @@ export const settingText = ({ setting, value, unit, isDefault }: StepOwner): str
 /** What a lower value of a setting would do; null if that is not known. */
 export function loweringText({ halving, lowering, isLeast, unit }: StepOwner): string | null {
   if (isLeast === true) return 'the product takes no lower value'
-  if (lowering === undefined) return halving && effectText('half of it', halving)
+  if (lowering === undefined) return halving && effectText('halving it', halving)
   const others = Object.entries(lowering.along).map(([setting, value]) => `${setting} ${duration(value)}`)
   const value = unit === 'count' ? grouped(lowering.value) : duration(lowering.value)
   return effectText(others.length === 0 ? value : `${value} with ${others.join(' and ')}`, lowering)

@@ -22,11 +22,11 @@ export function queueLines({ phases, downtime }: ServiceResult, { crews = [], sp
   const matters = (time = 0, all: readonly QueueResult[]): boolean => all.length === 1 && time >= NOTICEABLE * downtime
   const line = (queue: QueueResult, state: string): Fact => ({
     label: '',
-    value: `${state}; mean wait ${duration(queue.meanWait)}`,
+    value: `${state}; a repair waits ${duration(queue.meanWait)} on average`,
   })
   return [
     ...(matters(phases.spare, spares) ? [line(spares[0], `the stock is ${emptyText(spares[0])}`)] : []),
-    ...(matters(phases.crew, crews) ? [line(crews[0], `${crews[0].id} is ${loadText(crews[0])}`)] : []),
+    ...(matters(phases.crew, crews) ? [line(crews[0], `the crew ${crews[0].id} is ${loadText(crews[0])}`)] : []),
   ]
 }
 

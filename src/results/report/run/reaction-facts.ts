@@ -69,5 +69,5 @@ function readyText({ fewestReady, isUnprobed }: OperationResult): string {
   if (ready > 0 && isUnprobed) return `; ${of} has no readiness probe, so its pods get requests before they listen`
   return ready === 0
     ? `; at times no pod of ${of} was ready`
-    : `; at least ${ready} of ${counted(replicas, 'pod')} of ${of} stayed ready`
+    : `; ${of} never had fewer than ${counted(ready, 'ready pod')}${ready < replicas ? ` of ${replicas}` : ''}`
 }

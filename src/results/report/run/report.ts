@@ -1,7 +1,7 @@
 import { type Calendar, describeCalendar, formatDuration } from '../../../base/units/index.js'
 import type { ComponentResult, RunResult, ServiceResult, WorkloadResult } from '../../index.js'
 import { type Block, type Fact, factsBlock, type Report, type ReportFormat, type Section } from '../document/blocks.js'
-import { phasesText } from '../format/durations.js'
+import { phasesText, TIME_SPENT } from '../format/durations.js'
 import { ASSUMED, verdictOf } from '../format/expectation.js'
 import { designName, referralOf } from '../format/heading.js'
 import { availabilityInterval, counted, duration, grouped, percent } from '../format/numbers.js'
@@ -147,7 +147,7 @@ function outageTable({ outages }: ServiceResult): Block {
       .map(cause => `${cause.label} ${percent(cause.downtime, downtimeOfOutage({ causes }))}`)
       .join(' · ') + (causes.length > MOST_CAUSES_OF_OUTAGE ? ' · …' : ''),
   ])
-  return { kind: 'table', titles: ['trial', 'after', 'longest outages', 'waiting to', 'caused by'], rows }
+  return { kind: 'table', titles: ['trial', 'after', 'longest outages', TIME_SPENT, 'caused by'], rows }
 }
 
 /** The nodes or domains with the most downtime. */

@@ -21,7 +21,7 @@ function howOften({ measured }: ServiceResult, count: number, { scenario, script
   if (scripted) return `${counted(count, 'restore')} in ${counted(trials.done, 'trial')}`
   const years = measured / count / yearLength(scenario.calendar as Calendar)
   const rounded = (x: number): string => grouped(Number(x.toPrecision(2)))
-  return years > 1.05 ? `a restore in ${rounded(years)} years` : `${rounded(1 / years)} restores a year`
+  return years > 1.05 ? `one restore every ${rounded(years)} years` : `${rounded(1 / years)} restores a year`
 }
 
 /** `db: a restore in 10 years; median RPO 12h, RTO 4h 1m`, for the lines beside the verdict. */

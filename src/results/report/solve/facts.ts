@@ -14,7 +14,7 @@ import {
 import type { Fact } from '../document/blocks.js'
 import { amountText } from '../format/data-loss.js'
 import { solvedDurabilityText } from '../format/durability.js'
-import { availabilityAfter, exactly, manyNines } from '../format/exact.js'
+import { availabilityAfter, exactly, hedged, manyNines } from '../format/exact.js'
 import { factor } from '../format/expectation.js'
 import { longTime } from '../format/first-outage.js'
 import {
@@ -75,7 +75,7 @@ export function shortAvailability(service: SolvedService): string {
   if (wideBounds !== undefined) return boundsText(wideBounds)
   if (total === 0)
     return leftOut.length > 0 || range !== undefined ? 'no formula' : mayUnderflow(components) ? UNDERFLOW : '100%'
-  return `${leftOut.length > 0 ? 'at most ' : aboutOf(service)}${availabilityAfter(total)}`
+  return hedged(leftOut.length > 0 ? 'at most ' : aboutOf(service), availabilityAfter(total))
 }
 
 /** `at least 26m 33s a month` */
@@ -146,7 +146,7 @@ function availabilityFacts(service: SolvedService): Fact[] {
   if (service.wideBounds !== undefined)
     return [{ label, value: `${boundsText(service.wideBounds)} · \`nines run\` gives a figure` }]
   if (leftOut.length > 0) {
-    const bound = `at most ${aboutOf(service)}${availabilityOf(total)}`
+    const bound = hedged(`at most ${aboutOf(service)}`, availabilityOf(total))
     const value = total === 0 ? 'no bound: every cause of downtime is left out' : bound
     return [{ label, value }]
   }
@@ -179,8 +179,8 @@ export function often(perYear: number, noun = ''): string {
   const rounded = perYear >= 1000 ? Math.round(perYear) : perYear.toPrecision(3)
   if (perYear >= 1) return `${grouped(rounded)} ${noun && `${noun}s `}a year`
   const years = 1 / perYear
-  const count = years >= 1e6 ? years.toExponential(1) : grouped(years < 10 ? years.toFixed(1) : Math.round(years))
-  return `one ${noun && `${noun} `}in ${count} years`
+  if (years > 1e6) return `less than one ${noun && `${noun} `}in a million years`
+  return `one ${noun && `${noun} `}in ${grouped(years < 10 ? years.toFixed(1) : Math.round(years))} years`
 }
 
 /** A ratio: `2,736`, `1.03`, `inf`. */
@@ -224,13 +224,13 @@ function valueText(e: SolvedExpectation): string {
   const nines = e.unit === 'nines'
   if (nines ? e.low !== 0 : e.high !== null) {
     if ((e.verdict !== 'unknown' && !hasWideBounds(e)) || e.low === e.high || e.low === null || e.high === null)
-      return `${e.low === e.high ? '' : 'about '}${inUnit(e.observed, e)}`
+      return hedged(e.low === e.high ? '' : 'about ', inUnit(e.observed, e))
     const [from, to] = e.unit === 'unavailability' ? [e.high, e.low] : [e.low, e.high]
     return `${inUnit(from, e)} to ${inUnit(to, e)}`
   }
   if (e.high === null && e.observed === 0) return 'no bound'
   const bound = e.unit === 'unavailability' || nines ? 'at most' : 'at least'
-  return `${bound} ${e.observed === (nines ? e.high : e.low) ? '' : 'about '}${inUnit(e.observed, e)}`
+  return hedged(`${bound} ${e.observed === (nines ? e.high : e.low) ? '' : 'about '}`, inUnit(e.observed, e))
 }
 
 function inUnit(value: number, { metric, unit, threshold, low, high }: SolvedExpectation): string {

@@ -1,6 +1,6 @@
 import type { Culprit, OutageStory, TraceLine } from '../../index.js'
 import { COLUMNS, Page, type TextOptions } from '../document/page.js'
-import { phasesText } from '../format/durations.js'
+import { phasesText, TIME_SPENT } from '../format/durations.js'
 import { counted, duration, grouped, percent, shareText } from '../format/numbers.js'
 import { padStart, wrap } from '../format/width.js'
 import { downtimeOfOutage } from '../run/causes.js'
@@ -50,7 +50,7 @@ export function renderStory(story: OutageStory, options: OutageTextOptions = {})
   if (culprits.length > 1 || culprits.some(({ nodes }) => !nodes.every(isNamed)))
     page.addField('through', chainText(culprits))
   const phases = phasesText(story.phases, isPartial ? time => percent(time, whole) : duration)
-  if (phases !== '') page.addField('waiting to', phases)
+  if (phases !== '') page.addField(TIME_SPENT, phases)
   const began = story.start === 0 ? 'at the start of the trial' : `${duration(story.start)} into the trial`
   page.addField('began', story.censored ? `${began}; still down at its end` : began)
   page.addGap()

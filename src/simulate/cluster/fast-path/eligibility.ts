@@ -19,7 +19,7 @@ import type { Plan } from '../world/plan.js'
 // biome-ignore format: a key on each line would fill pages
 const ofScenario: Keys<Scenario> = [
   'version', 'name', 'description', 'seed', 'horizon', 'warmup', 'earlierWarmup', 'trials', 'precision', 'fidelity',
-  'defaultTrials', 'placeholders', 'question', 'variant', 'variants',
+  'defaultTrials', 'placeholders', 'statedSettings', 'question', 'variant', 'variants',
   'start', 'calendar', 'startDate', 'domains', 'nodes', 'network', 'services', 'faults', 'expectations', 'compared',
   'differences', 'costs', 'uncertain', 'certainty', 'limits', 'warmupWithoutLockDelay',
 ]

@@ -17,7 +17,7 @@ import { hasOnly, type Keys } from '../world/has-only.js'
 /** These keys say what is asked and how it is shown. No history depends on them. */
 // biome-ignore format: a key on each line would fill pages
 export const withoutEffect = [
-  'earlierWarmup', 'warmupWithoutLockDelay', 'defaultTrials', 'placeholders', 'question', 'variant', 'variants',
+  'earlierWarmup', 'warmupWithoutLockDelay', 'defaultTrials', 'placeholders', 'statedSettings', 'question', 'variant', 'variants',
   'compared', 'differences', 'costs', 'uncertain', 'certainty',
 ] as const satisfies Keys<Scenario>
 

@@ -55,7 +55,7 @@ function stepsOf(plan: Plan, s: number, spent: readonly Durations[]): StepResult
           setting,
           value,
           unit: isCount ? 'count' : 'duration',
-          isDefault: isDefault(service, owner),
+          isDefault: isDefault(plan.scenario, service, owner),
           ...sensitivity,
         },
       },

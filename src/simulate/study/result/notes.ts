@@ -183,7 +183,10 @@ function levelNote(scenario: Scenario, level: number): Note[] {
 
 export function leftOutNote({ workloads, checks, byItself }: VariedScenario['leftOut']): Note[] {
   const rates = workloads.length > 1 ? 'the rates of the workloads count' : `the rate of ${workloads[0]} counts`
-  if (byItself) return [note('R487', `too many requests to simulate; only ${rates}`)]
+  if (byItself)
+    return [
+      note('R487', `there are too many requests to simulate, so the report has no figures on requests; only ${rates}`),
+    ]
   const parts = [
     ...(workloads.length === 0 ? [] : [`requests of ${workloads.join(', ')}`]),
     ...(checks.length === 0 ? [] : [`health checks of ${checks.join(', ')}`]),

@@ -93,7 +93,7 @@ function rareFaults(study: StudyTrials, target: AskedMetric): RunDoubt {
   const widened = { ...measured(study, target)!, kind: 'rare-fault' } as const
   const unreached = sideRunsFor(study, target)?.unreached
   const rare = unreached ?? rareCausesOf(study, target)
-  if (rare.length === 0) return { ...widened, why: 'the interval straddles the threshold' }
+  if (rare.length === 0) return { ...widened, why: 'the confidence interval lies on both sides of the target' }
   const cause = largestOf(unseenFaultsOf(study.plan, target), rare)
   if (unreached !== undefined) return { ...widened, why: `the runs with forced failures did not reach ${cause.label}` }
   return { ...widened, why: `${cause.label} is too rare for these trials`, cause }

@@ -77,5 +77,5 @@ function onData({ plan, trials }: StudyTrials, expectation: Expectation, judged:
       : isOfFailovers
         ? ': faults that meet by chance, or a false suspicion'
         : ''
-  return { open: null, result: { ...result, why: `no trial had any, but it can happen${cause}`, moreTrials: null } }
+  return { open: null, result: { ...result, why: `no trial showed this, but it can happen${cause}`, moreTrials: null } }
 }

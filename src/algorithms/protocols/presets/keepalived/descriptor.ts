@@ -4,7 +4,7 @@ import { MILLISECOND, SECOND } from '../../../../base/units/index.js'
 import type { BuiltInProtocol } from '../../built-in-protocol.js'
 import { type Silence, waitsFor } from '../../failover.js'
 import { releaseSetting } from '../../releases.js'
-import { positive } from '../../settings.js'
+import { positiveIn } from '../../settings.js'
 import { usualTraits } from '../../traits.js'
 import { clientsLearnSetting } from '../clients.js'
 import { firstPlaces } from '../members.js'
@@ -14,7 +14,10 @@ import { ADDRESS_OWNER, masterDown, type VrrpConfig, vrrp } from './vrrp.js'
 
 const settings = {
   release: releaseSetting(keepalivedReleases),
-  advert_int: { ...positive('1s', 'time between advertisements of the master'), slips: ['heartbeat', 'interval'] },
+  advert_int: {
+    ...positiveIn(SECOND, '1s', 'time between advertisements of the master'),
+    slips: ['heartbeat', 'interval'],
+  },
   version: { is: 'count', default: 2, least: 2, most: 3, about: 'the version of VRRP' },
   priority: {
     is: 'numbers',
@@ -24,7 +27,12 @@ const settings = {
     about: 'priorities by node or group, 100 by default; 255 owns the address, and takes it as soon as it starts',
   },
   nopreempt: { is: 'flag', default: false, about: 'whether a backup leaves the address to a master of lower priority' },
-  preempt_delay: { is: 'duration', default: '0s', about: 'time for which a backup accepts a master of lower priority' },
+  preempt_delay: {
+    is: 'duration',
+    default: '0s',
+    unit: SECOND,
+    about: 'time for which a backup accepts a master of lower priority',
+  },
   'clients-learn': clientsLearnSetting,
 } as const
 

@@ -4,7 +4,7 @@ import { MILLISECOND, SECOND } from '../../../../base/units/index.js'
 import type { BuiltInProtocol, ConfigWarning } from '../../built-in-protocol.js'
 import type { Owners } from '../../failover.js'
 import { isSince, releaseSetting } from '../../releases.js'
-import { positive } from '../../settings.js'
+import { positive, positiveIn } from '../../settings.js'
 import { consulConfig, multiplierSetting, preVoteSetting } from '../consul.js'
 import { etcdConfig } from '../etcd.js'
 import { clientGoReleases, consulReleases, etcdReleases } from '../releases.js'
@@ -26,7 +26,7 @@ function ownedByTtl(config: LockConfig, value: number, least: number): Owners {
 
 const ofEtcd = {
   release: releaseSetting(etcdReleases),
-  ttl: positive('60s', 'time to live of the lease; it is renewed after a third'),
+  ttl: positiveIn(SECOND, '60s', 'time to live of the lease; it is renewed after a third'),
   ...lockSettings,
 } as const
 

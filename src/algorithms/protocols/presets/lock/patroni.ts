@@ -2,7 +2,7 @@ import { say, words } from '../../../../base/diagnostics/index.js'
 import { formatDuration, SECOND } from '../../../../base/units/index.js'
 import type { BuiltInProtocol } from '../../built-in-protocol.js'
 import { releaseSetting } from '../../releases.js'
-import { positive } from '../../settings.js'
+import { positiveIn } from '../../settings.js'
 import { patroniLeast, patroniReleases } from '../releases.js'
 import { type LockConfig, silenceOf } from './config.js'
 import { lockConfig, lockDescriptor, lockOwners, lockSettings } from './descriptor.js'
@@ -10,12 +10,17 @@ import { lockConfig, lockDescriptor, lockOwners, lockSettings } from './descript
 /** The three laws are work of PostgreSQL. Their defaults are the recorded times of an idle database, rounded. */
 const settings = {
   release: releaseSetting(patroniReleases),
-  ttl: positive('30s', 'time to live of the leader key'),
-  loop_wait: positive('10s', 'time between two loops, each of which renews the key'),
-  retry_timeout: positive('10s', 'time without an answer of the store after which the primary demotes itself'),
+  ttl: positiveIn(SECOND, '30s', 'time to live of the leader key'),
+  loop_wait: positiveIn(SECOND, '10s', 'time between two loops, each of which renews the key'),
+  retry_timeout: positiveIn(
+    SECOND,
+    '10s',
+    'time without an answer of the store after which the primary demotes itself',
+  ),
   primary_start_timeout: {
     is: 'duration',
     default: '5m',
+    unit: SECOND,
     about: 'time in `recovery` after which a primary releases the key, if a replica answers',
     slips: ['master_start_timeout'],
   },

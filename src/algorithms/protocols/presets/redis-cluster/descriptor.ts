@@ -1,10 +1,10 @@
 import { words } from '../../../../base/diagnostics/index.js'
-import { SECOND } from '../../../../base/units/index.js'
+import { MILLISECOND, SECOND } from '../../../../base/units/index.js'
 import { moreThanHalf } from '../../../quorum/index.js'
 import type { BuiltInProtocol, ConfigWarning } from '../../built-in-protocol.js'
 import { waitsFor } from '../../failover.js'
 import { releaseSetting } from '../../releases.js'
-import { manyOrNone, positive, type ValuesOf } from '../../settings.js'
+import { manyOrNone, positiveIn, type ValuesOf } from '../../settings.js'
 import { action, type NoteTexts } from '../../trace-texts.js'
 import { usualTraits } from '../../traits.js'
 import { clientsLearnSetting } from '../clients.js'
@@ -29,7 +29,7 @@ const settings = {
     about: 'the replicas of the other shards, assigned to their masters in turn',
   },
   'cluster-node-timeout': {
-    ...positive('15s', 'time without an answer to a ping after which a node is suspected'),
+    ...positiveIn(MILLISECOND, '15s', 'time without an answer to a ping after which a node is suspected'),
     slips: ['node-timeout'],
   },
   'cluster-replica-validity-factor': manyOrNone(10, 'maximum age of the data of a candidate, in timeouts; 0: no limit'),

@@ -1,11 +1,11 @@
 import { say, words } from '../../../../base/diagnostics/index.js'
 import { type Law, mean } from '../../../../base/laws/index.js'
-import { SECOND } from '../../../../base/units/index.js'
+import { MILLISECOND, SECOND } from '../../../../base/units/index.js'
 import { moreThanHalf } from '../../../quorum/index.js'
 import type { BuiltInProtocol, ConfigWarning } from '../../built-in-protocol.js'
 import { type Owner, waitsFor } from '../../failover.js'
 import { isSince, releaseSetting } from '../../releases.js'
-import { many, manyOrNone, positive, type ValuesOf } from '../../settings.js'
+import { many, manyOrNone, positive, positiveIn, type ValuesOf } from '../../settings.js'
 import { action, type NoteTexts } from '../../trace-texts.js'
 import { usualTraits } from '../../traits.js'
 import { clientsLearnSetting } from '../clients.js'
@@ -25,11 +25,9 @@ const settings = {
     slips: ['observers'],
   },
   quorum: many(2, 'number of sentinels that must suspect the master'),
-  'down-after': {
-    ...positive('30s', 'time without an answer to a ping after which a sentinel suspects a server'),
-    slips: ['down-after-milliseconds'],
-  },
-  'failover-timeout': positive(
+  'down-after': positive('30s', 'time without an answer to a ping after which a sentinel suspects a server'),
+  'failover-timeout': positiveIn(
+    MILLISECOND,
     '3m',
     'limit of each stage of a failover; the next attempt begins after twice this time',
   ),
@@ -40,7 +38,11 @@ const settings = {
     about: 'priorities by node or group, 100 by default; the lowest is promoted, but never 0',
   },
   'min-replicas-to-write': manyOrNone(0, 'number of attached replicas without which a master refuses writes', 30),
-  'min-replicas-max-lag': positive('10s', 'time without an acknowledgement after which a replica does not count'),
+  'min-replicas-max-lag': positiveIn(
+    SECOND,
+    '10s',
+    'time without an acknowledgement after which a replica does not count',
+  ),
   gone: {
     ...manyOrNone(0, 'number of sentinels that no longer exist, but count until `SENTINEL RESET`', 1000),
     slips: ['remembered', 'ghosts'],
@@ -50,6 +52,7 @@ const settings = {
   'master-reboot-down-after-period': {
     is: 'duration',
     default: '0s',
+    unit: MILLISECOND,
     about: 'time after which a sentinel suspects a master that it has seen loading; 0s: never',
     slips: ['reboot-down-after'],
   },
