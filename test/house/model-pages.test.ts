@@ -10,7 +10,7 @@ const findings: Readonly<Record<string, readonly RegExp[]>> = {
   'model/services.md': [/^PASS +A shop/m, /✓ availability\(checkout\)/, /✓ outage-length\(shipping/],
   'model/failover.md': [/^PASS +A cold standby/m, /caused by: hand-over after a false/],
   'model/providers.md': [/^FAIL .*availability\(site\) 99.927/m],
-  'model/releases.md': [/caused by: release /, /caused by: operation deploy/, /caused by: some of 5 nodes/],
+  'model/releases.md': [/caused by: release /, /caused by: rolling restart deploy/, /caused by: some of 5 nodes/],
   'model/faults.md': [/✗ two-at-once/, /nines trace partition/, /^PASS .*unplanned/m],
   'model/on-call.md': [/^FAIL +Storage/m, /quiet-bug had no page/],
   'model/slos.md': [/^FAIL .*months-broken/m, /^FAIL .*good-minutes\(users, 1%\)/m],

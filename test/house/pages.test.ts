@@ -82,7 +82,9 @@ describe.each(pages)('$path', ({ path, text }) => {
 describe.each(pages.filter(({ path }) => !apart.includes(path)))('$path', ({ text }) => {
   it('shows scenarios that load', () => {
     // Tiers of an agreement, OpenSLO and alert rules are read where their file is named.
-    for (const block of blocks(text, 'yaml').filter(each => !/^(tiers:|groups:|apiVersion: openslo)/m.test(each))) {
+    // A file that extends a draft is run by `npm run docs`, which imports that draft first.
+    const isApart = (block: string) => /^(tiers:|groups:|apiVersion: openslo|extends: draft.yaml)/m.test(block)
+    for (const block of blocks(text, 'yaml').filter(each => !isApart(each))) {
       const whole = /^version:/m.test(block)
       const { problems } = loadScenario(whole ? block : completed(block), 'page.yaml', { readFile: fileOf })
       // A protocol of a page's own is loaded by the command line.
@@ -130,6 +132,7 @@ const fileIn = (page: string, name: string): string => blocks(read(page).split(`
 /** Files that commands and programs of pages name as a reader's own. */
 const own: Readonly<Record<string, string>> = {
   'shop.yaml': templateFor('shop.yaml'),
+  'review.yaml': read('scenarios/two-zones-or-three.yaml'),
   'year.yaml': fileIn('docs/model/requests.md', 'year.yaml'),
   'incidents.csv': fileIn('docs/model/nodes.md', 'incidents.csv'),
   'alerts.yaml': fileIn('docs/model/on-call.md', 'alerts.yaml'),
@@ -203,6 +206,12 @@ async function understood(command: string): Promise<string> {
         .map(async word => [word, await import(pathToFileURL(join(ROOT, 'docs/own-protocol', word)).href)]),
     ),
   )
+  if (command.includes('values.repair')) files['shop.yaml'] = fileIn('docs/model/values.md', 'shop.yaml')
+  if (command.includes('--against record.json')) {
+    const history = fake({ files: { 'incidents.csv': own['incidents.csv'] } })
+    await main(['calc', 'history', 'incidents.csv', '--format', 'json'], history.environment)
+    files['record.json'] = history.out()
+  }
   if (rest[0] === 'report') files[rest[1]] = read('test/pinned/web-shop.json')
   // A picture runs the trial that a result names, so the result must be real.
   const isPicture = /--format (html|svg|perfetto)|(trace .*|cloud-system) -o /.test(command)

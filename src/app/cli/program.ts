@@ -165,7 +165,7 @@ function addRun(program: Command, environment: Environment, report: Report, colo
     .option('--service <id>', 'report only this service; the exit code still covers all targets')
     .option(
       '--against <file>',
-      'check the model against the real outages of --service, or of the first target: a list of incidents, or the JSON of `nines calc history`',
+      'check the model against the real outages of --service, or of the first target: a list of incidents, or the JSON of `calc history`',
     )
     .addOption(output())
     .option(

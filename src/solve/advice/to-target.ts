@@ -149,7 +149,7 @@ function alternativesTo<J extends Judged>(
   // A later step is worth a second row only if it is enough by itself.
   const isNew = ({ what, judged }: Piece<J>): boolean =>
     steps.every((step, i) => step.what !== what || (i > 0 && judged.isEnough))
-  // A mechanism for one part is no alternative to the same mechanism for all of them.
+  // A mechanism for one part is not offered beside the same mechanism for all of them.
   const isPartOfStep = ({ what, remedy }: Piece<J>): boolean =>
     isMechanism(remedy.kind) && steps.some(step => step.remedy.keys.length > 1 && step.remedy.keys.includes(what))
   const others = singles.filter(piece => isNew(piece) && !isPartOfStep(piece))
