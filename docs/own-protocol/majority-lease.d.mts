@@ -1,0 +1,8 @@
+// Types of majority-lease.mjs, so that tests in strict TypeScript can import it.
+import type { ProtocolModule } from 'nines/testing'
+
+type Fields = Record<string, unknown>
+type Module = Required<ProtocolModule<Fields & { members: number }, Fields, Fields>>
+
+export const protocol: Module['protocol']
+export const settings: Module['settings']
