@@ -96,7 +96,8 @@ export async function copyOfShipped(environment: Environment, name: string, file
   const entries = modules.flatMap(
     module => /\bentry: new URL\('(.*?)'/.exec(textOf(environment, join(dirname(found.path), module)))?.[1] ?? [],
   )
-  const beside = [...filesOf(environment, found, text), ...modules, ...entries].map(path => ({
+  const declarations = modules.flatMap(module => (module.endsWith('.mjs') ? module.replace(/mjs$/, 'd.mts') : []))
+  const beside = [...filesOf(environment, found, text), ...modules, ...declarations, ...entries].map(path => ({
     path: join(dirname(file), path),
     text: textOf(environment, join(dirname(found.path), path)),
   }))
