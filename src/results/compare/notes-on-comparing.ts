@@ -9,7 +9,7 @@ interface ForComparing {
 export function notesOnComparing({ uncertain, differences }: ForComparing): Note[] {
   const notes: Note[] = []
   if (uncertain !== undefined) {
-    const message = `the middle of the range was used for ${uncertain.join(', ')}; \`nines compare --what-matters\` uses all of it`
+    const message = `the file gives ${uncertain.length > 1 ? 'ranges' : 'a range'} for ${uncertain.join(', ')}, and this result uses the middle; \`nines compare --what-matters\` tries other values`
     notes.push({ code: 'R430', severity: 'note', message })
   }
   if (differences !== undefined)

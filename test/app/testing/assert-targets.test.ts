@@ -20,8 +20,8 @@ it('returns the result if all targets are met', async () => {
 })
 
 it.each([
-  ['missed', 'availability(shop) >= 99.99%', /FAIL[^]*99\.99%.* 99\.90[^]*web crashes/],
-  ['undecided', '"outage-length(shop, p50) <= 41m 35s"', /UNKNOWN[^]*undecided/],
+  ['missed', 'availability(shop) >= 99.99%', /FAIL[\s\S]*99\.99%.* 99\.90[\s\S]*web crashes/],
+  ['undecided', '"outage-length(shop, p50) <= 41m 35s"', /UNKNOWN[\s\S]*undecided/],
   ['absent', '', /no target/],
 ])('throws the report if a target is %s', async (_, targets, report) => {
   const error = await outcomeOf(targets)
@@ -30,5 +30,5 @@ it.each([
 })
 
 it('throws the diagnostics of a wrong file', async () => {
-  expect((await outcomeOf('', 'mtfb: 999h, mttr: 1h')).message).toMatch(/unknown key `mtfb`[^]*shop\.yaml:4/)
+  expect((await outcomeOf('', 'mtfb: 999h, mttr: 1h')).message).toMatch(/unknown key `mtfb`[\s\S]*shop\.yaml:4/)
 })

@@ -168,8 +168,11 @@ function rankingOf(result: CompareResult): Answer {
   const loses = isAboutData(by) ? '' : butLoses(result, variants[0], misses)
   if (`${namesWith(result, 'pass')}` === best && namesWith(result, 'unknown').length === 0)
     return { finding: sentence`${targetAnswer(result)!}${loses}`, figures, hasTarget: true }
-  const wins = isOverpriced(pairOf(result)!) ? 'is ahead, but does not pay for itself' : 'is best'
-  return { finding: sentence`${nameIn(best)} ${misses ? 'is ahead, but misses a target' : wins}${loses}`, figures }
+  const wins = isOverpriced(pairOf(result)!) ? 'has the best figure, but does not pay for itself' : 'is best'
+  return {
+    finding: sentence`${nameIn(best)} ${misses ? 'has the best figure, but misses a target' : wins}${loses}`,
+    figures,
+  }
 }
 
 function againstBaseline(result: CompareResult): Answer {

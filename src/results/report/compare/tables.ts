@@ -59,7 +59,7 @@ function titleOf({ by }: CompareResult): string {
 }
 
 const valueColumn = (result: CompareResult): Column => ({
-  title: titleOf(result),
+  title: result.by.metric === 'durability' ? 'no loss in a year' : titleOf(result),
   cell: ({ estimate }) => pointText(estimate, result.by),
 })
 
@@ -113,7 +113,7 @@ function findingColumn(result: CompareResult): Column {
     if (difference === null) return name !== reference ? '' : name === result.best ? ofFirst : 'reference'
     if (difference.finding === 'unknown') return 'not ranked'
     if (difference.finding === 'none') return isEqual(variant) ? 'equal' : 'tied'
-    return whyNegligible(result, variant) === null ? difference.finding : 'negligible'
+    return whyNegligible(result, variant) === null ? difference.finding : 'negligible gap'
   }
   return { title: '', cell }
 }
@@ -176,7 +176,7 @@ const KEY_COLUMNS: readonly Column[] = [
     cell: ({ requests }) => (requests!.keys ? percent(requests!.keys.hits, requests!.keys.lookUps) : ''),
   },
   {
-    title: 'keys moved',
+    title: 'keys refetched',
     cell: ({ requests }) => (requests!.keys ? grouped(Math.round(Number(requests!.keys.moved.toPrecision(2)))) : ''),
   },
 ]
@@ -198,7 +198,7 @@ export function requestTable(result: CompareResult): VariantTable | null {
   if (variants.some(({ requests }) => (requests!.imbalance?.value ?? 1) >= LEAST_IMBALANCE))
     usual.push({
       ...column('imbalance', ({ imbalance }) => pointText(imbalance, { metric: 'imbalance', unit: 'count' })),
-      ...(by.metric !== 'imbalance' && { dropped: 3 }),
+      ...(by.metric !== 'imbalance' && { title: 'max/mean load', dropped: 3 }),
     })
   if (variants.some(({ requests }) => requests!.keys !== undefined)) usual.push(...KEY_COLUMNS)
   const own = valueColumn(result)
@@ -280,7 +280,7 @@ export function boundsOf(result: CompareResult): string[] {
     const most = Math.max(-difference.estimate.low, difference.estimate.high)
     const size = amountText(most, shownMetric(result))
     return [
-      `${name}: no difference found (${most === 0 ? 'equal in every trial' : `they differ by less than ${size}`})`,
+      `no difference found between ${name} and ${difference.to} in ${result.by.text} (${most === 0 ? 'equal in every trial' : `they differ by less than ${size}`})`,
     ]
   })
 }

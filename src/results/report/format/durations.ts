@@ -23,21 +23,21 @@ const PHASE_NOUNS: Readonly<Record<ChargePhase, string>> = {
   detect: 'detection',
   crew: 'waiting for a person',
   spare: 'waiting for a spare',
-  decide: 'election or decision',
+  decide: 'failover decision or diagnosis',
   restore: 'restart or promotion',
   repair: 'repair',
 }
 
 /** The label before the phases of outages. */
-export const TIME_SPENT = 'time spent on'
+export const TIME_SPENT = 'time spent'
 
 export const phaseWords = (phase: ChargePhase): string => PHASE_NOUNS[phase]
 
-/** The phases of outages that took longer than `least`: `detection 3s · repair 5m`. */
+/** The phases of outages that took longer than `least`: `3s on detection, 5m on repair`. */
 export function phasesText(phases: PhaseTimes, print: (time: number) => string, least = 0): string {
   return CHARGE_PHASES.filter(phase => (phases[phase] ?? 0) > least)
-    .map(phase => `${phaseWords(phase)} ${print(phases[phase]!)}`)
-    .join(' · ')
+    .map(phase => `${print(phases[phase]!)} on ${phaseWords(phase)}`)
+    .join(', ')
 }
 
 /** Simulated time over all trials: whole years if there are any, otherwise a duration. */

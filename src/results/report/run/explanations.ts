@@ -5,6 +5,7 @@ import {
   type ExpectationResult,
   isAbout,
   type PhaseTimes,
+  promisesAvailability,
   type RunResult,
   type ServiceResult,
   type WorkloadResult,
@@ -73,7 +74,7 @@ export function explainService(service: ServiceResult, context: Explained): Expl
   const isRepeated = target?.metric === 'downtime' && service.budget === null && !periodOf(result).isTrial
   const lines = [
     ...slaLines(service, target, result),
-    ...(isRepeated ? [] : [downtimeLine(service, result)]),
+    ...(isRepeated ? [] : [downtimeLine(service, result, target)]),
     outagesLine(service, result),
     ...(service.formulaCauses !== undefined && service.outages.count < FEW_TO_RANK
       ? ['the trials had too few outages, so the causes below come from the formula']
@@ -105,14 +106,16 @@ export function explainService(service: ServiceResult, context: Explained): Expl
 }
 
 /** `24m down a month, 5.6 times the error budget of 4m 19s` */
-function downtimeLine(service: ServiceResult, result: RunResult): string {
+function downtimeLine(service: ServiceResult, result: RunResult, target?: ExpectationResult): string {
   const { budget } = service
   const period = periodOf(result)
   const down = `down ${durationValue(downtimeIn(service, period))} ${period.text}`
   if (budget === null || budget.objective === 0) return down
   const ratio = service.unavailability.value / budget.objective
   const share = ratio > 1 ? `${factor(ratio)} times` : `${percent(ratio, 1)} of`
-  return `${down}, ${share} the error budget of ${duration(budget.objective * period.length)}`
+  // Under another kind of target, a reader must be told which SLO the budget belongs to.
+  const slo = target === undefined || promisesAvailability(target) ? '' : ` at ${printAvailability(budget.objective)}`
+  return `${down}, ${share} the error budget of ${duration(budget.objective * period.length)}${slo}`
 }
 
 /** `9 outages a year, median 18m; 44% of months miss the target` */

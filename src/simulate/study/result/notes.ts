@@ -182,10 +182,12 @@ function levelNote(scenario: Scenario, level: number): Note[] {
 }
 
 export function leftOutNote({ workloads, checks, byItself }: VariedScenario['leftOut']): Note[] {
-  const rates = workloads.length > 1 ? 'the rates of the workloads count' : `the rate of ${workloads[0]} counts`
   if (byItself)
     return [
-      note('R487', `there are too many requests to simulate, so the report has no figures on requests; only ${rates}`),
+      note(
+        'R487',
+        `there are too many requests to simulate, so the report has no figures on requests; lost writes and stale reads are computed from their rate`,
+      ),
     ]
   const parts = [
     ...(workloads.length === 0 ? [] : [`requests of ${workloads.join(', ')}`]),
