@@ -1,4 +1,4 @@
-import { awaitsRepair, CHARGE_PHASES } from '../../../base/units/index.js'
+import { awaitsRepair, CHARGE_PHASES, printAvailability } from '../../../base/units/index.js'
 import {
   type Advice,
   demandsGood,
