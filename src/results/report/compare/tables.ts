@@ -138,6 +138,7 @@ function differenceColumn(result: CompareResult): Column {
 export function valueTable(result: CompareResult): VariantTable {
   const { question, variants } = result
   const cheapest = cheapestOf(result)?.variant
+  const mark = (words: string): Column => ({ title: '', cell: variant => (variant === cheapest ? words : '') })
   const columns: Column[] = [
     valueColumn(result),
     intervalColumn(result),
@@ -145,7 +146,8 @@ export function valueTable(result: CompareResult): VariantTable {
     failedColumn,
     ...besideData(result),
     costColumn(result),
-    { title: '', cell: variant => (variant === cheapest ? 'cheapest that meets the target' : '') },
+    // In a narrow table, the last line of the report says why this variant is recommended.
+    { ...mark('cheapest that meets the target'), dropped: 2, narrower: mark('recommended') },
   ]
   return { variants: question === 'ranking' && cheapest ? byCost(variants) : variants, columns }
 }
