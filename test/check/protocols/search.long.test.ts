@@ -112,7 +112,7 @@ describe('a story', () => {
     'raft-joint-one-majority',
   ]
   it.each(sized(mutants.slice(1, 2), mutants.slice(0, 5)))(
-    'of %s is short, fails when played, and has a sibling that passes if there is a remedy',
+    'of %s is short, fails when played, and has a harmless sibling if there is a remedy',
     mutant => {
       const { counterexample: found } = checked({ ...all, mutant }, { runs: 20_000 })
       expect(found.story.length).toBeLessThan(Math.min(90, found.foundSteps))
@@ -120,7 +120,12 @@ describe('a story', () => {
       expect([again.message, again.story]).toEqual([found.message, found.story])
       // Only a repeated request points to a remedy here. The other bugs are in the rules themselves.
       if (mutant !== 'raft-retry-applied-twice') expect(found.sibling).toBeNull()
-      else expect(checked(caseOf(found.sibling.scenario, { mutant })).verdict).toBe('pass')
+      // A planted bug that does not show is never a pass.
+      else
+        expect(checked(caseOf(found.sibling.scenario, { mutant }))).toMatchObject({
+          verdict: 'unknown',
+          counterexample: null,
+        })
     },
   )
 
@@ -146,7 +151,7 @@ services: { jobs: { on: worker, protocol: { etcd-lock: { store: store, ttl: 2s, 
     const subject = subjectOf(group('raft'), { faults: ['loss'], properties: ['agreement'] })
     const steps = sized(1000, 100_000)
     const played = playLoosely(subject, storyOf(runOf(subject, 1, { steps })), false)
-    const { story } = tell(subject, played)
+    const { story } = tell(subject, played, new Set())
     expect(story.length).toBeGreaterThanOrEqual(steps)
     const counterexample = {
       property: 'p',

@@ -51,7 +51,7 @@ describe('the answer of a run', () => {
       /the simulation gives 99\.96\d*% \(95% CI /,
       /a month, 3\.\d times the error budget of 4m 19s/,
       /caused by +cache crashes .* single point of failure/,
-      /would help +Add a second cache node: .* ✓/,
+      /would help +Add a second cache node, if cache holds no data/,
       /✓ outages\(sessions\) <= 99 +[\d.]+ a year/,
       /no target +edge /,
       /^FAIL {2}1 of 2 targets is missed/,

@@ -82,7 +82,7 @@ describe('many services', () => {
       changed.mockClear()
       const text = layeredSystem({ services, target: '99.95%' }).replace('s9-vm: {count: 2', 's9-vm: {count: 1')
       const { advice } = solved(text, true).services[0]
-      expect(advice!.steps[0]).toMatchObject({ instruction: 'Add a second s9-vm node' })
+      expect(advice!.steps[0]).toMatchObject({ instruction: 'Add a second s9-vm node, if s9-vm holds no data' })
       expect(advice!.steps.at(-1)!.meets).toBe(true)
       return changed.mock.calls.length
     })

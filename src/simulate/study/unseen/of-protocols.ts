@@ -1,5 +1,5 @@
 import { ADDRESS_OWNER, protocolFor } from '../../../algorithms/protocols/index.js'
-import { quantile } from '../../../base/laws/index.js'
+import { type Law, mean, quantile } from '../../../base/laws/index.js'
 import {
   hasLeader,
   isProtocol,
@@ -13,6 +13,7 @@ import {
 } from '../../../scenario/index.js'
 import { type ConsequenceBound, type ConsequenceRule, type FaultImpact, throughout } from './consequence.js'
 import { failoverBound } from './failover-bound.js'
+import { meanExcess } from './rare-draws.js'
 import { outlasts, patienceOfMembers, silencesOf, slackOf } from './silences.js'
 
 const serviceOf = ({ plan, place }: FaultImpact): Service => plan.scenario.services[place]
@@ -65,12 +66,27 @@ export const badLinks: ConsequenceRule = impact => {
   return { ...bound, chance: Math.min(1, silences), part: Math.min(1, part) }
 }
 
+/** Once such a length has passed some time, the rest of it is on average no longer than its mean. */
+const LIGHT_TAILED: readonly Law['kind'][] = ['constant', 'uniform', 'exponential']
+
 /**
- * Only occurrences that outlast `time` matter. With an exponential length, they last `time` and a mean length more. So
- * they have chance × (length + time) / length of all time.
+ * The share of a fault's time that belongs to occurrences which outlast `time`. With a light tail, these last at most
+ * `time` and a mean length more, so they have chance × (length + time) / length of all time.
+ *
+ * With any other distribution, a few occurrences may have nearly all time: of 199 cuts of 10ms and one of 2h, one in 200
+ * outlasts a second, and it has 99.97% of the time. For a length L, E[L; L > t] = E[max(0, L − t)] + t × P(L > t). If L
+ * is the sum of n steps, its excess over t is at most the sum of their excesses over t / n.
  */
-const longerPart = ({ length }: FaultImpact, chance: number, time: number): number =>
-  length > 0 ? Math.min(1, (chance * (length + time)) / length) : 0
+function longerPart(impact: FaultImpact, chance: number, time: number): number {
+  const { length, source, effect } = impact
+  if (!(length > 0)) return 0
+  const ofLightTail = (chance * (length + time)) / length
+  const laws = source.repair.map(({ law }) => law).filter(law => mean(law) > 0)
+  // Whether a delay causes a silence does not depend on the length of the fault.
+  if (effect.kind === 'delay' || laws.every(({ kind }) => LIGHT_TAILED.includes(kind))) return Math.min(1, ofLightTail)
+  const excess = laws.reduce((sum, law) => sum + meanExcess(law, time / laws.length), 0)
+  return Math.min(1, Math.max(ofLightTail, (excess + time * outlasts(impact, time)) / length))
+}
 
 /**
  * Formulas know cuts that split members and clients into closed groups. Across any other cut a protocol may keep a
