@@ -1,3 +1,4 @@
+import { markLabel } from './mark-label.js'
 import { type Content, html } from './markup.js'
 import type { Drawing } from './row-charts.js'
 
@@ -56,20 +57,8 @@ export function histogram(bins: readonly HistogramBin[], limit: HistogramLimit |
   return { height: base + (isCrowded ? 32 : 20), shapes: [axis, shapes, cut, line] }
 }
 
-/** Percent of the width that a label beside the line needs on a phone. */
-const ROOM = 42
-
-/** The name stands left of the line and the share beyond it right. Without room on one side, both stand on the other. */
 function limitLine({ label, beyond }: HistogramLimit, x: number, base: number, hasBeyond: boolean): Content {
-  const text = (words: Content, side: number): Content =>
-    html`<text x="${x}%" dx="${6 * side}" y="12" text-anchor="${side < 0 ? 'end' : 'start'}">${words}</text>`
-  const share = html`<tspan class="beyond">${beyond} →</tspan>`
-  const labels = !hasBeyond
-    ? text(label, -1)
-    : x < ROOM
-      ? text([`${label}; `, share], 1)
-      : x > 100 - 0.8 * ROOM
-        ? text([`${label}; `, share], -1)
-        : [text(label, -1), text(share, 1)]
-  return html`<line class="limit" x1="${x}%" x2="${x}%" y2="${base + 6}"/>${labels}`
+  const share = hasBeyond ? ` ${beyond} →` : ''
+  const words = html`${label}${hasBeyond && html`;<tspan class="beyond">${share}</tspan>`}`
+  return html`<line class="limit" x1="${x}%" x2="${x}%" y1="17" y2="${base + 6}"/>${markLabel(words, label.length + share.length, x, 12)}`
 }

@@ -1,6 +1,7 @@
 import { scaleLinear } from 'd3-scale'
 import { displayWidth } from '../../../base/diagnostics/index.js'
 import { cut } from '../format/width.js'
+import { markLabel } from './mark-label.js'
 import { type Content, html } from './markup.js'
 import type { Scale } from './scales.js'
 
@@ -113,7 +114,7 @@ function nameOfLimit(name: string, x: number, one: number, other: number, y: num
   const [from, to] = [Math.min(one, other), Math.max(one, other)]
   const isFree = (left: number): boolean =>
     left >= 0 && left + NAME_WIDTH <= 100 && (to < left || from > left + NAME_WIDTH)
-  if (!isFree(x) && !isFree(x - NAME_WIDTH)) return tickLabels([{ at: x, label: name }], y + 18)
+  if (!isFree(x) && !isFree(x - NAME_WIDTH)) return html`<g class="tick">${markLabel(name, name.length, x, y + 18)}</g>`
   const isRight = isFree(x)
   return html`<text class="tick" x="${x}%" dx="${isRight ? 5 : -5}" y="${y + 4}" text-anchor="${isRight ? 'start' : 'end'}">${name}</text>`
 }
