@@ -60,7 +60,8 @@ export class SystemState {
     }
     fill(this.#tags, labels)
     const isPale = this.#root.querySelector('[data-state="unknown"]') !== null
-    this.#root.lastElementChild!.textContent = `The system at the cursor.${isPale ? ' Pale parts have no lane.' : ''}`
+    this.#root.lastElementChild!.textContent =
+      `The picture shows the state of the system at the time of the cursor.${isPale ? ' The timeline does not follow the pale parts, so their state is not shown.' : ''}`
   }
 }
 

@@ -25,6 +25,9 @@ import { HINT, LAYOUT, membersPanel, whyPanel } from './panels.js'
 import { ViewerState } from './player.js'
 import type { SavedView } from './view-address.js'
 
+/** A page may have several viewers, and each needs an id of its own. */
+let viewersMade = 0
+
 /** A timeline that a reader can scrub. Input changes the player, and the next frame draws what has changed. */
 export class Viewer {
   readonly host: HTMLElement
@@ -32,6 +35,7 @@ export class Viewer {
   /** Called when the reader changes the view. */
   onChange: () => void = () => {}
   readonly #root = element(LAYOUT)
+  readonly #labelsId = `timeline-labels-${++viewersMade}`
   readonly #system: SystemState | null
   #player!: ViewerState
   #list!: EventList
@@ -227,7 +231,13 @@ export class Viewer {
     const cursor = playing && matchMedia('(prefers-reduced-motion)').matches ? axis.of(event) : player.cursor
     fill(
       this.#part('cursor'),
-      cursorLayer(this.#frame, cursor, playing || cursor !== axis.of(event) ? [] : causesOf(layout, event), playing),
+      cursorLayer(
+        this.#frame,
+        cursor,
+        playing || cursor !== axis.of(event) ? [] : causesOf(layout, event),
+        playing,
+        this.#labelsId,
+      ),
     )
     this.#part('play').textContent = playing ? 'Pause' : 'Play'
     this.#part('clock').textContent =
@@ -245,7 +255,7 @@ export class Viewer {
   #drawView(): Frame {
     const { axis, view, stretch } = this.#player
     const frame = new Frame(axis, view, this.#width)
-    fill(this.#part('picture'), picture(frame))
+    fill(this.#part('picture'), picture(frame, undefined, this.#labelsId))
     this.#part('near').hidden = axis.whole[1] - axis.whole[0] < 3 * (axis.focus[1] - axis.focus[0])
     for (const name of ['near', 'far'] as const) {
       const strip = this.#overview(name)
@@ -260,7 +270,7 @@ export class Viewer {
 /** What a strip shows: `outage`, `30 days`. */
 function stripName({ axis, view }: Frame): string {
   const { trial, outage } = axis.layout.timeline
-  if (trial === 0) return 'all steps'
+  if (trial === 0) return 'all'
   if (outage !== undefined && view.every((end, i) => end === axis.focus[i])) return 'outage'
   const length = axis.timeAt(view[1]) - axis.timeAt(view[0])
   return length >= 2 * DAY ? `${Math.round(length / DAY)} days` : duration(length)

@@ -12,8 +12,12 @@ import { type Band, countWhile, TimelineLayout } from './layout.js'
 import { arrowShapes, eventMarks, legendOf } from './marks.js'
 import { originText, titleOf } from './sentences.js'
 
-/** The lanes of a view. The number of shapes is bounded by the pixels, however many events there are. */
-export function picture(frame: Frame, colour: Palette = inPage): Markup {
+/**
+ * The lanes of a view. The number of shapes is bounded by the pixels, however many events there are.
+ *
+ * @param labelsId the id of the group of labels, by which the layer of the cursor repeats them
+ */
+export function picture(frame: Frame, colour: Palette = inPage, labelsId?: string): Markup {
   const { width, height, left, axis } = frame
   const { roles, conditions, data, timeline } = axis.layout
   const labels = new Labels(frame, colour)
@@ -41,7 +45,7 @@ export function picture(frame: Frame, colour: Palette = inPage): Markup {
   const marks = eventMarks(frame, colour, labels)
   const arrows = arrowShapes(frame, colour, labels)
   return html`<svg role="img" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" font-size="11" fill="${colour('ink')}">
-    <title>${titleOf(timeline)}</title>${unrecorded(frame, colour)}${ticks(frame, colour, TOP - 4, height)}${lanes}${losses}${arrows}${marks}${labels.all}</svg>`
+    <title>${titleOf(timeline)}</title>${unrecorded(frame, colour)}${ticks(frame, colour, TOP - 4, height)}${lanes}${losses}${arrows}${marks}${labelsId === undefined ? labels.all : html`<g id="${labelsId}">${labels.all}</g>`}</svg>`
 }
 
 /** The lost writes, in the band of data of the member that acknowledged them. A dashed line leads to their loss. */
@@ -152,7 +156,13 @@ export function overviewPicture(frame: Frame, view: Stretch): Markup {
 const MOST_IN_FLIGHT = 60
 
 /** What changes while scrubbing: the cursor, the messages under way, and the chain that led to the selected event. */
-export function cursorLayer(frame: Frame, position: number, chain: readonly number[], veil: boolean): Markup {
+export function cursorLayer(
+  frame: Frame,
+  position: number,
+  chain: readonly number[],
+  veil: boolean,
+  labelsId?: string,
+): Markup {
   const { axis, width, height } = frame
   const { events } = axis.layout
   const x = frame.scale(position)
@@ -169,10 +179,12 @@ export function cursorLayer(frame: Frame, position: number, chain: readonly numb
     const [x1, y1, x2, y2] = frame.segment({ from, to, lane: events[from]?.lane ?? peer, peer, text: '', lost: false })
     return html`<path d="M${x1} ${y1}L${x2} ${y2}"/>${ring}`
   })
+  // The labels of the picture are repeated on top, so that the lines of this layer do not strike through them.
+  const labels = labelsId !== undefined && !veil && html`<use href="#${labelsId}" font-size="11"/>`
   return html`<svg aria-hidden="true" width="${width}" height="${height}">
     ${veil && html`<rect x="${frame.clamp(x)}" y="${TOP}" width="${width}" height="${height}" fill="var(--paper)" opacity=".8"/>`}
     ${x === frame.clamp(x) && html`<path d="M${x} ${TOP - 5}V${height}" stroke="var(--ink)"/>${dots}`}
-    <g fill="none" stroke="var(--accent)" stroke-width="2.5">${links}</g></svg>`
+    <g fill="none" stroke="var(--accent)" stroke-width="2.5">${links}</g>${labels}</svg>`
 }
 
 /** A picture for a document, with its title and legend. */
