@@ -52,6 +52,8 @@ export interface MemberLoad {
   readonly id: string
   /** Attempts that the balancer sent to the member in each interval, from all workloads. */
   readonly attempts: readonly number[]
+  /** Latencies of the attempts that it answered, over all intervals. */
+  readonly latency: Histogram
 }
 
 /** A fault, cut to the recorded time. An operation is a moment, so its `from` and `to` are equal. */

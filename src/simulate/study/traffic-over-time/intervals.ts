@@ -25,7 +25,7 @@ export interface Counts {
   readonly p50: (number | null)[]
   readonly p99: (number | null)[]
   readonly latency: Histogram
-  readonly members: readonly { readonly id: string; readonly attempts: number[] }[]
+  readonly members: readonly { readonly id: string; readonly attempts: number[]; readonly latency: Histogram }[]
 }
 
 export interface Counting {
@@ -74,6 +74,8 @@ class Meter {
     this.#members = state.pools[service].attempts?.members ?? []
     this.#sent = this.#members.map(({ sent }) => sent)
     takeTally(this.#tally)
+    // The members go on counting into these histograms, which must not hold the time before the first interval.
+    for (const { latency } of this.#members) Object.assign(latency, emptyHistogram())
     const nodes = scenario.services[service].members
     this.counted = {
       requests: [],
@@ -82,7 +84,7 @@ class Meter {
       p50: [],
       p99: [],
       latency: emptyHistogram(),
-      members: this.#members.map((_, m) => ({ id: scenario.nodes[nodes[m]].id, attempts: [] })),
+      members: this.#members.map(({ latency }, m) => ({ id: scenario.nodes[nodes[m]].id, attempts: [], latency })),
     }
   }
 
