@@ -4,7 +4,7 @@ import { html } from '../../results/report/timeline/index.js'
 import { DiskFile } from './disk-file.js'
 import { diskNoticeOf } from './disk-notice.js'
 import { Editor } from './editor/editor.js'
-import { button, download, element, fill, part } from './elements.js'
+import { button, download, element, part } from './elements.js'
 import { ResultsPane } from './results-pane.js'
 import { reader } from './simulator.js'
 import type { EditorProblem } from './worker/reading.js'
@@ -30,8 +30,7 @@ const LAYOUT = html`<div class="panes"><section class="source" aria-label="Scena
   <div class="tools"><select aria-label="Open scenarios" data-name="scenario"></select>
     <button data-name="save"></button><span role="status" data-name="saved"></span></div>
   <div role="alert" data-name="disk"></div><div data-name="editor"></div>
-  <p class="aside">Ctrl+S saves. Ctrl+Enter runs. Ctrl+Space lists keys. Point at a key for its meaning.</p>
-  <details class="preview" open><summary>The system</summary><div data-name="system"></div></details></section></div>`
+  <p class="aside">Ctrl+S saves. Ctrl+Enter runs. Ctrl+Space lists keys. Point at a key for its meaning.</p></section></div>`
 
 /** An editor beside the result of its scenario. */
 export class Workbench {
@@ -129,7 +128,6 @@ export class Workbench {
 
   #showCurrent(): void {
     const { carried, flags } = this.#current
-    fill(this.#part('system'), null)
     this.#editor.open(carried.text)
     this.#results.reset(flags)
     this.#showSaving()
@@ -172,14 +170,7 @@ export class Workbench {
     })
     const hasErrors = problems.some(({ severity }) => severity === 'error')
     this.#results.showProblems(items, hasErrors)
-    this.#part('system').classList.toggle('outdated', hasErrors)
-    if (!hasErrors) this.#drawSystem(carried)
     return problems
-  }
-
-  async #drawSystem(carried: EmbeddedScenario): Promise<void> {
-    const picture = await reader.ask('picture', carried)
-    if (carried === this.#current.carried) this.#part('system').innerHTML = picture
   }
 
   #save(): void {

@@ -1,5 +1,6 @@
 import { displayWidth } from '../../../base/diagnostics/index.js'
 import type { Fact, Table } from '../document/blocks.js'
+import type { Tile } from '../document/tiles.js'
 import { forMarkdown, forTerminal } from '../format/escape.js'
 import { padEnd, wrap } from '../format/width.js'
 
@@ -22,6 +23,9 @@ export interface AnswerPage {
   readonly name: string
   /** The sentences that a reader came for. */
   readonly answer: string
+  /** The verdict on the target; absent without one. */
+  readonly verdict?: 'pass' | 'fail'
+  readonly tiles?: readonly (Tile | false)[]
   /** Whether the lines to paste are the answer, and so come first. */
   readonly isPasteFirst: boolean
   readonly chartsTitle: string
@@ -49,6 +53,8 @@ export interface CausesChart {
   readonly causes: readonly Readonly<{ name: string; downtime: number }>[]
   /** The downtime of the period. */
   readonly total: number
+  /** The error budget of the period; null without a target. */
+  readonly budget: number | null
 }
 
 /** The shares of times that have ended, beside a fitted distribution. */

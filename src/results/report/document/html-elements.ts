@@ -28,6 +28,9 @@ export const header = (
 
 export const aside = (text: Content): Content => text !== '' && html`<p class="aside">${text}</p>`
 
+/** A duration such as `21m 36s` must not break at the end of a line. */
+export const unbroken = (text: string): string => text.replace(/(?<=\d[a-z]) (?=\d+[a-z]\b)/g, '\u00a0')
+
 /** A name from the user's file, in code type. */
 export const named = (id: string): Markup => html`<code>${id}</code>`
 
@@ -85,7 +88,7 @@ export function table({ titles, rows }: Table<Content>): Content {
 export function facts(all: readonly Fact[]): Content {
   const items = all.map(
     ({ label, value, aside, command }) =>
-      html`${label !== '' && html`<dt>${label}</dt>`}<dd>${value.replaceAll('  ', ' · ')}${aside !== undefined && html` <span class="aside">(${aside})</span>`}${code(command)}</dd>`,
+      html`${label !== '' && html`<dt>${label}</dt>`}<dd>${value.replace(/ {2}(?!\()/g, ' · ')}${aside !== undefined && html` <span class="aside">(${aside})</span>`}${code(command)}</dd>`,
   )
   return all.length > 0 && html`<dl>${items}</dl>`
 }

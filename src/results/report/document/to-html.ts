@@ -28,6 +28,7 @@ import {
   notes,
   section,
   table,
+  unbroken,
   withSectionsFolded,
 } from './html-elements.js'
 
@@ -35,7 +36,11 @@ import {
 export interface HtmlExtras {
   /** Takes the place of the headline's answer. */
   readonly answer?: Content
-  /** Stand below the headline. */
+  /** The key figures, right below the headline. */
+  readonly tiles?: Content
+  /** Take the place of the lines that explain the first target. */
+  readonly remarks?: readonly string[]
+  /** Stand below the tiles. */
   readonly figures?: Content
   /** The picture of the system. */
   readonly system?: Content
@@ -83,14 +88,15 @@ export function toHtml(report: Report, extras: HtmlExtras = {}): Content {
       isFolded ? [] : asides,
       headline.question,
     ),
+    extras.tiles ?? null,
     headline.referral !== undefined && [aside(headline.referral.text), code(headline.referral.command)],
-    isFolded && report.brief ? summary.map(briefContent) : contentOf(summary),
+    isFolded && report.brief ? summary.map(block => briefContent(block, extras.remarks)) : contentOf(summary),
     notes(headline.placeholders ? [{ code: '', severity: 'warning', message: `${placeholderText(headline)}.` }] : []),
     extras.figures ?? null,
     notes(all.filter(note => !late.includes(note))),
     isFolded
       ? [
-          html`<div class="overview-page">${system}<div>${overview}</div></div>`,
+          html`<div class="overview-page"><div>${overview}</div>${system}</div>`,
           html`<p class="aside">${asides.map(text => text !== '' && `${text.trim().replace(/\.$/, '')}. `)}</p>`,
         ]
       : system,
@@ -100,31 +106,37 @@ export function toHtml(report: Report, extras: HtmlExtras = {}): Content {
 }
 
 /** The answer of the headline has the figure of the first target. So one target needs no table, only what explains it. */
-function briefContent(block: Blocks[number]): Content {
+function briefContent(block: Blocks[number], remarks?: readonly string[]): Content {
   if (block === false || block?.kind !== 'expectations') return contentOf([block])
   const { rows } = block
   const [first] = rows
   if (first === undefined) return null
   const isAlone = rows.length === 1
-  const certainty = isAlone ? (/ \(([^)]*(?:CI|exact|bound)[^)]*)\)/.exec(first.value)?.[1] ?? '') : ''
   const explained = rows.find(row => row.lines?.length || row.blocks?.length)
   const survives = factsIn(explained?.blocks ?? []).flatMap(({ label, value }) =>
-    label === 'survives' ? `${label} ${value}` : [],
+    label === 'survives' ? `the service ${label} ${value}` : [],
   )
-  // A duration such as `21m 36s` must not break.
   const lines = [
-    certainty,
     isAlone && first.verdict !== 'fail' ? first.why : '',
-    ...(explained?.lines ?? []),
+    ...(remarks ?? explained?.lines ?? []),
     ...survives,
-  ].map(line => line.replace(/(?<=\d[a-z]) (?=\d+[a-z]\b)/g, '\u00a0'))
+  ].map(unbroken)
   const shown = rows.filter((row, i) => i < MOST_TARGETS || (row.verdict !== 'pass' && row.verdict !== 'none'))
   return [
-    html`<p class="lead">${lines.filter(Boolean).map(line => html`<span>${withCode(line)}</span>`)}</p>`,
+    html`<p class="lead">${lines.filter(Boolean).map(line => html`<span>${withCode(asSentence(line))}</span> `)}</p>`,
     !isAlone && blockContent({ ...block, rows: shown.map(row => ({ ...row, lines: [] })) }),
-    !isAlone && shown.length < rows.length && aside(`${rows.length - shown.length} more: see All figures.`),
+    !isAlone &&
+      shown.length < rows.length &&
+      aside(
+        `The section “All figures” has the other targets (${rows.length - shown.length}), none of which is missed.`,
+      ),
   ]
 }
+
+/** A line that begins with a name from the scenario keeps its spelling, so only these words get a capital. */
+const OPENING_WORD = /^(the|a|an|at|undecided|without|in|with|no)\b(?!-)/
+
+const asSentence = (line: string): string => `${line.replace(OPENING_WORD, capitalized).replace(/\.$/, '')}.`
 
 export const withCode = (text: string): Content =>
   text.split(/`([^`]*)`/).map((part, i) => (i % 2 === 0 ? part : named(part)))

@@ -1,4 +1,3 @@
-import { duration } from '../format/numbers.js'
 import { type Content, html, type Markup } from './markup.js'
 
 /** Bars that stand beside their numbers in HTML, where text can wrap. Screen readers get only the numbers. */
@@ -6,18 +5,11 @@ import { type Content, html, type Markup } from './markup.js'
 /** Percent of the width, so that a part that is not zero stays visible. */
 const THINNEST = 0.4
 
-/** A bar in a cell of a table, with its value in words before it. A line marks the error budget, if there is one. */
-export function cellBar(text: string, value: number, full: number, budget = 0): Markup {
-  const percentOf = (part: number): number => Math.max(THINNEST, (100 * part) / Math.max(full, budget))
-  const line =
-    budget > 0 && html`<line class="limit" x1="${percentOf(budget)}%" x2="${percentOf(budget)}%" y1="-5" y2="17"/>`
+/** A bar in a cell of a table, with its value in words before it. */
+export function cellBar(text: string, value: number, full: number): Markup {
   return html`<span class="cell-bar"><b>${text}</b><svg aria-hidden="true" height="12">
-    ${value > 0 && html`<rect class="bar" width="${percentOf(value)}%" height="12" rx="2"/>`}${line}</svg></span>`
+    ${value > 0 && html`<rect class="bar" width="${Math.max(THINNEST, (100 * value) / full)}%" height="12" rx="2"/>`}</svg></span>`
 }
-
-/** Explains that line. `period` is `a month`, for example. */
-export const budgetKey = (budget: number, period: string): Content =>
-  budget > 0 && html`<p class="aside budget-key">The line is the error budget: ${duration(budget)} ${period}.</p>`
 
 export interface Part {
   /** The number of its colour, from 1 to 6. */

@@ -16,6 +16,11 @@ const COLOURS = {
   'good-wash': ['#cfeeda', '#17402b'],
   'bad-wash': ['#fbdedb', '#4d211f'],
   'warn-wash': ['#fbe9bd', '#473712'],
+  // The levels of `heat.ts` in a bar. Text in `ink` can be read on each.
+  'heat-0': ['#b9c1cc', '#4b5563'],
+  'heat-1': ['#f7dc9c', '#6b5a26'],
+  'heat-2': ['#f2b04e', '#8f5a0e'],
+  'heat-3': ['#ee7b6e', '#ad362e'],
   // For the parts of a stacked bar, never for text.
   'part-1': ['#1a5bb8', '#82b4ff'],
   'part-2': ['#e08a1e', '#f0a850'],

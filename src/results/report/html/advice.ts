@@ -2,14 +2,14 @@ import { formatAvailability } from '../../../base/units/index.js'
 import type { Advice, LossAdvice } from '../../index.js'
 import { capitalized } from '../document/blocks.js'
 import { aside, named, table } from '../document/html-elements.js'
-import { budgetKey, cellBar } from '../drawing/inline-bars.js'
 import { type Content, html } from '../drawing/markup.js'
-import { availabilityAfter } from '../format/exact.js'
-import { counted, duration } from '../format/numbers.js'
+import { counted } from '../format/numbers.js'
 import {
   type AdviceRow,
   adviceRemark,
   adviceRows,
+  boundText,
+  effectText,
   isUnconfirmed,
   MOST_ROWS,
   methodOf,
@@ -17,7 +17,6 @@ import {
   providersText,
 } from '../run/advice.js'
 import { keptText, priceText } from '../run/loss-advice.js'
-import type { Period } from '../solve/facts.js'
 
 /**
  * What would help a service, or why there is no advice.
@@ -26,20 +25,26 @@ import type { Period } from '../solve/facts.js'
  * click it sends `{ text, edits: JSON.parse(button.dataset.apply) }` to the worker's job `edit`, with the text of its
  * editor. The job returns the new text, in which comments and layout are kept. It throws if the text is not YAML. The
  * edits of a step include those of the steps before it.
+ *
+ * @param measured the unavailability at the top of the page, if that comes from other trials than the advice
  */
-export function adviceFigure(advice: Advice, period: Period, most?: number): Content {
+export function adviceFigure(advice: Advice, most?: number, measured?: number): Content {
   const { before, target, steps, why } = advice
   const rows = adviceRows(advice, most).map(row => ({ ...row, text: row.text.replace(' (--details)', '') }))
-  if (rows.length === 0 || before === null) return aside(`No advice: ${why}.`)
+  if (rows.length === 0 || before === null) return aside(`There is no advice: ${why || 'no single change gains much'}.`)
   const goal = formatAvailability(Math.min(1, target))
   const byEstimate = steps.slice(-1).some(step => isUnconfirmed(step, target)) ? ', by the estimate' : ''
   const finding =
     steps.at(-1)?.meets || byEstimate !== ''
       ? `${steps.length === 1 ? 'One change reaches' : `${counted(steps.length, 'change')} together reach`} the target of ${goal}${byEstimate}`
-      : `These changes bring it closer to the target of ${goal}`
+      : `These changes bring the service closer to the target of ${goal}`
   const providers = providersText(advice)
-  const remark = adviceRemark(advice) + (providers === null ? '' : `. Providers ${providers}`)
-  return changesFigure(rows, { finding, before, target, period, remark })
+  // The advice has its own figure for the unchanged system. The page names it only where a gain would look like harm.
+  const looksWorse = measured !== undefined && rows.some(({ unavailability }) => unavailability >= measured)
+  const remark =
+    adviceRemark(advice, undefined, looksWorse ? measured : before) +
+    (providers === null ? '' : `. Providers ${providers}`)
+  return changesFigure(rows, { finding, before, target, remark })
 }
 
 /** Whether the overview of a page leaves out some advice. */
@@ -53,27 +58,24 @@ interface Changes {
   /** The unavailability without a change. */
   readonly before: number
   readonly target?: number
-  readonly period: Period
   readonly remark: string
 }
 
-/** Changes as a table, with a bar for the downtime after each. */
+/** Changes as a table, with the availability after each and its effect on the downtime. */
 export function changesFigure(
   rows: readonly (AdviceRow & { readonly price?: string })[],
-  { finding, before, target, period, remark }: Changes,
+  { finding, before, target, remark }: Changes,
 ): Content {
-  const bar = (u: number): Content => cellBar(duration(u * period.length), u, before, target)
   const cells = rows.map(row => [
     withNames(row.text, row.names),
     row.meets ? html`<b class="met">${outcomeText(row, target)}</b>` : outcomeText(row, target),
-    bar(row.unavailability),
+    row.isBound ? boundText(row, before) : effectText(before, row.unavailability),
     row.price ?? '',
     applyButton(row),
   ])
-  const titles = ['change', 'availability', `downtime ${period.text}`, 'price', '']
-  const unchanged = ['As it is', availabilityAfter(before, target), bar(before), '', '']
-  return html`<figure class="advice"><figcaption>${finding}</figcaption>${remark !== 'by formulas' && aside(`${capitalized(remark)}.`)}
-    ${table({ titles, rows: [unchanged, ...cells] })}${budgetKey((target ?? 0) * period.length, period.text)}</figure>`
+  const titles = ['change', 'availability', 'effect', 'price', '']
+  return html`<figure class="advice"><figcaption>${finding}</figcaption>${table({ titles, rows: cells })}
+    ${remark !== 'by formulas' && aside(`${capitalized(remark)}.`)}</figure>`
 }
 
 /** What would keep more writes of a service, and what that costs. */

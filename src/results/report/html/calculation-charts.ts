@@ -1,6 +1,7 @@
+import { sum } from '../../../base/numerics/index.js'
 import type { AnswerChart, CausesChart, FitChart, MonthsChart } from '../calc/answer.js'
-import { figure, htmlFigure } from '../document/html-elements.js'
-import { stackedBars } from '../drawing/inline-bars.js'
+import { aside, figure } from '../document/html-elements.js'
+import { barScaleOf, causeBar } from '../drawing/cause-bar.js'
 import { type Content, html } from '../drawing/markup.js'
 import { curves, plot, titled } from '../drawing/plots.js'
 import { durations, linear, type Scale, thinned } from '../drawing/scales.js'
@@ -52,16 +53,22 @@ function monthsFigure({ finding, months }: MonthsChart): Content {
   )
 }
 
-function causesFigure({ finding, title, causes, total }: CausesChart): Content {
-  const bars = causes.map(({ name, downtime }) => ({
+/** Overlapping incidents count in each of their rows but once in the downtime, which is what the budget limits. */
+function causesFigure({ finding, title, causes, total, budget }: CausesChart): Content {
+  const summed = sum(causes.map(({ downtime }) => downtime))
+  const parts = causes.map(({ name, downtime }) => ({
     label: cut(name, LONGEST_NAME, '…'),
-    text: '',
-    parts: [
-      { colour: 1, value: downtime, label: `${duration(downtime)}, ${percent(downtime, total)} of the downtime` },
-    ],
+    value: (downtime * total) / summed,
+    text: duration(downtime),
   }))
-  const rows = causes.map(({ name, downtime }) => [name, duration(downtime), percent(downtime, total)])
-  return htmlFigure({ finding, titles: [title, 'downtime', 'share'], rows }, stackedBars(bars))
+  const scale = barScaleOf([total], budget === null ? null : { value: budget, text: duration(budget) })
+  const bar = causeBar([title, 'downtime'], parts, scale)
+  const overlap =
+    summed > total &&
+    aside(
+      `Some incidents overlap, so the rows add up to more than the downtime. The whole bar is the downtime, ${duration(total)}.`,
+    )
+  return html`<figure><figcaption>${finding}</figcaption>${bar}${overlap}</figure>`
 }
 
 function fitFigure({ finding, shares, fitted }: FitChart): Content {

@@ -1,8 +1,9 @@
-import type { CheckResult, Counterexample, MutantsResult } from '../../index.js'
+import type { CheckedProperty, CheckResult, Counterexample, MutantsResult } from '../../index.js'
 import { bugCostFacts } from '../check/bug-cost.js'
 import { clientTable, FAULTS_END, laterFailureText, shownRows, withMemberNumbers } from '../check/shown.js'
 import { counterexampleFacts, exploredFacts, summaryOf } from '../check/text.js'
 import { aside, badge, code, facts, figure, folded, header, method, section, table } from '../document/html-elements.js'
+import { tiles } from '../document/tiles.js'
 import { type Content, html } from '../drawing/markup.js'
 import { bars } from '../drawing/row-charts.js'
 import { offsetText } from '../drawing/time-ticks.js'
@@ -24,6 +25,7 @@ export function checkSections(result: CheckResult): Content {
   )
   return [
     header(result.verdict, result.name, summaryOf(result), [about]),
+    tilesOfCheck(result, judged),
     counterexample !== null && counterexampleSection(result, counterexample),
     section(
       'Properties',
@@ -40,6 +42,21 @@ export function checkSections(result: CheckResult): Content {
       result.notes.map(aside),
     ),
   ]
+}
+
+function tilesOfCheck({ verdict, counterexample, explored }: CheckResult, judged: readonly CheckedProperty[]): Content {
+  const checked = judged.filter(({ outcome }) => outcome !== 'skipped')
+  const broken = checked.filter(({ outcome }) => outcome === 'broken').map(({ name }) => name)
+  return tiles([
+    { label: 'Broken properties', value: `${broken.length} of ${checked.length}`, note: broken.join(', '), verdict },
+    counterexample !== null && {
+      label: 'Counterexample',
+      value: counted(counterexample.story.length, 'step'),
+      note: 'The timeline below shows them.',
+    },
+    { label: 'Runs explored', value: grouped(explored.runs), note: `with ${counted(explored.steps, 'step')} in all` },
+    explored.states > 0 && { label: 'Distinct states reached', value: grouped(explored.states) },
+  ])
 }
 
 function counterexampleSection({ file, service, replay, shorten }: CheckResult, given: Counterexample): Content {

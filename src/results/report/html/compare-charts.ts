@@ -15,7 +15,8 @@ import { scatter } from '../drawing/scatter.js'
 import { money } from '../format/money.js'
 import { levelText } from '../format/numbers.js'
 import { cut } from '../format/width.js'
-import { scaleFor, sentenceContent, variantCells } from './compare-elements.js'
+import { figuresContent, scaleFor, sentenceContent, variantCells } from './compare-elements.js'
+import { inOneUnit } from './compare-unit.js'
 
 const isDrawable = (estimate: Estimate | null): estimate is Estimate => estimate !== null && isBounded(estimate.high)
 
@@ -37,7 +38,8 @@ export function valueChart(result: CompareResult): Content {
     const { name, estimate } = variant
     if (estimate === null || !isBounded(estimate.value)) return []
     const isOpen = !isBounded(estimate.high)
-    const text = markOf(limit, variant) + pointText(estimate, by) + (isOpen ? ', may be infinite' : '')
+    const text =
+      markOf(limit, variant) + inOneUnit(result, pointText(estimate, by)) + (isOpen ? ', may be infinite' : '')
     const hasPoint = by.unit !== 'unavailability' || estimate.value > 0 || estimate.high === 0
     const ends = { ...estimate, high: isOpen ? estimate.value : estimate.high }
     return [{ ...ends, label: name, text, hasPoint, limit: limit?.value, isBad: limit?.verdictOf(variant) === 'fail' }]
@@ -49,7 +51,7 @@ export function valueChart(result: CompareResult): Content {
     left === 0 ? '' : ` The table has ${left} more, without a finite value.`,
   ].join('')
   return figure(
-    { finding: sentenceContent(rangeOf(result)), key, ...variantCells(result, valueTable(result)) },
+    { finding: figuresContent(result, rangeOf(result)), key, ...variantCells(result, valueTable(result)) },
     intervals(rows, values => scaleFor(by, values)),
   )
 }
@@ -120,7 +122,8 @@ export function costChart(result: CompareResult): Content {
       ? sentence`${nameIn(chosen.name)} costs least${isByCost ? ' with its outages' : ''}: ${price}`
       : sentence`${nameIn(chosen.name)} meets ${targetLabel(result)} for ${price}`
   const unit = currency === '' ? '' : ` in ${currency}`
-  const key = 'In the table of this chart, a star marks the variants that no other beats in both.'
+  const key =
+    'In the table of this chart, a star marks each variant for which no other variant is both cheaper and better.'
   const values = [...dots.flatMap(({ low, high }) => [low, high]), ...(limit === null ? [] : [limit.value])]
   const costs = dots.map(({ x }) => x)
   const margin = 0.05 * (Math.max(...costs) - Math.min(...costs) || Math.max(1, ...costs))
@@ -177,7 +180,7 @@ export function curveChart(result: CompareResult): Content {
   const lines = other !== undefined && html`Lines: ${named(other.name)}. `
   const key = html`${lines}${keyOf(result, 'Bands are')}`
   return figure(
-    { finding: sentenceContent(rangeOf(result)), key, ...variantCells(result, valueTable(result)) },
+    { finding: figuresContent(result, rangeOf(result)), key, ...variantCells(result, valueTable(result)) },
     series.length === 0
       ? null
       : titled(

@@ -1,23 +1,18 @@
 /** The variants side by side, for a design review: their figures, changes, pictures and causes. */
 import { sum } from '../../../base/numerics/index.js'
 import { type ComparedVariant, type CompareResult, isAbout, type SystemView } from '../../index.js'
-import { causeAmount, causePeriod, causesOf, wholeOf } from '../compare/causes.js'
-import { lossPeriodOf } from '../compare/data.js'
+import { causesOf, totalOf } from '../compare/causes.js'
 import { estimateText, periodOfValue, withPeriod } from '../compare/numbers.js'
 import { type Review, recommendationOf } from '../compare/recommendation.js'
-import { plainOf } from '../compare/sentence.js'
-import { MARKS, STANDINGS, standingOf } from '../compare/targets.js'
-import { capitalized } from '../document/blocks.js'
-import { figure, folded, named } from '../document/html-elements.js'
+import { folded, named } from '../document/html-elements.js'
 import { type Content, html } from '../drawing/markup.js'
-import { bars } from '../drawing/row-charts.js'
-import { countIn } from '../format/data-loss.js'
 import { money } from '../format/money.js'
-import { counted, percent } from '../format/numbers.js'
+import { counted } from '../format/numbers.js'
 import { cut } from '../format/width.js'
 import { changedParts, sharesOfRows, systemFigure } from '../system/index.js'
+import { causeFigure, scaleOfVariants } from './compare-causes.js'
+import { decidingFigure, standingBadge } from './compare-elements.js'
 
-const MOST_CAUSES = 4
 const MOST_CHANGES = 8
 const LONGEST_VALUE = 160
 
@@ -27,17 +22,13 @@ export type VariantSystems = ReadonlyMap<string, SystemView>
 export function designCards(result: CompareResult, { shown, folded: rest }: Review, systems: VariantSystems): Content {
   const [reference] = shown
   const chosen = recommendationOf(result)?.variant
+  const scale = scaleOfVariants(result)
   const cards = (variants: readonly ComparedVariant[]): Content => {
-    // Bars that can be seen together have one scale.
-    const full = Math.max(
-      0,
-      ...variants.flatMap(variant => causesOf(result, variant).map(({ amount }) => amount.value)),
-    )
     const all = variants.map(
       variant => html`<div class="design${variant === chosen && ' chosen'}">
         <div>${headOf(result, variant, variant === chosen)}</div>
-        <div>${pictureOf(result, variant, reference, systems)}</div>
-        <div>${causeFigure(result, variant, full)}</div>
+        <div>${causeFigure(result, variant, scale)}</div>
+        <div>${pictureOf(result, variant, { reference, systems, yardstick: scale.yardstick })}</div>
         <div>${changesOf(variant, reference)}</div></div>`,
     )
     return (
@@ -53,13 +44,10 @@ export function designCards(result: CompareResult, { shown, folded: rest }: Revi
 
 function headOf(result: CompareResult, variant: ComparedVariant, isChosen: boolean): Content {
   const { by } = result
-  const { name, estimate, cost } = variant
-  const standing = standingOf(result, variant)
-  // Writes that a script loses in minutes cannot be scaled to a year.
-  const lost = by.metric === 'lost-writes' && variant.data?.lostWrites
-  const value = lost ? countIn(lost, lossPeriodOf(result)) : withPeriod(estimateText(estimate, by), periodOfValue(by))
+  const { name, cost } = variant
+  const value = decidingFigure(result, variant, estimate => withPeriod(estimateText(estimate, by), periodOfValue(by)))
   const price = cost !== null && html`<p>costs ${money(cost.running, cost.currency)} a month</p>`
-  return html`<h3>${named(name)} ${standing !== null && html`<span class="badge ${standing}">${MARKS[standing]} ${STANDINGS[standing]}</span>`}
+  return html`<h3>${named(name)} ${standingBadge(result, variant)}
     ${isChosen && html` <span class="badge advised">recommended</span>`}</h3>
     <p>${named(by.text)} ${value}</p>${price}`
 }
@@ -80,33 +68,16 @@ function changesOf(variant: ComparedVariant, reference: ComparedVariant): Conten
   return paths.length > 0 && html`<p>Changes from ${named(reference.name)}</p><ul class="changes">${items}${more}</ul>`
 }
 
-function causeFigure(result: CompareResult, variant: ComparedVariant, full: number): Content {
-  const causes = causesOf(result, variant).filter(({ share }, i) => i < MOST_CAUSES && share >= 0.005)
-  const rows = causes.map(({ words, share, amount }) => ({
-    label: plainOf(words),
-    share,
-    value: amount.value,
-    text: causeAmount(result, amount),
-  }))
-  if (rows.length === 0) return null
-  const period = causePeriod(result)
-  return figure(
-    {
-      finding: isAbout(result.causesOf?.metric, 'uptime')
-        ? `Downtime ${period}, by cause`
-        : `${capitalized(wholeOf(result))}, by cause`,
-      titles: ['caused by', 'share', period],
-      rows: rows.map(({ label, share, text }) => [label, percent(share, 1), text]),
-    },
-    bars(rows, full),
-  )
+interface PictureContext {
+  readonly reference: ComparedVariant
+  readonly systems: VariantSystems
+  readonly yardstick: number
 }
 
 function pictureOf(
   result: CompareResult,
   variant: ComparedVariant,
-  reference: ComparedVariant,
-  systems: VariantSystems,
+  { reference, systems, yardstick }: PictureContext,
 ): Content {
   const system = systems.get(variant.name)
   if (system === undefined) return null
@@ -114,5 +85,6 @@ function pictureOf(
   const causes = sharesOfRows(rows, sum(rows.map(({ downtime }) => downtime)))
   const isOfDowntime = result.service !== undefined && isAbout(result.causesOf?.metric, 'uptime')
   const changed = changedParts(system, systems.get(reference.name), changedPaths(variant, reference))
-  return systemFigure(system, isOfDowntime ? { service: result.service!, causes } : undefined, changed)
+  const heat = causes.length === 0 ? 0 : totalOf(result, variant)!.value / yardstick
+  return systemFigure(system, isOfDowntime ? { service: result.service!, causes, heat } : undefined, changed)
 }

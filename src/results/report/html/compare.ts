@@ -5,17 +5,21 @@ import { briefMethod } from '../compare/method.js'
 import { methodNotes, notesForPage } from '../compare/notes.js'
 import { reasonsOf } from '../compare/reasons.js'
 import { recommendationOf, reviewOf } from '../compare/recommendation.js'
-import { compareReport, intervalLines, mainTable } from '../compare/report.js'
+import { compareReport, intervalLines } from '../compare/report.js'
 import { boundsOf, waitTable } from '../compare/tables.js'
 import { targetLines } from '../compare/targets.js'
 import { aside, grid, named, notes, section, table } from '../document/html-elements.js'
 import { toHtml } from '../document/to-html.js'
 import { type Content, html } from '../drawing/markup.js'
 import { assumptionsTable, systemFigure } from '../system/index.js'
+import { variantTable } from './compare-causes.js'
 import { costChart, curveChart, differenceChart, valueChart } from './compare-charts.js'
 import { dataChart } from './compare-data.js'
 import { designCards, type VariantSystems } from './compare-designs.js'
-import { sentenceContent, variantCells } from './compare-elements.js'
+import { figuresContent, sentenceContent, variantCells } from './compare-elements.js'
+import { serverFigure } from './compare-servers.js'
+import { tilesOfComparison } from './compare-tiles.js'
+import { inOneUnit } from './compare-unit.js'
 import { trafficFigures } from './traffic.js'
 
 /** With more variants the table stands only behind the charts. */
@@ -44,42 +48,55 @@ export function compareSections(
     hasRanking && differenceChart(result),
   ].filter(Boolean)
   const report = compareReport(result, 'html', [])
+  const servers = serverFigure(result, traffic)
+  const variants = [isListed && variantTable(result), targetLines(result).map(line => aside(sentenceContent(line)))]
+  const designs =
+    review !== null &&
+    section(
+      'The designs',
+      designCards(result, review, systems),
+      aside(
+        html`All bars and colours have one scale, on which a longer bar and a redder part are worse. A purple ring marks a part that differs from ${named(review.shown[0].name)}.`,
+      ),
+    )
+  const ranking = section(
+    result.variants[0].cost === null ? 'All variants' : 'What it costs',
+    servers !== null && variants,
+    charts.slice(0, 1),
+  )
+  // The pictures of systems that differ in their balancer look the same, so what each server gets takes their place.
+  const overview = servers === null ? [designs, ranking] : [section('Load and latency by server', servers), ranking]
   return toHtml(
     { ...report, headline: { ...report.headline, how: briefMethod(result) } },
     {
-      answer: [sentenceContent(answerOf(result)), '.'],
+      answer: [figuresContent(result, answerOf(result)), '.'],
+      tiles: review !== null && tilesOfComparison(result, review),
       system: review === null &&
-        system !== undefined && [aside(html`The variant ${named(featured.name)}.`), systemFigure(system)],
+        system !== undefined && [
+          aside(html`The picture shows the variant ${named(featured.name)}.`),
+          systemFigure(system),
+        ],
       figures: [
         recommendation !== null &&
           html`<p class="recommendation">${[recommendation.text, ...reasonsOf(result)].map((text, i) =>
             i === 0 ? html`<b>${sentenceContent(text)}.</b>` : html` ${sentenceContent(text)}.`,
           )}</p>`,
-        isListed && table(variantCells(result, mainTable(result))),
-        targetLines(result).map(line => aside(sentenceContent(line))),
+        servers === null && variants,
       ],
-      overview:
-        review === null
-          ? section('The variants', charts.slice(0, 1))
-          : [
-              section(
-                'The designs',
-                aside(
-                  html`A purple ring marks a part that differs from ${named(review.shown[0].name)}. The bars have one scale.`,
-                ),
-                designCards(result, review, systems),
-              ),
-              section(result.variants[0].cost === null ? 'All variants' : 'What it costs', charts.slice(0, 1)),
-            ],
+      overview: review === null ? section('The variants', charts.slice(0, 1)) : overview,
       charts: [
+        servers !== null && designs,
         section('More charts', grid(charts.slice(1))),
         section('Where the time goes', isListed && waits !== null && table(variantCells(result, waits))),
         section('Traffic', trafficFigures(traffic)),
         section(
           'How sure that is',
-          [...intervalLines(result), ...boundsOf(result)].map(aside),
+          [...intervalLines(result), ...boundsOf(result)].map(line => aside(inOneUnit(result, line))),
           notes(notesForPage(methodNotes(result.notes, result.verdict))),
-          system !== undefined && [aside(html`The assumptions of ${named(featured.name)}:`), assumptionsTable(system)],
+          system !== undefined && [
+            aside(html`These are the assumptions of ${named(featured.name)}:`),
+            assumptionsTable(system),
+          ],
         ),
       ],
     },

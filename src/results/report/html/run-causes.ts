@@ -1,19 +1,22 @@
 import { CHARGE_PHASES, type ChargePhase } from '../../../base/units/index.js'
 import type { ServiceResult, StepOwner, StepResult } from '../../index.js'
-import { grid, htmlFigure, named, table } from '../document/html-elements.js'
-import { budgetKey, cellBar, type Stack, stackedBars } from '../drawing/inline-bars.js'
+import { grid, htmlFigure, named } from '../document/html-elements.js'
+import { type BarCause, causeBar } from '../drawing/cause-bar.js'
+import { type Stack, stackedBars } from '../drawing/inline-bars.js'
 import { type Content, html } from '../drawing/markup.js'
 import { phaseWords } from '../format/durations.js'
 import { duration, durationValue, percent } from '../format/numbers.js'
-import { downtimeIn } from '../run/facts.js'
+import type { CauseGroup } from '../run/causes.js'
+import { downtimeIn, type ReportPeriod } from '../run/facts.js'
 import { lengthsText, loweringText, ownerOfWait, settingText, stepLabels } from '../run/failover-facts.js'
 import { mainCauses } from '../run/ranking.js'
 import { riskTableOf } from '../run/risks.js'
+import { scalesOf } from './error-budget.js'
 import { riskFigure } from './risks.js'
 import { type RunSubjects, serviceLabel, tag, wordsOf } from './run-subjects.js'
 
-/** Causes of one service, and of each of several. */
-const MOST_CAUSES = { alone: 5, several: 3 }
+/** Causes of the first service, and of each further one. */
+export const MOST_CAUSES = { first: 5, further: 3 }
 /** A cause has no confidence interval. It is rounded as if it had that of its service, or at least this one. */
 const LEAST_UNCERTAINTY = 0.1
 
@@ -26,40 +29,36 @@ export function riskTable({ charted: [first], result }: RunSubjects): Content {
   return risks !== null && riskFigure(first.id, risks)
 }
 
-/** Bars have one scale of downtime, so that they compare across services. */
-export function causeTable({ period }: RunSubjects, charted: readonly ServiceResult[]): Content {
-  const isAlone = charted.length === 1
-  const all = charted.flatMap(service =>
-    mainCauses(service, MOST_CAUSES[isAlone ? 'alone' : 'several']).map((cause, i) => ({
-      ...{ service, cause, isFirst: i === 0 },
-      downtime: (cause.downtime / service.measured) * period.length,
-    })),
-  )
-  if (all.length === 0) return null
-  const most = Math.max(...all.map(({ downtime }) => downtime))
-  const hasBars = all.length > 1
-  const budget = isAlone && hasBars ? (charted[0].budget?.objective ?? 0) * period.length : 0
-  const rows = all.map(({ service, cause, downtime, isFirst }) => {
-    const whole = downtimeIn(service, period)
-    const open = downtime * Math.max(LEAST_UNCERTAINTY, 1 - whole.low / whole.value)
-    const text =
-      cause.downtime === service.downtime
-        ? durationValue(whole)
-        : durationValue({ ...whole, value: downtime, low: downtime - open, high: downtime + open })
-    return [
-      isFirst && !isAlone ? serviceLabel(service) : '',
-      [wordsOf(cause.words), cause.singlePoint && tag('single point of failure')],
-      percent(cause.downtime, service.downtime),
-      hasBars ? cellBar(text, downtime, most, budget) : text,
-    ]
-  })
-  const titles = ['service', causesTitle(charted), 'share', `downtime ${period.text}`]
-  return [table({ titles, rows }), budgetKey(budget, period.text)]
+/** A stacked bar for each service. They have one scale of downtime, so that they compare across services. */
+export function causeBars({ period, result }: RunSubjects, services: readonly ServiceResult[], most: number): Content {
+  const downtimes = services.map(service => downtimeIn(service, period).value)
+  const scales = scalesOf(services, downtimes, result, period)
+  return services.map((service, i) => [
+    services.length > 1 && html`<h3>${serviceLabel(service)}</h3>`,
+    causeBar(causeTitles(service.id, period), causesOf(service, period, most), scales[i]),
+  ])
 }
 
-/** The causes of several services have a column with their names. */
-export const causesTitle = (services: readonly { readonly id: string }[]): string =>
-  services.length === 1 ? `${services[0].id} is down because` : 'caused by'
+export const causeTitles = (service: string, { text }: { readonly text: string }): [string, string] => [
+  `${service} is down because`,
+  `downtime ${text}`,
+]
+
+export const causeLabel = ({ words, singlePoint }: CauseGroup): Content => [
+  wordsOf(words),
+  singlePoint && tag('single point of failure'),
+]
+
+function causesOf(service: ServiceResult, period: ReportPeriod, most: number): BarCause[] {
+  const whole = downtimeIn(service, period)
+  return mainCauses(service, most).map(cause => {
+    const value = (whole.value * cause.downtime) / service.downtime
+    const open = value * Math.max(LEAST_UNCERTAINTY, 1 - whole.low / whole.value)
+    const part =
+      cause.downtime === service.downtime ? whole : { ...whole, value, low: value - open, high: value + open }
+    return { label: causeLabel(cause), value, text: durationValue(part) }
+  })
+}
 
 const WAITS = {
   detect: 'detection',

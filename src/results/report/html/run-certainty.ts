@@ -4,6 +4,7 @@ import { aside, figure, grid, named, notes } from '../document/html-elements.js'
 import { type Content, html } from '../drawing/markup.js'
 import { intervals } from '../drawing/row-charts.js'
 import { ninesScale } from '../drawing/scales.js'
+import { formulaLines } from '../format/expectation.js'
 import {
   atLeast,
   availabilityInterval,
@@ -17,13 +18,16 @@ import { sideRunsText } from '../run/forcing-facts.js'
 import { shownTargets } from '../run/maintenance.js'
 import { worstParts } from '../run/ranking.js'
 import { assumptionsTable } from '../system/index.js'
-import { harmOf, type RunSubjects } from './run-subjects.js'
+import { harmOf, measureOf, type RunSubjects } from './run-subjects.js'
 
 const MOST_NODES = 12
 
 /** What chance leaves open, what the simulation warns of, and what the scenario assumes. */
 export function certaintyFigures(subjects: RunSubjects, all: readonly Note[]): Content {
-  return [grid(intervalChart(subjects), assumptionsFigure(subjects.system)), notes(all)]
+  const crossChecks = subjects.targets.flatMap(target =>
+    formulaLines(target).map(line => aside(html`A second method checks ${named(measureOf(target))}: ${line}.`)),
+  )
+  return [grid(intervalChart(subjects), assumptionsFigure(subjects.system)), crossChecks, notes(all)]
 }
 
 export const assumptionsFigure = (system: SystemView | undefined): Content =>
@@ -88,7 +92,7 @@ function availabilityChart(
       ...u,
       id,
       label: remark === '' ? id : `${id} (${remark})`,
-      text: u.value > 0 ? availabilityValue(u) : `at least ${atLeast(u.high)}`,
+      text: u.value > 0 ? availabilityValue(u, limit) : `at least ${atLeast(u.high)}`,
       limit,
       isBad: u.low > (limit ?? 1),
       hasPoint: u.value > 0,
@@ -101,7 +105,7 @@ function availabilityChart(
       titles: ['', 'availability', 'target'],
       rows: rows.map(row => [
         named(row.id),
-        row.value > 0 ? availabilityInterval(row) : `no outage; ${row.text} (95% bound)`,
+        row.value > 0 ? availabilityInterval(row, row.limit) : `no outage; ${row.text} (95% bound)`,
         row.limit === undefined ? '' : printAvailability(row.limit),
       ]),
     },

@@ -94,7 +94,7 @@ export const isDownForFailovers = ({ failover, failoverSteps, downtime }: Servic
   failover !== null && (failoverSteps?.whole.mean ?? failover.p50) * failover.count > 0.8 * downtime
 
 /** The left side of a target: `failover(db, p99)`. */
-export const measureOf = ({ text }: ExpectationResult): string => text.replace(/\).*/s, ')')
+export const measureOf = ({ text }: { readonly text: string }): string => text.replace(/\).*/s, ')')
 
 /** Words with the user's names in code type. */
 export const wordsOf = (words: readonly Word[]): Content =>

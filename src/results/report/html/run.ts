@@ -1,20 +1,21 @@
-import { type Estimate, isAbout, type RunResult } from '../../index.js'
-import { factsIn, type Report } from '../document/blocks.js'
+import { isAbout, type RunResult, type ServiceResult } from '../../index.js'
+import { type Blocks, factsIn, type Report } from '../document/blocks.js'
 import { code, folded, named, section } from '../document/html-elements.js'
-import { toHtml } from '../document/to-html.js'
+import { contentOf, toHtml } from '../document/to-html.js'
 import { type Content, html } from '../drawing/markup.js'
 import { ASSUMED } from '../format/expectation.js'
-import { availabilityValue } from '../format/numbers.js'
+import { availabilityValue, counted, duration } from '../format/numbers.js'
 import { MOST_ROWS } from '../run/advice.js'
 import { durabilitySections } from '../run/durability-facts.js'
 import { runReport } from '../run/report.js'
-import { measuredShares, serviceTable, systemFigure } from '../system/index.js'
+import { measuredShares, type SystemShares, serviceTable, systemFigure } from '../system/index.js'
 import { adviceFigure, hasMoreChanges, lossAdviceFigure } from './advice.js'
 import { durabilitySection } from './durability.js'
 import type { PageExtras } from './embedded.js'
+import { allowedFor, heatOf } from './error-budget.js'
 import { rangeNotes } from './ranges.js'
 import { answerOfRun, riskNotes } from './run-answer.js'
-import { causeTable, phaseFigures, riskTable } from './run-causes.js'
+import { causeBars, MOST_CAUSES, phaseFigures, riskTable } from './run-causes.js'
 import { certaintyFigures } from './run-certainty.js'
 import { dataFigures } from './run-data.js'
 import { monthFigures } from './run-months.js'
@@ -24,6 +25,7 @@ import { queueTable } from './run-queues.js'
 import { recordFigures } from './run-record.js'
 import { detectorTable, sideBySide } from './run-services.js'
 import { type RunSubjects, subjectsOf } from './run-subjects.js'
+import { remarksOfRun, tilesOfRun } from './run-tiles.js'
 import { timelineFigures } from './timeline-figure.js'
 import { requestFigures, requestOverview } from './traffic-summary.js'
 
@@ -40,8 +42,8 @@ export function runSections(result: RunResult, entry: PageExtras = {}): Content 
   const isAboutLoss = isAbout(subjects.targets[0]?.metric, 'durability')
   const overview = [
     isAboutLoss && durability,
-    isAboutRequests && section('What users get', requestOverview(subjects.workloads)),
-    !isAboutLoss && !isAboutRequests && section('What takes it down', causeTable(subjects, listed)),
+    isAboutRequests && section('What users get', requestOverview(subjects)),
+    !isAboutLoss && !isAboutRequests && section('What takes it down', causeBars(subjects, listed, MOST_CAUSES.first)),
     section('What to change', adviceFigures(subjects, MOST_ROWS), !isAboutLoss && remedies(report)),
   ]
   const charts = [
@@ -51,7 +53,10 @@ export function runSections(result: RunResult, entry: PageExtras = {}): Content 
     section('All services', allServices(subjects)),
     section('Side by side', sideBySide(subjects)),
     section('Risks and the error budget', riskTable(subjects)),
-    section('Further downtime', causeTable(subjects, charted.slice(isAboutLoss || isAboutRequests ? 0 : 1))),
+    section(
+      'Further downtime',
+      causeBars(subjects, charted.slice(isAboutLoss || isAboutRequests ? 0 : 1), MOST_CAUSES.further),
+    ),
     section('What happens to the data', dataFigures(subjects)),
     section(
       'Where the time goes',
@@ -59,6 +64,7 @@ export function runSections(result: RunResult, entry: PageExtras = {}): Content 
       queueTable(result),
       detectorTable(result.detectors.filter(({ paging }) => !paging)),
     ),
+    section('Rollouts, drains and scaling', contentOf(report.summary.filter(isOfOperations))),
     section('Pages', pagerFigures(result)),
     section('Month by month', monthFigures(subjects)),
     section(
@@ -76,14 +82,18 @@ export function runSections(result: RunResult, entry: PageExtras = {}): Content 
     ),
   ]
   // The charts of failovers and of data have the other lines of the headline.
-  const headline = { ...report.headline, lines: [{ text: result.scenario.description }] }
+  const { description, horizon, seed } = result.scenario
+  const how = `the simulation ran ${counted(result.trials.done, 'trial')} of ${duration(horizon)}, with the seed ${seed}`
+  const headline = { ...report.headline, how, lines: [{ text: description }] }
   const method = report.method?.filter(fact => fact !== ASSUMED || system === undefined)
   return toHtml(
-    { ...report, headline, method, notes: urgent },
+    { ...report, headline, summary: report.summary.filter(block => !isOfOperations(block)), method, notes: urgent },
     {
       answer: answerOfRun(subjects),
+      tiles: tilesOfRun(subjects),
+      remarks: remarksOfRun(subjects),
       figures: [riskNotes(subjects), rangeNotes(result.expectations), recordFigures(result.record)],
-      system: system !== undefined && systemFigure(system, services[0] && measuredShares(services[0])),
+      system: system !== undefined && systemFigure(system, services[0] && sharesOf(services[0], result)),
       overview,
       links: watching.links,
       charts,
@@ -92,19 +102,31 @@ export function runSections(result: RunResult, entry: PageExtras = {}): Content 
   )
 }
 
+/** The only facts in the summary of a page are those of operations, which the first target seldom depends on. */
+const isOfOperations = (block: Blocks[number]): boolean => block !== false && block?.kind === 'facts'
+
+const sharesOf = (service: ServiceResult, result: RunResult): SystemShares => ({
+  ...measuredShares(service),
+  heat: heatOf(service.unavailability.value, allowedFor(service, result)),
+})
+
 function allServices({ system, services }: RunSubjects): Content {
   if (system === undefined || services.length === 0) return null
-  const text = (u: Estimate): string => (u.value === 0 ? 'no outage seen' : availabilityValue(u))
-  const figures = services.map(({ id, unavailability }) => [id, unavailability.value, text(unavailability)] as const)
+  const figures = services.map(
+    ({ id, unavailability: u, budget }) =>
+      [id, u.value, u.value === 0 ? 'no outage seen' : availabilityValue(u, budget?.objective)] as const,
+  )
   return serviceTable(system, measuredShares(services[0]), figures)
 }
 
-function adviceFigures({ services, period }: RunSubjects, most?: number): Content {
-  const all = services.flatMap(({ id, advice }) => (advice === undefined ? [] : [{ id, advice }]))
+function adviceFigures({ services }: RunSubjects, most?: number): Content {
+  const all = services.flatMap(({ id, advice, unavailability }) =>
+    advice === undefined ? [] : [{ id, advice, unavailability }],
+  )
   return [
-    (most === undefined ? all : all.slice(0, 1)).map(({ id, advice }) => [
+    (most === undefined ? all : all.slice(0, 1)).map(({ id, advice, unavailability }) => [
       all.length > 1 && html`<h3>${named(id)}</h3>`,
-      adviceFigure(advice, period, most),
+      adviceFigure(advice, most, unavailability.value),
     ]),
     services.map(lossAdviceFigure),
   ]

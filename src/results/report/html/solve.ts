@@ -1,11 +1,11 @@
 import { printAvailability } from '../../../base/units/index.js'
 import { type FaultTreeResult, isAbout, type SolvedService, type SolveResult, type SystemView } from '../../index.js'
-import { aside, named, notes, section, table } from '../document/html-elements.js'
+import { aside, named, notes, section } from '../document/html-elements.js'
 import { toHtml } from '../document/to-html.js'
-import { budgetKey, cellBar } from '../drawing/inline-bars.js'
+import { causeBar } from '../drawing/cause-bar.js'
 import { type Content, html } from '../drawing/markup.js'
 import { money } from '../format/money.js'
-import { duration, percent } from '../format/numbers.js'
+import { duration } from '../format/numbers.js'
 import { MOST_ROWS } from '../run/advice.js'
 import { targetsText } from '../run/brief.js'
 import { rowsOfCauses } from '../run/cause-rows.js'
@@ -16,7 +16,7 @@ import { riskTableOf } from '../run/risks.js'
 import { figureRow, mainServices, periodOf, targetsOf } from '../solve/answer.js'
 import { asCausesOfRun } from '../solve/causes.js'
 import { distinctChanges } from '../solve/changes.js'
-import { instructionOf, type Period, shortAvailability, solvedText } from '../solve/facts.js'
+import { instructionOf, solvedText } from '../solve/facts.js'
 import { faultTreeReports } from '../solve/fault-tree.js'
 import { lossFacts } from '../solve/losses.js'
 import { withLeadingSolutions } from '../solve/maintenance.js'
@@ -24,14 +24,13 @@ import { changeRemarks, solveReport } from '../solve/report.js'
 import { serviceTable, solvedShares, systemFigure } from '../system/index.js'
 import { adviceFigure, changesFigure, hasMoreChanges, lossAdviceFigure } from './advice.js'
 import { durabilitySection } from './durability.js'
+import { allowedFor, heatOf, scalesOf } from './error-budget.js'
 import { rangeNotes } from './ranges.js'
 import { riskFigure } from './risks.js'
-import { causesTitle } from './run-causes.js'
+import { causeLabel, causeTitles, MOST_CAUSES } from './run-causes.js'
 import { assumptionsFigure } from './run-certainty.js'
-import { tag, wordsOf } from './run-subjects.js'
+import { remarksOfSolution, solvedAvailability, tilesOfSolution } from './solve-tiles.js'
 
-/** Causes of one service, and of each of several. */
-const MOST_CAUSES = { alone: 5, several: 3 }
 /** Causes with a smaller share are added up. */
 const NOTABLE = 0.005
 const MOST_CHANGES = 6
@@ -45,7 +44,6 @@ export function solveSections(stored: SolveResult, system?: SystemView): Content
   const [first] = services
   const down = services.filter(({ total, withoutRepair }) => total > 0 && !withoutRepair).slice(0, MOST_SERVICES)
   const advised = down.filter(({ advice }) => advice !== undefined)
-  const period = periodOf(result)
   const report = solveReport(result, 'html')
   const risks = first === undefined ? null : riskTableOf(first.id, asCausesOfRun(first), first.total, result)
   const urgent = report.brief?.notes ?? []
@@ -57,19 +55,23 @@ export function solveSections(stored: SolveResult, system?: SystemView): Content
       .slice(0, count)
       .map(service => [
         advised.length > 1 && html`<h3>${named(service.id)}</h3>`,
-        service.advice === undefined
-          ? singleChanges(service, period, most)
-          : adviceFigure(service.advice, period, most),
+        service.advice === undefined ? singleChanges(service, most) : adviceFigure(service.advice, most),
       ])
   const verdict = result.expectations.length > 1 && `${targetsText(result.expectations)}. `
   return toHtml(
     { ...report, notes: urgent },
     {
       answer: [verdict, first === undefined ? 'The scenario has no service' : sentenceOf(first, result), '.'],
+      tiles: first !== undefined && tilesOfSolution(first, result),
+      remarks: first && remarksOfSolution(first, result),
       figures: rangeNotes(result.expectations),
-      system: system !== undefined && systemFigure(system, first && solvedShares(first)),
+      system:
+        system !== undefined &&
+        systemFigure(system, first && { ...solvedShares(first), heat: heatOf(first.total, allowedFor(first, result)) }),
       overview: [
-        isAboutLoss ? durability : section('What takes it down', causeTable(down.slice(0, 1), period, system)),
+        isAboutLoss
+          ? durability
+          : section('What takes it down', causeBars(down.slice(0, 1), result, MOST_CAUSES.first)),
         section('What to change', changes(1, MOST_ROWS), services.map(lossAdviceFigure)),
       ],
       charts: [
@@ -77,11 +79,13 @@ export function solveSections(stored: SolveResult, system?: SystemView): Content
         !isAboutLoss && durability,
         section('All services', system !== undefined && first !== undefined && allServices(result, first, system)),
         section('Risks and the error budget', risks !== null && riskFigure(first.id, risks)),
-        section('Further downtime', causeTable(down.slice(isAboutLoss ? 0 : 1), period)),
+        section('Further downtime', causeBars(down.slice(isAboutLoss ? 0 : 1), result, MOST_CAUSES.further)),
         section(
           'How sure that is',
           services.map(
-            ({ id, leftOut }) => leftOut.length > 0 && aside(html`Left out for ${named(id)}: ${leftOut.join('; ')}.`),
+            ({ id, leftOut }) =>
+              leftOut.length > 0 &&
+              aside(html`The formulas for ${named(id)} leave out these causes: ${leftOut.join('; ')}.`),
           ),
           notes(result.notes.filter(note => !urgent.includes(note))),
           assumptionsFigure(system),
@@ -91,8 +95,10 @@ export function solveSections(stored: SolveResult, system?: SystemView): Content
   )
 }
 
-function allServices({ services }: SolveResult, main: SolvedService, system: SystemView): Content {
-  const figures = services.map(service => [service.id, service.total, shortAvailability(service)] as const)
+function allServices(result: SolveResult, main: SolvedService, system: SystemView): Content {
+  const figures = result.services.map(
+    service => [service.id, service.total, solvedAvailability(service, result)] as const,
+  )
   return serviceTable(system, solvedShares(main), figures)
 }
 
@@ -113,39 +119,25 @@ function sentenceOf(service: SolvedService, result: SolveResult): Content {
     target.subject === id &&
     `, against an SLO of ${printAvailability(target.threshold)}`
   if (leftOut.length > 0 && total === 0) return html`Formulas cover no cause of downtime of ${named(id)}`
-  return html`The availability of ${named(id)} is <b>${shortAvailability(service)}</b>${qualifierOf(service)}${slo}${lost !== undefined && `; lost writes: ${lost.value}`}`
+  return html`The availability of ${named(id)} is <b>${solvedAvailability(service, result)}</b>${qualifierOf(service)}${slo}${lost !== undefined && `; lost writes: ${lost.value}`}`
 }
 
-/** Bars have one scale of downtime, so that they compare across services. */
-function causeTable(services: readonly SolvedService[], period: Period, system?: SystemView): Content {
-  const isAlone = services.length === 1
-  const rowsFor = (service: SolvedService): number => {
+/** A stacked bar for each service. They have one scale of downtime, so that they compare across services. */
+function causeBars(services: readonly SolvedService[], result: SolveResult, most: number): Content {
+  const period = periodOf(result)
+  const downtimes = services.map(({ total }) => total * period.length)
+  const scales = scalesOf(services, downtimes, result, period)
+  return services.map((service, i) => {
     const notable = rowsOfCauses(asCausesOfRun(service)).filter(({ downtime }) => downtime >= NOTABLE).length
-    return Math.max(1, Math.min(notable, MOST_CAUSES[isAlone ? 'alone' : 'several']))
-  }
-  const all = services.flatMap(service =>
-    mainCauses(asCausesOfRun(service), rowsFor(service)).map((cause, i) => ({
-      id: service.id,
-      cause,
-      isFirst: i === 0,
-      downtime: cause.downtime * service.total * period.length,
-    })),
-  )
-  if (all.length === 0) return null
-  const most = Math.max(...all.map(({ downtime }) => downtime))
-  const target = system?.services.find(({ id }) => id === services[0].id)?.target ?? 0
-  const budget = all.length > 1 ? target * period.length : 0
-  const rows = all.map(({ id, cause, downtime, isFirst }) => [
-    isFirst && !isAlone ? named(id) : '',
-    [wordsOf(cause.words), cause.singlePoint && tag('single point of failure')],
-    percent(cause.downtime, 1),
-    all.length > 1 ? cellBar(duration(downtime), downtime, most, budget) : duration(downtime),
-  ])
-  const titles = ['service', causesTitle(services), 'share', `downtime ${period.text}`]
-  return [table({ titles, rows }), budgetKey(budget, period.text)]
+    const causes = mainCauses(asCausesOfRun(service), Math.max(1, Math.min(notable, most))).map(cause => {
+      const value = cause.downtime * downtimes[i]
+      return { label: causeLabel(cause), value, text: duration(value) }
+    })
+    return causeBar(causeTitles(service.id, period), causes, scales[i])
+  })
 }
 
-function singleChanges(service: SolvedService, period: Period, most = MOST_CHANGES): Content {
+function singleChanges(service: SolvedService, most = MOST_CHANGES): Content {
   const rows = distinctChanges(service)
     .slice(0, most)
     .map(({ cost, ...change }) => ({
@@ -157,7 +149,7 @@ function singleChanges(service: SolvedService, period: Period, most = MOST_CHANG
     }))
   const finding = html`Each of these changes would make ${named(service.id)} more available`
   const remark = ['by formulas', ...changeRemarks(service)].join('; ')
-  return rows.length > 0 && changesFigure(rows, { finding, before: service.total, period, remark })
+  return rows.length > 0 && changesFigure(rows, { finding, before: service.total, remark })
 }
 
 export const faultTreeSections = (result: FaultTreeResult): Content =>

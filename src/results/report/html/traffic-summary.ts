@@ -1,20 +1,23 @@
-import type { Estimate, RunResult, TrafficOverTime, WorkloadResult } from '../../index.js'
+import { sum } from '../../../base/numerics/index.js'
+import { inPercent } from '../../../base/units/index.js'
+import { type Estimate, type RunResult, type TrafficOverTime, type WorkloadResult, withMetric } from '../../index.js'
 import { aside, figure, named, table } from '../document/html-elements.js'
+import { barScaleOf, causeBar } from '../drawing/cause-bar.js'
 import { type Content, html } from '../drawing/markup.js'
 import { bars } from '../drawing/row-charts.js'
-import { duration, grouped, percent, shareInterval, shareText, withInterval } from '../format/numbers.js'
+import { counted, duration, grouped, percent, shareInterval, shareText, withInterval } from '../format/numbers.js'
 import { requestCauseRanking } from '../run/cause-rankings.js'
 import { requestCauseGroups } from '../run/causes.js'
 import { attemptsPerRequest } from '../run/retry-facts.js'
 import { imbalanceOf } from '../run/traffic-facts.js'
-import { wordsOf } from './run-subjects.js'
+import { type RunSubjects, wordsOf } from './run-subjects.js'
 import { trafficFigures } from './traffic.js'
 import { extremes } from './traffic-words.js'
 
 const MOST_CAUSES = 6
 
 /** What each of several workloads gets, and what fails the requests of the first. */
-export function requestOverview(workloads: readonly WorkloadResult[]): Content {
+export function requestOverview({ workloads, targets }: RunSubjects): Content {
   const figures = workloads
     .slice(0, MOST_CAUSES)
     .map(({ id, unavailability, latency }) => [
@@ -22,14 +25,24 @@ export function requestOverview(workloads: readonly WorkloadResult[]): Content {
       shareText(unavailability.value),
       ...(latency === null ? ['', ''] : [duration(latency.p50), duration(latency.p99)]),
     ])
-  const [{ id, failed }] = workloads
-  const causes = requestCauseGroups(workloads[0])
-    .slice(0, MOST_CAUSES)
-    .map(({ words, requests }) => [wordsOf(words), percent(requests, failed)])
+  const [{ id, failed, unavailability }] = workloads
+  const groups = requestCauseGroups(workloads[0])
+  const rest = groups.slice(MOST_CAUSES)
+  const others = { words: [counted(rest.length, 'other cause')], requests: sum(rest.map(({ requests }) => requests)) }
+  const causes = [...groups.slice(0, MOST_CAUSES), ...(rest.length > 0 ? [others] : [])].map(({ words, requests }) => {
+    const value = (unavailability.value * requests) / failed
+    return { label: wordsOf(words), value, text: shareText(value) }
+  })
+  const allowed = withMetric(targets, 'request-availability', id).find(({ op }) => op.startsWith('>'))?.threshold
+  const budget = allowed ? { value: allowed, text: `${inPercent(allowed, 3)}%` } : null
   return [
+    causeBar(
+      [`requests of ${id} fail because`, 'share of all requests'],
+      causes,
+      barScaleOf([unavailability.value], budget),
+    ),
     (workloads.length > 1 || causes.length === 0) &&
       table({ titles: ['workload', 'failed', 'p50', 'p99'], rows: figures }),
-    table({ titles: [`requests of ${id} fail because`, 'share'], rows: causes }),
   ]
 }
 

@@ -15,6 +15,20 @@ export function summaryOf({ services, nodes, domains }: SystemView): string {
   return `${services.length === 0 ? '' : `${counted(services.length, 'service')} on `}${counted(nodes.length, 'node')}${places}`
 }
 
+/** Counts only what a service uses. A variant in one region may leave the services of a second region in its file. */
+export function captionOf(system: SystemView, subject: string): string {
+  const used = new Set(system.services.filter(({ id }) => id === subject))
+  for (const { links } of used) for (const { to } of links) used.add(system.services[to])
+  const unused = system.services.length - used.size
+  if (used.size === 0 || unused === 0) return summaryOf(system)
+  const nodes = [...new Set([...used].flatMap(service => service.nodes))].map(n => system.nodes[n])
+  const places = new Set(nodes.map(({ domain }) => domain))
+  for (const d of places) places.add(system.domains[d]?.parent ?? -1)
+  const domains = system.domains.filter((_, d) => places.has(d))
+  const own = summaryOf({ ...system, services: [...used], nodes, domains })
+  return `${own}, and ${counted(unused, 'more service')} that ${subject} does not use`
+}
+
 const listed = (names: readonly string[]): string =>
   names.slice(0, MOST_LISTED).join(', ') + (names.length > MOST_LISTED ? ` and ${names.length - MOST_LISTED} more` : '')
 

@@ -2,6 +2,7 @@
 export { assumptionsTable } from './assumptions.js'
 export { changedParts } from './changes.js'
 export { systemTemplates } from './live.js'
+export type { SystemShares } from './marks.js'
 export { renderSystemMermaid } from './mermaid.js'
 export { systemFigure, systemPreview, systemThumbnail } from './picture.js'
 export { serviceTable } from './service-table.js'

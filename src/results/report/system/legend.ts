@@ -1,12 +1,13 @@
 import type { SystemView } from '../../index.js'
+import { heatLevel, LEAST_HEATS } from '../drawing/heat.js'
 import { type Content, html } from '../drawing/markup.js'
 import type { Palette } from '../drawing/palette.js'
 import { counted } from '../format/numbers.js'
 import type { Diagram, Line } from './diagram.js'
 import { codeWidth, NOTE, type Point, type Size, shortened, sum, textWidth } from './geometry.js'
-import type { Marks } from './marks.js'
+import { LEAST_SHARE, type Marks } from './marks.js'
 import { figureOf } from './matrix.js'
-import { CODE, lightning, lineOf, SHADES, shadeOf, singlePoint } from './symbols.js'
+import { CODE, lightning, lineOf, shadeOf, singlePoint } from './symbols.js'
 
 interface Entry {
   readonly text: string
@@ -64,17 +65,18 @@ function entriesOf(system: SystemView, diagram: Diagram, marks: Marks, colour: P
     const { fill, opacity, stroke } = shadeOf(share, colour)!
     return html`<rect x="${x + 0.5}" y="${y - 5}" width="10" height="10" rx="2" fill="${fill}" fill-opacity="${opacity}" stroke="${stroke}"/>`
   }
-  const heats = [...boxes.map(({ heat }) => heat), ...diagram.cards.map(({ finding }) => finding?.share ?? 0)]
-  const shades = SHADES.filter((least, i) => heats.some(heat => heat >= least && heat < (SHADES[i + 1] ?? 2)))
+  const shares = [...boxes.map(({ heat }) => heat), ...diagram.cards.map(({ finding }) => finding?.share ?? 0)]
+  const hasShares = shares.some(share => share >= LEAST_SHARE)
+  const shades = LEAST_HEATS.filter(least => shares.some(share => heatLevel(marks.heat * share) === heatLevel(least)))
   const hidden = system.services.length - sum(diagram.cards.map(({ services }) => services.length))
   const plain = (text: string): Entry => ({ text, room: 0, symbol: () => null })
   const all: (Entry | false)[] = [
-    shades.length > 0 && {
-      ...{ text: 'share of downtime of ', name, room: shades.length * 13 + 4 },
+    hasShares && {
+      ...{ text: `${shades.length === 0 ? '% = ' : ''}share of downtime of `, name, room: shades.length * 13 + 4 },
       symbol: ({ x, y }) => shades.map((share, i) => swatch({ x: x + i * 13, y }, share)),
     },
     (boxes.some(({ isSinglePoint }) => isSinglePoint) || marks.singlePointProviders.size > 0) && {
-      ...(shades.length > 0 || system.services.length === 1
+      ...(hasShares || system.services.length === 1
         ? { text: 'single point of failure' }
         : { text: 'single point of failure of ', name }),
       room: 19,

@@ -5,6 +5,8 @@ export interface SystemShares {
   readonly service: string
   /** The parts behind the ids of one cause get equal parts of its share, so that chance does not tell them apart. The causes of one row have one label. */
   readonly causes: readonly { readonly label: string; readonly ids: readonly string[]; readonly share: number }[]
+  /** The heat of the service's whole downtime, as `drawing/heat.ts` defines it; 1 by default. */
+  readonly heat?: number
 }
 
 /** What the picture says about a part beside its name. */
@@ -52,6 +54,8 @@ function singlePointProvidersOf({ services }: SystemView, subject: string): Set<
 export class Marks {
   /** Id of that service. */
   readonly subject: string
+  /** A share times this is the heat of a part. */
+  readonly heat: number
   /** Causes that belong to no part, such as faults of links; the largest first. */
   readonly elsewhere: readonly { readonly label: string; readonly share: number }[]
   /** Whether a part has a share, or is a single point of failure. */
@@ -63,6 +67,7 @@ export class Marks {
 
   constructor(system: SystemView, shares?: SystemShares) {
     this.subject = shares?.service ?? system.subject
+    this.heat = shares?.heat ?? 1
     this.singlePointProviders = singlePointProvidersOf(system, this.subject)
     const singlePoints = new Set(system.services.find(({ id }) => id === this.subject)?.singlePoints)
     const nodes = new Map<string, SystemPart>(system.nodes.map(node => [node.id, node]))

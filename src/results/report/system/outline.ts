@@ -1,12 +1,12 @@
 import { LARGE_CAUSE, type SystemService, type SystemView } from '../../index.js'
 import { aside, named } from '../document/html-elements.js'
+import { heatLevel } from '../drawing/heat.js'
 import { type Content, html, type Markup } from '../drawing/markup.js'
 import { counted, percent } from '../format/numbers.js'
 import { type ChangedParts, isChangedService } from './changes.js'
 import { groupedBy, sum } from './geometry.js'
 import { domainTitle, LEAST_SHARE, type Marks } from './marks.js'
 import { type ServiceFacts as Facts, serviceFactsOf } from './service-facts.js'
-import { SHADES } from './symbols.js'
 
 type ServiceFacts = Facts & { readonly isChanged: boolean }
 
@@ -55,11 +55,13 @@ export function outlineOf(system: SystemView, marks: Marks, changed?: ChangedPar
   const root = treeOf(drawn[0], 1)
   const children = [...root.children!, ...rented, ...sets.flatMap(members => fold(members, 'more service'))]
   const unneeded = all.filter(({ path }) => path.length === 0).map(facts => itemOf(facts, usual))
-  const apart = groupOf(`${counted(unneeded.length, 'service')} that it does not need`, unneeded)
-  const key = all[0].share > 0 && html` Percentages are shares of the downtime of ${named(marks.subject)}.`
-  return html`<div class="outline">${usual !== null && aside(`Unless stated otherwise: ${usual}.`)}
-    <ul>${[{ ...root, children }, ...otherCauses(system, marks, changed), ...apart].map(markupOf)}</ul>
-    ${aside(html`A service needs those indented below it.${key}`)}</div>`
+  const apart = groupOf(`${counted(unneeded.length, 'service')} that ${marks.subject} can work without`, unneeded)
+  const key =
+    all[0].share > 0 &&
+    html` A percentage is the share of the downtime of ${named(marks.subject)} that all failures of that part cause together.`
+  return html`<div class="outline">${usual !== null && aside(`Each service without a remark of its own is set up like this: ${usual}.`)}
+    <ul>${[{ ...root, children }, ...otherCauses(system, marks, changed), ...apart].map(item => markupOf(item, marks.heat))}</ul>
+    ${aside(html`Each service depends on the services that are indented below it.${key}`)}</div>`
 }
 
 /** The main service, then those with the largest shares, and the services at which the paths to them fork. */
@@ -115,13 +117,15 @@ function groupOf(title: string, children: readonly Item[], notes: readonly Conte
 
 const totalOf = ({ share, children = [], group }: Item): number => share + (group ? 0 : sum(children.map(totalOf)))
 
-function markupOf({ title, notes = [], share, singlePoints, changes, children = [], group }: Item): Markup {
-  const box = `box${share >= SHADES[1] ? ' shaded' : ''}${changes > 0 ? ' changed' : ''}`
+function markupOf(item: Item, heat: number): Markup {
+  const { title, notes = [], share, singlePoints, changes, children = [], group } = item
+  const box = `box heat-${heatLevel(heat * share)}${changes > 0 ? ' changed' : ''}`
   const tag = singlePoints > 1 ? `${singlePoints} single points of failure` : 'single point of failure'
   const face = html`<b>${title}</b> <b class="share">${share > 0 && percent(share, 1)}</b>
     ${notes.map(note => note !== false && html` <small>${note}</small>`)}${singlePoints > 0 && html` <span class="tag">${tag}</span>`}${changes > 0 && html` <span class="tag changed">${group ? `${changes} changed` : 'changed'}</span>`}`
   const list =
-    children.length > 0 && html`<ul>${children.toSorted((a, b) => totalOf(b) - totalOf(a)).map(markupOf)}</ul>`
+    children.length > 0 &&
+    html`<ul>${children.toSorted((a, b) => totalOf(b) - totalOf(a)).map(child => markupOf(child, heat))}</ul>`
   if (group === undefined) return html`<li><div class="${box}">${face}</div>${list}</li>`
   return html`<li><details${group === 'open' && html` open`}><summary class="${box}">${face}</summary>${list}</details></li>`
 }

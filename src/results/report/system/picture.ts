@@ -3,7 +3,7 @@ import { type Content, html, type Markup } from '../drawing/markup.js'
 import { inPage, type Palette } from '../drawing/palette.js'
 import { cardsOf } from './cards.js'
 import { type ChangedParts, changeShapes } from './changes.js'
-import { descriptionOf, summaryOf } from './description.js'
+import { captionOf, descriptionOf, summaryOf } from './description.js'
 import { NOTE, sum } from './geometry.js'
 import { diagramOf } from './layout.js'
 import { legendOf } from './legend.js'
@@ -65,7 +65,7 @@ export function systemPicture(
   const height = Math.ceil(diagram.height + legend.height) + 2 * margin
   const svg = html`<svg xmlns="http://www.w3.org/2000/svg" class="system-picture" role="img" width="${Math.round(width * scale)}" height="${Math.round(height * scale)}" viewBox="0 0 ${width} ${height}" font-family="${FONT}" font-size="${NOTE}">
     <title>${system.name}: ${summaryOf(system)}</title><desc>${descriptionOf(drawn, marks)}</desc>${backdrop}
-    <g transform="translate(${margin} ${margin})" fill="${colour('ink')}">${shapesOf(diagram, colour)}${changed !== undefined && changeShapes(diagram, changed, colour)}${legend.shapes}</g></svg>`
+    <g transform="translate(${margin} ${margin})" fill="${colour('ink')}">${shapesOf(diagram, colour, marks.heat)}${changed !== undefined && changeShapes(diagram, changed, colour)}${legend.shapes}</g></svg>`
   return { svg, width }
 }
 
@@ -74,7 +74,7 @@ const isLarge = (system: SystemView): boolean =>
 
 /** The picture with its caption, for a page. `shares` colour it. A large system is an outline. */
 export function systemFigure(system: SystemView, shares?: SystemShares, changed?: ChangedParts): Markup {
-  const caption = html`<figcaption>${summaryOf(system)}</figcaption>`
+  const caption = html`<figcaption>${captionOf(system, shares?.service ?? system.subject)}</figcaption>`
   const outline = system.subject !== '' && outlineOf(system, new Marks(system, shares), changed)
   if (outline !== false && isLarge(system)) return html`<figure class="system">${caption}${outline}</figure>`
   const wide = systemPicture(system, shares, { changed })

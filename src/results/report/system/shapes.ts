@@ -12,20 +12,22 @@ const MOST_IN_TOOLTIP = 12
 /**
  * Draws a diagram. Colours are attributes, so that the picture needs no style sheet. Each group lists the ids of its
  * parts in a `data-` attribute, by which a script shows their state.
+ *
+ * @param heat that of the whole downtime, of which the parts have their shares
  */
-export function shapesOf(diagram: Diagram, colour: Palette): Content {
+export function shapesOf(diagram: Diagram, colour: Palette, heat: number): Content {
   const dashedFirst = diagram.lines.toSorted(
     (a, b) => Number(a.kind === 'hard' || a.kind === 'call') - Number(b.kind === 'hard' || b.kind === 'call'),
   )
   return [
-    diagram.domains.map(box => domainShape(box, colour)),
+    diagram.domains.map(box => domainShape(box, colour, heat)),
     diagram.bands.map(
       band => html`${rect(band, 7, html`fill="${colour('accent')}" fill-opacity=".07"`)}
         ${figure(band.figure, band.x + band.width - INSET, band.y + band.height / 2)}`,
     ),
     dashedFirst.map(line => lineOf(line, colour)),
-    diagram.nodes.map(box => nodeShape(box, colour)),
-    diagram.cards.map(card => cardShape(card, colour)),
+    diagram.nodes.map(box => nodeShape(box, colour, heat)),
+    diagram.cards.map(card => cardShape(card, colour, heat)),
     diagram.clients.map(
       box => html`${rect(box, box.height / 2, html`fill="${colour('paper')}" stroke="${colour('rule')}"`)}
         ${person({ x: box.x + 18, y: box.y + box.height / 2 }, colour)}
@@ -59,8 +61,8 @@ const symbols = (box: PartBox, left: number, y: number, colour: Palette): Conten
   box.faults.length > 0 && lightning({ x: left + symbolsWidth(box) - SYMBOL + 6, y }, colour),
 ]
 
-function domainShape(box: PartBox, colour: Palette): Markup {
-  const shade = shadeOf(box.heat, colour)
+function domainShape(box: PartBox, colour: Palette, heat: number): Markup {
+  const shade = shadeOf(heat * box.heat, colour)
   const names = (box.parts as readonly SystemDomain[]).map(domainName)
   const stroke = html`stroke="${shade?.stroke ?? colour('faint')}" stroke-opacity="${shade === null ? 0.45 : 0.8}"`
   const [left, middle] = [box.x + 10, box.y + HEADER / 2]
@@ -72,8 +74,8 @@ function domainShape(box: PartBox, colour: Palette): Markup {
     ${figure(box.figure, box.x + box.width - 10, middle)}</g>`
 }
 
-function nodeShape(box: PartBox, colour: Palette): Markup {
-  const shade = shadeOf(box.heat, colour)
+function nodeShape(box: PartBox, colour: Palette, heat: number): Markup {
+  const shade = shadeOf(heat * box.heat, colour)
   const ids = box.parts.map(({ id }) => id)
   const stroke = html`stroke="${shade?.stroke ?? colour('faint')}" stroke-opacity="${shade === null ? 0.7 : 1}"`
   return html`<g data-nodes="${JSON.stringify(ids)}">${tooltip(ids)}${outline(box, ids.length, 4, stroke, colour)}
@@ -91,11 +93,11 @@ function label(box: PartBox, middle: number, size: number, colour: Palette): Mar
     ${figure(box.figure, box.x + box.width - INSET, middle)}`
 }
 
-function cardShape(card: Diagram['cards'][number], colour: Palette): Markup {
+function cardShape(card: Diagram['cards'][number], colour: Palette, heat: number): Markup {
   const ids = card.services.map(({ id }) => id)
   const { share = 0, isSinglePoint = false } = card.finding ?? {}
   const usual = { fill: colour('accent-wash'), opacity: card.isSubject ? 1 : 0.4, stroke: colour('accent') }
-  const shade = shadeOf(share, colour) ?? usual
+  const shade = shadeOf(heat * share, colour) ?? usual
   const stroke = html`stroke="${shade.stroke}" stroke-width="${card.isSubject ? 1.8 : 1}"${card.services[0].isProvider === true && html` stroke-dasharray="4 3"`}`
   const x = card.x + CARD_PADDING
   const lines = card.lines.map(

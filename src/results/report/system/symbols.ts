@@ -1,13 +1,10 @@
+import { heatLevel } from '../drawing/heat.js'
 import { type Content, html, type Markup } from '../drawing/markup.js'
 import type { Palette } from '../drawing/palette.js'
 import type { Line } from './diagram.js'
 import type { Point } from './geometry.js'
-import { LEAST_SHARE } from './marks.js'
 
 export const CODE = 'ui-monospace, Menlo, Consolas, Liberation Mono, monospace'
-
-/** The least share of each shade. */
-export const SHADES = [LEAST_SHARE, 0.1, 0.5]
 
 export interface Shade {
   readonly fill: string
@@ -15,12 +12,12 @@ export interface Shade {
   readonly stroke: string
 }
 
-/** Null for a part without a share. */
-export function shadeOf(share: number, colour: Palette): Shade | null {
-  const level = SHADES.findLastIndex(least => share >= least)
-  if (level < 0) return null
-  const tone = level === SHADES.length - 1 ? 'bad' : 'warn'
-  return { fill: colour(`${tone}-wash`), opacity: level === 0 ? 0.45 : 1, stroke: colour(level === 0 ? 'faint' : tone) }
+/** Null for a part with too little downtime to be coloured. */
+export function shadeOf(heat: number, colour: Palette): Shade | null {
+  const level = heatLevel(heat)
+  if (level === 0) return null
+  const tone = level === 3 ? 'bad' : 'warn'
+  return { fill: colour(`${tone}-wash`), opacity: level === 1 ? 0.45 : 1, stroke: colour(level === 1 ? 'faint' : tone) }
 }
 
 /** Symbols are drawn around a centre, and are not characters, because fonts differ. */

@@ -1,6 +1,8 @@
+import { sum } from '../../../../base/numerics/index.js'
 import { formatRounded, printAvailability } from '../../../../base/units/index.js'
 import type { Fact, Table } from '../../document/blocks.js'
-import { percent } from '../../format/numbers.js'
+import type { Tile } from '../../document/tiles.js'
+import { counted, grouped, percent } from '../../format/numbers.js'
 import { type AnswerPage, type CausesChart, type MonthsChart, withoutFolders } from '../answer.js'
 import {
   budgetLeft,
@@ -21,10 +23,12 @@ type HistoryTables = Readonly<Record<'months' | 'groups' | 'largest' | 'reading'
 /** What the web page of `calc history` says. `figures` and `tables` are those of the text. */
 export function historyPage(facts: HistoryFacts, figures: readonly Fact[], tables: HistoryTables): AnswerPage {
   const { months, groups, largest, reading } = tables
-  const charts = facts.history.downtime === 0 ? [] : [monthsChart(facts), groupsChart(facts) ?? incidentsChart(facts)]
+  const charts = facts.history.downtime === 0 ? [] : [groupsChart(facts) ?? incidentsChart(facts), monthsChart(facts)]
   return {
     name: `Availability from ${withoutFolders(facts.list.table.file)}`,
     answer: answerOf(facts),
+    verdict: verdictOf(facts),
+    tiles: tilesOf(facts),
     isPasteFirst: false,
     chartsTitle: 'Where the downtime is',
     charts: charts.filter(chart => chart !== null),
@@ -36,6 +40,39 @@ export function historyPage(facts: HistoryFacts, figures: readonly Fact[], table
       { ...reading, title: 'How the file was read' },
     ],
   }
+}
+
+function verdictOf({ history, allowed }: HistoryFacts): AnswerPage['verdict'] {
+  if (allowed === null) return undefined
+  return budgetLeft(history, allowed) < 0 ? 'fail' : 'pass'
+}
+
+const budgetOf = ({ history, allowed }: HistoryFacts): number | null => (allowed ? allowed * history.known : null)
+
+function tilesOf(facts: HistoryFacts): (Tile | false)[] {
+  const { history, allowed } = facts
+  const { downtime, incidents, repair } = history
+  const budget = budgetOf(facts)
+  const months = history.months.filter(({ known }) => known > 0)
+  return [
+    {
+      label: 'Availability',
+      value: percentOf(unavailabilityOf(history)),
+      note: allowed !== null && `the SLO is ${printAvailability(allowed)}`,
+      verdict: verdictOf(facts),
+    },
+    {
+      label: 'Downtime',
+      value: formatRounded(downtime),
+      note: budget !== null && `the error budget is ${formatRounded(budget)}`,
+    },
+    { label: 'Incidents', value: grouped(incidents), note: `in ${counted(months.length, 'month')}` },
+    repair !== null && {
+      label: 'Mean time to repair',
+      value: formatRounded(repair.mean),
+      note: `the longest incident lasted ${formatRounded(repair.longest)}`,
+    },
+  ]
 }
 
 function answerOf(facts: HistoryFacts): string {
@@ -68,24 +105,37 @@ function monthsChart({ list, history, allowed }: HistoryFacts): MonthsChart | nu
 }
 
 /** Null unless the file tells causes or series apart. Severities say less than the largest incidents do. */
-function groupsChart({ list, history }: HistoryFacts): CausesChart | null {
+function groupsChart(facts: HistoryFacts): CausesChart | null {
+  const { list, history } = facts
   const isBySeverity = list.kind === 'incidents' && list.labels.group === null
   if (history.groups.length < 2 || isBySeverity) return null
   const title = groupColumnOf(list) ?? 'series'
-  const causes = history.groups
-    .slice(0, MOST_CAUSES)
-    .map(({ name, downtime }) => ({ name: name || '(empty)', downtime }))
-  const [first] = causes
-  const finding = `By ${title}, ${first.name} has the most downtime: ${percent(first.downtime, history.downtime)}`
-  return { kind: 'causes', finding, title, causes, total: history.downtime }
+  const all = history.groups.map(({ name, downtime }) => ({ name: name || '(empty)', downtime }))
+  const causes = withRest(all.slice(0, MOST_CAUSES), sum(all.map(({ downtime }) => downtime)))
+  const finding = `By ${title}, ${all[0].name} has the most downtime: ${formatRounded(all[0].downtime)}`
+  return { kind: 'causes', finding, title, causes, total: history.downtime, budget: budgetOf(facts) }
 }
 
-function incidentsChart({ list, history }: HistoryFacts): CausesChart | null {
+/** Adds a row for the part of `whole` that the largest causes leave. */
+function withRest(largest: CausesChart['causes'], whole: number): CausesChart['causes'] {
+  const rest = whole - sum(largest.map(({ downtime }) => downtime))
+  return rest > 0 ? [...largest, { name: 'all others', downtime: rest }] : largest
+}
+
+function incidentsChart(facts: HistoryFacts): CausesChart | null {
+  const { list, history } = facts
   if (history.largest.length < 2) return null
   const causes = history.largest.map(({ start, title, downtime }) => {
     const time = list.wholeDays ? timeText(start, list).slice(0, 10) : timeText(start, list)
     return { name: title === '' ? time : `${time}: ${title}`, downtime }
   })
   const finding = `The largest incident has ${percent(causes[0].downtime, history.downtime)} of the downtime`
-  return { kind: 'causes', finding, title: 'incident', causes, total: history.downtime }
+  return {
+    kind: 'causes',
+    finding,
+    title: 'incident',
+    causes: withRest(causes, history.summed),
+    total: history.downtime,
+    budget: budgetOf(facts),
+  }
 }

@@ -1,0 +1,47 @@
+/** The key figures of a comparison. They describe one variant, and set it against another. */
+import { type ComparedVariant, type CompareResult, isAbout, isShownAsDowntime } from '../../index.js'
+import { featuredVariant } from '../compare/findings.js'
+import { downtimeText, failedText, periodOfValue, pointText, shownMetric } from '../compare/numbers.js'
+import { type Review, recommendationOf } from '../compare/recommendation.js'
+import { namesWith, standingOf } from '../compare/targets.js'
+import { named } from '../document/html-elements.js'
+import { type Tile, tiles } from '../document/tiles.js'
+import { type Content, html } from '../drawing/markup.js'
+import { money } from '../format/money.js'
+import { decidingFigure } from './compare-elements.js'
+
+export function tilesOfComparison(result: CompareResult, { shown }: Review): Content {
+  const { by, variants } = result
+  const recommended = recommendationOf(result)?.variant ?? null
+  const variant = recommended ?? featuredVariant(result)
+  const other = shown.find(one => one !== variant)
+  const tileOf = (label: Content, textOf: (one: ComparedVariant) => string | null): Tile | false => {
+    const [value, against] = [variant, other].map(one => (one === undefined ? null : textOf(one)))
+    return (
+      value !== null && { label, value, note: against !== null && html`against ${against} for ${named(other!.name)}` }
+    )
+  }
+  const standing = standingOf(result, variant)
+  const met = namesWith(result, 'pass').length
+  const metric = shownMetric(result)
+  return tiles([
+    {
+      label: recommended === null ? 'The figures here are those of' : 'Recommended',
+      value: variant.name,
+      note: standing !== null && `The target is met by ${met} of ${variants.length} variants.`,
+      verdict: standing,
+    },
+    tileOf(named(by.text), one =>
+      decidingFigure(result, one, (estimate, by) => pointText(estimate, by) + periodOfValue(by)),
+    ),
+    !isAbout(by.metric, 'cost') &&
+      tileOf('Running cost a month', ({ cost }) => cost && money(cost.running, cost.currency)),
+    by.metric !== 'request-availability' &&
+      tileOf('Failed requests', ({ requests }) => (requests?.failed ? failedText(requests.failed) : null)),
+    by.metric !== 'downtime' &&
+      tileOf(`Downtime ${metric.period}`, one => {
+        const share = isShownAsDowntime(by) ? one.estimate : one.unavailability
+        return share === null || share.value === 0 ? null : downtimeText(share, metric)
+      }),
+  ])
+}
