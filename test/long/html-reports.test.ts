@@ -124,7 +124,14 @@ describe.skipIf(chromiumPath === undefined)('in a browser', () => {
     nines('run shop.yaml -o shop.html')
     expect(readFileSync(path('shop.html')).length).toBeLessThan(3e6)
     const page = await open('shop.html', { viewport: { width: 1280, height: 800 } })
-    for (const part of ['h1 .badge', '.system-picture', 'text=db-1 crashes', 'text=Automate the failover']) {
+    for (const part of [
+      'h1 .badge',
+      '.tiles',
+      '.cause-bar',
+      '.system-picture',
+      'text=db-1 crashes',
+      'text=Automate the failover',
+    ]) {
       const { y, height } = await page.locator(part).first().boundingBox()
       expect(y + height, part).toBeLessThan(800)
     }

@@ -99,7 +99,7 @@ describe.skipIf(chromiumPath === undefined)('a newcomer in Chromium', () => {
     await needed.fill('1')
     await needed.press('Enter')
     await page.getByText('Done in').waitFor()
-    expect(await named(page, 'system').textContent()).toContain('cache')
+    expect(await page.locator('.results figure.system').textContent()).toContain('cache')
     expect(await downloaded(page, 'Download scenario')).toContain('    depends-on: cache\n')
     expect(await layoutFaults(page)).toEqual([])
   })

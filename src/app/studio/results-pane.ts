@@ -24,7 +24,7 @@ const LAYOUT = html`<section class="answers" aria-label="Results"><div class="to
     <label>over <input data-name="values" size="12" placeholder="3, 5 or 1s..9s"></label>
     <label>by <input data-name="by" size="14" placeholder="the first target"></label>
     <label>to reach <input data-name="target" size="14" placeholder="the file’s target"></label><button class="primary">Compare these</button>
-    <span class="aside">Two settings vary together like this: 6,7 with shop.needs=5,5</span></form>
+    <span class="aside">To vary a second setting with the first, write the values like this: 6,7 with shop.needs=5,5</span></form>
     <pre data-name="failure" role="alert" hidden></pre><div data-name="output"></div></div></section>`
 
 /** Shows the buttons of the advice in a result, which are hidden in a page without an editor. */

@@ -52,9 +52,9 @@ describe('--format html', () => {
   it('has its sections in order, and a table behind each chart', async () => {
     const { out } = await place().nines('run a.yaml --format html --light')
     expect([...out.matchAll(/<h2>(.*?)</g)].map(([, title]) => title)).toEqual([
-      'The system',
       'What takes it down',
       'What to change',
+      'The system',
       'More changes',
       'Month by month',
       'The worst outage',

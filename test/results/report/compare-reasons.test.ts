@@ -135,10 +135,11 @@ describe('the page', () => {
   })
 
   it('draws the causes on one scale', async () => {
-    const widths = [...(await pageOf(rack())).matchAll(/class="bar" y="\d+" width="([\d.]+)%"/g)].map(([, width]) =>
-      Math.round(+width),
+    const widths = [...(await pageOf(rack())).matchAll(/class="heat-\d"[^>]* width="([\d.]+)%" height="28"/g)].map(
+      ([, width]) => Math.round(+width),
     )
-    expect(widths).toEqual([100, 12, 37, 12])
+    // The two causes of the worse variant fill the width together.
+    expect(widths).toEqual([89, 11, 33, 11])
   })
 
   it('folds all but the reference and the best of many variants', async () => {

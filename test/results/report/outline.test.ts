@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest'
 import { causesByFormula, systemOf } from '../../../src/app/library/system/index.js'
-import { budgetKey, cellBar } from '../../../src/results/report/drawing/inline-bars.js'
 import { html } from '../../../src/results/report/drawing/markup.js'
 import { serviceTable, solvedShares, systemFigure, systemPreview } from '../../../src/results/report/system/index.js'
 import { Marks } from '../../../src/results/report/system/marks.js'
@@ -53,7 +52,7 @@ describe('the outline of a large system', () => {
       '    login single point of failure',
       '  36 more services',
       'zone a 10%',
-      '1 service that it does not need',
+      '1 service that s0 can work without',
     ])
     expect(figure.text.match(/needs 2 of 3 nodes, in 3 zones/g)).toHaveLength(1)
   })
@@ -72,7 +71,7 @@ describe('the outline of a large system', () => {
     expect(systemFigure(system, sharesOf({ '<i>': 1 })).text).toContain('<b>&lt;i&gt;</b>')
   })
 
-  it('is not repeated below the editor', () => {
+  it('is only counted beside the form for a new system', () => {
     expect(systemPreview(system).text).toBe('<p class="aside">43 services on 120 nodes in 3 zones</p>')
   })
 })
@@ -109,10 +108,4 @@ it('lists all services beyond 30, the largest share first', () => {
   expect(text.match(/<tr><td/g)).toHaveLength(43)
   expect(/<tbody>.*?<\/tr>/.exec(text)[0]).toMatch(/s13.*"0.4">40%.*"0.9999">99.99%/)
   expect(serviceTable(systemOf(load(company(10))), shares, [])).toBeNull()
-})
-
-it('draws the error budget on the scale of a bar, also beyond the longest bar', () => {
-  expect(cellBar('', 2, 4, 1).text).toMatch(/width="50%".*x1="25%"/)
-  expect(cellBar('', 2, 4, 8).text).toMatch(/width="25%".*x1="100%"/)
-  expect(html`${cellBar('', 2, 4)}${budgetKey(0, 'a month')}`.text).not.toContain('line')
 })

@@ -4,6 +4,7 @@ import { html } from '../../../src/results/report/drawing/markup.js'
 import { availabilityInterval } from '../../../src/results/report/format/numbers.js'
 import { articleOf } from '../../../src/results/report/html/index.js'
 import { folder, server } from '../../support/comparing.js'
+import { exampleText } from '../../support/pinned.js'
 
 const textOf = markup =>
   markup
@@ -31,6 +32,7 @@ async function pageOf(yaml: string, options = '') {
     result: JSON.parse(/data-name="result">([^<]*)/.exec(markup)[1]),
     answer: textOf(/class="answer">(.*?)<\/p>/.exec(markup)[1]),
     lead: textOf(/class="lead">(.*?)<\/p>/.exec(markup)[1].replaceAll('</span>', ' | ')).replaceAll('\u00a0', ' '),
+    tiles: textOf(/class="tiles">(.*?)<\/ul>/.exec(markup)[1]).replaceAll('\u00a0', ' '),
     firstScreen: textOf(markup.split('<details class="part">')[0]),
   }
 }
@@ -50,17 +52,34 @@ expect: [availability(edge) >= 99%, availability(checkout) >= 99.9%]
 `
 
 describe('the page of a missed target', async () => {
-  const { answer, lead, firstScreen, sections, markup, result } = await pageOf(CHECKOUT)
+  const { answer, tiles, firstScreen, sections, markup, result } = await pageOf(CHECKOUT)
   const checkout = result.services[2]
 
   it('leads with the service that misses it', () => {
     expect(answer).toMatch(/^1 of 2 targets is missed\. checkout is available 99\.\d+% .* SLO of 99\.9%\.$/)
-    expect(lead).toMatch(/down 3h 17m a month, [\d.]+ times the error budget of 43m 12s/)
-    expect(lead).toContain(`${Math.round((100 * checkout.months.broken) / checkout.months.total)}% of months`)
+    expect(tiles).toMatch(/Downtime a month 3h 17m [\d.]+ times the error budget of 43m 12s/)
+    expect(tiles).toContain(`Months over budget ${Math.round((100 * checkout.months.broken) / checkout.months.total)}%`)
     expect(firstScreen).toMatch(
-      /The system.*cache crashes single point of failure.*What to change.*Add a second cache/s,
+      /cache crashes single point of failure.*What to change.*Add a second cache.*The system/s,
     )
     expect(firstScreen).not.toContain('Month by month')
+  })
+
+  it('has four tiles, and each figure with one value', () => {
+    const [availability] = /99\.\d+%/.exec(answer)
+    expect(tiles.match(/ \| /g)).toHaveLength(4)
+    expect(tiles).toContain(`Availability ${availability} `)
+    // The other figures of this size are those of the changes, and of the second target.
+    expect(new Set(firstScreen.match(/99\.5\d*%/g))).toEqual(new Set([availability]))
+  })
+
+  it('has one stacked bar, which ends beyond the error budget', () => {
+    const bars = [...markup.split('<details class="part">')[0].matchAll(/class="cause-bar">.*?<\/svg>/g)]
+    const widths = [...bars[0][0].matchAll(/class="heat-\d"[^>]* width="([\d.]+)%/g)].map(([, width]) => Number(width))
+    const limit = Number(/class="limit" x1="([\d.]+)%/.exec(bars[0][0])[1])
+    expect(bars).toHaveLength(1)
+    expect(widths.reduce((a, b) => a + b)).toBeCloseTo(100, 1)
+    expect(limit).toBeCloseTo((100 * 0.001) / checkout.formula, 1)
   })
 
   it('has a link to the timeline of each long outage', () => {
@@ -88,15 +107,15 @@ describe('the page of a missed target', async () => {
       ({ equalCauses, formulaCauses, kinds, monthlyDowntime, advice, ...rest }) => rest,
     )
     const text = textOf(articleOf({ result: { ...result, services } }).text)
-    expect(text).toContain('checkout is down because | share | downtime a month | cache: crash')
+    expect(text).toContain('checkout is down because | downtime a month | 1 cache: crash')
     expect(text).not.toContain('Side by side')
   })
 })
 
 it('states the verdict of a single target once, beside its bad months', async () => {
-  const { firstScreen, lead } = await pageOf(server('expect: [availability(shop) >= 99.8%]'))
+  const { firstScreen, tiles } = await pageOf(server('expect: [availability(shop) >= 99.8%]'))
   expect(firstScreen.match(/Pass|is met/g)).toEqual(['Pass'])
-  expect(lead).toMatch(/[1-9]\d% of months are over the budget/)
+  expect(tiles).toMatch(/Months over budget [1-9]\d%/)
 })
 
 it('leads with a missed target on another metric', async () => {
@@ -116,10 +135,19 @@ it('does not colour an undecided target green, and says why it is undecided', as
 
 it('shows the interval by which a target is judged', async () => {
   const yaml = server('expect: [availability(shop) >= 99.9%]', 'mtbf: { weibull: { shape: 3, mean: 1y } }, mttr: 12h')
-  const { lead, result } = await pageOf(yaml.replace('start: steady', ''))
+  const { tiles, result } = await pageOf(yaml.replace('start: steady', ''))
   const [{ observed }] = result.expectations
   expect(observed.high).toBeGreaterThan(result.services[0].unavailability.high)
-  expect(lead).toContain(/95% CI [^)]*/.exec(availabilityInterval(observed))[0])
+  expect(tiles).toContain(`95% confidence interval ${/95% CI ([^)]*)/.exec(availabilityInterval(observed))[1]}`)
+})
+
+it('keeps rollouts off the first screen', async () => {
+  const { out } = await folder({ 'a.yaml': exampleText('careful-rollout') }).nines(
+    'run a.yaml --trials 1 --format html --light',
+  )
+  const [first, ...folded] = /<article.*<\/article>/s.exec(out)[0].split('<details class="part">')
+  expect(first).not.toContain('<dt>rollout')
+  expect(folded.find(part => part.includes('Rollouts, drains and scaling'))).toContain('<dt>rollout')
 })
 
 it('heads several results with the worst verdict', async () => {
@@ -191,7 +219,9 @@ services: { shop: { on: web, balancer: { policy: round-robin } } }
 faults: { slow: { at: 5s, for: 10s, slow: web-1, factor: 50 } }
 workload: { users: { to: shop, arrivals: { poisson: 10/s }, service: 20ms, timeout: 500ms } }
 `)
-  expect(firstScreen).toMatch(/users gets \d+% of its requests.*p99 .*users fail because \| share \| web-1 slows down/s)
+  expect(firstScreen).toMatch(
+    /users gets \d+% of its requests.*p99 .*users fail because \| share of all requests \| 1 web-1 slows down/s,
+  )
   expect(textOf(markup)).not.toMatch(/at least [\d.]+%/)
 })
 

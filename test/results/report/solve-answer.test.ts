@@ -155,7 +155,7 @@ describe('advice', () => {
   it('has hidden buttons with its edits on a page, and escapes names', () => {
     const edits = [{ path: ['"><b>'], value: '2' }]
     const steps = [{ ...step(1), instruction: 'Put <b> in a zone a', names: ['<b>', 'a'], edits }, step(2)]
-    const { text } = adviceFigure({ ...advice, steps }, { text: 'a month', length: 1e9 })
+    const { text } = adviceFigure({ ...advice, steps })
     expect(text).toContain('Put <code>&lt;b&gt;</code> in a zone <code>a</code>')
     expect(text.match(/<button type="button" data-apply="[^"<]*" aria-label="[^"<]*" hidden>/g)).toHaveLength(1)
   })
@@ -163,6 +163,8 @@ describe('advice', () => {
 
 it('the page of solve has the answer, and then causes and changes', () => {
   const { text } = articleOf({ result: checkout })
-  expect(text).toMatch(/is <b>99\.939%<\/b>.*down 26m.33s a month.*<code>cache<\/code> crashes/s)
+  expect(text).toMatch(
+    /is <b>99\.93854%<\/b>.*>99\.93854%<.*Downtime a month.*?>26m 33s<.*<code>cache<\/code> crashes/s,
+  )
   expect(text).toMatch(/<h2>What takes it down.*<h2>What to change.*One change reaches.*<h2>How sure that is/s)
 })

@@ -354,7 +354,7 @@ describe('the table of assumptions', () => {
     expect(text).toContain(
       'api|4|crashes|30d|11m|time to failure: exponential|repair: exponential, mean 10m|boot: constant 1m|',
     )
-    expect(text).toContain('never to fail by themselves: mail.')
+    expect(text).toContain('never fail by themselves: mail.')
   })
 
   it('lists the injected faults', () => {

@@ -31,7 +31,7 @@ export const LAYOUT: Markup = html`<div class="viewer">
     <p class="aside">In the picture, ← and → step, Space plays, + and − zoom, Shift with ← and → moves the view, and 0 resets it. Ctrl with the wheel zooms too.</p><pre data-name="command"></pre></details></div>`
 
 export const HINT =
-  'Choose a turning point, or click an event to see why it happened. Drag in the picture to scrub, and in a strip below it to zoom.'
+  'Choose a turning point, or click an event to see why it happened. Drag in the picture to move through time, and in a strip below it to zoom.'
 
 export function whyPanel(layout: TimelineLayout, event: number): Content {
   if (event < 0) return html`<p class="aside">No event is recorded before the cursor.</p>`

@@ -32,7 +32,8 @@ function scenarioOf({ carried, change }: Trial): Scenario {
   const problems: Problem[] = []
   const name = `${change.path}=${change.value}`
   const varied = readAxis(makeSource('value', VARY + name), problems)
-  if (varied?.some(({ values }) => values.length > 1)) throw new Error('Enter one value. Decimals have a point.')
+  if (varied?.some(({ values }) => values.length > 1))
+    throw new Error('Enter one value. Write decimals with a point, as in 1.5s.')
   const changes = varied?.map(({ key, keyPlace, values }) => ({ key, keyPlace, value: values[0].tree }))
   const variant = changes === undefined ? null : readVariant(original, { name, changes }, problems)
   if (variant === null)

@@ -1,6 +1,5 @@
 import { displayWidth } from '../../../base/diagnostics/index.js'
 import type { Fact, Table } from '../document/blocks.js'
-import type { Tile } from '../document/tiles.js'
 import { forMarkdown, forTerminal } from '../format/escape.js'
 import { padEnd, wrap } from '../format/width.js'
 
@@ -25,7 +24,7 @@ export interface AnswerPage {
   readonly answer: string
   /** The verdict on the target; absent without one. */
   readonly verdict?: 'pass' | 'fail'
-  readonly tiles?: readonly (Tile | false)[]
+  readonly tiles?: readonly (AnswerTile | false)[]
   /** Whether the lines to paste are the answer, and so come first. */
   readonly isPasteFirst: boolean
   readonly chartsTitle: string
@@ -33,6 +32,14 @@ export interface AnswerPage {
   readonly facts: readonly Fact[]
   /** The title of each is the heading of a section. */
   readonly tables: readonly Table[]
+}
+
+/** A key figure at the top of a page. */
+export interface AnswerTile {
+  readonly label: string
+  readonly value: string
+  readonly note: string | false
+  readonly verdict?: 'pass' | 'fail'
 }
 
 export type AnswerChart = MonthsChart | CausesChart | FitChart

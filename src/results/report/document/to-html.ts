@@ -112,13 +112,12 @@ function briefContent(block: Blocks[number], remarks?: readonly string[]): Conte
   const [first] = rows
   if (first === undefined) return null
   const isAlone = rows.length === 1
-  const explained = rows.find(row => row.lines?.length || row.blocks?.length)
-  const survives = factsIn(explained?.blocks ?? []).flatMap(({ label, value }) =>
+  const survives = factsIn(first.blocks ?? []).flatMap(({ label, value }) =>
     label === 'survives' ? `the service ${label} ${value}` : [],
   )
   const lines = [
     isAlone && first.verdict !== 'fail' ? first.why : '',
-    ...(remarks ?? explained?.lines ?? []),
+    ...(remarks ?? first.lines ?? []),
     ...survives,
   ].map(unbroken)
   const shown = rows.filter((row, i) => i < MOST_TARGETS || (row.verdict !== 'pass' && row.verdict !== 'none'))
@@ -134,7 +133,7 @@ function briefContent(block: Blocks[number], remarks?: readonly string[]): Conte
 }
 
 /** A line that begins with a name from the scenario keeps its spelling, so only these words get a capital. */
-const OPENING_WORD = /^(the|a|an|at|undecided|without|in|with|no)\b(?!-)/
+const OPENING_WORD = /^(the|a|an|each|at|undecided|without|in|with|no)\b(?!-)/
 
 const asSentence = (line: string): string => `${line.replace(OPENING_WORD, capitalized).replace(/\.$/, '')}.`
 

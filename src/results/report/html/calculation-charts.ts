@@ -1,12 +1,12 @@
 import { sum } from '../../../base/numerics/index.js'
 import type { AnswerChart, CausesChart, FitChart, MonthsChart } from '../calc/answer.js'
 import { aside, figure } from '../document/html-elements.js'
-import { barScaleOf, causeBar } from '../drawing/cause-bar.js'
 import { type Content, html } from '../drawing/markup.js'
 import { curves, plot, titled } from '../drawing/plots.js'
 import { durations, linear, type Scale, thinned } from '../drawing/scales.js'
 import { duration, percent } from '../format/numbers.js'
 import { cut } from '../format/width.js'
+import { barScaleOf, causeBar } from './cause-bar.js'
 
 const MOST_TICKS = 5
 const LONGEST_NAME = 100

@@ -1,11 +1,11 @@
 import { type Answer, PASTE } from '../calc/answer.js'
 import { capitalized } from '../document/blocks.js'
 import { code, facts, grid, header, section, table } from '../document/html-elements.js'
-import { tiles } from '../document/tiles.js'
 import { withCode } from '../document/to-html.js'
 import { html } from '../drawing/markup.js'
 import { chartOf } from './calculation-charts.js'
 import { type Assets, pageOf } from './document.js'
+import { tiles } from './tiles.js'
 
 /** The page of `calc history` or `calc fit`. */
 export function calculationPage({ page, notes, yaml = [] }: Answer, assets: Assets): string {

@@ -22,7 +22,7 @@ const isDrawable = (estimate: Estimate | null): estimate is Estimate => estimate
 
 const keyOf = ({ variants, level }: CompareResult, mark: string): string =>
   variants.every(({ exact }) => exact)
-    ? 'Exact values by formula.'
+    ? 'The values are exact, because they come from formulas.'
     : `${mark} ${levelText(level)} confidence intervals.`
 
 function markOf(limit: Limit | null, variant: ComparedVariant): string {
@@ -81,7 +81,7 @@ export function differenceChart(result: CompareResult): Content {
   return figure(
     {
       finding: sentenceContent(finding),
-      key: html`Difference in ${what}${periodOf(by)}. ${keyOf(result, 'Whiskers are')}`,
+      key: html`The chart shows the difference in ${what}${periodOf(by)}. ${keyOf(result, 'Whiskers are')}`,
       ...variantCells(result, differenceTable(result)),
     },
     intervals(
@@ -177,7 +177,7 @@ export function curveChart(result: CompareResult): Content {
     ...series.flatMap(({ points }) => points.flatMap(({ low, high }) => [low, high])),
     ...(limit ? [limit.value] : []),
   ]
-  const lines = other !== undefined && html`Lines: ${named(other.name)}. `
+  const lines = other !== undefined && html`Each line is one value of ${named(other.name)}. `
   const key = html`${lines}${keyOf(result, 'Bands are')}`
   return figure(
     { finding: figuresContent(result, rangeOf(result)), key, ...variantCells(result, valueTable(result)) },

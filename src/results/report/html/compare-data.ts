@@ -46,7 +46,7 @@ export function dataChart(result: CompareResult): Content {
   const up = ninesScale([...dots.flatMap(({ low, high }) => [low, high]), ...(limit === null ? [] : [limit.value])])
   const unseen = variants.some(variant => !losesData(variant) && variant.data!.guarantee === undefined)
   const key = [
-    'The upper left is best.',
+    'A variant is better the nearer it is to the upper left corner.',
     ...(unseen ? ['A variant at 0 may still lose writes, unless the table says "never".'] : []),
   ].join(' ')
   return figure(

@@ -46,7 +46,7 @@ function headOf(result: CompareResult, variant: ComparedVariant, isChosen: boole
   const { by } = result
   const { name, cost } = variant
   const value = decidingFigure(result, variant, estimate => withPeriod(estimateText(estimate, by), periodOfValue(by)))
-  const price = cost !== null && html`<p>costs ${money(cost.running, cost.currency)} a month</p>`
+  const price = cost !== null && html`<p>It costs ${money(cost.running, cost.currency)} a month.</p>`
   return html`<h3>${named(name)} ${standingBadge(result, variant)}
     ${isChosen && html` <span class="badge advised">recommended</span>`}</h3>
     <p>${named(by.text)} ${value}</p>${price}`

@@ -96,7 +96,7 @@ function tornadoChart(result: InfluenceResult): Content {
   return figure(
     {
       finding: html`${named(inputs[0].name)} moves ${what} from ${rows[0].text}`,
-      key: `One input at a time goes to both ends of its range. Bars begin at ${swingValue(centre, result)}, where all are in the middle. Hatched is worse.${each}${left}`,
+      key: `Each row moves one input to both ends of its range. The bars begin at ${swingValue(centre, result)}, the result with every input in the middle of its range. A hatched bar is a change for the worse.${each}${left}`,
       ...withNames(swingTable(result)),
     },
     tornado(rows, centre, swingScale(result, limit === null ? values : [...values, limit.value]), limit),
@@ -113,7 +113,7 @@ function varianceChart(result: InfluenceResult): Content {
   return figure(
     {
       finding: sentenceContent(influenceAnswer(result)),
-      key: 'Share of the variance when all inputs vary together. Whiskers are 95% confidence intervals.',
+      key: 'The chart shows how much of the variance each input causes when all inputs vary together. Whiskers are 95% confidence intervals.',
       ...withNames(varianceTable(result)),
     },
     intervals(rows, values => linear([0, ...values], share => percent(share, 1))),

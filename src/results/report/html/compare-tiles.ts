@@ -5,10 +5,10 @@ import { downtimeText, failedText, periodOfValue, pointText, shownMetric } from 
 import { type Review, recommendationOf } from '../compare/recommendation.js'
 import { namesWith, standingOf } from '../compare/targets.js'
 import { named } from '../document/html-elements.js'
-import { type Tile, tiles } from '../document/tiles.js'
 import { type Content, html } from '../drawing/markup.js'
 import { money } from '../format/money.js'
 import { decidingFigure } from './compare-elements.js'
+import { type Tile, tiles } from './tiles.js'
 
 export function tilesOfComparison(result: CompareResult, { shown }: Review): Content {
   const { by, variants } = result

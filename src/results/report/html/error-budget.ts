@@ -1,12 +1,12 @@
 /** The error budget on the first screen of `run` and `solve`. */
 import { type Calendar, yearLength } from '../../../base/units/index.js'
 import { type RunResult, type SolveResult, unavailabilityAllowedBy } from '../../index.js'
-import type { BarScale } from '../drawing/cause-bar.js'
 import { yardstickOf } from '../drawing/heat.js'
 import { factor } from '../format/expectation.js'
 import { duration, percent } from '../format/numbers.js'
 import { shownTargets } from '../run/maintenance.js'
 import type { Period } from '../solve/facts.js'
+import type { BarScale } from './cause-bar.js'
 
 /** The unavailability that the strictest target of a service allows; 0 without such a target. */
 export function allowedFor(service: { readonly id: string }, result: RunResult | SolveResult): number {

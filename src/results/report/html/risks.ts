@@ -13,6 +13,8 @@ export function riskFigure(service: string, table: RiskTable): Content {
     cellBar(minutesText(risk.minutes), risk.minutes, most),
   ])
   const finding = html`The largest risk of ${named(service)}: ${wordsOf(risks[0].words)}`
-  const marks = risks.some(({ isTooBig }) => isTooBig) ? ` Too big: ${TOO_BIG_TEXT}.` : ''
-  return html`<div>${figure({ finding, titles: ['risk', shareTitle(table), 'bad minutes a year'], rows }, null)}${aside(`${totalText(table)}.${marks}`)}</div>`
+  const marks = risks.some(({ isTooBig }) => isTooBig)
+    ? ` A risk is marked as too big if it takes ${TOO_BIG_TEXT}.`
+    : ''
+  return html`<div>${figure({ finding, titles: ['risk', shareTitle(table), 'bad minutes a year'], rows }, null)}${aside(`All risks together cause ${totalText(table)}.${marks}`)}</div>`
 }

@@ -1,7 +1,6 @@
 import { CHARGE_PHASES, type ChargePhase } from '../../../base/units/index.js'
 import type { ServiceResult, StepOwner, StepResult } from '../../index.js'
 import { grid, htmlFigure, named } from '../document/html-elements.js'
-import { type BarCause, causeBar } from '../drawing/cause-bar.js'
 import { type Stack, stackedBars } from '../drawing/inline-bars.js'
 import { type Content, html } from '../drawing/markup.js'
 import { phaseWords } from '../format/durations.js'
@@ -11,6 +10,7 @@ import { downtimeIn, type ReportPeriod } from '../run/facts.js'
 import { lengthsText, loweringText, ownerOfWait, settingText, stepLabels } from '../run/failover-facts.js'
 import { mainCauses } from '../run/ranking.js'
 import { riskTableOf } from '../run/risks.js'
+import { type BarCause, causeBar } from './cause-bar.js'
 import { scalesOf } from './error-budget.js'
 import { riskFigure } from './risks.js'
 import { type RunSubjects, serviceLabel, tag, wordsOf } from './run-subjects.js'
@@ -111,7 +111,7 @@ function waitChart({ charted, period }: RunSubjects): Content {
   return htmlFigure(
     {
       finding: html`${named(first.id)} waits for ${WAITS[longest]} during ${percent(timeOf(first, longest), first.downtime)} of its downtime`,
-      key: 'Downtime by the phase of the outage.',
+      key: 'Each bar divides the downtime by what the service was waiting for.',
       titles: ['service', ...all.map(phaseWords)],
       rows: charted.map(service => [
         named(service.id),
@@ -148,7 +148,7 @@ function failoverChart({ charted }: RunSubjects): Content {
   return htmlFigure(
     {
       finding: html`A failover of ${named(service.id)} takes ${duration(whole.mean)} on average${owned}`,
-      key: 'The mean length of each step, with the setting that matters most for it.',
+      key: 'Each bar has the mean length of each step of a failover, with the setting that matters most for that step.',
       titles: ['service', 'step', 'median', 'setting'],
       rows: all.flatMap(({ service, steps }) =>
         steps.map(({ step, lengths, owner }, i) => [

@@ -101,7 +101,7 @@ function availabilityChart(
   return figure(
     {
       finding,
-      key: 'Further right is better. Whiskers are 95% confidence intervals.',
+      key: 'A service is more available the further right its mark is. Whiskers are 95% confidence intervals.',
       titles: ['', 'availability', 'target'],
       rows: rows.map(row => [
         named(row.id),

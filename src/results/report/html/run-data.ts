@@ -47,7 +47,7 @@ function rpoChart({ id, replication }: Replicated): Content {
   return figure(
     {
       finding: html`${named(id)} loses writes in ${share} of its failovers, at worst those of ${duration(rpo.max)}`,
-      key: `The distribution of the RPO, the time whose writes a failover loses, over ${counted(rpo.count, 'failover')}.`,
+      key: `The chart shows the RPO of ${counted(rpo.count, 'failover')}. An RPO of 5s means that a failover lost the writes of the last 5s.`,
       titles: ['RPO', 'failovers', 'share'],
       rows: bins.map(({ to, failovers }, i) => [range(to, i), grouped(failovers), percent(failovers, rpo.count)]),
     },

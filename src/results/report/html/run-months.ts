@@ -1,7 +1,6 @@
 import { sum } from '../../../base/numerics/index.js'
 import { type Calendar, formatAvailability, inPercent, monthLength } from '../../../base/units/index.js'
 import type { MonthlyDowntime, RunResult, ServiceResult, SlaResult } from '../../index.js'
-import { capitalized } from '../document/blocks.js'
 import { figure, grid, named } from '../document/html-elements.js'
 import { histogram } from '../drawing/histogram.js'
 import { type Content, html } from '../drawing/markup.js'
@@ -135,7 +134,7 @@ function distributionChart({ id, monthly, years, of }: Months): Content {
   return figure(
     {
       finding,
-      key: `The distribution of the ${of.name} in a month, over ${counted(months, 'month')}.${of.meaning}`,
+      key: `The columns sort ${counted(months, 'simulated month')} by their ${of.name}.${of.meaning}`,
       titles: [`${of.name} in a month`, 'months', 'share'],
       rows: bins.map(bin => [binText(bin, of), grouped(bin.months), percent(bin.months, months)]),
     },
@@ -162,7 +161,7 @@ function overTimeChart({ id, byMonth, months, of }: Months, { trials, scenario }
   return figure(
     {
       finding: html`${named(id)} ${trend}`,
-      key: `${capitalized(of.name)} in each ${size === 1 ? 'month' : 'year of 12 months'}, as the mean of ${counted(trials.done, 'trial')}. Parts age or faults are scheduled, but small differences are chance.`,
+      key: `The columns show the ${of.name} in each ${size === 1 ? 'month' : 'year of 12 months'}, as the mean of ${counted(trials.done, 'trial')}. Parts age or faults are scheduled, but small differences are chance.`,
       titles: [period, of.name, of.rest],
       rows: means.map((time, i) => [`${i + 1}`, of.text(time), formatAvailability(Math.min(1, time / length))]),
     },

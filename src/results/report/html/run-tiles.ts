@@ -1,19 +1,20 @@
 /** The key figures of a run, and the remarks that stand below them. */
 import { type ExpectationResult, isAbout, isAboutData, type ServiceResult, type WorkloadResult } from '../../index.js'
 import { named } from '../document/html-elements.js'
-import { type Tile, tiles, withRemarkAsNote } from '../document/tiles.js'
 import { type Content, html } from '../drawing/markup.js'
 import { observed } from '../format/expectation.js'
 import { firstOutageLines } from '../format/first-outage.js'
 import { atLeast, availabilityInterval, counted, duration, durationValue, grouped, percent } from '../format/numbers.js'
 import { shardsText } from '../format/shards.js'
 import { subjectOf } from '../run/answer.js'
+import { isReplicated } from '../run/data-facts.js'
 import { downtimeIn } from '../run/facts.js'
 import { retryLines } from '../run/retry-facts.js'
 import { slaLines } from '../run/sla-facts.js'
 import { warningLines } from '../run/warning-facts.js'
 import { allowedFor, budgetOf, budgetUseText } from './error-budget.js'
 import { measureOf, type RunSubjects } from './run-subjects.js'
+import { type Tile, tiles, withRemarkAsNote } from './tiles.js'
 
 type Tiles = (Tile | false)[]
 
@@ -106,7 +107,7 @@ const FEW_OUTAGES = 5
 /** `13 a year`, or `1 in 4.5 years`. */
 function frequencyText(rate: number, unit: string): string {
   if (rate === 0) return 'none'
-  const rounded = (x: number): string => grouped(x >= 10 ? Math.round(x) : Number(x.toPrecision(2)))
+  const rounded = (x: number): string => grouped(x >= 10 && x < 1000 ? Math.round(x) : Number(x.toPrecision(2)))
   return rate < 0.95 ? `1 in ${rounded(1 / rate)} ${unit}s` : `${rounded(rate)} a ${unit}`
 }
 
@@ -142,9 +143,10 @@ function workloadTiles(workload: WorkloadResult, target: ExpectationResult | und
 export function remarksOfRun(subjects: RunSubjects): string[] | undefined {
   const { result, targets, period, workloads, services, isAboutRequests } = subjects
   const target = targets.at(0)
-  if (isAboutData(target) || isAbout(target?.metric, 'durability')) return undefined
-  if (isAboutRequests) return [...slaLines(workloads[0], target, result), ...retryLines(workloads[0], result)]
   const service = services.at(0)
+  const isOfCopies = isAboutData(target) && service !== undefined && isReplicated(service)
+  if (isOfCopies || isAbout(target?.metric, 'durability')) return undefined
+  if (isAboutRequests) return [...slaLines(workloads[0], target, result), ...retryLines(workloads[0], result)]
   if (service === undefined) return undefined
   return [
     ...(target === undefined ? [] : firstOutageLines(target)),

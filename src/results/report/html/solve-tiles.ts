@@ -1,7 +1,6 @@
 /** The key figures of a solved scenario, and the remarks that stand below them. */
 import { isAbout, limitsLosses, type SolvedExpectation, type SolvedService, type SolveResult } from '../../index.js'
 import { named } from '../document/html-elements.js'
-import { type Tile, tiles } from '../document/tiles.js'
 import type { Content } from '../drawing/markup.js'
 import { duration } from '../format/numbers.js'
 import { shardsText } from '../format/shards.js'
@@ -10,6 +9,7 @@ import { downtimeText, often, shortAvailability, solvedText, waitingText } from 
 import { chanceText, monthsText, solvedFirstOutageLines, timeText } from '../solve/over-time.js'
 import { allowedFor, budgetOf, budgetUseText } from './error-budget.js'
 import { measureOf } from './run-subjects.js'
+import { type Tile, tiles } from './tiles.js'
 
 const firstSolved = (result: SolveResult): SolvedExpectation | undefined =>
   targetsOf(result).find(({ verdict, observed }) => verdict !== 'not-solved' && observed !== null)

@@ -25,7 +25,7 @@ export function timelineFigure(timeline: Timeline, anchor?: string): Markup {
     text === '' ? title : `${title}. ${text}`,
   ])
   const command = timeline.command !== '' && [
-    aside('This command records a stretch with all its messages:'),
+    aside('This command records this part of the trial with all its messages:'),
     code(recordCommand(timeline, timeline.focus)),
   ]
   const cause = outageCause(layout)
@@ -92,7 +92,7 @@ function furtherOutages(result: RunResult, { id: service, outages }: ServiceResu
     return (
       !drawn.includes(anchor) &&
       html`<div class="further-outage" id="${anchor}"><h3>${withNames(outageTitle(service, { ...outage, isPartial: downtimeOfOutage(outage) < length }), [service])}</h3>
-        <div data-name="timeline-of"><p role="status" data-name="status"></p>${aside('This command draws its timeline:')}${code(command)}</div>${dataBlock('outage', { service, trial, start, length })}</div>`
+        <div data-name="timeline-of"><p role="status" data-name="status"></p>${aside('This command draws the timeline of this outage:')}${code(command)}</div>${dataBlock('outage', { service, trial, start, length })}</div>`
     )
   })
 }

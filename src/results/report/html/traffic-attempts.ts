@@ -44,7 +44,7 @@ export function attemptsFigure(traffic: TrafficOverTime): Content {
         outlasts > 2 * interval
           ? html`A retry storm${withName(traffic, lasting)} outlasts the last fault by ${isEndless ? 'at least ' : ''}${duration(outlasts)}`
           : html`Attempts reach ${peak.value.toFixed(1)} times the new requests${withName(traffic, worst)}${whenText(traffic, worst, peak.at)}`,
-      key: html`Rates of the clients. ${keyEntry('line errors', 'attempts')}${keyEntry('line p50', 'new requests')}${keyEntry('line p99', 'successful answers')}`,
+      key: html`The lines show how many requests the clients send in a second. ${keyEntry('line errors', 'attempts')}${keyEntry('line p50', 'new requests')}${keyEntry('line p99', 'successful answers')}`,
       titles: ['', 'retries', 'attempts per request', 'highest', 'at'],
       rows: all.map(series => [
         named(series.name),

@@ -38,7 +38,7 @@ export function loadFigure(traffic: TrafficOverTime): Content {
     {
       measure: 'load',
       finding: peakFinding(traffic, all, panels, featured) ?? shareFinding(traffic, all, featured, struck),
-      key: html`Requests a second to each member, from all clients and with retries. ${others}`,
+      key: html`The charts show how many requests each member gets in a second, from all clients and including retries. ${others}`,
       titles: ['', 'members', 'most requests', 'fewest requests'],
       rows,
     },

@@ -2,7 +2,6 @@ import { sum } from '../../../base/numerics/index.js'
 import { inPercent } from '../../../base/units/index.js'
 import { type Estimate, type RunResult, type TrafficOverTime, type WorkloadResult, withMetric } from '../../index.js'
 import { aside, figure, named, table } from '../document/html-elements.js'
-import { barScaleOf, causeBar } from '../drawing/cause-bar.js'
 import { type Content, html } from '../drawing/markup.js'
 import { bars } from '../drawing/row-charts.js'
 import { counted, duration, grouped, percent, shareInterval, shareText, withInterval } from '../format/numbers.js'
@@ -10,6 +9,7 @@ import { requestCauseRanking } from '../run/cause-rankings.js'
 import { requestCauseGroups } from '../run/causes.js'
 import { attemptsPerRequest } from '../run/retry-facts.js'
 import { imbalanceOf } from '../run/traffic-facts.js'
+import { barScaleOf, causeBar } from './cause-bar.js'
 import { type RunSubjects, wordsOf } from './run-subjects.js'
 import { trafficFigures } from './traffic.js'
 import { extremes } from './traffic-words.js'
@@ -70,7 +70,7 @@ function summaryFigure(result: RunResult, all: readonly WorkloadResult[]): Conte
   const imbalance =
     imbalances.some(one => one !== null) && ' Imbalance is the work of the busiest member, divided by the mean.'
   return html`<figure class="traffic"><figcaption>${findingOf(all)}</figcaption>
-    ${aside(html`All trials. Percentiles are those of successful requests.${imbalance}`)}
+    ${aside(html`The figures cover all trials. The percentiles count only successful requests.${imbalance}`)}
     ${table({ titles: ['workload', 'failed requests', 'p50', 'p99', 'attempts per request', 'retries denied', 'imbalance', 'failures caused by'], rows })}</figure>`
 }
 

@@ -82,7 +82,7 @@ function errorFigure(traffic: TrafficOverTime): Content {
     {
       finding: html`Errors reach ${shareText(peak.value)}${withName(traffic, worst)}${whenText(traffic, worst, peak.at)}${other}`,
       measure: 'errors',
-      key: 'Share of requests that fail.',
+      key: 'The charts show the share of requests that fail.',
       titles: ['', 'requests', 'failed', 'share', 'highest share', 'at'],
       rows: all.map(series => {
         const { value, at } = peakOf(errorsOf(series))
@@ -125,7 +125,7 @@ function latencyFigure(traffic: TrafficOverTime): Content {
         ? `p99 stays near ${duration(highest.value)}`
         : html`p99 reaches ${duration(highest.value)}${withName(traffic, worst)}${whenText(traffic, worst, highest.at)}${other}`,
       measure: 'latency',
-      key: html`Latency of successful requests.${caveat} ${keyEntry('line p99', 'p99')}${keyEntry('line p50', 'p50')}`,
+      key: html`The charts show the latency of successful requests.${caveat} ${keyEntry('line p99', 'p99')}${keyEntry('line p50', 'p50')}`,
       titles: ['', 'p50', 'p99', 'highest p99', 'at'],
       rows: all.map(series => {
         const { value, at } = peakOf(series.p99)

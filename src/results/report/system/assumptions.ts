@@ -30,7 +30,7 @@ export function assumptionsTable(system: SystemView): Content {
       aside(
         html`MTTF is the mean time from a repair to the next failure, the ${named('mtbf')} of a scenario. MTTR contains all steps of a repair, and the boot after a crash.`,
       ),
-    sound.length > 0 && aside(html`Assumed never to fail by themselves: ${names}.`),
+    sound.length > 0 && aside(html`The scenario assumes that these parts never fail by themselves: ${names}.`),
     table({
       titles: ['warned part', 'failure', 'announced', 'lead', 'false alarms'],
       rows: families.flatMap(({ name, parts }) =>

@@ -20,5 +20,5 @@ export function serviceTable(system: SystemView, shares: SystemShares, figures: 
     return [named(service.id), data(share, percent(share, 1)), data(1 - unavailability, text), placement]
   })
   const titles = ['service', 'share', 'availability', 'placement']
-  return html`<p>Shares are of the downtime of ${named(shares.service)}.</p><div class="sortable">${table({ titles, rows })}</div>`
+  return html`<p>A share says how much of the downtime of ${named(shares.service)} a service and its nodes cause.</p><div class="sortable">${table({ titles, rows })}</div>`
 }

@@ -68,7 +68,8 @@ export function originText({ origin, trial }: Timeline): string {
 /** Which stretches a timeline holds. */
 export function coverageText(timeline: Timeline): string {
   const { holds, detailed, origin, hidden, events, trial, lanes } = timeline
-  if (trial === 0) return 'Routine syncs, repeated steps after the faults and lost messages are not drawn.'
+  if (trial === 0)
+    return 'The picture leaves out routine writes to disk, lost messages, and steps that repeat after the last fault.'
   const time = (at: number): string =>
     at === origin ? '0' : (at < origin ? '−' : '+') + duration(Math.abs(at - origin))
   const span = ([from, to]: Stretch): string => `from ${time(from)} to ${time(to)}`
@@ -78,7 +79,7 @@ export function coverageText(timeline: Timeline): string {
   const others = hidden === 0 ? '' : ` It leaves out ${counted(hidden, 'member')}.`
   const isChosen = lanes.some(({ kind }, lane) => lane > 0 && (kind === 'service' || kind === 'host'))
   const chosen = isChosen
-    ? ' Pods, and members of dependencies, have lanes only if they take part in the first view.'
+    ? ' A pod, or a member of a dependency, has a row only if it is involved in the period that the picture shows at first.'
     : ''
   return `${originText(timeline)} This timeline holds ${counted(events.length, 'event')}: faults and states ${span(holds)}${messages}.${chosen}${others}`
 }

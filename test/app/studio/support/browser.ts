@@ -106,7 +106,7 @@ export async function barriersIn(page: Page) {
   return violations.map(({ id, nodes }) => `${id}: ${nodes[0].html.slice(0, 150)} ${nodes[0].failureSummary}`)
 }
 
-/** What is wider than the screen, and labels of charts that cover each other. */
+/** What is wider than the screen, and labels of charts that leave their chart or cover each other. */
 export async function layoutFaults(page: Page) {
   await drawn(page)
   return page.evaluate(() => {
@@ -114,8 +114,10 @@ export async function layoutFaults(page: Page) {
     const faults = scrollWidth > clientWidth ? [`the page is ${scrollWidth} wide`] : []
     for (const chart of document.querySelectorAll('.chart')) {
       const boxes = [...chart.querySelectorAll('text')].map(text => [text.textContent, text.getBoundingClientRect()])
+      const { left, right } = chart.getBoundingClientRect()
       for (const [i, [one, a]] of boxes.entries()) {
-        if (a.left < 0) faults.push(`${one} is cut off`)
+        // A label at the end of an axis may reach into the margin of the page.
+        if (a.width > 0 && (a.left < Math.max(0, left - 10) || a.right > right + 10)) faults.push(`${one} is cut off`)
         for (const [other, b] of boxes.slice(0, i))
           if (a.left < b.right && b.left < a.right && Math.abs(a.top - b.top) < 10)
             faults.push(`${one} covers ${other}`)

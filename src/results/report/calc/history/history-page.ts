@@ -1,9 +1,8 @@
 import { sum } from '../../../../base/numerics/index.js'
 import { formatRounded, printAvailability } from '../../../../base/units/index.js'
 import type { Fact, Table } from '../../document/blocks.js'
-import type { Tile } from '../../document/tiles.js'
 import { counted, grouped, percent } from '../../format/numbers.js'
-import { type AnswerPage, type CausesChart, type MonthsChart, withoutFolders } from '../answer.js'
+import { type AnswerPage, type AnswerTile, type CausesChart, type MonthsChart, withoutFolders } from '../answer.js'
 import {
   budgetLeft,
   groupColumnOf,
@@ -49,7 +48,7 @@ function verdictOf({ history, allowed }: HistoryFacts): AnswerPage['verdict'] {
 
 const budgetOf = ({ history, allowed }: HistoryFacts): number | null => (allowed ? allowed * history.known : null)
 
-function tilesOf(facts: HistoryFacts): (Tile | false)[] {
+function tilesOf(facts: HistoryFacts): (AnswerTile | false)[] {
   const { history, allowed } = facts
   const { downtime, incidents, repair } = history
   const budget = budgetOf(facts)

@@ -1,6 +1,6 @@
 import type { Verdict } from '../../index.js'
+import { unbroken } from '../document/html-elements.js'
 import { type Content, html } from '../drawing/markup.js'
-import { unbroken } from './html-elements.js'
 
 /** A key figure at the top of a page. */
 export interface Tile {

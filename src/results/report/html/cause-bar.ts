@@ -1,9 +1,9 @@
 /** One stacked bar of causes against the error budget, and the table that names its parts. */
 import { sum } from '../../../base/numerics/index.js'
 import { table } from '../document/html-elements.js'
-import { heatLevel, yardstickOf } from './heat.js'
-import { markLabel } from './mark-label.js'
-import { type Content, html, type Markup } from './markup.js'
+import { heatLevel, yardstickOf } from '../drawing/heat.js'
+import { markLabel } from '../drawing/mark-label.js'
+import { type Content, html, type Markup } from '../drawing/markup.js'
 
 export interface BarCause {
   readonly label: Content
