@@ -1,7 +1,7 @@
 /** The key figures of a comparison. They describe one variant, and set it against another. */
 import { type ComparedVariant, type CompareResult, isAbout, isShownAsDowntime } from '../../index.js'
 import { featuredVariant } from '../compare/findings.js'
-import { downtimeText, failedText, periodOfValue, pointText, shownMetric } from '../compare/numbers.js'
+import { downtimeText, failedText, isBounded, periodOfValue, pointText, shownMetric } from '../compare/numbers.js'
 import { type Review, recommendationOf } from '../compare/recommendation.js'
 import { namesWith, standingOf } from '../compare/targets.js'
 import { named } from '../document/html-elements.js'
@@ -9,6 +9,13 @@ import { type Content, html } from '../drawing/markup.js'
 import { money } from '../format/money.js'
 import { decidingFigure } from './compare-elements.js'
 import { type Tile, tiles } from './tiles.js'
+
+const LATENCY = { metric: 'latency', unit: 'duration' } as const
+const ON_TARGET = {
+  pass: 'It meets the target.',
+  fail: 'It misses the target.',
+  unknown: 'It is not known to meet the target.',
+}
 
 export function tilesOfComparison(result: CompareResult, { shown }: Review): Content {
   const { by, variants } = result
@@ -26,9 +33,9 @@ export function tilesOfComparison(result: CompareResult, { shown }: Review): Con
   const metric = shownMetric(result)
   return tiles([
     {
-      label: recommended === null ? 'The figures here are those of' : 'Recommended',
+      label: recommended === null ? 'Variant in these tiles' : 'Recommended',
       value: variant.name,
-      note: standing !== null && `The target is met by ${met} of ${variants.length} variants.`,
+      note: standing !== null && ON_TARGET[standing],
       verdict: standing,
     },
     tileOf(named(by.text), one =>
@@ -43,5 +50,11 @@ export function tilesOfComparison(result: CompareResult, { shown }: Review): Con
         const share = isShownAsDowntime(by) ? one.estimate : one.unavailability
         return share === null || share.value === 0 ? null : downtimeText(share, metric)
       }),
+    by.metric !== 'latency' &&
+      tileOf('Latency, p99', ({ requests }) => {
+        const p99 = requests?.p99 ?? null
+        return p99 === null || !isBounded(p99.value) ? null : pointText(p99, LATENCY)
+      }),
+    standing !== null && { label: 'Variants that meet the target', value: `${met} of ${variants.length}` },
   ])
 }
