@@ -31,7 +31,7 @@ describe('the page of nines calc history', () => {
 
   it('draws the causes, or else the largest incidents', async () => {
     const text = await page('')
-    expect(text).toContain('By Cause, database has the most downtime: 57%')
+    expect(text).toContain('By Cause, database has the most downtime: 1h 5m')
     expect(text).toContain('&lt;b&gt;deploy')
     expect(text).not.toContain('<b>deploy')
     expect(await page('--ignore Cause')).toContain('The largest incident has 35% of the downtime')

@@ -59,7 +59,7 @@ export function outlineOf(system: SystemView, marks: Marks, changed?: ChangedPar
   const key =
     all[0].share > 0 &&
     html` A percentage is the share of the downtime of ${named(marks.subject)} that all failures of that part cause together.`
-  return html`<div class="outline">${usual !== null && aside(`Each service without a remark of its own is set up like this: ${usual}.`)}
+  return html`<div class="outline">${usual !== null && aside(`Most services have this set-up: ${usual}.`)}
     <ul>${[{ ...root, children }, ...otherCauses(system, marks, changed), ...apart].map(item => markupOf(item, marks.heat))}</ul>
     ${aside(html`Each service depends on the services that are indented below it.${key}`)}</div>`
 }
