@@ -22,6 +22,9 @@ export interface AnswerPage {
   readonly name: string
   /** The sentences that a reader came for. */
   readonly answer: string
+  /** The verdict on the target; absent without one. */
+  readonly verdict?: 'pass' | 'fail'
+  readonly tiles?: readonly (AnswerTile | false)[]
   /** Whether the lines to paste are the answer, and so come first. */
   readonly isPasteFirst: boolean
   readonly chartsTitle: string
@@ -29,6 +32,14 @@ export interface AnswerPage {
   readonly facts: readonly Fact[]
   /** The title of each is the heading of a section. */
   readonly tables: readonly Table[]
+}
+
+/** A key figure at the top of a page. */
+export interface AnswerTile {
+  readonly label: string
+  readonly value: string
+  readonly note: string | false
+  readonly verdict?: 'pass' | 'fail'
 }
 
 export type AnswerChart = MonthsChart | CausesChart | FitChart
@@ -49,6 +60,8 @@ export interface CausesChart {
   readonly causes: readonly Readonly<{ name: string; downtime: number }>[]
   /** The downtime of the period. */
   readonly total: number
+  /** The error budget of the period; null without a target. */
+  readonly budget: number | null
 }
 
 /** The shares of times that have ended, beside a fitted distribution. */

@@ -1,4 +1,4 @@
-import type { CheckResult, Counterexample, MutantsResult } from '../../index.js'
+import type { CheckedProperty, CheckResult, Counterexample, MutantsResult } from '../../index.js'
 import { bugCostFacts } from '../check/bug-cost.js'
 import { clientTable, FAULTS_END, laterFailureText, shownRows, withMemberNumbers } from '../check/shown.js'
 import { counterexampleFacts, exploredFacts, summaryOf } from '../check/text.js'
@@ -10,6 +10,7 @@ import { counted, grouped } from '../format/numbers.js'
 import { kindText } from '../format/service-kind.js'
 import { timelineOfCounterexample } from '../timeline/of-counterexample.js'
 import { withDecimals } from '../trace/event-words.js'
+import { tiles } from './tiles.js'
 import { timelineFigure } from './timeline-figure.js'
 
 const OUTCOMES = { holds: 'pass', broken: 'fail', skipped: 'skipped' } as const
@@ -24,6 +25,7 @@ export function checkSections(result: CheckResult): Content {
   )
   return [
     header(result.verdict, result.name, summaryOf(result), [about]),
+    tilesOfCheck(result, judged),
     counterexample !== null && counterexampleSection(result, counterexample),
     section(
       'Properties',
@@ -40,6 +42,21 @@ export function checkSections(result: CheckResult): Content {
       result.notes.map(aside),
     ),
   ]
+}
+
+function tilesOfCheck({ verdict, counterexample, explored }: CheckResult, judged: readonly CheckedProperty[]): Content {
+  const checked = judged.filter(({ outcome }) => outcome !== 'skipped')
+  const broken = checked.filter(({ outcome }) => outcome === 'broken').map(({ name }) => name)
+  return tiles([
+    { label: 'Broken properties', value: `${broken.length} of ${checked.length}`, note: broken.join(', '), verdict },
+    counterexample !== null && {
+      label: 'Counterexample',
+      value: counted(counterexample.story.length, 'step'),
+      note: 'The timeline below shows them.',
+    },
+    { label: 'Runs explored', value: grouped(explored.runs), note: `with ${counted(explored.steps, 'step')} in all` },
+    explored.states > 0 && { label: 'Distinct states reached', value: grouped(explored.states) },
+  ])
 }
 
 function counterexampleSection({ file, service, replay, shorten }: CheckResult, given: Counterexample): Content {
