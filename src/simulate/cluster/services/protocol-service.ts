@@ -1,3 +1,16 @@
+/**
+ * Whether a service with a protocol is up, and which causes are charged for its downtime. An outage is in one of four
+ * states, and may pass from one to another:
+ *
+ * | state | example with three members | charged to |
+ * | --- | --- | --- |
+ * | a failover is under way | the leader has crashed | the cause that began the outage |
+ * | a repair is needed | two members have crashed | each minimal set of faults whose end allows a leader |
+ * | disks stall | the leader's disk hangs, and it keeps the lead | the stalls |
+ * | no repair helps | too many members have lost their state | the faults that stopped them |
+ *
+ * Sets of members are bit masks, in which bit m stands for member m. A leader of -1 means that there is none.
+ */
 import { type FailoverStep, traitsFor } from '../../../algorithms/protocols/index.js'
 import type { ChargePhase } from '../../../base/units/index.js'
 import { hasLeader, limitsCandidates, mayLead, needsQuorum, type Service, standbyOf } from '../../../scenario/index.js'
@@ -39,18 +52,18 @@ export function protocolCondition(world: World, s: ServiceIndex, service: Servic
   learnQuorums(state, statuses)
   noteSplitBrain(world, s, service, view, statuses)
   const leader = leaderOf(service, state, view, statuses)
-  const electable = leader < 0 && canElect(service, state, view)
-  if (leader >= 0 || (electable && !hasLeader(service))) {
-    if (resumesLead(service, state, leader, statuses)) cutFailoverShort(world, state)
-    endFailover(world, state)
-    if (state.manual !== undefined) noteServing(world, s, statuses)
-    if (leader !== state.leader) state.movedBy = state.ownUp ? initiatorsOf(world, s) : state.initiators
-    state.leader = leader
-    state.everUp = true
-    state.termAtStart = statuses[leader]?.term ?? 0
-    return { up: true, sets: [] }
-  }
-  return outageCondition(world, s, view, statuses, electable)
+  const isElectionPossible = leader < 0 && canElect(service, state, view)
+  const isUp = leader >= 0 || (isElectionPossible && !hasLeader(service))
+  if (!isUp) return outageCondition(world, s, view, statuses, isElectionPossible)
+  if (resumesLead(service, state, leader, statuses)) cutFailoverShort(world, state)
+  endFailover(world, state)
+  if (state.manual !== undefined) noteServing(world, s, statuses)
+  // `ownUp` still has the condition before this event. After an outage, the causes of that outage moved the leader.
+  if (leader !== state.leader) state.movedBy = state.ownUp ? initiatorsOf(world, s) : state.initiators
+  state.leader = leader
+  state.everUp = true
+  state.termAtStart = statuses[leader]?.term ?? 0
+  return { up: true, sets: [] }
 }
 
 /** Whether the former leader serves again, and nothing has failed over. A leader that won another election does not count. */
@@ -61,48 +74,97 @@ function resumesLead(service: Service, state: ServiceState, leader: number, stat
   return standbyOf(service) !== null || statuses[leader]?.term === state.termAtStart
 }
 
+/** Returns the condition of a service that is down. `state.leader` is the member that led last. */
 function outageCondition(
   world: World,
   s: ServiceIndex,
   view: View,
   statuses: Statuses,
-  electable: boolean,
+  isElectionPossible: boolean,
+): OwnCondition {
+  const state = world.state.services[s]
+  if (state.ownUp) state.lostAt = world.now
+  if (state.manual !== undefined && (!isElectionPossible || hasSteppedDown(world, state, statuses)))
+    allowStart(world, s)
+  const manualPhase = state.manual === undefined ? null : awaitPerson(world, s, state.leader)
+  const lastLeader = statuses[state.leader]
+  if (lastLeader?.stalled === true && lastLeader.keepsLead === true) return stallCondition(world, s, [state.leader])
+  if (!isElectionPossible || awaitsAbsent(world, s, view, statuses)) return repairCondition(world, s, statuses)
+  noteInitiators(world, s, statuses)
+  return failoverCondition(world, s, view, statuses, manualPhase)
+}
+
+/**
+ * Returns the condition of a service that gets no leader until a fault ends. It is charged to each minimal set of faults
+ * without which a member would lead or could be elected.
+ *
+ * For example, two of three members have crashed. Either repair restores the quorum, so each crash is a set and gets half
+ * of the downtime. A slow disk of the third member is in no set, and gets nothing.
+ */
+function repairCondition(world: World, s: ServiceIndex, statuses: Statuses): OwnCondition {
+  const service = world.plan.scenario.services[s]
+  const state = world.state.services[s]
+  // A failover that needs a repair is not measured as a failover.
+  state.failoverSince = -1
+  const sets = minimalSets(faultsOn(world, s), endedFaults => {
+    const repairedView = withoutRecovering(viewOf(world, s, endedFaults), statuses)
+    const mayElect = canElect(service, state, repairedView) && !awaitsAbsent(world, s, repairedView, statuses)
+    return mayElect || leaderOf(service, state, repairedView, statuses) >= 0
+  })
+  if (sets.length === 0) {
+    // The end of no fault would help, so the obstacle is in the members' own state.
+    const stalledMembers = [...statuses.keys()].filter(m => statuses[m]?.stalled === true)
+    return stalledMembers.length > 0 ? stallCondition(world, s, stalledMembers) : lostStateCondition(world, s)
+  }
+  state.initiators = ascending(sets.flat())
+  return { up: false, sets: sets.map(set => set.map(source => chargeFor(world, source))) }
+}
+
+/**
+ * Records the causes of an outage that has just begun, and starts to measure its failover. An outage that is already
+ * under way keeps its causes. So the election after a repair is charged to the faults that had prevented it.
+ */
+function noteInitiators(world: World, s: ServiceIndex, statuses: Statuses): void {
+  const state = world.state.services[s]
+  if (!state.everUp) {
+    if (state.initiators.length === 0) state.initiators = [startUp(world.plan)]
+    return
+  }
+  if (!state.ownUp) return
+  const plannedCauses = handOverCauses(world, s)
+  state.initiators = plannedCauses ?? initiatorsOf(world, s)
+  const isLeaderLost = plannedCauses === null && statuses[state.leader]?.keepsLead !== true
+  if (isLeaderLost) beginFailover(world, state)
+}
+
+/**
+ * Returns the condition of a service that will get a leader without a repair. The causes that began the outage are
+ * charged together, in the phase that the failover has reached. For example, a crash of Raft's leader is charged as
+ * `detect` until a follower times out, as `decide` during the election, and as `restore` until the winner serves.
+ *
+ * @param manualPhase the phase of the wait for a person; null if the failover waits for none
+ */
+function failoverCondition(
+  world: World,
+  s: ServiceIndex,
+  view: View,
+  statuses: Statuses,
+  manualPhase: ChargePhase | null,
 ): OwnCondition {
   const service = world.plan.scenario.services[s]
   const state = world.state.services[s]
-  if (state.ownUp) state.lostAt = world.now
-  if (state.manual !== undefined && (!electable || hasSteppedDown(world, state, statuses))) allowStart(world, s)
-  const byHand = state.manual === undefined ? null : awaitPerson(world, s, state.leader)
-  if (statuses[state.leader]?.stalled === true && statuses[state.leader]?.keepsLead === true)
-    return stallCondition(world, s, [state.leader])
-  if (!electable || awaitsAbsent(world, s, view, statuses)) {
-    // A failover that needs a repair is not measured as a failover.
-    state.failoverSince = -1
-    const sets = minimalSets(faultsOn(world, s), without => {
-      const then = withoutRecovering(viewOf(world, s, without), statuses)
-      const mayElect = canElect(service, state, then) && !awaitsAbsent(world, s, then, statuses)
-      return mayElect || leaderOf(service, state, then, statuses) >= 0
-    })
-    if (sets.length === 0) {
-      const stalled = [...statuses.keys()].filter(m => statuses[m]?.stalled === true)
-      return stalled.length > 0 ? stallCondition(world, s, stalled) : lostState(world, s)
-    }
-    state.initiators = ascending(sets.flat())
-    return { up: false, sets: sets.map(set => set.map(source => chargeFor(world, source))) }
-  }
-  if (!state.everUp) {
-    if (state.initiators.length === 0) state.initiators = [startUp(world.plan)]
-  } else if (state.ownUp) {
-    const planned = handOverCauses(world, s)
-    state.initiators = planned ?? initiatorsOf(world, s)
-    if (planned === null && statuses[state.leader]?.keepsLead !== true) beginFailover(world, state)
-  }
   const electors = electorsIn(service, state, view)
   const step = reportedStep(statuses, electors) ?? stepByRoles(service, electors, statuses, state.termAtStart)
-  const waitsFor = step === 'promote' ? null : byHand
-  enterStep(world, state, waitsFor === null ? step : 'agree')
-  const phase: ChargePhase = waitsFor ?? (step === 'detect' ? step : step === 'agree' ? 'decide' : 'restore')
+  // A promotion that has begun waits for no person. Before it, the wait counts as the step in which members agree.
+  const waitingPhase = step === 'promote' ? null : manualPhase
+  enterStep(world, state, waitingPhase === null ? step : 'agree')
+  const phase = waitingPhase ?? phaseOfStep(step)
   return { up: false, sets: [state.initiators.map(cause => ({ cause, phase }))] }
+}
+
+function phaseOfStep(step: FailoverStep): ChargePhase {
+  if (step === 'detect') return 'detect'
+  return step === 'agree' ? 'decide' : 'restore'
 }
 
 /**
@@ -113,10 +175,12 @@ function awaitsAbsent(world: World, s: ServiceIndex, view: View, statuses: Statu
   const service = world.plan.scenario.services[s]
   if (standbyOf(service)?.stale !== 'refuse' || !world.state.services[s].everUp) return false
   if (service.replication !== undefined && limitsCandidates(service.replication)) return false
-  const all = maskOfAll(statuses.length)
-  return statuses.every(
-    (status, m) => !hasBit(view.live, m) || ((status === null || status.awaitsAll === true) && view.peers[m] !== all),
-  )
+  const allMembers = maskOfAll(statuses.length)
+  return statuses.every((status, m) => {
+    if (!hasBit(view.live, m)) return true
+    const mayLackWrites = status === null || status.awaitsAll === true
+    return mayLackWrites && view.peers[m] !== allMembers
+  })
 }
 
 /** Whether the primary of a standby has given up its role in this event, for a preferred member. */
@@ -129,7 +193,7 @@ function stallCondition(world: World, s: ServiceIndex, members: readonly number[
   const nodes = nodesOf(world, s)
   const stalls = ascending(members.flatMap(m => world.state.nodes[nodes[m]].stalls))
   // A paused member has not yet seen the end of its stall.
-  if (stalls.length === 0) return lostState(world, s)
+  if (stalls.length === 0) return lostStateCondition(world, s)
   state.failoverSince = -1
   state.initiators = stalls
   return { up: false, sets: [stalls.map(source => chargeFor(world, source))] }
@@ -139,7 +203,7 @@ function stallCondition(world: World, s: ServiceIndex, members: readonly number[
  * Returns the condition of a service that no repair can restore, because too many members lost their state at once. The
  * outage remains charged to the faults that stopped them.
  */
-function lostState(world: World, s: ServiceIndex): OwnCondition {
+function lostStateCondition(world: World, s: ServiceIndex): OwnCondition {
   const state = world.state.services[s]
   if (state.ownUp || state.initiators.length === 0) state.initiators = initiatorsOf(world, s)
   return { up: false, sets: [state.initiators.map(cause => ({ cause, phase: 'restore' }))] }
@@ -168,24 +232,31 @@ function electorsIn(service: Service, state: ServiceState, view: View): number {
   return needsQuorum(service) ? inQuorum(view, service.members.length, state.elects) : view.live
 }
 
+/** The mask in which all bits are set. */
+const EVERY_MEMBER = -1
+
 /**
  * Whether some member could be elected and then serve. It must reach the clients, a quorum that elects, and a quorum
  * that commits.
  */
 function canElect(service: Service, state: ServiceState, view: View): boolean {
   const { quorum, elects } = state
-  const commit = quorum === elects || !needsQuorum(service) ? -1 : inQuorum(view, service.members.length, quorum)
-  return (electorsIn(service, state, view) & view.reachable & commit & leadersOf(service)) !== 0
+  const hasSeparateCommitQuorum = quorum !== elects && needsQuorum(service)
+  const committers = hasSeparateCommitQuorum ? inQuorum(view, service.members.length, quorum) : EVERY_MEMBER
+  const candidates = electorsIn(service, state, view) & view.reachable & committers & eligibleMembersOf(service)
+  return candidates !== 0
 }
 
 /** Whether a service without a leader can get one without a repair. */
 export const isElectable = (world: World, s: ServiceIndex, service: Service): boolean =>
   canElect(service, world.state.services[s], withoutRecovering(viewOf(world, s), statusesOf(world, s, service)))
 
-function leadersOf(service: Service): number {
+/** Returns the members that the settings allow to lead. */
+function eligibleMembersOf(service: Service): number {
   return service.members.reduce((mask, _, m) => (mayLead(service, m) ? mask | (1 << m) : mask), 0)
 }
 
+/** Returns what each member last reported about its role, or null where its process has no status. */
 export function statusesOf(world: World, s: ServiceIndex, service: Service): Statuses {
   const first = world.plan.firstProcess[s]
   // `map` returns another kind of array once V8 has optimised it, and all readers would be compiled again.
@@ -217,9 +288,9 @@ const isAffected = (world: World, s: ServiceIndex): boolean =>
  */
 function handOverCauses(world: World, s: ServiceIndex): readonly number[] | null {
   if (isAffected(world, s)) return null
-  const ordered: number[] = []
-  world.hooks.findLeadMoves?.(world, s, ordered)
-  if (ordered.length > 0) return ordered
+  const orders: number[] = []
+  world.hooks.findLeadMoves?.(world, s, orders)
+  if (orders.length > 0) return orders
   const { handedOverAt, movedBy } = world.state.services[s]
   return handedOverAt === world.now && movedBy.length > 0 ? movedBy : null
 }
@@ -231,13 +302,14 @@ function handOverCauses(world: World, s: ServiceIndex): readonly number[] | null
  */
 export function initiatorsOf(world: World, s: ServiceIndex): number[] {
   if (isAffected(world, s)) return [world.currentSource]
-  const disturbing = disturbances(world, s)
-  if (disturbing.length > 0) return disturbing
+  const activeFaults = disturbances(world, s)
+  if (activeFaults.length > 0) return activeFaults
   const { lastDisturbance, disturbedAt } = world.state.services[s]
   if (lastDisturbance >= 0 && world.now - disturbedAt <= world.plan.settle[s]) return [lastDisturbance]
   return [falseSuspicion(world.plan)]
 }
 
+/** Returns the active faults of links, and the pauses, slowdowns and stalls, that affect a service, ascending. */
 function disturbances(world: World, s: ServiceIndex): number[] {
   const active = new Set<number>(world.state.networkFaults)
   for (const n of nodesOf(world, s)) {
@@ -253,12 +325,12 @@ function disturbances(world: World, s: ServiceIndex): number[] {
  */
 function stepByRoles(service: Service, electors: number, statuses: Statuses, termAtStart: number): FailoverStep {
   const { leading, choosing } = traitsFor(service.redundancy)!.roles
-  let moved = false
+  let hasElectionBegun = false
   for (let m = 0; m < statuses.length; m++) {
     const status = statuses[m]
     if (status === null || !hasBit(electors, m)) continue
     if (leading.includes(status.role) && (status.term > termAtStart || !status.serving)) return 'promote'
-    if (choosing.includes(status.role) || status.term > termAtStart) moved = true
+    if (choosing.includes(status.role) || status.term > termAtStart) hasElectionBegun = true
   }
-  return moved ? 'agree' : 'detect'
+  return hasElectionBegun ? 'agree' : 'detect'
 }
