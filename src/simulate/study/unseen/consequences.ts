@@ -5,12 +5,12 @@ import { failoverBound } from './failover-bound.js'
 import { onHeartbeats, returningNodes, silentLinks } from './of-detectors.js'
 import {
   badLinks,
-  heldUp,
   ifUnfenced,
-  lossy,
+  messageLoss,
   onMembers,
   preempting,
   slowMembers,
+  stalledMembers,
   steppedClock,
   unevenCut,
   unwatchedProcess,
@@ -65,7 +65,7 @@ const stop: Consequences = {
   twoLeaders: preempting,
   suspicions: returningNodes,
 }
-const pause: Consequences = { ...stop, twoLeaders: ifUnfenced(heldUp) }
+const pause: Consequences = { ...stop, twoLeaders: ifUnfenced(stalledMembers) }
 const endOfProcess: Consequences = { ...stop, downtime: unwatchedProcess }
 
 const ofLinks = (downtime: ConsequenceRule): Consequences => ({
@@ -91,14 +91,14 @@ export const consequences: { readonly [K in FaultEffect['kind']]: Consequences }
   network: cut,
   partition: cut,
   'one-way': cut,
-  loss: ofLinks(lossy),
+  loss: ofLinks(messageLoss),
   delay: ofLinks(badLinks),
   slow: { ...onNodes, downtime: slowMembers, twoLeaders: ifUnfenced(slowMembers) },
   // Only protocols and replicas write to disks.
   'disk-stall': {
     ...onNodes,
-    downtime: impact => (awaitsReplicas(impact) || seesStalls(impact) ? ifOnMembers(impact) : heldUp(impact)),
-    twoLeaders: ifUnfenced(heldUp),
+    downtime: impact => (awaitsReplicas(impact) || seesStalls(impact) ? ifOnMembers(impact) : stalledMembers(impact)),
+    twoLeaders: ifUnfenced(stalledMembers),
     requests: ifWritesToDisk(requestsHit),
   },
   // Formulas count the outages of these two.

@@ -1,3 +1,16 @@
+/**
+ * Bounds on what one occurrence of a fault does to a service with a protocol, beyond the outages that formulas know.
+ * `consequences.ts` assigns these rules to kinds of faults, and `causeOf` in `causes.ts` multiplies by their rates.
+ *
+ * The comments use these symbols:
+ *
+ *     L  the mean length of the fault
+ *     T  the shortest silence after which a member suspects its leader
+ *     S  the slack, which is T less one period of the heartbeats (`slackOf`)
+ *     F  the downtime that is assumed for one change of leader (`failoverBound`)
+ *
+ * Unless they state other figures, the examples have T = 1 s, S = 0.8 s and F = 20 s.
+ */
 import { ADDRESS_OWNER, protocolFor } from '../../../algorithms/protocols/index.js'
 import { quantile } from '../../../base/laws/index.js'
 import {
@@ -15,6 +28,9 @@ import { type ConsequenceBound, type ConsequenceRule, type FaultImpact, througho
 import { failoverBound } from './failover-bound.js'
 import { outlasts, patienceOfMembers, silencesOf, slackOf } from './silences.js'
 
+/** The number that stands for the clients as the sender or receiver of a message. */
+const CLIENTS = -1
+
 const serviceOf = ({ plan, place }: FaultImpact): Service => plan.scenario.services[place]
 const runsProtocol = (impact: FaultImpact): boolean => isProtocol(serviceOf(impact).redundancy)
 
@@ -31,50 +47,83 @@ function linksHit(impact: FaultImpact): number {
   return members.reduce((sum, a) => sum + members.filter(b => a !== b && hits(a, b)).length, 0)
 }
 
-/** A fault that makes members lose each other `times` times. Each time the leader may change. */
-function unsettled(impact: FaultImpact, times: number): ConsequenceBound | null {
-  if (times === 0) return null
-  const chance = Math.min(1, times)
-  return { chance, part: 1, after: chance * failoverBound(impact.plan, impact.place), events: times }
-}
-
-/** As many changes of leader as fit into a fault. */
-function flapping(impact: FaultImpact): number {
-  const least = patienceOfMembers(serviceOf(impact))?.least ?? impact.plan.settle[impact.place]
-  return 1 + (least > 0 ? impact.length / least : 0)
+/**
+ * The bound for a fault that changes the leader n times on average:
+ *
+ *     chance = min(1, n)    part = 1    after = chance × F    events = n
+ *
+ * The chance of at least one change is at most their mean number (Markov's inequality). The whole fault counts as
+ * downtime, and the last change may begin just as it ends. For example, n = 0.1 gives a chance of 0.1, and 2 s after.
+ */
+function boundOfLeaderChanges(impact: FaultImpact, changes: number): ConsequenceBound | null {
+  if (changes === 0) return null
+  const chance = Math.min(1, changes)
+  return { chance, part: 1, after: chance * failoverBound(impact.plan, impact.place), events: changes }
 }
 
 /**
+ * The most changes of leader that fit into a fault, which is 1 + L / T, because each further change needs a silence of
+ * its own. For example, a fault of 60 s has at most 61. If the protocol does not declare its timers, the time in which
+ * it settles stands for T. That is an assumption, and the result is then not a bound.
+ */
+function mostLeaderChanges(impact: FaultImpact): number {
+  const shortestSilence = patienceOfMembers(serviceOf(impact))?.least ?? impact.plan.settle[impact.place]
+  return 1 + (shortestSilence > 0 ? impact.length / shortestSilence : 0)
+}
+
+/** A heartbeat counts only if its answer arrives too, so a fault can strike it in either direction. */
+const DIRECTIONS = 2
+
+/**
  * Lost or late messages between members can depose a leader, and hinder the next one. That takes a silence on one of the
- * links, so its chance is at most their mean number. Under a partial loss, each silence costs one failover.
+ * links. With n as the affected links times the mean number of silences on each, the chance is at most min(1, n).
+ *
+ * Under a partial loss the messages soon arrive again, so each silence costs one failover, and part = n × F / L.
+ * For example, a pair has a heartbeat each second and T = 3 s, and loses 0.1% of its messages for an hour. Each of its
+ * two links has 0.0144 silences (`silencesOf`), so n = 0.029. With F = 2 h, the part is 0.058.
+ *
+ * A delay or a loss of all messages is one silence, which may last. The leader may then change as often as fits into
+ * the fault, and every occurrence that outlasts S counts as downtime for its whole length.
  */
 export const badLinks: ConsequenceRule = impact => {
   const links = runsProtocol(impact) ? linksHit(impact) : 0
   if (links === 0) return null
   const patience = patienceOfMembers(serviceOf(impact))
-  if (patience === null) return unsettled(impact, flapping(impact))
-  const silences = links * silencesOf(impact, patience, 2)
-  // A delay or a loss of everything is one silence, which may last.
+  if (patience === null) return boundOfLeaderChanges(impact, mostLeaderChanges(impact))
   const { effect, plan, place, length } = impact
-  const isPartial = effect.kind === 'loss' && effect.loss < 1
-  const bound = unsettled(impact, isPartial ? silences : Math.min(1, silences) * flapping(impact))
+  const silences = links * silencesOf(impact, patience, DIRECTIONS)
+  const chance = Math.min(1, silences)
+  const isPartialLoss = effect.kind === 'loss' && effect.loss < 1
+  const changes = isPartialLoss ? silences : chance * mostLeaderChanges(impact)
+  const bound = boundOfLeaderChanges(impact, changes)
   if (bound === null) return null
-  const part = isPartial
+  const part = isPartialLoss
     ? (silences * failoverBound(plan, place)) / length
-    : longerPart(impact, silences, slackOf(patience))
-  return { ...bound, chance: Math.min(1, silences), part: Math.min(1, part) }
+    : shareOfLongOccurrences(impact, silences, slackOf(patience))
+  return { ...bound, chance, part: Math.min(1, part) }
 }
 
 /**
- * Only occurrences that outlast `time` matter. With an exponential length, they last `time` and a mean length more. So
- * they have chance × (length + time) / length of all time.
+ * The share of a fault's time that belongs to occurrences which outlast a time t, if they have the chance p:
+ *
+ *     share = min(1, p × (L + t) / L)
+ *
+ * An exponential length has no memory, so such an occurrence lasts t + L on average, and the formula is exact. For
+ * example, L = 0.2 s and t = 0.8 s give p = e⁻⁴ = 0.018 and a share of 0.092.
+ *
+ * It is an upper bound wherever the mean rest of an occurrence is at most L, as with constant lengths. It is too low for
+ * lengths with a heavy tail, because an occurrence that has lasted for t then tends to last much longer.
  */
-const longerPart = ({ length }: FaultImpact, chance: number, time: number): number =>
-  length > 0 ? Math.min(1, (chance * (length + time)) / length) : 0
+function shareOfLongOccurrences({ length }: FaultImpact, chance: number, time: number): number {
+  return length > 0 ? Math.min(1, (chance * (length + time)) / length) : 0
+}
 
 /**
- * Formulas know cuts that split members and clients into closed groups. Across any other cut a protocol may keep a
- * leader that clients cannot reach, or find none, for as long as it lasts.
+ * Formulas know the cuts that split members and clients into closed groups, so those need no bound here. Across any
+ * other cut a service may keep a leader that clients cannot reach, or find none, for as long as the cut lasts.
+ *
+ * For example, take the members a, b and c. A cut of a from both others leaves the closed groups {a} and {b, c}. A cut
+ * between a and b alone does not, because both still reach c. A protocol then gets the bound of `badLinks`.
  */
 export const unevenCut: ConsequenceRule = impact => {
   const hits = messagesHit(impact.effect, impact.plan.nodesOfDomain)
@@ -82,49 +131,76 @@ export const unevenCut: ConsequenceRule = impact => {
   const { members, sharding } = serviceOf(impact)
   if (!runsProtocol(impact) && onlyIsolates(members, hits)) return null
   if (sharding !== undefined) return throughout
-  const reached = (a: number): string => members.map(b => (a === b || !hits(a, b) ? 1 : 0)).join('')
-  const fromClients = (a: number): boolean => hits(-1, a) || hits(a, -1)
-  const rows = members.map(reached)
-  const inGroup = (a: number, b: number): boolean => rows[a] === rows[b]
-  const everyPair = (holds: (a: number, b: number) => boolean): boolean =>
+  // Each row has a 1 for every member that its own member reaches. In the second example they are 101, 011 and 111.
+  const rows = members.map(from => members.map(to => (from === to || !hits(from, to) ? 1 : 0)).join(''))
+  const holdsOnEveryLink = (holds: (a: number, b: number) => boolean): boolean =>
     members.every((_, a) => members.every((_, b) => rows[a][b] === '0' || holds(a, b)))
-  if (!everyPair(inGroup)) return runsProtocol(impact) ? badLinks(impact) : throughout
-  return everyPair((a, b) => fromClients(members[a]) === fromClients(members[b])) ? null : throughout
+  const areGroupsClosed = holdsOnEveryLink((a, b) => rows[a] === rows[b])
+  if (!areGroupsClosed) return runsProtocol(impact) ? badLinks(impact) : throughout
+  const isCutFromClients = (m: number): boolean => hits(CLIENTS, members[m]) || hits(members[m], CLIENTS)
+  const doClientsReachWholeGroups = holdsOnEveryLink((a, b) => isCutFromClients(a) === isCutFromClients(b))
+  return doClientsReachWholeGroups ? null : throughout
 }
 
-/** Loss of everything is a cut. */
-export const lossy: ConsequenceRule = impact =>
+/** A loss of all messages is a cut. */
+export const messageLoss: ConsequenceRule = impact =>
   impact.effect.kind === 'loss' && impact.effect.loss === 1 ? unevenCut(impact) : badLinks(impact)
 
 /**
  * Members that are paused, or wait for their disks, cannot vote, lead or follow. That counts as an outage, unless it ends
- * before a heartbeat is missed.
+ * before a heartbeat is missed. With p as the chance that the fault outlasts S:
+ *
+ *     chance = p    part = p × (L + S) / L    events = p × (1 + L / T)    after = min(1, events) × F
+ *
+ * For example, exponential stalls with L = 0.2 s have p = 0.018, a part of 0.092, 0.022 events, and 0.44 s after.
+ * Stalls of exactly 0.7 s have p = 0, and no consequence.
  */
-export const heldUp: ConsequenceRule = impact => {
+export const stalledMembers: ConsequenceRule = impact => {
   if (!runsProtocol(impact) || !onMembers(impact)) return null
   const patience = patienceOfMembers(serviceOf(impact))
   const slack = patience === null ? 0 : slackOf(patience)
   const chance = outlasts(impact, slack)
-  const bound = unsettled(impact, chance * flapping(impact))
-  return bound && { ...bound, chance, part: longerPart(impact, chance, slack), ofLeader: true }
+  const bound = boundOfLeaderChanges(impact, chance * mostLeaderChanges(impact))
+  if (bound === null) return null
+  return { ...bound, chance, part: shareOfLongOccurrences(impact, chance, slack), ofLeader: true }
 }
 
-/** An election takes a few syncs in a row. */
-const SYNCS = 4
+/**
+ * An election is taken to need this many disk syncs in a row, each as slow as this quantile. Both are heuristics: margins
+ * without derivation. `unseen-bounds.long.test.ts` pins the limit that follows from them, but does not measure elections.
+ */
+const SYNCS_PER_ELECTION = 4
+const SLOW_SYNC_QUANTILE = 0.999
 
-/** Slowness reaches a protocol through its disks. It counts as a stall, unless an election still fits between timeouts. */
+/**
+ * A protocol that does not declare its timers is taken to have a slack of its settling time divided by this. That is a
+ * tenth of the longest silence that its members tolerate. It is a heuristic: a margin without derivation.
+ */
+const SLACKS_PER_SETTLING_TIME = 100
+
+/**
+ * Slowness reaches a protocol through its disks. It counts as a stall, unless an election still fits into the slack:
+ *
+ *     4 × the slow sync of the slowest member × the factor of the fault ≤ S
+ *
+ * For example, syncs of 1 ms may be slowed by a factor of up to 200.
+ */
 export const slowMembers: ConsequenceRule = impact => {
-  if (!onMembers(impact) || impact.effect.kind !== 'slow' || impact.effect.factor <= 1) return null
+  const { plan, place, effect } = impact
+  if (!onMembers(impact) || effect.kind !== 'slow' || effect.factor <= 1 || !runsProtocol(impact)) return null
   const service = serviceOf(impact)
-  if (!runsProtocol(impact)) return null
-  const { nodes } = impact.plan.scenario
-  const sync = service.members.reduce((most, n) => Math.max(most, quantile(nodes[n].disk.sync, 0.999)), 0)
+  const slowSyncOf = (n: number): number => quantile(plan.scenario.nodes[n].disk.sync, SLOW_SYNC_QUANTILE)
+  const slowestSync = service.members.reduce((most, n) => Math.max(most, slowSyncOf(n)), 0)
+  const electionTime = SYNCS_PER_ELECTION * slowestSync * effect.factor
   const patience = patienceOfMembers(service)
-  const slack = patience === null ? impact.plan.settle[impact.place] / 100 : slackOf(patience)
-  return SYNCS * sync * impact.effect.factor <= slack ? null : heldUp(impact)
+  const slack = patience === null ? plan.settle[place] / SLACKS_PER_SETTLING_TIME : slackOf(patience)
+  return electionTime <= slack ? null : stalledMembers(impact)
 }
 
-/** A product may not watch the process that fails, and then keeps its leader. */
+/**
+ * A product may not watch the process that fails, and then keeps its leader. So the whole fault counts as downtime. For
+ * example, a process of keepalived's service that hangs for 1 h in 1,000 h adds 0.1%, once for all equal members.
+ */
 export const unwatchedProcess: ConsequenceRule = impact => {
   const service = serviceOf(impact)
   if (!onMembers(impact) || presetOf(service) === null || service.pods !== undefined) return null
@@ -136,12 +212,19 @@ export const unwatchedProcess: ConsequenceRule = impact => {
   return { ...throughout, after, ofLeader: leaderStruck(impact.effect) < 0 && !isCluster }
 }
 
-/** A node that returns and preempts takes the address before the other has heard of it. */
+/** The quantile of a latency that stands for its longest value. It is a heuristic: a margin without derivation. */
+const LONG_LATENCY_QUANTILE = 0.99
+
+/**
+ * A node of keepalived that returns and preempts takes the address before the other node has heard of it. So both serve
+ * for the latency of one message, taken on the slowest class of links.
+ */
 export const preempting: ConsequenceRule = impact => {
   const { redundancy } = serviceOf(impact)
   if (!onMembers(impact) || redundancy.kind !== 'keepalived') return null
   if (!redundancy.config.preempt && !redundancy.config.priorities.includes(ADDRESS_OWNER)) return null
-  const longest = Math.max(...impact.plan.scenario.network.classes.map(({ latency }) => quantile(latency, 0.99)))
+  const { classes } = impact.plan.scenario.network
+  const longest = Math.max(...classes.map(({ latency }) => quantile(latency, LONG_LATENCY_QUANTILE)))
   return { ...throughout, longest, ofLeader: true }
 }
 
@@ -155,14 +238,16 @@ function mayServeAlone(impact: FaultImpact): boolean {
   const { redundancy, members } = service
   if (!isProtocol(redundancy) || !hasLeader(service) || members.length < 2) return false
   if (redundancy.kind === 'own' || !needsQuorum(service)) return true
+  // A protocol that does not say when a lone leader stops serving may never stop it.
   if (protocolFor(redundancy)?.aloneUntil === undefined) return true
   const config: { readonly fencing?: unknown; readonly reads?: unknown; readonly ways?: unknown } =
     redundancy.config as object
-  const drifts = members.some(n => impact.plan.scenario.nodes[n].clock.drift > 0)
-  return config.fencing === false || (config.reads === 'lease' && (drifts || config.ways === 'etcd'))
+  const hasClockDrift = members.some(n => impact.plan.scenario.nodes[n].clock.drift > 0)
+  const mayOutliveLease = config.reads === 'lease' && (hasClockDrift || config.ways === 'etcd')
+  return config.fencing === false || mayOutliveLease
 }
 
-/** The same rule, for services that can have two leaders. */
+/** Limits a rule to the services that can have two leaders. */
 export const ifUnfenced =
   (rule: ConsequenceRule): ConsequenceRule =>
   impact =>
