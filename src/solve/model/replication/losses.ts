@@ -29,7 +29,7 @@ import type { CompiledTopEvent } from '../structure/top-event.js'
 import { resyncOf } from './awaited.js'
 import { meanOfLeast, type Promotions } from './promotions.js'
 import { isErasable, type StalePromotions, stalePromotionsOf } from './stale-promotions.js'
-import { errorFor, isOfIndependentParts, lately, rateOf } from './stalls.js'
+import { chancesWithRecovery, isOfIndependentParts, rateOf, relativeErrorFor } from './stalls.js'
 
 interface Losses {
   /** The share of time whose writes are lost. */
@@ -84,8 +84,8 @@ function estimated(model: Model, s: number): Losses {
   const { estimate: failover } = model.failover(s) as { readonly estimate: FailoverDowntime }
   const anySilent = anySilentOf(model, s)
   const own = anySilent.components.map(c => components[c])
-  const unready = anySilent.probability(lately(components, () => resyncOf(service) + lengthOf(failover)))
-  const error = errorFor(unready, failover.promotions?.isPlain)
+  const unready = anySilent.probability(chancesWithRecovery(components, () => resyncOf(service) + lengthOf(failover)))
+  const error = relativeErrorFor(unready, failover.promotions?.isPlain)
   const promotions = promotionsOf(failover, isOfIndependentParts(model, anySilent) ? error : 1)
   const fewest = maxLag === undefined ? promotions.least : 0
   const choice = choiceOf(service)

@@ -12,7 +12,7 @@ import { faultsOnMembers, type LeaderFault } from '../failover/leader-faults.js'
 import { lengthOf } from '../failover/member-failovers.js'
 import type { Model } from '../model.js'
 import { resyncOf } from './awaited.js'
-import { errorFor, isOfIndependentParts, lately, rateOf } from './stalls.js'
+import { chancesWithRecovery, isOfIndependentParts, rateOf, relativeErrorFor } from './stalls.js'
 
 export interface StalePromotions {
   readonly estimate: number
@@ -40,13 +40,13 @@ export function stalePromotionsOf(model: Model, s: number, failover: FailoverDow
   const faults = acks === 1 ? copies : Math.min(copies, acks + 1)
   const topEvent = model.ask(structure.fewerCopies(s, copies - faults + 1))
   const after = resyncOf(service) + lengthOf(failover)
-  const chances = lately(components, () => after)
+  const chances = chancesWithRecovery(components, () => after)
   const isIndependent = isOfIndependentParts(model, topEvent)
   const alone = isIndependent ? rateOf(model, topEvent, new Float64Array(components.length)) : 0
   const rate = Math.max(0, rateOf(model, topEvent, chances) - alone)
   const age = Math.max(0, ...topEvent.components.map(c => ageOf(components[c], after)))
   const unready = model.ask(structure.fewerCopies(s, copies)).probability(chances)
-  const error = isIndependent ? errorFor(unready) : 1 + errorFor(unready)
+  const error = isIndependent ? relativeErrorFor(unready) : 1 + relativeErrorFor(unready)
   const together = ofSharedFaults(model, s, topEvent.components)
   const most = (1 + error) * (rate + together) * (faults - 1) * age || 0
   if (copies > 2 || minAcks > 1 || service.redundancy.kind !== 'standby')
