@@ -58,8 +58,8 @@ function causesWithReplicas(set: ReplicaSet, protocolCauses: ChargeSets): Charge
  * Returns the faults that keep the in-sync members away. The return of any one of them is taken to end the outage. A
  * member that runs is away if the first live member cannot reach it.
  *
- * For example, a replica falls out of sync, and then the primary crashes. The primary is the only in-sync member, so its
- * crash is charged, and the earlier fault of the replica is not.
+ * For example, a replica falls out of sync, and then the primary crashes. The primary is the only in-sync member, so
+ * its crash is charged, and the earlier fault of the replica is not.
  */
 function faultsOfInSyncMembers(set: ReplicaSet): ChargeSets {
   const [firstLiveMember = CLIENTS] = membersIn(set.live)
@@ -108,8 +108,8 @@ function lacksReplicas({ world, s, state, replication }: ReplicaSet): boolean {
 }
 
 /**
- * Returns the causes for which a primary that the protocol counts as serving acknowledges no writes. A write needs k of n
- * replicas, so the causes are the minimal sets of faults whose end would give it k.
+ * Returns the causes for which a primary that the protocol counts as serving acknowledges no writes. A write needs k of
+ * n replicas, so the causes are the minimal sets of faults whose end would give it k.
  *
  * For example, three copies have `acks: 2` and no fall-back, and both replicas have crashed. Then k = 1 and n = 2, so
  * each crash is a set of its own. With `acks: 3`, k = 2, and both crashes are one set.

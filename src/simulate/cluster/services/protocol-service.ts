@@ -95,11 +95,11 @@ function outageCondition(
 }
 
 /**
- * Returns the condition of a service that gets no leader until a fault ends. It is charged to each minimal set of faults
- * without which a member would lead or could be elected.
+ * Returns the condition of a service that gets no leader until a fault ends. It is charged to each minimal set of
+ * faults without which a member would lead or could be elected.
  *
- * For example, two of three members have crashed. Either repair restores the quorum, so each crash is a set and gets half
- * of the downtime. A slow disk of the third member is in no set, and gets nothing.
+ * For example, two of three members have crashed. Either repair restores the quorum, so each crash is a set and gets
+ * half of the downtime. A slow disk of the third member is in no set, and gets nothing.
  */
 function repairCondition(world: World, s: ServiceIndex, statuses: Statuses): OwnCondition {
   const service = world.plan.scenario.services[s]

@@ -37,8 +37,8 @@ import { mayLackSuccessor, ofCombinations, withoutFormula } from './without-form
 
 type Source = Plan['sources'][number]
 
-/** Trials show the whole length of outages if their mean length is this near that of the long run. */
-const WHOLE = 0.9
+/** A heuristic: trials show the whole length of outages if their mean length is this share of that in the long run. */
+const WHOLE_LENGTH_SHARE = 0.9
 
 type Choice = (kinds: OutageKinds) => readonly OutageKind[]
 
@@ -86,7 +86,7 @@ function ofIndependentParts(plan: Plan, choose: Choice): MissedCause[] {
     const { label, parts, longest, failover, failing } = inTrials ?? inLongRun
     const [trials, longRun] = [chance(inTrials), chance(inLongRun)]
     const begun = trials.rate * horizon
-    const ended = trials.share * longRun.rate >= WHOLE * longRun.share * trials.rate ? begun : 0
+    const ended = trials.share * longRun.rate >= WHOLE_LENGTH_SHARE * longRun.share * trials.rate ? begun : 0
     const assumed = failover ? longestFailover : 0
     const figures = { trials, longRun, begun, ended, assumed, longest: longest + assumed }
     return missedOf({ label, parts, events: 1, exact: true, ...figures, ...(failing !== undefined && { failing }) })
@@ -116,8 +116,8 @@ function paired(
   return [...pairs, ...short.flatMap(kind => (matched.has(kind) ? [] : [[kind, kind] as const]))]
 }
 
-/** A fault whose lives vary less is in every trial or in none, like a scheduled one. */
-const REGULAR = 0.3
+/** A heuristic: a fault whose lives have at most this coefficient of variation is in every trial or in none. */
+const REGULAR_VARIATION = 0.3
 
 /** The faults that can have a consequence for any of these services or groups of detectors. Equal ones are joined. */
 function faultsWith(
@@ -142,7 +142,7 @@ function faultsWith(
     if (skip !== undefined && places.some(place => skip(impactOf(plan, timed[first], place)))) continue
     const key = `${timed[first].kind} ${JSON.stringify(each)}`
     if (!groups.has(key))
-      groups.set(key, { timed: timed[first], bound: each.map(one => one.bound).reduce(together), all: [] })
+      groups.set(key, { timed: timed[first], bound: each.map(one => one.bound).reduce(sumOfBounds), all: [] })
     groups.get(key)!.all.push(equalFaultsOf(plan).alike.get(first)!)
   }
   return [...groups.values()].map(({ all, ...group }) => ({ ...group, sources: all.flat().map(i => timed[i].source) }))
@@ -210,32 +210,38 @@ interface FaultGroup {
   readonly sources: Source[]
 }
 
-function together(a: ConsequenceBound, b: ConsequenceBound): ConsequenceBound {
-  const [chance, part] = [Math.min(1, a.chance + b.chance), Math.min(1, a.part + b.part)]
+/** The union bound for the consequences of one fault in two places. */
+function sumOfBounds(a: ConsequenceBound, b: ConsequenceBound): ConsequenceBound {
+  const chance = Math.min(1, a.chance + b.chance)
+  const part = Math.min(1, a.part + b.part)
   return { chance, part, after: a.after + b.after, events: a.events + b.events }
 }
 
 /**
  * A fault of rate λ and share u has a consequence with some chance, for a part of its length and a time after it. So n
- * of them have it at the rate n λ chance, and for n (u part + λ after) of the time.
+ * of them have it at the rate n λ chance, and for at most n (u part + λ after) of the time, since they may overlap.
+ *
+ * For example, three nodes are each slow for 1 h in 1,000 h. With a part of 1 and 36 s after, that takes
+ * 3 × (0.001 + 0.00001) = 0.303% of the time.
  */
 function causeOf(plan: Plan, { timed, bound, sources }: FaultGroup): OutageCause {
   const { scenario } = plan
   const count = bound.ofLeader === true ? 1 : sources.length
-  const affected = ({ rate, share }: ShareAndRate): ShareAndRate => ({
+  const consequenceOf = ({ rate, share }: ShareAndRate): ShareAndRate => ({
     rate: count * rate * bound.chance,
     share: rate === 0 ? 0 : Math.min(1, count * (share * bound.part + rate * bound.after)),
   })
-  const trials = affected(timed.trials)
+  const trials = consequenceOf(timed.trials)
   const { cycle } = timed
-  const isRegular = timed.ended > 0.999 && bound.chance === 1 && coefficientOfVariation(cycle.life) <= REGULAR
-  const seen = (occurrences: number): number => (isRegular ? Math.max(enoughOutages, occurrences) : occurrences)
+  const isRegular = timed.ended > 0.999 && bound.chance === 1 && coefficientOfVariation(cycle.life) <= REGULAR_VARIATION
+  // A regular fault is in every trial, so it never counts as rare.
+  const countOf = (occurrences: number): number => (isRegular ? Math.max(enoughOutages, occurrences) : occurrences)
   return {
     label: labelOfEqual(plan, timed, sources.length),
     trials,
-    longRun: affected(timed.longRun),
-    begun: seen(trials.rate * scenario.horizon),
-    ended: seen(count * timed.ended * bound.chance),
+    longRun: consequenceOf(timed.longRun),
+    begun: countOf(trials.rate * scenario.horizon),
+    ended: countOf(count * timed.ended * bound.chance),
     events: Math.max(1, bound.events / bound.chance),
     longest: bound.longest ?? longRepair(cycle) + bound.after / bound.chance,
     exact: false,
@@ -248,8 +254,9 @@ function causeOf(plan: Plan, { timed, bound, sources }: FaultGroup): OutageCause
 const ALWAYS_RARE = 1e-7
 
 /**
- * Faults that are each seen often may meet too seldom, and overload what is left only then. Every request may fail while
- * k or more are under way, until trials have seen that. Faults are independent, so the share of that time is binomial.
+ * Faults that are each seen often may meet too seldom, and overload what is left only then. Every request may fail
+ * while k or more are under way, until trials have seen that. Faults are independent, so the share of that time is
+ * binomial. For example, two or more of three faults that each take 1% of the time are under way for 0.0298% of it.
  */
 function overlaps({ scenario }: Plan, groups: readonly FaultGroup[]): MissedCause[] {
   const chances = groups.map(({ timed: { trials }, sources }) => ({ chance: trials, count: sources.length }))
@@ -276,7 +283,7 @@ const listed =
   (plan: Plan, place: number): readonly MissedCause[] =>
     lists(plan, `${name} ${place}`, () => compute(plan, place).sort((a, b) => b.share - a.share))
 
-const bounded = (plan: Plan, groups: readonly FaultGroup[]): MissedCause[] =>
+const missedOfGroups = (plan: Plan, groups: readonly FaultGroup[]): MissedCause[] =>
   groups.flatMap(group => {
     const cause = causeOf(plan, group)
     const { timed, bound, sources } = group
@@ -286,9 +293,9 @@ const bounded = (plan: Plan, groups: readonly FaultGroup[]): MissedCause[] =>
     return [...missedOf(cause), ...waits]
   })
 const ofConsequence = (consequence: keyof Consequences) =>
-  listed(consequence, (plan, place) => bounded(plan, faultsWith(plan, consequence, [place])))
+  listed(consequence, (plan, place) => missedOfGroups(plan, faultsWith(plan, consequence, [place])))
 
-const restored = (plan: Plan, places: readonly number[]): MissedCause[] =>
+const restoresOfServices = (plan: Plan, places: readonly number[]): MissedCause[] =>
   [...new Set(places.map(s => writtenIndex(plan.scenario, s)))].flatMap(s =>
     restoresOf(plan, faultProcessesOf(plan), s, 'downtime'),
   )
@@ -311,10 +318,10 @@ export const causes = {
         ofFormulas(plan, kinds => kinds.of(s).filter(({ planned }) => !(planned && plan.withoutMaintenance))),
       ),
     ),
-    ...bounded(plan, faultsWith(plan, 'downtime', servicesBehind(plan, s))),
+    ...missedOfGroups(plan, faultsWith(plan, 'downtime', servicesBehind(plan, s))),
     ...lateOperations(plan, servicesBehind(plan, s), 'downtime'),
     ...withoutFormula(plan, servicesBehind(plan, s)),
-    ...restored(plan, servicesBehind(plan, s)),
+    ...restoresOfServices(plan, servicesBehind(plan, s)),
   ]),
   /** The same for the mean share of a service's shards. */
   shards: listed('shards', (plan, s) =>
@@ -327,7 +334,7 @@ export const causes = {
   /** Changes of the leader of a service. */
   failovers: listed('failovers', (plan, s) => [
     ...ofFormulas(plan, kinds => kinds.failoversOf(s)),
-    ...bounded(plan, faultsWith(plan, 'downtime', [s])),
+    ...missedOfGroups(plan, faultsWith(plan, 'downtime', [s])),
     ...(mayLackSuccessor(plan.scenario.services[s]) ? ofCombinations(plan, [s]) : []),
   ]),
   /** Outages of the soft dependencies of a service. */
@@ -349,11 +356,11 @@ export const causes = {
           ofFormulas(plan, kinds => kinds.ofRequests(s)),
         ),
       ),
-      ...bounded(plan, [...groups, ...faultsWith(plan, 'downtime', uncalled)]),
+      ...missedOfGroups(plan, [...groups, ...faultsWith(plan, 'downtime', uncalled)]),
       ...overlaps(plan, groups),
       ...lateOperations(plan, asked, 'requests'),
       ...withoutFormula(plan, asked),
-      ...restored(plan, asked),
+      ...restoresOfServices(plan, asked),
       ...peaksOn(plan.scenario, called),
     ]
   }),

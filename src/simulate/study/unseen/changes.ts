@@ -100,21 +100,28 @@ const lengths: Values = { kind: 'values', largest: ({ longest }) => longest }
 const lengthsByTime: ChangeForm = { ...lengths, share: cause => cause.share }
 
 /**
- * The share of minutes that a cause makes bad. A bad minute takes `errorShare` of a minute's failures, and an occurrence
- * touches at most two minutes more than it lasts.
+ * An upper bound for the share of minutes that a cause of share u and rate λ makes bad. It is the lower of two bounds.
+ * A bad minute uses up `errorShare` of a minute's failures, which gives u / errorShare. And an outage touches at most
+ * two minutes more than it lasts, which gives u + 2 min × λ.
+ *
+ * For example, an outage of 1 s in each 1,000 min with an `errorShare` of 5% has the bounds 0.033% and 0.20%.
  */
 const badMinutes = ({ share: u, rate, longest, events }: MissedCause, errorShare: number): number =>
   Math.min(1, u / errorShare, Math.max(u, rate * longest) + 2 * MINUTE * rate * events)
 
-/** An outage breaks a period with a probability of at most its mean length divided by the allowance. */
-const broken = (lengthOf: typeof monthLength): ChangeForm => ({
+/**
+ * An upper bound for the share of periods of length P that a cause of share u and rate λ breaks. It is the lower of two
+ * bounds. The cause touches at most u + λ P of all periods. And it uses up a budget b by itself in at most u / b of
+ * them (Markov's inequality). For example, an outage of 10 min a year and a budget of 0.1% a month give 8.3% and 1.9%.
+ */
+const brokenPeriods = (lengthOf: typeof monthLength): ChangeForm => ({
   kind: 'sum',
   counts: 'periods',
   adds: (cause, { scenario, measure }) => {
-    const spent = objectivesOf(scenario, measure).map(
+    const budgetShares = objectivesOf(scenario, measure).map(
       ({ errorShare, allowed }) => (errorShare === undefined ? cause.share : badMinutes(cause, errorShare)) / allowed,
     )
-    const byBudget = spent.length === 0 ? cause.share : spent.reduce((a, b) => a + b)
+    const byBudget = budgetShares.length === 0 ? cause.share : budgetShares.reduce((a, b) => a + b)
     return Math.min(1, cause.share + cause.rate * lengthOf(scenario.calendar), byBudget)
   },
 })
@@ -130,14 +137,14 @@ function longestWait(_: MissedCause, { scenario, place }: TargetMetric): number 
 const answeredLate = (cause: MissedCause, target: TargetMetric): number =>
   cause.exact ? Math.min(cause.share, cause.rate * TIMEOUTS * longestWait(cause, target)) : cause.share
 
-const offered = ({ scenario, place }: TargetMetric): number => scenario.workloads[place].rate
+const offeredRate = ({ scenario, place }: TargetMetric): number => scenario.workloads[place].rate
 
 /** In the time of a fault a member may be busy throughout, or do the work of all. */
 function unbalancing(cause: MissedCause, { scenario, place }: TargetMetric): number {
   const { members, concurrency } = scenario.services[place]
-  const asked = scenario.workloads.filter(({ service }) => service === place)
-  const busy = asked.reduce((sum, { rate, serviceTime }) => sum + (rate * mean(serviceTime)) / 1e6, 0)
-  return members.length * Math.min(1, cause.share * Math.max(1, busy > 0 ? concurrency / busy : 1))
+  const workloads = scenario.workloads.filter(({ service }) => service === place)
+  const busySlots = workloads.reduce((sum, { rate, serviceTime }) => sum + (rate * mean(serviceTime)) / 1e6, 0)
+  return members.length * Math.min(1, cause.share * Math.max(1, busySlots > 0 ? concurrency / busySlots : 1))
 }
 
 /** Each metric, the causes behind it, and how they change it. A metric without an entry does not compile. */
@@ -171,8 +178,8 @@ const changes: { readonly [M in MetricName]: Change } = {
   },
   'stale-reads': { causes: (plan, { place }) => staleReadsOf(plan, place), form: share },
   'time-to-decide': { causes: of('decisions'), form: lengthsByTime },
-  'months-broken': { causes: ofEither, form: broken(monthLength) },
-  'years-broken': { causes: ofEither, form: broken(yearLength) },
+  'months-broken': { causes: ofEither, form: brokenPeriods(monthLength) },
+  'years-broken': { causes: ofEither, form: brokenPeriods(yearLength) },
   'good-minutes': {
     causes: ofEither,
     form: { kind: 'sum', adds: (cause, { measure }) => badMinutes(cause, measure.errorShare!) },
@@ -182,7 +189,7 @@ const changes: { readonly [M in MetricName]: Change } = {
   'request-availability': { causes: ofWorkload, form: share },
   goodput: {
     causes: ofWorkload,
-    form: { kind: 'sum', adds: (cause, target) => -cause.share * offered(target), ideal: offered },
+    form: { kind: 'sum', adds: (cause, target) => -cause.share * offeredRate(target), ideal: offeredRate },
   },
   latency: { causes: ofWorkload, form: { kind: 'values', largest: longestWait, share: answeredLate } },
   imbalance: { causes: of('requests'), form: { kind: 'sum', eitherWay: true, adds: unbalancing, ideal: () => 1 } },

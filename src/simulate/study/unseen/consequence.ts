@@ -13,7 +13,11 @@ export interface FaultImpact {
   readonly place: number
 }
 
-/** An upper bound for what one occurrence of a fault does, on average. */
+/**
+ * An upper bound for what one occurrence of a fault does, on average. The averages include the occurrences that do
+ * nothing. For example, if one in ten causes a failover of 20 s as it ends, `chance` and `events` are 0.1 and `after`
+ * is 2 s.
+ */
 export interface ConsequenceBound {
   /** Probability that it does anything. */
   readonly chance: number
@@ -34,4 +38,5 @@ export interface ConsequenceBound {
 /** Null if the fault cannot have this consequence. */
 export type ConsequenceRule = (impact: FaultImpact) => ConsequenceBound | null
 
+/** The worst case for the time of a fault itself: every occurrence has the consequence once, for its whole length. */
 export const throughout: ConsequenceBound = { chance: 1, part: 1, after: 0, events: 1 }

@@ -1,11 +1,11 @@
 /**
  * The formulas behind the bound on rare outages treat every standby as hot. With k members waiting at the speed s, the
  * next failure comes at 1 + k s times the rate of one member, not 1 + k. So trials see fewer outages, by the product of
- * (1 + k s) / (1 + k): half as many for a cold pair.
+ * (1 + k s) / (1 + k): half as many for a cold pair, and three quarters as many for a pair with s = 0.5.
  *
- * A cold member is also promoted while it is new. With wear that makes outages rarer still, and with early failures more
- * likely. The factors for that are a heuristic: the chance that a new member fails during a repair, over that of a member
- * of a random age.
+ * A cold member is also promoted while it is new. With wear that makes outages rarer still, and with early failures
+ * more likely. The factors for that are a heuristic: the chance that a new member fails during a repair, over that of a
+ * member of a random age.
  */
 import { cdf, mean } from '../../../base/laws/index.js'
 import { sum } from '../../../base/numerics/index.js'
@@ -13,7 +13,7 @@ import type { Plan } from '../../cluster/index.js'
 import { type MissedCause, outageKindsOf } from './missed.js'
 
 /** The least factor on a count, which keeps the number of trials that would show it finite. */
-const FEWEST = 1e-6
+const LEAST_COUNT_FACTOR = 1e-6
 
 /** The causes with the lowest count and the highest share that dormancy can give them. */
 export function withDormancy(plan: Plan, causes: MissedCause[]): MissedCause[] {
@@ -30,20 +30,29 @@ export function withDormancy(plan: Plan, causes: MissedCause[]): MissedCause[] {
     const ratios = [...lives].map(
       life => cdf(life, repair) / cdf({ kind: 'exponential', mean: mean(life) }, repair) || 1,
     )
-    const [young, early] = [Math.min(1, ...ratios), Math.max(1, ...ratios)]
-    let [fewer, more] = [1, 1]
-    for (let waiting = 1; waiting < (of ?? members).length; waiting++) {
-      fewer *= (Math.max(young, speed) * (1 + waiting * speed)) / (1 + waiting)
-      more *= early
+    const wearFactor = Math.min(1, ...ratios)
+    const earlyFailureFactor = Math.max(1, ...ratios)
+    let countFactor = 1
+    let shareFactor = 1
+    for (let waitingMembers = 1; waitingMembers < (of ?? members).length; waitingMembers++) {
+      countFactor *= (Math.max(wearFactor, speed) * (1 + waitingMembers * speed)) / (1 + waitingMembers)
+      shareFactor *= earlyFailureFactor
     }
-    return { parts: new Set(slowed.map(({ id }) => kinds.partKind(id))), fewer, more }
+    return { parts: new Set(slowed.map(({ id }) => kinds.partKind(id))), countFactor, shareFactor }
   })
   return causes.map(cause => {
     const own = standbys.filter(({ parts }) => cause.parts.some(part => parts.has(part)))
     if (own.length === 0) return cause
-    const product = (of: 'fewer' | 'more'): number => own.reduce((all, one) => all * one[of], 1)
-    const [fewer, more] = [Math.max(FEWEST, product('fewer')), product('more')]
+    const product = (of: 'countFactor' | 'shareFactor'): number => own.reduce((all, one) => all * one[of], 1)
+    const countFactor = Math.max(LEAST_COUNT_FACTOR, product('countFactor'))
+    const shareFactor = product('shareFactor')
     const { perTrial, rate, share } = cause
-    return { ...cause, perTrial: perTrial * fewer, rate: rate * more, share: Math.min(1, share * more), exact: false }
+    return {
+      ...cause,
+      perTrial: perTrial * countFactor,
+      rate: rate * shareFactor,
+      share: Math.min(1, share * shareFactor),
+      exact: false,
+    }
   })
 }

@@ -6,9 +6,23 @@ import type { Plan } from '../../cluster/index.js'
 import { remembered } from './missed.js'
 
 /**
- * The downtime that is assumed for a change of leader without a formula. It is the time in which the protocol settles,
- * or all of its waits twice, as after a failed attempt or with a failback. Waits such as `promotion` and
- * `clients-learn` can be far longer than the time-outs. A change that needs a third attempt takes longer.
+ * A change of leader is taken to pass through each of its waits this many times, as after a failed attempt or with a
+ * failback. It is a heuristic: a change that needs a third attempt takes longer. `unseen-faults.long.test.ts` checks
+ * that a rare fault counts with such waits, but does not measure the number of attempts.
+ */
+const ATTEMPTS = 2
+
+/** This quantile stands for a wait without a finite mean. It is a heuristic, because no length bounds such a mean. */
+const LONG_WAIT_QUANTILE = 0.999
+
+/**
+ * The downtime that is assumed for a change of leader without a formula:
+ *
+ *     F = max(settling time, 2 × the sum of the protocol's mean waits) + the failovers of dependent standbys
+ *
+ * The settling time is ten times the longest silence that a member tolerates. It is not enough by itself, because waits
+ * such as `promotion` and `clients-learn` can be far longer than the timeouts. For example, a settling time of 30 s and
+ * a promotion of 1 h give F = 2 h.
  */
 export function failoverBound(plan: Plan, s: number): number {
   return ownBound(plan, s) + (ofStandbys(plan, '', () => standbyBounds(plan))[s] ?? 0)
@@ -21,7 +35,7 @@ function standbyBounds({ scenario }: Plan): number[] {
   const bounds: number[] = []
   for (const [s, { standby }] of scenario.services.entries()) {
     if (standby === undefined) continue
-    const length = horizonOf(standby.monitor) + 2 * lengthOf(standby.promotion)
+    const length = horizonOf(standby.monitor) + ATTEMPTS * lengthOf(standby.promotion)
     for (const needed of neededBy(scenario, s)) bounds[needed] = (bounds[needed] ?? 0) + length
   }
   return bounds
@@ -34,12 +48,15 @@ function ownBound({ scenario, settle }: Plan, s: number): number {
   const waits = traitsFor(redundancy)?.waits(redundancy.config) ?? []
   // A standby does not list its promotion among its waits.
   const promotion = ('monitor' in redundancy && ownersOf(service).promote?.value) || 0
-  const all = waits.reduce<number>((sum, wait) => sum + lengthOf(wait), Number.isFinite(promotion) ? promotion : 0)
-  return Math.max(settle[s], 2 * all)
+  const totalWait = waits.reduce<number>(
+    (sum, wait) => sum + lengthOf(wait),
+    Number.isFinite(promotion) ? promotion : 0,
+  )
+  return Math.max(settle[s], ATTEMPTS * totalWait)
 }
 
 /** The mean, or a high quantile where there is none. */
 function lengthOf(wait: number | Law): number {
   if (typeof wait === 'number') return wait
-  return Number.isFinite(mean(wait)) ? mean(wait) : quantile(wait, 0.999)
+  return Number.isFinite(mean(wait)) ? mean(wait) : quantile(wait, LONG_WAIT_QUANTILE)
 }

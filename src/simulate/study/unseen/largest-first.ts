@@ -1,7 +1,11 @@
 /**
  * Bounds for causes whose rate is only known to be at most some figure. Such a figure cannot show that trials have seen
- * a cause. But trials can lack only about ten occurrences, and those are at most the ten largest that the figures allow.
- * So the occurrences are ranked by their size, and cut into causes of which each is rare until trials reach its rank.
+ * a cause. But trials can lack only about ten occurrences, and those are at most the ten largest that the figures
+ * allow. So the occurrences are ranked by their size, and cut into causes of which each is rare until trials reach its
+ * rank.
+ *
+ * For example, a trial may have 2 outages of 1 h. A run of 1,000 trials may then have 2,000 of them, but what it shows
+ * is trusted from ten on. The ranks double, so it is taken to lack 10 to 20 outages, or 10 h to 20 h, and not 2,000 h.
  */
 import type { Scenario } from '../../../scenario/index.js'
 import { enoughOutages, type MissedCause, missedOf, type OutageCause } from './missed.js'
@@ -21,8 +25,10 @@ export interface Occurrences extends Omit<OutageCause, 'trials' | 'longRun' | 'b
 const FIRST_RANK = enoughOutages / 1e9
 
 interface Rank {
+  /** The occurrences with the largest share in this rank, which give it its name. */
   main: Occurrences
   mainShare: number
+  /** The occasions in a trial of this rank and of all ranks with larger occurrences. */
   end: number
   longest: number
   readonly trials: { share: number; rate: number }
@@ -35,16 +41,18 @@ export function largestFirst(all: readonly Occurrences[], { horizon, start }: Sc
     occasions * inTrials * horizon + (start === 'steady' ? share : 0)
   const sizeOf = ({ share, occasions }: Occurrences): number => Math.min(Number.MAX_VALUE, share / occasions)
   const ranks = new Map<number, Rank>()
-  let [passed, limit] = [0, FIRST_RANK]
-  for (const one of all.filter(({ share }) => share > 0).sort((a, b) => sizeOf(b) - sizeOf(a))) {
-    const count = countOf(one)
-    for (let left = 1; left > 0; ) {
-      const room = limit >= enoughOutages ? Infinity : limit - passed
-      const part = left * count <= room ? left : room / count
-      passed += part * count
-      if (part > 0) ranks.set(limit, withPart(ranks.get(limit), one, part, passed))
-      left -= part
-      if (left > 0) limit *= 2
+  let rankedCount = 0
+  let rankLimit = FIRST_RANK
+  for (const occurrences of all.filter(({ share }) => share > 0).sort((a, b) => sizeOf(b) - sizeOf(a))) {
+    const count = countOf(occurrences)
+    // Occurrences that do not fit into a rank go on in the next one, whose limit is twice as high.
+    for (let remainingPart = 1; remainingPart > 0; ) {
+      const room = rankLimit >= enoughOutages ? Infinity : rankLimit - rankedCount
+      const part = remainingPart * count <= room ? remainingPart : room / count
+      rankedCount += part * count
+      if (part > 0) ranks.set(rankLimit, withPart(ranks.get(rankLimit), occurrences, part, rankedCount))
+      remainingPart -= part
+      if (remainingPart > 0) rankLimit *= 2
     }
   }
   return [...ranks.values()].flatMap(({ main, end, longest, trials, longRun }) => {

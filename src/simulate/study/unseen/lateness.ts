@@ -32,32 +32,42 @@ export interface Lateness {
   readonly isCertain: boolean
 }
 
+/**
+ * The chance that a disturbance makes the round trip of a write exceed `limit`. The lag, both latencies and the sync
+ * are taken at their medians, so this bounds only what the disturbance adds. With w ways that it affects, one of them
+ * must take more than x = (the rest of the limit) / w, and the union bound gives:
+ *
+ *     a delay D:                 w × P(D > x)
+ *     a loss of the share q:     w × qᵏ, with k as the fewest losses in a row that take longer than x
+ *
+ * For example, with x = 5 s and a retransmission after 0.2 s, five losses take 6.2 s. So q = 0.15 on both ways gives
+ * 2 × 0.15⁵ = 0.00015. A slow disk is late if its sync, times the factor, exceeds the rest of the limit.
+ */
 export function latenessOf(scenario: Scenario, s: number, effect: Disturbance, limit: number): Lateness {
   if (limit === Infinity) return { chance: 0, isCertain: false }
   const medianOf = (laws: readonly Law[]): number => laws.reduce((most, law) => Math.max(most, quantile(law, 0.5)), 0)
   const syncs = nodesByMember(scenario.services, s).flatMap(nodes => nodes.map(n => scenario.nodes[n].disk.sync))
-  const afterLag = limit - medianOf([replicationOf(scenario.services[s]).lag])
-  const afterWays = afterLag - 2 * medianOf(linksOf(scenario).map(({ latency }) => latency))
+  const timeAfterLag = limit - medianOf([replicationOf(scenario.services[s]).lag])
+  const timeAfterLatency = timeAfterLag - 2 * medianOf(linksOf(scenario).map(({ latency }) => latency))
   if (effect.kind === 'slow')
     return {
-      chance: Math.max(...syncs.map(law => survival(law, afterWays / effect.factor))),
-      isCertain: syncs.every(law => effect.factor * quantile(law, 0.5) > afterLag),
+      chance: Math.max(...syncs.map(law => survival(law, timeAfterLatency / effect.factor))),
+      isCertain: syncs.every(law => effect.factor * quantile(law, 0.5) > timeAfterLag),
     }
   const ways = effect.both === true || effect.from.some(n => effect.to.includes(n)) ? 2 : 1
-  // One of the ways must take its share of the time.
-  const each = (afterWays - medianOf(syncs)) / ways
+  const timePerWay = (timeAfterLatency - medianOf(syncs)) / ways
   if (effect.kind === 'delay')
     return {
-      chance: Math.min(1, ways * survival(effect.by, each)),
-      isCertain: (effect.both === true ? 2 : 1) * quantile(effect.by, 0) > afterLag,
+      chance: Math.min(1, ways * survival(effect.by, timePerWay)),
+      isCertain: (effect.both === true ? 2 : 1) * quantile(effect.by, 0) > timeAfterLag,
     }
   // The timer doubles, so k losses in a row take (2ᵏ − 1) retransmission times. They have the chance lossᵏ.
-  const losses = each < 0 ? 0 : Math.floor(log(1 + each / RETRANSMISSION) / log(2)) + 1
+  const losses = timePerWay < 0 ? 0 : Math.floor(log(1 + timePerWay / RETRANSMISSION) / log(2)) + 1
   return { chance: Math.min(1, ways * pow(effect.loss, losses)), isCertain: false }
 }
 
 /** A longer lag with a smaller chance is left out. */
-const RARE = 1e-6
+const NEGLIGIBLE_LAG_CHANCE = 1e-6
 
 /**
  * Upper bounds for what a replica lacks at a moment, beyond its lag and the least of a delay: the chance that it is
@@ -70,14 +80,15 @@ export function addedLagOf(
   length: number,
 ): { readonly chance: number; readonly mean: number; readonly longest: number } {
   if (effect.kind !== 'loss') {
-    const spread = effect.kind === 'slow' ? 0 : survivalQuantile(effect.by, RARE) - quantile(effect.by, 0)
+    const spread =
+      effect.kind === 'slow' ? 0 : survivalQuantile(effect.by, NEGLIGIBLE_LAG_CHANCE) - quantile(effect.by, 0)
     return { chance: spread > 0 ? 1 : 0, mean: Math.min(length, spread), longest: Math.min(length, spread) }
   }
   const found = { chance: Math.min(1, writesIn(replication, RETRANSMISSION) * effect.loss), mean: 0, longest: 0 }
   for (let share = effect.loss; found.longest < length; share *= effect.loss) {
     const wait = Math.min(found.longest + RETRANSMISSION, length - found.longest)
     const chance = Math.min(1, writesIn(replication, wait) * share)
-    if (chance < RARE) break
+    if (chance < NEGLIGIBLE_LAG_CHANCE) break
     found.mean += chance * wait
     found.longest += wait
   }

@@ -79,6 +79,9 @@ function ofSources(plan: Plan, s: number): MemberFault[] {
 
 type Hindrance = Pick<MemberFault, 'nature' | 'members'>
 
+/** A slow disk that makes a write late with a smaller chance is left out. */
+const NEGLIGIBLE_LATENESS = 1e-12
+
 /** Null for a fault that does not hinder the copying between these members. */
 function hindranceOf(
   plan: Plan,
@@ -89,7 +92,8 @@ function hindranceOf(
   const { scenario } = plan
   const { effect, erases } = source
   const service = scenario.services[s]
-  const [nature, hits] = [natureOf(effect.kind), messagesHit(effect, plan.nodesOfDomain)]
+  const nature = natureOf(effect.kind)
+  const hits = messagesHit(effect, plan.nodesOfDomain)
   if (hits === null && service.of !== undefined) return null
   const nodes = new Set(source.nodes)
   const struck = leaderStruck(effect) >= 0 ? 1 : members.filter(own => own.some(n => nodes.has(n))).length
@@ -98,18 +102,22 @@ function hindranceOf(
     return { nature: nature === 'pause' ? 'silent' : 'stall', members: struck }
   if (effect.kind === 'slow') {
     const { fallBack, timeout } = waitLimitsOf(replicationOf(service), 0)
-    const isFelt = hasPrimary(service) && latenessOf(scenario, s, effect, Math.min(fallBack, timeout)).chance > 1e-12
+    const isFelt =
+      hasPrimary(service) && latenessOf(scenario, s, effect, Math.min(fallBack, timeout)).chance > NEGLIGIBLE_LATENESS
     return isFelt ? { nature: 'silent', members: struck } : null
   }
   if (hits === null) return null
   const areApart = (one: readonly number[], other: readonly number[]): boolean =>
     one !== other && one.some(a => other.some(b => hits(a, b) || hits(b, a)))
-  const apart = members.reduce((most, one) => Math.max(most, members.filter(other => areApart(one, other)).length), 0)
-  if (apart === 0) return null
+  const lostPeers = members.reduce(
+    (most, one) => Math.max(most, members.filter(other => areApart(one, other)).length),
+    0,
+  )
+  if (lostPeers === 0) return null
   // A primary may be the member that has lost the most links.
   return isDisturbance(effect)
-    ? { nature: 'silent', members: apart }
-    : { nature: 'cut', members: Math.max(struck, apart) }
+    ? { nature: 'silent', members: lostPeers }
+    : { nature: 'cut', members: Math.max(struck, lostPeers) }
 }
 
 const ofOperations = ({ scenario }: Plan, s: number): MemberFault[] =>
@@ -121,11 +129,22 @@ const ofOperations = ({ scenario }: Plan, s: number): MemberFault[] =>
     isScheduled: true,
   }))
 
-/** The mean of the backward recurrence time of renewal theory. It may be infinite. */
+/**
+ * The mean time since a fault began, at a random moment within it. Renewal theory gives (mean + variance / mean) / 2,
+ * which may be infinite. For example, faults with a mean of 1 h have an age of 30 min if they are constant, and 1 h if
+ * exponential.
+ */
 function ageOf(cycle: RenewalCycle): number {
   const length = sum(cycle.repair.map(mean))
   return length > 0 && length < Infinity ? (length + sum(cycle.repair.map(variance)) / length) / 2 : length
 }
+
+/**
+ * The outages of a member service have no known distribution, so their age is estimated as that of an exponential
+ * length: its mean, which is a third of the length that one in twenty exceeds. For other distributions that is a
+ * heuristic.
+ */
+const MEANS_PER_LONG_OUTAGE = 3
 
 function ofService(plan: Plan, member: number): MemberFault[] {
   return causes.outages(plan, member).map(({ label, rate, share, longest, cutOff }) => ({
@@ -133,7 +152,7 @@ function ofService(plan: Plan, member: number): MemberFault[] {
     count: 1,
     trials: cutOff ? { rate: 0, share: 0 } : { rate, share },
     longRun: { rate, share },
-    age: rate > 0 ? Math.max(share / rate, longest / 3) : longest,
+    age: rate > 0 ? Math.max(share / rate, longest / MEANS_PER_LONG_OUTAGE) : longest,
     longest,
     members: 1,
     nature: 'stop',

@@ -3,8 +3,8 @@ import type { Plan } from '../../cluster/index.js'
 import { withLeastWaits } from './waits/stand-in.js'
 
 /**
- * A fault is rare if fewer occurrences are expected in the study. The observed number is then mostly luck. From ten on, a
- * run has none of them with a chance of e⁻¹⁰, which is 1 in 22,000, and its own interval is trusted.
+ * A fault is rare if fewer occurrences are expected in the study. The observed number is then mostly luck. From ten on,
+ * a run has none of them with a chance of e⁻¹⁰, which is 1 in 22,000, and its own interval is trusted.
  */
 export const enoughOutages = 10
 
@@ -65,23 +65,30 @@ export const unknownEffect = { events: 1, exact: false, parts: [], assumed: 0 } 
 /** Lengths and times of results are finite. */
 export const FOREVER = Number.MAX_SAFE_INTEGER
 
-/** Smaller differences between trials and the long run are errors of rounding and approximation. */
-const SAME = 1e-3
+/** A smaller relative difference between trials and the long run is taken as an error of rounding or approximation. */
+const NEGLIGIBLE_DIFFERENCE = 1e-3
 
+const excessOf = (inLongRun: number, inTrials: number): number =>
+  inLongRun - inTrials > NEGLIGIBLE_DIFFERENCE * inLongRun ? inLongRun - inTrials : 0
+
+const growthOf = (excess: number, inTrials: number): number => (excess === 0 ? 0 : excess / inTrials)
+
+/**
+ * Splits a cause into the part that trials have on average, and the part that the horizon cuts off. More trials reveal
+ * the first part, but never the second.
+ *
+ * For example, a fault takes 0.1% of the time in trials and 0.3% in the long run. The first part has the share 0.1%.
+ * The second has 0.2%, and a `growth` of 0.2 / 0.1 = 2.
+ */
 export function missedOf({ trials, longRun, begun, ended, ...cause }: OutageCause): MissedCause[] {
   const common = { ...cause, longest: Math.min(FOREVER, cause.longest), events: Math.min(FOREVER, cause.events) }
-  const beyond = (long: number, short: number): number => (long - short > SAME * long ? long - short : 0)
-  const rest = { rate: beyond(longRun.rate, trials.rate), share: beyond(longRun.share, trials.share) }
-  const growth = Math.min(
-    FOREVER,
-    Math.max(rest.rate && rest.rate / trials.rate, rest.share && rest.share / trials.share),
-  )
-  return [
-    ...(trials.rate > 0 || trials.share > 0
-      ? [{ ...common, ...trials, cutOff: false, perTrial: begun, growth: 0 }]
-      : []),
-    ...(rest.rate > 0 || rest.share > 0 ? [{ ...common, ...rest, cutOff: true, perTrial: ended, growth }] : []),
-  ]
+  const excess = { rate: excessOf(longRun.rate, trials.rate), share: excessOf(longRun.share, trials.share) }
+  const growth = Math.min(FOREVER, Math.max(growthOf(excess.rate, trials.rate), growthOf(excess.share, trials.share)))
+  const parts: MissedCause[] = []
+  if (trials.rate > 0 || trials.share > 0)
+    parts.push({ ...common, ...trials, cutOff: false, perTrial: begun, growth: 0 })
+  if (excess.rate > 0 || excess.share > 0) parts.push({ ...common, ...excess, cutOff: true, perTrial: ended, growth })
+  return parts
 }
 
 /** Computes a value once for each plan and key. */

@@ -31,6 +31,9 @@ type View = 'trials' | 'longRun'
 
 const lists = remembered<readonly MissedCause[]>()
 
+/** The quantile that stands for the longest lag or fall-back. It is a heuristic: a margin without derivation. */
+const LONG_QUANTILE = 0.999
+
 function mayErase({ scenario, sources }: Plan, s: number): boolean {
   const holders = scenario.services[s].of === undefined ? [s] : neededBy(scenario, s)
   return sources.some(({ erases, services }) => erases && services.some(one => holders.includes(one)))
@@ -116,7 +119,8 @@ const EQUAL_AT_FIRST =
   'trials begin with equal replicas, and are short beside the time for which these differ; use a longer horizon'
 
 /**
- * Occurrences at these rates, each of which affects the writes of `window`. That is rate × window of all writes.
+ * Occurrences at these rates, each of which affects the writes of `window`. That is at most rate × window of all
+ * writes, since windows may overlap. For example, a window of 1 h once in 1,000 h affects 0.1% of them.
  *
  * @param hasTimes false if such a window may have begun before a trial, which then lacks that part
  */
@@ -126,15 +130,15 @@ function boundOf(
   rateIn: (view: View) => number,
   { window, longest, hasTimes }: { readonly window: number; readonly longest: number; readonly hasTimes: boolean },
 ): MissedCause[] {
-  const whole = Math.min(window, FOREVER)
-  const atStart = hasTimes ? 0 : startUpShare(whole, horizon)
-  const [trials, longRun] = (['trials', 'longRun'] as const).map((view): ShareAndRate => {
-    const rate = rateIn(view)
-    return { rate, share: Math.min(1, rate * (view === 'trials' ? Math.min(horizon, whole * (1 - atStart)) : whole)) }
-  })
+  const longRunWindow = Math.min(window, FOREVER)
+  const shortfall = hasTimes ? 0 : startUpShare(longRunWindow, horizon)
+  const trialWindow = Math.min(horizon, longRunWindow * (1 - shortfall))
+  const figuresOf = (rate: number, length: number): ShareAndRate => ({ rate, share: Math.min(1, rate * length) })
+  const trials = figuresOf(rateIn('trials'), trialWindow)
+  const longRun = figuresOf(rateIn('longRun'), longRunWindow)
   const begun = trials.rate * horizon
   const figures = { trials, longRun, begun, ended: longest < horizon ? begun : 0, longest }
-  const reason = !hasTimes && (start === 'steady' || atStart > 0.01) && { leftOut: EQUAL_AT_FIRST }
+  const reason = !hasTimes && (start === 'steady' || shortfall > 0.01) && { leftOut: EQUAL_AT_FIRST }
   return missedOf({ label, events: 1, exact: false, parts: [], assumed: 0, ...figures, ...reason })
 }
 
@@ -158,21 +162,26 @@ function ofEach(plan: Plan, fault: MemberFault, most: number, after = 0): Missed
   })
 }
 
-/** With one copy, a failover loses the lag, and a primary that is cut off loses what it takes until it steps down. */
+/**
+ * If a write waits for no replica, a failover loses the writes of the lag. A primary that is cut off also loses those
+ * that it takes until it steps down. For example, 10 failovers a year with a mean lag of 2 s lose the writes of 20 s a
+ * year.
+ */
 function ofSingleFaults(plan: Plan, s: number): MissedCause[] {
   const { acks, minAcks, lag, preset } = replicationOf(plan.scenario.services[s])
   const faults = memberFaultsOf(plan, s)
   // MySQL waits for no replica as soon as it has too few.
-  const waits = acks === 2 || (acks > 2 && preset !== 'mysql')
-  const [usual, long] = waits ? [0, 0] : [Math.min(FOREVER, mean(lag)), quantile(lag, 0.999)]
+  const waitsForReplica = acks === 2 || (acks > 2 && preset !== 'mysql')
+  const meanLag = waitsForReplica ? 0 : Math.min(FOREVER, mean(lag))
+  const longLag = waitsForReplica ? 0 : quantile(lag, LONG_QUANTILE)
   const lags = causes
     .failovers(plan, s)
-    .map(cause => ({ ...cause, share: cause.rate * usual, longest: long, exact: false }))
-  const erasing = faults.filter(({ nature, members }) => nature === 'erase' && members >= Math.max(2, minAcks))
+    .map(cause => ({ ...cause, share: cause.rate * meanLag, longest: longLag, exact: false }))
+  const erasures = faults.filter(({ nature, members }) => nature === 'erase' && members >= Math.max(2, minAcks))
   const cuts = minAcks > 1 ? [] : faults.filter(({ nature }) => nature === 'cut')
   return [
     ...lags,
-    ...erasing.flatMap(fault => ofEach(plan, fault, Infinity)),
+    ...erasures.flatMap(fault => ofEach(plan, fault, Infinity)),
     ...cuts.flatMap(fault => ofEach(plan, fault, failoverBound(plan, s))),
     ...(whyFailoversKeepWrites(plan.scenario.services[s]) === null ? causes.twoLeaders(plan, s) : []),
   ]
@@ -185,24 +194,33 @@ function timeForAllKeys(service: Service): number {
   return Math.min(FOREVER, (sum(counts) * SECOND) / writeRateOf(replication))
 }
 
+/**
+ * Conflicts grow with the square of a fault's length, and the mean square of an exponential length is twice the square
+ * of its mean. For lengths that vary more, this factor is a heuristic and may be too low.
+ */
+const MEAN_SQUARE_FACTOR = 2
+
 /** Members that are apart lose a write of each key that both wrote. Those that stop keep their disks. */
 function withoutPrimary(plan: Plan, s: number): MissedCause[] {
   const replication = replicationOf(plan.scenario.services[s])
   const { acks, copies, lag, load } = replication
-  const [faults, mayPart] = [memberFaultsOf(plan, s), 2 * acks <= copies]
-  const apart = [
-    ...faults.flatMap(fault => ofEach(plan, fault, mayPart && fault.nature !== 'stop' ? Infinity : mean(lag))),
-    ...(mayPart ? ofOverlaps(plan, s) : []),
+  const faults = memberFaultsOf(plan, s)
+  const mayBothSidesWrite = 2 * acks <= copies
+  const separations = [
+    ...faults.flatMap(fault =>
+      ofEach(plan, fault, mayBothSidesWrite && fault.nature !== 'stop' ? Infinity : mean(lag)),
+    ),
+    ...(mayBothSidesWrite ? ofOverlaps(plan, s) : []),
   ]
   const classes = keyClassesOf(load)
   const inConflict = (cause: MissedCause): MissedCause => {
     const window = Math.min(FOREVER, cause.share / cause.rate)
-    // Each side has at most all writes. Conflicts grow with the square of the length, whose mean is about twice as large.
-    const keys = window > 0 ? 2 * keysWrittenByBoth(classes, window, window) : 0
+    // Each side has at most all writes.
+    const keys = window > 0 ? MEAN_SQUARE_FACTOR * keysWrittenByBoth(classes, window, window) : 0
     return { ...cause, share: Math.min(cause.share, (cause.rate * keys * SECOND) / writeRateOf(replication)) }
   }
   const erasures = faults.filter(({ nature }) => nature === 'erase').flatMap(fault => ofEach(plan, fault, Infinity))
-  return [...apart.map(inConflict), ...erasures, ...ofClockSteps(plan, s)]
+  return [...separations.map(inConflict), ...erasures, ...ofClockSteps(plan, s)]
 }
 
 /** Without a primary the clocks order the writes, and a step is never taken back. */
@@ -222,6 +240,10 @@ const FURTHER = ['', 'another fault', 'two more faults', 'three more faults', 'f
  * A member falls behind during one fault, further faults take the members that have the writes, and it takes over. All
  * writes since the first fault are lost. A member that is in sync is preferred, so one copy is enough while it is up.
  * The rate is the share of time for which a member is behind, u + λ resync, times the rate of the further faults.
+ * Each such loss has the writes of the first fault's age and of the resync.
+ *
+ * For example, each member of a pair is down for an exponential 1 h in 1,000 h, and has no resync. One is behind for
+ * 0.002 of the time, so the other fails meanwhile at 2e-6 an hour. Each loss has 1 h of writes, which is 2e-6 of all.
  */
 function ofOverlaps(plan: Plan, s: number): MissedCause[] {
   const service = plan.scenario.services[s]
@@ -229,31 +251,32 @@ function ofOverlaps(plan: Plan, s: number): MissedCause[] {
   const faults = memberFaultsOf(plan, s)
   const skipsStaleMembers = refusesStale(service) || whyFailoversKeepWrites(service) !== null
   // A member that has stopped passes for in sync until the fall-back.
-  const unnoticed = fallBack === undefined ? 0 : quantile(fallBack, 0.999)
-  const most = skipsStaleMembers && !mayErase(plan, s) && !mayFallSilent(plan, s) ? unnoticed : Infinity
-  if (most === 0) return []
+  const unnoticedTime = fallBack === undefined ? 0 : quantile(fallBack, LONG_QUANTILE)
+  const longestWindow = skipsStaleMembers && !mayErase(plan, s) && !mayFallSilent(plan, s) ? unnoticedTime : Infinity
+  if (longestWindow === 0) return []
   const needed = minAcks > 1 ? minAcks : copies
   const resync = resyncOf(service)
   const isWide = ({ members, nature }: MemberFault): boolean => members > 1 || nature === 'cut'
   return faults.flatMap(first => {
-    const behind = (view: View): number => first.count * Math.min(1, first[view].share + first[view].rate * resync)
-    const [window, longest] = [first.age, first.longest].map(time => Math.min(most, time + resync))
+    const shareBehind = (view: View): number => first.count * Math.min(1, first[view].share + first[view].rate * resync)
+    const window = Math.min(longestWindow, first.age + resync)
+    const longest = Math.min(longestWindow, first.longest + resync)
     const size = { window, longest, hasTimes: first.hasTimes }
     const withFurther = (among: readonly MemberFault[], count: number, label: string): MissedCause[] => {
       // Two faults at given times meet in every trial or in none.
       const others = among.filter(other => !(first.isScheduled && other.isScheduled && other.trials.rate > 0))
       const groups = (view: View) =>
         others.map(other => ({ chance: other[view], count: other.count - (other === first ? 1 : 0) }))
-      const rateIn = (view: View): number => behind(view) * Math.max(0, atLeast(count, groups(view)).rate)
+      const rateIn = (view: View): number => shareBehind(view) * Math.max(0, atLeast(count, groups(view)).rate)
       return boundOf(plan, `${first.label} with ${label}`, rateIn, size)
     }
-    const least = first.nature === 'cut' ? 1 : Math.min(MOST_FURTHER, Math.max(1, needed - first.members))
+    const leastFurther = first.nature === 'cut' ? 1 : Math.min(MOST_FURTHER, Math.max(1, needed - first.members))
     const counts = FURTHER.map((_, count) => count).filter(
-      count => count === least || (count > least && count < copies),
+      count => count === leastFurther || (count > leastFurther && count < copies),
     )
     return [
       ...counts.flatMap(count => withFurther(faults, count, FURTHER[count])),
-      ...(least > 1 ? withFurther(faults.filter(isWide), 1, 'a fault of several members') : []),
+      ...(leastFurther > 1 ? withFurther(faults.filter(isWide), 1, 'a fault of several members') : []),
     ]
   })
 }

@@ -75,8 +75,8 @@ function mostLeaderChanges(impact: FaultImpact): number {
 const DIRECTIONS = 2
 
 /**
- * Lost or late messages between members can depose a leader, and hinder the next one. That takes a silence on one of the
- * links. With n as the affected links times the mean number of silences on each, the chance is at most min(1, n).
+ * Lost or late messages between members can depose a leader, and hinder the next one. That takes a silence on one of
+ * the links. With n as the affected links times the mean number of silences on each, the chance is at most min(1, n).
  *
  * Under a partial loss the messages soon arrive again, so each silence costs one failover, and part = n × F / L.
  * For example, a pair has a heartbeat each second and T = 3 s, and loses 0.1% of its messages for an hour. Each of its
@@ -111,8 +111,8 @@ export const badLinks: ConsequenceRule = impact => {
  * An exponential length has no memory, so such an occurrence lasts t + L on average, and the formula is exact. For
  * example, L = 0.2 s and t = 0.8 s give p = e⁻⁴ = 0.018 and a share of 0.092.
  *
- * It is an upper bound wherever the mean rest of an occurrence is at most L, as with constant lengths. It is too low for
- * lengths with a heavy tail, because an occurrence that has lasted for t then tends to last much longer.
+ * It is an upper bound wherever the mean rest of an occurrence is at most L, as with constant lengths. It is too low
+ * for lengths with a heavy tail, because an occurrence that has lasted for t then tends to last much longer.
  */
 function shareOfLongOccurrences({ length }: FaultImpact, chance: number, time: number): number {
   return length > 0 ? Math.min(1, (chance * (length + time)) / length) : 0
@@ -147,8 +147,8 @@ export const messageLoss: ConsequenceRule = impact =>
   impact.effect.kind === 'loss' && impact.effect.loss === 1 ? unevenCut(impact) : badLinks(impact)
 
 /**
- * Members that are paused, or wait for their disks, cannot vote, lead or follow. That counts as an outage, unless it ends
- * before a heartbeat is missed. With p as the chance that the fault outlasts S:
+ * Members that are paused, or wait for their disks, cannot vote, lead or follow. That counts as an outage, unless it
+ * ends before a heartbeat is missed. With p as the chance that the fault outlasts S:
  *
  *     chance = p    part = p × (L + S) / L    events = p × (1 + L / T)    after = min(1, events) × F
  *
@@ -166,8 +166,9 @@ export const stalledMembers: ConsequenceRule = impact => {
 }
 
 /**
- * An election is taken to need this many disk syncs in a row, each as slow as this quantile. Both are heuristics: margins
- * without derivation. `unseen-bounds.long.test.ts` pins the limit that follows from them, but does not measure elections.
+ * An election is taken to need this many disk syncs in a row, each as slow as this quantile. Both are heuristics:
+ * margins without derivation. `unseen-bounds.long.test.ts` pins the limit that follows from them, but does not measure
+ * elections.
  */
 const SYNCS_PER_ELECTION = 4
 const SLOW_SYNC_QUANTILE = 0.999

@@ -68,13 +68,14 @@ function disturbancesOf(plan: Plan, s: number): Disturbing[] {
   const faults = memberFaultsOf(plan, s).filter((fault): fault is Disturbing => fault.disturbance !== undefined)
   const loss = Math.max(0, ...linksOf(scenario).map(link => link.loss))
   if (loss === 0) return faults
-  const [nodes, always] = [nodesByMember(scenario.services, s).flat(), { rate: 0, share: 1 }]
-  const lasting: Disturbing = {
-    ...{ label: 'packet loss', count: 1, trials: always, longRun: always, age: FOREVER, longest: FOREVER },
+  const nodes = nodesByMember(scenario.services, s).flat()
+  const allTime = { rate: 0, share: 1 }
+  const permanentLoss: Disturbing = {
+    ...{ label: 'packet loss', count: 1, trials: allTime, longRun: allTime, age: FOREVER, longest: FOREVER },
     ...{ members: nodes.length, nature: 'silent', isScheduled: false, hasTimes: false },
     disturbance: { kind: 'loss', from: nodes, to: nodes, loss },
   }
-  return [...faults, lasting]
+  return [...faults, permanentLoss]
 }
 
 /** Whether a fault holds up every write that waits for its replica, in trials too. */
@@ -92,12 +93,21 @@ function ofSilentReplicas(plan: Plan, s: number): MissedCause[] {
   return memberFaultsOf(plan, s).some(isUnknown) ? ofCombinations(plan, [s]) : []
 }
 
+/**
+ * From this share of a fault on, the times in which a replica is late are taken to merge into one that lasts for the
+ * whole fault. It is a heuristic: a margin without derivation.
+ */
+const MOSTLY_LATE = 0.5
+
 const lateByChance = (label: string): string => `trials leave out how ${label} holds up the replicas`
 
 /**
  * A late write fails at its time-out, or stalls the writes behind it until the fall-back. If a share c of the writes is
  * that late, stalls take at most c times the writes in one fall-back time, as a share of the fault. While enough other
  * replicas answer, that matters only during a further fault.
+ *
+ * For example, a fault takes 0.1% of the time and makes c = 0.00015 of the writes late. With 100 writes a second and a
+ * fall-back of 10 s, stalls take at most 0.15 of the fault, or 0.015% of all time.
  */
 function ofLateReplicas(plan: Plan, s: number): MissedCause[] {
   const { scenario } = plan
@@ -106,22 +116,33 @@ function ofLateReplicas(plan: Plan, s: number): MissedCause[] {
   return disturbancesOf(plan, s).flatMap(fault => {
     if (isAlwaysLate(plan, s, fault)) return []
     const chanceOf = (limit: number): number => latenessOf(scenario, s, fault.disturbance, limit).chance
-    const late = Math.min(1, chanceOf(timeout) + (chanceOf(fallBack) * writesIn(replication, fallBack) || 0))
+    // Without a fall-back, the product is 0 × ∞, which counts as 0.
+    const stallShare = chanceOf(fallBack) * writesIn(replication, fallBack) || 0
+    const lateShare = Math.min(1, chanceOf(timeout) + stallShare)
     const others = memberFaultsOf(plan, s).filter(other => other !== fault || fault.count > 1)
-    const further = spareOf(plan, s) + 1 - fault.members
-    const isMet = further <= 0 || (fault.isScheduled && others.some(other => other.isScheduled))
+    const furtherFaultsNeeded = spareOf(plan, s) + 1 - fault.members
+    const alwaysMatters = furtherFaultsNeeded <= 0 || (fault.isScheduled && others.some(other => other.isScheduled))
     const groups = others.map(({ longRun, count }) => ({ chance: longRun, count }))
-    const matters = isMet ? 1 : atLeast(1, groups).share
-    const share = Math.min(1, fault.count * fault.longRun.share * late * matters)
+    const exposedShare = alwaysMatters ? 1 : atLeast(1, groups).share
+    const share = Math.min(1, fault.count * fault.longRun.share * lateShare * exposedShare)
     const wait = Math.min(fallBack, timeout, fault.longest)
-    const longest = late < 0.5 ? wait : fault.longest
+    const longest = lateShare < MOSTLY_LATE ? wait : fault.longest
     return leftOut(fault.label, lateByChance(fault.label), { share, rate: share / wait }, longest)
   })
 }
 
 /**
- * A failover loses more if messages are being sent again, or if a late answer has caused a fall-back. The bound is the rate
- * of failovers during the fault, times the mean time of writes that the replica then lacks.
+ * A replica returns after a fall-back unless the next one comes first. If that has a chance below one half, the mean
+ * number of absences in a row is below 2, and more than 10 have a chance below 0.001. That assumes independent
+ * fall-backs.
+ */
+const MEAN_ABSENCES_IN_ROW = 2
+const MOST_ABSENCES_IN_ROW = 10
+
+/**
+ * A failover loses more if messages are being sent again, or if a late answer has caused a fall-back. The bound is the
+ * rate of failovers during the fault, times the mean time of writes that the replica then lacks. For example, 10
+ * failovers a year and a fault that takes 1% of the time and adds a mean lag of 2 s lose the writes of 0.2 s a year.
  */
 export function lossesToLateReplicas(plan: Plan, s: number): MissedCause[] {
   const { scenario } = plan
@@ -131,9 +152,9 @@ export function lossesToLateReplicas(plan: Plan, s: number): MissedCause[] {
   return disturbancesOf(plan, s).flatMap(fault => {
     const { label, count, longRun, disturbance } = fault
     // Faults at given times may be meant to meet.
-    const meeting = (other: MemberFault): number =>
+    const chanceToMeet = (other: MemberFault): number =>
       other === fault || (fault.isScheduled && other.isScheduled) ? 1 : Math.min(1, count * longRun.share)
-    const failovers = sum(memberFaultsOf(plan, s).map(other => other.count * other.longRun.rate * meeting(other)))
+    const failovers = sum(memberFaultsOf(plan, s).map(other => other.count * other.longRun.rate * chanceToMeet(other)))
     const loss = (chance: number, mean: number, longest: number): MissedCause[] =>
       leftOut(label, lateByChance(label), { rate: failovers * chance, share: Math.min(1, failovers * mean) }, longest)
     if (replication.acks === 1) {
@@ -141,18 +162,24 @@ export function lossesToLateReplicas(plan: Plan, s: number): MissedCause[] {
       return loss(chance, mean, longest)
     }
     if (fallBack === Infinity || isAlwaysLate(plan, s, fault, false)) return []
-    const away = fallBack + resyncOf(service)
-    const fallen = Math.min(1, latenessOf(scenario, s, disturbance, fallBack).chance * writesIn(replication, away))
-    // It returns after each fall-back, unless the next one comes first.
-    const [mean, longest] = fallen < 0.5 ? [2 * away, 10 * away] : [fault.longest, fault.longest]
-    return loss(fallen, fallen * Math.min(FOREVER, mean), longest)
+    const absence = fallBack + resyncOf(service)
+    const lateChance = latenessOf(scenario, s, disturbance, fallBack).chance
+    const absentChance = Math.min(1, lateChance * writesIn(replication, absence))
+    const returnsSoon = absentChance < MOSTLY_LATE
+    const meanLoss = returnsSoon ? MEAN_ABSENCES_IN_ROW * absence : fault.longest
+    const longestLoss = returnsSoon ? MOST_ABSENCES_IN_ROW * absence : fault.longest
+    return loss(absentChance, absentChance * Math.min(FOREVER, meanLoss), longestLoss)
   })
 }
 
+/** A trial that lacks a smaller part of the long run's downtime is taken to have all of it. */
+const NEGLIGIBLE_SHORTFALL = 1e-3
+
 /**
- * A steady start finds members that are down, but none that has returned and still copies. In the long run each is away for
- * u + λ r of the time, with the resync r. A trial has less of λ r, and the bound is the difference in the time for which too
- * many are away.
+ * A steady start finds members that are down, but none that has returned and still copies. In the long run each is away
+ * for u + λ r of the time, with the resync r. A trial has less of λ r, and the bound is the difference in the time for
+ * which too many are away. For example, both members of a pair are needed, and each copies for 1 h in 1,000 h. A trial
+ * of 1 h lacks 0.63 of that (`startUpShare`), which is 0.126% of the time.
  */
 function ofFirstCopies(plan: Plan, s: number, awaitsCopies: boolean): MissedCause[] {
   const { start, horizon, services } = plan.scenario
@@ -161,18 +188,18 @@ function ofFirstCopies(plan: Plan, s: number, awaitsCopies: boolean): MissedCaus
   const isNeeded = awaitsCopies && minAcks > 1
   if (start !== 'steady' || resync === 0 || !(isNeeded || refusesStale(services[s]))) return []
   const faults = memberFaultsOf(plan, s).filter(({ hasTimes }) => !hasTimes)
-  const away = (time: number) =>
+  const absencesWith = (time: number) =>
     faults.map(({ count, longRun: { rate, share } }) => ({
       count,
       chance: { rate, share: Math.min(1, share + rate * time) },
     }))
-  const widest = Math.max(1, ...faults.map(({ members }) => members))
+  const mostMembersPerFault = Math.max(1, ...faults.map(({ members }) => members))
   const spare = isNeeded ? spareOf(plan, s) + acks - minAcks : copies
-  const fatal = 1 + (refusesStale(services[s]) ? Math.min(1, spare) : spare)
-  const [whole, seen] = [1, 1 - startUpShare(resync, horizon)].map(part =>
-    atLeast(Math.ceil(fatal / widest), away(part * resync)),
-  )
+  const fatalAbsences = 1 + (refusesStale(services[s]) ? Math.min(1, spare) : spare)
+  const fatalFaults = Math.ceil(fatalAbsences / mostMembersPerFault)
+  const longRunShare = atLeast(fatalFaults, absencesWith(resync)).share
+  const trialShare = atLeast(fatalFaults, absencesWith((1 - startUpShare(resync, horizon)) * resync)).share
   const why = 'trials begin without a member in its `resync`; use a horizon that is many times as long'
-  const share = whole.share - seen.share
-  return share > 1e-3 * whole.share ? leftOut('resync', why, { rate: 0, share }, 0) : []
+  const share = longRunShare - trialShare
+  return share > NEGLIGIBLE_SHORTFALL * longRunShare ? leftOut('resync', why, { rate: 0, share }, 0) : []
 }

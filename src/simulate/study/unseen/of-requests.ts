@@ -64,26 +64,37 @@ export const requestsHit: ConsequenceRule = impact => {
 /** Errors of a service that requests can do without may still delay them, by retries. */
 export const optionalErrors: ConsequenceRule = impact => (onMembers(impact) ? throughout : null)
 
-/** Failed requests are charged to a fault for as many timeouts after its end. */
+/**
+ * Failed requests are charged to a fault for this many timeouts after its end. As a bound on how long they go on
+ * failing, it is a heuristic: a margin without derivation, which a retry storm can exceed.
+ */
 export const TIMEOUTS = 10
 
+/**
+ * The time after a fault in which requests may still fail:
+ *
+ *     10 timeouts + the longest back-off + the time to work off a full queue + one failover
+ *
+ * After a stop, the start of the slowest member, its resync and its warm-up are added. For example, a timeout of 1 s,
+ * no retries, and a queue of 100 before 10 slots of 50 ms give 10.5 s. A boot of 60 s makes that 70.5 s.
+ */
 function aftermath({ plan, place, effect }: FaultImpact, { members, concurrency, queue, warmUp }: Service): number {
   const { nodes, workloads } = plan.scenario
-  const most = (lengths: readonly number[]): number => lengths.reduce((a, b) => Math.max(a, b), 0)
-  const asked = workloads.filter(w => w.service === place)
-  const draining = most(
-    asked.map(w => TIMEOUTS * w.timeout + longestBackOff(w) + (queue / concurrency) * mean(w.serviceTime)),
+  const longestOf = (lengths: readonly number[]): number => lengths.reduce((a, b) => Math.max(a, b), 0)
+  const ownWorkloads = workloads.filter(w => w.service === place)
+  const drainTime = longestOf(
+    ownWorkloads.map(w => TIMEOUTS * w.timeout + longestBackOff(w) + (queue / concurrency) * mean(w.serviceTime)),
   )
-  if (natureOf(effect.kind) !== 'stop') return draining + failoverBound(plan, place)
+  if (natureOf(effect.kind) !== 'stop') return drainTime + failoverBound(plan, place)
   const { redundancy, replication } = plan.scenario.services[place]
   // Writes may stall until a replica that is back has caught up.
-  const copying = replication !== undefined && redundancy.kind === 'standby' ? mean(redundancy.config.resync) : 0
-  const starting = members.map(n => {
+  const resyncTime = replication !== undefined && redundancy.kind === 'standby' ? mean(redundancy.config.resync) : 0
+  const startTimes = members.map(n => {
     const { boot, process } = nodes[n]
     const delay = effect.kind === 'crash-loop' ? process?.supervisor?.maxDelay : process?.supervisor?.delay
     return mean(boot) + (process === undefined ? 0 : mean(process.start)) + (delay ?? 0)
   })
-  return draining + failoverBound(plan, place) + most(starting) + copying + (warmUp?.window ?? 0)
+  return drainTime + failoverBound(plan, place) + longestOf(startTimes) + resyncTime + (warmUp?.window ?? 0)
 }
 
 /** Whether the fault alone is an outage of the service, which the formulas count. */
@@ -97,6 +108,6 @@ export function takesDown({ plan, effect, source, place }: FaultImpact): boolean
     nature === 'cut' || (effect.kind === 'loss' && effect.loss === 1) ? messagesHit(effect, plan.nodesOfDomain) : null
   if (hits === null && nature !== 'stop' && nature !== 'pause') return false
   const struck = new Set(source.nodes)
-  const left = members.filter(n => (hits === null ? !struck.has(n) : !hits(-1, n) && !hits(n, -1)))
-  return left.length < (isProtocol(redundancy) ? 1 : redundancy.needs)
+  const survivors = members.filter(n => (hits === null ? !struck.has(n) : !hits(-1, n) && !hits(n, -1)))
+  return survivors.length < (isProtocol(redundancy) ? 1 : redundancy.needs)
 }

@@ -18,12 +18,14 @@ export const durabilityByFormula = (plan: Plan, s: number): SolvedDurability | n
     breaches(plan.scenario, 'fault-tree').length > 0 ? null : (solvedDurability(new Model(plan.scenario), s) ?? null),
   )
 
-const LONG = 0.999
+/** The quantile that stands for the longest restore. */
+const LONG_RESTORE_QUANTILE = 0.999
 
 /**
  * The restores of service `s`. Their rate follows from the formula for durability, and is at most that of all erasures.
  * A chance p of a loss in a year is the rate λ = −ln(1 − p) a year, and restores of length r take λ r of the time. The
- * higher p gives that share, and the lower p the number that trials see.
+ * higher p gives that share, and the lower p the number that trials see. For example, p = 0.01 and restores of
+ * 8.76 h give λ = 0.01005 a year, and 0.001% of the time.
  *
  * @param of whether a restore counts with its downtime, or with the time whose writes it loses
  */
@@ -39,25 +41,26 @@ export function restoresOf(
   if (backup === undefined || store === undefined) return []
   const sources = new Set(store.erasers.map(source => plan.sources[source]))
   const erasers = faults.filter(({ source }) => sources.has(source))
-  const all = sum(erasers.map(({ trials }) => trials.rate))
+  const erasureRate = sum(erasers.map(({ trials }) => trials.rate))
   const { low, high } = durabilityByFormula(plan, s)?.loss ?? { low: 0, high: 1 }
-  const rateOf = (chance: number): number => (chance < 1 ? Math.min(all, -log1p(-chance) / yearLength(calendar)) : all)
+  const rateOf = (chance: number): number =>
+    chance < 1 ? Math.min(erasureRate, -log1p(-chance) / yearLength(calendar)) : erasureRate
   // A loss takes several erasures, each of which may be more frequent in the long run.
   const growth = erasers.reduce(
     (most, { trials, longRun }) => Math.max(most, trials.rate && longRun.rate / trials.rate),
     1,
   )
-  const late = sum(erasers.map(({ trials, longRun }) => (trials.rate > 0 ? 0 : longRun.rate)))
+  const rateBeyondTrials = sum(erasers.map(({ trials, longRun }) => (trials.rate > 0 ? 0 : longRun.rate)))
   const length = of === 'downtime' ? meanRestoreOf(backup) : mostMeanRpoOf(plan.scenario, s)
   const chanceAt = (rate: number) => ({ rate, share: Math.min(1, rate * length) })
   const begun = rateOf(low) * horizon
   return missedOf({
     ...{ label: `a restore of ${id}`, events: 1, exact: false, parts: [], assumed: 0, begun, ended: begun },
     trials: chanceAt(rateOf(high)),
-    longRun: chanceAt(rateOf(high) * pow(growth, fatalLosses(store.sharding)) + late),
+    longRun: chanceAt(rateOf(high) * pow(growth, fatalLosses(store.sharding)) + rateBeyondTrials),
     longest:
       of === 'downtime'
-        ? quantile(backup.restore, LONG) * copiesTried(backup, LONG)
-        : longestRpoOf(plan.scenario, s, LONG),
+        ? quantile(backup.restore, LONG_RESTORE_QUANTILE) * copiesTried(backup, LONG_RESTORE_QUANTILE)
+        : longestRpoOf(plan.scenario, s, LONG_RESTORE_QUANTILE),
   })
 }

@@ -3,27 +3,28 @@ import type { Scenario } from '../../../scenario/index.js'
 import { type MissedCause, missedOf } from './missed.js'
 
 /** One exponential length in twenty exceeds this many means. */
-const LONG = 3
+const LONG_PHASE_MEANS = 3
 
 /**
  * Phases of arrivals above the usual rate may overload these services. Trials may lack them as they lack a fault. All
- * requests of such a phase may fail: its share of time, times its rate over the mean rate.
+ * requests of such a phase may fail: its share of time, times its rate over the mean rate. For example, a phase
+ * that takes 1% of the time at five times the mean rate has 5% of the requests.
  */
 export function peaksOn({ workloads, horizon }: Scenario, services: readonly number[]): MissedCause[] {
-  return workloads.flatMap(({ id, service, arrivals, rate: usual }) => {
+  return workloads.flatMap(({ id, service, arrivals, rate: meanRate }) => {
     if (arrivals?.kind !== 'phases' || !services.includes(service)) return []
-    const whole = sum(arrivals.phases.map(({ share, mean }) => share ?? mean))
+    const totalWeight = sum(arrivals.phases.map(({ share, mean }) => share ?? mean))
     return arrivals.phases.flatMap((phase, p) => {
-      if (phase.rate <= usual) return []
-      const time = (phase.share ?? phase.mean) / whole
+      if (phase.rate <= meanRate) return []
+      const timeShare = (phase.share ?? phase.mean) / totalWeight
       // It has more than its share of the requests. A trial begins in it with its share of time.
-      const trials = { rate: time / phase.mean, share: (time * phase.rate) / usual }
+      const trials = { rate: timeShare / phase.mean, share: (timeShare * phase.rate) / meanRate }
       const figures = {
         trials,
         longRun: trials,
-        begun: time + trials.rate * horizon,
+        begun: timeShare + trials.rate * horizon,
         ended: 0,
-        longest: LONG * phase.mean,
+        longest: LONG_PHASE_MEANS * phase.mean,
       }
       return missedOf({ label: `phase ${p + 1} of ${id}`, events: 1, exact: false, parts: [], assumed: 0, ...figures })
     })

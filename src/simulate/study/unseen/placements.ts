@@ -1,16 +1,12 @@
 /**
  * A trial keeps its random placement. Faults that strike often may take a shard down only in a few trials, and then
- * many times. So it is the number of those trials that says whether a run has seen them.
- */
-
-/**
- * A trial keeps its random placement. Faults that strike often may take a shard down only in a few trials, and then
  * many times. So it is the number of those trials that says whether a run has seen them. The general rule cannot do
  * that, because it counts faults.
  *
- * If a share q of the placements is vulnerable to some faults, n trials have n q occasions to see the outage. Until those
- * are ten, its mean downtime over all placements counts: by formula for random faults, and as q times their time for
- * scheduled ones.
+ * If a share q of the placements is vulnerable to some faults, n trials have n q occasions to see the outage. Until
+ * those are ten, its mean downtime over all placements counts: by formula for random faults, and as q times their time
+ * for scheduled ones. For example, one shard lives on one of the 1,770 pairs of 60 nodes, and a scheduled fault takes
+ * two nodes down for half of a trial. Then q = 1 / 1,770, and the bound of 0.5 q = 0.028% counts until 17,700 trials.
  */
 import { mean } from '../../../base/laws/index.js'
 import { sum, sweep } from '../../../base/numerics/index.js'
@@ -20,12 +16,12 @@ import type { Plan } from '../../cluster/index.js'
 import { type MissedCause, missedOf, outageKindsOf } from './missed.js'
 
 /** The share of placements in which a shard is down without some nodes. */
-type Vulnerable = (nodes: Iterable<number>) => number
+type VulnerableShare = (nodes: Iterable<number>) => number
 
 /** From this share of placements on, every run has some. */
 const NEARLY_ALL = 0.99
 
-function vulnerableOf({ scenario }: Plan, services: readonly number[]): Vulnerable[] {
+function vulnerableSharesOf({ scenario }: Plan, services: readonly number[]): VulnerableShare[] {
   return services.flatMap(s => {
     const service = scenario.services[s]
     if (service.sharding === undefined || service.sharding.copysets !== undefined) return []
@@ -37,28 +33,30 @@ function vulnerableOf({ scenario }: Plan, services: readonly number[]): Vulnerab
 
 /** The causes of the outages of these services, as often as their placements let trials show them. */
 export function withPlacements(plan: Plan, services: readonly number[], causes: MissedCause[]): MissedCause[] {
-  const all = vulnerableOf(plan, services)
+  const all = vulnerableSharesOf(plan, services)
   if (all.length === 0) return causes
   const kinds = outageKindsOf(plan)
   const partOf = plan.sources.map(({ id }) => kinds.partKind(id) ?? -1)
   const limited = causes.map(cause => {
     const struck = plan.sources.flatMap(({ nodes }, f) => (cause.parts.includes(partOf[f]) ? [nodes] : []))
-    const rare = all.map(vulnerable => shareFor(struck, vulnerable)).filter(share => share > 0 && share < NEARLY_ALL)
+    const rare = all
+      .map(vulnerableShare => shareFor(struck, vulnerableShare))
+      .filter(share => share > 0 && share < NEARLY_ALL)
     return { ...cause, perTrial: Math.min(cause.perTrial, ...rare) }
   })
   const losses = scheduledLosses(plan)
-  return [...limited, ...all.flatMap(vulnerable => ofSchedule(plan, losses, vulnerable))]
+  return [...limited, ...all.flatMap(vulnerableShare => ofSchedule(plan, losses, vulnerableShare))]
 }
 
 /** Of faults that strike several nodes, so many stand for all. */
 const SAMPLE = 10
 
 /** The share of placements in which some faults can take a shard down, with as few of the large ones as possible. */
-function shareFor(struck: readonly (readonly number[])[], vulnerable: Vulnerable): number {
+function shareFor(struck: readonly (readonly number[])[], vulnerableShare: VulnerableShare): number {
   const single = struck.filter(nodes => nodes.length === 1).flat()
   const shared = struck.filter(nodes => nodes.length > 1)
-  const sample = shared.slice(0, SAMPLE).map(nodes => vulnerable([...single, ...nodes]))
-  return (sum(sample) * shared.length) / sample.length || vulnerable(struck.flat())
+  const sample = shared.slice(0, SAMPLE).map(nodes => vulnerableShare([...single, ...nodes]))
+  return (sum(sample) * shared.length) / sample.length || vulnerableShare(struck.flat())
 }
 
 /** Nodes that are down together by the schedule, how often in a trial, and for how long in all. */
@@ -71,10 +69,10 @@ interface ScheduledLoss {
 function ofSchedule(
   { scenario: { horizon } }: Plan,
   losses: readonly ScheduledLoss[],
-  vulnerable: Vulnerable,
+  vulnerableShare: VulnerableShare,
 ): MissedCause[] {
   const rare = losses
-    .map(loss => ({ ...loss, share: vulnerable(loss.nodes) }))
+    .map(loss => ({ ...loss, share: vulnerableShare(loss.nodes) }))
     .filter(({ share }) => share > 0 && share < NEARLY_ALL)
   if (rare.length === 0) return []
   const inTrial = (of: 'count' | 'time'): number => sum(rare.map(loss => loss.share * loss[of])) / horizon

@@ -10,17 +10,26 @@ import {
 } from '../../../base/laws/index.js'
 import { expm1, log1p } from '../../../base/numerics/index.js'
 
-/** An event of this chance is missed by all of n draws with the chance 1 − level: (1 − t)^n = 1 − level, so t ≈ 3 / n. */
+/**
+ * The largest chance t of an event that all of n draws may have missed, at the confidence `level`. It solves
+ * (1 − t)ⁿ = 1 − level. At 95% that is about 3 / n (the rule of three): 100 draws give t = 0.0295.
+ */
 const missedShare = (draws: number, level: number): number => -expm1(log1p(-level) / Math.max(1, draws))
 
-/** A length that the longest of the draws reaches, with the confidence `level`. */
+/**
+ * A length that the longest of the draws reaches, with the confidence `level`. For example, of 100 exponential draws
+ * with a mean of 1 s, the longest reaches −ln 0.0295 = 3.52 s with 95% confidence.
+ */
 export const longestDrawn = (law: Law, draws: number, level: number): number =>
   survivalQuantile(law, missedShare(draws, level))
 
-/** E[max(0, X − x)], which is the area under the survival function beyond x. No draw counts for more than `most`. */
+/**
+ * E[max(0, X − x)], which is the area under the survival function beyond x. For example, the exponential draws above
+ * exceed 3.52 s by 0.0295 s on average. If no draw counts for more than `most`, it is at most P(X > x) × (most − x).
+ */
 export function meanExcess(law: Law, x: number, most = Infinity): number {
-  const whole = Number.isFinite(mean(law)) ? mean(law) * equilibriumSurvival(law, x) : Infinity
-  return most === Infinity ? whole : Math.min(whole, survival(law, x) * Math.max(0, most - x))
+  const excess = Number.isFinite(mean(law)) ? mean(law) * equilibriumSurvival(law, x) : Infinity
+  return most === Infinity ? excess : Math.min(excess, survival(law, x) * Math.max(0, most - x))
 }
 
 /**

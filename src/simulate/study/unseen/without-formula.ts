@@ -5,6 +5,9 @@
  * Where one fault decides what happens, that holds until trials have seen ten of its kind. Where an outage may need
  * several faults, ten harmless ones prove little: any part of them may meet the others. Trials then lack at most about
  * ten outages of each kind of fault, so the bound falls with the length of the run.
+ *
+ * The rule is a heuristic, because a fault could have consequences that outlast its recovery.
+ * `unseen-bounds.long.test.ts` pins the figures that it gives.
  */
 import { constant, mean, quantile } from '../../../base/laws/index.js'
 import { longRepair } from '../../../base/laws/renewal/index.js'
@@ -32,12 +35,12 @@ import { ofWaitingFault } from './waits/long-waits.js'
 
 /** The outages of these services that the general rule stands for. */
 export function withoutFormula(plan: Plan, places: readonly number[]): MissedCause[] {
-  const combining = places.filter(s => mayFailByCombination(plan, s))
-  const others = places.filter(s => !combining.includes(s))
+  const combiningServices = places.filter(s => mayFailByCombination(plan, s))
+  const others = places.filter(s => !combiningServices.includes(s))
   const controllers = places.flatMap(s => controllersOfKafka(plan.scenario, s))
   return [
     ...ofControlledNodes(plan, others),
-    ...ofCombinations(plan, combining),
+    ...ofCombinations(plan, combiningServices),
     ...others.flatMap(s => ofTiedAbsences(plan, s)),
     ...lateOperations(plan, controllers, 'downtime'),
   ]
@@ -82,8 +85,8 @@ function recoveryOf(plan: Plan, places: readonly number[]): number {
   return places.reduce((most, s) => {
     const restart = scenario.services[s].members.reduce((all, n) => Math.max(all, restartOf(scenario.nodes[n])), 0)
     // Such a pod stays lost for the rest of the trial, which is half of it on average.
-    const lost = podSetsOf(scenario, s).some(set => isKilledByProbe(scenario, set)) ? scenario.horizon / 2 : 0
-    return Math.max(most, restart + failoverBound(plan, s) + lost)
+    const lostPodTime = podSetsOf(scenario, s).some(set => isKilledByProbe(scenario, set)) ? scenario.horizon / 2 : 0
+    return Math.max(most, restart + failoverBound(plan, s) + lostPodTime)
   }, 0)
 }
 
@@ -97,7 +100,10 @@ const byKind = (plan: Plan, faults: readonly FaultProcess[]): (FaultProcess & Eq
     longest: longRepair(equal[0].cycle),
   }))
 
-/** n faults of rate λ and share u, each followed by a time r, take n (u + λ r) of the time. */
+/**
+ * n faults of rate λ and share u, each followed by a recovery r, take at most n (u + λ r) of the time. For example, two
+ * members that are each down for 1 h in 1,000 h and recover in 6 min take 2 × (0.001 + 0.0001) = 0.22%.
+ */
 function asOutages({ scenario }: Plan, faults: EqualFaults, recovery: number): MissedCause[] {
   const { label, count, ended, longest } = faults
   const withRecovery = ({ rate, share }: ShareAndRate): ShareAndRate => ({
@@ -128,23 +134,23 @@ export function ofCombinations(plan: Plan, places: readonly number[]): MissedCau
   if (places.length === 0) return []
   const { scenario } = plan
   const { services, kubernetes, crews, horizon } = scenario
-  const involved = places.flatMap(s => [
+  const involvedServices = places.flatMap(s => [
     ...(services[s].of === undefined ? [s] : neededBy(scenario, s)),
     ...controllersOfKafka(scenario, s),
   ])
-  const hosts = involved.flatMap(s => podSetsOf(scenario, s)).flatMap(({ hosts }) => hosts)
+  const hosts = involvedServices.flatMap(s => podSetsOf(scenario, s)).flatMap(({ hosts }) => hosts)
   const controlPlane = hosts.length === 0 ? [] : (kubernetes!.controlPlane?.nodes ?? [])
   const isInvolved = ({ source: { effect, nodes, services: struck } }: FaultProcess): boolean =>
     // Errors of the service itself stop no member.
     !(effect.kind === 'errors' && places.includes(effect.service)) &&
-    (struck.some(s => involved.includes(s)) || nodes.some(n => controlPlane.includes(n)))
+    (struck.some(s => involvedServices.includes(s)) || nodes.some(n => controlPlane.includes(n)))
   const faults = byKind(plan, [...faultProcessesOf(plan), ...scheduledFaultsOf(plan)].filter(isInvolved))
   const operations = operationsTaking(scenario, [
-    ...involved.flatMap(s => services[s].members),
+    ...involvedServices.flatMap(s => services[s].members),
     ...hosts,
     ...controlPlane,
   ])
-  const recovery = recoveryOf(plan, involved)
+  const recovery = recoveryOf(plan, involvedServices)
   const all = [
     ...faults.flatMap(kind =>
       asOutages(plan, kind, recovery + mean(crews?.[kind.source.crew ?? -1]?.response ?? constant(0))),
@@ -152,21 +158,21 @@ export function ofCombinations(plan: Plan, places: readonly number[]): MissedCau
     ...operations.flatMap(kind => asOutages(plan, { ...kind, ended: kind.trials.rate * horizon }, recovery)),
   ]
   return [
-    ...whenTheyMeet(plan, involved, faults, all),
+    ...whenTheyMeet(plan, involvedServices, faults, all),
     ...ofLateCoincidences(plan, Math.max(0, ...all.map(({ longest }) => longest))),
   ]
 }
 
-/** What trials may lack of `all`, the outages that stand for these faults of the services `involved`. */
+/** What trials may lack of `all`, the outages that stand for these faults of `involvedServices`. */
 function whenTheyMeet(
   plan: Plan,
-  involved: readonly number[],
+  involvedServices: readonly number[],
   faults: readonly (FaultProcess & EqualFaults)[],
   all: readonly MissedCause[],
 ): MissedCause[] {
   const { scenario } = plan
   // A script of certain faults has its combinations in every trial.
-  const isScript = faults.every(isScripted) && !involved.some(s => hasRandomRecovery(scenario, s))
+  const isScript = faults.every(isScripted) && !involvedServices.some(s => hasRandomRecovery(scenario, s))
   return [
     ...(isScript ? [] : inPairs(scenario, all)),
     ...all.filter(({ cutOff }) => cutOff),
@@ -190,19 +196,19 @@ function ofTiedAbsences(plan: Plan, s: number): MissedCause[] {
   const { scenario } = plan
   const tied = tiedAbsencesOf(scenario, s)
   if (tied === null) return []
-  const involved = scenario.services[s].of === undefined ? [s] : neededBy(scenario, s)
+  const involvedServices = scenario.services[s].of === undefined ? [s] : neededBy(scenario, s)
   const ids = new Set(tied.sources)
   const processes = [...faultProcessesOf(plan), ...scheduledFaultsOf(plan)].filter(({ source }) => ids.has(source.id))
   const faults = byKind(plan, processes)
-  const resync = Math.max(...involved.map(n => resyncOf(scenario.services[n])))
-  const recovery = recoveryOf(plan, involved) + resync
+  const resync = Math.max(...involvedServices.map(n => resyncOf(scenario.services[n])))
+  const recovery = recoveryOf(plan, involvedServices) + resync
   // Formulas have the overlaps of the faults themselves. If only failovers are added, each victim adds at most one.
   const all = faults.flatMap(kind =>
     tied.onlyFailovers
       ? asOutages(plan, withoutRepairs(kind), kind.source.nodes.length * recovery)
       : asOutages(plan, kind, recovery),
   )
-  return whenTheyMeet(plan, involved, faults, all)
+  return whenTheyMeet(plan, involvedServices, faults, all)
 }
 
 const withoutRepairs = (faults: EqualFaults): EqualFaults => ({

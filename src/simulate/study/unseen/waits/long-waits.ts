@@ -2,9 +2,13 @@
  * What trials may lack of the downtime that queues, closed hours and empty stocks add. The general rule does not cover
  * it: a failure may be common, and its long wait rare.
  *
- * Given the hold-up w, repairs count as independent, so the formulas give the unavailability U(w) of each kind of outage.
- * Waits then add the sum of P(w) (U(w) − U(0)) over a series of levels w, to which each hold-up is rounded up. The
- * outages within one hold-up are one occasion to see it, and `largestFirst` keeps those that trials may lack.
+ * Given the hold-up w, repairs count as independent, so the formulas give the unavailability U(w) of each kind of
+ * outage. Waits then add the sum of P(w) (U(w) − U(0)) over a series of levels w, to which each hold-up is rounded up.
+ * The outages within one hold-up are one occasion to see it, and `largestFirst` keeps those that trials may lack.
+ *
+ * For example, a node fails once in 100 days, and 1% of its repairs are held up for a day. That level adds about
+ * 0.01 × 0.01 = 0.01% of the time. The result is an approximation that errs on the long side, and is not a proved
+ * bound.
  */
 import { constant, exponential, PER_OCTAVE } from '../../../../base/laws/index.js'
 import { sum, tailsOf } from '../../../../base/numerics/index.js'
@@ -58,6 +62,12 @@ function failoverLoadsOf(plan: Plan): RepairLoad[] {
   return [...waits, ...ofServices]
 }
 
+/**
+ * The levels begin where the chance of a longer hold-up has fallen to this share of the chance of any. Shorter hold-ups
+ * are rounded up to the first level, so the choice changes only how tight the result is.
+ */
+const FIRST_LEVEL_TAIL = 0.7
+
 const knownLevels = remembered<Levels>()
 
 const levelsOf = (plan: Plan): Levels =>
@@ -66,9 +76,9 @@ const levelsOf = (plan: Plan): Levels =>
     const holdUps = holdUpsOf(scenario, [...repairLoadsOf(scenario), ...failoverLoadsOf(plan)])
     // For each point, the probability of a longer wait.
     const tails = holdUps.map(({ masses }) => [...tailsOf(masses).slice(1), 0])
-    const held = tails.filter(tail => tail[0] > NEGLIGIBLE)
-    const low = Math.min(...held.map(tail => tail.findIndex(chance => chance < 0.7 * tail[0])))
-    const high = Math.max(...held.map(tail => tail.findIndex(chance => chance <= NEGLIGIBLE)))
+    const waitingTails = tails.filter(tail => tail[0] > NEGLIGIBLE)
+    const low = Math.min(...waitingTails.map(tail => tail.findIndex(chance => chance < FIRST_LEVEL_TAIL * tail[0])))
+    const high = Math.max(...waitingTails.map(tail => tail.findIndex(chance => chance <= NEGLIGIBLE)))
     const step = Math.max(PER_OCTAVE / 2, Math.ceil((high - low) / mostLevels(scenario.nodes.length)))
     const points: number[] = []
     for (let at = high; at >= 1 && (at >= low || points.length === 0); at -= step) points.unshift(at)
@@ -126,8 +136,8 @@ const persistenceOf = (loads: readonly LoadTail[]): number => Math.max(...loads.
 function shareInTrials(plan: Plan, loads: readonly LoadTail[], wait: number): number {
   const { start, horizon } = plan.scenario
   if (start === 'steady' || isMission(plan)) return 1
-  const building = wait * persistenceOf(loads)
-  return horizon / (horizon + building)
+  const buildUpTime = wait * persistenceOf(loads)
+  return horizon / (horizon + buildUpTime)
 }
 
 const labelOf = (label: string): string => `a long wait after ${label}`
@@ -140,28 +150,29 @@ export function ofLongWaits(plan: Plan, choose: (kinds: OutageKinds) => readonly
   const long = byKey(knownWithoutQueues(plan, '', () => inOperation(plan, withLeastWaits(plan.scenario))))
   const all = levelsOf(plan).waits.flatMap((wait, level) => {
     const { kinds, loadsOfPart } = levelOf(plan, wait)
-    const held = choose(kinds).flatMap(kind => {
+    const waitingKinds = choose(kinds).flatMap(kind => {
       const loads = kind.parts.flatMap(part => [...(loadsOfPart.get(part) ?? [])])
       const longest = Math.min(kind.longest, wait + (long.get(kind.key)?.longest ?? kind.longest))
       const rate = Math.max(kind.rate, kind.unavailability / longest)
       return loads.length === 0 ? [] : [{ kind: { ...kind, longest, rate }, loads }]
     })
-    const outages = sum(held.map(({ kind }) => kind.rate))
-    return held.map(({ kind, loads }): Occurrences => {
+    const outages = sum(waitingKinds.map(({ kind }) => kind.rate))
+    return waitingKinds.map(({ kind, loads }): Occurrences => {
       const { label, key, longest, failing } = kind
-      const [chance, usual] = [chanceOfLevel(loads, level), long.get(key)]
+      const chance = chanceOfLevel(loads, level)
+      const kindWithoutWaits = long.get(key)
       // New parts fail less often than those in operation, or with early failures more often.
-      const young = usual?.rate ? (short.get(key)?.rate ?? 0) / usual.rate : 1
-      const often = chance * Math.max(1, young)
-      const occasions = often * kind.rate * Math.min(1, 1 / (outages * wait * persistenceOf(loads)))
+      const newPartFactor = kindWithoutWaits?.rate ? (short.get(key)?.rate ?? 0) / kindWithoutWaits.rate : 1
+      const weight = chance * Math.max(1, newPartFactor)
+      const occasions = weight * kind.rate * Math.min(1, 1 / (outages * wait * persistenceOf(loads)))
       return {
         ...{ label: labelOf(label), events: 1, longest, exact: false, assumed: 0, occasions },
         parts: short.get(key)?.parts ?? [],
         waits: true,
         ...(failing !== undefined && { failing }),
-        share: often * (kind.unavailability - (usual?.unavailability ?? 0)),
-        rate: Math.max(occasions, often * (kind.rate - (usual?.rate ?? 0))),
-        inTrials: Math.min(1, young) * shareInTrials(plan, loads, wait),
+        share: weight * (kind.unavailability - (kindWithoutWaits?.unavailability ?? 0)),
+        rate: Math.max(occasions, weight * (kind.rate - (kindWithoutWaits?.rate ?? 0))),
+        inTrials: Math.min(1, newPartFactor) * shareInTrials(plan, loads, wait),
       }
     })
   })
