@@ -19,9 +19,9 @@ const LOST_BESIDE_ONE = 1e-14
  */
 export function assertBounds(estimate: BoundedEstimate, most: number): BoundedEstimate {
   const { low, high, because } = estimate
-  const top = high ?? low
-  const isValid =
-    Number.isFinite(low) && Number.isFinite(top) && low >= 0 && low <= top * (1 + ROUNDING) + LOST_BESIDE_ONE
-  if (isValid && top <= most * (1 + ROUNDING)) return estimate
+  const upperEnd = high ?? low
+  const areFinite = Number.isFinite(low) && Number.isFinite(upperEnd)
+  const areOrdered = low >= 0 && low <= upperEnd * (1 + ROUNDING) + LOST_BESIDE_ONE
+  if (areFinite && areOrdered && upperEnd <= most * (1 + ROUNDING)) return estimate
   throw new Error(`a formula has the bounds ${low} to ${high} (${because || 'exact'})`)
 }

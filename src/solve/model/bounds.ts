@@ -1,3 +1,13 @@
+/**
+ * The bounds on an unavailability by which `solve` judges. Each approximation states by how much the truth may be lower
+ * and higher than the estimate, and those margins are added up:
+ *
+ *     low = estimate − Σ less    high = estimate + Σ more
+ *
+ * For example, a service is down for 0.010% of the time by its fault tree, and for 0.002% by failovers. Failovers may
+ * take half or twice their estimate, so the estimate of 0.012% has the bounds 0.011% and 0.014%. The bounds are only as
+ * certain as their margins, and that of failovers is a heuristic (`ASSUMED_FAILOVER_ERROR`).
+ */
 import { areWide, type SolvedService } from '../../results/index.js'
 import { nodesByMember } from '../../scenario/index.js'
 import { bootError, TOLERANCE } from './assumptions.js'
@@ -39,44 +49,46 @@ export function serviceBounds(
       // Failovers of a redundant member have a margin of their own, but may still prolong an outage.
       return [series.has(n) ? found.estimate : { ...found.estimate, rate: 0, unavailability: 0, least: 0, stalls: [] }]
     })
-  const ofMembers = model.memberFailovers(s)
+  const memberFailovers = model.memberFailovers(s)
   const stalls = failovers.flatMap(one => one.stalls ?? [])
-  const stalled = (of: 'estimate' | 'least' | 'most'): number => sumOf(stalls.map(stall => stall[of]))
-  const usual = Math.max(0, sumOf(failovers.map(({ unavailability }) => unavailability)) - stalled('estimate'))
-  // What is left out may change who leads, and periodic faults may share their failovers.
+  const stallTime = (of: 'estimate' | 'least' | 'most'): number => sumOf(stalls.map(stall => stall[of]))
+  // Stalls are part of the figure of failovers, but have bounds of their own.
+  const failoverTime = Math.max(0, sumOf(failovers.map(({ unavailability }) => unavailability)) - stallTime('estimate'))
+  // What is left out may change who leads, and periodic faults may share their failovers. Then none of them is certain.
   const periodic = periodicComponentsOf(model, s, topEvent)
-  const isUnsure = periodic.length > 1 || leftOutOf(model, s, topEvent).length > 0
-  const sure = isUnsure ? 0 : sumOf(failovers.map(({ least }) => least)) / ASSUMED_FAILOVER_ERROR + ofMembers.least
-  const { estimate, most } = model.unelectableTime(s) ?? { estimate: 0, most: 0 }
-  const recoveries = failovers.length === 0 ? 0 : recoveriesOf(model, topEvent, failovers, periodic)
-  const boots = bootError(model, s)
+  const mayLackFailovers = periodic.length > 1 || leftOutOf(model, s, topEvent).length > 0
+  const leastFailoverTime = mayLackFailovers
+    ? 0
+    : sumOf(failovers.map(({ least }) => least)) / ASSUMED_FAILOVER_ERROR + memberFailovers.least
+  const leastStallTime = mayLackFailovers ? 0 : stallTime('least')
+  const unelectableTime = model.unelectableTime(s) ?? { estimate: 0, most: 0 }
+  const recoveryTime = failovers.length === 0 ? 0 : recoveriesOf(model, topEvent, failovers, periodic)
+  const failoverDecrease = failoverTime + memberFailovers.estimate - leastFailoverTime + unelectableTime.estimate
+  const ownIncrease = (ASSUMED_FAILOVER_ERROR - 1) * failoverTime + unelectableTime.most - unelectableTime.estimate
+  const failoverIncrease = ownIncrease + recoveryTime + memberFailovers.most - memberFailovers.estimate
+  const mostFailoverTime = ASSUMED_FAILOVER_ERROR * failoverTime + stallTime('most') + memberFailovers.most
+  const bootMargin = bootError(model, s)
   const total = model.total(s, topEvent)
-  const excluded = model.excluded(s)
+  const excludedTime = model.excluded(s)
   const margins: Margin[] = [
-    [
-      'failovers',
-      usual + ofMembers.estimate - sure + estimate,
-      (ASSUMED_FAILOVER_ERROR - 1) * usual + most - estimate + recoveries + ofMembers.most - ofMembers.estimate,
-    ],
-    [
-      'waits for replicas',
-      stalled('estimate') - (isUnsure ? 0 : stalled('least')),
-      stalled('most') - stalled('estimate'),
-    ],
+    ['failovers', failoverDecrease, failoverIncrease],
+    ['waits for replicas', stallTime('estimate') - leastStallTime, stallTime('most') - stallTime('estimate')],
     ['the members that answer', sumOf(model.needed(s).map(n => overcountOf(model, n))), 0],
     ['the members that get the requests', ...memberMargin(model, s)],
     ['omitted events', 0, sumOf(omissionsOf(model, s).map(omission => omission.most))],
-    ...ofComponents(model, topEvent, ASSUMED_FAILOVER_ERROR * usual + stalled('most') + ofMembers.most),
-    ...(boots > TOLERANCE * total ? [['boots', boots, boots] as const] : []),
-    [PERIODIC, excluded.high - excluded.value, excluded.value - excluded.low],
+    ...ofComponents(model, topEvent, mostFailoverTime),
+    ...(bootMargin > TOLERANCE * total ? [['boots', bootMargin, bootMargin] as const] : []),
+    [PERIODIC, excludedTime.high - excludedTime.value, excludedTime.value - excludedTime.low],
   ]
-  const period = Math.max(Number.EPSILON, 1 - excluded.value)
-  const own = widened(
+  // Margins are shares of all time, and the total is a share of the time that the target does not exclude.
+  const countedShare = Math.max(Number.EPSILON, 1 - excludedTime.value)
+  const bounds = widened(
     total,
-    margins.map(([because, less, more]) => [because, less / period, more / period]),
+    margins.map(([because, less, more]) => [because, less / countedShare, more / countedShare]),
   )
-  const low = topEvent.ignoresGroups ? Math.max(own.low, leastOfDependencies(model, s)) : own.low
-  return overPageDelays(model, { ...own, low, observed: Math.max(low, own.observed) }, other => serviceBounds(other, s))
+  const low = topEvent.ignoresGroups ? Math.max(bounds.low, leastOfDependencies(model, s)) : bounds.low
+  const observed = Math.max(low, bounds.observed)
+  return overPageDelays(model, { ...bounds, low, observed }, other => serviceBounds(other, s))
 }
 
 /**
@@ -102,7 +114,10 @@ export function wideBoundsOf(model: Model, s: number, topEvent: CompiledTopEvent
   return high !== null && areWide(low, high) ? { wideBounds: { low, high } } : {}
 }
 
-/** A service is never better than a hard dependency, whose own figure may be exact where that of both is not. */
+/**
+ * A service is never better than a hard dependency, whose own figure may be exact where that of both is not. For
+ * example, if half of its requests need a dependency that is down for at least 0.2%, it is down for at least 0.1%.
+ */
 function leastOfDependencies(model: Model, s: number): number {
   const hard = model.scenario.services[s].dependsOn.filter(({ kind }) => kind === 'hard')
   if (model.excluded(s).value > 0) return 0
@@ -112,6 +127,10 @@ function leastOfDependencies(model: Model, s: number): number {
 /**
  * A leader that has lost its quorum may need an election when it returns. The margin of failovers covers as many such
  * outages as there are failovers, and this covers the rest. Periodic components may meet every time.
+ *
+ *     margin = 2 × the longest failover × (rate of periodic faults + max(0, rate of outages − rate of failovers))
+ *
+ * For example, 5 outages and 3 failovers a year, with failovers of 10 s and no periodic faults, give 40 s a year.
  */
 function recoveriesOf(
   { components, probabilities }: Model,
@@ -119,10 +138,11 @@ function recoveriesOf(
   failovers: readonly FailoverDowntime[],
   periodic: readonly number[],
 ): number {
-  const byChance = sumOf(componentImportances(topEvent, components, probabilities).map(({ rate }) => rate))
-  const inStep = periodic.length > 1 ? sumOf(periodic.map(c => components[c].rate)) : 0
-  const longest = Math.max(...failovers.map(({ terms }) => sumOf(terms.map(term => term.mean))))
-  return ASSUMED_FAILOVER_ERROR * longest * (inStep + Math.max(0, byChance - sumOf(failovers.map(({ rate }) => rate))))
+  const outageRate = sumOf(componentImportances(topEvent, components, probabilities).map(({ rate }) => rate))
+  const periodicRate = periodic.length > 1 ? sumOf(periodic.map(c => components[c].rate)) : 0
+  const failoverRate = sumOf(failovers.map(({ rate }) => rate))
+  const longestFailover = Math.max(...failovers.map(({ terms }) => sumOf(terms.map(term => term.mean))))
+  return ASSUMED_FAILOVER_ERROR * longestFailover * (periodicRate + Math.max(0, outageRate - failoverRate))
 }
 
 /** The unavailability of a node or a domain. */
@@ -136,12 +156,13 @@ export function partBounds(model: Model, id: string): BoundedEstimate {
     return widened(model.structural(topEvent).value, [omitted, ...ofComponents(model, topEvent, 0)])
   }
   const { value, causes } = domainUnavailability(model, d)
-  const early = Math.max(1, ...earlyFactors(model.scenario, causes))
+  const earlyFactor = Math.max(1, ...earlyFactors(model.scenario, causes))
   const periodic = causes.filter(cause => model.periodic.has(cause.id)).map(({ repairing }) => repairing)
   return widened(value, [
     ['omitted events', 0, isScheduled(model, d) ? Infinity : 0],
     ...ofDependentDomain(model, value, causes),
-    [FIRST_YEARS, 0, (early - 1) * value],
+    [FIRST_YEARS, 0, (earlyFactor - 1) * value],
+    // Periodic faults may always coincide, and then take only as much time as the longest of them.
     [PERIODIC, sumOf(periodic) - Math.max(0, ...periodic), 0],
   ])
 }
@@ -159,9 +180,9 @@ function ofDependentDomain(model: Model, value: number, causes: readonly Compone
   const events = causes.flatMap(cause => (model.components.includes(cause) ? [model.components.indexOf(cause)] : []))
   const topEvent = model.ask(builder.or(events.map(c => builder.event(c))))
   const [less, more] = marginsOfGroups(model, topEvent)
-  const together = topEvent.probability(model.probabilities)
-  const isOne = new Set(causes.map(({ set }) => set)).size === 1
-  return [[groupsOf(model), less + (isOne ? 0 : Math.max(0, value - together)), more]]
+  const jointValue = topEvent.probability(model.probabilities)
+  const isOneSet = new Set(causes.map(({ set }) => set)).size === 1
+  return [[groupsOf(model), less + (isOneSet ? 0 : Math.max(0, value - jointValue)), more]]
 }
 
 /** Whether a fault at given times strikes a domain or an enclosing one. */
@@ -172,18 +193,26 @@ function isScheduled({ scenario, layout }: Model, d: number): boolean {
   )
 }
 
-/** @param failovers their share of time, which grows with the rates of the components */
+/**
+ * The margins for what the components of a top event only approximate. Two of them evaluate the event again with scaled
+ * probabilities: for new parts that fail early, and for parts that do not age while something else keeps them down.
+ *
+ * For example, both nodes of a pair are down for 1% of the time, and early failures make that 1.05 times as much. The
+ * pair is then down for 0.0105² in place of 0.01², so the upper margin is 0.001025%.
+ *
+ * @param failovers their share of time, which grows with the rates of the components
+ */
 export function ofComponents(model: Model, topEvent: CompiledTopEvent, failovers: number): Margin[] {
   const { value, low, high } = model.structural(topEvent)
   const parts = topEvent.components.map(c => model.components[c])
-  const usual = topEvent.probability(model.probabilities)
+  const probability = topEvent.probability(model.probabilities)
   const changeBy = (factor: (part: Component, i: number) => number): number => {
-    const trial = model.probabilities.slice()
-    for (const [i, c] of topEvent.components.entries()) trial[c] = Math.min(1, trial[c] * factor(parts[i], i))
-    return Math.abs(topEvent.probability(trial) - usual)
+    const chances = model.probabilities.slice()
+    for (const [i, c] of topEvent.components.entries()) chances[c] = Math.min(1, chances[c] * factor(parts[i], i))
+    return Math.abs(topEvent.probability(chances) - probability)
   }
-  const early = earlyFactors(model.scenario, parts)
-  const fastest = early.reduce((most, factor) => Math.max(most, factor), 1)
+  const factors = earlyFactors(model.scenario, parts)
+  const largestFactor = factors.reduce((most, factor) => Math.max(most, factor), 1)
   const ageingShare = ({ ageingShare }: Component): number =>
     ageingShare > 0 && ageingShare < 1 - TOLERANCE ? ageingShare : 1
   const isSuspended = parts.some(part => ageingShare(part) < 1)
@@ -194,7 +223,7 @@ export function ofComponents(model: Model, topEvent: CompiledTopEvent, failovers
       ...topEvent.margins(model.probabilities),
     ],
     [groupsOf(model), ...marginsOfGroups(model, topEvent)],
-    [FIRST_YEARS, 0, fastest === 1 ? 0 : changeBy((_, i) => early[i]) + (fastest - 1) * failovers],
+    [FIRST_YEARS, 0, largestFactor === 1 ? 0 : changeBy((_, i) => factors[i]) + (largestFactor - 1) * failovers],
     [
       'parts that do not age',
       (isSuspended ? changeBy(ageingShare) : 0) + marginOfStoppedParts(model, topEvent),
@@ -203,12 +232,15 @@ export function ofComponents(model: Model, topEvent: CompiledTopEvent, failovers
   ]
 }
 
+/** Adds margins to an estimate, and names the widest as the reason. An infinite margin leaves no upper bound. */
 export function widened(observed: number, margins: readonly Margin[]): BoundedEstimate {
-  const [less, more] = [sumOf(margins.map(margin => margin[1])), sumOf(margins.map(margin => margin[2]))]
-  if (less === 0 && more === 0) return assertBounds(exactly(observed), 1)
-  const [because] = margins.reduce((widest, next) => (next[1] + next[2] > widest[1] + widest[2] ? next : widest))
-  const high = more < Infinity ? Math.min(1, observed + more) : null
-  return assertBounds({ observed, low: Math.max(0, observed - less), high, because }, 1)
+  const decrease = sumOf(margins.map(([, less]) => less))
+  const increase = sumOf(margins.map(([, , more]) => more))
+  if (decrease === 0 && increase === 0) return assertBounds(exactly(observed), 1)
+  const widthOf = ([, less, more]: Margin): number => less + more
+  const [because] = margins.reduce((widest, next) => (widthOf(next) > widthOf(widest) ? next : widest))
+  const high = increase < Infinity ? Math.min(1, observed + increase) : null
+  return assertBounds({ observed, low: Math.max(0, observed - decrease), high, because }, 1)
 }
 
 const sumOf = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0)

@@ -35,7 +35,13 @@ export function exactBoundsOf(scenario: Scenario, measure: Measure): ExactBounds
   }
 }
 
-/** The same by a given model, whatever its size, and for every metric that has a formula. */
+/**
+ * The same by a given model, whatever its size, and for every metric that has a formula.
+ *
+ * A share of time has the bounds of `bounds.ts`. Other long-run figures count as exact while each assumption changes
+ * them by at most `TOLERANCE`, so they get that margin: 10 outages a year have the bounds 9.9 and 10.1. The margin is a
+ * heuristic, because the errors of several assumptions could add up to more.
+ */
 export function exactBoundsIn(model: Model, measure: Measure): ExactBounds | null {
   const found = formulaFor(model, measure)
   if (found === null || !found.exact || meetsUnmodelledFault(model.scenario, measure)) return null

@@ -13,6 +13,11 @@ import { tiedAbsencesOf } from './ties/ties.js'
 /**
  * The causes of downtime that no figure contains and that may matter; empty if the figures are complete. If there are
  * any, the unavailability is a lower bound.
+ *
+ * Bounded causes are listed only if together they may add more than half of the figure (2 × `NEAR`). Of n causes, those
+ * above an n-th of that limit are then listed, which at least one is. For example, a figure of 0.010% has the limit
+ * 0.005%. Of two causes of 0.006% and 0.001%, the first is listed. Upper bounds include every cause, whether listed or
+ * not.
  */
 export function leftOutOf(model: Model, s: number, asked?: CompiledTopEvent): string[] {
   const all = omissionsOf(model, s)
@@ -22,11 +27,11 @@ export function leftOutOf(model: Model, s: number, asked?: CompiledTopEvent): st
   const topEvent = asked ?? model.ask(model.structure.serviceDown(s))
   const { reason } = model.structural(topEvent)
   // Upper bounds of failovers are that much above their estimates.
-  const negligible = ASSUMED_FAILOVER_ERROR * NEAR * model.total(s, topEvent)
-  const matters = all.reduce((sum, { most }) => sum + most, 0) > negligible
-  const listed = all.filter(({ most }) => matters && most > negligible / all.length)
+  const limit = ASSUMED_FAILOVER_ERROR * NEAR * model.total(s, topEvent)
+  const exceedsLimit = all.reduce((sum, { most }) => sum + most, 0) > limit
+  const listedCauses = all.filter(({ most }) => exceedsLimit && most > limit / all.length)
   const uncounted = [...uncountedShocks(model, topEvent), ...uncountedGroups(model, topEvent)]
-  return [...(reason === null ? [] : [reason]), ...uncounted, ...distinct(listed)]
+  return [...(reason === null ? [] : [reason]), ...uncounted, ...distinct(listedCauses)]
 }
 
 /** Shocks whose upper bound is far above the figure. */
@@ -40,8 +45,8 @@ function uncountedShocks({ components, probabilities }: Model, topEvent: Compile
 
 const distinct = (all: readonly OmittedCause[]): string[] => [...new Set(all.map(({ reason }) => reason))]
 
-/** Less than a microsecond in thirty years. */
-const NOTHING = 1e-15
+/** A cause with a smaller share of time is dropped. That is about a microsecond in thirty years. */
+const NEGLIGIBLE_SHARE = 1e-15
 
 /** All that the figures of a service and its hard dependencies leave out, however small. */
 export function omissionsOf(model: Model, s: number): OmittedCause[] {
@@ -97,7 +102,7 @@ function ownOmissionsOf(model: Model, s: number): OwnOmissions {
   ]
   omissions[s] = {
     unbounded: reasons.map(reason => ({ reason, most: Infinity })),
-    bounded: [...ofFailovers(model, s), ...omittedLinks(model, s)].filter(({ most }) => !(most < NOTHING)),
+    bounded: [...ofFailovers(model, s), ...omittedLinks(model, s)].filter(({ most }) => !(most < NEGLIGIBLE_SHARE)),
   }
   return omissions[s]
 }

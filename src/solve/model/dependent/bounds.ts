@@ -30,7 +30,7 @@ const known = new WeakMap<CompiledTopEvent, Margins>()
 /** The shares of time by which the truth may be lower and higher than the chains say. */
 export function marginsOfGroups(model: Model, topEvent: CompiledTopEvent): Margins {
   if (!model.hasDependence) return [0, 0]
-  if (!known.has(topEvent)) known.set(topEvent, computed(model, topEvent))
+  if (!known.has(topEvent)) known.set(topEvent, computeMargins(model, topEvent))
   return known.get(topEvent)!
 }
 
@@ -40,29 +40,37 @@ const knownTails = new WeakMap<DependentGroup, Map<string, number[][] | null>>()
 /** A smaller share of a figure is lost in its rounding. */
 const ROUNDING = 1e-12
 
-function computed(model: Model, topEvent: CompiledTopEvent): Margins {
+function computeMargins(model: Model, topEvent: CompiledTopEvent): Margins {
   const value = topEvent.probability(model.probabilities)
   const approximations = approximationsOf(model, topEvent)
   const groups = groupsIn(model, topEvent)
   // The margin for early failures adds independent ones, which do not queue.
-  const young = groups.filter(group => earlyFactorsOf(model, membersOf(model, topEvent, group)).some(by => by > 1))
+  const groupsWithEarlyFailures = groups.filter(group =>
+    earlyFactorsOf(model, membersOf(model, topEvent, group)).some(by => by > 1),
+  )
   const marginsWith = (approximated: ReadonlySet<DependentGroup>): Margins => {
-    const cut = sum(groups.map(group => (approximated.has(group) ? 0 : group.solved.beyond)))
-    const beyond = cut > ROUNDING * value ? cut : 0
-    const loose = new Set([...approximated, ...young])
+    // A large chain leaves out its rarest states. The service may be up or down in all of them.
+    const omittedChance = sum(groups.map(group => (approximated.has(group) ? 0 : group.solved.beyond)))
+    const truncationMargin = omittedChance > ROUNDING * value ? omittedChance : 0
+    const unprovedGroups = new Set([...approximated, ...groupsWithEarlyFailures])
     const isExact = approximations === null && approximated.size === 0
     const less = isExact
       ? 0
-      : value - lowerBound(model, without(model, topEvent, approximated), approximated, approximations?.speeds)
-    const more = loose.size === 0 ? 0 : upperBound(model, without(model, topEvent, loose), loose) - value
-    return [Math.max(0, less) + beyond, Math.max(0, more) + beyond]
+      : value -
+        lowerBound(model, withIndependentGroups(model, topEvent, approximated), approximated, approximations?.speeds)
+    const more =
+      unprovedGroups.size === 0
+        ? 0
+        : upperBound(model, withIndependentGroups(model, topEvent, unprovedGroups), unprovedGroups) - value
+    return [Math.max(0, less) + truncationMargin, Math.max(0, more) + truncationMargin]
   }
   const approximated = approximations?.groups ?? new Set()
-  const usual = marginsWith(approximated)
-  const short = groups.filter(group => !approximated.has(group) && group.solved.beyond > TOLERANCE * value)
-  if (short.length === 0) return usual
-  const other = marginsWith(new Set([...approximated, ...short]))
-  return [Math.min(usual[0], other[0]), Math.min(usual[1], other[1])]
+  const margins = marginsWith(approximated)
+  // Where a chain leaves out much, the general bounds may be tighter. Both hold, so the smaller margins count.
+  const truncatedGroups = groups.filter(group => !approximated.has(group) && group.solved.beyond > TOLERANCE * value)
+  if (truncatedGroups.length === 0) return margins
+  const generalMargins = marginsWith(new Set([...approximated, ...truncatedGroups]))
+  return [Math.min(margins[0], generalMargins[0]), Math.min(margins[1], generalMargins[1])]
 }
 
 /**
@@ -85,11 +93,12 @@ export function marginOfStoppedParts(model: Model, topEvent: CompiledTopEvent): 
     return part.kind !== 'node' && effect.kind === 'stop' && effect.nodes.some(n => queuing.has(n))
   })
   if (stopping.length === 0) return 0
-  const independent = without(model, topEvent, groups)
+  const independent = withIndependentGroups(model, topEvent, groups)
   const ofQueues = (spared: readonly number[]): number => {
-    const [chained, unqueued] = [model.probabilities.slice(), leastProbabilities(model, independent, groups)]
-    for (const c of spared) chained[c] = unqueued[c] = 0
-    return topEvent.probability(chained) - independent.probability(unqueued)
+    const chancesWithQueues = model.probabilities.slice()
+    const chancesWithoutQueues = leastProbabilities(model, independent, groups)
+    for (const c of spared) chancesWithQueues[c] = chancesWithoutQueues[c] = 0
+    return topEvent.probability(chancesWithQueues) - independent.probability(chancesWithoutQueues)
   }
   const margin = ofQueues([]) - ofQueues(stopping)
   return margin > TOLERANCE * topEvent.probability(model.probabilities) ? margin : 0
@@ -105,7 +114,11 @@ const membersOf = ({ components }: Model, topEvent: CompiledTopEvent, group: Dep
   topEvent.components.filter(c => components[c].dependence?.group === group)
 
 /** The same question, with the components of some groups as independent ones. */
-function without(model: Model, { top }: CompiledTopEvent, groups: ReadonlySet<DependentGroup>): CompiledTopEvent {
+function withIndependentGroups(
+  model: Model,
+  { top }: CompiledTopEvent,
+  groups: ReadonlySet<DependentGroup>,
+): CompiledTopEvent {
   const components = model.components.map(
     ({ dependence, ...rest }): Component =>
       dependence && !groups.has(dependence.group) ? { ...rest, dependence } : rest,
@@ -113,14 +126,17 @@ function without(model: Model, { top }: CompiledTopEvent, groups: ReadonlySet<De
   return model.ask(top, { structure: model.structure, components })
 }
 
-/** A life forgets its start if it varies by this many repairs with their longest waits. */
-const FORGETFUL = 10
+/**
+ * A life is taken to forget its start if its standard deviation is this many repairs with their longest waits. It is a
+ * heuristic: a margin without derivation.
+ */
+const REPAIRS_TO_FORGET_START = 10
 
 const isRandom = ({ group }: DependentGroup, kind: Kind): boolean =>
-  isExponential(kind.life) || Math.sqrt(variance(kind.life)) >= FORGETFUL * longestMeanOf(group, kind)
+  isExponential(kind.life) || Math.sqrt(variance(kind.life)) >= REPAIRS_TO_FORGET_START * longestMeanOf(group, kind)
 
 /** A kind whose crew, if it is on call, always has one of its two responses. */
-function responding({ crews }: Group, kind: Kind, which: 'faster' | 'slower'): Kind {
+function withResponse({ crews }: Group, kind: Kind, which: 'faster' | 'slower'): Kind {
   const onCall = crews[kind.crew ?? -1]?.onCall
   return onCall === undefined ? kind : { ...kind, response: responsesOf(onCall)[which] }
 }
@@ -139,11 +155,15 @@ function lowerBound(
   groups: ReadonlySet<DependentGroup>,
   speeds?: Approximations['speeds'],
 ): number {
-  const trial = leastProbabilities(model, topEvent, groups, speeds)
-  return Math.max(0, topEvent.probability(trial) - topEvent.margins(trial)[0])
+  const chances = leastProbabilities(model, topEvent, groups, speeds)
+  return Math.max(0, topEvent.probability(chances) - topEvent.margins(chances)[0])
 }
 
-/** The probabilities of components if the parts of these groups never queue. */
+/**
+ * The probabilities of components if the parts of these groups never queue. With ρ as the rate of a failure mode times
+ * its shortest mean repair, a part is down in that mode for ρ / (1 + the sum of ρ over its modes). For example, a part
+ * with one mode, a mean life of 10 h and a repair of 8 h has ρ = 0.8, and is down for 4/9 of the time.
+ */
 function leastProbabilities(
   model: Model,
   topEvent: CompiledTopEvent,
@@ -151,7 +171,7 @@ function leastProbabilities(
   speeds?: Approximations['speeds'],
 ): Float64Array {
   const hours = new Set([...groups].flatMap(({ group }) => group.crews.flatMap(crew => crew.hours?.text ?? [])))
-  const trial = model.probabilities.slice()
+  const chances = model.probabilities.slice()
   for (const c of topEvent.components) {
     const { part, dependence, ageingShare } = model.components[c]
     const standby = dependence && groups.has(dependence.group) ? dependence.part.member?.standby : undefined
@@ -160,7 +180,7 @@ function leastProbabilities(
       model.scenario.services[standby ?? -1]?.dormancy ??
       1
     if (dependence === undefined || !groups.has(dependence.group)) {
-      trial[c] *= speed
+      chances[c] *= speed
       continue
     }
     const { group } = dependence
@@ -174,15 +194,15 @@ function leastProbabilities(
       return (
         speed *
         kind.rate *
-        (ownTimeOf(responding(group.group, kind, 'faster')) + Math.max(delivery, open ? idle * meanWait(open) : 0))
+        (ownTimeOf(withResponse(group.group, kind, 'faster')) + Math.max(delivery, open ? idle * meanWait(open) : 0))
       )
     }
     const kind = kinds[dependence.kind]
     const share = ratioOf(kind) / (1 + sum(kinds.filter(({ of }) => of === kind.of).map(ratioOf))) || 0
     // A queue can move regular failures apart for good.
-    trial[c] = isAlone(group) || !mayQueue(kind) || isRandom(group, kind) ? share * ageingShare : 0
+    chances[c] = isAlone(group) || !mayQueue(kind) || isRandom(group, kind) ? share * ageingShare : 0
   }
-  return trial
+  return chances
 }
 
 /** The components of one kind that may queue. The arrays have a figure for each point of the grid. */
@@ -193,35 +213,46 @@ interface Queuing {
   readonly tails: readonly number[]
 }
 
+/**
+ * The upper bound of the file's header. Let Q(t) be the chance that the failures of the last t suffice for an outage,
+ * and T(t) the chance that a repair of that age or an older one is still open. Over the points tᵢ of a grid:
+ *
+ *     bound = Q(0) + Σ T(tᵢ) × (Q(tᵢ) − Q(tᵢ₋₁))
+ *
+ * For example, both parts of a pair fail once in 1,000 h, so Q(t) = (t / 1,000 h)². If every repair ends 2 h after its
+ * failure, waits included, the sum is about Q(2 h) = 4e-6. For distributions other than exponential ones, the bound is
+ * not proved in every case (`docs/validation.md`).
+ */
 function upperBound(model: Model, topEvent: CompiledTopEvent, groups: ReadonlySet<DependentGroup>): number {
-  const trial = model.probabilities.slice()
+  const chances = model.probabilities.slice()
   const queuing: Queuing[] = []
   for (const group of groups) {
     const members = membersOf(model, topEvent, group)
     const own = queuingOf(model, group, members)
     if (own === null) return Infinity
     queuing.push(...own)
-    for (const c of members) trial[c] = Math.min(1, trial[c] * model.components[c].dependence!.slowedBy)
+    for (const c of members) chances[c] = Math.min(1, chances[c] * model.components[c].dependence!.slowedBy)
   }
   // The bound depends on the order of the kinds, which must not be that of the keys in the file.
   queuing.sort((a, b) => sum(a.tails) - sum(b.tails) || a.failed[1] - b.failed[1])
   const probabilityAt = ({ components, failed }: Queuing, i: number): number => {
-    for (const c of components) trial[c] = Math.min(1, failed[i] + bootsOf(model.components[c]))
-    return topEvent.probability(trial)
+    for (const c of components) chances[c] = Math.min(1, failed[i] + bootsOf(model.components[c]))
+    return topEvent.probability(chances)
   }
-  let bound = queuing.reduce((_, one) => probabilityAt(one, 0), topEvent.probability(trial))
-  let reached = bound
+  let bound = queuing.reduce((_, one) => probabilityAt(one, 0), topEvent.probability(chances))
+  let coveredChance = bound
   for (let i = 1; i < GRID.length && queuing.length > 0; i++) {
-    const older = sum(queuing.map(one => one.components.length * openBeyond(one, i - 1)))
-    const longest = Math.max(...queuing.map(({ tails }) => tails[i])) + older
-    if (longest * (1 - reached) <= (TOLERANCE / 100) * bound) {
-      bound += longest * (1 - reached)
+    const olderRepairs = sum(queuing.map(one => one.components.length * openBeyond(one, i - 1)))
+    const largestTail = Math.max(...queuing.map(({ tails }) => tails[i])) + olderRepairs
+    // Once all later points can add little, they are added at once.
+    if (largestTail * (1 - coveredChance) <= (TOLERANCE / 100) * bound) {
+      bound += largestTail * (1 - coveredChance)
       break
     }
     for (const one of queuing) {
       const next = probabilityAt(one, i)
-      bound += Math.min(1, one.tails[i] + older) * Math.max(0, next - reached)
-      reached = Math.max(reached, next)
+      bound += Math.min(1, one.tails[i] + olderRepairs) * Math.max(0, next - coveredChance)
+      coveredChance = Math.max(coveredChance, next)
     }
   }
   return bound + topEvent.margins(model.probabilities)[1]
@@ -236,7 +267,7 @@ const openBeyond = ({ failed, tails }: Queuing, i: number): number =>
 /** Null if there is no bound. */
 function queuingOf(model: Model, group: DependentGroup, members: readonly number[]): Queuing[] | null {
   const { stocks } = group.group
-  const kinds = group.group.kinds.map(kind => responding(group.group, kind, 'slower'))
+  const kinds = group.group.kinds.map(kind => withResponse(group.group, kind, 'slower'))
   const waiting = kinds.filter(mayQueue)
   if (waiting.length === 0) return []
   const unit = Math.max(...waiting.map(kind => longestMeanOf(group.group, kind)))
@@ -259,7 +290,7 @@ function queuingOf(model: Model, group: DependentGroup, members: readonly number
     known.set(
       key,
       repairTails(
-        { ...group.group, sizes, kinds: [...kinds, ...failovers.map(one => responding(group.group, one, 'slower'))] },
+        { ...group.group, sizes, kinds: [...kinds, ...failovers.map(one => withResponse(group.group, one, 'slower'))] },
         options,
       ),
     )

@@ -76,8 +76,9 @@ export interface OmittedCause {
 export type FailoverEstimate = { readonly estimate: FailoverDowntime } | { readonly why: string }
 
 /**
- * An assumption, not a bound: the true time and rate of failovers are between half and twice their first-order estimate.
- * Nothing derives the factor. It is a wide margin on the differences that were measured against simulation.
+ * An assumption, not a bound: the true time and rate of failovers are between half and twice their first-order
+ * estimate. The factor is a heuristic. `reports/measured/solve-agreement.md` compares the estimates with simulations,
+ * in which they were up to 7% too short, so it is a wide margin on the measured differences.
  */
 export const ASSUMED_FAILOVER_ERROR = 2
 
@@ -121,15 +122,17 @@ export function failoverOf(
   const isUnknown = unknownLeader(succession, leaderFaults)
   const { usual, other, least, omissions } = weighed(leadership, isUnknown, scenario.horizon)
   const handBack = new Set(succession.ranks).size > 1 ? succession.handBack : 0
-  const upset = ASSUMED_FAILOVER_ERROR * (whole + handBack)
+  // The longest that one unexpected change of leader is taken to cost, with the hand-over back.
+  const changeTime = ASSUMED_FAILOVER_ERROR * (whole + handBack)
   const resync = copiesNeeded(service) > 1 ? resyncOf(service) : 0
-  const partial = leaderFaults.flatMap(({ kind, label, share, rate }): OmittedCause[] => {
-    // The leader may change when the cut begins, and again when it ends.
+  const partialCuts = leaderFaults.flatMap(({ kind, label, share, rate }): OmittedCause[] => {
+    // The whole cut may be downtime, and the leader may change when it begins and again when it ends. For example, a
+    // cut of 1 h in 1,000 h with a `changeTime` of 36 s and no resync adds at most 0.001 + 2 × 0.00001 = 0.102%.
     return kind === 'partial'
-      ? [{ reason: `${label} cuts some links only`, most: share + 2 * rate * upset + rate * resync }]
+      ? [{ reason: `${label} cuts some links only`, most: share + 2 * rate * changeTime + rate * resync }]
       : []
   })
-  const mistakes = falseSuspicions(scenario, layout, service, silence)
+  const falseSuspicionRate = falseSuspicions(scenario, layout, service, silence)
   return {
     estimate: {
       rate: usual.rate + usual.warned + usual.alarms,
@@ -147,16 +150,16 @@ export function failoverOf(
             [usual, other, ...(isUnknown ? leadership.each : [])],
             leadership.each,
           ),
-          mistaken: mistakes * upset,
+          mistaken: falseSuspicionRate * changeTime,
         },
       }),
       least: warned?.least(least, usual) ?? least,
       omissions: [
         ...(warned?.omissions(longestNotice(strikes, whole - rest, delaysOf) + rest) ?? []),
-        ...partial,
+        ...partialCuts,
         ...ofOldest(service, leaderFaults, whole),
         ...omissions,
-        { reason: 'lost or late heartbeats look like crashes', most: mistakes * upset },
+        { reason: 'lost or late heartbeats look like crashes', most: falseSuspicionRate * changeTime },
       ],
     },
   }
@@ -227,12 +230,12 @@ function weighed(
   const reason = isUnknown
     ? 'its members stop at different rates, and do not lead in turn'
     : 'its first leader fails more often than later ones'
-  const more = downtimeOf(other) + other.stallTime - downtimeOf(usual) - usual.stallTime
+  const excess = downtimeOf(other) + other.stallTime - downtimeOf(usual) - usual.stallTime
   return {
     usual,
     other,
     least: Math.min(downtimeOf(usual), downtimeOf(other)),
-    omissions: more > 0 ? [{ reason, most: ASSUMED_FAILOVER_ERROR * more }] : [],
+    omissions: excess > 0 ? [{ reason, most: ASSUMED_FAILOVER_ERROR * excess }] : [],
   }
 }
 
@@ -288,8 +291,8 @@ function falseSuspicions(scenario: Scenario, layout: Layout, { members }: Servic
     ...members.flatMap(n => scenario.nodes[n].timerSlack ?? []),
   ]
   const margin = quantile(timeout, 0) - period
-  const late = Math.max(0, ...[...new Set(delays)].map(delay => survival(delay, margin + quantile(delay, 0))))
-  return Math.max(0, ...links.map(link => mistakeRate(silence, link))) + (watchers * late) / period
+  const lateChance = Math.max(0, ...[...new Set(delays)].map(delay => survival(delay, margin + quantile(delay, 0))))
+  return Math.max(0, ...links.map(link => mistakeRate(silence, link))) + (watchers * lateChance) / period
 }
 
 type Terms = FailoverDowntime['terms']

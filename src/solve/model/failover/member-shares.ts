@@ -8,7 +8,14 @@ import { MOST_COUNTED } from '../structure/partial-outages.js'
 import { never } from '../structure/tree-builder.js'
 import { activeOf } from './nested-failover.js'
 
-/** The shares of time by which the unavailability of a service may be lower and higher for that reason. */
+/**
+ * The shares of time by which the unavailability of a service may be lower and higher for that reason. Requests that go
+ * to another member than assumed fail more or less often, by at most the spread between the members' failing shares. So
+ * the margin is that spread times the share of time in which the assumption may be wrong.
+ *
+ * For example, a standby with failback has members that fail 1% and 3% of their requests. If the second is active for
+ * 0.1% of the time, the margin is ±0.02 × 0.001 = ±0.002%.
+ */
 export function memberMargin(model: Model, s: number): [less: number, more: number] {
   const changes = model.needed(s).map(n => changesOf(model, n))
   return [sum(changes.map(some => -Math.min(0, ...some))), sum(changes.map(some => Math.max(0, ...some)))]

@@ -23,6 +23,9 @@ interface Solvable {
  * serve while its leader is alive, and the structure function requires only the quorum for commits. The missing time is
  * at most the time in which no leader can be elected. Its real length depends on whether the leader was lost. Null if
  * both need the same quorum.
+ *
+ * For example, five members are each down for 1% of the time. Four elect a leader and two commit. No leader can be
+ * elected for 0.098% of the time, and nothing can be committed for 0.000005%, so at most 0.098% is missing.
  */
 export function unelectableTimeOf(model: Solvable, s: number): UnelectableTime | null {
   const { structure, scenario } = model
@@ -34,20 +37,28 @@ export function unelectableTimeOf(model: Solvable, s: number): UnelectableTime |
   if (most <= 0) return null
   const service = scenario.services[s]
   const { elect, commit } = firstQuorums(service)!
-  const [chosenBy, committedBy] = [countOf(elect), countOf(commit)]
-  if (chosenBy === null && presetOf(service) !== null) {
+  const electionSize = countOf(elect)
+  const commitSize = countOf(commit)
+  if (electionSize === null && presetOf(service) !== null) {
     // The voters have nodes of their own. The leader must fail after them, which is taken to be half of the cases.
     const { builder } = structure
     const stuck = builder.and([unelectable, builder.not(structure.ownDown(s))])
     const leaders = leadingNodes(service)
-    const lost = leaders.reduce((sum, n) => sum + probability(builder.and([stuck, structure.nodeDown(n)])), 0)
-    return { estimate: lost / leaders.length / 2, most: Math.min(most, lost) }
+    const lostLeaderTime = leaders.reduce((sum, n) => sum + probability(builder.and([stuck, structure.nodeDown(n)])), 0)
+    return { estimate: lostLeaderTime / leaders.length / 2, most: Math.min(most, lostLeaderTime) }
   }
   // Where both quorums have the same size, as with witnesses, `most` is only an error of rounding.
-  if (chosenBy === null || committedBy === null || chosenBy <= committedBy) return { estimate: most, most }
-  const down = service.members.reduce((sum, n) => sum + probability(structure.nodeDown(n)), 0) / service.members.length
-  const patient = staysWithoutQuorum(service)
-  const share = lostShare(service.members.length, chosenBy, committedBy, down / (1 - down), patient ? 1 : committedBy)
+  if (electionSize === null || commitSize === null || electionSize <= commitSize) return { estimate: most, most }
+  const downShare =
+    service.members.reduce((sum, n) => sum + probability(structure.nodeDown(n)), 0) / service.members.length
+  const keepsLeadAlone = staysWithoutQuorum(service)
+  const share = lostShare(
+    service.members.length,
+    electionSize,
+    commitSize,
+    downShare / (1 - downShare),
+    keepsLeadAlone ? 1 : commitSize,
+  )
   return { estimate: most * share, most }
 }
 
@@ -76,12 +87,15 @@ export function lostShare(members: number, elect: number, commit: number, ratio:
     const before = kept[k - 1] ?? 0
     kept[k] = (k * ratio) / (k * ratio + members - k - (members - k + 1) * before)
   }
-  let [time, alive, all, led] = [1, 1, 0, 0]
+  let time = 1
+  let alive = 1
+  let totalTime = 0
+  let timeWithLeader = 0
   for (let k = elect - 1; k >= commit; k--) {
     time *= ((k + 1) * ratio) / (members - k)
     alive *= kept[k]
-    all += time
-    led += alive
+    totalTime += time
+    timeWithLeader += alive
   }
-  return 1 - led / all
+  return 1 - timeWithLeader / totalTime
 }

@@ -1,6 +1,6 @@
 /**
- * The reliability R(t) is the chance that a new system has no outage until the time t. `blocks.ts` splits a top event into
- * single points of failure and blocks that fail independently, and this file bounds R(t) for each of those.
+ * The reliability R(t) is the chance that a new system has no outage until the time t. `blocks.ts` splits a top event
+ * into single points of failure and blocks that fail independently, and this file bounds R(t) for each of those.
  *
  * A block has up to three methods: its Markov chain, the frequency of its outages, and the first lives of its parts.
  * Where the chain is not exact, the highest lower bound and the lowest upper bound of all methods are used.
@@ -65,8 +65,9 @@ export function ofSingles(question: Question, own: readonly number[]): Answer {
  *
  *     (1 − F(t))ⁿ ≤ R(t) ≤ (1 − p F(t))ⁿ
  *
- * That holds for any distribution: without a failure there is no outage, and a first failure that is long enough is one.
- * For example, n = 2, F(t) = 0.1 and p = 0.5 give 0.81 to 0.9025. The estimate is the lower bound to the power p, or 0.9.
+ * That holds for any distribution: without a failure there is no outage, and a first failure that is long enough is
+ * one. For example, n = 2, F(t) = 0.1 and p = 0.5 give 0.81 to 0.9025. The estimate is the lower bound to the power p,
+ * or 0.9.
  *
  * With exponential lives of mean m, outages come at the rate n p / m while the parts age, so R(t) ≥ e^(−n p t / m). The
  * upper bound multiplies that rate by the share of time in which they age. A dormant part may not age at all, so its
@@ -141,8 +142,8 @@ const withValidBounds =
 /**
  * An outage that needs k failures has a rate with k factors. If each is wrong by a small share δ, the rate is wrong by
  * about k δ. Taking k = 4 for every block is a heuristic, and is too small for an outage that needs more failures.
- * `test/long/first-outage.test.ts` checks that the bounds as a whole meet the intervals of simulations for six generated
- * systems. Nothing measures this factor by itself.
+ * `test/long/first-outage.test.ts` checks that the bounds as a whole meet the intervals of simulations for six
+ * generated systems. Nothing measures this factor by itself.
  */
 const FAILURES_PER_OUTAGE = 4
 
@@ -217,7 +218,8 @@ function marginsOfChain(
   const hasSeveralCausesPerPart = sharedStops.length > 0 || setCount > partCount
   const leastAgeingShare = parts.reduce((least, { ageingShare }) => Math.min(least, ageingShare), 1)
   const stoppedShare = hasSeveralCausesPerPart ? 1 - leastAgeingShare : 0
-  // The block leaves out a leader that shares its crew or stock. That leader is down for at most this share of the time.
+  // The block leaves out a leader that shares its crew or stock. That leader is down for at most this share of the
+  // time.
   const busyShare = sharesWithLeader ? sum(model.components.map(({ unavailability }) => unavailability)) : 0
   return [
     { because: SHORT_OUTAGES, decrease: shortOutageError, increase: shortOutageError },
@@ -230,20 +232,20 @@ function marginsOfChain(
 
 /**
  * A system that starts with all parts up is taken to have the long run's rate of outages after this many mean residual
- * repair times. It is a heuristic, with the same evidence as `FAILURES_PER_OUTAGE`. `test/solve/model/over-time.test.ts`
- * also checks the bounds for constant repairs.
+ * repair times. It is a heuristic, with the same evidence as `FAILURES_PER_OUTAGE`.
+ * `test/solve/model/over-time.test.ts` also checks the bounds for constant repairs.
  */
 const WARM_UP_REPAIRS = 4
 
 /**
- * Bounds from the long run, for exponential lives. With ν as the rate of outages, U as the unavailability, r as the share
- * of outages that follow another before its failures are repaired, and w as the time to warm up:
+ * Bounds from the long run, for exponential lives. With ν as the rate of outages, U as the unavailability, r as the
+ * share of outages that follow another before its failures are repaired, and w as the time to warm up:
  *
  *     e^(−ν t / (1 − U)) ≤ R(t) ≤ e^(−ν (1 − r) (t − w))
  *
  * A system that is up fails at the rate ν / (1 − U), and one with all parts up fails no sooner. It fails later, because
- * repeated outages cannot be the first, and because failures must first pile up. The margins of the top event widen both
- * rates.
+ * repeated outages cannot be the first, and because failures must first pile up. The margins of the top event widen
+ * both rates.
  *
  * For example, ν = 0.1 a year, U = 0.001, r = 0.02 and w = 4 days give 0.9047 to 0.9076 for one year.
  */
@@ -274,8 +276,8 @@ function byFrequency(
 }
 
 /**
- * Bounds from the first life of each part, for any distribution. With Q as the chance of the top event, Fᵢ(t) as the chance
- * that part i has failed by t, and Gᵢ as the chance that its repair takes longer than t + `minLength`:
+ * Bounds from the first life of each part, for any distribution. With Q as the chance of the top event, Fᵢ(t) as the
+ * chance that part i has failed by t, and Gᵢ as the chance that its repair takes longer than t + `minLength`:
  *
  *     1 − Q(Fᵢ(t)) ≤ R(t) ≤ 1 − Q(Fᵢ(t) × Gᵢ)
  *

@@ -119,8 +119,8 @@ function estimated(model: Model, s: number): Losses {
   const others =
     stale.rate + unawaited + sum(cuts.map(({ rate }) => 2 * rate)) + (mistaken && mistaken / lengthOf(failover))
   const changes = ASSUMED_FAILOVER_ERROR * together + others + Math.max(promotions.most, failover.rate * (1 + error))
-  // At most `changes` happen, and at least `fewest` of them are plain promotions, which lose the lag. Even those lose less
-  // if the last change was less than a lag ago, which has a chance of at most its rate times the mean lag.
+  // At most `changes` happen, and at least `fewest` of them are plain promotions, which lose the lag. Even those lose
+  // less if the last change was less than a lag ago, which has a chance of at most its rate times the mean lag.
   const smaller = 1 - (fewest / changes || 0) + changes * mean(lag)
   return {
     ...{ share, stale: stale.estimate, choice, smaller },

@@ -20,9 +20,9 @@ import { awaitingOf, copiesNeeded, firstNeeded, resyncOf } from './awaited.js'
 import type { Stall } from './strikes.js'
 
 /**
- * The two terms of `relativeErrorFor` are heuristics: nothing derives them. `test/long/replication-formulas.test.ts` holds
- * the bounds that contain them against simulations of generated services, to four standard errors. That is evidence for
- * the bounds as a whole, and not for the size of either term.
+ * The two terms of `relativeErrorFor` are heuristics: nothing derives them. `test/long/replication-formulas.test.ts`
+ * holds the bounds that contain them against simulations of generated services, to four standard errors. That is
+ * evidence for the bounds as a whole, and not for the size of either term.
  */
 const BASE_ERROR = 0.05
 const ERROR_PER_UNREADY_SHARE = 4
@@ -41,8 +41,8 @@ export const relativeErrorFor = (unreadyShare: number, isExact = false): number 
   (isExact ? 0 : BASE_ERROR) + ERROR_PER_UNREADY_SHARE * unreadyShare
 
 /**
- * For each component, the chance that it is down or came back less than a time a ago. With p as its chance to be down and
- * λ as its rate of failures, its mean time up is m = (1 − p) / λ, and:
+ * For each component, the chance that it is down or came back less than a time a ago. With p as its chance to be down
+ * and λ as its rate of failures, its mean time up is m = (1 − p) / λ, and:
  *
  *     chance = p + (1 − p) × (1 − e^(−a / m))
  *
@@ -60,8 +60,8 @@ export const chancesWithRecovery = (
   })
 
 /**
- * Whether a top event may be evaluated with changed probabilities. It may not if its parts fail together or wait for each
- * other.
+ * Whether a top event may be evaluated with changed probabilities. It may not if its parts fail together or wait for
+ * each other.
  */
 export const isOfIndependentParts = ({ components }: NestedModel, topEvent: CompiledTopEvent): boolean =>
   topEvent.shocks === null && topEvent.components.every(c => components[c].dependence === undefined)
@@ -122,8 +122,9 @@ export const rateOf = (model: NestedModel, topEvent: CompiledTopEvent, probabili
   sum(componentImportances(topEvent, model.components, probabilities).map(({ rate }) => Math.max(0, rate)))
 
 /**
- * Where the fall-back is about as long as a failover, their order decides whether writes stall again after the failover.
- * The bounds allow for the shorter of the two times, divided by this. It is a heuristic: a margin without derivation.
+ * Where the fall-back is about as long as a failover, their order decides whether writes stall again after the
+ * failover. The bounds allow for the shorter of the two times, divided by this. It is a heuristic: a margin without
+ * derivation.
  */
 const ORDER_MARGIN_DIVISOR = 2
 
@@ -150,9 +151,9 @@ function waitForFallBack(context: StallContext): StallFigures {
 }
 
 /**
- * The fall-backs that `strikes.ts` does not count. Their rate is that at which writes lose a replica that they wait for,
- * less the same rate while all other parts are up. Each is given one fall-back for every size of the in-sync set from
- * `acks` down to `min-acks`:
+ * The fall-backs that `strikes.ts` does not count. Their rate is that at which writes lose a replica that they wait
+ * for, less the same rate while all other parts are up. Each is given one fall-back for every size of the in-sync set
+ * from `acks` down to `min-acks`:
  *
  *     most = rate × (acks − min-acks + 1) × fall-back
  *
@@ -176,11 +177,12 @@ function uncountedFallBacks(context: StallContext, fallBack: number): OmittedCau
 
 /**
  * A member that was stopped copies data before it counts. So does one that a cut took out of the in-sync set. The added
- * time is the chance that the service is down if components count as down until their resync ends, less the usual chance.
- * The lower bound lengthens only the stops, and the upper bound every fault. Both have the margin ε.
+ * time is the chance that the service is down if components count as down until their resync ends, less the usual
+ * chance. The lower bound lengthens only the stops, and the upper bound every fault. Both have the margin ε.
  *
  * For example, the pair has `acks: 2` and a resync of 1 h. A member is then away with the chance 0.0019995 in place of
- * 0.001, so the pair is down for 0.003995 in place of 0.001999. That adds 0.0020, and ε = 0.066 gives 0.00186 to 0.00213.
+ * 0.001, so the pair is down for 0.003995 in place of 0.001999. That adds 0.0020, and ε = 0.066 gives 0.00186 to
+ * 0.00213.
  */
 function waitForResync(context: StallContext): StallFigures {
   const { model, service, replication, failover, fewerThan, anySilent, unreadyShare } = context
@@ -233,8 +235,8 @@ function timeOfWholeRepairs({ components }: NestedModel, topEvent: CompiledTopEv
 
 /**
  * If the primary fails while all others are down or copying, only its own return ends the outage. This is the time that
- * such outages add to the time in which all members are down, which the structure function has already. For example, the
- * pair without a resync adds 2e-6 − 1e-6 = 1e-6.
+ * such outages add to the time in which all members are down, which the structure function has already. For example,
+ * the pair without a resync adds 2e-6 − 1e-6 = 1e-6.
  */
 function timeUntilLastPrimaryReturns({ model, service, fewerThan }: StallContext): number {
   const allDown = fewerThan(1)
@@ -251,9 +253,9 @@ const LAST_PRIMARY_MARGIN = 2
 /**
  * The time in which a primary is lost, and no member that is up may take over. That happens in two ways.
  *
- * Too few members answer. A write is on `acks` copies, so any q = copies − acks + 1 members include one that has it, and
- * a new primary asks that many. Without a fall-back, the wait is at most the time in which fewer than q members are up,
- * less the time that the structure function has. For example, four members with u = 0.001 and `acks: 2` have q = 3.
+ * Too few members answer. A write is on `acks` copies, so any q = copies − acks + 1 members include one that has it,
+ * and a new primary asks that many. Without a fall-back, the wait is at most the time in which fewer than q members are
+ * up, less the time that the structure function has. For example, four members with u = 0.001 and `acks: 2` have q = 3.
  * Exactly two are down for 6e-6 of the time, which is the upper bound, and the estimate is 6e-6 / q = 2e-6.
  *
  * Or a fall-back has left the primary as the only member in sync, and then it fails: see `waitForLastPrimary`.
@@ -301,8 +303,8 @@ function waitForCandidate(context: StallContext, needed: number): StallFigures {
 
 /**
  * The wait for the only member that was in sync. A replica that has been silent for less than the window w is still in
- * sync, so only the rest of its absence counts. For a fault of length D, that rest has the share s = 1 − E[min(D, w)] / E[D].
- * With t as `lastPrimaryTime`, and the largest and the smallest s of all faults:
+ * sync, so only the rest of its absence counts. For a fault of length D, that rest has the share s = 1 − E[min(D,
+ * w)] / E[D]. With t as `lastPrimaryTime`, and the largest and the smallest s of all faults:
  *
  *     estimate = largest s × t    most = t × (1 + ε)    least = smallest s × t × (1 − ε) − (1 − smallest s) × t
  *
@@ -326,10 +328,10 @@ function waitForLastPrimary(context: StallContext, lastPrimaryTime: number, wind
 }
 
 /**
- * The structure function takes the primary to be among the members that are awaited first. An election may choose a later
- * one, and then that member is needed too. At worst every member is, so the bound is the time in which any member is
- * silent, less the time that the structure function has. For example, if it needs two of three members with u = 0.001,
- * the bound is 0.002997 − 0.001999 = 0.000998.
+ * The structure function takes the primary to be among the members that are awaited first. An election may choose a
+ * later one, and then that member is needed too. At worst every member is, so the bound is the time in which any member
+ * is silent, less the time that the structure function has. For example, if it needs two of three members with
+ * u = 0.001, the bound is 0.002997 − 0.001999 = 0.000998.
  */
 function waitForFirstReplicas({ model, service, replication, anySilent }: StallContext): StallFigures {
   if ([0, replication.copies].includes(firstNeeded(service))) return {}
@@ -341,8 +343,8 @@ function waitForFirstReplicas({ model, service, replication, anySilent }: StallC
 }
 
 /**
- * A primary that is cut off stays one while no replica could write in its place, so reads fail too. That lasts no longer
- * than the cut, so the bound is the sum of the shares of all cuts. Two cuts of 1 h in 1,000 h each give 0.002.
+ * A primary that is cut off stays one while no replica could write in its place, so reads fail too. That lasts no
+ * longer than the cut, so the bound is the sum of the shares of all cuts. Two cuts of 1 h in 1,000 h each give 0.002.
  */
 function waitBehindCuts({ model, service, replication, anySilent }: StallContext): StallFigures {
   if (replication.minAcks === 1 || service.redundancy.kind !== 'standby') return {}
