@@ -1,4 +1,4 @@
-/** `nines/testing`: checks of protocols and histories for test runners. */
+/** `nines/testing`: checks of targets, protocols and histories for test runners. */
 
 export { type HistoryEvent, type JudgeOptions, judgeHistory } from '../../check/histories/index.js'
 export {
@@ -12,6 +12,7 @@ export {
 export type { CheckResult, Counterexample, HistoryResult, Scope } from '../../results/index.js'
 export {
   type AdaptedProtocol,
+  assertTargets,
   type Batch,
   type Binding,
   type CallbackBinding,
@@ -23,6 +24,7 @@ export {
   checkProtocol,
   type MemberStatus,
   type ProtocolModule,
+  TargetFailure,
   type TickBinding,
   type TickCore,
   type TickHost,
