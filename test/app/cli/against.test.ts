@@ -11,6 +11,13 @@ const record = (outages, hours, rest = {}) =>
 const files = {
   'shop.yaml': oneServer('15d'),
   'blips.yaml': oneServer('15d').replace('30m', '{ constant: 5s }'),
+  'layers.yaml': `version: 1
+name: Layers
+horizon: 1y
+nodes: { db: { mtbf: 15d, mttr: 30m }, other: { mtbf: 15d, mttr: 30m } }
+services: { orders: { on: db }, api: { depends-on: orders }, site: { of: [api], needs: any }, apart: { on: other } }
+expect: [availability(orders) >= 99%, availability(api) >= 99%, availability(site) >= 99%, availability(apart) >= 99%]
+`,
   'usual.json': record(6, 3),
   'often.json': record(30, 3),
   'long.json': record(6, 30),
@@ -26,6 +33,7 @@ it.each([
   ['shop.yaml --against usual.json', /agrees with the model.*often misses outages up to.*under 1m are left out.*PASS/],
   ['shop.yaml --against often.json', /too optimistic.*times as frequent as modelled(?!.*as long).*exit 3/],
   ['shop.yaml --against long.json', /too optimistic(?!.*as frequent).*times as long as modelled.*exit 3/],
+  ['layers.yaml --against long.json', /\? availability\(api.*\? availability\(site.*✓ availability\(apart.*exit 3/],
   ['blips.yaml --against usual.json', /the model gives 0 to 0.*has no such outages/],
   ['blips.yaml --against seconds.json', /agrees with the model.*under 2s are left out/],
   ['shop.yaml --against hours.json', /without --hours.*exit 2/],

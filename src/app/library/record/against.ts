@@ -56,8 +56,7 @@ export async function withRecord(
     downtime,
   }
   const isRefuted = isWorseThanModel(record)
-  // The outages of a service also fail the requests of its workloads.
-  const subjects = [service, ...result.workloads.filter(one => one.service === service).map(({ id }) => id)]
+  const subjects = affectedBy(service, result)
   const expectations = result.expectations.map(target => {
     const verdict = confirm(target.verdict, { isRefuted: isRefuted && subjects.includes(target.subject) })
     return verdict === target.verdict
@@ -71,6 +70,18 @@ export async function withRecord(
     record,
     notes: [...result.notes, ...notesOf(record)],
   }
+}
+
+/** The service, all services that need or call it, directly or not, and their workloads. Its outages reach all of these. */
+function affectedBy(service: string, { services, workloads, calls = [] }: RunResult): string[] {
+  const affected = new Set([service])
+  // A set also visits the entries that are added during the loop.
+  for (const needed of affected) {
+    for (const { id, of = [], dependsOn = [], readsOf } of services)
+      if ([...of, ...dependsOn, readsOf].includes(needed)) affected.add(id)
+    for (const call of calls) if (call.service === needed) affected.add(call.caller)
+  }
+  return [...affected, ...workloads.filter(one => affected.has(one.service)).map(({ id }) => id)]
 }
 
 /**
