@@ -11,7 +11,7 @@ import { columnsToChoose, firstRows, nameOfTime } from './first-rows.js'
 import { lengthsOf } from './incident-rows.js'
 import { lookLikeChecks } from './log-or-list.js'
 import { attempt, type Reading, refuse } from './reading.js'
-import { readLengths, readTimes, timeText } from './times.js'
+import { readLengths, readTimes, writtenTime } from './times.js'
 
 /** Refuses a table unless every column that gives a start, an end or a duration is certain. */
 export function requireCertainColumns(written: Reading, columns: Columns): void {
@@ -64,7 +64,7 @@ function doubtAboutEnds(reading: Reading, start: TimeColumns, ends: readonly Tim
     end.some(column => rankOf('end', column.name) < Infinity && !hasOwnSubject(column, 'end', start))
   // A later column stands in only where those before it are empty.
   const isUsed = (place: number): boolean =>
-    reading.table.rows.some((_, row) => ends.findIndex(end => timeText(reading, row, end) !== '') === place)
+    reading.table.rows.some((_, row) => ends.findIndex(end => writtenTime(reading, row, end) !== '') === place)
   const guessed = ends.find((end, place) => !isNamed(end) && (place === 0 || isUsed(place)))
   return guessed === undefined ? null : say`the name ${nameOfTime(guessed)} does not say that an outage ends`
 }

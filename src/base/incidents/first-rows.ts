@@ -3,7 +3,7 @@ import type { Profile } from './cells.js'
 import type { Columns, TimeColumns } from './columns.js'
 import { cellAt, type Reading } from './reading.js'
 import { stateOf } from './states.js'
-import { timeText } from './times.js'
+import { writtenTime } from './times.js'
 
 const SHOWN_ROWS = 3
 const SHOWN_COLUMNS = 12
@@ -15,7 +15,7 @@ export function firstRows(reading: Reading, { start, ends, duration, state }: Co
   const { table, options } = reading
   const roles: { readonly role: string; readonly name: string; readonly show: (row: number) => Phrase }[] = []
   const addTime = (role: string, columns: TimeColumns): void => {
-    roles.push({ role, name: nameOfTime(columns), show: row => shown(timeText(reading, row, columns)) })
+    roles.push({ role, name: nameOfTime(columns), show: row => shown(writtenTime(reading, row, columns)) })
   }
   const cell = (row: number, { index }: Profile): string => cellAt(table, row, index)
   if (start !== null) addTime(state === null ? 'start' : 'time', start)

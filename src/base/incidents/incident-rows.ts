@@ -8,7 +8,7 @@ import { distinctIncidents, withoutRepeats } from './incident-steps.js'
 import { closedMaintenance, isPlanned } from './planned.js'
 import { addNote, cellAt, counted, InvalidRows, type Reading, refuse } from './reading.js'
 import { repeated, UTC, utcOf } from './time-zone.js'
-import { noTime, readLengths, readTimes, timeText } from './times.js'
+import { noTime, readLengths, readTimes, writtenTime } from './times.js'
 
 const OPEN =
   /^(?:open|new|active|ongoing|triggered|acknowledged|acked|firing|problem|investigating|identified|monitoring|in.progress|on.hold|unresolved|offen)$/i
@@ -59,7 +59,7 @@ export function lengthsOf(reading: Reading, { all, start, ends, duration }: Colu
       (duration.kind === 'number'
         ? unitInName(duration.name) !== null
         : duration.sample.every(text => /:.*:/.test(text))))
-  const hasGaps = reading.table.rows.some((_, row) => timeText(reading, row, ends[0]) === '')
+  const hasGaps = reading.table.rows.some((_, row) => writtenTime(reading, row, ends[0]) === '')
   return { ends, duration: isPlain && hasGaps ? duration : null, unit: null }
 }
 
@@ -111,7 +111,7 @@ export function readIncidentRows(reading: Reading, columns: Columns): ReadRows {
           overnight++
         }
         if (to < from)
-          return say`ends at ${timeText(reading, row, ends[which])}, before its start at ${timeText(reading, row, start)}`
+          return say`ends at ${writtenTime(reading, row, ends[which])}, before its start at ${writtenTime(reading, row, start)}`
         used.add(which)
         return { start: from, duration: to - from, open: false, row }
       }

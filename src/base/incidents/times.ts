@@ -58,7 +58,7 @@ const FORMATS: Readonly<Record<CellFormat, readonly [option: string, words: stri
 const inWords = (format: CellFormat | undefined): string => (format === undefined ? '' : FORMATS[format][1])
 
 /** The text of a time in a row; empty if there is none. */
-export function timeText({ table }: Reading, row: number, [first, second]: TimeColumns): string {
+export function writtenTime({ table }: Reading, row: number, [first, second]: TimeColumns): string {
   const text = cellAt(table, row, first.index)
   if (second === undefined) return isNothing(text) ? '' : text
   const time = cellAt(table, row, second.index)
@@ -75,7 +75,7 @@ export const isBefore1970 = (text: string): boolean =>
 
 /** The text of a time that cannot be read, and the reason. */
 export function noTime(reading: Reading, row: number, columns: TimeColumns): Phrase {
-  const text = timeText(reading, row, columns)
+  const text = writtenTime(reading, row, columns)
   return isBefore1970(text)
     ? say`${text}, but dates before 1970 are not read`
     : say`${text}, which is not a time such as ${'2025-04-03 10:42'}`
@@ -100,7 +100,7 @@ function settled(
   const cells: Cell[] = []
   const values = columns.map(column =>
     rows.map((_, row): number | null => {
-      const text = timeText(reading, row, column)
+      const text = writtenTime(reading, row, column)
       return text === '' ? null : cells.push({ text, line: lines[row] }) - 1
     }),
   )

@@ -2,7 +2,7 @@ import { say } from '../diagnostics/index.js'
 import { wordsOf } from './column-names.js'
 import type { Columns } from './columns.js'
 import { cellAt, MOST_ROWS, type Reading, refuse, tableOf } from './reading.js'
-import { timeText } from './times.js'
+import { writtenTime } from './times.js'
 
 /** Names that say what a column means, and not which thing it is about. */
 const PLAIN = /^(?:is )?(?:up|down|status|state|value|success|online|available|maintenance|planned|important)$/
@@ -27,7 +27,7 @@ export function asLongTable(reading: Reading, { all, start }: Columns): Reading 
   if (things.length * table.rows.length > 2 * MOST_ROWS)
     refuse('S136', say`${table.file} has more than ${2 * MOST_ROWS} states`)
   const rows = table.rows.flatMap((_, row) => {
-    const time = timeText(reading, row, start)
+    const time = writtenTime(reading, row, start)
     return things.map(({ name, index }) => [time, name, cellAt(table, row, index)])
   })
   const lines = table.lines.flatMap(line => things.map(() => line))

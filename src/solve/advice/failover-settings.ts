@@ -27,7 +27,7 @@ const blockOf = (service: Service): string[] =>
     ? ['services', service.id, 'protocol', service.redundancy.kind]
     : ['services', service.id, 'standby']
 
-const timeText = (time: number): string => printDuration(Math.round(time))
+const asWritten = (time: number): string => printDuration(Math.round(time))
 
 /** Halves the settings that a failover waits for, as far as the product allows. */
 export function fasterFailover(service: Service): Setting[] {
@@ -56,17 +56,17 @@ function lowering(draft: Draft, service: Service, owner: Owner, value: number): 
   const factor = value / owner.value
   const monitor = monitorOf(service)
   if (owner.setting === 'detector' && monitor !== undefined) {
-    const faster = set('heartbeat', timeText(factor * monitor.heartbeat))
+    const faster = set('heartbeat', asWritten(factor * monitor.heartbeat))
     // Other detectors count heartbeats.
     if (monitor.detector.kind !== 'timeout') return [faster]
-    const timeout = set('detector', `{ timeout: ${timeText(value)} }`)
+    const timeout = set('detector', `{ timeout: ${asWritten(value)} }`)
     return value < FEWEST_BEATS * monitor.heartbeat ? [timeout, faster] : [timeout]
   }
   // A time that the file states keeps its distribution, and so does the default range of an election timeout.
   const range = owner.silence?.(factor)?.timeout
-  const time = range?.kind === 'uniform' ? `${timeText(range.low)}..${timeText(range.high)}` : timeText(value)
+  const time = range?.kind === 'uniform' ? `${asWritten(range.low)}..${asWritten(range.high)}` : asWritten(value)
   const edit = set(owner.setting, owner.isCount ? `${value}` : time)
-  const others = Object.entries(owner.along?.(value) ?? {}).map(([key, other]) => set(key, timeText(other)))
+  const others = Object.entries(owner.along?.(value) ?? {}).map(([key, other]) => set(key, asWritten(other)))
   return [...(draft.scaling([edit.path], factor) ?? [edit]), ...others]
 }
 
@@ -86,7 +86,7 @@ export function longerTimeout(scenario: Scenario, service: Service): Setting[] {
     {
       ...{ kind: 'timeout', what: `${id}: a longer timeout`, names: [id, slowest.id] },
       instruction: `Let ${id} wait for the failover of ${slowest.id} (timeout ${formatRounded(timeout)})`,
-      edits: () => [{ path: [...blockOf(service), 'detector'], value: `{ timeout: ${timeText(timeout)} }` }],
+      edits: () => [{ path: [...blockOf(service), 'detector'], value: `{ timeout: ${asWritten(timeout)} }` }],
     },
   ]
 }

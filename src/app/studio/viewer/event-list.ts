@@ -4,7 +4,7 @@ import {
   sentenceOf,
   shortened,
   type TimelineLayout,
-  timeText,
+  timeOfEvent,
 } from '../../../results/report/timeline/index.js'
 import { fill, part } from '../elements.js'
 
@@ -96,7 +96,7 @@ export class EventList {
     const rows = shown.map((event, i) => {
       const isSelected = event === this.#selected
       return html`<div role="option" data-event="${event}" aria-selected="${`${isSelected}`}" aria-posinset="${first + i + 1}" aria-setsize="${this.#rows.length}"${isSelected && html` id="${this.#id}"`}>
-        <time>${timeText(this.#layout, event)}</time> ${sentenceOf(this.#layout, event).replace(/\S{12,}/g, word => shortened(word, 24))}</div>`
+        <time>${timeOfEvent(this.#layout, event)}</time> ${sentenceOf(this.#layout, event).replace(/\S{12,}/g, word => shortened(word, 24))}</div>`
     })
     fill(inner, rows)
     if (shown.includes(this.#selected)) this.#box.setAttribute('aria-activedescendant', this.#id)

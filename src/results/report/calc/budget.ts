@@ -1,9 +1,10 @@
 import { formatDuration, MINUTE } from '../../../base/units/index.js'
 import type { Fact, Table } from '../document/blocks.js'
+import { bothForms, spanText } from '../format/duration-text.js'
 import { grouped } from '../format/numbers.js'
+import { preciseShareText } from '../format/percent-text.js'
 import type { Answer } from './answer.js'
-import { bothForms } from './facts.js'
-import { availabilityFields, calculatedText, plainNumber, shareText, spanText, withNines } from './numbers.js'
+import { availabilityFields, calculatedText, plainNumber, withNines } from './numbers.js'
 
 /** The state of an error budget. Times are in microseconds, shares are parts of 1. */
 export interface BudgetFacts {
@@ -29,12 +30,12 @@ export function budgetAnswer(facts: BudgetFacts): Answer {
   const inRequests = (share: number): string => counting(failures(share), 'failed request')
   const timed = (share: number): string =>
     counted && expected === null
-      ? shareText(share)
-      : `${counted ? inRequests(share) : bothForms(share * budget)}, ${shareText(share)}`
+      ? preciseShareText(share)
+      : `${counted ? inRequests(share) : bothForms(share * budget)}, ${preciseShareText(share)}`
   const ofRequests =
     expected === null
-      ? `${shareText(allowed)} of the requests`
-      : `${inRequests(1)}, ${shareText(allowed)} of ${grouped(Math.round(expected))}${elapsed < window ? ' at this rate' : ''}`
+      ? `${preciseShareText(allowed)} of the requests`
+      : `${inRequests(1)}, ${preciseShareText(allowed)} of ${grouped(Math.round(expected))}${elapsed < window ? ' at this rate' : ''}`
   return {
     facts: [
       { label: 'target', value: `${withNines(allowed)} over ${formatDuration(window)}` },
@@ -74,7 +75,10 @@ function exhaustionFact({ window, elapsed, spent, burn, exhaustion }: BudgetFact
   if (elapsed + exhaustion < window) return { label: 'lasts', value: `${bothForms(exhaustion)} more at this rate` }
   const atEnd = 1 - spent - (burn * (window - elapsed)) / window
   if (elapsed === window) return { label: 'lasts', value: 'forever at this rate' }
-  return { label: 'lasts', value: `to the end of the window at this rate, with ${shareText(Math.max(0, atEnd))} left` }
+  return {
+    label: 'lasts',
+    value: `to the end of the window at this rate, with ${preciseShareText(Math.max(0, atEnd))} left`,
+  }
 }
 
 /** Alerts for a budget. Times are in microseconds. */
@@ -107,7 +111,7 @@ export function alertAnswer(facts: AlertFacts): Answer {
   const rows = alerts.map(alert => [
     alert.severity,
     `${plainNumber(alert.burn)}x`,
-    shareText(Math.min(1, alert.burn * allowed)),
+    preciseShareText(Math.min(1, alert.burn * allowed)),
     `${formatDuration(alert.long)} and ${formatDuration(alert.short)}`,
     `${alert.percent}%`,
     spanText(alert.total),
@@ -147,7 +151,7 @@ export function alertAnswer(facts: AlertFacts): Answer {
 }
 
 function burnFact({ allowed, window }: AlertFacts, burn: number): Fact {
-  const errors = shareText(Math.min(1, burn * allowed))
+  const errors = preciseShareText(Math.min(1, burn * allowed))
   return {
     label: 'incident',
     value: `${plainNumber(burn)}x, errors ${errors}: the budget is gone after ${spanText(window / burn)}`,
@@ -218,7 +222,7 @@ export function creditAnswer(facts: CreditFacts): Answer {
     facts: [
       { label: 'agreement', value: name },
       { label: 'availability', value: `${withNines(unavailability)} over ${formatDuration(window)}` },
-      { label: 'credit', value: credit === 0 ? 'none' : `${shareText(credit)} of the bill` },
+      { label: 'credit', value: credit === 0 ? 'none' : `${preciseShareText(credit)} of the bill` },
     ],
     tables: [
       {
@@ -226,7 +230,7 @@ export function creditAnswer(facts: CreditFacts): Answer {
         rows: tiers.map(tier => [
           calculatedText(tier.above),
           bothForms(tier.above * window),
-          shareText(tier.credit),
+          preciseShareText(tier.credit),
           unavailability > tier.above && tier.credit === credit ? 'due' : '',
         ]),
       },

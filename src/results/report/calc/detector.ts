@@ -1,14 +1,15 @@
 import { DETECTED_SHARE, type LossyLink, MOST_BEATS, type TimeoutQuality } from '../../../algorithms/detectors/index.js'
 import { describe } from '../../../base/laws/index.js'
 import { exp, log } from '../../../base/numerics/index.js'
-import { DAY, MINUTE, printDuration, SECOND, YEAR } from '../../../base/units/index.js'
+import { DAY, MINUTE, printDuration, SECOND } from '../../../base/units/index.js'
 import type { Fact, Table } from '../document/blocks.js'
 import type { Glyphs } from '../document/glyphs.js'
 import { Page } from '../document/page.js'
 import { addPlot } from '../document/text-plot.js'
+import { inOneUnitOrYears, MILLION_YEARS } from '../format/duration-text.js'
+import { preciseShareText } from '../format/percent-text.js'
 import type { Answer } from './answer.js'
-import { inOneUnit } from './facts.js'
-import { plainNumber, shareText } from './numbers.js'
+import { plainNumber } from './numbers.js'
 
 /** A fixed time-out on a link. Times are in microseconds. */
 export interface DetectorFacts {
@@ -23,15 +24,7 @@ export interface DetectorFacts {
   readonly curve: readonly TimeoutQuality[]
 }
 
-/** Longer times between mistakes have no practical meaning, and would flatten the rest of the curve. */
-const RAREST = 1e6 * YEAR
 const VALUE_WIDTH = 64
-
-function timeText(us: number, digits = 4): string {
-  if (us > RAREST * 0.999) return 'over 1e6 y'
-  const [amount, unit] = us >= YEAR ? [us / YEAR, 'y'] : inOneUnit(us).split(' ')
-  return `${Number(Number(amount).toPrecision(digits))} ${unit}`
-}
 
 /** With all digits, as a scenario accepts it. */
 const settingText = (us: number): string => (us >= SECOND && us < 10 * MINUTE ? `${us / SECOND}s` : printDuration(us))
@@ -42,7 +35,7 @@ export function detectorAnswer(facts: DetectorFacts, glyphs: Glyphs): Answer {
   return {
     facts: [
       { label: 'latency', value: latency.length > VALUE_WIDTH ? `${latency.slice(0, VALUE_WIDTH - 3)}...` : latency },
-      { label: 'loss', value: shareText(link.loss) },
+      { label: 'loss', value: preciseShareText(link.loss) },
       ...targetFacts(facts),
       ...(setting === null ? [] : settingFacts(setting, target?.met === false ? 'nearest' : 'setting')),
     ],
@@ -59,8 +52,8 @@ export function detectorAnswer(facts: DetectorFacts, glyphs: Glyphs): Answer {
 function targetFacts({ target, setting }: DetectorFacts): Fact[] {
   if (target === null) return []
   const { detectionWithin, betweenMistakes, met } = target
-  const speed = detectionWithin === null ? '' : `detect within ${timeText(detectionWithin)}, `
-  const asked: Fact = { label: 'target', value: `${speed}at most one mistake in ${timeText(betweenMistakes)}` }
+  const speed = detectionWithin === null ? '' : `detect within ${inOneUnitOrYears(detectionWithin)}, `
+  const asked: Fact = { label: 'target', value: `${speed}at most one mistake in ${inOneUnitOrYears(betweenMistakes)}` }
   if (met) return [asked]
   const why =
     setting === null ? 'the latency is too long' : `with any period down to 1/${MOST_BEATS} of the detection time`
@@ -69,24 +62,24 @@ function targetFacts({ target, setting }: DetectorFacts): Fact[] {
 
 function settingFacts(setting: TimeoutQuality, label: string): Fact[] {
   const { heartbeat, timeout, meanDetection, detectionWithin, betweenMistakes } = setting
-  const within = `${shareText(DETECTED_SHARE)} within ${timeText(detectionWithin)}`
-  const monthly = betweenMistakes < RAREST ? `, ${plainNumber((30 * DAY) / betweenMistakes)} a month` : ''
+  const within = `${preciseShareText(DETECTED_SHARE)} within ${inOneUnitOrYears(detectionWithin)}`
+  const monthly = betweenMistakes < MILLION_YEARS ? `, ${plainNumber((30 * DAY) / betweenMistakes)} a month` : ''
   return [
     { label, value: `send every ${settingText(heartbeat)}, wait ${settingText(timeout)}` },
-    { label: 'detection', value: `mean ${timeText(meanDetection)}, ${within}` },
-    { label: 'mistakes', value: `one in ${timeText(betweenMistakes, 3)}${monthly}` },
+    { label: 'detection', value: `mean ${inOneUnitOrYears(meanDetection)}, ${within}` },
+    { label: 'mistakes', value: `one in ${inOneUnitOrYears(betweenMistakes, 3)}${monthly}` },
   ]
 }
 
 function tableOf(curve: readonly TimeoutQuality[]): Table {
   return {
     title: `timeouts for a heartbeat every ${settingText(curve[0].heartbeat)}`,
-    titles: ['timeout', 'mean detection', `${shareText(DETECTED_SHARE)} within`, 'one mistake in'],
+    titles: ['timeout', 'mean detection', `${preciseShareText(DETECTED_SHARE)} within`, 'one mistake in'],
     rows: curve.map(point => [
       settingText(point.timeout),
-      timeText(point.meanDetection),
-      timeText(point.detectionWithin),
-      timeText(point.betweenMistakes, 3),
+      inOneUnitOrYears(point.meanDetection),
+      inOneUnitOrYears(point.detectionWithin),
+      inOneUnitOrYears(point.betweenMistakes, 3),
     ]),
   }
 }
@@ -95,12 +88,12 @@ function figureOf(curve: readonly TimeoutQuality[], glyphs: Glyphs): string[] {
   if (curve.length === 0) return []
   const page = new Page({ glyphs })
   page.addLine('mean time between mistakes, on a logarithmic scale')
-  const values = curve.map(point => log(Math.min(RAREST, point.betweenMistakes)))
+  const values = curve.map(point => log(Math.min(MILLION_YEARS, point.betweenMistakes)))
   addPlot(page, {
     points: values.map((value, at) => ({ value, low: value, high: value, at })),
-    axis: { name: 'detection within', labels: curve.map(point => timeText(point.detectionWithin, 3)) },
+    axis: { name: 'detection within', labels: curve.map(point => inOneUnitOrYears(point.detectionWithin, 3)) },
     lowestOnTop: false,
-    label: (value, digits) => timeText(exp(value), digits),
+    label: (value, digits) => inOneUnitOrYears(exp(value), digits),
   })
   return page.toString().trimEnd().split('\n')
 }

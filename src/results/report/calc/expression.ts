@@ -1,10 +1,12 @@
 import type { BudgetWindow, Calendar, CivilDate } from '../../../base/units/index.js'
 import { describeCalendar, formatRounded, printDate } from '../../../base/units/index.js'
 import type { Fact } from '../document/blocks.js'
+import { bothForms } from '../format/duration-text.js'
+import { preciseShareText } from '../format/percent-text.js'
 import { cut } from '../format/width.js'
 import type { Answer } from './answer.js'
-import { bothForms, shortNumber, windowText } from './facts.js'
-import { availabilityFields, calculatedText, shareText, withNines } from './numbers.js'
+import { shortNumber, windowText } from './facts.js'
+import { availabilityFields, calculatedText, withNines } from './numbers.js'
 
 /** The values of an expression in `nines calc`. Times are in microseconds. */
 export interface ExpressionFacts {
@@ -52,7 +54,7 @@ export function expressionAnswer(facts: ExpressionFacts): Answer {
           cut(part.label, LABEL, '…'),
           calculatedText(part.unavailability),
           calculatedText(part.without),
-          shareText(part.saved),
+          preciseShareText(part.saved),
         ]),
       },
     ].slice(0, parts.length > 1 ? 2 : 1),

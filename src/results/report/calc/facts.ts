@@ -1,12 +1,5 @@
 import type { BudgetWindow, Calendar, CivilDate } from '../../../base/units/index.js'
-import {
-  formatAvailability,
-  formatNines,
-  formatRounded,
-  MINUTE,
-  nines,
-  printAvailability,
-} from '../../../base/units/index.js'
+import { formatAvailability, formatNines, nines, printAvailability } from '../../../base/units/index.js'
 
 /** The values of `nines calc`. Times are in microseconds. */
 export interface Calculation {
@@ -35,34 +28,10 @@ export function availabilityText({ unavailability, given }: Pick<Calculation, 'u
   return formatAvailability(unavailability, digits).replace(/\.?0+%$/, '%')
 }
 
-const UNITS: readonly (readonly [name: string, length: number])[] = [
-  ['d', 86_400e6],
-  ['h', 3_600e6],
-  ['min', 60e6],
-  ['s', 1e6],
-  ['ms', 1e3],
-  ['us', 1],
-]
-
-/** A duration in one unit with up to six digits: `52.56 min`. */
-export function inOneUnit(us: number): string {
-  if (us === Infinity) return 'forever'
-  const [name, length] = UNITS.find(([, size]) => us >= size) ?? UNITS[us === 0 ? 3 : 5]
-  return `${Number((us / length).toPrecision(6))} ${name}`
-}
-
 /** `5e-4`: the unavailability with four digits, or with all digits where four would round it to 1. */
 export function shortNumber(x: number): string {
   const short = Number(x.toPrecision(4))
   return String(short === 1 ? x : short)
-}
-
-/** A duration in both notations: `13d 21h (13.8819 d)`. The second is left out where it adds nothing. */
-export function bothForms(us: number): string {
-  if (us < MINUTE) return formatRounded(us, 6)
-  const words = formatRounded(us)
-  const one = inOneUnit(us)
-  return words === one.replace(' min', 'm').replace(' ', '') ? words : `${words} (${one})`
 }
 
 /** A window with its length: `a month of 30 days`. */

@@ -1,17 +1,13 @@
 import { formatRounded, grouped, HOUR, printRatio } from '../../../base/units/index.js'
 import type { MtbfEstimate } from '../../index.js'
 import type { Fact } from '../document/blocks.js'
+import { asOnDataSheets } from '../format/duration-text.js'
 import type { Answer } from './answer.js'
-import { calculatedText, plainNumber } from './numbers.js'
-
-/** Data sheets state an MTBF in hours. */
-function inHours(us: number): string {
-  if (us < HOUR) return formatRounded(us, 4)
-  return us < 1000 * HOUR ? `${plainNumber(us / HOUR)}h` : `${Math.round(us / HOUR)}h`
-}
+import { calculatedText } from './numbers.js'
 
 /** `400h (16d 16h)` */
-const withDays = (us: number): string => (us < 48 * HOUR ? inHours(us) : `${inHours(us)} (${formatRounded(us)})`)
+const withDays = (us: number): string =>
+  us < 48 * HOUR ? asOnDataSheets(us) : `${asOnDataSheets(us)} (${formatRounded(us)})`
 
 /** The answer of `nines calc --failures`. With an MTTR, it has the availability too. */
 export function failureCountAnswer(mtbf: MtbfEstimate, mttr: number | null): Answer {
@@ -26,11 +22,15 @@ export function failureCountAnswer(mtbf: MtbfEstimate, mttr: number | null): Ans
   facts.push({ label: estimate === null ? 'MTBF' : 'one-sided', value: bound })
   const notes = ['The failure rate is constant, and the observation ended at a fixed time.']
   if (estimate === null) notes.push('Without a failure, the MTBF has no estimate and no upper bound.')
-  const yaml = [estimate === null ? `mtbf: ${inHours(atLeast)}  # the lower bound` : `mtbf: ${inHours(estimate.value)}`]
+  const yaml = [
+    estimate === null
+      ? `mtbf: ${asOnDataSheets(atLeast)}  # the lower bound`
+      : `mtbf: ${asOnDataSheets(estimate.value)}`,
+  ]
   if (mttr !== null) {
     facts.push({ label: 'availability', value: availabilityText(mtbf, mttr) })
     notes.push('The MTTR is taken as exact.')
-    yaml.push(`mttr: ${inHours(mttr)}`)
+    yaml.push(`mttr: ${asOnDataSheets(mttr)}`)
   }
   const availabilityAt = (meanUp: number | undefined): number | null =>
     mttr === null || meanUp === undefined ? null : meanUp / (meanUp + mttr)

@@ -6,9 +6,10 @@ import type { Fact, Table } from '../document/blocks.js'
 import type { Glyphs } from '../document/glyphs.js'
 import { Page } from '../document/page.js'
 import { addPlot } from '../document/text-plot.js'
+import { asSetting } from '../format/duration-text.js'
 import { counted, grouped, threeDigits } from '../format/numbers.js'
+import { percent } from '../format/percent-text.js'
 import { type Answer, type FitChart, withoutFolders } from './answer.js'
-import { inOneUnit } from './facts.js'
 import { plainNumber } from './numbers.js'
 
 type Sample = FittedSample & { readonly kind: SampleKind }
@@ -72,7 +73,7 @@ function findingOf(sample: Sample): string {
   if (fits.length === 0) return `No ${TITLES[kind]} above zero has ended, so there is no fit.`
   const [{ law }] = fits
   // The sentence has the same mean as the line to paste.
-  const average = timeText(meanRatio(sample) === null ? mean(law) : observedMean(sample))
+  const average = asSetting(meanRatio(sample) === null ? mean(law) : observedMean(sample))
   if (fits.length === 1) return `The mean ${TITLES[kind]} is ${average}, if it is exponential.`
   const doubt = fitsPoorly(sample) ? ', but not well' : ''
   return `The mean ${TITLES[kind]} is ${average}, and the ${NAMES[law.kind]} distribution fits best${doubt}.`
@@ -98,22 +99,14 @@ function fitFields({ law, ...rest }: FittedDistribution): Record<string, unknown
   return { distribution: kind, ...parameters, mean: mean(law), median, p99, ...rest, yaml: yamlOf(law) }
 }
 
-/** A time in one unit, as a scenario takes it. */
-function timeText(us: number, digits = 3): string {
-  const [amount, unit = ''] = inOneUnit(us).split(' ')
-  if (unit === '') return amount
-  const [value, name] = unit === 'd' && Number(amount) >= 730 ? [Number(amount) / 365, 'y'] : [Number(amount), unit]
-  return `${Number(value.toPrecision(digits))}${name === 'min' ? 'm' : name}`.replace('e+', 'e')
-}
-
 function yamlOf(law: FittedDistribution['law']): string {
-  if (law.kind === 'exponential') return `{ exponential: ${timeText(law.mean, 4)} }`
+  if (law.kind === 'exponential') return `{ exponential: ${asSetting(law.mean, 4)} }`
   if (law.kind === 'weibull')
-    return `{ weibull: { shape: ${plainNumber(law.shape)}, scale: ${timeText(law.scale, 4)} } }`
+    return `{ weibull: { shape: ${plainNumber(law.shape)}, scale: ${asSetting(law.scale, 4)} } }`
   const [median, p99] = [0.5, 0.99].map(p => quantile(law, p))
   // Four digits would lose a small spread.
   const digits = law.sigma < 0.05 ? 6 : 4
-  return `{ lognormal: { median: ${timeText(median, digits)}, p99: ${timeText(p99, digits)} } }`
+  return `{ lognormal: { median: ${asSetting(median, digits)}, p99: ${asSetting(p99, digits)} } }`
 }
 
 /** Times of zero count here, although no fit has them: failures at one moment are still failures. */
@@ -137,13 +130,13 @@ function yamlLines(sample: Sample): string[] {
   if (meanRatio(sample) === null) return [best]
   const shape =
     law.kind === 'weibull' ? `shape: ${plainNumber(law.shape)}` : `cv: ${plainNumber(coefficientOfVariation(law))}`
-  const time = timeText(observedMean(sample), 4)
+  const time = asSetting(observedMean(sample), 4)
   const observed = `{ ${law.kind}: ${law.kind === 'exponential' ? time : `{ mean: ${time}, ${shape} }`} }`
   return [`${key}: ${observed}`, `# ${best}   # the best fit`]
 }
 
 function parametersOf({ law, interval }: FittedDistribution): string {
-  if (law.kind === 'exponential') return `mean ${interval.map(time => timeText(time)).join(' to ')}`
+  if (law.kind === 'exponential') return `mean ${interval.map(time => asSetting(time)).join(' to ')}`
   const [name, value] = law.kind === 'weibull' ? ['shape', law.shape] : ['sigma', law.sigma]
   return `${name} ${threeDigits(value)} (${interval.map(end => threeDigits(end)).join(' to ')})`
 }
@@ -155,9 +148,10 @@ function tableOf(sample: Sample): Table {
     ...(censored > 0 ? [`${grouped(censored)} censored`] : []),
     ...(zeros > 0 ? [`${grouped(zeros)} of zero left out`] : []),
   ]
-  const times = (law: Law): string[] => [mean(law), quantile(law, 0.5), quantile(law, 0.99)].map(time => timeText(time))
+  const times = (law: Law): string[] =>
+    [mean(law), quantile(law, 0.5), quantile(law, 0.99)].map(time => asSetting(time))
   const observed = [censored === 0 ? observedMean(sample) : null, median, p99].map(time =>
-    time === null ? '' : timeText(time),
+    time === null ? '' : asSetting(time),
   )
   return {
     title: `${TITLES[kind]}: ${counts.join(', ')}`,
@@ -178,7 +172,7 @@ const chartOf = ({ kind, curve, fits: [{ law, distance }] }: Sample): FitChart =
   kind: 'fit',
   finding: `The fit of the ${TITLES[kind]} is up to ${Math.round(100 * distance)} percentage points from the data`,
   fitted: NAMES[law.kind],
-  shares: curve.map(({ time, share }) => ({ label: timeText(time, 2), seen: share, fit: cdf(law, time) })),
+  shares: curve.map(({ time, share }) => ({ label: asSetting(time, 2), seen: share, fit: cdf(law, time) })),
 })
 
 function figureOf(samples: readonly Sample[], glyphs: Glyphs): string[] {
@@ -189,7 +183,7 @@ function figureOf(samples: readonly Sample[], glyphs: Glyphs): string[] {
     addPlot(page, {
       points: curve.map(({ share }, at) => ({ value: share, low: share, high: share, at })),
       curve: curve.map(({ time }) => cdf(fits[0].law, time)),
-      axis: { name: 'logarithmic scale', labels: curve.map(({ time }) => timeText(time, 2)) },
+      axis: { name: 'logarithmic scale', labels: curve.map(({ time }) => asSetting(time, 2)) },
       covers: [0, curve[curve.length - 1].share < MOSTLY_ENDED ? 0 : 1],
       height: 9,
       lowestOnTop: false,
@@ -207,7 +201,7 @@ function cautionsOf(sample: Sample): string[] {
   const [best, second] = fits
   if (best === undefined) {
     // One-sided bound of a Poisson count of zero: ln 20 = 3.0.
-    const bound = total > 0 ? ` With a constant rate its mean is above ${timeText(total / 3)} (95%).` : ''
+    const bound = total > 0 ? ` With a constant rate its mean is above ${asSetting(total / 3)} (95%).` : ''
     return [`No ${TITLES[kind]} above zero has ended, so there is no fit.${bound}`]
   }
   if (second === undefined) {
@@ -220,13 +214,12 @@ function cautionsOf(sample: Sample): string[] {
   const [name, seen] = [NAMES[best.law.kind], curve[curve.length - 1]]
   const ratio = meanRatio(sample)
   const remedy = censored === 0 ? ' `empirical` in a scenario draws from the data itself.' : ''
-  const percent = (share: number): string => `${Math.round(100 * share)}%`
   const cautions = [
     second.aic - best.aic < 2 && `For ${subject}, ${NAMES[second.law.kind]} fits about as well as ${name}.`,
     fitsPoorly(sample) &&
       `None fits ${subject} well: ${name} is up to ${Math.round(100 * best.distance)} percentage points from the data.${remedy}`,
     seen.share < MOSTLY_ENDED &&
-      `The data on ${subject} ends at ${timeText(seen.time)}, when ${percent(seen.share)} have ended. Means and later quantiles are extrapolated.`,
+      `The data on ${subject} ends at ${asSetting(seen.time)}, when ${percent(seen.share, 1)} have ended. Means and later quantiles are extrapolated.`,
     ratio !== null &&
       `The fitted mean of ${subject} is ${threeDigits(ratio)} times the observed one. Availability depends mostly on the mean, so the line to paste has the observed one.`,
   ]

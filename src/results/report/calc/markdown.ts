@@ -1,13 +1,6 @@
 import { describeCalendar, formatRounded } from '../../../base/units/index.js'
-import {
-  availabilityText,
-  bothForms,
-  type Calculation,
-  inOneUnit,
-  ninesText,
-  shortNumber,
-  windowText,
-} from './facts.js'
+import { bothForms, inOneUnit } from '../format/duration-text.js'
+import { availabilityText, type Calculation, ninesText, shortNumber, windowText } from './facts.js'
 
 /** The answer as a section of Markdown with one table. */
 export function renderCalcMarkdown(calculation: Calculation): string {

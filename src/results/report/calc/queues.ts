@@ -1,7 +1,8 @@
 import type { Fact } from '../document/blocks.js'
+import { bothForms } from '../format/duration-text.js'
+import { preciseShareText } from '../format/percent-text.js'
 import type { Answer } from './answer.js'
-import { bothForms } from './facts.js'
-import { plainNumber, shareText } from './numbers.js'
+import { plainNumber } from './numbers.js'
 
 /** Lost or delayed arrivals. */
 export interface ErlangFacts {
@@ -22,15 +23,18 @@ export function erlangAnswer({ form, servers, traffic, probability, target, arou
     facts: [
       {
         label: 'servers',
-        value: target === null ? String(servers) : `${servers}, the fewest for ${shareText(target)}`,
+        value: target === null ? String(servers) : `${servers}, the fewest for ${preciseShareText(target)}`,
       },
-      { label: 'traffic', value: `${plainNumber(traffic)} erlangs, ${shareText(traffic / servers)} of the servers` },
-      { label: name, value: `${shareText(probability)} ${meaning}` },
+      {
+        label: 'traffic',
+        value: `${plainNumber(traffic)} erlangs, ${preciseShareText(traffic / servers)} of the servers`,
+      },
+      { label: name, value: `${preciseShareText(probability)} ${meaning}` },
     ],
     tables: [
       {
         titles: ['servers', name],
-        rows: around.map(row => [String(row.servers), shareText(row.probability)]),
+        rows: around.map(row => [String(row.servers), preciseShareText(row.probability)]),
       },
     ],
     notes: [
@@ -71,9 +75,9 @@ export function queueAnswer(facts: QueueFacts): Answer {
       label: 'offered',
       value: `${plainNumber(facts.offered)} erlangs to ${facts.servers} ${facts.servers === 1 ? 'server' : 'servers'}`,
     },
-    { label: 'utilisation', value: shareText(facts.utilisation) },
-    ...(facts.lost === null ? [] : [{ label: 'rejected', value: shareText(facts.lost) }]),
-    ...(facts.waiting === null ? [] : [{ label: 'have to wait', value: shareText(facts.waiting) }]),
+    { label: 'utilisation', value: preciseShareText(facts.utilisation) },
+    ...(facts.lost === null ? [] : [{ label: 'rejected', value: preciseShareText(facts.lost) }]),
+    ...(facts.waiting === null ? [] : [{ label: 'have to wait', value: preciseShareText(facts.waiting) }]),
     { label: 'mean wait', value: bothForms(facts.meanWait) },
     { label: 'mean response', value: bothForms(facts.meanResponse) },
     {
@@ -113,7 +117,7 @@ export function supermarketAnswer({ utilisation, choices, rows }: SupermarketFac
   const asked = rows.find(row => row.choices === choices)
   return {
     facts: [
-      { label: 'utilisation', value: shareText(utilisation) },
+      { label: 'utilisation', value: preciseShareText(utilisation) },
       { label: 'choices', value: String(choices) },
       { label: 'mean response', value: `${plainNumber(asked?.response ?? Number.NaN)} mean service times` },
     ],
@@ -121,7 +125,7 @@ export function supermarketAnswer({ utilisation, choices, rows }: SupermarketFac
       {
         title: 'share of servers with at least this many requests',
         titles: ['choices', 'response', '2', '3', '4', '5'],
-        rows: rows.map(row => [String(row.choices), plainNumber(row.response), ...row.tail.map(shareText)]),
+        rows: rows.map(row => [String(row.choices), plainNumber(row.response), ...row.tail.map(preciseShareText)]),
       },
     ],
     notes: ['Many servers, Poisson arrivals, exponential service; each arrival joins the shortest of its choices.'],

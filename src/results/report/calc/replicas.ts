@@ -1,6 +1,8 @@
+import { inOneUnit } from '../format/duration-text.js'
+import { preciseShareText } from '../format/percent-text.js'
 import type { Answer } from './answer.js'
-import { inOneUnit, ninesText } from './facts.js'
-import { availabilityFields, calculatedText, shareText, withNines } from './numbers.js'
+import { ninesText } from './facts.js'
+import { availabilityFields, calculatedText, withNines } from './numbers.js'
 
 /** The availability with several replicas. */
 export interface ReplicaFacts {
@@ -26,7 +28,7 @@ export function replicasAnswer(facts: ReplicaFacts): Answer {
       { label: 'needed', value: facts.needed === 'majority' ? 'a majority' : String(facts.needed) },
       ...(beta === 0
         ? []
-        : [{ label: 'common cause', value: `${shareText(beta)} of its downtime takes all of them down` }]),
+        : [{ label: 'common cause', value: `${preciseShareText(beta)} of its downtime takes all of them down` }]),
       ...(beta === 0 ? [] : [{ label: 'never above', value: withNines(common) }]),
       ...(target === null ? [] : [{ label: 'target', value: withNines(target) }]),
       ...(target === null

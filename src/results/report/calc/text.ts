@@ -1,7 +1,7 @@
 import { describeCalendar, formatRounded } from '../../../base/units/index.js'
+import { bothForms } from '../format/duration-text.js'
 import {
   availabilityText,
-  bothForms,
   type CalculatedCycle,
   type Calculation,
   ninesText,

@@ -9,7 +9,7 @@ import {
 } from '../../index.js'
 import { amountText } from '../format/data-loss.js'
 import { money } from '../format/money.js'
-import { shareText } from '../format/numbers.js'
+import { shareText } from '../format/percent-text.js'
 import { dataLossText, losesData, lossPeriodOf } from './data.js'
 import { cheapestOf, crossingOf, leadOf, whyNegligible } from './findings.js'
 import {

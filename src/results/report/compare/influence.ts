@@ -3,10 +3,12 @@ import type { Fact, Report, ReportFormat, Table } from '../document/blocks.js'
 import type { TextOptions } from '../document/page.js'
 import { toMarkdown, toShortMarkdown } from '../document/to-markdown.js'
 import { toText } from '../document/to-text.js'
-import { counted, percent, withInterval } from '../format/numbers.js'
+import { toSecondOrMinute } from '../format/duration-text.js'
+import { counted, withInterval } from '../format/numbers.js'
+import { percent } from '../format/percent-text.js'
 import { distinctInputs, type Input } from './equal-inputs.js'
 import { briefNotes, notesForPage } from './notes.js'
-import { amountText, periodOf, periodOfValue, shownMetric, timeText, valueText } from './numbers.js'
+import { amountText, periodOf, periodOfValue, shownMetric, valueText } from './numbers.js'
 import { nameIn, namesIn, plainOf, type Sentence, sentence } from './sentence.js'
 import { targetText } from './targets.js'
 
@@ -81,7 +83,7 @@ export function influenceAnswer(result: InfluenceResult): Sentence {
 export function swingValue(value: number, result: InfluenceResult): string {
   if (!isShownAsDowntime(result.by)) return valueText(value, result.by)
   const downtime = value * shownMetric(result).length
-  return timeText(downtime, result.trials === 0 ? 0 : downtime / 10)
+  return toSecondOrMinute(downtime, result.trials === 0 ? 0 : downtime / 10)
 }
 
 /** `downtime a month`, or the metric with its period. */

@@ -1,13 +1,4 @@
-import {
-  DAY,
-  formatAvailability,
-  formatDuration,
-  HOUR,
-  MINUTE,
-  nines,
-  SECOND,
-  YEAR,
-} from '../../../base/units/index.js'
+import { DAY, formatAvailability, formatDuration, nines, YEAR } from '../../../base/units/index.js'
 import {
   type ComparedMetric,
   type CompareResult,
@@ -19,6 +10,7 @@ import {
   ROUGH,
   traitsOf,
 } from '../../index.js'
+import { toSecondOrMinute } from '../format/duration-text.js'
 import { money } from '../format/money.js'
 import {
   atLeast,
@@ -26,14 +18,13 @@ import {
   duration,
   durationInterval,
   durationValue,
-  durationWithin,
   grouped,
   numberInterval,
   shareInterval,
-  shareText,
   uncertaintyOf,
   withInterval,
 } from '../format/numbers.js'
+import { shareText } from '../format/percent-text.js'
 
 type Metric = Pick<ComparedMetric, 'metric' | 'unit'>
 
@@ -126,7 +117,7 @@ export function pointText(estimate: Estimate | null, metric: Metric): string {
   if (low === high || !isBounded(high) || value === 0 || (metric.unit === 'unavailability' && value > 0.5))
     return valueText(value, metric)
   if (metric.unit === 'duration')
-    return value >= YEAR ? durationValue(estimate) : timeText(value, uncertaintyOf(estimate))
+    return value >= YEAR ? durationValue(estimate) : toSecondOrMinute(value, uncertaintyOf(estimate))
   if (metric.metric === 'reliability' && value > 0.999)
     return pointText({ ...estimate, low: 1 - high, value: 1 - value, high: 1 - low }, AVAILABILITY)
   if (metric.unit !== 'count') return valueText(value, metric, knownDigits(estimate))
@@ -160,15 +151,9 @@ export function splitInterval(text: string): readonly [string, string] {
 /** Puts a period between an estimate and its interval. */
 export const withPeriod = (text: string, period: string): string => text.replace(/ \([\d.]+% CI |$/, `${period}$&`)
 
-/** A duration to the second or the minute, or more coarsely if it is uncertain by `open`. */
-export function timeText(us: number, open = 0): string {
-  if (us < MINUTE && open <= us / 100) return duration(us)
-  return durationWithin(us, Math.max(open, us >= HOUR ? MINUTE : us >= MINUTE ? SECOND : 0))
-}
-
 /** The downtime that an unavailability means in the period of the report. */
 export const downtimeText = (unavailability: Estimate, { length }: ShownMetric): string =>
-  timeText(unavailability.value * length, uncertaintyOf(unavailability) * length)
+  toSecondOrMinute(unavailability.value * length, uncertaintyOf(unavailability) * length)
 
 /** The factor that makes a difference of the metric a duration; 0 if it is none. */
 const timeScaleOf = (metric: Metric, period: number): number =>
@@ -190,7 +175,7 @@ export const periodOf = (by: ShownMetric): string => (isShownAsDowntime(by) ? ` 
 /** The size of a difference, with two digits unless `open` says how uncertain it is: `24s a month`. */
 export function amountText(size: number, by: ShownMetric, open = size / 20): string {
   const scale = timeScaleOf(by, by.length)
-  if (scale > 0) return timeText(size * scale, open * scale) + periodOf(by)
+  if (scale > 0) return toSecondOrMinute(size * scale, open * scale) + periodOf(by)
   const [unit, name] = unitOf(by)
   return `${withDigits(Math.abs(size / unit), 2)}${name}${periodOf(by)}`
 }
@@ -212,7 +197,7 @@ export function differenceText(estimate: Estimate, metric: Metric, period: numbe
   if (scale > 0) {
     // Beside its interval, a figure may have a digit that is hardly known.
     const [from, middle, to] = [low, value, high].map(x =>
-      signed(x * scale, us => timeText(us, (uncertaintyOf(estimate) * scale) / 3)),
+      signed(x * scale, us => toSecondOrMinute(us, (uncertaintyOf(estimate) * scale) / 3)),
     )
     return withInterval(middle, from, to, level)
   }
@@ -236,7 +221,7 @@ export function shortDifference(estimate: Estimate, by: ShownMetric): string {
 export function bareDifference(estimate: Estimate, by: ShownMetric): string {
   const scale = timeScaleOf(by, by.length)
   if (scale === 0 || !isBounded(estimate.value)) return splitInterval(differenceText(estimate, by, by.length))[0]
-  return signed(estimate.value * scale, us => timeText(us, uncertaintyOf(estimate) * scale))
+  return signed(estimate.value * scale, us => toSecondOrMinute(us, uncertaintyOf(estimate) * scale))
 }
 
 /** The difference in an expectation, in the unit and the period of its threshold. */

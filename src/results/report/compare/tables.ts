@@ -9,7 +9,8 @@ import {
 } from '../../index.js'
 import type { Table } from '../document/blocks.js'
 import { money } from '../format/money.js'
-import { grouped, levelText, percent } from '../format/numbers.js'
+import { grouped } from '../format/numbers.js'
+import { levelText, percent } from '../format/percent-text.js'
 import { dataColumns, lossPeriodOf } from './data.js'
 import { cheapestOf, whyNegligible } from './findings.js'
 import {

@@ -18,18 +18,3 @@ export function timeTicks(from: number, to: number, count: number): number[] {
   const first = Math.ceil(from / step)
   return Array.from({ length: Math.floor(to / step) - first + 1 }, (_, i) => (first + i) * step)
 }
-
-/** An exact time with its sign: `+1.519416s`, `-2h 5m`, `+250us`. */
-export function offsetText(us: number): string {
-  const size = Math.round(Math.abs(us))
-  if (size === 0) return '0'
-  const sign = us < 0 ? '−' : '+'
-  if (size < SECOND) return size < 1000 ? `${sign}${size}us` : `${sign}${size / 1000}ms`
-  const parts = [
-    Math.floor(size / DAY),
-    Math.floor(size / HOUR) % 24,
-    Math.floor(size / MINUTE) % 60,
-    (size % MINUTE) / SECOND,
-  ]
-  return sign + parts.flatMap((part, i) => (part === 0 ? [] : [part + 'dhms'[i]])).join(' ')
-}

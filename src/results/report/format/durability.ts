@@ -1,17 +1,11 @@
 import { formatAvailability, formatNines, nines } from '../../../base/units/index.js'
 import type { DataLayout, Estimate, SolvedFigure } from '../../index.js'
 import { manyNines } from './exact.js'
-import { atLeast, availabilityInterval, levelText } from './numbers.js'
+import { atLeast, availabilityInterval } from './numbers.js'
+import { levelText } from './percent-text.js'
 
 /** With more nines, a percentage is too long to read. */
 const MOST_NINES = 14
-
-/** A chance with three digits: `2.90e-11`, `0.157%`. */
-export function chanceText(chance: number): string {
-  if (chance === 0) return '0'
-  if (chance < 1e-4) return chance.toExponential(2)
-  return chance > 0.99 ? formatAvailability(1 - chance) : `${Number((100 * chance).toPrecision(3))}%`
-}
 
 /** A durability from the chance of a loss: `99.9999999971% (10.54 nines)`. */
 export function durabilityText(loss: number, withNines = true): string {

@@ -1,10 +1,4 @@
-import {
-  type Calendar,
-  CHARGE_PHASES,
-  type ChargePhase,
-  formatDuration,
-  yearLength,
-} from '../../../base/units/index.js'
+import { CHARGE_PHASES, type ChargePhase } from '../../../base/units/index.js'
 import type { PhaseTimes, QuantileTable } from '../../index.js'
 import { duration, grouped } from './numbers.js'
 
@@ -38,13 +32,4 @@ export function phasesText(phases: PhaseTimes, print: (time: number) => string, 
   return CHARGE_PHASES.filter(phase => (phases[phase] ?? 0) > least)
     .map(phase => `${print(phases[phase]!)} on ${phaseWords(phase)}`)
     .join(', ')
-}
-
-/** Simulated time over all trials: whole years if there are any, otherwise a duration. */
-export function simulatedTime(us: number, calendar: string): string {
-  const years = us / yearLength(calendar as Calendar)
-  if (years >= 10) return `${grouped(Math.round(years))} years`
-  if (years < 1) return formatDuration(Math.round(us))
-  const tenths = years.toFixed(1).replace(/\.0$/, '')
-  return `${tenths} year${tenths === '1' ? '' : 's'}`
 }

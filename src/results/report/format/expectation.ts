@@ -19,11 +19,10 @@ import {
   duration,
   durationInterval,
   grouped,
-  levelText,
   numberInterval,
   shareInterval,
-  shareText,
 } from './numbers.js'
+import { levelText, shareText } from './percent-text.js'
 
 /** The observed value in the unit of the expectation: `99.984% (95% CI 99.981–99.987)`. */
 export function observed(e: ExpectationResult): string {

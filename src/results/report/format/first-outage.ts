@@ -1,14 +1,7 @@
-import { formatRounded, YEAR } from '../../../base/units/index.js'
 import { type Estimate, type ExpectationResult, NO_UPPER_BOUND, traitsOf } from '../../index.js'
-import { durationInterval, grouped, levelText, shareInterval } from './numbers.js'
-
-/** A mean time, which may be far longer than anything that is simulated. */
-export function longTime(us: number): string {
-  if (us >= NO_UPPER_BOUND) return 'never'
-  const years = us / YEAR
-  if (years < 10) return formatRounded(us)
-  return years < 1e9 ? `${grouped(Number(years.toPrecision(3)))}y` : `${years.toExponential(1).replace('e+', 'e')}y`
-}
+import { longTime } from './duration-text.js'
+import { durationInterval, shareInterval } from './numbers.js'
+import { levelText } from './percent-text.js'
 
 export function firstOutageInterval(e: Estimate): string {
   if (e.low >= NO_UPPER_BOUND) return 'never'

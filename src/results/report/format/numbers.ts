@@ -1,14 +1,8 @@
 import { inPlural } from '../../../base/diagnostics/index.js'
-import {
-  DAY,
-  formatRounded as duration,
-  formatAvailability,
-  grouped,
-  HOUR,
-  MINUTE,
-  YEAR,
-} from '../../../base/units/index.js'
+import { formatRounded as duration, formatAvailability, grouped } from '../../../base/units/index.js'
 import type { Estimate } from '../../index.js'
+import { durationWithin } from './duration-text.js'
+import { levelText, MOST_DECIMALS } from './percent-text.js'
 
 /**
  * Formats numbers with the digits that their intervals support. The estimate comes first, and its confidence interval
@@ -22,10 +16,6 @@ export function withInterval(value: string, low: string, high: string, level: nu
   const between = /^[-+−]/.test(low) || /^[-+−]/.test(high) ? ' to ' : '–'
   return `${value} (${levelText(level)} CI ${low}${between}${high})`
 }
-
-export const levelText = (level: number): string => `${Math.round(level * 1000) / 10}%`
-
-const MOST_DECIMALS = 15
 
 /**
  * The uncertainty of an estimate: its distance to the nearer end of the interval, because intervals on a logarithmic
@@ -84,19 +74,6 @@ function availabilityEnds(u: Estimate, apart?: number): string[] {
   return ends.map(x => formatAvailability(x, decimals))
 }
 
-const YEAR_STEPS = [YEAR / 100, YEAR / 10, YEAR, 10 * YEAR, 100 * YEAR, 1000 * YEAR]
-const STEPS = [1, 10, 100, 1e3, 1e4, 1e5, 1e6, 1e7, MINUTE, 10 * MINUTE, HOUR, 10 * HOUR, DAY, 10 * DAY]
-
-/** A duration rounded to the coarsest step within its uncertainty, but not to zero. */
-export function durationWithin(us: number, open: number): string {
-  const steps = us >= YEAR ? YEAR_STEPS : STEPS
-  const step = steps.findLast(s => s <= Math.min(open, us)) ?? steps[0]
-  const rounded = Math.round(us / step) * step
-  if (us < YEAR) return duration(rounded, 16)
-  const decimals = step < YEAR / 10 ? 2 : step < YEAR ? 1 : 0
-  return `${grouped((rounded / YEAR).toFixed(decimals))}y`
-}
-
 /** A duration in µs with its confidence interval. `period` follows the estimate: `5h a year (95% CI 4h 10m–5h 50m)`. */
 export function durationInterval(e: Estimate, period = ''): string {
   const value = `${durationValue(e)} ${period}`.trimEnd()
@@ -126,21 +103,6 @@ export function numberInterval(e: Estimate, period = ''): string {
   const [low, value, high] = [e.low, e.value, e.high].map(x => grouped(x.toFixed(decimals)))
   const estimate = `${value} ${period}`.trimEnd()
   return e.low === e.high ? estimate : withInterval(estimate, low, high, e.level)
-}
-
-/** A share as a whole percentage; `<1%` if it is above zero but rounds to zero. */
-export function percent(part: number, whole: number): string {
-  if (whole <= 0 || part <= 0) return '0%'
-  const share = (part / whole) * 100
-  if (share < 0.5) return '<1%'
-  return share > 99.5 && part < whole ? '>99%' : `${Math.round(share)}%`
-}
-
-/** A share as a percentage with two digits. Only a share of 1 is `100%`. */
-export function shareText(share: number): string {
-  const decimals = Math.max(0, 1 - Number((100 * share).toExponential(1).split('e')[1]))
-  if (share > 0.995 && share < 1) return '>99%'
-  return share === 0 ? '0%' : `${(100 * share).toFixed(Math.min(MOST_DECIMALS, decimals))}%`
 }
 
 export { duration, grouped }

@@ -1,4 +1,5 @@
-import { duration, shareText } from './numbers.js'
+import { duration } from './numbers.js'
+import { shareText } from './percent-text.js'
 
 /** `0.00014% of the shards are down on average, each for 45s a year` */
 export function shardsText(share: number, period: { readonly text: string; readonly length: number }): string {

@@ -5,7 +5,8 @@ import type { CompareResult, TrafficOverTime, TrafficSeries } from '../../index.
 import { aside, named, table } from '../document/html-elements.js'
 import { cellBar } from '../drawing/inline-bars.js'
 import { type Content, html } from '../drawing/markup.js'
-import { counted, duration, percent } from '../format/numbers.js'
+import { counted, duration } from '../format/numbers.js'
+import { percent } from '../format/percent-text.js'
 import { standingBadge } from './compare-elements.js'
 
 const MOST_SERVERS = 6

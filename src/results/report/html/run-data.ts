@@ -3,7 +3,8 @@ import { aside, code, figure, grid, named } from '../document/html-elements.js'
 import { histogram } from '../drawing/histogram.js'
 import { cellBar } from '../drawing/inline-bars.js'
 import { type Content, html } from '../drawing/markup.js'
-import { counted, duration, grouped, percent } from '../format/numbers.js'
+import { counted, duration, grouped } from '../format/numbers.js'
+import { percent } from '../format/percent-text.js'
 import {
   isReplicated,
   lossRanking,

@@ -1,7 +1,8 @@
 import type { QueueResult, RunResult } from '../../index.js'
 import { figure, named } from '../document/html-elements.js'
 import { type Content, html } from '../drawing/markup.js'
-import { counted, duration, percent } from '../format/numbers.js'
+import { counted, duration } from '../format/numbers.js'
+import { percent } from '../format/percent-text.js'
 import { emptyText, loadText, peopleText, waitText } from '../run/queue-facts.js'
 
 /** Crews and stocks of spares, with the waits for them. */

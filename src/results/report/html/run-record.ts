@@ -6,7 +6,8 @@ import { figure, grid } from '../document/html-elements.js'
 import { type Content, html } from '../drawing/markup.js'
 import { type Drawing, tickLabels } from '../drawing/row-charts.js'
 import { durations, linear, type Scale } from '../drawing/scales.js'
-import { counted, grouped, percent } from '../format/numbers.js'
+import { counted, grouped } from '../format/numbers.js'
+import { percent } from '../format/percent-text.js'
 import { blindnessOf, comparisonOf, diagnosisOf, downtimeText, findingOf, leftOutOf } from '../run/record-facts.js'
 
 const TOP = 22

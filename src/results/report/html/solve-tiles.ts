@@ -6,7 +6,7 @@ import { duration } from '../format/numbers.js'
 import { shardsText } from '../format/shards.js'
 import { periodOf, targetsOf } from '../solve/answer.js'
 import { downtimeText, often, shortAvailability, solvedText, waitingText } from '../solve/facts.js'
-import { chanceText, monthsText, solvedFirstOutageLines, timeText } from '../solve/over-time.js'
+import { chanceText, monthsText, solvedFirstOutageLines, solvedTimeText } from '../solve/over-time.js'
 import { allowedFor, budgetOf, budgetUseText } from './error-budget.js'
 import { measureOf } from './run-subjects.js'
 import { type Tile, tiles } from './tiles.js'
@@ -59,7 +59,7 @@ export function tilesOfSolution(service: SolvedService, result: SolveResult): Co
     firstOutage?.mean !== undefined &&
       !isFirst('first-outage') && {
         label: 'Time to the first outage',
-        value: timeText(firstOutage.mean),
+        value: solvedTimeText(firstOutage.mean),
         note: 'on average, if all parts are up at the start',
       },
   ])

@@ -11,7 +11,7 @@ import { Frame } from '../timeline/frame.js'
 import { TimelineLayout } from '../timeline/layout.js'
 import { legendOf } from '../timeline/marks.js'
 import { picture } from '../timeline/picture.js'
-import { coverageText, outageTitle, recordCommand, timeText, titleOf } from '../timeline/sentences.js'
+import { coverageText, outageTitle, recordCommand, timeOfEvent, titleOf } from '../timeline/sentences.js'
 
 /**
  * A still picture with its table, for paper and for readers without scripts. The viewer takes its place on screen. With an
@@ -21,7 +21,7 @@ export function timelineFigure(timeline: Timeline, anchor?: string): Markup {
   const layout = new TimelineLayout(timeline)
   const axis = new Axis(layout)
   const rows = chaptersOf(layout).map(({ from, decided = from, title, text }) => [
-    timeText(layout, decided),
+    timeOfEvent(layout, decided),
     text === '' ? title : `${title}. ${text}`,
   ])
   const command = timeline.command !== '' && [

@@ -3,10 +3,11 @@ import { SECOND } from '../../../base/units/index.js'
 import type { FaultSpan, MemberLoad, TrafficOverTime, TrafficSeries } from '../../index.js'
 import { named } from '../document/html-elements.js'
 import { type Content, html } from '../drawing/markup.js'
-import { counted, grouped, shareText, threeDigits } from '../format/numbers.js'
+import { counted, grouped, threeDigits } from '../format/numbers.js'
+import { shareText } from '../format/percent-text.js'
 import { keyEntry, type Layer, type Panel, panelsFigure } from './traffic-panels.js'
 import { fromZero } from './traffic-scales.js'
-import { bySize, extremes, faultText, peakOf, timeText, whenText, withName } from './traffic-words.js'
+import { bySize, extremes, faultText, peakOf, sinceStart, whenText, withName } from './traffic-words.js'
 
 /** Members with a style and a name of their own. */
 const MOST_NAMED = 2
@@ -167,7 +168,8 @@ function struckMemberOf(traffic: TrafficOverTime, all: readonly TrafficSeries[])
     const next = series.flatMap(({ faults }) => faults).filter(one => one.from > from && one.nodes.includes(id))
     const to = fault.to > from ? fault.to : Math.min(traffic.to, ...next.map(one => one.from))
     if (to - from < 2 * traffic.interval) continue
-    const when = fault.to > from ? html`While ${faultText(fault)}` : `After the operation at ${timeText(traffic, from)}`
+    const when =
+      fault.to > from ? html`While ${faultText(fault)}` : `After the operation at ${sinceStart(traffic, from)}`
     return {
       id,
       from,

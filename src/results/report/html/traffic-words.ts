@@ -29,7 +29,7 @@ export const peakOf = (values: Values): Peak =>
   })
 
 /** A time of the trial, as the time axis has it. */
-export const timeText = ({ from }: TrafficOverTime, time: number): string => duration(time - from)
+export const sinceStart = ({ from }: TrafficOverTime, time: number): string => duration(time - from)
 
 export const startText = ({ interval }: TrafficOverTime, at: number): string => duration(at * interval)
 

@@ -3,7 +3,8 @@ import { histogramQuantile } from '../../../base/statistics/index.js'
 import type { FaultSpan, TrafficOverTime, TrafficSeries } from '../../index.js'
 import { aside, folded, named, table } from '../document/html-elements.js'
 import { type Content, html } from '../drawing/markup.js'
-import { duration, grouped, shareText, threeDigits } from '../format/numbers.js'
+import { duration, grouped, threeDigits } from '../format/numbers.js'
+import { shareText } from '../format/percent-text.js'
 import { attemptsFigure } from './traffic-attempts.js'
 import { loadFigure } from './traffic-load.js'
 import { keyEntry, panelsFigure } from './traffic-panels.js'
@@ -15,8 +16,8 @@ import {
   failedShareOf,
   faultText,
   peakOf,
+  sinceStart,
   startText,
-  timeText,
   whenText,
   withName,
 } from './traffic-words.js'
@@ -158,7 +159,7 @@ function faultTable(traffic: TrafficOverTime): Content {
     .sort((a, b) => a.from - b.from)
     .map(fault => [
       faultText(fault),
-      timeText(traffic, fault.from),
+      sinceStart(traffic, fault.from),
       fault.to === fault.from ? '' : duration(fault.to - fault.from),
     ])
   return folded('Faults and operations in these charts', table({ titles: ['', 'from', 'for'], rows }))

@@ -6,7 +6,8 @@ import { type Block, type Fact, factsBlock, type ReportFormat } from '../documen
 import { COLUMNS, LABEL } from '../document/page.js'
 import { availabilityAfter, hedged } from '../format/exact.js'
 import { factor } from '../format/expectation.js'
-import { counted, duration, grouped, percent } from '../format/numbers.js'
+import { counted, duration, grouped } from '../format/numbers.js'
+import { percent } from '../format/percent-text.js'
 
 const TITLE = 'would help'
 export const MOST_ROWS = 3

@@ -1,6 +1,7 @@
 import type { ServiceResult, WorkloadResult } from '../../index.js'
 import type { Ranking } from '../document/blocks.js'
-import { grouped, percent } from '../format/numbers.js'
+import { grouped } from '../format/numbers.js'
+import { percent } from '../format/percent-text.js'
 import { rowsOfCauses } from './cause-rows.js'
 import { requestCauseGroups } from './causes.js'
 import { rowsShown } from './ranking.js'

@@ -17,9 +17,10 @@ import {
   type ReportFormat,
   type Section,
 } from '../document/blocks.js'
-import { chanceText, durabilityInterval, durabilityText, lossRule, solvedDurabilityText } from '../format/durability.js'
-import { longTime } from '../format/first-outage.js'
+import { durabilityInterval, durabilityText, lossRule, solvedDurabilityText } from '../format/durability.js'
+import { longTime } from '../format/duration-text.js'
 import { counted, grouped } from '../format/numbers.js'
+import { chanceText } from '../format/percent-text.js'
 import { adviceRows, CUT_SHORT, MOST_ROWS } from './advice.js'
 import { causeRanking } from './cause-rankings.js'
 

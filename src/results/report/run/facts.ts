@@ -11,7 +11,8 @@ import {
 } from '../../index.js'
 import type { Fact } from '../document/blocks.js'
 import { fitForYears } from '../format/data-loss.js'
-import { phasesText, quantileText, simulatedTime, TIME_SPENT } from '../format/durations.js'
+import { simulatedTime } from '../format/duration-text.js'
+import { phasesText, quantileText, TIME_SPENT } from '../format/durations.js'
 import {
   atLeast,
   availabilityInterval,
@@ -19,11 +20,9 @@ import {
   duration,
   durationInterval,
   grouped,
-  levelText,
-  percent,
   shareInterval,
-  shareText,
 } from '../format/numbers.js'
+import { levelText, percent, shareText } from '../format/percent-text.js'
 import { momentCommand, traceCommand } from '../format/trace-command.js'
 import { failoverFacts } from './failover-facts.js'
 import { forcingFacts } from './forcing-facts.js'

@@ -13,7 +13,8 @@ import {
   withFailoversApart,
 } from '../../index.js'
 import type { Fact } from '../document/blocks.js'
-import { counted, duration, grouped, percent } from '../format/numbers.js'
+import { counted, duration, grouped } from '../format/numbers.js'
+import { percent } from '../format/percent-text.js'
 import { isReplicated, losesWrites, lossText } from './data-facts.js'
 import { lossRisks } from './durability-facts.js'
 

@@ -1,6 +1,6 @@
 import { formatAvailability } from '../../../base/units/index.js'
 import type { RunResult } from '../../index.js'
-import { simulatedTime } from '../format/durations.js'
+import { simulatedTime } from '../format/duration-text.js'
 
 /**
  * How much of the simulated time was skipped: `200 years, 99.9985% skipped, 41m 12s message by message`. Empty if the

@@ -1,7 +1,7 @@
 import type { LossAdvice, LossChange } from '../../index.js'
 import { type Block, factsBlock } from '../document/blocks.js'
 import { availabilityAfter } from '../format/exact.js'
-import { percent } from '../format/numbers.js'
+import { percent } from '../format/percent-text.js'
 import { joined } from './advice.js'
 
 export function keptText({ remaining, meets }: LossChange): string {

@@ -5,7 +5,8 @@ import { formatRate, yearLength } from '../../../base/units/index.js'
 import type { DetectionResult, PagedIncidents, PagingResult, RunResult } from '../../index.js'
 import { type Fact, factsBlock, type Section, type Table } from '../document/blocks.js'
 import { quantileText } from '../format/durations.js'
-import { counted, duration, grouped, percent } from '../format/numbers.js'
+import { counted, duration, grouped } from '../format/numbers.js'
+import { percent } from '../format/percent-text.js'
 
 export type PagerResult = DetectionResult & { readonly paging: PagingResult }
 

@@ -1,7 +1,8 @@
 /** Crews and stocks of spares: their load, and how long repairs waited for them. */
 import type { CrewResult, QueueResult, RunResult, ServiceResult, SparesResult } from '../../index.js'
 import { type Fact, factsBlock, type Section } from '../document/blocks.js'
-import { counted, duration, grouped, percent } from '../format/numbers.js'
+import { counted, duration, grouped } from '../format/numbers.js'
+import { percent } from '../format/percent-text.js'
 
 /** Waits with a smaller share of the downtime get no line of their own in the answer. */
 const NOTICEABLE = 0.1

@@ -1,6 +1,7 @@
 import type { RunResult, WorkloadResult } from '../../index.js'
 import type { Fact } from '../document/blocks.js'
-import { counted, grouped, percent } from '../format/numbers.js'
+import { counted, grouped } from '../format/numbers.js'
+import { percent } from '../format/percent-text.js'
 
 /**
  * The retries of a workload; null if they are not known. A result without their count still has it if the workload is

@@ -1,7 +1,8 @@
 import { type Calendar, MINUTE, yearLength } from '../../../base/units/index.js'
 import { type ExpectationResult, type ServiceResult, unavailabilityAllowedBy } from '../../index.js'
 import type { Ranking } from '../document/blocks.js'
-import { grouped, percent } from '../format/numbers.js'
+import { grouped } from '../format/numbers.js'
+import { percent } from '../format/percent-text.js'
 import { type CauseGroup, causeGroups } from './causes.js'
 import { mainCauses } from './ranking.js'
 

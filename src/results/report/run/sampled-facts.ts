@@ -1,6 +1,7 @@
 import type { RunResult, SampledService, SampledTrafficResult } from '../../index.js'
 import type { Fact } from '../document/blocks.js'
-import { counted, duration, grouped, percent, shareText, threeDigits } from '../format/numbers.js'
+import { counted, duration, grouped, threeDigits } from '../format/numbers.js'
+import { percent, shareText } from '../format/percent-text.js'
 
 /** Number of configurations and changes printed in text. The JSON has all of them. */
 const MOST_SHOWN = 4

@@ -10,7 +10,8 @@ import {
 } from '../../index.js'
 import type { Fact } from '../document/blocks.js'
 import { factor, inUnit } from '../format/expectation.js'
-import { grouped, percent, shareText, threeDigits } from '../format/numbers.js'
+import { grouped, threeDigits } from '../format/numbers.js'
+import { percent, shareText } from '../format/percent-text.js'
 import { brokenFacts, periodOf } from './facts.js'
 
 type Subject = ServiceResult | WorkloadResult

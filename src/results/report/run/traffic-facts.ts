@@ -1,15 +1,8 @@
 import type { CallResult, ServiceResult, TrafficResult, WorkloadResult } from '../../index.js'
 import type { Fact, Table } from '../document/blocks.js'
 import { quantileText } from '../format/durations.js'
-import {
-  availabilityInterval,
-  counted,
-  duration,
-  grouped,
-  percent,
-  threeDigits,
-  withInterval,
-} from '../format/numbers.js'
+import { availabilityInterval, counted, duration, grouped, threeDigits, withInterval } from '../format/numbers.js'
+import { percent } from '../format/percent-text.js'
 
 /** Number of members printed in text. The other formats have all of them. */
 const MOST_SHOWN = 3

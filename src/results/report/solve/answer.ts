@@ -12,7 +12,8 @@ import {
 import { type Blocks, type Brief, type ExpectationRow, factsBlock, type ReportFormat } from '../document/blocks.js'
 import { COLUMNS } from '../document/page.js'
 import { factor } from '../format/expectation.js'
-import { counted, duration, percent } from '../format/numbers.js'
+import { counted, duration } from '../format/numbers.js'
+import { percent } from '../format/percent-text.js'
 import { shardsText } from '../format/shards.js'
 import { adviceBlock, inMetricOf } from '../run/advice.js'
 import {
@@ -43,7 +44,7 @@ import {
 } from './facts.js'
 import { explainLosses, lossFacts } from './losses.js'
 import { solvedMaintenanceFacts } from './maintenance.js'
-import { chanceText, monthsText, solvedFirstOutageLines, timeText } from './over-time.js'
+import { chanceText, monthsText, solvedFirstOutageLines, solvedTimeText } from './over-time.js'
 
 const MOST_CAUSES = 3
 /** More targets without a formula than this are counted. */
@@ -191,14 +192,21 @@ function withFewUnsolved(rows: readonly ExpectationRow[]): ExpectationRow[] {
 }
 
 const firstOutageText = ({ firstOutage }: SolvedService): string =>
-  firstOutage?.mean ? `fails after ${timeText(firstOutage.mean)} on average` : 'is not repaired'
+  firstOutage?.mean ? `fails after ${solvedTimeText(firstOutage.mean)} on average` : 'is not repaired'
 
 export function figureRow(service: SolvedService): ExpectationRow {
   const { id, firstOutage } = service
   if (service.withoutRepair && firstOutage?.mean) {
     const year = firstOutage.yearWithoutOutage
     const lines = year ? [`reliability for a year: ${chanceText(year)}`] : []
-    return { verdict: 'none', text: `first-outage(${id})`, name: '', value: timeText(firstOutage.mean), why: '', lines }
+    return {
+      verdict: 'none',
+      text: `first-outage(${id})`,
+      name: '',
+      value: solvedTimeText(firstOutage.mean),
+      why: '',
+      lines,
+    }
   }
   return { verdict: 'none', text: `availability(${service.id})`, name: '', value: shortAvailability(service), why: '' }
 }

@@ -14,21 +14,14 @@ import {
 import type { Fact } from '../document/blocks.js'
 import { amountText } from '../format/data-loss.js'
 import { solvedDurabilityText } from '../format/durability.js'
+import { longTime } from '../format/duration-text.js'
 import { availabilityAfter, exactly, hedged, manyNines } from '../format/exact.js'
 import { factor } from '../format/expectation.js'
-import { longTime } from '../format/first-outage.js'
-import {
-  availabilityInterval,
-  counted,
-  duration,
-  grouped,
-  numberInterval,
-  percent,
-  shareInterval,
-} from '../format/numbers.js'
+import { availabilityInterval, counted, duration, grouped, numberInterval, shareInterval } from '../format/numbers.js'
+import { chanceValue, percent } from '../format/percent-text.js'
 import { qualifierOf } from '../run/maintenance.js'
 import { lossFacts } from './losses.js'
-import { chanceText, chanceValue, digitsOf, overTimeFacts } from './over-time.js'
+import { chanceText, digitsOf, overTimeFacts } from './over-time.js'
 
 /** The one period of all downtimes in a report. */
 export interface Period {

@@ -3,7 +3,8 @@ import { type Block, type Fact, factsBlock, type Report, type ReportFormat } fro
 import type { TextOptions } from '../document/page.js'
 import { toMarkdown } from '../document/to-markdown.js'
 import { toText } from '../document/to-text.js'
-import { counted, percent } from '../format/numbers.js'
+import { counted } from '../format/numbers.js'
+import { percent } from '../format/percent-text.js'
 import { probabilityText, worth } from './facts.js'
 import { criticalityChart, cutSetBlocks } from './rankings.js'
 

@@ -3,7 +3,8 @@
 import type { SolvedFigure, SolvedService } from '../../index.js'
 import type { ExpectationRow, Fact } from '../document/blocks.js'
 import { amountText } from '../format/data-loss.js'
-import { duration, percent } from '../format/numbers.js'
+import { duration } from '../format/numbers.js'
+import { percent } from '../format/percent-text.js'
 import { lossAdviceBlock } from '../run/loss-advice.js'
 
 /** `about 1,200 a year (1,100 to 1,300)`, or the time whose writes are lost. */

@@ -1,7 +1,10 @@
 /** The first outage and the months over the budget, by formulas. */
+
 import { type SolvedExpectation, type SolvedFigure, type SolvedService, traitsOf } from '../../index.js'
 import type { Fact } from '../document/blocks.js'
-import { dominateFailovers, longTime, OF_A_YEAR, WITHOUT_FAILOVERS } from '../format/first-outage.js'
+import { longTime } from '../format/duration-text.js'
+import { dominateFailovers, OF_A_YEAR, WITHOUT_FAILOVERS } from '../format/first-outage.js'
+import { chanceValue } from '../format/percent-text.js'
 
 /** Bounds within this share of the estimate are not printed. */
 const NEAR = 0.1
@@ -13,16 +16,8 @@ function figureText({ value, low, high }: SolvedFigure, text: (value: number) =>
   return low === 0 ? `at most ${text(high)}` : `${text(low)} to ${text(high)}`
 }
 
-export const timeText = (one: SolvedFigure): string =>
+export const solvedTimeText = (one: SolvedFigure): string =>
   figureText(one, longTime, (one.high ?? Infinity) - one.low <= NEAR * one.value)
-
-/** A percentage with so many digits of the chance or of its complement, whichever is smaller. */
-export function chanceValue(chance: number, digits: number): string {
-  if (chance === 0 || chance === 1) return `${100 * chance}%`
-  if (chance < 1e-6) return '<0.0001%'
-  const exponent = Number((100 * Math.min(chance, 1 - chance)).toExponential().split('e')[1])
-  return `${(100 * chance).toFixed(Math.min(14, Math.max(0, digits - 1 - exponent)))}%`
-}
 
 /** A third digit needs bounds within a hundredth. */
 export const digitsOf = ({ value, low, high }: SolvedFigure): number =>
@@ -47,7 +42,7 @@ export function solvedFirstOutageLines({
   withoutFailovers,
 }: SolvedExpectation): string[] {
   const differs = observed !== null && withoutFailovers && dominateFailovers(metric, observed, withoutFailovers.value)
-  const text = traitsOf(metric).overPeriod ? chanceText : timeText
+  const text = traitsOf(metric).overPeriod ? chanceText : solvedTimeText
   return [
     ...(yearWithoutOutage ? [`${OF_A_YEAR}: ${chanceText(yearWithoutOutage)}`] : []),
     ...(differs ? [`${WITHOUT_FAILOVERS}: ${text(withoutFailovers)}`] : []),
@@ -70,9 +65,9 @@ export function overTimeFacts(service: SolvedService): Fact[] {
   const months = monthsText(service, 0.9)
   const differs = mean && withoutFailovers && dominateFailovers('first-outage', mean.value, withoutFailovers.value)
   return [
-    ...(mean ? [{ label: 'first outage', value: `after ${timeText(mean)} on average, from all up` }] : []),
+    ...(mean ? [{ label: 'first outage', value: `after ${solvedTimeText(mean)} on average, from all up` }] : []),
     ...(yearWithoutOutage ? [{ label: '', value: `${OF_A_YEAR}: ${chanceText(yearWithoutOutage)}` }] : []),
-    ...(differs ? [{ label: '', value: `${WITHOUT_FAILOVERS}: ${timeText(withoutFailovers)}` }] : []),
+    ...(differs ? [{ label: '', value: `${WITHOUT_FAILOVERS}: ${solvedTimeText(withoutFailovers)}` }] : []),
     ...(months === '' ? [] : [{ label: 'months', value: months.replace(' of months', '') }]),
   ]
 }

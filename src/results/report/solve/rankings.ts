@@ -1,6 +1,7 @@
 import type { EventImportance, SolvedCutSets } from '../../index.js'
 import { type BarChart, type Block, factsBlock } from '../document/blocks.js'
-import { grouped, percent } from '../format/numbers.js'
+import { grouped } from '../format/numbers.js'
+import { percent } from '../format/percent-text.js'
 import { probabilityText } from './facts.js'
 
 /** What the reports of scenarios and of fault trees share. */

@@ -1,5 +1,5 @@
 import type { SystemPart } from '../../index.js'
-import { percent } from '../format/numbers.js'
+import { percent } from '../format/percent-text.js'
 import { type Column, depthOf, leavesOf, nameOfColumn } from './columns.js'
 import { type Box, codeWidth, largest, NAME, type Size, STACK, sum, textWidth } from './geometry.js'
 import { LEAST_SHARE, type Mark, type Marks } from './marks.js'

@@ -1,7 +1,7 @@
 import type { SystemView } from '../../index.js'
 import { named, table } from '../document/html-elements.js'
 import { type Content, html } from '../drawing/markup.js'
-import { percent } from '../format/numbers.js'
+import { percent } from '../format/percent-text.js'
 import { Marks, type SystemShares } from './marks.js'
 import { serviceFactsOf } from './service-facts.js'
 

@@ -1,5 +1,6 @@
 import type { Stretch } from '../../index.js'
-import { offsetText, timeTicks } from '../drawing/time-ticks.js'
+import { timeTicks } from '../drawing/time-ticks.js'
+import { offsetText } from '../format/duration-text.js'
 import { countWhile, type TimelineLayout } from './layout.js'
 
 /**

@@ -1,6 +1,6 @@
 /** Pictures and words of a timeline. The same code draws into files and in the browser. */
 export { type Content, html, type Markup } from '../drawing/markup.js'
-export { offsetText } from '../drawing/time-ticks.js'
+export { offsetText } from '../format/duration-text.js'
 export { duration, grouped } from '../format/numbers.js'
 export { Axis } from './axis.js'
 export { type Chapter, chaptersOf } from './chapters.js'
@@ -10,4 +10,4 @@ export { shortened } from './labels.js'
 export { dataText, TimelineLayout } from './layout.js'
 export { renderPerfetto } from './perfetto.js'
 export { cursorLayer, overviewPicture, picture, renderTimelineSvg } from './picture.js'
-export { conditionOf, coverageText, recordCommand, sentenceOf, timeText, titleOf } from './sentences.js'
+export { conditionOf, coverageText, recordCommand, sentenceOf, timeOfEvent, titleOf } from './sentences.js'

@@ -1,6 +1,6 @@
 import { MINUTE, printDuration, SECOND } from '../../../base/units/index.js'
 import type { LaneState, OutageDetail, Stretch, Timeline } from '../../index.js'
-import { offsetText } from '../drawing/time-ticks.js'
+import { offsetText } from '../format/duration-text.js'
 import { counted, duration } from '../format/numbers.js'
 import { eventText } from '../trace/event-words.js'
 import { Axis } from './axis.js'
@@ -89,7 +89,7 @@ export const recordCommand = ({ command }: Timeline, [from, to]: Stretch): strin
   `${command} --from ${printDuration(Math.floor(from))} --to ${printDuration(Math.ceil(to))} --format html -o timeline.html`
 
 /** The time of an event. Far from the origin, fractions of a second matter only between messages. */
-export function timeText(layout: TimelineLayout, event: number): string {
+export function timeOfEvent(layout: TimelineLayout, event: number): string {
   if (layout.timeline.trial === 0) return `step ${layout.timeline.events[event]?.step ?? new Axis(layout).of(event)}`
   const at = layout.timeOf(event)
   const offset = at - layout.timeline.origin

@@ -48,7 +48,7 @@ export const minutesOf = (us: number): string => String(Number((us / MINUTE).toF
 export const withMinutes = (us: number): string =>
   us < HOUR ? formatRounded(us) : `${formatRounded(us)} (${minutesOf(us)} min)`
 
-export function timeText(time: number, { dated, zone }: IncidentList): string {
+export function momentText(time: number, { dated, zone }: IncidentList): string {
   return dated ? printMoment(time, zone) : formatDuration(time)
 }
 

@@ -1,10 +1,12 @@
 import { displayWidth } from '../../../../base/diagnostics/index.js'
 import { UTC } from '../../../../base/incidents/index.js'
-import { formatDuration, formatRounded, grouped, HOUR, printAvailability } from '../../../../base/units/index.js'
+import { formatDuration, formatRounded, grouped, printAvailability } from '../../../../base/units/index.js'
 import type { RecordedMonth } from '../../../index.js'
 import type { Fact, Table } from '../../document/blocks.js'
+import { inHours } from '../../format/duration-text.js'
 import { forTerminal } from '../../format/escape.js'
 import { counted } from '../../format/numbers.js'
+import { tenthsText } from '../../format/percent-text.js'
 import { cut } from '../../format/width.js'
 import type { Answer } from '../answer.js'
 import { ninesText } from '../facts.js'
@@ -17,9 +19,9 @@ import {
   mayBePartial,
   meanOfSeries,
   minutesOf,
+  momentText,
   monthsOverBudget,
   percentOf,
-  timeText,
   unavailabilityOf,
   withMinutes,
   yamlOf,
@@ -49,13 +51,11 @@ export function historyAnswer(facts: HistoryFacts): Answer {
   }
 }
 
-const share = (part: number): string => (part > 0 && part < 0.0005 ? '<0.1%' : `${Number((100 * part).toFixed(1))}%`)
-
 function availabilityFacts(facts: HistoryFacts): Fact[] {
   const { list, history } = facts
   const { from, to, known, downtime, summed, allDown, groups, openDowntime } = history
   const unavailability = unavailabilityOf(history)
-  const [begin, end] = [from, to].map(time => timeText(time, list).replace(/ 00:00$/, ''))
+  const [begin, end] = [from, to].map(time => momentText(time, list).replace(/ 00:00$/, ''))
   const withoutData = history.withinHours - history.planned - known
   const several = allDown !== null && groups.length > 1
   return [
@@ -87,9 +87,6 @@ function availabilityFacts(facts: HistoryFacts): Fact[] {
     ...excludedFacts(facts),
   ]
 }
-
-/** Days would be mistaken for working days. */
-const inHours = (us: number): string => `${Number((us / HOUR).toFixed(2))}h`
 
 function serviceTimeFacts(facts: HistoryFacts): Fact[] {
   if (!hasServiceTime(facts)) return []
@@ -143,7 +140,7 @@ function budgetFacts({ history, allowed }: HistoryFacts): Fact[] {
     { label: 'error budget', value: `${withMinutes(budget)} for the period` },
     {
       label: left < 0 ? 'overspent' : 'remaining',
-      value: `${withMinutes(Math.abs(left))}, ${share(Math.abs(left) / budget)} of the budget`,
+      value: `${withMinutes(Math.abs(left))}, ${tenthsText(Math.abs(left) / budget)} of the budget`,
     },
   ]
 }
@@ -204,7 +201,7 @@ function groupsTable({ list, history, allowed }: HistoryFacts): Table {
       percentOf(unavailabilityOf(group)),
       grouped(group.incidents),
       formatRounded(group.downtime),
-      share(whole === 0 ? 0 : group.downtime / whole),
+      tenthsText(whole === 0 ? 0 : group.downtime / whole),
     ]),
   }
 }
@@ -212,7 +209,7 @@ function groupsTable({ list, history, allowed }: HistoryFacts): Table {
 function largestTable({ list, history }: HistoryFacts): Table {
   const hasRows = list.format !== 'Prometheus range query'
   const rows = history.largest.map(({ start, downtime, open, row, title, group }) => [
-    list.wholeDays ? timeText(start, list).slice(0, 10) : timeText(start, list),
+    list.wholeDays ? momentText(start, list).slice(0, 10) : momentText(start, list),
     `${formatRounded(downtime)}${open ? ', open' : ''}`,
     ...(hasRows ? [String(row)] : []),
     [group, title].filter(Boolean).join(': '),

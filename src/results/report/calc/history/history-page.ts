@@ -1,16 +1,17 @@
 import { sum } from '../../../../base/numerics/index.js'
 import { formatRounded, printAvailability } from '../../../../base/units/index.js'
 import type { Fact, Table } from '../../document/blocks.js'
-import { counted, grouped, percent } from '../../format/numbers.js'
+import { counted, grouped } from '../../format/numbers.js'
+import { percent } from '../../format/percent-text.js'
 import { type AnswerPage, type AnswerTile, type CausesChart, type MonthsChart, withoutFolders } from '../answer.js'
 import {
   budgetLeft,
   groupColumnOf,
   type HistoryFacts,
   hasServiceTime,
+  momentText,
   monthsOverBudget,
   percentOf,
-  timeText,
   unavailabilityOf,
 } from './figures.js'
 
@@ -125,7 +126,7 @@ function incidentsChart(facts: HistoryFacts): CausesChart | null {
   const { list, history } = facts
   if (history.largest.length < 2) return null
   const causes = history.largest.map(({ start, title, downtime }) => {
-    const time = list.wholeDays ? timeText(start, list).slice(0, 10) : timeText(start, list)
+    const time = list.wholeDays ? momentText(start, list).slice(0, 10) : momentText(start, list)
     return { name: title === '' ? time : `${time}: ${title}`, downtime }
   })
   const finding = `The largest incident has ${percent(causes[0].downtime, history.downtime)} of the downtime`

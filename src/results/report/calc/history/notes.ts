@@ -2,7 +2,7 @@ import { listing, type Phrase, plain, say, words } from '../../../../base/diagno
 import { optionFor, unusedNotes } from '../../../../base/incidents/index.js'
 import { DAY, formatRounded } from '../../../../base/units/index.js'
 import { counted } from '../../format/numbers.js'
-import { groupColumnOf, type HistoryFacts, mayBePartial, timeText, unusedIn } from './figures.js'
+import { groupColumnOf, type HistoryFacts, mayBePartial, momentText, unusedIn } from './figures.js'
 
 /** What the figures assume, the most weighty first. */
 export function notesOf(facts: HistoryFacts): string[] {
@@ -104,7 +104,7 @@ function periodNote(facts: HistoryFacts): Phrase | false {
   const { list, history, asked } = facts
   const { recorded, months, to } = history
   if (recorded === null) return false
-  const [first, last] = [recorded.from, recorded.to].map(time => words(timeText(time, list)))
+  const [first, last] = [recorded.from, recorded.to].map(time => words(momentText(time, list)))
   if (list.kind === 'states') {
     const lasts = list.series.some(({ known }) => known.at(-1)?.to === Infinity)
     if (lasts && !asked.to)
