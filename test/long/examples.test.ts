@@ -85,7 +85,7 @@ it('every example is listed, with the command that answers it', () => {
 
 // At full size, `-u` writes the reports again.
 it.each(everyNth(3, examples))('$name has its report', async ({ name, command }) => {
-  await expect(nines(`${command} ${name} --format markdown`)).toMatchFileSnapshot(`../../reports/${name}.md`)
+  await expect(nines(`${command} ${name} --format markdown`)).toMatchFileSnapshot(`../../reports/examples/${name}.md`)
 })
 
 it.each(everyNth(4, Object.entries(ANSWERS)))('the answer of %s is %s with another seed too', (name, variant) => {

@@ -28,7 +28,7 @@ const firstCommand = (name: string) => (/^variants:/m.test(exampleText(name)) ? 
 // `-u` writes them again.
 it.each(['web-shop', 'balancers'])('the committed page of %s is current', async name => {
   await expect(node('dist/cli/main.js', firstCommand(name), name, '--format', 'html', '--light')).toMatchFileSnapshot(
-    `../../reports/${name}.html`,
+    `../../reports/examples/${name}.html`,
   )
 })
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import * as abd from '../../../bench/planted/abd.mjs'
-import * as caspaxos from '../../../bench/planted/caspaxos.mjs'
+import * as abd from '../../../bench/protocols/planted/abd.mjs'
+import * as caspaxos from '../../../bench/protocols/planted/caspaxos.mjs'
 import { checkProtocol } from '../../../src/app/api/testing.js'
 import { execute } from '../../../src/check/protocols/search/run.js'
 import { group, subjectOf } from '../../support/checking.js'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { layeredSystem } from '../../../bench/layered-system.js'
+import { layeredSystem } from '../../../bench/commands/layered-system.js'
 import { loadScenario } from '../../../src/scenario/index.js'
 import { systemOfAll, usedByAny } from '../../../src/simulate/compare/changes.js'
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { layeredSystem } from '../../../bench/layered-system.js'
+import { layeredSystem } from '../../../bench/commands/layered-system.js'
 import { loadScenario } from '../../../src/scenario/index.js'
 import { compile, obstacleToForcing } from '../../../src/simulate/cluster/index.js'
 import { noTuning } from '../../../src/solve/model/components/component.js'

@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from 'vitest'
-import { layeredSystem } from '../../../bench/layered-system.js'
+import { layeredSystem } from '../../../bench/commands/layered-system.js'
 import { writeSolveResults } from '../../../src/results/index.js'
 import { renderSolveText } from '../../../src/results/report/index.js'
 import { loadScenario } from '../../../src/scenario/index.js'

@@ -1,0 +1,62 @@
+// Whole commands as users run them, each in a process of its own.
+import { writeFileSync } from 'node:fs'
+import { median, spread } from '../support/machine.js'
+import { publish } from '../support/performance-page.js'
+import { run } from '../support/process.js'
+import { layeredSystem } from './layered-system.js'
+
+const ROUNDS = 3
+const RAFT = 'bench/commands/five-node-raft.yaml'
+
+/** Writes a generated scenario, and returns its path. */
+function written(name: string, text: string): string {
+  const path = `.cache/bench/${name}.yaml`
+  writeFileSync(path, text)
+  return path
+}
+
+const layers = (services: number): string => written(`${services}-services`, layeredSystem({ services }))
+
+const faults = (count: number): string =>
+  written(
+    `${count}-faults`,
+    [
+      'version: 1\nname: Many faults\nhorizon: 1y\ntrials: 2\nnodes: { w: { count: 3 } }',
+      'services: { s: { on: w, needs: 2 } }\nfaults:',
+      ...Array.from({ length: count }, (_, i) => `  f${i}: { mtbf: 1y, for: 1m, crash: w-${(i % 3) + 1} }`),
+    ].join('\n'),
+  )
+
+const JOBS: readonly (readonly [job: string, command: string])[] = [
+  ['a calculation', 'calc 99.9%'],
+  ['a web shop, by formula', 'solve web-shop'],
+  ['a web shop, simulated', 'run web-shop --workers 1'],
+  ['nine nines, by importance sampling', 'run nine-nines --workers 1'],
+  ['200 services in five layers, with advice', `solve ${layers(200)}`],
+  ['2,000 services, with advice', `solve ${layers(2000)}`],
+  ['2,000 faults, two trials', `run ${faults(2000)} --workers 1`],
+  ['1,000 years of a Raft group of five', `run ${RAFT} --workers 1`],
+  ['a year of 50 nodes that watch each other', 'run bench/commands/fifty-nodes.yaml --workers 1'],
+  ['20 years at 10,000 requests a second, sampled', 'run bench/commands/busy-years.yaml --workers 1'],
+]
+
+const programs = [['-e', '0'], ...JOBS.map(([, command]) => ['dist/cli/main.js', ...command.split(' ')])]
+const labels = [
+  ['Node alone', '`node -e 0`'],
+  ...JOBS.map(([job, command]) => [
+    job,
+    command.includes('.cache/')
+      ? `\`${command.split(' ')[0]}\` of a generated file`
+      : `\`nines ${command.replace(' --workers 1', '')}\``,
+  ]),
+]
+const rounds = Array.from({ length: ROUNDS }, () => programs.map(run))
+
+publish('jobs', [
+  ['job', 'command', 'seconds', 'peak MB'],
+  ...labels.map((label, i) => [
+    ...label,
+    spread(rounds.map(round => round[i].cpu)),
+    median(rounds.map(round => round[i].memory / 1e6)).toFixed(0),
+  ]),
+])
