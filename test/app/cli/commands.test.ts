@@ -77,7 +77,7 @@ describe('nines', () => {
     ['trace shop.yaml --from 10s', /--from needs --to/],
     ['trace shop.yaml --to 10s', /--to needs --from/],
     ['trace shop.yaml --from 12s --to 10s', /--to is before --from: --from 12s --to 10s/],
-    ['trace shop.yaml --from 10 --to 12s', /unit[\s\S]*10s/],
+    ['trace shop.yaml --from 10 --to 12s', /needs a unit/],
     ['trace shop.yaml --from 10s --to 100y', /--to 100y is after the end of the trial[\s\S]*horizon/],
     ['trace shop.yaml --from -1d --to 12s', /--from -1d is before the start of the trial[\s\S]*warm-up/],
     ['trace shop.yaml --from 1s --to 2s --outage worst', /--outage cannot be combined with --from and --to/],
@@ -440,7 +440,7 @@ describe('nines explain', () => {
   it('suggests the key meant', async () => {
     const on = fake()
     expect(await nines('explain horizn', on)).toBe(2)
-    expect(on.err()).toMatch(/no code, key or term `horizn`[\s\S]*did you mean horizon\?/)
+    expect(on.err()).toMatch(/`horizn` was not found[\s\S]*did you mean horizon\?/)
   })
 
   it('suggests the code meant', async () => {
@@ -451,7 +451,7 @@ describe('nines explain', () => {
 })
 
 describe('nines validate, print and schema', () => {
-  const bad = 'version: 1\nname: x\nhorizon: 1y\nnodes: { a: { mtfb: 30d } }\n'
+  const bad = 'version: 1\nname: x\nhorizon: 1y\nnodes: { a: { mtfb: 30d, mttr: 1h } }\nservices: { s: { on: a } }\n'
 
   it('prints problems with their place, in four formats', async () => {
     const text = fake({ files: { 'bad.yaml': bad } })

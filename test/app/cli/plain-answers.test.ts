@@ -60,8 +60,8 @@ describe('advice', () => {
   const advice = { before: 0.001, target: 0.0001, steps: [], alternatives, why: '' }
 
   it('names the figure that it starts from if the trials have another', () => {
-    expect(adviceRemark(advice, [], 0.0008)).toMatch(/^by formulas, which give 99\.90*% as it is;/)
-    expect(adviceRemark(advice, [], 0.001)).toMatch(/^by formulas;/)
+    expect(adviceRemark(advice, [], 0.0008)).toMatch(/^by formulas; by that method the unchanged system has 99\.90*%;/)
+    expect(adviceRemark(advice, [], 0.001)).toMatch(/^by formulas; none of these/)
   })
 
   it('leaves out a gain of one percent', () => {

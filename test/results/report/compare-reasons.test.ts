@@ -31,7 +31,7 @@ const wordsOf = (page: string) => page.replace(/<[^>]*>/g, '')
 describe('the reason for a difference', () => {
   it('is the cause by which the variants differ most', async () => {
     const report = await reportOf(rack())
-    expect(report).toMatch(/rented: uplink \(100% of shop\) 75%.*office: db crashes \(power-cut\) 89%/)
+    expect(report).toMatch(/rented: uplink \(100% errors in shop\) 75%.*office: db crashes \(power-cut\) 89%/)
     expect(report).toContain(
       'Most of the difference comes from "db crashes (power-cut)": 19m 46s a month with office, hardly any with rented.',
     )
@@ -62,7 +62,7 @@ describe('with prices', () => {
     [
       '1000',
       '(207 EUR), so it does not pay for itself',
-      'rented is ahead, but does not pay',
+      'rented has the best figure, but does not pay for itself',
       'Choose office: it costs least with its outages. It still misses',
     ],
     ['2000', '(413 EUR), so it pays for itself', 'rented is best', 'Choose rented'],

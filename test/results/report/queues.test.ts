@@ -22,8 +22,9 @@ describe('the report of crews and spares', async () => {
 
   it('says what the downtime waited for', () => {
     const text = renderText(result)
-    expect(text).toContain('get a spare 50% · get a person 40% · repair 10%')
-    expect(text).toContain('ops is busy 50% of its hours; mean wait 4h')
+    const words = text.replace(/\s+/g, ' ')
+    expect(words).toContain('50% waiting for a spare, 40% waiting for a person, 10% on repair')
+    expect(words).toContain('ops is busy 50% of its hours; a repair waits 4h on average')
   })
 
   it('names them in the diagram', () =>

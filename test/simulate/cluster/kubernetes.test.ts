@@ -361,6 +361,8 @@ describe('the language', () => {
     const printed = printResolved(first)
     for (const line of ['grace-period: 50s', 'toleration: 5m', 'max-delay: 5m', 'recorded with Kubernetes 1.32.3'])
       expect(printed).toContain(line)
-    expect(written(printed.replace(/^(version|name|horizon):.*\n/gm, ''))).toEqual(first.scenario)
+    const again = written(printed.replace(/^(version|name|horizon):.*\n/gm, ''))
+    // The printed file states the settings that the first one left to their defaults.
+    expect({ ...again, statedSettings: undefined }).toEqual(first.scenario)
   })
 })

@@ -27,7 +27,7 @@ describe('a report of operations', () => {
     const [blocked] = operationFacts(
       await studyOf(clusterOf('replicas: 3, disruption-budget: { min-available: 3 }', drain)),
     )
-    expect(blocked).toEqual({ label: 'drain', value: 'upgrade did not end; at least 3 of 3 pods of web stayed ready' })
+    expect(blocked).toEqual({ label: 'drain', value: 'upgrade did not end; web never had fewer than 3 ready pods' })
     const [free] = (await studyOf(clusterOf('replicas: 3, disruption-budget: { min-available: 2 }', drain))).operations
     expect([free.ended, free.fewestReady.ready, free.length.mean >= 900 * SECOND]).toEqual([3, 2, true])
   })

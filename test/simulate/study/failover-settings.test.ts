@@ -49,8 +49,8 @@ describe('risks to data', () => {
   it('are one sentence each', () => {
     expect(risks({ stalePromotions: 40, lost: 40 * 88 * SECOND, staleWrites: 3 }, 40, 2 * MINUTE)).toEqual([
       '40 of 40 failovers lost writes, at least 1m 28s of them on average',
-      '3 stale writes of a former lock holder accepted, in all trials',
-      'split brain: two leaders served at once for 2m, in all trials',
+      '3 stale writes of a former lock holder got through, summed over all trials',
+      'split brain: two leaders served at once for 2m, summed over all trials',
     ])
     expect(risks({ stalePromotions: 1, lost: SECOND }, 0)).toEqual(['1 failover lost writes, at least 1s of them'])
     expect(risks({ fencedWrites: 9 }, 9)).toEqual([])

@@ -3,7 +3,7 @@
   <testsuite name="Web shop in three zones" tests="4" failures="1" errors="2" skipped="0" time="0">
     <testcase classname="scenarios/web-shop.yaml" name="availability(shop) &gt;= 99.95%" time="0"/>
     <testcase classname="scenarios/web-shop.yaml" name="longest-outage(shop) &lt;= 15m" time="0">
-      <failure type="expectation" message="longest-outage(shop) &lt;= 15m: observed 3h 12m; 13 times what is allowed">longest-outage(shop) &lt;= 15m: observed 3h 12m; 13 times what is allowed</failure>
+      <failure type="expectation" message="longest-outage(shop) &lt;= 15m: observed 3h 12m; 13 times the limit of the target">longest-outage(shop) &lt;= 15m: observed 3h 12m; 13 times the limit of the target</failure>
     </testcase>
     <testcase classname="scenarios/web-shop.yaml" name="the database comes back before anyone notices" time="0">
       <error type="inconclusive" message="failover(orders) p99 &lt;= 1s: observed 900ms (95% CI 700ms–1.3s); undecided: the interval straddles the threshold; about 900 more trials would decide it">failover(orders) p99 &lt;= 1s: observed 900ms (95% CI 700ms–1.3s); undecided: the interval straddles the threshold; about 900 more trials would decide it</error>
@@ -23,7 +23,7 @@ reproduce: nines run pair.yaml --seed 0 --trials 200</system-out>
   <testsuite name="\x1b[31mred\x1b[0m 東京データセンター &lt;/testcase&gt; `rm -rf` | 😀 \u{202e}gnp.exe" tests="4" failures="1" errors="2" skipped="0" time="0">
     <testcase classname="a file&apos;s &quot;name&quot;.yaml" name="availability(shop) &gt;= 99.95%" time="0"/>
     <testcase classname="a file&apos;s &quot;name&quot;.yaml" name="longest-outage(shop) &lt;= 15m" time="0">
-      <failure type="expectation" message="longest-outage(shop) &lt;= 15m: observed 3h 12m; 13 times what is allowed">longest-outage(shop) &lt;= 15m: observed 3h 12m; 13 times what is allowed</failure>
+      <failure type="expectation" message="longest-outage(shop) &lt;= 15m: observed 3h 12m; 13 times the limit of the target">longest-outage(shop) &lt;= 15m: observed 3h 12m; 13 times the limit of the target</failure>
     </testcase>
     <testcase classname="a file&apos;s &quot;name&quot;.yaml" name="the database comes back before anyone notices" time="0">
       <error type="inconclusive" message="failover(orders) p99 &lt;= 1s: observed 900ms (95% CI 700ms–1.3s); undecided: the interval straddles the threshold; about 900 more trials would decide it">failover(orders) p99 &lt;= 1s: observed 900ms (95% CI 700ms–1.3s); undecided: the interval straddles the threshold; about 900 more trials would decide it</error>
