@@ -58,10 +58,13 @@ function ofCrew({ id, count, hours, response, onCall }: Crew): Setting[] {
   if (isSlowAtNight) {
     // A pager is not answered sooner at night than by day.
     const answer = Math.max(PAGER, Math.round(mean(onCall?.within ?? response ?? NO_TIME)))
-    const before = onCall === undefined ? '' : ` instead of ${formatRounded(mean(onCall.outside))}`
+    const instruction =
+      onCall === undefined
+        ? `Page ${id} outside its hours, with an answer in ${formatRounded(answer)}`
+        : `Let ${id} answer in ${formatRounded(answer)} instead of ${formatRounded(mean(onCall.outside))} outside its hours`
     settings.push({
       ...{ kind: 'pager', what: `${id}: a pager`, ...setTo('off-hours', printDuration(answer)) },
-      instruction: `Page ${id} outside its hours, with an answer in ${formatRounded(answer)}${before}`,
+      instruction,
     })
   }
   if (response !== undefined && Number.isFinite(mean(response)) && !(isSlowAtNight && onCall)) {

@@ -62,7 +62,7 @@ describe('with prices', () => {
     [
       '1000',
       '(207 EUR), so it does not pay for itself',
-      'rented has the best figure, but does not pay for itself',
+      'rented ranks first, but does not pay for itself',
       'Choose office: it costs least with its outages. It still misses',
     ],
     ['2000', '(413 EUR), so it pays for itself', 'rented is best', 'Choose rented'],

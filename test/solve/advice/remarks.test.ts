@@ -15,7 +15,9 @@ expect: [${targets}]`),
 describe('what advice says of itself', () => {
   it('promises only what its steps reach', () => {
     const { advice } = solved('99.99%', 'availability(s) >= 99.9999%')
-    expect(adviceRemark(advice)).toContain('none of these changes reaches 99.9999%; after all steps you can promise 99.95%')
+    expect(adviceRemark(advice)).toContain(
+      'none of these changes reaches 99.9999%; after all steps you can promise 99.95%',
+    )
     // A quarter of the release's 0.1% is left, and half of the provider's 0.01%.
     expect(advice.steps.at(-1).unavailability).toBeCloseTo(0.0003, 6)
   })

@@ -71,7 +71,9 @@ faults:${risk('a', often, 'east', '20%')}${risk('b', often, 'east', '100%')}${ri
 
   it('rank the risks, and mark those over a quarter of the budget', () => {
     const text = renderSolved(solved(table), 'text')
-    expect(text).toMatch(/leak \(20% errors in site\) +725\.0 +138% +too big\n +blip \(100% errors in site\) +10\.0 +2%\n/)
+    expect(text).toMatch(
+      /leak \(20% errors in site\) +725\.0 +138% +too big\n +blip \(100% errors in site\) +10\.0 +2%\n/,
+    )
   })
 })
 

@@ -74,7 +74,8 @@ function findingOf(result: CompareResult): Answer {
   }
   const { variant, isSure } = cheapest
   const { cost } = variant
-  const price = cost === null ? '' : ` for ${money(cost.running, cost.currency)} a month`
+  const price =
+    cost === null ? '' : ` ${cost.currency ? 'for' : 'at a cost of'} ${money(cost.running, cost.currency)} a month`
   return {
     finding: sentence`${nameIn(variant.name)} is the cheapest ${isSure ? '' : 'known '}way to ${targetLabel(result)}${butLoses(result, variant)}`,
     figures: sentence`${figureOf(result, variant)}${price}`,
@@ -141,7 +142,7 @@ export function tradeOffOf(result: CompareResult): Sentence | null {
   const shown = shownMetric(result)
   const [longer, shorter] = [safe, lossy].map(({ unavailability }) => downtimeText(unavailability!, shown))
   const isNamed = `${namesWith(result, 'pass')}` === safe.name
-  return sentence`${isNamed ? 'it' : nameIn(safe.name)} ${loss(safe)}, but is down ${longer} ${shown.period}; ${nameIn(lossy.name)} ${loss(lossy)}, and is down ${shorter}`
+  return sentence`${isNamed ? 'it' : nameIn(safe.name)} ${loss(safe)}, but is down ${longer} ${shown.period.replace(/^in /, 'out of ')}; ${nameIn(lossy.name)} ${loss(lossy)}, and is down ${shorter}`
 }
 
 function rankingOf(result: CompareResult): Answer {
@@ -168,9 +169,9 @@ function rankingOf(result: CompareResult): Answer {
   const loses = isAboutData(by) ? '' : butLoses(result, variants[0], misses)
   if (`${namesWith(result, 'pass')}` === best && namesWith(result, 'unknown').length === 0)
     return { finding: sentence`${targetAnswer(result)!}${loses}`, figures, hasTarget: true }
-  const wins = isOverpriced(pairOf(result)!) ? 'has the best figure, but does not pay for itself' : 'is best'
+  const wins = isOverpriced(pairOf(result)!) ? 'ranks first, but does not pay for itself' : 'is best'
   return {
-    finding: sentence`${nameIn(best)} ${misses ? 'has the best figure, but misses a target' : wins}${loses}`,
+    finding: sentence`${nameIn(best)} ${misses ? 'ranks first, but misses a target' : wins}${loses}`,
     figures,
   }
 }

@@ -57,7 +57,7 @@ export const withDigits = (x: number, digits: number): string =>
   x === 0 ? '0' : grouped(x.toFixed(decimalsFor(x, digits)))
 
 /** Stands for a percentile that falls among the failed requests. */
-export const NO_LATENCY = 'no answer'
+export const NO_LATENCY = 'unanswered'
 
 /** Whether a value is finite. A latency is not if it is that of a failed request. */
 export const isBounded = (value: number): boolean => Math.abs(value) < INFINITE_LATENCY
@@ -102,9 +102,9 @@ export const isRough = (estimate: Estimate | null): boolean =>
   isBounded(estimate.high) &&
   estimate.high - estimate.low > 2 * ROUGH * estimate.value
 
-/** More nines than six are easier to read than to count. */
+/** The variants of a comparison have one unit, the percentage, unless it has more nines than anybody would count. */
 const isInNines = ({ low, value }: Estimate, { unit }: Metric): boolean =>
-  unit === 'unavailability' && low > 0 && value < 1e-6
+  unit === 'unavailability' && low > 0 && value < 1e-12
 
 const ninesText = (unavailability: number): string => (Math.floor(10 * nines(unavailability) + 1e-9) / 10).toFixed(1)
 
@@ -114,6 +114,8 @@ export function pointText(estimate: Estimate | null, metric: Metric): string {
   const { low, value, high } = estimate
   if (metric.unit === 'unavailability' && value === 0 && high > 0) return `≥ ${atLeast(high)}`
   if (isInNines(estimate, metric)) return `${ninesText(value)} nines`
+  // With six nines, a third digit would only widen the column.
+  if (low === high && metric.unit === 'unavailability' && value < 1e-6) return valueText(value, metric, 2)
   if (low === high || !isBounded(high) || value === 0 || (metric.unit === 'unavailability' && value > 0.5))
     return valueText(value, metric)
   if (metric.unit === 'duration')

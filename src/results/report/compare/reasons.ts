@@ -104,7 +104,7 @@ const PHASES: { readonly [Phase in keyof PhaseTimes]-?: string } = {
   spare: 'waiting for spares',
   crew: 'waiting for a person',
   decide: 'the time to decide on a failover',
-  restore: 'the time until a successor serves',
+  restore: 'the time to promote or restart',
   repair: 'waiting for repairs',
 }
 

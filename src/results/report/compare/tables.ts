@@ -80,7 +80,8 @@ function downtimeColumn(result: CompareResult, of: 'estimate' | 'unavailability'
     const isBound = share.value === 0 && share.high > 0
     return isBound ? `≤ ${downtimeText({ ...share, low: share.high, value: share.high }, by)}` : downtimeText(share, by)
   }
-  return { title: `down ${by.period}`, cell }
+  // `down in 10m` would read as a forecast.
+  return { title: `${by.period.startsWith('in ') ? 'downtime' : 'down'} ${by.period}`, cell }
 }
 
 const downtimeColumns = (result: CompareResult): Column[] =>

@@ -15,8 +15,7 @@ import { scatter } from '../drawing/scatter.js'
 import { money } from '../format/money.js'
 import { levelText } from '../format/percent-text.js'
 import { cut } from '../format/width.js'
-import { figuresContent, scaleFor, sentenceContent, variantCells } from './compare-elements.js'
-import { inOneUnit } from './compare-unit.js'
+import { scaleFor, sentenceContent, variantCells } from './compare-elements.js'
 
 const isDrawable = (estimate: Estimate | null): estimate is Estimate => estimate !== null && isBounded(estimate.high)
 
@@ -38,8 +37,7 @@ export function valueChart(result: CompareResult): Content {
     const { name, estimate } = variant
     if (estimate === null || !isBounded(estimate.value)) return []
     const isOpen = !isBounded(estimate.high)
-    const text =
-      markOf(limit, variant) + inOneUnit(result, pointText(estimate, by)) + (isOpen ? ', may be infinite' : '')
+    const text = markOf(limit, variant) + pointText(estimate, by) + (isOpen ? ', may be infinite' : '')
     const hasPoint = by.unit !== 'unavailability' || estimate.value > 0 || estimate.high === 0
     const ends = { ...estimate, high: isOpen ? estimate.value : estimate.high }
     return [{ ...ends, label: name, text, hasPoint, limit: limit?.value, isBad: limit?.verdictOf(variant) === 'fail' }]
@@ -51,7 +49,7 @@ export function valueChart(result: CompareResult): Content {
     left === 0 ? '' : ` The table has ${left} more, without a finite value.`,
   ].join('')
   return figure(
-    { finding: figuresContent(result, rangeOf(result)), key, ...variantCells(result, valueTable(result)) },
+    { finding: sentenceContent(rangeOf(result)), key, ...variantCells(result, valueTable(result)) },
     intervals(rows, values => scaleFor(by, values)),
   )
 }
@@ -180,7 +178,7 @@ export function curveChart(result: CompareResult): Content {
   const lines = other !== undefined && html`Each line is one value of ${named(other.name)}. `
   const key = html`${lines}${keyOf(result, 'Bands are')}`
   return figure(
-    { finding: figuresContent(result, rangeOf(result)), key, ...variantCells(result, valueTable(result)) },
+    { finding: sentenceContent(rangeOf(result)), key, ...variantCells(result, valueTable(result)) },
     series.length === 0
       ? null
       : titled(

@@ -15,17 +15,12 @@ import { named } from '../document/html-elements.js'
 import { type Content, html } from '../drawing/markup.js'
 import { durations, linear, logDurations, ninesScale, type Scale } from '../drawing/scales.js'
 import { countIn } from '../format/data-loss.js'
-import { inOneUnit } from './compare-unit.js'
 
 /** A sentence with the user's names in code type. It begins with a capital, unless it begins with a name. */
 export const sentenceContent = (all: Sentence): Content =>
   all
     .filter(part => part !== '')
     .map((part, i) => (typeof part !== 'string' ? named(part.name) : i === 0 ? capitalized(part) : part))
-
-/** The same for a sentence with figures of the variants. */
-export const figuresContent = (result: CompareResult, all: Sentence): Content =>
-  sentenceContent(all.map(part => (typeof part === 'string' ? inOneUnit(result, part) : part)))
 
 /** The deciding figure of a variant, in the notation of `textOf`. */
 export function decidingFigure(
@@ -35,7 +30,7 @@ export function decidingFigure(
 ): string {
   // Writes that a script loses in minutes cannot be scaled to a year.
   const lost = result.by.metric === 'lost-writes' && data?.lostWrites
-  return lost ? countIn(lost, lossPeriodOf(result)) : inOneUnit(result, textOf(estimate, result.by))
+  return lost ? countIn(lost, lossPeriodOf(result)) : textOf(estimate, result.by)
 }
 
 /** The verdict of a variant on the targets; false without any. */
@@ -50,7 +45,7 @@ export function variantCells(result: CompareResult, table: VariantTable): Table<
   const cells = rows.map((row, r): Content[] => {
     const badge = standingBadge(result, table.variants[r])
     const own = badge === false ? [] : [html`<span>${badge}</span>`]
-    return [named(row[0]), ...own, ...row.slice(1 + own.length).map(cell => inOneUnit(result, cell))]
+    return [named(row[0]), ...own, ...row.slice(1 + own.length)]
   })
   return { titles, rows: cells }
 }

@@ -16,10 +16,9 @@ import { variantTable } from './compare-causes.js'
 import { costChart, curveChart, differenceChart, valueChart } from './compare-charts.js'
 import { dataChart } from './compare-data.js'
 import { designCards, type VariantSystems } from './compare-designs.js'
-import { figuresContent, sentenceContent, variantCells } from './compare-elements.js'
+import { sentenceContent, variantCells } from './compare-elements.js'
 import { serverFigure } from './compare-servers.js'
 import { tilesOfComparison } from './compare-tiles.js'
-import { inOneUnit } from './compare-unit.js'
 import { trafficFigures } from './traffic.js'
 
 /** With more variants the table stands only behind the charts. */
@@ -69,7 +68,7 @@ export function compareSections(
   return toHtml(
     { ...report, headline: { ...report.headline, how: briefMethod(result) } },
     {
-      answer: [figuresContent(result, answerOf(result)), '.'],
+      answer: [sentenceContent(answerOf(result)), '.'],
       tiles: review !== null && tilesOfComparison(result, review),
       system: review === null &&
         system !== undefined && [
@@ -91,7 +90,7 @@ export function compareSections(
         section('Traffic', trafficFigures(traffic)),
         section(
           'How sure that is',
-          [...intervalLines(result), ...boundsOf(result)].map(line => aside(inOneUnit(result, line))),
+          [...intervalLines(result), ...boundsOf(result)].map(line => aside(line)),
           notes(notesForPage(methodNotes(result.notes, result.verdict))),
           system !== undefined && [
             aside(html`These are the assumptions of ${named(featured.name)}:`),

@@ -85,7 +85,7 @@ export function answerOf(result: RunResult, format: ReportFormat, details: boole
       format !== 'html' &&
         factsBlock(pagersOf(result).flatMap((pager, _, all) => pagerAnswer(pager, !details && all.length < 3))),
       factsBlock([...operationFacts(result), ...reactionFacts(result)]),
-      others !== '' && factsBlock([{ label: 'without target', value: others }]),
+      others !== '' && factsBlock([{ label: 'no target for', value: others }]),
       format === 'text' && factsBlock(decidingCommand(result)),
     ],
     brief: { notes: result.notes.filter(note => isUrgent(note, shown, result)), closing: closingOf(result) },

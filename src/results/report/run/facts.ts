@@ -136,7 +136,7 @@ export function dualFact({ id, dual, worstDual }: ServiceResult, scenario: Scena
 export function longestFact({ id, outages }: ServiceResult, { scenario, services }: RunResult): Fact[] {
   const { longest } = outages
   if (longest === null) return []
-  const when = longest.start === 0 ? 'from the start' : `after ${formatDuration(longest.start)}`
+  const when = longest.start === 0 ? 'from the start' : `starting at ${formatDuration(longest.start)}`
   const value = `${duration(longest.length)} in trial ${longest.trial}, ${when}`
   return [{ label: 'longest', value, command: traceCommand(scenario, longest, services.length === 1 ? null : id) }]
 }
