@@ -1,0 +1,57 @@
+// Holds the verdicts of `solve` and `run` on one generated scenario to the oracle.
+import { generate } from './generate.mjs'
+import { unavailabilityOf } from './oracle/index.mjs'
+
+/** One target allows this many times the true downtime, and the other one that many times less. */
+export const MARGIN = 1.3
+
+/** A true value counts as known if its standard error is at most this share, so that the margin is over three errors. */
+export const KNOWN_WITHIN = 0.06
+
+/** A first year differs a little from the long run, so a miss must exceed three standard errors and 3%. */
+function excludes({ low, high }, truth) {
+  const slack = 3 * truth.error + 0.03 * truth.value
+  return low > truth.value + slack || (high ?? 1) < truth.value - slack
+}
+
+function outcomeOf([strict, lenient], range, truth) {
+  return {
+    falsePass: strict.verdict === 'pass',
+    falseFail: lenient.verdict === 'fail',
+    excludesTruth: excludes(range, truth),
+    missesFailure: strict.verdict !== 'fail' && strict.verdict !== 'pass',
+    missesSuccess: lenient.verdict !== 'pass' && lenient.verdict !== 'fail',
+  }
+}
+
+/** The verdicts and findings of a scenario. `nines` is the product: its `loadScenario`, `solve` and `runStudy`. */
+export async function examine(nines, seed, number) {
+  const { file, top, features } = generate(seed, number)
+  const truth = unavailabilityOf(file, top, { seed: file.name })
+  const allowed = [truth.value / MARGIN, truth.value * MARGIN]
+  const expect = allowed.map(share => `availability(${top}) >= ${(100 - 100 * Math.min(share, 0.99)).toFixed(11)}%`)
+  const text = JSON.stringify({ ...file, expect }, null, 2)
+  const report = { name: file.name, features, text, truth, findings: [] }
+  if (!(truth.value > 0 && truth.error <= KNOWN_WITHIN * truth.value)) return report
+  const loaded = nines.loadScenario(text, `${file.name}.json`)
+  if (loaded.scenario === null) return { ...report, findings: [`it is refused: ${loaded.problems[0].code}`] }
+
+  const runWith = async runSeed => {
+    const { expectations } = await nines.runStudy(loaded.scenario, { workers: 1, file: file.name, seed: runSeed })
+    return outcomeOf(expectations, expectations[0].observed, truth)
+  }
+  try {
+    const { expectations } = nines.solve(loaded)
+    report.solve = outcomeOf(expectations, expectations[0], truth)
+    report.run = await runWith('first')
+    if (report.solve.excludesTruth) report.findings.push('the bounds of solve exclude the true value')
+    for (const [kind, words] of Object.entries({ falsePass: 'a false PASS', falseFail: 'a false FAIL' })) {
+      if (report.solve[kind]) report.findings.push(`solve gives ${words}`)
+      // A run may err by chance, up to its confidence level. The table counts each error, and one that recurs is a finding.
+      if (report.run[kind] && (await runWith('second'))[kind]) report.findings.push(`run gives ${words} with two seeds`)
+    }
+  } catch (error) {
+    report.findings.push(`an error: ${error.message}`)
+  }
+  return report
+}
