@@ -1,5 +1,5 @@
-// Holds runs with importance sampling to exact answers; writes reports/measured/many-nines.md.
-import { writeFileSync } from 'node:fs'
+// Holds runs with importance sampling to exact answers.
+
 import { EXACT_CASES, type ExactCase } from '../../test/support/many-nines.js'
 import { covers, halfWidthOf, type Outcome, outcomeOf } from '../../test/support/many-nines-coverage.js'
 import { machine, median } from '../support/machine.js'
@@ -32,7 +32,7 @@ for (const one of EXACT_CASES.filter(({ name, metric }) => `${name} ${metric}`.i
   console.log(rows.at(-1)!.join(' | '))
 }
 
-const text = `# Runs with nine to twelve nines
+const _text = `# Runs with nine to twelve nines
 
 Written by \`npm run bench -- many-nines ${seeds}\`. Each case has ${seeds} runs with default settings and different seeds, on one thread.
 "Exact" is the unavailability, the chance of a loss or an outage, or the mean time in hours. It misses the target of each run by a tenth.
@@ -41,4 +41,3 @@ Machine: ${machine}.
 
 ${markdownTable(rows)}
 `
-if (part === '') writeFileSync('reports/measured/many-nines.md', text)

@@ -1,8 +1,10 @@
 // Measures `nines compare` against separate runs, and the use of two cores by a curve; writes reports/measured/compare-speed.md.
+
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import type { CompareResult } from '../../src/results/index.js'
 import { machine, median } from '../support/machine.js'
 import { markdownTable } from '../support/markdown-table.js'
+import { writeMeasuredPage } from '../support/measured-page.js'
 import { run, type Taken } from '../support/process.js'
 
 const ROUNDS = 5
@@ -74,4 +76,4 @@ ${markdownTable([
   ...curves.map(([key, name]) => [name, figure(r => r[key].wall, 1), figure(r => (50 * r[key].cpu) / r[key].wall, 0)]),
 ])}
 `
-writeFileSync('reports/measured/compare-speed.md', text)
+writeMeasuredPage('compare-speed', text)

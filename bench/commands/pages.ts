@@ -5,8 +5,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { chromium, type Page } from 'playwright-core'
-import { median } from '../support/machine.js'
+import { machine, median } from '../support/machine.js'
 import { markdownTable } from '../support/markdown-table.js'
+import { writeMeasuredPage } from '../support/measured-page.js'
 
 const ROUNDS = 3
 const folder = mkdtempSync(join(tmpdir(), 'nines-bench-'))
@@ -96,10 +97,30 @@ for (const study of ['raft-three-or-five --trials 80', 'balancers', 'web-shop --
 }
 
 const timeline = [['thousand events', 'opens in, s', 'scrubbing, frames a second', 'zooming, frames a second'], frames]
-console.log(
-  [`Chromium ${browser.version()}, Node ${process.version}`, ...[reports, timeline, studies].map(markdownTable)].join(
-    '\n\n',
-  ),
-)
+const text = `# Speed of web pages
+
+Written by \`npm run bench -- pages\` on ${machine}, with Chromium ${browser.version()} and no graphics card. Figures are medians of ${ROUNDS} rounds by the clock.
+
+## Reports
+
+A page is open when its timelines are drawn.
+
+${markdownTable(reports)}
+
+## A long timeline
+
+All events are in view at first, and each frame gets a new position of the pointer. The browser draws at most 60 frames a second.
+
+${markdownTable(timeline)}
+
+## The simulator
+
+Both sides use one thread. They include the start of the process or the worker. The share is the median of the ratios of pairs. Chromium has a newer
+version of V8 than this Node.
+
+${markdownTable(studies)}
+`
+console.log(text)
+writeMeasuredPage('page-speed', text)
 await browser.close()
 rmSync(folder, { recursive: true })

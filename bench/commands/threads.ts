@@ -1,7 +1,9 @@
 // `nines run` on two threads against one, by the clock. It needs a machine without other work.
-import { readFileSync, writeFileSync } from 'node:fs'
+
+import { readFileSync } from 'node:fs'
 import { busySeconds, machine, median, spread } from '../support/machine.js'
 import { markdownTable } from '../support/markdown-table.js'
+import { writeMeasuredPage } from '../support/measured-page.js'
 import { run } from '../support/process.js'
 
 const PAIRS = 3
@@ -41,8 +43,8 @@ const table = markdownTable([
   row('five-node Raft', RAFT, 5000),
 ])
 console.log(table)
-writeFileSync(
-  'reports/measured/threads.md',
+writeMeasuredPage(
+  'threads',
   `# Two threads against one
 
 Written by \`npm run bench -- threads\` on ${machine}, without other work.

@@ -1,5 +1,6 @@
 // Keeps a counterexample of each bug, changes the protocol, and plays it; writes reports/measured/check-counterexamples.md.
-import { readFileSync, writeFileSync } from 'node:fs'
+
+import { readFileSync } from 'node:fs'
 import { pathToFileURL } from 'node:url'
 import { type AnyProtocol, adoptProtocol, readOwnProtocol } from '../../src/algorithms/protocols/index.js'
 import { type Case, check, DEFAULT_RUNS, finish, matters, mutantsFor } from '../../src/check/protocols/index.js'
@@ -8,6 +9,7 @@ import type { Work } from '../../src/check/protocols/work.js'
 import { loadScenario } from '../../src/scenario/index.js'
 import { refactorings, withoutSendingTimes } from '../../test/support/refactorings.js'
 import { markdownTable } from '../support/markdown-table.js'
+import { writeMeasuredPage } from '../support/measured-page.js'
 
 /** Only every nth mutant of the built-in protocols is tried. */
 const NTH = Number(process.argv[2] ?? 1)
@@ -116,8 +118,8 @@ const rows = [...outcomes].map(([name, all]) => [
 const repaired = outcomes.get('bug repaired')!
 if (repaired.some(outcome => outcome !== 'nothing')) process.exitCode = 1
 
-writeFileSync(
-  'reports/measured/check-counterexamples.md',
+writeMeasuredPage(
+  'check-counterexamples',
   `# Counterexamples after a change of the protocol
 
 Written by \`npm run bench -- check-counterexamples${NTH > 1 ? ` ${NTH}` : ''}\`. The bugs are ${NTH > 1 ? `one in ${NTH} of ` : ''}the mutants of the built-in protocols, and those of the examples of the manual.

@@ -1,10 +1,12 @@
 // Searches for every mutant, and then in the correct protocols; writes reports/measured/check-mutants.md.
-import { readFileSync, writeFileSync } from 'node:fs'
+
+import { readFileSync } from 'node:fs'
 import { cpus } from 'node:os'
 import { type Case, check, finish, matters, mutantsFor } from '../../src/check/protocols/index.js'
 import { searchMutant } from '../../src/check/protocols/score.js'
 import { loadScenario } from '../../src/scenario/index.js'
 import { markdownTable } from '../support/markdown-table.js'
+import { writeMeasuredPage } from '../support/measured-page.js'
 
 const FILE = 'scenarios/check/mutants.yaml'
 const RUNS = 20_000
@@ -55,8 +57,8 @@ const rows = scores.map(({ mutant, property = '**missed**', runs, steps, seconds
   seconds.toFixed(1),
 ])
 
-writeFileSync(
-  'reports/measured/check-mutants.md',
+writeMeasuredPage(
+  'check-mutants',
   `# Mutants that \`nines check\` finds
 
 Written by \`npm run bench -- check-mutants\` on ${cpus()[0].model}, Node ${process.versions.node}. The search is guided, on one thread, with up to ${grouped(RUNS)} runs in each service of

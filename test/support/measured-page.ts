@@ -1,4 +1,5 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { stamped } from '../../scripts/release/stamp.mjs'
 import { FULL_SIZE } from './effort.js'
 
 // Long tests write their tables to `.cache/measured`. `npm run docs -- measured` copies them to `reports/measured`.
@@ -20,7 +21,7 @@ export const commandOf = (suite: string): string => `\`NINES_FULL_SIZE=1 npm run
 export function writeMeasuredPage(name: string, text: string): void {
   if (!FULL_SIZE) return
   mkdirSync(cache, { recursive: true })
-  writeFileSync(new URL(`${name}.md`, cache), text)
+  writeFileSync(new URL(`${name}.md`, cache), stamped(text))
 }
 
 /** The sections of a page after its introduction. A page in the cache has sections that are not yet in the docs. */

@@ -1,0 +1,59 @@
+// Runs the steps of the gate, and remembers which have passed.
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { closeSync, existsSync, mkdirSync, openSync, readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+
+const minutes = seconds => `${Math.floor(seconds / 60)}m ${String(Math.round(seconds) % 60).padStart(2, '0')}s`
+
+/** The seconds of each step that has passed. Those of other code count for nothing. */
+export function passedSteps(folder, fingerprint) {
+  const file = join(folder, 'passed.json')
+  const saved = existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : null
+  return saved?.fingerprint === fingerprint ? saved.seconds : {}
+}
+
+async function passes({ command }, logFile, env) {
+  const log = openSync(logFile, 'w')
+  const child = spawn('bash', ['-euo', 'pipefail', '-c', command], { env, stdio: ['ignore', log, log] })
+  const [code] = await once(child, 'exit')
+  closeSync(log)
+  return code === 0
+}
+
+/**
+ * Runs the stages in order, and returns the names of the steps that failed. A stage runs `lanes` of its steps at a
+ * time. It goes on after a failure, so that one pass finds all of them, but `isNeeded` ends the gate there.
+ */
+export async function runStages(stages, { folder, fingerprint, env = process.env, print = console.log }) {
+  mkdirSync(folder, { recursive: true })
+  const seconds = passedSteps(folder, fingerprint)
+  const total = stages.flatMap(stage => stage.steps).length
+  const failed = []
+  let ended = 0
+
+  async function run(step) {
+    if (step.name in seconds && !step.isAlwaysRun)
+      return print(`[${++ended}/${total}] ${step.name} passed earlier, in ${minutes(seconds[step.name])}`)
+    print(`        ${step.name} begins`)
+    const [start, logFile] = [performance.now(), join(folder, `${step.name}.log`)]
+    const hasPassed = await passes(step, logFile, env)
+    const taken = (performance.now() - start) / 1000
+    if (hasPassed) {
+      seconds[step.name] = taken
+      writeFileSync(join(folder, 'passed.json'), JSON.stringify({ fingerprint, seconds }))
+    } else failed.push(step.name)
+    const outcome = hasPassed ? `passed in ${minutes(taken)}` : `FAILED after ${minutes(taken)}; see ${logFile}`
+    print(`[${++ended}/${total}] ${step.name} ${outcome}`)
+  }
+
+  for (const { steps, lanes = 1, isNeeded = false } of stages) {
+    const waiting = [...steps]
+    const lane = async () => {
+      while (waiting.length > 0) await run(waiting.shift())
+    }
+    await Promise.all(Array.from({ length: lanes }, lane))
+    if (isNeeded && failed.length > 0) break
+  }
+  return failed
+}

@@ -1,0 +1,144 @@
+import { readFileSync } from 'node:fs'
+import { describe, expect, it } from 'vitest'
+import { measuredPages, stampOf } from '../../scripts/release/stamp.mjs'
+import { ROOT } from '../support/sources.js'
+import { columnOf, measuredText, numbersIn, type Row, rowsOf } from './support/measured-tables.js'
+
+const read = (path: string): string => readFileSync(`${ROOT}/${path}`, 'utf8')
+const sum = (values: number[]): number => values.reduce((a, b) => a + b, 0)
+const largest = (values: number[]): number => Math.max(...values.map(Math.abs))
+const grouped = (count: number): string => count.toLocaleString('en')
+const span = (values: number[]): string => `${Math.min(...values)}% to ${Math.max(...values)}%`
+const coverageOf = (rows: Row[]): number[] => numbersIn(rows, 'covered')
+const coverageRows = (heading: string): Row[] => rowsOf('interval-coverage', 'covered', heading)
+
+/** For each measured page, the words that its tables allow the validation to say. */
+const FIGURES: Record<string, () => string[]> = {
+  'world-formulas'() {
+    const z = columnOf('world-formulas', 'z')
+    return [`${z.length} cases, largest z ${largest(z).toFixed(1)}`]
+  },
+  'solve-agreement'() {
+    const [all] = rowsOf('solve-agreement', 'rms of z')
+    return [
+      `${all['compared']} figures, root mean square of z ${Number(all['rms of z']).toFixed(2)}, largest ${Number(all['largest']).toFixed(1)}`,
+      `up to ${Math.ceil(largest(columnOf('solve-agreement', 'off by %')))}% too short`,
+    ]
+  },
+  'interval-coverage'() {
+    const [many, few, printed] = ['A repairable unit', 'Few outages', 'What a report prints'].map(coverageRows)
+    const ofFew = (trials: string): number[] => coverageOf(few.filter(row => row['trials'] === trials))
+    const clustered = coverageRows('Systems whose').filter(row => row['system'].startsWith('bad months'))
+    return [
+      `${many.length} cases of 1,000 runs | ${span(coverageOf(many))}`,
+      `${few.length} cases | ${span(ofFew('100'))} with 100 trials; down to ${Math.min(...ofFew('1'))}% with one`,
+      `down to ${Math.min(...coverageOf(clustered))}% with one`,
+      span(coverageOf(coverageRows('Heavy tails').filter(row => /lognormal|Pareto/.test(row['repair'])))),
+      `${printed.length} figures of 200 runs | ${span(coverageOf(printed))}`,
+    ]
+  },
+  'rare-outages'() {
+    const rows = rowsOf('rare-outages', 'covered')
+    const runs = numbersIn(rows, 'runs')
+    const wrong = Math.round(sum(numbersIn(rows, 'wrong passes').map((percent, i) => (percent * runs[i]) / 100)))
+    return [`${rows.length} cases of ${runs[0]} runs | ${span(coverageOf(rows))}; ${wrong} of ${sum(runs)} runs passed`]
+  },
+  comparisons() {
+    const held = columnOf('comparisons', 'all intervals hold')
+    return [`${held.length} cases of 1,000 runs | ${span(held)}`]
+  },
+  'consensus-laws'() {
+    const mutants = rowsOf('consensus-laws', 'seeds until detected')
+    const missed = numbersIn(mutants, 'seeds until detected').filter(Number.isNaN)
+    return [
+      `no violation in ${grouped(sum(columnOf('consensus-laws', 'seeds', 'Violations')))} schedules`,
+      `misses ${missed.length} of ${mutants.length} mutants`,
+    ]
+  },
+  'check-mutants'() {
+    const [, found, all, runs] = /(\d+) of (\d+) mutants are found.* takes (\d+) runs/.exec(
+      measuredText('check-mutants'),
+    )
+    return [`${all} mutants | ${found} found, in a median of ${runs} runs`]
+  },
+  'protocol-failovers'() {
+    const [simulated, counted] = ['mean, ms', 'by count, ms'].map(column => columnOf('protocol-failovers', column))
+    const apart = simulated.map((mean, i) => 100 * (mean / counted[i] - 1)).filter(Number.isFinite)
+    return [`means within ${Math.ceil(largest(apart))}%`]
+  },
+  'raft-elections'() {
+    const published = rowsOf('raft-elections', 'model').filter(row => row['thesis'] !== '—')
+    const longer = published.map(row => 100 * (Number(/\d+/.exec(row['thesis'])) / Number.parseFloat(row['model']) - 1))
+    return [`the thesis has ${longer.map(percent => `${Math.ceil(percent)}%`).join(' and ')} longer elections`]
+  },
+  'leap-against-full'() {
+    const pages = ['leap-against-full', 'leap-of-logs', 'leap-with-pauses']
+    return [`no significant difference in ${grouped(sum(pages.flatMap(page => columnOf(page, 'comparisons'))))} tests`]
+  },
+  presets() {
+    const all = rowsOf('presets', 'used for fitting')
+    const fresh = all.filter(row => row['used for fitting'] === 'no')
+    const near = (rows: Row[]): number => numbersIn(rows, 'difference').filter(off => Math.abs(off) <= 5).length
+    return [
+      `${all.length} recordings of etcd`,
+      `${near(all)} medians within 5%`,
+      `the ${fresh.length} of them that were not used for fitting | ${near(fresh)} medians within 5%`,
+    ]
+  },
+  'real-traces'() {
+    const [, all, before, after] = /Of (\d+), (\d+) are right without answers, and (\d+)/.exec(
+      measuredText('real-traces'),
+    )
+    return [`${after} of ${all} within 10% or three points, and ${before} before`]
+  },
+  'real-latencies': () => [
+    `means within ${Math.ceil(10 * largest(columnOf('real-latencies', 'difference', 'Latency at'))) / 10}%`,
+  ],
+  'sampled-traffic'() {
+    // The validation has a sentence of its own on the retry storm.
+    const rows = rowsOf('sampled-traffic', 'every request').filter(row => !row['scenario'].includes('metastable'))
+    const [sampled, full] = ['sampled', 'every request'].map(column => numbersIn(rows, column))
+    return [`within ${Math.ceil(largest(sampled.map((share, i) => 100 * (share / full[i] - 1))))}% in four scenarios`]
+  },
+  'false-verdicts'() {
+    const [judged, passes, fails] = rowsOf('false-verdicts', 'solve')
+    const of = (command: string): string => `${passes[command]} false PASS and ${fails[command]} false FAIL`
+    return [`${judged['solve']} scenarios: \`solve\` gave ${of('solve')}, and \`run\` ${of('run')}`]
+  },
+  mutants() {
+    const [, caught, planted] = /(\d+) of (\d+): /.exec(measuredText('mutants'))
+    return [`Of ${planted} mistakes planted`, `caught ${caught}`]
+  },
+}
+
+/** These are linked beside a figure of another page, or without a figure. */
+const WITHOUT_FIGURE = ['claims', 'leap-of-logs', 'leap-with-pauses', 'raft-election-figure']
+
+const validation = read('docs/validation.md')
+const wordsOf = (page: string): string => page.replaceAll('**', '').replace(/\[([^\]]*)\]\([^)]*\)/g, '$1')
+
+describe('the validation', () => {
+  it.each(Object.keys(FIGURES))('has the figures of the tables of %s', page => {
+    expect(FIGURES[page]().filter(words => !wordsOf(validation).includes(words))).toEqual([])
+  })
+
+  it('quotes no table that is not checked here', () => {
+    const linked = [...validation.matchAll(/reports\/measured\/([\w-]+)\.md/g)].map(([, page]) => page)
+    expect(linked.filter(page => !(page in FIGURES) && !WITHOUT_FIGURE.includes(page))).toEqual([])
+  })
+
+  it('agrees with the full table of claims', () => {
+    const claims = measuredText('claims')
+    const repeated = Object.keys(FIGURES).filter(page => page !== 'mutants' && claims.includes(`(${page}.md`))
+    expect(repeated.flatMap(page => FIGURES[page]()).filter(words => !wordsOf(claims).includes(words))).toEqual([])
+  })
+
+  it('agrees with the README on presets', () => {
+    const [, fresh, near] = /the (\d+) of them .* (\d+) medians/.exec(FIGURES['presets']().at(-1))
+    expect(read('README.md')).toContain(`${fresh} recordings that were not used to fit them. In ${near},`)
+  })
+})
+
+it('every measured page names its version', () => {
+  expect(measuredPages().filter(page => stampOf(read(page)) === undefined)).toEqual([])
+})
