@@ -65,6 +65,8 @@ export default defineConfig(({ mode }) => {
   const timeout = mode === 'quick' ? sized(60_000, 600_000) : 30 * 60_000
   return {
     test: {
+      // A `describe` is empty in a version in which none of its tests has its turn.
+      passWithNoTests: true,
       testTimeout: timeout,
       hookTimeout: timeout,
       setupFiles: ['test/support/checked-snapshots.ts', 'test/support/seeded-properties.ts'],

@@ -3,7 +3,7 @@
 //   npm run docs                  all pages that scripts/docs/main.ts lists, and all that have a block `console`
 //   npm run docs -- PAGE...       only these, by their paths
 //   npm run docs -- measured      first copies the pages that long tests left in .cache/measured to reports/measured
-//   npm run docs -- --out FOLDER  writes below FOLDER, and leaves the repository as it is
+//   npm run docs -- --out FOLDER  writes below FOLDER, and leaves the repository as it is; pages may follow
 import { copyFileSync, existsSync, readdirSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { bundleScript } from './bundle.mjs'
@@ -27,12 +27,11 @@ function fail(message) {
 }
 
 const args = process.argv.slice(2)
-const out = args.length === 2 && args[0] === '--out' ? resolve(args[1]) : undefined
+const out = args.length > 1 && args[0] === '--out' ? resolve(args.splice(0, 2)[1]) : undefined
 process.chdir(ROOT)
 const pages = args.every(arg => /\.(md|json)$/.test(arg)) ? args : []
 if (args.join(' ') === 'measured') copyMeasuredPages()
-else if (args.length > pages.length && out === undefined)
-  fail('usage: npm run docs [-- PAGE... | -- measured | -- --out FOLDER]')
+else if (args.length > pages.length) fail('usage: npm run docs [-- PAGE... | -- measured | -- --out FOLDER [PAGE...]]')
 
 await bundleScript('scripts/docs/main.ts', BUNDLE)
 runNode(BUNDLE, out ?? ROOT, ...pages)

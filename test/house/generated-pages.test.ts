@@ -4,13 +4,30 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect, it, onTestFinished } from 'vitest'
+import { everyNth } from '../support/effort.js'
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url))
+
+const inDocs = readdirSync(join(ROOT, 'docs'), { recursive: true, encoding: 'utf8' }).map(name => `docs/${name}`)
+const all = [
+  'scenario.schema.json',
+  'results.schema.json',
+  'scenarios/README.md',
+  ...inDocs.filter(path => /\.(md|json)$/.test(path)).sort(),
+]
+
+/** These pages run commands or simulations, and take turns. */
+const isCostly = (path: string): boolean =>
+  /```console/.test(readFileSync(join(ROOT, path), 'utf8')) || /^docs\/(protocols|systems|method)\//.test(path)
+const pages = ['README.md', ...all.filter(path => !isCostly(path)), ...everyNth(7, all.filter(isCostly))]
 
 it('generated pages are what `npm run docs` writes', () => {
   const folder = mkdtempSync(join(tmpdir(), 'nines-docs-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
-  const run = spawnSync(process.execPath, ['scripts/docs.mjs', '--out', folder], { cwd: ROOT, encoding: 'utf8' })
+  const run = spawnSync(process.execPath, ['scripts/docs.mjs', '--out', folder, ...pages], {
+    cwd: ROOT,
+    encoding: 'utf8',
+  })
   expect.soft(run.status, `npm run docs fails:\n${run.stdout}${run.stderr}`).toBe(0)
   const paths = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter(path => /\.(md|json|svg)$/.test(path))
   expect(paths).toContain('README.md')

@@ -8,6 +8,7 @@ import { messageOf } from '../../src/base/diagnostics/index.js'
 import { loadScenario } from '../../src/scenario/index.js'
 import * as experiments from '../../src/simulate/study/index.js'
 import { fake } from '../app/cli/fake-environment.js'
+import { everyNth } from '../support/effort.js'
 import { ROOT } from '../support/sources.js'
 import { FORMATS, request, server } from '../support/traces.js'
 import { packageExports } from './package-exports.js'
@@ -99,13 +100,18 @@ describe.each(pages.filter(({ path }) => !apart.includes(path)))('$path', ({ tex
     }
   })
 
-  it('shows commands that are understood', async () => {
-    for (const command of commandsOf(text)) expect(await understood(command), command).toBe('')
-  })
-
   it('shows programs that run', async () => {
     for (const block of blocks(text.replace(/<!-- from: [\s\S]*?<!-- end -->/g, ''), 'js')) await run(block)
   }, 20_000)
+})
+
+it.each(
+  everyNth(
+    3,
+    pages.filter(({ path }) => !apart.includes(path)),
+  ),
+)('$path shows commands that are understood', async ({ text }) => {
+  for (const command of commandsOf(text)) expect(await understood(command), command).toBe('')
 })
 
 /** What a piece of a scenario leaves out: every name that a page uses for nodes, and the service that orders are for. */

@@ -7,6 +7,7 @@ import { describe, expect, it, onTestFinished } from 'vitest'
 import { loadScenario } from '../../src/scenario/index.js'
 import type { TraceRecord } from '../../src/simulate/kernel/index.js'
 import { traceTrial } from '../../src/simulate/study/index.js'
+import { costly } from '../support/costly.js'
 import { pinnedNames } from '../support/pinned.js'
 import { ROOT } from '../support/sources.js'
 
@@ -23,7 +24,7 @@ describe('docs/reference/results.md', () => {
     expect(isValid({ ...results[0], verdict: 'maybe' })).toBe(false)
   })
 
-  it.each([
+  costly.each([
     'run single-server --dry-run',
     'solve web-shop --cut-sets 2',
     'compare releases',

@@ -5,6 +5,7 @@ import { mainCauses } from '../../src/results/report/run/ranking.js'
 import { editedText } from '../../src/scenario/index.js'
 import { runStudy } from '../../src/simulate/study/index.js'
 import { load } from '../solve/advice/taking-advice.js'
+import { costly } from '../support/costly.js'
 
 const file = (body, target) => `version: 1\nname: x\nhorizon: 1y\n${body}\nexpect: ["${target}"]\n`
 const runText = (text, trials = 50) => runStudy(load(text).scenario, { workers: 1, file: 'x.yaml', trials })
@@ -51,7 +52,7 @@ services: { s: { on: api } }
 operations: { deploy: { at: Tue 14:00, every: 2w, rollout: api } }`
 
 describe('advice by trials', () => {
-  it.each([
+  costly.each([
     ['the failovers of a company', COMPANY, '99.96%', /^Halve the failover time of 12 services/],
     ['a single pod', PODS, '99.999%', /^Run api with 2 replicas/],
     ['a long restore', RESTORE, '99.94%', /^Restore the backup of s in 4h instead of 8h/],
@@ -77,20 +78,20 @@ describe('advice by trials', () => {
     }
   })
 
-  it('gives a product with two voters a third', async () => {
+  costly('gives a product with two voters a third', async () => {
     const body = 'nodes: { db: { count: 2, mtbf: 90d, mttr: 4h } }\nservices: { s: { on: db, protocol: patroni } }'
     const { steps } = (await advised(file(body, 'availability(s) >= 99.99%'), 10)).advice
     expect(steps[0].instruction).toBe('Add a third db node')
   })
 
-  it('takes as many backups as a target needs', async () => {
+  costly('takes as many backups as a target needs', async () => {
     const body = RESTORE.replace('standby: {}', 'standby: {}, replication: { acks: 2, writes: 10/s }')
     // A restore a year loses half a day of writes, which are 432,000.
     const { changes } = (await advised(file(body, 'lost-writes(s) <= 100000'))).lossAdvice
     expect(changes[0].instruction).toBe('Back s up every 3h instead of 1d')
   })
 
-  it('names the targets that its trials cannot check', async () => {
+  costly('names the targets that its trials cannot check', async () => {
     const text = file(PODS, 'availability(s) >= 99.999%", "outages(s) <= 100", "outage-length(s, p90) <= 1d')
     expect((await advised(text)).advice.unchecked).toEqual(['outage-length(s)'])
   })
@@ -116,7 +117,7 @@ faults: { release: { mtbf: 30d, for: 25m, errors: { service: s, share: 50% } } }
     expect(providers).toBeCloseTo(0.0006, 10)
   })
 
-  it.each([
+  costly.each([
     // Without the many short outages of its pod, only the long ones are left.
     [
       'mean-outage(s) <= 20m',
@@ -137,14 +138,14 @@ faults: { release: { mtbf: 30d, for: 25m, errors: { service: s, share: 50% } } }
     expect(await instructionsFor(['availability(s) >= 99.99%', other])).not.toMatch(change)
   })
 
-  it('turns to the faults where no setting shortens the failovers that they start', async () => {
+  costly('turns to the faults where no setting shortens the failovers that they start', async () => {
     const body = `nodes: { n: { count: 3 } }\nservices: { s: { on: n, protocol: { zab: { sync-limit: 2 } } } }
 faults: { gc: { every: 3h, for: 3s, pause-leader: s } }`
     const { steps } = (await advised(file(body, 'availability(s) >= 99.999%').replace('1y', '2d'), 4)).advice
     expect(steps[0].instruction).toMatch(/^(End gc in 1.5s|Make gc happen half as often)/)
   })
 
-  it('bounds the gain by the share of the cause where trials are too long', async () => {
+  costly('bounds the gain by the share of the cause where trials are too long', async () => {
     const busy = `nodes: { n: { mtbf: 2m, mttr: 1s } }\nservices: { s: { on: n } }
 faults: { move: { at: 9d, for: 20d, crash: n } }`
     const { alternatives, before } = (await advised(file(busy, 'availability(s) >= 99%'), 2)).advice

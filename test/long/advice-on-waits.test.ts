@@ -5,6 +5,7 @@ import * as experiments from '../../src/simulate/study/index.js'
 import { Model, serviceBounds } from '../../src/solve/model/index.js'
 import { fake } from '../app/cli/fake-environment.js'
 import { down, load, servicesOf, takeAdvice } from '../solve/advice/taking-advice.js'
+import { costly } from '../support/costly.js'
 
 const file = (text: string, target = '99.999%') =>
   `version: 1\nname: advice\nhorizon: 10y\n${text}\nexpect:\n  - availability(db) >= ${target}\n`
@@ -88,7 +89,7 @@ services: { db: { on: db, needs: 2 } }`
   const adviceOf = (text: string) => servicesOf(load(text))[0].advice!
   const said = (changes: readonly { instruction: string }[]) => changes.map(({ instruction }) => instruction)
 
-  it('shorten the waits, end by an estimate whose upper bound meets the target, and pass a run', async () => {
+  costly('shorten the waits, end by an estimate whose upper bound meets the target, and pass a run', async () => {
     const text = file(STORE, '99.95%')
     const { steps, alternatives } = adviceOf(text)
     expect(said(steps)).toEqual(['Keep a second spare for db', 'Page site outside its hours, with an answer in 30m'])
@@ -122,12 +123,12 @@ describe('a failing run that mostly waits', () => {
     return on.out()
   }
 
-  it('names the hours or the spares', async () => {
+  costly('names the hours or the spares', async () => {
     expect(await told(FILES['office hours'])).toContain('Page ops outside its hours')
     expect(await told(FILES.spares)).toContain('Keep 4 spares for db instead of none')
   })
 
-  it('names them where formulas have no advice', async () => {
+  costly('names them where formulas have no advice', async () => {
     const outages = 'faults: [{ at: 5d, every: 7d, for: 1m, crash: db, crew: ops }]'
     expect(await told(`${FILES['office hours']}\n${outages}`)).toMatch(/Page ops outside its hours/)
   })

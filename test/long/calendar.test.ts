@@ -2,6 +2,7 @@ import { expect, it } from 'vitest'
 import { SeedTree } from '../../src/base/random/index.js'
 import { HOUR, isOpen, parseHours } from '../../src/base/units/index.js'
 import { Model, serviceBounds, UnplannedModel } from '../../src/solve/model/index.js'
+import { costly } from '../support/costly.js'
 import { sized } from '../support/effort.js'
 import { loaded } from '../support/partial-outages.js'
 import { meanOver, ofService, trialsOf } from '../support/trials.js'
@@ -24,7 +25,7 @@ function generated(seed: number): string {
   return `horizon: 182d\n${nodes}\nservices: { s: { on: n, needs: ${pick(1, 2, 2, 3)} } }\nfaults:${faults.join('')}`
 }
 
-it.each(Array.from({ length: sized(4, 12) }, (_, i) => i + 1))(
+costly.each(Array.from({ length: sized(4, 12) }, (_, i) => i + 1))(
   'formulas agree with trials of generated scenario %i',
   seed => {
     const text = generated(seed)

@@ -5,6 +5,7 @@ import { outcomesOf } from '../../src/check/protocols/search/run.js'
 import { whyFailoversKeepWrites } from '../../src/scenario/index.js'
 import { checked, lossless, lossy, replicated } from '../support/checked-replication.js'
 import { caseOf } from '../support/checking.js'
+import { costly } from '../support/costly.js'
 import { everyNth, sized } from '../support/effort.js'
 
 /** The first violation in independent runs, without the work of shortening it. */
@@ -15,7 +16,7 @@ const firstViolation = (text, more, runs) =>
   ).at(-1).violation
 
 describe('the guarantees of replication', () => {
-  it.each(lossless)('%i members with %s lose no write', (count, keys) => {
+  costly.each(lossless)('%i members with %s lose no write', (count, keys) => {
     for (let seed = 0; seed < sized(1, 5); seed++) {
       const result = checked(replicated(count, keys), { runs: sized(20, 300), seed: `${seed}` })
       expect(result.verdict).toBe('pass')

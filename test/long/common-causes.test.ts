@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { BETA, betaPair, written } from '../support/common-causes.js'
+import { costly } from '../support/costly.js'
 import { sized } from '../support/effort.js'
 import { observeTrials } from '../support/fidelities.js'
 import { meanOver, ofService, trialsOf, unavailability } from '../support/trials.js'
@@ -8,13 +9,13 @@ const shares = (text: string, trials: number): number[] =>
   ofService(trialsOf(written(text), trials)).map(({ downtime, measured }) => downtime / measured)
 
 describe('common causes', () => {
-  it('give the unavailability of the beta factor model', () => {
+  costly('give the unavailability of the beta factor model', () => {
     const found = unavailability(ofService(trialsOf(betaPair('horizon: 200y'), 60)))
     expect(found.relativeHalfWidth).toBeLessThan(0.03)
     expect(Math.abs(found.z(BETA))).toBeLessThan(3)
   })
 
-  it.each([
+  costly.each([
     'a: { mtbf: 5h, for: 1h..3h, crash: n, hits: 50% }',
     'a: { every: 2h, for: 3h, crash: n, hits: 2, probability: 50% }, b: { mtbf: 9h, for: 2h, crash: n, hits: 60% }',
     'a: { every: 2h..3h, for: 1h..2h, crash: n, probability: 20% }',

@@ -3,6 +3,7 @@ import { sobolIndices } from '../../src/base/statistics/decisions/index.js'
 import { loadScenario } from '../../src/scenario/index.js'
 import { ComparisonInput, compare, designOf } from '../../src/simulate/compare/index.js'
 import { ishigami, selectAmong, server, trap } from '../support/comparing.js'
+import { costly } from '../support/costly.js'
 import { FULL_SIZE, sized } from '../support/effort.js'
 import { commandOf, measuredPage, percent } from '../support/measured-page.js'
 
@@ -41,7 +42,7 @@ nodes: { web: {} }
 services: { shop: { on: web } }
 workload: { users: { to: shop, arrivals: { poisson: 50/s }, service: { exponential: 10ms }, timeout: 1m } }`
 
-it('intervals of differences hold together', async () => {
+costly('intervals of differences hold together', async () => {
   const known = [{ vary: ['mttr=60m,50m,90m with mtbf=30d,30d,60d'] }, [down(30, 60), down(30, 50), down(60, 90)]]
   const none = [{ vary: ['mttr=1h,2h,3h with mtbf=30d,60d,90d'] }, [0, 0, 0]]
   const skewed = server('', 'mtbf: 30d, mttr: { lognormal: { mean: 1h, cv: 2 } }')
@@ -96,7 +97,7 @@ it('intervals of differences hold together', async () => {
   )
 })
 
-it('the guard keeps the probability of a correct selection', async () => {
+costly('the guard keeps the probability of a correct selection', async () => {
   const blind = ({ runs, by }) => {
     for (const { evidence } of runs) Object.defineProperty(evidence(by), 'kinds', { get: () => [], set() {} })
   }
@@ -120,7 +121,7 @@ it('the guard keeps the probability of a correct selection', async () => {
   )
 })
 
-it('the selection keeps its probability on the standard test problems', () => {
+costly('the selection keeps its probability on the standard test problems', () => {
   const gap = 0.3
   const slippage = k => Array.from({ length: k }, (_, v) => (v === k - 1 ? 0 : gap))
   const monotone = k => Array.from({ length: k }, (_, v) => gap * (k - 1 - v))
@@ -180,7 +181,7 @@ it('shared draws reduce the variance as predicted', async () => {
   page.table('Common random numbers', text, ['c', 'predicted', 'reported, mean of 20'], rows)
 })
 
-it('Sobol indices are those of the Ishigami function', () => {
+costly('Sobol indices are those of the Ishigami function', () => {
   const all = Array.from({ length: REPETITIONS }, (_, i) => sobolIndices(ishigami.rows(300, 0, `${i}`), 0.95).inputs)
   const many = sobolIndices(ishigami.rows(200_000, 0, 'many'), 0.95).inputs
   const rows = ['first', 'total'].flatMap(kind =>

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest'
 import type { Scenario } from '../../src/scenario/index.js'
 import { runStudy } from '../../src/simulate/study/index.js'
 import { solveScenario } from '../../src/solve/result/index.js'
+import { costly } from '../support/costly.js'
 import { everyNth } from '../support/effort.js'
 import { loadPinned, pinnedNames, reportOf } from '../support/pinned.js'
 import { conclusions } from './support/conclusions.js'
@@ -29,7 +30,7 @@ it('are there for every shipped scenario', () => {
   expect(Object.keys(conclusions).sort()).toEqual(pinnedNames)
 })
 
-it.each(pinnedNames)('the conclusion of %s holds in its report', async name => {
+costly.each(pinnedNames)('the conclusion of %s holds in its report', async name => {
   const [told, scenario] = [conclusions[name], load(name)]
   expect('solved' in told ? await holds(name, scenario) : told.holds(reportOf(name), scenario)).toBe(true)
 })

@@ -2,6 +2,7 @@ import { afterAll, describe, expect, it } from 'vitest'
 import { hostilities } from '../algorithms/protocols/support/consensus/hostilities.js'
 import { pageOf, type Search, type Sweep, search, sweep } from '../algorithms/protocols/support/consensus/hunt.js'
 import { cases } from '../algorithms/protocols/support/consensus/subjects/index.js'
+import { costly } from '../support/costly.js'
 import { everyNth, FULL_SIZE, sized } from '../support/effort.js'
 import { writeMeasuredPage } from '../support/measured-page.js'
 
@@ -12,7 +13,7 @@ const searches: Search[] = []
 
 for (const of of cases) {
   describe(of.name, () => {
-    it.each(hostilities)('holds under %s', hostility => {
+    costly.each(hostilities)('holds under %s', hostility => {
       const swept = sweep(of, hostility, share)
       sweeps.push(swept)
       expect(swept.breaches).toEqual([])

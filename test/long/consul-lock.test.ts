@@ -4,10 +4,11 @@ import { compile, runTrial } from '../../src/simulate/cluster/index.js'
 import { solveScenario } from '../../src/solve/result/index.js'
 import { textOf } from '../algorithms/protocols/support/presets.js'
 import { caseOf } from '../support/checking.js'
+import { costly } from '../support/costly.js'
 import { written } from '../support/stories.js'
 
 describe('the formula for the failover of a lock in Consul', () => {
-  it.each([
+  costly.each([
     ['agents: 300, lock-delay: 2s', '10m'],
     ['serf-health: false', '10m'],
     // Two in five machines return before their agent has failed.

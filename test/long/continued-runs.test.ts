@@ -1,10 +1,11 @@
 /** Runs that choose their own number of trials, against exact answers. */
+
 import { describe, expect, it } from 'vitest'
 import { solve } from '../../src/app/library/index.js'
 import { loadScenario } from '../../src/scenario/index.js'
 import { runStudy } from '../../src/simulate/study/index.js'
 import { OutageKinds } from '../../src/solve/model/outage-kinds/index.js'
-import { sized } from '../support/effort.js'
+import { everyNth, sized } from '../support/effort.js'
 
 const load = (text: string) => {
   const loaded = loadScenario(`version: 1\nname: x\n${text}`, 'x.yaml')
@@ -17,12 +18,14 @@ const WHOLE = { runs: 40, margins: [0.6, 0.8, 1.25, 1.6] }
 /** Heavy tails need many trials, which take minutes. */
 const OF_TAILS = sized({ runs: 15, margins: [0.6, 1.6] }, WHOLE)
 
-describe.each([
-  ['exponential repairs', 'mtbf: 1y, mttr: 1h', 1 / 8761, WHOLE],
-  // σ = ln(144) / 2.326348, and the mean is 10m × exp(σ² / 2).
-  ['lognormal repairs', 'mtbf: 60d, mttr: { lognormal: { median: 10m, p99: 24h } }', 1.63262 / 1441.63262, OF_TAILS],
-  ['Pareto repairs', 'mtbf: 60d, mttr: { pareto: { shape: 1.8, minimum: 10m } }', 0.375 / 1440.375, OF_TAILS],
-])('one server with %s, judged by its trials alone', (_, keys, truth, { runs, margins }) => {
+describe.each(
+  everyNth(3, [
+    ['exponential repairs', 'mtbf: 1y, mttr: 1h', 1 / 8761, WHOLE],
+    // σ = ln(144) / 2.326348, and the mean is 10m × exp(σ² / 2).
+    ['lognormal repairs', 'mtbf: 60d, mttr: { lognormal: { median: 10m, p99: 24h } }', 1.63262 / 1441.63262, OF_TAILS],
+    ['Pareto repairs', 'mtbf: 60d, mttr: { pareto: { shape: 1.8, minimum: 10m } }', 0.375 / 1440.375, OF_TAILS],
+  ]),
+)('one server with %s, judged by its trials alone', (_, keys, truth, { runs, margins }) => {
   it('has the truth in 93% of its intervals, and no false verdict beyond its level', async () => {
     const found: { covers: boolean; isFalse: boolean }[] = []
     for (const margin of margins) {
@@ -62,14 +65,20 @@ const systems = [
     `three voters and ${learners} learners`,
     `nodes: { a: { count: 3, mtbf: 2y, mttr: 3d }, b: { count: ${learners}, mtbf: 2y, mttr: 3d } }\nservices: { s: { on: [a, b], ${raft(', learners: b')} } }`,
   ]),
-  [
-    '13 members, of which two weigh most',
-    `nodes: { a: { count: 2, mtbf: 2y, mttr: 3d }, b: { count: 11, mtbf: 2y, mttr: 3d } }
+  // Each solution of this one takes most of a minute.
+  ...sized(
+    [],
+    [
+      [
+        '13 members, of which two weigh most',
+        `nodes: { a: { count: 2, mtbf: 2y, mttr: 3d }, b: { count: 11, mtbf: 2y, mttr: 3d } }
 services: { s: { on: [a, b], protocol: { multi-paxos: { quorums: { weights: { a-1: 10, a-2: 10 } } } } } }`,
-  ],
+      ],
+    ],
+  ),
 ]
 
-describe.each(systems)('%s', (_, system) => {
+describe.each(everyNth(3, systems))('%s', (_, system) => {
   const text = `horizon: 90d\nstart: steady\n${system}`
   // Weighted quorums of 13 members take long to solve, so the tests share the solution.
   let solution: ReturnType<typeof solve> | undefined

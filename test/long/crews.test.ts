@@ -6,6 +6,7 @@ import { nextBoundary } from '../../src/simulate/cluster/leap/boundary.js'
 import { runStudy } from '../../src/simulate/study/index.js'
 import { randomSystem } from '../simulate/cluster/support/random-systems.js'
 import { choose, written } from '../support/common-causes.js'
+import { costly } from '../support/costly.js'
 import { sized } from '../support/effort.js'
 import { compareFidelities, observeTrials } from '../support/fidelities.js'
 import { constant, exponential, mode, node } from '../support/scenarios.js'
@@ -64,7 +65,7 @@ services: { shop: { on: web } }`
   })
 
   // With separate repairs it would be down half as long.
-  it('the database of Sanders and Malhis is down for 3.49783e-6 of the time', () => {
+  costly('the database of Sanders and Malhis is down for 3.49783e-6 of the time', () => {
     const groups = [...'abc'].map(id => [id, 2, '2000h', 1]).concat([...'defghi'].map(id => [id, 4, '6000h', 3]))
     const each = line => `{ ${groups.map(line).join(', ')} }`
     const text = `horizon: 100y
@@ -84,7 +85,7 @@ describe('start: steady', () => {
 
   it('begins with the open orders of the long run', () => expectShare(stocked('5h', brief), 600, 1 / 13, 0.16))
 
-  it('begins on Monday with the failures of the weekend, shocks and boots included', () => {
+  costly('begins on Monday with the failures of the weekend, shocks and boots included', () => {
     const text = (start: string) => `${start}
 crews: { office: { hours: Mon-Fri 09:00-17:00, response: 1h } }
 nodes: { web: { count: 3, mtbf: 20d, mttr: 2h, boot: 5h, crew: office } }
@@ -119,7 +120,7 @@ function withQueues(seed: string, certain: boolean): Scenario {
 }
 
 describe('the leap', () => {
-  it('is promised no time in which a repair of its group ends', () => {
+  costly('is promised no time in which a repair of its group ends', () => {
     let waits = 0
     for (let i = 0; i < 12; i++) {
       const plan = compile({ ...withQueues(`${i}`, true), fidelity: 'leap' })
@@ -139,7 +140,7 @@ describe('the leap', () => {
     expect(waits).toBeGreaterThan(20)
   })
 
-  it.each(['2', '11'])('agrees with the simulation of every message in system %s', seed => {
+  costly.each(['2', '11'])('agrees with the simulation of every message in system %s', seed => {
     const [leapt, full] = (['leap', 'full'] as const).map(one => observeTrials(withQueues(seed, true), one, 25))
     const comparisons = compareFidelities(leapt, full, 1e-4, 4)
     expect(comparisons.length).toBeGreaterThan(1)
@@ -225,14 +226,14 @@ describe('rare outages', () => {
     return verdicts
   }
 
-  it.each(traps)('%s gives no wrong pass', async (_, text, least) => {
+  costly.each(traps)('%s gives no wrong pass', async (_, text, least) => {
     const verdicts = await verdictsOf(text, least / 1.1, 20, sized(1, 2))
     expect(verdicts).not.toContain('pass')
     // It is a trap only if the trials alone cannot decide it.
     expect(verdicts.filter(verdict => verdict !== 'fail')).not.toEqual([])
   })
 
-  it('leave a well-sampled scenario its pass', async () => {
+  costly('leave a well-sampled scenario its pass', async () => {
     expect(await verdictsOf(workshop(2, '8h', 'any'), 1.15 * (96 / 761), 25, 1)).toEqual(['pass'])
     expect(await verdictsOf(stocked('5h'), 1.15 / 13, 25, 1)).toEqual(['pass'])
   })

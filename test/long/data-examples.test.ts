@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { folder } from '../support/comparing.js'
+import { costly } from '../support/costly.js'
 
 const { files, json, nines } = folder({})
 const head = (horizon: string) => `version: 1\nname: t\nhorizon: ${horizon}\n`
@@ -14,7 +15,7 @@ describe('the systems of the page on data', () => {
   const quorums = 'replication: { acks: majority, read-from: majority, hints: 3h }'
   const kafka = 'replication: { acks: all, fall-back: 30s..45s, min-acks: 2 }'
 
-  it.each([
+  costly.each([
     ['PostgreSQL', 3, 'standby: {}, replication: { acks: 2 }', 'pass'],
     [
       'Patroni',
@@ -58,7 +59,7 @@ expect: [lost-writes(db) <= 0]`
   expect(run.services[0].replication.lost / (2 * 61 * 40)).toBeCloseTo(1, 1)
 })
 
-it('the vault of the page on durability is decided by formulas, and not by trials', async () => {
+costly('the vault of the page on durability is decided by formulas, and not by trials', async () => {
   const page = readFileSync(new URL('../../docs/model/durability.md', import.meta.url), 'utf8')
   const text = /```yaml\n([^`]*)```/.exec(page)![1]
   const { code, services } = await answer('run', text)
@@ -89,7 +90,7 @@ expect: [durability(vault) >= 99.9999999%]`
     expect(ratio).toBeLessThan(1)
   })
 
-  it('is run, and gets advice in its own keys', async () => {
+  costly('is run, and gets advice in its own keys', async () => {
     expect((await answer('run', disks('needs: 17'))).services[0].durability.solved.rebuildFrom).toBe(17)
     const { steps, alternatives } = (await answer('solve', disks('needs: 17'))).services[0].durability.advice
     expect([...steps, ...alternatives].flatMap(({ edits }) => edits)).toContainEqual({
@@ -123,7 +124,7 @@ expect: [stale-reads(users) <= 0%]`
     )
   })
 
-  it('for a stall is about the fall-back', async () => {
+  costly('for a stall is about the fall-back', async () => {
     const text = `${head('10m')}trials: 30
 nodes: { db: { count: 2 } }
 services: { db: { on: db, standby: {}, replication: { acks: 2, fall-back: 10s } } }

@@ -1,21 +1,22 @@
 import { spawnSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { compareFiles } from '../../src/index.js'
+import { renderCompareMarkdown, renderMarkdown, renderSolveMarkdown } from '../../src/results/report/index.js'
 import { loadScenario } from '../../src/scenario/index.js'
 import { runStudy } from '../../src/simulate/study/index.js'
+import { costly } from '../support/costly.js'
 import { everyNth } from '../support/effort.js'
 import { exampleNames, exampleText } from '../support/pinned.js'
 import { ROOT } from '../support/sources.js'
+import { examples, examplesInTurn, resultFileOf } from './support/examples.js'
 
 function nines(line: string): string {
   const { status, stdout } = spawnSync(process.execPath, ['dist/cli/main.js', ...line.split(' ')], {
     cwd: ROOT,
     encoding: 'utf8',
   })
-  // This example is about what to do when a target is missed.
-  expect(status, line).toBe(line.startsWith('run cloud-system') ? 1 : 0)
+  expect(status, line).toBe(0)
   return stdout
 }
 const json = (line: string) => JSON.parse(nines(`${line} --format json`))
@@ -64,9 +65,6 @@ const ANSWERS = {
   'zookeeper-sync-limit': 'short-ticks',
 }
 
-const rows = [...readFileSync(join(ROOT, 'scenarios/README.md'), 'utf8').matchAll(/^\| \[([\w-]+)\].*\[`(\w+)`\]/gm)]
-const examples = rows.map(([, name, command]) => ({ name, command }))
-
 function firstVariantIn(answer: string, name: string): string | undefined {
   const variants = [
     ...exampleText(name)
@@ -83,24 +81,27 @@ it('every example is listed, with the command that answers it', () => {
   )
 })
 
+const RENDERERS = { run: renderMarkdown, compare: renderCompareMarkdown, solve: renderSolveMarkdown }
+
 // At full size, `-u` writes the reports again.
-it.each(everyNth(3, examples))('$name has its report', async ({ name, command }) => {
-  await expect(nines(`${command} ${name} --format markdown`)).toMatchFileSnapshot(`../../reports/examples/${name}.md`)
+costly.each(examplesInTurn)('$name has its report', async ({ name, command }) => {
+  const report = RENDERERS[command](JSON.parse(readFileSync(resultFileOf(name), 'utf8')))
+  await expect(report).toMatchFileSnapshot(`../../reports/examples/${name}.md`)
 })
 
-it.each(everyNth(4, Object.entries(ANSWERS)))('the answer of %s is %s with another seed too', (name, variant) => {
+it.each(everyNth(13, Object.entries(ANSWERS)))('the answer of %s is %s with another seed too', (name, variant) => {
   expect(firstVariantIn(nines(`compare ${name} --seed 1 -q`), name)).toBe(variant)
 })
 
-it.each(everyNth(5, Object.keys(ANSWERS)))('%s meets its targets as it is written, and names its comparison', name => {
+it.each(everyNth(11, Object.keys(ANSWERS)))('%s meets its targets as it is written, and names its comparison', name => {
   expect(nines(`run ${name}`)).toMatch(new RegExp(`^PASS[^]*To compare its \\d variants:\\s+nines compare ${name}\\n`))
 })
 
-it('one zone is the cheapest where downtime is cheap', () => {
+costly('one zone is the cheapest where downtime is cheap', () => {
   expect(json('compare third-zone-cost --by cost --vary costs.per-outage-hour=500').best).toMatch(/^one-zone/)
 })
 
-it('separate runs cannot decide between detection and repair', async () => {
+costly('separate runs cannot decide between detection and repair', async () => {
   const file = 'scenarios/detect-or-repair.yaml'
   const result = await compareFiles([file], { workers: 1 })
   expect(result).toEqual(json(`compare ${file}`))

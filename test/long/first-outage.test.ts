@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { firstOutageLines } from '../../src/results/report/format/first-outage.js'
+import { costly } from '../support/costly.js'
 import { sized } from '../support/effort.js'
 import { distributedDatabase, HOUR, pair, simulated, solved, standbyPair } from '../support/first-outage.js'
 import { generatedSystem } from '../support/generated-systems.js'
@@ -9,7 +10,7 @@ const WEIBULL =
 
 describe('the interval of the first outage covers the truth', () => {
   const SEEDS = 40
-  it.each([
+  costly.each([
     ['far below the horizon', pair('100h', '2h'), '3y', 2, 2650],
     ['near the horizon', pair('100h', '2h'), '100d', 20, 2650],
     ['far above the horizon', pair('100h', '2h'), '10d', 60, 2650],
@@ -38,8 +39,9 @@ describe('a run agrees with the textbook', () => {
     expect(high / low).toBeLessThan(width)
   }
 
-  it('on a cold standby pair', () =>
-    expectWithin(`horizon: 5y\ntrials: 12\n${standbyPair('0%')}`, 'first-outage(db, 1s) >= 1d', 5200 * HOUR, 2.1))
+  costly('on a cold standby pair', () =>
+    expectWithin(`horizon: 5y\ntrials: 12\n${standbyPair('0%')}`, 'first-outage(db, 1s) >= 1d', 5200 * HOUR, 2.1),
+  )
 
   it('on warm standby with wear', () => {
     const text = `horizon: 1000h\ntrials: 800
@@ -66,7 +68,7 @@ it('the first outage comes with the chance of a year, and with the time to an ou
   expect(firstOutageLines(long)).toHaveLength(1)
 })
 
-it('the formula for nine groups with crews is that of their joint chain', () => {
+costly('the formula for nine groups with crews is that of their joint chain', () => {
   const { observed, low, high } = solved(distributedDatabase('1h', true), 'first-outage(all) >= 1y').expectations[0]
   // Each group fails at the inverse of ((2n − 1)λ + μ) / (n (n − 1) λ²), nearly as a Poisson process.
   const rateOf = (n: number, life: number): number => (n * (n - 1)) / life / life / ((2 * n - 1) / life + 1)

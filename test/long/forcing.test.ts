@@ -4,6 +4,7 @@ import { loadScenario } from '../../src/scenario/index.js'
 import { compile, Forcing, runTrial } from '../../src/simulate/cluster/index.js'
 import { shareFrom } from '../simulate/study/support/birth-death.js'
 import { runText } from '../simulate/study/support/run-text.js'
+import { costly } from '../support/costly.js'
 import { sized } from '../support/effort.js'
 
 const YEAR = 8760
@@ -22,7 +23,7 @@ const errorsOff = ({ value, low, high }: Estimate, truth: number): number =>
 
 const zone = 8 / (1000 * YEAR)
 
-it.each([
+costly.each([
   [
     'Weibull lives and lognormal repairs',
     STEADY + five('mtbf: { weibull: { shape: 0.7, mean: 1y } }, mttr: { lognormal: { mean: 4h, cv: 2.47 } }'),
@@ -82,7 +83,7 @@ services:
   expect(errorsOff(services[0].unavailability, 2 / 60 / (1000 * YEAR))).toBeLessThan(4)
 })
 
-it('side runs agree with plain trials where no formula answers', () => {
+costly('side runs agree with plain trials where no formula answers', () => {
   const { scenario } = loadScenario(
     `version: 1
 name: new parts that fail young, a failover by hand, office hours and spares
@@ -111,7 +112,7 @@ services:
   }
 })
 
-it('a precision ends the trials early, and gives the same result on two threads', async () => {
+costly('a precision ends the trials early, and gives the same result on two threads', async () => {
   const text = `trials: 20\n${STEADY}${five('mtbf: 1y, mttr: 4h')}`
   const options = { trials: undefined, precision: 0.03 }
   const one = await runText(text, options)

@@ -15,28 +15,42 @@ import {
   unfold,
 } from '../app/studio/support/browser.js'
 import { WATCHED } from '../app/studio/support/watched.js'
+import { costly } from '../support/costly.js'
+import { everyNth } from '../support/effort.js'
 import { exampleNames, exampleText } from '../support/pinned.js'
 import { ROOT } from '../support/sources.js'
+import { examplesInTurn, resultFileOf } from './support/examples.js'
 import { chosen } from './support/sizes.js'
 
 const node = (...args: string[]) =>
   execFileSync(process.execPath, args, { cwd: ROOT, encoding: 'utf8', maxBuffer: 2 ** 26 })
-const drawn = chosen([...exampleNames, 'mutants'], ['web-shop', 'raft-three-or-five', 'cheapest-way', 'mutants'])
-
-const firstCommand = (name: string) => (/^variants:/m.test(exampleText(name)) ? 'compare' : 'run')
+const drawn = [...new Set(['web-shop', 'mutants', ...examplesInTurn.map(({ name }) => name)])]
+const BARRIERS = everyNth(4, ['web-shop', 'raft-three-or-five', 'cheapest-way', 'mutants'])
 
 // `-u` writes them again.
-it.each(['web-shop', 'balancers'])('the committed page of %s is current', async name => {
-  await expect(node('dist/cli/main.js', firstCommand(name), name, '--format', 'html', '--light')).toMatchFileSnapshot(
-    `../../reports/examples/${name}.html`,
-  )
+costly.each(['web-shop', 'balancers'])('the committed page of %s is current', async name => {
+  await expect(
+    node(
+      'dist/cli/main.js',
+      /^variants:/m.test(exampleText(name)) ? 'compare' : 'run',
+      name,
+      '--format',
+      'html',
+      '--light',
+    ),
+  ).toMatchFileSnapshot(`../../reports/examples/${name}.html`)
 })
 
 describe.skipIf(chromiumPath === undefined)('in a browser', () => {
   const { open, nines, path } = browsing()
-  beforeAll(() => void node('scripts/html-reports.mjs', path(''), ...drawn), 600_000)
+  beforeAll(() => {
+    for (const name of new Set([...drawn, ...BARRIERS])) {
+      if (name === 'mutants') nines('check mutants --mutant raft-heartbeat-commit-unmatched --no-cost -o mutants.html')
+      else expect(nines(`report ${resultFileOf(name)} -o ${name}.html`).stderr, name).not.toContain('no simulator')
+    }
+  })
 
-  it.each(drawn)('the report of %s opens in silence, and fits a phone', async name => {
+  costly.each(drawn)('the report of %s opens in silence, and fits a phone', async name => {
     const page = await open(`${name}.html`, { viewport: { width: 360, height: 740 } })
     await unfold(page)
     expect(await layoutFaults(page)).toEqual([])
@@ -55,19 +69,16 @@ describe.skipIf(chromiumPath === undefined)('in a browser', () => {
     expect(await downloaded(page, 'Save the result')).toBe(stdout)
   })
 
-  it.each(chosen(['web-shop', 'raft-three-or-five', 'cheapest-way', 'mutants'], ['web-shop']))(
-    '%s has no barriers, light or dark',
-    async name => {
-      const page = await open(`${name}.html`)
-      await unfold(page)
-      for (const colorScheme of ['light', 'dark']) {
-        await page.emulateMedia({ colorScheme })
-        expect(await barriersIn(page)).toEqual([])
-      }
-    },
-  )
+  costly.each(BARRIERS)('%s has no barriers, light or dark', async name => {
+    const page = await open(`${name}.html`)
+    await unfold(page)
+    for (const colorScheme of ['light', 'dark']) {
+      await page.emulateMedia({ colorScheme })
+      expect(await barriersIn(page)).toEqual([])
+    }
+  })
 
-  it('a changed report fails its proof', async () => {
+  costly('a changed report fails its proof', async () => {
     writeFileSync(
       path('changed.html'),
       readFileSync(path('web-shop.html'), 'utf8').replaceAll('boot: 90s', 'boot: 91s'),
@@ -75,7 +86,7 @@ describe.skipIf(chromiumPath === undefined)('in a browser', () => {
     await (await open('changed.html')).getByText('but the report has').waitFor({ state: 'attached' })
   })
 
-  it('100,000 events can be scrubbed, zoomed, searched and clicked', async () => {
+  costly('100,000 events can be scrubbed, zoomed, searched and clicked', async () => {
     writeFileSync(path('store.yaml'), WATCHED.replace('horizon: 10m', 'horizon: 1h'))
     nines('trace store.yaml --from 0s --to 11m --format html -o long.html')
     const page = await open('long.html')
@@ -119,7 +130,7 @@ describe.skipIf(chromiumPath === undefined)('in a browser', () => {
     expect(readFileSync(path('timeline.html'), 'utf8')).toContain(count)
   })
 
-  it('the first screen has the verdict, the picture, the causes and the best change', async () => {
+  costly('the first screen has the verdict, the picture, the causes and the best change', async () => {
     nines('init shop.yaml')
     nines('run shop.yaml -o shop.html')
     expect(readFileSync(path('shop.html')).length).toBeLessThan(3e6)

@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { packageExports } from '../house/package-exports.js'
+import { costly } from '../support/costly.js'
 import { sized } from '../support/effort.js'
 
 const root = fileURLToPath(new URL('../../', import.meta.url))
@@ -98,7 +99,7 @@ it('has protocol modules that a test in strict TypeScript can import', async () 
   expect(spawnSync(process.execPath, args, { cwd: folder, encoding: 'utf8' }).stdout).toBe('')
 }, 120_000)
 
-it('is built when it is installed from a git URL', () => {
+costly('is built when it is installed from a git URL', () => {
   const [repository, user] = ['repository', 'user'].map(name => join(elsewhere, name))
   for (const path of ['src', 'scripts', 'package.json', 'package-lock.json', 'tsconfig.json', '.gitignore', '.npmrc'])
     cpSync(join(root, path), join(repository, path), { recursive: true })

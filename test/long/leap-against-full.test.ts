@@ -2,11 +2,11 @@ import { describe, expect, it } from 'vitest'
 import { studentQuantile } from '../../src/base/numerics/index.js'
 import { casesOfFaults, casesOfLoss, type LeapCase } from '../simulate/cluster/support/leap-cases.js'
 import { pairAgainstChain, suspicionsAgainstRuns } from '../simulate/cluster/support/rare-faults.js'
-import { sized } from '../support/effort.js'
+import { costly } from '../support/costly.js'
+import { everyNth, sized } from '../support/effort.js'
 import { kolmogorovCritical } from '../support/ks.js'
 import { commandOf, measuredPage, percent } from '../support/measured-page.js'
 import { agreement, agreementHead as head } from './support/leap-agreement.js'
-import { chosen } from './support/sizes.js'
 
 /**
  * Every protocol and detector in both fidelities, from seeds of their own, over thousands of outages or suspicions. All
@@ -31,22 +31,8 @@ The critical z is ${deviate.toFixed(2)} (Student's with ${trials - 1} degrees of
 case: below 1 the two runs agree. Heartbeats are a second apart unless the case says otherwise.`,
 )
 
-/** Below full size: each protocol, and several detectors and links, apart from the cases that `npm test` has. */
-const withFaults = chosen(casesOfFaults(), [
-  'Raft of 3, each-election',
-  'Primary and two backups, disturbed',
-  'Lock of 3, from equilibrium, on a network that fails',
-  'Detector phi, window of 8',
-  'Health checks, missed',
-  'Three services and traffic on three nodes',
-])
-const withLoss = chosen(casesOfLoss(), [
-  'Late in place of lost, in order',
-  'Heavy tail, overtaking',
-  'Lossy and cut for a moment',
-  'Raft of 3, each election, 10 % loss',
-  'Primary and backup, missed, 10 % loss',
-])
+const withFaults = everyNth(8, casesOfFaults())
+const withLoss = everyNth(8, casesOfLoss())
 
 let compared = 0
 
@@ -59,11 +45,11 @@ function run(one: LeapCase): string[] {
 describe('leap and full fidelity', () => {
   const rows: { faults: string[][]; loss: string[][] } = { faults: [], loss: [] }
 
-  it.each(withFaults)('agree: $name', one => {
+  costly.each(withFaults)('agree: $name', one => {
     rows.faults.push(run(one))
   })
 
-  it.each(withLoss)('agree where false suspicions dominate: $name', one => {
+  costly.each(withLoss)('agree where false suspicions dominate: $name', one => {
     rows.loss.push(run(one))
   })
 
@@ -77,7 +63,7 @@ describe('leap and full fidelity', () => {
 })
 
 describe('leap and mathematics', () => {
-  it('agree on rare faults', () => {
+  costly('agree on rare faults', () => {
     const trials = sized(20, 500)
     const held = [...pairAgainstChain(40, trials), suspicionsAgainstRuns(40, trials)]
     const critical = studentQuantile(1 - 1e-4 / 2, trials - 1)

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
 import { studentQuantile } from '../../src/base/numerics/index.js'
 import { casesOfLogs } from '../simulate/cluster/support/leap-cases.js'
-import { sized } from '../support/effort.js'
+import { costly } from '../support/costly.js'
+import { everyNth, sized } from '../support/effort.js'
 import { kolmogorovCritical } from '../support/ks.js'
 import { commandOf, measuredPage } from '../support/measured-page.js'
 import { agreement, agreementHead } from './support/leap-agreement.js'
-import { chosen } from './support/sizes.js'
 
 /** As `leap-against-full.test.ts`, for the protocols that keep logs: a family of comparisons of its own, at a level of 0.001. */
 const comparisons = 150
@@ -23,19 +23,13 @@ The critical z is ${deviate.toFixed(2)} (Student's with ${trials - 1} degrees of
 case: below 1 the two runs agree. Heartbeats, and ZAB's ticks, are a second apart.`,
 )
 
-const cases = chosen(casesOfLogs(), [
-  'Raft with pre-vote, check-quorum and leases, of 3',
-  'Raft in the ways of etcd, of 3, disturbed',
-  'Multi-Paxos, of 3, disturbed',
-  'Viewstamped Replication with a disk, of 3',
-  'ZAB, of 3',
-])
+const cases = everyNth(5, casesOfLogs())
 
 describe('leap and full fidelity', () => {
   const rows: string[][] = []
   let compared = 0
 
-  it.each(cases)('agree: $name', one => {
+  costly.each(cases)('agree: $name', one => {
     const { row, comparisons: own } = agreement(one, { trials, alpha, deviate })
     rows.push(row)
     compared += own

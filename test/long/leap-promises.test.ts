@@ -5,21 +5,22 @@ import {
   steadyMembersStay,
   sumsHold,
 } from '../simulate/cluster/support/leap-promises.js'
+import { costly } from '../support/costly.js'
 import { sized } from '../support/effort.js'
 
 // What test/simulate/cluster/leap holds for a few systems put together by chance, for many.
 const seeds = Array.from({ length: sized(10, 200) }, (_, i) => `long ${i}`)
 
 describe('in many systems put together by chance', () => {
-  it('what is certified as steady does not change before the boundary, in full simulation', () => {
+  costly('what is certified as steady does not change before the boundary, in full simulation', () => {
     expect(seeds.reduce((sum, seed) => sum + steadyMembersStay(seed).certified, 0)).toBeGreaterThan(25 * seeds.length)
   })
 
-  it('a leapt trial ends, and what it reports adds up', () => {
+  costly('a leapt trial ends, and what it reports adds up', () => {
     expect(seeds.flatMap(sumsHold).filter(share => share > 0.2).length).toBeGreaterThan(seeds.length / 4)
   })
 
-  it('a leapt run goes on to the same bytes from a snapshot', () => {
+  costly('a leapt run goes on to the same bytes from a snapshot', () => {
     expect(seeds.reduce((sum, seed) => sum + snapshotsOfRandomHold(seed), 0)).toBeGreaterThan(2 * seeds.length)
   })
 

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
 import { studentQuantile } from '../../src/base/numerics/index.js'
 import { casesOfPauses } from '../simulate/cluster/support/leap-pauses.js'
-import { sized } from '../support/effort.js'
+import { costly } from '../support/costly.js'
+import { everyNth, sized } from '../support/effort.js'
 import { kolmogorovCritical } from '../support/ks.js'
 import { commandOf, measuredPage } from '../support/measured-page.js'
 import { agreement, agreementHead } from './support/leap-agreement.js'
-import { chosen } from './support/sizes.js'
 
 /** As `leap-against-full.test.ts`, for nodes that pause: a family of comparisons of its own, at a level of 0.001. */
 const comparisons = 150
@@ -24,18 +24,13 @@ The critical z is ${deviate.toFixed(2)} (Student's with ${trials - 1} degrees of
 case: below 1 the two runs agree. Heartbeats are a second apart; those of the detector in the last case 0.7 seconds.`,
 )
 
-const cases = chosen(casesOfPauses(), [
-  'Detector missed, pauses and drift',
-  'Health checks, pauses',
-  'Primary and backup, pauses',
-  'Raft of 3, pauses and drift, 2 % loss',
-])
+const cases = everyNth(4, casesOfPauses())
 
 describe('leap and full fidelity', () => {
   const rows: string[][] = []
   let compared = 0
 
-  it.each(cases)('agree: $name', one => {
+  costly.each(cases)('agree: $name', one => {
     const { row, comparisons: own } = agreement(one, { trials, alpha, deviate })
     rows.push(row)
     compared += own

@@ -4,6 +4,7 @@ import type { TrialRow } from '../../src/results/index.js'
 import { loadScenario } from '../../src/scenario/index.js'
 import { type Downtimes, runStudy, type StudyOptions, type TrialStore } from '../../src/simulate/study/index.js'
 import type { TrialSummary } from '../../src/simulate/tallies/index.js'
+import { costly } from '../support/costly.js'
 import { sized } from '../support/effort.js'
 
 const server = (more = '') => `version: 1
@@ -18,7 +19,7 @@ const run = (text: string, options: Partial<StudyOptions>) =>
   runStudy(loadScenario(text, 'server.yaml').scenario!, { file: 'server.yaml', seed: '1', workers: 1, ...options })
 
 describe('a run whose trials are added up to batches', () => {
-  it('has the same bytes on two threads, from a store, and with rows', async () => {
+  costly('has the same bytes on two threads, from a store, and with rows', async () => {
     const trials = 20_011
     const stored = new Map<number, TrialSummary>()
     const store: TrialStore = {
@@ -58,13 +59,13 @@ describe('a run whose trials are added up to batches', () => {
     expect(highs.at(-1)).toBeLessThan(highs[3])
   })
 
-  it('stops at a precision with the figures of so many trials', async () => {
+  costly('stops at a precision with the figures of so many trials', async () => {
     const precise = await run(server(), { trials: 1e6, precision: 0.02, workers: 2 })
     expect(precise.trials).toMatchObject({ stopped: 'precision', batches: expect.any(Number) })
     expect(precise.services).toEqual((await run(server(), { trials: precise.trials.done })).services)
   })
 
-  it('counts and names a rare outage of a late trial', async () => {
+  costly('counts and names a rare outage of a late trial', async () => {
     const rare = 'faults: { flood: { mtbf: 280y, probability: 2%, for: 30d, crash: web } }\n'
     let rows: readonly TrialRow[] = []
     const result = await run(server(`${rare}expect: [longest-outage(shop) <= 10d]`), {
@@ -85,7 +86,7 @@ describe('a run whose trials are added up to batches', () => {
   })
 
   // An alternating renewal process is down for MTTR / (MTTF + MTTR). Exponential outages have the median MTTR × ln 2.
-  it('has intervals that cover the exact values', async () => {
+  costly('has intervals that cover the exact values', async () => {
     const seeds = sized(20, 200)
     const text = server(
       'expect:\n  - availability(shop) >= 99%\n  - outage-length(shop, p50) <= 1h\n  - mean-up(shop) >= 1d',

@@ -3,6 +3,7 @@ import { parseResult } from '../../src/results/index.js'
 import { loadScenario } from '../../src/scenario/index.js'
 import { forecast, runStudy } from '../../src/simulate/study/index.js'
 import { folder, trap } from '../support/comparing.js'
+import { costly } from '../support/costly.js'
 import { sized } from '../support/effort.js'
 import { atLeast, EXACT_CASES, oneRepairer, scenarioText } from '../support/many-nines.js'
 import { covers, halfWidthOf, outcomeOf } from '../support/many-nines-coverage.js'
@@ -55,7 +56,7 @@ describe('runs with nine to twelve nines', () => {
     itHolds('are within ± 10%', sized(undefined, miss), () => expect(tooWide()).toEqual([]))
   })
 
-  it('count a year from all new, whatever the start and the horizon', async () => {
+  costly('count a year from all new, whatever the start and the horizon', async () => {
     const one = caseNamed('three copies that wear out')
     const outcome = await outcomeOf(
       { ...one, text: one.text.replace('horizon: 1y', 'horizon: 1d\nstart: steady') },
@@ -80,7 +81,7 @@ describe('runs with nine to twelve nines', () => {
 describe('side runs', () => {
   const text = textOf('three copies, fixed rebuilds')
 
-  it('give the same bytes in shards, after a resume and on two threads', async () => {
+  costly('give the same bytes in shards, after a resume and on two threads', async () => {
     const { nines, files } = folder({ 's.yaml': text })
     const whole = await nines('run s.yaml --format json --resume kept')
     expect(JSON.parse(whole.out).services[0].durability.sideRuns).toBeGreaterThan(0)
@@ -119,7 +120,7 @@ describe('a comparison at many nines', () => {
   const text = textOf('3 of 5, Weibull 0.7, fixed repairs', 0.5, variants)
   const [five, six] = [5, 6].map(n => atLeast(n - 2, n, 4 / 8764))
 
-  it('ranks the variants, and judges their targets', async () => {
+  costly('ranks the variants, and judges their targets', async () => {
     const result = await folder({ 's.yaml': text }).json('compare s.yaml --simulate')
     expect([result.code, result.best, result.tied]).toEqual([0, 'six', []])
     expect(result.variants.map(one => one.targets[0].verdict)).toEqual(['pass', 'fail'])
@@ -137,7 +138,7 @@ describe('a comparison at many nines', () => {
     })
   })
 
-  it('finds a slower rebuild against a baseline', async () => {
+  costly('finds a slower rebuild against a baseline', async () => {
     const before = textOf('three copies, fixed rebuilds')
     const { nines, json } = folder({ 'old.yaml': before, 'new.yaml': before.replace('24h', '48h') })
     await nines('compare old.yaml --simulate --save-baseline base.json')

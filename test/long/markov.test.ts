@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { written } from '../support/common-causes.js'
+import { costly } from '../support/costly.js'
 import { bothAnswers, dependentScenario } from '../support/dependent-scenarios.js'
 import { sized } from '../support/effort.js'
 
@@ -23,7 +24,7 @@ describe('crews, spares and dormancy by formula and by simulation', () => {
     expect(Math.abs(waiting.mean - (solved.waiting ?? 0) * solved.observed)).toBeLessThanOrEqual(FAR * waiting.error)
   })
 
-  it.each(seeds(sized(2, 8)))('keep the bounds for any distributions and hours: %s', seed => {
+  costly.each(seeds(sized(2, 8)))('keep the bounds for any distributions and hours: %s', seed => {
     expectWithinBounds(bothAnswers(written(dependentScenario(seed, false)), 12))
   })
 

@@ -3,6 +3,7 @@ import { YEAR } from '../../src/base/units/index.js'
 import { randomCluster } from '../solve/advice/random-designs.js'
 import { agreements, type Case } from '../solve/model/agreement.js'
 import { combinations, compared } from '../solve/model/random-agreement.js'
+import { costly } from '../support/costly.js'
 import { everyNth } from '../support/effort.js'
 import { commandOf, measuredPage } from '../support/measured-page.js'
 
@@ -89,7 +90,7 @@ const DESIGNS = 200
 const TRIALS = 40
 const HORIZON = 1e12
 
-it('agrees with simulation in random scenarios, or says by how much it may be off', () => {
+costly('agrees with simulation in random scenarios, or says by how much it may be off', () => {
   const found = Array.from({ length: DESIGNS }, (_, i) => {
     const design = randomCluster(i + 1)
     return { design, comparisons: compared(design, TRIALS, HORIZON, `random/${i + 1}`) }

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { stationaryDistribution } from '../../src/base/numerics/index.js'
 import { SeedTree } from '../../src/base/random/index.js'
 import { Model, serviceBounds } from '../../src/solve/model/index.js'
+import { costly } from '../support/costly.js'
 import { sized } from '../support/effort.js'
 import { scenarioOf, twoStacks } from '../support/nested.js'
 import { trialsOf } from '../support/trials.js'
@@ -15,7 +16,7 @@ function simulated(text: string, trials: number) {
 }
 
 describe('a standby between services', () => {
-  it('is down as its Markov chain says, when outages and promotions overlap often', () => {
+  costly('is down as its Markov chain says, when outages and promotions overlap often', () => {
     const [fail, repair, promote] = [1 / 10, 1 / 4, 1 / 3]
     const shares = stationaryDistribution([
       // Serving, with the other member up and down.

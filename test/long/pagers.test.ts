@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { SeedTree } from '../../src/base/random/index.js'
 import { Model, serviceBounds } from '../../src/solve/model/index.js'
+import { costly } from '../support/costly.js'
 import { sized } from '../support/effort.js'
 import { alert, burning, paged, ratio } from '../support/pagers.js'
 import { meanOver, ofService, trialsOf } from '../support/trials.js'
@@ -40,7 +41,7 @@ describe('repairs that wait for a page', () => {
   )
 
   // A crash waits half a scrape, half an evaluation, `for` and `group_wait`: 6.5 minutes. Repairs take 30 minutes.
-  it.each(['', ', crew: ops'])('are in equilibrium from the start%s', crew => {
+  costly.each(['', ', crew: ops'])('are in equilibrium from the start%s', crew => {
     const scenario = paged(
       DOWN,
       '',

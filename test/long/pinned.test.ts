@@ -1,7 +1,8 @@
 import { execFile } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
-import { expect, it } from 'vitest'
+import { expect } from 'vitest'
 import { parseResult, type RunResult, writeResult } from '../../src/results/index.js'
+import { costly } from '../support/costly.js'
 import { pinnedNames, pinnedPath } from '../support/pinned.js'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
@@ -19,6 +20,6 @@ function run(name: string): Promise<RunResult> {
 }
 
 // `npm run test:long -- long/pinned -u` writes the results again. Other tests read them in place of a run.
-it.each(pinnedNames)('the scenario %s gives its pinned result', async name => {
+costly.each(pinnedNames)('the scenario %s gives its pinned result', async name => {
   await expect(writeResult(await run(name))).toMatchFileSnapshot(`../pinned/${name}.json`)
 })

@@ -7,6 +7,7 @@ import { groupBy, sum } from '../../src/base/numerics/index.js'
 import { readRuleFile } from '../../src/scenario/prometheus/rule-file.js'
 import { query, S, series } from '../algorithms/alerts/rules.js'
 import { fake } from '../app/cli/fake-environment.js'
+import { costly } from '../support/costly.js'
 import { lacksPromtool, promtool } from './support/promtool.js'
 
 // Debian 12 has Prometheus 2.42. It differs from version 3 for samples on the edge of a window, and for a young counter
@@ -141,34 +142,40 @@ describe.skipIf(lacksPromtool)('promtool', () => {
     expect(promtool({ 'test.yaml': file }, 'test rules test.yaml')).toContain('SUCCESS')
   })
 
-  it('accepts the rules of `nines calc alert`, and has the same pending and firing alerts in every minute', async () => {
-    const text = (await output(['calc', 'alert', '99.8%', '--format', 'prometheus'])) + MORE_RULES
-    const { rules } = readRuleFile(makeSource('alerts.yaml', text), [])
-    const fired = new Set()
-    const tests = [1, 2, 3].map(seed => {
-      const scrapes = scrapesOf(seed)
-      const { alerts } = bindRules(rules, ours(scrapes), 60 * S)
-      const states = alerts.map(() => [])
-      const checks = Array.from({ length: MINUTES }, (_, minute) => ({
-        expr: 'ALERTS',
-        eval_time: `${minute}m`,
-        exp_samples: alerts.flatMap((alert, i) => {
-          states[i] = advanceAlert(alert, states[i], 60 * minute * S)
-          return states[i].map(({ instance, firedAt }) => {
-            if (firedAt !== null) fired.add(alert.rule.name)
-            const alertstate = firedAt === null ? 'pending' : 'firing'
-            return { labels: seriesNameOf({ ...alert.instances[instance], __name__: 'ALERTS', alertstate }), value: 1 }
-          })
-        }),
-      }))
-      return { interval: '5s', input_series: theirs(scrapes), promql_expr_test: checks }
-    })
-    expect(fired.size).toBe(rules.filter(({ kind }) => kind === 'alert').length)
-    const files = { 'alerts.yaml': text, 'test.yaml': unitTests(tests, { rule_files: ['alerts.yaml'] }) }
-    expect(promtool(files, 'check rules alerts.yaml', 'test rules test.yaml')).toContain('SUCCESS')
-  })
+  costly(
+    'accepts the rules of `nines calc alert`, and has the same pending and firing alerts in every minute',
+    async () => {
+      const text = (await output(['calc', 'alert', '99.8%', '--format', 'prometheus'])) + MORE_RULES
+      const { rules } = readRuleFile(makeSource('alerts.yaml', text), [])
+      const fired = new Set()
+      const tests = [1, 2, 3].map(seed => {
+        const scrapes = scrapesOf(seed)
+        const { alerts } = bindRules(rules, ours(scrapes), 60 * S)
+        const states = alerts.map(() => [])
+        const checks = Array.from({ length: MINUTES }, (_, minute) => ({
+          expr: 'ALERTS',
+          eval_time: `${minute}m`,
+          exp_samples: alerts.flatMap((alert, i) => {
+            states[i] = advanceAlert(alert, states[i], 60 * minute * S)
+            return states[i].map(({ instance, firedAt }) => {
+              if (firedAt !== null) fired.add(alert.rule.name)
+              const alertstate = firedAt === null ? 'pending' : 'firing'
+              return {
+                labels: seriesNameOf({ ...alert.instances[instance], __name__: 'ALERTS', alertstate }),
+                value: 1,
+              }
+            })
+          }),
+        }))
+        return { interval: '5s', input_series: theirs(scrapes), promql_expr_test: checks }
+      })
+      expect(fired.size).toBe(rules.filter(({ kind }) => kind === 'alert').length)
+      const files = { 'alerts.yaml': text, 'test.yaml': unitTests(tests, { rule_files: ['alerts.yaml'] }) }
+      expect(promtool(files, 'check rules alerts.yaml', 'test rules test.yaml')).toContain('SUCCESS')
+    },
+  )
 
-  it('loads a simulated trial, and finds the alerts of its pager in the samples that it scraped', async () => {
+  costly('loads a simulated trial, and finds the alerts of its pager in the samples that it scraped', async () => {
     const rules = (await output(['calc', 'alert', '99.5%', '--format', 'prometheus'])) + DOWN
     const args = 'trace shop.yaml --format openmetrics --start 1970-01-01 --step 5m'.split(' ')
     const text = await output(args, { 'shop.yaml': SHOP, 'alerts.yaml': rules })

@@ -9,6 +9,7 @@ import {
   splitVoteChance,
 } from '../algorithms/protocols/support/raft-split-vote-oracle.js'
 import { type FirstElection, firstElection } from '../algorithms/protocols/support/raft-split-vote-trial.js'
+import { costly } from '../support/costly.js'
 import { FULL_SIZE, sized } from '../support/effort.js'
 import { commandOf, measuredPage, percent } from '../support/measured-page.js'
 import { meanOver } from '../support/trials.js'
@@ -59,7 +60,7 @@ describe.each(cells)('$live of $members servers, latency $l of the timeout range
     expect(chance).toBeLessThan(high)
   }
 
-  it('splits votes as the formula says, in the small world and in the simulator', () => {
+  costly('splits votes as the formula says, in the small world and in the simulator', () => {
     const { protocol, world } = trialsOf(l)
     const plan = worldOf(model)
     splitRows.push(row)

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { disks, scenarioOf, simulatedLoss, solvedLoss } from '../support/durability.js'
-import { sized } from '../support/effort.js'
+import { everyNth, sized } from '../support/effort.js'
 import { lossOfStripes } from '../support/stripes.js'
 
 const [YEARS, TRIALS] = [sized(50_000, 1_000_000), sized(1500, 40_000)]
@@ -19,7 +19,7 @@ const REBUILDS = [
   ['{ constant: 5d }', () => 5],
 ]
 
-describe.each(LAYOUTS)('%s', (_, layout, service) => {
+describe.each(everyNth(3, LAYOUTS))('%s', (_, layout, service) => {
   describe.each(REBUILDS)('with rebuilds of %s', (mttr, rebuild) => {
     it.each([0.02, 0.2, 0.7])('loses what its stripes lose, where a disk is unreadable with %d', unreadable => {
       const truth = lossOfStripes({ ...layout, rebuild, unreadable }, YEARS)

@@ -15,6 +15,7 @@ import {
   readLatencies,
 } from '../real/latency-recording.js'
 import { policyConfigOf, strategyOf, wayOf, worldOf } from '../real/latency-simulated.js'
+import { costly } from '../support/costly.js'
 import { everyNth, sized } from '../support/effort.js'
 import { commandOf, measuredPage, percent } from '../support/measured-page.js'
 
@@ -92,7 +93,7 @@ next column has the minimum and maximum of the five runs. It must be within ${pe
       )
     })
 
-    it('the recorders kept their times', () => {
+    costly('the recorders kept their times', () => {
       const rows = compared.map(({ strategy }, k) => {
         const runs = recordings.map(({ runs }) => runs[k])
         const spread = (of: (run: Run) => readonly number[]) => {
@@ -159,7 +160,7 @@ its connections to servers and clients, and does not count idle ones. nginx open
     ),
   )
 
-  it.each(names)('%s picks as our policy does, for an order that the times allow', name => {
+  costly.each(names)('%s picks as our policy does, for an order that the times allow', name => {
     const runs = all.map(({ runs }) => runs.find(({ strategy }) => strategy === name) as Run)
     const followed = runs.map(run => explain(run, askedOf(name)))
     const sum = followed.reduce((count, { requests }) => count + requests, 0)
@@ -187,7 +188,7 @@ its connections to servers and clients, and does not count idle ones. nginx open
 describe('by luck', () => {
   const lucks = [1, 2, 3, 4, 5, 6, 7, 8]
 
-  it('the products that draw are as fast as ours, to within what their draws make of it', () => {
+  costly('the products that draw are as fast as ours, to within what their draws make of it', () => {
     const rows = everyNth(2, cases).flatMap(({ utilisation, recordings, compared }) =>
       [...compared.keys()]
         .filter(k => compared[k].strategy.includes('random'))
@@ -230,7 +231,7 @@ describe('HAProxy and nginx at 0.92', () => {
   const meanOfAll = (policy: PolicyUse) =>
     meanOf(recordings.flatMap(one => sized([1, 2], [1, 2, 3, 4]).map(luck => meanWith(one, one.runs[1], policy, luck))))
 
-  it('differ in how they draw two', () => {
+  costly('differ in how they draw two', () => {
     const uneven = meanOfAll({ name: 'haproxy', config: random(1) })
     const even = meanOfAll({ name: 'haproxy', config: random(256) })
     const twice = meanOfAll({ name: 'least-request', config: { choices: 2, servers: servers(1) } })

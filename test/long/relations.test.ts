@@ -2,10 +2,12 @@
  * Relations between scenarios that every right answer obeys. `run` and `solve` share the meaning of the keys, so their
  * agreement cannot test it. Each is held to the relations by itself.
  */
+
 import { describe, expect, it } from 'vitest'
 import { SECOND } from '../../src/base/units/index.js'
 import { compile, runTrial } from '../../src/simulate/cluster/index.js'
 import { solveScenario } from '../../src/solve/result/index.js'
+import { costly } from '../support/costly.js'
 import { scenarioOf } from '../support/durability.js'
 import { sized } from '../support/effort.js'
 import { studyOf } from '../support/studies.js'
@@ -167,7 +169,7 @@ describe.each(RELATIONS)(
       for (const figure of noHigher) expect(after[figure].low, figure).toBeLessThanOrEqual(slack * before[figure].high)
     })
 
-    it.each(seedsWhere(applies))('in trials, in system %i', seed => {
+    costly.each(seedsWhere(applies))('in trials, in system %i', seed => {
       const trials = filesOf(seed).map(trialsOf)
       for (const [figure, of] of Object.entries(OF_TRIAL)) {
         const [before, after] = trials.map(all => all.map(of))
@@ -200,7 +202,7 @@ expect: [availability(db) >= 50%, durability(db) >= 50%]`).loss
   expect(lossAt('36s').high).toBeLessThan(lossAt('1h').low / 90)
 })
 
-it.each(seedsWhere())('more frequent backups never lose more, and late notice never less, in system %i', seed => {
+costly.each(seedsWhere())('more frequent backups never lose more, and late notice never less, in system %i', seed => {
   const lostWith = (every, noticed) =>
     trialsOf(
       changed(generatedSystem(seed), ({ services, faults }) => {
@@ -213,7 +215,7 @@ it.each(seedsWhere())('more frequent backups never lose more, and late notice ne
   expect(daily.filter((lost, trial) => hourly[trial] > lost || late[trial] < lost)).toEqual([])
 })
 
-it.each(seedsWhere(({ services }) => services.db.replication))(
+costly.each(seedsWhere(({ services }) => services.db.replication))(
   'a backup never lowers data-loss below that of failovers, in system %i',
   async seed => {
     const system = {
@@ -228,7 +230,7 @@ it.each(seedsWhere(({ services }) => services.db.replication))(
   },
 )
 
-it.each(seedsWhere(({ services }) => services.db.standby))(
+costly.each(seedsWhere(({ services }) => services.db.standby))(
   'detection takes at most a timeout and a heartbeat for each failure, in system %i',
   async seed => {
     const system = { ...generatedSystem(seed), trials: TRIALS }

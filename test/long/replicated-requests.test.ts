@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { histogramQuantile } from '../../src/base/statistics/index.js'
 import { timeOnly } from '../../src/scenario/index.js'
 import { compile, startWorld, summarise } from '../../src/simulate/cluster/index.js'
+import { costly } from '../support/costly.js'
 import { sized } from '../support/effort.js'
 import {
   agreementOf,
@@ -60,7 +61,7 @@ describe.each(kinds)('requests %s', (_, service) => {
     expect(readsOf(1).stale).toBeGreaterThan(100)
   })
 
-  it('agree with the figures from rates in generated scenarios', () => {
+  costly('agree with the figures from rates in generated scenarios', () => {
     for (let i = 0; i < sized(2, 6); i++) {
       const text = generatedStore(`s${i}`, service !== undefined)
       for (const { figure, counted, expected, error } of agreementOf(scenarioFrom(text), 4))
@@ -86,7 +87,7 @@ describe('counted losses', () => {
   crash: { at: 41s, for: 1h, crash: db-1 }`
   const cutOff = { service: 'standby: { detector: { timeout: 50s } }', members: 2, horizon: '1m', rest }
 
-  it('reach back beyond the history of single writes', () => {
+  costly('reach back beyond the history of single writes', () => {
     const { data } = outcomeOf(store({ ...cutOff, replication: 'acks: 1', workload: 'arrivals: { regular: 1000/s }' }))
     expect(Math.abs(data.lost - 40_000)).toBeLessThanOrEqual(1)
   })
@@ -129,7 +130,7 @@ describe('requests to a replicated service', () => {
 })
 
 describe('sampled requests', () => {
-  it('fail while writes are down, and are not counted', () => {
+  costly('fail while writes are down, and are not counted', () => {
     const rest = 'faults: { a: { mtbf: 5d, for: 10m, crash: db-1 }, b: { mtbf: 5d, for: 10m, crash: db-2 } }'
     const scenario = store({
       ...{ service: STANDBY, members: 2, horizon: '30d', replication: 'acks: 2, fall-back: 1m' },

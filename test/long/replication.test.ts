@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { SeedTree, type Stream } from '../../src/base/random/index.js'
+import { costly } from '../support/costly.js'
 import { outcomeOf, replicated } from '../support/replicated.js'
 
 const CASES = 12
@@ -47,7 +48,7 @@ function outcomesOf(count: number, keys: string, host: string) {
 }
 
 describe('under random faults', () => {
-  it.each([
+  costly.each([
     [2, 'acks: 2', 'allow'],
     [3, 'acks: 2', 'allow'],
     [3, 'acks: 2, awaits: first', 'allow'],
@@ -73,7 +74,7 @@ describe('under random faults', () => {
 })
 
 describe('skipped heartbeats', () => {
-  it('change no count of writes', () => {
+  costly('change no count of writes', () => {
     const stream = new SeedTree('replication').stream('fidelity')
     for (let k = 0; k < CASES; k++) {
       const keys = pick(stream, 'acks: 1', 'acks: 2', 'acks: 2, fall-back: 10s', 'acks: all, fall-back: 30s..45s')
@@ -92,7 +93,7 @@ describe('centuries of a pair', () => {
   /** Three standard deviations of a count. */
   const errorOf = (count: number) => 3 / Math.sqrt(count)
 
-  it('lose rate × lag at each of four failovers a year', () => {
+  costly('lose rate × lag at each of four failovers a year', () => {
     const { losses } = yearsOf('lag: { exponential: 500ms }')
     // A stale member takes over about once in 1,000 years, and loses minutes.
     const usual = losses.filter(({ window }) => window < 20e6)
@@ -103,13 +104,13 @@ describe('centuries of a pair', () => {
     )
   })
 
-  it('are down for every repair of either member with acks: 2', () => {
+  costly('are down for every repair of either member with acks: 2', () => {
     const { downtime, lost } = yearsOf('acks: 2')
     expect(lost).toBe(0)
     expect(Math.abs(downtime / (2000 * 1800) - 1)).toBeLessThan(errorOf(2000))
   })
 
-  it('are asynchronous for those repairs with a fall-back', () => {
+  costly('are asynchronous for those repairs with a fall-back', () => {
     const { asynchronous, fallBacks, downtime } = yearsOf('acks: 2, fall-back: 10s')
     expect(Math.abs(fallBacks / 2000 - 1)).toBeLessThan(errorOf(2000))
     // A crash of the replica costs the fall-back, and one of the primary 4.5 s of detection and the promotion.

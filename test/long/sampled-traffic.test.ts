@@ -4,6 +4,7 @@ import type { Estimate, RunResult } from '../../src/results/index.js'
 import { loadScenario, type Scenario } from '../../src/scenario/index.js'
 import { runStudy } from '../../src/simulate/study/index.js'
 import { mmck } from '../simulate/support/queues.js'
+import { costly } from '../support/costly.js'
 import { commandOf, measuredPage } from '../support/measured-page.js'
 import { itHolds } from './support/known-miss.js'
 import { chosen } from './support/sizes.js'
@@ -174,7 +175,7 @@ describe('a year in closed form', () => {
     return failed
   }
 
-  it('holds to it: z at 0.1 %', async () => {
+  costly('holds to it: z at 0.1 %', async () => {
     const scenario = scenarioOf(`
 name: Erlang
 horizon: 1y

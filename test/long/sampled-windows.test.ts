@@ -5,6 +5,7 @@ import { loadScenario } from '../../src/scenario/index.js'
 import { compile, runTrial, startWorld } from '../../src/simulate/cluster/index.js'
 import { forecast, runStudy } from '../../src/simulate/study/index.js'
 import { snapshotsHold } from '../simulate/cluster/support/leap-promises.js'
+import { costly } from '../support/costly.js'
 import { FULL_SIZE, sized } from '../support/effort.js'
 import { commandOf, measuredPage } from '../support/measured-page.js'
 import { chosen } from './support/sizes.js'
@@ -148,7 +149,7 @@ The difference of the failed requests has its 95% interval.`,
 })
 
 describe('a trial with windows', () => {
-  it('lets a log that is called skip its quiet time, and continues from any snapshot', () => {
+  costly('lets a log that is called skip its quiet time, and continues from any snapshot', () => {
     const scenario = scenarioOf(`
 horizon: 1h
 nodes: { web: {}, data: { count: 3 } }
@@ -164,7 +165,7 @@ traffic: { sampled: { requests: 10000 } }`)
     expect(snapshotsHold(scenario, 'windows', 1)).toBe(1)
   })
 
-  it('is suggested by the forecast of a long run', () => {
+  costly('is suggested by the forecast of a long run', () => {
     const scenario = scenarioOf(kinds[0].text.replace('horizon: 1h', 'horizon: 1y'))
     expect(forecast(scenario, {}).notes.map(({ code }) => code)).toContain('R464')
   })
@@ -194,7 +195,7 @@ faults: { oom: { mtbf: 10d, for: 1ms, kill-process: web-1 } }`,
     },
   ]
 
-  it.each(years)('contains the sum by hand: $name', async ({ name, text, truth }) => {
+  costly.each(years)('contains the sum by hand: $name', async ({ name, text, truth }) => {
     const traffic = 'traffic: { sampled: { requests: 10000, precision: 15% } }'
     const scenario = scenarioOf(`horizon: 1y\ntrials: 8${text}\n${users('arrivals: 20/s, service: 1ms')}\n${traffic}`)
     const found = []

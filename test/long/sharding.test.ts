@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { Model, serviceBounds, shardsDownBounds } from '../../src/solve/model/index.js'
+import { costly } from '../support/costly.js'
 import { sized } from '../support/effort.js'
 import { byEveryState, failing, generated, written } from '../support/sharding.js'
 import { meanOver, ofService, trialsOf } from '../support/trials.js'
@@ -24,7 +25,7 @@ describe('shards', () => {
     },
   )
 
-  it.each([
+  costly.each([
     'shards: 200, replicas: 3, needs: 2, spread: racks',
     'shards: 5000, replicas: 6, needs: 3, spread: racks',
     'shards: 50, replicas: 3, needs: 2, spread: racks, placement: fixed',

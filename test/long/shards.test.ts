@@ -7,6 +7,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, expect, it } from 'vitest'
 import { SeedTree } from '../../src/base/random/index.js'
 import { folder } from '../support/comparing.js'
+import { costly } from '../support/costly.js'
 import { sized } from '../support/effort.js'
 import { pinnedNames, pinnedText } from '../support/pinned.js'
 import { ROOT } from '../support/sources.js'
@@ -59,7 +60,7 @@ it.each(['run shop.yaml', 'compare shop.yaml --vary db.count=3,5'])(
   },
 )
 
-it.each([
+costly.each([
   ...chosen(pinnedNames, ['careful-rollout']).map(name => `run ${name} --trials 2`),
   'run sampled.yaml --trials 3',
   `run ${sized('single-server', 'lock-service')} --trials 3 --time-only --seed other`,
@@ -70,7 +71,7 @@ it.each([
   expect(nines('merge part-2.json part-1.json --format json')).toEqual(nines(`${command} --format json --workers 2`))
 })
 
-it.each([
+costly.each([
   `run web-shop --trials ${sized(200, 3000)}`,
   ...sized([], ['run single-server --precision 0.5%']),
   `compare web-shop --vary db.count=3,5 --vary web.boot=89s,90s --simulate --max-trials ${sized(40, 1500)}`,

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Estimate } from '../../src/results/index.js'
 import { runText } from '../simulate/study/support/run-text.js'
+import { costly } from '../support/costly.js'
 import { sized } from '../support/effort.js'
 
 const expecting = (targets: string[]) => `expect:\n${targets.map(target => `  - ${target} at 99.9%\n`).join('')}`
@@ -47,7 +48,7 @@ ${users(arrivals)}${expecting([
     expectToHold(workload, 1 - kept, 0.2)
   })
 
-  it('is the same with full and sampled traffic where a month has few requests', async () => {
+  costly('is the same with full and sampled traffic where a month has few requests', async () => {
     const [[, full], [, sampled]] = [
       await observed(text('4/h'), 40, 'full'),
       await observed(text('4/h'), 40, 'sampled'),
@@ -61,7 +62,7 @@ describe('bad minutes', () => {
   const truths = [0.05, 0.5, 0.9].map(share => (1.5 + 1 - 2 * share) / (240 + 1.5))
   const shares = ['5%', '50%', '90%']
 
-  it.each(['depends-on', 'calls'])('of outages behind %s are their length and their ends', async link => {
+  costly.each(['depends-on', 'calls'])('of outages behind %s are their length and their ends', async link => {
     const found = await observed(
       `horizon: 40d
 traffic: { sampled: { requests: 50000 } }
@@ -83,7 +84,7 @@ ${users('3/s')}${expecting([...minutes('db', shares), ...minutes('users', shares
   const independent = (percent: number) =>
     sum(poisson(60, 200).map((chance, n) => (n === 0 ? 0 : chance * tail(n, Math.ceil((n * percent) / 100)))))
 
-  it.each([
+  costly.each([
     ['full', '1/s', independent(1), independent(5)],
     ['sampled', '1/s', independent(1), independent(5)],
     ['sampled', '{ regular: 1/s }', tail(60, 1), tail(60, 3)],
@@ -93,7 +94,7 @@ ${users('3/s')}${expecting([...minutes('db', shares), ...minutes('users', shares
     for (const [i, estimate] of found.entries()) expectToHold(estimate, tails[i], 0.6)
   })
 
-  it('of crashes that a health check finds are the same with full and sampled traffic', async () => {
+  costly('of crashes that a health check finds are the same with full and sampled traffic', async () => {
     const text = `horizon: 6h
 traffic: { sampled: { requests: 100000 } }
 nodes: { web: { count: 3, mtbf: 2h, mttr: 10m } }

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { SeedTree } from '../../src/base/random/index.js'
 import { Model, serviceBounds } from '../../src/solve/model/index.js'
+import { costly } from '../support/costly.js'
 import { sized } from '../support/effort.js'
 import { scenarioOf } from '../support/nested.js'
 import { meanOver, trialsOf } from '../support/trials.js'
@@ -24,7 +25,7 @@ describe.each([
   ['nodes', 4.5 / 3600, 3],
   ['services', 0, 4],
 ])('a standby between %s', (kind, detection, years) => {
-  it.each([
+  costly.each([
     ['0%', 1 / 2551],
     ['50%', 3 / 5153],
     ['100%', 1 / 1301],

@@ -5,6 +5,7 @@ import { MILLISECOND as MS, SECOND } from '../../src/base/units/index.js'
 import { perYear, requestUnavailability } from '../../src/simulate/study/estimates/index.js'
 import { bestOf, station } from '../simulate/cluster/support/stations.js'
 import { md1, mg1, mmc, mmck, supermarket } from '../simulate/support/queues.js'
+import { costly } from '../support/costly.js'
 import { sized } from '../support/effort.js'
 import { constant, exponential } from '../support/scenarios.js'
 import { meanOver, trialsOf } from '../support/trials.js'
@@ -46,30 +47,33 @@ describe('queues, to within 1 %', () => {
 })
 
 describe('intervals of studies of M/M/3/7', () => {
-  it('hold the truth in about 95 % of 120 studies of ten trials: requests in time, goodput, and the mean latency', () => {
-    const what = { rate: 280, serviceTime: tenMs, seconds: 3, warmup: 1, service: { concurrency: 3, queue: 4 } }
-    const truth = mmck(0.28, 0.1, 3, 7)
-    const held = { lost: 0, goodput: 0, latency: 0 }
-    for (let study = 0; study < 120; study++) {
-      const trials = trialsOf(station(what, `coverage/${study}`), 10).map(t => t.workloads[0])
-      const within = (interval: Interval | null, value: number): number =>
-        interval !== null && interval.low <= value && value <= interval.high ? 1 : 0
-      const answered = trials.map(w => w.requests - w.failed)
-      held.lost += within(requestUnavailability(trials, 0.95), truth.loss)
-      held.goodput += within(
-        perYear(
-          answered,
-          answered.map(() => 3 * SECOND),
-          SECOND,
-          0.95,
-        ),
-        280 * (1 - truth.loss),
-      )
-      held.latency += within(meanInterval(trials.map(w => histogramMean(w.latency) / MS)), truth.time)
-    }
-    // Of 120 at a true 95 %, 105 or fewer about once in 1,000 (binomial tail); all of them, once in 470.
-    for (const count of Object.values(held)) expect(count).toBeGreaterThan(105)
-  })
+  costly(
+    'hold the truth in about 95 % of 120 studies of ten trials: requests in time, goodput, and the mean latency',
+    () => {
+      const what = { rate: 280, serviceTime: tenMs, seconds: 3, warmup: 1, service: { concurrency: 3, queue: 4 } }
+      const truth = mmck(0.28, 0.1, 3, 7)
+      const held = { lost: 0, goodput: 0, latency: 0 }
+      for (let study = 0; study < 120; study++) {
+        const trials = trialsOf(station(what, `coverage/${study}`), 10).map(t => t.workloads[0])
+        const within = (interval: Interval | null, value: number): number =>
+          interval !== null && interval.low <= value && value <= interval.high ? 1 : 0
+        const answered = trials.map(w => w.requests - w.failed)
+        held.lost += within(requestUnavailability(trials, 0.95), truth.loss)
+        held.goodput += within(
+          perYear(
+            answered,
+            answered.map(() => 3 * SECOND),
+            SECOND,
+            0.95,
+          ),
+          280 * (1 - truth.loss),
+        )
+        held.latency += within(meanInterval(trials.map(w => histogramMean(w.latency) / MS)), truth.time)
+      }
+      // Of 120 at a true 95 %, 105 or fewer about once in 1,000 (binomial tail); all of them, once in 470.
+      for (const count of Object.values(held)) expect(count).toBeGreaterThan(105)
+    },
+  )
 })
 
 describe('the supermarket model at 90 %', () => {
@@ -86,7 +90,7 @@ describe('the supermarket model at 90 %', () => {
     return meanOver(times.map(t => histogramMean(t.workloads[0].latency) / (10 * MS)))
   }
 
-  it('comes to its limit as servers become many, from above', () => {
+  costly('comes to its limit as servers become many, from above', () => {
     for (const choices of sized([2], [2, 3, 5])) {
       const limit = supermarket(0.9, choices)
       const [few, many] = [timeOf(choices, 20, 20), timeOf(choices, 200, 4, sized(2, 10))]
@@ -96,7 +100,7 @@ describe('the supermarket model at 90 %', () => {
     }
   })
 
-  it('is as many M/M/1 without a choice, whatever their number', () => {
+  costly('is as many M/M/1 without a choice, whatever their number', () => {
     expect(Math.abs(timeOf(1, 20, 60).z(10))).toBeLessThan(6.01)
   })
 })

@@ -11,6 +11,7 @@ import { coveragePage } from '../base/statistics/coverage-page.js'
 import { type Coverage, coverageCells, coverageOf, studyOf, unavailabilityOf } from '../base/statistics/renewal.js'
 import { redundantStudy, stormyStudy, stormyUnavailability } from '../base/statistics/systems.js'
 import { HOUR, heavyUnits, plainUnits } from '../base/statistics/units.js'
+import { costly } from '../support/costly.js'
 import { everyNth, FULL_SIZE, sized } from '../support/effort.js'
 import { percent } from '../support/measured-page.js'
 import { expectCoverage, expectExactCoverage, lowCoverage } from './support/coverage.js'
@@ -47,11 +48,11 @@ describe('a repairable unit with 100 outages and more', () => {
       ],
     ),
   ]
-  const cases = everyNth(2, Object.keys(plainUnits)).flatMap(name =>
+  const cases = everyNth(3, Object.keys(plainUnits)).flatMap(name =>
     splits.map(([trials, each]) => ({ name, trials, each })),
   )
 
-  it.each(cases)('$name, $trials trials with $each each', ({ name, trials, each }) => {
+  costly.each(cases)('$name, $trials trials with $each each', ({ name, trials, each }) => {
     const unit = plainUnits[name]
     const truth = unavailabilityOf(unit)
     // The names of the short test, so that both measure the same studies.

@@ -25,6 +25,7 @@ import {
   unavailabilityOf,
 } from '../base/statistics/renewal.js'
 import { plainUnits } from '../base/statistics/units.js'
+import { costly } from '../support/costly.js'
 import { everyNth, sized } from '../support/effort.js'
 import { commandOf, measuredPage, percent } from '../support/measured-page.js'
 import { expectCoverage, expectExactCoverage, lowCoverage } from './support/coverage.js'
@@ -53,7 +54,7 @@ describe('stopping at a relative precision', () => {
     chosen(Object.keys(plainUnits), ['Weibull 0.7']).map(name => ({ rule, name })),
   )
 
-  it.each(cases)('$rule, $name', ({ rule, name }) => {
+  costly.each(cases)('$rule, $name', ({ rule, name }) => {
     const unit = plainUnits[name]
     const options = rules[rule]
     const decide = stoppingRule(options).decide
@@ -143,7 +144,7 @@ describe('comparing two variants', () => {
     return [...studyFrom(horizon, outages).trials]
   }
 
-  it.each(cases)('$name, repairs $slower times as long', ({ name, slower }) => {
+  costly.each(cases)('$name, repairs $slower times as long', ({ name, slower }) => {
     const unit = plainUnits[name]
     const other = { up: unit.up, down: stretched(unit.down, slower) }
     const horizon = Math.round(3 * (mean(unit.up) + mean(unit.down)))

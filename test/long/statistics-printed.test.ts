@@ -1,10 +1,11 @@
-import { afterAll, it } from 'vitest'
+import { afterAll } from 'vitest'
 import type { Estimate } from '../../src/results/index.js'
 import { loadScenario } from '../../src/scenario/index.js'
 import { runStudy } from '../../src/simulate/study/index.js'
 import { coveragePage } from '../base/statistics/coverage-page.js'
 import { knownSystems } from '../base/statistics/printed-intervals.js'
 import { type Coverage, coverageCells } from '../base/statistics/renewal.js'
+import { costly } from '../support/costly.js'
 import { FULL_SIZE, sized } from '../support/effort.js'
 import { expectCoverage } from './support/coverage.js'
 
@@ -12,7 +13,7 @@ const STUDIES = sized(30, 200)
 const page = coveragePage()
 const rows: string[][] = []
 
-it.each(knownSystems.filter(({ name }) => FULL_SIZE || name !== 'the same, 5 trials'))(
+costly.each(knownSystems.filter(({ name }) => FULL_SIZE || name !== 'the same, 5 trials'))(
   '$name',
   async ({ name, scenario: text, printed }) => {
     const { scenario } = loadScenario(`version: 1\nname: ${name}\n${text}`, 'known.yaml')

@@ -11,6 +11,7 @@ import {
   unfold,
 } from '../app/studio/support/browser.js'
 import { HOSTILE, MARKUP, WATCHED } from '../app/studio/support/watched.js'
+import { costly } from '../support/costly.js'
 
 describe.skipIf(chromiumPath === undefined)('in Chromium', () => {
   const { open, nines, path, studio, noise } = browsing()
@@ -19,7 +20,7 @@ describe.skipIf(chromiumPath === undefined)('in Chromium', () => {
     expect(nines('run store.yaml --seed other --trials 11 --format html -o store.html').status).toBe(0)
   })
 
-  it('a report repeats its study, fits a phone and has no barriers', async () => {
+  costly('a report repeats its study, fits a phone and has no barriers', async () => {
     const page = await open('store.html', { viewport: { width: 360, height: 740 }, colorScheme: 'dark' })
     await unfold(page)
     await page.getByText('got the same fingerprint').waitFor()
@@ -37,7 +38,7 @@ describe.skipIf(chromiumPath === undefined)('in Chromium', () => {
     expect(await page.getByRole('button').count()).toBe(0)
   })
 
-  it('the keyboard alone steps, plays, searches, replays and edits', async () => {
+  costly('the keyboard alone steps, plays, searches, replays and edits', async () => {
     const page = await open('store.html')
     const { keyboard } = page
     const tabTo = async (selector: string, key = 'Tab') => {
@@ -77,7 +78,7 @@ describe.skipIf(chromiumPath === undefined)('in Chromium', () => {
     expect(readFileSync(await download.path(), 'utf8')).toBe(WATCHED)
   })
 
-  it('markup in a scenario stays text, and the policy blocks a script that is added', async () => {
+  costly('markup in a scenario stays text, and the policy blocks a script that is added', async () => {
     writeFileSync(path('hostile.yaml'), HOSTILE)
     nines('run hostile.yaml --format html -o hostile.html')
     const page = await open('hostile.html')
@@ -92,7 +93,7 @@ describe.skipIf(chromiumPath === undefined)('in Chromium', () => {
     noise.length = 0
   })
 
-  it('the studio shows an error as the command line does, and then gives its results', async () => {
+  costly('the studio shows an error as the command line does, and then gives its results', async () => {
     const text = 'extends: base.yaml\nnodes:\n  web:\n    mtbff: 30d\n    mttr: { empirical: { csv: times.csv } }\n'
     writeFileSync(
       path('base.yaml'),

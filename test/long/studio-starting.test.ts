@@ -1,6 +1,7 @@
 import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { barriersIn, browsing, chromiumPath, downloaded, layoutFaults, named } from '../app/studio/support/browser.js'
+import { costly } from '../support/costly.js'
 import { exampleNames } from '../support/pinned.js'
 
 const click = (page, name) => page.getByRole('button', { name }).first().click()
@@ -10,7 +11,7 @@ describe.skipIf(chromiumPath === undefined)('a newcomer in Chromium', () => {
   const { open, nines, path, studio } = browsing()
   const contentOf = file => readFileSync(path(file), 'utf8')
 
-  it('applies the advice for the first scenario, sees the change, and undoes it', async () => {
+  costly('applies the advice for the first scenario, sees the change, and undoes it', async () => {
     nines('init first.yaml')
     const written = contentOf('first.yaml')
     const page = await open(await studio('first.yaml'), { viewport: { width: 1440, height: 900 } })
@@ -67,7 +68,7 @@ describe.skipIf(chromiumPath === undefined)('a newcomer in Chromium', () => {
     expect([download.suggestedFilename(), contentOf('two.yaml')]).toEqual(['my-shop.yaml', `${textWith('Two')}# mine`])
   })
 
-  it('finds every shipped scenario in the gallery, and gets the answer of cheapest-way', async () => {
+  costly('finds every shipped scenario in the gallery, and gets the answer of cheapest-way', async () => {
     const page = await open(await studio())
     await page.locator('.cards > li').last().locator('svg').waitFor()
     expect(await page.locator('.cards code').allInnerTexts()).toEqual(
@@ -84,7 +85,7 @@ describe.skipIf(chromiumPath === undefined)('a newcomer in Chromium', () => {
     }
   })
 
-  it('uses the calculator and the form on a phone', async () => {
+  costly('uses the calculator and the form on a phone', async () => {
     const page = await open(await studio(), { viewport: { width: 375, height: 740 }, colorScheme: 'dark' })
     await click(page, 'Calculator')
     await page.getByRole('textbox').fill('99.99%')

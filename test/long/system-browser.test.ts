@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { barriersIn, browsing, chromiumPath, drawn, layoutFaults, unfold } from '../app/studio/support/browser.js'
 import { WATCHED } from '../app/studio/support/watched.js'
 import { company } from '../support/company.js'
+import { costly } from '../support/costly.js'
 
 const SHOP = `version: 1
 name: Shop
@@ -24,7 +25,7 @@ describe.skipIf(chromiumPath === undefined)('the picture of the system in Chromi
     return page.locator('.system-state').first().locator('.tag').allTextContents()
   }
 
-  it('follows the cursor of a timeline', async () => {
+  costly('follows the cursor of a timeline', async () => {
     writeFileSync(path('shop.yaml'), SHOP)
     expect(nines('trace shop.yaml --light -o shop.html').status).toBe(0)
     const page = await open('shop.html')
@@ -34,7 +35,7 @@ describe.skipIf(chromiumPath === undefined)('the picture of the system in Chromi
     expect(await stateOf(page)).toEqual(['1 of 10 down'])
   })
 
-  it('shows who leads', async () => {
+  costly('shows who leads', async () => {
     writeFileSync(path('store.yaml'), WATCHED)
     nines('run store.yaml --light -o store.html')
     const page = await open('store.html')
@@ -58,7 +59,7 @@ describe.skipIf(chromiumPath === undefined)('the picture of the system in Chromi
     expect([outside, heights.length > 15, Math.min(...heights) >= 9]).toEqual([0, true, true])
   })
 
-  it('is an outline for a large system, with a table that can be sorted and searched', async () => {
+  costly('is an outline for a large system, with a table that can be sorted and searched', async () => {
     writeFileSync(path('company.yaml'), company(40))
     nines('solve company.yaml --light -o company.html')
     const plain = await open('company.html', { viewport: { width: 1280, height: 800 }, javaScriptEnabled: false })
@@ -79,7 +80,7 @@ describe.skipIf(chromiumPath === undefined)('the picture of the system in Chromi
     expect(await names()).toEqual(['s29', 's28', 's27', 's26', 's25', 's24', 's23', 's22', 's21', 's20', 's2'])
   })
 
-  it('is drawn for a stored result of another version', () => {
+  costly('is drawn for a stored result of another version', () => {
     const result = JSON.parse(nines('run web-shop --trials 2 --format json').stdout)
     writeFileSync(path('old.json'), JSON.stringify({ ...result, version: '0.7.0' }))
     expect(nines('report old.json -o old.html').stderr).toContain('nines 0.7.0 wrote the result')

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { Model, serviceBounds } from '../../src/solve/model/index.js'
+import { costly } from '../support/costly.js'
 import { sized } from '../support/effort.js'
 import { compareFidelities, observeTrials } from '../support/fidelities.js'
 import { scenarioOf } from '../support/nested.js'
@@ -19,7 +20,7 @@ const failing = (warning: string) =>
   `mtbf: 10d, mttr: { constant: 20s }${warning && `, warning: { lead: 10m, ${warning} }`}`
 
 describe('a warned pair', () => {
-  it('is down for λ ((1 - share) failover + share hand-over) + hand-over / false-every', () => {
+  costly('is down for λ ((1 - share) failover + share hand-over) + hand-over / false-every', () => {
     const truth = (0.3 * 58 + 0.7 * 5) / (10 * DAY) + 5 / (3 * DAY)
     const { mean, error, z } = downShares(warnedPair(failing('share: 70%, false-every: 3d'), SLOW_BEATS), 36)
     expect(error / mean).toBeLessThan(0.03)
@@ -35,21 +36,24 @@ describe('a warned pair', () => {
 })
 
 describe('generated systems with warnings', () => {
-  it.each(Array.from({ length: sized(2, 8) }, (_, seed) => seed))('%i lies within the bounds of the formulas', seed => {
-    const text = generatedWarnings(seed)
-    const { low, high } = serviceBounds(new Model(scenarioOf(text)), 0)
-    const { mean, error } = downShares(text, 6)
-    expect(mean - 4 * error, text).toBeLessThanOrEqual(high ?? 1)
-    // Trials lack the rare times in which all members are down.
-    const model = new Model(scenarioOf(text))
-    const repairs = model.total(0) - model.failoverShare(0)
-    expect(mean + 4 * error, text).toBeGreaterThanOrEqual(low - repairs)
-  })
+  costly.each(Array.from({ length: sized(2, 8) }, (_, seed) => seed))(
+    '%i lies within the bounds of the formulas',
+    seed => {
+      const text = generatedWarnings(seed)
+      const { low, high } = serviceBounds(new Model(scenarioOf(text)), 0)
+      const { mean, error } = downShares(text, 6)
+      expect(mean - 4 * error, text).toBeLessThanOrEqual(high ?? 1)
+      // Trials lack the rare times in which all members are down.
+      const model = new Model(scenarioOf(text))
+      const repairs = model.total(0) - model.failoverShare(0)
+      expect(mean + 4 * error, text).toBeGreaterThanOrEqual(low - repairs)
+    },
+  )
 })
 
 describe('the leap', () => {
   const node = 'mtbf: 20m, mttr: 1m, warning: { share: 60%, lead: 2m..5m, false-every: 10m }'
-  it.each([
+  costly.each([
     ['a standby', 'count: 2', 'standby: { promotion: 10s, hand-over: 2s..4s, failback: true }', 12],
     ['a warm standby', 'count: 3', 'standby: { promotion: 10s, hand-over: 2s, dormancy: 30% }', 8],
     ['Raft', 'count: 3', 'protocol: { raft: { heartbeat: 1s, election-timeout: 4s..8s } }', 8],

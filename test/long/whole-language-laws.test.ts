@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { costly } from '../support/costly.js'
 import { examine, LAWS, NO_INTERNAL_ERROR } from '../support/whole-language/examine.js'
 import { NINES, subjectOf } from '../support/whole-language/subject.js'
 
@@ -76,7 +77,7 @@ describe('the laws of generated scenarios', () => {
     expect(await examine(FILE)).toEqual({ refusal: '', isCapped: false, tried: Object.keys(LAWS), findings: [] })
   })
 
-  it.each(BREACHES)('find planted breach %#: %s', async (law, faulty, finding) => {
+  costly.each(BREACHES)('find planted breach %#: %s', async (law, faulty, finding) => {
     expect((await LAWS[law](subjectWith(faulty))).join('\n')).toMatch(finding)
   })
 

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { costly } from '../support/costly.js'
 import { FULL_SIZE, sized } from '../support/effort.js'
 import { effortFor, examine, LAWS } from '../support/whole-language/examine.js'
 import { generate } from '../support/whole-language/generate.js'
@@ -8,7 +9,7 @@ import { subjectOf } from '../support/whole-language/subject.js'
 const SEED = 'ci'
 const NUMBERS = Array.from({ length: sized(24, 200) }, (_, number) => number)
 
-it('generated scenarios of the whole language keep the laws', async () => {
+costly('generated scenarios of the whole language keep the laws', async () => {
   const reports = []
   for (const number of NUMBERS) reports.push(await examine(generate(SEED, number), effortFor(number)))
   const findings = reports.flatMap((report, number) => report.findings.map(finding => ({ number, ...finding })))

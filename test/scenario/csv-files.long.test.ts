@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { messageOf } from '../../src/base/diagnostics/index.js'
 import { MINUTE, SECOND } from '../../src/base/units/index.js'
 import { loadScenario } from '../../src/scenario/index.js'
+import { costly } from '../support/costly.js'
 
 const scenario = (repair: string, workload = '') => `version: 1
 name: x
@@ -137,7 +138,7 @@ describe('rows without a value', () => {
     ])
   })
 
-  it('do not hide the end of a file that is too long', () => {
+  costly('do not hide the end of a file that is too long', () => {
     expect(samples('', `took\n5m\n${'\n'.repeat(1_000_001)}9h\n`).codes).toEqual(['S123'])
   })
 })

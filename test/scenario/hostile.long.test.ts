@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { messageOf } from '../../src/base/diagnostics/index.js'
 import { decodeScenario, loadScenario, mostBytes } from '../../src/scenario/index.js'
+import { costly } from '../support/costly.js'
 import { sized } from '../support/effort.js'
 
 const head = 'version: 1\nname: x\nhorizon: 1y\n'
@@ -62,7 +63,7 @@ describe('YAML meant to break its reader', () => {
   })
 
   // The limit is on the number of tokens, so these have one size.
-  it.each([
+  costly.each([
     ['commas', `[${','.repeat(600_000)}]`],
     ['items', '- a\n'.repeat(240_000)],
     ['closing braces', '}'.repeat(600_000)],
@@ -176,7 +177,7 @@ describe('quantities beyond reason', () => {
     expect(loaded.scenario?.services[0].members).toHaveLength(100_000)
   })
 
-  it('domains multiply into the limit', () => {
+  costly('domains multiply into the limit', () => {
     expect(codesOf(`${head}${node}zones: { a: { count: 1000, racks: { r: { count: 1000 } } } }`)).toEqual(['S204'])
   })
 

@@ -2,6 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { renderConcise, renderGithub, renderJson, renderText } from '../../src/base/diagnostics/index.js'
 import { decodeScenario, loadScenario, printResolved, type Scenario, scenarioDigest } from '../../src/scenario/index.js'
+import { costly } from '../support/costly.js'
 import { sized } from '../support/effort.js'
 import { scenarios } from './samples.js'
 
@@ -171,7 +172,7 @@ function expectSurvives(text: string): 'runs' | 'refused' {
 }
 
 describe('a mutated scenario', () => {
-  it('is refused with problems or is sound, and prints to what it means', { timeout: 60_000 }, () => {
+  costly('is refused with problems or is sound, and prints to what it means', { timeout: 60_000 }, () => {
     const outcomes = { runs: 0, refused: 0 }
     fc.assert(
       fc.property(fc.constantFrom(...texts), fc.array(change, { minLength: 1, maxLength: 4 }), (text, changes) => {

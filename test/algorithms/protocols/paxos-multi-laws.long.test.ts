@@ -5,6 +5,7 @@ import {
   type MultiPaxosState,
   multiPaxos,
 } from '../../../src/algorithms/protocols/index.js'
+import { costly } from '../../support/costly.js'
 import { sized } from '../../support/effort.js'
 import { SeedTree } from '../../support/seed-tree.js'
 import { multiPaxosSubject } from './support/consensus/subjects/multi-paxos.js'
@@ -46,7 +47,7 @@ function run(seed: string, protocol: MultiPaxos = multiPaxos): MultiPaxosLaws {
 }
 
 describe('Multi-Paxos under random schedules (PMMC, section 2)', () => {
-  it('keeps A1, A2, A5, C1, C2, R1 and R5', () => {
+  costly('keeps A1, A2, A5, C1, C2, R1 and R5', () => {
     let slots = 0
     for (let n = 0; n < sized(60, 200); n++) {
       const laws = run(`multi/${n}`)

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { type ZabConfig, type ZabMessage, type ZabState, zab } from '../../../src/algorithms/protocols/index.js'
 import { zabMutants } from '../../../src/algorithms/protocols/mutants/zab.js'
+import { costly } from '../../support/costly.js'
 import { SeedTree } from '../../support/seed-tree.js'
 import { hostileNetwork, leaderOf, makeTrouble } from './support/hostility.js'
 import { ProtocolNetwork } from './support/protocol-network.js'
@@ -48,7 +49,7 @@ function run(protocol: typeof zab, seed: string): ZabOrders {
 describe('section III', () => {
   const seeds = 40
 
-  it('integrity, total order, agreement, local and global primary order, primary integrity', () => {
+  costly('integrity, total order, agreement, local and global primary order, primary integrity', () => {
     let deliveries = 0
     for (let n = 0; n < seeds; n++) {
       const orders = run(zab, `orders/${n}`)

@@ -10,6 +10,7 @@ import {
   type Vote,
   voteResult,
 } from '../../../src/algorithms/quorum/index.js'
+import { costly } from '../../support/costly.js'
 import { sized } from '../../support/effort.js'
 import { anyQuorum, everyMember, familyOf, isEnough, perMember, settings, subsetsOf } from './all-subsets.js'
 
@@ -46,7 +47,7 @@ describe('of every quorum system, by all sets of its members', () => {
     )
   })
 
-  it('an index is committed as soon as all of some quorum have reached it', () => {
+  costly('an index is committed as soon as all of some quorum have reached it', () => {
     fc.assert(
       fc.property(anyQuorum, perMember(fc.integer({ min: 0, max: 8 })), (quorum, acked) => {
         const reached = familyOf(quorum).map(set => Math.min(Number.MAX_SAFE_INTEGER, ...set.map(m => acked[m])))
@@ -92,7 +93,7 @@ describe('of every quorum system, by all sets of its members', () => {
     expect(met).toBeLessThan(sized(238, 950))
   })
 
-  it('members may be down as long as no loss of so many spoils every quorum', () => {
+  costly('members may be down as long as no loss of so many spoils every quorum', () => {
     fc.assert(
       fc.property(anyQuorum, quorum => {
         const members = everyMember(quorum)

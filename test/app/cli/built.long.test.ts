@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { costly } from '../../support/costly.js'
 
 const main = fileURLToPath(new URL('../../../dist/cli/main.js', import.meta.url))
 let dir = ''
@@ -57,7 +58,7 @@ describe('the built program', () => {
     return [...new Set(parts.map(([, folder]) => folder))].sort()
   }
 
-  it('loads what a command needs and no more', () => {
+  costly('loads what a command needs and no more', () => {
     const calculating = foldersFor(['calc', '99.95%'])
     expect(calculating).toContain('base/units')
     for (const folder of ['scenario', 'algorithms/protocols', 'simulate/cluster', 'simulate/study'])
@@ -77,7 +78,7 @@ describe('the built program', () => {
     for (const folder of ['scenario', 'algorithms/protocols']) expect(judging).not.toContain(folder)
   })
 
-  it('loads the CSV library with the first CSV file', () => {
+  costly('loads the CSV library with the first CSV file', () => {
     writeFileSync(join(dir, 'repairs.csv'), 'minutes\n5\n')
     const nodes = 'nodes: { web: { mtbf: 60d, mttr: { empirical: { csv: repairs.csv, unit: m } } } }\n'
     writeFileSync(join(dir, 'measured.yaml'), `version: 1\nname: measured\nhorizon: 10y\n${nodes}`)
@@ -97,7 +98,7 @@ describe('the built program', () => {
     expect(status).toBe(2)
   })
 
-  it('runs a study to the same bytes on one thread and on two', () => {
+  costly('runs a study to the same bytes on one thread and on two', () => {
     const one = nines(['run', 'one.yaml', '--format', 'json', '--workers', '1'])
     const two = nines(['run', 'one.yaml', '--format', 'json', '--workers', '2'])
     expect(one.stderr).toBe('')
@@ -106,7 +107,7 @@ describe('the built program', () => {
     expect(JSON.parse(one.stdout).verdict).toBe('pass')
   })
 
-  it('writes the file named, and the trace', () => {
+  costly('writes the file named, and the trace', () => {
     expect(nines(['run', 'one.yaml', '-o', 'out.xml', '--format', 'junit', '--trace', 'trace.ndjson']).status).toBe(0)
     expect(readFileSync(join(dir, 'out.xml'), 'utf8')).toContain('<testcase')
     const lines = readFileSync(join(dir, 'trace.ndjson'), 'utf8').trimEnd().split('\n')
@@ -114,7 +115,7 @@ describe('the built program', () => {
     for (const line of lines) JSON.parse(line)
   })
 
-  it.each(['SIGINT', 'SIGTERM'] as const)(
+  costly.each(['SIGINT', 'SIGTERM'] as const)(
     'ends at %s while it writes a trace, and leaves no part of it',
     async signal => {
       const args = ['run', 'long.yaml', '--fidelity', 'full', '--trace', 'long.ndjson']
@@ -128,7 +129,7 @@ describe('the built program', () => {
     },
   )
 
-  it('cannot read a directory, nor write into nowhere', () => {
+  costly('cannot read a directory, nor write into nowhere', () => {
     expect(nines(['run', '.'])).toMatchObject({ status: 2, stderr: 'error: cannot read `.`: it is a directory\n' })
     expect(nines(['run', 'one.yaml', '-o', 'no/where.txt'])).toMatchObject({
       status: 2,
@@ -136,14 +137,14 @@ describe('the built program', () => {
     })
   })
 
-  it('survives a reader that leaves', () => {
+  costly('survives a reader that leaves', () => {
     const script = `"$0" "$1" run one.yaml --format json | head -c 10; echo " \${PIPESTATUS[0]}"`
     const run = spawnSync('bash', ['-c', script, process.execPath, main], { cwd: dir, encoding: 'utf8' })
     expect(run.stdout).toMatch(/^\{\n {2}"forma 0\n$/)
     expect(run.stderr).toBe('')
   })
 
-  it('at Ctrl-C prints what is known, marked incomplete, and exits 130', async () => {
+  costly('at Ctrl-C prints what is known, marked incomplete, and exits 130', async () => {
     let out = ''
     let code: number | null = null
     // A signal that comes while the program is still loading ends it: on a busy machine it is given more time.

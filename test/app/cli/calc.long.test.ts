@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { main } from '../../../src/app/cli/program.js'
+import { costly } from '../../support/costly.js'
 import { fake } from './fake-environment.js'
 import { transcript } from './transcript.js'
 
@@ -80,7 +81,7 @@ describe('nines calc', () => {
     expect(corrected).toBeGreaterThan(15)
   })
 
-  it('answers or refuses whatever its forms are given, without a stack trace', async () => {
+  costly('answers or refuses whatever its forms are given, without a stack trace', async () => {
     const forms = ['budget', 'alert', 'credit', 'replicas', 'erlang-b', 'erlang-c', 'queue', 'supermarket']
     const values = [
       '99.9%',

@@ -7,6 +7,7 @@ import { adoptProtocol, readOwnProtocol } from '../../../src/algorithms/protocol
 import { normalQuantile } from '../../../src/base/numerics/index.js'
 import { loadScenario } from '../../../src/scenario/index.js'
 import { runStudy, traceWindow } from '../../../src/simulate/study/index.js'
+import { costly } from '../../support/costly.js'
 import { compareFidelities, observeTrials } from '../../support/fidelities.js'
 import { type Fake, fake, nines } from './fake-environment.js'
 
@@ -103,7 +104,7 @@ describe('a protocol of one’s own in a scenario', () => {
     expect(result.reproduce).toContain('--protocol docs/own-protocol/majority-lease.mjs')
   })
 
-  it('is the same in law when every message is simulated', () => {
+  costly('is the same in law when every message is simulated', () => {
     adoptProtocol(own)
     const often = (yaml: string) => yaml.replace('mtbf: 60d, mttr: 10m', 'mtbf: 20m, mttr: 1m..5m').replace('1y', '6h')
     const { scenario } = load(often)

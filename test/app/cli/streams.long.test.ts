@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, describe, expect, it } from 'vitest'
 import { server } from '../../support/comparing.js'
+import { costly } from '../../support/costly.js'
 import { sized } from '../../support/effort.js'
 
 const main = fileURLToPath(new URL('../../../dist/cli/main.js', import.meta.url))
@@ -27,7 +28,7 @@ function shell(line: string) {
 const read = (file: string): string => readFileSync(join(dir, file), 'utf8')
 
 describe.skipIf(!existsSync('/dev/full'))('a stream that is closed or full', () => {
-  it.each([
+  costly.each([
     ['run broken.yaml kept.yaml', 1],
     ...sized(
       [],
@@ -41,7 +42,7 @@ describe.skipIf(!existsSync('/dev/full'))('a stream that is closed or full', () 
     expect(shell(`nines ${line} >&4 2>&4`).status).toBe(code)
   })
 
-  it.each(['2>&4', '2>/dev/full'])('loses no file with %s', redirection => {
+  costly.each(['2>&4', '2>/dev/full'])('loses no file with %s', redirection => {
     const line = 'rm -f r.json r.resume r.jsonl; nines run broken.yaml -o r.json --resume r.resume --trace r.jsonl'
     expect(shell(`${line} ${redirection}`).status).toBe(1)
     expect(JSON.parse(read('r.json')).verdict).toBe('fail')
@@ -49,7 +50,7 @@ describe.skipIf(!existsSync('/dev/full'))('a stream that is closed or full', () 
     expect(read('r.jsonl')).toMatch(/\}\n$/)
   })
 
-  it.each(['>/dev/full', '-o /dev/full'])('is an error with %s, and the baseline is written', output => {
+  costly.each(['>/dev/full', '-o /dev/full'])('is an error with %s, and the baseline is written', output => {
     expect(shell(`rm -f b.json; nines compare kept.yaml --save-baseline b.json ${output}`).status).toBe(2)
     expect(JSON.parse(read('b.json')).trials).toBe(30)
   })

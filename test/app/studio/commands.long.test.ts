@@ -6,6 +6,7 @@ import { join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { version } from '../../../src/results/index.js'
 import { folder, server } from '../../support/comparing.js'
+import { costly } from '../../support/costly.js'
 import { exampleNames } from '../../support/pinned.js'
 import { WATCHED } from './support/watched.js'
 
@@ -115,7 +116,7 @@ describe('--format html', () => {
     expect(await nines('run a.yaml --light')).toMatchObject({ code: 2, err: expect.stringContaining('--format html') })
   })
 
-  it('of a trace finds the worst outage by itself', async () => {
+  costly('of a trace finds the worst outage by itself', async () => {
     const { nines } = place()
     const { trial } = JSON.parse((await nines('run store.yaml --format json')).out).worstOutage
     const found = await nines('trace store.yaml --format svg')
@@ -150,7 +151,7 @@ describe('nines report', () => {
     expect(out).not.toContain('data-name="simulator"')
   })
 
-  it('draws the results of version 0.1.0', async () => {
+  costly('draws the results of version 0.1.0', async () => {
     const files = readdirSync(join(home, 'test/released'), { recursive: true }).filter(file => file.endsWith('.json'))
     const texts = files
       .map(file => readFileSync(join(home, 'test/released', file), 'utf8'))
@@ -161,7 +162,7 @@ describe('nines report', () => {
   })
 })
 
-it('the studio serves its page at a secret path and nothing else, until Ctrl-C', async () => {
+costly('the studio serves its page at a secret path and nothing else, until Ctrl-C', async () => {
   const child = spawn(process.execPath, [join(home, 'dist/cli/main.js'), 'studio'], { cwd: home })
   onTestFinished(() => void child.kill())
   const url = `${await once(child.stdout, 'data')}`.trim()
@@ -181,7 +182,7 @@ it('the studio serves its page at a secret path and nothing else, until Ctrl-C',
   await expect(status({})).rejects.toThrow('ECONNREFUSED')
 })
 
-it.each([
+costly.each([
   ['package.json', true],
   ['scenarios/web-shop.yaml', false],
 ])('the page of the studio for %s may reach its file: %s', async (file, isSaved) => {

@@ -20,6 +20,7 @@ import {
 import { eventMarks } from '../../../src/results/report/timeline/marks.js'
 import { loadScenario } from '../../../src/scenario/index.js'
 import { outagesOfTrial, recordTimeline, traceOutage, traceWindow } from '../../../src/simulate/study/index.js'
+import { costly } from '../../support/costly.js'
 import { sized } from '../../support/effort.js'
 import { pinnedText } from '../../support/pinned.js'
 import { MARKUP, WATCHED } from './support/watched.js'
@@ -50,7 +51,7 @@ describe('a recording', () => {
     expect(messages(stretch(from, to).events)).toEqual(expected)
   })
 
-  it.each([
+  costly.each([
     'web-shop',
     'active-standby',
     'lock-service',
@@ -97,7 +98,7 @@ describe('a recording', () => {
     expect(statesAt(3 * MINUTE + 9).map(({ run }) => run)).toEqual(['up', 'paused', 'up', 'up', 'up'])
   })
 
-  it('has the requests of a calling service in the lane of the clients, as the text trace has', () => {
+  costly('has the requests of a calling service in the lane of the clients, as the text trace has', () => {
     const text = WATCHED.replace(
       'services:',
       '  web: {}\nworkload: { w: { to: front, arrivals: 5/s, service: 1ms } }\nservices:\n  front: { on: web, calls: [store] }',
@@ -224,7 +225,7 @@ describe('the split vote of raft-three-or-five', () => {
     }
   })
 
-  it('is replayed with the same faults under any timeout', () => {
+  costly('is replayed with the same faults under any timeout', () => {
     const again = (value: string) => {
       const change = { path: 'services.raft-5.protocol.raft.election-timeout', value }
       return replay({ ...timeline, carried: { file: 'a.yaml', text, files: [] }, change })

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, beforeEach, describe, expect, it } from 'vitest'
+import { costly } from '../../support/costly.js'
 
 const ROOT = fileURLToPath(new URL('../../..', import.meta.url))
 const PACKAGE = 'test/app/testing/foreign-raft'
@@ -54,7 +55,7 @@ const stories = [
 ] as const
 
 describe('the report on foreign code', () => {
-  it.each(stories)('has a story that breaks %s: %s', (name, story, broken) => {
+  costly.each(stories)('has a story that breaks %s: %s', (name, story, broken) => {
     expect(verdict(name, join(reports, `${name}-${story}.story.yaml`))).toMatch(broken)
   })
 
@@ -69,12 +70,12 @@ describe('the report on foreign code', () => {
 })
 
 describe('a search through an adapter', () => {
-  it('finds messages that are sent before the sync, and nothing without that bug', () => {
+  costly('finds messages that are sent before the sync, and nothing without that bug', () => {
     expect(search('coaty-raft', 'bug: send-before-sync, follower-reads: false')).toMatch(/^agreement/)
     expect(search('coaty-raft', 'bug: none, follower-reads: false')).toBe('pass')
   })
 
-  it('finds two leaders in liferaft with crashes, and none without them', () => {
+  costly('finds two leaders in liferaft with crashes, and none without them', () => {
     const under = (faults: string) =>
       search('liferaft', 'commands: none', '--properties', 'one-leader', '--faults', faults)
     expect(under('partition,crash')).toMatch(/^one-leader/)

@@ -5,6 +5,7 @@ import { pathToFileURL } from 'node:url'
 import { afterAll, describe, expect, it } from 'vitest'
 import { CheckFailure, callbackProtocol, checkProtocol } from '../../../src/app/testing/index.js'
 import { renderCheckText } from '../../../src/results/report/check/index.js'
+import { costly } from '../../support/costly.js'
 
 const root = mkdtempSync(join(tmpdir(), 'nines-processes-'))
 afterAll(() => rmSync(root, { recursive: true }))
@@ -54,7 +55,7 @@ describe('connections', () => {
     const pay = () => fetch('https://member-0', { method: 'POST' }).catch(() => sleep(100).then(pay))
     if (self === 1) sleep(200).then(pay)`
 
-  it('are reset, which a counterexample tells in the words of the program', () => {
+  costly('are reset, which a counterexample tells in the words of the program', () => {
     const { outcome, text } = checked(PAY, { faults: ['reset'] })
     expect(outcome).toBe('sound')
     expect(text).toMatch(/POST \/.*reset by the network.*POST \//)
@@ -62,7 +63,7 @@ describe('connections', () => {
     expect(checked(PAY, { faults: ['delay'] }).outcome).toBe('pass')
   })
 
-  it.each([
+  costly.each([
     ['', 'done'],
     ['.setKeepAlive(true, 1000)', 'pass'],
   ])('notice a dead peer only with keep-alive: `%s`', (option, outcome) => {
@@ -85,7 +86,7 @@ describe('connections', () => {
 })
 
 describe('processes', () => {
-  it('start apart, and a message of `host.send` waits for that', () => {
+  costly('start apart, and a message of `host.send` waits for that', () => {
     const body = `const born = Date.now(); me.done = false; host.send(1 - self, born)
       me.receive = other => { me.done = true; me.wrong = other === born && 'at once' }`
     expect(checked(body, { faults: ['none'], runs: 300 }).outcome).toBe('pass')
@@ -94,7 +95,7 @@ describe('processes', () => {
     expect(checked(early, { faults: ['none'] }).counterexample.message).toBe('ECONNREFUSED')
   })
 
-  it.each([
+  costly.each([
     ['', 'sound'],
     ["sync('job'); sync('.');", 'pass'],
   ])('leave unsynced writes to the next one, which must sync them: `%s`', (repair, outcome) => {
@@ -105,7 +106,7 @@ describe('processes', () => {
     expect(checked(body, { faults: ['crash'], runs: 60 }).outcome).toBe(outcome)
   })
 
-  it.each([
+  costly.each([
     ['', 'sound'],
     ["sync('job'); sync('.');", 'pass'],
   ])('are killed between a synchronous write and its fsync: `%s`', (repair, outcome) => {
@@ -146,7 +147,7 @@ describe('processes', () => {
 })
 
 describe('files', () => {
-  it.each([
+  costly.each([
     ["await Promise.all([save('long'), save('a')])", 'sound'],
     ["await save('long'); await save('a')", 'pass'],
     ["const saving = save('a'); await read(); me.wrong = (await read()) === '' && 'empty'; await saving", 'sound'],
@@ -157,7 +158,7 @@ describe('files', () => {
     expect(checked(body, { faults: ['none'], runs: 60 }).outcome).toBe(outcome)
   })
 
-  it('can wait for one call while eight others end', () => {
+  costly('can wait for one call while eight others end', () => {
     const body = `let isSaved = false; fs.promises.mkdir('a').then(() => (isSaved = true))
       ;(async () => { for (let i = 0; i < 8; i++) await fs.promises.stat('.'); me.wrong = !isSaved && 'late' })()`
     expect(checked(body, { faults: ['none'] }).outcome).toBe('sound')

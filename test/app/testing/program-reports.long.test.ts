@@ -9,6 +9,7 @@ import { check, finish, storyCommands, within } from '../../../src/check/protoco
 import { renderCheckText } from '../../../src/results/report/check/index.js'
 import { shownRows } from '../../../src/results/report/check/shown.js'
 import { caseOf, group } from '../../support/checking.js'
+import { costly } from '../../support/costly.js'
 
 const root = mkdtempSync(join(tmpdir(), 'nines-reports-'))
 afterAll(() => rmSync(root, { recursive: true }))
@@ -81,7 +82,7 @@ describe('the counterexample of a program', () => {
     expect(rowsOf(checked(COUNTER))).toEqual(rowsOf(checked(COUNTER, { faults: ['none'] })))
   })
 
-  it('has one row for an exchange with its save, and none for the timeouts of finished requests', () => {
+  costly('has one row for an exchange with its save, and none for the timeouts of finished requests', () => {
     const body = `const fs = require('fs/promises')
       const save = () => fs.writeFile('new', '1').then(() => fs.rename('new', 'old'))
       if (self === 0) require('http').createServer((_, response) => save().then(() => response.end('ok'))).listen(80)
@@ -121,7 +122,7 @@ describe('a stall of the machine', () => {
     expect(load()).toEqual({ isLoaded: true })
   })
 
-  it('leaves no module of the program half loaded', () => {
+  costly('leaves no module of the program half loaded', () => {
     let stalls = 1
     // Longer than the first time limit of a call. It uses no processor, like a process that is suspended.
     const stall = () => stalls-- > 0 && Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 4000)

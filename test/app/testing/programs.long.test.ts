@@ -12,6 +12,7 @@ import {
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
+import { costly } from '../../support/costly.js'
 
 const root = join(import.meta.dirname, '../../..')
 
@@ -59,7 +60,7 @@ const PEERS = 'export const traits = { hasLeader: false, keepsLog: false }\n'
 const SOUND = `${PEERS}export const invariants = { sound: members => all(members, one => !one.wrong) }`
 
 describe('the example with HTTP and a file', () => {
-  it('fails, is saved at once, replays, and passes once it is repaired as the manual says', () => {
+  costly('fails, is saved at once, replays, and passes once it is repaired as the manual says', () => {
     const { cwd, nines, read, write } = project()
     nines('init --from tickets')
     const found = nines('check tickets.yaml --protocol tickets.ts --no-cost')
@@ -84,7 +85,7 @@ describe('the example with HTTP and a file', () => {
 
 describe('under all faults', () => {
   // The system ends the connections of a killed process as the program would.
-  it.each([
+  costly.each([
     ['all of them before its end', 'loss,delay,duplicate,reorder,partition,pause,reset', 'reset'],
     ['may end early after a crash', 'loss,delay,duplicate,reorder,partition,crash', 'crash'],
   ])('a connection delivers a prefix of its bytes, once and in order, and %s', (_, faults, fault) => {
@@ -110,7 +111,7 @@ describe('under all faults', () => {
     expect([verdict, explored.faults[fault] > 50, explored.faults.duplicate > 50]).toEqual(['pass', true, true])
   })
 
-  it.each([
+  costly.each([
     ['{ flush: true }', 'pass'],
     ['{}', 'fail'],
   ])('a log that is appended to with %s keeps what it has announced: %s', (options, verdict) => {
@@ -126,7 +127,7 @@ describe('under all faults', () => {
     expect(checked(member, { exported: SOUND }).verdict).toBe(verdict)
   })
 
-  it.each([
+  costly.each([
     ['in place, with fsync', "fs.writeFileSync('a', 'entry', { flush: true })", 'fail'],
     ['in place, with promises', "await fs.promises.writeFile('a', 'entry', { flush: true })", 'fail'],
     ['by renaming', "fs.writeFileSync('b', 'entry', { flush: true }); fs.renameSync('b', 'a')", 'pass'],
@@ -141,7 +142,7 @@ describe('under all faults', () => {
     expect(checked(member, { exported: SOUND }).verdict).toBe(verdict)
   })
 
-  it.each([3, 300])('a crash can lose all of %i writes that are not synced', count => {
+  costly.each([3, 300])('a crash can lose all of %i writes that are not synced', count => {
     const member = `import fs from 'node:fs'
       export function start() {
         setInterval(() => {}, 100)
@@ -152,7 +153,7 @@ describe('under all faults', () => {
     expect(checked(member, { exported: SOUND }).verdict).toBe('fail')
   })
 
-  it('a crash can lose all of 300 new names that are not synced', () => {
+  costly('a crash can lose all of 300 new names that are not synced', () => {
     const member = `import fs from 'node:fs'
       export function start(host) {
         setInterval(() => {}, 100)
@@ -163,7 +164,7 @@ describe('under all faults', () => {
     expect(checked(member, { exported: SOUND }).verdict).toBe('fail')
   })
 
-  it.each([
+  costly.each([
     ["await Promise.all([file.write('a'), file.write('b'), file.close()])", 'fail'],
     ["await file.write('a'); await Promise.all([file.write('b'), file.close()])", 'pass'],
   ])('calls that are under way together end in any order: %s', (calls, verdict) => {
@@ -177,7 +178,7 @@ describe('under all faults', () => {
     expect(checked(member, { exported: SOUND }).verdict).toBe(verdict)
   })
 
-  it('a message can arrive while the thread pool computes', () => {
+  costly('a message can arrive while the thread pool computes', () => {
     const member = `import { pbkdf2 } from 'node:crypto'
       export function start(host) {
         const member = { busy: false, receive() {
@@ -191,7 +192,7 @@ describe('under all faults', () => {
     expect(checked(member, { exported: SOUND }).verdict).toBe('fail')
   })
 
-  it('a write that is not synced can be torn', () => {
+  costly('a write that is not synced can be torn', () => {
     const member = `import fs from 'node:fs'
       export function start() {
         fs.appendFileSync('log', '')
@@ -206,7 +207,7 @@ describe('under all faults', () => {
 })
 
 describe('a counterexample', () => {
-  it('hides a change that the next step undoes', () => {
+  costly('hides a change that the next step undoes', () => {
     const member = `export function start() {
       const member = { outbox: [], wrong: false }
       let seen = false
@@ -218,7 +219,7 @@ describe('a counterexample', () => {
     expect([story.includes('wrong=true'), story.includes('outbox')]).toEqual([true, false])
   })
 
-  it('keeps every step after the faults that changes a log, and few of the others', () => {
+  costly('keeps every step after the faults that changes a log, and few of the others', () => {
     const member = `export function start() {
       const member = { log: [], beats: 0 }
       setInterval(function beat() { member.beats++ }, 100)
@@ -236,13 +237,13 @@ describe('a counterexample', () => {
 describe('no tick and no count without a chance to fail', () => {
   const TICKING = 'export const start = () => (setInterval(() => {}, 100), {})'
 
-  it('one-at-a-time needs a member that answers alone', () => {
+  costly('one-at-a-time needs a member that answers alone', () => {
     const member = `export const start = ({ self }) => ({ status: () => ({ role: 'a', term: 1, leader: 0, serving: self === 0 }) })`
     const outcome = binding => checked(member, { binding, flags: '--runs 3' }).of('one-at-a-time').outcome
     expect([outcome(''), outcome('answersAlone: true')]).toEqual(['skipped', 'holds'])
   })
 
-  it('steps of the wall clock reach Date.now, or are not counted', () => {
+  costly('steps of the wall clock reach Date.now, or are not counted', () => {
     const reading = `export function start() {
       const member = { wrong: false, last: -Infinity }
       setInterval(() => { member.wrong ||= Date.now() < member.last; member.last = Date.now() }, 100)
@@ -253,7 +254,7 @@ describe('no tick and no count without a chance to fail', () => {
     expect(checked(TICKING, how)).toMatchObject({ verdict: 'unknown', explored: { faults: { 'clock-step': 0 } } })
   })
 
-  it.each([
+  costly.each([
     [1, 'members.every(one => one.state)', 'broken'],
     [1, 'true', 'holds'],
     [0, 'true', 'skipped'],
@@ -265,7 +266,7 @@ describe('no tick and no count without a chance to fail', () => {
     expect(checked(TICKING, { binding, exported, flags: '--runs 10' }).of('a').outcome).toBe(outcome)
   })
 
-  it('invariants need members whose start has ended', () => {
+  costly('invariants need members whose start has ended', () => {
     const member = `export const start = ({ self }) => (setInterval(() => {}, 100), self === 0
       ? new Promise(() => {})
       : { status: () => ({ role: 'a', term: 1, leader: 1, serving: self === 1 }) })`
@@ -274,7 +275,7 @@ describe('no tick and no count without a chance to fail', () => {
     expect(counterexample.message).toMatch(/`start` of m-. has not resolved/)
   })
 
-  it.each([
+  costly.each([
     ['well', `${PEERS}export const eventually = { well: members => all(members, () => true) }`],
     ['contract', SOUND],
   ])('a start that hangs after a crash breaks `%s`', (property, exported) => {
@@ -286,7 +287,7 @@ describe('no tick and no count without a chance to fail', () => {
     expect(checked(member, { exported }).counterexample).toMatchObject({ property, message })
   })
 
-  it.each([
+  costly.each([
     ["try { require('child_process').execSync('true') } catch {}", '`child_process.execSync` is not simulated'],
     ['try { process.resourceUsage() } catch {}', '`process.resourceUsage` is not simulated'],
   ])('a program cannot hide `%s`', (code, text) => {
@@ -294,7 +295,7 @@ describe('no tick and no count without a chance to fail', () => {
     expect([status, stderr.replace(/\s+/g, ' ')]).toEqual([2, expect.stringContaining(text)])
   })
 
-  it.each([
+  costly.each([
     ['unknown', SOUND],
     ['pass', `${SOUND}\nexport const eventually = { up: members => members.every(one => one.state) }`],
   ])('names the server that never answers, and the feature that a package probes: %s', (verdict, exported) => {

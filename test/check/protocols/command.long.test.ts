@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest'
 import * as twoPhase from '../../../docs/own-protocol/two-phase-commit.mjs'
 import { example, group, moduleOf, repairedLock } from '../../support/checking.js'
 import { folder } from '../../support/comparing.js'
+import { costly } from '../../support/costly.js'
 import { everyNth, sized } from '../../support/effort.js'
 
 const modules = {
@@ -26,7 +27,7 @@ function project(more = {}) {
 }
 
 describe('a story as a regression test', () => {
-  it('fails, passes after the repair, and fails if the bug returns', async () => {
+  costly('fails, passes after the repair, and fails if the bug returns', async () => {
     const { files, check } = project()
     expect(await check('lock.yaml --protocol wrong.mjs')).toMatchObject({
       code: 1,
@@ -78,7 +79,7 @@ describe('a story as a regression test', () => {
       expect((await check('lock.story.yaml --runs 1')).code).toBe(1)
     })
 
-    it('fails if only a search shows the bug', async () => {
+    costly('fails if only a search shows the bug', async () => {
       const { check } = await changed(wrong, story.replace(/^ +- .*receive.*\n|^ +- .*sync.*\n/gm, ''))
       expect((await check('lock.story.yaml')).code).toBe(1)
     })
@@ -95,7 +96,7 @@ describe('a story as a regression test', () => {
     expect(files['a.yaml']).toBe(text)
   })
 
-  it('does not replace another story', async () => {
+  costly('does not replace another story', async () => {
     const { files, check } = project({ 'lock.story.yaml': 'mine' })
     for (const _ of [1, 2]) expect((await check('lock.yaml --protocol wrong.mjs')).out).toContain('lock-2.story.yaml')
     expect(files['lock.story.yaml']).toBe('mine')
@@ -121,7 +122,7 @@ describe('a story as a regression test', () => {
 })
 
 describe('nines check', () => {
-  it.each(['lock.yaml --protocol right.mjs --time 25s', 'raft.yaml --strategy exhaustive --time 4s'])(
+  costly.each(['lock.yaml --protocol right.mjs --time 25s', 'raft.yaml --strategy exhaustive --time 4s'])(
     'prints the command that repeats %s',
     async line => {
       const { json } = project()
@@ -136,7 +137,7 @@ describe('nines check', () => {
     },
   )
 
-  it('shows progress, and prints what was explored at Ctrl-C', async () => {
+  costly('shows progress, and prints what was explored at Ctrl-C', async () => {
     const { code, out, err } = await project().check(
       'raft.yaml --runs 1000000',
       { tty: true, tick: 400, env: { NO_COLOR: '1' } },
@@ -150,7 +151,7 @@ describe('nines check', () => {
     expect(out).toMatch(/^UNKNOWN.*explored +\d+ runs/s)
   })
 
-  it('scores the mutants of a module, but not those of a broken protocol', async () => {
+  costly('scores the mutants of a module, but not those of a broken protocol', async () => {
     const { json } = project()
     const { mutants } = await json('commit.yaml --protocol commit.mjs --mutants --runs 30')
     expect(mutants[0]).toMatchObject({
@@ -198,7 +199,7 @@ describe('nines check', () => {
     expect((await project({ 'h.edn': history }).check('h.edn --model register')).code).toBe(1)
   })
 
-  it('gives the same bytes on one thread and on three', () => {
+  costly('gives the same bytes on one thread and on three', () => {
     const [one, three] = ['1', '3'].map(workers =>
       execFileSync(
         process.execPath,

@@ -8,6 +8,7 @@ import { check, finish } from '../../../src/check/protocols/index.js'
 import { prepare } from '../../../src/check/protocols/prepare.js'
 import { searchNearby } from '../../../src/check/protocols/story/nearby.js'
 import { caseOf, example, group, moduleOf, repairedLock, toy } from '../../support/checking.js'
+import { costly } from '../../support/costly.js'
 import { everyNth, sized } from '../../support/effort.js'
 import { refactorings, withoutSendingTimes } from '../../support/refactorings.js'
 
@@ -33,7 +34,7 @@ describe('a counterexample in a test runner', () => {
       expect(played(changed, text).reproduction).toMatchObject({ foundBy: 'nearby', ordinaryRuns: 0 })
   })
 
-  it('passes after the repair, also if the file asks for more drift than the budget has', async () => {
+  costly('passes after the repair, also if the file asks for more drift than the budget has', async () => {
     const drifting = scenario.replace('  steps:', '  drift-ppm: { server: 400000 }\n  steps:')
     for (const text of [scenario, drifting]) {
       expect(played(await moduleOf(repairedLock()), text)).toMatchObject({
@@ -69,7 +70,7 @@ describe('the ordinary search after a replay', () => {
 })
 
 describe('the nearby search', () => {
-  it('finds a stale read of Raft after each change', () => {
+  costly('finds a stale read of Raft after each change', () => {
     const mutant = 'raft-stale-local-read'
     const found = finish(check(caseOf(group('raft'), { mutant }), { file: '' })).counterexample
     const of = caseOf(found.scenario, { mutant })

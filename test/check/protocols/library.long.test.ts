@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import * as lease from '../../../docs/own-protocol/majority-lease.mjs'
 import { CheckFailure, checkProtocol, HandHost, MemoryStorage } from '../../../src/app/api/testing.js'
 import { idle, toy } from '../../support/checking.js'
+import { costly } from '../../support/costly.js'
 import { sized } from '../../support/effort.js'
 
 const budget = { runs: 40 }
@@ -26,7 +27,7 @@ describe('properties', () => {
       if (input.kind === 'read') out.reply(input.id, { kind: 'done', index: 0, result: out.read(input.query) })
     })
 
-  it('hold for a store without a disk while nothing crashes', () => {
+  costly('hold for a store without a disk while nothing crashes', () => {
     const { properties } = checkProtocol(store(), { budget, faults: ['pause', 'loss'] })
     expect(properties.filter(({ outcome }) => outcome !== 'holds').map(({ name }) => name)).toEqual([])
   })
@@ -74,7 +75,7 @@ describe('properties', () => {
       },
     )
 
-  it.each([0, 1])('one-leader breaks for two leaders in term %i', term => {
+  costly.each([0, 1])('one-leader breaks for two leaders in term %i', term => {
     expect(failure(usurper(() => term)).property).toBe('one-leader')
     expect(
       failure(
@@ -85,7 +86,7 @@ describe('properties', () => {
     expect(failure(usurper(() => term, { leaders: 'several' }))).toBeNull()
   })
 
-  it('one-at-a-time breaks for leaders of two terms, unless they need a quorum to answer', () => {
+  costly('one-at-a-time breaks for leaders of two terms, unless they need a quorum to answer', () => {
     expect(failure(usurper(self => self + 1)).property).toBe('one-at-a-time')
     expect(failure(usurper(self => self + 1, { aloneUntil: () => 0 }))).toBeNull()
     const clockless = usurper(self => self + 1, { budget: () => ({ down: 0, keeps: 'disk', drift: null }) })
@@ -178,7 +179,7 @@ describe('a protocol that breaks the contract', () => {
     })
   })
 
-  it('is ended if it never returns', () => {
+  costly('is ended if it never returns', () => {
     expect(() =>
       checkProtocol(
         onMessage(() => {

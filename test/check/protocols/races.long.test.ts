@@ -4,6 +4,7 @@ import * as caspaxos from '../../../bench/protocols/planted/caspaxos.mjs'
 import { checkProtocol } from '../../../src/app/api/testing.js'
 import { execute } from '../../../src/check/protocols/search/run.js'
 import { group, subjectOf } from '../../support/checking.js'
+import { costly } from '../../support/costly.js'
 import { sized } from '../../support/effort.js'
 
 describe('the search in a protocol without a leader', () => {
@@ -11,7 +12,7 @@ describe('the search in a protocol without a leader', () => {
     expect(checkProtocol(abd, { budget: { runs: sized(2, 100) } }).explored.states).toBeGreaterThan(20)
   })
 
-  it.each([
+  costly.each([
     ['old-tag-acked-at-once', abd],
     ['old-promise-counted', caspaxos],
   ])('finds the race %s', (bug, { settings, traits, mutants }) => {
@@ -30,7 +31,7 @@ describe('a promotion that takes more steps than a recovery has', () => {
     })
   }
 
-  it.each(['1h', '30d'])('is not taken for a lack of progress: %s', promotion => {
+  costly.each(['1h', '30d'])('is not taken for a lack of progress: %s', promotion => {
     const runs = runsWith(promotion, 12)
     expect(runs.filter(({ violation }) => violation !== null)).toEqual([])
     expect(Math.max(...runs.map(({ steps }) => steps))).toBeGreaterThanOrEqual(40_000)

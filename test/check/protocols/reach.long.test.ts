@@ -3,6 +3,7 @@ import { check, finish } from '../../../src/check/protocols/index.js'
 import { execute } from '../../../src/check/protocols/search/run.js'
 import { caseOf, group, subjectOf } from '../../support/checking.js'
 import { folder } from '../../support/comparing.js'
+import { costly } from '../../support/costly.js'
 
 // A search that reaches less than it says still passes every correct protocol. So its reach needs tests of its own.
 
@@ -37,7 +38,7 @@ describe('the reach of a search', () => {
     expect([0, 1, 2, 3].map(n => times(subject, n) !== times(withoutWait, n))).toEqual([false, false, false, stretched])
   })
 
-  it('is 2,000 runs by default, and what the time allows with `--time`', async () => {
+  costly('is 2,000 runs by default, and what the time allows with `--time`', async () => {
     const { json } = folder({ 'a.yaml': group('single-paxos', 1) })
     const call = 'check a.yaml --no-cost --strategy random --faults pause'
     expect((await json(call, { tick: 1 })).explored.runs).toBe(2000)

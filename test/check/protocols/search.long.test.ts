@@ -7,6 +7,7 @@ import { recorded, replay } from '../../../src/check/protocols/story/replay.js'
 import { tell } from '../../../src/check/protocols/story/tell.js'
 import { renderCheckText } from '../../../src/results/report/check/index.js'
 import { caseOf, group, subjectOf } from '../../support/checking.js'
+import { costly } from '../../support/costly.js'
 import { sized } from '../../support/effort.js'
 
 const text = readFileSync(new URL('../../../scenarios/check/mutants.yaml', import.meta.url), 'utf8')
@@ -44,7 +45,7 @@ describe.each(services)('the correct protocol of $id', ({ service }) => {
 })
 
 describe('Raft with the ways of etcd', () => {
-  it('elects no member that is two changes behind', () => {
+  costly('elects no member that is two changes behind', () => {
     expect(
       checked(caseOf(readFileSync(new URL('two-changes-behind.story.yaml', import.meta.url), 'utf8')), { runs: 1 })
         .verdict,
@@ -129,13 +130,13 @@ describe('a story', () => {
     },
   )
 
-  it('has fewer members if they are enough', () => {
+  costly('has fewer members if they are enough', () => {
     const { members, counterexample } = checked(caseOf(group('raft', 5), { mutant: 'raft-retry-applied-twice' }))
     expect([members, counterexample.members.length]).toEqual([5, 3])
     expect(counterexample.scenario).toContain('count: 3')
   })
 
-  it('keeps the nodes that a preset adds to its members, for a stale write without fencing', () => {
+  costly('keeps the nodes that a preset adds to its members, for a stale write without fencing', () => {
     const { counterexample } = checked(
       caseOf(`version: 1
 name: A lock without fencing

@@ -2,6 +2,7 @@ import { afterEach, describe, expect, it, vi } from 'vitest'
 import { raft } from '../../../src/algorithms/protocols/index.js'
 import { group, subjectOf } from '../../support/checking.js'
 import { folder } from '../../support/comparing.js'
+import { costly } from '../../support/costly.js'
 
 /** A leader sends again the last entry that was acknowledged. That harms no client, so no other property can notice it. */
 function plantMistake() {
@@ -18,7 +19,7 @@ afterEach(() => vi.restoreAllMocks())
 const message = expect.stringMatching(/^db-\d: in progress\[\d\], match is 1, but must be below next, which is 1$/)
 
 describe('a built-in protocol with an inconsistent state', () => {
-  it('fails with a story that replays, is not priced, and passes after the repair', async () => {
+  costly('fails with a story that replays, is not priced, and passes after the repair', async () => {
     const { json } = folder({ 'raft.yaml': group('raft') })
     plantMistake()
     const counterexample = { property: 'state-invariant', message }

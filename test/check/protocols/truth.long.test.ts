@@ -12,6 +12,7 @@ import { Priorities } from '../../../src/check/protocols/search/priorities.js'
 import { RandomChoices } from '../../../src/check/protocols/search/random-choices.js'
 import { execute } from '../../../src/check/protocols/search/run.js'
 import { caseOf, example, group, idle, subjectOf, toy } from '../../support/checking.js'
+import { costly } from '../../support/costly.js'
 import { sized } from '../../support/effort.js'
 
 describe('exhaustive search', () => {
@@ -21,7 +22,7 @@ describe('exhaustive search', () => {
   }
 
   // The counts are those of the test of Stateright's example `2pc`.
-  it('finds the published numbers of states of two-phase commit', () => {
+  costly('finds the published numbers of states of two-phase commit', () => {
     expect([states(3, false), states(5, false)]).toEqual([288, 8832])
   })
 

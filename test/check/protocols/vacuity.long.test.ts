@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { CheckFailure, checkProtocol, judgeHistory, tickProtocol } from '../../../src/app/api/testing.js'
 import { example, group, idle, moduleOf, repairedLock, toy } from '../../support/checking.js'
 import { folder } from '../../support/comparing.js'
+import { costly } from '../../support/costly.js'
 import { FULL_SIZE, sized } from '../../support/effort.js'
 import { acknowledged, afterRestart, answering, register, store } from './support/stores.js'
 
@@ -43,7 +44,7 @@ describe('a store that does not work', () => {
 
   const strategies = ['guided', 'exhaustive', 'pct']
 
-  it.each(broken.map((row, i) => [...row, i]))('fails if %s', (_, protocol, expected, i) => {
+  costly.each(broken.map((row, i) => [...row, i]))('fails if %s', (_, protocol, expected, i) => {
     for (const strategy of FULL_SIZE ? strategies : [strategies[i % 3]])
       expect(outcome(protocol, { strategy })).toMatch(expected)
   })
@@ -115,7 +116,7 @@ describe('a property that is selected alone', () => {
     expect(outcome(protocol, { properties: ['durability'] })).toBe('pass')
   })
 
-  it.each([[drops, /^durability/], [store({ forgets: true }), /^durability/], ...sized([], [[store(), /^pass$/]])])(
+  costly.each([[drops, /^durability/], [store({ forgets: true }), /^durability/], ...sized([], [[store(), /^pass$/]])])(
     'durability is decided by exhaustive search: %#',
     (protocol, expected) => {
       const options = { strategy: 'exhaustive', scope: { crashes: 1 }, properties: ['durability'] }
@@ -153,7 +154,7 @@ describe('a property that was never exercised', async () => {
     expect(properties[4]).toMatchObject({ name: 'durability', outcome: 'skipped', exercised: false })
   })
 
-  it('is not ticked by an exhaustive search without reads', () => {
+  costly('is not ticked by an exhaustive search without reads', () => {
     const linearizable = options =>
       checkProtocol(store(), { strategy: 'exhaustive', ...options }).properties.find(one => one.name === 'linearizable')
     expect([linearizable({}).outcome, linearizable({ properties: ['linearizable'] }).outcome]).toEqual([

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { raft, traitsFor } from '../../../src/algorithms/protocols/index.js'
 import { checkProtocol } from '../../../src/app/api/testing.js'
 import { toy } from '../../support/checking.js'
+import { costly } from '../../support/costly.js'
 import { sized } from '../../support/effort.js'
 import { store } from './support/stores.js'
 import { findingIn, resultOf, server, sessions, starter, ticksIn } from './support/workloads.js'
@@ -66,7 +67,7 @@ describe('a reply that is not held until the sync', () => {
     )
   })
 
-  it('is told from one that is by exhaustive search', () => {
+  costly('is told from one that is by exhaustive search', () => {
     const options = { strategy: 'exhaustive', scope: { crashes: 1 }, properties: ['linearizable'] }
     const findings = [true, false].map(hold => findingIn(resultOf(server({ model: 'set' }, { hold }), options, 1)))
     expect(findings).toEqual(['pass', expect.stringMatching(/^linearizable/)])

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { renderText } from '../../../src/results/report/index.js'
 import { folder } from '../../support/comparing.js'
+import { costly } from '../../support/costly.js'
 import { pinnedNames, reportOf } from '../../support/pinned.js'
 
 const system = `version: 1
@@ -82,7 +83,7 @@ describe('the answer of a run', () => {
     expect(await periods('yearly.yaml')).toEqual(new Set([' a year']))
   })
 
-  it('leads with the service that users see if there is no target', async () => {
+  costly('leads with the service that users see if there is no target', async () => {
     const lines = await linesOf('run open.yaml')
     expect(lines[2]).toContain('availability(checkout)')
     expect(lines.at(-1)).toMatch(/^DONE {2}The scenario has no target/)
@@ -100,7 +101,7 @@ describe('the answer of a run', () => {
     expect((await nines('run many.yaml')).out).toMatch(/would help +Repair sooner/)
   })
 
-  it('suggests a comparison of balancers that works', async () => {
+  costly('suggests a comparison of balancers that works', async () => {
     const [, command] = /nines (compare .*)/.exec((await nines('run slow.yaml')).out.replace(/\\\n/g, ''))!
     expect(await nines(`${command} --dry-run`)).toMatchObject({ code: 0, err: '' })
   })

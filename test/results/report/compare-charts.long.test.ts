@@ -3,6 +3,7 @@ import { html } from '../../../src/results/report/drawing/markup.js'
 import { compareSections } from '../../../src/results/report/html/compare.js'
 import { influenceSections } from '../../../src/results/report/html/compare-influence.js'
 import { folder, server } from '../../support/comparing.js'
+import { costly } from '../../support/costly.js'
 
 const { json } = folder({ 'a.yaml': server(), 'priced.yaml': server('costs: { per-node-month: 10 }') })
 
@@ -27,7 +28,7 @@ it.each([
   expect(between(places)).toBeCloseTo(between(scale === 'linear' ? values : values.map(Math.log)), 2)
 })
 
-it.each([
+costly.each([
   ['', /count=1<\/code> costs least: 10 a month/],
   ['--target 99.99%', /count=2<\/code> meets 99.99% for 20 a month/],
 ])('the chart of costs names the cheapest variant that will do %s', async (target, finding) => {
@@ -76,7 +77,7 @@ describe('the chart of availability against data loss', () => {
   const pageOf = async (file: string) =>
     html`${compareSections(await json(`compare ${file} --vary services.db.replication.acks=1,2 --trials 10`))}`.text
 
-  it('names both ends of the trade, and puts no loss at the left', async () => {
+  costly('names both ends of the trade, and puts no loss at the left', async () => {
     const page = await pageOf('rate.yaml')
     expect(page).toMatch(
       /acks=1<\/code> is down least, but loses [\d,]+ writes a year; <code[^>]*>acks=2<\/code> never loses/,
@@ -85,7 +86,7 @@ describe('the chart of availability against data loss', () => {
     expect(safe).toBeLessThan(lossy)
   })
 
-  it('takes the RPO where writes have no rate', async () => {
+  costly('takes the RPO where writes have no rate', async () => {
     expect(await pageOf('none.yaml')).toContain('largest RPO (logarithmic)')
   })
 })

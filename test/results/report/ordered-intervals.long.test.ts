@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { folder, server } from '../../support/comparing.js'
+import { costly } from '../../support/costly.js'
 import { sized } from '../../support/effort.js'
 
 const { json, nines } = folder({
@@ -68,13 +69,16 @@ describe.each(sized(['1'], ['1', '2', '3']))('with the seed %s', seed => {
   const results = new Map()
   const resultOf = (line: string) => results.get(line) ?? results.set(line, json(seeded(line))).get(line)
 
-  it.each([run, ranking, influence, ...curves])('every estimate of `%s` is between its ends in JSON', async line => {
-    const all = estimatesIn(await resultOf(line)).map(({ low, high, value = low }) => [low, value, high])
-    expect(all.some(([low, , high]) => low < high)).toBe(true)
-    expect(all.filter(ends => !isOrdered(ends))).toEqual([])
-  })
+  costly.each([run, ranking, influence, ...curves])(
+    'every estimate of `%s` is between its ends in JSON',
+    async line => {
+      const all = estimatesIn(await resultOf(line)).map(({ low, high, value = low }) => [low, value, high])
+      expect(all.some(([low, , high]) => low < high)).toBe(true)
+      expect(all.filter(ends => !isOrdered(ends))).toEqual([])
+    },
+  )
 
-  it.each([run, ranking, ...sized([], [influence, ...curves.slice(1, 3)])])(
+  costly.each([run, ranking, ...sized([], [influence, ...curves.slice(1, 3)])])(
     'and of `%s` in text and Markdown',
     async line => {
       for (const format of ['text', 'markdown']) {
@@ -88,7 +92,7 @@ describe.each(sized(['1'], ['1', '2', '3']))('with the seed %s', seed => {
     },
   )
 
-  it.each(curves)('the CSV of `%s` has the intervals of the JSON, in order', async line => {
+  costly.each(curves)('the CSV of `%s` has the intervals of the JSON, in order', async line => {
     const { variants, by } = await resultOf(line)
     const wanted = variants.map(({ estimate: { low, value, high } }) => {
       if (by.unit === 'unavailability') return [1 - high, 1 - value, 1 - low]

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { DAY, HOUR, MINUTE } from '../../../src/base/units/index.js'
 import { renderResults } from '../../../src/index.js'
 import { folder } from '../../support/comparing.js'
+import { costly } from '../../support/costly.js'
 import { disks, fileOf, scenarioOf, solvedLoss } from '../../support/durability.js'
 import { codesOf, interruptedTrial, studyOf } from '../../support/studies.js'
 import { trialsOf } from '../../support/trials.js'
@@ -77,7 +78,7 @@ expect: [availability(orders) >= 99%]`)
 })
 
 // A failure at a random time loses the lag and an even share of the interval.
-it('replication in batches loses between the lag and the lag plus the interval', async () => {
+costly('replication in batches loses between the lag and the lag plus the interval', async () => {
   const { expectations } = await studyOf(`trials: 100
 nodes: { db: { count: 2, mtbf: 30d, mttr: 1h } }
 services: { orders: { on: db, standby: { promotion: 10m }, replication: { every: 30m, lag: 5m, writes: 5/s } } }
@@ -261,7 +262,7 @@ faults: { dropped: { mtbf: 1y, for: 5m, erase: db } }
 expect: ['${target}']`
 
   // A failover loses 5m and 0.9 × 1h at p90, and a restore 0.9 of its interval.
-  it.each([
+  costly.each([
     ['5m', 59],
     ['10h', 540],
   ])('every %s loses the worse of restores and failovers, also in a comparison', async (every, minutes) => {
@@ -290,7 +291,7 @@ expect: ['data-loss(orders, p90) <= 2h']`)
     expect(renderResults(await studyOf(both('5m', 'data-loss(orders, p90) <= 30m')))).not.toContain('Back up every')
   })
 
-  it('takes the reads down during a restore', async () => {
+  costly('takes the reads down during a restore', async () => {
     const { services } = await studyOf(both('5m', 'availability(orders, reads) >= 99%'))
     expect(services[1].phases.restore).toBeGreaterThan(150 * 3 * HOUR)
   })

@@ -4,6 +4,7 @@ import { SECOND } from '../../../src/base/units/index.js'
 import type { Fault, FaultEffect, Scenario } from '../../../src/scenario/index.js'
 import { compile, runTrial } from '../../../src/simulate/cluster/index.js'
 import type { ServiceSummary } from '../../../src/simulate/tallies/index.js'
+import { costly } from '../../support/costly.js'
 import { constant, domain, node, scenario, service } from '../../support/scenarios.js'
 import { scheduled } from '../../support/worlds.js'
 
@@ -79,7 +80,7 @@ describe('under any faults', () => {
     )
   })
 
-  it('a fault that is charged with nothing could have stayed away: nothing else would have been different', () => {
+  costly('a fault that is charged with nothing could have stayed away: nothing else would have been different', () => {
     fc.assert(
       fc.property(schedules, faults => {
         const whole = runWith(0, faults)
@@ -98,7 +99,7 @@ describe('under any faults', () => {
     )
   })
 
-  it('one that is charged made the difference, at the latest once the others were out of the way', () => {
+  costly('one that is charged made the difference, at the latest once the others were out of the way', () => {
     fc.assert(
       fc.property(schedules, faults => {
         // The downtimes under every choice of the faults.

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { HOUR, MINUTE, MILLISECOND as MS, SECOND } from '../../../src/base/units/index.js'
 import type { Scenario } from '../../../src/scenario/index.js'
 import { compile, runTrial } from '../../../src/simulate/cluster/index.js'
+import { costly } from '../../support/costly.js'
 import { DAY, exponential, link, mode, node, scenario, service } from '../../support/scenarios.js'
 import { tracedWorld } from '../../support/worlds.js'
 
@@ -35,7 +36,7 @@ function story(one: Scenario, of: readonly string[], trial = 1): string[] {
 }
 
 describe('a trial', () => {
-  it('is a function of scenario, seed and number: whichever came before it in the same plan', () => {
+  costly('is a function of scenario, seed and number: whichever came before it in the same plan', () => {
     const plan = compile(cluster(names))
     const alone = [3, 1, 2].map(trial => runTrial(compile(cluster(names)), 'luck', trial))
     const inTurn = [1, 2, 3].map(trial => runTrial(plan, 'luck', trial))
@@ -76,7 +77,7 @@ describe('variants of a scenario share their luck', () => {
     expect(story(struck, all)).not.toEqual(story(cluster(names), all))
   })
 
-  it('slower repairs of one node leave the lives of the others as they were', () => {
+  costly('slower repairs of one node leave the lives of the others as they were', () => {
     const one = cluster(names, { services: [], horizon: 10 * DAY })
     const [first, ...rest] = one.nodes
     const slower = node(first.id, { failures: [mode(exponential(2 * MINUTE), exponential(2 * HOUR))] })

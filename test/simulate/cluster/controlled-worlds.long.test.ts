@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { compile, restoreWorld, startWorld, summarise } from '../../../src/simulate/cluster/index.js'
+import { costly } from '../../support/costly.js'
 import { sized } from '../../support/effort.js'
 import { compareFidelities, observeTrials } from '../../support/fidelities.js'
 import { written } from '../../support/stories.js'
@@ -81,7 +82,7 @@ describe.each(Object.entries(worlds))('a world of %s under overlapping faults', 
     }
   })
 
-  it('has the same outages with the leap as in full', () => {
+  costly('has the same outages with the leap as in full', () => {
     const [leap, full] = (['leap', 'full'] as const).map(fidelity => observeTrials(scenario, fidelity, sized(20, 100)))
     expect(leap.leapt[0]).toBeGreaterThan(0.2)
     expect(compareFidelities(leap, full, 0.0001, 4).filter(({ statistic, critical }) => statistic > critical)).toEqual(

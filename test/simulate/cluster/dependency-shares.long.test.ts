@@ -4,6 +4,7 @@ import { MINUTE } from '../../../src/base/units/index.js'
 import { fitsFastPath } from '../../../src/simulate/cluster/fast-path/eligibility.js'
 import { compile, runTrial, startWorld, summarise } from '../../../src/simulate/cluster/index.js'
 import { solveScenario } from '../../../src/solve/result/index.js'
+import { costly } from '../../support/costly.js'
 import { scenarioOf } from '../../support/durability.js'
 import { sized } from '../../support/effort.js'
 import { codesOf, interruptedTrial, studyOf } from '../../support/studies.js'
@@ -118,7 +119,7 @@ ${more}`
     expect(trialOf(text).services[0].unplanned.downtime / 1e6).toBeCloseTo(30 * 0.3 + 20 * 0.3 * 0.8, 4)
   })
 
-  it('make no member take over, and are no single point of failure', async () => {
+  costly('make no member take over, and are no single point of failure', async () => {
     const text = `horizon: 1y
 trials: 2
 nodes: { a: {}, b: {}, fraud: { mtbf: 100y, mttr: 10h } }

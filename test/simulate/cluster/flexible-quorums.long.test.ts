@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { loadScenario } from '../../../src/scenario/index.js'
 import { compile, endMeasuring, startWorld } from '../../../src/simulate/cluster/index.js'
+import { costly } from '../../support/costly.js'
 import { spent } from '../../support/worlds.js'
 
 const SECOND = 1_000_000
@@ -33,7 +34,7 @@ faults: ${faults}
 const trials = [1, 2, 3, 4, 5, 6]
 
 describe('a leader that can commit, where no other could be elected', () => {
-  it('serves on, and one that is lost is missed until enough are back; clients see the same', () => {
+  costly('serves on, and one that is lost is missed until enough are back; clients see the same', () => {
     const runs = trials.map(trial => run('{ half: { at: 1m, for: 2m, crash: [m-4, m-5, m-6] } }', trial))
     expect(new Set(runs.map(({ leader }) => leader >= 3)).size).toBe(2)
     for (const { leader, downtime, failed } of runs) {

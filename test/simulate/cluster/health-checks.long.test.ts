@@ -7,6 +7,7 @@ import type { CheckUse, FaultEffect, Scenario } from '../../../src/scenario/inde
 import { compile, startWorld, summarise, type World } from '../../../src/simulate/cluster/index.js'
 import { CHECK_DUE } from '../../../src/simulate/cluster/world/events.js'
 import { leapObstacles } from '../../../src/simulate/study/run/fidelity.js'
+import { costly } from '../../support/costly.js'
 import { ksOneSample, ksTwoSample } from '../../support/ks.js'
 import { constant, link, nodes, nothing, scenario, service } from '../../support/scenarios.js'
 import { scheduled, tracedWorld } from '../../support/worlds.js'
@@ -164,7 +165,7 @@ describe('checks that a balancer makes', () => {
 
   // configuration.txt, inter and fall: three checks of 2 s each that nothing answers, and two waits of 2 s; the first comes
   // when it comes, uniformly within an interval of 2.002 s. Kolmogorov-Smirnov at 1e-4.
-  it('find a failure at any moment of an interval', () => {
+  costly('find a failure at any moment of an interval', () => {
     const what = checked(uses[0], 2, { ...onFirst('crash', 123_456_789, minute), warmup: minute })
     const short = { ...what, horizon: 140 * SECOND, seed: 'phases' }
     const delays = Array.from({ length: 300 }, (_, i) => turnsOf(short, i + 1)[0].at - 123_456_789)

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { SECOND } from '../../../src/base/units/index.js'
 import { compile, restoreWorld, runTrial, startWorld, summarise } from '../../../src/simulate/cluster/index.js'
+import { costly } from '../../support/costly.js'
 import { scenarioOf } from '../../support/nested.js'
 import { crash, outcomeOf, replicated } from '../../support/replicated.js'
 import { store, outcomeOf as withRequests } from '../../support/replicated-requests.js'
@@ -89,7 +90,7 @@ describe('a member without a primary that is erased while it is down', () => {
 })
 
 describe('a primary on a lossy link', () => {
-  it('waits for each message that is sent again', () => {
+  costly('waits for each message that is sent again', () => {
     const rest = 'faults: { f: { at: 0s, for: 1h, loss: { from: db-1, to: db-2, probability: 10% } } }'
     const settings = {
       replication: 'acks: 2',

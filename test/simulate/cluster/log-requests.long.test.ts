@@ -3,6 +3,7 @@ import { histogramQuantile } from '../../../src/base/statistics/index.js'
 import { loadScenario, type Scenario } from '../../../src/scenario/index.js'
 import { compile, runTrial } from '../../../src/simulate/cluster/index.js'
 import { onReply, onSilence } from '../../../src/simulate/cluster/traffic/log-clients.js'
+import { costly } from '../../support/costly.js'
 import { tracedWorld } from '../../support/worlds.js'
 
 /** Three members a millisecond apart, whose disks take two to sync; work takes none. */
@@ -30,7 +31,7 @@ function users(scenario: Scenario, trial = 1) {
 const near = (value: number): number => value / 256
 
 describe('requests to a service that keeps a log', () => {
-  it('take a trip to the leader, what the protocol takes, and a trip back', () => {
+  costly('take a trip to the leader, what the protocol takes, and a trip back', () => {
     // Raft, figure 1: the entry to a follower, its sync and its answer take 4 ms; the leader's own sync is done before.
     const writes = users(store('arrivals: { poisson: 1/s }'))
     expect(writes.failed).toBe(0)
@@ -44,7 +45,7 @@ describe('requests to a service that keeps a log', () => {
     expect(Math.abs(histogramQuantile(leases.latency, 0.5) - 2000)).toBeLessThanOrEqual(near(2000))
   })
 
-  it('find a new leader within their time-outs', () => {
+  costly('find a new leader within their time-outs', () => {
     const faults = 'faults: { kill: { at: 10s, for: 20s, crash-leader: store } }'
     const { failed, requests, latency } = users(
       store('arrivals: { poisson: 20/s }, reads: 50%, timeout: 1s, retries: 2', faults),
@@ -82,7 +83,7 @@ describe('requests to a service that keeps a log', () => {
     expect(errors.reduce((sum, { count }) => sum + count, 0)).toBe(failed)
   })
 
-  it('are turned away beyond the backlog of the leader, and come again after their pause', () => {
+  costly('are turned away beyond the backlog of the leader, and come again after their pause', () => {
     const few = '{ backlog: 1 }'
     const { failed, latency } = users(store('arrivals: { poisson: 100/s }, pause: 10ms, timeout: 2s', '', few))
     expect(failed).toBe(0)
@@ -96,7 +97,7 @@ describe('requests to a service that keeps a log', () => {
     expect(errors.map(({ kind }) => kind)).toContain('busy')
   })
 
-  it('are answered the same where quiet time between them is leapt over', () => {
+  costly('are answered the same where quiet time between them is leapt over', () => {
     const faults = 'faults: { kill: { every: 97s, for: 20s, crash-leader: store } }'
     const rare = (fidelity: 'leap' | 'full') => ({
       ...store('arrivals: { poisson: 6/m }, reads: 50%, timeout: 1s, retries: 2', faults),

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { histogramMean } from '../../../src/base/statistics/index.js'
 import { HOUR, MILLISECOND as MS, SECOND } from '../../../src/base/units/index.js'
 import type { BalancerUse, Scenario, Service, Workload } from '../../../src/scenario/index.js'
+import { costly } from '../../support/costly.js'
 import { constant, exponential, link, nodes, nothing, scenario, service } from '../../support/scenarios.js'
 import { meanOver, trialsOf } from '../../support/trials.js'
 import { scheduled, tracedWorld } from '../../support/worlds.js'
@@ -74,7 +75,7 @@ describe('policies of products, asked by traffic', () => {
     expect(picks(world, 14)).toBe(turns + turns)
   })
 
-  it('make one queue of many servers: HAProxy with maxconn 1 is M/M/c', () => {
+  costly('make one queue of many servers: HAProxy with maxconn 1 is M/M/c', () => {
     const one = use(
       'haproxy',
       { balance: { by: 'roundrobin' } },

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { SeedTree } from '../../../src/base/random/index.js'
+import { costly } from '../../support/costly.js'
 import { everyNth } from '../../support/effort.js'
 import { ksTwoSample } from '../../support/ks.js'
 import { leaderlessTime } from '../../support/raft-election-oracle.js'
@@ -29,20 +30,20 @@ describe('a crashed Raft leader is replaced in the simulated world (Ongaro & Ous
 
   // Kolmogorov–Smirnov, 300 against 1200 at 0.1 % for each of four: critical distance 0.126.
   for (const [name, row] of everyNth(4, Object.entries(rows))) {
-    it(`after a time with the law of an independent model: ${name}`, () => {
+    costly(`after a time with the law of an independent model: ${name}`, () => {
       const { distance, critical } = ksTwoSample(world(row), oracle(row), 0.001)
       expect(distance).toBeLessThan(critical)
     })
   }
 
-  it('the sooner, the more randomness there is in the timeouts, and the shorter they are', () => {
+  costly('the sooner, the more randomness there is in the timeouts, and the shorter they are', () => {
     const spread = [151, 155, 175].map(high => mean(world({ low: 150_000, high: high * 1000, latency: 2500 }, 80)))
     expect(spread).toEqual([...spread].sort((a, b) => b - a))
     const short = [12, 50, 150].map(low => mean(world({ low: low * 1000, high: 2000 * low, latency: 1000 }, 80)))
     expect(short).toEqual([...short].sort((a, b) => a - b))
   })
 
-  it('after more than 10 s in most cases when timeouts are equal and timers a little late', () => {
+  costly('after more than 10 s in most cases when timeouts are equal and timers a little late', () => {
     // Up to half a millisecond. With less slack elections take longer still.
     const row = { low: 150_000, high: 150_000, latency: 2500, slack: 500 }
     const times = world(row, 50)

@@ -4,6 +4,7 @@ import { MINUTE, MILLISECOND as MS, SECOND } from '../../../src/base/units/index
 import type { FaultEffect, Scenario } from '../../../src/scenario/index.js'
 import { endMeasuring } from '../../../src/simulate/cluster/index.js'
 import type { TraceRecord } from '../../../src/simulate/kernel/index.js'
+import { costly } from '../../support/costly.js'
 import { constant, exponential, link, mode, node, nodes, scenario, service } from '../../support/scenarios.js'
 import { scheduled, spent, tracedWorld, turns } from '../../support/worlds.js'
 
@@ -184,7 +185,7 @@ describe('a consensus group', () => {
     expect(Object.keys(spent).every(charge => charge.startsWith('loss/'))).toBe(true)
   })
 
-  it('whose election comes when the loss that caused it is over has it to blame all the same', () => {
+  costly('whose election comes when the loss that caused it is over has it to blame all the same', () => {
     let after = 0
     for (let i = 0; i < 40; i++) {
       const seed = `aftermath ${i}`
@@ -208,7 +209,7 @@ describe('a consensus group', () => {
 })
 
 describe('a consensus group of five, started in equilibrium', () => {
-  it('lays a failover at the start to the leader that is found dead, whoever else is', () => {
+  costly('lays a failover at the start to the leader that is found dead, whoever else is', () => {
     const shares = { lifetime: exponential(60 * SECOND), repair: exponential(30 * SECOND) }
     const five = (seed: string) =>
       group({

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { loadScenario, type Scenario } from '../../../src/scenario/index.js'
 import { traceWindow } from '../../../src/simulate/study/index.js'
+import { costly } from '../../support/costly.js'
 import { trialsOf } from '../../support/trials.js'
 
 const second = 1_000_000
@@ -52,7 +53,7 @@ describe('single-decree Paxos in a scenario', () => {
     expect(['chosen value: "red"', 'chosen value: "blue"']).toContain(chosen[0])
   })
 
-  it('lets proposers that wait alike outbid each other for ever, and random waits end it (section 2.4)', () => {
+  costly('lets proposers that wait alike outbid each other for ever, and random waits end it (section 2.4)', () => {
     const decisions = (backoff: string) => trialsOf(decision(three, { backoff }))[0].services[0].decisions
     expect(decisions('3ms')).toEqual([])
     expect(told(decision(three, { backoff: '3ms' }), 59, 60).ballots.length).toBeGreaterThan(20)

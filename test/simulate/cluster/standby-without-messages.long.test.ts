@@ -3,6 +3,7 @@ import { loadScenario } from '../../../src/scenario/index.js'
 import { fastTrial } from '../../../src/simulate/cluster/fast-path/trial.js'
 import { compile, compileWithMessages, startWorld, summarise } from '../../../src/simulate/cluster/index.js'
 import { runStudy, traceOutage } from '../../../src/simulate/study/index.js'
+import { costly } from '../../support/costly.js'
 import { sized } from '../../support/effort.js'
 import { standbySystem } from '../../support/standby-systems.js'
 import { interruptedTrial } from '../../support/studies.js'
@@ -48,7 +49,7 @@ ${more}`
 const scenarioOf = text => loadScenario(text, 'x.yaml').scenario
 
 describe('a standby without messages', () => {
-  it('has the outages, causes and phases of the protocol', () => {
+  costly('has the outages, causes and phases of the protocol', () => {
     let outages = 0
     for (let seed = 0; seed < sized(8, 300); seed++) {
       const scenario = standbySystem(seed, { isPlain: seed % 2 === 0 })

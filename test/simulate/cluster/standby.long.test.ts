@@ -3,6 +3,7 @@ import { uniform } from '../../../src/base/laws/index.js'
 import { HOUR, MINUTE, MILLISECOND as MS, SECOND } from '../../../src/base/units/index.js'
 import type { FaultEffect, Scenario } from '../../../src/scenario/index.js'
 import { endMeasuring } from '../../../src/simulate/cluster/index.js'
+import { costly } from '../../support/costly.js'
 import { ksOneSample } from '../../support/ks.js'
 import { constant, exponential, link, mode, nodes, scenario, service } from '../../support/scenarios.js'
 import { meanOver, ofService, trialsOf } from '../../support/trials.js'
@@ -54,7 +55,7 @@ function run(one: Scenario) {
 const strike = (id: string, duration: number, effect: FaultEffect) => scheduled(id, [at], duration, effect)
 
 describe('an active–standby pair', () => {
-  it('fails over in the time to notice and the time to promote', () => {
+  costly('fails over in the time to notice and the time to promote', () => {
     // Time between crashes uniform over two heartbeats: where in the period a crash falls is uniform too.
     const when = { kind: 'law', law: uniform(30 * SECOND, 31 * SECOND) } as const
     const effect = { kind: 'crash', nodes: [], leaderOf: 0 } as const
@@ -147,7 +148,7 @@ describe('an active–standby pair', () => {
 })
 
 describe('over months of compressed faults', () => {
-  it('is as unavailable as a chain of its states says', () => {
+  costly('is as unavailable as a chain of its states says', () => {
     const timing = { heartbeat: SECOND, timeout: 3 * SECOND }
     const [life, repair] = [5 * MINUTE, 20 * SECOND]
     const system = pair(timing, {

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { SeedTree } from '../../../src/base/random/index.js'
 import { folder, server } from '../../support/comparing.js'
+import { costly } from '../../support/costly.js'
 import { sized } from '../../support/effort.js'
 import { changed, generatedSystem } from '../../support/whole-systems.js'
 
@@ -39,12 +40,12 @@ async function fileOf(seed: number): Promise<string> {
 describe('a comparison never ticks or crosses a target that a run judges otherwise', () => {
   const seeds = Array.from({ length: sized(2, 60) }, (_, seed) => seed)
 
-  it.each(seeds)('for system %i with a given number of trials', async seed => {
+  costly.each(seeds)('for system %i with a given number of trials', async seed => {
     const pairs = await verdictsOf(await fileOf(seed), `--trials ${[4, 12, 30][seed % 3]}`)
     expect(pairs.filter(({ compared, run }) => compared !== run)).toEqual([])
   })
 
-  it.each(seeds.filter(seed => seed % 2 === 0))('for system %i where it chooses their number', async seed => {
+  costly.each(seeds.filter(seed => seed % 2 === 0))('for system %i where it chooses their number', async seed => {
     const pairs = await verdictsOf(await fileOf(seed), '--max-trials 45')
     expect(pairs.filter(({ compared, run }) => compared !== 'unknown' && compared !== run)).toEqual([])
     expect(pairs.some(({ compared }) => compared !== 'unknown')).toBe(true)

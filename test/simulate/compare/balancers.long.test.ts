@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { policyAliases, policyNamed } from '../../../src/algorithms/balancers/index.js'
 import { loadScenario, scenarioDigest } from '../../../src/scenario/index.js'
 import { folder } from '../../support/comparing.js'
+import { costly } from '../../support/costly.js'
 
 const shop = (balancer = '', load = 'arrivals: 60/s') => `version: 1
 name: Shop
@@ -36,7 +37,7 @@ describe('another name of a policy', () => {
 })
 
 describe('--balancers', () => {
-  it('ranks policies in one table, on one screen', async () => {
+  costly('ranks policies in one table, on one screen', async () => {
     const { code, out } = await nines(
       'compare shop.yaml --balancers round-robin,least-conn,power-of-two,consistent-hashing',
     )
@@ -76,7 +77,7 @@ describe('--balancers', () => {
     expect(await json(`compare ${line} --trials 2`)).toMatchObject({ expectations: [], variants: { length: 2 } })
   })
 
-  it('samples the requests of a year, and still has an imbalance', async () => {
+  costly('samples the requests of a year, and still has an imbalance', async () => {
     files['year.yaml'] = `${shop('', 'arrivals: 20/s').replace('3s', '1y')}`
     const { variants, notes } = await json('compare year.yaml --balancers round-robin,least-connections --trials 2')
     // Round robin gives the slow server four times the work of each other one: 4 of 6 against a third.

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { loadScenario, metrics } from '../../../src/scenario/index.js'
 import type { ServiceSummary } from '../../../src/simulate/tallies/index.js'
 import { folder, server, trap } from '../../support/comparing.js'
+import { costly } from '../../support/costly.js'
 import { ofService, trialsOf } from '../../support/trials.js'
 
 const everything = `version: 1
@@ -111,7 +112,7 @@ describe('a ranking', () => {
 })
 
 describe('the rule on rare outages', () => {
-  it.each(['', '--matters 10m/year'])('waits for ten of the rare outages %s', async matters => {
+  costly.each(['', '--matters 10m/year'])('waits for ten of the rare outages %s', async matters => {
     const { best, variants } = await json(`compare trap.yaml --simulate ${matters}`)
     expect(best).toBe('often')
     expect(variants[0].trials).toBeGreaterThan(500)
@@ -149,7 +150,7 @@ describe('shared draws', () => {
   })
 })
 
-it('every metric has the difference that two runs show', async () => {
+costly('every metric has the difference that two runs show', async () => {
   const subjectOf = ({ name, subjects }) =>
     ['failover', 'two-at-once', 'time-to-decide'].includes(name)
       ? 'lock'
@@ -221,7 +222,7 @@ describe('what matters', () => {
   const phases =
     'mtbf: 60d, speed: { uncertain: 1..2 }, repair: { detect: { uncertain: 1m..2m }, repair: { uncertain: 1m..4m } }'
 
-  it.each(['--points 100', '--points 40 --trials 2'])('has the shares of a sum, with %s', async more => {
+  costly.each(['--points 100', '--points 40 --trials 2'])('has the shares of a sum, with %s', async more => {
     files['sum.yaml'] = server('', phases)
     const { inputs, fromTrials, trials } = await json(`compare sum.yaml --what-matters ${more}`)
     expect(inputs.map(({ name }) => name.split('.').at(-1))).toEqual(['repair', 'detect', 'speed'])

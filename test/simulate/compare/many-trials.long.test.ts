@@ -3,6 +3,7 @@ import { SeedTree } from '../../../src/base/random/index.js'
 import { nextLook, pooledRatio } from '../../../src/base/statistics/decisions/index.js'
 import { differenceBetween, Evidence } from '../../../src/simulate/compare/evidence.js'
 import { folder, server } from '../../support/comparing.js'
+import { costly } from '../../support/costly.js'
 
 /** Two variants that share most of their noise. The second has the trials of one more look. */
 function variants(trials: number, adds: boolean): Evidence[] {
@@ -26,7 +27,7 @@ it('pairs batches as it pairs their trials', () => {
   expect(batched.variance / exact.variance).toBeCloseTo(1, 1)
 })
 
-it('writes the rows of each variant in order, however many they are', async () => {
+costly('writes the rows of each variant in order, however many they are', async () => {
   const text = server('variants: { slow: {}, quick: { nodes.web.mttr: 10m } }').replace('1y', '10d')
   const { out } = await folder({ 'a.yaml': text }).nines('compare a.yaml --trials 4100 --format csv')
   const rows = out.trim().split('\n').slice(1)

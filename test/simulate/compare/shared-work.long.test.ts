@@ -3,6 +3,7 @@ import { withAdvice } from '../../../src/app/library/advice/index.js'
 import { loadScenario } from '../../../src/scenario/index.js'
 import { BatchRunner, runStudy, takeRecordings } from '../../../src/simulate/study/index.js'
 import { folder } from '../../support/comparing.js'
+import { costly } from '../../support/costly.js'
 import { fileOf, scenarioOf } from '../../support/durability.js'
 
 const CLOUD = `horizon: 90d
@@ -49,7 +50,7 @@ describe('variants that share subsystems', () => {
 })
 
 describe('advice', () => {
-  it('is the same with the recordings of the run and without them', async () => {
+  costly('is the same with the recordings of the run and without them', async () => {
     const loaded = loadScenario(fileOf(`trials: 20\n${CLOUD}`), 'x.yaml')
     const run = () => runStudy(loaded.scenario, { workers: 1, file: 'x.yaml' })
     const bare = await run()
@@ -65,7 +66,7 @@ describe('a comparison of near ties', () => {
   const compared = (more: string, file = text) => folder({ 'x.yaml': file }).json(`compare x.yaml ${more}`)
   const codesOf = ({ notes }) => notes.map(({ code }) => code)
 
-  it('ends when they differ by under 1% of the error budget, and says so', async () => {
+  costly('ends when they differ by under 1% of the error budget, and says so', async () => {
     const result = await compared('')
     const { low, high } = result.variants[1].difference.estimate
     expect([result.stopped, result.variants[1].difference.finding]).toEqual(['decided', 'none'])

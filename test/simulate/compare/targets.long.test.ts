@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { folder, server } from '../../support/comparing.js'
+import { costly } from '../../support/costly.js'
 
 const expecting = (...targets: string[]) => `expect: [${targets.map(text => `"${text}"`)}]`
 
@@ -48,7 +49,7 @@ describe('the targets of the file', () => {
     expect(await quiet('simulated.yaml --vary mttr=43m,2h --trials 20')).toContain('none is known to meet 99.9%;')
   })
 
-  it('are not met while an outage that could break them is too rare for the trials', async () => {
+  costly('are not met while an outage that could break them is too rare for the trials', async () => {
     files['rare.yaml'] = server(expecting('availability(shop) >= 99.99%'), 'mtbf: 900y, mttr: 1y')
     expect(await verdicts('rare.yaml --vary mttr=1y,2y --trials 2')).toEqual({
       'mttr=1y': 'fail',
@@ -161,7 +162,7 @@ it.each(['', '--trials 10'])('--what-matters has the metric at the ends of each 
   expect((await nines(line)).out).toMatch(/misses it in the middle, but\s+mttr\s+can\s+change/)
 })
 
-it('--what-matters names the same setting of equal parts once', async () => {
+costly('--what-matters names the same setting of equal parts once', async () => {
   const zone = '{ mtbf: { uncertain: 100d..900d }, mttr: 1h }'
   files['zones.yaml'] = server(`zones: { a: ${zone}, b: ${zone} }`, 'count: 2, spread: zones').replace(
     'on: web',

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { loadScenario } from '../../../src/scenario/index.js'
 import { folder, server } from '../../support/comparing.js'
+import { costly } from '../../support/costly.js'
 
 const shop = `version: 1
 name: Shop
@@ -36,7 +37,7 @@ describe('variants', () => {
     expect(services[0].redundancy.needs).toBe(3)
   })
 
-  it('reach all names by a star, names with dots, and replace keys that exclude theirs', async () => {
+  costly('reach all names by a star, names with dots, and replace keys that exclude theirs', async () => {
     const all = await variantsOf(`shop.yaml --vary zones.*.mtbf=1d,2d --vary 'nodes.web.eu.mttr={ uniform: 1s..2s }'`)
     const { domains, nodes } = all['mtbf=1d']
     expect(domains.map(({ failures }) => failures[0].lifetime.mean)).toEqual([864e8, 864e8])

@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { Simulation } from '../../../src/simulate/kernel/index.js'
+import { costly } from '../../support/costly.js'
 import { sized } from '../../support/effort.js'
 import { type OracleEvent, SortedQueue } from './sorted-queue.js'
 
@@ -124,7 +125,7 @@ describe('events run in the order of time, priority and sequence', () => {
     )
   })
 
-  it('as a sorted array has them, before, while and after the queue gets buckets', () => {
+  costly('as a sorted array has them, before, while and after the queue gets buckets', () => {
     const filling = fc.array(schedule, { minLength: 28, maxLength: 70 })
     fc.assert(
       fc.property(filling, ops, ops, (first, second, third) => compare([...first, ...second, ...third] as Op[])),

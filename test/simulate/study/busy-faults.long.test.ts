@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
 import { forecast, runStudy } from '../../../src/simulate/study/index.js'
 import { scenarioOf } from '../../algorithms/protocols/support/presets.js'
+import { costly } from '../../support/costly.js'
 
 const LOSS = 'loss: { from: db-1, to: db-2, probability: 1% }'
 const SAID = 's: simulated message by message while the fault f0 (`loss`) lasts'
@@ -32,7 +33,7 @@ it('a quick run says nothing, and neither does one whose faults are skipped', as
   expect(await notesAtStart(['at: 1d, every: 2d, for: 12h, pause-leader: s'], 100_000)).toEqual([])
 })
 
-it('a forecast names the fault too', () => {
+costly('a forecast names the fault too', () => {
   const scenario = scenarioOf({ protocol: 'etcd', faults: [`at: 1h, for: 30m, ${LOSS}`], horizon: '1d' })
   expect(forecast(scenario, { trials: 10_000 }).notes).toContainEqual({ code: 'R550', severity: 'note', message: SAID })
 })

@@ -6,6 +6,7 @@ import { compile, type Plan, runTrial } from '../../../src/simulate/cluster/inde
 import { forecast, runStudy, traceOutage, traceTrial } from '../../../src/simulate/study/index.js'
 import { collect } from '../../../src/simulate/study/result/collect.js'
 import type { GroupSummary, TrialSummary } from '../../../src/simulate/tallies/index.js'
+import { costly } from '../../support/costly.js'
 import { constant, exponential, mode, node, nodes, scenario, service } from '../../support/scenarios.js'
 
 type Group = Pick<Plan['groups'][number], 'id' | 'label' | 'treatment' | 'why' | 'neglected'>
@@ -192,7 +193,7 @@ describe('what is asked for beside the file', () => {
     },
   )
 
-  it('changes traces and forecasts too', () => {
+  costly('changes traces and forecasts too', () => {
     const records = (timeOnly: boolean): number => {
       let count = 0
       traceTrial(busy, { trial: 1, timeOnly }, () => count++)

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { compile } from '../../../src/simulate/cluster/index.js'
 import { runStudy } from '../../../src/simulate/study/index.js'
 import { firstTrialsOf } from '../../../src/simulate/study/verdicts/first-trials.js'
+import { costly } from '../../support/costly.js'
 import { scenarioOf } from '../../support/durability.js'
 import { studyOf } from '../../support/studies.js'
 
@@ -27,7 +28,7 @@ nodes: { web: { count: 2, mtbf: 9h, mttr: 1h }, idle: {} }
 services: { shop: { on: web }, ${others} }
 `
 
-  it.each([
+  costly.each([
     ['availability(shop) >= 90%', 'pass'],
     ['availability(shop) >= 99.9%', 'fail'],
     ['longest-outage(shop) <= 1m', 'fail'],
@@ -37,7 +38,7 @@ services: { shop: { on: web }, ${others} }
   })
 
   // The pair has 2 × 0.9 × 0.1 / 9 outages an hour, which are 175 a year.
-  it.each(['outages(shop) <= 175', 'longest-outage(shop) <= 10d'])('goes on to 100 for %s', async target => {
+  costly.each(['outages(shop) <= 175', 'longest-outage(shop) <= 10d'])('goes on to 100 for %s', async target => {
     const stop = { requested: false }
     const onProgress = ({ done }) => (stop.requested = done > 20)
     const scenario = scenarioOf(`${system}expect: ['${target}']`)

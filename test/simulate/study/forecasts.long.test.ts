@@ -3,6 +3,7 @@ import { HOUR, MINUTE, SECOND } from '../../../src/base/units/index.js'
 import { loadScenario, type Scenario } from '../../../src/scenario/index.js'
 import { compile, runTrial } from '../../../src/simulate/cluster/index.js'
 import { forecast } from '../../../src/simulate/study/index.js'
+import { costly } from '../../support/costly.js'
 import { sized } from '../../support/effort.js'
 import { constant, node, scenario, service } from '../../support/scenarios.js'
 import { scheduled } from '../../support/worlds.js'
@@ -99,7 +100,7 @@ services: { s: { on: n, needs: ${count / 2 + 1} } }
     expect(forecast(fleet(20, 3), { trials: 2 }).method).toContain('a look at 2 of the trials')
   })
 
-  it('looks at a part of a trial where each event is dear, and knows the outages all the same', () => {
+  costly('looks at a part of a trial where each event is dear, and knows the outages all the same', () => {
     const told = forecast(fleet(3000, 10), {})
     const [, events] = /a look at 1 of the trials \((\d+) events\)/.exec(told.method)!
     expect(Number(events)).toBeLessThan(told.eventsPerTrial / 2)

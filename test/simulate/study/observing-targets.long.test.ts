@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { loadScenario } from '../../../src/scenario/index.js'
 import { runStudy } from '../../../src/simulate/study/index.js'
+import { costly } from '../../support/costly.js'
 
 const PROTOCOLS = {
   raft: 'raft: { election-timeout: 1s..2s, heartbeat: 250ms }',
@@ -42,7 +43,7 @@ function figuresOf({ services: [store], workloads }) {
 }
 
 describe('a target on data', () => {
-  it.each(Object.entries(PROTOCOLS))('changes no figure of %s', async (_, protocol) => {
+  costly.each(Object.entries(PROTOCOLS))('changes no figure of %s', async (_, protocol) => {
     const targets = ['lost-writes(store) <= 0', 'availability(store, reads) >= 90%']
     for (const workload of [undefined, '']) {
       const plain = figuresOf(await studyOf({ protocol, workload }))

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { loadScenario } from '../../../src/scenario/index.js'
 import { compile } from '../../../src/simulate/cluster/index.js'
+import { costly } from '../../support/costly.js'
 
 // The built package runs faster than its source under vitest.
 const built = new URL('../../../.cache/modules/simulate/study/', import.meta.url)
@@ -74,7 +75,7 @@ describe('a year of elections and heartbeats', () => {
     )
   })
 
-  it('is forecast by whole trials, and as far more than anyone could wait for in full', () => {
+  costly('is forecast by whole trials, and as far more than anyone could wait for in full', () => {
     const told = forecast(scenario, {})
     expect(told.method).toMatch(/^from a look at 2 of the trials/)
     expect(told.eventsPerTrial).toBeLessThan(3e6)
@@ -86,7 +87,7 @@ describe('a year of elections and heartbeats', () => {
     expect(full.leapt).toBe(0)
   })
 
-  it('is refused with the reason when it cannot be leapt over', () => {
+  costly('is refused with the reason when it cannot be leapt over', () => {
     const hasty = cutAtFirst('80ms..300ms')
     expect(() => beginStudy(compile(hasty), 'x')).toThrow(
       expect.objectContaining({

@@ -15,6 +15,7 @@ import {
 import { walk } from '../../../src/simulate/study/sampled/paths.js'
 import { staged } from '../../../src/simulate/study/sampled/staged.js'
 import { canonicalPath, kindsOfMembers } from '../../../src/simulate/study/sampled/symmetry.js'
+import { costly } from '../../support/costly.js'
 import { mmck } from '../support/queues.js'
 
 function scenarioOf(text: string): Scenario {
@@ -87,17 +88,20 @@ const deviation = ({ low, high }: { low: number; high: number }): number =>
   Math.log(high / low) / 2 / normalQuantile(0.975)
 
 describe('sampled traffic', () => {
-  it('agrees with the simulation of every request: two-sample z on the logarithm of the failed share, at 0.1 %', async () => {
-    const [sampled, simulated] = [await study(compressed), await study(full(compressed))]
-    const [a, b] = [sampled.workloads[0].unavailability, simulated.workloads[0].unavailability]
-    const z = Math.log(a.value / b.value) / Math.hypot(deviation(a), deviation(b))
-    expect(Math.abs(z)).toBeLessThan(normalQuantile(0.9995))
-    // The faults are the same, so that time availability is too.
-    expect(sampled.services[0].unavailability).toEqual(simulated.services[0].unavailability)
-    expect(sampled.sampled?.obtained).toBe('sampled')
-    // Six trials of 20 minutes at 6/s and ten at 18/s.
-    expect(sampled.sampled!.represented).toBeCloseTo(6 * (1200 * 6 + 600 * 18), 3)
-  })
+  costly(
+    'agrees with the simulation of every request: two-sample z on the logarithm of the failed share, at 0.1 %',
+    async () => {
+      const [sampled, simulated] = [await study(compressed), await study(full(compressed))]
+      const [a, b] = [sampled.workloads[0].unavailability, simulated.workloads[0].unavailability]
+      const z = Math.log(a.value / b.value) / Math.hypot(deviation(a), deviation(b))
+      expect(Math.abs(z)).toBeLessThan(normalQuantile(0.9995))
+      // The faults are the same, so that time availability is too.
+      expect(sampled.services[0].unavailability).toEqual(simulated.services[0].unavailability)
+      expect(sampled.sampled?.obtained).toBe('sampled')
+      // Six trials of 20 minutes at 6/s and ten at 18/s.
+      expect(sampled.sampled!.represented).toBeCloseTo(6 * (1200 * 6 + 600 * 18), 3)
+    },
+  )
 
   it('measures a configuration as a pure function of scenario, seed, configuration and load', async () => {
     const { ground, trials, work } = asked(compressed, 2)

@@ -1,8 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs'
-import { expect, it } from 'vitest'
+import { expect } from 'vitest'
 import { parse, stringify } from 'yaml'
 import { loadScenario } from '../../../src/scenario/index.js'
 import { compile, runTrial, startWorld } from '../../../src/simulate/cluster/index.js'
+import { costly } from '../../support/costly.js'
 import { sized } from '../../support/effort.js'
 
 const folder = new URL('../../../scenarios/', import.meta.url)
@@ -23,7 +24,7 @@ function figuresOf(scenario, horizon, services) {
   }
 }
 
-it.each(files)('%s has the same trial without its targets', file => {
+costly.each(files)('%s has the same trial without its targets', file => {
   const { expect: _, variants: __, ...rest } = parse(read(file))
   const asked = scenarioOf(read(file), file)
   const plain = scenarioOf(stringify(rest), file)

@@ -3,6 +3,7 @@ import { SeedTree } from '../../../src/base/random/index.js'
 import { BddManager, FALSE, minimalSolutions } from '../../../src/solve/bdd/index.js'
 import { LevelSwap } from '../../../src/solve/bdd/level-swap.js'
 import { countSets } from '../../../src/solve/bdd/set-counts.js'
+import { costly } from '../../support/costly.js'
 import { sized } from '../../support/effort.js'
 import { randomFunction, tableOf } from './random-function.js'
 
@@ -16,7 +17,7 @@ function pairs(bdd: BddManager, count: number): number {
 }
 
 describe('a swap of neighbouring levels', () => {
-  it('keeps every function and every edge, leaves no garbage, and keeps the table canonical', () => {
+  costly('keeps every function and every edge, leaves no garbage, and keeps the table canonical', () => {
     for (let round = 0; round < 400; round++) {
       const stream = seeds.stream('swaps', `${round}`)
       const bdd = new BddManager({ variables: 2 + stream.below(6) })
@@ -81,7 +82,7 @@ describe('sifting', () => {
     expect(bdd.probability(f, p) / (1 - (1 - 0.0001) ** 12)).toBeCloseTo(1, 12)
   })
 
-  it('does not exceed the limit on nodes on its way', () => {
+  costly('does not exceed the limit on nodes on its way', () => {
     for (let room = 0; room < 60; room++) {
       const roomy = new BddManager({ variables: 12 })
       const size = roomy.size(pairs(roomy, 6))

@@ -15,6 +15,7 @@ import {
   TRUE,
 } from '../../../src/solve/bdd/index.js'
 import { AnalysisLimitError } from '../../../src/solve/bdd/limit-error.js'
+import { costly } from '../../support/costly.js'
 import { minimalMasks, orderOf } from './random-family.js'
 import { randomFunction, type TruthTable } from './random-function.js'
 
@@ -131,7 +132,7 @@ describe('limits and depth', () => {
     expect(() => primeImplicants(bdd, f, { maxNodes: 900 })).toThrow(AnalysisLimitError)
   })
 
-  it('are no matter for a hundred thousand variables in series', { timeout: 60_000 }, () => {
+  costly('are no matter for a hundred thousand variables in series', { timeout: 60_000 }, () => {
     const variables = 100_000
     const bdd = new BddManager({ variables })
     let f: number = FALSE
@@ -155,7 +156,7 @@ describe('limits and depth', () => {
 })
 
 describe('what sets leave out', () => {
-  it('is nothing, of all prime implicants of any function and all minimal solutions of a monotone one', () => {
+  costly('is nothing, of all prime implicants of any function and all minimal solutions of a monotone one', () => {
     for (let round = 0; round < 60; round++) {
       const stream = seeds.stream('cover', `${round}`)
       const bdd = new BddManager({ variables: 12 })

@@ -24,6 +24,7 @@ import { structureOf } from '../../../src/solve/fault-tree/structure.js'
 import { truncatedSection } from '../../../src/solve/fault-tree/truncated-section.js'
 import { byAnnealing, byReassignedWeight, largePartsFirst } from '../../../src/solve/fault-tree/variable-order.js'
 import { solveFaultTrees } from '../../../src/solve/result/index.js'
+import { costly } from '../../support/costly.js'
 import { sized } from '../../support/effort.js'
 import { generatedTree, toOpenPsa } from '../../support/generated-trees.js'
 import { randomTree, truthTable } from './support/random-trees.js'
@@ -106,7 +107,7 @@ describe('rewritten trees', () => {
     }
   })
 
-  it('fit into fewer nodes, with the same probability, importance and cut sets', () => {
+  costly('fit into fewer nodes, with the same probability, importance and cut sets', () => {
     let compared = 0
     for (let i = 0; i < sized(6, 100); i++) {
       const tree = medium(`searched ${i}`, i % 3 === 2 ? 0.1 : 0)
@@ -144,7 +145,7 @@ describe('bounds', () => {
     }
   })
 
-  it('contain the probability if modules have only bounds', () => {
+  costly('contain the probability if modules have only bounds', () => {
     let apart = 0
     for (let i = 0; i < sized(16, 100); i++) {
       const inner = medium(`bounded ${i}`, (i % 2) * 0.15)

@@ -12,6 +12,7 @@ import {
   rareEvent,
   topProbability,
 } from '../../../src/solve/fault-tree/index.js'
+import { costly } from '../../support/costly.js'
 import { sized } from '../../support/effort.js'
 import { randomTree, type Shape, truthTable } from './support/random-trees.js'
 
@@ -186,7 +187,7 @@ describe('on random trees with shared events, negations and k of n, against the 
     }
   })
 
-  it('importance is what the top does when an event is made certain or impossible', () => {
+  costly('importance is what the top does when an event is made certain or impossible', () => {
     for (const tree of all) {
       const p = probabilities(tree)
       const table = truthTable(tree)

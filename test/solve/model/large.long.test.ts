@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { renderSolveText } from '../../../src/results/report/index.js'
 import { loadScenario } from '../../../src/scenario/index.js'
 import { solveScenario } from '../../../src/solve/result/index.js'
+import { costly } from '../../support/costly.js'
 
 const solved = (text: string, cutSets: { most: number; maxOrder: number | null } | null = null) => {
   const { scenario, draft } = loadScenario(`version: 1\nname: fleet\nhorizon: 1y\n${text}`, 'fleet.yaml')
@@ -42,7 +43,7 @@ services: { orders: { on: db, needs: majority }, shop: { on: web, needs: 600, de
     expect(shop.unavailability / (3 * lost * lost - 2 * lost ** 3)).toBeCloseTo(1, 2)
   })
 
-  it('that stand in zones by groups are advised to share another zone', () => {
+  costly('that stand in zones by groups are advised to share another zone', () => {
     const zones = ['a', 'b', 'c'].map(zone => `${zone}: { mtbf: 1y, mttr: 6h }`)
     const nodes = ['a', 'b', 'c'].map(zone => `${zone}: { count: 800, in: ${zone}, mtbf: 100d, mttr: 1d }`)
     const [job] = solved(`zones: { ${zones} }

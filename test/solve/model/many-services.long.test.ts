@@ -5,6 +5,7 @@ import { renderSolveText } from '../../../src/results/report/index.js'
 import { loadScenario } from '../../../src/scenario/index.js'
 import { componentImportances, groupImportances, Model } from '../../../src/solve/model/index.js'
 import { solveScenario } from '../../../src/solve/result/index.js'
+import { costly } from '../../support/costly.js'
 import { sized } from '../../support/effort.js'
 
 function solved(text: string, searches = false, cutSets = null as { most: number; maxOrder: null } | null) {
@@ -76,7 +77,7 @@ describe('many services', () => {
     }
   })
 
-  it('get advice that reaches a target, with a number of models that does not grow', () => {
+  costly('get advice that reaches a target, with a number of models that does not grow', () => {
     const changed = vi.spyOn(Model.prototype, 'changed')
     const [few, many] = [20, 100].map(services => {
       changed.mockClear()

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { makeSource, messageOf } from '../../../src/base/diagnostics/index.js'
 import { compileDiagram, topProbability } from '../../../src/solve/fault-tree/index.js'
 import { readOpenPsa, treeOf } from '../../../src/solve/open-psa/index.js'
+import { costly } from '../../support/costly.js'
 
 /** `code line:column message` of each problem. */
 async function told(...texts: string[]): Promise<string[]> {
@@ -42,7 +43,7 @@ describe('XML from strangers', () => {
     expect(await told('<opsa-mef>&nbsp;</opsa-mef>')).toEqual(['F601 1:16 not well-formed XML: undefined entity'])
   })
 
-  it('nested 100,000 deep is told, not followed', async () => {
+  costly('nested 100,000 deep is told, not followed', async () => {
     const deep = `${'<not>'.repeat(1e5)}${A}${'</not>'.repeat(1e5)}`
     expect(await told(inTree(`<define-gate name="g">${deep}</define-gate>`))).toEqual([
       'F603 3:2508 elements are nested more than 500 deep',
@@ -129,7 +130,7 @@ describe('definitions that cannot be', () => {
 describe('long chains', () => {
   const chain = (length: number, link: (i: number) => string) => Array.from({ length }, (_, i) => link(i)).join('\n')
 
-  it('of 100,000 gates and 10,000 parameters are read and solved without recursion', async () => {
+  costly('of 100,000 gates and 10,000 parameters are read and solved without recursion', async () => {
     const gates = chain(
       1e5,
       i =>
@@ -155,13 +156,17 @@ describe('long chains', () => {
     expect(topProbability(compileDiagram(treeOf(model!, 'g').tree))).toBe(0.1)
   })
 
-  it('on a single line of megabytes are read in little time', async () => {
-    const gates = Array.from(
-      { length: 40_000 },
-      (_, i) => `<define-gate name="g${i}"><or>${A}${A}</or></define-gate>`,
-    ).join('')
-    const { model, problems } = await readOpenPsa([makeSource('line.xml', inTree(gates + EVENT))])
-    expect(problems).toEqual([])
-    expect(model!.faultTrees[0].tops).toHaveLength(40_000)
-  }, 10_000)
+  costly(
+    'on a single line of megabytes are read in little time',
+    async () => {
+      const gates = Array.from(
+        { length: 40_000 },
+        (_, i) => `<define-gate name="g${i}"><or>${A}${A}</or></define-gate>`,
+      ).join('')
+      const { model, problems } = await readOpenPsa([makeSource('line.xml', inTree(gates + EVENT))])
+      expect(problems).toEqual([])
+      expect(model!.faultTrees[0].tops).toHaveLength(40_000)
+    },
+    10_000,
+  )
 })

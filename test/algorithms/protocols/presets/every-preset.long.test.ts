@@ -3,14 +3,14 @@ import { check, finish } from '../../../../src/check/protocols/index.js'
 import { loadScenario, printResolved } from '../../../../src/scenario/index.js'
 import { compile, restoreWorld, runTrial, startWorld, summarise } from '../../../../src/simulate/cluster/index.js'
 import { caseOf } from '../../../support/checking.js'
-import { sized } from '../../../support/effort.js'
+import { everyNth, sized } from '../../../support/effort.js'
 import { ksTwoSample } from '../../../support/ks.js'
 import { everyPreset, scenarioOf, textOf, trialsOf } from '../support/presets.js'
 
 const LONG = 600_000
 const checked = (protocol: string, runs: number) => finish(check(caseOf(textOf({ protocol })), { file: '', runs }))
 
-describe.each(everyPreset)('%s', (name, protocol) => {
+describe.each(everyNth(2, everyPreset))('%s', (name, protocol) => {
   it('leaps over a year, also from a snapshot, and the steps of a failover sum to its length', () => {
     const faults = ['at: 100d, crash-leader: s, for: 1d']
     const plan = compile(scenarioOf({ protocol, horizon: '1y', faults, node: 'clock: { drift: 100ppm }' }))

@@ -2,13 +2,14 @@ import { expect, it } from 'vitest'
 import { SECOND } from '../../../../src/base/units/index.js'
 import { compileWithMessages, runTrial, startWorld } from '../../../../src/simulate/cluster/index.js'
 import { scenarioOf } from '../../../algorithms/protocols/support/presets.js'
+import { costly } from '../../../support/costly.js'
 import { everyNth, sized } from '../../../support/effort.js'
 import { costlyFaults } from '../support/fault-costs.js'
 import { faults, mayBeBusy, pollingPresets, protocols } from '../support/long-faults.js'
 
 const all = Object.entries({ ...protocols, ...pollingPresets })
 
-it.each(all)('a long fault costs about as many events as a crash: %s', (name, protocol) => {
+costly.each(all)('a long fault costs about as many events as a crash: %s', (name, protocol) => {
   expect(costlyFaults(name, protocol, 1)).toEqual([])
 })
 

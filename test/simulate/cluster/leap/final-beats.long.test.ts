@@ -3,6 +3,7 @@ import { constant, uniform } from '../../../../src/base/laws/index.js'
 import { studentQuantile } from '../../../../src/base/numerics/index.js'
 import { SeedTree } from '../../../../src/base/random/index.js'
 import { compile } from '../../../../src/simulate/cluster/index.js'
+import { costly } from '../../../support/costly.js'
 import { sized } from '../../../support/effort.js'
 import { compareFidelities, observeTrials } from '../../../support/fidelities.js'
 import { casesOfFaults, casesOfLogs } from '../support/leap-cases.js'
@@ -46,7 +47,7 @@ const trials = sized(12, 40)
 // A system has about 20 comparisons at most, and all together have a level of 0.001.
 const alpha = 0.001 / (20 * seeds.length)
 
-it.each(seeds)('a leap without final beats agrees with full simulation in system %i', seed => {
+costly.each(seeds)('a leap without final beats agrees with full simulation in system %i', seed => {
   const system = systemOf(seed)
   const [full, leap] = ['full', 'leap'].map(fidelity => observeTrials(system, fidelity, trials))
   const all = compareFidelities(full, leap, alpha, studentQuantile(1 - alpha / 2, trials - 1))

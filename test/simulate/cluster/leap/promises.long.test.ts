@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { costly } from '../../../support/costly.js'
 import { sized } from '../../../support/effort.js'
 import { casesOfFaults, casesOfLoss, type LeapCase } from '../support/leap-cases.js'
 import {
@@ -12,7 +13,7 @@ import {
 const seeds = (count: number): string[] => Array.from({ length: count }, (_, i) => `${i}`)
 
 describe('in systems put together by chance', () => {
-  it('what is certified as steady does not change before the boundary, in full simulation', () => {
+  costly('what is certified as steady does not change before the boundary, in full simulation', () => {
     let certified = 0
     let periods = 0
     for (const seed of seeds(sized(4, 10))) {
@@ -24,17 +25,20 @@ describe('in systems put together by chance', () => {
     expect(periods).toBeGreaterThan(sized(6000, 15_000))
   })
 
-  it('a leapt trial ends, and what it reports adds up', () => {
+  costly('a leapt trial ends, and what it reports adds up', () => {
     const leapt = seeds(sized(10, 25)).flatMap(sumsHold)
     expect(leapt.filter(share => share > 0.2).length).toBeGreaterThan(leapt.length / 3)
   })
 
-  it('a leapt run goes on to the same bytes from a snapshot taken right before or after a leap, or anywhere', () => {
-    const broken = seeds(8).reduce((sum, seed) => sum + snapshotsOfRandomHold(seed), 0)
-    expect(broken).toBeGreaterThan(15)
-  })
+  costly(
+    'a leapt run goes on to the same bytes from a snapshot taken right before or after a leap, or anywhere',
+    () => {
+      const broken = seeds(8).reduce((sum, seed) => sum + snapshotsOfRandomHold(seed), 0)
+      expect(broken).toBeGreaterThan(15)
+    },
+  )
 
-  it('where nothing can be leapt the two fidelities are one, to the last event', () => {
+  costly('where nothing can be leapt the two fidelities are one, to the last event', () => {
     const same = seeds(10).filter(simulatedIsFull)
     expect(same.length).toBeGreaterThan(7)
   })

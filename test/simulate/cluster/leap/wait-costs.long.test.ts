@@ -1,8 +1,9 @@
 import { expect, it } from 'vitest'
 import { trialsOf } from '../../../algorithms/protocols/support/presets.js'
+import { costly } from '../../../support/costly.js'
 import { longWaits } from '../support/long-waits.js'
 
-it.each(longWaits)('ten times the wait costs at most twice the events: %s', (name, setup) => {
+costly.each(longWaits)('ten times the wait costs at most twice the events: %s', (name, setup) => {
   const [short, long] = [3600, 36_000].map(length => trialsOf({ ...setup(length), horizon: '2d' }, 2))
   const events = trials => trials.reduce((sum, one) => sum + one.events, 0)
   expect(events(long)).toBeLessThan(2 * events(short))
