@@ -14,7 +14,7 @@ describe('README.md', () => {
 })
 
 it('scenarios/README.md has a row for every scenario', () => {
-  const row = /^(\| \[([\w-]+)\]\(\2\.yaml\) \| ).*( \| \[`[\w -]+`\]\(\.\.\/reports\/\2\.md\) \|)$/gm
+  const row = /^(\| \[([\w-]+)\]\(\2\.yaml\) \| ).*( \| \[`[\w -]+`\]\(\.\.\/reports\/examples\/\2\.md\) \|)$/gm
   const page = readFileSync(SCENARIOS, 'utf8')
   expect([...page.matchAll(row)].map(([, , name]) => name).sort()).toEqual(exampleNames)
 })

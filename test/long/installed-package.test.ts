@@ -146,7 +146,11 @@ describe('the package, installed from its archive', () => {
   it('passes the tests of docs/protocols/own.md', () => {
     cpSync(join(folder, 'node_modules/nines/docs/own-protocol'), join(folder, 'lease'), { recursive: true })
     const env = { ...process.env, NO_COLOR: '1' }
-    const run = spawnSync(join(root, 'node_modules/.bin/vitest'), ['run'], { cwd: folder, encoding: 'utf8', env })
+    const run = spawnSync(join(root, 'node_modules/.bin/vitest'), ['run', 'lease/'], {
+      cwd: folder,
+      encoding: 'utf8',
+      env,
+    })
     expect(run.stdout + run.stderr).toMatch(/Tests +3 passed \(3\)/)
   })
 

@@ -34,7 +34,7 @@ const page = measuredPage(
   'Formula against simulation',
   `Made by ${commandOf('models-agreement')}. It compares \`nines solve\` with \`nines run\` on shipped
 scenarios, from the steady state, with the seed \`agreement\`. Some structures fail too rarely to be seen. For those, all lifetimes are also shortened by
-a factor, except lifetimes that end in pauses. That changes the numbers and not the structure.`,
+a factor, and pauses are left out. That changes the numbers and not the structure.`,
 )
 afterAll(() => page.write('solve-agreement'))
 

@@ -129,9 +129,8 @@ describe('every setting of every protocol', () => {
 
   // A key of one letter has no slip that resembles it.
   // A slip in a product's own name for a key may lead to ours.
-  const named = settings.filter(
-    ([, key, { description }]) => key.length > 1 && !`${description}`.startsWith('The same as'),
-  )
+  const isAlias = (key: string) => /^(down-after-milliseconds|leaseDuration|renewDeadline|retryPeriod)$/.test(key)
+  const named = settings.filter(([, key]) => key.length > 1 && !isAlias(key))
   it.each(named)('%s: %s is offered where it is misspelt', (protocol, key) => {
     const slip = key[0] === key[1] ? key[0] + key : key[1] + key[0] + key.slice(2)
     const isValid = (value: string) =>

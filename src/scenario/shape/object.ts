@@ -249,18 +249,22 @@ function schemaOf(fields: KeyFields, rules: readonly KeyRule[], schemas: Schemas
     const empty = preset === null || (typeof preset === 'object' && Object.keys(preset).length === 0)
     properties[key] = empty ? described : { ...described, default: preset }
     if (alias === null) continue
-    const bare = { type: ['number', 'string'], minimum: 0, pattern: BARE_NUMBER.source }
     properties[alias] =
       aliasUnit === undefined
         ? { ...described, description: `The same as \`${key}\`.` }
-        : { anyOf: [schema, bare], description: `The same as \`${key}\`. A bare number is in \`${aliasUnit}\`.` }
+        : {
+            anyOf: [schema, ...bareNumbersFor(schema)],
+            description: `The same as \`${key}\`. A bare number is in \`${aliasUnit}\`.`,
+          }
   }
   const must = Object.keys(fields).filter(key => fields[key].required && fields[key].alias === null)
   const twice = Object.entries(fields).flatMap(([key, { alias, required }]) => {
     if (alias === null) return []
     return [(required ? exactlyOne([key, alias]) : atMostOne([key, alias])).schema]
   })
-  const tied = [...rules.map(rule => rule.schema), ...twice].filter(schema => Object.keys(schema).length > 0)
+  const tied = [...rules.map(rule => withAliases(rule.schema, fields)), ...twice].filter(
+    schema => Object.keys(schema).length > 0,
+  )
   return {
     type: 'object',
     properties,
@@ -268,4 +272,26 @@ function schemaOf(fields: KeyFields, rules: readonly KeyRule[], schemas: Schemas
     ...(must.length === 0 ? {} : { required: must }),
     ...(tied.length === 0 ? {} : { allOf: tied }),
   }
+}
+
+/** A duration without its unit, as a number or in quotes. A smaller number would be written with an exponent. */
+function bareNumbersFor(duration: JsonSchema): JsonSchema[] {
+  const positive = { type: ['number', 'string'], minimum: 1e-6, pattern: `(?=.*[1-9])${BARE_NUMBER.source}` }
+  const isPositive = JSON.stringify(duration).includes('positive-duration')
+  return isPositive ? [positive] : [positive, { enum: [0, '0'] }]
+}
+
+/** A rule lists alternatives, each of which requires some keys. Every spelling of those keys becomes an alternative. */
+function withAliases(rule: JsonSchema, fields: KeyFields): JsonSchema {
+  const spellings = ([key, ...rest]: readonly string[]): string[][] =>
+    key === undefined
+      ? [[]]
+      : [key, fields[key]?.alias ?? []].flat().flatMap(name => spellings(rest).map(others => [name, ...others]))
+  return JSON.parse(JSON.stringify(rule), (name, part) =>
+    name === 'anyOf' || name === 'oneOf'
+      ? part.flatMap((one: { required?: string[] }) =>
+          one.required ? spellings(one.required).map(required => ({ ...one, required })) : one,
+        )
+      : part,
+  )
 }

@@ -87,7 +87,7 @@ describe('a protocol of one’s own in a scenario', () => {
     adoptProtocol(own)
     const said = (change: (yaml: string) => string): string => JSON.stringify(load(change).problems)
     expect(said(yaml => yaml.replace('name: majority-lease', 'name: majority-leases'))).toContain('S215')
-    expect(said(yaml => yaml.replace('renew: 2s', 'renew: 2'))).toContain('add a unit')
+    expect(said(yaml => yaml.replace('renew: 2s', 'renew: 2'))).toContain('write the unit after the number')
     expect(said(yaml => yaml.replace('renew: 2s', 'renw: 2s'))).toContain('renew')
   })
 

@@ -54,7 +54,7 @@ describe('the answer of a run', () => {
       /caused by +cache crashes .* single point of failure/,
       /would help +Add a second cache node, if cache holds no data/,
       /✓ outages\(sessions\) <= 99 +[\d.]+ a year/,
-      /no target +edge /,
+      /no target for +edge /,
       /^FAIL {2}1 of 2 targets is missed/,
     ].map(pattern => lines.findIndex(line => pattern.test(line)))
     expect(places[0]).toBe(0)

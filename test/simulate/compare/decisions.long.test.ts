@@ -90,7 +90,7 @@ describe('a ranking', () => {
   it('says what it would have seen, in 80 columns', async () => {
     const { out, code } = await nines('compare one.yaml --vary mtbf=30d,60d --with mttr=1h,2h --trials 30')
     expect(code).toBe(0)
-    expect(out).toMatch(/no difference found \(they differ by less than \d+m( \d+s)? a month\)/)
+    expect(out).toMatch(/no difference found between .* \(they\s+differ by less than \d+m( \d+s)? a month\)/)
     expect(out.split('\n').filter(line => line.length > 80)).toEqual([])
   })
 

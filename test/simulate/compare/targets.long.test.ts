@@ -100,7 +100,7 @@ describe('the targets of the file', () => {
 
   it('with prices name the cheapest variant that meets them', async () => {
     expect(await quiet('priced.yaml --vary count=1,2,3')).toMatch(
-      /^DONE {2}count=2 is the cheapest way to 99.9%: .* for 20 a month/,
+      /^DONE {2}count=2 is the cheapest way to 99.9%: .* at a cost of 20 a month/,
     )
   })
 

@@ -153,7 +153,9 @@ describe('sampled traffic', () => {
 
   it('refuses the minutes of calls', () => {
     const system = 'nodes: { web: {}, db: {} }\nservices: { db: { on: db }, shop: { on: web, calls: [db] } }\n'
-    const { problems } = load(`${sampled}${system}${users('1/s')}${expecting('good-minutes(shop/db, 5%) >= 99%')}`)
+    const { problems } = load(
+      `horizon: 1y\n${sampled}${system}${users('1/s')}${expecting('good-minutes(shop/db, 5%) >= 99%')}`,
+    )
     expect(problems.map(({ code }) => code)).toContain('S230')
   })
 })

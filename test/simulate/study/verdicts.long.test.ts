@@ -39,7 +39,7 @@ describe('an exact formula', () => {
     expect(result).toMatchObject({ verdict: 'pass', trials: { done: 100 } })
     expect(result.expectations[0].formula! * 8761 * 8761).toBeCloseTo(1, 6)
     expect(result.services[0].formula).toBe(result.expectations[0].formula)
-    expect(renderResults(result)).toMatch(/99\.999998\d*% \(exact formula\)\n +the simulation gives/)
+    expect(renderResults(result)).toMatch(/99\.999998\d*% \(exact formula\)\n +as a cross-check, the simulation gives/)
   })
 
   it('decides nothing for parts that wear out and start new', async () => {

@@ -92,7 +92,7 @@ faults: { migration: { mtbf: 90d, repair: { detect: 30m, repair: 20m }, crew: op
   it('get a pager and an alert, and no canary for what is no release', () => {
     const words = wordsOf(crew('hours: Mon-Fri 09:00-17:00, response: 10m, off-hours: 2h'))
     expect(words.slice(0, 2)).toEqual([
-      'Page ops outside its hours, with an answer in 15m instead of 2h',
+      'Let ops answer in 15m instead of 2h outside its hours',
       'Alert on migration within 5m instead of 30m',
     ])
     expect(words.join()).not.toMatch(/Limit/)

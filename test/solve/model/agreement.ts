@@ -81,10 +81,11 @@ export async function agreements({ name, trials, horizon, hotter, spread = 3 }: 
 }
 
 function heated(scenario: Scenario, factor: number): Scenario {
+  // A short pause of a leader is an outage without a failover, which the formulas for structures do not count.
   const hot = (failures: readonly FailureMode[]): FailureMode[] =>
-    failures.map(m =>
-      m.effect === 'pause' ? m : { ...m, lifetime: { kind: 'exponential', mean: mean(m.lifetime) / factor } },
-    )
+    failures
+      .filter(m => m.effect !== 'pause')
+      .map(m => ({ ...m, lifetime: { kind: 'exponential', mean: mean(m.lifetime) / factor } }))
   return {
     ...scenario,
     nodes: scenario.nodes.map(node => ({ ...node, failures: hot(node.failures) })),

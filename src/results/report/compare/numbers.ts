@@ -64,8 +64,14 @@ export const isBounded = (value: number): boolean => Math.abs(value) < INFINITE_
 
 /** An interval of durations with an infinite end. */
 function openText({ low, value, high, level }: Estimate, plus: string): string {
-  const [from, middle, to] = [low, value, high].map(
-    x => (x < 0 ? '-' : x > 0 ? plus : '') + (isBounded(x) ? duration(Math.abs(x)) : NO_LATENCY),
+  const [from, middle, to] = [low, value, high].map(x =>
+    isBounded(x)
+      ? (x < 0 ? '-' : x > 0 ? plus : '') + duration(Math.abs(x))
+      : x < 0
+        ? '-unbounded'
+        : plus === ''
+          ? NO_LATENCY
+          : 'unbounded',
   )
   return low === high ? middle : withInterval(middle, from, to, level)
 }
@@ -102,7 +108,7 @@ export const isRough = (estimate: Estimate | null): boolean =>
   isBounded(estimate.high) &&
   estimate.high - estimate.low > 2 * ROUGH * estimate.value
 
-/** The variants of a comparison have one unit, the percentage, unless it has more nines than anybody would count. */
+/** The variants of a comparison have one unit, the percentage, unless it has more than twelve nines. */
 const isInNines = ({ low, value }: Estimate, { unit }: Metric): boolean =>
   unit === 'unavailability' && low > 0 && value < 1e-12
 

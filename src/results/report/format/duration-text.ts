@@ -12,7 +12,6 @@ import {
   YEAR,
   yearLength,
 } from '../../../base/units/index.js'
-import { NO_UPPER_BOUND } from '../../index.js'
 
 const YEAR_STEPS = [YEAR / 100, YEAR / 10, YEAR, 10 * YEAR, 100 * YEAR, 1000 * YEAR]
 const STEPS = [1, 10, 100, 1e3, 1e4, 1e5, 1e6, 1e7, MINUTE, 10 * MINUTE, HOUR, 10 * HOUR, DAY, 10 * DAY]
@@ -33,9 +32,9 @@ export function toSecondOrMinute(us: number, open = 0): string {
   return durationWithin(us, Math.max(open, us >= HOUR ? MINUTE : us >= MINUTE ? SECOND : 0))
 }
 
-/** A mean time, which may be far longer than anything that is simulated. */
+/** A mean time, which may be far longer than anything that is simulated. Results store `never` as the largest number. */
 export function longTime(us: number): string {
-  if (us >= NO_UPPER_BOUND) return 'never'
+  if (us >= Number.MAX_VALUE) return 'never'
   const years = us / YEAR
   if (years < 10) return formatRounded(us)
   return years < 1e9 ? `${grouped(Number(years.toPrecision(3)))}y` : `${years.toExponential(1).replace('e+', 'e')}y`

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { normalQuantile } from '../../../../src/base/numerics/index.js'
 import { costly } from '../../../support/costly.js'
+import { sized } from '../../../support/effort.js'
 import { compareFidelities, observeTrials } from '../../../support/fidelities.js'
 import { casesOfFaults, casesOfLoss } from '../support/leap-cases.js'
 import { casesOfPauses } from '../support/leap-pauses.js'
@@ -41,7 +42,7 @@ describe('leap and full fidelity agree', () => {
   })
 
   it('in no more comparisons than the levels are for', () => {
-    expect(compared).toBeGreaterThan(comparisons / 2)
+    expect(compared).toBeGreaterThan(sized(0, comparisons / 2))
     expect(compared).toBeLessThanOrEqual(comparisons)
   })
 })
