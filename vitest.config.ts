@@ -8,12 +8,19 @@ import { sized } from './test/support/effort.js'
 const LONG = ['test/{house,long}/*.test.ts', 'test/**/*.long.test.ts']
 const ALL = ['test/**/*.test.ts']
 
+/** The files that each mode leaves out. Planted mistakes meet the tests that lie in the folders of the source. */
+const LEFT_OUT: Record<string, string[]> = {
+  quick: LONG,
+  long: ['test/!(house|long)/**/!(*.long).test.ts'],
+  mutants: ['test/{house,long}/*.test.ts'],
+}
+
 /** These tests replace modules, which requires that vitest loads the source. */
-const mocking = ['test/simulate/study/traces.test.ts']
+const mocking = ['test/simulate/study/traces.long.test.ts']
 
 /** These tests load protocols for the whole process. */
 const loadingProtocols = [
-  'test/algorithms/protocols/own-protocol.test.ts',
+  'test/algorithms/protocols/own-protocol.long.test.ts',
   'test/app/cli/{own-protocols,shipped}{,.long}.test.ts',
   'test/check/protocols/{command,library,modules,truth}{,.long}.test.ts',
   'test/house/{generated-pages,library-page,own-protocol-page,pages}.test.ts',
@@ -57,8 +64,8 @@ class LongestFirst extends BaseSequencer {
 // The npm scripts run the build, and choose the mode `quick` or `long`.
 // `npx vitest run FILE` runs any file against the source, so its stack traces point into `src`.
 export default defineConfig(({ mode }) => {
-  const plugins = mode === 'quick' || mode === 'long' ? [builtModules] : []
-  const otherMode = mode === 'quick' ? LONG : mode === 'long' ? ['test/!(house|long)/**/!(*.long).test.ts'] : []
+  const plugins = mode in LEFT_OUT ? [builtModules] : []
+  const otherMode = LEFT_OUT[mode] ?? []
   const exclude = ['**/node_modules/**', ...otherMode]
   // Loading the modules takes longer than most tests do, so all other files share them.
   const isolated = [...loadingProtocols, ...computing]

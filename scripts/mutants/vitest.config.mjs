@@ -1,4 +1,4 @@
-// The configuration of `npm test`, on one core, with the test files in the order of the plan.
+// The tests in the folders of the source, quick and long, on one core, with the test files in the order of the plan.
 import { readFileSync } from 'node:fs'
 import { relative } from 'node:path'
 import { mergeConfig } from 'vitest/config'
@@ -14,7 +14,7 @@ class Planned extends BaseSequencer {
 }
 
 // The log must name the test file before other setup files load the product.
-const logged = mergeConfig({ test: { setupFiles: ['scripts/mutants/setup.mjs'] } }, configOf({ mode: 'quick' }))
+const logged = mergeConfig({ test: { setupFiles: ['scripts/mutants/setup.mjs'] } }, configOf({ mode: 'mutants' }))
 
 export default mergeConfig(logged, {
   root: `${import.meta.dirname}/../..`,
