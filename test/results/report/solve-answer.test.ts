@@ -35,7 +35,7 @@ describe('the short text of solve', () => {
                         cache holds no data: 99.99986% ✓
                         by formulas
 
-        no target       sessions 99.939%, db 99.999915%, edge 99.9999918%
+        no target for   sessions 99.939%, db 99.999915%, edge 99.9999918%
 
       FAIL  The target is missed                                   more with --details
       "

@@ -154,7 +154,7 @@ export function answerOf(
     targets.length === 0 ||
     others.some(({ id }) => targets.some(e => e.subject === id && !isAbout(e.metric, 'durability')))
       ? 'others'
-      : 'no target'
+      : 'no target for'
   return {
     blocks: [
       {
