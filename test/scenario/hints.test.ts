@@ -11,7 +11,7 @@ ${top}
 `
 const load = (parts, options = {}) => loadScenario(file(parts), 'x.yaml', options)
 const errorsOf = (parts, options = {}) => load(parts, options).problems.filter(({ severity }) => severity === 'error')
-const fixOf = ({ suggestion }) => suggestion?.edits[0].replacement ?? null
+const fixOf = ({ suggestion }) => suggestion?.edits[0]?.replacement ?? null
 
 describe('a mistake is one error, and one click never writes a guess', () => {
   it.each([

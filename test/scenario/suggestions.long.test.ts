@@ -11,7 +11,7 @@ function offered(line: string): string {
   const { problems } = loadScenario(text, 'x.yaml')
   const found = problems.find(({ severity }) => severity === 'error')
   if (found === undefined) return 'accepted'
-  return found.suggestion?.edits[0].replacement ?? messageOf(found)
+  return found.suggestion?.edits[0]?.replacement ?? messageOf(found)
 }
 
 describe('a suggestion', () => {

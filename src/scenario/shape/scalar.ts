@@ -58,8 +58,9 @@ export function reportRefusal(refusal: Refusal, tree: ScalarTree, expected: stri
   const message = say`${words(refusal.reason)}: ${tree.text}${inWhere(reading)}`
   const { suggestion, most, units } = refusal
   if (units !== undefined) {
-    const help = [words(`write the unit after the number: ${units.map(unit => `\`${unit}\``).join(', ')}`)]
-    report(reading, bare ? 'S105' : 'S106', place, message, { help })
+    const text = words(`write the unit after the number: ${units.map(unit => `\`${unit}\``).join(', ')}`)
+    // Programs read the advice on a missing unit from the suggestion. It has no edit, because the unit is not known.
+    report(reading, bare ? 'S105' : 'S106', place, message, { suggestion: { text, edits: [] } })
     return
   }
   if (most !== undefined) {
