@@ -6,12 +6,15 @@ import { sized } from './test/support/effort.js'
 
 /** `npm run test:long` runs these files, and `npm test` all others. */
 const LONG = ['test/{house,long}/*.test.ts', 'test/**/*.long.test.ts']
+const QUICK = 'test/!(house|long)/**/!(*.long).test.ts'
 const ALL = ['test/**/*.test.ts']
 
 /** The files that each mode leaves out. Planted mistakes meet the tests that lie in the folders of the source. */
 const LEFT_OUT: Record<string, string[]> = {
   quick: LONG,
-  long: ['test/!(house|long)/**/!(*.long).test.ts'],
+  long: [QUICK],
+  // The gate checks the house after it has renewed the pages.
+  release: [QUICK, 'test/house/*.test.ts'],
   mutants: ['test/{house,long}/*.test.ts'],
 }
 

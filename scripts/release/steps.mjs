@@ -1,4 +1,5 @@
 // What a release must pass. Each command runs in bash, from the root of the repository.
+import { readdirSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import { VERSION } from './stamp.mjs'
 
@@ -11,15 +12,23 @@ const SCENARIOS_FOR_LAWS = 400
 const SCENARIOS_FOR_HUNT = 150
 
 /** The summary fails if a test was skipped. */
-function tests(name, options) {
+function tests(name, options, workers = 1) {
   const results = `${FOLDER}/${name}.json`
   const reporters = `--reporter=default --reporter=json --outputFile.json=${results}`
-  return { name, command: `npx vitest run ${options} ${reporters}; node scripts/test-summary.mjs ${results}` }
+  return {
+    name,
+    command: `VITEST_MAX_WORKERS=${workers} npx vitest run ${options} ${reporters}; node scripts/test-summary.mjs ${results}`,
+  }
 }
 
 const longTests = Array.from({ length: PARTS }, (_, i) =>
-  tests(`long-${i + 1}`, `--mode long --maxWorkers=1 --shard=${i + 1}/${PARTS} --exclude 'test/house/**'`),
+  tests(`long-${i + 1}`, `--mode release --shard=${i + 1}/${PARTS}`),
 )
+
+/** The step before these has just written the generated pages. */
+const houseTests = readdirSync(new URL('../../test/house', import.meta.url))
+  .filter(name => name.endsWith('.test.ts') && name !== 'generated-pages.test.ts')
+  .map(name => `test/house/${name}`)
 
 export const STAGES = [
   {
@@ -40,7 +49,7 @@ export const STAGES = [
       { name: 'laws', command: `npm run laws -- v${VERSION} ${SCENARIOS_FOR_LAWS}` },
       { name: 'hunt', command: `npm run hunt -- v${VERSION} ${SCENARIOS_FOR_HUNT} --page` },
       ...longTests,
-      tests('quick', '--mode quick --maxWorkers=1'),
+      tests('quick', '--mode quick'),
     ],
   },
   {
@@ -57,7 +66,7 @@ export const STAGES = [
     // A change of a page does not repeat the other steps, so these two always run.
     steps: [
       { name: 'tables', command: 'npm run docs -- measured; node scripts/release/stale-tables.mjs', isAlwaysRun: true },
-      { ...tests('house', "--mode long test/house --exclude '**/generated-pages.test.ts'"), isAlwaysRun: true },
+      { ...tests('house', `--mode long ${houseTests.join(' ')}`, 2), isAlwaysRun: true },
     ],
   },
 ]
