@@ -62,7 +62,7 @@ describe('advice by trials', () => {
     ['a process that hangs', HANGS, '99.98%', /^Kill a hung process of app after 1m/],
     ['a slow supervisor', KILLED, '99.95%', /^Restart the process of app in 2m instead of 4m/],
     ['a lost member that still votes', NEVER_REMOVED, '99.99%', /^Remove a replaced member from s/],
-    ['a fault at night', AT_NIGHT, '99.96%', /^Page ops outside its hours, with an answer in 15m instead of 50m/],
+    ['a fault at night', AT_NIGHT, '99.96%', /^Let ops answer in 15m instead of 50m outside its hours/],
   ])('for %s keeps its figures in a long run with other seeds', async (_, body, slo, first) => {
     const text = file(body, `availability(s) >= ${slo}`)
     const { steps, before, trials } = (await advised(text)).advice

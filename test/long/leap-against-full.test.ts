@@ -12,7 +12,7 @@ import { agreement, agreementHead as head } from './support/leap-agreement.js'
  * Every protocol and detector in both fidelities, from seeds of their own, over thousands of outages or suspicions. All
  * comparisons together at a level of 0.001, each at 0.001 over their number, by Bonferroni.
  */
-const comparisons = sized(250, 1000)
+const comparisons = everyNth(8, casesOfFaults()).length < casesOfFaults().length ? 250 : 1000
 const alpha = 0.001 / comparisons
 const trials = sized(60, 200)
 const deviate = studentQuantile(1 - alpha / 2, trials - 1)

@@ -42,7 +42,9 @@ describe('--balancers', () => {
       'compare shop.yaml --balancers round-robin,least-conn,power-of-two,consistent-hashing',
     )
     expect([code, out.split('\n').length <= 25]).toEqual([0, true])
-    expect(out).toMatch(/variant +failed +p50 +p99 +imbalance\n +least-conn +0% +[\d.]+ms +[\d.]+ms +1\.\d\d +best/)
+    expect(out).toMatch(
+      /variant +failed +p50 +p99 +max\/mean load\n +least-conn +0% +[\d.]+ms +[\d.]+ms +1\.\d\d +best/,
+    )
     expect(out).toMatch(/consistent-hashing gets a random key/)
   })
 

@@ -70,8 +70,8 @@ const settings: { readonly [change: string]: (file: File, name: string, count: n
   },
   'a pager'(file, name) {
     const crew = inside(file, 'crews', name)
-    // The crews of these files answer more slowly by day than the 15m of a pager.
-    crew['off-hours'] = crew.response
+    // Where the crews of these files have a time to answer, it is longer than the 15m of a pager.
+    crew['off-hours'] = crew.response ?? '15m'
   },
   'a standby'(file, name) {
     const service = inside(file, 'services', name)

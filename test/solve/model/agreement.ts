@@ -14,6 +14,8 @@ export interface Case {
   readonly hotter?: number
   /** Squared coefficient of variation supposed of outage lengths; 3 unless given, 7 for repairs as at Los Alamos. */
   readonly spread?: number
+  /** Services whose leader often returns before a failover. A result cannot tell those outages from the structure's. */
+  readonly uncounted?: readonly string[]
 }
 
 export interface Agreement {

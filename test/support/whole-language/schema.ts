@@ -1,6 +1,26 @@
 import { languageSchema } from '../../../src/scenario/index.js'
+import { productKeyOf } from '../../../src/scenario/language/product-keys.js'
 
-export const SCHEMA = languageSchema()
+/** A product's own spelling of a key is read as ours, so the generator needs only ours. */
+function withoutProductKeys(_: string, form) {
+  const aliases = Object.keys(form?.properties ?? {})
+    .flatMap(key => productKeyOf(key) ?? [])
+    .filter(alias => alias in form.properties)
+  if (aliases.length === 0) return form
+  for (const alias of aliases) delete form.properties[alias]
+  const ours = alternatives => alternatives.filter(({ required }) => !required.some(key => aliases.includes(key)))
+  const { allOf, ...plain } = form
+  const rules = allOf.flatMap(({ not, oneOf, ...rule }) => {
+    if (not) return ours(not.anyOf).length === 0 ? [] : { not: { anyOf: ours(not.anyOf) } }
+    if (!oneOf) return rule
+    if (ours(oneOf).length > 1) return { oneOf: ours(oneOf) }
+    plain.required = [...(plain.required ?? []), ...ours(oneOf)[0].required]
+    return []
+  })
+  return rules.length === 0 ? plain : { ...plain, allOf: rules }
+}
+
+export const SCHEMA = JSON.parse(JSON.stringify(languageSchema()), withoutProductKeys)
 
 export const isMap = value => typeof value === 'object' && value !== null && !Array.isArray(value)
 

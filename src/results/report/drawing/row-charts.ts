@@ -119,14 +119,8 @@ function nameOfLimit(name: string, x: number, one: number, other: number, y: num
   return html`<text class="tick" x="${x}%" dx="${isRight ? 5 : -5}" y="${y + 4}" text-anchor="${isRight ? 'start' : 'end'}">${name}</text>`
 }
 
-/** On a phone, half a letter takes about one percent of the width. */
-function anchorOf(at: number, label: string): string {
-  const margin = Math.max(3, label.length)
-  return at < margin ? 'start' : at > 100 - margin ? 'end' : 'middle'
-}
-
 export const tickLabels = (ticks: Scale['ticks'], y: number): Content =>
   ticks.map(
     ({ at, label }) =>
-      html`<text class="tick" x="${at}%" y="${y}" text-anchor="${anchorOf(at, label)}">${label}</text>`,
+      html`<text class="tick" x="${at}%" y="${y}" text-anchor="${at < 3 ? 'start' : at > 97 ? 'end' : 'middle'}">${label}</text>`,
   )
