@@ -71,7 +71,7 @@ const settings: { readonly [change: string]: (file: File, name: string, count: n
   'a pager'(file, name) {
     const crew = inside(file, 'crews', name)
     // Where the crews of these files have a time to answer, it is longer than the 15m of a pager.
-    crew['off-hours'] = (crew.response ?? '0s') === '0s' ? '15m' : crew.response
+    crew['off-hours'] = JSON.stringify(crew.response).includes('"0s"') ? '15m' : crew.response
   },
   'a standby'(file, name) {
     const service = inside(file, 'services', name)
