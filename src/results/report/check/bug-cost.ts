@@ -24,7 +24,7 @@ type PrintYearly = (estimate: Estimate, period: string) => string
 function yearly(cost: YearlyCost, print: PrintYearly): string {
   return cost.seen
     ? print(cost.perYear, 'a year')
-    : `none seen, so at most ${rounded(cost.mostIncidents)} a year that trials could detect`
+    : `none seen, so at most ${rounded(cost.mostIncidents)} detectable incidents a year`
 }
 
 /** A correct protocol has such costs too, under faults that it does not claim to tolerate. */
