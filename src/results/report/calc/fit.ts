@@ -8,7 +8,7 @@ import { Page } from '../document/page.js'
 import { addPlot } from '../document/text-plot.js'
 import { asSetting } from '../format/duration-text.js'
 import { counted, grouped, threeDigits } from '../format/numbers.js'
-import { percent } from '../format/percent-text.js'
+import { percent, roundedShareText } from '../format/percent-text.js'
 import { type Answer, type FitChart, withoutFolders } from './answer.js'
 import { plainNumber } from './numbers.js'
 
@@ -187,7 +187,7 @@ function figureOf(samples: readonly Sample[], glyphs: Glyphs): string[] {
       covers: [0, curve[curve.length - 1].share < MOSTLY_ENDED ? 0 : 1],
       height: 9,
       lowestOnTop: false,
-      label: (share, digits) => `${Number((100 * share).toPrecision(digits - 1))}%`,
+      label: (share, digits) => roundedShareText(share, digits - 1),
     })
   }
   const lines = page.toString().trimEnd()

@@ -8,7 +8,8 @@ import {
   traitsOf,
 } from '../../index.js'
 import { duration } from '../format/numbers.js'
-import { isBounded, withDigits } from './numbers.js'
+import { percentWithDigits } from '../format/percent-text.js'
+import { isBounded } from './numbers.js'
 import { limitOf, standingOf } from './targets.js'
 
 /** What a reader should conclude from the figures of a comparison. */
@@ -35,7 +36,7 @@ export function whyNegligible(result: CompareResult, variant: ComparedVariant): 
   if (matters !== null && !result.mattersByPrices)
     return most < matters ? 'less than the smallest difference that matters' : null
   const share = (whole: number, name: string): string | null =>
-    most <= NEGLIGIBLE_SHARE * whole ? `${withDigits((100 * Math.abs(value)) / whole, 1)}% of ${name}` : null
+    most <= NEGLIGIBLE_SHARE * whole ? `${percentWithDigits(Math.abs(value) / whole, 1)} of ${name}` : null
   const isBudgeted = by.unit === 'unavailability' || (isAbout(by.metric, 'uptime') && by.unit === 'duration')
   const budget = isBudgeted ? limitOf(result)?.value : undefined
   // A number of nines is a logarithm, so a share of it says nothing.

@@ -1,6 +1,7 @@
 import { type CompareResult, isAbout } from '../../index.js'
 import type { Fact } from '../document/blocks.js'
 import { counted, grouped } from '../format/numbers.js'
+import { roundedShareText } from '../format/percent-text.js'
 import { amountText, shownMetric } from './numbers.js'
 
 /** The method in a few words. */
@@ -43,12 +44,12 @@ export function methodFacts(result: CompareResult): Fact[] {
 }
 
 function confidenceOf({ question, level, variants }: CompareResult): string {
-  if (variants.length === 1) return `${100 * level}%`
+  if (variants.length === 1) return roundedShareText(level)
   const what =
     question === 'curve'
       ? 'each interval'
       : `all ${question === 'target' ? 'verdicts on the target' : 'differences'} together`
-  return `${100 * level}% for ${what}`
+  return `${roundedShareText(level)} for ${what}`
 }
 
 function span(values: readonly number[]): string {

@@ -24,7 +24,7 @@ import {
   uncertaintyOf,
   withInterval,
 } from '../format/numbers.js'
-import { shareText } from '../format/percent-text.js'
+import { decimalsFor, percentWithDigits, shareText } from '../format/percent-text.js'
 
 type Metric = Pick<ComparedMetric, 'metric' | 'unit'>
 
@@ -49,10 +49,6 @@ export function shownMetric(result: CompareResult | InfluenceResult): ShownMetri
     : { ...by, period: 'a month', length: by.month }
 }
 
-/** Decimals with which a number above zero shows this many digits. */
-const decimalsFor = (x: number, digits: number): number =>
-  Math.min(15, Math.max(0, digits - 1 - Number(x.toExponential(digits - 1).split('e')[1])))
-
 export const withDigits = (x: number, digits: number): string =>
   x === 0 ? '0' : grouped(x.toFixed(decimalsFor(x, digits)))
 
@@ -62,17 +58,16 @@ export const NO_LATENCY = 'unanswered'
 /** Whether a value is finite. A latency is not if it is that of a failed request. */
 export const isBounded = (value: number): boolean => Math.abs(value) < INFINITE_LATENCY
 
+/** `plus` is the sign of a positive difference, and empty for a value that is no difference. */
+function endText(us: number, plus: string): string {
+  if (us < 0) return `-${isBounded(us) ? duration(-us) : 'unbounded'}`
+  if (isBounded(us)) return (us > 0 ? plus : '') + duration(Math.abs(us))
+  return plus === '' ? NO_LATENCY : 'unbounded'
+}
+
 /** An interval of durations with an infinite end. */
 function openText({ low, value, high, level }: Estimate, plus: string): string {
-  const [from, middle, to] = [low, value, high].map(x =>
-    isBounded(x)
-      ? (x < 0 ? '-' : x > 0 ? plus : '') + duration(Math.abs(x))
-      : x < 0
-        ? '-unbounded'
-        : plus === ''
-          ? NO_LATENCY
-          : 'unbounded',
-  )
+  const [from, middle, to] = [low, value, high].map(us => endText(us, plus))
   return low === high ? middle : withInterval(middle, from, to, level)
 }
 
@@ -86,7 +81,7 @@ export function valueText(value: number | undefined, { metric, unit }: Metric, d
   if (metric === 'imbalance') return withDigits(value, digits)
   if (metric === 'reliability' && value > 0.999 && value < 1)
     return valueText(1 - value, { metric, unit: 'unavailability' }, digits)
-  return unit === 'share' ? `${withDigits(100 * value, digits)}%` : withDigits(value, digits + 1)
+  return unit === 'share' ? percentWithDigits(value, digits) : withDigits(value, digits + 1)
 }
 
 const exponentOf = (x: number): number => Number(x.toExponential().split('e')[1])
@@ -136,7 +131,7 @@ export function pointText(estimate: Estimate | null, metric: Metric): string {
 export const failedText = (estimate: Estimate): string =>
   knownDigits(estimate) > 1 || estimate.value > 0.5
     ? shareText(estimate.value)
-    : `${withDigits(100 * knownValue(estimate), 1)}%`
+    : percentWithDigits(knownValue(estimate), 1)
 
 /** A value of the metric with its interval, unless it is exact. */
 export function estimateText(estimate: Estimate | null, metric: Metric): string {

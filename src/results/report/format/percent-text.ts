@@ -1,7 +1,21 @@
 /** Every way in which a report writes a share without an interval. Availabilities are in `base/units`. */
-import { formatAvailability } from '../../../base/units/index.js'
+import { formatAvailability, grouped, inPercent } from '../../../base/units/index.js'
 
 export const MOST_DECIMALS = 15
+
+/** Decimals with which a number above zero shows this many digits. */
+export const decimalsFor = (x: number, digits: number): number =>
+  Math.min(MOST_DECIMALS, Math.max(0, digits - 1 - Number(x.toExponential(digits - 1).split('e')[1])))
+
+/** A share as a percentage of at least this many digits, with its trailing zeros. */
+export const percentWithDigits = (share: number, digits: number): string =>
+  share === 0 ? '0%' : `${grouped((100 * share).toFixed(decimalsFor(100 * share, digits)))}%`
+
+/** A share as a percentage of at most this many digits. Without `digits`, it is written as a user would have. */
+export const roundedShareText = (share: number, digits?: number): string => `${inPercent(share, digits)}%`
+
+/** A part that may exceed the whole, as a whole percentage. */
+export const wholePercent = (part: number, whole: number): string => `${grouped(Math.round((100 * part) / whole))}%`
 
 /** A share as a whole percentage; `<1%` if it is above zero but rounds to zero. */
 export function percent(part: number, whole: number): string {
@@ -28,14 +42,14 @@ export function shareText(share: number): string {
 /** A share as a percentage of four digits. It has more digits where four would round it to 100%. */
 export function preciseShareText(share: number): string {
   if (share > 0.999 && share < 1) return formatAvailability(1 - share)
-  return `${Number((share * 100).toPrecision(4))}%`
+  return roundedShareText(share, 4)
 }
 
 /** A chance with three digits: `2.90e-11`, `0.157%`. */
 export function chanceText(chance: number): string {
   if (chance === 0) return '0'
   if (chance < 1e-4) return chance.toExponential(2)
-  return chance > 0.99 ? formatAvailability(1 - chance) : `${Number((100 * chance).toPrecision(3))}%`
+  return chance > 0.99 ? formatAvailability(1 - chance) : roundedShareText(chance, 3)
 }
 
 /** A percentage with so many digits of the chance or of its complement, whichever is smaller. */

@@ -3,8 +3,8 @@ import { histogramQuantile } from '../../../base/statistics/index.js'
 import type { FaultSpan, TrafficOverTime, TrafficSeries } from '../../index.js'
 import { aside, folded, named, table } from '../document/html-elements.js'
 import { type Content, html } from '../drawing/markup.js'
-import { duration, grouped, threeDigits } from '../format/numbers.js'
-import { shareText } from '../format/percent-text.js'
+import { duration, grouped } from '../format/numbers.js'
+import { roundedShareText, shareText } from '../format/percent-text.js'
 import { attemptsFigure } from './traffic-attempts.js'
 import { loadFigure } from './traffic-load.js'
 import { keyEntry, panelsFigure } from './traffic-panels.js'
@@ -105,7 +105,7 @@ function errorFigure(traffic: TrafficOverTime): Content {
         { style: 'line errors', values: errorsOf(series), hasSteps: true },
       ],
     })),
-    fromZero(Math.max(...all.map(series => peakOf(errorsOf(series)).value)), share => `${threeDigits(100 * share)}%`),
+    fromZero(Math.max(...all.map(series => peakOf(errorsOf(series)).value)), share => roundedShareText(share, 3)),
   )
 }
 

@@ -2,7 +2,7 @@ import { type Calendar, MINUTE, yearLength } from '../../../base/units/index.js'
 import { type ExpectationResult, type ServiceResult, unavailabilityAllowedBy } from '../../index.js'
 import type { Ranking } from '../document/blocks.js'
 import { grouped } from '../format/numbers.js'
-import { percent } from '../format/percent-text.js'
+import { percent, wholePercent } from '../format/percent-text.js'
 import { type CauseGroup, causeGroups } from './causes.js'
 import { mainCauses } from './ranking.js'
 
@@ -63,7 +63,7 @@ export const shareTitle = ({ budget }: RiskTable): string => (budget === null ? 
 
 export const riskShareText = ({ minutes }: Risk, table: RiskTable): string =>
   table.budget !== null && minutes > table.budget
-    ? `${grouped(Math.round((100 * minutes) / table.budget))}%`
+    ? wholePercent(minutes, table.budget)
     : percent(minutes, table.budget ?? table.minutes)
 
 /** `217.1 bad minutes a year, of an error budget of 262.8` */
