@@ -8,7 +8,7 @@ import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { parseArgs } from 'node:util'
-import { examine } from './hunt/examine.mjs'
+import { examine, weaknessesOf } from './hunt/examine.mjs'
 import { pageOf } from './hunt/page.mjs'
 import { stamped } from './release/stamp.mjs'
 import { MODULES, ROOT, runNode } from './run-node.mjs'
@@ -46,6 +46,10 @@ for (let number = first; number < first + count; number++) {
 const page = pageOf(seed, reports)
 console.log(page.slice(page.indexOf('| of the')))
 if (values.page) writeFileSync(join(ROOT, 'reports/measured/false-verdicts.md'), stamped(page))
+for (const weakness of weaknessesOf(reports)) {
+  console.log(weakness)
+  process.exitCode = 1
+}
 if (reports.some(report => report.findings.length > 0)) {
   console.log(`The scenarios with findings are in ${folder}`)
   process.exitCode = 1

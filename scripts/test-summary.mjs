@@ -1,5 +1,5 @@
 // Prints `N passed, N failed` from what vitest's JSON reporter wrote, for whoever reads the end of a log.
-// It fails if a test was skipped: CI has all that the tests need.
+// It fails if no test ran, or if one was skipped: CI has all that the tests need.
 //
 //   node scripts/test-summary.mjs FILE...
 
@@ -19,4 +19,4 @@ const skipped = testResults
   .filter(({ status }) => status !== 'passed' && status !== 'failed')
 for (const { fullName } of skipped.slice(0, 20)) console.log(`skipped: ${fullName}`)
 console.log(`${passed} passed, ${failed} failed, ${skipped.length} skipped`)
-if (skipped.length > 0) process.exitCode = 1
+if (passed === 0 || skipped.length > 0) process.exitCode = 1

@@ -55,3 +55,19 @@ export async function examine(nines, seed, number) {
   }
   return report
 }
+
+/** The count that a share of `n` cases exceeds only seldom: the mean of a binomial and three standard deviations. */
+const mostByChance = (n, share) => n * share + 3 * Math.sqrt(n * share * (1 - share))
+
+/** What is wrong with a hunt as a whole, even if no scenario has a finding. */
+export function weaknessesOf(reports) {
+  const judged = reports.filter(report => report.run !== undefined)
+  const missed = judged.filter(report => report.run.excludesTruth).length
+  const weaknesses = []
+  // The oracle usually leaves about one scenario in fifteen too uncertain.
+  if (judged.length === 0 || reports.length - judged.length > mostByChance(reports.length, 0.1))
+    weaknesses.push(`Only ${judged.length} of ${reports.length} scenarios were judged.`)
+  if (missed > mostByChance(judged.length, 0.05))
+    weaknesses.push(`The 95% interval of run excludes the true value in ${missed} of ${judged.length} scenarios.`)
+  return weaknesses
+}

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { examine } from '../../scripts/hunt/examine.mjs'
+import { examine, weaknessesOf } from '../../scripts/hunt/examine.mjs'
 import { unavailabilityOf } from '../../scripts/hunt/oracle/index.mjs'
 import { loadScenario, runStudy, solve } from '../../src/index.js'
 
@@ -36,6 +36,14 @@ describe('the hunt', () => {
   it('finds a product that passes everything', async () => {
     const { findings } = await examine({ loadScenario, solve: judging('pass'), runStudy: judging('pass') }, 'a', 1)
     expect(findings).toEqual(['solve gives a false PASS', 'run gives a false PASS with two seeds'])
+  })
+
+  it('fails if it judges too few scenarios, or if too many intervals miss', () => {
+    const hunt = (judged: number, missed: number) =>
+      weaknessesOf(Array.from({ length: 100 }, (_, i) => (i < judged ? { run: { excludesTruth: i < missed } } : {})))
+    expect([hunt(81, 9), weaknessesOf([]).length]).toEqual([[], 1])
+    expect(hunt(80, 0)).toEqual(['Only 80 of 100 scenarios were judged.'])
+    expect(hunt(100, 12)).toEqual(['The 95% interval of run excludes the true value in 12 of 100 scenarios.'])
   })
 
   // `npm run release` hunts with the seeds of its version.
