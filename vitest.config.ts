@@ -13,8 +13,7 @@ const ALL = ['test/**/*.test.ts']
 const LEFT_OUT: Record<string, string[]> = {
   quick: LONG,
   long: [QUICK],
-  // The gate checks the house after it has renewed the pages.
-  release: [QUICK, 'test/house/*.test.ts'],
+  release: [],
   mutants: ['test/{house,long}/*.test.ts'],
 }
 

@@ -3,55 +3,46 @@
 //   npm run release               all steps that have not yet passed with this code
 //   npm run release -- STEP...    only these
 //   npm run release -- --list     the steps, and which have passed
-import { execFileSync } from 'node:child_process'
-import { createHash } from 'node:crypto'
-import { existsSync, readFileSync, rmSync } from 'node:fs'
+import { rmSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
+import { isDeepStrictEqual } from 'node:util'
+import { fingerprintsOf, isTest, projectFiles } from './release/fingerprints.mjs'
 import { passedSteps, runStages } from './release/runner.mjs'
 import { VERSION } from './release/stamp.mjs'
-import { FOLDER, STAGES } from './release/steps.mjs'
+import { FOLDER, stagesFor } from './release/steps.mjs'
 import { ROOT } from './run-node.mjs'
 
-/** Covers all that git tracks or would add, except the pages that the gate renews or checks in every pass. */
-function fingerprintOfCode() {
-  const list = ['ls-files', '-z', '--cached', '--others', '--exclude-standard']
-  const hash = createHash('sha256')
-  for (const path of execFileSync('git', list, { encoding: 'utf8', maxBuffer: 2 ** 26 })
-    .split('\0')
-    .sort()) {
-    const isPage = path.endsWith('.md') && !path.startsWith('reports/examples/')
-    if (!isPage && path !== '' && existsSync(path)) hash.update(`${path}\0`).update(readFileSync(path))
-  }
-  return hash.digest('hex')
-}
-
 process.chdir(ROOT)
-const fingerprint = fingerprintOfCode()
-const passed = passedSteps(FOLDER, fingerprint)
-const names = STAGES.flatMap(({ steps }) => steps.map(step => step.name))
+const allStages = stagesFor(projectFiles().filter(isTest))
+const steps = allStages.flatMap(stage => stage.steps)
+const fingerprints = fingerprintsOf(steps)
+const passed = passedSteps(FOLDER, fingerprints)
+const names = steps.map(step => step.name)
 const wanted = process.argv.slice(2)
 if (wanted[0] === '--list') {
   for (const name of names)
-    console.log(name in passed ? `${name.padEnd(20)}passed in ${Math.round(passed[name])} s` : name)
+    console.log(name in passed ? `${name.padEnd(32)}passed in ${Math.round(passed[name].seconds)} s` : name)
   process.exit(0)
 }
 if (wanted.some(name => !names.includes(name))) {
-  console.error(`usage: npm run release [-- STEP... | -- --list]\nThe steps are ${names.join(', ')}.`)
+  console.error(
+    `usage: npm run release [-- STEP... | -- --list]\nThere is no step ${wanted.find(name => !names.includes(name))}.`,
+  )
   process.exit(2)
 }
 
 // Tables that tests wrote for other code must not reach the reports.
 if (Object.keys(passed).length === 0) rmSync('.cache/measured', { recursive: true, force: true })
 const isWanted = ({ name }) => wanted.length === 0 || wanted.includes(name) || name === 'install'
-const stages = STAGES.map(stage => ({ ...stage, steps: stage.steps.filter(isWanted) }))
+const stages = allStages.map(stage => ({ ...stage, steps: stage.steps.filter(isWanted) }))
 const PATH = join(ROOT, '.cache/prometheus/usr/bin') + delimiter + process.env.PATH
 const env = { ...process.env, PATH, CI: '1', NO_COLOR: '1', NINES_FULL_SIZE: '1' }
-const failed = await runStages(stages, { folder: FOLDER, fingerprint, env })
+const failed = await runStages(stages, { folder: FOLDER, fingerprints, env })
 
 if (failed.length > 0) {
   console.log(`\nVersion ${VERSION} fails the gate in: ${failed.join(', ')}`)
   process.exitCode = 1
-} else if (fingerprintOfCode() !== fingerprint) {
+} else if (!isDeepStrictEqual(fingerprintsOf(steps), fingerprints)) {
   console.log('\nThe code changed while the steps ran, so they prove nothing. Run the gate again.')
   process.exitCode = 1
 } else if (wanted.length > 0) console.log('\nThese steps have passed. `npm run release` runs the others.')

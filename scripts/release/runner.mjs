@@ -6,11 +6,11 @@ import { join } from 'node:path'
 
 const minutes = seconds => `${Math.floor(seconds / 60)}m ${String(Math.round(seconds) % 60).padStart(2, '0')}s`
 
-/** The seconds of each step that has passed. Those of other code count for nothing. */
-export function passedSteps(folder, fingerprint) {
-  const file = join(folder, 'passed.json')
-  const saved = existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : null
-  return saved?.fingerprint === fingerprint ? saved.seconds : {}
+/** The fingerprint and the seconds of each step that has passed. A pass with other code counts for nothing. */
+export function passedSteps(folder, fingerprints) {
+  const file = join(folder, 'steps.json')
+  const saved = existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : {}
+  return Object.fromEntries(Object.entries(saved).filter(([name, one]) => one.fingerprint === fingerprints[name]))
 }
 
 async function passes({ command }, logFile, env) {
@@ -25,24 +25,23 @@ async function passes({ command }, logFile, env) {
  * Runs the stages in order, and returns the names of the steps that failed. A stage runs `lanes` of its steps at a
  * time. It goes on after a failure, so that one pass finds all of them, but `isNeeded` ends the gate there.
  */
-export async function runStages(stages, { folder, fingerprint, env = process.env, print = console.log }) {
+export async function runStages(stages, { folder, fingerprints, env = process.env, print = console.log }) {
   mkdirSync(folder, { recursive: true })
-  const seconds = passedSteps(folder, fingerprint)
+  const passed = passedSteps(folder, fingerprints)
   const total = stages.flatMap(stage => stage.steps).length
   const failed = []
   let ended = 0
 
   async function run(step) {
-    if (step.name in seconds && !step.isAlwaysRun)
-      return print(`[${++ended}/${total}] ${step.name} passed earlier, in ${minutes(seconds[step.name])}`)
+    if (step.name in passed && !step.isAlwaysRun)
+      return print(`[${++ended}/${total}] ${step.name} passed earlier, in ${minutes(passed[step.name].seconds)}`)
     print(`        ${step.name} begins`)
-    const [start, logFile] = [performance.now(), join(folder, `${step.name}.log`)]
+    const [start, logFile] = [performance.now(), join(folder, `${step.name.replaceAll('/', '-')}.log`)]
     const hasPassed = await passes(step, logFile, env)
     const taken = (performance.now() - start) / 1000
-    if (hasPassed) {
-      seconds[step.name] = taken
-      writeFileSync(join(folder, 'passed.json'), JSON.stringify({ fingerprint, seconds }))
-    } else failed.push(step.name)
+    if (hasPassed) passed[step.name] = { fingerprint: fingerprints[step.name], seconds: taken }
+    else failed.push(step.name)
+    writeFileSync(join(folder, 'steps.json'), JSON.stringify(passed))
     const outcome = hasPassed ? `passed in ${minutes(taken)}` : `FAILED after ${minutes(taken)}; see ${logFile}`
     print(`[${++ended}/${total}] ${step.name} ${outcome}`)
   }

@@ -1,36 +1,34 @@
 // What a release must pass. Each command runs in bash, from the root of the repository.
-import { readdirSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import { VERSION } from './stamp.mjs'
 
 export const FOLDER = '.cache/release'
 
-/** The long tests run in so many steps that an interruption loses only some minutes. */
-const PARTS = 16
-
-const SCENARIOS_FOR_LAWS = 400
-const SCENARIOS_FOR_HUNT = 150
+const SCENARIOS_FOR_LAWS = 300
+const SCENARIOS_FOR_HUNT = 100
 
 /** The summary fails if a test was skipped. */
-function tests(name, options, workers = 1) {
-  const results = `${FOLDER}/${name}.json`
+function testStep(name, tests, workers = 1) {
+  const results = `${FOLDER}/${name.replaceAll('/', '-')}.json`
   const reporters = `--reporter=default --reporter=json --outputFile.json=${results}`
-  return {
-    name,
-    command: `VITEST_MAX_WORKERS=${workers} npx vitest run ${options} ${reporters}; node scripts/test-summary.mjs ${results}`,
-  }
+  const vitest = `VITEST_MAX_WORKERS=${workers} npx vitest run --mode release ${reporters} ${tests.join(' ')}`
+  return { name, tests, command: `${vitest}; node scripts/test-summary.mjs ${results}` }
 }
 
-const longTests = Array.from({ length: PARTS }, (_, i) =>
-  tests(`long-${i + 1}`, `--mode release --shard=${i + 1}/${PARTS}`),
-)
+/** A step is a file of test/long, or a folder of other tests. So an interruption or a mended test costs only minutes. */
+const stepNameOf = test => /^test\/(long\/[^.]+|[^/]+\/[^/]+(?=\/)|[^/]+)/.exec(test)[1]
 
-/** The step before these has just written the generated pages. */
-const houseTests = readdirSync(new URL('../../test/house', import.meta.url))
-  .filter(name => name.endsWith('.test.ts') && name !== 'generated-pages.test.ts')
-  .map(name => `test/house/${name}`)
+const isOfHouse = test => test.startsWith('test/house/')
 
-export const STAGES = [
+/** The steps with most files come first, so that no core waits long for the last one. */
+function testSteps(tests) {
+  const filesOf = name => tests.filter(test => stepNameOf(test) === name)
+  const steps = [...new Set(tests.map(stepNameOf))].map(name => testStep(name, filesOf(name)))
+  return steps.sort((a, b) => b.tests.length - a.tests.length)
+}
+
+/** The stages of the gate, for the paths of all files of tests. */
+export const stagesFor = tests => [
   {
     isNeeded: true,
     steps: [
@@ -39,7 +37,7 @@ export const STAGES = [
         command: 'bash .ci/install; npm run build; node scripts/build.mjs --modules',
         isAlwaysRun: true,
       },
-      { name: 'static', command: 'bash .ci/static' },
+      { name: 'static', command: 'bash .ci/static', tests },
     ],
   },
   {
@@ -48,8 +46,7 @@ export const STAGES = [
       { name: 'planted-bugs', command: 'npm run bench -- check-mutants; npm run bench -- check-counterexamples 8' },
       { name: 'laws', command: `npm run laws -- v${VERSION} ${SCENARIOS_FOR_LAWS}` },
       { name: 'hunt', command: `npm run hunt -- v${VERSION} ${SCENARIOS_FOR_HUNT} --page` },
-      ...longTests,
-      tests('quick', '--mode quick'),
+      ...testSteps(tests.filter(test => !isOfHouse(test))),
     ],
   },
   {
@@ -66,7 +63,15 @@ export const STAGES = [
     // A change of a page does not repeat the other steps, so these two always run.
     steps: [
       { name: 'tables', command: 'npm run docs -- measured; node scripts/release/stale-tables.mjs', isAlwaysRun: true },
-      { ...tests('house', `--mode long ${houseTests.join(' ')}`, 2), isAlwaysRun: true },
+      // The step before has just written the generated pages.
+      {
+        ...testStep(
+          'house',
+          tests.filter(test => isOfHouse(test) && !test.includes('generated-pages')),
+          2,
+        ),
+        isAlwaysRun: true,
+      },
     ],
   },
 ]

@@ -2,7 +2,9 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
+import { fingerprintsOf, isTest, projectFiles } from '../../scripts/release/fingerprints.mjs'
 import { runStages } from '../../scripts/release/runner.mjs'
+import { stagesFor } from '../../scripts/release/steps.mjs'
 
 /** Steps that note their names in a file. `flaky` fails until the file `mended` exists. */
 function gate() {
@@ -13,9 +15,10 @@ function gate() {
     command: `cd '${folder}'; echo ${name} >> ran; ${name === 'flaky' ? 'test -f mended' : 'true'}; true`,
     ...more,
   })
-  async function run(stages, fingerprint = 'a') {
+  async function run(stages, changed = {}) {
+    const fingerprints = { first: 'a', flaky: 'a', last: 'a', ...changed }
     writeFileSync(join(folder, 'ran'), '')
-    const failed = await runStages(stages, { folder, fingerprint, print() {} })
+    const failed = await runStages(stages, { folder, fingerprints, print() {} })
     return { failed, ran: readFileSync(join(folder, 'ran'), 'utf8').match(/\w+/g) }
   }
   return { step, run, mend: () => writeFileSync(join(folder, 'mended'), '') }
@@ -28,7 +31,26 @@ describe('the gate of a release', () => {
     expect(await run(stages)).toEqual({ failed: ['flaky'], ran: ['first', 'flaky', 'last'] })
     mend()
     expect(await run(stages)).toEqual({ failed: [], ran: ['flaky', 'last'] })
-    expect(await run(stages, 'b')).toEqual({ failed: [], ran: ['first', 'flaky', 'last'] })
+    expect(await run(stages, { first: 'b' })).toEqual({ failed: [], ran: ['first', 'last'] })
+  })
+
+  it('runs every file of tests once, but for the one that a step replaces', () => {
+    const tests = projectFiles().filter(isTest)
+    const steps = stagesFor(tests).flatMap(stage => stage.steps)
+    const run = steps.flatMap(({ command }) => command.match(/test\/\S+\.test\.ts/g) ?? [])
+    expect([...run, 'test/house/generated-pages.test.ts'].sort()).toEqual(tests)
+    expect(new Set(steps.map(({ name }) => name)).size).toBe(steps.length)
+  })
+
+  it('repeats all steps for another source, one for another test, and none for another page', () => {
+    const [source, test, page] = ['src/index.ts', 'test/house/release-gate.test.ts', 'README.md']
+    const changedWithout = (left: string) => {
+      const [before, after] = [[source, test, page], [source, test, page].filter(file => file !== left)].map(files =>
+        fingerprintsOf([{ name: 'hunt' }, { name: 'house', tests: files.filter(isTest) }], files),
+      )
+      return Object.keys(before).filter(name => before[name] !== after[name])
+    }
+    expect([source, test, page].map(changedWithout)).toEqual([['hunt', 'house'], ['house'], []])
   })
 
   it('ends where a stage fails that the others need', async () => {
