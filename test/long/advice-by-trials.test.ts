@@ -153,7 +153,7 @@ faults: { move: { at: 9d, for: 20d, crash: n } }`
     expect(alternatives[0].unavailability).toBeLessThan(before)
   })
 
-  it('shortens the interval of snapshots, which halves what failovers lose', async () => {
+  costly('shortens the interval of snapshots, which halves what failovers lose', async () => {
     const body = `nodes: { db: { count: 2, mtbf: 90d, mttr: 4h } }
 services: { s: { on: db, standby: { manual: 30m }, replication: { every: 1h, lag: 0s, writes: 10/s } } }`
     const [first] = (await advised(file(body, 'lost-writes(s) <= 1000'))).lossAdvice.changes
@@ -162,7 +162,7 @@ services: { s: { on: db, standby: { manual: 30m }, replication: { every: 1h, lag
   })
 })
 
-it('the causes of a company are added up by kind, as their rates say', async () => {
+costly('the causes of a company are added up by kind, as their rates say', async () => {
   const service = (await runText(file(COMPANY, 'availability(s) >= 99%'), 200)).services.at(-1)
   const minutes = { failovers: 12 * (365 / 90) * 4.5, providers: 2 * 26.28, releases: 6 * 10 }
   const whole = minutes.failovers + minutes.providers + minutes.releases

@@ -36,7 +36,7 @@ const known: { [name: string]: ReturnType<typeof servicesOf> } = {}
 const changesOf = (name: keyof typeof FILES) => (known[name] ??= servicesOf(load(file(FILES[name]))))[0].changes
 
 describe('advice on people, spares and warnings', () => {
-  it.each(Object.entries(FILES))('does what it promised, carried out in the file: %s', (_, text) => {
+  costly.each(Object.entries(FILES))('does what it promised, carried out in the file: %s', (_, text) => {
     expect(takeAdvice(load(file(text)))).toBeGreaterThan(3)
   })
 
@@ -100,7 +100,7 @@ services: { db: { on: db, needs: 2 } }`
     expect(on.out()).toMatch(/^PASS/)
   })
 
-  it('count several spares as one step', () => {
+  costly('count several spares as one step', () => {
     const disks = `nodes: { db: { count: 12, mtbf: 120d, mttr: 1h, spares: { count: 1, restock: 14d } } }
 services: { db: { on: db, needs: 10 } }`
     const text = file(disks, '99.9%')

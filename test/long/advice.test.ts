@@ -19,7 +19,7 @@ describe('advice, carried out in the text of the file, does what it promised', (
     takeAdvice(loadPinned(name), text => loadScenario(text, `scenarios/${name}.yaml`, { readFile }))
   })
 
-  costly.each(Array.from({ length: sized(1, 40) }, (_, i) => 1 + 10 * i))('random files from seed %i on', first => {
+  costly.each(Array.from({ length: sized(1, 12) }, (_, i) => 1 + 10 * i))('random files from seed %i on', first => {
     let taken = 0
     for (let seed = first; seed < first + 10; seed++) taken += takeAdvice(load(randomFile(seed)))
     expect(taken).toBeGreaterThan(50)

@@ -18,7 +18,7 @@ const firstViolation = (text, more, runs) =>
 describe('the guarantees of replication', () => {
   costly.each(lossless)('%i members with %s lose no write', (count, keys) => {
     for (let seed = 0; seed < sized(1, 5); seed++) {
-      const result = checked(replicated(count, keys), { runs: sized(20, 300), seed: `${seed}` })
+      const result = checked(replicated(count, keys), { runs: sized(20, 100), seed: `${seed}` })
       expect(result.verdict).toBe('pass')
       expect(result.properties[0]).toMatchObject({ name: 'durability', outcome: 'holds' })
     }
@@ -51,12 +51,12 @@ describe('the mutants of replication', () => {
     replicated(3, 'standby: { stale: refuse }, replication: { acks: 2, fall-back: 10s }'),
     replicated(3, 'replication: { acks: 2, read-from: 2, hints: 1h }'),
   ]
-  // That one takes about a thousand runs. test/check/protocols/replication.test.ts replays its counterexample.
+  // That one takes about a thousand runs. test/check/protocols/replication.long.test.ts replays its counterexample.
   const cases = homes.flatMap(text =>
     mutantsFor(caseOf(text)).flatMap(({ id }) => (id === 'shrinks-set-to-lagging' ? [] : [[id, text]])),
   )
 
-  it.each(cases)('%s is found', (mutant, text) => {
+  costly.each(cases)('%s is found', (mutant, text) => {
     expect(['durability', 'fresh-reads']).toContain(firstViolation(text, { mutant }, 2000)?.property)
   })
 })

@@ -52,7 +52,7 @@ describe('known results', () => {
     restock => expectShare(stocked(restock), 20, 1 / 13, 0.035),
   )
 
-  it('a failure waits 15.24 hours for office hours', () => {
+  costly('a failure waits 15.24 hours for office hours', () => {
     const text = `horizon: 52w
 start: steady
 crews: { office: { count: 50, hours: Mon-Fri 09:00-17:00 } }
@@ -81,7 +81,9 @@ ${groups.map(([id, , , needs]) => `  s${id}: { on: ${id}, needs: ${needs} }`).jo
 describe('start: steady', () => {
   const brief = 'horizon: 10m\nstart: steady'
 
-  it('begins with the queue of the long run', () => expectShare(workshop(2, '8h', 'any', brief), 500, 96 / 761, 0.13))
+  costly('begins with the queue of the long run', () =>
+    expectShare(workshop(2, '8h', 'any', brief), 500, 96 / 761, 0.13),
+  )
 
   it('begins with the open orders of the long run', () => expectShare(stocked('5h', brief), 600, 1 / 13, 0.16))
 

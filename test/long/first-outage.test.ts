@@ -43,14 +43,14 @@ describe('a run agrees with the textbook', () => {
     expectWithin(`horizon: 5y\ntrials: 12\n${standbyPair('0%')}`, 'first-outage(db, 1s) >= 1d', 5200 * HOUR, 2.1),
   )
 
-  it('on warm standby with wear', () => {
+  costly('on warm standby with wear', () => {
     const text = `horizon: 1000h\ntrials: 800
 nodes: { db: { count: 2, mtbf: { weibull: { shape: 1.5, scale: 1000h } }, mttr: 1000000y } }
 services: { db: { on: db, standby: { dormancy: 50% } } }`
     return expectWithin(text, 'reliability(db, 1000h, 1m) >= 1%', 0.7057, 1.2)
   })
 
-  it('on the database of Sanders and Malhis without repair', () => {
+  costly('on the database of Sanders and Malhis without repair', () => {
     const text = `horizon: 5w\ntrials: 1000\n${distributedDatabase('1000000y')}`
     return expectWithin(text, 'reliability(all, 5w) >= 1%', 0.4020176, 1.35)
   })
@@ -76,7 +76,7 @@ costly('the formula for nine groups with crews is that of their joint chain', ()
   expect(low).toBe(high)
 })
 
-it.each(sized([0, 7, 33], [0, 4, 7, 10, 21, 33]))(
+costly.each(sized([0, 7, 33], [0, 4, 7, 10, 21, 33]))(
   'the bounds of solve meet the intervals of run in system %i',
   async seed => {
     const text = `${generatedSystem(seed, { ages: seed >= 30 })}horizon: ${seed >= 30 ? '2y' : '10y'}\ntrials: ${seed >= 30 ? 40 : 10}\n`

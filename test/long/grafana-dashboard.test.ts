@@ -3,6 +3,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { main } from '../../src/app/cli/program.js'
 import * as experiments from '../../src/simulate/study/index.js'
 import { fake } from '../app/cli/fake-environment.js'
+import { costly } from '../support/costly.js'
 import { ROOT } from '../support/sources.js'
 import { lacksPrometheus, type PrometheusServer, startPrometheus } from './support/prometheus-server.js'
 
@@ -86,7 +87,7 @@ describe.skipIf(lacksPrometheus)('the dashboard for Grafana, with a trial in Pro
     expect(namesIn(queries)).toEqual(namesIn(trace.replace(/^#.*/gm, '')))
   })
 
-  it('has the downtime and the availability of the traced time, which is shorter than the time range', async () => {
+  costly('has the downtime and the availability of the traced time, which is shorter than the time range', async () => {
     expect((await panel('Downtime')).shop).toEqual([620])
     expect((await panel('Availability')).shop[0]).toBeCloseTo(1 - 620 / 7200, 9)
     expect((await panel('Downtime since the start of the trial')).shop.at(-1)).toBe(620)

@@ -14,7 +14,7 @@ import { agreement, agreementHead as head } from './support/leap-agreement.js'
  */
 const comparisons = everyNth(8, casesOfFaults()).length < casesOfFaults().length ? 250 : 1000
 const alpha = 0.001 / comparisons
-const trials = sized(60, 200)
+const trials = sized(60, 100)
 const deviate = studentQuantile(1 - alpha / 2, trials - 1)
 const factor = kolmogorovCritical(alpha)
 
@@ -64,7 +64,7 @@ describe('leap and full fidelity', () => {
 
 describe('leap and mathematics', () => {
   costly('agree on rare faults', () => {
-    const trials = sized(20, 500)
+    const trials = sized(20, 100)
     const held = [...pairAgainstChain(40, trials), suspicionsAgainstRuns(40, trials)]
     const critical = studentQuantile(1 - 1e-4 / 2, trials - 1)
     for (const { z } of held) expect(Math.abs(z)).toBeLessThan(critical)

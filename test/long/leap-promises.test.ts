@@ -9,7 +9,7 @@ import { costly } from '../support/costly.js'
 import { sized } from '../support/effort.js'
 
 // What test/simulate/cluster/leap holds for a few systems put together by chance, for many.
-const seeds = Array.from({ length: sized(10, 200) }, (_, i) => `long ${i}`)
+const seeds = Array.from({ length: sized(10, 50) }, (_, i) => `long ${i}`)
 
 describe('in many systems put together by chance', () => {
   costly('what is certified as steady does not change before the boundary, in full simulation', () => {

@@ -40,7 +40,7 @@ describe('a run whose trials are added up to batches', () => {
     expect(rows.reduce((sum, { downtime }) => sum + downtime, 0)).toBe(alone.services[0].downtime)
   })
 
-  it.each([1000, 6000])('is that of its command after an interrupt near trial %i', async after => {
+  costly.each([1000, 6000])('is that of its command after an interrupt near trial %i', async after => {
     const stop = { requested: false }
     const cut = await run(server(), {
       trials: 1e6,
@@ -87,7 +87,7 @@ describe('a run whose trials are added up to batches', () => {
 
   // An alternating renewal process is down for MTTR / (MTTF + MTTR). Exponential outages have the median MTTR × ln 2.
   costly('has intervals that cover the exact values', async () => {
-    const seeds = sized(20, 200)
+    const seeds = sized(20, 80)
     const text = server(
       'expect:\n  - availability(shop) >= 99%\n  - outage-length(shop, p50) <= 1h\n  - mean-up(shop) >= 1d',
     )

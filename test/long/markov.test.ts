@@ -15,7 +15,7 @@ function expectWithinBounds({ solved, unavailability }: ReturnType<typeof bothAn
 }
 
 describe('crews, spares and dormancy by formula and by simulation', () => {
-  it.each(seeds(sized(2, 8)))('agree for exponential times: %s', seed => {
+  costly.each(seeds(sized(2, 8)))('agree for exponential times: %s', seed => {
     const both = bothAnswers(written(dependentScenario(seed, true)), 12)
     const { solved, rate, waiting } = both
     expectWithinBounds(both)

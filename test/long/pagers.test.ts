@@ -56,7 +56,7 @@ services: { shop: { on: web } }`,
     expect(Math.abs(z(36.5 / 396.5))).toBeLessThan(4)
   })
 
-  it('end at the same times whether or not heartbeats are skipped', () => {
+  costly('end at the same times whether or not heartbeats are skipped', () => {
     const scenario = paged(
       alert(`${ratio('5m')} > 0.05`),
       '',

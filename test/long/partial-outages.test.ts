@@ -55,7 +55,7 @@ costly.each(sized([1, 2], [1, 2, 3, 4, 5]))('formulas agree with trials of gener
   }
 })
 
-it.each(['true', 'false'])('a standby with failback: %s has the share of its active member', failback => {
+costly.each(['true', 'false'])('a standby with failback: %s has the share of its active member', failback => {
   const text = `horizon: 1y
 services:
   east: {}

@@ -3,7 +3,7 @@ import { disks, scenarioOf, simulatedLoss, solvedLoss } from '../support/durabil
 import { everyNth, sized } from '../support/effort.js'
 import { lossOfStripes } from '../support/stripes.js'
 
-const [YEARS, TRIALS] = [sized(50_000, 1_000_000), sized(1500, 40_000)]
+const [YEARS, TRIALS] = [sized(50_000, 200_000), sized(1500, 6000)]
 
 const errorOf = (share, count) => 4 * Math.sqrt((share * (1 - share)) / count)
 

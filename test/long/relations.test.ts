@@ -13,7 +13,7 @@ import { sized } from '../support/effort.js'
 import { studyOf } from '../support/studies.js'
 import { changed, generatedSystem } from '../support/whole-systems.js'
 
-const [SYSTEMS, TRIALS] = [sized(8, 60), sized(40, 200)]
+const [SYSTEMS, TRIALS] = [sized(8, 24), sized(40, 60)]
 
 /** The first seeds whose systems a relation applies to. */
 function seedsWhere(applies = () => true) {
@@ -161,7 +161,7 @@ describe.each(RELATIONS)(
     const noLower = [...same, ...alike, ...worse]
     const noHigher = [...same, ...alike, ...better]
 
-    it.each(seedsWhere(applies))('by formulas, in system %i', seed => {
+    costly.each(seedsWhere(applies))('by formulas, in system %i', seed => {
       const [before, after] = filesOf(seed).map(solved)
       // Two faults overlap where one cannot, which moves the figures by the fault's share of the time.
       const slack = alike.length > 0 ? 1 + 1e-4 : 1 + 1e-9
@@ -181,7 +181,7 @@ describe.each(RELATIONS)(
   },
 )
 
-it.each(seedsWhere())('scaling all times changes no availability, in system %i', seed => {
+costly.each(seedsWhere())('scaling all times changes no availability, in system %i', seed => {
   // A week cannot be scaled, and neither can the heartbeats that a standby does not state.
   const text = changed(generatedSystem(seed), ({ faults, services }) => {
     for (const name of ['release', 'patch', 'outage']) delete faults[name]

@@ -21,7 +21,7 @@ const kinds = [
 ] as const
 
 describe.each(kinds)('requests %s', (_, service) => {
-  it.each([2, 3, 4])('wait for an order statistic of three round trips with acks: %i', acks => {
+  costly.each([2, 3, 4])('wait for an order statistic of three round trips with acks: %i', acks => {
     const replication = `acks: ${acks}, lag: { exponential: 10ms }`
     const { users, data } = outcomeOf(store({ service, replication, members: 4, workload: 'arrivals: 1000/s' }))
     // The gaps between three exponential times have the means 10/3, 10/2 and 10 ms. Network and disk add 4 ms.
@@ -45,7 +45,7 @@ describe.each(kinds)('requests %s', (_, service) => {
     expect(Math.abs(stale / answered - share)).toBeLessThan(4 * Math.sqrt((2 * share * (1 - share)) / answered))
   })
 
-  it('are never stale with overlapping quorums, whatever fails', () => {
+  costly('are never stale with overlapping quorums, whatever fails', () => {
     const rest = `faults:
   crash: { mtbf: 10s, for: 1s..8s, crash: db-1 }
   pause: { mtbf: 10s, for: 100ms..3s, pause: db-2 }
@@ -69,7 +69,7 @@ describe.each(kinds)('requests %s', (_, service) => {
     }
   })
 
-  it('keep a bounded state although each has a key of its own', () => {
+  costly('keep a bounded state although each has a key of its own', () => {
     const workload = 'arrivals: 2000/s, keys: { uniform: 1000000 }'
     const scenario = store({ service, replication: 'lag: 10ms', members: 2, workload, horizon: '20s' })
     const world = startWorld(compile(scenario), scenario.seed, 1)

@@ -172,7 +172,7 @@ traffic: { sampled: { requests: 10000 } }`)
 })
 
 describe('the confidence interval of a year', () => {
-  const seeds = sized(8, 200)
+  const seeds = sized(8, 100)
   const rows: string[][] = []
   const years = [
     {

@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest'
+import { describe, expect } from 'vitest'
 import { Model, serviceBounds, shardsDownBounds } from '../../src/solve/model/index.js'
 import { costly } from '../support/costly.js'
 import { sized } from '../support/effort.js'
@@ -15,7 +15,7 @@ function deviations(text: string, trials: number): number[] {
 }
 
 describe('shards', () => {
-  it.each(Array.from({ length: sized(6, 20) }, (_, seed) => 100 + seed))(
+  costly.each(Array.from({ length: sized(6, 20) }, (_, seed) => 100 + seed))(
     'agree in all three ways for cluster %d',
     seed => {
       const scenario = written(generated(seed))

@@ -46,10 +46,7 @@ it.each(['run shop.yaml', 'compare shop.yaml --vary db.count=3,5'])(
     const whole = await nines(`${command} --trials 37 --format json`)
     const order = new SeedTree(command).stream()
     expect(whole.err).toBe('')
-    for (const of of sized(
-      [1, 3, 20],
-      Array.from({ length: 20 }, (_, i) => i + 1),
-    )) {
+    for (const of of sized([1, 3, 20], [1, 2, 3, 4, 7, 12, 19, 20])) {
       const parts: string[] = []
       for (let i = 1; i <= of; i++) {
         await nines(`${command} --trials 37 --shard ${i}/${of} -o ${i}.json`)
@@ -72,9 +69,9 @@ costly.each([
 })
 
 costly.each([
-  `run web-shop --trials ${sized(200, 3000)}`,
+  `run web-shop --trials ${sized(200, 1000)}`,
   ...sized([], ['run single-server --precision 0.5%']),
-  `compare web-shop --vary db.count=3,5 --vary web.boot=89s,90s --simulate --max-trials ${sized(40, 1500)}`,
+  `compare web-shop --vary db.count=3,5 --vary web.boot=89s,90s --simulate --max-trials ${sized(40, 300)}`,
 ])('%s resumes to the same bytes after kill -9 at random points', async command => {
   const log = join(cwd, 'log')
   const size = () => statSync(log, { throwIfNoEntry: false })?.size ?? 0

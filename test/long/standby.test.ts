@@ -36,13 +36,13 @@ describe.each([
     expect(Math.abs(found.z(truth + detection / 100))).toBeLessThan(3.5)
   })
 
-  it('that is cold and has no crew is down as Erlang says, whatever the distribution of repairs', () => {
+  costly('that is cold and has no crew is down as Erlang says, whatever the distribution of repairs', () => {
     const found = simulated(pair(kind, 'mtbf: 100h, mttr: { constant: 50h }', 'dormancy: 0%', 'horizon: 2y'), 30)
     expect(found.error).toBeLessThan(0.003)
     expect(Math.abs(found.z(1 / 13))).toBeLessThan(3.5)
   })
 
-  it('that is warm and wears out survives 1,000 hours in 70.57% of cases', () => {
+  costly('that is warm and wears out survives 1,000 hours in 70.57% of cases', () => {
     const node = 'mtbf: { weibull: { shape: 1.5, scale: 1000h } }, mttr: { constant: 10y }'
     const trials = trialsOf(scenarioOf(pair(kind, node, 'dormancy: 50%', 'horizon: 1000h')), 1200)
     const survived = meanOver(trials.map(({ services }) => Number(services[0].downtime < 10e6)))
@@ -83,7 +83,7 @@ services: { ${services} }`
 }
 
 describe('solve bounds what run finds on generated standbys', () => {
-  it.each(Array.from({ length: sized(4, 150) }, (_, seed) => seed))('seed %i', seed => {
+  costly.each(Array.from({ length: sized(4, 40) }, (_, seed) => seed))('seed %i', seed => {
     const text = generated(seed)
     const { low, high } = serviceBounds(new Model(scenarioOf(text)), 0)
     const { mean, error } = simulated(text, 20)

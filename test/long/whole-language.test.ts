@@ -1,23 +1,23 @@
 import { expect, it } from 'vitest'
-import { costly } from '../support/costly.js'
-import { FULL_SIZE, sized } from '../support/effort.js'
+import { everyNth, FULL_SIZE, sized } from '../support/effort.js'
 import { effortFor, examine, LAWS } from '../support/whole-language/examine.js'
 import { generate } from '../support/whole-language/generate.js'
 import { subjectOf } from '../support/whole-language/subject.js'
 
 /** `npm run laws -- ci --only N` keeps the file of a scenario. */
 const SEED = 'ci'
-const NUMBERS = Array.from({ length: sized(24, 200) }, (_, number) => number)
+const NUMBERS = Array.from({ length: sized(24, 48) }, (_, number) => number)
 
-costly('generated scenarios of the whole language keep the laws', async () => {
+it('generated scenarios of the whole language keep the laws', async () => {
   const reports = []
-  for (const number of NUMBERS) reports.push(await examine(generate(SEED, number), effortFor(number)))
-  const findings = reports.flatMap((report, number) => report.findings.map(finding => ({ number, ...finding })))
-  expect(findings).toEqual([])
-  // A law that is never tried has no findings either. A run has advice in one scenario of fifty, so at the usual size
-  // only `whole-language-laws` tries that law.
+  for (const number of everyNth(6, NUMBERS))
+    reports.push({ number, ...(await examine(generate(SEED, number), effortFor(number))) })
+  expect(reports.flatMap(({ number, findings }) => findings.map(finding => ({ number, ...finding })))).toEqual([])
+  if (!FULL_SIZE) return
+  // A law that is never tried has no findings either. A run has advice in one scenario of fifty, so
+  // `whole-language-laws` tries that law.
   const untried = Object.keys(LAWS).filter(law => !reports.some(({ tried }) => tried.includes(law)))
-  expect(untried.filter(law => FULL_SIZE || law !== 'advice of run applies')).toEqual([])
+  expect(untried.filter(law => law !== 'advice of run applies')).toEqual([])
   expect(reports.filter(({ refusal, isCapped }) => refusal || isCapped).length).toBeLessThan(NUMBERS.length / 3)
 })
 

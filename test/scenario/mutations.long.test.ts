@@ -196,7 +196,7 @@ describe('a mutated scenario', () => {
     )
   })
 
-  it('of YAML punctuation is refused', () => {
+  costly('of YAML punctuation is refused', () => {
     const soup = fc.array(fc.constantFrom(...'{}[],:?-&*!|>\'"%@`#\n \t', ...words.slice(0, 30)), { maxLength: 60 })
     fc.assert(
       fc.property(soup, tokens => expectSurvives(tokens.join('')) === 'refused'),

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { messageOf } from '../../src/base/diagnostics/index.js'
 import { loadScenario } from '../../src/scenario/index.js'
+import { costly } from '../support/costly.js'
 import { checkSuggestions } from './support/typed-wrong.js'
 
 /** The replacement that is offered for a value, or what is wrong with it. */
@@ -15,7 +16,7 @@ function offered(line: string): string {
 }
 
 describe('a suggestion', () => {
-  it('is accepted in place of what was typed', () => {
+  costly('is accepted in place of what was typed', () => {
     expect(checkSuggestions(150, 11)).toBeGreaterThan(20)
   })
 

@@ -8,6 +8,7 @@ import {
   phiAccrual,
 } from '../../../src/algorithms/detectors/index.js'
 import { openWindow } from '../../../src/algorithms/detectors/interval-window.js'
+import { costly } from '../../support/costly.js'
 import { sized } from '../../support/effort.js'
 
 const period = 1_000_000
@@ -174,7 +175,7 @@ describe('the least silence', () => {
     }
   })
 
-  it('is never fallen below from a settled state on, whatever is lost or late', () => {
+  costly('is never fallen below from a settled state on, whatever is lost or late', () => {
     let cases = 0
     let looks = 0
     fc.assert(

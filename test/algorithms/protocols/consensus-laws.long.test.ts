@@ -2,6 +2,7 @@ import { writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { costly } from '../../support/costly.js'
 import { everyNth, sized } from '../../support/effort.js'
 import { hostilities } from './support/consensus/hostilities.js'
 import { cases } from './support/consensus/subjects/index.js'
@@ -33,7 +34,7 @@ if (chosen !== undefined) {
 
 for (const of of chosen === undefined ? cases : []) {
   describe(of.name, () => {
-    it(
+    costly(
       `keeps every law under ${seeds.length} hostile histories, and is well when the trouble ends`,
       () => {
         const sum = { writes: 0, crashes: 0, terms: 0 }
@@ -51,7 +52,7 @@ for (const of of chosen === undefined ? cases : []) {
       timeout,
     )
 
-    it('goes on the same from a state that has been JSON at every step', () => {
+    costly('goes on the same from a state that has been JSON at every step', () => {
       for (let n = 0; n < sized(1, 2); n++) {
         const { judged: _, ...through } = of.run(`plain/${n}`, { gap: 1 })
         const { judged: __, ...untouched } = of.run(`plain/${n}`, { gap: 1_000_000_000 })

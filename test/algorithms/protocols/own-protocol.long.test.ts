@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { protocol } from '../../../docs/own-protocol/majority-lease.mjs'
 import type { Input, Protocol } from '../../../src/algorithms/protocols/index.js'
 import { uniform } from '../../../src/base/laws/index.js'
+import { costly } from '../../support/costly.js'
 import { ProtocolProcess } from '../../support/protocol-process.js'
 import { SeedTree } from '../../support/seed-tree.js'
 import { hostileNetwork, leaderOf, makeTrouble } from './support/hostility.js'
@@ -205,7 +206,7 @@ describe('what it promises, under crashes, cuts, loss, doubles and clocks that a
     expect(findsTwo(free)).toBe(true)
   })
 
-  it('two holders when clocks drift more than the lease allows for', () => {
+  costly('two holders when clocks drift more than the lease allows for', () => {
     expect(findsTwo(protocol, 0.1)).toBe(true)
   })
 })

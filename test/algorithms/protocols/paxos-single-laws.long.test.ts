@@ -1,11 +1,12 @@
 import { describe, expect, it } from 'vitest'
 import { count } from '../../../src/algorithms/quorum/index.js'
+import { costly } from '../../support/costly.js'
 import { sized } from '../../support/effort.js'
 import { brokenSinglePaxos } from './support/consensus/subjects/single-paxos.js'
 import { runDuel } from './support/paxos-single-duels.js'
 
 describe('single-decree Paxos in short duels with crashes, cuts, losses, doubles and slow disks', () => {
-  it('chooses one value, keeps P1a and P2b, and everybody learns it', () => {
+  costly('chooses one value, keeps P1a and P2b, and everybody learns it', () => {
     let ballots = 0
     for (let n = 0; n < sized(300, 1500); n++) {
       const outcome = runDuel(`duel/${n}`)

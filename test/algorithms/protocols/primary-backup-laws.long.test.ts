@@ -1,10 +1,11 @@
 import { describe, expect, it } from 'vitest'
+import { costly } from '../../support/costly.js'
 import { sized } from '../../support/effort.js'
 import { primaryBackupMutants } from './support/primary-backup-mutants.js'
 import { runPrimaryBackupSchedule } from './support/primary-backup-schedule.js'
 
 describe('primary-backup under random schedules', () => {
-  it('never lets two serve when only processes fail, and settles when they stop failing', () => {
+  costly('never lets two serve when only processes fail, and settles when they stop failing', () => {
     for (let n = 0; n < sized(200, 1000); n++) {
       const outcome = runPrimaryBackupSchedule(`quiet/${n}`, true)
       expect(`${n}: ${outcome.broken}, settled ${outcome.settled}`).toBe(`${n}: null, settled true`)

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { etcdWays } from '../../../src/algorithms/protocols/raft/config.js'
 import { normalQuantile } from '../../../src/base/numerics/index.js'
 import { clopperPearson } from '../../../src/base/statistics/index.js'
+import { costly } from '../../support/costly.js'
 import { everyNth, sized } from '../../support/effort.js'
 import { ksTwoSample } from '../../support/ks.js'
 import { SeedTree } from '../../support/seed-tree.js'
@@ -135,7 +136,7 @@ describe('the protocol splits its first vote as often', () => {
    * latencies after its own timeout T, has reached it by T + 3l: it stands when t < T + l, as without. Votes for the
    * question bind nobody. So the same elections are split, and the others take one round trip longer.
    */
-  it.each([
+  costly.each([
     { name: "the thesis' ways", ways: {} },
     { name: "etcd's ways", ways: etcdWays },
   ])('in the same elections with PreVote, one round trip later: $name', ({ ways }) => {
@@ -148,7 +149,7 @@ describe('the protocol splits its first vote as often', () => {
     }
   })
 
-  it.each([
+  costly.each([
     { live: 4, thesis: 'about 16 %', least: 0.155, most: 0.165 },
     { live: 3, thesis: 'nearly 40 %', least: 0.37, most: 0.4 },
   ])('as the small simulation, latency uniform on 0.1 to 0.2 of the range: $live of 5, $thesis', cell => {
@@ -167,7 +168,7 @@ describe('the protocol splits its first vote as often', () => {
 })
 
 describe('elections on the simulated WAN (thesis, section 9.4): 30–40 ms one way, timeouts 300–600 ms', () => {
-  it.each(sized([4], [5, 4, 3]))('take as long as by the independent model: %i of 5 live', live => {
+  costly.each(sized([4], [5, 4, 3]))('take as long as by the independent model: %i of 5 live', live => {
     const model = wan(live)
     const unit = unitsOf(`wan/${live}`)
     const reference = Array.from({ length: 50_000 }, () => electionTime(model, unit))
@@ -181,7 +182,7 @@ describe('elections on the simulated WAN (thesis, section 9.4): 30–40 ms one w
     expect(distance).toBeLessThan(critical)
   })
 
-  it('take about 430 ms with all five, near the estimate of section 9.3', () => {
+  costly('take about 430 ms with all five, near the estimate of section 9.3', () => {
     const unit = unitsOf('wan-estimate')
     const { mean } = meanOver(Array.from({ length: 100_000 }, () => electionTime(wan(5), unit)))
     // The first of five timeouts is at 350 ms on average, and no vote is back in less than a round trip of 60 ms.

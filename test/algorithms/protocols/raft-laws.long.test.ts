@@ -1,9 +1,10 @@
 import { describe, expect, it } from 'vitest'
+import { costly } from '../../support/costly.js'
 import { sized } from '../../support/effort.js'
 import { figure2Mutants, runSchedule } from './support/raft-schedule.js'
 
 describe('Raft under random schedules of crashes, partitions, losses, doubles, overtaking and slow disks', () => {
-  it('keeps the laws of figure 3, and recovers when the trouble ends', () => {
+  costly('keeps the laws of figure 3, and recovers when the trouble ends', () => {
     let commits = 0
     let leaders = 0
     for (let n = 0; n < sized(200, 1000); n++) {

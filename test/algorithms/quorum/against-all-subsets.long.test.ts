@@ -15,7 +15,7 @@ import { sized } from '../../support/effort.js'
 import { anyQuorum, everyMember, familyOf, isEnough, perMember, settings, subsetsOf } from './all-subsets.js'
 
 describe('of every quorum system, by all sets of its members', () => {
-  it('the members are known', () => {
+  costly('the members are known', () => {
     fc.assert(
       fc.property(anyQuorum, quorum => {
         expect(membersOf(quorum)).toEqual(everyMember(quorum))

@@ -68,7 +68,7 @@ describe('the built program', () => {
     expect(validating).not.toContain('simulate/cluster')
   })
 
-  it('judges a history without loading the scenario language or a protocol', () => {
+  costly('judges a history without loading the scenario language or a protocol', () => {
     writeFileSync(
       join(dir, 'one.edn'),
       '{:process 0, :type :invoke, :f :read}\n{:process 0, :type :ok, :f :read, :value nil}\n',

@@ -123,7 +123,7 @@ describe('nines calc', () => {
     )
   })
 
-  it('answers or refuses whatever is written, without a stack trace', async () => {
+  costly('answers or refuses whatever is written, without a stack trace', async () => {
     const text = fc.oneof(
       fc.array(fc.integer({ min: 0, max: 0xffff }), { maxLength: 30 }).map(units => String.fromCharCode(...units)),
       fc.array(fc.constantFrom('9', '.', '%', '/', 'y', 'm', 'nines', '5', ' ', '-', 'e', '∞', '\u001b[2J', '\n'), {

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
+import { costly } from '../../support/costly.js'
 import { fake, nines } from './fake-environment.js'
 
 const manual = { '/nines/docs/model/overview.md': readFileSync('docs/model/overview.md', 'utf8') }
@@ -14,7 +15,7 @@ it.each([
   expect(on.out()).toContain(`/nines/docs/model/failover.md\n    example: nines init --from ${example}\n`)
 })
 
-it('explain finds every term of the table of textbook terms', async () => {
+costly('explain finds every term of the table of textbook terms', async () => {
   const [table] = Object.values(manual)[0].split('## Textbook terms')[1].split(/^#/m)
   const terms = [...table.matchAll(/^\| (.+?) \|/gm)].slice(2).flatMap(([, names]) => names.split(', '))
   expect(terms.length).toBeGreaterThan(30)

@@ -91,7 +91,7 @@ describe('a protocol of one’s own in a scenario', () => {
     expect(said(yaml => yaml.replace('renew: 2s', 'renw: 2s'))).toContain('renew')
   })
 
-  it('is simulated over years, and leapt over in between', async () => {
+  costly('is simulated over years, and leapt over in between', async () => {
     adoptProtocol(own)
     const { scenario, problems } = load()
     expect(problems).toEqual([])

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
 import { runStudy } from '../../../src/simulate/study/index.js'
+import { costly } from '../../support/costly.js'
 import { fake, nines } from './fake-environment.js'
 
 const base = `version: 1
@@ -37,7 +38,7 @@ const commands = [
   'compare a.yaml --what-matters --points 20 --trials 2',
 ]
 
-it.each(
+costly.each(
   commands.flatMap(command => ['', ' -q', ' --format markdown', ' --format markdown -q'].map(more => command + more)),
 )('counts the placeholders in %s', async command => {
   expect(await outputOf(command)).toContain('2 figures are placeholders, marked FILL IN')

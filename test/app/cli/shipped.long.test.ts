@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { costly } from '../../support/costly.js'
 import { exampleNames, exampleQuestion } from '../../support/pinned.js'
 import { type Fake, type FakeOptions, fake, nines } from './fake-environment.js'
 
@@ -78,7 +79,7 @@ describe('nines init --list', () => {
 })
 
 describe('nines init --from', () => {
-  it.each([...exampleNames, 'grey-nodes', 'slow-repair-fast-detection', 'lease', 'lease-hunt'])(
+  costly.each([...exampleNames, 'grey-nodes', 'slow-repair-fast-detection', 'lease', 'lease-hunt'])(
     'copies %s with all that it needs',
     async name => {
       const on = withPackage()

@@ -5,6 +5,7 @@ import { AnalysisLimitError } from '../../../src/app/api/analysis.js'
 import { limitIn } from '../../../src/app/cli/failure.js'
 import { displayWidth } from '../../../src/base/diagnostics/index.js'
 import { faultTreeResultSchema, solveResultSchema } from '../../../src/results/index.js'
+import { costly } from '../../support/costly.js'
 import { sized } from '../../support/effort.js'
 import { SHOP } from '../../support/shop.js'
 import { fake, nines } from './fake-environment.js'
@@ -92,7 +93,7 @@ describe('nines solve, of scenarios', () => {
     expect(err).toContain(message)
   })
 
-  it('is an answer or a diagnostic for a damaged scenario, never a crash', async () => {
+  costly('is an answer or a diagnostic for a damaged scenario, never a crash', async () => {
     const lines = SHOP.split('\n')
     const damaged = fc
       .tuple(fc.nat(lines.length - 1), fc.constantFrom('', 'x', ': 0', '[', '1e999', 'inf', '99y'))

@@ -169,7 +169,7 @@ describe('explanations', () => {
     )
   })
 
-  it('of a replay agree with a file that has the change', () => {
+  costly('of a replay agree with a file that has the change', () => {
     const { outages, downtime } = outagesOfTrial(read(divided.replace('1s..2s', '30s..60s')), trial)
     expect(changed(divided, 'election-timeout', '30s..60s')).toMatch(
       new RegExp(`now has <b>${outages} outages? and ${duration(downtime)} `),

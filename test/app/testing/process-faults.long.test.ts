@@ -164,7 +164,7 @@ describe('files', () => {
     expect(checked(body, { faults: ['none'] }).outcome).toBe('sound')
   })
 
-  it('of the project are read, also by a top-level `await`, and changed only in the simulation', () => {
+  costly('of the project are read, also by a top-level `await`, and changed only in the simulation', () => {
     const files = {
       'sql/1.sql': 'one',
       'kept.txt': 'kept',

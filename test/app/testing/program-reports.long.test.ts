@@ -54,7 +54,7 @@ const COUNTER = `const socket = require('dgram').createSocket('udp4').on('messag
   if (self === 1) setInterval(() => socket.send('x', 9, names[0]), 100)`
 
 describe('an uncaught exception', () => {
-  it.each([
+  costly.each([
     ['at the start', 'null.field', 'TypeError'],
     ['in a timer', "setTimeout(() => JSON.parse('{'), 100)", 'SyntaxError'],
     ['of a file', "setTimeout(() => require('fs/promises').readFile('missing'), 100)", 'ENOENT'],
@@ -78,7 +78,7 @@ describe('an uncaught exception', () => {
 })
 
 describe('the counterexample of a program', () => {
-  it('has no fault if none is needed', () => {
+  costly('has no fault if none is needed', () => {
     expect(rowsOf(checked(COUNTER))).toEqual(rowsOf(checked(COUNTER, { faults: ['none'] })))
   })
 
@@ -134,7 +134,7 @@ describe('a stall of the machine', () => {
     expect(result.verdict).toBe('pass')
   })
 
-  it('does not change the counterexample', () => {
+  costly('does not change the counterexample', () => {
     const plain = checked(COUNTER)
     const now = performance.now.bind(performance)
     let looks = 0
@@ -160,7 +160,7 @@ describe('the time limit', () => {
     return finish(cutting)
   }
 
-  it('is reported if it stops the shortening, which `shorten` continues', () => {
+  costly('is reported if it stops the shortening, which `shorten` continues', () => {
     const whole = checked(COUNTER).counterexample
     const result = cutShort(({ found }) => found !== undefined)
     const text = renderCheckText({ ...result, ...storyCommands(result, 'p.story.yaml', {}, []) })
@@ -170,7 +170,7 @@ describe('the time limit', () => {
     expect(continued.counterexample.unfinished).toBeUndefined()
   })
 
-  it('is explained by the timers if no run ends', () => {
+  costly('is explained by the timers if no run ends', () => {
     checked('setInterval(() => {}, 100)\nsetTimeout(function rotate() {}, 500)', { runs: 1 })
     expect(cutShort(({ batch }) => batch !== undefined).notes).toContainEqual(
       expect.stringMatching(

@@ -22,6 +22,7 @@ import {
   variance,
   weibull,
 } from '../../../src/base/laws/index.js'
+import { costly } from '../../support/costly.js'
 import { sized } from '../../support/effort.js'
 
 const between = (min: number, max: number) => fc.double({ min, max, noNaN: true })
@@ -114,7 +115,7 @@ describe('every law', () => {
     )
   })
 
-  it('has a residual life in equilibrium of mean E[X^2] / 2 E[X]', () => {
+  costly('has a residual life in equilibrium of mean E[X^2] / 2 E[X]', () => {
     fc.assert(
       fc.property(law, law => {
         const n = 200

@@ -22,6 +22,7 @@ import {
 } from '../../../src/base/laws/index.js'
 import { normalCdf } from '../../../src/base/numerics/index.js'
 import { SeedTree, sample, sampleEquilibrium } from '../../../src/base/random/index.js'
+import { costly } from '../../support/costly.js'
 import { sized } from '../../support/effort.js'
 import { ksOneSample } from '../../support/ks.js'
 
@@ -43,7 +44,7 @@ describe('ziggurats', () => {
     expectShare(sampled, x => x > 10, Math.exp(-10))
   })
 
-  it('normal: Kolmogorov–Smirnov, both tails, and a sign that is a coin', () => {
+  costly('normal: Kolmogorov–Smirnov, both tails, and a sign that is a coin', () => {
     const stream = tree.stream('normal')
     const sampled = draws(400_000, () => stream.normal())
     const { distance, critical } = ksOneSample(sampled, normalCdf, ALPHA)
@@ -125,7 +126,7 @@ describe.each(laws)('%s', (name, law) => {
 })
 
 describe('residual life', () => {
-  it('is what an inspector sees who comes at random: Monte Carlo of a renewal process', () => {
+  costly('is what an inspector sees who comes at random: Monte Carlo of a renewal process', () => {
     const law = weibull({ shape: 0.7, mean: 90 })
     const stream = tree.stream('inspector')
     const seen = draws(5000, () => {

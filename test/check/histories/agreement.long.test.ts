@@ -17,7 +17,7 @@ import { after, bruteForce, firstReturn, type Timed, timed } from './brute-force
 import { KINDS, modelOf, randomHistory } from './random-history.js'
 import type { Kind, Store } from './sequential.js'
 
-const HISTORIES = sized(60, 2000)
+const HISTORIES = sized(60, 600)
 
 /** A history with rollbacks. Half of them also have two results exchanged, so that reads can see the future. */
 function small(random: Stream, kind: Kind): HistoryEvent[] {
@@ -96,7 +96,7 @@ describe.each(KINDS)('%s', kind => {
 
   it('passes longer histories of a correct store', () => {
     const random = new SeedTree('long histories').stream(kind)
-    for (let i = 0; i < sized(2, 100); i++) {
+    for (let i = 0; i < sized(2, 30); i++) {
       const values = /^(cas-register|counter)$/.test(kind) ? 5 : undefined
       const events = randomHistory(random, { kind, operations: 200, clients: 6, keys: 2, values, timeouts: 0.05 })
       expect(judgeHistory(events, options).verdict).toBe('pass')

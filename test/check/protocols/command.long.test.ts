@@ -163,7 +163,7 @@ describe('nines check', () => {
     expect(await json('lock.yaml --protocol wrong.mjs --mutants')).toMatchObject({ code: 1, format: 'nines.check/1' })
   })
 
-  it.each(sized(['junit'], ['text', 'junit', 'markdown']))('keeps names as text in %s', async format => {
+  costly.each(sized(['junit'], ['text', 'junit', 'markdown']))('keeps names as text in %s', async format => {
     const { check } = project({ 'lock.yaml': example('lock.yaml').replace('A lock server', '"<b>\\e[31m ```"') })
     const { out } = await check(`lock.yaml --protocol wrong.mjs --format ${format}`)
     expect(out).toContain('serve at the same time')

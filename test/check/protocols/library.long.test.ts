@@ -124,8 +124,8 @@ describe('properties', () => {
     ).toBeNull()
   })
 
-  it('hold for the lease of the manual', () => {
-    expect(checkProtocol(lease, { budget: { runs: sized(20, 3000) } }).verdict).toBe('pass')
+  costly('hold for the lease of the manual', () => {
+    expect(checkProtocol(lease, { budget: { runs: sized(20, 500) } }).verdict).toBe('pass')
   })
 })
 

@@ -5,6 +5,7 @@ import { loadScenario } from '../../../src/scenario/index.js'
 import { runStudy } from '../../../src/simulate/study/index.js'
 import { group, idle, toy } from '../../support/checking.js'
 import { folder } from '../../support/comparing.js'
+import { costly } from '../../support/costly.js'
 import { server } from './support/workloads.js'
 
 const adopt = exported => adoptProtocol(readOwnProtocol(exported, { digest: '', file: 'p.mjs', url: '' }))
@@ -13,7 +14,7 @@ describe('nines check with a module as its file', () => {
   const { nines, json, files } = folder({ 'p.mjs': '', 'one.yaml': group('{ own: { name: server } }', 1) })
   const modules = { 'p.mjs': server({ model: 'counter' }) }
 
-  it('has three members, and prints commands that work', async () => {
+  costly('has three members, and prints commands that work', async () => {
     // Three servers that know nothing of each other.
     const { code, members, reproduce, replay, cost } = await json('check p.mjs --runs 5', { modules })
     expect({ code, members, cost }).toEqual({ code: 1, members: 3, cost: undefined })

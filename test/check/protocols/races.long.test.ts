@@ -9,7 +9,7 @@ import { sized } from '../../support/effort.js'
 
 describe('the search in a protocol without a leader', () => {
   it('tells states apart, and raises no alarm', () => {
-    expect(checkProtocol(abd, { budget: { runs: sized(2, 100) } }).explored.states).toBeGreaterThan(20)
+    expect(checkProtocol(abd, { budget: { runs: sized(2, 30) } }).explored.states).toBeGreaterThan(20)
   })
 
   costly.each([

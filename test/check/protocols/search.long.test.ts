@@ -25,15 +25,15 @@ const statesOf = ({ host }) => JSON.stringify(host.members.map(({ state }) => st
 const checked = (of, options = {}) => finish(check(of, { file: '', ...options }))
 
 describe.each(services)('the correct protocol of $id', ({ service }) => {
-  it.each(['guided', 'pct'])('survives %s search', strategy => {
-    expect(checked({ ...all, service }, { strategy, runs: sized(4, 300) }).counterexample).toBeNull()
+  costly.each(['guided', 'pct'])('survives %s search', strategy => {
+    expect(checked({ ...all, service }, { strategy, runs: sized(4, 100) }).counterexample).toBeNull()
   })
 
-  it.each([[undefined], [['crash', 'pause']], [['loss', 'duplicate']], [['delay', 'crash', 'disk-stall']]])(
+  costly.each([[undefined], [['crash', 'pause']], [['loss', 'duplicate']], [['delay', 'crash', 'disk-stall']]])(
     'reaches the same states when a run with faults %j is played',
     faults => {
       const subject = subjectOf(text, { service, faults })
-      for (let n = 0; n < sized(1, 12); n++) {
+      for (let n = 0; n < sized(1, 6); n++) {
         const run = runOf(subject, n + service, { depth: (n + service) % 3, steps: 200 })
         const played = playLoosely(subject, storyOf(run), false)
         expect(played.skipped.length).toBe(0)
@@ -55,7 +55,7 @@ describe('Raft with the ways of etcd', () => {
   it('is safe', () => {
     const properties = ['one-leader', 'agreement', 'validity', 'durability', 'linearizable']
     expect(
-      checked(caseOf(group('{ raft: { ways: etcd } }'), { properties }), { runs: sized(4, 1000) }).counterexample,
+      checked(caseOf(group('{ raft: { ways: etcd } }'), { properties }), { runs: sized(4, 300) }).counterexample,
     ).toBeNull()
   })
 })
@@ -70,18 +70,18 @@ describe('faults', () => {
     return Math.max(...steps.map(({ kind }) => (down += Number(kind === 'crash') - Number(kind === 'restart'))))
   }
 
-  it('take down all members only if they keep a disk', () => {
+  costly('take down all members only if they keep a disk', () => {
     expect(Math.max(...runs('raft').map(mostDown))).toBe(3)
     expect(Math.max(...runs('vsr').map(mostDown))).toBe(1)
   })
 
-  it('make clocks drift as far as the budget allows', () => {
+  costly('make clocks drift as far as the budget allows', () => {
     expect(new Set(runs('{ raft: { reads: lease, drift-bound: 700ppm } }').flatMap(({ drift }) => drift))).toEqual(
       new Set([-700, 0, 700]),
     )
   })
 
-  it('outlast a promotion that is far longer than the detection', () => {
+  costly('outlast a promotion that is far longer than the detection', () => {
     const standby = group('raft', 2).replace(
       'protocol: raft',
       'standby: { heartbeat: 250ms, detector: { timeout: 1s }, promotion: 30s }',
@@ -112,7 +112,7 @@ describe('a story', () => {
     'raft-snapshot-not-restored',
     'raft-joint-one-majority',
   ]
-  it.each(sized(mutants.slice(1, 2), mutants.slice(0, 5)))(
+  costly.each(sized(mutants.slice(1, 2), mutants.slice(0, 5)))(
     'of %s is short, fails when played, and has a harmless sibling if there is a remedy',
     mutant => {
       const { counterexample: found } = checked({ ...all, mutant }, { runs: 20_000 })

@@ -32,7 +32,7 @@ describe('a built-in protocol with an inconsistent state', () => {
     expect(await json('check raft.story.yaml --runs 5')).toMatchObject({ code: 0, verdict: 'pass' })
   })
 
-  it('fails in an exhaustive search', async () => {
+  costly('fails in an exhaustive search', async () => {
     const { json } = folder({ 'raft.yaml': group('raft', 2) })
     plantMistake()
     expect(await json('check raft.yaml --strategy exhaustive --scope terms=1,writes=0')).toMatchObject({

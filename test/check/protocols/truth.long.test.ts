@@ -37,7 +37,7 @@ describe('exhaustive search', () => {
   const raft = (options, more) =>
     finish(check(caseOf(group('raft'), more), { file: '', strategy: 'exhaustive', ...options }))
 
-  it('saves almost 3! by the symmetry of Raft', () => {
+  costly('saves almost 3! by the symmetry of Raft', () => {
     const [all, few] = [false, true].map(symmetry => raft({ scope: { depth: 7 }, symmetry }))
     // No member serves after seven steps, so no property is exercised.
     expect([all.verdict, few.verdict, few.explored.depth]).toEqual(['unknown', 'unknown', 7])
@@ -45,7 +45,7 @@ describe('exhaustive search', () => {
     expect(all.explored.states / few.explored.states).toBeLessThanOrEqual(6)
   })
 
-  it('gets beyond the first ballot of Paxos, whose number is large', () => {
+  costly('gets beyond the first ballot of Paxos, whose number is large', () => {
     const { explored } = finish(
       check(caseOf(group('single-paxos')), { file: '', strategy: 'exhaustive', scope: { depth: 5 } }),
     )
@@ -119,7 +119,7 @@ describe('probabilistic concurrency testing', () => {
     expect(found).toBeGreaterThan(runs * rate - 3 * Math.sqrt(runs * rate))
   })
 
-  it('lets a long exchange overtake one message, which equal latencies never do', () => {
+  costly('lets a long exchange overtake one message, which equal latencies never do', () => {
     const step = (_config, state, { kind, from, message }, out) => {
       if (kind === 'start' && state.self > 0) out.send(0, { type: state.self === 1 ? 'ball' : 'ready' })
       if (message?.type === 'ready') state.ready = true

@@ -3,6 +3,7 @@ import { CheckFailure, checkProtocol } from '../../../src/app/testing/index.js'
 import { check, finish } from '../../../src/check/protocols/index.js'
 import { renderChecks, renderCheckText } from '../../../src/results/report/check/index.js'
 import { caseOf, group, toy } from '../../support/checking.js'
+import { costly } from '../../support/costly.js'
 
 const checked = (protocol: string, more: object, runs = 3) =>
   finish(check(caseOf(group(protocol), more), { file: 'group.yaml', runs }))
@@ -45,7 +46,7 @@ describe('a mutant', () => {
     expect(renderCheckText(result).split('\n')[1]).toContain('the bug of the mutant was not found')
   })
 
-  it('ends in words if a member cannot go on', () => {
+  costly('ends in words if a member cannot go on', () => {
     const result = checked('{ raft: { heartbeats: separate, batch: 1 } }', { mutant: 'raft-ack-before-fsync' }, 400)
     expect(result.counterexample.message).toMatch(/cannot go on: the commit index \d+ is beyond the log/)
   })

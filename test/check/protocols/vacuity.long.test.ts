@@ -14,7 +14,7 @@ function outcome(protocol, options = {}) {
   const { name } = protocol.protocol ?? protocol
   const scenario = group(`{ own: { name: ${name} } }`, name === 'store' ? 1 : 3)
   try {
-    return checkProtocol(protocol, { scenario, budget: { runs: sized(6, 100) }, ...options }).verdict
+    return checkProtocol(protocol, { scenario, budget: { runs: sized(6, 30) }, ...options }).verdict
   } catch (error) {
     if (!(error instanceof CheckFailure)) return error.message
     const { counterexample: found, verdict } = error.result

@@ -39,13 +39,13 @@ describe.each(bugs)('the model %s', (model, bug, flaws, writes) => {
 
   // Three writes have too many states.
   if (writes < 3)
-    it('is decided by exhaustive search', () => {
+    costly('is decided by exhaustive search', () => {
       const options = { ...exhaustive, properties: ['linearizable'] }
       expect(ticksIn(resultOf(server(workload), options, 1))).toEqual(['linearizable'])
       expect(findingIn(resultOf(server(workload, flaws), options, 1))).toMatch(/^linearizable/)
     })
 
-  it('passes Raft with the state machine of the host', () => {
+  costly('passes Raft with the state machine of the host', () => {
     const settings = {
       heartbeat: { is: 'duration', default: '50ms', about: '' },
       electionTimeout: { is: 'law', default: '150ms..300ms', about: '' },
@@ -98,7 +98,7 @@ describe('a stated workload', () => {
     expect(findingIn(resultOf({ protocol: toy(), workload: {} }, few))).toMatch(/^progress: no `read` of x succeeds/)
   })
 
-  it('requires every operation on every key to succeed', () => {
+  costly('requires every operation on every key to succeed', () => {
     const { protocol, workload } = server({ model: 'queue', keys: 2 })
     const step = (config, state, input, out) => {
       if (input.command?.op !== 'dequeue' || input.command.key !== 'y') protocol.step(config, state, input, out)
@@ -136,7 +136,7 @@ describe('roaming clients', () => {
     expect(ticksIn(resultOf(sessions(), few))).toEqual(expect.arrayContaining(['read-your-writes', 'monotonic-reads']))
   })
 
-  it.each([
+  costly.each([
     ['request', 'read-your-writes'],
     ['read', 'monotonic-reads'],
   ])('without a context from a %s lose %s', (kind, property) => {
@@ -154,7 +154,7 @@ describe('the modules to start from', () => {
   const [counter, register] = ['gossip-counter', 'leaderless-register']
   const merge = 'Math.max(count, input.message.counts[m])'
 
-  it.each([
+  costly.each([
     [
       counter,
       [
@@ -173,7 +173,7 @@ describe('the modules to start from', () => {
     expect(ticksIn(resultOf(await starter(name), { budget: { runs: 4 } }))).toEqual(ticks)
   })
 
-  it.each([
+  costly.each([
     [counter, 'convergence', merge, 'count'],
     [counter, 'same-counts', 'to !== self', 'to > self'],
     [counter, 'validity', merge, 'Math.min(9, count + input.message.counts[m])'],

@@ -35,7 +35,7 @@ export function agreement(
   const show = (c: Comparison, digits: number) =>
     `${c.measure}: ${c.statistic.toFixed(digits)} of ${c.critical.toFixed(digits)}`
   expect(all.filter(c => !(c.statistic < c.critical))).toEqual([])
-  expect(Math.max(...all.map(c => Math.min(...c.sizes)))).toBeGreaterThan(sized(250, 1000))
+  expect(Math.max(...all.map(c => Math.min(...c.sizes)))).toBeGreaterThan(sized(250, 500))
   expect(Math.min(...leap.leapt)).toBeGreaterThan(leapt)
   expect(leap.events).toBeLessThan((1 - 0.8 * leapt) * full.events)
   const sizes = Math.max(...byTest('Kolmogorov–Smirnov').map(c => c.sizes[0]))

@@ -44,7 +44,7 @@ expect: [request-availability(shop) >= 99.9%]
 const linesOf = async (line: string) => (await nines(line)).out.trimEnd().split('\n')
 
 describe('the answer of a run', () => {
-  it('has the verdict, the missed target, its cause and the remedy, in this order', async () => {
+  costly('has the verdict, the missed target, its cause and the remedy, in this order', async () => {
     const lines = await linesOf('run missed.yaml')
     const places = [
       /^FAIL {2}Checkout/,
@@ -62,7 +62,7 @@ describe('the answer of a run', () => {
     expect(places.at(-1)).toBe(lines.length - 1)
   })
 
-  it.each(pinnedNames)('fits one screen for %s', name => {
+  costly.each(pinnedNames)('fits one screen for %s', name => {
     expect(renderText(reportOf(name)).split('\n').length - 1).toBeLessThanOrEqual(24)
   })
 

@@ -59,7 +59,7 @@ describe('a page', () => {
     expect(withoutCommands(html`${compareSections(result)}`.text)).not.toMatch(/\s--[a-z]/)
   })
 
-  it('draws the bars of a tornado in proportion to the downtime that they add and save', async () => {
+  costly('draws the bars of a tornado in proportion to the downtime that they add and save', async () => {
     const result = await json('compare a.yaml --what-matters --vary mtbf=15d..45d --points 20')
     const page = html`${influenceSections(result)}`.text
     const [worse, better] = [...page.matchAll(/<rect class="(over|bar)"[^>]* width="([\d.]+)%"/g)]

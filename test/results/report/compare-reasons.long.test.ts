@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { folder, server } from '../../support/comparing.js'
+import { costly } from '../../support/costly.js'
 import { exampleText } from '../../support/pinned.js'
 
 /** The office is down 2h in 182d by power, and the rented rack 30m in 122d by its uplink: 19m 46s and 7m 23s a month. */
@@ -128,11 +129,14 @@ describe('the page', () => {
     )
   })
 
-  it('has the losses of a script for one trial, and recommends what meets the target with least downtime', async () => {
-    const words = wordsOf(await pageOf(exampleText('fell-back')))
-    expect(words).toContain('Choose refuses-stale: of those that meet the target, it is down least')
-    expect(words).toContain('lost-writes(db) 2,400 in a trial of 10m')
-  })
+  costly(
+    'has the losses of a script for one trial, and recommends what meets the target with least downtime',
+    async () => {
+      const words = wordsOf(await pageOf(exampleText('fell-back')))
+      expect(words).toContain('Choose refuses-stale: of those that meet the target, it is down least')
+      expect(words).toContain('lost-writes(db) 2,400 in a trial of 10m')
+    },
+  )
 
   it('draws the causes on one scale', async () => {
     const widths = [...(await pageOf(rack())).matchAll(/class="heat-\d"[^>]* width="([\d.]+)%" height="28"/g)].map(
@@ -151,7 +155,7 @@ describe('the page', () => {
   })
 })
 
-it('a hash modulo the number of caches moves most keys, and a ring those of the cache that leaves', async () => {
+costly('a hash modulo the number of caches moves most keys, and a ring those of the cache that leaves', async () => {
   const text = `version: 1
 name: Caches
 horizon: 30s

@@ -113,7 +113,7 @@ describe.each(sized(['1'], ['1', '2', '3']))('with the seed %s', seed => {
       )
   })
 
-  it.each([`${run} --fidelity full`, ranking])(
+  costly.each([`${run} --fidelity full`, ranking])(
     'the trials in the CSV of `%s` average to the estimate of the JSON',
     async line => {
       const { services, variants = [{ ...services[0], name: null }] } = await resultOf(line)

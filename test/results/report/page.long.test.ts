@@ -4,6 +4,7 @@ import { displayWidth } from '../../../src/base/diagnostics/index.js'
 import { YEAR } from '../../../src/base/units/index.js'
 import type { Estimate, RunResult, TrafficResult } from '../../../src/results/index.js'
 import { renderJunit, renderMarkdown, renderText } from '../../../src/results/report/index.js'
+import { costly } from '../../support/costly.js'
 import { webShop } from './fixtures.js'
 
 const name = fc.oneof(
@@ -107,7 +108,7 @@ describe('text output', () => {
     expect(lines[first + 5]).toContain('3 others')
   })
 
-  it('never exceeds 80 columns and never obeys a name', () => {
+  costly('never exceeds 80 columns and never obeys a name', () => {
     fc.assert(
       fc.property(result, fc.boolean(), (r, details) => {
         const lines = renderText(r, { details }).split('\n')
@@ -120,7 +121,7 @@ describe('text output', () => {
     )
   })
 
-  it('is as wide as that with commands too, when their words are short', () => {
+  costly('is as wide as that with commands too, when their words are short', () => {
     fc.assert(
       fc.property(result, fc.boolean(), (r, details) => {
         const short = { ...r, scenario: { ...r.scenario, file: 'a b.yaml', seed: "it's" } }
@@ -131,7 +132,7 @@ describe('text output', () => {
     )
   })
 
-  it('never reads 100 % where something is missing', () => {
+  costly('never reads 100 % where something is missing', () => {
     fc.assert(
       fc.property(unavailability, u => {
         const r = { ...webShop, expectations: [], services: [{ ...webShop.services[0], unavailability: u }] }
@@ -190,7 +191,7 @@ describe('JUnit', () => {
 })
 
 describe('Markdown', () => {
-  it('keeps its tables whole: every row has as many cells as the title', () => {
+  costly('keeps its tables whole: every row has as many cells as the title', () => {
     fc.assert(
       fc.property(result, r => {
         let cells = 0

@@ -12,6 +12,7 @@ import {
 } from '../../../src/results/report/index.js'
 import { loadScenario } from '../../../src/scenario/index.js'
 import { solveScenario } from '../../../src/solve/result/index.js'
+import { costly } from '../../support/costly.js'
 import { loadPinned } from '../../support/pinned.js'
 
 /** The whole output stands in a file that is read in review; `UPDATE=1 npx vitest run test/results/report` writes it anew. */
@@ -83,7 +84,7 @@ const hostile: SolveResult = {
 }
 
 describe('what a reader sees of a solved scenario', () => {
-  it.each(['web-shop', 'two-zones-or-three'])('of %s', name => {
+  costly.each(['web-shop', 'two-zones-or-three'])('of %s', name => {
     expectTranscript(`solve-${name}.txt`, renderSolveText(solved(name)))
     expectTranscript(`solve-${name}.md.txt`, renderSolveMarkdown(solved(name)))
   })
@@ -117,7 +118,7 @@ describe('what a reader sees of a solved scenario', () => {
   })
 })
 
-it('says how many nines there are where a percentage would have dozens', () => {
+costly('says how many nines there are where a percentage would have dozens', () => {
   const { scenario } = loadScenario(
     `version: 1
 name: many

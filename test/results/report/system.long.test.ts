@@ -20,6 +20,7 @@ import { loadScenario } from '../../../src/scenario/index.js'
 import { runStudy } from '../../../src/simulate/study/index.js'
 import { solveScenario } from '../../../src/solve/result/index.js'
 import { MARKUP } from '../../app/studio/support/watched.js'
+import { costly } from '../../support/costly.js'
 import { loadPinned, pinnedNames } from '../../support/pinned.js'
 
 function load(text: string) {
@@ -163,14 +164,14 @@ const systems = fc
   })
 
 describe('the picture of a system', () => {
-  it('has every part once, in its domain, and nothing covers anything', () => {
+  costly('has every part once, in its domain, and nothing covers anything', () => {
     fc.assert(
       fc.property(systems, system => void expect(faultsOf(system)).toEqual([])),
       { numRuns: 30 },
     )
   })
 
-  it('is as sound for every shipped scenario, and fits a page', () => {
+  costly('is as sound for every shipped scenario, and fits a page', () => {
     for (const name of pinnedNames) {
       const system = systemOf(loadPinned(name).scenario!)
       expect([name, faultsOf(system), drawn(system).width < 1000]).toEqual([name, [], true])

@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { JsonItems } from '../../../src/scenario/import/traces/json-items.js'
 import { loadScenario } from '../../../src/scenario/index.js'
 import { fake, nines } from '../../app/cli/fake-environment.js'
+import { costly } from '../../support/costly.js'
 import { call, FORMATS, many, query, request, server } from '../../support/traces.js'
 import { imported, tried } from './importing.js'
 import { cart, draftOf, lines, needsIn, needsOf } from './traced.js'
@@ -40,16 +41,19 @@ describe('an import of traces', () => {
     expect(draft.err).toContain('failures have decided: 3 of 5')
   })
 
-  it.each(Object.keys(FORMATS))('gives the same from %s, in any order, twice, packed or in UTF-16', async format => {
-    const { said } = await draftOf(SHOP)
-    const text = FORMATS[format](SHOP)
-    expect((await imported({ 'traces.json': text })).said).toEqual(said)
-    const mixed = await imported({ 'traces.json': FORMATS[format]([...SHOP.toReversed(), ...SHOP]) })
-    expect(needsIn(mixed)).toEqual(needsIn({ said }))
-    const plain = await onBytes(Buffer.from(text))
-    expect(await onBytes(gzipSync(text))).toEqual(plain)
-    expect(await onBytes(Buffer.from(`\ufeff${text.replaceAll('\n', '\r\n')}`, 'utf16le'))).toEqual(plain)
-  })
+  costly.each(Object.keys(FORMATS))(
+    'gives the same from %s, in any order, twice, packed or in UTF-16',
+    async format => {
+      const { said } = await draftOf(SHOP)
+      const text = FORMATS[format](SHOP)
+      expect((await imported({ 'traces.json': text })).said).toEqual(said)
+      const mixed = await imported({ 'traces.json': FORMATS[format]([...SHOP.toReversed(), ...SHOP]) })
+      expect(needsIn(mixed)).toEqual(needsIn({ said }))
+      const plain = await onBytes(Buffer.from(text))
+      expect(await onBytes(gzipSync(text))).toEqual(plain)
+      expect(await onBytes(Buffer.from(`\ufeff${text.replaceAll('\n', '\r\n')}`, 'utf16le'))).toEqual(plain)
+    },
+  )
 
   it('finds the same items wherever chunks end', () => {
     const items = [{ a: 'x\\"}]', b: [{ c: '\\' }] }, { resource: {} }]
@@ -168,7 +172,7 @@ describe('the draft', () => {
     expect(web.dependsOn.map(({ share }) => share)).toEqual([0.34, 0.34, 0.34])
   })
 
-  it('of 50 services and 30 routes has fewer than 300 lines', async () => {
+  costly('of 50 services and 30 routes has fewer than 300 lines', async () => {
     const calls = i => Array.from({ length: 50 }, (_, s) => call(`service-${s}`)).filter((_, s) => (s * 7 + i) % 5 < 3)
     const word = i => `${'abcdef'[i % 6]}/${'abcde'[Math.floor(i / 6)]}`
     const { text, err } = await draftOf(many(60, i => server('web', `/${word(i % 30)}`, 200, ...calls(i + (i >= 30)))))

@@ -7,6 +7,7 @@ import type { World } from '../../../src/simulate/cluster/index.js'
 import { alongProfile } from '../../../src/simulate/cluster/traffic/arrival-times.js'
 import { drawKey } from '../../../src/simulate/cluster/traffic/keys.js'
 import { chiSquare, chiSquareCritical } from '../../support/chi-square.js'
+import { costly } from '../../support/costly.js'
 import { exponential, link, nodes, nothing, scenario, service } from '../../support/scenarios.js'
 import { meanOver, trialsOf } from '../../support/trials.js'
 import { tracedWorld } from '../../support/worlds.js'
@@ -126,7 +127,7 @@ describe('arrivals', () => {
     expect(world.state.workloads[0].tally.answered).toBe(7 * 60)
   })
 
-  it('in bursts scatter as an MMPP does (Fischer and Meier-Hellstern 1993, section 3)', () => {
+  costly('in bursts scatter as an MMPP does (Fischer and Meier-Hellstern 1993, section 3)', () => {
     const [high, low, burst, calm, seconds] = [80, 5, 1.5, 4, 10]
     const phases = {
       kind: 'phases',

@@ -37,7 +37,7 @@ describe('a backup', () => {
   })
 
   // The number of attempts is geometric, with a mean of 2. Each that fails goes one day further back.
-  it('that fails half the time takes twice as long, and loses another interval', async () => {
+  costly('that fails half the time takes twice as long, and loses another interval', async () => {
     const { services } = await studyOf(withBackup(', fails: 50%', 'mtbf: 60d, for: 1m, erase: db', 'trials: 500'))
     const { rpo, rto } = services[0].durability.restores
     expect(rto.mean / (8 * HOUR)).toBeCloseTo(1, 1)
@@ -230,7 +230,7 @@ faults: { dropped: { ${fault} } }`
     expect(interruptedTrial(scenario)).toEqual(trialsOf(scenario, 1)[0])
   })
 
-  it('is described on the page with its late notice', async () => {
+  costly('is described on the page with its late notice', async () => {
     const { nines } = folder({ 'x.yaml': fileOf(managed('mtbf: 100d, for: 1m, erase: db, noticed: 4h', 'trials: 2')) })
     const { out } = await nines('run x.yaml --format html --light')
     expect(out).toMatch(/ loses its data<.*when it is noticed, 4h after the damage/s)
@@ -275,7 +275,7 @@ expect: ['${target}']`
     }
   })
 
-  it.each([
+  costly.each([
     ['db', 'pass'],
     ['db, hits: 60%', 'unknown'],
   ])('with a replicated log and erasures of %s gives %s without a lag', async (erased, verdict) => {
@@ -287,7 +287,7 @@ expect: ['data-loss(orders, p90) <= 2h']`)
     expect(expectations[0].verdict).toBe(verdict)
   })
 
-  it('advises no more backups against what failovers lose', async () => {
+  costly('advises no more backups against what failovers lose', async () => {
     expect(renderResults(await studyOf(both('5m', 'data-loss(orders, p90) <= 30m')))).not.toContain('Back up every')
   })
 

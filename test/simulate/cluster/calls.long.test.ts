@@ -9,6 +9,7 @@ import {
   summarise,
   type WorldSnapshot,
 } from '../../../src/simulate/cluster/index.js'
+import { costly } from '../../support/costly.js'
 import { constant, exponential } from '../../support/scenarios.js'
 import { meanOver, trialsOf } from '../../support/trials.js'
 import { scheduled } from '../../support/worlds.js'
@@ -308,7 +309,7 @@ describe('a call that fails', () => {
 })
 
 describe('a run with calls of every kind', () => {
-  it('goes on from a snapshot taken anywhere to the same bytes', () => {
+  costly('goes on from a snapshot taken anywhere to the same bytes', () => {
     const quick = { timeout: 60 * MS, retries: 1, cancel: true as const }
     const what = calling(
       [

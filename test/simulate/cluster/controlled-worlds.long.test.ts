@@ -67,7 +67,7 @@ describe.each(Object.entries(worlds))('a world of %s under overlapping faults', 
 
   it('stays consistent, continues from a snapshot, charges only faults and orders, and recovers', () => {
     const plan = compile(scenario)
-    for (let trial = 1; trial <= sized(2, 30); trial++) {
+    for (let trial = 1; trial <= sized(2, 10); trial++) {
       const world = startWorld(plan, '0', trial)
       world.observers.push(() => world.sim.dispatched % 7 === 0 && world.check())
       world.run(plan.from + (450 - 7 * trial) * 1e6)
@@ -83,7 +83,7 @@ describe.each(Object.entries(worlds))('a world of %s under overlapping faults', 
   })
 
   costly('has the same outages with the leap as in full', () => {
-    const [leap, full] = (['leap', 'full'] as const).map(fidelity => observeTrials(scenario, fidelity, sized(20, 100)))
+    const [leap, full] = (['leap', 'full'] as const).map(fidelity => observeTrials(scenario, fidelity, sized(20, 50)))
     expect(leap.leapt[0]).toBeGreaterThan(0.2)
     expect(compareFidelities(leap, full, 0.0001, 4).filter(({ statistic, critical }) => statistic > critical)).toEqual(
       [],

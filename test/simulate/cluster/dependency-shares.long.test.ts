@@ -100,7 +100,7 @@ ${more}`
   // 30 s of 30%, 20 s of 1 − 0.7 × 0.8, and 20 s of 20%.
   const FAILING = (30 * 0.3 + 20 * 0.44 + 20 * 0.2) / 100
 
-  it.each([SHARES, CALLS, `${SHARES}, ${CALLS}`])('fail as many single requests, with %s', keys => {
+  costly.each([SHARES, CALLS, `${SHARES}, ${CALLS}`])('fail as many single requests, with %s', keys => {
     const users = 'workload: { users: { to: shop, arrivals: { poisson: 200/s }, service: 1ms } }'
     const [{ requests, failed }] = trialOf(shop(keys, users)).workloads
     expect(Math.abs(failed / requests - FAILING)).toBeLessThan(4 * Math.sqrt((FAILING * (1 - FAILING)) / requests))
@@ -135,7 +135,7 @@ expect: [availability(site) >= 99.9999%]`
     expect((await studyOf(text)).verdict).toBe('fail')
   })
 
-  it('count the failovers of a standby by their share', async () => {
+  costly('count the failovers of a standby by their share', async () => {
     const text = `horizon: 1y
 trials: 100
 zones: { z: { count: 2, mtbf: 60d, mttr: 10m } }

@@ -4,6 +4,7 @@ import { compile } from '../../../src/simulate/cluster/index.js'
 import { routeOf, targetOf } from '../../../src/simulate/cluster/traffic/routes.js'
 import { restoreWorld, startWorld, summarise } from '../../../src/simulate/cluster/trial.js'
 import type { World } from '../../../src/simulate/cluster/world/world.js'
+import { costly } from '../../support/costly.js'
 import { sized } from '../../support/effort.js'
 import { scheduled } from '../../support/worlds.js'
 import { generatedTraffic } from './support/generated-traffic.js'
@@ -30,7 +31,7 @@ function closeFastPaths(world: World): void {
 }
 
 describe('the fast paths of traffic', () => {
-  it('give the same events and measures as the general ones', () => {
+  costly('give the same events and measures as the general ones', () => {
     let answered = 0
     let late = 0
     for (const system of systems) {

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { printResolved, timeOnly } from '../../../src/scenario/index.js'
+import { costly } from '../../support/costly.js'
 import { average, loaded, stories, story, written } from '../../support/stories.js'
 
 const text = (set: string, rest = '', { kind = 'deployments', nodes = 3, settings = '', service = '' } = {}) =>
@@ -16,16 +17,19 @@ function expectWithin(values: readonly number[], low: number, high: number): voi
 }
 
 describe('a lost node', () => {
-  it('is noticed after grace − U(0, renewal) + U(0, period), and loses its pods one check and five minutes later', () => {
-    const all = stories(cluster('start: 20s', lost()), 150)
-    const noticed = all.map(({ times }) => times(/NotReady/)[0] - 100)
-    expectWithin(noticed, 40, 55)
-    expect(Math.abs(average(noticed) - 47.5)).toBeLessThan(3 * Math.sqrt((100 + 25) / 12 / 150))
-    for (const [i, { downtime, summary }] of all.entries()) {
-      expect(downtime).toBeCloseTo(noticed[i] + 5 + 300 + 20, 5)
-      expect(summary.services[0].failovers).toEqual([summary.services[0].downtime])
-    }
-  })
+  costly(
+    'is noticed after grace − U(0, renewal) + U(0, period), and loses its pods one check and five minutes later',
+    () => {
+      const all = stories(cluster('start: 20s', lost()), 150)
+      const noticed = all.map(({ times }) => times(/NotReady/)[0] - 100)
+      expectWithin(noticed, 40, 55)
+      expect(Math.abs(average(noticed) - 47.5)).toBeLessThan(3 * Math.sqrt((100 + 25) / 12 / 150))
+      for (const [i, { downtime, summary }] of all.entries()) {
+        expect(downtime).toBeCloseTo(noticed[i] + 5 + 300 + 20, 5)
+        expect(summary.services[0].failovers).toEqual([summary.services[0].downtime])
+      }
+    },
+  )
 
   it.each([
     'pause: worker-1',
@@ -78,7 +82,7 @@ describe('a lost node', () => {
 describe('three lost nodes of four', () => {
   // Kubernetes 1.32.3 began an eviction in 3 of 24 zones. The last renewals fall into three checks, and an eviction needs
   // a node in the first and one in the last. With a uniform phase that has the probability 3/16.
-  it('begin an eviction only if two checks lie between the first and the last', () => {
+  costly('begin an eviction only if two checks lie between the first and the last', () => {
     const all = stories(
       cluster('replicas: 4, toleration: 1s', lost('crash: [worker-1, worker-2, worker-3]', '3m'), { nodes: 4 }),
       200,

@@ -71,7 +71,7 @@ describe('requests to a service that keeps a log', () => {
     expect(onReply(world, r, request, refused)).toEqual({ kind: 'failed', error: 'refused' })
   })
 
-  it('fail when no leader can be found, and say why', () => {
+  costly('fail when no leader can be found, and say why', () => {
     const faults = 'faults: { kill: { at: 10s, for: 60s, crash: [db-1, db-2] } }'
     const { failed, errors } = users(
       store('arrivals: { poisson: 20/s }, timeout: 200ms, retries: 3', faults, '{ check-quorum: true }'),

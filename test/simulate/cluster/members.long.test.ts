@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { HOUR, MILLISECOND as MS, SECOND } from '../../../src/base/units/index.js'
 import type { Scenario, Service, Workload } from '../../../src/scenario/index.js'
+import { costly } from '../../support/costly.js'
 import { constant, exponential, link, nodes, nothing, scenario, service } from '../../support/scenarios.js'
 import { meanOver, trialsOf } from '../../support/trials.js'
 import { scheduled, tracedWorld } from '../../support/worlds.js'
@@ -45,18 +46,21 @@ describe('a request that is given up', () => {
     return trialsOf({ ...busy, seed: 'patience' }, 20).map(({ workloads: [w] }) => 1 - w.failed / w.requests)
   }
 
-  it('leaves room where its member is told: the finite dam of M/M/1 (Cohen, The Single Server Queue, 1982, III.5)', () => {
-    // Work never reaches beyond the patience; its law is that of the infinite queue, cut off there.
-    const [l, m, t] = [arrivals, served, patience]
-    const idle = 1 / (1 + (l * (1 - Math.exp(-(m - l) * t))) / (m - l))
-    const below = (x: number) => idle * l * Math.exp(-(m - l) * x) * (1 - Math.exp(-m * (t - x)))
-    const parts = 10_000
-    let inTime = idle * (1 - Math.exp(-m * t))
-    for (let i = 0; i < parts; i++) inTime += (below(((i + 0.5) * t) / parts) * t) / parts
-    expect(Math.abs(meanOver(impatient(true)).z(inTime))).toBeLessThan(T19)
-  })
+  costly(
+    'leaves room where its member is told: the finite dam of M/M/1 (Cohen, The Single Server Queue, 1982, III.5)',
+    () => {
+      // Work never reaches beyond the patience; its law is that of the infinite queue, cut off there.
+      const [l, m, t] = [arrivals, served, patience]
+      const idle = 1 / (1 + (l * (1 - Math.exp(-(m - l) * t))) / (m - l))
+      const below = (x: number) => idle * l * Math.exp(-(m - l) * x) * (1 - Math.exp(-m * (t - x)))
+      const parts = 10_000
+      let inTime = idle * (1 - Math.exp(-m * t))
+      for (let i = 0; i < parts; i++) inTime += (below(((i + 0.5) * t) / parts) * t) / parts
+      expect(Math.abs(meanOver(impatient(true)).z(inTime))).toBeLessThan(T19)
+    },
+  )
 
-  it('is worked on for nobody where it is not, so that under overload hardly anything is in time', () => {
+  costly('is worked on for nobody where it is not, so that under overload hardly anything is in time', () => {
     const wasted = meanOver(impatient(false)).mean
     expect(wasted).toBeLessThan(0.1)
   })

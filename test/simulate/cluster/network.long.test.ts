@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { cdf, lognormal } from '../../../src/base/laws/index.js'
 import { MILLISECOND as MS, SECOND } from '../../../src/base/units/index.js'
 import type { Fault, FaultEffect, LinkClass, Scenario } from '../../../src/scenario/index.js'
+import { costly } from '../../support/costly.js'
 import { ksOneSample } from '../../support/ks.js'
 import { constant, domain, link, node } from '../../support/scenarios.js'
 import { scheduled, tracedWorld } from '../../support/worlds.js'
@@ -136,7 +137,7 @@ describe('while the network is at fault', () => {
     expect(lost(oneWay, 1, 0)).toEqual([])
   })
 
-  it('a domain without its network is cut off from outside and whole inside', () => {
+  costly('a domain without its network is cut off from outside and whole inside', () => {
     const what = {
       ...over(constant(latency)),
       domains: [domain('z'), domain('z/r', { parent: 0, kind: 'rack' })],

@@ -4,6 +4,7 @@ import { INFINITE_LATENCY } from '../../../src/results/index.js'
 import { compile, runTrial } from '../../../src/simulate/cluster/index.js'
 import { runStudy } from '../../../src/simulate/study/index.js'
 import { recordSeries } from '../../../src/simulate/study/trace/record-series.js'
+import { costly } from '../../support/costly.js'
 import { alert, burning, paged, ratio } from '../../support/pagers.js'
 import { tracedWorld } from '../../support/worlds.js'
 import { snapshotsHold } from './support/leap-promises.js'
@@ -34,7 +35,7 @@ describe('the alerts of the SRE Workbook, chapter 5', () => {
   }
 
   // The Workbook has 0.6s, 2m 10s, 1h, 2m 10s and 52s. The first sample with errors comes a second after their start.
-  it('detect a total outage as soon as it says', () => {
+  costly('detect a total outage as soon as it says', () => {
     const rules = [
       alert(`${ratio('10m')} > 0.001`),
       alert(`${ratio('36h')} > 0.001`),

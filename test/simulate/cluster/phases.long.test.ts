@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { uniform } from '../../../src/base/laws/index.js'
 import { MINUTE, MILLISECOND as MS, SECOND } from '../../../src/base/units/index.js'
 import type { Redundancy } from '../../../src/scenario/index.js'
+import { costly } from '../../support/costly.js'
 import { everyNth } from '../../support/effort.js'
 import { ksOneSample, ksTwoSample } from '../../support/ks.js'
 import { constant, exponential, link, nodes, nothing, scenario, service } from '../../support/scenarios.js'
@@ -54,7 +55,7 @@ describe('a leader that crashes at a fixed time', () => {
     expect(distance).toBeLessThan(critical)
   })
 
-  it('is replaced after the time-out, less a uniform part of the interval', () => {
+  costly('is replaced after the time-out, less a uniform part of the interval', () => {
     const redundancy = standby(3, { kind: 'timeout', timeout: 3 * P }, { promotion: nothing })
     const { distance, critical } = ksOneSample(
       outages(redundancy, 10 * SECOND, 300),

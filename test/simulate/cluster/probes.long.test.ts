@@ -10,6 +10,7 @@ import {
   type World,
   type WorldSnapshot,
 } from '../../../src/simulate/cluster/index.js'
+import { costly } from '../../support/costly.js'
 import { constant, exponential, link, nodes, scenario, service } from '../../support/scenarios.js'
 import { trialsOf } from '../../support/trials.js'
 import { scheduled, tracedWorld } from '../../support/worlds.js'
@@ -125,7 +126,7 @@ describe('probes of load', () => {
 })
 
 describe('Prequal in traffic', () => {
-  it('leaves a slow server alone that has answered nothing since it is slow', () => {
+  costly('leaves a slow server alone that has answered nothing since it is slow', () => {
     // A thousand times slower from 2 s on: what it takes up then is done after 20 s, behind the end.
     const slow = scheduled('slow', [2 * SECOND], HOUR, { kind: 'slow', nodes: [0], factor: 1000 })
     const sent = (balancer: BalancerUse) => {
@@ -139,7 +140,7 @@ describe('Prequal in traffic', () => {
     expect(sent(prequal(40))).toBeLessThan(8)
   })
 
-  it('has the shortest tail at high load beside antagonists, as in the paper', () => {
+  costly('has the shortest tail at high load beside antagonists, as in the paper', () => {
     // Section 5: many servers, close to what they can bear, some slowed by neighbours for a while at a time. Claimed: a lower
     // tail than weighted round robin (figure 6), which is as slow to see a neighbour come as its weights are.
     const antagonists = [0, 1, 2, 3].map(i =>

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { MILLISECOND, SECOND } from '../../../src/base/units/index.js'
+import { costly } from '../../support/costly.js'
 import { scenarioOf } from '../../support/durability.js'
 import { codesOf, studyOf } from '../../support/studies.js'
 import { trialsOf } from '../../support/trials.js'
@@ -58,7 +59,7 @@ faults: { reboot: { at: 5s, for: 5s, crash: virginia } }
 ${more}`)
 
   // A write takes the way to the leader and back, and one round trip from there to the nearest follower.
-  it('leads again after its reboot', async () => {
+  costly('leads again after its reboot', async () => {
     const [median] = millisecondsOf(await studyOf(store(RAFT, from('us'))))
     expect(Math.abs(median - 102)).toBeLessThan(10)
   })
@@ -69,7 +70,7 @@ ${more}`)
       expect(services[0].records.filter(({ length }) => length > SECOND / 2)).toHaveLength(3)
   })
 
-  it('has the same outages when every heartbeat is simulated', () => {
+  costly('has the same outages when every heartbeat is simulated', () => {
     const [leap, full] = ['leap', 'full'].map(fidelity => {
       const trials = trialsOf(scenarioOf(store(RAFT, `fidelity: ${fidelity}`)), 60)
       return trials.reduce((sum, { services }) => sum + services[0].downtime, 0) / trials.length / SECOND

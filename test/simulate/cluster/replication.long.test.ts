@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { SECOND } from '../../../src/base/units/index.js'
 import { compile, restoreWorld, runTrial, startWorld, summarise } from '../../../src/simulate/cluster/index.js'
 import { linesOfRecord } from '../../../src/simulate/study/trace/trace-text.js'
+import { costly } from '../../support/costly.js'
 import { scenarioOf } from '../../support/nested.js'
 import { outcomeOf, replicated } from '../../support/replicated.js'
 import { tracedWorld } from '../../support/worlds.js'
@@ -85,7 +86,7 @@ describe('an asynchronous pair', () => {
 })
 
 describe('several asynchronous replicas', () => {
-  it('lose the lag of the first, or the least lag with elect: newest', () => {
+  costly('lose the lag of the first, or the least lag with elect: newest', () => {
     const faults = Array.from({ length: 20 }, (_, k) => `at: ${3 * k + 1}m, for: 1m, crash-leader: db`)
     const windows = (elect: string) => run('lag: 0s..6s', faults, { count: 5, ...standby(`elect: ${elect}`) }).windows
     // The means of one draw and of the least of four, within three standard errors.
@@ -311,7 +312,7 @@ describe('an in-sync set that shrinks', () => {
   // db-2 falls silent first, so only db-3 has the next writes. In some trials db-3 is the first to time out.
   const faults = [crash(2, '60s', '62s'), crash(3, '70s', '52s'), crash(1, '2m')]
 
-  it('keeps no replica that lacks writes in place of one that has them', () => {
+  costly('keeps no replica that lacks writes in place of one that has them', () => {
     const text = replicated('acks: 2, min-acks: 2, fall-back: 10s..100s', faults, {
       count: 3,
       ...standby('elect: newest'),

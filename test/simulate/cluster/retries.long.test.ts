@@ -7,6 +7,7 @@ import { loadScenario, type Scenario, unsampled } from '../../../src/scenario/in
 import { compile, restoreWorld, runTrial, startWorld, summarise } from '../../../src/simulate/cluster/index.js'
 import { runStudy, trafficOfRun } from '../../../src/simulate/study/index.js'
 import { solveScenario } from '../../../src/solve/result/index.js'
+import { costly } from '../../support/costly.js'
 
 interface Parts {
   service?: string
@@ -168,7 +169,7 @@ describe('a retry budget', () => {
   })
 })
 
-it('continues from any snapshot to the same trial, with cancelled calls, pauses and crashes', () => {
+costly('continues from any snapshot to the same trial, with cancelled calls, pauses and crashes', () => {
   const retries = 'retries: 3, back-off: { delay: 100ms, jitter: full }, retry-budget: 50%, cancel: true'
   const plan = compile(
     scenarioOf({

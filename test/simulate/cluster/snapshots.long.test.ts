@@ -10,6 +10,7 @@ import {
   type World,
   type WorldSnapshot,
 } from '../../../src/simulate/cluster/index.js'
+import { costly } from '../../support/costly.js'
 import { FULL_SIZE, sized } from '../../support/effort.js'
 import { loadPinned, pinnedNames } from '../../support/pinned.js'
 import { constant, domain, exponential, link, mode, node, scenario, service } from '../../support/scenarios.js'
@@ -147,7 +148,7 @@ describe.each(scenarios)('a run of %s', (name, load) => {
 })
 
 describe('a run', () => {
-  it('comes to the same whether it is made in one go, by number of events or by time', () => {
+  costly('comes to the same whether it is made in one go, by number of events or by time', () => {
     const one = everything()
     const plan = compile(one)
     const straight = startWorld(plan, one.seed, 1)

@@ -64,14 +64,14 @@ describe('a standby without messages', () => {
     expect(pair(scenario, compile({ ...scenario, fidelity: 'full' }), 4000)).toBeGreaterThan(2)
   })
 
-  it('differs by no more than the latencies where those are drawn', () => {
+  costly('differs by no more than the latencies where those are drawn', () => {
     for (let seed = 0; seed < 8; seed += 2) {
       const scenario = standbySystem(seed, { isPlain: true, network: '{ latency: 1ms..5ms }' })
       pair(scenario, compileWithMessages(scenario), 10_000)
     }
   })
 
-  it('gives the same bytes on the fast path, with a provider and faults of the calendar', () => {
+  costly('gives the same bytes on the fast path, with a provider and faults of the calendar', () => {
     for (let seed = 0; seed < sized(15, 500); seed++) {
       const plan = compile(standbySystem(seed, { isPlain: true }))
       for (const trial of [2, 1]) {
@@ -81,7 +81,7 @@ describe('a standby without messages', () => {
     }
   })
 
-  it('continues from a snapshot', () => {
+  costly('continues from a snapshot', () => {
     const scenario = standbySystem(9, { horizon: '12h' })
     expect(interruptedTrial(scenario)).toEqual(inGeneralWorld(compile(scenario)))
   })

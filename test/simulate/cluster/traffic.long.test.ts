@@ -5,6 +5,7 @@ import { HOUR, MILLISECOND as MS, SECOND } from '../../../src/base/units/index.j
 import type { Scenario, Service, Workload } from '../../../src/scenario/index.js'
 import { compile, startWorld, type World } from '../../../src/simulate/cluster/index.js'
 import type { WorkloadSummary } from '../../../src/simulate/tallies/index.js'
+import { costly } from '../../support/costly.js'
 import { constant, exponential, link, nodes, nothing, scenario, service } from '../../support/scenarios.js'
 import { meanOver, trialsOf } from '../../support/trials.js'
 import { scheduled, tracedWorld } from '../../support/worlds.js'
@@ -107,7 +108,7 @@ describe('four servers', () => {
       `four/${policy}`,
     )
 
-  it('picked at random are four M/M/1, dealt round robin four E₄/M/1', () => {
+  costly('picked at random are four M/M/1, dealt round robin four E₄/M/1', () => {
     const random = response(four('random'))
     const dealt = response(four('round-robin'))
     expect(Math.abs(random.z(mmc(0.07, 0.1, 1)))).toBeLessThan(T)

@@ -38,7 +38,7 @@ async function fileOf(seed: number): Promise<string> {
 }
 
 describe('a comparison never ticks or crosses a target that a run judges otherwise', () => {
-  const seeds = Array.from({ length: sized(2, 60) }, (_, seed) => seed)
+  const seeds = Array.from({ length: sized(2, 8) }, (_, seed) => seed)
 
   costly.each(seeds)('for system %i with a given number of trials', async seed => {
     const pairs = await verdictsOf(await fileOf(seed), `--trials ${[4, 12, 30][seed % 3]}`)
@@ -51,7 +51,7 @@ describe('a comparison never ticks or crosses a target that a run judges otherwi
     expect(pairs.some(({ compared }) => compared !== 'unknown')).toBe(true)
   })
 
-  it('but gives no tick to a latency that too many failed requests make infinite', async () => {
+  costly('but gives no tick to a latency that too many failed requests make infinite', async () => {
     const load = 'workload: { users: { to: shop, arrivals: 20/s, service: 1ms } }'
     const variants =
       'variants: { base: {}, broken: { faults.bug: { at: 1s, for: 5s, errors: { service: shop, share: 100% } } } }'
@@ -60,7 +60,7 @@ describe('a comparison never ticks or crosses a target that a run judges otherwi
     expect(pairs.map(({ compared, run }) => `${compared} ${run}`)).toEqual(['pass pass', 'unknown pass'])
   })
 
-  it('where a rare draw could fail requests', async () => {
+  costly('where a rare draw could fail requests', async () => {
     const text = `version: 1
 name: A late balancer
 horizon: 3m

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
 import { folder, server } from '../../support/comparing.js'
+import { costly } from '../../support/costly.js'
 
 const shop = `version: 1
 name: Priced
@@ -38,7 +39,7 @@ it.each(['', '--simulate'])('ranks by the cost with outages %s', async more => {
   expect(Math.abs(variants[0].estimate.value - (353 + 1000 / 720))).toBeLessThan(5)
 })
 
-it.each([
+costly.each([
   ['shop.yaml --vary web.count=3,2,1 --target 99.95%', 'count=2', 0],
   ['shop.yaml --vary web.count=3,2,1 --target 99.95% --simulate', 'count=2', 0],
   ['shop.yaml --vary web.count=2,1 --target 99.9999%', null, 1],

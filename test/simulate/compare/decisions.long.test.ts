@@ -230,7 +230,7 @@ describe('what matters', () => {
     expect(fromTrials > 0).toBe(trials > 0)
   })
 
-  it('scales all times where the file has no ranges, and names inputs without influence', async () => {
+  costly('scales all times where the file has no ranges, and names inputs without influence', async () => {
     files['slow.yaml'] = server('network: { default: { latency: { lognormal: { median: 1ms, p99: 2ms } } } }')
     const { out } = await nines('compare slow.yaml --what-matters --factor 3 --points 30 --details')
     expect(out).toMatch(/network.default.latency +1\/3..3 times +no influence found/)

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { folder } from '../../support/comparing.js'
+import { costly } from '../../support/costly.js'
 
 const balanced = `version: 1
 name: One slow server
@@ -39,7 +40,7 @@ const POLICIES = 'a.yaml --vary policy=round-robin,least-connections'
 const promising = (...texts: string[]) => `--vary 'expect=[${texts.map(text => `"${text}"`)}]'`
 
 describe('without --by', () => {
-  it('balancers are ranked by latency where no request fails', async () => {
+  costly('balancers are ranked by latency where no request fails', async () => {
     expect(await json(`compare ${POLICIES}`)).toMatchObject({
       by: { text: 'latency(users, p99)' },
       best: 'least-connections',
@@ -95,7 +96,7 @@ describe('without --by', () => {
     expect(await metricOf(line)).toBe(metric)
   })
 
-  it.each([
+  costly.each([
     ['b.yaml --vary db.mttr=1h..2h', 'availability(shop)'],
     ['a.yaml --vary timeout=10ms..50ms --trials 2', 'request-availability(users)'],
     ['d.yaml --vary speed=1..2 --trials 2', 'latency(users, p99)'],

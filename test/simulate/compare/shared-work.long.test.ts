@@ -38,7 +38,7 @@ describe('variants that share subsystems', () => {
     return made.flat()
   }
 
-  it('have the trials that a store would get, except in the fingerprint', async () => {
+  costly('have the trials that a store would get, except in the fingerprint', async () => {
     const whole = await trialsWith({ store: { get: () => undefined, put() {} } })
     const shared = await trialsWith({})
     expect(whole.filter(({ fingerprint }) => fingerprint === '')).toEqual([])

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { forCsv } from '../../../src/results/report/format/escape.js'
 import { folder, server } from '../../support/comparing.js'
+import { costly } from '../../support/costly.js'
 
 const refused = (message: string) => ({ code: 2, out: '', err: expect.stringContaining(message) })
 
@@ -61,16 +62,19 @@ describe('shards', () => {
     'times.csv': 'minutes\n5\n50\n500\n',
   }
 
-  it.each(['run one.yaml', 'compare one.yaml --vary mtbf=30d,40d'])('of %s merge without the files', async command => {
-    const { nines } = folder(sources)
-    const parts = {}
-    // There are more shards than trials.
-    for (const i of [3, 1, 5, 2, 4]) parts[`${i}.json`] = (await nines(`${command} --trials 4 --shard ${i}/5`)).out
-    for (const format of ['json', 'text', 'csv']) {
-      const merged = await folder(parts).nines(`merge ${Object.keys(parts).join(' ')} --format ${format}`)
-      expect(merged).toEqual(await nines(`${command} --trials 4 --format ${format}`))
-    }
-  })
+  costly.each(['run one.yaml', 'compare one.yaml --vary mtbf=30d,40d'])(
+    'of %s merge without the files',
+    async command => {
+      const { nines } = folder(sources)
+      const parts = {}
+      // There are more shards than trials.
+      for (const i of [3, 1, 5, 2, 4]) parts[`${i}.json`] = (await nines(`${command} --trials 4 --shard ${i}/5`)).out
+      for (const format of ['json', 'text', 'csv']) {
+        const merged = await folder(parts).nines(`merge ${Object.keys(parts).join(' ')} --format ${format}`)
+        expect(merged).toEqual(await nines(`${command} --trials 4 --format ${format}`))
+      }
+    },
+  )
 
   it('that are missing, doubled or foreign are named', async () => {
     const { nines } = folder(sources)

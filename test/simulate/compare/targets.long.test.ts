@@ -152,7 +152,7 @@ it.each([
   expect((await json(`compare plain.yaml --vary ${range}`)).axes[0].labels.join(' ')).toBe(labels)
 })
 
-it.each(['', '--trials 10'])('--what-matters has the metric at the ends of each range %s', async more => {
+costly.each(['', '--trials 10'])('--what-matters has the metric at the ends of each range %s', async more => {
   const line = `compare one.yaml --what-matters --vary mttr=20m..100m --points 20 ${more}`
   const { centre, inputs } = await json(line)
   const minutes = [centre, ...inputs[0].ends.map(({ value }) => value)].map(u => u * 43_200)

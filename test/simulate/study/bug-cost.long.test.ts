@@ -6,6 +6,7 @@ import { bugCostFacts } from '../../../src/results/report/index.js'
 import { loadScenario } from '../../../src/scenario/index.js'
 import { writeTimes } from '../../../src/simulate/study/bug-cost/write-times.js'
 import { bugCost } from '../../../src/simulate/study/index.js'
+import { costly } from '../../support/costly.js'
 import { sized } from '../../support/effort.js'
 import { adopt, careful, hasty } from './support/hasty-primary.js'
 
@@ -42,7 +43,7 @@ function expectNear({ low, value, high }, exact: number) {
 
 describe('closed forms', () => {
   // A busy disk syncs a write after one and a half syncs on average.
-  it('a primary that acknowledges before it syncs loses crash rate × write rate × lag', () => {
+  costly('a primary that acknowledges before it syncs loses crash rate × write rate × lag', () => {
     const cost = bugCost(scenarioOf(crashing), 0, { protocol: hasty, reference: careful, effort })
     expectNear(cost.writes.lost.perYear, 365 * 100 * 0.075)
     expectNear(cost.downtime.perYear, 365 * 10 * SECOND)
@@ -113,7 +114,7 @@ describe('built-in protocols', () => {
   pause: { mtbf: 1m, pause-leader: db, for: 1s..5s, meant: true }
   cut: { mtbf: 1m, partition: [[box-1], [box-2, box-3]], for: 1s..5s, meant: true }`
 
-  it.each(sized(['raft'], ['raft', 'multi-paxos', 'zab', 'vsr']))('correct %s loses nothing', kind => {
+  costly.each(sized(['raft'], ['raft', 'multi-paxos', 'zab', 'vsr']))('correct %s loses nothing', kind => {
     const scenario = scenarioOf('count: 3', faults, `${kind}: {}`, '2m')
     // Members that restart or fall behind then restore their state from snapshots.
     const operations = [
@@ -125,7 +126,7 @@ describe('built-in protocols', () => {
     expect(cost.writes.lost).toEqual({ seen: false, mostIncidents: expect.closeTo(-Math.log(0.05) / years, 2) })
   })
 
-  it('a mutant runs in place of Raft, with the same result each time', () => {
+  costly('a mutant runs in place of Raft, with the same result each time', () => {
     const step = (config, state, input, out) => {
       if (input.kind === 'request') out.reply(input.id, { kind: 'done' })
       raft.step(config, state, input, { ...out })

@@ -23,7 +23,7 @@ async function notesAtStart(faults: readonly string[], trials: number, horizon =
   return said
 }
 
-it('a slow run names at its start the fault that stops the skipping, and no crash beside it', async () => {
+costly('a slow run names at its start the fault that stops the skipping, and no crash beside it', async () => {
   const faults = [`at: 100d, for: 12h, ${LOSS}`, 'at: 99d, for: 3d, crash: db-3']
   expect(await notesAtStart(faults, 100)).toEqual([`R550 ${SAID}`])
 })

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { SeedTree } from '../../../src/base/random/index.js'
 import { emptyHistogram, type Histogram, record } from '../../../src/base/statistics/index.js'
 import { histogramEstimate } from '../../../src/simulate/study/estimates/index.js'
+import { costly } from '../../support/costly.js'
 
 describe('a quantile of what was counted in trials', () => {
   // Three exponential values in a trial: the largest of three says little of a quantile at 0.95.
@@ -13,7 +14,7 @@ describe('a quantile of what was counted in trials', () => {
     return histogram
   }
 
-  it('lies in its interval as often as that says, though a trial holds few values', () => {
+  costly('lies in its interval as often as that says, though a trial holds few values', () => {
     const truth = -mean * Math.log(0.05)
     const studies = 100
     let covered = 0

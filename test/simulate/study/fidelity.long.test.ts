@@ -142,7 +142,7 @@ const busy = scenario({
 const options = { workers: 1, file: 'busy.yaml' }
 
 describe('a study of time availability only', () => {
-  it('has the very outages of the study with requests, from fewer events, and says what it is', async () => {
+  costly('has the very outages of the study with requests, from fewer events, and says what it is', async () => {
     const all = await runStudy(busy, options)
     const only = await runStudy(busy, { ...options, timeOnly: true })
     expect(all.services[0].outages.count).toBeGreaterThan(10)

@@ -11,7 +11,7 @@ import { holdAgainstReport } from './support/forecasts.js'
 
 describe('a forecast', () => {
   // test/long/forecasts.test.ts has the others.
-  it.each([
+  costly.each([
     ['single-server', 'exponential lives and repairs'],
     ['slow-repair-fast-detection', 'repairs with tails'],
     ...sized([], [['raft-election-timeouts', 'outages at fixed times that hardly vary']]),
@@ -48,7 +48,7 @@ describe('a forecast', () => {
     expect(told.eventsPerTrial / events).toBeLessThan(1.1)
   })
 
-  it('that sees no more than the warm-up says nothing of outages, and still how many events there will be', () => {
+  costly('that sees no more than the warm-up says nothing of outages, and still how many events there will be', () => {
     const long = { ...warm, warmup: 30 * HOUR }
     const told = forecast(long, {})
     const { events } = runTrial(compile(long), long.seed, 1)

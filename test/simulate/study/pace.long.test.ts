@@ -20,7 +20,7 @@ function scenarioOf(rest: string) {
 const study = (rest: string) => runStudy(scenarioOf(rest), { workers: 1, file: 'x.yaml' })
 
 describe('a study that could only end at its limit of events', () => {
-  it.each([
+  costly.each([
     [
       'an absurd rate',
       'services: { s: { on: a } }\nworkload: { w: { to: s, arrivals: { poisson: 1000/s }, service: 1ms, timeout: 1s } }',
@@ -44,7 +44,7 @@ describe('a study that could only end at its limit of events', () => {
     })
   })
 
-  it('is not one with many events that stays below it', async () => {
+  costly('is not one with many events that stays below it', async () => {
     const load = 'workload: { w: { to: s, arrivals: { poisson: 600/s }, service: 1ms, timeout: 1s } }'
     const scenario = { ...scenarioOf(`services: { s: { on: a } }\n${load}`), horizon: 120_000_000, trials: 1 }
     const result = await runStudy(scenario, { workers: 1, file: 'x.yaml' })
@@ -63,7 +63,7 @@ faults: { split: { at: 1h, for: 6h, partition: [[db-1], [db-2], [db-3]] } }`)
 describe('a year of elections and heartbeats', () => {
   const scenario = cutAtFirst('1s..2s')
 
-  it('is not refused for a busy beginning behind which quiet time is leapt over', () => {
+  costly('is not refused for a busy beginning behind which quiet time is leapt over', () => {
     expect(() => beginStudy(compile(scenario), 'x')).not.toThrow()
     expect(() => beginStudy(compile({ ...scenario, fidelity: 'full' }), 'x')).toThrow(/[\d,]+ events/)
   })

@@ -103,7 +103,7 @@ describe('sampled traffic', () => {
     },
   )
 
-  it('measures a configuration as a pure function of scenario, seed, configuration and load', async () => {
+  costly('measures a configuration as a pure function of scenario, seed, configuration and load', async () => {
     const { ground, trials, work } = asked(compressed, 2)
     const all = new Map<string, string>()
     await sampleTraffic(

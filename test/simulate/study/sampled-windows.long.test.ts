@@ -4,6 +4,7 @@ import { loadScenario, samplesWindows } from '../../../src/scenario/index.js'
 import { compile, runTrial } from '../../../src/simulate/cluster/index.js'
 import { runStudy } from '../../../src/simulate/study/index.js'
 import { recordTraffic } from '../../../src/simulate/study/traffic-over-time/record.js'
+import { costly } from '../../support/costly.js'
 
 const SMALL = 'traffic: { sampled: { requests: 10000 } }'
 const loaded = (text: string) => loadScenario(`version: 1\nname: x\n${text}`, 'test.yaml')
@@ -41,7 +42,7 @@ describe('requests in windows', () => {
     expect(simulated).toBeLessThan(10_000)
   })
 
-  it('follow the load: an outage at the peak costs ten times as much', () => {
+  costly('follow the load: an outage at the peak costs ten times as much', () => {
     const arrivals = '{ flash: { rate: 10/s, peak: 100/s, at: 2d, for: 1d } }'
     const [calm, peak] = ['1d', '60h'].map(
       at => trialOf(tiers(`{ at: ${at}, for: 1h, crash: web }`, { arrivals })).workloads[0],
@@ -51,7 +52,7 @@ describe('requests in windows', () => {
     expect(peak.requests / (86_400 * (29 * 10 + 100))).toBeCloseTo(1, 4)
   })
 
-  it('keep up an overload that outlasts its trigger', () => {
+  costly('keep up an overload that outlasts its trigger', () => {
     const [users] = trialOf(`
 horizon: 10d
 nodes: { web: {}, data: {} }

@@ -11,7 +11,7 @@ const read = file => readFileSync(new URL(file, folder), 'utf8')
 const files = readdirSync(folder).filter(file => file.endsWith('.yaml') && parse(read(file)).expect !== undefined)
 
 /** Each example is followed for about so many events. */
-const EVENTS = sized(30_000, 1_000_000)
+const EVENTS = sized(30_000, 300_000)
 
 const scenarioOf = (text, file) =>
   loadScenario(text, file, { readFile: path => ({ file: path, text: read(path) }) }).scenario

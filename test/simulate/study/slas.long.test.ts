@@ -3,6 +3,7 @@ import { type RunResult, runResultSchema } from '../../../src/results/index.js'
 import { loadScenario } from '../../../src/scenario/index.js'
 import { chanceOfBadMinute, chancesOf } from '../../../src/simulate/study/sampled/slas/chances.js'
 import { folder } from '../../support/comparing.js'
+import { costly } from '../../support/costly.js'
 import { runText } from './support/run-text.js'
 
 const load = (text: string) => loadScenario(`version: 1\nname: slas\n${text}`, 'slas.yaml')
@@ -109,7 +110,7 @@ describe('sampled traffic', () => {
     'good-minutes(users, 80%) >= 99.995%',
   )
 
-  it.each(['depends-on', 'calls'])('has the minutes and months of an outage behind %s', async link => {
+  costly.each(['depends-on', 'calls'])('has the minutes and months of an outage behind %s', async link => {
     const system = `nodes: { web: {}, db: {} }\nservices: { db: { on: db }, shop: { on: web, ${link}: [db] } }\n`
     const result = await study(`horizon: 60d\ntrials: 1\n${sampled}${system}${outage}${users('2/s')}${targets}`)
     expect(values(result)).toEqual([0.5, 6 / 86_400, 4 / 86_400])

@@ -4,6 +4,7 @@ import type { Scenario } from '../../../src/scenario/index.js'
 import { compile, runTrial } from '../../../src/simulate/cluster/index.js'
 import { traceOutage } from '../../../src/simulate/study/index.js'
 import type { TrialCheckpoint } from '../../../src/simulate/study/trace/checkpoints.js'
+import { costly } from '../../support/costly.js'
 import { sized } from '../../support/effort.js'
 import { loadPinned } from '../../support/pinned.js'
 
@@ -68,7 +69,7 @@ describe.each(['web-shop', 'rack-power', 'single-server', ...sized([], ['lock-se
 )
 
 describe('the story of a service that shares its machines with others', () => {
-  it('tells of nobody else who suspects, stands or serves there', () => {
+  costly('tells of nobody else who suspects, stands or serves there', () => {
     const scenario = shipped('active-standby')
     for (const service of ['after-10s', 'after-30s']) {
       const { lines } = traceOutage(scenario, { trial: 9, outage: 'worst', service, file: 'x.yaml' })!

@@ -9,6 +9,7 @@ import {
   minimalSets,
   setsLimit,
 } from '../../../src/simulate/tallies/index.js'
+import { costly } from '../../support/costly.js'
 import { sized } from '../../support/effort.js'
 
 const crash = (cause: number): Charge => ({ cause, phase: 'repair' })
@@ -62,7 +63,7 @@ const canonical = (sets: readonly (readonly number[])[]) =>
   sets.map(set => [...set].sort((a, b) => a - b).join()).sort()
 
 describe('the faults to blame', () => {
-  it('are those of the definition, on random nested structures with shared faults', () => {
+  costly('are those of the definition, on random nested structures with shared faults', () => {
     fc.assert(
       fc.property(structure, activeFaults, (s, active) => {
         const sets = blame(s, new Set(active))
@@ -141,7 +142,7 @@ describe('beyond the limit of enumeration', () => {
     expect(shares(sets).size).toBe(20)
   })
 
-  it('every set is minimal: without it the predicate holds, with any of its faults left it does not', () => {
+  costly('every set is minimal: without it the predicate holds, with any of its faults left it does not', () => {
     fc.assert(
       fc.property(
         fc.array(fc.uniqueArray(fc.nat(29), { minLength: 1, maxLength: 2 }), { minLength: 24, maxLength: 30 }),

@@ -14,6 +14,7 @@ import {
   type ServiceLedger,
   summariseLedger,
 } from '../../../src/simulate/tallies/index.js'
+import { costly } from '../../support/costly.js'
 
 const up: ServiceCondition = { up: true, degraded: false, sets: [] }
 const degraded: ServiceCondition = { up: true, degraded: true, sets: [] }
@@ -82,7 +83,7 @@ function idealShares(line: readonly ServiceCondition[]): Map<string, number> {
 }
 
 describe('the availability ledger against a look at every microsecond', () => {
-  it('finds the same outages, downtime, degraded time and windows', () => {
+  costly('finds the same outages, downtime, degraded time and windows', () => {
     const boundaries = [0, 7, 30, 31, 90, 200]
     fc.assert(
       fc.property(course, fc.nat(10), (steps, tail) => {
@@ -109,27 +110,30 @@ describe('the availability ledger against a look at every microsecond', () => {
     )
   })
 
-  it('charges whole microseconds that sum to every outage and to all downtime, each within a few of its share', () => {
-    fc.assert(
-      fc.property(course, fc.nat(10), (steps, tail) => {
-        const line = everyMicrosecond(steps, tail)
-        const summary = measured(steps, tail)
-        const sum = (parts: readonly { downtime: number }[]) => parts.reduce((a, b) => a + b.downtime, 0)
-        for (const record of summary.records) {
-          expect(sum(record.charges)).toBe(record.length)
-          for (const part of record.charges) expect(Number.isSafeInteger(part.downtime)).toBe(true)
-        }
-        expect(sum(summary.charges)).toBe(summary.downtime)
-        expect(sum(summary.causes)).toBe(summary.downtime)
-        const ideal = idealShares(line)
-        for (const { cause, phase, downtime } of summary.charges) {
-          // No charge is ever owed, or has had too much, more than a few microseconds over the whole trial.
-          expect(Math.abs(downtime - (ideal.get(`${cause} ${phase}`) ?? 0))).toBeLessThan(5)
-        }
-      }),
-      { seed: 51, numRuns: 1000 },
-    )
-  })
+  costly(
+    'charges whole microseconds that sum to every outage and to all downtime, each within a few of its share',
+    () => {
+      fc.assert(
+        fc.property(course, fc.nat(10), (steps, tail) => {
+          const line = everyMicrosecond(steps, tail)
+          const summary = measured(steps, tail)
+          const sum = (parts: readonly { downtime: number }[]) => parts.reduce((a, b) => a + b.downtime, 0)
+          for (const record of summary.records) {
+            expect(sum(record.charges)).toBe(record.length)
+            for (const part of record.charges) expect(Number.isSafeInteger(part.downtime)).toBe(true)
+          }
+          expect(sum(summary.charges)).toBe(summary.downtime)
+          expect(sum(summary.causes)).toBe(summary.downtime)
+          const ideal = idealShares(line)
+          for (const { cause, phase, downtime } of summary.charges) {
+            // No charge is ever owed, or has had too much, more than a few microseconds over the whole trial.
+            expect(Math.abs(downtime - (ideal.get(`${cause} ${phase}`) ?? 0))).toBeLessThan(5)
+          }
+        }),
+        { seed: 51, numRuns: 1000 },
+      )
+    },
+  )
 
   it('counts every outage once by its leading cause, and by every cause that has a share', () => {
     fc.assert(
@@ -200,40 +204,43 @@ describe('charges over a changing set of faults', () => {
   const nodes = fc.array(fc.uniqueArray(fc.nat(5), { minLength: 1, maxLength: 2 }), { minLength: 1, maxLength: 5 })
   const toggles = fc.array(fc.record({ after: fc.integer({ min: 1, max: 1000 }), fault: fc.nat(5) }), { maxLength: 20 })
 
-  it('go to a fault exactly when, at some instant, it is in a minimal set without which the service would be up', () => {
-    fc.assert(
-      fc.property(nodes, fc.nat(), toggles, (blockers, k, events: Toggle[]) => {
-        const needed = 1 + (k % blockers.length)
-        const serves = (active: ReadonlySet<number>) =>
-          blockers.filter(faults => !faults.some(f => active.has(f))).length >= needed
-        const active = new Set<number>()
-        const guilty = new Set<number>()
-        const ledger = openLedger(0)
-        let now = 0
-        let downtime = 0
-        for (const { after, fault } of events) {
-          if (!serves(active)) {
-            downtime += after
-            for (const f of inMinimalSets(serves, active)) guilty.add(f)
+  costly(
+    'go to a fault exactly when, at some instant, it is in a minimal set without which the service would be up',
+    () => {
+      fc.assert(
+        fc.property(nodes, fc.nat(), toggles, (blockers, k, events: Toggle[]) => {
+          const needed = 1 + (k % blockers.length)
+          const serves = (active: ReadonlySet<number>) =>
+            blockers.filter(faults => !faults.some(f => active.has(f))).length >= needed
+          const active = new Set<number>()
+          const guilty = new Set<number>()
+          const ledger = openLedger(0)
+          let now = 0
+          let downtime = 0
+          for (const { after, fault } of events) {
+            if (!serves(active)) {
+              downtime += after
+              for (const f of inMinimalSets(serves, active)) guilty.add(f)
+            }
+            now += after
+            if (!active.delete(fault)) active.add(fault)
+            const parts = blockers.map((faults): ChargeSets => {
+              const blocking = faults.filter(f => active.has(f))
+              return blocking.length === 0 ? [] : [blocking.map(repair)]
+            })
+            const sets = kOfN(needed, parts)
+            observe(ledger, now, { up: sets.length === 0, degraded: false, sets })
           }
-          now += after
-          if (!active.delete(fault)) active.add(fault)
-          const parts = blockers.map((faults): ChargeSets => {
-            const blocking = faults.filter(f => active.has(f))
-            return blocking.length === 0 ? [] : [blocking.map(repair)]
-          })
-          const sets = kOfN(needed, parts)
-          observe(ledger, now, { up: sets.length === 0, degraded: false, sets })
-        }
-        closeLedger(ledger, now)
-        const { causes, downtime: total } = summariseLedger(ledger)
-        expect(total).toBe(downtime)
-        expect(causes.reduce((sum, c) => sum + c.downtime, 0)).toBe(downtime)
-        expect(causes.map(c => c.cause)).toEqual([...guilty].sort((a, b) => a - b))
-      }),
-      { seed: 55, numRuns: 2000 },
-    )
-  })
+          closeLedger(ledger, now)
+          const { causes, downtime: total } = summariseLedger(ledger)
+          expect(total).toBe(downtime)
+          expect(causes.reduce((sum, c) => sum + c.downtime, 0)).toBe(downtime)
+          expect(causes.map(c => c.cause)).toEqual([...guilty].sort((a, b) => a - b))
+        }),
+        { seed: 55, numRuns: 2000 },
+      )
+    },
+  )
 
   function inMinimalSets(serves: (active: ReadonlySet<number>) => boolean, active: ReadonlySet<number>): number[] {
     const faults = [...active]

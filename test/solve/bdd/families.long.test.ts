@@ -2,12 +2,13 @@ import { describe, expect, it } from 'vitest'
 import { SeedTree } from '../../../src/base/random/index.js'
 import { EMPTY, UNIT, ZbddManager } from '../../../src/solve/bdd/index.js'
 import { AnalysisLimitError } from '../../../src/solve/bdd/limit-error.js'
+import { costly } from '../../support/costly.js'
 import { familyOf, minimalMasks, orderOf, randomMasks, withoutMasks } from './random-family.js'
 
 const seeds = new SeedTree('families')
 
 describe('families of sets', () => {
-  it('follow, over a thousand random pairs, the algebra of sets of sets', () => {
+  costly('follow, over a thousand random pairs, the algebra of sets of sets', () => {
     for (let round = 0; round < 1000; round++) {
       const stream = seeds.stream('algebra', `${round}`)
       const elements = 2 + stream.below(4)
@@ -78,7 +79,7 @@ describe('families of sets', () => {
     expect(zbdd.nodes).toBeLessThanOrEqual(200)
   })
 
-  it('may be a hundred thousand elements deep', () => {
+  costly('may be a hundred thousand elements deep', () => {
     const elements = 100_000
     const zbdd = new ZbddManager({ elements })
     let all = UNIT

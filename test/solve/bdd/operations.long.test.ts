@@ -2,13 +2,14 @@ import { describe, expect, it } from 'vitest'
 import { SeedTree } from '../../../src/base/random/index.js'
 import { BddManager, FALSE, TRUE } from '../../../src/solve/bdd/index.js'
 import { AnalysisLimitError } from '../../../src/solve/bdd/limit-error.js'
+import { costly } from '../../support/costly.js'
 import { sized } from '../../support/effort.js'
 import { randomFunction, tableOf } from './random-function.js'
 
 const seeds = new SeedTree('diagrams')
 
 describe('operations on diagrams', () => {
-  it('give, over thousands of random circuits, what their truth tables say', () => {
+  costly('give, over thousands of random circuits, what their truth tables say', () => {
     for (let round = 0; round < 3000; round++) {
       const stream = seeds.stream('operations', `${round}`)
       const bdd = new BddManager({ variables: 1 + stream.below(7) })
@@ -58,7 +59,7 @@ describe('operations on diagrams', () => {
     }
   })
 
-  it('restrict as the truth table does, and know what a function depends on', () => {
+  costly('restrict as the truth table does, and know what a function depends on', () => {
     for (let round = 0; round < sized(100, 500); round++) {
       const stream = seeds.stream('restrict', `${round}`)
       const bdd = new BddManager({ variables: 6 })
@@ -105,7 +106,7 @@ describe('limits', () => {
 })
 
 describe('depth', () => {
-  it('is no matter: a hundred thousand variables in one chain', { timeout: 60_000 }, () => {
+  costly('is no matter: a hundred thousand variables in one chain', { timeout: 60_000 }, () => {
     const variables = 100_000
     const bdd = new BddManager({ variables })
     let every: number = TRUE

@@ -63,23 +63,28 @@ function primeCubes(variables: number, table: TruthTable): string[] {
 }
 
 describe('minimal solutions', () => {
-  it('are the minimal rows of the truth table, of coherent functions and of others, in any order of variables', () => {
-    for (let round = 0; round < 1500; round++) {
-      const stream = seeds.stream('minimal', `${round}`)
-      const variables = 1 + stream.below(7)
-      const order = [...Array(variables).keys()].sort((a, b) => ((a * 5 + round) % 7) - ((b * 5 + round) % 7) || a - b)
-      const bdd = new BddManager({ variables, order })
-      const { edge, table } = randomFunction(bdd, stream, 1 + stream.below(20), round % 2 === 0)
-      const rows = [...minimalRows(table)]
-      const family = minimalSolutions(bdd, edge)
-      expect(setsOf(family), `round ${round}`).toEqual(rows.map(row => text(literalsOf(row))).sort(byCode))
-      expect(countSets(family)).toBe(BigInt(rows.length))
-      const maxOrder = stream.below(variables + 1)
-      const short = rows.filter(row => orderOf(row) <= maxOrder)
-      const found = setsOf(minimalSolutions(bdd, edge, { maxOrder }))
-      expect(found, `round ${round}, order ${maxOrder}`).toEqual(short.map(row => text(literalsOf(row))).sort(byCode))
-    }
-  })
+  costly(
+    'are the minimal rows of the truth table, of coherent functions and of others, in any order of variables',
+    () => {
+      for (let round = 0; round < 1500; round++) {
+        const stream = seeds.stream('minimal', `${round}`)
+        const variables = 1 + stream.below(7)
+        const order = [...Array(variables).keys()].sort(
+          (a, b) => ((a * 5 + round) % 7) - ((b * 5 + round) % 7) || a - b,
+        )
+        const bdd = new BddManager({ variables, order })
+        const { edge, table } = randomFunction(bdd, stream, 1 + stream.below(20), round % 2 === 0)
+        const rows = [...minimalRows(table)]
+        const family = minimalSolutions(bdd, edge)
+        expect(setsOf(family), `round ${round}`).toEqual(rows.map(row => text(literalsOf(row))).sort(byCode))
+        expect(countSets(family)).toBe(BigInt(rows.length))
+        const maxOrder = stream.below(variables + 1)
+        const short = rows.filter(row => orderOf(row) <= maxOrder)
+        const found = setsOf(minimalSolutions(bdd, edge, { maxOrder }))
+        expect(found, `round ${round}, order ${maxOrder}`).toEqual(short.map(row => text(literalsOf(row))).sort(byCode))
+      }
+    },
+  )
 
   it('of constants are none, and the empty set', () => {
     const bdd = new BddManager({ variables: 2 })
@@ -100,7 +105,7 @@ describe('prime implicants', () => {
     }
   })
 
-  it('of a coherent function are its minimal solutions', () => {
+  costly('of a coherent function are its minimal solutions', () => {
     for (let round = 0; round < 200; round++) {
       const stream = seeds.stream('coherent', `${round}`)
       const bdd = new BddManager({ variables: 10 })

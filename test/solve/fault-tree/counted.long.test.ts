@@ -7,6 +7,7 @@ import {
   minimalCutSets,
   topProbability,
 } from '../../../src/solve/fault-tree/index.js'
+import { costly } from '../../support/costly.js'
 
 /** At least k of n equal events. */
 function choiceOf(k: number, n: number, probability: number): FaultTree {
@@ -27,7 +28,7 @@ function exactTail(k: number, n: number, a: bigint, b: bigint): number {
 }
 
 describe('a gate of many equal events', () => {
-  it.each([
+  costly.each([
     [1501, 3000, 1n, 2n],
     [1501, 3000, 2n, 5n],
     [150, 3000, 1n, 31n],

@@ -128,7 +128,7 @@ describe('on random trees with shared events, negations and k of n, against the 
     }
   })
 
-  it('minimal cut sets are the least sets of failures that suffice, with their counts by order', () => {
+  costly('minimal cut sets are the least sets of failures that suffice, with their counts by order', () => {
     for (const tree of all) {
       const rows = minimalRows(truthTable(tree))
       const sets = minimalCutSets(compileDiagram(tree))
@@ -141,7 +141,7 @@ describe('on random trees with shared events, negations and k of n, against the 
     }
   })
 
-  it('cut to an order, they are those of at most that order', () => {
+  costly('cut to an order, they are those of at most that order', () => {
     for (const tree of coherent) {
       const rows = minimalRows(truthTable(tree)).filter(row => ones(row) <= 2)
       expect(minimalCutSets(compileDiagram(tree), { maxOrder: 2 }).count).toBe(BigInt(rows.length))

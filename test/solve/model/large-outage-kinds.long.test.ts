@@ -7,6 +7,7 @@ import { componentsOf } from '../../../src/solve/model/components/components.js'
 import { OutageKinds } from '../../../src/solve/model/outage-kinds/index.js'
 import { anyDown } from '../../../src/solve/model/outage-kinds/nested.js'
 import { layoutOf } from '../../../src/solve/model/structure/layout.js'
+import { costly } from '../../support/costly.js'
 
 const HOUR = 3600e6
 
@@ -60,7 +61,7 @@ describe('kinds of outages of many services', () => {
     expect(kinds.of(0)).toEqual(kinds.of(39))
   })
 
-  it('do not take a shock for many, because it strikes many services', () => {
+  costly('do not take a shock for many, because it strikes many services', () => {
     const nodes = 'nodes: { n: { count: 40 } }\n'
     const fault = 'faults: { quake: { mtbf: 99999h, for: 1h, crash: n, hits: 90% } }\n'
     const kinds = new OutageKinds(written(nodes + chain(40, i => `on: n-${i + 1}`) + fault)).of(0)

@@ -13,7 +13,7 @@ describe('thousands of nodes', () => {
   const equal = (needs: string) =>
     `nodes: { web: { count: 2000, mtbf: 60d, mttr: 2d } }\nservices: { job: { on: web, needs: ${needs} } }`
 
-  it('that are equal are down together as the binomial law says', () => {
+  costly('that are equal are down together as the binomial law says', () => {
     const [job] = solved(equal('1900')).services
     // P(X > 100) for X ~ B(2000, 2 / 62), summed in whole numbers.
     expect(job.unavailability / 1.1335281920382156e-5).toBeCloseTo(1, 10)
@@ -32,7 +32,7 @@ describe('thousands of nodes', () => {
     expect(renderSolveText(result)).toContain('more than 300 nines')
   })
 
-  it('in zones that a database shares are solved with it', () => {
+  costly('in zones that a database shares are solved with it', () => {
     const [, shop] = solved(`zones: { a: { mtbf: 1y, mttr: 2h }, b: { mtbf: 1y, mttr: 2h }, c: { mtbf: 1y, mttr: 2h } }
 nodes: { web: { count: 1200, mtbf: 60d, mttr: 2d, spread: zones }, db: { count: 3, mtbf: 90d, mttr: 1h, spread: zones } }
 services: { orders: { on: db, needs: majority }, shop: { on: web, needs: 600, depends-on: [orders] } }`).services

@@ -48,7 +48,7 @@ describe('many services', () => {
     { place: 'pool', services: 12, hasSoft: true },
     { place: 'own', services: 10, hasFailovers: true },
   ] as const
-  it.each(sized([shapes[1]], [...shapes]))('share diagrams that give the figures of separate ones: %j', shape => {
+  costly.each(sized([shapes[1]], [...shapes]))('share diagrams that give the figures of separate ones: %j', shape => {
     const faults = `faults:
   release: {mtbf: 20d, for: 10m, errors: {service: s5, share: 20%}}
   broken: {mtbf: 90d, for: 5m, errors: {service: s2, share: 100%}}\n`
@@ -91,7 +91,7 @@ describe('many services', () => {
     expect(many).toBeLessThanOrEqual(few)
   })
 
-  it('all get figures, and say so where their lists are left out', () => {
+  costly('all get figures, and say so where their lists are left out', () => {
     const text = layeredSystem({ services: 150, layers: 150, targets: 'none' })
     const result = solved(`${text}expect:\n  - availability(s140) >= 99.9999%\n`)
     const omitted = result.services.filter(({ listsOmitted }) => listsOmitted)

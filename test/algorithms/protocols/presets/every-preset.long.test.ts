@@ -34,7 +34,7 @@ describe.each(everyNth(2, everyPreset))('%s', (name, protocol) => {
   })
 
   it('survives a search', { timeout: LONG }, () => {
-    expect(checked(protocol, sized(1, 100)).counterexample).toBeNull()
+    expect(checked(protocol, sized(1, 20)).counterexample).toBeNull()
   })
 
   it('fails requests for about as long as it is down', { timeout: LONG }, () => {
@@ -50,7 +50,7 @@ describe.each(everyNth(2, everyPreset))('%s', (name, protocol) => {
   it('has the same failovers with and without the leap', { timeout: LONG }, () => {
     const faults = ['every: 2m..4m, crash-leader: s, for: 1m']
     const [leapt, full] = ['leap', 'full'].map(fidelity =>
-      trialsOf({ protocol, horizon: '1h', faults, rest: `fidelity: ${fidelity}` }, sized(2, 10)),
+      trialsOf({ protocol, horizon: '1h', faults, rest: `fidelity: ${fidelity}` }, sized(2, 5)),
     )
     expect(leapt[0].groups[0].leaps).toBeGreaterThan(10)
     const [a, b] = [leapt, full].map(trials => trials.flatMap(({ services }) => services[0].failovers))

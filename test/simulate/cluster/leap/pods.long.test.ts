@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
 import { compile, runTrial } from '../../../../src/simulate/cluster/index.js'
+import { costly } from '../../../support/costly.js'
 import { scenarioOf } from '../../../support/durability.js'
 
 const SET = 'replicas: 2, start: 20s, readiness-probe: {}'
@@ -21,7 +22,7 @@ ${faults}`
   expect(leapsWith(`faults: { f: { at: 1h, every: 1h, for: 10m, meant: true, ${fault} } }`)).toBe(leapsWith(''))
 })
 
-it('a group on pods has the outages of full simulation while pods move, roll out and are drained', () => {
+costly('a group on pods has the outages of full simulation while pods move, roll out and are drained', () => {
   const scenario = scenarioOf(`horizon: 2h
 nodes: { worker: { count: 4, mtbf: 2h, mttr: 10m, boot: 30s } }
 kubernetes:

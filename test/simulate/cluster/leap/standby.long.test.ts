@@ -1,7 +1,8 @@
-import { expect, it } from 'vitest'
+import { expect } from 'vitest'
 import { SeedTree } from '../../../../src/base/random/index.js'
 import { loadScenario } from '../../../../src/scenario/index.js'
 import { compileWithMessages, runTrial } from '../../../../src/simulate/cluster/index.js'
+import { costly } from '../../../support/costly.js'
 import { sized } from '../../../support/effort.js'
 
 /** With constant latencies no heartbeat takes a draw. So skipping must not move any outage at all. */
@@ -36,7 +37,7 @@ services: { s: { on: db, ${keys(`standby: { ${standby} }`, replication && `repli
 ${fault && `faults: { f: { mtbf: 30m, for: 10s..3m, ${fault} } }`}`
 }
 
-it.each(Array.from({ length: sized(25, 600) }, (_, seed) => seed))(
+costly.each(Array.from({ length: sized(25, 600) }, (_, seed) => seed))(
   'standby %i has the outages and lost writes of full simulation',
   seed => {
     const text = randomStandby(seed)

@@ -3,6 +3,7 @@ import { binomialTail } from '../../../../src/base/numerics/index.js'
 import { Stream } from '../../../../src/base/random/index.js'
 import { DAY, formatAvailability, HOUR, MINUTE, SECOND } from '../../../../src/base/units/index.js'
 import { evaluate, parseExpression, type Reliability } from '../../../../src/solve/calculator/expression/index.js'
+import { costly } from '../../../support/costly.js'
 import { type RandomExpression, randomExpression } from './random-expression.js'
 
 function calculated(text: string): Reliability {
@@ -175,11 +176,11 @@ describe('against truth tables', () => {
     expect(cases.filter(({ text }) => / of /.test(text)).length).toBeGreaterThan(400)
   })
 
-  it('the unavailability is the sum over all states in which it is down', () => {
+  costly('the unavailability is the sum over all states in which it is down', () => {
     for (const made of cases) close(unavailability(made.text), made.down(), 1e-11)
   })
 
-  it('the frequency is the flow from the states in which it is up to those in which it is down', () => {
+  costly('the frequency is the flow from the states in which it is up to those in which it is down', () => {
     let checked = 0
     for (const made of cases) {
       if (made.text.includes('failover')) continue

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { hyperexponential } from '../../../src/base/laws/index.js'
 import { histogramMean } from '../../../src/base/statistics/index.js'
 import { MILLISECOND as MS } from '../../../src/base/units/index.js'
+import { costly } from '../../support/costly.js'
 import { exponential } from '../../support/scenarios.js'
 import { meanOver, trialsOf } from '../../support/trials.js'
 import { mg1, mmck, supermarket } from '../support/queues.js'
@@ -25,7 +26,7 @@ describe('stations of one and of many servers', () => {
     expect(mean.error / mean.mean).toBeLessThan(0.08)
   })
 
-  it('turn away and keep waiting as M/M/c/K does', () => {
+  costly('turn away and keep waiting as M/M/c/K does', () => {
     const what = { rate: 280, serviceTime: exponential(10 * MS), seconds: 4, service: { concurrency: 3, queue: 4 } }
     const trials = trialsOf(station(what, 'M/M/3/7'), 20).map(t => t.workloads[0])
     const truth = mmck(0.28, 0.1, 3, 7)
@@ -33,7 +34,7 @@ describe('stations of one and of many servers', () => {
     expect(Math.abs(meanOver(trials.map(w => histogramMean(w.latency) / MS)).z(truth.time))).toBeLessThan(T19)
   })
 
-  it('are a supermarket where the best of two is taken: slower than in the limit of many, by little', () => {
+  costly('are a supermarket where the best of two is taken: slower than in the limit of many, by little', () => {
     expect([1, 2, 3, 5].map(d => Number(supermarket(0.9, d).toFixed(3)))).toEqual([10, 2.614, 2.028, 1.633])
     const servers = 50
     const what = {

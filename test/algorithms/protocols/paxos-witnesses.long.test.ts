@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { quorumsAmong } from '../../../src/algorithms/protocols/index.js'
 import { apart, QuorumError } from '../../../src/algorithms/quorum/index.js'
+import { costly } from '../../support/costly.js'
 import { multiPaxosWitnesses, singlePaxosWitnesses } from './support/consensus/subjects/witnesses.js'
 import { caseOf, reproduction, seedOf } from './support/consensus/suite.js'
 import { runTrial } from './support/consensus/trial.js'
@@ -13,7 +14,7 @@ const seeds = ['seed', 'seed-', 'forgetting', 'staleness'].flatMap(word => [0, 1
  */
 describe('witnesses of Paxos', () => {
   for (const of of [caseOf(multiPaxosWitnesses), caseOf(singlePaxosWitnesses)]) {
-    it(`${of.name} keeps every law under ${seeds.length} hostile histories`, { timeout: 60_000 }, () => {
+    costly(`${of.name} keeps every law under ${seeds.length} hostile histories`, { timeout: 60_000 }, () => {
       for (const seed of seeds) expect(reproduction(of, seed, of.run(seed))).toBe(`${of.name} holds on ${seed}`)
     })
   }

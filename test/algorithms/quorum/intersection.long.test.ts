@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { apart, count, grid, joint, majority, weighted } from '../../../src/algorithms/quorum/index.js'
+import { costly } from '../../support/costly.js'
 import { settings } from './all-subsets.js'
 
 const first = (members: number, from = 0) => Array.from({ length: members }, (_, i) => from + i)
@@ -20,7 +21,7 @@ describe('every two quorums meet', () => {
     }
   })
 
-  it('an election and a write exactly when their numbers are more than all (Flexible Paxos, section 3)', () => {
+  costly('an election and a write exactly when their numbers are more than all (Flexible Paxos, section 3)', () => {
     for (let members = 1; members <= 31; members += 3) {
       for (let elections = 1; elections <= members; elections += 1) {
         for (let writes = 1; writes <= members; writes += 1) {

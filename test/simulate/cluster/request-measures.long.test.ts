@@ -11,6 +11,7 @@ import {
   type WorldSnapshot,
 } from '../../../src/simulate/cluster/index.js'
 import { runStudy } from '../../../src/simulate/study/index.js'
+import { costly } from '../../support/costly.js'
 import { constant, exponential, link, nodes, nothing, scenario, service } from '../../support/scenarios.js'
 import { meanOver, trialsOf } from '../../support/trials.js'
 import { scheduled } from '../../support/worlds.js'
@@ -47,7 +48,7 @@ function asked(
 }
 
 describe('attempts', () => {
-  it('are counted by member, and members are as busy as the work that comes to them', () => {
+  costly('are counted by member, and members are as busy as the work that comes to them', () => {
     const what = asked(use('weighted-random', {}, [1, 3]), 2, { rate: 100, serviceTime: exponential(8 * MS) })
     const trials = trialsOf({ ...what, seed: 'busy' }, 20).map(t => t.services[0].attempts!)
     const busy = (m: number) => meanOver(trials.map(({ members }) => members[m].busy / (30 * SECOND)))
@@ -170,7 +171,7 @@ describe('the result of a study with traffic', () => {
 })
 
 describe('a run with traffic of every kind', () => {
-  it('goes on from a snapshot taken anywhere to the same bytes', () => {
+  costly('goes on from a snapshot taken anywhere to the same bytes', () => {
     const haproxy = use('haproxy', { balance: { by: 'random' }, retries: 2, redispatch: 1 }, [2, 1, 1])
     const servers = [2, 1, 1].map((weight, i) => ({ name: `n-${i}:80`, weight, maxconn: 2, slowstart: 2e6 }))
     const balancer = {

@@ -3,6 +3,7 @@ import { healthChecks, policies } from '../../src/algorithms/balancers/index.js'
 import { builtIn } from '../../src/algorithms/protocols/built-in.js'
 import { languageSchema, loadScenario } from '../../src/scenario/index.js'
 import { compile, runTrial } from '../../src/simulate/cluster/index.js'
+import { costly } from '../support/costly.js'
 
 const schema = languageSchema()
 
@@ -54,7 +55,7 @@ it('finds the settings of every policy, health check, detector and protocol', ()
   expect(paths).toEqual(expect.arrayContaining(names.map(name => `services.x.${name}`)))
 })
 
-it('refuses or simulates every map of settings that is left empty', () => {
+costly('refuses or simulates every map of settings that is left empty', () => {
   let simulated = 0
   for (const path of paths) {
     const read = () => {

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { type PrequalConfig, type PrequalState, prequal } from '../../../src/algorithms/balancers/index.js'
 import { SeedTree } from '../../../src/base/random/index.js'
 import { MILLISECOND as MS, SECOND } from '../../../src/base/units/index.js'
+import { costly } from '../../support/costly.js'
 
 // Counted by hand after Wydrowski et al., "Load is not what you should balance: Introducing Prequal", NSDI 2024, section 4.
 
@@ -151,7 +152,7 @@ describe('the pool of Prequal', () => {
     else expect(left).toBeCloseTo(uses, 12)
   })
 
-  it('rounds uses by lot, and keeps their mean', () => {
+  costly('rounds uses by lot, and keeps their mean', () => {
     const runs = 4000
     let used = 0
     for (let run = 0; run < runs; run++) {

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { SeedTree, type Stream } from '../../../src/base/random/index.js'
 import { chiSquare, chiSquareCritical } from '../../support/chi-square.js'
+import { costly } from '../../support/costly.js'
 import { ksTwoSample } from '../../support/ks.js'
 
 const ALPHA = 1e-4
@@ -49,7 +50,7 @@ describe('the seed tree', () => {
     expect(first(new SeedTree('web-shop').stream('trial', '17', 'node', 'db-2', 'failure'))).toEqual(GOLDEN.failure)
   })
 
-  it('gives a hundred thousand entities states of their own, in all words and in every pair of words', () => {
+  costly('gives a hundred thousand entities states of their own, in all words and in every pair of words', () => {
     const n = 100_000
     const pairs: Set<number>[] = [new Set(), new Set(), new Set()]
     for (let i = 0; i < n; i++) {

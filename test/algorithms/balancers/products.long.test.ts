@@ -11,6 +11,7 @@ import {
 } from '../../../src/algorithms/balancers/index.js'
 import { ketamaHash, ketamaPoint } from '../../../src/algorithms/balancers/ketama/ketama.js'
 import { SeedTree } from '../../../src/base/random/index.js'
+import { costly } from '../../support/costly.js'
 import { sized } from '../../support/effort.js'
 
 const luck = new SeedTree('products').stream('luck')
@@ -22,7 +23,7 @@ const ok = (latency: number) => ({ outcome: 'ok', status: 200, latency }) as con
 describe('ketama', () => {
   // libketama/test.sh: the MD5 of what ketama_test.c prints for a million keys over ketama.servers.
   // The digest of the first 50,000 lines was computed by this code, not by libketama.
-  it('puts keys where libketama puts them', () => {
+  costly('puts keys where libketama puts them', () => {
     const memory = [600, 300, 200, 350, 1000, 800, 950, 100]
     const servers = memory.map((weight, i) => ({ name: `10.0.1.${i + 1}:11211`, weight }))
     const state = ketama.init({ servers })

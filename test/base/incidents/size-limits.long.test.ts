@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { costly } from '../../support/costly.js'
 import { listOf, read } from './support.js'
 
 const many = (count, one) => Array.from({ length: count }, (_, i) => one(i))
@@ -31,7 +32,7 @@ it('looks three levels deep for the list in JSON, and for the values of a record
   expect(documents.map(one => read(JSON.stringify(one)))).toEqual(['1+2', 'S136', '1+2', 'S137'])
 })
 
-it('refuses a log of more than 2 million lines', () => {
+costly('refuses a log of more than 2 million lines', () => {
   expect(read(`[1700000000] HOST ALERT: a;UP;HARD${'\n'.repeat(2_000_001)}`)).toBe('S136')
 })
 

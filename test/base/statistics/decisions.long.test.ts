@@ -9,6 +9,7 @@ import {
   zoneFreeMargin,
 } from '../../../src/base/statistics/decisions/index.js'
 import { ishigami, selectAmong } from '../../support/comparing.js'
+import { costly } from '../../support/costly.js'
 
 describe('rules of selection', () => {
   const race = { variants: 5, error: 0.05, trials: 30, variance: 2 }
@@ -33,7 +34,7 @@ describe('rules of selection', () => {
     expect(spent).toBeGreaterThan(0.9)
   })
 
-  it.each([0.3, null])('select the best, with fewer trials when variants are correlated (matters: %s)', matters => {
+  costly.each([0.3, null])('select the best, with fewer trials when variants are correlated (matters: %s)', matters => {
     const [apart, paired] = [0, 0.9].map(correlation =>
       Array.from({ length: 20 }, (_, i) => selectAmong([0.3, 0, 0.3], correlation, matters, `${i}`)),
     )

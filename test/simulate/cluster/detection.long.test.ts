@@ -5,6 +5,7 @@ import { HOUR, MILLISECOND as MS, SECOND } from '../../../src/base/units/index.j
 import type { Fault, Scenario } from '../../../src/scenario/index.js'
 import { summarise } from '../../../src/simulate/cluster/index.js'
 import type { TraceRecord } from '../../../src/simulate/kernel/index.js'
+import { costly } from '../../support/costly.js'
 import { ksOneSample } from '../../support/ks.js'
 import { constant, exponential, link, nodes, scenario } from '../../support/scenarios.js'
 import { meanOver } from '../../support/trials.js'
@@ -93,7 +94,7 @@ describe('a crash is noticed', () => {
 })
 
 describe('the living are suspected', () => {
-  it('after so many lost beats in a row: three at a loss of 30 % take 51.5 periods on average', () => {
+  costly('after so many lost beats in a row: three at a loss of 30 % take 51.5 periods on average', () => {
     const [p, k] = [0.3, 3]
     const expected = (1 - p ** k) / (p ** k * (1 - p))
     expect(expected).toBeCloseTo(51.5, 1)

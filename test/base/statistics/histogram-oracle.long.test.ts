@@ -9,6 +9,7 @@ import {
   mergeHistogram,
   record,
 } from '../../../src/base/statistics/index.js'
+import { costly } from '../../support/costly.js'
 
 // hdr-histogram-js, the JavaScript port of Gil Tene's HdrHistogram. With two significant digits it has 256 buckets for the
 // smallest values and 128 for each doubling beyond, which is the layout of ours.
@@ -53,7 +54,7 @@ const values = fc.array(value, { minLength: 1, maxLength: 60 })
 const shares = [0.01, 0.25, 0.5, 0.75, 0.9, 0.95, 0.99, 0.999]
 
 describe('a histogram against HdrHistogram', () => {
-  it('has the same buckets, also when parts are merged', () => {
+  costly('has the same buckets, also when parts are merged', () => {
     fc.assert(
       fc.property(values, values, (a, b) => {
         const [hdr, ours] = [hdrOf(a), oursOf(a)]

@@ -9,12 +9,13 @@ import { md5 } from '../../../src/algorithms/balancers/hashes/md5.js'
 import { murmur3 } from '../../../src/algorithms/balancers/hashes/murmur3.js'
 import { djb2, sdbm } from '../../../src/algorithms/balancers/hashes/string-hashes.js'
 import { xxh64 } from '../../../src/algorithms/balancers/hashes/xxh64.js'
+import { costly } from '../../support/costly.js'
 
 const spam = 'Nobody inspects the spammish repetition'
 const fox = 'The quick brown fox jumps over the lazy dog'
 
 describe('hashes', () => {
-  it('take the bytes that an encoder gives', () => {
+  costly('take the bytes that an encoder gives', () => {
     fc.assert(
       fc.property(fc.string({ unit: 'binary' }), text => {
         expect([...bytesOf(text)]).toEqual([...new TextEncoder().encode(text)])

@@ -10,6 +10,7 @@ import {
   printAvailability,
   printRatio,
 } from '../../../src/base/units/index.js'
+import { costly } from '../../support/costly.js'
 
 describe('a share and its complement are each rounded once, from the decimal', () => {
   it.each([
@@ -59,7 +60,7 @@ describe('what is no share is refused', () => {
 const share = fc.double({ min: 0, max: 1, noNaN: true })
 
 describe('printing a share', () => {
-  it('in full is the inverse of reading, for the share and for what is missing', () => {
+  costly('in full is the inverse of reading, for the share and for what is missing', () => {
     fc.assert(
       fc.property(share, x => {
         expect(parseRatio(printRatio(x))).toMatchObject({ ok: true, value: { value: x === 0 ? 0 : x } })

@@ -2,9 +2,10 @@ import { expect, it } from 'vitest'
 import { isPair, parseDocument, visit } from 'yaml'
 import { placeAfter } from '../../../src/app/studio/editor/key-path.js'
 import { helpAt } from '../../../src/scenario/index.js'
+import { costly } from '../../support/costly.js'
 import { pinnedNames, pinnedText } from '../../support/pinned.js'
 
-it.each(pinnedNames)('every key of %s is found where the YAML parser finds it', name => {
+costly.each(pinnedNames)('every key of %s is found where the YAML parser finds it', name => {
   const text = pinnedText(name)
   visit(parseDocument(text), {
     Pair(_, { key }, parents) {

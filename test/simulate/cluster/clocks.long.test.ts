@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { Plain } from '../../../src/algorithms/protocols/index.js'
 import { MILLISECOND as MS, SECOND } from '../../../src/base/units/index.js'
 import type { Scenario } from '../../../src/scenario/index.js'
+import { costly } from '../../support/costly.js'
 import { ksOneSample } from '../../support/ks.js'
 import { constant, nodes } from '../../support/scenarios.js'
 import { scheduled, tracedWorld } from '../../support/worlds.js'
@@ -40,7 +41,7 @@ function run(what: Partial<Scenario>) {
 const drifting = (drift: number) => ({ nodes: nodes(1, { clock: { drift } }) })
 
 describe('a clock', () => {
-  it('that drifts by 10 ppm ticks on an exact line: a million periods later there is no rounding in it', () => {
+  costly('that drifts by 10 ppm ticks on an exact line: a million periods later there is no rounding in it', () => {
     ticking('every', 1000)
     const { drift, base, ticks } = run({ ...drifting(1e-5), horizon: 1_000_000 * period })
     expect(Math.abs(drift)).toBeGreaterThan(1e-7)

@@ -8,6 +8,7 @@ import { replay } from '../../../src/app/studio/worker/replay.js'
 import { systemFrom } from '../../../src/app/studio/worker/system-text.js'
 import { html } from '../../../src/results/report/html/index.js'
 import { loadScenario } from '../../../src/scenario/index.js'
+import { costly } from '../../support/costly.js'
 import { MARKUP, WATCHED } from './support/watched.js'
 
 const tier = { name: 'web', count: '3', needs: '2', mtbf: '30d', mttr: '10m', failover: '' }
@@ -133,7 +134,7 @@ services: { sessions: { on: cache }, checkout: { on: api, needs: 2, depends-on: 
     ])
   })
 
-  it('have one MTTR for equal zones, and each can be replayed', () => {
+  costly('have one MTTR for equal zones, and each can be replayed', () => {
     const carried = { file: 'a.yaml', text: templateFor('a.yaml'), files: [] }
     const named = namedIn(carried.text, { causes: ['db-1: crash', 'zone b: power', 'zone a: power'] })
     expect(named.filter(({ path }) => path.startsWith('zones'))).toEqual([

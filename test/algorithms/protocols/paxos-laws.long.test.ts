@@ -1,10 +1,11 @@
 import { describe, expect, it } from 'vitest'
 import { paxosLockMutants } from '../../../src/algorithms/protocols/mutants/single-paxos.js'
+import { costly } from '../../support/costly.js'
 import { sized } from '../../support/effort.js'
 import { runPaxosSchedule } from './support/paxos-schedule.js'
 
 describe('the Paxos lock under random schedules of crashes, partitions, losses, doubles, overtaking and slow disks', () => {
-  it('keeps agreement, validity, P1 and P2 in every epoch, and settles when the trouble ends', () => {
+  costly('keeps agreement, validity, P1 and P2 in every epoch, and settles when the trouble ends', () => {
     let decisions = 0
     for (let n = 0; n < sized(200, 1000); n++) {
       const outcome = runPaxosSchedule(`paxos/${n}`)

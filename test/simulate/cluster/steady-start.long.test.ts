@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { FailureMode, FaultEffect, Scenario } from '../../../src/scenario/index.js'
 import { solvedChain } from '../../solve/model/markov.js'
+import { costly } from '../../support/costly.js'
 import { DAY, domain, exponential, mode, node, nodes, scenario, service } from '../../support/scenarios.js'
 import { meanOver, ofService, trialsOf } from '../../support/trials.js'
 
@@ -44,7 +45,7 @@ describe('a trial that starts in the steady state is in it from the first moment
     ],
   ]
 
-  it.each([1000, DAY])('over %d µs', horizon => {
+  costly.each([1000, DAY])('over %d µs', horizon => {
     const squares = cases.map(([name, design]) => {
       const [truth] = solvedChain(design) ?? []
       const shares = ofService(trialsOf({ ...design, horizon }, 700)).map(({ downtime }) => downtime / horizon)

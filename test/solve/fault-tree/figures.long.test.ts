@@ -13,6 +13,7 @@ import {
   topProbability,
   uncertainty,
 } from '../../../src/solve/fault-tree/index.js'
+import { costly } from '../../support/costly.js'
 
 /** A tree from named probabilities and gates, the first gate being the top; a minus negates. */
 function treeOf(
@@ -112,7 +113,7 @@ describe('counts beyond what can be listed', () => {
     expect(minCutUpperBound(sets, p(tree)) / -Math.expm1(3 ** 40 * Math.log1p(-each))).toBeCloseTo(1, 10)
   })
 
-  it('and a limit that does not suffice is told as one', () => {
+  costly('and a limit that does not suffice is told as one', () => {
     // Each row of a 12 by 12 board and each column may bring the top about: hard in every order of variables.
     const n = 12
     const name = (i: number, j: number) => `x${i}-${j}`

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { erlang, type Law, lognormal } from '../../../src/base/laws/index.js'
 import { HOUR } from '../../../src/base/units/index.js'
 import type { Scenario, Service } from '../../../src/scenario/index.js'
+import { costly } from '../../support/costly.js'
 import { domain, exponential, mode, node, nodes, scenario, service } from '../../support/scenarios.js'
 import { meanOver, ofService, trialsOf, unavailability } from '../../support/trials.js'
 
@@ -107,7 +108,7 @@ describe('parts inside parts', () => {
     }
   })
 
-  it('a node that ages only under power: the chain of four states', () => {
+  costly('a node that ages only under power: the chain of four states', () => {
     // States: zone up or down, node sound or broken; a sound node breaks only under power. From the balance equations:
     // P(up, sound) λ = μ P(broken), and P(down, broken) = P(up, broken) a / (b + μ).
     const [a, b, lambda, mu] = [1 / 10, 1 / 5, 1 / 10, 1 / 2]

@@ -3,6 +3,7 @@ import { SeedTree } from '../../../src/base/random/index.js'
 import { fitsFastPath } from '../../../src/simulate/cluster/fast-path/eligibility.js'
 import { fastTrial } from '../../../src/simulate/cluster/fast-path/trial.js'
 import { compile, runTrial, startWorld, summarise, trialWithPauses } from '../../../src/simulate/cluster/index.js'
+import { costly } from '../../support/costly.js'
 import { sized } from '../../support/effort.js'
 import { loadPinned } from '../../support/pinned.js'
 import { constant, DAY, domain, exponential, mode, node, scenario, service } from '../../support/scenarios.js'
@@ -105,7 +106,7 @@ const single = (more, ofMode) =>
   })
 
 describe('the fast path', () => {
-  it('gives the summaries of the general world, byte for byte', () => {
+  costly('gives the summaries of the general world, byte for byte', () => {
     let outages = 0
     for (let seed = 0; seed < sized(60, 1000); seed++) {
       const plan = compile(generated(seed))

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { loadScenario, type Scenario } from '../../../src/scenario/index.js'
 import { compile, runTrial, startWorld } from '../../../src/simulate/cluster/index.js'
+import { costly } from '../../support/costly.js'
 
 const SECOND = 1_000_000
 
@@ -29,14 +30,14 @@ function seen(protocol: string, faults: string, trial = 1) {
 }
 
 describe('a service is up while its clients are served', () => {
-  it('not by members that wait for each other to recover what all have lost', () => {
+  costly('not by members that wait for each other to recover what all have lost', () => {
     const faults = 'faults: { one: { at: 1m, crash: m-3, for: 1m }, two: { at: 90s, crash: m-2, for: 1m } }'
     const { down, failed } = seen('{ vsr: { keeps: nothing } }', faults)
     expect(down).toBe(210)
     expect(Math.abs(failed - down)).toBeLessThanOrEqual(1)
   })
 
-  it('by a leader that a follower no longer hears and the others do', () => {
+  costly('by a leader that a follower no longer hears and the others do', () => {
     const faults = 'faults: { cut: { at: 1m, for: 2m, partition: [[m-1], [m-2]] } }'
     for (const trial of [1, 2, 3]) {
       const { down, failed } = seen('{ raft: { sticky: true } }', faults, trial)

@@ -3,6 +3,7 @@ import { SeedTree } from '../../../src/base/random/index.js'
 import { MILLISECOND as MS, SECOND } from '../../../src/base/units/index.js'
 import type { BalancerUse, Fault, Scenario } from '../../../src/scenario/index.js'
 import { compile, startWorld } from '../../../src/simulate/cluster/index.js'
+import { costly } from '../../support/costly.js'
 import { exponential, link } from '../../support/scenarios.js'
 import { scheduled } from '../../support/worlds.js'
 import { type CallerSaid, type CallSaid, calling } from './support/calls.js'
@@ -74,7 +75,7 @@ function system(seed: string): Scenario {
 }
 
 describe('when all has come to rest in systems that call each other', () => {
-  it('every request has one end, and nothing is left of any', () => {
+  costly('every request has one end, and nothing is left of any', () => {
     const seen = { answered: 0, failed: 0, cancelled: 0 }
     for (let i = 1; i <= 12; i++) {
       const what = system(`system ${i}`)

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { compile, type HostedService, runTrial } from '../../../src/simulate/cluster/index.js'
 import { solveScenario } from '../../../src/solve/result/index.js'
+import { costly } from '../../support/costly.js'
 import { average, stories, story, written } from '../../support/stories.js'
 
 const one = (settings: string, faults: string, more = '') =>
@@ -13,7 +14,7 @@ const users = (rate: number, work: string) =>
 
 describe('a process that ends', () => {
   // HAProxy 2.6.12 took 2.75 to 3.95 s in seven kills. The first check comes within 2 s, the second 2 s later.
-  it('is taken out by HAProxy within two intervals, sooner than a dead machine', () => {
+  costly('is taken out by HAProxy within two intervals, sooner than a dead machine', () => {
     const takenOut = (effect: string) => {
       const scenario = written(
         `nodes: { web: { count: 2 } }

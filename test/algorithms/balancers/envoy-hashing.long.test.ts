@@ -3,6 +3,7 @@ import { maglevPlaces, ringLookup, ringPoints } from '../../../src/algorithms/ba
 import { hashShares } from '../../../src/algorithms/balancers/envoy/localities.js'
 import { type EnvoyConfig, envoy } from '../../../src/algorithms/balancers/index.js'
 import { SeedTree } from '../../../src/base/random/index.js'
+import { costly } from '../../support/costly.js'
 
 /** Hosts by weight, in zones of some weights, as the tests of Envoy put them; ports from 90. */
 function hosts(weights: readonly number[], zones?: readonly number[], zoneWeights: readonly number[] = []) {
@@ -74,7 +75,7 @@ describe('Maglev, by the unit tests of Envoy', () => {
     expect([...maglevPlaces(set, 17)].join('')).toBe(places)
   })
 
-  it('LocalityWeightedLopsided: one place for each of the light, the rest for the heavy', () => {
+  costly('LocalityWeightedLopsided: one place for each of the light, the rest for the heavy', () => {
     const weights = new Array<number>(1024).fill(1)
     const zones = weights.map((_, i) => (i === 0 ? 0 : 1))
     const counts = new Array<number>(1024).fill(0)
