@@ -32,12 +32,10 @@ for (const one of EXACT_CASES.filter(({ name, metric }) => `${name} ${metric}`.i
   console.log(rows.at(-1)!.join(' | '))
 }
 
-const _text = `# Runs with nine to twelve nines
-
-Written by \`npm run bench -- many-nines ${seeds}\`. Each case has ${seeds} runs with default settings and different seeds, on one thread.
+console.log(`
+Each case has ${seeds} runs with default settings and different seeds, on one thread.
 "Exact" is the unavailability, the chance of a loss or an outage, or the mean time in hours. It misses the target of each run by a tenth.
 "Covered" counts the 95% intervals that contain it. Estimates and half-widths are medians, and seconds are processor time for a run.
 Machine: ${machine}.
 
-${markdownTable(rows)}
-`
+${markdownTable(rows)}`)

@@ -82,7 +82,7 @@ function* unshortened<T>(work: Work<T>): Work<T> {
 function foundBy(bug: Bug, story: string, protocol: AnyProtocol | null, runs: number): string {
   const of = caseOf(story, { ...bug.install(protocol), service: 0 })
   const { schedule, seed } = of.scenario
-  const { reproduction } = finish(unshortened(replaySchedule(of, schedule!, { strategy: 'guided', seed, runs })))
+  const { reproduction } = finish(unshortened(replaySchedule(of, schedule!, { strategy: 'guided', seed, runs }, false)))
   return reproduction!.foundBy ?? 'nothing'
 }
 
