@@ -7,7 +7,10 @@ import { type PageWait, pageWaitsOf, withPageDelays } from '../../../scenario/in
 import type { BoundedEstimate } from '../bounded-estimate.js'
 import type { Model } from '../model.js'
 
-/** The chance that another failure is in the windows of the rules, or in Alertmanager, while one waits. */
+/**
+ * At most the chance that another failure is in the windows of the rules, or in Alertmanager, while one waits. It counts
+ * every failure of the scenario, also those that the pager cannot see.
+ */
 function chanceOfOverlap({ scenario, components, periodic }: Model, { pager, isOutage }: PageWait): number {
   const { nodes, domains, faults, pagers = [] } = scenario
   const isPoisson =

@@ -1,3 +1,4 @@
+import { pageWaitsOf } from '../../../../src/scenario/index.js'
 import { isMap } from '../schema.js'
 import { firstDifference } from './differences.js'
 
@@ -29,15 +30,22 @@ function figuresOfSolution({ services, expectations }) {
   return { ...Object.fromEntries(byService), targets }
 }
 
-function changesOfSolution(subject, changed): string[] {
-  const before = subject.solution()
-  if (before === null) return []
-  const after = subject.solveChanged(changed)
-  if (after === null) return ['solve declines the file']
-  return firstDifference(figuresOfSolution(before), figuresOfSolution(after), ROUNDING).map(
-    difference => `in solve, ${difference}`,
-  )
+function changesOfSolution(subject, changed, mayWiden = false): string[] {
+  if (subject.solution() === null) return []
+  const solution = subject.solveChanged(changed)
+  if (solution === null) return ['solve declines the file']
+  const [before, after] = [subject.solution(), solution].map(figuresOfSolution)
+  if (mayWiden) after.targets = after.targets.map((target, i) => withoutWidening(target, before.targets[i]))
+  return firstDifference(before, after, ROUNDING).map(difference => `in solve, ${difference}`)
 }
+
+/** Takes back what wider bounds explain, so that narrower bounds and any other verdict remain as differences. */
+const withoutWidening = (after, before) => ({
+  ...after,
+  ...(after.low < before.low && { low: before.low }),
+  ...((after.high ?? Infinity) > (before.high ?? Infinity) && { high: before.high }),
+  ...(after.verdict === 'unknown' && { verdict: before.verdict }),
+})
 
 /** Names and the order of keys change no figure of `solve`. Random streams have the names, so trials do change. */
 export function namesChangeNothing(subject) {
@@ -52,7 +60,8 @@ export function unrelatedServiceChangesNothing(subject) {
     nodes: { ...file.nodes, unrelatedbox: { count: 2, mtbf: file.horizon, mttr: '1m' } },
     services: { ...file.services, unrelated: { on: 'unrelatedbox' } },
   }
-  const findings = changesOfSolution(subject, changed)
+  // The bounds on the time of a page allow for every failure of the file, whether or not the pager can see it.
+  const findings = changesOfSolution(subject, changed, pageWaitsOf(subject.loaded().scenario).length > 0)
   const before = subject.firstTrial().figures
   const after = subject.trialOf(changed).figures
   return [...findings, ...firstDifference(before, after).map(difference => `in run, ${difference}`)]
