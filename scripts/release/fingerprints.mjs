@@ -2,6 +2,7 @@
 import { execFileSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { existsSync, readFileSync } from 'node:fs'
+import { posix } from 'node:path'
 
 /** All files that git tracks or would add. */
 export const projectFiles = () =>
@@ -21,11 +22,26 @@ function digestOf(paths, start = '') {
   return hash.digest('hex')
 }
 
+/** A test, a benchmark, or the script that plants mistakes. */
+const isEntry = path => isTest(path) || /^(bench\/.*\.ts$|scripts\/mutants)/.test(path)
+
+/** These files, and the TypeScript of test/ and bench/ that they import, directly or not. */
+function withImports(entries) {
+  const found = new Set(entries)
+  for (const file of found)
+    for (const [, name] of readFileSync(file, 'utf8').matchAll(/'(\.\.?\/[^']+)\.js'/g)) {
+      const path = posix.join(posix.dirname(file), `${name}.ts`)
+      if (/^(test|bench)\//.test(path) && existsSync(path)) found.add(path)
+    }
+  return [...found].sort()
+}
+
 /**
- * The fingerprint of each step, by its name. Nothing imports a file of tests, so such a file counts only for the steps
- * that list it in `tests`. Every other file but a page counts for all steps.
+ * The fingerprint of each step, by its name. Tests, benchmarks and their helpers count only for the steps whose
+ * `entries` lead to them. Every other file but a page counts for all steps.
  */
 export function fingerprintsOf(steps, files = projectFiles()) {
-  const common = digestOf(files.filter(path => !isTest(path) && !isPage(path)))
-  return Object.fromEntries(steps.map(({ name, tests = [] }) => [name, digestOf(tests, common)]))
+  const apart = new Set(withImports(files.filter(isEntry)))
+  const common = digestOf(files.filter(path => !apart.has(path) && !isPage(path)))
+  return Object.fromEntries(steps.map(({ name, entries = [] }) => [name, digestOf(withImports(entries), common)]))
 }

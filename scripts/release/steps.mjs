@@ -12,8 +12,14 @@ function testStep(name, tests, workers = 1) {
   const results = `${FOLDER}/${name.replaceAll('/', '-')}.json`
   const reporters = `--reporter=default --reporter=json --outputFile.json=${results}`
   const vitest = `VITEST_MAX_WORKERS=${workers} npx vitest run --mode release ${reporters} ${tests.join(' ')}`
-  return { name, tests, command: `${vitest}; node scripts/test-summary.mjs ${results}` }
+  return { name, entries: tests, command: `${vitest}; node scripts/test-summary.mjs ${results}` }
 }
+
+const benchStep = (name, path, argument = '') => ({
+  name,
+  entries: [`bench/${path}.ts`],
+  command: `npm run bench -- ${path.split('/')[1]} ${argument}`,
+})
 
 /** A step is a file of test/long, or a folder of other tests. So an interruption or a mended test costs only minutes. */
 const stepNameOf = test => /^test\/(long\/[^.]+|[^/]+\/[^/]+(?=\/)|[^/]+)/.exec(test)[1]
@@ -24,7 +30,7 @@ const isOfHouse = test => test.startsWith('test/house/')
 function testSteps(tests) {
   const filesOf = name => tests.filter(test => stepNameOf(test) === name)
   const steps = [...new Set(tests.map(stepNameOf))].map(name => testStep(name, filesOf(name)))
-  return steps.sort((a, b) => b.tests.length - a.tests.length)
+  return steps.sort((a, b) => b.entries.length - a.entries.length)
 }
 
 /** The stages of the gate, for the paths of all files of tests. */
@@ -37,15 +43,20 @@ export const stagesFor = tests => [
         command: 'bash .ci/install; npm run build; node scripts/build.mjs --modules',
         isAlwaysRun: true,
       },
-      { name: 'static', command: 'bash .ci/static', tests },
+      { name: 'static', command: 'bash .ci/static', isAlwaysRun: true },
     ],
   },
   {
     lanes: Math.max(2, availableParallelism() - 1),
     steps: [
-      { name: 'planted-bugs', command: 'npm run bench -- check-mutants; npm run bench -- check-counterexamples 8' },
-      { name: 'laws', command: `npm run laws -- v${VERSION} ${SCENARIOS_FOR_LAWS}` },
+      {
+        name: 'laws',
+        command: `npm run laws -- v${VERSION} ${SCENARIOS_FOR_LAWS}`,
+        entries: ['scripts/laws/examiner.ts'],
+      },
       { name: 'hunt', command: `npm run hunt -- v${VERSION} ${SCENARIOS_FOR_HUNT} --page` },
+      benchStep('planted-bugs', 'protocols/check-mutants'),
+      benchStep('counterexamples', 'protocols/check-counterexamples', '8'),
       ...testSteps(tests.filter(test => !isOfHouse(test))),
     ],
   },
@@ -53,10 +64,7 @@ export const stagesFor = tests => [
     // These use all cores, or measure times.
     steps: [
       { name: 'golden', command: 'scripts/golden-versions.sh --all' },
-      ...['threads', 'compare', 'pages'].map(name => ({
-        name: `speed-of-${name}`,
-        command: `npm run bench -- ${name}`,
-      })),
+      ...['threads', 'compare', 'pages'].map(name => benchStep(`speed-of-${name}`, `commands/${name}`)),
     ],
   },
   {

@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { appendFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
@@ -42,15 +42,31 @@ describe('the gate of a release', () => {
     expect(new Set(steps.map(({ name }) => name)).size).toBe(steps.length)
   })
 
-  it('repeats all steps for another source, one for another test, and none for another page', () => {
-    const [source, test, page] = ['src/index.ts', 'test/house/release-gate.test.ts', 'README.md']
-    const changedWithout = (left: string) => {
-      const [before, after] = [[source, test, page], [source, test, page].filter(file => file !== left)].map(files =>
-        fingerprintsOf([{ name: 'hunt' }, { name: 'house', tests: files.filter(isTest) }], files),
-      )
+  it('repeats all steps for another source, those that import another helper, and none for another page', () => {
+    const folder = mkdtempSync(join(tmpdir(), 'nines-files-'))
+    onTestFinished(() => rmSync(folder, { recursive: true }))
+    const files = {
+      'src/index.ts': '',
+      'test/fixture.ts': '',
+      'test/helper.ts': '',
+      'test/a.test.ts': "import './helper.js'",
+      'test/b.test.ts': '',
+      'README.md': '',
+    }
+    for (const name of ['src', 'test']) mkdirSync(join(folder, name))
+    for (const [path, text] of Object.entries(files)) writeFileSync(join(folder, path), text)
+    const steps = [{ name: 'hunt' }, ...['a', 'b'].map(name => ({ name, entries: [`test/${name}.test.ts`] }))]
+    const repeatedFor = (path: string) => {
+      const before = fingerprintsOf(steps, Object.keys(files))
+      appendFileSync(path, '\n')
+      const after = fingerprintsOf(steps, Object.keys(files))
       return Object.keys(before).filter(name => before[name] !== after[name])
     }
-    expect([source, test, page].map(changedWithout)).toEqual([['hunt', 'house'], ['house'], []])
+    const root = process.cwd()
+    process.chdir(folder)
+    onTestFinished(() => process.chdir(root))
+    const all = ['hunt', 'a', 'b']
+    expect(Object.keys(files).map(repeatedFor)).toEqual([all, all, ['a'], ['a'], ['b'], []])
   })
 
   it('ends where a stage fails that the others need', async () => {
