@@ -2,7 +2,7 @@
 import { constraintsOf } from '../../../scenario/index.js'
 import { hangsOf, remove } from '../faults/effects.js'
 import { releaseDeferred, releaseStalled, stopNode } from '../fleet/nodes.js'
-import { markDisturbed, traceNode } from '../supervisors/life.js'
+import { markDisturbed, removeHold, traceNode } from '../supervisors/life.js'
 import { lifeOf } from '../supervisors/state.js'
 import type { NodeIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
@@ -45,7 +45,7 @@ export function deletePod(world: World, pod: Pod, cause: number, text = 'is dele
 export function removePod(world: World, pod: Pod): void {
   stopNode(world, pod.node)
   if (pod.brokenBy >= 0) delete lifeOf(world, pod.node).neverListens
-  if (pod.signalled) remove(world.state.nodes[pod.node].holds, pod.deletedBy)
+  if (pod.signalled) removeHold(world, pod.node, pod.deletedBy)
   Object.assign(pod, { exists: false, brokenBy: -1, awaitsControlPlane: false, readyAt: -1, signalled: false })
   bind(world, pod, -1)
   // A pending pod of another set may fit now.

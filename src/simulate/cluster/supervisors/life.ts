@@ -76,7 +76,7 @@ function end(world: World, n: NodeIndex, cause: number): void {
 /** Asks the processes of a node to end, and kills them after `grace`. They stay down until `release`. */
 export function stop(world: World, n: NodeIndex, cause: number, grace = settingsOf(world, n).grace): void {
   const node = world.state.nodes[n]
-  node.holds.push(cause)
+  addHold(world, n, cause)
   if (!node.running) return end(world, n, cause)
   if (node.closingBy >= 0) return
   node.closingBy = cause
@@ -103,8 +103,19 @@ function hasStopped(world: World, p: ProcessIndex): boolean | undefined {
 
 /** Removes a cause that keeps processes down. */
 export function release(world: World, n: NodeIndex, cause: number): void {
-  remove(world.state.nodes[n].holds, cause)
+  removeHold(world, n, cause)
   resume(world, n)
+}
+
+/** A hold is charged for downtime. So it changes the causes of an outage even if the node is down anyway. */
+export function addHold(world: World, n: NodeIndex, cause: number): void {
+  world.state.nodes[n].holds.push(cause)
+  for (const s of servicesOn(world, n)) markDirty(world, s)
+}
+
+export function removeHold(world: World, n: NodeIndex, cause: number): void {
+  remove(world.state.nodes[n].holds, cause)
+  for (const s of servicesOn(world, n)) markDirty(world, s)
 }
 
 /** Launches processes that are down, unless they are held or their supervisor is about to restart them. */

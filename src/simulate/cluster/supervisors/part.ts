@@ -7,7 +7,17 @@ import { SUPERVISE } from '../world/events.js'
 import type { NodeIndex, SourceIndex } from '../world/indices.js'
 import type { Part } from '../world/part.js'
 import type { World } from '../world/world.js'
-import { exitIfStopped, kill, onSupervise, release, resetSupervisor, resume, scheduleKill, stop } from './life.js'
+import {
+  addHold,
+  exitIfStopped,
+  kill,
+  onSupervise,
+  release,
+  resetSupervisor,
+  resume,
+  scheduleKill,
+  stop,
+} from './life.js'
 import { lifeOf } from './state.js'
 
 /** Processes that end while their machine stays up, and the supervisors that restart them. */
@@ -62,7 +72,7 @@ function strike(world: World, n: NodeIndex, s: SourceIndex): void {
   if (kind === 'hang-process') return
   if (kind === 'stop-process') return stop(world, n, s)
   if (kind === 'crash-loop') lifeOf(world, n).loops.push(s)
-  else world.state.nodes[n].holds.push(s)
+  else addHold(world, n, s)
   kill(world, n, s)
 }
 
