@@ -36,11 +36,15 @@ for (let number = first; number < first + count; number++) {
   reports.push(report)
   if (reports.length % 10 === 0) console.error(`${reports.length} of ${count} scenarios`)
   if (report.findings.length === 0) continue
-  const { name, features, truth, findings, text } = report
-  const about = `${features.join(', ')}; true unavailability ${truth.value.toExponential(3)} ± ${truth.error.toExponential(1)}`
-  console.log(`${name} (${about}): ${findings.join('; ')}`)
+  const { name, features, questions, findings } = report
+  console.log(`${name} (${features.join(', ')}): ${findings.join('; ')}`)
   mkdirSync(folder, { recursive: true })
-  writeFileSync(join(folder, `${name}.json`), `${text}\n`)
+  for (const [command, { truth, text }] of Object.entries(questions)) {
+    console.log(
+      `  true unavailability for ${command}: ${truth.value.toExponential(3)} ± ${truth.error.toExponential(1)}`,
+    )
+    writeFileSync(join(folder, `${name}-${command}.json`), `${text}\n`)
+  }
 }
 
 const page = pageOf(seed, reports)

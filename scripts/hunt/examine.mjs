@@ -8,7 +8,7 @@ export const MARGIN = 1.3
 /** A true value counts as known if its standard error is at most this share, so that the margin is over three errors. */
 export const KNOWN_WITHIN = 0.06
 
-/** A first year differs a little from the long run, so a miss must exceed three standard errors and 3%. */
+/** The oracle simplifies heartbeats, so a miss must exceed three standard errors and 3%. */
 function excludes({ low, high }, truth) {
   const slack = 3 * truth.error + 0.03 * truth.value
   return low > truth.value + slack || (high ?? 1) < truth.value - slack
@@ -24,25 +24,38 @@ function outcomeOf([strict, lenient], range, truth) {
   }
 }
 
-/** The verdicts and findings of a scenario. `nines` is the product: its `loadScenario`, `solve` and `runStudy`. */
-export async function examine(nines, seed, number) {
-  const { file, top, features } = generate(seed, number)
-  const truth = unavailabilityOf(file, top, { seed: file.name })
+/** The scenario with two targets, one on each side of its true unavailability. */
+function questionOf({ file, top }, isFirstYear) {
+  const truth = unavailabilityOf(file, top, { seed: file.name, isFirstYear })
   const allowed = [truth.value / MARGIN, truth.value * MARGIN]
   const expect = allowed.map(share => `availability(${top}) >= ${(100 - 100 * Math.min(share, 0.99)).toFixed(11)}%`)
-  const text = JSON.stringify({ ...file, expect }, null, 2)
-  const report = { name: file.name, features, text, truth, findings: [] }
-  if (!(truth.value > 0 && truth.error <= KNOWN_WITHIN * truth.value)) return report
-  const loaded = nines.loadScenario(text, `${file.name}.json`)
-  if (loaded.scenario === null) return { ...report, findings: [`it is refused: ${loaded.problems[0].code}`] }
+  const isKnown = truth.value > 0 && truth.error <= KNOWN_WITHIN * truth.value
+  return { truth, isKnown, text: JSON.stringify({ ...file, expect }, null, 2) }
+}
+
+/**
+ * The verdicts and findings of a scenario. `nines` is the product: its `loadScenario`, `solve` and `runStudy`. `solve`
+ * answers for the long run and `run` for the horizon, so each has its own truth. They differ most where a standby never
+ * fails back.
+ */
+export async function examine(nines, seed, number) {
+  const generated = generate(seed, number)
+  const { name } = generated.file
+  const questions = { solve: questionOf(generated, false), run: questionOf(generated, true) }
+  const report = { name, features: generated.features, questions, findings: [] }
+  if (!questions.solve.isKnown || !questions.run.isKnown) return report
+  const [forSolve, forRun] = [questions.solve, questions.run].map(({ text }) =>
+    nines.loadScenario(text, `${name}.json`),
+  )
+  if (forRun.scenario === null) return { ...report, findings: [`it is refused: ${forRun.problems[0].code}`] }
 
   const runWith = async runSeed => {
-    const { expectations } = await nines.runStudy(loaded.scenario, { workers: 1, file: file.name, seed: runSeed })
-    return outcomeOf(expectations, expectations[0].observed, truth)
+    const { expectations } = await nines.runStudy(forRun.scenario, { workers: 1, file: name, seed: runSeed })
+    return outcomeOf(expectations, expectations[0].observed, questions.run.truth)
   }
   try {
-    const { expectations } = nines.solve(loaded)
-    report.solve = outcomeOf(expectations, expectations[0], truth)
+    const { expectations } = nines.solve(forSolve)
+    report.solve = outcomeOf(expectations, expectations[0], questions.solve.truth)
     report.run = await runWith('first')
     if (report.solve.excludesTruth) report.findings.push('the bounds of solve exclude the true value')
     for (const [kind, words] of Object.entries({ falsePass: 'a false PASS', falseFail: 'a false FAIL' })) {

@@ -25,13 +25,15 @@ function digestOf(paths, start = '') {
 /** A test, a benchmark, or the script that plants mistakes. */
 const isEntry = path => isTest(path) || /^(bench\/.*\.ts$|scripts\/mutants)/.test(path)
 
-/** These files, and the TypeScript of test/ and bench/ that they import, directly or not. */
+const isHelper = path => /^((test|bench)\/.*\.ts$|scripts\/hunt\/)/.test(path)
+
+/** These files, and the helpers that they import, directly or not. */
 function withImports(entries) {
   const found = new Set(entries)
   for (const file of found)
-    for (const [, name] of readFileSync(file, 'utf8').matchAll(/'(\.\.?\/[^']+)\.js'/g)) {
-      const path = posix.join(posix.dirname(file), `${name}.ts`)
-      if (/^(test|bench)\//.test(path) && existsSync(path)) found.add(path)
+    for (const [, name] of readFileSync(file, 'utf8').matchAll(/'(\.\.?\/[^']+\.m?js)'/g)) {
+      const path = posix.join(posix.dirname(file), name.replace(/\.js$/, '.ts'))
+      if (isHelper(path) && existsSync(path)) found.add(path)
     }
   return [...found].sort()
 }

@@ -54,7 +54,11 @@ export const stagesFor = tests => [
         command: `npm run laws -- v${VERSION} ${SCENARIOS_FOR_LAWS}`,
         entries: ['scripts/laws/examiner.ts'],
       },
-      { name: 'hunt', command: `npm run hunt -- v${VERSION} ${SCENARIOS_FOR_HUNT} --page` },
+      {
+        name: 'hunt',
+        command: `npm run hunt -- v${VERSION} ${SCENARIOS_FOR_HUNT} --page`,
+        entries: ['scripts/hunt.mjs'],
+      },
       benchStep('planted-bugs', 'protocols/check-mutants'),
       benchStep('counterexamples', 'protocols/check-counterexamples', '8'),
       ...testSteps(tests.filter(test => !isOfHouse(test))),

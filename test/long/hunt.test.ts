@@ -26,6 +26,16 @@ describe('the oracle of the hunt', () => {
     expect(error).toBeLessThan(0.02 * exact)
     expect(Math.abs(value - exact)).toBeLessThan(3.5 * error)
   })
+
+  it('has the closed form of the first year of a new server', () => {
+    // At the time t it is down with the chance u (1 − exp(−k t)), where k is the sum of both rates and u = 1/2.
+    const k = 2 * (365 / 200)
+    const exact = 0.5 * (1 - (1 - Math.exp(-k)) / k)
+    const file = { nodes: { a: { count: 1, mtbf: '200d', mttr: '200d' } }, services: { s: { on: 'a' } } }
+    const { value, error } = unavailabilityOf(file, 's', { seed: 'closed', isFirstYear: true })
+    expect(error).toBeLessThan(0.02 * exact)
+    expect(Math.abs(value - exact)).toBeLessThan(3.5 * error)
+  })
 })
 
 describe('the hunt', () => {

@@ -9,10 +9,12 @@ export class Clock {
     return timer
   }
 
-  step() {
+  /** Goes on to the next timer, but not beyond `end`. */
+  step(end) {
     let next = this.#timers[0]
     for (const timer of this.#timers) if (timer.at < next.at) next = timer
-    this.now = next.at
+    this.now = Math.min(next.at, end)
+    if (next.at > end) return
     next.at = Infinity
     next.fire()
   }

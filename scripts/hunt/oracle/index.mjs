@@ -1,4 +1,4 @@
-// A second simulator of the long-run unavailability, written from docs/model. It imports nothing from src.
+// A second simulator of the unavailability, written from docs/model. It imports nothing from src.
 import { randomOf } from '../random.mjs'
 import { Clock } from './clock.mjs'
 import { Crew, Stock, withoutCrew } from './crews.mjs'
@@ -6,8 +6,10 @@ import { Fault } from './fault.mjs'
 import { Node } from './node.mjs'
 import { Service } from './service.mjs'
 
+const YEAR_HOURS = 8760
+
 /** Batches of twenty years are far longer than any wait, so their downtimes are nearly independent. */
-const BATCH_HOURS = 20 * 8760
+const BATCH_YEARS = 20
 
 const listOf = value => [value ?? []].flat()
 
@@ -66,29 +68,42 @@ function settle({ crews, nodes, services }) {
   return 1 - top.up * top.succeeding
 }
 
-/**
- * The unavailability of the service `top` with its standard error, by batch means. The simulation ends when the relative
- * error is below `aim`, or after about `events` events.
- */
-export function unavailabilityOf(file, top, { seed, events = 2_000_000, aim = 0.015 }) {
-  const system = build(file, top, randomOf(seed))
+/** Simulates so many hours more, and returns their downtime. It adds the events and outages to `counts`. */
+function downtimeIn(hours, system, counts) {
   const { clock } = system
-  let [batches, sum, squares, outages, steps] = [0, 0, 0, 0, 0]
-  let failing = settle(system)
+  const end = clock.now + hours
+  let downtime = 0
+  for (let failing = settle(system); clock.now < end; counts.events++) {
+    const [since, before] = [clock.now, failing]
+    clock.step(end)
+    downtime += before * (clock.now - since)
+    failing = settle(system)
+    if (before === 0 && failing > 0) counts.outages++
+  }
+  return downtime
+}
+
+/**
+ * The unavailability of the service `top` with its standard error, by batch means. It is that of the long run, or with
+ * `isFirstYear` that of a year which begins with all parts new. The simulation ends when the relative error is below
+ * `aim`, or after about `events` events.
+ */
+export function unavailabilityOf(file, top, { seed, isFirstYear = false, events = 2_000_000, aim = 0.015 }) {
+  const random = randomOf(seed)
+  const lasting = build(file, top, random)
+  const counts = { events: 0, outages: 0 }
+  let [batches, sum, squares] = [0, 0, 0]
   for (;;) {
     let downtime = 0
-    for (batches++; clock.now < batches * BATCH_HOURS; steps++) {
-      const [since, before] = [clock.now, failing]
-      clock.step()
-      downtime += before * (clock.now - since)
-      failing = settle(system)
-      if (before === 0 && failing > 0) outages++
-    }
+    for (let year = 0; year < BATCH_YEARS; year++)
+      downtime += downtimeIn(YEAR_HOURS, isFirstYear ? build(file, top, random) : lasting, counts)
+    batches++
     sum += downtime
     squares += downtime * downtime
     const error = Math.sqrt(Math.max(0, squares - (sum * sum) / batches))
+    const hours = batches * BATCH_YEARS * YEAR_HOURS
     // With fewer outages the error could be small only because the long ones have not come yet.
-    const isPrecise = batches >= 500 && outages >= 5000 && error < aim * sum
-    if (isPrecise || steps > events) return { value: sum / clock.now, error: error / clock.now }
+    const isPrecise = batches >= 500 && counts.outages >= 5000 && error < aim * sum
+    if (isPrecise || counts.events > events) return { value: sum / hours, error: error / hours }
   }
 }
