@@ -20,6 +20,14 @@ function shardTable({ shards, replicas, needs, placement }, count) {
   })
 }
 
+/** A system is built again for each first year, and a table takes far longer than such a year. */
+const tables = new WeakMap()
+
+function tableOf(written, count) {
+  if (!tables.has(written)) tables.set(written, shardTable(written, count))
+  return tables.get(written)
+}
+
 export class Service {
   /** The chance that it is up. Only the placement of shards makes that neither 0 nor 1. */
   up = 1
@@ -29,7 +37,7 @@ export class Service {
   constructor(world, written, { members, dependencies, faults }) {
     Object.assign(this, { clock: world.clock, members, dependencies, faults, isNested: written.of !== undefined })
     this.needed = neededOf(written.needs ?? 'any', members.length)
-    this.table = written.shards === undefined ? null : shardTable(written, members.length)
+    this.table = written.shards === undefined ? null : tableOf(written, members.length)
     this.standby = written.standby === undefined ? null : new Standby(world, written.standby, members, this.isNested)
     this.acks = written.replication?.acks ?? 1
     this.fallBack = hoursOf(written.replication?.['fall-back']) || Infinity
