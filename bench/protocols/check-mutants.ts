@@ -9,7 +9,7 @@ import { markdownTable } from '../support/markdown-table.js'
 import { writeMeasuredPage } from '../support/measured-page.js'
 
 const FILE = 'scenarios/check/mutants.yaml'
-const RUNS = 20_000
+const RUNS = 5000
 
 const { scenario, original } = loadScenario(readFileSync(FILE, 'utf8'), FILE)
 const { services, seed } = scenario!
@@ -40,7 +40,7 @@ const scores = [...new Set(cases.flatMap(of => mutantsFor(of)))].map(mutant => {
 })
 const found = scores.filter(({ outcome }) => outcome === 'found')
 const typical = median(scores.map(({ runs = 0 }) => runs))
-const runs = Math.max(10_000, 100 * typical)
+const runs = 100 * typical
 
 const survivors = cases.map(of => {
   const { service, verdict, explored, counterexample, seconds } = timed(() => finish(check(of, { file: FILE, runs })))

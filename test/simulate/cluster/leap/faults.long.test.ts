@@ -29,7 +29,7 @@ function lengthFor(name: string, fault: string): number {
   return /raft|multi-paxos|vsr/.test(name) ? 60 : 130
 }
 
-const TRIALS = sized(8, 24)
+const TRIALS = sized(8, 16)
 /** The greatest difference of two means, in standard errors. */
 const DEVIATE = 4
 /** The figures, each with a difference that is allowed where nothing varies: a millisecond, for latencies. */

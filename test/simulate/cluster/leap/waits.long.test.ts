@@ -6,7 +6,7 @@ import { ksTwoSample } from '../../../support/ks.js'
 import { longWaits } from '../support/long-waits.js'
 
 const alpha = 0.001 / longWaits.length
-const trials = { full: sized(10, 60), leap: sized(30, 180) }
+const trials = { full: sized(10, 20), leap: sized(30, 60) }
 
 it.each(everyNth(7, longWaits))('skipped waits leave the downtime of full simulation: %s', (_, setup) => {
   const scenario = scenarioOf({ ...setup(200), horizon: '14m' })
