@@ -58,7 +58,7 @@ export const NO_LATENCY = 'unanswered'
 /** Whether a value is finite. A latency is not if it is that of a failed request. */
 export const isBounded = (value: number): boolean => Math.abs(value) < INFINITE_LATENCY
 
-/** `plus` is the sign of a positive difference, and empty for a value that is no difference. */
+/** `plus` is the sign of a positive difference. It is empty for a plain duration. */
 function endText(us: number, plus: string): string {
   if (us < 0) return `-${isBounded(us) ? duration(-us) : 'unbounded'}`
   if (isBounded(us)) return (us > 0 ? plus : '') + duration(Math.abs(us))

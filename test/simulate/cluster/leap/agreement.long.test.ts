@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { normalQuantile } from '../../../../src/base/numerics/index.js'
-import { costly } from '../../../support/costly.js'
-import { sized } from '../../../support/effort.js'
+import { everyNth, sized } from '../../../support/effort.js'
 import { compareFidelities, observeTrials } from '../../../support/fidelities.js'
 import { casesOfFaults, casesOfLoss } from '../support/leap-cases.js'
 import { casesOfPauses } from '../support/leap-pauses.js'
@@ -28,7 +27,7 @@ const cases = [...casesOfFaults(), ...casesOfLoss(), ...casesOfPauses()]
 describe('leap and full fidelity agree', () => {
   let compared = 0
 
-  costly.each(few)('%s', (name, trials) => {
+  it.each(everyNth(few.length, few))('%s', (name, trials) => {
     const { scenario, leapt } = cases.find(c => c.name === name)!
     const full = observeTrials(scenario, 'full', trials)
     const leap = observeTrials(scenario, 'leap', trials)
