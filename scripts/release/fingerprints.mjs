@@ -38,12 +38,21 @@ function withImports(entries) {
   return [...found].sort()
 }
 
+/** The pages that these files read. A path that ends in a variable stands for all that begin like it. */
+function pagesReadBy(files, pages) {
+  const text = files.map(file => readFileSync(file, 'utf8')).join('\n')
+  const starts = [...text.matchAll(/\b(?:readFileSync|cpSync)\(.*?\b(docs\/[\w/-]+)/g)].map(([, start]) => start)
+  return pages.filter(page => starts.some(start => page.startsWith(start)))
+}
+
 /**
  * The fingerprint of each step, by its name. Tests, benchmarks and their helpers count only for the steps whose
- * `entries` lead to them. Every other file but a page counts for all steps.
+ * `entries` lead to them, and a page only where one of those reads it. Every other file counts for all steps.
  */
 export function fingerprintsOf(steps, files = projectFiles()) {
   const apart = new Set(withImports(files.filter(isEntry)))
   const common = digestOf(files.filter(path => !apart.has(path) && !isPage(path)))
-  return Object.fromEntries(steps.map(({ name, entries = [] }) => [name, digestOf(withImports(entries), common)]))
+  const pages = files.filter(isPage)
+  const fingerprintOf = own => digestOf([...own, ...pagesReadBy(own, pages)], common)
+  return Object.fromEntries(steps.map(({ name, entries = [] }) => [name, fingerprintOf(withImports(entries))]))
 }

@@ -42,7 +42,7 @@ describe('the gate of a release', () => {
     expect(new Set(steps.map(({ name }) => name)).size).toBe(steps.length)
   })
 
-  it('repeats all steps for another source, those that import another helper, and none for another page', () => {
+  it('repeats all steps for another source, and for another helper or page those that use it', () => {
     const folder = mkdtempSync(join(tmpdir(), 'nines-files-'))
     onTestFinished(() => rmSync(folder, { recursive: true }))
     const files = {
@@ -50,10 +50,11 @@ describe('the gate of a release', () => {
       'test/fixture.ts': '',
       'test/helper.ts': '',
       'test/a.test.ts': "import './helper.js'",
-      'test/b.test.ts': '',
+      'test/b.test.ts': "readFileSync('docs/read.md')",
       'README.md': '',
+      'docs/read.md': '',
     }
-    for (const name of ['src', 'test']) mkdirSync(join(folder, name))
+    for (const name of ['src', 'test', 'docs']) mkdirSync(join(folder, name))
     for (const [path, text] of Object.entries(files)) writeFileSync(join(folder, path), text)
     const steps = [{ name: 'hunt' }, ...['a', 'b'].map(name => ({ name, entries: [`test/${name}.test.ts`] }))]
     const repeatedFor = (path: string) => {
@@ -66,7 +67,7 @@ describe('the gate of a release', () => {
     process.chdir(folder)
     onTestFinished(() => process.chdir(root))
     const all = ['hunt', 'a', 'b']
-    expect(Object.keys(files).map(repeatedFor)).toEqual([all, all, ['a'], ['a'], ['b'], []])
+    expect(Object.keys(files).map(repeatedFor)).toEqual([all, all, ['a'], ['a'], ['b'], [], ['b']])
   })
 
   it('ends where a stage fails that the others need', async () => {
