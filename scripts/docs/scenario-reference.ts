@@ -296,6 +296,9 @@ function refOf(schema: JsonSchema): string | null {
 
 function formsOf(forms: readonly JsonSchema[], context: Context): string {
   const [first, second] = forms
+  // A duration and its bare numbers. The meaning of the key names their unit.
+  if (Array.isArray(second?.type) && second.minimum === 1e-6)
+    return `${written(first, context)}, or number ${forms.length > 2 ? '≥' : '>'} 0`
   if (second?.type === 'array' && isSame(second.items, first)) return `${written(first, context)}, or a list of them`
   return [...new Set(forms.map(form => written(form, context)))].join(', or ')
 }
