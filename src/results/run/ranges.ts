@@ -1,5 +1,7 @@
 /** The share of the values in a file's ranges that meet a target, and the verdict that `certainty` makes of it. */
+
 import { clopperPearson } from '../../base/statistics/index.js'
+import { inPercent } from '../../base/units/index.js'
 import { confirm } from '../judge.js'
 import { isAbout } from '../metrics/questions.js'
 import type { RangeShare } from './range-share.js'
@@ -42,7 +44,7 @@ export function withShare<T extends JudgedAtMiddle>(target: T, certainty: number
 function whyOpen(verdict: Verdict, certainty: number, ranges: RangeShare | undefined): string {
   if (ranges === undefined) return '`certainty` needs the share of the ranges, which `nines run` and `nines solve` give'
   const isMet = verdict === 'pass'
-  const asked = `${Number((100 * certainty).toPrecision(6))}% of the values ${isMet ? 'meet' : 'miss'} it`
+  const asked = `${inPercent(certainty, 6)}% of the values ${isMet ? 'meet' : 'miss'} it`
   const isRuledOut = (isMet ? ranges.high : 1 - ranges.low) < certainty
   const remedy = ranges.trials > 0 ? '; more --trials narrow the share' : ''
   return isRuledOut ? `fewer than ${asked}` : `it is not shown that ${asked}${remedy}`

@@ -1,4 +1,5 @@
 import { groupBy } from '../../base/numerics/index.js'
+import { inPercent } from '../../base/units/index.js'
 import {
   countsFailed,
   INFINITE_LATENCY,
@@ -125,7 +126,7 @@ function* onTrials(
   } else if (open.length > 0) {
     yield note('R433', `still open when the trials ended: ${some(open.map(v => runs[v].name))}; ${more} allows more`)
   } else if (selection.tests.some(test => test?.isBelowBudget)) {
-    const share = `${100 * NEGLIGIBLE_SHARE}% of the error budget`
+    const share = `${inPercent(NEGLIGIBLE_SHARE)}% of the error budget`
     yield note(
       'R542',
       `the comparison ended early, because the tied variants differ by less than ${share}; --matters sets another limit`,
@@ -168,9 +169,7 @@ function* onFailures({ runs, by, checks, earlier }: ComparisonDesign): Generator
     ]
     const [names, certain] = [infiniteAt('high'), infiniteAt('low')]
     const limit =
-      measure.quantile === 1
-        ? 'a request fails'
-        : `over ${Number((100 * (1 - measure.quantile)).toPrecision(9))}% of requests fail`
+      measure.quantile === 1 ? 'a request fails' : `over ${inPercent(1 - measure.quantile, 9)}% of requests fail`
     const found = `${textOf(measure)} has no value where ${limit}`
     const instead = `--by '${textOf(failuresOf(measure.subject))}' compares the failed requests`
     if (runs.every(({ evidence }) => isInfinite(evidence(measure))))

@@ -1,5 +1,5 @@
 import { groupBy } from '../../../base/numerics/index.js'
-import { formatDuration } from '../../../base/units/index.js'
+import { formatDuration, inPercent } from '../../../base/units/index.js'
 import { isAbout, type Note, notesOnComparing, notesOnErrors } from '../../../results/index.js'
 import {
   controllersOf,
@@ -176,7 +176,7 @@ function levelNote(scenario: Scenario, level: number): Note[] {
   return [
     note(
       'R406',
-      `targets with a level of their own are judged at that level; all other confidence intervals are at ${100 * level}%`,
+      `targets with a level of their own are judged at that level; all other confidence intervals are at ${inPercent(level)}%`,
     ),
   ]
 }
