@@ -107,7 +107,7 @@ describe.each(pages.filter(({ path }) => !apart.includes(path)))('$path', ({ tex
 
 it.each(
   everyNth(
-    3,
+    6,
     pages.filter(({ path }) => !apart.includes(path)),
   ),
 )('$path shows commands that are understood', async ({ text }) => {

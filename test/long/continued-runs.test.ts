@@ -5,6 +5,7 @@ import { solve } from '../../src/app/library/index.js'
 import { loadScenario } from '../../src/scenario/index.js'
 import { runStudy } from '../../src/simulate/study/index.js'
 import { OutageKinds } from '../../src/solve/model/outage-kinds/index.js'
+import { costly } from '../support/costly.js'
 import { everyNth, sized } from '../support/effort.js'
 
 const load = (text: string) => {
@@ -90,7 +91,7 @@ describe.each(everyNth(3, systems))('%s', (_, system) => {
     expect(kinds.reduce((sum, kind) => sum + kind.unavailability, 0)).toBeGreaterThan(0.999 * unavailability)
   })
 
-  it.each(sized([1 / 1.3], [1 / 4, 1 / 1.3, 4]))(
+  costly.each([1 / 4, 1 / 1.3, 4])(
     'is not judged against what solve proves, at %f times the downtime',
     async margin => {
       const { total } = solved()

@@ -1,8 +1,8 @@
 import { execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { pathToFileURL } from 'node:url'
-import { beforeAll, describe, expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import {
   barriersIn,
   browsing,
@@ -43,15 +43,17 @@ costly.each(['web-shop', 'balancers'])('the committed page of %s is current', as
 
 describe.skipIf(chromiumPath === undefined)('in a browser', () => {
   const { open, nines, path } = browsing()
-  beforeAll(() => {
-    for (const name of new Set([...drawn, ...BARRIERS])) {
-      if (name === 'mutants') nines('check mutants --mutant raft-heartbeat-commit-unmatched --no-cost -o mutants.html')
-      else expect(nines(`report ${resultFileOf(name)} -o ${name}.html`).stderr, name).not.toContain('no simulator')
-    }
-  })
+  /** Writes the report of an example, unless an earlier test has, and returns the name of the file. */
+  function reportOf(name: string): string {
+    const file = `${name}.html`
+    if (existsSync(path(file))) return file
+    if (name === 'mutants') nines(`check mutants --mutant raft-heartbeat-commit-unmatched --no-cost -o ${file}`)
+    else expect(nines(`report ${resultFileOf(name)} -o ${file}`).stderr, name).not.toContain('no simulator')
+    return file
+  }
 
   costly.each(drawn)('the report of %s opens in silence, and fits a phone', async name => {
-    const page = await open(`${name}.html`, { viewport: { width: 360, height: 740 } })
+    const page = await open(reportOf(name), { viewport: { width: 360, height: 740 } })
     await unfold(page)
     expect(await layoutFaults(page)).toEqual([])
     expect(await page.locator('main').innerText()).not.toMatch(/undefined|NaN|Infinity|\[object/)
@@ -70,7 +72,7 @@ describe.skipIf(chromiumPath === undefined)('in a browser', () => {
   })
 
   costly.each(BARRIERS)('%s has no barriers, light or dark', async name => {
-    const page = await open(`${name}.html`)
+    const page = await open(reportOf(name))
     await unfold(page)
     for (const colorScheme of ['light', 'dark']) {
       await page.emulateMedia({ colorScheme })
@@ -81,7 +83,7 @@ describe.skipIf(chromiumPath === undefined)('in a browser', () => {
   costly('a changed report fails its proof', async () => {
     writeFileSync(
       path('changed.html'),
-      readFileSync(path('web-shop.html'), 'utf8').replaceAll('boot: 90s', 'boot: 91s'),
+      readFileSync(path(reportOf('web-shop')), 'utf8').replaceAll('boot: 90s', 'boot: 91s'),
     )
     await (await open('changed.html')).getByText('but the report has').waitFor({ state: 'attached' })
   })
@@ -172,7 +174,7 @@ describe.skipIf(chromiumPath === undefined)('in a browser', () => {
         if (/^[✓✗]/.test(proof) && document.querySelector('.stage svg')) onerror(proof) }, 200)</script>`
     writeFileSync(
       path('spied.html'),
-      readFileSync(path('web-shop.html'), 'utf8').replace('<meta http-equiv', `${spy}$&`),
+      readFileSync(path(reportOf('web-shop')), 'utf8').replace('<meta http-equiv', `${spy}$&`),
     )
     mkdirSync(path('profile'))
     writeFileSync(path('profile/user.js'), 'user_pref("browser.dom.window.dump.enabled", true);\n')

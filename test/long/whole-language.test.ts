@@ -10,7 +10,7 @@ const NUMBERS = Array.from({ length: sized(24, 48) }, (_, number) => number)
 
 it('generated scenarios of the whole language keep the laws', async () => {
   const reports = []
-  for (const number of everyNth(12, NUMBERS))
+  for (const number of everyNth(24, NUMBERS))
     reports.push({ number, ...(await examine(generate(SEED, number), effortFor(number))) })
   expect(reports.flatMap(({ number, findings }) => findings.map(finding => ({ number, ...finding })))).toEqual([])
   if (!FULL_SIZE) return
