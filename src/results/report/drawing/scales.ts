@@ -71,8 +71,8 @@ export function logFromZero(values: readonly number[], label: (value: number) =>
   const high = Math.max(low + 1, Math.ceil(Math.max(...powers)))
   const scale = scaleLinear([low, high], [ZERO_GAP, 96])
   const whole = Array.from({ length: high - low + 1 }, (_, i) => low + i)
-  // On a phone, `1,000,000` would not fit at the end of the axis.
-  const short = (n: number): string => label(Number(`1e${n}`)).replace(/^10*(,000){2,}$/, `1e${n}`)
+  // On a phone, a number of more than six characters would not fit at the end of the axis.
+  const short = (n: number): string => label(Number(`1e${n}`)).replace(/^[\d,.]{7,}$/, `1e${n}`)
   return {
     at: value => (value > 0 ? scale(log10(value)) : 4),
     ticks: [{ at: 4, label: '0' }, ...thinned(whole, 4).map(n => ({ at: scale(n), label: short(n) }))],
