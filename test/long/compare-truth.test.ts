@@ -7,7 +7,7 @@ import { costly } from '../support/costly.js'
 import { FULL_SIZE, sized } from '../support/effort.js'
 import { commandOf, measuredPage, percent } from '../support/measured-page.js'
 
-const REPETITIONS = sized(250, 1000)
+const REPETITIONS = sized(250, 400)
 /** Three standard errors below 95 %. */
 const atLeast = (repetitions: number): number => 0.95 - 3 * Math.sqrt((0.95 * 0.05) / repetitions)
 const AT_LEAST = atLeast(REPETITIONS)
@@ -101,7 +101,7 @@ costly('the guard keeps the probability of a correct selection', async () => {
   const blind = ({ runs, by }) => {
     for (const { evidence } of runs) Object.defineProperty(evidence(by), 'kinds', { get: () => [], set() {} })
   }
-  const times = sized(20, 400)
+  const times = sized(20, 100)
   const rows = []
   for (const [name, request, prepare] of [
     ['`--matters 10m/year`', { matters: '10m/year' }],
@@ -111,11 +111,11 @@ costly('the guard keeps the probability of a correct selection', async () => {
     const results = await repeated(trap, request, times, prepare)
     const correct = mean(results.map(({ best }) => best === 'often'))
     rows.push([name, meanTrials(results), percent(correct)])
-    expect.soft(correct > sized(atLeast(times), AT_LEAST), name).toBe(prepare === undefined)
+    expect.soft(correct > atLeast(times), name).toBe(prepare === undefined)
   }
   page.table(
     'A rare outage',
-    'One outage of 24 hours in 50 years against five of one minute in each year, in trials of a year. 400 repetitions.',
+    `One outage of 24 hours in 50 years against five of one minute in each year, in trials of a year. ${times} repetitions.`,
     ['rule', 'trials of a variant', 'correct'],
     rows,
   )

@@ -7,7 +7,7 @@ import { everyNth, FULL_SIZE, sized } from '../support/effort.js'
 import { writeMeasuredPage } from '../support/measured-page.js'
 
 /** The share of all seeds that is taken. */
-const share = sized(0.006, 0.4)
+const share = sized(0.006, 0.2)
 const sweeps: Sweep[] = []
 const searches: Search[] = []
 

@@ -17,15 +17,19 @@ import {
 import { WATCHED } from '../app/studio/support/watched.js'
 import { costly } from '../support/costly.js'
 import { everyNth } from '../support/effort.js'
-import { exampleNames, exampleText } from '../support/pinned.js'
+import { exampleText } from '../support/pinned.js'
 import { ROOT } from '../support/sources.js'
 import { examplesInTurn, resultFileOf } from './support/examples.js'
-import { chosen } from './support/sizes.js'
 
 const node = (...args: string[]) =>
   execFileSync(process.execPath, args, { cwd: ROOT, encoding: 'utf8', maxBuffer: 2 ** 26 })
 const drawn = [...new Set(['web-shop', 'mutants', ...examplesInTurn.map(({ name }) => name)])]
 const BARRIERS = everyNth(4, ['web-shop', 'raft-three-or-five', 'cheapest-way', 'mutants'])
+/** Between them, these have Kubernetes, traffic, protocols, standbys, replication and repair crews. */
+const SIMULATED = [
+  ...['careful-rollout', 'web-shop', 'balancers', 'retry-storm', 'lock-service', 'zookeeper-sync-limit'],
+  ...['active-standby', 'synchronous-or-not', 'cassandra-ring', 'one-technician-or-two', 'false-alarms'],
+]
 
 // `-u` writes them again.
 costly.each(['web-shop', 'balancers'])('the committed page of %s is current', async name => {
@@ -60,7 +64,7 @@ describe.skipIf(chromiumPath === undefined)('in a browser', () => {
     expect(await page.locator('.stage svg[role=img]').count()).toBe(await page.locator('.timeline').count())
   })
 
-  it.each(chosen(exampleNames, ['careful-rollout']))('a trial of %s has the bytes that it has in Node', async name => {
+  it.each(everyNth(SIMULATED.length, SIMULATED))('a trial of %s has the bytes that it has in Node', async name => {
     const { stdout } = nines(`run ${name} --trials 1 --format json`)
     writeFileSync(path('one.json'), stdout)
     nines('report one.json -o one.html')
