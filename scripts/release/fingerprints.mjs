@@ -16,6 +16,9 @@ export const isTest = path => /^test\/.*\.test\.ts$/.test(path)
 /** The gate renews or checks these in every pass. */
 const isPage = path => path.endsWith('.md') && !/^(test|reports\/examples)\//.test(path)
 
+/** What the gate asks of a step is in its command. */
+const isOfGate = path => /^scripts\/release[/.]/.test(path)
+
 function digestOf(paths, start = '') {
   const hash = createHash('sha256').update(start)
   for (const path of paths) hash.update(`${path}\0`).update(readFileSync(path))
@@ -51,8 +54,11 @@ function pagesReadBy(files, pages) {
  */
 export function fingerprintsOf(steps, files = projectFiles()) {
   const apart = new Set(withImports(files.filter(isEntry)))
-  const common = digestOf(files.filter(path => !apart.has(path) && !isPage(path)))
+  const common = digestOf(files.filter(path => !apart.has(path) && !isPage(path) && !isOfGate(path)))
   const pages = files.filter(isPage)
-  const fingerprintOf = own => digestOf([...own, ...pagesReadBy(own, pages)], common)
-  return Object.fromEntries(steps.map(({ name, entries = [] }) => [name, fingerprintOf(withImports(entries))]))
+  function fingerprintOf({ command = '', entries = [] }) {
+    const own = withImports(entries)
+    return digestOf([...own, ...pagesReadBy(own, pages)], common + command)
+  }
+  return Object.fromEntries(steps.map(step => [step.name, fingerprintOf(step)]))
 }

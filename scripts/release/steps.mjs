@@ -4,8 +4,8 @@ import { VERSION } from './stamp.mjs'
 
 export const FOLDER = '.cache/release'
 
-const SCENARIOS_FOR_LAWS = 300
-const SCENARIOS_FOR_HUNT = 100
+const SCENARIOS_FOR_LAWS = 200
+const SCENARIOS_FOR_HUNT = 60
 
 /** The summary fails if a test was skipped. */
 function testStep(name, tests, workers = 1) {

@@ -70,6 +70,11 @@ describe('the gate of a release', () => {
     expect(Object.keys(files).map(repeatedFor)).toEqual([all, all, ['a'], ['a'], ['b'], [], ['b']])
   })
 
+  it('repeats a step whose command has changed', () => {
+    const [small, large] = ['hunt 10', 'hunt 100'].map(command => fingerprintsOf([{ name: 'hunt', command }], []))
+    expect(small.hunt).not.toBe(large.hunt)
+  })
+
   it('ends where a stage fails that the others need', async () => {
     const { step, run } = gate()
     const stages = [{ isNeeded: true, steps: [step('flaky')] }, { steps: [step('last')] }]
