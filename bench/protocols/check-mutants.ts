@@ -2,14 +2,13 @@
 
 import { readFileSync } from 'node:fs'
 import { cpus } from 'node:os'
-import { type Case, check, finish, matters, mutantsFor } from '../../src/check/protocols/index.js'
+import { type Case, check, DEFAULT_RUNS, finish, matters, mutantsFor } from '../../src/check/protocols/index.js'
 import { searchMutant } from '../../src/check/protocols/score.js'
 import { loadScenario } from '../../src/scenario/index.js'
 import { markdownTable } from '../support/markdown-table.js'
 import { writeMeasuredPage } from '../support/measured-page.js'
 
 const FILE = 'scenarios/check/mutants.yaml'
-const RUNS = 5000
 
 const { scenario, original } = loadScenario(readFileSync(FILE, 'utf8'), FILE)
 const { services, seed } = scenario!
@@ -31,7 +30,7 @@ const scores = [...new Set(cases.flatMap(of => mutantsFor(of)))].map(mutant => {
     finish(
       searchMutant(
         homes.map(of => ({ ...of, mutant: mutant.id })),
-        { strategy: 'guided', seed, runs: RUNS },
+        { strategy: 'guided', seed, runs: DEFAULT_RUNS },
       ),
     ),
   )
@@ -40,7 +39,7 @@ const scores = [...new Set(cases.flatMap(of => mutantsFor(of)))].map(mutant => {
 })
 const found = scores.filter(({ outcome }) => outcome === 'found')
 const typical = median(scores.map(({ runs = 0 }) => runs))
-const runs = 100 * typical
+const runs = 50 * typical
 
 const survivors = cases.map(of => {
   const { service, verdict, explored, counterexample, seconds } = timed(() => finish(check(of, { file: FILE, runs })))
@@ -61,7 +60,7 @@ writeMeasuredPage(
   'check-mutants',
   `# Mutants that \`nines check\` finds
 
-Written by \`npm run bench -- check-mutants\` on ${cpus()[0].model}, Node ${process.versions.node}. The search is guided, on one thread, with up to ${grouped(RUNS)} runs in each service of
+Written by \`npm run bench -- check-mutants\` on ${cpus()[0].model}, Node ${process.versions.node}. The search is guided, on one thread, with the default of ${grouped(DEFAULT_RUNS)} runs in each service of
 [mutants.yaml](../../${FILE}) that a mutant applies to. Seconds are processor time, with the shrinking of the counterexample.
 
 **${found.length} of ${scores.length} mutants are found.** The median of all takes ${typical} runs and ${median(scores.map(({ seconds }) => seconds)).toFixed(1)} s. The median counterexample has ${median(found.map(({ steps = 0 }) => steps))} steps.

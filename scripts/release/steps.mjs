@@ -60,7 +60,7 @@ export const stagesFor = tests => [
         entries: ['scripts/hunt.mjs'],
       },
       benchStep('planted-bugs', 'protocols/check-mutants'),
-      benchStep('counterexamples', 'protocols/check-counterexamples', '8'),
+      benchStep('counterexamples', 'protocols/check-counterexamples', '16'),
       ...testSteps(tests.filter(test => !isOfHouse(test))),
     ],
   },

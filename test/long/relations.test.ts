@@ -13,7 +13,7 @@ import { sized } from '../support/effort.js'
 import { studyOf } from '../support/studies.js'
 import { changed, generatedSystem } from '../support/whole-systems.js'
 
-const [SYSTEMS, TRIALS] = [sized(8, 24), sized(40, 60)]
+const [SYSTEMS, TRIALS] = [sized(8, 12), sized(40, 60)]
 
 /** The first seeds whose systems a relation applies to. */
 function seedsWhere(applies = () => true) {

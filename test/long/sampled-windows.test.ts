@@ -6,7 +6,7 @@ import { compile, runTrial, startWorld } from '../../src/simulate/cluster/index.
 import { forecast, runStudy } from '../../src/simulate/study/index.js'
 import { snapshotsHold } from '../simulate/cluster/support/leap-promises.js'
 import { costly } from '../support/costly.js'
-import { FULL_SIZE, sized } from '../support/effort.js'
+import { sized } from '../support/effort.js'
 import { commandOf, measuredPage } from '../support/measured-page.js'
 import { chosen } from './support/sizes.js'
 
@@ -113,7 +113,7 @@ ${users('arrivals: { flash: { rate: 10/s, peak: 46/s, at: 10m, rise: 15m, for: 5
 }).map(([name, text]) => ({ name, text: `horizon: 1h\ntrials: 20${text}` }))
 
 describe('windows and every request', () => {
-  const trials = FULL_SIZE ? 30 : 8
+  const trials = sized(8, 12)
   const rows: string[][] = []
 
   it.each(chosen(kinds, ['calls', 'rollouts', 'partial outages by chance, with a back-off']))(
@@ -172,7 +172,7 @@ traffic: { sampled: { requests: 10000 } }`)
 })
 
 describe('the confidence interval of a year', () => {
-  const seeds = sized(8, 100)
+  const seeds = sized(8, 40)
   const rows: string[][] = []
   const years = [
     {

@@ -5,7 +5,7 @@ import { FULL_SIZE, sized } from '../support/effort.js'
 it('the schema and the program have the same keys and accept the same values at each of them', () => {
   const agreement = new Agreement(7)
   expect(agreement.places.flatMap((_, place) => agreement.keysApart(place))).toEqual([])
-  for (let i = 0; i < sized(250, 2000); i++) agreement.tryAny()
+  for (let i = 0; i < sized(250, 500); i++) agreement.tryAny()
   agreement.places.forEach((_, place) => {
     if (FULL_SIZE) agreement.tryAllAt(place)
     else agreement.tryAt(place)

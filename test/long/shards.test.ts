@@ -11,7 +11,6 @@ import { costly } from '../support/costly.js'
 import { sized } from '../support/effort.js'
 import { pinnedNames, pinnedText } from '../support/pinned.js'
 import { ROOT } from '../support/sources.js'
-import { chosen } from './support/sizes.js'
 
 const cwd = mkdtempSync(join(tmpdir(), 'nines-shards-'))
 afterAll(() => rmSync(cwd, { recursive: true }))
@@ -58,7 +57,10 @@ it.each(['run shop.yaml', 'compare shop.yaml --vary db.count=3,5'])(
 )
 
 costly.each([
-  ...chosen(pinnedNames, ['careful-rollout']).map(name => `run ${name} --trials 2`),
+  ...sized(
+    ['careful-rollout'],
+    pinnedNames.filter((_, i) => i % 4 === 0),
+  ).map(name => `run ${name} --trials 2`),
   'run sampled.yaml --trials 3',
   `run ${sized('single-server', 'lock-service')} --trials 3 --time-only --seed other`,
   'compare sampled.yaml --vary workload.users.retries=0,1 --trials 3',

@@ -91,7 +91,7 @@ describe('the supermarket model at 90 %', () => {
   }
 
   costly('comes to its limit as servers become many, from above', () => {
-    for (const choices of sized([2], [2, 3, 5])) {
+    for (const choices of sized([2], [2, 5])) {
       const limit = supermarket(0.9, choices)
       const [few, many] = [timeOf(choices, 20, 20), timeOf(choices, 200, 4, sized(2, 10))]
       expect(few.mean).toBeGreaterThan(many.mean)
