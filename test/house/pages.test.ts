@@ -195,7 +195,8 @@ async function understood(command: string): Promise<string> {
   const [program, ...rest] = typed[0] === 'npx' ? typed.slice(1) : typed
   if (program === 'npm') {
     const known =
-      ['ci', 'install', 'link', 'pack', 'test'].includes(rest[0]) || (rest[0] === 'run' && scripts.includes(rest[1]))
+      ['ci', 'install', 'link', 'pack', 'test', 'version'].includes(rest[0]) ||
+      (rest[0] === 'run' && scripts.includes(rest[1]))
     return known ? '' : 'no such script'
   }
   if (program === 'node' || program === 'vitest') {
