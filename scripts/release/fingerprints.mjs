@@ -14,10 +14,10 @@ export const projectFiles = () =>
 export const isTest = path => /^test\/.*\.test\.ts$/.test(path)
 
 /** The gate renews or checks these in every pass. */
-const isPage = path => path.endsWith('.md') && !/^(test|reports\/examples)\//.test(path)
+const isPage = path => /^(docs\/.*|reports\/measured\/.*|[^/]*)\.md$/.test(path)
 
-/** What the gate asks of a step is in its command. */
-const isOfGate = path => /^scripts\/release[/.]/.test(path)
+/** What these ask of a step is in its command. scripts/release.mjs sets the environment of all steps, so it counts. */
+const isOfGate = path => path.startsWith('scripts/release/')
 
 function digestOf(paths, start = '') {
   const hash = createHash('sha256').update(start)
@@ -41,16 +41,17 @@ function withImports(entries) {
   return [...found].sort()
 }
 
-/** The pages that these files read. A path that ends in a variable stands for all that begin like it. */
+/** The pages of the manual whose paths end a string in these files. A variable stands for all pages that begin like the path. */
 function pagesReadBy(files, pages) {
   const text = files.map(file => readFileSync(file, 'utf8')).join('\n')
-  const starts = [...text.matchAll(/\b(?:readFileSync|cpSync)\(.*?\b(docs\/[\w/-]+)/g)].map(([, start]) => start)
+  const starts = [...text.matchAll(/\b(docs\/[\w/-]*)(?:\$\{\w+\})?\.md['`]/g)].map(([, start]) => start)
   return pages.filter(page => starts.some(start => page.startsWith(start)))
 }
 
 /**
  * The fingerprint of each step, by its name. Tests, benchmarks and their helpers count only for the steps whose
- * `entries` lead to them, and a page only where one of those reads it. Every other file counts for all steps.
+ * `entries` lead to them, and a page only where one of those names it. The files of this folder count for no step, and
+ * every other file for all.
  */
 export function fingerprintsOf(steps, files = projectFiles()) {
   const apart = new Set(withImports(files.filter(isEntry)))

@@ -50,7 +50,7 @@ describe('the gate of a release', () => {
       'test/fixture.ts': '',
       'test/helper.ts': '',
       'test/a.test.ts': "import './helper.js'",
-      'test/b.test.ts': "readFileSync('docs/read.md')",
+      'test/b.test.ts': "const page = '../docs/read.md'",
       'README.md': '',
       'docs/read.md': '',
     }
