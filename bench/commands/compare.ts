@@ -7,7 +7,7 @@ import { markdownTable } from '../support/markdown-table.js'
 import { writeMeasuredPage } from '../support/measured-page.js'
 import { run, type Taken } from '../support/process.js'
 
-const ROUNDS = 5
+const ROUNDS = 3
 const FOLDER = '.cache/compare'
 const FOUR = ['compare', 'web-shop', '--vary', 'zones.*.mttr=50m,55m', '--vary', 'nodes.web.boot=30s,3m']
 const CURVE = ['compare', 'web-shop', '--vary', 'nodes.web.mttr=5m..2h', '--points', '100']

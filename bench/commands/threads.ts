@@ -38,9 +38,9 @@ function row(name: string, file: string, trials: number): string[] {
 
 const table = markdownTable([
   ['run', 'speed-up', 'cores that one thread keeps busy', 'processor time, two threads to one'],
-  row('three zones', 'bench/availability/three-zones.yaml', 800_000),
-  row('web-shop', 'web-shop', 250_000),
-  row('five-node Raft', RAFT, 5000),
+  row('three zones', 'bench/availability/three-zones.yaml', 100_000),
+  row('web-shop', 'web-shop', 15_000),
+  row('five-node Raft', RAFT, 2000),
 ])
 console.log(table)
 writeMeasuredPage(
