@@ -35,11 +35,20 @@ const untilKeyIsMissed = (ttl: number, loop: number): Law =>
     { weight: 2 / 3, law: uniform(ttl - loop / 2, ttl + loop / 2) },
   ])
 
+export const PATRONI_DATA_KEYS = [
+  'synchronous_mode',
+  'synchronous_mode_strict',
+  'synchronous_node_count',
+  'maximum_lag_on_failover',
+  'write-size',
+] as const
+
 /** Null without any of these keys. */
 export function patroniStoreOf(settings: ParsedSettings): StoreBody | null {
-  const { synchronous_mode: mode, synchronous_mode_strict: strict, ...keys } = settings as unknown as Keys
+  const keys = settings as unknown as Keys
+  if (PATRONI_DATA_KEYS.every(key => keys[key] === null)) return null
+  const { synchronous_mode: mode, synchronous_mode_strict: strict } = keys
   const { synchronous_node_count: count, maximum_lag_on_failover: maxLag, 'write-size': size } = keys
-  if ([mode, strict, count, maxLag, size].every(key => key === null)) return null
   const common = {
     kind: 'store',
     standby: null,

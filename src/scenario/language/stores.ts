@@ -9,7 +9,7 @@ import { treeOf } from '../text/tree.js'
 import { cassandra } from './cassandra.js'
 import { kafka } from './kafka.js'
 import { mysql } from './mysql.js'
-import { patroniStoreOf } from './patroni.js'
+import { PATRONI_DATA_KEYS, patroniStoreOf } from './patroni.js'
 import { type BuiltInBody, builtInCases, ownCase, type ProtocolBody } from './protocols.js'
 import { type ReplicationKeys, replication } from './replication.js'
 import type { StoreBody } from './store-body.js'
@@ -93,19 +93,28 @@ const withAnyOf = (keys: readonly string[]): JsonSchema => ({
 
 const deciding = [...Object.keys(stores), 'mongodb']
 
-const contradiction: JsonSchema = {
+const presetWith = (name: string, keys: readonly string[]): JsonSchema => ({
+  type: 'object',
+  required: [name],
+  properties: { [name]: { ...withAnyOf(keys), description: 'settings that decide how data is replicated' } },
+})
+
+/** A service with one of these protocols, and one of these keys in `replication`. */
+const contradiction = (protocols: readonly JsonSchema[], keys: readonly string[]): JsonSchema => ({
   required: ['protocol', 'replication'],
   properties: {
-    protocol: {
-      anyOf: [{ enum: deciding }, withAnyOf(deciding)],
-      description: 'the preset of a data store',
-    },
-    replication: { ...withAnyOf(DECIDED), description: 'a block with a key that the preset decides' },
+    protocol: { anyOf: protocols, description: 'the preset of a data store' },
+    replication: { ...withAnyOf(keys), description: 'a block with a key that the preset decides' },
   },
-}
+})
+
+const contradictions = [
+  contradiction([{ enum: deciding }, withAnyOf(deciding), presetWith('patroni', PATRONI_DATA_KEYS)], DECIDED),
+  contradiction([presetWith('cassandra', ['consistency', 'read_consistency'])], ['read-from']),
+]
 
 /** For the schema alone: `withStore` reports these keys, in the words of the product. */
-export const presetDecides: KeyRule = { check() {}, schema: { allOf: [{ not: contradiction }] } }
+export const presetDecides: KeyRule = { check() {}, schema: { allOf: contradictions.map(not => ({ not })) } }
 
 /** Reports the keys of a block that its preset decides. */
 function checkBlock({ keys, names, rules }: StoreBody, block: ReplicationKeys, reading: Reading): void {

@@ -160,12 +160,12 @@ export class Agreement {
   /** A scenario as it may be, or with one change. */
   tryAny(): void {
     const value = this.#sampler.sample()
-    this.#compare(this.#draw(2) === 0 ? value : broken(value, values, this.#keys, this.#draw))
+    this.compare(this.#draw(2) === 0 ? value : broken(value, values, this.#keys, this.#draw))
   }
 
   /** A scenario with a value of any kind in this place. */
   tryAt(place: number, value = this.#draw(values.length)): void {
-    this.#compare(this.#sampler.sample({ path: this.places[place], value: values[value] }))
+    this.compare(this.#sampler.sample({ path: this.places[place], value: values[value] }))
   }
 
   tryAllAt(place: number): void {
@@ -200,7 +200,7 @@ export class Agreement {
     ]
   }
 
-  #compare(value: Json): void {
+  compare(value: Json): void {
     const errors = readingErrors(value)
     const expressible = errors.filter(error => !Object.values(beyondSchema).some(kind => kind.test(error)))
     const accepted = this.#accepts(value)
