@@ -9,6 +9,8 @@ const sum = (values: number[]): number => values.reduce((a, b) => a + b, 0)
 const largest = (values: number[]): number => Math.max(...values.map(Math.abs))
 const grouped = (count: number): string => count.toLocaleString('en')
 const span = (values: number[]): string => `${Math.min(...values)}% to ${Math.max(...values)}%`
+const sizeOn = (page: string, size: RegExp): string =>
+  grouped(Number(size.exec(measuredText(page))[1].replace(',', '')))
 const coverageOf = (rows: Row[]): number[] => numbersIn(rows, 'covered')
 const coverageRows = (heading: string): Row[] => rowsOf('interval-coverage', 'covered', heading)
 
@@ -30,11 +32,11 @@ const FIGURES: Record<string, () => string[]> = {
     const ofFew = (trials: string): number[] => coverageOf(few.filter(row => row['trials'] === trials))
     const clustered = coverageRows('Systems whose').filter(row => row['system'].startsWith('bad months'))
     return [
-      `${many.length} cases of 1,000 runs | ${span(coverageOf(many))}`,
+      `${many.length} cases of ${sizeOn('interval-coverage', /over ([\d,]+) runs each/)} runs | ${span(coverageOf(many))}`,
       `${few.length} cases | ${span(ofFew('100'))} with 100 trials; down to ${Math.min(...ofFew('1'))}% with one`,
       `down to ${Math.min(...coverageOf(clustered))}% with one`,
       span(coverageOf(coverageRows('Heavy tails').filter(row => /lognormal|Pareto/.test(row['repair'])))),
-      `${printed.length} figures of 200 runs | ${span(coverageOf(printed))}`,
+      `${printed.length} figures of ${sizeOn('interval-coverage', /^(\d+) runs each/m)} runs | ${span(coverageOf(printed))}`,
     ]
   },
   'rare-outages'() {
@@ -45,7 +47,7 @@ const FIGURES: Record<string, () => string[]> = {
   },
   comparisons() {
     const held = columnOf('comparisons', 'all intervals hold')
-    return [`${held.length} cases of 1,000 runs | ${span(held)}`]
+    return [`${held.length} cases of ${sizeOn('comparisons', /Shares are of (\d+) repetitions/)} runs | ${span(held)}`]
   },
   'consensus-laws'() {
     const mutants = rowsOf('consensus-laws', 'seeds until detected')
@@ -59,7 +61,8 @@ const FIGURES: Record<string, () => string[]> = {
     const [, found, all, runs] = /(\d+) of (\d+) mutants are found.* takes (\d+) runs/.exec(
       measuredText('check-mutants'),
     )
-    return [`${all} mutants | ${found} found, in a median of ${runs} runs`]
+    const most = sizeOn('check-mutants', /the default of ([\d,]+) runs/)
+    return [`${all} mutants, with the default of ${most} runs | ${found} found, in a median of ${runs} runs`]
   },
   'protocol-failovers'() {
     const [simulated, counted] = ['mean, ms', 'by count, ms'].map(column => columnOf('protocol-failovers', column))
@@ -131,6 +134,12 @@ describe('the validation', () => {
     const claims = measuredText('claims')
     const repeated = Object.keys(FIGURES).filter(page => page !== 'mutants' && claims.includes(`(${page}.md`))
     expect(repeated.flatMap(page => FIGURES[page]()).filter(words => !wordsOf(claims).includes(words))).toEqual([])
+  })
+
+  it('has the size of the study of counterexamples in the full table', () => {
+    const kept = sizeOn('check-counterexamples', /^(\d+) of these/m)
+    expect(columnOf('check-counterexamples', 'pass').filter(count => count > 0)).toEqual([Number(kept)])
+    expect(measuredText('claims')).toContain(`[all ${kept} still fail]`)
   })
 
   it('agrees with the README on presets', () => {

@@ -66,7 +66,8 @@ describe('stopping at a relative precision', () => {
       trialsDone += stop.trials
       return unavailabilityInterval({ trials: trials.slice(0, stop.trials) })
     })
-    rows.push([rule, name, (trialsDone / found.seen).toFixed(1), ...coverageCells(found)])
+    // The name of a rule is part of its seeds, so only the page has the usual spelling.
+    rows.push([rule.replace(' %', '%'), name, (trialsDone / found.seen).toFixed(1), ...coverageCells(found)])
     expect(found.seen).toBe(REPETITIONS)
     if (options.minOutages !== 0) expectExactCoverage(found)
   })
