@@ -40,6 +40,7 @@ const table = markdownTable([
   ['run', 'speed-up', 'cores that one thread keeps busy', 'processor time, two threads to one'],
   row('three zones', 'bench/availability/three-zones.yaml', 100_000),
   row('web-shop', 'web-shop', 15_000),
+  row('web-shop', 'web-shop', 100_000),
   row('five-node Raft', RAFT, 2000),
 ])
 console.log(table)
