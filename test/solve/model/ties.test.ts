@@ -37,6 +37,14 @@ const REGIONS = `east: { on: [db-1, db-2], standby: { promotion: 5m, failback: t
 describe('absences that are tied and lengthened', () => {
   it.each([
     ['a resync', { services: standby(', resync: 3h', 'acks: 2'), faults: HOUR_APART }, /must copy/],
+    [
+      'a resync after random faults that keep to the same hours',
+      {
+        services: standby(', resync: 3h', 'acks: 2'),
+        faults: AT_RANDOM.replaceAll('mtbf: 1w,', 'mtbf: 1w, hours: Sun 03:00-05:00,'),
+      },
+      /must copy/,
+    ],
     ['a fall-back', { services: standby('', 'acks: 3, fall-back: 1m'), faults: HOUR_APART }, /falls back/],
     ['a refused standby', { services: standby(', stale: refuse'), faults: SHOCK }, /surge strikes several/],
     ['a manual failover', { services: standby(', fails: 10%, manual: 5m'), faults: HOUR_APART }, /wait for a person/],
