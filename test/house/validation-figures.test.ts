@@ -110,7 +110,7 @@ const FIGURES: Record<string, () => string[]> = {
   },
   mutants() {
     const [, caught, planted] = /(\d+) of (\d+): /.exec(measuredText('mutants'))
-    return [`Of ${planted} mistakes planted`, `caught ${caught}`]
+    return [`${planted} mistakes planted`, `caught ${caught}`]
   },
 }
 
@@ -132,7 +132,7 @@ describe('the validation', () => {
 
   it('agrees with the full table of claims', () => {
     const claims = measuredText('claims')
-    const repeated = Object.keys(FIGURES).filter(page => page !== 'mutants' && claims.includes(`(${page}.md`))
+    const repeated = Object.keys(FIGURES).filter(page => claims.includes(`(${page}.md`))
     expect(repeated.flatMap(page => FIGURES[page]()).filter(words => !wordsOf(claims).includes(words))).toEqual([])
   })
 
