@@ -6,8 +6,8 @@ export interface RangeShare {
   readonly low: number
   /** Upper end of that interval. Draws that are undecided count as meeting the target. */
   readonly high: number
-  /** The path or the name of the input that moves the downtime most. */
-  readonly first: string
+  /** The path or the name of the input that moves the downtime most; absent if the draws cannot tell. */
+  readonly first?: string
   /** Number of sets of values that were drawn. */
   readonly draws: number
   /** Those of them without a figure, because their values do not fit each other or their trials do not end. */

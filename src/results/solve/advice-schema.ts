@@ -11,6 +11,9 @@ const change = z.strictObject({
   meets: z.boolean(),
   isEstimate: z.literal(true).optional(),
   margin: z.number().nonnegative().optional(),
+  high: share.optional(),
+  wideBounds: z.strictObject({ low: share, high: share }).optional(),
+  assumes: z.string().optional(),
   isBound: z.literal(true).optional(),
   edits: edits.optional(),
 })

@@ -39,6 +39,12 @@ export interface AdvisedChange {
   readonly isEstimate?: true
   /** Present if the figure comes from trials: half the width of its 95% confidence interval. */
   readonly margin?: number
+  /** Present if the figure comes from trials: the upper end of that interval, with all that the trials may lack. It decides `meets`. */
+  readonly high?: number
+  /** Present if formulas give only a wide range for the service, before the change or after it: the bounds after it. `unavailability` is then a rough estimate. */
+  readonly wideBounds?: { readonly low: number; readonly high: number }
+  /** What the change takes for granted, as a clause; absent if the instruction says it all. */
+  readonly assumes?: string
   /** Present if the change was not tried. `unavailability` is then what remains without the causes that it acts on. */
   readonly isBound?: true
   /** The change in the scenario file, with the steps before it. Absent only in results of earlier versions. */

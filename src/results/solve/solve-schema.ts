@@ -59,6 +59,8 @@ const change = z.strictObject({
   names: z.array(z.string()).optional(),
   unavailability: share,
   isEstimate: z.literal(true).optional(),
+  wideBounds: z.strictObject({ low: share, high: share }).optional(),
+  assumes: z.string().optional(),
   cost: z.strictObject({ amount: z.number(), currency: z.string() }).optional(),
 })
 
@@ -82,6 +84,7 @@ const wholeService = z.strictObject({
       unavailability: share,
       terms: z.array(z.strictObject({ what: z.string(), mean: number })),
       handOvers: z.strictObject({ perYear: rate, falseAlarms: rate, length: rate }).optional(),
+      repairedPerYear: rate.optional(),
     })
     .nullable(),
   unreplaced: z.strictObject({ unavailability: share, most: share }).optional(),

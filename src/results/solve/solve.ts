@@ -214,6 +214,8 @@ export interface SolvedFailover {
   readonly terms: readonly { readonly what: string; readonly mean: number }[]
   /** Absent without warnings. `unavailability` includes them. */
   readonly handOvers?: SolvedHandOvers
+  /** Of a standby between services: the outages in a year that a repair ends before a failover does. `unavailability` includes them. */
+  readonly repairedPerYear?: number
 }
 
 /** Preventive failovers: a warned leader or primary hands over before it fails. */
@@ -281,6 +283,10 @@ export interface Change {
   readonly unavailability: number
   /** Present if that depends on hours or distributions that the formulas only estimate. */
   readonly isEstimate?: true
+  /** As in `AdvisedChange`. */
+  readonly wideBounds?: { readonly low: number; readonly high: number }
+  /** As in `AdvisedChange`. */
+  readonly assumes?: string
   /** What the change adds to the running cost of a month; absent if that is not known. */
   readonly cost?: { readonly amount: number; readonly currency: string }
 }

@@ -3,6 +3,8 @@
 export { type BatchOptions, BatchRunner } from './batch-runner.js'
 export { TrialBatches } from './batches/trial-batches.js'
 export { type BugCostOptions, bugCost } from './bug-cost/bug-cost.js'
+export { type Disasters, findDisasters } from './disasters/disasters.js'
+export { doubtsBesideDisasters, highWithDoubts } from './disasters/doubts.js'
 export { trialCount } from './estimates/batch.js'
 export { byPeriod } from './estimates/by-period.js'
 export { objectiveOf } from './estimates/objectives.js'

@@ -1,12 +1,13 @@
 import type { Advice, AdvisedChange } from '../../results/index.js'
 import type { ReadDraft, Scenario } from '../../scenario/index.js'
-import { leftOutOf, tiedAbsencesOf } from '../model/index.js'
+import { leftOutOf } from '../model/index.js'
+import { hasWideBounds, needsTrials } from './bounded.js'
 import { blamesByFormula, FormulaJudge } from './by-formula.js'
 import { type JudgeKind, uncheckedTargets } from './checked-targets.js'
 import { isOfProviders, type SolvedDesign } from './design.js'
 import { whyNotLargest } from './largest-cause.js'
 import { providersAlone, SLAS } from './providers.js'
-import { unavailabilityOf } from './remedies.js'
+import { removableBy } from './remedies.js'
 import type { Search } from './search.js'
 import { type DowntimeTarget, downtimeTarget } from './targets.js'
 import { advisedChange, changesToTarget, type Found, type Goal, isSafe, type Judged, promising } from './to-target.js'
@@ -32,12 +33,10 @@ export function adviceByFormula(solved: SolvedDesign, s: number, startSearch: ()
   const target = downtimeTarget(scenario, s)
   if (target === null || target.isMetBy(unavailability)) return undefined
   if (draft === null) return noAdvice(target, NO_FILE, unavailability)
-  // Patches in turn move a primary twice where a formula counts one failover, so every figure would be too good.
-  if (model.needed(s).some(n => tiedAbsencesOf(model.scenario, n)?.beginTogether))
-    return noAdvice(target, NEEDS_TRIALS, unavailability)
+  if (needsTrials(solved, s)) return noAdvice(target, NEEDS_TRIALS, unavailability)
   const search = startSearch()
   if (search.isExhausted()) return noAdvice(target, AT_LIMIT, unavailability)
-  const judge = new FormulaJudge(s, target, search)
+  const judge = new FormulaJudge(s, target, search, hasWideBounds(solved, s))
   const goal = { s, target, causes: blamesByFormula(solved, s) }
   const start = judge.figuresOf({ draft, scenario }, solved)
   const found = changesToTarget(start, goal, judge)
@@ -97,9 +96,17 @@ export function adviceByShares(from: ReadDraft, goal: Goal, before: number): Adv
     const change = changes().find(({ scenario }) => isSafe(scenario, from.scenario))
     if (change === undefined) continue
     for (const cause of causes) covered.add(cause)
-    const { instruction, names, draft } = change
-    const unavailability = Math.max(0, before - unavailabilityOf(causes))
-    alternatives.push({ instruction, names, unavailability, meets: false, isBound: true, edits: draft.edits })
+    const { instruction, names, assumes, draft } = change
+    const unavailability = Math.max(providersAlone(from.scenario, goal.s), before - removableBy(causes))
+    alternatives.push({
+      instruction,
+      names,
+      unavailability,
+      meets: false,
+      isBound: true,
+      ...(assumes && { assumes }),
+      edits: draft.edits,
+    })
   }
   const advice = adviceOf(from.scenario, goal, before, { steps: [], alternatives: [], truncated: true }, null)
   return { ...advice, alternatives, why: alternatives.length > 0 ? '' : advice.why }

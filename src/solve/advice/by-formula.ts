@@ -1,5 +1,7 @@
+import { sum } from '../../base/numerics/index.js'
 import type { ReadDraft, Scenario } from '../../scenario/index.js'
-import { causesOf, hasUnmodelledFault, isEstimate, leftOutOf, noTuning, serviceBounds } from '../model/index.js'
+import { causesOf, failoversByTrigger, isEstimate, leftOutOf, noTuning } from '../model/index.js'
+import { judgedBounds, rangeIfWide, solvedFailoversPerYear } from './bounded.js'
 import { type ChangeKind, isStructural, placesOf, type SolvedDesign } from './design.js'
 import type { Blame } from './remedies.js'
 import { REREAD, type Search } from './search.js'
@@ -19,8 +21,11 @@ export class FormulaJudge implements Judge<Solved> {
   readonly #target: DowntimeTarget
   readonly #search: Search
   readonly #work: number
+  readonly #wasWide: boolean
 
-  constructor(s: number, target: DowntimeTarget, search: Search) {
+  /** @param wasWide whether formulas have only a wide range for the unchanged design */
+  constructor(s: number, target: DowntimeTarget, search: Search, wasWide: boolean) {
+    this.#wasWide = wasWide
     this.#s = s
     this.#target = target
     this.#search = search
@@ -36,14 +41,20 @@ export class FormulaJudge implements Judge<Solved> {
   }
 
   figuresOf(read: ReadDraft, solved: SolvedDesign): Solved {
-    const { model, topEvent, unavailability } = solved
-    const { high } = serviceBounds(model, this.#s, topEvent)
+    const { unavailability } = solved
+    const bounds = judgedBounds(solved, this.#s)
+    const high = bounds.high < 1 ? bounds.high : null
     const isLoose = hasLooseBounds(solved, this.#s)
     // A loose bound would ask for steps that the service does not need.
     const cautious = isLoose ? Math.min(high ?? 1, MARGIN * unavailability) : (high ?? unavailability)
-    const meets = high !== null && this.#target.isMetBy(high) && !hasUnmodelledFault(read.scenario, this.#s)
+    const meets = high !== null && this.#target.isMetBy(high)
     const isEnough = this.#target.isMetBy(cautious)
-    return { ...read, solved, unavailability, meets, isEnough, ...(isLoose && { isEstimate: true }) }
+    return {
+      ...{ ...read, solved, unavailability, meets, isEnough },
+      ...(isLoose && { isEstimate: true }),
+      ...rangeIfWide(bounds, this.#wasWide),
+      failoversPerYear: n => solvedFailoversPerYear(solved, n),
+    }
   }
 
   judge(read: ReadDraft, { solved: from }: Solved, kind: ChangeKind): Solved | null {
@@ -54,7 +65,8 @@ export class FormulaJudge implements Judge<Solved> {
     // A change does not count as a gain if it only removes causes from the figures.
     const before = leftOutOf(from.model, this.#s, from.topEvent)
     const hides = leftOutOf(solved.model, this.#s, solved.topEvent).some(reason => !before.includes(reason))
-    return hides ? null : this.figuresOf(read, solved)
+    const gainsAnyway = (): boolean => judgedBounds(solved, this.#s).high < from.unavailability
+    return hides && !gainsAnyway() ? null : this.figuresOf(read, solved)
   }
 
   /** Only a change of the structure can harm. True if there is no work left to find out. */
@@ -85,10 +97,13 @@ const hasLooseBounds = ({ model, topEvent }: SolvedDesign, s: number): boolean =
     return found !== null && 'estimate' in found && (found.estimate.manual?.unavailability ?? 0) > 0
   })
 
-export const blamesByFormula = ({ model, topEvent, unavailability }: SolvedDesign, s: number): Blame[] =>
-  causesOf(model, s, topEvent).map(({ ids, fault, planned, share }) => ({
+export function blamesByFormula({ model, topEvent, unavailability }: SolvedDesign, s: number): Blame[] {
+  const started = failoversByTrigger(model, s)
+  return causesOf(model, s, topEvent).map(({ ids, fault, planned, share }) => ({
     ids,
     fault,
     planned,
     unavailability: share * unavailability,
+    inFailovers: sum(ids.map(id => started.get(id) ?? 0)),
   }))
+}

@@ -54,6 +54,10 @@ export interface Described {
   readonly names: readonly string[]
   /** The instruction to make the change several times in a row. */
   readonly repeated?: (times: number) => string
+  /** As in `AdvisedChange`. */
+  readonly assumes?: string
+  /** The indices of the services whose failovers it automates. The instruction then ends with their number. */
+  readonly automates?: readonly number[]
 }
 
 /** A possible change: its description, and the design with it. */

@@ -1,5 +1,7 @@
 import { inSingular } from '../../base/diagnostics/index.js'
+import { sum } from '../../base/numerics/index.js'
 import { formatRounded } from '../../base/units/index.js'
+import type { Described } from './design.js'
 
 /** Changes in the imperative. */
 
@@ -70,6 +72,18 @@ export function failingLess(failure: FailureName): string {
   const [owner, name] = partsOf(failure)
   if (failure.of === 'domain') return `Make ${domainText(owner, name)} fail half as often`
   return `Make ${owner} ${name === 'crash' || name === 'pause' ? name : `(${name}) fail`} half as often`
+}
+
+/** A detector also acts on the short outages that were over before a person came. */
+export function withFailovers(
+  { instruction, automates }: Pick<Described, 'instruction' | 'automates'>,
+  perYear: (s: number) => number,
+): string {
+  const count = automates === undefined ? 0 : sum(automates.map(perYear))
+  if (count === 0) return instruction
+  const rounded = (x: number): number => Number(x.toPrecision(2))
+  if (count < 0.95) return `${instruction}, which brings one failover in ${rounded(1 / count)} years`
+  return `${instruction}, which brings ${rounded(count)} ${rounded(count) === 1 ? 'failover' : 'failovers'} a year`
 }
 
 export const failingOverFaster = (service: string, length: number, factor: number, manual = 0): string =>

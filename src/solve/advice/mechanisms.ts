@@ -16,6 +16,10 @@ const RESTART = 10 * SECOND
 /** Time until an alert on a failure fires. Detection that takes twice as long is taken to have no alert. */
 const ALERT = 5 * MINUTE
 
+/** Docker's `healthcheck` only marks a container as unhealthy, and its restart policies act only when one exits. */
+const NEEDS_WATCHDOG =
+  'a restart after a failed health check needs a watchdog, because Docker alone restarts no unhealthy container'
+
 /** @param node one of the nodes that have the failure; undefined for a fault of the file or a failure of domains */
 export function mechanismsFor(scenario: Scenario, failure: Failure, node: ClusterNode | undefined): Setting[] {
   const mode = failure.written[0] as FailureMode
@@ -36,6 +40,7 @@ function healthCheck(failure: Failure, node: ClusterNode, mode: FailureMode): Se
   return [
     {
       ...{ kind: 'restart', what: `${failure.family}: a health check`, names: [node.group] },
+      assumes: NEEDS_WATCHDOG,
       instruction: `Let a health check restart ${node.group} ${within} of a hang`,
       together: {
         ...{ name: node.group, plurals: pluralsOf(failure) },

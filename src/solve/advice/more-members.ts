@@ -8,12 +8,13 @@ import {
   isProtocol,
   needsQuorum,
   presetOf,
+  type ReadDraft,
   type Scenario,
   type Service,
 } from '../../scenario/index.js'
 import type { Model } from '../model/index.js'
 import type { Revision } from './design.js'
-import { addingNodes, ifWithoutData } from './instructions.js'
+import { addingNodes, ifWithoutData, namedAmong, partsText } from './instructions.js'
 import { shardChanges } from './shard-changes.js'
 
 /**
@@ -77,6 +78,31 @@ export function moreMembers(draft: Draft, model: Model, s: number, several = 1, 
   return [
     ...grown(1, one, same, remark),
     ...(majority && odd ? grown(2, two, draft.withNeeds(id, needs + 1), `needs ${needs + 1} of ${n + 2}`) : []),
+  ]
+}
+
+/** Whether a second node would take over at once, unless the service turns out to hold data. */
+export const isSingleNode = (service: Service): boolean =>
+  service.members.length === 1 &&
+  service.stateful !== true &&
+  service.pods === undefined &&
+  service.sharding === undefined &&
+  hasBareMembers(service)
+
+/** A second node for each of some services on single nodes, as one change. */
+export function secondNodes({ draft, scenario }: ReadDraft, services: readonly number[]): Revision[] {
+  const all = services.map(s => scenario.services[s])
+  const groups = all.map(({ id }) => draft.groupsOf(id)[0])
+  // Services that share a group would each add a node to it.
+  if (new Set(groups).size < groups.length) return []
+  const grown = all.reduce((from, { id }, i) => from.withNeeds(id, 1).withNode(groups[i], id), draft)
+  const changed = grown.scenario()
+  if (changed === null) return []
+  const names = all.map(({ id }) => id)
+  const condition = all.some(({ stateful }) => stateful === undefined) ? ', if they hold no data' : ''
+  const instruction = `Add a second node to each of ${partsText(names, 'services')}${condition}`
+  return [
+    { kind: 'members', what: 'second nodes', instruction, names: namedAmong(names), draft: grown, scenario: changed },
   ]
 }
 

@@ -1,8 +1,10 @@
 import { nearly } from '../../base/numerics/index.js'
 import type { Change, SolvedService } from '../../results/index.js'
 import { isEstimate, isLargeSystem, runningCost } from '../model/index.js'
+import { hasWideBounds, judgedBounds, solvedFailoversPerYear } from './bounded.js'
 import { candidatesFor } from './changes.js'
 import type { LazyChanges, SolvedDesign } from './design.js'
+import { withFailovers } from './instructions.js'
 import type { Search, SolvedChange } from './search.js'
 
 /** Maximum number of changes in a plan. */
@@ -31,23 +33,34 @@ export function improvements(
       found.every(({ solved }) => mostGain >= (before - solved.unavailability) * (1 - 1e-6))
     ;[best] = search.helpful(last, candidatesFor(last, s), { share: isLarge ? 1 / 10 : 1 / 2, isWorth })
   }
+  const wasWide = hasWideBounds(start, s)
+  const changeOf = (change: SolvedChange): Change => describedChange(change, s, wasWide)
   return {
-    changes: byGainPerCost(first, start),
+    changes: byGainPerCost(first, start, changeOf),
     nextNine: { target, reached: last.unavailability <= target, steps: steps.map(changeOf) },
     ...(search.truncated && { changesTruncated: true }),
   }
 }
 
-const changeOf = ({ what, instruction, names, solved }: SolvedChange): Change => ({
-  what,
-  instruction,
-  names,
-  unavailability: solved.unavailability,
-  ...(isEstimate(solved.model, solved.topEvent) && { isEstimate: true }),
-})
+function describedChange(change: SolvedChange, s: number, wasWide: boolean): Change {
+  const { what, names, assumes, solved } = change
+  return {
+    what,
+    instruction: withFailovers(change, n => solvedFailoversPerYear(solved, n)),
+    names,
+    unavailability: solved.unavailability,
+    ...(isEstimate(solved.model, solved.topEvent) && { isEstimate: true }),
+    ...(wasWide && { wideBounds: judgedBounds(solved, s) }),
+    ...(assumes && { assumes }),
+  }
+}
 
 /** With prices, changes of nodes and domains come first. The price of a faster repair or a longer life is not known. */
-function byGainPerCost(all: readonly SolvedChange[], { model, unavailability: total }: SolvedDesign): Change[] {
+function byGainPerCost(
+  all: readonly SolvedChange[],
+  { model, unavailability: total }: SolvedDesign,
+  changeOf: (change: SolvedChange) => Change,
+): Change[] {
   const before = runningCost(model)
   const changes = all.map((change): Change => {
     const after =

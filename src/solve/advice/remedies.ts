@@ -11,7 +11,7 @@ import { fasterByHand, fasterFailover, longerTimeout } from './failover-settings
 import { failureOf, failureSettings, fasterRestore, nodeNamed, operationSettings } from './failure-settings.js'
 import { namedAmong, partsText } from './instructions.js'
 import { mechanismsFor } from './mechanisms.js'
-import { moreMembers } from './more-members.js'
+import { isSingleNode, moreMembers, secondNodes } from './more-members.js'
 import { podSettings, rolloutSettings } from './pod-settings.js'
 import { processSettings, replacementSettings } from './process-settings.js'
 import { providerSettings, secondRegion } from './providers.js'
@@ -24,6 +24,8 @@ import { waitSettings } from './shorter-waits.js'
 export interface Blame extends Pick<EqualCauses, 'ids' | 'fault' | 'operation'> {
   readonly planned?: true
   readonly unavailability: number
+  /** That of the failovers between services which it sets off. Those are a cause of their own too. */
+  readonly inFailovers?: number
 }
 
 /** Changes that are only worked out if they are tried, because that reads the file again. */
@@ -48,10 +50,16 @@ export interface Design extends ReadDraft {
 
 export const unavailabilityOf = (causes: readonly Blame[]): number => sum(causes.map(cause => cause.unavailability))
 
+/** What would go with some causes. */
+export const removableBy = (causes: readonly Blame[]): number =>
+  sum(causes.map(({ unavailability, inFailovers = 0 }) => unavailability + inFailovers))
+
 const OPERATION = 'operations/'
 
 /** One decision also changes these everywhere. But they cost something for each part, so they are tried as one from three on. */
 const BY_POLICY: readonly ChangeKind[] = ['failover', 'rollback', 'canary', 'restore', 'members']
+/** So many services on single nodes also get their second nodes as one change, because the steps would not reach them all. */
+const MANY_ALONE = 4
 /** A halved time needs work for each part. It is not asked of one whose causes are this small beside their mean. */
 const SMALL_BESIDE_MEAN = 0.1
 
@@ -59,7 +67,7 @@ const SMALL_BESIDE_MEAN = 0.1
 function triedTogether(all: readonly Aimed[], whole: number): readonly Aimed[] {
   const { kind } = all[0].setting
   if (isMechanism(kind)) return all.length >= 2 ? all : []
-  const amounts = all.map(({ causes }) => unavailabilityOf(causes))
+  const amounts = all.map(({ causes }) => removableBy(causes))
   if (!BY_POLICY.includes(kind) && amounts.some(amount => amount >= LARGE_CAUSE * whole)) return []
   const least = isHalving(kind) ? (SMALL_BESIDE_MEAN * sum(amounts)) / all.length : 0
   const notable = all.filter((_, i) => amounts[i] >= least)
@@ -88,9 +96,13 @@ export function remediesFor(design: Design, causes: readonly Blame[]): Remedy[] 
     .map(asOne)
   const ofNodes = causes.filter(cause => struckBy(cause).length > 0)
   const struck = ofNodes.flatMap(cause => struckBy(cause).map(n => ({ n, cause })))
+  const byService = groupBy(struck, ({ n }) => n)
+  const alone = [...byService.keys()].filter(n => isSingleNode(scenario.services[n])).sort((a, b) => a - b)
+  const ofAlone = new Set(alone.flatMap(n => byService.get(n)!.map(({ cause }) => cause)))
   return [
+    ...(alone.length < MANY_ALONE ? [] : [revising('members', [...ofAlone], () => secondNodes(design, alone))]),
     ...[...combined, ...single, ...ofAllProviders(design, causes)].map(aimed => asRemedy(design, aimed)),
-    ...[...groupBy(struck, ({ n }) => n)].flatMap(([n, all]) =>
+    ...[...byService].flatMap(([n, all]) =>
       placements(
         design,
         n,
@@ -110,7 +122,7 @@ function ofAllProviders({ scenario, s, allowed }: Design, causes: readonly Blame
 
 function settingsFor(
   design: Design,
-  { ids, fault, operation, unavailability }: Blame,
+  { ids, fault, operation, unavailability, inFailovers = 0 }: Blame,
   struck: readonly number[],
   services: ReadonlyMap<string, number>,
   whole: number,
@@ -133,7 +145,9 @@ function settingsFor(
   }
   if (isProviderFault(fault)) {
     const p = services.get(fault.parts[0])
-    return p === undefined ? [] : providerSettings(scenario, model.needed(s), p, (excess * whole) / unavailability)
+    return p === undefined
+      ? []
+      : providerSettings(scenario, model.needed(s), p, (excess * whole) / (unavailability + inFailovers))
   }
   const failure = failureOf(scenario, ids, fault)
   const hit = struck.map(n => scenario.services[n])
@@ -151,7 +165,7 @@ function settingsFor(
     ...hit.flatMap(service => [...ofPods(scenario, service), ...replacementSettings(service)]),
     ...processSettings(scenario, fault),
     // Trials charge a stall of writes, and the wait of a failover for its crew, to the fault.
-    ...hit.flatMap(service => [...stallSettings(service), ...failingLess(service)]),
+    ...hit.flatMap(service => [...stallSettings(service), ...failingLess(scenario, service)]),
   ]
 }
 
@@ -160,7 +174,7 @@ function ofFailovers({ scenario }: Design, service: Service): Setting[] {
   return [
     ...longerTimeout(scenario, service),
     ...fasterFailover(service),
-    ...failingLess(service),
+    ...failingLess(scenario, service),
     ...fasterByHand(service),
     ...waitSettings(scenario, service.manual === undefined ? [] : [service.manual]),
     ...warningSettings(scenario, service),
@@ -237,6 +251,8 @@ function asOne(all: readonly Aimed[]): Aimed {
   const setting: Setting = {
     ...{ kind: all[0].setting.kind, what: first.instruction('', false), names: namedAmong(names) },
     instruction: first.instruction(partsText(names, plural), haveSameFigures),
+    assumes: all[0].setting.assumes,
+    automates: all.flatMap(({ setting }) => setting.automates ?? []),
     edits(draft) {
       const edits = all.map(other => other.setting.edits(draft))
       return edits.every(some => some !== null) ? edits.flat() : null

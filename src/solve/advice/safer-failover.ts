@@ -1,9 +1,9 @@
 /** Fewer failovers that need a person, and cheaper warnings. */
 
 import { mean } from '../../base/laws/index.js'
-import { printRatio } from '../../base/units/index.js'
+import { formatRounded, printRatio } from '../../base/units/index.js'
 import type { Scenario, Service } from '../../scenario/index.js'
-import { writtenServices } from '../../scenario/index.js'
+import { ownersOf, writtenServices } from '../../scenario/index.js'
 import type { Model } from '../model/index.js'
 import type { LazyChanges, TunedScenario } from './design.js'
 import { halved } from './instructions.js'
@@ -16,7 +16,7 @@ export function saferFailover(design: TunedScenario, model: Model, s: number): L
   const service = design.scenario.services[s]
   const ofHandOvers = (handOvers?.falseAlarms.unavailability ?? 0) + (handOvers?.warned.unavailability ?? 0)
   return [
-    ...failingLess(service).map(setting => lazySetting(design, setting, manual?.unavailability ?? 0)),
+    ...failingLess(design.scenario, service).map(setting => lazySetting(design, setting, manual?.unavailability ?? 0)),
     ...warningSettings(design.scenario, service).map(setting => lazySetting(design, setting, ofHandOvers)),
   ]
 }
@@ -34,23 +34,29 @@ export function warningSettings(scenario: Scenario, service: Service): Setting[]
 }
 
 /** Half as many need a person, or none in place of all. */
-export function failingLess({ id, manual }: Service): Setting[] {
+export function failingLess({ services }: Scenario, service: Service): Setting[] {
+  const { id, manual } = service
   if (manual === undefined || manual.fails === 0) return []
   const { fails, crew } = manual
   const value = printRatio(fails === 1 ? 0 : fails / 2)
+  const detection = ownersOf(service).detect
+  const detector = detection === undefined || detection.isCount ? '' : ` (timeout ${formatRounded(detection.value)})`
   return [
     {
       kind: 'failover',
       names: [id],
+      ...(fails === 1 && { automates: [services.indexOf(service)] }),
       what: fails === 1 ? `${id}: automatic failover` : `${id}: half as many failovers fail`,
       instruction:
         fails === 1
-          ? `Automate the failover of ${id}`
+          ? `Automate the failover of ${id}${detector}`
           : `Test the failover of ${id} until ${value} fail, not ${printRatio(fails)}`,
       together: {
         ...{ name: id, plurals: ['services'] },
-        instruction: parts =>
-          fails === 1 ? `Automate the failovers of ${parts}` : `Test the failovers of ${parts} until half as many fail`,
+        instruction: (parts, withFigures) =>
+          fails === 1
+            ? `Automate the failovers of ${parts}${withFigures ? detector : ''}`
+            : `Test the failovers of ${parts} until half as many fail`,
       },
       // A crew would be left without work, and get a warning.
       edits: () =>

@@ -13,14 +13,18 @@ import {
   isStructural,
   WEIGHTS,
 } from './design.js'
+import { withFailovers } from './instructions.js'
 import { weakensData } from './keeping-data.js'
 import { largestOwnCause } from './largest-cause.js'
 import { providersAlone } from './providers.js'
-import { type Blame, type Remedy, remediesFor, unavailabilityOf } from './remedies.js'
+import { type Blame, type Remedy, remediesFor, removableBy } from './remedies.js'
 import type { DowntimeTarget } from './targets.js'
 
 /** A file with the figure of the service. */
-export interface Judged extends ReadDraft, Pick<AdvisedChange, 'unavailability' | 'meets' | 'isEstimate' | 'margin'> {
+export interface Judged
+  extends ReadDraft,
+    Pick<AdvisedChange, 'unavailability' | 'meets' | 'isEstimate' | 'margin' | 'high' | 'wideBounds'> {
+  failoversPerYear(s: number): number
   /** Whether no further step is needed. Where bounds are loose, that may be so without `meets`. */
   readonly isEnough: boolean
 }
@@ -79,9 +83,9 @@ const OF_LARGEST = 2
 export function promising(from: ReadDraft, { s, target, causes }: Goal, unavailability: number): Remedy[] {
   const { allowed } = target
   const design = { ...from, model: new Model(from.scenario), s, allowed, excess: 1 - allowed / unavailability }
-  const promise = ({ kind, causes }: Remedy): number => nearly(WEIGHTS[kind] * unavailabilityOf(causes))
+  const promise = ({ kind, causes }: Remedy): number => nearly(WEIGHTS[kind] * removableBy(causes))
   // Causes that must meet share their downtime, and the end of either removes all of it.
-  const mostGain = ({ kind, causes }: Remedy): number => (isStructural(kind) ? 2 : 1) * unavailabilityOf(causes)
+  const mostGain = ({ kind, causes }: Remedy): number => (isStructural(kind) ? 2 : 1) * removableBy(causes)
   const all = remediesFor(design, causes)
     .filter(remedy => mostGain(remedy) >= LEAST_GAIN * unavailability)
     .sort((a, b) => promise(b) - promise(a))
@@ -237,10 +241,15 @@ const actsOn =
 /** The causes after a step, roughly. Those that it acts on have lost its gain, but may still be what is left. */
 function lessened(causes: readonly Blame[], { remedy, judged }: Piece<Judged>, before: number): Blame[] {
   const { unavailability } = judged
-  const own = unavailabilityOf(remedy.causes)
+  const own = removableBy(remedy.causes)
   const left = Math.max(own - (before - unavailability), unavailability / 4) / own
+  const less = (cause: Blame): Blame => ({
+    ...cause,
+    unavailability: left * cause.unavailability,
+    inFailovers: left * (cause.inFailovers ?? 0),
+  })
   return causes
-    .map(cause => (remedy.causes.includes(cause) ? { ...cause, unavailability: left * cause.unavailability } : cause))
+    .map(cause => (remedy.causes.includes(cause) ? less(cause) : cause))
     .sort((a, b) => b.unavailability - a.unavailability)
 }
 
@@ -260,8 +269,16 @@ export function isSafe(after: Scenario, before: Scenario): boolean {
   return !overgrows && !degrades && !weakensData(after, before)
 }
 
-export function advisedChange({ instruction, names, judged }: Omit<Piece<Judged>, 'remedy'>): AdvisedChange {
-  const { unavailability, meets, isEstimate, margin, draft } = judged
-  const precision = { ...(isEstimate && { isEstimate }), ...(margin !== undefined && { margin }) }
-  return { instruction, names, unavailability, meets, ...precision, edits: draft.edits }
+export function advisedChange({ judged, ...described }: Omit<Piece<Judged>, 'remedy'>): AdvisedChange {
+  const { unavailability, meets, isEstimate, margin, high, wideBounds, draft } = judged
+  const { names, assumes } = described
+  return {
+    ...{ instruction: withFailovers(described, judged.failoversPerYear), names, unavailability, meets },
+    ...(isEstimate && { isEstimate }),
+    ...(margin !== undefined && { margin }),
+    ...(high !== undefined && { high }),
+    ...(wideBounds && { wideBounds }),
+    ...(assumes && { assumes }),
+    edits: draft.edits,
+  }
 }

@@ -108,6 +108,10 @@ function periodicComponentsOf(model: Model, s: number, topEvent: CompiledTopEven
   return [...all].filter(c => model.periodic.has(components[c].id))
 }
 
+/** Whether several periodic faults may move a leader that a service needs. */
+export const hasFailoversInTurn = (model: Model, s: number, topEvent: CompiledTopEvent): boolean =>
+  model.failoverShare(s) > 0 && periodicComponentsOf(model, s, topEvent).length > 1
+
 /** The bounds of a service, if they say more than its estimate does. */
 export function wideBoundsOf(model: Model, s: number, topEvent: CompiledTopEvent): Pick<SolvedService, 'wideBounds'> {
   const { low, high } = serviceBounds(model, s, topEvent)

@@ -1,8 +1,9 @@
-import { byText } from '../../base/numerics/index.js'
+import { byText, groupBy } from '../../base/numerics/index.js'
 import { yearLength } from '../../base/units/index.js'
 import type { CausingFault, SolvedCause } from '../../results/index.js'
 import { providerOf, readIdOf } from '../../scenario/index.js'
 import { namedFault, ofDomains, ofNodes } from './causing-fault.js'
+import type { FailoverTrigger } from './failover/failover.js'
 import type { HandOverDowntime, HandOvers } from './failover/hand-overs.js'
 import { largestFirst } from './largest-first.js'
 import type { Model } from './model.js'
@@ -39,13 +40,17 @@ export function causesOf(
   const year = yearLength(model.scenario.calendar)
   const parts = partsOfUnavailability(model, topEvent)
   const alone = topEvent.eachDownAndUp(new Float64Array(model.components.length))
+  // As in a run, an outage of the active member that ends before its failover belongs to its fault.
+  const triggers = groupBy(triggersIn(model, s), ({ component }) => component)
+  const repaired = (c: number, key: 'rate' | 'unavailability'): number =>
+    sum((triggers.get(c) ?? []).map(trigger => trigger.repaired[key]))
   const blamed = topEvent.components.map((c, i) => ({
     c,
-    unavailability: parts[i],
-    perYear: Math.max(0, importances[i].rate * year),
+    unavailability: parts[i] + repaired(c, 'unavailability'),
+    perYear: (Math.max(0, importances[i].rate) + repaired(c, 'rate')) * year,
     isFatal: alone[i].down >= (topEvent.hasShards ? 0.5 : 1),
   }))
-  const causes = [...alike(model, blamed).map(group => causeOf(model, group)), ...failoversOf(model, s, year)]
+  const causes = [...alike(model, blamed).map(group => causeOf(model, group)), ...failoversOf(model, s, year, topEvent)]
   const total = sum(causes.map(({ share }) => share))
   const shares = causes.filter(({ share }) => share > 0).map(cause => ({ ...cause, share: cause.share / total }))
   return largestFirst(
@@ -53,6 +58,18 @@ export function causesOf(
     ({ share }) => share,
     (a, b) => byText(a.ids[0], b.ids[0]),
   )
+}
+
+const triggersIn = (model: Model, s: number): FailoverTrigger[] =>
+  model.inSeries(s).flatMap(n => {
+    const failover = model.scenario.services[n].standby === undefined ? null : model.failover(n)
+    return failover === null || 'why' in failover ? [] : (failover.estimate.triggers ?? [])
+  })
+
+/** By the id of a component, the unavailability of the failovers between services that it sets off. */
+export function failoversByTrigger(model: Model, s: number): Map<string, number> {
+  const triggers = groupBy(triggersIn(model, s), ({ component }) => model.components[component].id)
+  return new Map([...triggers].map(([id, all]) => [id, sum(all.map(({ failedOver }) => failedOver))]))
 }
 
 const sum = (values: readonly number[]): number => values.reduce((all, value) => all + value, 0)
@@ -147,7 +164,7 @@ const stallCause = (id: string, { kind, estimate, rate }: Stall, year: number): 
 })
 
 /** Their `share` is an unavailability, like that of the other causes before all are divided by their sum. */
-function failoversOf(model: Model, s: number, year: number): SolvedCause[] {
+function failoversOf(model: Model, s: number, year: number, topEvent: CompiledTopEvent): SolvedCause[] {
   const causeOfFailovers = (n: number, share: number, rate: number): SolvedCause => {
     const { id } = model.scenario.services[n]
     return {
@@ -162,7 +179,7 @@ function failoversOf(model: Model, s: number, year: number): SolvedCause[] {
   const causes = model.inSeries(s).flatMap(n => {
     const failover = model.failover(n)
     if (failover === null || 'why' in failover) return []
-    const { unavailability, rate, handOvers, manual, stalls = [] } = failover.estimate
+    const { unavailability, rate, handOvers, manual, stalls = [], triggers = [] } = failover.estimate
     const kinds = handOvers === undefined ? [] : handOverCauses(model.scenario.services[n].id, handOvers, year)
     if (manual !== undefined) {
       const { id } = model.scenario.services[n]
@@ -180,7 +197,11 @@ function failoversOf(model: Model, s: number, year: number): SolvedCause[] {
     const [share, perYear] = [sum(kinds.map(one => one.share)), sum(kinds.map(one => one.outagesPerYear))]
     const waits = stalls.map(stall => stallCause(model.scenario.services[n].id, stall, year))
     const rest = Math.max(0, unavailability - share - sum(waits.map(one => one.share)))
-    return [causeOfFailovers(n, rest, Math.max(0, rate - perYear / year)), ...kinds, ...waits]
+    const own = [causeOfFailovers(n, rest, Math.max(0, rate - perYear / year)), ...kinds]
+    const ofFaults = triggers.filter(({ component }) => topEvent.components.includes(component))
+    const moved = sum(ofFaults.map(({ repaired }) => repaired.unavailability))
+    const kept = moved === 0 ? 1 : Math.max(0, 1 - moved / (rest + share))
+    return [...own.map(cause => ({ ...cause, share: kept * cause.share })), ...waits]
   })
   const share = model.unelectableTime(s)?.estimate ?? 0
   const label = 'too few members are up to elect a leader'

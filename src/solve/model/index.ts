@@ -2,9 +2,9 @@
 
 export { AnalysisLimitError } from '../bdd/index.js'
 export { assumptionsOf } from './assumptions.js'
-export { serviceBounds, wideBoundsOf } from './bounds.js'
+export { hasFailoversInTurn, serviceBounds, wideBoundsOf } from './bounds.js'
 export { CalendarTopEvent } from './calendar/calendar-top-event.js'
-export { causesOf } from './causes.js'
+export { causesOf, failoversByTrigger } from './causes.js'
 export { isRelease } from './causing-fault.js'
 export { type Component, noTuning, type Tuning } from './components/component.js'
 export { isEstimate } from './dependent/approximations.js'

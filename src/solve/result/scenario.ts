@@ -229,10 +229,12 @@ function rankingsOf(model: Model, topEvent: CompiledTopEvent, importances: Model
 function failoverOf(model: Model, s: number, year: number): SolvedFailover | null {
   const failover = model.failover(s)
   if (failover === null || 'why' in failover) return null
-  const { rate, length, terms, handOvers, stalls = [] } = failover.estimate
+  const { rate, length, terms, handOvers, stalls = [], triggers = [] } = failover.estimate
   const stalled = stalls.reduce((sum, { estimate }) => sum + estimate, 0)
   const unavailability = Math.max(0, failover.estimate.unavailability - stalled)
-  if (handOvers === undefined) return { perYear: rate * year, length, unavailability, terms }
+  const repairedPerYear = triggers.reduce((sum, { repaired }) => sum + repaired.rate, 0) * year
+  if (handOvers === undefined)
+    return { perYear: rate * year, length, unavailability, terms, ...(repairedPerYear > 0 && { repairedPerYear }) }
   const [warned, falseAlarms] = [handOvers.warned.rate * year, handOvers.falseAlarms.rate * year]
   return {
     ...{ perYear: Math.max(0, rate * year - warned - falseAlarms), length, unavailability, terms },

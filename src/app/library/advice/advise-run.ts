@@ -1,5 +1,4 @@
 /** Chooses the judge for each service that misses a target: an exact formula, paired trials, any formula, or the shares of causes. */
-import { groupBy, sum } from '../../../base/numerics/index.js'
 import {
   type Advice,
   type Estimate,
@@ -8,7 +7,6 @@ import {
   type RunResult,
   type ServiceResult,
   type UnplannedResult,
-  withFailoversApart,
 } from '../../../results/index.js'
 import { breaches, type Draft, type Scenario, unplannedTargets } from '../../../scenario/index.js'
 import {
@@ -16,7 +14,6 @@ import {
   adviceByFormula,
   adviceByShares,
   adviceOnLosses,
-  type Blame,
   designWork,
   downtimeTarget,
   NO_FILE,
@@ -34,6 +31,7 @@ import {
   outlastingService,
   UnplannedModel,
 } from '../../../solve/model/index.js'
+import { blamesOf } from './blames.js'
 import { Budget } from './budget.js'
 import { adviceByTrials, lossAdviceByTrials } from './by-trials.js'
 import type { Pairing } from './paired-trials.js'
@@ -145,7 +143,7 @@ function adviceFor(missed: Missed, run: AdvisedRun, draft: Draft | null, share: 
   const most = Math.max(MOST_SERVICES.all, OF_SHARES / (3 * REREAD * readWork(scenario)))
   if (draft === null || place >= most) return noAdvice(target, draft === null ? NO_FILE : AT_LIMIT)
   const { unavailability, formula, forcing, outages } = figures
-  const goal = { s, target, causes: blamesOf(forcing ?? figures, unavailability.value) }
+  const goal = { s, target, causes: blamesOf(forcing ?? figures, unavailability.value, scenario) }
   const byTrials = (): Advice | null => {
     const asked = { ...goal, unavailability, meanOutage: outages.meanOutage?.value ?? 0, isUnplanned }
     const budget = new Budget(share * Budget.afterRun(result, scenario))
@@ -155,7 +153,7 @@ function adviceFor(missed: Missed, run: AdvisedRun, draft: Draft | null, share: 
     if (!isEmpty || figures.causes.every(({ failovers }) => failovers === undefined)) return advice
     // Failovers that no setting shortens can still become rarer, with the faults that start them.
     const faults = { ...figures, causes: figures.causes.map(({ failovers: _, ...cause }) => cause) }
-    const rarer = { ...asked, causes: blamesOf(faults, unavailability.value) }
+    const rarer = { ...asked, causes: blamesOf(faults, unavailability.value, scenario) }
     const rest = new Budget(Math.max(budget.whole - budget.used, budget.whole / 2))
     return adviceByTrials({ scenario, draft }, rarer, result, pairingOf(run, scenario, rest)) ?? advice
   }
@@ -183,23 +181,3 @@ function adviceOfFormulas({ s, figures, scenario, isUnplanned }: Missed, draft: 
 
 export const explainsRun = (estimate: number, { low, high }: Pick<Estimate, 'low' | 'high'>): boolean =>
   estimate >= low / AGREEMENT && estimate <= high * AGREEMENT
-
-/** Equal causes together and failovers apart, the largest first. */
-function blamesOf(
-  figures: Pick<ServiceResult, 'equalCauses' | 'downtime'> & {
-    readonly causes: readonly Omit<ServiceResult['causes'][number], 'outages'>[]
-  },
-  unavailability: number,
-): Blame[] {
-  const entries = new Map(figures.equalCauses?.flatMap(entry => entry.ids.map(id => [id, entry] as const)))
-  const causes = withFailoversApart({ causes: figures.causes.map(cause => ({ outages: 0, ...cause })) })
-  return [...groupBy(causes, ({ id }) => entries.get(id) ?? id).values()]
-    .map(equal => ({
-      ids: equal.map(({ id }) => id),
-      fault: entries.get(equal[0].id)?.fault,
-      operation: entries.get(equal[0].id)?.operation,
-      planned: equal[0].planned,
-      unavailability: (unavailability * sum(equal.map(({ downtime }) => downtime))) / figures.downtime,
-    }))
-    .sort((a, b) => b.unavailability - a.unavailability)
-}

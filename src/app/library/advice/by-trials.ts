@@ -1,8 +1,10 @@
 /** Advice whose figures come from paired trials. */
 
 import { studentQuantile, sum } from '../../../base/numerics/index.js'
+import { yearLength } from '../../../base/units/index.js'
 import type { Advice, Estimate, LossAdvice, LossChange, RunResult } from '../../../results/index.js'
-import type { ReadDraft, Scenario } from '../../../scenario/index.js'
+import type { Expectation, ReadDraft, Scenario } from '../../../scenario/index.js'
+import { highWithDoubts } from '../../../simulate/study/index.js'
 import {
   adviceOf,
   changesToTarget,
@@ -15,13 +17,18 @@ import {
   type Piece,
   REREAD,
   readWork,
+  unavailabilityOf,
 } from '../../../solve/advice/index.js'
 import { hasUnmodelledFault } from '../../../solve/model/index.js'
+import { withDisasters, withoutDisasters } from './blames.js'
+import type { Budget } from './budget.js'
+import { boundsWithoutTrials, withDoubts } from './doubted.js'
 import { harms, lossTargetsOf } from './other-targets.js'
-import { extendForChoice, lostIn, type Mean, type Pairing, refine, sizeForChoice, Trials } from './paired-trials.js'
+import { extendForChoice, type Mean, type Pairing, refine, sizeForChoice, Trials } from './paired-trials.js'
 
 interface Tried extends Judged {
   readonly trials: Trials
+  readonly high: number
 }
 
 /** The share of the budget for the choice. The rest makes the figures precise, which takes less work with replays. */
@@ -34,10 +41,6 @@ function highOf({ value, error }: Mean, { values }: Trials, unseen: number): num
   return value + studentQuantile(0.975, values.length - 1) * error + (3 * unseen) / values.length
 }
 
-/** The run's own estimate, unless there are more trials now. */
-const better = (ofRun: Estimate, { trials }: RunResult, unchanged: Trials): Mean =>
-  unchanged.values.length >= trials.done ? unchanged.mean : { value: ofRun.value, error: (ofRun.high - ofRun.low) / 4 }
-
 export interface Asked extends Goal {
   /** What the run found. */
   readonly unavailability: Estimate
@@ -45,29 +48,44 @@ export interface Asked extends Goal {
   readonly isUnplanned: boolean
 }
 
+/** The figure of the unchanged design: that of the run, with its disasters by formula, unless there are more trials now. */
+function bestKnown({ unavailability, causes }: Asked, { trials }: RunResult, unchanged: Trials): Mean {
+  const { length } = unchanged.values
+  if (length >= trials.done) return unchanged.mean
+  const { each, unavailability: byFormula } = unchanged.disasters!
+  if (each.length === 0) return { value: unavailability.value, error: (unavailability.high - unavailability.low) / 4 }
+  const rest = unavailabilityOf(withoutDisasters(causes, unchanged.disasters!))
+  // The interval of the run has the chance of the disasters in it, so the error follows from the spread of these trials.
+  const { mean, aftermath } = unchanged
+  const variance = (mean.error * mean.error * length) / trials.done + aftermath.error * aftermath.error
+  return { value: rest + byFormula + aftermath.value, error: Math.sqrt(variance) }
+}
+
 /** Null if the budget allows too few trials. */
-export function adviceByTrials(file: ReadDraft, asked: Asked, result: RunResult, pairing: Pairing): Advice | null {
-  const { s, target, isUnplanned } = asked
+export function adviceByTrials(file: ReadDraft, ofRun: Asked, result: RunResult, pairing: Pairing): Advice | null {
+  const { s, target, isUnplanned } = ofRun
   const { budget } = pairing
   const trialsOf = (scenario: Scenario): Trials =>
-    new Trials(scenario, pairing, ({ services }) => {
-      const { downtime, measured } = (isUnplanned && services[s].unplanned) || services[s]
-      return downtime / measured
-    })
+    new Trials(scenario, pairing, { s, figure: isUnplanned ? 'unplanned' : 'downtime' })
   const unchanged = trialsOf(file.scenario)
   if (!sizeForChoice(unchanged, budget)) return null
-  const known = (): Mean => better(asked.unavailability, result, unchanged)
+  const asked = { ...ofRun, causes: withDisasters(ofRun.causes, unchanged.disasters!) }
+  const known = (): Mean => bestKnown(ofRun, result, unchanged)
   const unseen = asked.meanOutage / file.scenario.horizon
   const figuresOf = ({ draft, scenario }: ReadDraft, trials: Trials): Tried => {
-    const mean = trials.meanBeside(unchanged, known())
+    const beside = trials.meanBeside(unchanged, known())
+    const mean = { ...beside, value: Math.max(beside.value, trials.disasters!.unavailability) }
     const high = Math.min(1, highOf(mean, trials, unseen))
-    const meets = target.isMetBy(high) && !hasUnmodelledFault(scenario, s)
+    const meets = target.isMetBy(high)
     // Without any outage, only the bound is known.
     const unavailability = mean.value === 0 ? high : Math.min(1, mean.value)
     const isEnough = meets || target.isMetBy(mean.value + mean.error)
     const isRough = mean.value === 0 || mean.error > 0.1 * mean.value
     const margin = mean.value === 0 ? undefined : studentQuantile(0.975, trials.values.length - 1) * mean.error
-    return { draft, scenario, trials, unavailability, meets, isEnough, margin, ...(isRough && { isEstimate: true }) }
+    const failoversPerYear = (n: number): number =>
+      (trials.failoversPerTrial(n) * yearLength(scenario.calendar)) / scenario.horizon
+    const figures = { unavailability, meets, isEnough, margin, high, failoversPerYear }
+    return { draft, scenario, trials, ...figures, ...(isRough && { isEstimate: true }) }
   }
   const judge: Judge<Tried> = {
     get spent(): number {
@@ -90,7 +108,7 @@ export function adviceByTrials(file: ReadDraft, asked: Asked, result: RunResult,
   // A gain that was luck of the first trials is gone now.
   const refined = (piece: Piece<Tried>): Piece<Tried> => ({
     ...piece,
-    judged: figuresOf(piece.judged, piece.judged.trials),
+    judged: doubted(() => figuresOf(piece.judged, piece.judged.trials), asked, { unchanged, budget }),
   })
   const gains = ({ judged }: Piece<Tried>, from: number): boolean => judged.unavailability <= (1 - LEAST_GAIN) * from
   const series = steps.map(refined)
@@ -107,6 +125,38 @@ export function adviceByTrials(file: ReadDraft, asked: Asked, result: RunResult,
   return { ...adviceOf(file.scenario, asked, before, found, 'trials'), trials }
 }
 
+/** The doubts of a verdict cost more than a few trials, so only the chosen changes get them. */
+function doubted(
+  figuresNow: () => Tried,
+  { s, target, isUnplanned }: Asked,
+  { unchanged, budget }: { readonly unchanged: Trials; readonly budget: Budget },
+): Tried {
+  const { scenario, trials } = figuresNow()
+  const limit = availabilityTarget(scenario, s, isUnplanned)
+  const bounds = boundsWithoutTrials(scenario, s, limit)
+  for (;;) {
+    const tried = figuresNow()
+    const { value, high, highAtBest } = withDoubts(
+      { value: tried.unavailability, high: tried.high },
+      trials,
+      limit,
+      bounds,
+    )
+    const meets = target.isMetBy(high) && !hasUnmodelledFault(scenario, s)
+    // As a run does, the change gets more trials where only faults that they may lack keep its target open.
+    const { length } = trials.values
+    const isAffordable = budget.used + length * (trials.cost + unchanged.cost) <= budget.whole
+    const goesOn = !meets && tried.meets && target.isMetBy(highAtBest) && isAffordable
+    if (!goesOn || !unchanged.extend(2 * length) || !trials.extend(2 * length))
+      return { ...tried, unavailability: value, meets, high }
+  }
+}
+
+const availabilityTarget = ({ services }: Scenario, s: number, isUnplanned: boolean): Expectation => ({
+  ...{ text: '', name: '', metric: 'availability', subject: services[s].id, quantile: 0 },
+  ...{ op: '>=', threshold: 0, level: 0.95, span: null, ...(isUnplanned && { unplanned: true }) },
+})
+
 const MOST_LOSS_CHANGES = 3
 
 /** Undefined if no known change keeps more writes, or if the budget allows too few trials. */
@@ -118,7 +168,7 @@ export function lossAdviceByTrials(
 ): LossAdvice | undefined {
   const { budget } = pairing
   const { id } = file.scenario.services[s]
-  const trialsOf = (scenario: Scenario): Trials => new Trials(scenario, pairing, ({ services }) => lostIn(services[s]))
+  const trialsOf = (scenario: Scenario): Trials => new Trials(scenario, pairing, { s, figure: 'lost-writes' })
   const unchanged = trialsOf(file.scenario)
   if (!sizeForChoice(unchanged, budget)) return undefined
   const targets = lossTargetsOf(result.expectations, id)
@@ -149,8 +199,10 @@ export function lossAdviceByTrials(
       targets.every(
         ({ metric, observed, threshold }) =>
           metric === 'lost-writes' && observed !== null && most * observed.high <= threshold,
-      )
-    const unavailability = Math.max(0, before + downIn(trials) - downIn(unchanged, trials.all.length))
+      ) &&
+      lossTargetsOf(read.scenario.expectations, id).every(one => highWithDoubts(trials.study, one) <= one.threshold)
+    const { low } = boundsWithoutTrials(read.scenario, s, availabilityTarget(read.scenario, s, false))
+    const unavailability = Math.max(low, before + downIn(trials) - downIn(unchanged, trials.all.length))
     const isTooLow = downtimeTarget(file.scenario, s)?.isMetBy(unavailability) === false
     const remaining = mean.value === 0 ? null : mean.value / lost.value
     if ((remaining ?? 0) > 1 - 2 * LEAST_GAIN) return []

@@ -3,6 +3,7 @@ import { sum } from '../../../base/numerics/index.js'
 import { breaches, type Scenario, timeOnly } from '../../../scenario/index.js'
 import { compile, type Plan, runTrial } from '../../../simulate/cluster/index.js'
 import { KernelLimitError } from '../../../simulate/kernel/index.js'
+import { type Disasters, findDisasters, type StudyTrials } from '../../../simulate/study/index.js'
 import type { TrialSummary } from '../../../simulate/tallies/index.js'
 import { type Budget, workOfTrials } from './budget.js'
 import type { CountedTrial, Replays } from './replays.js'
@@ -24,10 +25,20 @@ export interface Pairing {
   readonly replays: Replays
 }
 
+/** What trials measure of one service: its share of time down, that without maintenance, or its lost writes. */
+export interface Measured {
+  readonly s: number
+  readonly figure: 'downtime' | 'unplanned' | 'lost-writes'
+}
+
 /** The first trials of one design. */
 export class Trials {
-  /** By trial: what is measured, and the downtime, lost writes and split brain of every service with a target. */
+  /** By trial: what is measured, with the mean share of the disasters in place of their own, and whether it had any. */
   readonly values: number[] = []
+  readonly hadAny: boolean[] = []
+  /** Null for lost writes. */
+  readonly disasters: Disasters | null
+  /** By trial: the downtime, lost writes and split brain of every service with a target. */
   readonly all: (readonly Kept[])[] = []
   readonly lost: (readonly number[])[] = []
   /** The work of a trial. */
@@ -36,10 +47,13 @@ export class Trials {
   readonly free: number
   readonly #run: (trial: number) => CountedTrial
   readonly #budget: Budget
-  readonly #measure: (trial: TrialSummary) => number
+  readonly #measured: Measured
+  readonly #plan: Plan
+  readonly #summaries: TrialSummary[] = []
+  readonly #aftermaths: number[] = []
 
-  /** @param measure reads only services with a target */
-  constructor(scenario: Scenario, pairing: Pairing, measure: (trial: TrialSummary) => number) {
+  /** @param measured of a service with a target */
+  constructor(scenario: Scenario, pairing: Pairing, measured: Measured) {
     const { seed, budget, replays } = pairing
     const limits = { ...scenario.limits, eventsPerTrial: mostEvents(budget) }
     // With another warm-up, no subsystem would be the same as in the run.
@@ -52,7 +66,34 @@ export class Trials {
     this.#run = replayed ?? simulatedWhole(plan, seed)
     this.free = replayed !== null && isUnchanged ? replays.free : 0
     this.#budget = budget
-    this.#measure = measure
+    this.#measured = measured
+    this.#plan = plan
+    this.disasters = measured.figure === 'lost-writes' ? null : findDisasters(plan, measured.s)
+  }
+
+  /** The trials so far, as a run would judge them. */
+  get study(): StudyTrials {
+    return { plan: this.#plan, trials: [...this.#summaries] }
+  }
+
+  /** The failovers of a service with a target or with manual failovers, as a mean of the trials. */
+  failoversPerTrial(s: number): number {
+    return meanOf(this.#summaries.map(({ services }) => services[s].failovers.length))
+  }
+
+  #add(trial: TrialSummary): void {
+    const { s, figure } = this.#measured
+    const service = trial.services[s]
+    const counted = (figure === 'unplanned' && service.unplanned) || service
+    const { disasters } = this
+    this.#summaries.push(trial)
+    this.#aftermaths.push((disasters?.aftermathIn(counted) ?? 0) / counted.measured)
+    this.hadAny.push((disasters === null ? lostIn(service) : counted.downtime) > 0)
+    this.values.push(
+      disasters === null
+        ? lostIn(service)
+        : (counted.downtime - disasters.downtimeIn(counted)) / counted.measured + disasters.unavailability,
+    )
   }
 
   /** Runs trials until it has `count`. False if one of them is too long for the budget. */
@@ -61,7 +102,7 @@ export class Trials {
       while (this.values.length < count) {
         const { summary: trial, work, cost } = this.#run(this.values.length + 1)
         this.#budget.used += work
-        this.values.push(this.#measure(trial))
+        this.#add(trial)
         this.cost += (cost - this.cost) / this.values.length
         if (this.all.length === MOST_KEPT) continue
         this.all.push(trial.services.map(keptOf))
@@ -76,8 +117,12 @@ export class Trials {
   }
 
   get mean(): Mean {
-    const { values } = this
-    return { value: meanOf(values), error: Math.sqrt(covarianceOf(values, values) / values.length) }
+    return meanWithError(this.values)
+  }
+
+  /** The part of the mean that follows the disasters, and that their formula does not have. */
+  get aftermath(): Mean {
+    return meanWithError(this.#aftermaths)
   }
 
   /**
@@ -127,6 +172,11 @@ export const lostIn = ({ replication, durability }: ServiceSummary): number =>
 
 const meanOf = (values: readonly number[]): number => sum(values) / values.length
 
+const meanWithError = (values: readonly number[]): Mean => ({
+  value: meanOf(values),
+  error: Math.sqrt(covarianceOf(values, values) / values.length),
+})
+
 function covarianceOf(xs: readonly number[], ys: readonly number[]): number {
   const x = meanOf(xs)
   const y = meanOf(ys)
@@ -147,8 +197,8 @@ const affordable = ({ cost }: Trials, { whole }: Budget, designs: number): numbe
   Math.floor(whole / 2 / designs / cost)
 
 /** Whether the first `count` trials have seen enough to compare designs by. */
-function areTelling({ values }: Trials, count = values.length): boolean {
-  const seen = values.slice(0, count).filter(value => value > 0).length
+function areTelling({ hadAny }: Trials, count = hadAny.length): boolean {
+  const seen = hadAny.slice(0, count).filter(Boolean).length
   return seen >= Math.min(TO_CHOOSE.seen, count) && seen >= 3
 }
 

@@ -53,7 +53,10 @@ export class Replays {
     this.free = Math.min(result.trials.done, MOST_RECORDED.trials)
     this.#seed = result.scenario.seed
     // A changed design keeps the indices of these services.
-    this.#wanted = [...services.keys()].filter(s => expectations.some(({ subject }) => subject === services[s].id))
+    // Advice counts the failovers that automating a manual one brings.
+    this.#wanted = [...services.keys()].filter(
+      s => services[s].manual !== undefined || expectations.some(({ subject }) => subject === services[s].id),
+    )
     this.#recorded = takeRecordings(result)
   }
 

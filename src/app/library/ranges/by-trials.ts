@@ -12,7 +12,7 @@ import {
   type Verdict,
 } from '../../../results/index.js'
 import type { Expectation, Scenario } from '../../../scenario/index.js'
-import { metricNamed } from '../../../scenario/variants/index.js'
+import { metricNamed, type RangeDraws } from '../../../scenario/variants/index.js'
 import { strongestInput } from '../../../solve/model/index.js'
 import type { RangedFile } from './ranged-file.js'
 import { type DrawnFigure, type Effort, simulateDraws } from './simulated-draws.js'
@@ -59,9 +59,25 @@ export async function sharesByTrials(
       likely: used.length === 0 ? all / 2 : (likely * all) / used.length,
       possibly: all - fewest('fail'),
     }
-    const first = strongestInput(draws, used, means?.estimates ?? figures.map(({ known }) => known))
-    return rangeShareOf(meeting, { first, draws: all, skipped: undecided, trials })
+    const first = inputToMeasure(draws, used, figures, means !== null)
+    return rangeShareOf(meeting, { ...(first !== null && { first }), draws: all, skipped: undecided, trials })
   })
+}
+
+/**
+ * The few trials of a draw seldom hold a disaster, which is what people guess with ranges. So the draws are ranked with
+ * their disasters by formula. Null if other rare causes, which have only a bound, could put another input first.
+ */
+function inputToMeasure(
+  draws: RangeDraws,
+  used: readonly number[],
+  figures: readonly DrawnFigure[],
+  hadOutages: boolean,
+): string | null {
+  const strongest = (figure: (one: DrawnFigure) => number): string => strongestInput(draws, used, figures.map(figure))
+  if (!hadOutages) return strongest(({ known }) => known)
+  const first = strongest(({ steady }) => steady)
+  return first === strongest(({ steady, mayLack }) => steady + mayLack) ? first : null
 }
 
 /** The verdict on a share of time down that lies between two bounds. */

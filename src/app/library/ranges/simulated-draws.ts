@@ -5,7 +5,16 @@ import type { MetricBounds, RunResult } from '../../../results/index.js'
 import { type Expectation, type Scenario, withoutNeedlessRequests } from '../../../scenario/index.js'
 import { RangeDraws, workOfReading } from '../../../scenario/variants/index.js'
 import { compile, type Plan, runTrial } from '../../../simulate/cluster/index.js'
-import { isRare, subjectOf, turn, unseenFaultsOf, variationIn, vary } from '../../../simulate/study/index.js'
+import {
+  type Disasters,
+  findDisasters,
+  isRare,
+  subjectOf,
+  turn,
+  unseenFaultsOf,
+  variationIn,
+  vary,
+} from '../../../simulate/study/index.js'
 import type { TrialSummary } from '../../../simulate/tallies/index.js'
 import { presetDoubt, RANGES_PER_ANSWER } from '../../../solve/model/index.js'
 import { workOfTrials } from '../advice/budget.js'
@@ -27,6 +36,10 @@ export interface DrawnFigure extends NoisyDraw {
   readonly byFormula: number
   /** The part of those that is too rare or too long for the trials. */
   readonly unseen: number
+  /** The mean of its trials, with the share of the disasters by formula in place of those that the trials had. */
+  readonly steady: number
+  /** The most that causes may add to that which the trials of all draws together have seldom. */
+  readonly mayLack: number
   /** By how much the limits of its presets may move the figure. */
   readonly factors: MetricBounds
 }
@@ -90,11 +103,17 @@ export async function simulateDraws(
     if (plan === null) continue
     const cluster = used.length % clusters
     const trialOf = source.trialsOf(plan)
+    const disasters = targets.map(target => {
+      const { kind, place } = subjectOf(plan.scenario, target)
+      return kind === 'service' ? findDisasters(plan, place) : null
+    })
+    const summaries: TrialSummary[] = []
     const sums = unlessRunaway(() => {
       const halves = targets.map((): [number, number] => [0, 0])
       for (let i = 0; i < 2 * half; i++) {
         const trial = trialOf(2 * half * cluster + i + 1)
         left -= trial.work
+        summaries.push(trial.summary)
         for (const [t, target] of targets.entries()) halves[t][i % 2] += shareDown(trial.summary, plan, target) / half
       }
       return halves
@@ -105,7 +124,13 @@ export async function simulateDraws(
     }
     used.push(draw)
     figures.push(
-      targets.map((target, t) => ({ halves: sums[t], cluster, ...doubtsOf(plan, target, 2 * half * clusters) })),
+      targets.map((target, t) => {
+        const doubts = doubtsOf(plan, target, 2 * half * clusters)
+        const byFormula = disasters[t]?.unavailability ?? 0
+        const seen = sum(summaries.map(summary => shareDown(summary, plan, target, disasters[t]))) / summaries.length
+        const mayLack = Math.max(0, doubts.unseen - byFormula)
+        return { halves: sums[t], cluster, ...doubts, steady: seen + byFormula, mayLack }
+      }),
     )
   }
   const trials = 2 * half * used.length
@@ -145,14 +170,17 @@ function trialSourceOf(result: RunResult, middle: Plan, drawn: Plan | null, cost
   return { trialsOf, cost: replayed.cost, shared: replays.free, used }
 }
 
-function shareDown(summary: TrialSummary, { scenario }: Plan, target: Expectation): number {
+/** @param without disasters whose downtime is left out */
+function shareDown(summary: TrialSummary, { scenario }: Plan, target: Expectation, without?: Disasters | null): number {
   const { kind, place } = subjectOf(scenario, target)
   if (kind !== 'service') {
     const { downtime, measured } = (kind === 'node' ? summary.nodes : summary.domains)[place]
     return downtime / measured
   }
   const service = summary.services[place]
-  const { downtime, measured, excluded } = (target.unplanned && service.unplanned) || service
+  const ledger = (target.unplanned && service.unplanned) || service
+  const { measured, excluded } = ledger
+  const downtime = ledger.downtime - (without?.downtimeIn(ledger) ?? 0)
   // An availability is a share of the time outside maintenance, and a downtime is that of a whole year.
   const counted = target.metric === 'downtime' ? measured : measured - (excluded?.downtime ?? 0)
   return counted === 0 ? 0 : downtime / counted
@@ -161,7 +189,11 @@ function shareDown(summary: TrialSummary, { scenario }: Plan, target: Expectatio
 /** The limits of a preset scale a figure, so a small one shows their factors. */
 const SMALL_SHARE = 1e-9
 
-function doubtsOf(plan: Plan, target: Expectation, trials: number): Omit<DrawnFigure, keyof NoisyDraw> {
+function doubtsOf(
+  plan: Plan,
+  target: Expectation,
+  trials: number,
+): Omit<DrawnFigure, keyof NoisyDraw | 'steady' | 'mayLack'> {
   const measure = { ...target, metric: 'availability' }
   const { missed } = unseenFaultsOf(plan, measure)
   const shareOf = (causes: typeof missed): number => sum(causes.map(({ share }) => share))

@@ -7,10 +7,13 @@ import {
   isAbout,
   isShownAsDowntime,
   type PhaseTimes,
+  troubleOf,
 } from '../../index.js'
 import { money } from '../format/money.js'
 import { uncertaintyOf } from '../format/numbers.js'
+import { type ShownRow, sumOfCauses } from '../run/cause-rows.js'
 import type { CauseGroup } from '../run/causes.js'
+import { MUCH_OF_PROVIDERS, WHOLE_SLA } from '../run/provider-remark.js'
 import {
   amountOf,
   areCausesOfMetric,
@@ -29,7 +32,16 @@ import { nameIn, plainOf, type Sentence, sentence } from './sentence.js'
 /** Whole sentences, without their full stops. */
 export function reasonsOf(result: CompareResult): Sentence[] {
   const pair = pairOf(result)
-  return pair === null ? [] : [priceOf(result, pair), sourceOf(result, pair)].filter(reason => reason !== null)
+  const reasons = pair === null ? [] : [priceOf(result, pair), sourceOf(result, pair), providersIn(result, pair)]
+  return reasons.filter(reason => reason !== null)
+}
+
+/** A comparison of rented parts with one's own favours one's own. */
+function providersIn(result: CompareResult, { ahead, behind }: Pair): Sentence | null {
+  const isMuch = (variant: ComparedVariant): boolean =>
+    sum(causesOf(result, variant).map(({ row, share }) => (troubleOf(row.members[0]) === 'providers' ? share : 0))) >=
+    MUCH_OF_PROVIDERS
+  return areCausesOfMetric(result) && [ahead, behind].some(isMuch) ? [WHOLE_SLA] : null
 }
 
 const about = ({ low, high }: Estimate): string => (low < high ? 'about ' : '')
@@ -92,11 +104,30 @@ function byCause(result: CompareResult, { ahead, behind }: Pair): Part[] {
       same.map(({ ids, downtime }) => (downtime * ids.filter(id => cause.ids.includes(id)).length) / ids.length),
     )
   }
-  return rowsOf(behind).map(({ words, row: { members } }) => ({
+  const partFor = ({ words, members }: ShownRow): Part => ({
     words: sentence`"${words}"`,
     before: amountOf(result, behind, sum(members.map(({ downtime }) => downtime))),
     after: amountOf(result, ahead, sum(members.map(shareAhead))),
-  }))
+  })
+  const rows = rowsOf(behind).map(({ row }) => ({ row, part: partFor(row) }))
+  const largest = largestOf(rows.map(({ part }) => part))
+  if (largest === undefined) return []
+  // One of several equal causes is not the reason for a difference, so they count together.
+  const trouble = troubleOf(rows.find(({ part }) => part === largest)!.row.members[0])
+  const equal = rows.filter(({ row, part }) => troubleOf(row.members[0]) === trouble && gainsAlike(part, largest))
+  if (equal.length < 2 || trouble === 'other') return rows.map(({ part }) => part)
+  const members = equal.flatMap(({ row }) => row.members)
+  return [partFor(sumOfCauses({ trouble, members, downtime: sum(members.map(({ downtime }) => downtime)) }))]
+}
+
+/** Gains count as equal if chance can explain their difference, or if the smaller has this share of the larger. */
+const NEARLY_EQUAL = 0.8
+
+function gainsAlike(part: Part, largest: Part): boolean {
+  const byChance = uncertaintyOf(part.before) + uncertaintyOf(largest.before)
+  return (
+    gainOf(part) >= Math.max(gainOf(largest) / 2, Math.min(NEARLY_EQUAL * gainOf(largest), gainOf(largest) - byChance))
+  )
 }
 
 const PHASES: { readonly [Phase in keyof PhaseTimes]-?: string } = {

@@ -26,7 +26,10 @@ export function rangesText({ ranges }: { readonly ranges?: RangeShare }): string
   const remedy = high - low > WIDEST && trials > 0 ? '; more --trials narrow that' : ''
   const lacking = skipped === 0 ? '' : `; ${skipped} of ${draws} draws were invalid or did not end`
   return (
-    shareOfRanges(ranges) + lacking + remedy + (isUnanimous ? '' : `; measure ${first} first, because it matters most`)
+    shareOfRanges(ranges) +
+    lacking +
+    remedy +
+    (isUnanimous || first === undefined ? '' : `; measure ${first} first, because it matters most`)
   )
 }
 

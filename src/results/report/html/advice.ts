@@ -8,14 +8,13 @@ import {
   type AdviceRow,
   adviceRemark,
   adviceRows,
-  boundText,
-  effectText,
+  effectOfRow,
   isUnconfirmed,
   MOST_ROWS,
   methodOf,
-  outcomeText,
   providersText,
 } from '../run/advice.js'
+import { outcomeText } from '../run/advice-figure.js'
 import { keptText, priceText } from '../run/loss-advice.js'
 
 /**
@@ -69,7 +68,7 @@ export function changesFigure(
   const cells = rows.map(row => [
     withNames(row.text, row.names),
     row.meets ? html`<b class="met">${outcomeText(row, target)}</b>` : outcomeText(row, target),
-    row.isBound ? boundText(row, before) : effectText(before, row.unavailability),
+    effectOfRow(row, before),
     row.price ?? '',
     applyButton(row),
   ])

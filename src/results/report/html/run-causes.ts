@@ -1,6 +1,7 @@
 import { CHARGE_PHASES, type ChargePhase } from '../../../base/units/index.js'
 import type { ServiceResult, StepOwner, StepResult } from '../../index.js'
-import { grid, htmlFigure, named } from '../document/html-elements.js'
+import { capitalized } from '../document/blocks.js'
+import { aside, grid, htmlFigure, named } from '../document/html-elements.js'
 import { type Stack, stackedBars } from '../drawing/inline-bars.js'
 import { type Content, html } from '../drawing/markup.js'
 import { phaseWords } from '../format/durations.js'
@@ -9,6 +10,7 @@ import { percent } from '../format/percent-text.js'
 import type { CauseGroup } from '../run/causes.js'
 import { downtimeIn, type ReportPeriod } from '../run/facts.js'
 import { lengthsText, loweringText, ownerOfWait, settingText, stepLabels } from '../run/failover-facts.js'
+import { providerRemarks, type ServiceCauses } from '../run/provider-remark.js'
 import { mainCauses } from '../run/ranking.js'
 import { riskTableOf } from '../run/risks.js'
 import { type BarCause, causeBar } from './cause-bar.js'
@@ -37,8 +39,12 @@ export function causeBars({ period, result }: RunSubjects, services: readonly Se
   return services.map((service, i) => [
     services.length > 1 && html`<h3>${serviceLabel(service)}</h3>`,
     causeBar(causeTitles(service.id, period), causesOf(service, period, most), scales[i]),
+    providerNote(service),
   ])
 }
+
+export const providerNote = (service: ServiceCauses): Content =>
+  providerRemarks(service).map(remark => aside(`${capitalized(remark)}.`))
 
 export const causeTitles = (service: string, { text }: { readonly text: string }): [string, string] => [
   `${service} is down because`,

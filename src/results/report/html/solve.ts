@@ -27,7 +27,7 @@ import { durabilitySection } from './durability.js'
 import { allowedFor, heatOf, scalesOf } from './error-budget.js'
 import { rangeNotes } from './ranges.js'
 import { riskFigure } from './risks.js'
-import { causeLabel, causeTitles, MOST_CAUSES } from './run-causes.js'
+import { causeLabel, causeTitles, MOST_CAUSES, providerNote } from './run-causes.js'
 import { assumptionsFigure } from './run-certainty.js'
 import { remarksOfSolution, solvedAvailability, tilesOfSolution } from './solve-tiles.js'
 
@@ -133,7 +133,10 @@ function causeBars(services: readonly SolvedService[], result: SolveResult, most
       const value = cause.downtime * downtimes[i]
       return { label: causeLabel(cause), value, text: duration(value) }
     })
-    return causeBar(causeTitles(service.id, period), causes, scales[i])
+    return [
+      causeBar(causeTitles(service.id, period), causes, scales[i]),
+      providerNote({ id: service.id, ...asCausesOfRun(service) }),
+    ]
   })
 }
 
@@ -148,7 +151,7 @@ function singleChanges(service: SolvedService, most = MOST_CHANGES): Content {
       price: cost && `${money(cost.amount, cost.currency)} a month`,
     }))
   const finding = html`Each of these changes would make ${named(service.id)} more available`
-  const remark = ['by formulas', ...changeRemarks(service)].join('; ')
+  const remark = ['by formulas', ...changeRemarks(service, rows)].join('; ')
   return rows.length > 0 && changesFigure(rows, { finding, before: service.total, remark })
 }
 

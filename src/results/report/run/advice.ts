@@ -1,13 +1,14 @@
 import { displayWidth, operand, shellCommand } from '../../../base/diagnostics/index.js'
 import { groupBy } from '../../../base/numerics/index.js'
-import { formatAvailability, formatNines } from '../../../base/units/index.js'
+import { formatAvailability } from '../../../base/units/index.js'
 import { type Advice, type AdvisedChange, LARGE_GAIN } from '../../index.js'
 import { type Block, type Fact, factsBlock, type ReportFormat } from '../document/blocks.js'
 import { COLUMNS, LABEL } from '../document/page.js'
-import { availabilityAfter, hedged } from '../format/exact.js'
+import { availabilityAfter } from '../format/exact.js'
 import { factor } from '../format/expectation.js'
-import { counted, duration, grouped } from '../format/numbers.js'
+import { counted, grouped } from '../format/numbers.js'
 import { percent } from '../format/percent-text.js'
+import { type InMetric, outcomeText } from './advice-figure.js'
 
 const TITLE = 'would help'
 export const MOST_ROWS = 3
@@ -54,7 +55,7 @@ function rowsOf(
   const chain = steps.map((step, i) => ({ ...step, text: i === 0 ? step.instruction : joined('and', step) }))
   if (chain.length > mostSteps) {
     const text = `and ${counted(chain.length - mostSteps + 1, 'more change')} (--details)`
-    chain.splice(mostSteps - 1, Infinity, { ...chain[chain.length - 1], text })
+    chain.splice(mostSteps - 1, Infinity, { ...chain[chain.length - 1], assumes: undefined, text })
   }
   const others = alternatives.map((one, i) => ({
     ...one,
@@ -77,6 +78,10 @@ export function effectText(before: number, after: number): string {
   return fraction === undefined ? `${percent(before - after, before)} less downtime` : `${fraction} the downtime`
 }
 
+/** Empty where formulas have only a range. */
+export const effectOfRow = (row: Omit<AdvisedChange, 'instruction' | 'meets'>, before: number): string =>
+  row.isBound ? boundText(row, before) : row.wideBounds ? '' : effectText(before, row.unavailability)
+
 /** Whether one of the rows changes a crew or a stock of spares. */
 export const shortensWaits = (rows: readonly AdvisedChange[]): boolean =>
   rows.some(({ edits = [] }) => edits.some(({ path }) => path[0] === 'crews' || path[2] === 'spares'))
@@ -92,7 +97,7 @@ export function providersText({ providers, target }: Advice): string | null {
 }
 
 /** A change that was not tried saves at most the downtime of its causes. */
-export const boundText = ({ unavailability }: AdvisedChange, before: number): string =>
+export const boundText = ({ unavailability }: Pick<AdvisedChange, 'unavailability'>, before: number): string =>
   `saves at most ${percent(before - unavailability, before)} of the downtime`
 
 /**
@@ -115,7 +120,11 @@ export function adviceRemark(advice: Advice, rows = adviceRows(advice), measured
   const all = [...steps, ...alternatives]
   const untried = unchecked.length === 0 ? '' : `the changes were not checked against ${uncheckedText(unchecked)}`
   if (all.some(({ isBound }) => isBound))
-    return ['these limits follow from the shares of the causes; try a change with nines compare', untried]
+    return [
+      ...assumedBy(rows),
+      'these limits follow from the shares of the causes; try a change with nines compare',
+      untried,
+    ]
       .filter(Boolean)
       .join('; ')
   const isNear = all.some(({ unavailability }) => unavailability <= target)
@@ -132,9 +141,13 @@ export function adviceRemark(advice: Advice, rows = adviceRows(advice), measured
   const method = isApart
     ? `${judge}; by that method the unchanged system has ${availabilityAfter(before, target)}`
     : judge
-  const parts = [method, why, caveat, notLargest, untried, truncated ? CUT_SHORT : '']
+  const parts = [...assumedBy(rows), method, why, caveat, notLargest, untried, truncated ? CUT_SHORT : '']
   return parts.filter(part => part !== '').join('; ')
 }
+
+export const assumedBy = (rows: readonly Pick<AdvisedChange, 'assumes'>[]): string[] => [
+  ...new Set(rows.flatMap(({ assumes }) => assumes ?? [])),
+]
 
 /** More targets than this are listed by their metrics. The JSON of the result has each one. */
 const MOST_UNCHECKED = 4
@@ -175,47 +188,13 @@ export function adviceBlock(
   return {
     kind: 'ranking',
     titles: [TITLE, 'availability', 'effect'],
-    rows: rows.map(row => [
-      row.text,
-      outcomeText(row, target),
-      row.isBound ? boundText(row, before) : effectText(before, row.unavailability),
-    ]),
+    rows: rows.map(row => [row.text, outcomeText(row, target), effectOfRow(row, before)]),
     remarks: [
       ...facts.map(({ value }) => `providers ${value}`),
       remark,
       ...review.map(command => `to compare: ${command}`),
     ],
   }
-}
-
-/** `99.99986% ✓`, or `99.954% ±0.005` for a figure from trials. */
-export function outcomeText(row: AdviceRow, target?: number, inMetric?: InMetric): string {
-  const { unavailability, meets, isEstimate, isBound, margin = 0 } = row
-  const figure = inMetric?.(unavailability) ?? availabilityAfter(unavailability, target)
-  const spread = inMetric === undefined ? marginText(margin, figure) : ''
-  const qualifier = isBound ? 'at best ' : isEstimate && spread === '' ? 'about ' : ''
-  return (
-    (figure.startsWith('down ') ? `down ${qualifier}${figure.slice('down '.length)}` : hedged(qualifier, figure)) +
-    spread +
-    (meets ? ' ✓' : '')
-  )
-}
-
-/** In points of a percentage, rounded up to its last digit. Empty where the rounding of that figure covers it. */
-function marginText(margin: number, percentage: string): string {
-  const decimals = /\.(\d+)%$/.exec(percentage)?.[1].length
-  if (decimals === undefined) return ''
-  const inLastDigits = margin * Number(`1e${decimals + 2}`)
-  return inLastDigits <= 0.5 ? '' : ` ±${(Math.ceil(inLastDigits) / Number(`1e${decimals}`)).toFixed(decimals)}`
-}
-
-/** An unavailability in the words of a target. */
-type InMetric = (unavailability: number) => string
-
-/** Undefined under a target on availability. Under one on another metric, a bare percentage would be taken for that. */
-export function inMetricOf(target: { readonly metric: string } | undefined, year: number): InMetric | undefined {
-  if (target === undefined || target.metric === 'availability') return undefined
-  return u => (target.metric === 'nines' ? `${formatNines(u)} nines` : `down ${duration(u * year)} a year`)
 }
 
 export const sentences = (...given: Parameters<typeof sentenceFacts>): Block => factsBlock(sentenceFacts(...given))
@@ -231,7 +210,8 @@ function sentenceFacts(
   return rows.map((row, i) => {
     const short = `${row.text}: ${row.isBound ? boundText(row, before) : outcomeText(row, target, inMetric)}`
     const long = `${short}, ${effectText(before, row.unavailability)}`
-    const value = !row.meets && !row.isBound && displayWidth(long) <= COLUMNS - LABEL - 3 ? long : short
+    const value =
+      !row.meets && !row.isBound && !row.wideBounds && displayWidth(long) <= COLUMNS - LABEL - 3 ? long : short
     return { label: i === 0 ? TITLE : '', value, aside: i === rows.length - 1 ? remark : undefined }
   })
 }

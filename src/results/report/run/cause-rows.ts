@@ -19,11 +19,13 @@ const SHORT_LIST = 10
  */
 export function rowsOfCauses(service: Pick<ServiceResult, 'causes' | 'equalCauses'>, room = 0): ShownRow[] {
   return shownCauseRows(causeGroups(service), room > SHORT_LIST ? room : 0).map(row =>
-    row.members.length === 1 && row.trouble !== 'people' ? { ...row.members[0], members: row.members } : sumOf(row),
+    row.members.length === 1 && row.trouble !== 'people'
+      ? { ...row.members[0], members: row.members }
+      : sumOfCauses(row),
   )
 }
 
-function sumOf({ trouble, members, downtime }: CauseRow<CauseGroup>): ShownRow {
+export function sumOfCauses({ trouble, members, downtime }: CauseRow<CauseGroup>): ShownRow {
   const isOfPeople = trouble === 'people'
   const names = [...new Set(members.map(cause => nameOf(cause, trouble)))]
   const words = [titleOf(trouble, members, names.length), ...someOf(names)]

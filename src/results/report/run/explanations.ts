@@ -18,11 +18,13 @@ import { compareCommand } from '../format/heading.js'
 import { counted, duration, durationValue, grouped } from '../format/numbers.js'
 import { percent } from '../format/percent-text.js'
 import { shardsText } from '../format/shards.js'
-import { adviceBlock, adviceRows, inMetricOf, MOST_ROWS, shortensWaits } from './advice.js'
+import { adviceBlock, adviceRows, MOST_ROWS, shortensWaits } from './advice.js'
+import { inMetricOf } from './advice-figure.js'
 import { causeRanking, requestCauseRanking } from './cause-rankings.js'
 import { downtimeIn, dualFact, longestFact, periodOf } from './facts.js'
 import { loweringText, ownerOfWait } from './failover-facts.js'
 import { maintenanceFacts } from './maintenance.js'
+import { withProviderRemark } from './provider-remark.js'
 import { queueLines } from './queue-facts.js'
 import { survivalFacts } from './reaction-facts.js'
 import { isRetryStorm, retryLines } from './retry-facts.js'
@@ -91,7 +93,10 @@ export function explainService(service: ServiceResult, context: Explained): Expl
       ...(service.shardsDown?.value ? [shardsText(service.shardsDown.value, periodOf(result))] : []),
     ],
     blocks: [
-      { kind: 'ranking', ...(risks === null ? causeRanking(service, MOST_CAUSES) : riskRanking(risks)) },
+      {
+        kind: 'ranking',
+        ...withProviderRemark(risks === null ? causeRanking(service, MOST_CAUSES) : riskRanking(risks), service),
+      },
       // Under a missed target, one screen needs the room for what would help.
       ...(isBrief && target?.verdict !== 'pass' ? [] : survives),
       ...maintenance,

@@ -15,7 +15,8 @@ import { factor } from '../format/expectation.js'
 import { counted, duration } from '../format/numbers.js'
 import { percent } from '../format/percent-text.js'
 import { shardsText } from '../format/shards.js'
-import { adviceBlock, inMetricOf } from '../run/advice.js'
+import { adviceBlock } from '../run/advice.js'
+import { inMetricOf } from '../run/advice-figure.js'
 import {
   byUrgency,
   FOR_CHECK,
@@ -28,6 +29,7 @@ import {
 } from '../run/brief.js'
 import { explainSolvedDurability, untargetedDurability } from '../run/durability-facts.js'
 import { shownTargets } from '../run/maintenance.js'
+import { withProviderRemark } from '../run/provider-remark.js'
 import { rangesLines } from '../run/range-lines.js'
 import { survivalFacts } from '../run/reaction-facts.js'
 import { riskRanking, riskTableOf } from '../run/risks.js'
@@ -248,7 +250,9 @@ function explanationOf(
         : '',
     ].filter(Boolean),
     blocks: [
-      risks === null ? causesBlock(service, MOST_CAUSES) : { kind: 'ranking', ...riskRanking(risks) },
+      risks === null
+        ? causesBlock(service, MOST_CAUSES)
+        : { kind: 'ranking', ...withProviderRemark(riskRanking(risks), { id: service.id, ...asCausesOfRun(service) }) },
       (!isBrief || target?.verdict === 'pass') && factsBlock(survivalFacts(service)),
       ...solvedMaintenanceFacts(service, periodOf(result)).map(fact => factsBlock([fact])),
       !details &&

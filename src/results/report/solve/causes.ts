@@ -1,6 +1,7 @@
 import type { ServiceResult, SolvedCause, SolvedService } from '../../index.js'
 import { type Block, factsBlock } from '../document/blocks.js'
 import { causeRanking } from '../run/cause-rankings.js'
+import { withProviderRemark } from '../run/provider-remark.js'
 import { groupName } from './facts.js'
 
 /** The causes of a solved service in the form of a run's, so that they get the same words. Their downtime sums to 1. */
@@ -39,6 +40,7 @@ const NOT_LISTED = 'not listed, because the system has too many services'
 
 export function causesBlock(service: SolvedService, most: number): Block {
   if (service.listsOmitted) return factsBlock([{ label: 'caused by', value: NOT_LISTED }])
-  const { titles, rows, ...ranking } = causeRanking(asCausesOfRun(service), most)
+  const causes = { id: service.id, ...asCausesOfRun(service) }
+  const { titles, rows, ...ranking } = withProviderRemark(causeRanking(causes, most), causes)
   return { kind: 'ranking', ...ranking, titles: titles.slice(0, 2), rows: rows.map(row => row.slice(0, 2)) }
 }

@@ -1,6 +1,6 @@
 import type { Change, SolvedService } from '../../index.js'
 import type { Block } from '../document/blocks.js'
-import { CUT_SHORT, joined, MOST_ROWS, NOTABLE, sentences } from '../run/advice.js'
+import { assumedBy, CUT_SHORT, joined, MOST_ROWS, NOTABLE, sentences } from '../run/advice.js'
 import { instructionOf } from './facts.js'
 
 /** Each change once. An additional domain is listed for every service that it helps. */
@@ -22,5 +22,5 @@ export function changesBlock(service: SolvedService): Block {
       const one = { ...change, instruction: instructionOf(change), meets: false }
       return { ...one, text: i === 0 ? one.instruction : joined('or', one) }
     })
-  return sentences(rows, total, changesTruncated && CUT_SHORT)
+  return sentences(rows, total, [...assumedBy(rows), ...(changesTruncated ? [CUT_SHORT] : [])].join('; ') || undefined)
 }

@@ -59,6 +59,8 @@ const aboutOf = ({ total, unavailability, range }: SolvedService): string =>
 const boundsText = ({ low, high }: MetricBounds): string =>
   `${availabilityAfter(high)} to ${low === 0 ? '100%' : availabilityAfter(low)}`
 
+const FEW_BESIDE_FAILOVERS = 0.1
+
 const NO_LONG_RUN = 'no long run, because parts are not repaired'
 
 /** `at most about 99.95%`: the qualification says what the formulas estimate or leave out. */
@@ -100,7 +102,11 @@ export function outagesText({ outages, failover, total, unavailability }: Solved
   const handOvers =
     failover?.handOvers?.perYear &&
     `${often(failover.handOvers.perYear, 'hand-over')} of ${duration(failover.handOvers.length)}`
-  return [failovers, handOvers, others].filter(Boolean).join('; ')
+  // With a quick detector they are too few to matter.
+  const repaired =
+    (failover?.repairedPerYear ?? 0) > FEW_BESIDE_FAILOVERS * (failover?.perYear ?? 0) &&
+    `${often(failover!.repairedPerYear!, 'outage')} too short for a failover`
+  return [failovers, handOvers, repaired, others].filter(Boolean).join('; ')
 }
 
 export function serviceFacts(service: SolvedService, period: Period): Fact[] {
@@ -262,9 +268,10 @@ export function solvedShortfall(target: SolvedExpectation): string {
 export const instructionOf = ({ instruction, what }: Change): string => instruction ?? what
 
 /** The next nine, and the changes that reach it. */
-export function nextNineFacts({ nextNine, total, leftOut }: SolvedService): Fact[] {
+export function nextNineFacts({ nextNine, total, leftOut, wideBounds }: SolvedService): Fact[] {
   const { target, reached, steps } = nextNine
-  if (total === 0 || steps.length === 0 || leftOut.length > 0) return []
+  // A wide range does not say which nine is the next.
+  if (total === 0 || steps.length === 0 || leftOut.length > 0 || wideBounds !== undefined) return []
   const goal = nines(target) > mostNines ? manyNines(target) : formatAvailability(target)
   return [
     {

@@ -1,11 +1,11 @@
 import { type Calendar, describeCalendar } from '../../../base/units/index.js'
+import type { Change } from '../../index.js'
 import { type GroupImportance, isAbout, type SolvedService, type SolveResult } from '../../index.js'
 import { type Block, factsBlock, type Report, type ReportFormat, type Section } from '../document/blocks.js'
 import { placeholderText, verdictLine } from '../document/headline.js'
 import type { TextOptions } from '../document/page.js'
 import { toMarkdown } from '../document/to-markdown.js'
 import { toText } from '../document/to-text.js'
-import { availabilityAfter } from '../format/exact.js'
 import { ASSUMED, verdictOf } from '../format/expectation.js'
 import { designName, referralOf } from '../format/heading.js'
 import { priceOfChange } from '../format/money.js'
@@ -13,7 +13,8 @@ import { duration } from '../format/numbers.js'
 import { percent } from '../format/percent-text.js'
 import { lowestShareText } from '../format/ranges.js'
 import { kindText } from '../format/service-kind.js'
-import { CUT_SHORT, effectText } from '../run/advice.js'
+import { assumedBy, CUT_SHORT, effectOfRow } from '../run/advice.js'
+import { outcomeText } from '../run/advice-figure.js'
 import { totalLine } from '../run/brief.js'
 import { rowsOfCauses } from '../run/cause-rows.js'
 import { solvedDurabilitySections } from '../run/durability-facts.js'
@@ -202,7 +203,11 @@ function componentRanking({ components }: SolvedService, format: ReportFormat): 
 }
 
 /** What a reader of the single changes must know about them. */
-export const changeRemarks = ({ changes, leftOut, changesTruncated }: SolvedService): string[] => [
+export const changeRemarks = (
+  { changes, leftOut, changesTruncated }: SolvedService,
+  shown: readonly Pick<Change, 'assumes'>[],
+): string[] => [
+  ...assumedBy(shown),
   ...(changes[0]?.cost === undefined ? [] : ['by gain per cost; changes without a price come last']),
   ...(leftOut.length > 0 ? ['without the causes that are left out'] : []),
   ...(changesTruncated ? [CUT_SHORT] : []),
@@ -216,13 +221,15 @@ function changeRanking(service: SolvedService, period: Period, format: ReportFor
     kind: 'ranking',
     titles: ['would help', 'availability', `downtime ${period.text}`, 'effect'],
     rows: shown.map(change => {
-      const { unavailability: u } = change
-      return [instructionOf(change), availabilityAfter(u), duration(u * period.length), effectText(total, u)]
+      const { unavailability, wideBounds } = change
+      const downtime = { before: '', figure: (u: number) => duration(u * period.length), after: '', isDowntime: true }
+      const figures = [undefined, downtime].map(words => outcomeText({ unavailability, wideBounds }, undefined, words))
+      return [instructionOf(change), ...figures, effectOfRow(change, total)]
     }),
     asides: shown.map(({ cost, unavailability }) =>
       cost === undefined ? '' : priceOfChange(cost, total - unavailability, period),
     ),
-    remarks: changeRemarks(service),
+    remarks: changeRemarks(service, shown),
     textColumns: 2,
     bare: true,
   }

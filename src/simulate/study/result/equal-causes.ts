@@ -210,7 +210,7 @@ export function kindOf({ scenario }: Plan, source: Source): string {
 }
 
 /** Whether the fault takes out one part, and that part is among the single points of failure. */
-function strikesOneOf(plan: Plan, { effect }: Source, { nodes, domains }: SinglePoints): boolean {
+export function strikesOneOf(plan: Plan, { effect }: Source, { nodes, domains }: SinglePoints): boolean {
   if (domainStruck(effect) >= 0) return domains.has(domainStruck(effect))
   if (!['stop', 'pause'].includes(natureOf(effect.kind)) || leaderStruck(effect) >= 0) return false
   const struck = nodesStruck(plan.scenario, effect, plan.nodesOfDomain)

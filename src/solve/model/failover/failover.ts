@@ -46,6 +46,8 @@ export interface FailoverDowntime {
   readonly cutOff: number
   /** Of a standby between services: the share of time in which each is active, in the long run and in other cases. */
   readonly active?: readonly (readonly number[])[]
+  /** Of a standby between services: the components whose failures take the active member down. */
+  readonly triggers?: readonly FailoverTrigger[]
   /** The parts of a whole failover. */
   readonly terms: readonly { readonly what: string; readonly mean: number }[]
   /** Mean time without a primary when it hands back to a preferred member; 0 if it does not. */
@@ -63,6 +65,15 @@ export interface FailoverDowntime {
   /** The lower of `unavailability` and its mean within the horizon. */
   readonly least: number
   readonly omissions: readonly OmittedCause[]
+}
+
+/** What the failures of one component add to `unavailability`. */
+export interface FailoverTrigger {
+  readonly component: number
+  /** Outages that end with the repair, before a failover does: their rate and their share of time. */
+  readonly repaired: { readonly rate: number; readonly unavailability: number }
+  /** The share of time of the outages that end with a failover. */
+  readonly failedOver: number
 }
 
 /** A cause of downtime that no figure contains. */

@@ -10,7 +10,13 @@ import { horizonOf, type NestedStandby } from '../../../scenario/index.js'
 import { type Component, failoverFactor } from '../components/component.js'
 import { componentImportances } from '../structure/importance.js'
 import type { Delay, DelaysOf, ManualDowntime } from './delays.js'
-import { ASSUMED_FAILOVER_ERROR, type FailoverDowntime, type FailoverEstimate, type OmittedCause } from './failover.js'
+import {
+  ASSUMED_FAILOVER_ERROR,
+  type FailoverDowntime,
+  type FailoverEstimate,
+  type FailoverTrigger,
+  type OmittedCause,
+} from './failover.js'
 import { lengthOf, type NestedModel, type WithFailovers, withFailovers } from './member-failovers.js'
 
 /** Detections are uniform from `earliest` to `latest`. `switching` is a promotion, and another one for a failback. */
@@ -26,15 +32,26 @@ interface Times {
 interface Losses {
   readonly rate: number
   readonly estimate: number
+  /** The part of `estimate` in outages that end with a failover, and not with a repair before it. */
+  readonly failedOver: number
   readonly least: number
   readonly most: number
 }
+
+const lossesBy = (figure: (key: keyof Losses) => number): Losses => ({
+  rate: figure('rate'),
+  estimate: figure('estimate'),
+  failedOver: figure('failedOver'),
+  least: figure('least'),
+  most: figure('most'),
+})
 
 interface Member extends Losses {
   /** Share of time in which it is down or copies. */
   readonly unready: number
   /** Share of time in which it is down while the service is not. */
   readonly replaced: number
+  readonly triggers: readonly FailoverTrigger[]
 }
 
 /** A chain of n members takes n² diagrams. Of more members, the first two are assumed to take turns. */
@@ -62,7 +79,7 @@ export function nestedFailoverOf(
   const chain = isChain ? [longRunShares(movesOf(model, tree, of, members))] : []
   const [usual, ...others] = [...chain, ...active].map(shares => {
     const weighed = (key: keyof Losses): number => sum(members.map((member, m) => shares[m] * member[key]))
-    return { rate: weighed('rate'), estimate: weighed('estimate'), least: weighed('least'), most: weighed('most') }
+    return lossesBy(weighed)
   })
   const worst = Math.max(usual.most, ...others.map(({ most }) => most))
   const detection = (times.earliest + latest) / 2
@@ -81,6 +98,7 @@ export function nestedFailoverOf(
       unavailability: Math.min(1, usual.estimate),
       cutOff: 0,
       active,
+      triggers: members.flatMap(({ triggers }, m) => triggers.map(one => whileActive(one, (chain[0] ?? active[0])[m]))),
       terms: [
         { what: 'notice', mean: detection },
         { what: 'promotion', mean: promotion },
@@ -92,6 +110,12 @@ export function nestedFailoverOf(
     },
   }
 }
+
+const whileActive = ({ component, repaired, failedOver }: FailoverTrigger, share: number): FailoverTrigger => ({
+  component,
+  repaired: { rate: share * repaired.rate, unavailability: share * repaired.unavailability },
+  failedOver: share * failedOver,
+})
 
 function memberOf(
   model: NestedModel,
@@ -110,7 +134,7 @@ function memberOf(
   const causes = componentImportances(replaced, components, probabilities).filter(
     ({ component: c }) => c < model.components.length || eventOf.has(c),
   )
-  const losses = causes.map(({ component: c, rate }): Losses => {
+  const losses = causes.map(({ component: c, rate }): Losses & { readonly often: number } => {
     const event = eventOf.get(c)
     const { meanDown } = components[c]
     const times = timesOf(components[c])
@@ -125,12 +149,18 @@ function memberOf(
     // Omitted failovers of the member, such as false ones, may cost a promotion too.
     const more = event === undefined ? 0 : sum(event.failover.omissions.map(({ most }) => most)) / probabilities[c]
     const most = often && often * (1 + more) * one.most
-    return { rate: often * one.rate, estimate: often * one.estimate, least: often * one.least, most }
+    const failedOver = often * one.failedOver
+    return { often, rate: often * one.rate, estimate: often * one.estimate, failedOver, least: often * one.least, most }
   })
   const total = (key: keyof Losses): number => sum(losses.map(one => one[key]))
   const outages = sum(componentImportances(down, components, probabilities).map(({ rate }) => rate))
   return {
-    ...{ rate: total('rate'), estimate: total('estimate'), least: total('least'), most: total('most') },
+    ...lossesBy(total),
+    triggers: losses.flatMap(({ often, rate, estimate, failedOver }, i) => {
+      const { component } = causes[i]
+      const repaired = { rate: Math.max(0, often - rate), unavailability: Math.max(0, estimate - failedOver) }
+      return eventOf.has(component) ? [] : [{ component, repaired, failedOver }]
+    }),
     unready: Math.min(1, down.probability(probabilities) + (outages && outages * resync)),
     replaced: replaced.probability(probabilities),
   }
@@ -138,7 +168,7 @@ function memberOf(
 
 /** The chance of a promotion and the downtime of one outage. `within(t)` is the mean of its length, cut at t. */
 function costOf(within: (t: number) => number, times: Times): Omit<Losses, 'least' | 'most'> {
-  const cost = { rate: 0, estimate: 0 }
+  const cost = { rate: 0, estimate: 0, failedOver: 0 }
   for (const { chance, time, holdsRepair } of times.delays) {
     const held = holdsRepair ? time : 0
     const [earliest, latest] = [times.earliest + time - held, times.latest + time - held]
@@ -146,6 +176,7 @@ function costOf(within: (t: number) => number, times: Times): Omit<Losses, 'leas
     // The slope of `within` is the chance that the outage lasts longer.
     const rate = Math.min(1, Math.max(0, (last - first) / (latest - earliest)))
     cost.rate += chance * rate
+    cost.failedOver += chance * rate * ((earliest + latest) / 2 + held + times.switching)
     cost.estimate +=
       chance * ((first + 4 * within((earliest + latest) / 2) + last) / 6 + rate * (held + times.switching))
   }
@@ -185,7 +216,7 @@ function ofInterruptions(failover: FailoverDowntime, meanDown: number, times: Ti
   const [short, long] = [ofFailover(handOvers.length, times), ofFailover(length, times)]
   const mixed = (of: keyof Losses): number => part * short[of] + (1 - part) * long[of]
   // A failback may follow each of them.
-  return { rate: mixed('rate'), estimate: mixed('estimate'), least: mixed('least'), most: mixed('most') + short.most }
+  return { ...lossesBy(mixed), most: mixed('most') + short.most }
 }
 
 /** The failovers within a member that fail end with a person or with a repair, so only their mean length is known. */
@@ -197,7 +228,7 @@ function withFailed(failover: FailoverDowntime, { fails, unavailability }: Manua
   const part = fails * (1 - planned / rate || 0)
   const long = ofOverlap(2 * (automatic + (unavailability / rate / part || 0)), times)
   const mixed = (of: keyof Losses): number => part * long[of] + (1 - part) * short[of]
-  return { rate: mixed('rate'), estimate: mixed('estimate'), least: mixed('least'), most: mixed('most') }
+  return lossesBy(mixed)
 }
 
 /** A failover within a member may take twice its estimate, or vary as an exponential time does. */

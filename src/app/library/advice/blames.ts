@@ -1,0 +1,61 @@
+/** The causes of a run, as the search for advice takes them. */
+import { groupBy, sum } from '../../../base/numerics/index.js'
+import { type ServiceResult, withFailoversApart } from '../../../results/index.js'
+import type { Scenario } from '../../../scenario/index.js'
+import type { Disasters } from '../../../simulate/study/index.js'
+import type { Blame } from '../../../solve/advice/index.js'
+
+interface CountedCauses extends Pick<ServiceResult, 'equalCauses' | 'downtime'> {
+  readonly causes: readonly Omit<ServiceResult['causes'][number], 'outages'>[]
+}
+
+const largestFirst = (causes: readonly Blame[]): Blame[] =>
+  causes.toSorted((a, b) => b.unavailability - a.unavailability)
+
+/** Equal causes together and failovers apart, the largest first. */
+export function blamesOf(figures: CountedCauses, unavailability: number, { services }: Scenario): Blame[] {
+  const entries = new Map(figures.equalCauses?.flatMap(entry => entry.ids.map(id => [id, entry] as const)))
+  const betweenServices = new Set(services.flatMap(({ id, of }) => (of === undefined ? [] : [id])))
+  const apart = withFailoversApart({ causes: figures.causes.map(cause => ({ outages: 0, ...cause })) })
+  const starting = figures.causes.flatMap(({ id, planned, failovers = [] }) =>
+    failovers.flatMap(({ service, downtime }) => (betweenServices.has(service) ? [{ id, planned, downtime }] : [])),
+  )
+  const all = [
+    ...apart.map(({ id, planned, downtime }) => ({ id, planned, own: downtime, started: 0 })),
+    ...starting.map(({ id, planned, downtime }) => ({ id, planned, own: 0, started: downtime })),
+  ]
+  const shareIn = (times: readonly number[]): number => (unavailability * sum(times)) / figures.downtime
+  return largestFirst(
+    [...groupBy(all, ({ id }) => entries.get(id) ?? id).values()].map(equal => ({
+      ids: [...new Set(equal.map(({ id }) => id))],
+      fault: entries.get(equal[0].id)?.fault,
+      operation: entries.get(equal[0].id)?.operation,
+      planned: equal[0].planned,
+      unavailability: shareIn(equal.map(({ own }) => own)),
+      inFailovers: shareIn(equal.map(({ started }) => started)),
+    })),
+  )
+}
+
+/** Equal causes share their downtime equally, so a cause keeps the part of its ids that are no disasters. */
+export function withoutDisasters(causes: readonly Blame[], { each }: Disasters): Blame[] {
+  const ids = new Set(each.map(({ id }) => id))
+  return causes.flatMap(cause => {
+    const kept = cause.ids.filter(id => !ids.has(id))
+    if (kept.length === cause.ids.length) return [cause]
+    const unavailability = (cause.unavailability * kept.length) / cause.ids.length
+    return kept.length === 0 ? [] : [{ ...cause, ids: kept, unavailability }]
+  })
+}
+
+/** A disaster has at least its share by formula, so that it gets its remedies even if the run has not seen it. */
+export function withDisasters(causes: readonly Blame[], { each }: Disasters): Blame[] {
+  const shares = new Map(each.map(({ id, unavailability }) => [id, unavailability]))
+  const seen = new Set(causes.flatMap(({ ids }) => ids))
+  const raised = causes.map(cause => ({
+    ...cause,
+    unavailability: Math.max(cause.unavailability, sum(cause.ids.map(id => shares.get(id) ?? 0))),
+  }))
+  const unseen = each.flatMap(({ id, ...disaster }) => (seen.has(id) ? [] : [{ ids: [id], ...disaster }]))
+  return largestFirst([...raised, ...unseen])
+}

@@ -1,0 +1,78 @@
+/** The figure of an advised change, with as much doubt as it has. */
+import { formatNines } from '../../../base/units/index.js'
+import type { AdvisedChange, MetricBounds } from '../../index.js'
+import { availabilityAfter, hedged } from '../format/exact.js'
+import { duration } from '../format/numbers.js'
+
+/** An unavailability in the words of a target, such as `down`, `4m` and `a year`. */
+export interface InMetric {
+  readonly before: string
+  figure(unavailability: number): string
+  readonly after: string
+  readonly isDowntime: boolean
+}
+
+/** Undefined under a target on availability. Under one on another metric, a bare percentage would be taken for that. */
+export function inMetricOf(target: { readonly metric: string } | undefined, year: number): InMetric | undefined {
+  if (target === undefined || target.metric === 'availability') return undefined
+  return target.metric === 'nines'
+    ? { before: '', figure: u => formatNines(u), after: ' nines', isDowntime: false }
+    : { before: 'down ', figure: u => duration(u * year), after: ' a year', isDowntime: true }
+}
+
+type Figures = Omit<AdvisedChange, 'instruction' | 'meets'> & { readonly meets?: boolean }
+
+/** Doubts are printed if they add more than this share to the upper end of the confidence interval. */
+const NOTABLE_DOUBT = 0.25
+
+/**
+ * `99.99986% ✓` from formulas, or `99.95% to 99.99%` where they have only a range. From trials, `99.954% ±0.005`, or
+ * `about 99.998% (at worst 99.98%)` where the doubt is on one side.
+ */
+export function outcomeText(row: Figures, target?: number, inMetric?: InMetric): string {
+  const words = inMetric ?? {
+    before: '',
+    figure: (u: number) => availabilityAfter(u, target),
+    after: '',
+    isDowntime: false,
+  }
+  const tick = row.meets ? ' ✓' : ''
+  if (row.wideBounds !== undefined) return words.before + rangeText(row.wideBounds, words) + words.after + tick
+  const { unavailability, isEstimate, isBound, margin = 0, high = unavailability + margin } = row
+  const figure = words.figure(unavailability)
+  const spread = marginText(margin, figure)
+  const isDoubted = high > (1 + NOTABLE_DOUBT) * (unavailability + margin)
+  // A target that the whole interval meets needs the reason why it has no tick.
+  const lacksTick = !row.meets && target !== undefined && unavailability + margin <= target && high > target
+  const isOneSided = spread === null || margin >= unavailability || lacksTick || (isDoubted && !row.meets)
+  if (row.margin !== undefined && isOneSided) {
+    const worst = high >= 1 ? 'no bound' : hedged('at worst ', words.figure(high))
+    return `${words.before}${hedged('about ', figure)}${words.after} (${worst})${tick}`
+  }
+  const qualifier = isBound ? 'at best ' : isEstimate && !spread ? 'about ' : ''
+  return words.before + hedged(qualifier, figure) + words.after + (spread ?? '') + tick
+}
+
+/** A third of a second in a year. Below it, the better end of a range says nothing. */
+const NEXT_TO_NOTHING = 1e-8
+
+function rangeText({ low, high }: MetricBounds, { figure, isDowntime }: InMetric): string {
+  if (high >= 1) return low === 0 ? 'no figure' : hedged('at best ', figure(low))
+  if (low < NEXT_TO_NOTHING) return hedged('at worst ', figure(high))
+  const [first, last] = isDowntime ? [figure(low), figure(high)] : [figure(high), figure(low)]
+  return first === last ? first : `${first} to ${last}`
+}
+
+/**
+ * In points of a percentage, rounded up to its last digit. Empty where the rounding of that figure covers it, and null
+ * where it would pass 100%.
+ */
+function marginText(margin: number, percentage: string): string | null {
+  const [, whole, decimals] = /^(\d+)\.(\d+)%$/.exec(percentage) ?? []
+  if (decimals === undefined) return ''
+  const inLastDigits = margin * Number(`1e${decimals.length + 2}`)
+  if (inLastDigits <= 0.5) return ''
+  const shown = Math.ceil(inLastDigits)
+  if (Number(whole + decimals) + shown > Number(`1e${decimals.length + 2}`)) return null
+  return ` ±${(shown / Number(`1e${decimals.length}`)).toFixed(decimals.length)}`
+}

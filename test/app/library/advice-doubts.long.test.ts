@@ -1,0 +1,112 @@
+import { describe, expect, it } from 'vitest'
+import { withAdvice } from '../../../src/app/library/advice/index.js'
+import { sharesByTrials } from '../../../src/app/library/ranges/by-trials.js'
+import { loadScenario } from '../../../src/scenario/index.js'
+import { compile } from '../../../src/simulate/cluster/index.js'
+import { findDisasters, runStudy } from '../../../src/simulate/study/index.js'
+import { fileOf } from '../../support/guesses.js'
+
+const load = (text: string) => loadScenario(`version: 1\nname: x\nhorizon: 1y\n${text}`, 'x.yaml')
+
+async function piecesFor(text: string, seed = '0') {
+  const loaded = load(text)
+  const run = await runStudy(loaded.scenario, { trials: 20, workers: 1, file: 'x.yaml', seed })
+  const { services, expectations } = await withAdvice(run, loaded)
+  const { steps, alternatives, trials } = services.find(({ id }) => id === expectations[0].subject).advice
+  expect(trials).toBeGreaterThan(0)
+  return [...steps, ...alternatives]
+}
+
+const byHand = (site: string, more = '') => `
+regions: { site: ${site} }
+nodes: { db: { count: 2, in: site, mtbf: 60d, mttr: 2h } }
+services:
+  orders: { on: db, standby: { manual: 20m..70m }${more && ', depends-on: payments'} }
+  ${more}
+expect: ["availability(orders) >= 99.98%"]`
+
+describe('advice from trials', () => {
+  it.each(['0', '1'])('counts a loss of the site that the trials of seed %s may lack', async seed => {
+    const [first, second] = await piecesFor(byHand('{ mtbf: 100y, mttr: 14d }'), seed)
+    expect(first.instruction).toMatch(
+      /^Automate the failover of orders \(timeout 5s\), which brings [5-7](\.\d)? failovers a year$/,
+    )
+    // The site alone is down for 14 days in 100 years.
+    expect(first.unavailability / (14 / 36_514)).toBeCloseTo(1, 1)
+    expect(first.meets).toBe(false)
+    expect(second).toMatchObject({ instruction: 'Put db-2 in a second region', meets: true })
+  })
+
+  it('stays below the cap of a provider', async () => {
+    const pieces = await piecesFor(byHand('{}', 'payments: { availability: 99.99% }'))
+    const own = pieces.filter(({ names }) => !names.includes('payments'))
+    expect(own.some(({ meets }) => meets)).toBe(true)
+    for (const { unavailability } of own) expect(unavailability).toBeGreaterThanOrEqual(1e-4)
+  })
+
+  it('ticks nothing that two rare faults together rule out', async () => {
+    // Each site is down for 1/60 of the time, so both are for 0.028%, in one outage of 15 days every 150 years.
+    const pieces = await piecesFor(`
+start: steady
+regions: { a: { mtbf: 5y, mttr: 31d }, b: { mtbf: 5y, mttr: 31d } }
+nodes: { db: { count: 2, spread: regions, mtbf: 20d, mttr: 10m }, web: { mtbf: 10d, mttr: 1h } }
+services: { data: { on: db }, shop: { on: web, stateful: false, depends-on: data, needs: 1 }, log: { on: db, standby: {} }, all: { depends-on: [shop, log] } }
+expect: ["availability(all) >= 99.98%"]`)
+    const [first] = pieces
+    expect(first).toMatchObject({ instruction: 'Add a second web node', meets: false })
+    expect(first.unavailability).toBeGreaterThan(2.7e-4)
+  })
+})
+
+describe('the disasters of a service', () => {
+  const PODS = 'kubernetes: { deployments: { api: { on: worker, replicas: 1 } } }\nservices: { api: { on: api } }'
+  const SITE = '{ mtbf: 50y, mttr: 2d }'
+
+  it.each([
+    [
+      'the only site of its pods',
+      `regions: { a: ${SITE} }\nnodes: { worker: { count: 2, in: a } }\n${PODS}`,
+      [2 / 18_252],
+    ],
+    [
+      'no site that a pod can leave',
+      `regions: { a: ${SITE}, b: ${SITE} }\nnodes: { worker: { count: 2, spread: regions } }\n${PODS}`,
+      [],
+    ],
+    ['no fault that every trial has', 'nodes: { web: { mtbf: 30d, mttr: 1h } }\nservices: { api: { on: web } }', []],
+    [
+      'the share of a rare partial outage',
+      'nodes: { web: {} }\nservices: { api: { on: web } }\nfaults: { bug: { mtbf: 10y, for: 1d, errors: { service: api, share: 25% } } }',
+      [0.25 / 3651],
+    ],
+    [
+      'the site of a majority',
+      `regions: { a: ${SITE}, b: ${SITE} }\nnodes: { db: { count: 3, in: [a, a, b] } }\nservices: { api: { on: db, protocol: raft } }`,
+      [2 / 18_252],
+    ],
+  ])('have %s', (_, text, shares) => {
+    const { each } = findDisasters(compile(load(text).scenario), 0)
+    expect(each.map(({ unavailability }, i) => unavailability / shares[i])).toEqual(
+      shares.map(() => expect.closeTo(1, 1)),
+    )
+  })
+})
+
+it('names the guess about a rare disaster as the input to measure first', async () => {
+  // The site costs from 2 minutes to 7 hours a year, and the exits from 6 to 37 minutes.
+  const file = fileOf(`version: 1
+name: x
+horizon: 1y
+regions: { site: { mtbf: { uncertain: 10y..100y }, mttr: { uncertain: 4h..3d } } }
+nodes:
+  app:
+    in: site
+    process: { start: 1m, supervisor: systemd }
+    failures: { oom: { mtbf: { uncertain: 10d..60d }, mttr: { constant: 0s }, effect: kill-process } }
+services: { api: { on: app } }
+expect: ["availability(api) >= 99.98%"]`)
+  const run = await runStudy(file.scenario, { trials: 4, workers: 1, file: 'x.yaml' })
+  const effort = { work: 60_000, stop: { requested: false } }
+  const [{ first }] = await sharesByTrials(run, file, file.scenario.expectations, effort)
+  expect(first).toMatch(/^regions\.site\./)
+})
