@@ -59,8 +59,6 @@ const aboutOf = ({ total, unavailability, range }: SolvedService): string =>
 const boundsText = ({ low, high }: MetricBounds): string =>
   `${availabilityAfter(high)} to ${low === 0 ? '100%' : availabilityAfter(low)}`
 
-const FEW_BESIDE_FAILOVERS = 0.1
-
 const NO_LONG_RUN = 'no long run, because parts are not repaired'
 
 /** `at most about 99.95%`: the qualification says what the formulas estimate or leave out. */
@@ -102,12 +100,14 @@ export function outagesText({ outages, failover, total, unavailability }: Solved
   const handOvers =
     failover?.handOvers?.perYear &&
     `${often(failover.handOvers.perYear, 'hand-over')} of ${duration(failover.handOvers.length)}`
-  // With a quick detector they are too few to matter.
-  const repaired =
-    (failover?.repairedPerYear ?? 0) > FEW_BESIDE_FAILOVERS * (failover?.perYear ?? 0) &&
-    `${often(failover!.repairedPerYear!, 'outage')} too short for a failover`
-  return [failovers, handOvers, repaired, others].filter(Boolean).join('; ')
+  return [failovers, handOvers, failover && repairedText(failover), others].filter(Boolean).join('; ')
 }
+
+/** With a quick detector, fewer than this share of the outages end before their failover, and need no words. */
+const FEW_REPAIRED = 0.1
+
+const repairedText = ({ perYear, repairedPerYear = 0 }: NonNullable<SolvedService['failover']>): string =>
+  repairedPerYear > FEW_REPAIRED * perYear ? `${often(repairedPerYear, 'outage')} too short for a failover` : ''
 
 export function serviceFacts(service: SolvedService, period: Period): Fact[] {
   if (service.withoutRepair)
@@ -123,7 +123,8 @@ export function serviceFacts(service: SolvedService, period: Period): Fact[] {
   }
   if (service.failover !== null && service.failover.perYear > 0) {
     const { perYear, length } = service.failover
-    facts.push({ label: 'failovers', value: `${often(perYear)}, about ${duration(length)} each` })
+    const value = [`${often(perYear)}, about ${duration(length)} each`, repairedText(service.failover)]
+    facts.push({ label: 'failovers', value: value.filter(Boolean).join('; ') })
   }
   if (service.failover?.handOvers?.perYear) {
     const { perYear, length } = service.failover.handOvers
