@@ -19,7 +19,7 @@ import {
   readWork,
   unavailabilityOf,
 } from '../../../solve/advice/index.js'
-import { hasUnmodelledFault } from '../../../solve/model/index.js'
+import { hasUnmodelledFault, isLargeSystem } from '../../../solve/model/index.js'
 import { withDisasters, withoutDisasters } from './blames.js'
 import type { Budget } from './budget.js'
 import { boundsWithoutTrials, withDoubts } from './doubted.js'
@@ -136,13 +136,20 @@ function doubted(
   const bounds = boundsWithoutTrials(scenario, s, limit)
   for (;;) {
     const tried = figuresNow()
+    // In a large system they cost as much as the search, so there they only guard a tick.
+    if (!tried.meets && isLargeSystem(scenario))
+      return {
+        ...tried,
+        unavailability: Math.max(tried.unavailability, bounds.low),
+        high: Math.max(tried.high, bounds.low),
+      }
     const { value, high, highAtBest } = withDoubts(
       { value: tried.unavailability, high: tried.high },
       trials,
       limit,
       bounds,
     )
-    const meets = target.isMetBy(high) && !hasUnmodelledFault(scenario, s)
+    const meets = target.isMetBy(high)
     // As a run does, the change gets more trials where only faults that they may lack keep its target open.
     const { length } = trials.values
     const isAffordable = budget.used + length * (trials.cost + unchanged.cost) <= budget.whole
