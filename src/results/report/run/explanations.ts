@@ -130,10 +130,17 @@ function outagesLine({ outages, measured, months, forcing }: ServiceResult, resu
   const count = forcing === undefined ? outages.count : (forcing.outagesPerYear.value * measured) / year
   const rate = (count * (isTrial ? result.scenario.horizon : year)) / measured
   const rounded = (x: number): number => (x >= 10 && forcing === undefined ? Math.round(x) : Number(x.toPrecision(2)))
+  const years = Math.round(measured / year)
+  const simulated =
+    isTrial || years === 0
+      ? counted(Math.round(measured / result.scenario.horizon), 'trial')
+      : counted(years, 'simulated year')
+  // Formulas or side runs can give a downtime although no outage was counted.
+  if (count === 0) return `no outage in ${simulated}`
   // The causes and lengths of so few outages may be chance, so the reader needs their number.
   const often =
     forcing === undefined && count < FEW_OUTAGES && count < measured / year && !isTrial
-      ? `${count === 0 ? 'no outage' : `only ${counted(count, 'outage')}`} in ${counted(Math.round(measured / year), 'simulated year')}`
+      ? `only ${counted(count, 'outage')} in ${simulated}`
       : rate < 0.95
         ? `one outage every ${grouped(rounded(1 / rate))} ${isTrial ? 'trials' : 'years'}`
         : `${counted(rounded(rate), 'outage')} a ${isTrial ? 'trial' : 'year'}`

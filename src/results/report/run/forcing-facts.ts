@@ -20,6 +20,7 @@ export function forcingFacts({ forcing, outages }: ServiceResult, year: number):
   return [
     { label: 'outages', value: `${outages.count || 'none'} in the trials; estimated from ${sideRunsText(sideRuns)}` },
     { label: 'MTTR', value: duration(meanOutage) },
-    { label: 'MTBF', value: durationInterval(between) },
+    // A rate that may be zero puts no upper end on the time between outages.
+    { label: 'MTBF', value: rate.low > 0 ? durationInterval(between) : `at least ${duration(between.low)}` },
   ]
 }
