@@ -15,6 +15,8 @@ export interface StrikingFault {
 
 /** From this mean length on, a sync can delay the heartbeats of etcd. */
 const SLOW_SYNC = 100 * MILLISECOND
+/** The factor that makes the default sync so slow. It counts also where nothing is synced, because it slows all work. */
+const SLOW_MACHINE = 100
 
 /** The members of a service, and the machines that may run its pods. */
 function nodesOf({ kubernetes }: Scenario, { members, pods }: Service): readonly number[] {
@@ -38,7 +40,8 @@ export function faultsStriking(scenario: Scenario, service: Service): StrikingFa
 
   function striking(name: string, kind: PresetFault, struck: readonly number[], factor = 1): StrikingFault[] {
     const syncsSlowly = (n: number): boolean =>
-      withDisks.has(n) && factor * mean(scenario.nodes[n].disk.sync) >= SLOW_SYNC
+      (withDisks.has(n) && factor * mean(scenario.nodes[n].disk.sync) >= SLOW_SYNC) ||
+      (own.has(n) && factor >= SLOW_MACHINE)
     if (kind === 'slow' && struck.some(syncsSlowly)) return [{ name, kind: 'slow-disk' }]
     const concerned = kind === 'disk-stall' ? withDisks : own
     return struck.some(n => concerned.has(n)) ? [{ name, kind }] : []

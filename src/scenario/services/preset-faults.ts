@@ -6,7 +6,7 @@ export type PresetName = keyof typeof presets | 'kafka' | 'mysql' | 'cassandra' 
 
 /**
  * `errors` is left out, because it strikes no node. `slow-disk` is a `slow` under which a sync lasts as long as a
- * heartbeat of etcd.
+ * heartbeat of etcd, or which has a factor of 100 or more.
  */
 export type PresetFault = Exclude<FaultEffect['kind'], 'errors'> | 'slow-disk'
 
@@ -18,7 +18,10 @@ export type FaultCoverage = 'recorded' | 'source' | 'not-modelled'
 
 type Row = Readonly<Record<PresetFault, FaultCoverage>>
 
-/** Every preset has its product's rules for silent and refusing peers. Anything else needs evidence of its own. */
+/**
+ * Every preset has its product's rules for silent and refusing peers. Anything else needs evidence of its own.
+ * `solve/model/late-messages.ts` has the time-outs that presets lack, because there the size of a fault decides.
+ */
 const usual: Row = {
   crash: 'source',
   power: 'source',
@@ -58,7 +61,7 @@ export const presetFaults: Readonly<Record<PresetName, Row>> = {
   'redis-sentinel': { ...usual, ...killsAndHangs, ...stops },
   'redis-cluster': { ...usual, ...killsAndHangs },
   mongodb: { ...usual, ...killsAndHangs, ...stops },
-  // VRRP sends datagrams, and stores nothing.
+  // VRRP sends datagrams, and stores nothing. A very slow machine may send them late.
   keepalived: {
     ...usual,
     ...killsAndHangs,
@@ -66,20 +69,19 @@ export const presetFaults: Readonly<Record<PresetName, Row>> = {
     ...ignoresWallClock,
     'one-way': 'source',
     'disk-stall': 'source',
-    'slow-disk': 'source',
   },
   kafka: { ...usual, ...needsBothDirections },
   // The recordings of MariaDB have no failover.
   mysql: { ...usual, ...needsBothDirections },
   // The wall clock decides which write wins, and the preset follows it.
   cassandra: { ...usual, ...needsBothDirections, 'clock-step': 'source' },
-  // The control plane sees only leases and probes. What a kubelet does with a hung disk is not known.
+  // The control plane sees only leases and probes. Its probes never time out on a slow node, and what a kubelet does
+  // with a hung disk is not known.
   kubernetes: {
     ...usual,
     ...ignoresWallClock,
     crash: 'recorded',
     'bad-release': 'recorded',
     'one-way': 'source',
-    'slow-disk': 'source',
   },
 }

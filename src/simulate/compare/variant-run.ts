@@ -1,7 +1,14 @@
 import { type ComparedCause, countsFailed, needsRequests, type RunningCost } from '../../results/index.js'
 import { type Expectation, type Measure, type Scenario, scenarioDigest } from '../../scenario/index.js'
 import { whyUnmeasured } from '../../scenario/variants/index.js'
-import { type ExactBounds, exactBoundsIn, formulaFor, Model, runningCost } from '../../solve/model/index.js'
+import {
+  type ExactBounds,
+  exactBoundsIn,
+  formulaFor,
+  Model,
+  meetsUnmodelledFault,
+  runningCost,
+} from '../../solve/model/index.js'
 import { causesByFormula } from './causes.js'
 import { Evidence } from './evidence.js'
 import { LatencyEvidence } from './failed-requests.js'
@@ -68,7 +75,7 @@ export function variantRunOf(
   const model = new Model(variant.scenario)
   const evidence = new Map<string, Evidence>()
   for (const measure of measures) {
-    const formula = usesFormulas ? formulaFor(model, measure) : null
+    const formula = usesFormulas && !meetsUnmodelledFault(variant.scenario, measure) ? formulaFor(model, measure) : null
     const digest = systemDigest(toSimulate(variant.scenario, [measure], request))
     const [estimator, failed] = [estimatorOf(measure), evidence.get(textOf(failuresOf(measure.subject)))]
     evidence.set(

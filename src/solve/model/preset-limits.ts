@@ -1,7 +1,8 @@
 /** The limits of presets that a scenario meets. Each is on the product's page, and keeps open the targets that it could change. */
 import { isQuorum } from '../../algorithms/quorum/index.js'
 import { mean } from '../../base/laws/index.js'
-import { SECOND } from '../../base/units/index.js'
+import { log10, pow, sum } from '../../base/numerics/index.js'
+import { SECOND, yearLength } from '../../base/units/index.js'
 import {
   isAbout,
   isAboutData,
@@ -29,6 +30,7 @@ import {
   type Scenario,
   type Service,
 } from '../../scenario/index.js'
+import { lateMessagesFor } from './late-messages.js'
 import { unseenByData } from './replication/unseen-by-data.js'
 import { whyLagIsNeeded } from './replication/unstated-lag.js'
 import { askedBy } from './structure/needed.js'
@@ -40,6 +42,8 @@ interface PresetLimit {
   readonly product: 'worse' | 'better'
   /** The factor by which it can change them; absent without a bound. */
   readonly factor?: number
+  /** The share of the time, or of the requests, that it can fail; absent without a bound. */
+  readonly share?: number
 }
 
 type LimitFinder = (scenario: Scenario, service: Service) => PresetLimit | null
@@ -164,6 +168,15 @@ const unmodelledFault: LimitFinder = (scenario, asked) => {
   return { why, families: OF_REACTIONS, product: 'worse' }
 }
 
+const lateMessages: LimitFinder = (scenario, service) => {
+  const found = lateMessagesFor(scenario, service).sort((a, b) => b.share - a.share)
+  if (found.length === 0) return null
+  return { why: found[0].why, families: OF_REACTIONS, product: 'worse', share: sum(found.map(({ share }) => share)) }
+}
+
+const isUnmodelled = (scenario: Scenario, s: number): boolean =>
+  [unmodelledFault, lateMessages].some(find => find(scenario, scenario.services[s]) !== null)
+
 /** A protocol from the literature counts as up while its leader reaches a quorum, even if that quorum cannot sync. */
 const stalledQuorum: LimitFinder = (scenario, service) => {
   const quorums = keepsLog(service) && productOf(service) === null ? firstQuorums(service) : null
@@ -181,6 +194,7 @@ const stalledQuorum: LimitFinder = (scenario, service) => {
 
 const LIMITS: readonly LimitFinder[] = [
   unmodelledFault,
+  lateMessages,
   stalledQuorum,
   unsyncedWrites,
   loadingReplicas,
@@ -199,12 +213,28 @@ function servicesBehind(scenario: Scenario, target: Measure): number[] {
 
 /** Whether a fault that a preset does not model can change a metric. No formula and no advice then proves a target on it. */
 export const meetsUnmodelledFault = (scenario: Scenario, target: Measure): boolean =>
-  isAbout(target.metric, ...OF_REACTIONS) &&
-  servicesBehind(scenario, target).some(s => unmodelledFault(scenario, scenario.services[s]) !== null)
+  isAbout(target.metric, ...OF_REACTIONS) && servicesBehind(scenario, target).some(s => isUnmodelled(scenario, s))
 
 /** The same for the downtime of service `s`. */
 export const hasUnmodelledFault = (scenario: Scenario, s: number): boolean =>
-  askedBy(scenario, s).some(n => unmodelledFault(scenario, scenario.services[n]) !== null)
+  askedBy(scenario, s).some(n => isUnmodelled(scenario, n))
+
+/** Below this share of failures, a metric that is not itself a share is taken not to change. It is a heuristic. */
+const SLIGHT_SHARE = 1e-6
+
+/** The bounds of a metric if a further share of the time or of the requests may fail; null if that bounds nothing. */
+function withFailedShare(
+  { calendar }: Scenario,
+  { metric }: Measure,
+  { low, high }: MetricBounds,
+  share: number,
+): MetricBounds | null {
+  if (metric === 'availability' || metric === 'request-availability') return { low, high: Math.min(1, high + share) }
+  if (metric === 'downtime') return { low, high: high + share * yearLength(calendar) }
+  if (metric === 'nines') return { low: Math.max(0, -log10(pow(10, -low) + share)), high }
+  if (metric === 'goodput') return { low: low * Math.max(0, 1 - share), high }
+  return share < SLIGHT_SHARE ? { low, high } : null
+}
 
 /** Widens the bounds of a target by the limits that it meets, and by a lag that is not stated; null if it meets none. */
 export function presetDoubt(scenario: Scenario, target: Measure, before: MetricBounds): VerdictDoubt | null {
@@ -218,10 +248,13 @@ export function presetDoubt(scenario: Scenario, target: Measure, before: MetricB
   const { higherIsBetter = false } = traitsOf(target.metric)
   const most = largestValueOf(target.metric)
   let { low, high } = before
-  for (const { product, factor = Infinity } of limits) {
+  for (const { product, factor = Infinity, share } of limits) {
+    const byShare = share === undefined ? null : withFailedShare(scenario, target, { low, high }, share)
     const isBounded = factor < Infinity && !higherIsBetter
-    if ((product === 'worse') === higherIsBetter) low = isBounded ? low / factor : 0
+    if (byShare !== null) ({ low, high } = byShare)
+    else if ((product === 'worse') === higherIsBetter) low = isBounded ? low / factor : 0
     else high = isBounded ? Math.min(most, high * factor) : most
   }
-  return { low, high, kind: 'preset-limit', why: limits[0].why }
+  const [{ why }] = limits.sort((a, b) => (b.share ?? 1) - (a.share ?? 1))
+  return { low, high, kind: 'preset-limit', why }
 }
