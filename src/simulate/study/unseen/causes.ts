@@ -33,7 +33,7 @@ import { lateOperations } from './operations.js'
 import { peaksOn } from './peaks.js'
 import { withPlacements } from './placements.js'
 import { hasQueues, ofLongWaits, ofWaitingFault, ofWaitingPart } from './waits/long-waits.js'
-import { mayLackSuccessor, ofCombinations, withoutFormula } from './without-formula.js'
+import { mayLackSuccessor, ofCombinations, ofSplitVotes, withoutFormula } from './without-formula.js'
 
 type Source = Plan['sources'][number]
 
@@ -250,6 +250,19 @@ function causeOf(plan: Plan, { timed, bound, sources }: FaultGroup): OutageCause
   }
 }
 
+/**
+ * n faults of rate λ and share u overlap at most the share n (u + λ T) of the periods as long as a trial, T. A
+ * consequence ends with its trial, so trials have it for no larger share, however long a queue may take to drain. For
+ * example, a crash of 5 min in 30 d reaches 65 min / 30 d = 0.15% of trials of 1 h.
+ */
+function withinTrials({ scenario }: Plan, { timed, bound, sources }: FaultGroup, cause: MissedCause): MissedCause {
+  const length = scenario.warmup + scenario.horizon
+  if (bound.after <= length) return cause
+  const { rate, share } = cause.cutOff ? timed.longRun : timed.trials
+  const overlap = Math.min(cause.share, sources.length * (share + rate * length))
+  return cause.cutOff ? { ...cause, overlap } : { ...cause, share: overlap }
+}
+
 /** No affordable number of trials sees ten of a cause that begins less often in each. */
 const ALWAYS_RARE = 1e-7
 
@@ -290,7 +303,7 @@ const missedOfGroups = (plan: Plan, groups: readonly FaultGroup[]): MissedCause[
     const waits = mayWait(timed.source)
       ? ofWaitingFault(plan, timed.source.id, cause.label, sources.length * timed.longRun.rate * bound.part)
       : []
-    return [...missedOf(cause), ...waits]
+    return [...missedOf(cause).map(part => withinTrials(plan, group, part)), ...waits]
   })
 const ofConsequence = (consequence: keyof Consequences) =>
   listed(consequence, (plan, place) => missedOfGroups(plan, faultsWith(plan, consequence, [place])))
@@ -336,6 +349,7 @@ export const causes = {
     ...ofFormulas(plan, kinds => kinds.failoversOf(s)),
     ...missedOfGroups(plan, faultsWith(plan, 'downtime', [s])),
     ...(mayLackSuccessor(plan.scenario.services[s]) ? ofCombinations(plan, [s]) : []),
+    ...ofSplitVotes(plan, s),
   ]),
   /** Outages of the soft dependencies of a service. */
   degrading: listed('degrading', (plan, s): MissedCause[] =>

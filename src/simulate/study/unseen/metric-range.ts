@@ -164,7 +164,9 @@ function ofValues(
   if (p === 1) return { low: seen.low, high: maximumOf(cause => longestOf(unseen, form, cause)) }
   const unseenShare = shareOfUnseenValues(target, form, missed, seen)
   if (unseenShare === 0 && growth === 0) return seen
-  const lowRank = (p - unseenShare) / (1 - unseenShare) / (1 + growth)
+  const improving = missed.map(cause => ({ ...cause, share: cause.overlap ?? cause.share }))
+  const smallShare = form.share === undefined ? unseenShare : shareOfUnseenValues(target, form, improving, seen)
+  const lowRank = (p - smallShare) / (1 - smallShare) / (1 + growth)
   const highRank = 1 - (1 - p / (1 - unseenShare)) / (1 + growth)
   const largestValue = (): number =>
     Math.max(

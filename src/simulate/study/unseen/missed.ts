@@ -24,6 +24,11 @@ export interface MissedCause extends ShareAndRate {
   readonly events: number
   /** The share of requests that it fails, which `share` contains; absent for a total outage. */
   readonly failing?: number
+  /**
+   * With `cutOff`, if its `share` has a long aftermath: the share of periods as long as a trial that the fault itself
+   * overlaps. Only there can it make requests faster, by dropping those before them. Its aftermath only adds waits.
+   */
+  readonly overlap?: number
   /** A length that few occurrences exceed. */
   readonly longest: number
   /** True for outages by formula. Otherwise the figures are upper bounds, and the cause may do nothing. */

@@ -31,6 +31,7 @@ import { faultProcessesOf, never, scheduledFaultsOf } from './fault-timings.js'
 import { largestFirst } from './largest-first.js'
 import { longRunKindsOf, type MissedCause, missedOf, type OutageCause, remembered, unknownEffect } from './missed.js'
 import { lateOperations, operationsTaking } from './operations.js'
+import { splitVotes } from './split-votes.js'
 import { ofWaitingFault } from './waits/long-waits.js'
 
 /** The outages of these services that the general rule stands for. */
@@ -42,9 +43,13 @@ export function withoutFormula(plan: Plan, places: readonly number[]): MissedCau
     ...ofControlledNodes(plan, others),
     ...ofCombinations(plan, combiningServices),
     ...others.flatMap(s => ofTiedAbsences(plan, s)),
+    ...places.flatMap(s => ofSplitVotes(plan, s)),
     ...lateOperations(plan, controllers, 'downtime'),
   ]
 }
+
+export const ofSplitVotes = (plan: Plan, s: number): MissedCause[] =>
+  plan.scenario.services[s].redundancy.kind === 'redis-sentinel' ? splitVotes(plan, s, recoveryOf(plan, [s])) : []
 
 const mayFailByCombination = (plan: Plan, s: number): boolean =>
   mayLackSuccessor(plan.scenario.services[s]) ||
