@@ -159,10 +159,10 @@ describe('lost writes', () => {
     expect([verdict, observed.low < observed.high]).toEqual(['fail', true])
   })
 
-  it('name no number of trials for a quantile that has too few failovers', async () => {
+  it('name the trials for a quantile that has too few failovers', async () => {
     const { expectations } = await run(pair('lag: { exponential: 1s }', '"data-loss(db, p99) <= 1m"'))
     expect(expectations[0]).toMatchObject({ verdict: 'unknown', why: expect.stringContaining('too few failovers') })
-    expect(expectations[0].moreTrials).toBeFalsy()
+    expect(expectations[0].moreTrials).toBeGreaterThan(0)
   })
 
   it('have no RPO without a failover', async () => {

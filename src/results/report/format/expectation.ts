@@ -61,6 +61,8 @@ export function inUnit(value: Estimate, e: Pick<ExpectationResult, 'unit' | 'met
       return availabilityInterval(value, e.threshold)
     case 'duration':
       if (e.metric === 'detection' && value.high >= INFINITE_LATENCY) return untilNever(value)
+      if (value.high >= INFINITE_LATENCY && value.value < value.high && traitsOf(e.metric).quantile)
+        return `${duration(value.value)} (at least ${duration(value.low)})`
       return durationInterval(value, period)
     case 'share':
       return shareInterval(value)

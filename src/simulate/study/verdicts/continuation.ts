@@ -73,7 +73,7 @@ export function needsTrials(study: StudyTrials, errorShare: number, most: number
     if (awaitsSecondPass(study.plan, target) || verdictOn(study, target).result.verdict !== 'unknown') return false
     const { result, open } = verdictOn({ plan: study.plan, trials: study.trials, trialsOnly: study.trialsOnly }, target)
     // An estimate that happens to be near the threshold says little about the trials that are needed.
-    const isOfChance = open === null && result.observed?.value !== 0
+    const isOfChance = open === null && result.observed !== null && result.observed.value !== 0
     return result.moreTrials !== null && (isOfChance || result.moreTrials <= HOPE * left)
   })
 }

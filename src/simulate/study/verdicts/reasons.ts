@@ -13,6 +13,7 @@ import { withLossRemedy } from '../metrics/durability.js'
 import { withFirstOutage } from '../metrics/first-outage.js'
 import type { StudyTrials } from '../run/study-trials.js'
 import { largestOf, type MissedCause, unseenFaultsOf } from '../unseen/index.js'
+import { trialsForPercentile } from './few-values.js'
 import { isDecidedIn } from './trials-to-settle.js'
 
 export interface JudgedExpectation {
@@ -26,6 +27,13 @@ export function withReasonOfMetric(
   target: Expectation,
   judged: JudgedExpectation,
 ): JudgedExpectation {
+  const worded = withWording(study, target, judged)
+  const isOpen = judged.result.verdict === 'unknown' && !backupAskedFor(study.plan.scenario, target)
+  const moreTrials = isOpen ? trialsForPercentile(study, target) : null
+  return moreTrials === null ? worded : { ...worded, result: { ...worded.result, moreTrials } }
+}
+
+function withWording(study: StudyTrials, target: Expectation, judged: JudgedExpectation): JudgedExpectation {
   const { result } = judged
   const because = (why: string): JudgedExpectation => ({ ...judged, result: { ...result, why, moreTrials: null } })
   if (backupAskedFor(study.plan.scenario, target)) return judged
@@ -55,7 +63,7 @@ function onData({ plan, trials }: StudyTrials, expectation: Expectation, judged:
   if (result.verdict === 'unknown' && hasNoUpperEnd(result.observed))
     return {
       ...judged,
-      result: { ...result, why: 'too few failovers for this quantile; add trials', moreTrials: null },
+      result: { ...result, why: 'too few failovers for this quantile', moreTrials: null },
     }
   if (result.observed?.value !== 0) return judged
   const why = whyNone(plan, expectation.metric, subjectOf(plan.scenario, expectation).place)

@@ -6,6 +6,7 @@ import {
   type ExpectationResult,
   judgedTarget,
   type MetricBounds,
+  type TargetLimit,
   unplannedMark,
 } from '../../../results/index.js'
 import { type Expectation, hasUncertainFaults, missingPeriod } from '../../../scenario/index.js'
@@ -17,6 +18,7 @@ import type { StudyTrials } from '../run/study-trials.js'
 import { withoutMaintenanceFor } from '../run/unplanned.js'
 import { estimateOf, evidenceOn, type RunEvidence, sideRunsFor } from './evidence.js'
 import { CERTAIN, type FormulaEvidence, formulaOn } from './exact-formula.js'
+import { decidedFromBelow } from './few-values.js'
 import { type JudgedExpectation, withReasonOfMetric } from './reasons.js'
 import type { RunDoubt } from './run-doubt.js'
 import { trialsForRareFaults } from './trials-to-settle.js'
@@ -51,7 +53,7 @@ const TOO_NEAR = 'too near the threshold for the runs with forced failures; try 
 
 function judged(study: StudyTrials, target: Expectation, byFormula: FormulaEvidence): JudgedExpectation {
   const limit = { ...target, unit: metricNamed(target.metric).unit }
-  const evidence = evidenceOn(study, target)
+  const evidence = evidenceWithFewValues(study, target, limit)
   const decision = decide(limit, { ...evidence, ...byFormula })
   const isOpen = decision.verdict === 'unknown'
   const doubt = isOpen && !byFormula.isContradicted ? mainDoubt(study, target, evidence, decision) : undefined
@@ -85,6 +87,13 @@ function judged(study: StudyTrials, target: Expectation, byFormula: FormulaEvide
   return isForced || decision.by === 'formula' || doubt?.kind === 'preset-limit' || doubt?.kind === 'retry-storm'
     ? found
     : withReasonOfMetric(study, target, found)
+}
+
+function evidenceWithFewValues(study: StudyTrials, target: Expectation, limit: TargetLimit): RunEvidence {
+  const evidence = evidenceOn(study, target)
+  const interval = evidence.interval === null ? decidedFromBelow(study, target, limit) : null
+  if (interval === null) return evidence
+  return { interval, doubts: [{ ...interval, kind: 'rare-fault', why: 'too few values for an upper end' }] }
 }
 
 const isClosedByTrials = ({ kind }: RunDoubt): boolean => kind === 'rare-fault' || kind === 'heavy-tail'
