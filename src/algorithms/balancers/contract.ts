@@ -108,8 +108,12 @@ export type Happening =
     }
   /** A request ended that was not sent: it left a queue, or was refused. */
   | { readonly kind: 'gone'; readonly id: number; readonly now: number }
-  /** A health check changed whether the server may be chosen. */
-  | { readonly kind: 'up' | 'down'; readonly server: number; readonly now: number }
+  /**
+   * A health check changed whether the server may be chosen. With `membership`, service discovery added the server or
+   * removed it, as Kubernetes does with a pod. A removed server is no member at all, and an added one has no history.
+   * Neither ends an operator's order.
+   */
+  | { readonly kind: 'up' | 'down'; readonly server: number; readonly now: number; readonly membership?: true }
   /**
    * An operator's order: `drain` stops new requests, `maintenance` takes the server out of service, and `ready` ends
    * both.
@@ -154,12 +158,20 @@ export interface Policy<C, S> {
   begun?(config: C, state: S, share: number): void
   /** How often outlier detection has ejected a server so far; null if it is off. */
   ejections?(config: C, state: S): number | null
+  /** How many choices the policy has made in panic so far, that is without regard to the health of its servers. */
+  panics?(state: S): number
   /**
    * The servers to probe at this moment; called after every `pick` and `tell`. Each probe is returned once. The host
    * sends the probes and reports the answers as `load`. The stream serves only these draws.
    */
   probes?(config: C, state: S, stream: Stream): readonly number[]
 }
+
+/** Whether service discovery has added a server. */
+export const isJoining = (
+  happening: Happening,
+): happening is Extract<Happening, { kind: 'up' | 'down' }> & { kind: 'up' } =>
+  happening.kind === 'up' && happening.membership === true
 
 /** No request leaves a queue. */
 export const noReleases: readonly Release[] = Object.freeze([])

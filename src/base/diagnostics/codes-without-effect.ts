@@ -26,6 +26,11 @@ export const withoutEffectPages: readonly CodePage[] = [
     'Every trial begins on the first member, also with `start: steady`, and without `failback` it serves until it fails. If that is rare and the members differ, the horizon shows mostly that member. The verdict holds for the horizon of a system that starts there. For the long run, write a longer `horizon`, or use `nines solve`. If you return to the first member after a failover, write `failback: true`. The figure for the long run is an estimate by formulas.',
   ),
   warningPage(
+    'R533',
+    'Envoy in panic',
+    'If the share of healthy hosts falls below `panic-threshold`, 50% by default, Envoy ignores health checks and outlier detection, and balances over all hosts. That protects the last healthy hosts from overload, but the requests to dead hosts fail. With `fail-on-panic` it refuses all requests instead. Add hosts, or write `panic-threshold: 0%` if the remaining ones can carry the load. A pod outside the endpoints is no host, and causes no panic.',
+  ),
+  warningPage(
     'S393',
     'a fault without effect',
     'The answer is the same without this fault, so it does not show that the system tolerates it. A service with `needs` only counts the members that are up and reach the clients. It has no disk, no clock and no messages between its members. Give it a `protocol`, a `standby`, `replication` or a `workload`.',

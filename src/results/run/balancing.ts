@@ -39,10 +39,10 @@ export interface TrafficResult {
   readonly latency?: QuantileTable | null
   /**
    * The highest value of any member, divided by the mean: for attempts, and for work. The interval is that of work; it
-   * needs two trials.
+   * needs two trials. Pods count for their time in the endpoints, and have no interval.
    */
   readonly imbalance: { readonly attempts: number; readonly work: number; readonly interval?: Estimate }
-  /** The figures of each member. */
+  /** The figures of each member. Of a set of pods, only the slots that were ever in the endpoints. */
   readonly members: readonly MemberResult[]
 }
 
@@ -53,7 +53,7 @@ export interface MemberResult {
   readonly attempts: number
   /** Attempts without a successful answer. */
   readonly failed: number
-  /** Share of its slots' time that was spent on work. */
+  /** Share of its slots' time that was spent on work; of a pod, of its time in the endpoints. */
   readonly utilization: number
   /** Time from sending an attempt to its successful answer. */
   readonly latency: QuantileTable | null

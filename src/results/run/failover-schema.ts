@@ -41,6 +41,7 @@ export const failoverFields = {
     .strictObject({ staleWrites: amount, fencedWrites: amount, stalePromotions: amount, lost: amount })
     .optional(),
   ejections: amount.optional(),
+  panics: amount.optional(),
   scaling: z.strictObject({ up: amount, down: amount, fewest: amount, most: amount }).optional(),
   survives: z.array(z.strictObject({ kind: z.string(), count: z.number() })).optional(),
 }

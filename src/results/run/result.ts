@@ -210,6 +210,8 @@ export interface ServiceResult {
   readonly failoverData?: FailoverData
   /** How often outlier detection ejected a member, in all trials; absent without it, and with sampled traffic. */
   readonly ejections?: number
+  /** The simulated attempts that Envoy sent or refused in panic, in all trials; absent without any. */
+  readonly panics?: number
   /** The steps of its autoscaler in all trials, and the range of the replicas. */
   readonly scaling?: { readonly up: number; readonly down: number; readonly fewest: number; readonly most: number }
   /** The failures at one time that it outlasts. Only for a service with a target, and absent if there are none. */

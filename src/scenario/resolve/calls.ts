@@ -9,6 +9,7 @@ import { keepsLog } from '../services/keeps-log.js'
 import { receiversOf } from '../services/nesting.js'
 import { followsReplication } from '../services/replication.js'
 import { hasNoNodes } from '../services/service-kind.js'
+import { isProtocol } from '../services/service-shape.js'
 import { type Reading, report } from '../shape/reading.js'
 import type { Place } from '../text/tree.js'
 import { type NameIndex, reportUnknownService } from './context.js'
@@ -122,7 +123,9 @@ function callOf(entry: CallEntry, callee: Service, { id }: Service, reading: Rea
       { help },
     )
   }
-  const requests = each ? callee.members.length : (many?.value ?? 1)
+  // A set of pods has more slots than replicas. The members of a protocol may be of several sets.
+  const replicas = isProtocol(callee.redundancy) ? undefined : callee.pods?.replicas
+  const requests = each ? (replicas ?? callee.members.length) : (many?.value ?? 1)
   if (needs?.value.kind === 'number') {
     const { least, of } = needs.value
     const what = say`${id} makes ${requests} ${words(requests === 1 ? 'request' : 'requests')} of ${callee.id}`

@@ -143,7 +143,7 @@ export function summarise(world: World): TrialSummary {
       const { attempts, health } = plan.sampling === null ? state.pools[s] : { attempts: null, health: undefined }
       const { shards, maintenance, failoversCutShort } = state.services[s]
       const first = state.firstOutages?.[plan.firstOutages.findIndex(({ service }) => service === s)]
-      const { ejections } = state.pools[s].balancing
+      const { ejections, panics = 0 } = state.pools[s].balancing
       const { probeWaits } = state.pools[s]
       const scaling = state.kube?.sets[plan.scenario.services[s].pods?.set ?? -1]?.scaling
       // After a leading spread, V8 would give each summary a hidden class of its own.
@@ -162,6 +162,7 @@ export function summarise(world: World): TrialSummary {
         ...durabilityOf(world, s),
         ...(attempts !== null && { attempts }),
         ...(attempts !== null && ejections !== undefined && { ejections }),
+        ...(panics > 0 && { panics }),
         ...(probeWaits !== undefined && { probeWaits }),
         ...(scaling !== undefined && { scaling }),
         ...(health !== undefined && { health: health.tally }),

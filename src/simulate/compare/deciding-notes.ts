@@ -1,7 +1,7 @@
 /** What decides a comparison, though no variant states it. */
 import { isAbout, type Note, needsRequests } from '../../results/index.js'
 import { asReceived, hashesKeys, keepsKeys, type Measure, type Scenario, type Service } from '../../scenario/index.js'
-import { firstLeaderNotes, uncheckedNote, uncheckedServices } from '../study/index.js'
+import { firstLeaderNotes, panicNotes, uncheckedNote, uncheckedServices } from '../study/index.js'
 import { called, differ, policyOf, reached } from './changes.js'
 import type { ComparisonDesign } from './design.js'
 import { some } from './notes.js'
@@ -9,7 +9,8 @@ import type { Tally } from './tally.js'
 import type { VariantRun } from './variant-run.js'
 
 export function decidingNotesOf({ runs, by }: ComparisonDesign, tallies: ReadonlyMap<number, Tally>): Note[] {
-  if (needsRequests(by)) return [...onHealthChecks(runs, by, tallies), ...onCaches(runs, by)]
+  if (needsRequests(by))
+    return [...onHealthChecks(runs, by, tallies), ...onCaches(runs, by), ...onPanics(runs, tallies)]
   if (!isAbout(by.metric, 'uptime')) return []
   for (const [v, { name }] of runs.entries()) {
     const study = tallies.get(v)?.study
@@ -45,6 +46,22 @@ function onHealthChecks(runs: readonly VariantRun[], by: Measure, tallies: Reado
   const [{ id }] = found
   const names = found.filter(one => one.id === id).map(({ name }) => name)
   return [uncheckedNote(id, checkedIn(id).length === 0 ? '' : ` in ${some(names)}`)]
+}
+
+/** The first variant with a panic has the figures, and the others are named. */
+function onPanics(runs: readonly VariantRun[], tallies: ReadonlyMap<number, Tally>): Note[] {
+  const [first, ...others] = runs.flatMap(({ name }, v) => {
+    const study = tallies.get(v)?.study
+    const notes = study === undefined ? [] : panicNotes(study)
+    return notes.length === 0 ? [] : [{ name, notes }]
+  })
+  if (first === undefined) return []
+  const also = others.length === 0 ? '' : `; there was a panic in ${some(others.map(({ name }) => name))} too`
+  return first.notes.map(({ code, severity, message }) => ({
+    code,
+    severity,
+    message: `in ${first.name}, ${message}${also}`,
+  }))
 }
 
 /** Hashing pays only where a member keeps something for a key. Otherwise a comparison of policies sees only its cost. */

@@ -21,6 +21,7 @@ export { type ForcedValue, forcedValueOf, rareShareOf, sideRunsKeyOf } from './p
 export { effortFor } from './passes/forcing-pass.js'
 export type { SideRunResults } from './passes/side-runs.js'
 export { firstLeaderNotes } from './result/first-leader.js'
+export { panicNotes } from './result/panic-notes.js'
 export { probeNotes } from './result/probe-notes.js'
 export { uncheckedNote, uncheckedServices } from './result/request-notes.js'
 export { serviceResult } from './result/service-result.js'

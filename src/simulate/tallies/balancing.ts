@@ -19,6 +19,8 @@ export interface MemberTally {
   readonly latency: Histogram
   /** Time for which its slots worked. It is filled in when measuring ends. */
   busy: number
+  /** Time for which the slot of a pod was outside the endpoints; absent if it never left them. */
+  absent?: number
   /** Look-ups of keys that the member's cache held, and of those that it missed; absent before the first. */
   hits?: number
   misses?: number

@@ -116,6 +116,8 @@ export interface ServiceSummary extends LedgerSummary {
   readonly attempts?: BalancerTally
   /** Of outlier detection; absent without it. */
   readonly ejections?: number
+  /** The choices that its balancer made in panic; absent without any. */
+  readonly panics?: number
   /** Absent without an autoscaler. */
   readonly scaling?: ScalingTally
   /** The longest wait in a queue, for each probe that such waits would have made fail; absent without any. */

@@ -57,6 +57,13 @@ export function countConnections(breakers: EnvoyBreakers, pools: Pools, happenin
       else pools.open[server]--
       return serve(breakers, pools, server)
     }
+    case 'down':
+      // The idle connections to a removed host are closed, and no longer count towards the limit.
+      if (happening.membership === true) {
+        pools.open[happening.server] -= pools.idle[happening.server]
+        pools.idle[happening.server] = 0
+      }
+      return noReleases
     default:
       return noReleases
   }

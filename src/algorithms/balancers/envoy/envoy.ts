@@ -17,14 +17,15 @@ import type { EnvoyConfig } from './config.js'
 import { type HashHost, type Lookup, maglevLookup, ringLookup } from './hash-tables.js'
 import { type HostSet, hostSetFor, loadsOf, membersOf } from './host-sets.js'
 import { hashShares } from './localities.js'
-import { intervalOf, letIn, newOutliers, passIntervals, recordEnding } from './outliers.js'
+import { intervalOf, letIn, newOutliers, passIntervals, recordEnding, setMembership } from './outliers.js'
 import type { PriorityLoads } from './priorities.js'
 import type { EnvoyState } from './state.js'
 import { pickWeighted } from './weighted-picks.js'
 
 /**
  * A cluster of Envoy on one worker: priority levels, panic, zones, outlier detection and slow start around its five
- * policies. `down` is a failed active health check. `drain` and `maintenance` remove a host from the set.
+ * policies. `down` is a failed active health check. `drain`, `maintenance` and service discovery remove a host
+ * from the set.
  */
 export const envoy: Policy<EnvoyConfig, EnvoyState> = {
   name: 'envoy',
@@ -43,6 +44,7 @@ export const envoy: Policy<EnvoyConfig, EnvoyState> = {
     if (config.outliers !== undefined) outliers.due = (1 - share) * intervalOf(config.outliers)
   },
   ejections: (config, { outliers }) => (config.outliers === undefined ? null : outliers.ejections),
+  panics: ({ panics = 0 }) => panics,
   due: ({ outliers }) => (outliers.due < 0 ? Infinity : outliers.due),
 }
 
@@ -56,6 +58,7 @@ function pick(config: EnvoyConfig, state: EnvoyState, request: Request, stream: 
   for (let attempt = 0; attempt < attempts; attempt++) {
     const number = hashed ? Number(hash % 100n) : loadsInUse(loads) > 1 ? stream.below(100) : 0
     const set = hostSetFor(config, state, loads, number, hashed ? null : stream, request)
+    if (set.isInPanic === true && attempt === 0) state.panics = (state.panics ?? 0) + 1
     if (set.hosts.length === 0) return refused
     server = hashed ? byHash(config, state, set, hash, attempt) : choose(config, state, set, request.now, stream)
     if (!request.tried.includes(server)) break
@@ -133,6 +136,8 @@ function tell(config: EnvoyConfig, state: EnvoyState, happening: Happening): rea
   pass(config, state, happening.now)
   const { changes } = state.roster
   note(state.roster, happening)
+  if ((happening.kind === 'up' || happening.kind === 'down') && happening.membership === true)
+    setMembership(state.outliers, happening.server, happening.kind === 'up')
   if (happening.kind === 'up') {
     state.upSince[happening.server] = happening.now
     if (config.outliers?.unejectWhenHealthy ?? true) letIn(state.outliers, happening.server, happening.now)

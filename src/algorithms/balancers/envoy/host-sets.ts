@@ -1,6 +1,6 @@
 import type { Stream } from '../../../base/random/index.js'
 import type { Request } from '../contract.js'
-import { isUsable } from '../generic/roster.js'
+import { currentMembers, isUsable } from '../generic/roster.js'
 import type { EnvoyConfig, EnvoySubset } from './config.js'
 import { weightedLocality } from './localities.js'
 import { choosePriority, type Level, type PriorityLoads, priorityLoads } from './priorities.js'
@@ -11,6 +11,8 @@ import { zoneFor } from './zones.js'
 export interface HostSet {
   readonly name: string
   readonly hosts: readonly number[]
+  /** True if the level has hosts, and too few of them are healthy. */
+  readonly isInPanic?: boolean
 }
 
 /** The hosts of one priority level: all in the set, and by health. */
@@ -47,7 +49,7 @@ export function membersOf(config: EnvoyConfig, state: EnvoyState, level: number)
 
 function membersNow(config: EnvoyConfig, { roster, outliers }: EnvoyState, level: number): HostsByHealth {
   const all: number[] = []
-  for (const i of selected(config)) {
+  for (const i of selected(config, currentMembers(roster))) {
     if ((config.servers[i].priority ?? 0) === level && !roster.away[i] && roster.weight[i] > 0) all.push(i)
   }
   const well = all.filter(i => isUsable(roster, i) && !outliers.hosts[i].ejected)
@@ -64,8 +66,7 @@ function membersNow(config: EnvoyConfig, { roster, outliers }: EnvoyState, level
  * The hosts of the subset (`SubsetLoadBalancer::chooseHost`, subset_lb.cc): those with all the requested metadata, or
  * the fallback.
  */
-function selected({ servers, subset }: EnvoyConfig): readonly number[] {
-  const all = servers.map((_, i) => i)
+function selected({ servers, subset }: EnvoyConfig, all: readonly number[]): readonly number[] {
   if (subset === undefined) return all
   const carrying = (wanted: readonly string[]) =>
     all.filter(i => wanted.every(label => (servers[i].metadata ?? []).includes(label)))
@@ -117,7 +118,8 @@ export function hostSetFor(
 ): HostSet {
   const { level, degraded } = choosePriority(loads, number)
   const members = membersOf(config, state, level)
-  if (loads.panic[level]) return { name: `${level}/all`, hosts: config.failOnPanic ? [] : members.all }
+  if (loads.panic[level])
+    return { name: `${level}/all`, hosts: config.failOnPanic ? [] : members.all, isInPanic: members.all.length > 0 }
   if (stream === null) return members.healthySet
   const whole = degraded ? { name: `${level}/degraded`, hosts: members.degraded } : members.healthySet
   const inZone = (zone: string): HostSet => ({
@@ -129,6 +131,6 @@ export function hostSetFor(
     return zone === null ? whole : inZone(zone)
   }
   if (level > 0) return whole
-  const zone = zoneFor(config, members.healthy, stream, request)
+  const zone = zoneFor(config, currentMembers(state.roster), members.healthy, stream, request)
   return zone === null ? whole : inZone(zone)
 }

@@ -23,6 +23,8 @@ export interface OutlierHost {
   backoff: number
   /** -1 before the first ejection. */
   returnedAt: number
+  /** Set while service discovery does not list the host. */
+  removed?: true
 }
 
 export interface OutlierState {
@@ -32,17 +34,23 @@ export interface OutlierState {
   ejections: number
 }
 
-export function newOutliers(hosts: number): OutlierState {
-  const fresh = () => ({ success: 0, total: 0 })
+function newHost(): OutlierHost {
+  const fresh = (): Tally => ({ success: 0, total: 0 })
   return {
-    hosts: Array.from({ length: hosts }, () => ({
-      ...{ consecutive5xx: 0, consecutiveGateway: 0, consecutiveLocal: 0 },
-      ...{ now: fresh(), last: fresh(), localNow: fresh(), localLast: fresh() },
-      ...{ ejected: false, ejectedAt: 0, backoff: 0, returnedAt: -1 },
-    })),
-    due: -1,
-    ejections: 0,
+    ...{ consecutive5xx: 0, consecutiveGateway: 0, consecutiveLocal: 0 },
+    ...{ now: fresh(), last: fresh(), localNow: fresh(), localLast: fresh() },
+    ...{ ejected: false, ejectedAt: 0, backoff: 0, returnedAt: -1 },
   }
+}
+
+export function newOutliers(hosts: number): OutlierState {
+  return { hosts: Array.from({ length: hosts }, newHost), due: -1, ejections: 0 }
+}
+
+/** A host that is added begins without a history, and one that is removed takes its ejection with it. */
+export function setMembership(state: OutlierState, i: number, isMember: boolean): void {
+  state.hosts[i] = newHost()
+  if (!isMember) state.hosts[i].removed = true
 }
 
 /**
@@ -59,6 +67,7 @@ export function recordEnding(
   { outcome, status }: Ending,
   now: number,
 ): boolean {
+  if (state.hosts[i].removed === true) return false
   const { splitLocalOrigin = false, consecutiveLocalOrigin = 5 } = config
   if (!splitLocalOrigin)
     return putCode(config, state, i, outcome === 'ok' ? status : outcome === 'timeout' ? 504 : 503, now)
@@ -104,7 +113,8 @@ function eject(config: EnvoyOutlierConfig, state: OutlierState, i: number, now: 
   const host = state.hosts[i]
   if (host.ejected) return false
   const out = state.hosts.filter(({ ejected }) => ejected).length
-  const within = (100 * (out + 1)) / state.hosts.length <= Math.min(100, config.maxEjected ?? 10)
+  const members = state.hosts.filter(({ removed }) => removed !== true).length
+  const within = (100 * (out + 1)) / members <= Math.min(100, config.maxEjected ?? 10)
   if (!within && !((config.alwaysEjectOne ?? false) && out === 0)) return false
   state.ejections++
   host.ejected = true

@@ -11,6 +11,8 @@ export interface EnvoyState {
   readonly upSince: number[]
   /** µs of the last change of a set of hosts or of weights. */
   changedAt: number
+  /** The choices made in panic; absent before the first. */
+  panics?: number
   /** The position of plain round robin, for each set of hosts (level, health, zone). */
   readonly turns: Record<string, number>
   /** For each set of hosts: its schedule, null if it needs none, and the change of membership for which it was made. */

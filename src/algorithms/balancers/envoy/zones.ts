@@ -15,6 +15,7 @@ type KnownZones = EnvoyZones & Required<Pick<EnvoyZones, 'clients'>>
  */
 export function zoneFor(
   config: EnvoyConfig,
+  members: readonly number[],
   healthy: readonly number[],
   stream: Stream,
   { origin }: Request,
@@ -25,7 +26,7 @@ export function zoneFor(
   const zoneAware: KnownZones = { ...written, here, clients: written.clients ?? origin?.clients ?? {} }
   const zones = zonesInOrder(
     { ...config, zoneAware },
-    servers.map(({ zone }) => zone ?? ''),
+    members.map(i => servers[i].zone ?? ''),
   )
   if (!counts(zoneAware, zones, healthy.length)) return null
   const { enabled = 100, direct = false } = zoneAware

@@ -1,8 +1,8 @@
 import type { Stream } from '../../../base/random/index.js'
-import { type Choice, type Happening, noReleases, type Policy, type Request, refused } from '../contract.js'
+import { type Choice, type Happening, isJoining, noReleases, type Policy, type Request, refused } from '../contract.js'
 import { drawTwo } from '../generic/draws.js'
-import { newRoster, note, type Roster } from '../generic/roster.js'
-import { newCosts, observe, type PeakCosts } from '../peak-costs.js'
+import { currentMembers, newRoster, note, type Roster } from '../generic/roster.js'
+import { newCosts, observe, type PeakCosts, resetCost } from '../peak-costs.js'
 import { type Accrual, beginProbe, newAccrual, recordEnding, wake } from './accrual.js'
 import {
   type Aperture,
@@ -32,7 +32,7 @@ const penalty = Math.floor(2 ** 47 / 1000)
  * Finagle's balancers (finagle-core, loadbalancer). Of two different servers the healthier is taken, then the less
  * loaded, then the first (p2c/P2CPick.scala). Weights are ignored. Failure accrual marks servers dead and probes them.
  * After `maxEffort` draws without an open server, the next server is taken in any state (Balancer.scala, `pick`).
- * `down` is a closed session. Drained servers are not in the list.
+ * `down` is a closed session. Drained and removed servers are not in the list.
  */
 export const finagle: Policy<FinagleConfig, FinagleState> = {
   name: 'finagle',
@@ -47,7 +47,7 @@ export const finagle: Policy<FinagleConfig, FinagleState> = {
     for (const accrual of state.accruals) wake(accrual, request.now)
     const { away, weight } = state.roster
     const listed: number[] = []
-    for (let i = 0; i < weight.length; i++) if (!away[i] && weight[i] !== 0) listed.push(i)
+    for (const i of currentMembers(state.roster)) if (!away[i] && weight[i] !== 0) listed.push(i)
     const server = listed.length === 0 ? -1 : choose(config, state, listed, request, stream)
     if (server === -1) return refused
     state.luck[server] = stream.unit()
@@ -143,6 +143,10 @@ function recordEvent(config: FinagleConfig, state: FinagleState, happening: Happ
   if (happening.kind === 'sent' || happening.kind === 'ended') {
     const delta = happening.kind === 'sent' ? 1 : -1
     if (aperture?.by === 'random') adjustLoad(aperture, state.aperture, delta, happening.now)
+  }
+  if (isJoining(happening)) {
+    resetCost(state.costs, happening.server, 0)
+    state.accruals[happening.server] = newAccrual()
   }
   if (happening.kind !== 'ended') return
   const { server, ending, now } = happening

@@ -1,17 +1,18 @@
 import { described } from '../description.js'
 import { genericPolicy } from './generic-policy.js'
 import { type HashConfig, hashOptions, requestHash } from './hashed-text.js'
+import { currentMembers } from './roster.js'
 
 /**
  * Jump consistent hash (Lamping and Veach 2014) over all servers; a server has as many buckets as its configured
  * weight. Buckets cannot be removed. If the server of a key is unavailable, the key is hashed again, so no other keys
- * move.
+ * move. But a server that service discovery removes has no buckets, so those of later servers get other numbers.
  */
 export const jump = genericPolicy<HashConfig, Record<string, never>>({
   name: 'jump',
   start: () => ({}),
-  choose({ config, candidates, request }) {
-    const buckets = config.servers.flatMap(({ weight }, i) => new Array<number>(weight).fill(i))
+  choose({ config, roster, candidates, request }) {
+    const buckets = currentMembers(roster).flatMap(i => new Array<number>(config.servers[i].weight).fill(i))
     for (let attempt = 0; attempt < 64 && buckets.length > 0; attempt++) {
       const key =
         (BigInt(requestHash(config, request, 2 * attempt)) << 32n) |

@@ -1,4 +1,5 @@
 import { time } from '../../../base/options/index.js'
+import { isJoining } from '../contract.js'
 import { described } from '../description.js'
 import { drawTwo } from './draws.js'
 import { type GenericConfig, genericPolicy, type PickContext } from './generic-policy.js'
@@ -29,6 +30,7 @@ function latencyPolicy(name: string, peak: boolean) {
       return cost(context, b) < cost(context, a) ? b : a
     },
     observe({ decay = defaultDecay }, own, happening) {
+      if (isJoining(happening)) own.mean[happening.server] = 0
       if (happening.kind !== 'ended') return
       moveAverage(own, happening.server, happening.ending.latency, happening.now, decay, peak)
     },

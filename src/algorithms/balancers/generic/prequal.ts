@@ -4,7 +4,7 @@ import { noReleases, type Policy, refused } from '../contract.js'
 import { described } from '../description.js'
 import type { GenericConfig } from './generic-policy.js'
 import { bestOf, hotAbove, newPool, type ProbePool, recordProbe, removeOne, use, usesOf } from './probe-pool.js'
-import { isUsable, newRoster, note, type Roster, usable } from './roster.js'
+import { currentMembers, isUsable, newRoster, note, type Roster, usable } from './roster.js'
 
 /**
  * Prequal (Wydrowski et al., NSDI 2024, arXiv 2312.10172). Rules are those of its section 4, defaults those of section
@@ -95,8 +95,9 @@ function askProbes(config: PrequalConfig, state: PrequalState, now: number): voi
   state.idleAt = now + idleOf(config)
 }
 
-const reuse = (config: PrequalConfig, { weight }: Roster): number | null =>
-  config.uses ?? usesOf(config.delta ?? 1, sizeOf(config), weight.length, probesOf(config), removalsOf(config))
+const reuse = (config: PrequalConfig, roster: Roster): number | null =>
+  config.uses ??
+  usesOf(config.delta ?? 1, sizeOf(config), currentMembers(roster).length, probesOf(config), removalsOf(config))
 
 /** This many of the servers, or all, without replacement: the first steps of a Fisher–Yates shuffle. */
 function drawn(servers: number[], count: number, stream: Stream): number[] {

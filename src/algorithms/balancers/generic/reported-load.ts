@@ -1,4 +1,5 @@
 import { real } from '../../../base/options/index.js'
+import { isJoining } from '../contract.js'
 import { described } from '../description.js'
 import { type GenericConfig, genericPolicy } from './generic-policy.js'
 import { smoothest } from './rotations.js'
@@ -23,6 +24,7 @@ export const reportedLoad = genericPolicy<ReportedLoadConfig, { readonly current
       return smoothest(own.current, weight, candidates)
     },
     observe({ errorPenalty = 1 }, own, happening) {
+      if (isJoining(happening)) own.worth[happening.server] = 0
       if (happening.kind !== 'load') return
       const { rate, errors, utilization } = happening.report
       const load = rate > 0 ? utilization + (errors / rate) * errorPenalty : 0

@@ -6,6 +6,8 @@ export interface Roster {
   readonly up: boolean[]
   /** Drained, or out of service. */
   readonly away: boolean[]
+  /** Removed by service discovery, and so not `up` either. Absent until that first happens. */
+  removed?: boolean[]
   readonly inFlight: number[]
   /** Counts changes of usable servers and of weights. Tables that depend on them are then built again. */
   changes: number
@@ -33,6 +35,10 @@ export function note(roster: Roster, happening: Happening): void {
     case 'up':
     case 'down':
       roster.up[happening.server] = happening.kind === 'up'
+      if (happening.membership === true) {
+        roster.removed ??= roster.up.map(() => false)
+        roster.removed[happening.server] = happening.kind === 'down'
+      }
       break
     case 'drain':
     case 'maintenance':
@@ -50,6 +56,21 @@ export function note(roster: Roster, happening: Happening): void {
 
 export function isUsable(roster: Roster, i: number): boolean {
   return roster.up[i] && !roster.away[i] && roster.weight[i] > 0
+}
+
+/** Whether service discovery lists the server, whatever its health and the orders of operators. */
+export const isMember = ({ removed }: Roster, i: number): boolean => removed === undefined || !removed[i]
+
+const knownMembers = new WeakMap<Roster, { readonly changes: number; readonly members: readonly number[] }>()
+
+/** The servers that service discovery lists, in order. It is the same array until the roster changes. */
+export function currentMembers(roster: Roster): readonly number[] {
+  let known = knownMembers.get(roster)
+  if (known?.changes !== roster.changes) {
+    known = { changes: roster.changes, members: [...roster.up.keys()].filter(i => isMember(roster, i)) }
+    knownMembers.set(roster, known)
+  }
+  return known.members
 }
 
 /** The servers that may be chosen, in order. */

@@ -2,7 +2,7 @@ import { whole } from '../../../base/options/index.js'
 import { SeedTree, type Stream } from '../../../base/random/index.js'
 import { described } from '../description.js'
 import { type GenericConfig, genericPolicy } from './generic-policy.js'
-import type { Roster } from './roster.js'
+import { currentMembers } from './roster.js'
 
 export interface SubsetConfig extends GenericConfig {
   /** The number of this client, from 0. */
@@ -11,17 +11,19 @@ export interface SubsetConfig extends GenericConfig {
   readonly size: number
 }
 
-const subsets = new WeakMap<Roster, readonly number[]>()
+/** By the list of members that they were chosen from. */
+const subsets = new WeakMap<readonly number[], readonly number[]>()
 
 /** Round robin over the client's subset of the servers, or over all servers if none of the subset is usable. */
 export const subset = genericPolicy<SubsetConfig, { last: number }>({
   name: 'subset',
   start: () => ({ last: -1 }),
-  choose({ config: { servers, client, size }, own, roster, candidates }) {
-    let ours = subsets.get(roster)
+  choose({ config: { client, size }, own, roster, candidates }) {
+    const members = currentMembers(roster)
+    let ours = subsets.get(members)
     if (ours === undefined) {
-      ours = deterministicSubset(servers.length, client, Math.min(size, servers.length))
-      subsets.set(roster, ours)
+      ours = deterministicSubset(members.length, client, Math.min(size, members.length)).map(k => members[k])
+      subsets.set(members, ours)
     }
     const mine = candidates.filter(i => ours.includes(i))
     const from = mine.length > 0 ? mine : candidates

@@ -1,8 +1,8 @@
 import type { Stream } from '../../../base/random/index.js'
 import { type Choice, type Happening, noReleases, type Policy, type Request, refused } from '../contract.js'
-import { isUsable, newRoster, note, usable } from '../generic/roster.js'
+import { currentMembers, isUsable, newRoster, note, usable } from '../generic/roster.js'
 import type { GrpcConfig } from './config.js'
-import { countCall, grpcIntervalOf, newGrpcOutliers, passGrpcIntervals } from './outliers.js'
+import { countCall, forgetAddress, grpcIntervalOf, newGrpcOutliers, passGrpcIntervals } from './outliers.js'
 import { byReports, report } from './reported-weights.js'
 import { byRing } from './ring.js'
 import type { GrpcState } from './state.js'
@@ -73,6 +73,10 @@ function tell(config: GrpcConfig, state: GrpcState, happening: Happening): typeo
     case 'up':
       // A new connection begins a new blackout period (A58).
       state.reportingSince[happening.server] = -1
+      if (happening.membership === true) {
+        state.reportedAt[happening.server] = -1
+        forgetAddress(state.outliers, happening.server)
+      }
       break
     case 'down':
       if (!isUsable(state.roster, state.connected)) state.connected = -1
@@ -85,5 +89,6 @@ function tell(config: GrpcConfig, state: GrpcState, happening: Happening): typeo
 
 function pass(config: GrpcConfig, state: GrpcState, now: number): void {
   if (config.outliers === undefined) return
-  if (passGrpcIntervals(config.outliers, state.outliers, now)) state.roster.changes++
+  if (now < state.outliers.due) return
+  if (passGrpcIntervals(config.outliers, state.outliers, now, currentMembers(state.roster))) state.roster.changes++
 }

@@ -42,10 +42,17 @@ export interface GrpcOutliers {
   due: number
 }
 
+function newEndpoint(ejections: number): Endpoint {
+  return { now: { success: 0, failure: 0 }, last: { success: 0, failure: 0 }, ejectedAt: -1, multiplier: 0, ejections }
+}
+
 export function newGrpcOutliers(addresses: readonly unknown[]): GrpcOutliers {
-  const fresh = () => ({ success: 0, failure: 0 })
-  const endpoint = (): Endpoint => ({ now: fresh(), last: fresh(), ejectedAt: -1, multiplier: 0, ejections: 0 })
-  return { endpoints: addresses.map(endpoint), due: -1 }
+  return { endpoints: addresses.map(() => newEndpoint(0)), due: -1 }
+}
+
+/** Gives the place of an address to a new one. Its ejections stay in the total. */
+export function forgetAddress({ endpoints }: GrpcOutliers, i: number): void {
+  endpoints[i] = newEndpoint(endpoints[i].ejections)
 }
 
 /** Records a call. Every outcome except success counts as a failure of its address. */
@@ -59,13 +66,20 @@ export const grpcIntervalOf = ({ interval = 10e6 }: GrpcOutlierConfig): number =
 /**
  * Ends every interval that is over.
  *
+ * @param members the addresses that the resolver lists, by default all; only they count for the limit and the mean
  * @returns whether any server was ejected or returned.
  */
-export function passGrpcIntervals(config: GrpcOutlierConfig, state: GrpcOutliers, now: number): boolean {
+export function passGrpcIntervals(
+  config: GrpcOutlierConfig,
+  state: GrpcOutliers,
+  now: number,
+  members?: readonly number[],
+): boolean {
+  const endpoints = members?.map(i => state.endpoints[i]) ?? state.endpoints
   const interval = grpcIntervalOf(config)
   if (state.due < 0) state.due = now + interval
   let changed = false
-  for (; state.due <= now; state.due += interval) changed = sweep(config, state, state.due) || changed
+  for (; state.due <= now; state.due += interval) changed = sweep(config, endpoints, state.due) || changed
   return changed
 }
 
@@ -74,7 +88,7 @@ export function passGrpcIntervals(config: GrpcOutlierConfig, state: GrpcOutliers
  * server loses one ejection from its count, and servers return whose time is over. A real timer is late, so a time
  * that ends at this very moment counts as over.
  */
-function sweep(config: GrpcOutlierConfig, { endpoints }: GrpcOutliers, now: number): boolean {
+function sweep(config: GrpcOutlierConfig, endpoints: readonly Endpoint[], now: number): boolean {
   for (const endpoint of endpoints) {
     endpoint.last = endpoint.now
     endpoint.now = { success: 0, failure: 0 }

@@ -1,6 +1,7 @@
 import type { Stream } from '../../../base/random/index.js'
 import type { Request } from '../contract.js'
 import { type Lookup, ringLookup } from '../envoy/hash-tables.js'
+import { currentMembers } from '../generic/roster.js'
 import { bytesOf } from '../hashes/bytes.js'
 import { xxh64 } from '../hashes/xxh64.js'
 import type { GrpcConfig } from './config.js'
@@ -23,7 +24,7 @@ export function byRing(
   const { roster } = state
   let known = rings.get(state)
   if (known?.changes !== roster.changes) {
-    const members = roster.weight.flatMap((weight, i) => (weight > 0 && !roster.away[i] ? [i] : []))
+    const members = currentMembers(roster).filter(i => roster.weight[i] > 0 && !roster.away[i])
     const total = members.reduce((sum, i) => sum + roster.weight[i], 0)
     const hosts = members.map(i => ({ key: servers[i].name, share: roster.weight[i] / total }))
     const lookup = ringLookup(hosts, Math.min(policy.minimum ?? 1024, 4096), Math.min(policy.maximum ?? 4096, 4096))

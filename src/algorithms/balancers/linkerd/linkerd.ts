@@ -1,9 +1,9 @@
 import type { Stream } from '../../../base/random/index.js'
-import { type Choice, noReleases, type Policy, refused } from '../contract.js'
+import { type Choice, isJoining, noReleases, type Policy, refused } from '../contract.js'
 import { drawTwo } from '../generic/draws.js'
 import type { GenericConfig } from '../generic/generic-policy.js'
 import { newRoster, note, type Roster, usable } from '../generic/roster.js'
-import { newCosts, observe, type PeakCosts } from '../peak-costs.js'
+import { newCosts, observe, type PeakCosts, resetCost } from '../peak-costs.js'
 import {
   type BreakerGate,
   isReady,
@@ -22,6 +22,8 @@ export interface LinkerdConfig extends GenericConfig {
   readonly breaker?: LinkerdBreakerConfig
 }
 
+const DEFAULT_LATENCY = 30_000
+
 export interface LinkerdState {
   readonly roster: Roster
   readonly own: PeakCosts
@@ -37,7 +39,7 @@ export interface LinkerdState {
  */
 export const linkerd: Policy<LinkerdConfig, LinkerdState> = {
   name: 'linkerd',
-  init: ({ servers, defaultLatency = 30_000 }) => ({
+  init: ({ servers, defaultLatency = DEFAULT_LATENCY }) => ({
     roster: newRoster(servers),
     own: newCosts(servers, defaultLatency),
     gates: servers.map(openGate),
@@ -55,6 +57,10 @@ export const linkerd: Policy<LinkerdConfig, LinkerdState> = {
   },
   tell(config, state, happening) {
     note(state.roster, happening)
+    if (isJoining(happening)) {
+      resetCost(state.own, happening.server, config.defaultLatency ?? DEFAULT_LATENCY)
+      state.gates[happening.server] = openGate()
+    }
     if (happening.kind === 'ended') {
       const { server, ending, now } = happening
       observe(state.own, server, ending.latency, now, config.decay)

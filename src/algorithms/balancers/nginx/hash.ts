@@ -21,11 +21,11 @@ export function byAddress(
   const octets = request.source.length === 4 ? request.source.slice(0, 3) : request.source
   if (open.rehash === 0) open.hash = 89
   open.rehash = 1
-  while (!(open.misses > mostMisses || isSingle(config) || open.backups)) {
+  while (!(open.misses > mostMisses || isSingle(state) || open.backups)) {
     let hash = open.hash
     for (const octet of octets) hash = (hash * 113 + octet) % 6271
     open.hash = hash
-    const i = atWeight(config, hash)
+    const i = atWeight(config, state, hash)
     if (mayHave(config, state, open, i, second)) return give(config, state, open, i, second)
     open.misses++
   }
@@ -44,11 +44,11 @@ export function byKey(
   request: Request,
 ): number {
   const key = request.key ?? ''
-  while (!(open.misses > mostMisses || isSingle(config) || open.backups || key === '')) {
+  while (!(open.misses > mostMisses || isSingle(state) || open.backups || key === '')) {
     const text = open.rehash > 0 ? `${open.rehash}${key}` : key
     open.hash = (open.hash + ((crc32(bytesOf(text)) >>> 16) & 0x7fff)) >>> 0
     open.rehash++
-    const i = atWeight(config, open.hash)
+    const i = atWeight(config, state, open.hash)
     if (mayHave(config, state, open, i, second)) return give(config, state, open, i, second)
     open.misses++
   }
@@ -56,8 +56,8 @@ export function byKey(
 }
 
 /** The primary at this place, if each primary has as many places as its weight. */
-function atWeight(config: NginxConfig, hash: number): number {
-  const primaries = groupOf(config, false)
+function atWeight(config: NginxConfig, state: NginxState, hash: number): number {
+  const primaries = groupOf(config, state, false)
   let left = hash % primaries.reduce((sum, i) => sum + config.servers[i].weight, 0)
   for (const i of primaries) {
     if (left < config.servers[i].weight) return i
@@ -78,12 +78,12 @@ export function byRing(
   request: Request,
 ): number {
   const key = request.key ?? ''
-  const { points, names } = ringOf(config)
+  const { points, names } = ringOf(config, state)
   if (open.rehash === 0) open.hash = lowerBound(points, crc32(bytesOf(key)))
   open.rehash = 1
-  while (!(open.misses > mostMisses || isSingle(config) || open.backups || key === '')) {
+  while (!(open.misses > mostMisses || isSingle(state) || open.backups || key === '')) {
     const name = names[open.hash % points.length]
-    const candidates = groupOf(config, false).filter(
+    const candidates = groupOf(config, state, false).filter(
       i => config.servers[i].name === name && mayHave(config, state, open, i, second),
     )
     if (candidates.length > 0) return give(config, state, open, smoothest(state, candidates), second)
@@ -98,14 +98,14 @@ interface Ring {
   readonly names: readonly string[]
 }
 
-const rings = new WeakMap<NginxConfig, Ring>()
+const rings = new WeakMap<NginxConfig | readonly number[], Ring>()
 
-/** The ring depends only on the configuration. */
-function ringOf(config: NginxConfig): Ring {
-  const known = rings.get(config)
+/** The ring depends only on the configuration, and on the list of members if that has changed. */
+function ringOf(config: NginxConfig, state: NginxState): Ring {
+  const known = rings.get(state.members ?? config)
   if (known !== undefined) return known
   const all: [number, string][] = []
-  for (const i of groupOf(config, false)) {
+  for (const i of groupOf(config, state, false)) {
     const { name, weight } = config.servers[i]
     const base = crc32Feed(crc32Start, hostAndPort(name))
     let previous = 0
@@ -119,7 +119,7 @@ function ringOf(config: NginxConfig): Ring {
   all.sort((a, b) => a[0] - b[0])
   const kept = all.filter(([point], at) => at === 0 || point !== all[at - 1][0])
   const ring = { points: Float64Array.from(kept, point => point[0]), names: kept.map(point => point[1]) }
-  rings.set(config, ring)
+  rings.set(state.members ?? config, ring)
   return ring
 }
 

@@ -13,7 +13,7 @@ import type { NginxConfig } from './config.js'
 import { byAddress, byKey, byRing } from './hash.js'
 import { byRandom, byRandomTwo } from './random.js'
 import { byLeastConnections, byRoundRobin } from './round-robin.js'
-import { initState, isSingle, type NginxOpen, type NginxState } from './state.js'
+import { initState, isSingle, type NginxOpen, type NginxState, setMembership } from './state.js'
 
 /**
  * An `upstream` of nginx 1.22, with one worker or a shared `zone`. It has no health checks: a server counts as
@@ -25,7 +25,7 @@ export const nginx: Policy<NginxConfig, NginxState> = { name: 'nginx', init: ini
 function pick(config: NginxConfig, state: NginxState, request: Request, stream: Stream): Choice {
   let open = state.open[request.id]
   if (open === undefined) {
-    open = { backups: false, tried: [], current: -1, tries: triesOf(config), misses: 0, hash: 0, rehash: 0 }
+    open = { backups: false, tried: [], current: -1, tries: triesOf(config, state), misses: 0, hash: 0, rehash: 0 }
     if (config.nextTimeout) open.since = request.now
     state.open[request.id] = open
   }
@@ -41,6 +41,8 @@ function choose(
   request: Request,
   stream: Stream,
 ): number {
+  // Hashes and draws need a primary, and service discovery may have removed them all.
+  if (state.members?.every(i => config.servers[i].backup === true)) return byRoundRobin(config, state, open, second)
   switch (config.method) {
     case 'round-robin':
       return byRoundRobin(config, state, open, second)
@@ -60,8 +62,10 @@ function choose(
 }
 
 /** One attempt for every server that is not `down`, backups included, and at most `proxy_next_upstream_tries`. */
-function triesOf(config: NginxConfig): number {
-  const all = config.servers.reduce((count, { down }) => (down === true ? count : count + 1), 0)
+function triesOf(config: NginxConfig, state: NginxState): number {
+  const all =
+    state.members?.reduce((count, i) => (config.servers[i].down === true ? count : count + 1), 0) ??
+    config.servers.reduce((count, { down }) => (down === true ? count : count + 1), 0)
   const { nextTries = 0 } = config
   return nextTries > 0 ? Math.min(all, nextTries) : all
 }
@@ -81,6 +85,7 @@ function tell(config: NginxConfig, state: NginxState, happening: Happening): typ
     case 'up':
     case 'down':
       state.peers[happening.server].down = happening.kind === 'down'
+      if (happening.membership === true) setMembership(state, happening.server, happening.kind === 'up')
       break
     case 'drain':
     case 'maintenance':
@@ -109,7 +114,7 @@ function endAttempt(config: NginxConfig, state: NginxState, happening: Extract<H
   const open = state.open[id]
   peer.conns--
   if (open !== undefined) open.current = -1
-  if (isSingle(config)) {
+  if (isSingle(state)) {
     if (open !== undefined) open.tries = 0
     return
   }
@@ -140,7 +145,7 @@ function retry(config: NginxConfig, state: NginxState, request: Request, ending:
   const wasSent = ending.outcome !== 'refused'
   const open = state.open[request.id]
   // The failed attempt is not counted yet. With only one server there is no other to try.
-  const left = isSingle(config) || open === undefined ? 0 : open.tries - 1
+  const left = isSingle(state) || open === undefined ? 0 : open.tries - 1
   const late = open?.since !== undefined && request.now - open.since >= (config.nextTimeout ?? 0)
   const again = left > 0 && !late && nextOn.some(one => one === reason) && (idempotent || !wasSent)
   return { again, delay: 0 }

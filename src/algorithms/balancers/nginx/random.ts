@@ -17,8 +17,8 @@ export function byRandom(
   second: number,
   stream: Stream,
 ): number {
-  while (!(open.misses > mostMisses || isSingle(config) || open.backups)) {
-    const i = draw(config, stream)
+  while (!(open.misses > mostMisses || isSingle(state) || open.backups)) {
+    const i = draw(config, state, stream)
     if (mayHave(config, state, open, i, second)) return give(config, state, open, i, second)
     open.misses++
   }
@@ -37,8 +37,8 @@ export function byRandomTwo(
   stream: Stream,
 ): number {
   let earlier = -1
-  while (!(open.misses > mostMisses || isSingle(config) || open.backups)) {
-    const i = draw(config, stream)
+  while (!(open.misses > mostMisses || isSingle(state) || open.backups)) {
+    const i = draw(config, state, stream)
     if (i === earlier || !mayHave(config, state, open, i, second)) {
       open.misses++
       continue
@@ -54,8 +54,8 @@ export function byRandomTwo(
 }
 
 /** Weights of the configuration. Peers that are down are drawn as well, without success. */
-function draw(config: NginxConfig, stream: Stream): number {
-  const primaries = groupOf(config, false)
+function draw(config: NginxConfig, state: NginxState, stream: Stream): number {
+  const primaries = groupOf(config, state, false)
   let left = stream.below(primaries.reduce((sum, i) => sum + config.servers[i].weight, 0))
   for (const i of primaries) {
     left -= config.servers[i].weight

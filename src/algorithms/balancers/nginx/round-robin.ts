@@ -7,11 +7,11 @@ import { give, groupOf, isSingle, mayHave, type NginxOpen, type NginxState } fro
  * reduces the effective weight, and each turn restores one unit.
  */
 export function byRoundRobin(config: NginxConfig, state: NginxState, open: NginxOpen, second: number): number {
-  if (isSingle(config)) return single(config, state, open)
+  if (isSingle(state)) return single(config, state, open)
   const candidates = candidatesOf(config, state, open, second)
   const best = smoothest(state, candidates)
   if (best !== -1) return give(config, state, open, best, second)
-  return toBackups(config, open) ? byRoundRobin(config, state, open, second) : -1
+  return toBackups(config, state, open) ? byRoundRobin(config, state, open, second) : -1
 }
 
 /** The peers of its group that a request may use. */
@@ -38,19 +38,20 @@ export function smoothest(state: NginxState, candidates: readonly number[], firs
 }
 
 /** If no primary is available, the request may try every backup, once for each request. */
-export function toBackups(config: NginxConfig, open: NginxOpen): boolean {
-  if (open.backups || groupOf(config, true).length === 0) return false
+export function toBackups(config: NginxConfig, state: NginxState, open: NginxOpen): boolean {
+  if (open.backups || groupOf(config, state, true).length === 0) return false
   open.backups = true
   open.tried = []
   return true
 }
 
 function single(config: NginxConfig, state: NginxState, open: NginxOpen): number {
-  const { maxConns = 0 } = config.servers[0]
-  const { down, away, weight, conns } = state.peers[0]
+  const i = state.members?.[0] ?? 0
+  const { maxConns = 0 } = config.servers[i]
+  const { down, away, weight, conns } = state.peers[i]
   if (down || away || weight === 0 || (maxConns > 0 && conns >= maxConns)) return -1
-  open.current = 0
-  return 0
+  open.current = i
+  return i
 }
 
 /**
@@ -58,12 +59,12 @@ function single(config: NginxConfig, state: NginxState, open: NginxOpen): number
  * without division. Equal peers take turns by smooth round robin.
  */
 export function byLeastConnections(config: NginxConfig, state: NginxState, open: NginxOpen, second: number): number {
-  if (isSingle(config)) return single(config, state, open)
+  if (isSingle(state)) return single(config, state, open)
   const candidates = candidatesOf(config, state, open, second)
   const load = (a: number, b: number) => state.peers[a].conns * state.peers[b].weight
   let best = -1
   for (const i of candidates) if (best === -1 || load(i, best) < load(best, i)) best = i
-  if (best === -1) return toBackups(config, open) ? byLeastConnections(config, state, open, second) : -1
+  if (best === -1) return toBackups(config, state, open) ? byLeastConnections(config, state, open, second) : -1
   const least = best
   const tied = candidates.filter(i => load(i, least) === load(least, i))
   return give(config, state, open, tied.length > 1 ? smoothest(state, tied, least) : least, second)

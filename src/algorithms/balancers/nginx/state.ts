@@ -35,6 +35,8 @@ export interface NginxOpen {
 export interface NginxState {
   readonly peers: NginxPeer[]
   readonly open: Record<string, NginxOpen>
+  /** The servers that service discovery lists, ascending; absent until it first changes them. */
+  members?: readonly number[]
 }
 
 export function initState(config: NginxConfig): NginxState {
@@ -45,16 +47,27 @@ export function initState(config: NginxConfig): NginxState {
   return { peers, open: {} }
 }
 
+/** Adds a server to the upstream, without the failures of the one that had its place, or removes it. */
+export function setMembership(state: NginxState, i: number, isMember: boolean): void {
+  const others = (state.members ?? [...state.peers.keys()]).filter(other => other !== i)
+  state.members = isMember ? [...others, i].sort((a, b) => a - b) : others
+  const peer = state.peers[i]
+  peer.fails = 0
+  peer.currentWeight = 0
+  peer.effectiveWeight = peer.weight
+}
+
 /** The primaries, or the backups. */
-export function groupOf(config: NginxConfig, backups: boolean): number[] {
+export function groupOf(config: NginxConfig, { members }: NginxState, backups: boolean): number[] {
+  if (members !== undefined) return members.filter(i => (config.servers[i].backup ?? false) === backups)
   const found: number[] = []
   for (let i = 0; i < config.servers.length; i++) if ((config.servers[i].backup ?? false) === backups) found.push(i)
   return found
 }
 
 /** nginx counts no failures of a single server without backups. */
-export function isSingle(config: NginxConfig): boolean {
-  return config.servers.length === 1
+export function isSingle({ peers, members }: NginxState): boolean {
+  return (members ?? peers).length === 1
 }
 
 /** Whether a request may use this peer: checks `tried`, `down`, failures within `fail_timeout`, and `max_conns`. */

@@ -4,7 +4,7 @@ import { isProtocol } from '../../../scenario/index.js'
 import { memberOn, servicesOn } from '../fleet/placement.js'
 import { refreshServing } from '../network/serving.js'
 import { markDisturbed, traceNode } from '../supervisors/life.js'
-import { setEligible } from '../traffic/balancer-events.js'
+import { setMembership } from '../traffic/balancer-events.js'
 import type { World } from '../world/world.js'
 import { drawWaitEnd, isDue, requeue } from './requeue.js'
 import { clusterOf, isControlPlaneDown, isReady, kubeOf, type Pod, slotsOf, specOf } from './state.js'
@@ -46,6 +46,6 @@ export function setListed(world: World, { node }: Pod, listed: boolean): void {
   refreshServing(world, node)
   for (const s of servicesOn(world, node)) {
     const { balancer, redundancy } = world.plan.scenario.services[s]
-    if (balancer !== null && !isProtocol(redundancy)) setEligible(world, s, memberOn(world, s, node), listed)
+    if (balancer !== null && !isProtocol(redundancy)) setMembership(world, s, memberOn(world, s, node), listed)
   }
 }

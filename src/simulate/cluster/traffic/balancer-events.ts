@@ -13,6 +13,25 @@ export function setEligible(world: World, s: ServiceIndex, member: MemberIndex, 
   notifyBalancer(world, s, { kind: eligible ? 'up' : 'down', server: member, now: world.now })
 }
 
+/** Adds a pod to the members that the balancer of a service knows, or removes it. */
+export function setMembership(world: World, s: ServiceIndex, member: MemberIndex, isMember: boolean): void {
+  const state = world.state.pools[s].members[member]
+  if (isMember === (state.removedAt === undefined || state.removedAt < 0)) return
+  countAbsence(world, s, member)
+  state.removedAt = isMember ? -1 : world.now
+  state.eligible = isMember
+  notifyBalancer(world, s, { kind: isMember ? 'up' : 'down', server: member, now: world.now, membership: true })
+}
+
+/** Adds the measured time since a member was removed to its tally. Called when it returns, and when measuring ends. */
+export function countAbsence({ state, plan, now }: World, s: ServiceIndex, member: MemberIndex, until = now): void {
+  const { attempts, members } = state.pools[s]
+  const { removedAt = -1 } = members[member]
+  if (attempts === null || removedAt < 0) return
+  const tally = attempts.members[member]
+  tally.absent = (tally.absent ?? 0) + Math.max(0, until - Math.max(removedAt, plan.from))
+}
+
 export function reportLoad(world: World, s: ServiceIndex, member: MemberIndex, report: LoadReport): void {
   notifyBalancer(world, s, { kind: 'load', server: member, report, now: world.now })
 }

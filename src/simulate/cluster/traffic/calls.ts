@@ -10,6 +10,7 @@ import { CALL_FAILED, CALL_LATE, EXPIRED, OK } from './answers.js'
 import { drop } from './attempt-end.js'
 import { noteLostAnswer } from './charging.js'
 import { seedOfCall } from './errors.js'
+import { eachMember } from './fan-out.js'
 import { callingsOf } from './joins.js'
 import { drawKey } from './keys.js'
 import { callerAt } from './place.js'
@@ -76,13 +77,21 @@ const joinOf = ({ workload, needs, requests, optional }: Call): Join => {
 
 function makeCall(world: World, { job, joins }: Calling, call: Call, of: CallOf): void {
   const { key = 0, deadline = -1 } = job.task?.context ?? {}
-  const { requests } = joins[of.join]
+  const join = joins[of.join]
+  const members = call.each ? eachMember(world, call) : null
+  if (members !== null) {
+    join.open = members.length
+    if (call.needs === call.requests) join.needed = members.length
+  }
+  const count = join.open
   const caller = world.state.requests[job.request]
   const from = caller.serial === job.serial ? caller.seed : undefined
-  for (let i = 0; i < call.requests; i++) {
+  for (let i = 0; i < count; i++) {
     const own = call.ownKeys ? drawKey(world, call.workload) : key
     const seed = from === undefined ? undefined : seedOfCall(world, from, call.workload, i)
-    requests.push(beginCall(world, call.workload, own, deadline, call.each ? { ...of, pinned: i } : of, seed))
+    join.requests.push(
+      beginCall(world, call.workload, own, deadline, members === null ? of : { ...of, pinned: members[i] }, seed),
+    )
   }
 }
 

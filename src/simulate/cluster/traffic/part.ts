@@ -7,7 +7,7 @@ import type { Part } from '../world/part.js'
 import type { World } from '../world/world.js'
 import { onArrival, startWorkloads } from './arrivals.js'
 import { onAnswered, onBackedOff, onConnect, onForwarded, onResponse, onRetry, onTimeout } from './attempt-end.js'
-import { onBalancerClock, setEligible } from './balancer-events.js'
+import { countAbsence, onBalancerClock, setEligible } from './balancer-events.js'
 import { onJoined } from './calls.js'
 import { noteOpenRequests } from './client-retries.js'
 import { resetRequests } from './closed-ports.js'
@@ -31,7 +31,7 @@ import { noteBusy } from './load-meter.js'
 import { answerClient, onAsk } from './log-clients.js'
 import { beginWarmUp, loseRequests, noteServing, onCancel, onRequest, onServed } from './members.js'
 import { channelsOf, trafficOf } from './plan.js'
-import { countEjections, startBalancers } from './policy-host.js'
+import { countPolicyReactions, startBalancers } from './policy-host.js'
 import { onProbeAnswer, onProbed } from './probes.js'
 import { closeCounts, countLostWriteRange } from './replicated/counts.js'
 import { noteChange, replicatedEvents, settleRounds } from './replicated/events.js'
@@ -97,13 +97,13 @@ export const traffic: Part = {
     },
     measure(world) {
       noteOpenRequests(world, 'openBefore')
-      countEjections(world)
+      countPolicyReactions(world)
       for (const [s, { health }] of world.state.pools.entries())
         for (const m of health?.members.keys() ?? []) noteHealth(world, s, m)
     },
     close(world) {
       closeTallies(world)
-      countEjections(world)
+      countPolicyReactions(world)
     },
     nodeHalting: resetRequests,
     nodeStopped: loseRequests,
@@ -135,7 +135,8 @@ function closeTallies(world: World): void {
   const { state, plan } = world
   noteOpenRequests(world, 'openAfter')
   closeCounts(world)
-  for (const { health, attempts, members } of state.pools) {
+  for (const [s, { health, attempts, members }] of state.pools.entries()) {
+    for (const m of members.keys()) countAbsence(world, s, m, plan.to)
     if (health !== undefined) for (const { watch } of health.members) closeHealth(health.tally, watch, plan.to)
     if (attempts !== null) noteBusy(attempts, members, plan)
   }

@@ -103,14 +103,16 @@ export function startBalancers(world: World): void {
   }
 }
 
-/** Called when measuring begins and when it ends, so that the second call leaves the ejections between them. */
-export function countEjections(world: World): void {
+/** Called when measuring begins and when it ends, so that the second call leaves the ejections and panics between them. */
+export function countPolicyReactions(world: World): void {
   for (const [s, service] of world.plan.scenario.services.entries()) {
     if (service.balancer === null) continue
     const { policy, config } = policyOf(service)
     const { balancer, balancing } = world.state.pools[s]
     const all = policy.ejections?.(config, balancer as object) ?? null
     if (all !== null) balancing.ejections = all - (balancing.ejections ?? 0)
+    const panics = policy.panics?.(balancer as object) ?? 0
+    if (panics > 0) balancing.panics = panics - (balancing.panics ?? 0)
   }
 }
 

@@ -39,6 +39,8 @@ export interface PoolState {
 export interface Balancing {
   /** The ejections of the warm-up, and once measuring ends those of the measured time. Absent without outlier detection. */
   ejections?: number
+  /** The same for the choices that the policy made in panic. Absent until there is one. */
+  panics?: number
   /** Requests that wait at the balancer, by the number that the policy uses for them. */
   readonly waiting: { [id: number]: number }
   /** Standing event of the next call that the policy asked for, and its time. */
@@ -48,8 +50,10 @@ export interface Balancing {
 
 /** The state of one member. */
 export interface MemberState {
-  /** Whether health checks mark the member as up. */
+  /** Whether health checks mark the member as up; of a pod, whether it is in the endpoints. */
   eligible: boolean
+  /** When the slot of a pod left the endpoints, or -1 while it is in them. Absent until it first leaves. */
+  removedAt?: number
   /** Number of requests that the balancer has sent and that have not ended. */
   inFlight: number
   readonly working: Job[]

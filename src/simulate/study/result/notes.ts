@@ -26,6 +26,7 @@ import type { JudgedExpectation } from '../verdicts/reasons.js'
 import { firstLeaderNotes } from './first-leader.js'
 import { firstEventNotes, forcingNotes } from './forcing-result.js'
 import { unrepairedNotes } from './paging-result.js'
+import { panicNotes } from './panic-notes.js'
 import { probeNotes } from './probe-notes.js'
 import { requestNotes } from './request-notes.js'
 import { unseenNotes } from './unseen-notes.js'
@@ -61,6 +62,7 @@ export function notesOf(
     ...precisionNotes(study, precision),
     ...freshStart(study, level),
     ...firstLeaderNotes(study, subjectsOfUptime(scenario)),
+    ...panicNotes(study),
     ...requestNotes(study, written),
     ...levelNote(scenario, level),
     ...fidelityNotes(study.plan, trialCount(study.trials)),

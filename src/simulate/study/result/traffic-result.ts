@@ -98,38 +98,53 @@ export function trafficOf({ plan, trials }: StudyTrials, s: number, level: numbe
   if (tallies.length === 0) return undefined
   const { horizon, nodes, services } = plan.scenario
   const { members, concurrency } = services[s]
-  const time = horizon * trialCount(trials.filter(t => t.services[s].attempts !== undefined)) * concurrency
-  const results = members.map((n, m): MemberResult => {
-    const own = tallies.map(tally => tally.members[m])
+  const measured = horizon * trialCount(trials.filter(t => t.services[s].attempts !== undefined))
+  const present = members
+    .map((n, m) => {
+      const own = tallies.map(tally => tally.members[m])
+      return { n, own, time: measured - total(own, t => t.absent ?? 0) }
+    })
+    .filter(({ time }) => time > 0)
+  const results = present.map(({ n, own, time }): MemberResult => {
+    const busy = total(own, t => t.busy)
     return {
       id: nodes[n].id,
       attempts: total(own, t => t.sent),
       failed: total(own, t => t.failed),
-      utilization: total(own, t => t.busy) / time,
+      // A pod finishes its requests after it has left the endpoints.
+      utilization: busy / Math.max(time * concurrency, busy),
       latency: merged(own.map(t => t.latency)),
       ...keysOf(own),
     }
   })
-  const interval = imbalanceOfWork(tallies, level)
+  const presence = present.map(({ time }) => time / measured)
+  const interval =
+    presence.length === members.length && presence.every(share => share === 1) ? imbalanceOfWork(tallies, level) : null
   return {
-    attempts: total(results, r => r.attempts),
+    attempts: total(tallies, t => total(t.members, m => m.sent)),
     refused: total(tallies, t => t.refused),
     repeated: total(tallies, t => t.repeated),
     waits: merged(tallies.map(t => t.waits)),
     latency: merged(tallies.flatMap(({ members: all }) => all.map(m => m.latency))),
     imbalance: {
-      attempts: peak(results.map(r => r.attempts)),
-      work: peak(results.map(r => r.utilization)),
+      attempts: peak(
+        results.map((r, m) => r.attempts / presence[m]),
+        presence,
+      ),
+      work: peak(
+        results.map(r => r.utilization),
+        presence,
+      ),
       ...(interval !== null && { interval }),
     },
     members: results,
   }
 }
 
-/** The maximum divided by the mean; 1 if all values are zero. */
-function peak(values: readonly number[]): number {
-  const sum = values.reduce((all, value) => all + value, 0)
-  return sum > 0 ? (values.reduce((most, value) => Math.max(most, value), 0) * values.length) / sum : 1
+/** The maximum divided by the weighted mean; 1 if all values are zero. */
+function peak(values: readonly number[], weights: readonly number[]): number {
+  const sum = values.reduce((all, value, i) => all + value * weights[i], 0)
+  return sum > 0 ? (values.reduce((most, value) => Math.max(most, value), 0) * total(weights, one => one)) / sum : 1
 }
 
 /** Counts of a weighted sample are not whole. */
