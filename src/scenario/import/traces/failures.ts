@@ -47,6 +47,8 @@ interface FailedCall {
   readonly call: TracedCall
   /** The innermost failures below it, or itself if there are none. */
   readonly origins: readonly Link[]
+  /** The links from the entry to it, if it is an innermost failure and all of them failed; otherwise null. */
+  readonly path: readonly Link[] | null
 }
 
 interface FailedRequest {
@@ -61,14 +63,17 @@ export class RouteFailures {
   constructor(requests: readonly TracedRequest[]) {
     for (const request of requests) this.#addOperations(request)
     const all = requests.map(
-      (request): FailedRequest => ({ request, failed: this.#failuresBelow(request, request.outcome === 'ok') }),
+      (request): FailedRequest => ({ request, failed: this.#failuresBelow(request, request.outcome === 'ok', []) }),
     )
     const usual = new Set(all.flatMap(({ request, failed }) => (failed.length === 0 ? request.outcome : [])))
     const withFailures = all.filter(({ failed }) => failed.length > 0)
     const culprits = culpritsOf(withFailures)
+    const tolerated = new Set(
+      withFailures.flatMap(({ request, failed }) => (request.outcome === 'ok' ? failed.map(({ link }) => link) : [])),
+    )
     for (const one of withFailures) {
       if (one.request.outcome === 'ok') countAbsorbed(one)
-      else blame(one, culprits, usual)
+      else blame(one, culprits, usual, excusedIn(one, tolerated))
     }
     for (const link of [...this.#links.values()].flatMap(own => [...own.values()]))
       if (areHarmless(link.failures) && uncoveredOf(link) === 0) this.#soft.add(link)
@@ -101,15 +106,21 @@ export class RouteFailures {
     }
   }
 
-  /** The failures below a call, without those of attempts that were repeated. */
-  #failuresBelow(above: TracedCall, isSuccess: boolean): FailedCall[] {
+  /**
+   * The failures below a call, without those of attempts that were repeated.
+   *
+   * @param pathAbove the links from the entry to `above`; null unless all of them failed
+   */
+  #failuresBelow(above: TracedCall, isSuccess: boolean, pathAbove: readonly Link[] | null): FailedCall[] {
     const last = lastFailures(above.calls, isSuccess)
     return above.calls.flatMap(call => {
-      if (!mayBeFailure(call.outcome)) return this.#failuresBelow(call, isSuccess)
+      if (!mayBeFailure(call.outcome)) return this.#failuresBelow(call, isSuccess, null)
       if (!last.has(call)) return []
       const link = this.#linkOf(above.to, call.to)
-      const below = this.#failuresBelow(call, isSuccess)
-      return [{ link, call, origins: below.length === 0 ? [link] : originsOf(below) }, ...below]
+      const path = pathAbove && [...pathAbove, link]
+      const below = this.#failuresBelow(call, isSuccess, path)
+      if (below.length === 0) return [{ link, call, origins: [link], path }]
+      return [{ link, call, origins: originsOf(below), path: null }, ...below]
     })
   }
 }
@@ -119,16 +130,32 @@ const originsOf = (failed: readonly FailedCall[]): Link[] => [...new Set(failed.
 const uncoveredOf = ({ operations, whileDead }: Link): number =>
   [...operations.values()].filter(own => !areHarmless(sumOf([own, whileDead]))).length
 
-/** The links that were the only failure of a request without success, and never failed in one with success. */
+/** The links that were the only failure of requests without success, and hardly ever failed in one with success. */
 function culpritsOf(requests: readonly FailedRequest[]): Set<Link> {
-  const culprits = new Set<Link>()
-  for (const { failed } of requests) {
+  const alone = new Map<Link, number>()
+  const harmless = new Map<Link, number>()
+  for (const { request, failed } of requests) {
     const origins = originsOf(failed)
-    if (origins.length === 1) culprits.add(origins[0])
+    if (request.outcome === 'ok')
+      for (const link of new Set(failed.map(one => one.link))) harmless.set(link, (harmless.get(link) ?? 0) + 1)
+    else if (origins.length === 1) alone.set(origins[0], (alone.get(origins[0]) ?? 0) + 1)
   }
-  for (const { request, failed } of requests)
-    if (request.outcome === 'ok') for (const { link } of failed) culprits.delete(link)
-  return culprits
+  return new Set(
+    [...alone].flatMap(([link, fatal]) => (fatal >= NEARLY_ALL * (fatal + (harmless.get(link) ?? 0)) ? link : [])),
+  )
+}
+
+/**
+ * The links whose failure says nothing, because a call that stays needed had already failed the request. A later
+ * failure is no excuse: that call may have been cancelled, or have lacked the answer of the first.
+ *
+ * @param tolerated the links that have failed in a successful request
+ */
+function excusedIn({ failed }: FailedRequest, tolerated: ReadonlySet<Link>): Set<Link> {
+  const needed = failed.filter(({ path }) => path?.every(one => !tolerated.has(one)))
+  const isExcused = ({ call }: FailedCall): boolean => needed.some(other => other.call.end <= call.end)
+  const isAlwaysExcused = (link: Link): boolean => failed.every(one => one.link !== link || isExcused(one))
+  return new Set(originsOf(failed).filter(link => tolerated.has(link) && isAlwaysExcused(link)))
 }
 
 /** An error with which a store may have answered says nothing about its outage. */
@@ -137,14 +164,24 @@ function countAbsorbed({ request, failed }: FailedRequest): void {
   count(request, outages, 'absorbed')
 }
 
-/** Of several failures any may be the reason, unless one is a known culprit. Then the others count neither way. */
-function blame({ request, failed }: FailedRequest, culprits: ReadonlySet<Link>, usual: ReadonlySet<Outcome>): void {
+/**
+ * Of several failures any may be the reason, unless one is a known culprit. Then the others count neither way, and so do
+ * those that are excused.
+ */
+function blame(
+  { request, failed }: FailedRequest,
+  culprits: ReadonlySet<Link>,
+  usual: ReadonlySet<Outcome>,
+  excused: ReadonlySet<Link>,
+): void {
   const origins = originsOf(failed)
   const known = origins.filter(link => culprits.has(link))
-  const suspects = new Set(known.length > 0 ? known : origins)
+  const suspects = new Set(known.length > 0 ? known : origins.filter(link => !excused.has(link)))
   const blamed = failed.filter(one => one.origins.some(link => suspects.has(link)))
   const parts = new Set(blamed.flatMap(({ link, call }) => (suspects.has(link) ? call.to : [])))
-  count(request, blamed, parts.size === 1 && isCausedByFailure(request.outcome, usual) ? 'fatal' : 'unclear')
+  // An excuse for one call is no proof against the other.
+  const isProven = parts.size === 1 && (known.length > 0 || excused.size === 0)
+  count(request, blamed, isProven && isCausedByFailure(request.outcome, usual) ? 'fatal' : 'unclear')
 }
 
 /**
