@@ -87,6 +87,8 @@ export interface ImportedUnit {
   readonly isDaemon?: boolean
   /** Whether it can be reached from outside. */
   readonly isExposed?: boolean
+  /** The place of a persistent volume that it can write its data to; absent if it has none. */
+  readonly dataVolume?: ImportPlace
   /** Used for comparisons only, and never written. */
   readonly image: string
   readonly containers: readonly ImportedContainer[]

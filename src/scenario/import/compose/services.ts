@@ -7,6 +7,7 @@ import { at, itemsAt, skipOthers, textAt, type YamlField } from '../yaml-fields.
 import { type ComposeProject, projectOf } from './project.js'
 import { duration, recoveryOf } from './recovery.js'
 import { isStack, placementOf, publishesPort, SWARM_MACHINES } from './swarm.js'
+import { findDataVolume } from './volumes.js'
 
 const known = vocabulary(
   `resources rollback_config max_attempts window failure_action monitor max_failure_ratio start_interval
@@ -65,6 +66,7 @@ export async function readCompose(system: System, sources: readonly SourceText[]
       ...(isSwarm ? placementOf(system, service, Number(replicas.value)) : { machines: 1 }),
       isDaemon: textAt(service, 'deploy', 'mode') === 'global',
       isExposed: publishesPort(service),
+      dataVolume: findDataVolume(service, project.documents)?.place,
       containers: [container],
       image: textAt(service, 'image') || textAt(service, 'build') || textAt(service, 'build', 'context'),
       hosts: hosts.map(host => host.toLowerCase()),

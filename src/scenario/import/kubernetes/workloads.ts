@@ -14,6 +14,7 @@ import { beside, byKind, hasLabels, type KubeObject, laterLabels, mayReferTo, ob
 import { readOperated } from './operators.js'
 import { podSettings, seconds } from './pods.js'
 import { antiAffinityOf, claimsOf, type IsOwn, joinedRules, keptApart, spreadOf, volumeOf } from './scheduling.js'
+import { findDataVolume } from './volumes.js'
 
 const sections = new Map<string, ImportedUnit['section']>([
   ['Deployment', 'deployments'],
@@ -155,6 +156,7 @@ function readWorkload(
     zones: rules.zones,
     isDaemon,
     isExposed: services.some(service => isExposed(service, objects)),
+    dataVolume: findDataVolume(spec, pod, volumes)?.place,
     image: containers[0]?.image ?? '',
     containers,
     hosts: (services.length > 0 ? services : [workload]).map(one => one.name.toLowerCase()),

@@ -67,7 +67,7 @@ function serviceOf(joined: JoinedSystem, system: System, service: JoinedService)
     parts === undefined
       ? entry('on', listOf(product?.on ?? members.map(member => member.name)))
       : entry('of', listOf(parts)),
-    ...(holdsData(service) ? [entry('stateful', 'true')] : []),
+    ...markStateful(service),
     ...needsOf(joined, service),
     ...unlessEmpty('depends-on', needed).map(one => ({ ...one, off: needed.every(({ off }) => off) })),
     ...(pool === undefined
@@ -77,9 +77,14 @@ function serviceOf(joined: JoinedSystem, system: System, service: JoinedService)
   return entry(name, settings, place, sizeOf(service) > 1 ? product?.note : undefined)
 }
 
-/** Every known product stores data, except the router of MongoDB. */
-const holdsData = ({ product }: JoinedService): boolean =>
-  product !== undefined && product.servers[0].product !== mongos
+/** Every known product stores data, except the router of MongoDB. Of other programs, only a volume tells. */
+function markStateful(service: JoinedService): OutputEntry[] {
+  const { product } = service
+  if (product !== undefined) return product.servers[0].product === mongos ? [] : [entry('stateful', 'true')]
+  const volume = unitsOf(service).find(({ dataVolume }) => dataVolume !== undefined)?.dataVolume
+  const why = 'it writes to a persistent volume; write `false` if a new replica can serve without that data'
+  return volume === undefined ? [] : [entry('stateful', 'true', volume, why)]
+}
 
 const hasOnlySingles = ({ members }: JoinedService): boolean => members.every(({ size }) => size === 1)
 

@@ -1,0 +1,55 @@
+/** The volumes of a pod that outlive it. */
+import { isDataBind, isDataTarget } from '../data-mounts.js'
+import { at, itemsAt, textAt, type YamlField } from '../yaml-fields.js'
+import type { KubeObject } from './objects.js'
+import { containersOf } from './pods.js'
+
+/** These kinds end with their pod, or have only what the cluster puts there. Any other kind is a disk or a share. */
+const TRANSIENT = [
+  'emptyDir',
+  'ephemeral',
+  'configMap',
+  'secret',
+  'projected',
+  'downwardAPI',
+  'image',
+  'gitRepo',
+  'csi',
+]
+
+const isReadOnly = (field: YamlField | undefined): boolean => textAt(field, 'readOnly') === 'true'
+
+/** The first persistent volume that a container can write its data to; undefined if there is none. */
+export function findDataVolume(
+  spec: YamlField | undefined,
+  pod: YamlField,
+  claims: readonly KubeObject[],
+): YamlField | undefined {
+  const mounts = containersOf(pod).flatMap(one => [...itemsAt(one, 'volumeMounts'), ...itemsAt(one, 'volumeDevices')])
+  const mountsNamed = (name: string): YamlField[] => mounts.filter(mount => textAt(mount, 'name') === name)
+  const writablePaths = (name: string): string[] =>
+    mountsNamed(name).flatMap(mount => (isReadOnly(mount) ? [] : textAt(mount, 'mountPath')))
+  // A claim exists to keep data. If no mount of it is in the files, an overlay or a webhook may add one.
+  const isClaimUsed = (name: string): boolean =>
+    mountsNamed(name).length === 0 || writablePaths(name).some(isDataTarget)
+  const holdsData = (volume: YamlField): boolean => {
+    const name = textAt(volume, 'name')
+    const source = volume.inner.find(({ key, kind }) => key !== 'name' && kind === 'map')
+    if (source === undefined || TRANSIENT.includes(source.key) || isReadOnly(source)) return false
+    if (source.key === 'hostPath') {
+      if (/Socket|CharDevice/.test(textAt(source, 'type'))) return false
+      return writablePaths(name).some(target => isDataBind(textAt(source, 'path'), target))
+    }
+    const claim = claims.find(one => one.name === textAt(source, 'claimName'))
+    return isWritable(claim?.spec) && isClaimUsed(name)
+  }
+  const template = itemsAt(spec, 'volumeClaimTemplates').find(
+    one => isWritable(at(one, 'spec')) && isClaimUsed(textAt(one, 'metadata', 'name')),
+  )
+  return template ?? itemsAt(pod, 'volumes').find(holdsData)
+}
+
+function isWritable(claim: YamlField | undefined): boolean {
+  const modes = itemsAt(claim, 'accessModes')
+  return modes.length === 0 || modes.some(({ text }) => text !== 'ReadOnlyMany')
+}
