@@ -3,6 +3,7 @@
 //   npm run laws -- SEED COUNT    the scenarios 0 to COUNT - 1 of this seed
 //   --from N                      begins with scenario N
 //   --only N                      only scenario N, whose file is kept; COUNT may be left out
+//   --laws PATTERN                only the laws whose name matches
 //   --keep FOLDER                 where the files with findings go; .cache/laws by default
 import { fork } from 'node:child_process'
 import { once } from 'node:events'
@@ -17,12 +18,15 @@ import { ROOT } from './run-node.mjs'
 const V8_OPTIONS = ['--max-semi-space-size=32', '--single-threaded-gc', '--no-turbo-inlining']
 
 const text = { type: 'string' }
-const { values, positionals } = parseArgs({ allowPositionals: true, options: { from: text, only: text, keep: text } })
+const { values, positionals } = parseArgs({
+  allowPositionals: true,
+  options: { from: text, only: text, keep: text, laws: text },
+})
 const seed = positionals[0]
 const first = Number(values.only ?? values.from ?? 0)
 const count = values.only === undefined ? Number(positionals[1]) : 1
 if (seed === undefined || !Number.isInteger(first) || !Number.isInteger(count)) {
-  console.error('usage: npm run laws -- SEED COUNT [--from N] [--only N] [--keep FOLDER]')
+  console.error('usage: npm run laws -- SEED COUNT [--from N] [--only N] [--laws PATTERN] [--keep FOLDER]')
   process.exit(2)
 }
 const folder = resolve(process.env.INIT_CWD ?? '.', values.keep ?? join(ROOT, '.cache/laws'))
@@ -39,7 +43,7 @@ let examiner = null
 async function examineApart(number) {
   examiner ??= fork(bundle, { execArgv: V8_OPTIONS })
   const waiting = new AbortController()
-  examiner.send({ seed, number })
+  examiner.send({ seed, number, laws: values.laws })
   const [answer, signal] = await Promise.race(['message', 'exit'].map(event => once(examiner, event, waiting)))
   waiting.abort()
   if (answer?.findings) return answer

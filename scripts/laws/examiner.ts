@@ -27,12 +27,12 @@ const WATCHDOG = `
 
 let watchdog: Worker | undefined
 
-process.on('message', async ({ seed, number }) => {
+process.on('message', async ({ seed, number, laws }) => {
   const before = process.cpuUsage()
   watchdog ??= new Worker(WATCHDOG, { eval: true })
   watchdog.unref()
   watchdog.postMessage(before)
-  const report = await examine(generate(seed, number), effortFor(number))
+  const report = await examine(generate(seed, number), { ...effortFor(number), laws })
   const { user, system } = process.cpuUsage(before)
   process.send({ ...report, seconds: (user + system) / 1e6 })
 })

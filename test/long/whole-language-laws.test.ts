@@ -51,6 +51,23 @@ const byNumberOfServices = solving(({ services }) => (services[0].total *= servi
 const highCutSet = solving(({ services }) => (services[0].cutSets.sets[0].probability *= 2))
 const nonsenseInText = solving(({ scenario }) => (scenario.name = 'Down 120% of the time'))
 
+const failingRequest = {
+  runTrial(...args) {
+    const trial = NINES.runTrial(...args)
+    return { ...trial, workloads: trial.workloads.map(workload => ({ ...workload, failed: 1 })) }
+  },
+}
+const byOwnWord = ({ services }) => (services[0].outages = { count: Number(services[0].id === 'db') })
+const byContainedWord = solving(({ services }) => (services[0].total *= /shards-/.test(services[0].id) ? 2 : 1))
+const renaming = (name: string) => result => Object.assign(result.scenario ?? result, { name })
+const comparing = change => ({
+  async compare(...args) {
+    const result = structuredClone(await NINES.compare(...args))
+    change(result)
+    return result
+  },
+})
+
 const BREACHES = [
   ['bounds of solve hold', bounds(0, 0.003), /solve gives 0 to 0.003/],
   ['bounds of solve hold', bounds(0.01, null), /solve gives 0.01 to null/],
@@ -68,6 +85,13 @@ const BREACHES = [
   ['figures of solve are possible', nonsenseInText, /the report has/],
   ['figures of run are possible', interval({ level: Number.NaN }), /level is NaN/],
   ['figures of run are possible', interval({ low: 0.5 }), /not in order/],
+  ['a healthy system fails no request', failingRequest, /on nodes, 1 of \d+ requests fail/],
+  ['our words as names change no solve', solving(byOwnWord), /outages.count.* is 0, and was 1/],
+  ['our words as names change no solve', byContainedWord, /all names contain our words/],
+  ['our words as names change no run', running(byOwnWord), /outages.count.* is 0, and was 1/],
+  ['output of solve is readable', solving(renaming('Up for 12,345,678,901,234,567 years')), /solve as text/],
+  ['output of run is readable', running(renaming(`One in ${1 / 0}`)), /run as text has .*Infinity/],
+  ['output of compare is readable', comparing(renaming(`${undefined}`)), /compare as text has .*undefined/],
 ]
 
 describe('the laws of generated scenarios', () => {

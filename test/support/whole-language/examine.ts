@@ -2,8 +2,19 @@ import { adviceOfRunApplies, adviceOfSolveApplies } from './laws/advice-applies.
 import { boundsHold } from './laws/bounds-hold.js'
 import { fewTrialsHold } from './laws/few-trials-hold.js'
 import { figuresOfRunArePossible, figuresOfSolveArePossible } from './laws/figures-are-possible.js'
-import { namesChangeNothing, unrelatedServiceChangesNothing } from './laws/names-change-nothing.js'
+import { healthySystemFailsNothing } from './laws/healthy-system.js'
+import {
+  namesChangeNothing,
+  ownWordsChangeNoRun,
+  ownWordsChangeNoSolution,
+  unrelatedServiceChangesNothing,
+} from './laws/names-change-nothing.js'
 import { noInternalError } from './laws/no-internal-error.js'
+import {
+  outputOfCompareIsReadable,
+  outputOfRunIsReadable,
+  outputOfSolveIsReadable,
+} from './laws/outputs-are-readable.js'
 import { replayIsExact } from './laws/replay-is-exact.js'
 import { targetsChangeNothing } from './laws/targets-change-nothing.js'
 import { errorsOf, isCap, subjectOf } from './subject.js'
@@ -23,12 +34,23 @@ export const LAWS = {
   'advice of run applies': adviceOfRunApplies,
   'figures of solve are possible': figuresOfSolveArePossible,
   'figures of run are possible': figuresOfRunArePossible,
+  'a healthy system fails no request': healthySystemFailsNothing,
+  'our words as names change no solve': ownWordsChangeNoSolution,
+  'our words as names change no run': ownWordsChangeNoRun,
+  'output of solve is readable': outputOfSolveIsReadable,
+  'output of run is readable': outputOfRunIsReadable,
+  'output of compare is readable': outputOfCompareIsReadable,
 }
 
 /** Only some scenarios get the work that takes seconds. */
-export const effortFor = (number: number) => ({ withSearches: number % 4 === 0, withSideRuns: number % 20 === 19 })
+export const effortFor = (number: number) => ({
+  withSearches: number % 4 === 0,
+  withSideRuns: number % 20 === 19,
+  withComparison: number % 2 === 0,
+  withRenamedRun: number % 2 === 1,
+})
 
-/** Tries the laws on a scenario. `refusal` has the errors of a file that is not valid. */
+/** Tries the laws on a scenario, or those whose name matches `options.laws`. `refusal` has the errors of a file that is not valid. */
 export async function examine(file, options = {}) {
   const subject = subjectOf(file, options)
   const report = { refusal: '', isCapped: false, tried: [NO_INTERNAL_ERROR], findings: [] }
@@ -46,6 +68,7 @@ export async function examine(file, options = {}) {
   }
   if (report.refusal !== '' || report.findings.length > 0) return report
   for (const [law, findingsOf] of Object.entries(LAWS)) {
+    if (!new RegExp(options.laws ?? '').test(law)) continue
     try {
       const findings = await findingsOf(subject)
       if (findings === null) continue

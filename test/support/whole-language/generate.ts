@@ -1,4 +1,5 @@
 import { diceOf } from './dice.js'
+import { addDisaster } from './disasters.js'
 import { addFaults } from './faults.js'
 import { addCrew, addDomains, addNetwork } from './machines.js'
 import { addOperations } from './operations.js'
@@ -9,14 +10,19 @@ import { addCosts, addDetectors, addTargets } from './targets.js'
 import { SCALES, timesOf } from './times.js'
 import { addTraffic } from './traffic.js'
 
+/** What half of the scenarios are aimed at, with the scales that show it. The others draw everything evenly. */
+const AIMS = { pods: ['minutes'], presets: ['weeks', 'weeks', 'hours'], disaster: ['weeks'] }
+
 /** A small scenario that may have any key of the language, as plain data. It depends only on the arguments. */
 export function generate(seed: string, number: number) {
   const dice = diceOf(seed, number)
-  const scale = dice.pick('weeks', 'weeks', 'weeks', 'hours', 'minutes')
+  const aim = dice.chance(0.5) ? dice.pick(...Object.keys(AIMS)) : null
+  const scale = dice.pick(...(AIMS[aim] ?? ['weeks', 'weeks', 'weeks', 'hours', 'minutes']))
   const file = { version: 1, name: `Scenario ${number} of ${seed}`, horizon: SCALES[scale].horizon }
   // The steps add to `file`, and note in the other fields what later steps may refer to.
   const system = {
     dice,
+    aim,
     scale,
     time: timesOf(dice, SCALES[scale]),
     file,
@@ -26,14 +32,8 @@ export function generate(seed: string, number: number) {
     stores: [],
   }
   addCrew(system)
-  addDomains(system)
-  addNetwork(system)
-  addServices(system)
-  if (scale === 'minutes') addTraffic(system)
-  addFaults(system)
-  addBackups(system)
-  addOperations(system)
-  addDetectors(system)
+  if (aim === 'disaster') addDisaster(system)
+  else addAnySystem(system)
   addCosts(system)
   // Some targets need a whole year, which is affordable without messages and weekly events.
   if (scale === 'weeks' && !hasKey(file, 'protocol', 'standby', 'kubernetes', 'detectors', 'at')) file.horizon = '1y'
@@ -43,6 +43,17 @@ export function generate(seed: string, number: number) {
   addSettings(system)
   addKeysOfRun(system)
   return system.file
+}
+
+function addAnySystem(system) {
+  addDomains(system)
+  addNetwork(system)
+  addServices(system)
+  if (system.scale === 'minutes') addTraffic(system)
+  addFaults(system)
+  addBackups(system)
+  addOperations(system)
+  addDetectors(system)
 }
 
 function addKeysOfRun({ dice: { maybe, pick }, scale, file }) {

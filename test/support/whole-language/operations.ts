@@ -41,6 +41,10 @@ export function addOperations(system) {
     ...Object.keys(file.services).flatMap(name => onService(system, name)),
     ...Object.keys(podSets).flatMap(name => onPods(system, name)),
   ]
+  if (system.aim === 'pods' && !podSets.shoppod.autoscaler && dice.chance(0.6)) {
+    file.operations = { growth: { at: '2m', scale: { shoppod: podSets.shoppod.replicas + dice.pick(1, 6) } } }
+    return
+  }
   if (operations.length === 0 || !dice.chance(scale === 'weeks' ? 0.15 : 0.4)) return
   file.operations = {
     deploy: { ...calendarKeys(system), ...dice.pick(...operations), ...dice.maybe(0.2, { planned: true }) },

@@ -49,7 +49,8 @@ export function addPods(system, name: string, replicas: number, { keepsData = fa
     ...maybe(0.25, { failures: { oom: failure } }),
     ...maybe(keepsData ? 0.4 : 0.1, { volume: spread === 'zones' ? pick('zonal', 'local', 'regional') : 'local' }),
     ...maybe(0.1, { meant: true }),
-    ...(canScale && maybe(0.3, { autoscaler: { 'max-replicas': replicas + 2 } })),
+    ...(canScale &&
+      maybe(system.aim === 'pods' ? 0.5 : 0.3, { autoscaler: { 'max-replicas': replicas + pick(2, 8) } })),
   }
   file.kubernetes[kind] = { ...file.kubernetes[kind], [name]: podSets[name] }
   return name

@@ -6,11 +6,12 @@ import { protocolsOf, standbyKeys } from './protocols.js'
 /** These presets resolve to a standby or to k of n, so a year of them is cheap. */
 const STORES = ['kafka', 'mysql', 'cassandra']
 const PRESETS_WITH_LAG = [...STORES, 'redis-sentinel', 'patroni', 'mongodb']
+const PRESETS = [...PRESETS_WITH_LAG, 'redis-cluster', 'etcd', 'zookeeper', 'consul', 'keepalived']
 
 function addHosts(system, service: string, count: number, keepsData: boolean) {
   // Formulas refuse a whole file with Kubernetes, so it is rare at their scale.
   const shareOnPods = system.scale === 'weeks' ? 0.06 : 0.25
-  return system.dice.chance(shareOnPods)
+  return (system.aim === 'pods' && service === 'shop') || system.dice.chance(shareOnPods)
     ? addPods(system, `${service}pod`, count, { keepsData })
     : addNodes(system, `${service}box`, count, { keepsData })
 }
@@ -41,7 +42,8 @@ function protocol(system, name: string) {
   const { dice, scale } = system
   const on = addHosts(system, name, 3, true)
   const protocols = protocolsOf(system, name, membersOf(system, on))
-  const kinds = scale === 'weeks' && dice.chance(0.6) ? STORES : Object.keys(protocols)
+  const kinds =
+    scale === 'weeks' && dice.chance(0.6) ? STORES : system.aim === 'presets' ? PRESETS : Object.keys(protocols)
   const isOnPods = on in system.podSets
   const kind = dice.pick(...kinds.filter(kind => !(isOnPods && kind === 'cassandra')))
   const settings = protocols[kind]()
@@ -108,7 +110,9 @@ export function addServices(system) {
   const { chance, pick } = dice
   system.stores = chance(0.2) ? ['db', 'mq'] : ['db']
   file.services = {}
-  for (const name of system.stores) file.services[name] = pick(...SHAPES[scale])(system, name)
+  // Behind pods, a plain store leaves the events to the requests.
+  const shapes = { presets: [protocol], pods: [pool, pool, standby, provider] }[system.aim] ?? SHAPES[scale]
+  for (const name of system.stores) file.services[name] = pick(...shapes)(system, name)
   if (scale !== 'minutes' && chance(0.55)) return
   const dependency = service => pick(service, service, { service, soft: true }, { service, share: '30%' })
   file.services.shop = { ...pool(system, 'shop'), 'depends-on': system.stores.map(dependency) }

@@ -4,10 +4,12 @@ import { withAdvice } from '../../../src/app/library/advice/index.js'
 import { plain } from '../../../src/base/diagnostics/index.js'
 import { loadScenario, runStudy } from '../../../src/index.js'
 import { compile, runTrial } from '../../../src/simulate/cluster/index.js'
+import { unsolved } from '../../../src/simulate/compare/compare.js'
+import { CannotCompare, ComparisonInput, compare, designOf } from '../../../src/simulate/compare/index.js'
 import { solveScenario } from '../../../src/solve/result/index.js'
 
 /** The functions under test. The tests of the laws replace them by faulty ones. */
-export const NINES = { solveScenario, runStudy, runTrial, withAdvice }
+export const NINES = { solveScenario, runStudy, runTrial, withAdvice, compare }
 
 /** Work is counted in events, so that a seed gives the same findings on every machine. */
 const EVENTS = {
@@ -38,6 +40,10 @@ export const targetsOf = (file): string[] => file.expect.map(target => target.th
 
 export const isCap = error => error.name === 'KernelLimitError' && error.limit === 'max-events'
 
+/** The file with failures that are a hundred times as rare. Those of years stay, because a time has at most 285. */
+export const sturdier = file =>
+  JSON.parse(JSON.stringify(file).replace(/"mtbf":"\d+(?=[md]")/g, (number: string) => `${number}00`))
+
 /** Computes a value at its first use. An error is thrown again at every use. */
 function once(compute) {
   let outcome = null
@@ -52,14 +58,21 @@ function once(compute) {
   }
 }
 
-/** The searches for advice and the side runs of importance sampling take seconds, so a subject may go without them. */
-export function subjectOf(file, { withSearches = true, withSideRuns = true, product = NINES } = {}) {
+/** The searches for advice and the side runs of importance sampling take seconds, and further runs double the time, so a subject may go without them. */
+export function subjectOf(file, options = {}) {
+  const {
+    withSearches = true,
+    withSideRuns = true,
+    withComparison = true,
+    withRenamedRun = true,
+    product = NINES,
+  } = options
   const loaded = once(() => load(file))
 
   /** Null if formulas decline the scenario. */
-  function solve({ scenario, draft }, options) {
+  function solve({ scenario, draft }, request) {
     try {
-      return product.solveScenario(scenario, { file: 'scenario.yaml', reproduce: '', draft, ...options })
+      return product.solveScenario(scenario, { file: 'scenario.yaml', reproduce: '', draft, ...request })
     } catch (error) {
       if (['NoFormulaError', 'AnalysisLimitError'].includes(error.name)) return null
       throw error
@@ -87,7 +100,7 @@ export function subjectOf(file, { withSearches = true, withSideRuns = true, prod
     return { events, figures: Object.fromEntries([...ofServices, ...ofWorkloads]) }
   }
 
-  function run(changed, { mayForce = false, ...options }) {
+  function run(changed, { mayForce = false, ...request }) {
     const stop = { requested: false }
     // A stop after the last trial leaves out the side runs. It would leave out the sample of the traffic too.
     const endsWithTrials = !(mayForce && withSideRuns) && file.traffic === undefined
@@ -97,7 +110,7 @@ export function subjectOf(file, { withSearches = true, withSideRuns = true, prod
       precision: 0,
       stop,
       onProgress: ({ done, asked }) => (stop.requested = endsWithTrials && done === asked),
-      ...options,
+      ...request,
     })
   }
 
@@ -140,9 +153,52 @@ export function subjectOf(file, { withSearches = true, withSideRuns = true, prod
     return product.withAdvice(result, loaded())
   }
 
+  /** Two trials, in which rare causes stay unseen and formulas may decide, with their rows for CSV. */
+  async function shortRun() {
+    // It throws for a capped scenario.
+    firstTrial()
+    const rows = []
+    const result = await run(file, { trials: 2, seed: 'short', onTrialRows: found => rows.push(...found) })
+    return { result, rows }
+  }
+
+  /** Two balancers if there is one, and otherwise the file against one whose parts fail more rarely. Null if declined. */
+  async function comparison() {
+    if (!withComparison) return null
+    firstTrial()
+    const limited = { ...file, variants: undefined, limits: { ...file.limits, 'events-per-trial': EVENTS.anyTrial } }
+    const hasBalancer = file.services.shop?.balancer !== undefined
+    const files = (hasBalancer ? [limited] : [limited, sturdier(limited)]).map((one, i) => ({
+      file: `${i}.yaml`,
+      ...load(one),
+    }))
+    if (files.some(({ scenario }) => scenario === null)) return null
+    const request = { trials: 2, ...(hasBalancer && { balancers: 'round-robin,envoy', service: 'shop' }) }
+    try {
+      const design = designOf(new ComparisonInput(files, request))
+      const rows = []
+      // As in `run`, a stop after the last trial leaves out the side runs of the targets.
+      const stop = { requested: false }
+      function onRows(_, found) {
+        rows.push(...found)
+        const finished = new Set(rows.filter(({ trial }) => trial === request.trials).map(({ variant }) => variant))
+        stop.requested = finished.size === unsolved(design).length && file.traffic === undefined
+      }
+      return { design, rows, result: await product.compare(design, { workers: 1, timelines: true, onRows, stop }) }
+    } catch (error) {
+      if (error instanceof CannotCompare) return null
+      throw error
+    }
+  }
+
   return {
     file,
     product,
+    /** Another file, examined with the same effort. */
+    withFile: other => subjectOf(other, options),
+    withRenamedRun,
+    shortRun: once(shortRun),
+    comparison,
     loaded,
     run,
     trialOf,

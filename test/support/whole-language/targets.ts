@@ -79,12 +79,22 @@ const targetsOfWorkload = (name: string) => [
   `good-minutes(${name}, 5%) >= 90%`,
 ]
 
+/** A disaster of days in some decades costs 0.003% to 0.08%, so it decides these targets. */
+const NEAR_DISASTERS = ['99.95%', '99.99%', '99.999%']
+
 /** The availability of every service, a number of outages, and some other targets. */
 export function addTargets(system) {
   const { dice, scale, file } = system
   const { pick } = dice
   const services = Object.keys(file.services)
-  const level = () => (scale === 'weeks' ? pick('99%', '99.9%', '99.99%') : pick('80%', '97%', '99.5%'))
+  const level = () =>
+    pick(
+      ...(system.aim === 'disaster'
+        ? NEAR_DISASTERS
+        : scale === 'weeks'
+          ? ['99%', '99.9%', '99.99%']
+          : ['80%', '97%', '99.5%']),
+    )
   const kinds = [
     targetsOfService(system, 'db'),
     targetsOfService(system, pick(...services)),

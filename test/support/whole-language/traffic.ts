@@ -22,10 +22,13 @@ const PRODUCTS = [
   'zone-aware',
 ]
 
+/** Every policy, and half of the time that of a product. */
+export const policyName = ({ chance, pick }): string => pick(...(chance(0.5) ? PRODUCTS : POLICIES))
+
 /** The settings that name servers or zones. `settings.ts` draws the others. */
 function policy(system, on: string) {
   const { chance, maybe, pick } = system.dice
-  const name = pick(...(chance(0.5) ? PRODUCTS : POLICIES))
+  const name = policyName(system.dice)
   if (name === 'nearest' || chance(0.15)) return pick(name, { [name]: {} })
   const here = system.domains.find(domain => !domain.includes('/')) ?? 'near'
   const server = {
@@ -127,7 +130,7 @@ export function addTraffic(system) {
   const { shop } = file.services
   Object.assign(
     shop,
-    maybe(0.85, { balancer: balancer(system, shop.on) }),
+    maybe(system.aim === 'pods' ? 1 : 0.85, { balancer: balancer(system, shop.on) }),
     maybe(0.4, { concurrency: 4 }),
     maybe(0.15, { queue: 2, 'when-full': pick('error', 'refuse') }),
     maybe(0.15, { errors: '1%' }),
