@@ -110,7 +110,7 @@ export type Happening =
   | { readonly kind: 'gone'; readonly id: number; readonly now: number }
   /**
    * A health check changed whether the server may be chosen. With `membership`, service discovery added the server or
-   * removed it, as Kubernetes does with a pod. A removed server is no member at all, and an added one has no history.
+   * removed it, as Kubernetes does with a pod. A removed server does not count at all, and an added one has no history.
    * Neither ends an operator's order.
    */
   | { readonly kind: 'up' | 'down'; readonly server: number; readonly now: number; readonly membership?: true }

@@ -28,7 +28,17 @@ function obstacleOf(scenario: Scenario, s: number): Obstacle | null {
   }
   const config = use.config as unknown as EnvoyConfig
   if (use.name !== 'envoy' || config.zoneAware === undefined) return null
-  return ofPlaces(scenario, s, config.zoneAware.here, config.servers) ?? ofEnvoy(config, ratesByZone(scenario, s))
+  return (
+    ofPlaces(scenario, s, config.zoneAware.here, config.servers) ??
+    ofEnvoy(config, mostMembers(scenario, s), ratesByZone(scenario, s))
+  )
+}
+
+/** Except in a StatefulSet, every replica has a second slot, which is used only while it is replaced. */
+function mostMembers({ services, kubernetes }: Scenario, s: number): number {
+  const { members, pods } = services[s]
+  const hasSpareSlots = pods !== undefined && kubernetes?.sets[pods.set].kind !== 'stateful-set'
+  return hasSpareSlots ? members.length / 2 : members.length
 }
 
 function ofPlaces(
@@ -54,13 +64,13 @@ function ofPlaces(
 }
 
 /** The cases in which Envoy itself ignores zones. */
-function ofEnvoy(config: EnvoyConfig, rates: Readonly<Record<string, number>>): Obstacle | null {
+function ofEnvoy(config: EnvoyConfig, members: number, rates: Readonly<Record<string, number>>): Obstacle | null {
   const { here, clients = rates, minimumHosts = 6, direct = false } = config.zoneAware!
   const { by } = config.policy
   if (by === 'ring-hash' || by === 'maglev') return { why: say`with ${by}`, help: say`choose ${'least-request'}` }
   if (config.localityWeights !== undefined)
     return { why: say`beside ${'locality-weights'}`, help: say`leave one of them out` }
-  if (config.servers.length < minimumHosts)
+  if (members < minimumHosts)
     return { why: say`with fewer than ${minimumHosts} members`, help: say`lower ${'minimum-hosts'}` }
   const help = say`give each zone a workload, or list the zones under ${'clients'}`
   if (here !== '' && !(clients[here] > 0)) return { why: say`without clients in ${here}`, help }

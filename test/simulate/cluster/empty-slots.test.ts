@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { renderResults, runStudy } from '../../../src/index.js'
-import { written } from '../../support/stories.js'
+import { loaded, written } from '../../support/stories.js'
 
 const USERS = 'workload: { users: { to: shop, arrivals: { regular: 10/s }, service: 10ms, timeout: 1s } }'
 const ROOM = 'autoscaler: { min-replicas: 3, max-replicas: 10 }'
@@ -28,6 +28,16 @@ describe('a slot without a pod', () => {
     const { members } = (await run(onPods('shop: { on: web }', '', scale))).services[0].traffic!
     // A quarter of 10 requests a second, of 10 ms each.
     expect(members[3].utilization).toBeCloseTo(0.025, 2)
+  })
+
+  it.each([
+    [3, true],
+    [6, false],
+  ])('does not count for the six hosts that Envoy needs to keep to zones, with %i replicas', (replicas, warns) => {
+    const { problems } = loaded(`zones: { a: {}, b: {} }\nnodes: { worker: { count: 2, spread: zones } }
+kubernetes: { deployments: { web: { on: worker, replicas: ${replicas} } } }
+services: { shop: { on: web, balancer: { policy: { envoy: { zone-aware: { here: a, clients: { a: 1, b: 1 } } } } } } }\n${USERS}`)
+    expect(problems.some(({ code }) => code === 'S395')).toBe(warns)
   })
 
   const calling = 'shop: { on: worker, calls: [{ to: cache, each: true, service: 1ms }] }, cache: { on: web }'

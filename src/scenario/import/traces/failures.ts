@@ -147,7 +147,7 @@ function culpritsOf(requests: readonly FailedRequest[]): Set<Link> {
 
 /**
  * The links whose failure says nothing, because a call that stays needed had already failed the request. A later
- * failure is no excuse: that call may have been cancelled, or have lacked the answer of the first.
+ * failure excuses nothing: that call may have been cancelled, or have lacked the answer of the first.
  *
  * @param tolerated the links that have failed in a successful request
  */
@@ -179,7 +179,7 @@ function blame(
   const suspects = new Set(known.length > 0 ? known : origins.filter(link => !excused.has(link)))
   const blamed = failed.filter(one => one.origins.some(link => suspects.has(link)))
   const parts = new Set(blamed.flatMap(({ link, call }) => (suspects.has(link) ? call.to : [])))
-  // An excuse for one call is no proof against the other.
+  // An excuse for one call proves nothing against the other.
   const isProven = parts.size === 1 && (known.length > 0 || excused.size === 0)
   count(request, blamed, isProven && isCausedByFailure(request.outcome, usual) ? 'fatal' : 'unclear')
 }

@@ -88,17 +88,14 @@ export function outputOfSolveIsReadable(subject) {
   return solution && firstFlaw('solve', outputsOfSolve(solution, subject.loaded().scenario))
 }
 
+/** Generated files have many outages, but a report divides by zero where there is none. Up to a month, it counts by trials. */
+function withoutOutages({ faults: _faults, operations: _operations, detectors: _detectors, ...file }) {
+  const horizon = /[dy]$/.test(file.horizon) ? '28d' : file.horizon
+  return sturdier({ ...file, horizon, expect: file.expect.slice(0, 1) })
+}
+
 export async function outputOfRunIsReadable(subject) {
-  // Generated files have many outages, and a report divides by zero where there is none.
-  const quiet = subject.withFile(
-    sturdier({
-      ...subject.file,
-      faults: undefined,
-      operations: undefined,
-      detectors: undefined,
-      expect: subject.file.expect.slice(0, 1),
-    }),
-  )
+  const quiet = subject.withFile(withoutOutages(subject.file))
   // Either of them gets a short run with rows and traces.
   const traced = diceOf(subject.file.name, 2).chance(0.5) || quiet.loaded().scenario === null ? subject : quiet
   const findings = firstFlaw('run', outputsOfRun(await traced.shortRun(), traced.loaded().scenario, true))
