@@ -46,6 +46,17 @@ describe('an edit of the text of a scenario', () => {
     )
   })
 
+  it('leaves an empty map where it removes the only key of a block', () => {
+    const edits = [{ path: ['db', 'standby', 'manual'], value: null }]
+    expect(editedText('db:\n  standby:\n    manual: 30m\n  on: box\n', edits)).toMatch(
+      /^db:\n {2}standby:\s+\{\}\n {2}on: box\n$/,
+    )
+  })
+
+  it('puts a blank before a value that was empty', () => {
+    expect(editedText('db:\n  standby:\n', [set('db.standby', '{}')])).toBe('db:\n  standby: {}\n')
+  })
+
   it('counts the items of a list from 1', () => {
     expect(editedText('faults:\n  - for: 1h\n  - for: 2h\n', [set('faults.2.for', '1m')])).toBe(
       'faults:\n  - for: 1h\n  - for: 1m\n',

@@ -75,12 +75,16 @@ function mended(text: string, node: Node, wanted: Tree, [key, ...inner]: Path): 
   if (isMap<Scalar, Node | null>(node) && key !== undefined && node.items.length > 0) {
     const entry = node.items.find(item => item.key.source === key)
     if (entry === undefined && part !== undefined) return withKey(text, node, `${printText(key)}: ${flowOf(part)}`)
-    if (entry !== undefined && part === undefined) return withoutKey(text, node, entry)
+    // A block without its last key would read as null, so it is replaced as a whole.
+    const staysMap = node.flow === true || node.items.length > 1
+    if (entry !== undefined && part === undefined && staysMap) return withoutKey(text, node, entry)
     if (entry?.value && part !== undefined) return mended(text, entry.value, part, inner)
   }
   // A block list may begin in the column of its key, where no other value may.
   const indent = isCollection(node) && !node.flow ? '  ' : ''
-  return spliced(text, startOf(node), endOf(text, node), indent + flowOf(wanted))
+  // An empty value may begin right after its colon.
+  const gap = text[startOf(node) - 1] === ':' ? ' ' : ''
+  return spliced(text, startOf(node), endOf(text, node), gap + indent + flowOf(wanted))
 }
 
 function withKey(text: string, map: YAMLMap<Scalar, Node | null>, entry: string): string {
