@@ -210,7 +210,7 @@ export interface ServiceResult {
   readonly failoverData?: FailoverData
   /** How often outlier detection ejected a member, in all trials; absent without it, and with sampled traffic. */
   readonly ejections?: number
-  /** The simulated attempts that Envoy sent or refused in panic, in all trials; absent without any. */
+  /** The simulated attempts that Envoy sent or refused in panic, in all trials; absent without any. With sampled traffic, note R533 may be the only sign. */
   readonly panics?: number
   /** The steps of its autoscaler in all trials, and the range of the replicas. */
   readonly scaling?: { readonly up: number; readonly down: number; readonly fewest: number; readonly most: number }

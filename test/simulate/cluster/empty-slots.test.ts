@@ -73,6 +73,13 @@ faults: [{ at: 0s, for: 1h, crash: [${dead}] }]\n${USERS}`
     expect(notes.find(({ code }) => code === 'R533')?.message).toContain('refused them')
   })
 
+  it('is named with sampled traffic', async () => {
+    const { notes } = await run(
+      `${withDead('web-1, web-2, web-3')}\ntraffic: { sampled: { requests: 10000, precision: 30% } }`,
+    )
+    expect(notes.map(({ code }) => code)).toContain('R533')
+  })
+
   it('is not named where half are', async () => {
     const { services, notes } = await run(withDead('web-1, web-2'))
     expect([services[0].panics, notes.some(({ code }) => code === 'R533')]).toEqual([undefined, false])

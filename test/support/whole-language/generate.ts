@@ -41,6 +41,9 @@ export function generate(seed: string, number: number) {
   // Equal parts must not share an object, or a setting would be added to all of them.
   system.file = JSON.parse(JSON.stringify(file))
   addSettings(system)
+  // The balancer of pods follows the endpoints, and may have no health check.
+  const { shop } = system.file.services
+  if (shop?.on in system.podSets) delete shop.balancer?.['health-check']
   addKeysOfRun(system)
   return system.file
 }

@@ -5,6 +5,7 @@ import { KernelLimitError } from '../../kernel/index.js'
 import type { WorkloadSummary } from '../../tallies/index.js'
 import { WeightedTally } from '../../tallies/index.js'
 import { BatchMeans, mostBatches } from './batch-means.js'
+import { hasPanicked } from './panics.js'
 import { minutesOf, recordMinutes, type SettledMinutes } from './slas/records.js'
 import { type BaseScenario, staged } from './staged.js'
 import { takeTally } from './tallies.js'
@@ -32,6 +33,8 @@ export interface SettledMeasure {
   readonly simulated: number
   /** Figures of the workloads that call the service, in their order. */
   readonly parts: readonly PartMeasure[]
+  /** Whether Envoy was in panic. */
+  readonly hadPanic?: boolean
 }
 
 /** Number of sections of a run, whose differences show the error of quantiles. */
@@ -100,7 +103,16 @@ export function measureSettled(base: BaseScenario, seed: string, task: SettledTa
     if (!(error instanceof KernelLimitError)) throw error
     unsettled = 'more requests are under way than can be'
   }
-  return { service: s, configuration, rates, unsettled, precise, simulated: run.simulated, parts: run.parts() }
+  return {
+    service: s,
+    configuration,
+    rates,
+    unsettled,
+    precise,
+    simulated: run.simulated,
+    parts: run.parts(),
+    hadPanic: hasPanicked(world),
+  }
 }
 
 export function sampling({ traffic }: Scenario): SampledTraffic {

@@ -3,6 +3,7 @@ import { bandKey, compile, type LoadBand, LoadProfile, startWorld, timingOf, typ
 import { KernelLimitError } from '../../kernel/index.js'
 import type { ChangeRecord, WorkloadSummary } from '../../tallies/index.js'
 import { WeightedTally } from '../../tallies/index.js'
+import { hasPanicked } from './panics.js'
 import { sampling, stationary } from './settled.js'
 import { recordChange, recordsOf } from './slas/records.js'
 import { type BaseScenario, staged } from './staged.js'
@@ -54,6 +55,8 @@ export interface TransientOutcome {
    * settled configuration.
    */
   readonly stuck: boolean
+  /** Whether Envoy was in panic. */
+  readonly hadPanic?: boolean
   /** By workload; absent unless a target counts months or minutes. */
   readonly records?: readonly (ChangeRecord | null)[]
 }
@@ -105,7 +108,7 @@ export function simulateTransient(base: BaseScenario, seed: string, task: Transi
     cut = true
   }
   const outcome = watch.outcome(before, cut)
-  return { ...outcome, stuck: !outcome.back && looks >= enoughLooks && length < owned }
+  return { ...outcome, stuck: !outcome.back && looks >= enoughLooks && length < owned, hadPanic: hasPanicked(world) }
 }
 
 /** Number of successive deviations that cannot be chance. Each alone is beyond three standard deviations. */
