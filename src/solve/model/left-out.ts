@@ -48,8 +48,13 @@ const distinct = (all: readonly OmittedCause[]): string[] => [...new Set(all.map
 /** A cause with a smaller share of time is dropped. That is about a microsecond in thirty years. */
 const NEGLIGIBLE_SHARE = 1e-15
 
+export interface Omission extends OmittedCause {
+  /** Present if it belongs to the failovers of a service. */
+  readonly isOfFailovers?: true
+}
+
 /** All that the figures of a service and its hard dependencies leave out, however small. */
-export function omissionsOf(model: Model, s: number): OmittedCause[] {
+export function omissionsOf(model: Model, s: number): Omission[] {
   const each = model
     .needed(s)
     .map(n => ownOmissionsOf(model, n))
@@ -57,7 +62,7 @@ export function omissionsOf(model: Model, s: number): OmittedCause[] {
   return [...each.flatMap(({ unbounded }) => unbounded), ...each.flatMap(({ bounded }) => bounded)]
 }
 
-type OwnOmissions = Record<'unbounded' | 'bounded', readonly OmittedCause[]>
+type OwnOmissions = Record<'unbounded' | 'bounded', readonly Omission[]>
 
 /** What all services that need a service would otherwise work out again. */
 interface Known {
@@ -126,15 +131,15 @@ const concerns = (breach: Breach, service: Service): boolean =>
 const failsRequests = ({ scenario }: Model, { of }: Breach, s: number): boolean =>
   scenario.faults.some(({ id, effect }) => id === of && serviceStruck(effect) === writtenIndex(scenario, s))
 
-function ofFailovers(model: Model, s: number): OmittedCause[] {
+function ofFailovers(model: Model, s: number): Omission[] {
   const failover = model.failover(s)
   if (failover === null) return []
-  const found =
+  const found: OmittedCause[] =
     'why' in failover
       ? [{ reason: failover.why, most: Infinity }]
       : [...failover.estimate.omissions, ...omittedBySettings(model, s)]
   const { id } = model.scenario.services[writtenIndex(model.scenario, s)]
-  return found.map(({ reason, most }) => ({ reason: `failovers of ${id}: ${reason}`, most }))
+  return found.map(one => ({ ...one, isOfFailovers: true, reason: `failovers of ${id}: ${one.reason}` }))
 }
 
 function endlessReasons(model: Model, s: number): string[] {

@@ -14,6 +14,8 @@ export interface Approximations {
   readonly times: readonly string[]
   /** What else the chains lack, each as a clause. */
   readonly lacks: readonly string[]
+  /** Whether the chains lack events or their times. False if only a diagram lacks their results, or a chain some states. */
+  readonly lacksEvents: boolean
   /** For each node of a standby that is approximated, the lowest speed at which it ages. */
   readonly speeds: ReadonlyMap<number, number>
 }
@@ -37,12 +39,13 @@ export function approximationsOf(model: Model, topEvent: CompiledTopEvent): Appr
   })
   const ofStandbys = new Map(dormant.map(s => [services[s].id, lacksOfStandby(model, s)]))
   const each = groupsIn(model, topEvent).map(group => {
+    const events = [...lacksOfGroup(model, group), ...group.group.standbys.flatMap(({ id }) => ofStandbys.get(id) ?? [])]
     const lacks = [
-      ...lacksOfGroup(model, group),
-      ...group.group.standbys.flatMap(({ id }) => ofStandbys.get(id) ?? []),
+      ...events,
+      ...(group.solved.isRough ? ['the exact Markov chain is too large'] : []),
       ...(topEvent.ignoresGroups ? [topEvent.hasShards ? WITH_SHARDS : TOO_LARGE] : []),
     ]
-    return { group, lacks, times: sensitiveTimes(group.group) }
+    return { group, events, lacks, times: sensitiveTimes(group.group) }
   })
   const approximated = each.filter(({ lacks, times }) => lacks.length + times.length > 0)
   const lacks = [...new Set([...approximated.flatMap(one => one.lacks), ...[...ofStandbys.values()].flat()])]
@@ -55,7 +58,8 @@ export function approximationsOf(model: Model, topEvent: CompiledTopEvent): Appr
     for (const n of nodesByMember(services, s).flat()) speeds.set(n, Math.min(dormancy!, speeds.get(n) ?? 1))
   }
   const times = [...new Set(approximated.flatMap(one => one.times))]
-  return { groups: new Set(approximated.map(({ group }) => group)), times, lacks, speeds }
+  const lacksEvents = [...each.map(({ events }) => events), ...ofStandbys.values()].some(({ length }) => length > 0)
+  return { groups: new Set(approximated.map(({ group }) => group)), times, lacks, lacksEvents, speeds }
 }
 
 const WITH_SHARDS = 'shards are counted as if their nodes were down independently'
@@ -66,14 +70,13 @@ export const timedParts = ({ periodic }: Model, { classes }: DependentGroup): st
   classes.flat().flatMap(({ modes }) => modes.flatMap(({ id, family }) => (periodic.has(id) ? [family] : [])))
 
 function lacksOfGroup(model: Model, group: DependentGroup): string[] {
-  const { solved, otherJobs } = group
+  const { otherJobs } = group
   const hasOthers = ({ classes, elect }: DependentGroup['group']['standbys'][number]): boolean =>
     classes.length > 2 && !['order', 'random'].includes(elect)
   return [
     ...otherJobs.map(({ id }) => `the queue lacks the work for ${id}`),
     ...group.group.crews.filter(({ onCall }) => onCall).map(({ id }) => `${id} responds by the hour`),
     ...timedParts(model, group).map(family => `${family.replace(': ', ' ')} does not fail at random times`),
-    ...(solved.isRough ? ['the exact Markov chain is too large'] : []),
     ...group.group.standbys.filter(hasOthers).map(({ id }) => `the members of ${id} are assumed to take over in order`),
     ...group.group.standbys.filter(one => one.isPartial).map(({ id }) => `a member of ${id} never fails by itself`),
   ]

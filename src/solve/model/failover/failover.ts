@@ -78,6 +78,12 @@ export interface FailoverTrigger {
 
 /** A cause of downtime that no figure contains. */
 export interface OmittedCause {
+  /**
+   * Absent if nothing is known of its outages. `order-of-leaders`: the figure depends on who leads first.
+   * `false-suspicion`: further failovers of the usual length. `no-successor`: a wait for a repair, although enough
+   * members are up.
+   */
+  readonly kind?: 'order-of-leaders' | 'false-suspicion' | 'no-successor'
   readonly reason: string
   /** The share of time that it may add at most; infinite if that is not known. */
   readonly most: number
@@ -170,7 +176,7 @@ export function failoverOf(
         ...partialCuts,
         ...ofOldest(service, leaderFaults, whole),
         ...omissions,
-        { reason: 'lost or late heartbeats look like crashes', most: falseSuspicionRate * changeTime },
+        { kind: 'false-suspicion', reason: 'lost or late heartbeats look like crashes', most: falseSuspicionRate * changeTime },
       ],
     },
   }
@@ -246,7 +252,7 @@ function weighed(
     usual,
     other,
     least: Math.min(downtimeOf(usual), downtimeOf(other)),
-    omissions: excess > 0 ? [{ reason, most: ASSUMED_FAILOVER_ERROR * excess }] : [],
+    omissions: excess > 0 ? [{ kind: 'order-of-leaders', reason, most: ASSUMED_FAILOVER_ERROR * excess }] : [],
   }
 }
 

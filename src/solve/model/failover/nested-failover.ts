@@ -88,8 +88,8 @@ export function nestedFailoverOf(
       reason: 'outages of its members may outlast the detection',
       most: usual.most - ASSUMED_FAILOVER_ERROR * usual.estimate,
     },
-    { reason: 'its members fail at different rates, and the first is active at the start', most: worst - usual.most },
-    { reason: 'with `stale: refuse`, no member takes over that was down', most: waitsForActive(members, standby) },
+    { kind: 'order-of-leaders', reason: 'its members fail at different rates, and the first is active at the start', most: worst - usual.most },
+    { kind: 'no-successor', reason: 'with `stale: refuse`, no member takes over that was down', most: waitsForActive(members, standby) },
   ]
   return {
     estimate: {

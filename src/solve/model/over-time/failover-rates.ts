@@ -8,17 +8,14 @@ import type { Model } from '../model.js'
 import { type FailoverStream, failoverStreams, waitsForCrew } from './failover-lengths.js'
 import { downtimeOf } from './outage-lengths.js'
 
-export const isOfFailovers = (reason: string): boolean => reason.startsWith('failovers of ')
-
-/** Omissions of the long run that come from the order of leaders. The first leader is known, or each is tried. */
-const OF_ORDER = /first leader|lead in turn|first is active/
-/** Omissions that are further failovers of the usual length. Others may last for any time. */
-const OF_MISTAKES = /look like crashes/
-
 /** Whether a service may need a repair to get a leader, while its structure function says that it is up. */
 export const mayLackSuccessor = (model: Model, s: number): boolean =>
   model.unelectableTime(s) !== null ||
-  omissionsOf(model, s).some(({ reason }) => /stale: refuse|their state/.test(reason))
+  omissionsOf(model, s).some(({ kind }) => kind === 'no-successor') ||
+  model.needed(s).some(n => restartsWithoutState(model.scenario.services[n]))
+
+const restartsWithoutState = ({ redundancy }: Service): boolean =>
+  redundancy.kind === 'vsr' && redundancy.config.keeps === 'nothing'
 
 /** A failover may take a little longer than its steps, for messages. */
 const LATE = 0.95
@@ -32,12 +29,13 @@ function mayReach(scenario: Scenario, { most, isKnown, service }: FailoverStream
 /** At most the rate of failovers without the loss of a leader, and of those of redundant members. */
 export function rateOfOtherFailovers(model: Model, s: number, minLength: number): number {
   const { scenario, components } = model
-  const omitted = omissionsOf(model, s).filter(({ reason }) => isOfFailovers(reason) && !OF_ORDER.test(reason))
+  // Callers allow for the order of leaders themselves.
+  const omitted = omissionsOf(model, s).filter(({ isOfFailovers, kind }) => isOfFailovers && kind !== 'order-of-leaders')
   if (omitted.some(({ most }) => most === Infinity)) return Infinity
   const streams = failoverStreams(model, model.needed(s), false)
   const shortest = Math.min(...streams.map(({ least }) => least.length.mean))
   const shareOf = (isUsual: boolean): number =>
-    sum(omitted.map(one => (OF_MISTAKES.test(one.reason) === isUsual ? one.most : 0)))
+    sum(omitted.map(one => ((one.kind === 'false-suspicion') === isUsual ? one.most : 0)))
   const [usual, others] = [shareOf(true) + model.memberFailovers(s).most, shareOf(false)]
   const led = model.needed(s).flatMap(n => (hasLeader(scenario.services[n]) ? [scenario.services[n]] : []))
   const upsets = sum(components.map(one => (led.some(service => mayDepose(one, service)) ? 1 / one.meanUp : 0)))

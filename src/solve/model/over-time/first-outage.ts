@@ -12,7 +12,7 @@ import type { Model } from '../model.js'
 import { Structure } from '../structure/structure.js'
 import { blocksOf } from './blocks.js'
 import { failoverStreams } from './failover-lengths.js'
-import { isOfFailovers, mayLackSuccessor, rateOfOtherFailovers, ratesOfFailovers } from './failover-rates.js'
+import { mayLackSuccessor, rateOfOtherFailovers, ratesOfFailovers } from './failover-rates.js'
 import { type Answer, ofBlock, ofSingles } from './of-block.js'
 import { OutageLengths, type Parts, singlesOf } from './outage-lengths.js'
 import { anyOf, atRates, inSeries, meanTimeOf, type Range, SAME, tightest } from './reliability.js'
@@ -67,7 +67,7 @@ export const hasFailovers = (model: Model, s: number): boolean =>
 const FAILOVERS = 'failovers'
 
 function answerTo(model: Model, s: number, asked: OutagesAsked): Answer {
-  const omitted = omissionsOf(model, s).filter(({ reason }) => !isOfFailovers(reason))
+  const omitted = omissionsOf(model, s).filter(({ isOfFailovers }) => !isOfFailovers)
   const isLacking =
     omitted.length > 0 ||
     model.ask(model.structure.serviceDown(s)).components.some(c => model.calendar.has(model.components[c].id))
@@ -176,7 +176,7 @@ function ofStructure(
             .flat(),
     ),
   )
-  const lacksDependence = approximationsOf(model, topEvent)?.lacks.some(lack => !/too large|shards/.test(lack)) === true
+  const lacksDependence = approximationsOf(model, topEvent)?.lacksEvents === true
   const question = { model: parts, lacksDependence, topEvent, singles, minLength, dormant, mostStates }
   const isKept = (c: number): boolean => c < components.length && !model.calendar.has(components[c].id)
   const split =
