@@ -59,7 +59,8 @@ it.each([
 
 it.each([
   [7, 500],
-  [8, 70],
+  [8, 500],
+  [40, 500],
 ])('remembers the timestamps from before %i steps of a clock for %i s', (steps, seconds) => {
   // The first step goes back to zero, and the others are negligible. t seconds later, a write loses if its key was
   // written in 500 − t earlier seconds.
@@ -87,7 +88,7 @@ it.each([
 
 it.each([
   [16, 15],
-  [17, 17],
+  [17, 16],
 ])('compares the clocks of %i members, of which one has crashed, as those of %i', (count, n) => {
   // One clock is 2 s ahead. Its lead builds up in the first 2 s, which is worth 1 s, so 998 s count.
   const { lost } = outcomeOf(store('', ['at: 1s, clock-step: { node: db-1, by: 2s }', crash(2, 2000, 'db-2')], count))

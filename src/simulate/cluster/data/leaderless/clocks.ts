@@ -8,25 +8,23 @@ import { clockDrift } from './causes.js'
 import type { Store } from './copyset.js'
 import type { ClockState } from './state.js'
 
-/** Older steps of a clock are forgotten. */
-const MOST_OFFSETS = 8
-
-/** Takes over the members that serve if `isNew`, and any step of a clock. */
-export function refreshClocks(store: Store, serving: readonly MemberIndex[], share: number, isNew: boolean): void {
+/** Takes over the members that serve, and any step of a clock. */
+export function refreshClocks(store: Store, serving: readonly MemberIndex[], share: number): void {
   const { world, s, service, state } = store
   const nodes = service.members.map(n => world.state.nodes[n])
   if (state.clocks === undefined && nodes.every(({ drift, stepped }) => drift === 0 && stepped === 0)) return
   const clocks = (state.clocks ??= {
     ...{ since: world.now, writers: [], share: 0, cause: -1, steppedAt: 0 },
-    offsets: nodes.map(() => [{ since: 0, by: 0 }]),
+    offsets: nodes.map(() => [{ since: 0, by: 0, highest: 0 }]),
   })
   const stepped = [...nodes.keys()].filter(m => nodes[m].stepped !== clocks.offsets[m].at(-1)!.by)
-  if (!isNew && stepped.length === 0 && clocks.share > 0) return
   advanceClocks(store, world.now)
   clocks.writers = [...serving]
   clocks.share = world.state.services[s].ownUp || service.sharding !== undefined ? share : 0
   for (const m of stepped) {
-    clocks.offsets[m] = [...clocks.offsets[m], { since: world.now, by: nodes[m].stepped }].slice(-MOST_OFFSETS)
+    const { by, highest } = clocks.offsets[m].at(-1)!
+    const shown = world.now * (1 + nodes[m].drift) + by
+    clocks.offsets[m].push({ since: world.now, by: nodes[m].stepped, highest: Math.max(highest, shown) })
     clocks.cause = world.currentSource
     clocks.steppedAt = world.now
   }
@@ -65,18 +63,43 @@ export function advanceClocks(store: Store, until: number): void {
 function losingShares({ world, service, steady }: Store, clocks: ClockState, time: number): number[] {
   const { writers, offsets, share } = clocks
   const speeds = service.members.map(n => 1 + world.state.nodes[n].drift)
-  const timeAbove = (m: MemberIndex, stamp: number): number => {
-    let length = 0
-    for (const [i, { since, by }] of offsets[m].entries()) {
-      const begin = Math.max(i === 0 ? 0 : since, (stamp - by) / speeds[m])
-      length += Math.max(0, (offsets[m][i + 1]?.since ?? time) - begin)
+  const stamps = Float64Array.from(writers, m => time * speeds[m] + offsets[m].at(-1)!.by).sort()
+  // A clock shows each timestamp of a stretch between two steps for 1 / speed. Stretches below all stamps add nothing.
+  const ends: StretchEnd[] = []
+  for (const m of writers) {
+    for (let i = offsets[m].length - 1; i >= 0; i--) {
+      const { since, by, highest } = offsets[m][i]
+      const until = offsets[m][i + 1]?.since ?? time
+      ends.push({ stamp: until * speeds[m] + by, slope: 1 / speeds[m] })
+      if (since * speeds[m] + by > stamps[0]) ends.push({ stamp: since * speeds[m] + by, slope: -1 / speeds[m] })
+      if (highest <= stamps[0]) break
     }
-    // Rounding must not put a clock ahead of itself.
-    return length < 1 ? 0 : length
   }
-  const exposures = writers.map(c => {
-    const stamp = time * speeds[c] + offsets[c].at(-1)!.by
-    return (share * sum(writers.map(m => timeAbove(m, stamp)))) / writers.length
-  })
+  const exposures = timesAbove(stamps, ends).map(length => (share * length) / writers.length)
   return steady.classes.map(one => sum(exposures.map(exposure => shareWrittenIn(one, exposure))) / writers.length)
+}
+
+/** Below this timestamp, the time that the clocks have spent above a stamp grows faster by `slope`. */
+interface StretchEnd {
+  readonly stamp: number
+  readonly slope: number
+}
+
+/** For each of the ascending stamps, the time that all clocks together have spent above it. It sweeps downwards. */
+function timesAbove(stamps: Float64Array, ends: StretchEnd[]): number[] {
+  ends.sort((a, b) => a.stamp - b.stamp)
+  const lengths: number[] = []
+  let length = 0
+  let slope = 0
+  let reached = 0
+  for (let i = stamps.length - 1; i >= 0; i--) {
+    while (ends.length > 0 && ends.at(-1)!.stamp > stamps[i]) {
+      const end = ends.pop()!
+      length += slope * (reached - end.stamp)
+      slope += end.slope
+      reached = end.stamp
+    }
+    lengths[i] = length + slope * (reached - stamps[i])
+  }
+  return lengths
 }

@@ -59,8 +59,8 @@ export interface ClockState {
   /** The coordinators since then, and the share of the load that they acknowledge and answer. */
   writers: MemberIndex[]
   share: number
-  /** By member, its last offsets. The first one holds from the beginning. */
-  readonly offsets: { readonly since: number; readonly by: number }[][]
+  /** By member, its offsets. `highest` is the highest time that its clock had shown before. */
+  readonly offsets: { readonly since: number; readonly by: number; readonly highest: number }[][]
   /** The fault that stepped a clock last, and when. */
   cause: number
   steppedAt: number

@@ -32,9 +32,6 @@ function storeOf(world: World, s: ServiceIndex): Store {
  */
 const MOST = 0.75
 
-/** Among more members, the failure of one hardly changes how far clocks are apart. */
-const FEW_CLOCKS = 16
-
 /** @param share of the load that gets past the dependencies and errors of the service */
 export function updateLeaderless(world: World, s: ServiceIndex, share: number): void {
   const store = storeOf(world, s)
@@ -50,7 +47,7 @@ export function updateLeaderless(world: World, s: ServiceIndex, share: number): 
   state.surroundings = surroundings
   noteAbsences(store, serving)
   if (replication.load.length === 0) return
-  refreshClocks(store, serving, share, isNew || members.length <= FEW_CLOCKS)
+  refreshClocks(store, serving, share)
   const meetings: Meeting[] = []
   for (const copyset of (state.copysets ??= copysetsOf(store))) {
     const { length } = copyset.members
