@@ -69,7 +69,10 @@ describe('periodic faults', () => {
     }
     // The longest of n exponential times has 1 + 1/2 + … + 1/n of their mean. The calendar cuts them into slices.
     const longest = count => sumOf(range(count).map(i => 1 / (i + 1))) / 144
-    expectEnds(daily(8), [longest(8), longest(8)], 3)
+    const found = daily(8)
+    expect(found.observed / longest(8)).toBeCloseTo(1, 3)
+    expectTruth(found, longest(8), false)
+    expect(found.high / found.low).toBeLessThan(1.03)
     expectEnds(daily(9), [1 / 144, 9 / 144])
   })
 

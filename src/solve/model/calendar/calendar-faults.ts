@@ -17,9 +17,13 @@ export type FaultStarts =
   { readonly recurs: Recurrence; readonly displaced: number } | { readonly hours: Hours }
 
 /** A renewal process says how often a fault occurs, and `starts` says when. */
-export type CalendarFault = Fault & { readonly starts?: FaultStarts }
+export type CalendarFault = Fault & {
+  readonly starts?: FaultStarts
+  /** The share by which its time may differ from that of the renewal process. */
+  readonly error?: number
+}
 
-/** A rate or a share of time counts as exact while it is off by at most this share. */
+/** A fault has a formula while its rate and its share of time are off by at most this share. */
 export const NEGLIGIBLE = 0.01
 
 /** The share of occurrences whose delay may lie outside the range that is considered. */
@@ -44,7 +48,8 @@ export function asRenewal(fault: Fault, { start }: Pick<Scenario, 'start'>): Cal
   if (when.kind === 'at') {
     if (when.recurs === undefined) return fault
     const starts = { recurs: when.recurs, displaced: 0 }
-    return runsIntoNext(fault, when.recurs) ? fault : withRate(fault, rateOf(when.recurs), starts)
+    const error = shareRunningIntoNext(fault, when.recurs)
+    return error > NEGLIGIBLE ? fault : { ...withRate(fault, rateOf(when.recurs), starts), error }
   }
   const { law, hours, waits } = when
   if (hours === undefined) return fault
@@ -61,11 +66,11 @@ function withRate(fault: Fault, rate: number, starts: FaultStarts): CalendarFaul
 }
 
 /** Occurrences that overlap become one, and so take less time than their sum. */
-function runsIntoNext({ duration, probability = 1 }: Fault, { first, every }: Recurrence): boolean {
-  if (mean(duration) === 0) return false
+function shareRunningIntoNext({ duration, probability = 1 }: Fault, { first, every }: Recurrence): number {
+  if (mean(duration) === 0) return 0
   const places = first.map(time => time % every).sort((a, b) => a - b)
   const gap = places.reduce((least, at, i) => Math.min(least, (places[i + 1] ?? places[0] + every) - at), every)
-  return probability * (1 - equilibriumCdf(duration, gap)) * Math.max(1, mean(duration) / gap) > NEGLIGIBLE
+  return probability * (1 - equilibriumCdf(duration, gap)) * Math.max(1, mean(duration) / gap)
 }
 
 /**
@@ -91,7 +96,8 @@ function waitingOf(
   const isAligned = long.every <= longestClosed(hours) || (start === 'new' && short.every === long.every)
   const delayed = law.kind === 'constant' ? probability : 1
   const displaced = !isAligned ? 1 : short.every === long.every ? 0 : Math.min(1, delayed * meanPlaceOf(short))
-  return withRate(fault, (most + least) / 2, { recurs: short, displaced })
+  const error = Math.abs(most - least) / (most + least)
+  return { ...withRate(fault, (most + least) / 2, { recurs: short, displaced }), error }
 }
 
 /** The mean number of occurrences since the last one that waited for an opening. Each of them may delay the next. */

@@ -2,6 +2,7 @@
 import { type Hours, openShare, WEEK } from '../../../base/units/index.js'
 import { leastMultiple, occurrencesOf, repetitionOf } from '../../../scenario/index.js'
 import type { FaultStarts } from './calendar-faults.js'
+import { type Activity, RandomLengths } from './random-lengths.js'
 
 /** A fault with its times, and the distribution of its length. */
 export interface TimedFault {
@@ -30,13 +31,13 @@ export interface CalendarStates {
   readonly states: readonly CalendarState[]
   /** For each fault, its highest probability of being active, divided by the mean. */
   readonly peaks: readonly number[]
+  /** For faults i and j < i, by how much the time of their overlap may be off, divided by their overlap by chance. */
+  readonly errors: readonly (readonly number[])[]
 }
 
 /** Limits of the work: pieces of time, and states. */
 const MOST_PIECES = 100_000
 const MOST_STATES = 256
-/** Periods without a common multiple within the limit are followed for at least this many of the longest. */
-const LEAST_PERIODS = 100
 
 /** A level that rises or falls. `begins` marks the start of an occurrence, and `opens` a change of hours. */
 interface Change {
@@ -58,6 +59,7 @@ export function calendarStatesOf(faults: readonly TimedFault[]): CalendarStates 
   const first = faults.map(() => 0)
   const open = faults.map(() => 0)
   const changes: Change[] = []
+  const random = new Map<number, RandomLengths>()
   for (const [fault, { starts }] of faults.entries()) {
     // The span is a circle, so what lasts beyond its end is active at its start.
     const add = (from: number, to: number, by: number, begins = false): void => {
@@ -67,8 +69,18 @@ export function calendarStatesOf(faults: readonly TimedFault[]): CalendarStates 
     if ('recurs' in starts) {
       const { from } = repetitionOf(starts.recurs)
       const recurs = starts.recurs.waits ? { ...starts.recurs, first: [from] } : starts.recurs
-      for (const time of occurrencesOf(recurs, from + span, from))
-        for (const slice of slices[fault]) add(time + slice.from, time + slice.to, slice.level, slice.from === 0)
+      const times = occurrencesOf(recurs, from + span, from)
+      const oldest = slices[fault].at(-1)?.to ?? 0
+      if (faults[fault].isConstant) for (const time of times) add(time, time + oldest, 1, true)
+      else {
+        // Its slices only cut the time into pieces. The sweep asks for its level in each of them.
+        const begins = times.map(time => time % span).sort((a, b) => a - b)
+        random.set(fault, new RandomLengths(begins, span, faults[fault], oldest))
+        for (const at of begins) {
+          changes.push({ at, fault, by: 1, begins: true })
+          for (const { to } of slices[fault]) changes.push({ at: (at + to) % span, fault, by: 0 })
+        }
+      }
       continue
     }
     for (const [from, to] of windowsWithin(starts.hours, span)) {
@@ -80,7 +92,7 @@ export function calendarStatesOf(faults: readonly TimedFault[]): CalendarStates 
     }
   }
   changes.sort((a, b) => a.at - b.at)
-  return sweep(changes, span, first, open)
+  return sweep(changes, span, first, open, random)
 }
 
 function windowsWithin({ windows }: Hours, span: number): [number, number][] {
@@ -133,15 +145,13 @@ function withShorterPeriod(faults: readonly TimedFault[], slices: readonly (read
 const cycleOf = (starts: FaultStarts): { readonly length: number; readonly count: number } =>
   'recurs' in starts ? repetitionOf(starts.recurs) : { length: WEEK, count: starts.hours.windows.length }
 
-/** The time after which all of them repeat, or as much of it as the limit allows. */
+/** The time after which all of them repeat; null beyond the limit, because a part of it has other overlaps. */
 function spanOf(faults: readonly TimedFault[], slices: readonly (readonly Slice[])[]): number | null {
   const cycles = faults.map(({ starts }) => cycleOf(starts))
   const density = cycles.reduce((sum, { length, count }, i) => sum + (count * slices[i].length) / length, 0)
   const most = Math.min(MOST_PIECES / density, Number.MAX_SAFE_INTEGER / 4)
   const common = cycles.reduce((all, { length }) => (all > most ? all : leastMultiple(all, length)), 1)
-  if (common <= most) return common
-  const longest = Math.max(...cycles.map(({ length }) => length))
-  return most < LEAST_PERIODS * longest ? null : Math.floor(most / longest) * longest
+  return common <= most ? common : null
 }
 
 /** Levels are sums of many terms, so a smaller difference is an error of rounding. */
@@ -161,22 +171,35 @@ function eachMoment(
   return true
 }
 
-function sweep(changes: readonly Change[], span: number, first: number[], open: number[]): CalendarStates | null {
+function sweep(
+  changes: readonly Change[],
+  span: number,
+  first: number[],
+  open: number[],
+  random: ReadonlyMap<number, RandomLengths>,
+): CalendarStates | null {
   const highest = first.map(() => 0)
   const means = first.map(() => 0)
+  const errors = first.map((_, i) => Array.from({ length: i }, () => 0))
   let levels = [...first]
   eachMoment(changes, span, (now, length) => {
     for (const { fault, by } of now) levels[fault] += by
     if (length === 0) return true
-    for (const [fault, level] of levels.entries()) {
+    const all = levels.map(
+      (level, fault) => random.get(fault)?.during(now[0]?.at ?? 0, length) ?? { level, drop: 0, tail: 0 },
+    )
+    for (const [fault, { level }] of all.entries()) {
       highest[fault] = Math.max(highest[fault], level)
       means[fault] += (level * length) / span
     }
+    if (random.size > 0) addErrors(errors, all, length / span)
     return true
   })
   const table = new StateTable(highest)
   levels = [...first]
   const isWhole = eachMoment(changes, span, (now, length) => {
+    const time = now[0]?.at ?? 0
+    for (const [fault, lengths] of random) levels[fault] = lengths.before(time)
     const early = [...levels]
     for (const { fault, by, begins, opens = 0 } of now) {
       if (!begins) levels[fault] += by
@@ -186,6 +209,7 @@ function sweep(changes: readonly Change[], span: number, first: number[], open: 
     addStarts(table, levels, beginning, 'starting')
     addStarts(table, early, beginning, 'startingEarly')
     for (const { fault, by } of beginning) levels[fault] += by
+    if (length > 0) for (const [fault, lengths] of random) levels[fault] = lengths.during(time, length).level
     table.add(levels, (state, weight) => {
       state.share += (weight * length) / span
       for (const [fault, isOpen] of open.entries()) {
@@ -195,7 +219,27 @@ function sweep(changes: readonly Change[], span: number, first: number[], open: 
     })
     return !table.isFull
   })
-  return isWhole ? { states: table.normalized(), peaks: highest.map((level, i) => level / means[i]) } : null
+  if (!isWhole) return null
+  return {
+    states: table.normalized(),
+    peaks: highest.map((level, i) => level / means[i]),
+    errors: errors.map((row, i) =>
+      row.map((error, j) => error / (means[i] * means[j])).map(error => (error > ROUNDING ? error : 0)),
+    ),
+  }
+}
+
+/**
+ * The states take the product of two mean levels for the mean of their product. By Grüss's inequality these differ by at
+ * most a quarter of the product of their ranges. The states also lack the overlaps of old occurrences.
+ */
+function addErrors(errors: number[][], all: readonly Activity[], share: number): void {
+  for (const [i, a] of all.entries()) {
+    for (let j = 0; j < i; j++) {
+      const b = all[j]
+      errors[i][j] += share * ((a.drop * b.drop) / 4 + a.tail * (b.level + b.tail) + b.tail * a.level)
+    }
+  }
 }
 
 /** More faults that begin at the same moment would pass through too many states, so they keep the order of the file. */

@@ -1,10 +1,10 @@
 /** Components with a fixed period begin in step, and stay so. They are not independent of each other. */
 
-import { sweep } from '../../../base/numerics/index.js'
+import { sum, sweep } from '../../../base/numerics/index.js'
 import type { Scenario } from '../../../scenario/index.js'
 import type { Component } from '../components/component.js'
 import type { CompiledTopEvent } from '../structure/top-event.js'
-import { NEGLIGIBLE } from './calendar-faults.js'
+import { type CalendarFault, NEGLIGIBLE } from './calendar-faults.js'
 import { CalendarTopEvent } from './calendar-top-event.js'
 
 /** A share of time, with bounds. */
@@ -66,8 +66,9 @@ export function withPeriodic(
 ): BoundedShare {
   const value = topEvent.probability(probabilities)
   const own = topEvent.components.filter(c => periodic.has(components[c].id) && components[c].rate > 0)
-  if (own.length < 2) return { value, low: value, high: value, reason: null }
   const parts = own.map(c => components[c])
+  const error = relativeError(scenario, parts)
+  if (own.length < 2 && error === 0) return { value, low: value, high: value, reason: null }
   const given: Given = active => {
     const trial = probabilities.slice()
     for (const c of own) trial[c] = 0
@@ -75,13 +76,32 @@ export function withPeriodic(
     return topEvent.probability(trial)
   }
   const ends =
-    topEvent instanceof CalendarTopEvent
-      ? byCalendar(topEvent, value, probabilities, () => anyOverlap(parts, given))
-      : ((parts.every(isConstant) ? bySchedule(parts, given, scenario.horizon) : null) ?? anyOverlap(parts, given))
-  const [low, high] = [Math.min(value, ends.low), Math.min(1, Math.max(value, ends.high))]
+    own.length < 2
+      ? { low: value, high: value }
+      : topEvent instanceof CalendarTopEvent
+        ? byCalendar(topEvent, value, probabilities, parts, given)
+        : ((parts.every(isConstant) ? bySchedule(parts, given, scenario.horizon) : null) ?? anyOverlap(parts, given))
+  const margin = error === 0 ? 0 : error * Math.max(0, value - given([]))
+  const low = Math.max(0, Math.min(value, ends.low) - margin)
+  const high = Math.min(1, Math.max(value, ends.high) + margin)
   if (low >= (1 - NEAR) * value && high <= (1 + NEAR) * value) return { value, low, high, reason: null }
   const reason = `${listed(parts.map(({ label }) => label))}: they are periodic, so they do not meet by chance`
   return { value: low, low, high, reason }
+}
+
+/** A smaller relative error is one of rounding. */
+const ROUNDING = 1e-9
+
+/**
+ * The share by which the downtime that these parts add may be off. It is linear in the probability of each, so the
+ * factors of their errors multiply.
+ */
+function relativeError({ faults }: Scenario, parts: readonly Component[]): number {
+  const factor = parts.reduce((all, { part }) => {
+    const { error = 0 }: Partial<CalendarFault> = part.kind === 'fault' ? faults[part.index] : {}
+    return all * (1 + error)
+  }, 1)
+  return factor - 1 > ROUNDING ? factor - 1 : 0
 }
 
 /** Whether it is known which periodic outages run into each other. Otherwise the rate of outages has no formula. */
@@ -105,17 +125,23 @@ function anyOverlap(parts: readonly Component[], given: Given): Ends {
   return { low: none + Math.max(...alone), high: none + any * (given([...parts.keys()]) - none) }
 }
 
-/** `value` has the overlaps of the calendar, and `atAnyTimes` gives the bounds for occurrences at other times. */
+/** `value` has the overlaps of the calendar. Some occurrences may come at other times, and have random lengths. */
 function byCalendar(
   topEvent: CalendarTopEvent,
   value: number,
   probabilities: Float64Array,
-  atAnyTimes: () => Ends,
+  parts: readonly Component[],
+  given: Given,
 ): Ends {
-  if (topEvent.overlaps === null) return atAnyTimes()
-  const { displaced, crowding } = topEvent.overlaps
-  const any = displaced === 0 ? { low: value, high: value } : atAnyTimes()
-  const off = crowding > NEGLIGIBLE ? crowding * Math.abs(value - topEvent.byChance(probabilities)) : 0
+  if (topEvent.overlaps === null) return anyOverlap(parts, given)
+  const { displaced, crowding, own, errors } = topEvent.overlaps
+  const any = displaced === 0 ? { low: value, high: value } : anyOverlap(parts, given)
+  const byCrowding = crowding > NEGLIGIBLE ? crowding * Math.abs(value - topEvent.byChance(probabilities)) : 0
+  const overlap = sum(
+    errors.flatMap((row, i) => row.map((error, j) => error * probabilities[own[i]] * probabilities[own[j]])),
+  )
+  // An overlap changes the probability by no more than all of the parts together do.
+  const off = byCrowding + (overlap === 0 ? 0 : overlap * (given([...parts.keys()]) - given([])))
   return {
     low: Math.max(0, value + displaced * (any.low - value) - off),
     high: value + displaced * (any.high - value) + off,
