@@ -39,7 +39,10 @@ export function approximationsOf(model: Model, topEvent: CompiledTopEvent): Appr
   })
   const ofStandbys = new Map(dormant.map(s => [services[s].id, lacksOfStandby(model, s)]))
   const each = groupsIn(model, topEvent).map(group => {
-    const events = [...lacksOfGroup(model, group), ...group.group.standbys.flatMap(({ id }) => ofStandbys.get(id) ?? [])]
+    const events = [
+      ...lacksOfGroup(model, group),
+      ...group.group.standbys.flatMap(({ id }) => ofStandbys.get(id) ?? []),
+    ]
     const lacks = [
       ...events,
       ...(group.solved.isRough ? ['the exact Markov chain is too large'] : []),

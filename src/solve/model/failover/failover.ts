@@ -38,6 +38,8 @@ import { type Succession, successionOf } from './succession.js'
 export interface FailoverDowntime {
   /** Losses of the leader per microsecond. */
   readonly rate: number
+  /** The lowest and the highest of that rate and those of the members that may lead first. */
+  readonly rateRange: RateRange
   /** Mean time from the loss until a leader serves. It is below the sum of the terms if leaders return early. */
   readonly length: number
   /** With the downtime when members return, and with `cutOff`. */
@@ -75,6 +77,13 @@ export interface FailoverTrigger {
   /** The share of time of the outages that end with a failover. */
   readonly failedOver: number
 }
+
+export type RateRange = Readonly<Record<'low' | 'high', number>>
+
+export const rangeAround = (rates: readonly number[]): RateRange => ({
+  low: Math.min(...rates),
+  high: Math.max(...rates),
+})
 
 /** A cause of downtime that no figure contains. */
 export interface OmittedCause {
@@ -150,9 +159,11 @@ export function failoverOf(
       : []
   })
   const falseSuspicionRate = falseSuspicions(scenario, layout, service, silence)
+  const firstLeaders = isUnknown || succession.next === 'any' ? leadership.each : leadership.each.slice(0, 1)
   return {
     estimate: {
       rate: usual.rate + usual.warned + usual.alarms,
+      rateRange: rangeAround([usual, other, ...firstLeaders].map(({ rate, warned, alarms }) => rate + warned + alarms)),
       length: usual.rate === 0 ? whole : usual.failovers / usual.rate,
       unavailability: Math.min(1, downtimeOf(usual)),
       cutOff: Math.min(1, usual.cutOff),
@@ -176,7 +187,11 @@ export function failoverOf(
         ...partialCuts,
         ...ofOldest(service, leaderFaults, whole),
         ...omissions,
-        { kind: 'false-suspicion', reason: 'lost or late heartbeats look like crashes', most: falseSuspicionRate * changeTime },
+        {
+          kind: 'false-suspicion',
+          reason: 'lost or late heartbeats look like crashes',
+          most: falseSuspicionRate * changeTime,
+        },
       ],
     },
   }

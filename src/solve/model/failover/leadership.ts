@@ -4,7 +4,7 @@
  */
 
 import { stationaryDistribution } from '../../../base/numerics/index.js'
-import type { StallOf } from '../replication/strikes.js'
+import type { StallCost, StallOf } from '../replication/strikes.js'
 import type { DelaysOf } from './delays.js'
 import type { LeaderFault } from './leader-faults.js'
 import type { Succession } from './succession.js'
@@ -123,12 +123,12 @@ export class Leadership {
     }
   }
 
-  /** Returns the part of a failover of this length that the structure function counts. */
-  #addStall(fault: LeaderFault, i: number, failover: number, sums: Sums): number {
-    const { stall = 0, overlap = 0 } = this.#timing.stallOf?.(fault, this.#succession.candidates[i], failover) ?? {}
+  #addStall(fault: LeaderFault, i: number, failover: number, sums: Sums): StallCost {
+    const cost = this.#timing.stallOf?.(fault, this.#succession.candidates[i], failover) ?? { stall: 0, overlap: 0 }
+    const { stall } = cost
     if (stall > 0 && failover === 0) sums.stalls += fault.rate
     sums.stallTime += fault.rate * stall
-    return overlap
+    return cost
   }
 
   /** A hand-over moves the lead as a failover does. The strikes that it does not prevent are ordinary ones. */
@@ -170,10 +170,11 @@ export class Leadership {
       const noticed = early === null ? 1 : this.#noticed(fault, notice - held)
       const until = early === null ? notice : fault.within(notice - held) + held * noticed
       const length = until + noticed * rest + (1 - noticed) * (early?.downtime ?? 0)
-      const overlap = this.#addStall({ ...fault, rate: chance * fault.rate }, i, notice + rest, sums)
+      const { overlap, keepsLead } = this.#addStall({ ...fault, rate: chance * fault.rate }, i, notice + rest, sums)
       sums.failovers += chance * fault.rate * length
       sums.overlaps += chance * fault.rate * Math.min(length, overlap)
       sums.deposed += chance * fault.rate * (early === null ? this.#noticed(fault, notice - held) : noticed)
+      if (keepsLead) continue
       // A primary that returns before a person has finished serves again.
       const rate = chance * fault.rate * (early?.keepsLead || time > 0 ? noticed : 1)
       for (const [j, share] of successors.entries()) this.#move(i, j, rate * share, fault.meanDown)
@@ -205,9 +206,14 @@ export class Leadership {
       sums.returns += rate * (period + rest)
       this.#move(i, j, rate, 0)
     } else if (rejoin === 'takes-over') {
-      // Its promotion may still be under way.
-      sums.returns += Math.max(0, rate * rest - fault.rate * (fault.within(notice + rest) - fault.within(notice)))
-      this.#move(i, j, rate, 0)
+      // It promotes itself only after the person that a failover needs. Its promotion may still be under way on its return.
+      for (const { chance, time } of this.#timing.delaysOf?.(fault.component) ?? [{ chance: 1, time: 0 }]) {
+        const begin = notice + time
+        const promoted = chance * fault.rate * this.#noticed(fault, begin)
+        const whileAway = chance * fault.rate * (fault.within(begin + rest) - fault.within(begin))
+        sums.returns += Math.max(0, promoted * rest - whileAway)
+        this.#move(i, j, promoted, 0)
+      }
     }
   }
 

@@ -16,6 +16,7 @@ import {
   type FailoverEstimate,
   type FailoverTrigger,
   type OmittedCause,
+  rangeAround,
 } from './failover.js'
 import { lengthOf, type NestedModel, type WithFailovers, withFailovers } from './member-failovers.js'
 
@@ -88,12 +89,21 @@ export function nestedFailoverOf(
       reason: 'outages of its members may outlast the detection',
       most: usual.most - ASSUMED_FAILOVER_ERROR * usual.estimate,
     },
-    { kind: 'order-of-leaders', reason: 'its members fail at different rates, and the first is active at the start', most: worst - usual.most },
-    { kind: 'no-successor', reason: 'with `stale: refuse`, no member takes over that was down', most: waitsForActive(members, standby) },
+    {
+      kind: 'order-of-leaders',
+      reason: 'its members fail at different rates, and the first is active at the start',
+      most: worst - usual.most,
+    },
+    {
+      kind: 'no-successor',
+      reason: 'with `stale: refuse`, no member takes over that was down',
+      most: waitsForActive(members, standby),
+    },
   ]
   return {
     estimate: {
       rate: usual.rate,
+      rateRange: rangeAround([usual, members[0], ...others].map(({ rate }) => rate)),
       length: detection + promotion,
       unavailability: Math.min(1, usual.estimate),
       cutOff: 0,

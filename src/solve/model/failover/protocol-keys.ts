@@ -112,5 +112,9 @@ function waitsForAll({ stale, resync }: BuiltInConfig<'standby'>, model: Model, 
       if (lengths[i] === length) most += components[topEvent.components[i]].unavailability * down
   }
   const copying = mean(resync) > 0 ? ' or in its `resync`' : ''
-  return { kind: 'no-successor', reason: `with \`stale: refuse\`, no member takes over that was down${copying}`, most: Math.max(0, most) }
+  return {
+    kind: 'no-successor',
+    reason: `with \`stale: refuse\`, no member takes over that was down${copying}`,
+    most: Math.max(0, most),
+  }
 }

@@ -2,11 +2,13 @@
 import { exp, sum } from '../../../base/numerics/index.js'
 import { hasLeader, horizonOf, type Scenario, type Service } from '../../../scenario/index.js'
 import type { Component } from '../components/component.js'
+import { ASSUMED_FAILOVER_ERROR } from '../failover/failover.js'
+import { faultsOnMembers } from '../failover/leader-faults.js'
 import { successionOf } from '../failover/succession.js'
 import { omissionsOf } from '../left-out.js'
 import type { Model } from '../model.js'
 import { type FailoverStream, failoverStreams, waitsForCrew } from './failover-lengths.js'
-import { downtimeOf } from './outage-lengths.js'
+import { downtimeOf, singlesOf } from './outage-lengths.js'
 
 /** Whether a service may need a repair to get a leader, while its structure function says that it is up. */
 export const mayLackSuccessor = (model: Model, s: number): boolean =>
@@ -30,7 +32,9 @@ function mayReach(scenario: Scenario, { most, isKnown, service }: FailoverStream
 export function rateOfOtherFailovers(model: Model, s: number, minLength: number): number {
   const { scenario, components } = model
   // Callers allow for the order of leaders themselves.
-  const omitted = omissionsOf(model, s).filter(({ isOfFailovers, kind }) => isOfFailovers && kind !== 'order-of-leaders')
+  const omitted = omissionsOf(model, s).filter(
+    ({ isOfFailovers, kind }) => isOfFailovers && kind !== 'order-of-leaders',
+  )
   if (omitted.some(({ most }) => most === Infinity)) return Infinity
   const streams = failoverStreams(model, model.needed(s), false)
   const shortest = Math.min(...streams.map(({ least }) => least.length.mean))
@@ -57,7 +61,22 @@ function mayDepose({ effect }: Component, service: Service): boolean {
 /** A member that is down for more of the time is too far from the long run at the start. */
 const MOSTLY_UP = 0.25
 
-/** The rates of failovers that last for at least `minLength`. */
+/** The rate of the strikes that leave a service without a successor. The structure function counts their outages. */
+function rateOfFatalStrikes({ scenario, components }: Model, s: number): number {
+  const service = scenario.services[s]
+  if (!hasLeader(service)) return 0
+  const strikes = faultsOnMembers(service, successionOf(service).candidates, components)
+  return sum(
+    strikes.map(({ kind, isFatal, meanDown, rate }) => (isFatal && kind === 'stop' && meanDown > 0 ? rate : 0)),
+  )
+}
+
+/**
+ * The rates of failovers that last for at least `minLength`, and that are not outages of the structure function too.
+ *
+ * The lowest rate must count no event twice. So it leaves out the failures of single points of failure, those that an
+ * earlier service has counted, and the share of time in which another part is down already.
+ */
 export function ratesOfFailovers(
   model: Model,
   s: number,
@@ -65,6 +84,9 @@ export function ratesOfFailovers(
 ): Record<'most' | 'usual' | 'least', number> {
   const { scenario, structure, components } = model
   const rates = { most: rateOfOtherFailovers(model, s, minLength), usual: 0, least: 0 }
+  const topEvent = model.ask(structure.serviceDown(s))
+  const countedBy = new Map([...singlesOf(model, topEvent)].map(c => [c, -1]))
+  const allUp = Math.max(0, 1 - sum(topEvent.components.map(c => components[c].unavailability)))
   for (const stream of failoverStreams(model, model.inSeries(s), false)) {
     const { service, usual, least, most, estimate } = stream
     const { manual, standby } = scenario.services[service]
@@ -83,9 +105,17 @@ export function ratesOfFailovers(
     // The old primary may be back before a person has come.
     const stays =
       manual === undefined ? 1 : Math.min(1, ...new Set(own.map(c => downtimeOf(model, c).reaches(minLength))))
-    rates.most += hasOthers || (!isSteady && chance > 0) ? Infinity : most.rate * withFailback(chance)
-    rates.usual += usual.rate * withFailback(usual.length.reaches(minLength))
-    rates.least += isSteady ? stays * least.rate * least.length.reaches(minLength) : 0
+    for (const c of own) if (!countedBy.has(c)) countedBy.set(c, service)
+    const counted = sum(own.map(c => (countedBy.get(c) === service ? 0 : 1 / components[c].meanUp)))
+    const fatal = minLength === 0 && estimate.handOvers === undefined ? rateOfFatalStrikes(model, service) : 0
+    // The first leader may fail more or less often than the leaders of the long run.
+    const { low, high } = estimate.rateRange
+    const highest = estimate.rate > 0 ? (most.rate * high) / estimate.rate : ASSUMED_FAILOVER_ERROR * high
+    const lowest = estimate.rate > 0 ? allUp * Math.max(0, (least.rate * low) / estimate.rate - counted) : 0
+    rates.most +=
+      hasOthers || (!isSteady && chance > 0) ? Infinity : Math.max(0, highest - fatal) * withFailback(chance)
+    rates.usual += Math.max(0, usual.rate - fatal) * withFailback(usual.length.reaches(minLength))
+    rates.least += isSteady ? stays * lowest * least.length.reaches(minLength) : 0
   }
   return rates
 }

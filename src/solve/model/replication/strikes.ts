@@ -22,6 +22,8 @@ export interface StallCost {
   readonly stall: number
   /** The part of the failover in which too few members are up, which the structure function counts. */
   readonly overlap: number
+  /** Present if no other member is promoted. */
+  readonly keepsLead?: true
 }
 
 /** @param failover its length if the fault strikes the leader, and otherwise 0 */
@@ -47,7 +49,7 @@ export function stallsOfStrikes(service: Service): StallOf | undefined {
     if (!keepsWriting(service, isStruck)) {
       // No replica deposes a primary that runs, if it could not take the writes itself.
       const isKept = kind === 'isolate' && service.redundancy.kind === 'standby'
-      return { stall: 0, overlap: isKept ? Infinity : within(failover) }
+      return isKept ? { stall: 0, overlap: Infinity, keepsLead: true } : { stall: 0, overlap: within(failover) }
     }
     // A product drops its former primary when it promotes the next.
     if (isStruck(leader) && awaiting.preset !== undefined && awaiting.cutOff !== undefined) return NONE
