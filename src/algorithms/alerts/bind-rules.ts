@@ -28,6 +28,8 @@ export interface BoundAlert {
 
 /** An alerting rule that cannot be evaluated. */
 export interface LeftOutRule {
+  /** True if it reads a series that is not simulated. */
+  readonly lacksSeries?: boolean
   readonly index: number
   /** For example `it uses histogram_quantile`. It may contain names from the file. */
   readonly reason: string

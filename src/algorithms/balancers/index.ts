@@ -2,6 +2,7 @@
 export type { Cases, Fields, Kind, Option, Options, Unit } from '../../base/options/index.js'
 export { filled } from '../../base/options/index.js'
 export { canonicalPolicy, policyAliases } from './aliases.js'
+export { LineError, VariableError } from './at-line.js'
 export type { BalancerConfig, BalancerPolicy, BalancerState } from './balancer-for.js'
 export { balancerFor, balancerPolicies } from './balancer-for.js'
 export type {

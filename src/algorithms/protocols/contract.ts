@@ -149,7 +149,7 @@ export type Reply =
   /** Not carried out, because too many requests are in progress. */
   | { readonly kind: 'busy' }
   /** Not carried out, and a repeated request would fail for the same reason. */
-  | { readonly kind: 'refused'; readonly why: string }
+  | { readonly kind: 'refused'; readonly why: string; readonly isUnsupported?: true }
 
 /** Facts about a process, from which availability, the steady members of a leap and traces are computed. */
 export interface Status {

@@ -1,5 +1,6 @@
 import type { LaneState } from '../../results/index.js'
 import { html, type Markup, type TimelineLayout } from '../../results/report/timeline/index.js'
+import { readLabel } from '../../results/stored-text/index.js'
 import { element, fill } from './elements.js'
 
 /** What a box shows. `unknown`: the timeline has no lane for it. */
@@ -45,7 +46,7 @@ export class SystemState {
       if ((kind === 'member' || kind === 'host') && (!states.nodes.has(name) || parent === 0))
         states.nodes.set(name, state)
       if (kind === 'domain' && state.run === 'down') faults.add(name)
-      for (const label of state.faults ?? []) faults.add(label.slice(0, label.lastIndexOf(': ')))
+      for (const label of state.faults ?? []) faults.add(readLabel(label)?.part ?? label)
     }
     const labels = []
     for (const box of this.#root.querySelectorAll<SVGGElement>('[data-services], [data-nodes], [data-domains]')) {

@@ -8,13 +8,15 @@ export type DecodedText =
       /** The first line, from 1, with a byte that is not UTF-8. */
       readonly line: number
     }
-  | { readonly ok: false; readonly why: string; readonly help: string }
+  | { readonly ok: false; readonly why: string; readonly help: string; readonly kind?: OtherKind }
+
+type OtherKind = 'workbook' | 'gzip'
 
 /** The first bytes of other files that are often mistaken for text. */
-const otherKinds: readonly (readonly [magic: readonly number[], why: string])[] = [
-  [[0x50, 0x4b, 0x03, 0x04], 'is a zip archive, as Excel workbooks are'],
-  [[0xd0, 0xcf, 0x11, 0xe0], 'is an old Excel workbook'],
-  [[0x1f, 0x8b], 'is compressed by gzip'],
+const otherKinds: readonly (readonly [magic: readonly number[], kind: OtherKind, why: string])[] = [
+  [[0x50, 0x4b, 0x03, 0x04], 'workbook', 'is a zip archive, as Excel workbooks are'],
+  [[0xd0, 0xcf, 0x11, 0xe0], 'workbook', 'is an old Excel workbook'],
+  [[0x1f, 0x8b], 'gzip', 'is compressed by gzip'],
 ]
 
 /**
@@ -24,7 +26,7 @@ const otherKinds: readonly (readonly [magic: readonly number[], why: string])[] 
  */
 export function decodeText(bytes: Uint8Array): DecodedText {
   const other = otherKinds.find(([magic]) => magic.every((byte, i) => bytes[i] === byte))
-  if (other !== undefined) return { ok: false, why: other[1], help: 'save it as text' }
+  if (other !== undefined) return { ok: false, kind: other[1], why: other[2], help: 'save it as text' }
   const wide = utf16Of(bytes)
   const text = decoded(bytes, wide ?? 'utf-8')
   if (text !== null) return { ok: true, text, codePage: null, line: 0 }

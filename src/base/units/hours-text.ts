@@ -60,7 +60,11 @@ export function parseHours(text: string): Parsed<Hours> {
   }
   const offsets = parts.flat().filter(item => 'offset' in item)
   const other = offsets.find(({ offset }) => offset !== offsets[0].offset)
-  if (other !== undefined) return refuse('hours with different offsets must be items of a list', other.at, other.length)
+  if (other !== undefined)
+    return {
+      ...refuse('hours with different offsets must be items of a list', other.at, other.length),
+      kind: 'different-offsets',
+    }
   const windows = parts.flatMap(windowsOf)
   if (windows.length === 0) return refuse('these hours have neither days nor times', 0, text.length || 1)
   const offset = offsets[0]?.offset ?? 0
@@ -193,7 +197,7 @@ function refuseWord(text: string, plain: string, at: number): Refusal {
   const isZone = word.includes('/') || /^[A-Z]{2,4}T$/.test(text.slice(at, at + word.length))
   if (offset !== undefined || isZone) {
     const reason = `hours take a fixed offset such as ${offset ?? '+02:00'}, because the rules of time zones change`
-    return refuse(reason, at, word.length, offset && instead(offset))
+    return { ...refuse(reason, at, word.length, offset && instead(offset)), kind: 'named-zone' }
   }
   if (/^\d/.test(word)) return refuse('a time needs a start and an end, such as 09:00-17:00', at, word.length)
   if (/^(?:business|office|work(?:ing)?)[ -]hours$/.test(plain.trim()))

@@ -7,6 +7,8 @@ export type Parsed<T> = { readonly ok: true; readonly value: T } | Refusal
 export interface Refusal {
   readonly ok: false
   readonly reason: string
+  /** Present for the refusals that a caller words differently. */
+  readonly kind?: 'different-offsets' | 'named-zone'
   /** The corrected text, which the parser accepts. */
   readonly suggestion?: string
   /** An example of a valid text, if the written one cannot be corrected. */

@@ -100,7 +100,7 @@ function historyOperationOf(source: SourceText, { exchange: { call, reply } }: O
 
 function faultsAround({ faults, source }: History, { start, end }: Operation): HistoryFailure['faults'] {
   const before = countWhile(faults, ({ at }) => at < end)
-  const textOf = ({ f, value }: Event): string => `${f ?? ''} ${print(value)}`.replace(/ nil$/, '').trim()
+  const textOf = ({ f, value }: Event): string => `${f ?? ''} ${print(value) === 'nil' ? '' : print(value)}`.trim()
   return faults.slice(Math.max(0, before - FAULTS_BEFORE), before + 1).map(fault => ({
     line: lineAt(source, fault.at) + 1,
     when: fault.at < start ? 'before' : fault.at < end ? 'during' : 'after',

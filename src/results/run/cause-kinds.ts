@@ -1,17 +1,14 @@
 /** Causes by what a team can change: failovers apart from the faults that start them, and sums by kind. */
+import { failingOverIn, isProviderFault } from '../stored-text/index.js'
 import type { CauseKind, KindShare } from './cause-shares.js'
-import type { CausingFault, EqualCauses } from './equal-causes.js'
+import type { EqualCauses } from './equal-causes.js'
 import type { CauseShare, ServiceResult } from './result.js'
 
 type Causes = Pick<ServiceResult, 'causes' | 'equalCauses'>
 
 const OF_LINKS = ['partition', 'one-way', 'loss', 'delay']
 
-/** The service whose failovers, hand-overs or stalls a cause without a fault stands for; null for other causes. */
-export const failingOverIn = (id: string): string | null =>
-  /^(.+)\/(?:failover|hand-over|stall)(?:\/[\w-]+)?$/.exec(id)?.[1] ?? null
-
-export const isProviderFault = ({ name, parts }: CausingFault): boolean => name === `provider ${parts[0]}`
+export { failingOverIn, isProviderFault }
 
 /** A cause with what is known of its origin. */
 export interface ClassedCause extends Pick<CauseShare, 'id' | 'planned'>, Pick<EqualCauses, 'fault' | 'operation'> {}

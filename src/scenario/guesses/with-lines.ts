@@ -1,5 +1,5 @@
 /** Adds the lines to write to the errors of a natural guess. The shapes cannot, because they see only their own value. */
-import { messageOf, type Phrase, type Problem, say, words } from '../../base/diagnostics/index.js'
+import { type Phrase, type Problem, say, words } from '../../base/diagnostics/index.js'
 import { flowOf, printText } from '../text/print-tree.js'
 import { type MapTree, type Place, spanOf, type Tree } from '../text/tree.js'
 import { keysOf, type Lines, sectionOf, type Written } from './guess.js'
@@ -35,16 +35,14 @@ export function withLinesToWrite(root: MapTree, problems: readonly Problem[]): P
         continue
       }
       // The map may lack the very key that the lines have.
-      const supplied = (lines.instead?.match(/^[\w-]+(?=:)/) ?? lines.add?.match(/[\w-]+(?=:)/g) ?? []).map(
-        name => `\`${name}\``,
-      )
+      const supplied: readonly string[] = lines.instead?.match(/^[\w-]+(?=:)/) ?? lines.add?.match(/[\w-]+(?=:)/g) ?? []
       const isMended = (problem: Problem): boolean =>
         own.includes(problem) ||
-        (problem.span?.start === parent.place.start && supplied.some(name => messageOf(problem).includes(name))) ||
+        (problem.span?.start === parent.place.start && quotedBy(problem).some(name => supplied.includes(name))) ||
         // An entry in the wrong place leaves its name undefined for those that use it.
         ((lines.add !== undefined || lines.isOnlyNote === true) &&
           problem.code === 'S201' &&
-          messageOf(problem).endsWith(`\`${key}\``))
+          quotedBy(problem).at(-1) === key)
       found = [...found.filter(problem => !isMended(problem)), withLines(own[0], lines, place, written)]
     }
   }
@@ -94,3 +92,7 @@ function withLines(problem: Problem, lines: Lines, place: Place, written: Writte
     suggestion: { text: say`write ${unclipped(instead)}`, edits, otherwise: problem.help },
   }
 }
+
+/** The names and keys that a problem is about. */
+const quotedBy = ({ message }: Problem): string[] =>
+  message.flatMap(part => (typeof part === 'string' ? [] : [part.user]))

@@ -1,3 +1,4 @@
+import { LineError, VariableError } from '../../algorithms/balancers/index.js'
 import {
   lineText,
   type Phrase,
@@ -36,11 +37,9 @@ export const unsupported = (place: ImportPlace, message: Phrase): Rejection =>
 /** Line and cause of an error from the parsers of HAProxy's and nginx' files. Other errors are rethrown. */
 export function syntaxErrorIn(error: unknown): { readonly line: number; readonly cause: Phrase } {
   if (error instanceof RangeError) return { line: 1, cause: words('blocks are nested too deeply') }
-  const found = error instanceof Error ? /^line (\d+): (.*)/s.exec(error.message) : null
-  if (found === null) throw error
-  // That message quotes the rest of the line, which may be a password.
-  const cause = found[2].startsWith('$') ? '`$` in double quotes must begin a variable' : found[2]
-  return { line: Number(found[1]), cause: words(cause) }
+  if (!(error instanceof LineError)) throw error
+  const cause = error.cause instanceof VariableError ? '`$` in double quotes must begin a variable' : error.reason
+  return { line: error.line, cause: words(cause) }
 }
 
 /** Rejects a file with the marks of a template language outside comments. */

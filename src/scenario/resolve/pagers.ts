@@ -56,7 +56,8 @@ export function resolvePager({ name, value }: Named<PagerEntry>, scenario: Scena
   }
   const usable = usableAlerts(whole)
   const leftOut = usable.leftOut.map(({ index, reason }) => ({ name: rules[index].name, reason }))
-  reportLeftOut(name, body, { ...scraped, leftOut, used: usable.used }, reading)
+  const lacksSeries = usable.leftOut.some(one => one.lacksSeries)
+  reportLeftOut(name, body, { ...scraped, leftOut, lacksSeries, used: usable.used }, reading)
   if (usable.used.length === 0) return null
   const read = new Set(usable.used.flatMap(({ reads }) => reads))
   const series = scraped.series.filter((_, i) => read.has(i))
@@ -170,7 +171,12 @@ function seriesOf(body: PrometheusEntry, rules: readonly PromRule[], scenario: S
 function reportLeftOut(
   name: string,
   { rules }: PrometheusEntry,
-  { mapping, leftOut, used }: Scraped & Pick<Pager, 'leftOut'> & { readonly used: readonly BoundAlert[] },
+  {
+    mapping,
+    leftOut,
+    lacksSeries,
+    used,
+  }: Scraped & Pick<Pager, 'leftOut'> & { readonly lacksSeries: boolean; readonly used: readonly BoundAlert[] },
   reading: Reading,
 ): void {
   if (leftOut.length === 0) return
@@ -180,7 +186,7 @@ function reportLeftOut(
   const help = [
     ...leftOut.slice(0, MOST_LISTED).map(one => say`${one.name}: ${words(one.reason)}`),
     ...(others.length === 0 ? [] : [say`also ${listing([...new Set(others)], 'and')}`]),
-    ...(leftOut.some(({ reason }) => reason.endsWith('not simulated'))
+    ...(lacksSeries
       ? [series === '' ? say`name the series of the service under ${keys}` : say`simulated are ${words(series)}`]
       : []),
   ]

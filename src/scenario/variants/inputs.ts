@@ -12,6 +12,8 @@ export interface UncertainInput {
   readonly name: string
   /** Its range, for reports. */
   readonly range: string
+  /** Present if its range is from 1 / factor to factor times its value. */
+  readonly factor?: number
   /** The changes that set it to a quantile of its range. */
   at(share: number): MapEntry[]
 }
@@ -75,7 +77,7 @@ function scaledAt(part: Tree, path: Path, factor: number): Found | null {
   const scale = path.at(-1) === 'availability' ? withUpTime : scaled
   if (!(part.kind === 'scalar' || isLaw) || scale(part, 1) === null) return null
   const valueAt = (share: number): Tree => scale(part, exp((2 * share - 1) * log(factor))) ?? part
-  return { range: `1/${factor}..${factor} times`, valueAt }
+  return { range: `1/${factor}..${factor} times`, factor, valueAt }
 }
 
 /** A share, up to 100%. One that is 100% stays so, and so does a number of nodes. */
@@ -85,6 +87,7 @@ function scaledShare(written: Tree, factor: number): Found | null {
   const at = (share: number): number => Math.min(1, parsed.value.value * exp((2 * share - 1) * log(factor)))
   return {
     range: `1/${factor}..${factor} times`,
+    factor,
     valueAt: share => withText(written, `${roundedPercent(100 * at(share))}%`),
   }
 }
@@ -124,9 +127,10 @@ function inputsWhere(tree: MapTree, find: (part: Tree, path: Path) => Found | nu
     all.set(part, { ...found, keys: [...(all.get(part)?.keys ?? []), path.join('.')] })
     return part
   })
-  return [...all].map(([{ place }, { keys, range, valueAt }]) => ({
+  return [...all].map(([{ place }, { keys, range, factor, valueAt }]) => ({
     name: keys[0].replace(/^values\./, '') + (keys.length === 1 ? '' : ` and ${keys.length - 1} more`),
     range,
+    ...(factor !== undefined && { factor }),
     at: share => keys.map(key => ({ key, keyPlace: place, value: valueAt(share) })),
   }))
 }

@@ -39,7 +39,7 @@ export async function swingsOf(
 }
 
 /** A distribution that is scaled as a whole has no single value, so its factor stands for it. */
-function labelOf({ at, range }: UncertainInput, end: number): string {
+function labelOf({ at, range, factor }: UncertainInput, end: number): string {
   const [{ value }] = at(end)
-  return value.kind === 'scalar' ? value.text : `×${range.replace(' times', '').split('..')[end]}`
+  return value.kind === 'scalar' ? value.text : factor === undefined ? range : `×${end === 0 ? '1/' : ''}${factor}`
 }

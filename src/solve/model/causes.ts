@@ -4,6 +4,7 @@ import type { CausingFault, SolvedCause } from '../../results/index.js'
 import { providerOf, readIdOf } from '../../scenario/index.js'
 import { namedFault, ofDomains, ofNodes } from './causing-fault.js'
 import type { FailoverTrigger } from './failover/failover.js'
+import { failureModeFor } from './components/component.js'
 import type { HandOverDowntime, HandOvers } from './failover/hand-overs.js'
 import { largestFirst } from './largest-first.js'
 import type { Model } from './model.js'
@@ -102,9 +103,9 @@ function alike({ components }: Model, all: readonly Blamed[]): Blamed[][] {
   const groups: Blamed[][] = []
   const last = new Map<string, Blamed[]>()
   for (const one of largestFirst(all, ({ unavailability }) => unavailability)) {
-    const { family, part, id } = components[one.c]
+    const { family, part, id, bootStage } = components[one.c]
     // Slow boots after a failure are components of their own.
-    const key = `${part.kind} ${one.isFatal} ${family}\n${/\/boot-\d+$/.test(id) ? id : ''}`
+    const key = `${part.kind} ${one.isFatal} ${family}\n${bootStage === undefined ? '' : id}`
     const group = last.get(key)
     if (group !== undefined && one.unavailability * ALIKE >= group[0].unavailability) group.push(one)
     else last.set(key, groups[groups.push([one]) - 1])
@@ -134,11 +135,10 @@ function faultOf(
   group: readonly Blamed[],
 ): CausingFault | undefined {
   const first = components[group[0].c]
-  const { part, family, cycle } = first
+  const { part, cycle } = first
   if (cycle === undefined || (components !== unmerged && !unmerged.includes(first))) return undefined
   if (part.kind === 'fault') return namedFault(scenario, layout.nodesOfDomain, scenario.faults[part.index])
-  const { failures } = (part.kind === 'node' ? scenario.nodes : scenario.domains)[part.index]
-  const failure = failures.find(({ name }) => family.endsWith(`: ${name}`))
+  const failure = failureModeFor(scenario, first)
   const indices = group.map(({ c }) => components[c].part.index)
   const parts = part.kind === 'node' ? ofNodes(scenario, indices) : ofDomains(scenario, indices)
   return failure && { effect: failure.erases ? 'erase' : failure.effect, name: failure.name, ...parts }

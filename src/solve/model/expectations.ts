@@ -2,6 +2,7 @@ import { nines, yearLength } from '../../base/units/index.js'
 import {
   asWritten,
   decide,
+  isAbout,
   isAboutFirstOutage,
   largestValueOf,
   type SolvedExpectation,
@@ -22,7 +23,7 @@ import { overPageDelays } from './failover/page-delays.js'
 import type { Model } from './model.js'
 import { besideFirstOutage, firstOutageFor, monthsBrokenFor } from './over-time/targets.js'
 import { presetDoubt } from './preset-limits.js'
-import { lossFor } from './replication/losses.js'
+import { lacksEventsForLosses, lossFor } from './replication/losses.js'
 import { shardsDownBounds } from './shards-down.js'
 import { tieBehind } from './ties/ties.js'
 import type { UnplannedModel } from './unplanned.js'
@@ -54,10 +55,10 @@ export function judged(
     })
     const s = services.findIndex(({ id }) => id === subject)
     const tie = s < 0 ? null : tieBehind(model.scenario, s)
-    if (typeof known === 'string') {
+    if (typeof known === 'string' || 'incomplete' in known) {
       // A target that is not solved does not count, but one that a tie keeps from its formula must.
-      const isTied = tie !== null && (known === INCOMPLETE || known.includes(tie))
-      return isTied ? withoutFigure('unknown', whyUnbounded(tie)) : withoutFigure('not-solved', known)
+      if (typeof known === 'string') return withoutFigure('not-solved', known)
+      return tie === null ? withoutFigure('not-solved', known.incomplete) : withoutFigure('unknown', whyUnbounded(tie))
     }
     assertBounds(known, largestValueOf(metric))
     const found = held(known, op, threshold, unit, metric === 'durability' ? null : tie)
@@ -101,7 +102,7 @@ export function overall(expectations: readonly SolvedExpectation[]): Verdict {
   return counted.length === 0 && expectations.length > 0 ? 'unknown' : worst(counted)
 }
 
-function knownOf(model: Model, services: readonly SolvedService[], expectation: Expectation): BoundedEstimate | string {
+function knownOf(model: Model, services: readonly SolvedService[], expectation: Expectation): Known {
   const { metric, subject } = expectation
   const s = services.findIndex(({ id }) => id === subject)
   const bounded = <T extends BoundedEstimate | string>(of: (one: Model) => T) => overPageDelays(model, of(model), of)
@@ -110,6 +111,8 @@ function knownOf(model: Model, services: readonly SolvedService[], expectation: 
   if (metric === 'months-broken' && !expectation.ofWorkload)
     return model.excluded(s).value > 0 ? NO_FORMULA : bounded(one => monthsBrokenFor(one, s))
   const lost = lossFor(model, s, expectation) ?? consistencyFor(model, expectation)
+  if (typeof lost === 'string' && isAbout(metric, 'lost-data') && lacksEventsForLosses(model, s))
+    return { incomplete: lost }
   if (lost !== null) return lost
   if (!solvable.has(metric)) return NO_FORMULA
   if (metric === 'shards-down') return bounded(one => shardsDownBounds(one, s))
@@ -144,9 +147,12 @@ const NO_FORMULA = 'there is no formula; use `nines run`'
 const isComplete = ({ leftOut, failover, total, unavailability }: SolvedService): boolean =>
   leftOut.length === 0 && failover === null && total === unavailability
 
-const INCOMPLETE = 'failovers and other omitted events cause outages too; use `nines run`'
+/** A figure, or why there is none. `incomplete` has that reason if the formulas omit events. */
+type Known = BoundedEstimate | string | { readonly incomplete: string }
 
-function ofDegraded(model: Model, services: readonly SolvedService[], s: number): BoundedEstimate | string {
+const INCOMPLETE: Known = { incomplete: 'failovers and other omitted events cause outages too; use `nines run`' }
+
+function ofDegraded(model: Model, services: readonly SolvedService[], s: number): Known {
   const { degraded } = services[s]
   if (degraded === null) return 'it has no soft dependency'
   if (!services.every(isComplete)) return INCOMPLETE
@@ -159,13 +165,7 @@ function ofDegraded(model: Model, services: readonly SolvedService[], s: number)
 }
 
 /** The number and the length of outages are taken to be as uncertain as the unavailability `u`. */
-function ofOutages(
-  model: Model,
-  service: SolvedService,
-  s: number,
-  metric: string,
-  u: BoundedEstimate,
-): BoundedEstimate | string {
+function ofOutages(model: Model, service: SolvedService, s: number, metric: string, u: BoundedEstimate): Known {
   const { outages } = service
   if (!isComplete(service)) return INCOMPLETE
   if (outages === null) return metric === 'outages' ? exactly(0) : 'it never fails'

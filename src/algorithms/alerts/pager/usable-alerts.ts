@@ -75,7 +75,7 @@ export function usableAlerts(config: PagerConfig): { used: BoundAlert[]; leftOut
   for (const alert of bound.alerts) {
     const reason = obstacleOf(config, alert)
     if (reason === null) used.push(alert)
-    else leftOut.push({ index: alert.index, reason })
+    else leftOut.push({ index: alert.index, reason, lacksSeries: alert.unmatched.length > 0 })
   }
   return { used, leftOut: leftOut.sort((a, b) => a.index - b.index) }
 }

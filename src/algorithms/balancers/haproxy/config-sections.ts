@@ -1,3 +1,4 @@
+import { LineError } from '../at-line.js'
 import type { Line } from './config-words.js'
 
 export interface HaproxySection {
@@ -21,7 +22,7 @@ export function sectionsOf(lines: readonly Line[]): HaproxySection[] {
   for (const line of lines) {
     const { words, number } = line
     if (['.if', '.elif', '.else', '.endif'].includes(words[0])) {
-      throw new Error(`line ${number}: ${words[0]} is not supported; keep only the lines that apply`)
+      throw new LineError(number, `${words[0]} is not supported; keep only the lines that apply`)
     }
     if (!kinds.has(words[0])) {
       sections.at(-1)?.lines.push(line)
@@ -51,6 +52,6 @@ export function inherited(sections: readonly HaproxySection[], section: HaproxyS
     return last === undefined ? lines : [...inherited(sections, last), ...lines]
   }
   const base = defaults.find(({ name }) => name === from)
-  if (base === undefined) throw new Error(`line ${number}: there are no defaults ${from} before it`)
+  if (base === undefined) throw new LineError(number, `there are no defaults ${from} before it`)
   return [...inherited(sections, base), ...lines]
 }

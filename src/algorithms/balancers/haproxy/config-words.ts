@@ -1,4 +1,4 @@
-import { atLine } from '../at-line.js'
+import { atLine, VariableError } from '../at-line.js'
 
 /** A line of a configuration file, split into words. */
 export interface Line {
@@ -92,7 +92,7 @@ function variableAt(text: string, variables: ReadonlyMap<string, string>): { len
   const found = /^\$(?:(\.?\w+)|\{(\.?\w+)(\[\*\])?(?:-([^}]*))?\})/.exec(text)
   const name = found?.[1] ?? found?.[2]
   if (found === null || name === undefined || /^\d/.test(name))
-    throw new Error(`${text} does not begin with a variable`)
+    throw new VariableError(`${text} does not begin with a variable`)
   const value = variables.get(name) ?? found[4] ?? unknown + name + unknown
   return { length: found[0].length, values: found[3] === undefined ? [value] : value.split(/\s+/) }
 }

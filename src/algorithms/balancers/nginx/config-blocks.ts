@@ -1,3 +1,5 @@
+import { LineError } from '../at-line.js'
+
 /** A directive of a configuration file, with the contents of its block; null without a block. */
 export interface Directive {
   readonly words: readonly string[]
@@ -75,6 +77,6 @@ export function directivesOf(text: string): readonly Directive[] {
   }
 
   function wrong(message: string): Error {
-    return new Error(`line ${line}: ${message}`)
+    return new LineError(line, message)
   }
 }

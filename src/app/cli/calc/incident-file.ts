@@ -42,11 +42,13 @@ export async function readIncidentText(file: string, command: IncidentCommand): 
       ? ({ ok: false, why: 'is larger than 400 MB', help: 'export fewer columns or a shorter period' } as const)
       : decodeText(bytes)
   if (decoded.ok) return orExit(withinMemory(decoded.text, file, command), command).text
-  const help = decoded.why.includes('Excel')
-    ? 'save the sheet as CSV'
-    : decoded.why.includes('gzip')
-      ? 'unpack it, or pipe it in with `zcat`'
-      : decoded.help
+  const kind = 'kind' in decoded ? decoded.kind : undefined
+  const help =
+    kind === 'workbook'
+      ? 'save the sheet as CSV'
+      : kind === 'gzip'
+        ? 'unpack it, or pipe it in with `zcat`'
+        : decoded.help
   return orExit<never>(
     problem('S136', 'error', say`${nameOf(file)} ${words(decoded.why)}`, { help: [words(help)] }),
     command,

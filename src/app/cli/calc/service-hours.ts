@@ -11,13 +11,13 @@ export function readServiceHours(text: string, zone: TimeZone, io: CliIo): Servi
   // Hours with an offset are parsed into UTC. They are the ones that refuse a second, different offset.
   const withSecondOffset = parseHours(`${text}; +00:01`)
   if (withSecondOffset.ok) return { hours: hours.value, zone }
-  if (withSecondOffset.reason.includes('offsets')) return { hours: hours.value, zone: UTC }
+  if (withSecondOffset.kind === 'different-offsets') return { hours: hours.value, zone: UTC }
   throw refuseHours(text, withSecondOffset, io)
 }
 
 /** A scenario cannot name a zone, so the parser suggests a fixed offset. That would be wrong for half of the year. */
 function refuseHours(text: string, refusal: Refusal, io: CliIo): CliExit {
   const forZone = { reason: 'the time zone belongs in --zone', suggestion: undefined, example: '--zone Europe/Berlin' }
-  const shown = refusal.reason.includes('time zones') ? { ...refusal, ...forZone } : refusal
+  const shown = refusal.kind === 'named-zone' ? { ...refusal, ...forZone } : refusal
   return refuseArgument(io, { before: 'nines calc history --hours', text }, shown)
 }

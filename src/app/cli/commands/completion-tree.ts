@@ -45,7 +45,7 @@ export function placesOf(program: Command, known: ExtraWords): CompletionNode[] 
     const commands = help.visibleCommands(command)
     const own = help.visibleOptions(command)
     const flags = [...own, ...global.filter(option => !own.includes(option))]
-    const argued = command.registeredArguments.map(argument => takenBy(argument, known))
+    const argued = command.registeredArguments.map(argument => takenBy(command.name(), argument, known))
     const place: CompletionNode = {
       path,
       flags: flags.map(option => flagOf(option, known)),
@@ -69,11 +69,14 @@ function flagOf(option: Option, { copies }: ExtraWords): Flag {
   return { names, about: option.description, value: takes === undefined ? null : { words, files: takes === 'file' } }
 }
 
-/** The name of an argument tells what it takes. A scenario is recognised by its description. */
-function takenBy(argument: Argument, { scenarios, codes }: ExtraWords): CompletionValue {
+/** The commands whose files are scenarios, or the names of shipped ones. */
+const WITH_SCENARIOS = ['run', 'solve', 'compare', 'check', 'trace', 'validate', 'print', 'studio']
+
+/** The name of an argument tells what it takes. */
+function takenBy(command: string, argument: Argument, { scenarios, codes }: ExtraWords): CompletionValue {
   const name = argument.name()
   if (name === 'code') return { words: codes, files: false }
-  const words = name === 'file' && argument.description.startsWith('scenario file') ? scenarios : []
+  const words = name === 'file' && WITH_SCENARIOS.includes(command) ? scenarios : []
   return { words: [...words, ...fixed(argument.argChoices)], files: name === 'file' }
 }
 

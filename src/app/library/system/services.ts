@@ -29,7 +29,7 @@ export function serviceOf(scenario: Scenario, s: number): SystemService {
   const targets = scenario.expectations.filter(target => target.subject === id && promisesAvailability(target))
   return {
     id,
-    rule: kindText(kindOf(service)).replace(/\bnode(?=s?$)/, pods === undefined ? 'node' : 'pod'),
+    rule: kindText(kindOf(service), pods === undefined ? 'node' : 'pod'),
     details: [
       ...new Set(sets.flatMap(set => podDetailsOf(scenario, set))),
       service.provider && `SLA ${printAvailability(service.provider.unavailability)}`,

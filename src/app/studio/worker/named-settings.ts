@@ -1,4 +1,5 @@
 import type { EmbeddedScenario } from '../../../results/report/html/index.js'
+import { readLabel } from '../../../results/stored-text/index.js'
 import { leadService, type Scenario, servicesNeeded } from '../../../scenario/index.js'
 import { type Original, type PathSetting, settingsOf } from '../../../scenario/variants/index.js'
 import { read } from './reading.js'
@@ -90,7 +91,7 @@ function partsOf(
   hasWildcard: boolean,
 ): Labelled[] {
   const rankOf = (names: readonly string[]): number => {
-    const rank = causes.findIndex(label => names.some(name => label.startsWith(`${name}:`)))
+    const rank = causes.findIndex(label => names.includes(readLabel(label)?.part ?? ''))
     return rank < 0 ? causes.length + names.length : rank
   }
   const groups = [...new Set(members.map(n => nodes[n].group))].map(group => ({

@@ -100,13 +100,14 @@ export const UNCAUGHT_EXCEPTION = 'uncaught-exception'
 /** The property that a built-in protocol breaks when a member's state is inconsistent. Like `contract`, it cannot be deselected. */
 export const STATE_INVARIANT = 'state-invariant'
 
-const NO_FUNCTION = 'the binding has no function'
-
 /** The answer of an adapter to a kind of request that its binding does not take. */
-export const unsupported = (name: string): Reply => ({ kind: 'refused', why: `${NO_FUNCTION} \`${name}\`` })
+export const unsupported = (name: string): Reply => ({
+  kind: 'refused',
+  why: `the binding has no function \`${name}\``,
+  isUnsupported: true,
+})
 
-export const isUnsupported = (reply: Reply | null): boolean =>
-  reply?.kind === 'refused' && String(reply.why).startsWith(NO_FUNCTION)
+export const isUnsupported = (reply: Reply | null): boolean => reply?.kind === 'refused' && reply.isUnsupported === true
 
 /** The key that clients write and read. */
 export const KEY = 'x'

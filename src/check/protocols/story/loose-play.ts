@@ -1,3 +1,4 @@
+import { segmentIn } from '../../../results/stored-text/index.js'
 import type { Host } from '../host/host.js'
 import { earliest, timerOf } from '../host/member.js'
 import { obstacle } from '../host/obstacle.js'
@@ -74,7 +75,7 @@ export const shapeOf = (host: Host, envelope: Envelope): string =>
   (envelope.shape ??= (host.subject.protocol.opaque ? withoutIds : withoutNumbers)(host.describe(envelope)))
 
 export const isSegment = (host: Host, envelope: Envelope | null): boolean =>
-  host.runtime !== undefined && envelope !== null && host.describe(envelope).startsWith('TCP ')
+  host.runtime !== undefined && envelope !== null && segmentIn(host.describe(envelope)) !== null
 
 /** The like message from the same step, or else the latest like message that has not arrived. */
 function replacementOf(player: Player, old: Envelope, origin = Infinity): Envelope | null {

@@ -1,9 +1,7 @@
 import type { StoryRow } from '../../../results/index.js'
+import { isHttpRequest, isHttpResponse } from '../../../results/stored-text/index.js'
 import type { Host } from '../host/host.js'
 import type { Envelope } from '../host/step.js'
-
-const REQUEST = /^TCP \S+ "?[A-Z]+ [/*]/
-const RESPONSE = /^TCP \S+ "?\d{3} [A-Za-z]/
 
 /** What is known of a step beyond its row. */
 export interface StepFacts {
@@ -39,9 +37,9 @@ export class RowParts {
       return row
     }
     const text = facts.envelope === null ? '' : this.#host.describe(facts.envelope)
-    const partOf = RESPONSE.test(text) ? this.#requestOf(row, facts) : this.#callerOf(row, facts)
+    const partOf = isHttpResponse(text) ? this.#requestOf(row, facts) : this.#callerOf(row, facts)
     this.#owners.set(step, partOf ?? step)
-    if (REQUEST.test(text) && !facts.isUnusual) this.#clients.set(step, from)
+    if (isHttpRequest(text) && !facts.isUnusual) this.#clients.set(step, from)
     // The row of an exchange belongs to the server, so the client's further calls need a row of their own.
     const isOpen = partOf === null ? !['crash', 'pause', 'resume', 'clock-step'].includes(kind) : kind === 'sync'
     this.#lastRows.set(member, { step: partOf ?? step, isOpen })

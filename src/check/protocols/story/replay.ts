@@ -1,3 +1,4 @@
+import { segmentIn, withoutEnd } from '../../../results/stored-text/index.js'
 import type { Schedule, ScheduleStep } from '../../../scenario/index.js'
 import { CheckError } from '../check-error.js'
 import { obstacle } from '../host/obstacle.js'
@@ -76,7 +77,7 @@ function performSteps(player: Player, { steps }: Schedule, refits: boolean, miss
     if (why === null && step.kind === 'receive') {
       const find = (text: string): Envelope | undefined =>
         sent.like(host, step.peer, step.member, text)[(given.nth ?? 1) - 1]
-      step.envelope = find(step.text) ?? (host.runtime && find(step.text.replace(/, end$/, ''))) ?? null
+      step.envelope = find(step.text) ?? (host.runtime && find(withoutEnd(step.text))) ?? null
       const last = player.sentOn(step.peer, step.member).at(-1)
       const instead =
         last === undefined ? 'which has sent it nothing' : `whose last message to it is \`${host.describe(last)}\``
@@ -97,7 +98,9 @@ function performSteps(player: Player, { steps }: Schedule, refits: boolean, miss
  */
 function isOfTransport({ runtime, subject }: Played['host'], { kind, text = '' }: ScheduleStep): boolean {
   if (runtime === undefined) return false
-  return kind === 'timer' ? isRuntimeTimer(subject.protocol, text) : /^TCP \S+ (ack|end|probe|reset)$/.test(text)
+  return kind === 'timer'
+    ? isRuntimeTimer(subject.protocol, text)
+    : ['ack', 'end', 'probe', 'reset'].includes(segmentIn(text) ?? '')
 }
 
 /** The steps of a run as a file has them. */

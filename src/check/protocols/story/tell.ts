@@ -1,6 +1,7 @@
 import type { Plain, Reply, Status } from '../../../algorithms/protocols/index.js'
 import { formatDuration } from '../../../base/units/index.js'
 import type { Counterexample, StoryOperation, StoryRow } from '../../../results/index.js'
+import { completesCall, isEffect, withoutTimeOfSending } from '../../../results/stored-text/index.js'
 import type { Host } from '../host/host.js'
 import { latest } from '../host/member.js'
 import { operationOf, operationText, writeText } from '../host/operation.js'
@@ -18,15 +19,11 @@ import { arrivalText, eventText, lossTexts, statusChanges, syncText, writesText 
 const MOST_READ = 2000
 const MOST_TOLD = 40
 const MOST_ALIKE = 2
-/** Effects such as `log 7` and `log[3].term=2`. An entry that is overwritten is often the bug. */
-const CHANGES_LOG = /^\w*(log|entries)(\[|=| \d| cut)/i
 /** The most fields of a member's state that the ending shows. */
 const MOST_FIELDS = 4
 
 /** A process that ends or begins is drawn like a member that does. */
 const SHOWN_KINDS = { ended: 'crash', running: 'restart', unstarted: 'timer' } as const
-
-const STOPS_HOLDING = ' stops holding'
 
 /** The program takes no part in these. */
 const STEPS_OF_HOST: readonly Step['kind'][] = ['pause', 'resume', 'clock-step']
@@ -64,14 +61,15 @@ function withoutRepeats(rows: readonly StoryRow[]): StoryRow[] {
   let count = 0
   return rows.filter(({ member, from, kind, event, effects, routine, folded }) => {
     if (folded) return false
-    if (effects.at(-1)?.endsWith(STOPS_HOLDING)) return true
+    if (isEffect('condition', effects.at(-1))) return true
     if (routine) return isTold[member] === true
-    const text = `${event.replace(/, sent [^`]*$/, '')} ${effects}`
+    const text = `${withoutTimeOfSending(event)} ${effects}`
     const shape = `${member} ${from} ${withoutNumbers(text)}`
     const alike = seen.get(shape) ?? new Set()
     // Messages must not crowd out the clients.
-    const isOfClient = kind === 'write' || kind === 'read' || /^(acknowledges|answers) /.test(effects.at(-1) ?? '')
-    const isNew = effects.some(effect => CHANGES_LOG.test(effect)) || (alike.size < MOST_ALIKE && !alike.has(text))
+    const isOfClient = kind === 'write' || kind === 'read' || isEffect('answer', effects.at(-1))
+    // An entry of a log that is overwritten is often the bug.
+    const isNew = effects.some(effect => isEffect('log', effect)) || (alike.size < MOST_ALIKE && !alike.has(text))
     isTold[member] = count < (isOfClient ? MOST_TOLD : MOST_TOLD / 2) && isNew
     if (!isTold[member]) return false
     seen.set(shape, alike.add(text))
@@ -187,7 +185,7 @@ class Narrator {
     const broken = monitor.violation === null ? [] : [...new Set([monitor.violation.property, ...monitor.broken])]
     const isCall =
       kind === 'sync' &&
-      (event.startsWith('completes') || effects.length > 0 || account?.event != null) &&
+      (completesCall(event) || effects.length > 0 || account?.event != null) &&
       subject.protocol.opaque === true
     const isSeen =
       isCall || status?.serving !== before?.serving || this.#observed.some(({ kind }) => kind === 'replied')
@@ -210,7 +208,7 @@ class Narrator {
     if (host.runtime === undefined || step.index >= this.#played.story.steps.length) return marked
     // Calls that hold back the output end in their order, so they cannot race.
     const isOnlyCall = unsynced.length === 1 || unsynced.every(({ held }) => held !== undefined)
-    const isKeyStep = effects.at(-1)?.endsWith(STOPS_HOLDING) === true
+    const isKeyStep = isEffect('condition', effects.at(-1))
     const facts = {
       envelope,
       endsOnlyCall: isOnlyCall && !isSlow && !isKeyStep,
@@ -228,7 +226,7 @@ class Narrator {
     if (members.some(({ state, phase }) => state === null || phase !== 'running')) return []
     const held = this.#holds
     this.#holds = this.#player.monitor.holds(condition, members, now)
-    return held && !this.#holds ? [`\`${condition[0]}\`${STOPS_HOLDING}`] : []
+    return held && !this.#holds ? [`\`${condition[0]}\` stops holding`] : []
   }
 
   /** What a step has sent, from the place `first` on, and no step of the story receives. */

@@ -1,6 +1,7 @@
 import type { Status, Write } from '../../../algorithms/protocols/index.js'
 import { groupBy } from '../../../base/numerics/index.js'
 import { formatDuration } from '../../../base/units/index.js'
+import { segmentIn } from '../../../results/stored-text/index.js'
 import type { Host } from '../host/host.js'
 import { operationText } from '../host/operation.js'
 import type { Envelope, Step } from '../host/step.js'
@@ -68,10 +69,12 @@ const inWords = (items: readonly string[]): string =>
 /** Messages that never arrive, by the first word of their descriptions. */
 export function lossTexts(host: Host, all: readonly Envelope[], fate = 'lost'): string[] {
   // A program cannot notice the loss of a segment without data.
-  const lost = all.filter(one => !/^TCP \S+ (accept|ack|open|probe|end)$/.test(host.describe(one)))
+  const lost = all.filter(
+    one => !['accept', 'ack', 'open', 'probe', 'end'].includes(segmentIn(host.describe(one)) ?? ''),
+  )
   const wordOf = (envelope: Envelope): string => {
     const text = host.describe(envelope)
-    return /^TCP \S+ (.*)/.exec(text)?.[1] ?? /\p{L}[\p{L}_-]{0,29}/u.exec(text)?.[0] ?? 'message'
+    return segmentIn(text) ?? /\p{L}[\p{L}_-]{0,29}/u.exec(text)?.[0] ?? 'message'
   }
   const receivers = [...new Set(lost.map(({ to }) => to))]
   const wordsTo = (m: number): string[] => [...new Set(lost.filter(({ to }) => to === m).map(wordOf))]

@@ -20,6 +20,7 @@ export interface FitFacts extends Pick<LifeData, 'uses' | 'unused' | 'notes'> {
 }
 
 const TITLES = { 'up-time': 'up time', 'repair-time': 'repair time', 'between-starts': 'time between starts' }
+const PLURALS = { 'up-time': 'up times', 'repair-time': 'repair times', 'between-starts': 'times between starts' }
 const NAMES = { exponential: 'exponential', weibull: 'Weibull', lognormal: 'lognormal' }
 
 /** With a smaller share of ended times, the data says little about the mean. */
@@ -28,7 +29,7 @@ const MOSTLY_ENDED = 0.8
 /** `up times (8 ended, 3 censored, 37y in all)` */
 export function fitSummary({ samples }: FitFacts): string {
   const summaryOf = ({ kind, ended, censored, total }: Sample): string =>
-    `${TITLES[kind].replace('time', 'times')} (${ended} ended, ${censored} censored, ${formatRounded(total)} in all)`
+    `${PLURALS[kind]} (${ended} ended, ${censored} censored, ${formatRounded(total)} in all)`
   return samples.map(summaryOf).join(', ')
 }
 

@@ -1,7 +1,7 @@
+import { formatNines } from '../../../base/units/index.js'
 import { inOneUnit } from '../format/duration-text.js'
 import { preciseShareText } from '../format/percent-text.js'
 import type { Answer } from './answer.js'
-import { ninesText } from './facts.js'
 import { availabilityFields, calculatedText, withNines } from './numbers.js'
 
 /** The availability with several replicas. */
@@ -42,7 +42,7 @@ export function replicasAnswer(facts: ReplicaFacts): Answer {
         rows: rows.map((row, i) => [
           facts.needed === 1 ? String(row.n) : `${row.k} of ${row.n}`,
           calculatedText(row.unavailability),
-          ninesText(row.unavailability).replace(/ nines$/, ''),
+          countOfNines(row.unavailability),
           i === 0 ? '' : ninesGained(rows[i - 1].unavailability, row.unavailability),
           inOneUnit(row.unavailability * year),
         ]),
@@ -66,9 +66,11 @@ export function replicasAnswer(facts: ReplicaFacts): Answer {
   }
 }
 
+const countOfNines = (unavailability: number): string => (unavailability === 0 ? 'all' : formatNines(unavailability))
+
 /** The number of nines gained. */
 function ninesGained(before: number, after: number): string {
-  const gained = Number(ninesText(after).replace(/ nines$/, '')) - Number(ninesText(before).replace(/ nines$/, ''))
+  const gained = Number(countOfNines(after)) - Number(countOfNines(before))
   if (!Number.isFinite(gained)) return ''
   return gained < 0.005 && gained > -0.005 ? 'nothing' : `${gained > 0 ? '+' : ''}${gained.toFixed(2)}`
 }

@@ -1,4 +1,5 @@
 import type { Counterexample, StoryRow } from '../../index.js'
+import { httpTextIn, isEffect } from '../../stored-text/index.js'
 import type { Table } from '../document/blocks.js'
 import { counted } from '../format/numbers.js'
 import { operationsTable } from '../histories/operations-table.js'
@@ -28,7 +29,7 @@ export function shownRows({ story, afterFaults, sibling, members }: Counterexamp
     } else if (row.routine && last !== undefined && sibling?.step !== step) {
       const earlier = rows[last]
       const parts = [...earlier.parts, step]
-      const all = earlier.effects.at(-1)?.startsWith('syncs ')
+      const all = isEffect('sync', earlier.effects.at(-1))
         ? earlier.effects.with(-1, 'syncs its writes')
         : [...earlier.effects, event]
       rows[last] = { ...earlier, status, effects: [...all, ...effects], parts }
@@ -37,8 +38,7 @@ export function shownRows({ story, afterFaults, sibling, members }: Counterexamp
   return rows
 }
 
-/** The first line of an HTTP request or response with its body, from the event of its arrival. */
-const httpText = ({ event }: StoryRow): string => /`TCP \S+ "?(.*?)"?(?:, end)?`/.exec(event)![1]
+const httpText = ({ event }: StoryRow): string => httpTextIn(event)
 
 /** The row of a request becomes that of the whole exchange. */
 function withResponse(request: StoryRow, response: StoryRow, members: readonly string[]): Partial<StoryRow> {
@@ -57,7 +57,7 @@ function withCall({ effects }: StoryRow, call: StoryRow): Partial<StoryRow> {
 }
 
 const withoutLastCall = (effects: readonly string[]): readonly string[] =>
-  /^(completes|goes on with) /.test(effects.at(-1) ?? '') ? effects.slice(0, -1) : effects
+  isEffect('call', effects.at(-1)) ? effects.slice(0, -1) : effects
 
 /** What stands between the steps of the file and those after them. */
 export const FAULTS_END = 'no faults from here on; repeated steps are left out'
@@ -99,7 +99,7 @@ export function withMemberNumbers(found: Counterexample): Shown {
   const renamedRow = (row: StoryRow): StoryRow => ({
     ...row,
     event: renamed(row.event),
-    effects: row.effects.map(effect => (/ (lost|on the way)$/.test(effect) ? renamed(effect) : effect)),
+    effects: row.effects.map(effect => (isEffect('messages', effect) ? renamed(effect) : effect)),
   })
   return {
     ...found,

@@ -1,5 +1,6 @@
 import { displayWidth } from '../../../base/diagnostics/index.js'
 import type { CheckedProperty, CheckResult, Counterexample, MutantsResult } from '../../index.js'
+import { isEventualCondition } from '../../stored-text/index.js'
 import type { Fact } from '../document/blocks.js'
 import { addHeadline } from '../document/headline.js'
 import { COLUMNS, LABEL, Page, type TextOptions } from '../document/page.js'
@@ -126,7 +127,7 @@ const UNFINISHED = {
   limit: 'the shortening reached its limit of work',
 } as const
 
-export function counterexampleFacts(found: Counterexample): Fact[] {
+export function counterexampleFacts(found: Counterexample, isMarked = true): Fact[] {
   const facts: Fact[] = []
   const { story, members, drift, ending, sibling, foundSteps, unfinished } = found
   const folded = story.filter(row => row.folded).length
@@ -143,7 +144,8 @@ export function counterexampleFacts(found: Counterexample): Fact[] {
   if (drifting.length > 0) facts.push({ label: 'clocks', value: drifting.join(' · ') })
   for (const [m, status] of ending.entries())
     facts.push({ label: m === 0 ? 'at the end' : '', value: `${members[m]}: ${status}` })
-  if (sibling !== null) facts.push({ label: `${sibling.step > 0 ? '* ' : ''}passes if`, value: sibling.text })
+  if (sibling !== null)
+    facts.push({ label: `${isMarked && sibling.step > 0 ? '* ' : ''}passes if`, value: sibling.text })
   return facts
 }
 
@@ -154,7 +156,7 @@ export function exploredFacts(result: CheckResult): Fact[] {
   // What is judged only after the faults may never have been judged in the failing run.
   const holding = properties
     .filter(({ outcome, name }) => outcome === 'holds' && name !== 'progress' && name !== 'convergence')
-    .filter(({ text }) => !text.startsWith('an eventual condition'))
+    .filter(property => !isEventualCondition(property))
     .map(({ name }) => name)
   if (counterexample !== null && holding.length > 0) facts.push({ label: 'still holding', value: holding.join(', ') })
   if (strategy !== 'replay') facts.push({ label: 'explored', value: extentOf(result) })

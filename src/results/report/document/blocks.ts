@@ -87,6 +87,8 @@ export type Blocks = readonly (Block | false)[]
 export interface Fact {
   readonly label: string
   readonly value: string
+  /** Present for the facts that a page shows in a place of their own. */
+  readonly kind?: 'survives' | 'remedy'
   /** A qualification of the value. */
   readonly aside?: string
   /** A command that shows more about the value. */

@@ -112,8 +112,8 @@ function briefContent(block: Blocks[number], remarks?: readonly string[]): Conte
   const [first] = rows
   if (first === undefined) return null
   const isAlone = rows.length === 1
-  const survives = factsIn(first.blocks ?? []).flatMap(({ label, value }) =>
-    label === 'survives' ? `the service ${label} ${value}` : [],
+  const survives = factsIn(first.blocks ?? []).flatMap(({ kind, label, value }) =>
+    kind === 'survives' ? `the service ${label} ${value}` : [],
   )
   const lines = [
     isAlone && first.verdict !== 'fail' ? first.why : '',

@@ -98,16 +98,17 @@ export const inOneUnitOrYears = (us: number, digits = 4): string =>
 /** A duration in one unit, as a scenario takes it: `52.6m`. */
 export function asSetting(us: number, digits = 3): string {
   if (us === Infinity) return 'forever'
-  const [amount, name] = amountAndUnit(us, digits, 2 * YEAR)
-  return `${amount}${name === 'min' ? 'm' : name}`.replace('e+', 'e')
+  return joinedAmount(amountAndUnit(us, digits, 2 * YEAR)).replace('e+', 'e')
 }
+
+const joinedAmount = ([amount, name]: readonly [number, string]): string => `${amount}${name === 'min' ? 'm' : name}`
 
 /** A duration in both notations: `13d 21h (13.8819 d)`. The second is left out where it adds nothing. */
 export function bothForms(us: number): string {
   if (us < MINUTE) return formatRounded(us, 6)
   const words = formatRounded(us)
   const one = inOneUnit(us)
-  return words === one.replace(' min', 'm').replace(' ', '') ? words : `${words} (${one})`
+  return us === Infinity || words === joinedAmount(amountAndUnit(us, 6)) ? words : `${words} (${one})`
 }
 
 /** Working time, where days would be mistaken for working days: `37.25h`. */

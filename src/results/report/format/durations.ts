@@ -30,6 +30,6 @@ export const phaseWords = (phase: ChargePhase): string => PHASE_NOUNS[phase]
 /** The phases of outages that took longer than `least`: `3s on detection, 5m on repair`. */
 export function phasesText(phases: PhaseTimes, print: (time: number) => string, least = 0): string {
   return CHARGE_PHASES.filter(phase => (phases[phase] ?? 0) > least)
-    .map(phase => `${print(phases[phase]!)} on ${phaseWords(phase)}`.replace(' on waiting ', ' waiting '))
+    .map(phase => `${print(phases[phase]!)} ${phase === 'crew' || phase === 'spare' ? '' : 'on '}${phaseWords(phase)}`)
     .join(', ')
 }

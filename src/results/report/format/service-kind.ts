@@ -1,3 +1,4 @@
+import { readServiceKind } from '../../stored-text/index.js'
 import { counted } from './numbers.js'
 
 const NAMES: ReadonlyMap<string, string> = new Map([
@@ -9,13 +10,20 @@ const NAMES: ReadonlyMap<string, string> = new Map([
 ])
 
 /** The `kind` of a result in words: `5 of 6` is `needs 5 of 6 nodes`, and `raft of 3` is `Raft, 3 members`. */
-export function kindText(kind: string): string {
-  if (/^\d+ of \d+ services?$/.test(kind)) return `needs ${kind}`
-  if (kind.endsWith(' services')) return kind.replace(' of ', ', ')
-  const [, replicas, shards] = /^(\d+ of \d+), (\d+) shards?$/.exec(kind) ?? []
-  if (shards !== undefined) return `${counted(Number(shards), 'shard')}, needs ${replicas} replicas`
-  const [, rule, size] = /^(.+) of (\d+)$/.exec(kind) ?? []
-  if (rule === undefined) return kind
-  if (/^\d+$/.test(rule)) return size === '1' ? '1 node' : `needs ${kind} nodes`
-  return `${NAMES.get(rule) ?? rule}, ${size} ${size === '1' ? 'member' : 'members'}`
+export function kindText(kind: string, node = 'node'): string {
+  const found = readServiceKind(kind)
+  if (found === null) return kind
+  const { count } = found
+  switch (found.shape) {
+    case 'nodes':
+      return count === 1 ? `1 ${node}` : `needs ${kind} ${node}s`
+    case 'services':
+      return `needs ${kind}`
+    case 'shards':
+      return `${counted(found.shards, 'shard')}, needs ${found.needs} of ${count} replicas`
+    case 'members':
+      return `${NAMES.get(found.rule) ?? found.rule}, ${counted(count, 'member')}`
+    case 'member-services':
+      return `${found.rule}, ${counted(count, 'service')}`
+  }
 }

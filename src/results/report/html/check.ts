@@ -79,7 +79,7 @@ function counterexampleSection({ file, service, replay, shorten }: CheckResult, 
   return section(
     'Counterexample',
     aside(found.help),
-    facts(counterexampleFacts(found).map(fact => ({ ...fact, label: fact.label.replace('* ', '') }))),
+    facts(counterexampleFacts(found, false)),
     shown.length > 0 &&
       timelineFigure(
         timelineOfCounterexample(service, found),

@@ -136,6 +136,6 @@ function adviceFigures({ services }: RunSubjects, most?: number): Content {
 function remedies({ summary }: Report): Content {
   const rows = summary.flatMap(block => (block !== false && block?.kind === 'expectations' ? block.rows : []))
   const all = rows.flatMap(({ blocks = [] }) => factsIn(blocks))
-  const found = all.find(({ label, value }) => label === 'would help' && !value.startsWith('no advice'))
+  const found = all.find(({ kind }) => kind === 'remedy')
   return found !== undefined && [html`<p>${found.value}</p>`, code(found.command)]
 }

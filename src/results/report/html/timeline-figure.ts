@@ -66,9 +66,7 @@ export function timelineFigures(
   result: RunResult,
   listed: readonly ServiceResult[],
 ): { readonly figures: Content; readonly further: Content; readonly links: Content } {
-  const split = all.findIndex(one =>
-    chaptersOf(new TimelineLayout(one)).some(({ title }) => title.startsWith('Split vote')),
-  )
+  const split = all.findIndex(one => chaptersOf(new TimelineLayout(one)).some(({ isSplitVote }) => isSplitVote))
   const anchors = all.map(({ service, trial, origin }) => anchorOf(result, service, { trial, start: origin }))
   const figures = all.map(
     (timeline, i) => html`<details class="large"${i === 0 && ' open'}>

@@ -119,17 +119,18 @@ function limitsOf(all: readonly TrafficSeries[]): Limit[] {
     ...targets.map(({ quantile, limit }) => ({
       name,
       limit,
+      isTarget: true,
       label: `target: ${percentileName(quantile)} ≤ ${duration(limit)}`,
     })),
-    { name, limit: timeout, label: `timeout ${duration(timeout)}` },
+    { name, limit: timeout, isTarget: false, label: `timeout ${duration(timeout)}` },
   ])
   return [...new Map(own.flat().map(one => [one.label, one])).values()]
+    .sort((a, b) => Number(b.isTarget) - Number(a.isTarget))
     .map(({ limit, label }) => {
       const owners = own.flat().filter(one => one.label === label)
       const of = owners.length > 1 ? ` for ${owners.length} of ${all.length}` : ` for ${cut(owners[0].name, 20, '…')}`
       return { limit, label: owners.length < all.length ? label + of : label }
     })
-    .sort((a, b) => Number(b.label.startsWith('target')) - Number(a.label.startsWith('target')))
 }
 
 /** A line whose label would cover an earlier one is left out. */

@@ -10,6 +10,7 @@ import {
   type WorkloadResult,
   withFailoversApart,
 } from '../../index.js'
+import { readMechanism, serviceOfFailovers } from '../../stored-text/index.js'
 import { grouped } from '../format/numbers.js'
 
 /** The same failure of equal parts, or another single cause. */
@@ -102,13 +103,13 @@ export const labelOf = (words: readonly Word[]): string =>
 const OPERATIONS = { rollout: 'rollout ', restart: 'rolling restart ', 'drain-nodes': 'drain ' }
 
 function otherWords({ id, label }: Named, operation: EqualCauses['operation']): Word[] {
-  if (id.endsWith('/failover') && label.startsWith(FAILOVERS))
-    return [FAILOVERS, { name: label.slice(FAILOVERS.length) }]
+  const failingOver = serviceOfFailovers(id, label)
+  if (failingOver !== null) return [FAILOVERS, { name: failingOver }]
   if (id === `operations/${label}`) return [operation ? OPERATIONS[operation.kind] : 'operation ', { name: label }]
-  const [, kind, name, gone] = /^(replacement|autoscaler)\/(.+?)(\/gone)?$/.exec(id) ?? []
+  const { kind, service: name = '', isGone } = readMechanism(id) ?? {}
   if (kind === 'autoscaler') return ['the autoscaler of ', { name }]
   if (kind === 'replacement')
-    return gone
+    return isGone
       ? ['a lost member still counts for the quorum of ', { name }]
       : ['a member of ', { name }, ' is replaced']
   return [id === 'load' ? 'overload' : label]

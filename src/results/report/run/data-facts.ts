@@ -121,7 +121,7 @@ function fallBackFacts({ replication, measured }: Replicated, result: RunResult)
   const periods = measured / (years * yearLength(result.scenario.calendar as Calendar))
   const alone = asynchronous === fallenBack ? 'asynchronous' : 'with fewer copies'
   const part = asynchronous > 0 && asynchronous < fallenBack ? `, ${duration(asynchronous / periods)} asynchronous` : ''
-  const times = amountOf(fallBacks / periods, 'time').replace(/^1 time$/, 'once')
+  const times = amountText(fallBacks / periods) === '1' ? 'once' : amountOf(fallBacks / periods, 'time')
   return [{ label: 'fell back', value: `${times} ${text}: ${duration(fallenBack / periods)} ${alone}${part}` }]
 }
 
@@ -204,7 +204,7 @@ export function explainData(
   }
 }
 
-const remedy = (value: string) => factsBlock([{ label: 'would help', value }])
+const remedy = (value: string) => factsBlock([{ kind: 'remedy', label: 'would help', value }])
 
 /** Quorums that overlap return the last write, unless an older one has a later timestamp or its copies are erased. */
 function remedyForStale({ conflicts, quorumsOverlap, clocksDiffer }: ReplicationResult): string {

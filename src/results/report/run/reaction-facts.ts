@@ -9,7 +9,9 @@ export function survivalFacts({ survives = [] }: { readonly survives?: readonly 
   const parts = survives.map(
     ({ kind, count }) => `any ${count === 1 ? `one ${inSingular(kind)}` : counted(count, kind)}`,
   )
-  return parts.length === 0 ? [] : [{ label: 'survives', value: `the loss of ${parts.join(', or of ')}` }]
+  return parts.length === 0
+    ? []
+    : [{ kind: 'survives', label: 'survives', value: `the loss of ${parts.join(', or of ')}` }]
 }
 
 /** By default, Envoy and gRPC eject at most a tenth of the members. */

@@ -60,7 +60,11 @@ export function explainRestores(
 ): Pick<ExpectationRow, 'blocks'> {
   if (verdict !== 'fail' || !op.startsWith('<') || restores.rpo === null) return {}
   return {
-    blocks: [advice ? lossAdviceBlock(advice) : factsBlock([{ label: 'would help', value: remedyFor(restores) }])],
+    blocks: [
+      advice
+        ? lossAdviceBlock(advice)
+        : factsBlock([{ kind: 'remedy', label: 'would help', value: remedyFor(restores) }]),
+    ],
   }
 }
 

@@ -53,21 +53,21 @@ export function solvedFirstOutageLines({
 const WIDEST = 0.25
 
 /** `about 26.2% of months are over the budget`; empty if that is not known well enough. */
-export function monthsText({ monthsBroken: months }: SolvedService, widest = WIDEST): string {
+export function monthsText({ monthsBroken: months }: SolvedService, widest = WIDEST, of = ' of months'): string {
   if (months === undefined || (months.high ?? 1) - months.low > widest) return ''
   if (months.high === 0) return ''
-  if (months.low > 0.999) return 'over 99.9% of months are over the budget'
-  return `${months.high !== null && months.high < 0.001 ? 'under 0.1%' : chanceText(months)} of months are over the budget`
+  if (months.low > 0.999) return `over 99.9%${of} are over the budget`
+  return `${months.high !== null && months.high < 0.001 ? 'under 0.1%' : chanceText(months)}${of} are over the budget`
 }
 
 export function overTimeFacts(service: SolvedService): Fact[] {
   const { mean, yearWithoutOutage, withoutFailovers } = service.firstOutage ?? {}
-  const months = monthsText(service, 0.9)
+  const months = monthsText(service, 0.9, '')
   const differs = mean && withoutFailovers && dominateFailovers('first-outage', mean.value, withoutFailovers.value)
   return [
     ...(mean ? [{ label: 'first outage', value: `after ${solvedTimeText(mean)} on average, from all up` }] : []),
     ...(yearWithoutOutage ? [{ label: '', value: `${OF_A_YEAR}: ${chanceText(yearWithoutOutage)}` }] : []),
     ...(differs ? [{ label: '', value: `${WITHOUT_FAILOVERS}: ${solvedTimeText(withoutFailovers)}` }] : []),
-    ...(months === '' ? [] : [{ label: 'months', value: months.replace(' of months', '') }]),
+    ...(months === '' ? [] : [{ label: 'months', value: months }]),
   ]
 }

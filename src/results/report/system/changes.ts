@@ -25,10 +25,12 @@ export function changedParts(
   paths: readonly string[],
 ): ChangedParts {
   // A larger count adds nodes, and leaves the others as they are.
-  const keys = paths.filter(path => !/\.count$/.test(path))
+  const keys = paths.filter(path => !path.endsWith('.count'))
   const isNamed = (section: string, id: string): boolean =>
     keys.some(path => `${path}.`.startsWith(`${section}.${id}.`))
-  const faults = system.faults.filter(({ id }) => isNamed('faults', id.replace(/^faults\//, '')))
+  const faults = system.faults.filter(({ id }) =>
+    isNamed('faults', id.startsWith('faults/') ? id.slice('faults/'.length) : id),
+  )
   const changed = <T extends { readonly id: string }>(
     partsOf: (view: SystemView) => readonly T[],
     isChanged: (part: T) => boolean,

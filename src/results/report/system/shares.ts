@@ -1,4 +1,5 @@
 import type { ServiceResult, SolvedCauses } from '../../index.js'
+import { withoutBootStage } from '../../stored-text/index.js'
 import { rowsOfCauses, type ShownRow } from '../run/cause-rows.js'
 import { asCausesOfRun } from '../solve/causes.js'
 import type { SystemShares } from './marks.js'
@@ -19,6 +20,5 @@ export function measuredShares(service: ServiceResult): SystemShares {
 export function solvedShares(service: SolvedCauses): SystemShares {
   const causes = sharesOfRows(rowsOfCauses(asCausesOfRun(service)), 1)
   // The boots after a failure are components of their own.
-  const ofFailure = (id: string): string => id.replace(/\/boot-\d+$/, '')
-  return { service: service.id, causes: causes.map(cause => ({ ...cause, ids: cause.ids.map(ofFailure) })) }
+  return { service: service.id, causes: causes.map(cause => ({ ...cause, ids: cause.ids.map(withoutBootStage) })) }
 }

@@ -1,3 +1,4 @@
+import { isCandidacy, isStrikeBy, readRaftMessage } from '../../stored-text/index.js'
 import { counted, duration } from '../format/numbers.js'
 import { roundOfVote } from './explanations.js'
 import type { TimelineLayout } from './layout.js'
@@ -9,6 +10,7 @@ export interface Chapter {
   readonly to: number
   /** The event that decides it, where that is not the first. */
   readonly decided?: number
+  readonly isSplitVote?: true
   readonly title: string
   readonly text: string
 }
@@ -27,7 +29,7 @@ export function chaptersOf(layout: TimelineLayout): Chapter[] {
       : ['fault', 'repair', 'down', 'up', 'suspect', round === '' && 'note']
   const first = events.findIndex(({ at }) => at >= focus[0])
   const active = new Set(lanes.flatMap((_, lane) => layout.stateAt(lane, first - 1).faults ?? []))
-  const earlier = [...active].map(label => layout.lastBefore(first, ({ text }) => text.startsWith(`${label} strikes`)))
+  const earlier = [...active].map(label => layout.lastBefore(first, ({ text }) => isStrikeBy(label, text)))
   const serving = changes.filter(
     ({ event, lane, serving }) => serving && isShown(event) && !layout.stateAt(lane, event - 1).serving,
   )
@@ -37,7 +39,7 @@ export function chaptersOf(layout: TimelineLayout): Chapter[] {
     hasCulprit &&
     events[i].lane > 0 &&
     !lanes[events[i].lane].culprit &&
-    /fault|repair|down|up/.test(events[i].kind) &&
+    ['fault', 'repair', 'down', 'up'].includes(events[i].kind) &&
     round === ''
   const all = [
     ...earlier.filter(i => i >= 0 && !isHarmless(i)).map(i => single(i)),
@@ -86,7 +88,9 @@ function elections(layout: TimelineLayout): Chapter[] {
   for (const [i, { kind, lane, peer = lane, text, cause = i }] of layout.events.entries()) {
     if (layout.timeline.lanes[lane].parent) continue
     if (kind === 'vote') byRound.get(roundOfVote(layout, i))?.votes.get(peer)?.add(lane)
-    const answered = kind === 'receive' ? byRound.get(Number(/^vote t(\d+)/.exec(text)?.[1])) : undefined
+    const message = kind === 'receive' ? readRaftMessage(text) : null
+    const isAnswer = message?.kind === 'vote-granted' || message?.kind === 'vote-refused'
+    const answered = isAnswer ? byRound.get(message.numbers[0]) : undefined
     if (answered !== undefined) answered.to = i
     if (kind !== 'status') continue
     const { role, round = 0 } = layout.stateAt(lane, i)
@@ -131,7 +135,13 @@ function chapterOf(layout: TimelineLayout, run: readonly Election[], isFutile: b
   )
   const counts = layout.isDetailed(layout.timeOf(from), layout.timeOf(to)) ? `${tally.join(' ')} ${needed}` : ''
   if (winner >= 0) return { from, to, decided, title: `${layout.nameOf(winner)} wins term ${round}`, text: counts }
-  const latest = layout.lastBefore(to + 1, ({ text }) => text === `candidate, term ${round}`)
+  const latest = layout.lastBefore(to + 1, ({ text }) => isCandidacy(text, round))
   const race = `${names(votes.keys()).join(' and ')} time out within ${duration(layout.timeOf(latest) - layout.timeOf(from))} of each other.`
-  return { from, to, title: `Split vote in term ${round}`, text: `${race} ${counts} So all wait for the next timeout.` }
+  return {
+    from,
+    to,
+    isSplitVote: true,
+    title: `Split vote in term ${round}`,
+    text: `${race} ${counts} So all wait for the next timeout.`,
+  }
 }

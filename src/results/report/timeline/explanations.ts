@@ -1,4 +1,12 @@
 import type { TimelineEvent } from '../../index.js'
+import {
+  hasElected,
+  isOfBalancer,
+  type RaftMessageKind,
+  readRaftMessage,
+  stepOfRepair,
+  suspectIn,
+} from '../../stored-text/index.js'
 import { counted, duration } from '../format/numbers.js'
 import { countWhile, type TimelineLayout } from './layout.js'
 import { conditionOf } from './sentences.js'
@@ -23,7 +31,7 @@ export function explain(layout: TimelineLayout, i: number): string {
     return `${meaningOf(layout, i)} ${journey}`.trim()
   }
   if (layout.timeline.trial === 0)
-    return /stop|start|suspect|note/.test(kind) ? 'The schedule of the check injects this step.' : ''
+    return ['stop', 'start', 'suspect', 'note'].includes(kind) ? 'The schedule of the check injects this step.' : ''
   switch (kind) {
     case 'timer':
     case 'suspect':
@@ -37,9 +45,9 @@ export function explain(layout: TimelineLayout, i: number): string {
     case 'fault':
       return 'The scenario causes this fault, at a stated time or at a time drawn from its failure rate.'
     case 'repair':
-      if (event.text.endsWith('gets its spare'))
+      if (stepOfRepair(event.text) === 'delivery')
         return 'A delivery has arrived. It goes to the waiting repair that failed first.'
-      if (event.text.includes(' waits for '))
+      if (stepOfRepair(event.text) === 'wait')
         return 'A repair needs its spare, and then a person of its crew. Of the repairs that wait, the one that failed first goes first.'
       return 'The time for this part of the repair has passed.'
     case 'down':
@@ -68,40 +76,31 @@ function fateOf(layout: TimelineLayout, i: number): string {
   return fate === 'lost' ? 'The network drops this message at random.' : ''
 }
 
-/** Raft's messages, by the beginning of their descriptions. */
-const MEANINGS: readonly (readonly [RegExp, string])[] = [
-  [
-    /^request-vote t(\d+) last (\d+)\/(\d+).*/,
-    'A candidate asks for a vote in term $1. Its log ends with entry $2, of term $3.',
-  ],
-  [
-    /^request-pre-vote t(\d+) .*/,
-    'A member asks whether it could win term $1, before it disturbs the group with an election.',
-  ],
-  [/^vote t(\d+) granted$/, 'The sender gives its vote of term $1 to the receiver.'],
-  [
-    /^append t(\d+) prev (\d+)\/\d+ \+\d+ commit (\d+)$/,
-    'The leader of term $1 sends the entries after entry $2. Entries up to $3 are committed.',
-  ],
-  [
-    /^(?:append t(\d+) prev \S+|heartbeat t(\d+)) commit \d+$/,
-    'This is a heartbeat of the leader of term $1$2. It restarts the election timer of a follower.',
-  ],
-  [/^appended t\d+ match (\d+)$/, 'The follower confirms that its log equals that of the leader up to entry $1.'],
-]
+const MEANINGS: Readonly<Record<Exclude<RaftMessageKind, 'vote-refused'>, (...numbers: number[]) => string>> = {
+  'request-vote': (term, index, lastTerm) =>
+    `A candidate asks for a vote in term ${term}. Its log ends with entry ${index}, of term ${lastTerm}.`,
+  'request-pre-vote': term =>
+    `A member asks whether it could win term ${term}, before it disturbs the group with an election.`,
+  'vote-granted': term => `The sender gives its vote of term ${term} to the receiver.`,
+  append: (term, previous, commit) =>
+    `The leader of term ${term} sends the entries after entry ${previous}. Entries up to ${commit} are committed.`,
+  heartbeat: term => `This is a heartbeat of the leader of term ${term}. It restarts the election timer of a follower.`,
+  appended: (_, match) => `The follower confirms that its log equals that of the leader up to entry ${match}.`,
+}
 
 function meaningOf(layout: TimelineLayout, i: number): string {
   const { text, kind, lane, peer = lane, cause = i } = layout.events[i]
-  const term = /^vote t(\d+) refused$/.exec(text)?.[1]
-  if (term === undefined)
-    return MEANINGS.flatMap(([form, meaning]) => (form.test(text) ? text.replace(form, meaning) : [])).join('')
+  const message = readRaftMessage(text)
+  if (message === null) return ''
+  if (message.kind !== 'vote-refused') return MEANINGS[message.kind](...message.numbers)
+  const [term] = message.numbers
   const [voter, sent] = kind === 'send' ? [lane, i] : [peer, cause]
   const refuses = `${layout.nameOf(voter)} refuses its vote`
   const { role, round } = layout.stateAt(voter, sent)
-  if (`${round}` === term && (role === 'candidate' || role === 'leader'))
+  if (round === term && (role === 'candidate' || role === 'leader'))
     return `${refuses}. It has voted for itself in term ${term}.`
   const vote = layout.lastBefore(sent, other => other.kind === 'vote' && other.lane === voter)
-  if (vote < 0 || `${roundOfVote(layout, vote)}` !== term) return `${refuses}.`
+  if (vote < 0 || roundOfVote(layout, vote) !== term) return `${refuses}.`
   return `${refuses}. It has voted for ${layout.nameOf(layout.events[vote].peer!)} in term ${term}.`
 }
 
@@ -115,17 +114,16 @@ export function roundOfVote(layout: TimelineLayout, vote: number): number | unde
 function silenceOf(layout: TimelineLayout, i: number): string {
   const { lane, at, kind, text } = layout.events[i]
   const name = layout.nameOf(lane)
-  if (text.endsWith('balancer')) return `Its checks or requests have failed. ${conditionText(layout, lane, i)}`.trim()
+  if (isOfBalancer(text)) return `Its checks or requests have failed. ${conditionText(layout, lane, i)}`.trim()
   if (kind === 'timer' && !layout.isDecisive(i)) return `${name} set this timer earlier.`
   const { leader, role, round, serving } = layout.stateAt(lane, i - 1)
-  const awaited = kind === 'suspect' && text !== 'suspects the master' ? text.replace('suspects ', '') : leader
+  const awaited = (kind === 'suspect' ? suspectIn(text) : null) ?? leader
   const other = layout.membersOf(0).find(member => layout.nameOf(member) === awaited) ?? -1
   if (other < 0 || other === lane) {
     const term = `${layout.timeline.round} ${round}`
     if (kind !== 'timer') return ''
     if (other === lane || serving) return reachOf(layout, lane, i)
-    if (/^(lead|follow)ing$/.test(layout.stateAt(lane, layout.endOfStep(i)).role ?? ''))
-      return 'The wait for a better vote is over.'
+    if (hasElected(layout.stateAt(lane, layout.endOfStep(i)).role ?? '')) return 'The wait for a better vote is over.'
     return role === 'candidate'
       ? `${name} did not win ${term} before its timeout.`
       : `${name} knew no leader in ${term}.`

@@ -95,7 +95,7 @@ export class Frame {
         i,
         this.x(i) - x,
         this.y(events[i].lane) - y,
-        /status|vote|fault|broken|down|up/.test(events[i].kind) ? 0 : 1,
+        ['status', 'vote', 'fault', 'broken', 'down', 'up'].includes(events[i].kind) ? 0 : 1,
       )
     for (const arrow of this.arrows(near)) {
       const [x1, y1, x2, y2] = this.segment(arrow)

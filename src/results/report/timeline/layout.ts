@@ -1,4 +1,5 @@
 import type { LaneState, Timeline, TimelineEvent } from '../../index.js'
+import { isElecting, isReadyPhase, readLabel } from '../../stored-text/index.js'
 import type { Tone } from '../drawing/palette.js'
 import { duration } from '../format/numbers.js'
 
@@ -30,8 +31,6 @@ export function countWhile(length: number, holds: (index: number) => boolean): n
   }
   return low
 }
-
-const ELECTING = /candidate|looking|prepar|propos|view-change|recover|elect|promot/
 
 /** A timeline with the indices that drawing and scrubbing need. */
 export class TimelineLayout {
@@ -146,9 +145,9 @@ export class TimelineLayout {
     if (kind === 'clients' || run === 'empty') return { label: '', tone: 'faint' }
     if (run !== 'up') return { label: phase || run, tone: run === 'down' || run === 'paused' ? 'bad' : 'warn' }
     if (kind === 'service') return { label: 'available', tone: 'accent' }
-    if (!role) return { label: phase || 'up', tone: !phase || phase.startsWith('Ready') ? 'faint' : 'warn' }
+    if (!role) return { label: phase || 'up', tone: !phase || isReadyPhase(phase) ? 'faint' : 'warn' }
     const label = `${serving ? '★ ' : ''}${role} · ${term} ${round}`
-    return { label, tone: serving ? 'good' : ELECTING.test(role) || /^lead/.test(role) ? 'warn' : 'faint' }
+    return { label, tone: serving ? 'good' : isElecting(role) ? 'warn' : 'faint' }
   }
 
   #bands(lane: number, lookOf: (state: LaneState) => Look): Band[] {
@@ -173,8 +172,10 @@ export class TimelineLayout {
 
 /** A fault as the state of a part: `crash` in the lane of the node that crashed, `zone a: no power` in that of its nodes. */
 export function faultIn(name: string, label: string): string {
-  const state = label.replace(/: (power|network)$/, ': no $1')
-  return state.startsWith(`${name}: `) ? state.slice(name.length + 2) : state
+  const found = readLabel(label)
+  if (found === null) return label
+  const state = found.mode === 'power' || found.mode === 'network' ? `no ${found.mode}` : found.mode
+  return found.part === name ? state : `${found.part}: ${state}`
 }
 
 /** `out of sync · lacks writes since −1m 10s`; empty for a lane without data. */

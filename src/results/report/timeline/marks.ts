@@ -1,4 +1,5 @@
 import type { Timeline, TimelineEvent } from '../../index.js'
+import { gistOfMessage, stanceOfMessage } from '../../stored-text/index.js'
 import { html, type Markup, trusted } from '../drawing/markup.js'
 import type { Palette, Tone } from '../drawing/palette.js'
 import { cut } from '../format/width.js'
@@ -25,15 +26,15 @@ const MOST = { labelled: 60, arrows: 600 }
 
 const tenth = (x: number): number => Math.round(x * 10) / 10
 
+const TONES = { refuses: 'warn', grants: 'good', asks: 'accent' } as const
+
 function toneOf({ lost, text }: Arrow): Tone {
   if (lost) return 'bad'
-  if (/refuse|reject|nack/.test(text)) return 'warn'
-  return /granted|^promise/.test(text) ? 'good' : /vote|^prepare b|view-change/.test(text) ? 'accent' : 'faint'
+  const stance = stanceOfMessage(text)
+  return stance === null ? 'faint' : TONES[stance]
 }
 
-/** `vote granted` for `vote t32 granted`. */
-const shortName = (text: string): string =>
-  cut([text.split(' ', 1)[0], ...(/ (granted|refused|check)/.exec(text)?.slice(1) ?? [])].join(' '), 24, '…')
+const shortName = (text: string): string => cut(gistOfMessage(text), 24, '…')
 
 export function arrowShapes(frame: Frame, colour: Palette, labels: Labels): Markup[] {
   const arrows = frame.arrows()
@@ -133,7 +134,7 @@ export function eventMarks(frame: Frame, colour: Palette, labels: Labels): Marku
     const shapes = some.map(i => {
       const { kind, lane, text } = events[i]
       const [x, y] = [tenth(frame.x(i)), frame.y(lane)]
-      const matters = kind === 'timer' ? axis.layout.isDecisive(i) : /vote|suspect|broken/.test(kind)
+      const matters = kind === 'timer' ? axis.layout.isDecisive(i) : ['vote', 'suspect', 'broken'].includes(kind)
       if (matters && some.length <= MOST.labelled) {
         const label = shortened(text.split(':')[0], 40)
         if (!labels.put(label, x + 5, y + 14, tone))

@@ -1,4 +1,5 @@
 import type { LaneChange, Timeline, TimelineEvent } from '../../index.js'
+import { isAnswer, isDefaultRole, quotedIn } from '../../stored-text/index.js'
 import { type Shown, shownRows } from '../check/shown.js'
 
 const KINDS: ReadonlyMap<string, TimelineEvent['kind']> = new Map(
@@ -17,7 +18,7 @@ export function timelineOfCounterexample(service: string, found: Shown): Timelin
   /** The event of each step; -1 for the start. */
   const places = new Map([[0, -1]])
   // A Node program without a function `status` has no roles and no terms.
-  const hasRoles = story.some(({ status }) => status && (status.round > 0 || !/^(peer|starting)$/.test(status.role)))
+  const hasRoles = story.some(({ status }) => status && (status.round > 0 || !isDefaultRole(status.role)))
   /** A message that was sent in a folded step comes from the last step that its sender shows. */
   const placeOf = (sender: number, sentIn: number): number | undefined =>
     found.story[sentIn - 1]?.folded && !places.has(sentIn)
@@ -25,9 +26,8 @@ export function timelineOfCounterexample(service: string, found: Shown): Timelin
       : places.get(sentIn)
   for (const { step, parts, at, member: lane, kind, from, event, effects, sentIn, status } of story) {
     const cause = events.length
-    const quoted = /`(.*)`/.exec(event)?.[1].replace(/^TCP \d+ (?:"(.*)"$)?/, '$1') ?? event
-    const text =
-      kind === 'receive' && !event.startsWith('answers') ? quoted : kind === 'timer' ? `${quoted} timer` : event
+    const quoted = quotedIn(event)
+    const text = kind === 'receive' && !isAnswer(event) ? quoted : kind === 'timer' ? `${quoted} timer` : event
     const sent = sentIn === undefined ? undefined : placeOf(from, sentIn)
     const sender = from >= 0 && { peer: from, ...(sent !== undefined && { cause: sent }) }
     for (const one of [step, ...parts]) places.set(one, cause)
@@ -35,7 +35,7 @@ export function timelineOfCounterexample(service: string, found: Shown): Timelin
     if (effects.length > 0) events.push({ at, lane, kind: 'status', text: effects.join(', '), cause, step })
     if (status !== undefined && hasRoles) changes.push({ event: cause, lane, ...status })
     if (kind === 'crash') changes.push({ event: cause, lane, run: 'down', role: '', serving: false })
-    else if (/^(pause|resume|restart)$/.test(kind))
+    else if (['pause', 'resume', 'restart'].includes(kind))
       changes.push({ event: cause, lane, run: kind === 'pause' ? 'paused' : 'up' })
   }
   const { step, at, member: lane, broken } = story[story.length - 1]

@@ -1,5 +1,6 @@
 import { MINUTE, printDuration, SECOND } from '../../../base/units/index.js'
 import type { LaneState, OutageDetail, Stretch, Timeline } from '../../index.js'
+import { namesLeader } from '../../stored-text/index.js'
 import { offsetText } from '../format/duration-text.js'
 import { counted, duration } from '../format/numbers.js'
 import { eventText } from '../trace/event-words.js'
@@ -37,7 +38,7 @@ export function sentenceOf(layout: TimelineLayout, event: number): string {
     case 'timer':
       return `${name}: ${text} fires`
     case 'status':
-      return isCounterexample || text.startsWith('follows') ? `${name}: ${text}` : `${name} is now ${text}`
+      return isCounterexample || namesLeader(text) ? `${name}: ${text}` : `${name} is now ${text}`
     case 'commit':
     case 'apply':
       return `${name}: ${text}`

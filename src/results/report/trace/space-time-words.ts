@@ -1,4 +1,5 @@
 import type { Lane, Moment, Sent } from '../../index.js'
+import { readApplied, statesServing } from '../../stored-text/index.js'
 import type { Glyphs } from '../document/glyphs.js'
 import type { Paint } from '../document/paint.js'
 import { withDecimals } from './event-words.js'
@@ -98,7 +99,7 @@ function cellText(moment: Exclude<Moment, Sent>, { names, again }: Style, glyphs
 const kindOfMessage = (text: string): string => text.split(' ', 1)[0]
 
 export function styleOf({ kind, text }: Moment): keyof Paint | null {
-  if (kind === 'status') return text.endsWith('serving') ? 'good' : 'strong'
+  if (kind === 'status') return statesServing(text) ? 'good' : 'strong'
   if (kind === 'fault' || kind === 'down' || kind === 'stop') return 'bad'
   if (kind === 'repair' || kind === 'up' || kind === 'start') return 'good'
   if (kind === 'suspect' || kind === 'trust') return 'warn'
@@ -110,10 +111,10 @@ function joined(moments: readonly Moment[]): Moment[] {
   const merged: Moment[] = []
   for (const moment of moments) {
     const last = merged.at(-1)
-    const run = last?.kind === 'apply' ? /^apply (\d+)(?:-(\d+))?$/.exec(last.text) : null
-    const next = moment.kind === 'apply' ? /^apply (\d+)$/.exec(moment.text) : null
-    if (last !== undefined && run !== null && next !== null && Number(next[1]) === Number(run[2] ?? run[1]) + 1) {
-      merged[merged.length - 1] = { ...moment, text: `apply ${run[1]}-${next[1]}` }
+    const run = last?.kind === 'apply' ? readApplied(last.text) : null
+    const next = moment.kind === 'apply' ? readApplied(moment.text) : null
+    if (last !== undefined && run !== null && next !== null && next.first === run.last + 1) {
+      merged[merged.length - 1] = { ...moment, text: `apply ${run.first}-${next.last}` }
     } else merged.push(moment)
   }
   return merged

@@ -1,4 +1,5 @@
 import type { Culprit, OutageStory, TraceLine } from '../../index.js'
+import { readLabel, statesAvailability } from '../../stored-text/index.js'
 import { COLUMNS, Page, type TextOptions } from '../document/page.js'
 import { phasesText, TIME_SPENT } from '../format/durations.js'
 import { counted, duration, grouped } from '../format/numbers.js'
@@ -47,7 +48,7 @@ export function renderStory(story: OutageStory, options: OutageTextOptions = {})
   if (isPartial)
     page.addField('counts as', `${duration(whole)} of downtime: ${shareText(whole / story.length)} of requests failed`)
   const { culprits = [] } = story
-  const isNamed = (node: string): boolean => story.causes.some(({ label }) => label.startsWith(`${node}: `))
+  const isNamed = (node: string): boolean => story.causes.some(({ label }) => readLabel(label)?.part === node)
   if (culprits.length > 1 || culprits.some(({ nodes }) => !nodes.every(isNamed)))
     page.addField('through', chainText(culprits))
   const phases = phasesText(story.phases, isPartial ? time => percent(time, whole) : duration)
@@ -112,7 +113,8 @@ function essentialLines({ lines, culprits, causes }: OutageStory): readonly Trac
   if (rowsOf(kept).length <= MOST_ROWS) return kept
   const isOfFault = (line: TraceLine): boolean => (line.kind === 'fault' || line.kind === 'repair') && !isOfPart(line)
   const isEcho = ({ kind, text }: TraceLine, i: number): boolean =>
-    /protocol|suspect|trust/.test(kind) && kept.slice(Math.max(0, i - ECHO), i).some(other => other.text === text)
+    ['protocol', 'suspect', 'trust'].includes(kind) &&
+    kept.slice(Math.max(0, i - ECHO), i).some(other => other.text === text)
   return kept.filter((line, i) =>
     isOfFault(line) ? causes.some(({ label }) => label === line.subject) : !isEcho(line, i),
   )
@@ -136,7 +138,7 @@ function rowsOf(lines: readonly TraceLine[]): Row[] {
 
 function sentenceOf({ kind, text, subjects }: Row, details: boolean): string {
   if (subjects.length > 1) return `${namesText(subjects, details ? Infinity : MOST_NAMES)} ${PLURALS.get(text)}`
-  const isOfService = (kind === 'down' || kind === 'up') && /^(not )?available/.test(text)
+  const isOfService = (kind === 'down' || kind === 'up') && statesAvailability(text)
   return eventText(kind, `${subjects[0]} ${isOfService ? 'is ' : ''}${text}`.trim())
 }
 

@@ -18,6 +18,8 @@ export interface Source extends RepairNeeds {
   readonly id: string
   /** Name in reports, such as `zone a: power`. */
   readonly label: string
+  /** The name of the failure mode of a node or domain; absent for a fault. */
+  readonly failure?: string
   /** Time to the next fault, or null for a source with scheduled `times`. */
   readonly lifetime: Law | null
   readonly times: readonly number[]

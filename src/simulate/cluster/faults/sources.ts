@@ -73,6 +73,7 @@ function modeSource(
   return {
     id: `${part}/${mode.name}`,
     label: `${part}: ${mode.name}`,
+    failure: mode.name,
     lifetime: mode.lifetime,
     times: [],
     ...withWaits(repairSteps(mode.repair, mode.page), mode),
@@ -124,6 +125,7 @@ function stallSource(id: string, node: NodeIndex, every: Law, stall: Law): Omit<
   return {
     id: `${id}/disk/stall`,
     label: `${id}: disk stall`,
+    failure: 'disk stall',
     lifetime: every,
     times: [],
     repair: [{ law: stall, phase: 'repair', name: 'stall' }],

@@ -84,7 +84,7 @@ export function samplingOf(plan: Plan): SamplingPlan | null {
 
 function kindOf({ sources, scenario: { nodes, domains } }: Plan, cause: number): string | null {
   if (cause >= sources.length) return null
-  const { id, node, domain } = sources[cause]
-  const mode = id.slice(id.lastIndexOf('/'))
+  const { failure, node, domain } = sources[cause]
+  const mode = `/${failure}`
   return node >= 0 ? nodes[node].group + mode : domain >= 0 ? domains[domain].kind + mode : null
 }

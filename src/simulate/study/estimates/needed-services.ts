@@ -49,4 +49,4 @@ export function anyAmongSources(
 }
 
 /** The name of the failure mode of a node or domain. */
-export const modeOf = ({ label }: Source): string => label.slice(label.lastIndexOf(': ') + 2)
+export const modeOf = ({ failure, label }: Source): string => failure ?? label

@@ -5,7 +5,7 @@ import type { TrialCounter, TrialOrBatch } from './batch.js'
 export function familyOf({ scenario, sources, causes }: Plan, cause: number): string {
   const { label } = causes[cause]
   const owner = scenario.nodes[sources[cause]?.node]?.group ?? scenario.domains[sources[cause]?.domain]?.kind
-  return owner === undefined ? label : owner + label.slice(label.lastIndexOf(': '))
+  return owner === undefined ? label : `${owner}: ${sources[cause].failure}`
 }
 
 /** Counts for each label the trials in which a repair waited in vain for a page of pager `p`. */

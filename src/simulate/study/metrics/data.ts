@@ -250,7 +250,7 @@ export function dataLoss(study: StudyTrials, s: number, p: number, level: number
   if (found === null) {
     // Too few failovers bound the quantile only from below. No loss is longer than its trial.
     const [low, [value]] = [lowerEnd(trials, p, level), quantilesOf(losses, [p])]
-    const method = `${numberOf(losses)} failovers, ${TOO_FEW}`
+    const method = `${numberOf(losses)} failovers, too few for an upper end`
     return isScript
       ? {
           value,
@@ -290,7 +290,4 @@ function lowerEnd(trials: readonly Durations[], p: number, level: number): numbe
   return quantileOf(trials, Math.min(p, 0.5), level)?.low ?? 0
 }
 
-const TOO_FEW = 'too few for an upper end'
-
-/** Whether the upper end of a quantile of `dataLoss` is merely the horizon. */
-export const hasNoUpperEnd = (estimate: Estimate | null): boolean => estimate?.method.includes(TOO_FEW) === true
+export { hasNoUpperEnd } from '../../../results/stored-text/index.js'

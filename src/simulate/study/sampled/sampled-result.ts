@@ -123,9 +123,9 @@ function labelOf({ services, nodes }: Scenario, { service: s, kinds }: ServiceTr
       if (word === 'up') continue
       const { id, group } = nodes[members[m]]
       const what = alone[m] ? `${id} ${word}` : `of ${group} ${word}`
-      counts.set(what, (counts.get(what) ?? 0) + 1)
+      counts.set(what, alone[m] ? 0 : (counts.get(what) ?? 0) + 1)
     }
-    const parts = [...counts].map(([what, count]) => (what.startsWith('of ') ? `${count} ${what}` : what))
+    const parts = [...counts].map(([what, count]) => (count > 0 ? `${count} ${what}` : what))
     const { dependencies } = readConfiguration(configuration)
     const down = dependencies.flatMap((up, d) => (up ? [] : [`${needed[d]} down`]))
     return [...parts, ...down].join(', ') || 'all up'

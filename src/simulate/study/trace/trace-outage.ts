@@ -6,6 +6,7 @@ import {
   type TraceLine,
   type WorstOutage,
 } from '../../../results/index.js'
+import { changeInLine } from '../../../results/stored-text/index.js'
 import { followsPrimary, leadService, type Scenario, servicesUsed, writtenIndex } from '../../../scenario/index.js'
 import {
   compileWithMessages,
@@ -149,12 +150,13 @@ function withoutPast(lines: readonly TraceLine[], from: number, began: number): 
   const open = new Map<string, number>()
   for (const [i, line] of lines.entries()) {
     if (line.at > began) break
-    if (line.text === 'strikes') open.set(line.subject, i)
-    else if (line.text === 'is over') open.delete(line.subject)
+    if (changeInLine(line.text) === 'begins') open.set(line.subject, i)
+    else if (changeInLine(line.text) === 'ends') open.delete(line.subject)
   }
   const struck = new Set([...open.values()].map(i => lines[i].at))
   const matters = (line: TraceLine, i: number): boolean =>
-    i >= (open.get(line.subject) ?? Number.POSITIVE_INFINITY) || (line.text === 'stops' && struck.has(line.at))
+    i >= (open.get(line.subject) ?? Number.POSITIVE_INFINITY) ||
+    (changeInLine(line.text) === 'stops' && struck.has(line.at))
   return lines.filter((line, i) => line.at >= from || matters(line, i))
 }
 

@@ -177,7 +177,7 @@ function overlapsOf(model: Timed, asked: readonly number[]): CalendarOverlaps | 
   const { components, periodic, cache } = model
   const own = asked.filter(c => periodic.has(components[c].id) && components[c].unavailability > 0)
   if (own.length < 2) return null
-  const slowBoots = new Set(components.map(({ id }) => id).filter(id => id.endsWith('/boot-2')))
+  const slowBoots = new Set(components.flatMap(({ id, bootStage }) => (bootStage === 2 ? [id] : [])))
   const timed = own.flatMap(c => timedOf(model, components[c], slowBoots) ?? [])
   if (timed.length < own.length) return null
   const key = JSON.stringify([timed, own.map(c => [components[c].cycle!.laws.repair, components[c].cycle!.factors])])

@@ -1,4 +1,4 @@
-import { readIdOf } from '../../../scenario/index.js'
+import { type FailureMode, readIdOf, type Scenario } from '../../../scenario/index.js'
 import type { Dependence } from '../dependent/group-data.js'
 import type { Shock } from '../shocks/shock.js'
 import type { ModeCycle } from './cycles.js'
@@ -15,6 +15,10 @@ export interface Component {
   /** The family of similar components: `zone: power`, `web: crash`. */
   readonly family: string
   readonly part: FailingPart
+  /** The name of its failure mode; absent for a fault. */
+  readonly failure?: string
+  /** Present for the boots that last longer than the first ones after a failure: 2 for the next, then 3. */
+  readonly bootStage?: number
   readonly effect: Effect
   readonly meanUp: number
   readonly meanDown: number
@@ -46,6 +50,12 @@ export interface Component {
   readonly meanWait?: number
   /** Present if it depends on others through a crew, spares or dormancy. */
   readonly dependence?: Dependence
+}
+
+/** The failure mode of a node or domain that a component stands for. */
+export function failureModeFor({ nodes, domains }: Scenario, { part, failure }: Component): FailureMode | undefined {
+  if (part.kind === 'fault') return undefined
+  return (part.kind === 'node' ? nodes : domains)[part.index].failures.find(({ name }) => name === failure)
 }
 
 export const isOfShock = ({ shock, isVictim }: Component): boolean => shock !== undefined || isVictim === true

@@ -92,7 +92,7 @@ interface NodeGroups {
 /** Nodes in the same place with the same failures are computed once. */
 function nodesGroups(known: Known): NodeGroups[] {
   const { scenario, faults, tuning } = known
-  const kinds = new Map<string, { readonly groups: NodeGroups; readonly first: number }>()
+  const kinds = new Map<string, NodeGroups>()
   const numbers = new Map<object, number>()
   const numberOf = (of: object): number => {
     const number = numbers.get(of) ?? numbers.size
@@ -110,9 +110,9 @@ function nodesGroups(known: Known): NodeGroups[] {
     const cycles = node.failures.flatMap(({ name }) => tuning.cycles?.get(`${node.id}/${name}`) ?? [])
     const key = [...kind, ...cycles.map(numberOf)].join()
     const alike = kinds.get(key)
-    if (alike !== undefined) return sameFor(alike.groups, scenario, alike.first, n)
+    if (alike !== undefined) return sameFor(alike, scenario, n)
     const groups = groupsOfNode(known, n, struck[n])
-    kinds.set(key, { groups, first: n })
+    kinds.set(key, groups)
     return groups
   })
 }
@@ -145,14 +145,13 @@ function groupsOfNode(
 }
 
 /** The data of one node, renamed for another. */
-function sameFor({ boots, sets }: NodeGroups, { nodes }: Scenario, first: number, n: number): NodeGroups {
-  const { length } = nodes[first].id
+function sameFor({ boots, sets }: NodeGroups, { nodes }: Scenario, n: number): NodeGroups {
   const { id } = nodes[n]
   const part = { kind: 'node', index: n } as const
   const own = (component: UnassignedComponent): UnassignedComponent => ({
     ...component,
-    id: id + component.id.slice(length),
-    label: id + component.label.slice(length),
+    id: `${id}/${component.failure}`,
+    label: `${id}: ${component.failure}`,
     part,
     effect: component.effect.kind === 'stop' ? { ...component.effect, nodes: [n] } : component.effect,
   })

@@ -19,6 +19,7 @@ export interface Mode extends RepairNeeds {
   readonly label: string
   readonly family: string
   readonly part: FailingPart
+  readonly failure?: string
   readonly cycle: ModeCycle
   readonly effect: Effect
 }
@@ -100,7 +101,7 @@ function modeOf(
   const steps: Law[] = [repair.detect, repair.diagnose, repair.repair, repair.restore]
   const id = `${owner}/${name}`
   const cycle = tuning.cycles?.get(id) ?? cycleOf(lifetime, steps, factors(tuning, family))
-  return { id, label: `${owner}: ${name}`, family, part, cycle, effect, crew, spares }
+  return { id, label: `${owner}: ${name}`, family, failure: name, part, cycle, effect, crew, spares }
 }
 
 export function factors({ families }: Tuning, family: string): { readonly up: number; readonly down: number } {

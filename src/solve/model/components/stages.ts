@@ -36,11 +36,12 @@ export function componentsOfGroup(
   const often = modes.reduce((sum, mode, i) => (isStop(mode) ? sum + shares[i].rate : sum), 0)
   const cuts = [...modes.keys()].filter(i => !isStop(modes[i]))
   const parts = modes.map((mode, i): UnassignedComponent[] => {
-    const { id, label, family, part, effect, cycle } = mode
+    const { id, label, family, part, failure, effect, cycle } = mode
     const { rate, down } = shares[i]
     const main = {
       family,
       part,
+      failure,
       meanUp: cycle.meanUp,
       ageingShare,
       id,
@@ -67,9 +68,9 @@ export function componentsOfGroup(
       if (s === 0) {
         return { ...main, meanDown: main.meanDown + meanDown, unavailability: Math.min(1, down + booting), again }
       }
-      const named = { id: `${id}/boot-${s + 1}`, label: `${label}, slow boots` }
+      const named = { id: `${id}/boot-${s + 1}`, label: `${label}, slow boots`, bootStage: s + 1 }
       const slow = { kind: 'stop', nodes } as const
-      const known = { family, part, meanUp: cycle.meanUp, ageingShare, set: 0, probability: 0 }
+      const known = { family, part, failure, meanUp: cycle.meanUp, ageingShare, set: 0, probability: 0 }
       return { ...known, ...named, effect: slow, meanDown, unavailability: booting, repairing: 0, rate: 0, again }
     })
   })

@@ -1,4 +1,5 @@
 /** Where the chains of a question are estimates. */
+import { withoutColon } from '../../../results/stored-text/index.js'
 import { nodesByMember } from '../../../scenario/index.js'
 import type { Component } from '../components/component.js'
 import type { Model } from '../model.js'
@@ -79,7 +80,7 @@ function lacksOfGroup(model: Model, group: DependentGroup): string[] {
   return [
     ...otherJobs.map(({ id }) => `the queue lacks the work for ${id}`),
     ...group.group.crews.filter(({ onCall }) => onCall).map(({ id }) => `${id} responds by the hour`),
-    ...timedParts(model, group).map(family => `${family.replace(': ', ' ')} does not fail at random times`),
+    ...timedParts(model, group).map(family => `${withoutColon(family)} does not fail at random times`),
     ...group.group.standbys.filter(hasOthers).map(({ id }) => `the members of ${id} are assumed to take over in order`),
     ...group.group.standbys.filter(one => one.isPartial).map(({ id }) => `a member of ${id} never fails by itself`),
   ]

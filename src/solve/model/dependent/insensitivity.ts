@@ -3,8 +3,10 @@
  * serves all its jobs at one exponential rate, the network has product form, and the times at all other stations may
  * have any distribution (the BCMP theorem).
  */
+
 import { type Law, mean } from '../../../base/laws/index.js'
 import { sum } from '../../../base/numerics/index.js'
+import { withoutColon } from '../../../results/stored-text/index.js'
 import type { Group, Kind } from './group-data.js'
 import { MOST_STAGES, meanOf, stageCountOf, type Time, workOf } from './steps.js'
 
@@ -41,7 +43,7 @@ export function sensitiveTimes(group: Group, isLongRun = true): string[] {
   const isProduct = isLongRun && hasProductForm(group)
   const livesMatter = !isProduct || standbys.length > 0 || stocks.some(({ count }) => count > 0)
   const named = (what: string, isOdd: (kind: Kind) => boolean): string[] => {
-    const families = [...new Set(kinds.filter(isOdd).map(({ family }) => family.replace(': ', ' ')))]
+    const families = [...new Set(kinds.filter(isOdd).map(({ family }) => withoutColon(family)))]
     const others = families.length > 1 ? ` and ${families.length - 1} more` : ''
     return families.length === 0 ? [] : [`the distribution of ${what} (${families[0]}${others})`]
   }

@@ -18,6 +18,8 @@ export interface Loss extends LossChance {
 
 export interface LossOfService extends Loss {
   readonly erasures: readonly Erasure[]
+  /** Present if dormant members make it a range. */
+  readonly isDormant?: boolean
 }
 
 const NONE: Loss = { low: 0, value: 0, high: 0, shardsLost: 0, rate: 0, causes: new Map(), because: '' }
@@ -45,8 +47,7 @@ function computed(model: Model, s: number, work: number): LossOfService | string
   if (fatalLosses(data!.sharding) === 1) return found
   const store = storeOf(model, s)
   const { own, shared, timed } = idleSharesOf(model, store, data!.members)
-  const isDormant = found.because === 'dormant members'
-  const whole = withUnreadable(store, found, unreadable, isDormant ? 1 : own + shared + timed)
+  const whole = withUnreadable(store, found, unreadable, found.isDormant ? 1 : own + shared + timed)
   return whole === null ? 'its formula needs equal disks without a crew; use `nines run`' : { ...found, ...whole }
 }
 
@@ -73,7 +74,7 @@ function byErasures(model: Model, s: number, work: number): LossOfService | stri
   const value = Math.max(low, found.value)
   if (found.high - low <= SAME * Math.min(low, 1 - low))
     return { ...found, low: value, value, high: value, because: '', erasures }
-  return { ...found, low, value, because: isDormant ? 'dormant members' : found.because, erasures }
+  return { ...found, low, value, because: isDormant ? 'dormant members' : found.because, erasures, isDormant }
 }
 
 interface Context {

@@ -26,6 +26,8 @@ export interface Erasure {
   /** The id and the family of its component. */
   readonly id: string
   readonly family: string
+  /** The name of its failure mode; absent for a fault. */
+  readonly failure?: string
   readonly part: FailingPart
   /** The places among the holders that it erases together, or from which a shock chooses. */
   readonly members: readonly number[]
@@ -70,6 +72,7 @@ export function storeOf({ written: scenario, layout }: Model, s: number): DataSt
       const own = {
         id: `${owner}/${name}`,
         family: `${kind}: ${name}`,
+        failure: name,
         part,
         members: on,
         agesAlways: aging === 'always',

@@ -43,7 +43,7 @@ function causesOf({ scenario, layout }: Model, { causes, erasures }: LossOfServi
         scenario,
         alike.map(({ part }) => part.index),
       )
-      return [{ share, fault: { effect: 'erase', name: family.slice(parts.kind.length + 2), ...parts } }]
+      return [{ share, fault: { effect: 'erase', name: alike[0].failure!, ...parts } }]
     })
     .sort((a, b) => b.share - a.share)
 }

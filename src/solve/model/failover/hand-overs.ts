@@ -1,8 +1,10 @@
 /** Preventive failover: what warnings and false alarms do to the losses of a leader. */
+
 import { constant, type Law, mean, quantile, survival } from '../../../base/laws/index.js'
 import { exp, expm1, sum } from '../../../base/numerics/index.js'
 import { type FailureWarning, handOverOf, type Scenario, type Service, warningsOf } from '../../../scenario/index.js'
 import type { Component } from '../components/component.js'
+import { failureModeFor } from '../components/component.js'
 import type { LeaderFault } from './leader-faults.js'
 import type { LeaderLosses } from './leadership.js'
 
@@ -41,10 +43,10 @@ export function handOversOf(losses: LeaderLosses, length: number, failsBack: boo
 }
 
 /** The warning of the failure mode that a component stands for. */
-function warningOf({ nodes }: Scenario, { part, id }: Component): FailureWarning | undefined {
-  const node = part.kind === 'node' ? nodes[part.index] : undefined
-  return node?.failures.find(({ name }) => id === `${node.id}/${name}`)?.warning
-}
+const warningOf = (scenario: Scenario, component: Component): FailureWarning | undefined =>
+  component.part.kind === 'node' && component.bootStage === undefined
+    ? failureModeFor(scenario, component)?.warning
+    : undefined
 
 const STEPS = 512
 

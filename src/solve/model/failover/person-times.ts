@@ -1,9 +1,11 @@
 /** The time that a person needs for a failover, and how the time of the week ties it to a failure. */
+
 import { mean, quantile, representatives } from '../../../base/laws/index.js'
 import { groupBy, log, sum } from '../../../base/numerics/index.js'
 import { closedTimes, type Hours, longestClosed, meanWait, openShare, WEEK } from '../../../base/units/index.js'
 import { type Crew, type Fault, type ManualFailover, responsesOf, type Scenario } from '../../../scenario/index.js'
 import type { Component } from '../components/component.js'
+import { failureModeFor } from '../components/component.js'
 import type { Delay } from './delays.js'
 
 export const AT_ONCE: readonly Delay[] = [{ chance: 1, time: 0 }]
@@ -60,11 +62,11 @@ function merged(delays: readonly Delay[]): Delay[] {
 }
 
 /** The index of the crew that repairs a component. */
-export function repairCrewOf({ nodes, domains, faults }: Scenario, { id, part }: Component): number | undefined {
+export function repairCrewOf(scenario: Scenario, component: Component): number | undefined {
+  const { part, bootStage } = component
   // The failovers inside a member stand as a fault that the scenario does not have.
-  if (part.kind === 'fault') return faults[part.index]?.crew
-  const { failures } = (part.kind === 'node' ? nodes : domains)[part.index]
-  return failures.find(mode => id.endsWith(`/${mode.name}`))?.crew
+  if (part.kind === 'fault') return scenario.faults[part.index]?.crew
+  return bootStage === undefined ? failureModeFor(scenario, component)?.crew : undefined
 }
 
 const isTimed = ({ when }: Fault): boolean => when.kind === 'at' || when.hours !== undefined

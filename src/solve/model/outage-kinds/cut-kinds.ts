@@ -12,6 +12,8 @@ export interface CutKind extends ShareAndRate {
   readonly count: number
   /** Names its parts, if other services may have the same outages. */
   readonly id?: string
+  /** Present if it has an `id`, but its cut sets are not listed. */
+  readonly isWhole?: true
   /** Present if a limit of counting has made it an upper bound that may be far too high. */
   readonly isRough?: true
 }

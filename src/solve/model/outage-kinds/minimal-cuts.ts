@@ -16,9 +16,6 @@ export interface CutSubject {
   nameFor(components: readonly number[]): string
 }
 
-/** Begins the `id` of a kind whose cut sets are not listed. */
-export const WHOLE = 'whole'
-
 /** The sets of components that are tried for one kind of outages. */
 const MOST_TRIED = 500
 /** The sum over cut sets is at least the probability of their union, apart from rounding. */
@@ -57,7 +54,8 @@ export function identified(parts: FailingParts, subject: CutSubject, kinds: read
     const name = subject.nameFor(components)
     return alike.map(kind => ({
       ...kind,
-      id: `${WHOLE} ${kind.shared.join()} ${kind.ofNodes.join()} ${kind.count} ${name}`,
+      isWhole: true,
+      id: `whole ${kind.shared.join()} ${kind.ofNodes.join()} ${kind.count} ${name}`,
     }))
   })
 }

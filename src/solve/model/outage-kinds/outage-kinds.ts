@@ -366,7 +366,7 @@ export class OutageKinds {
           failover: false,
           ...(all.every(kind => this.#faultOfKind.get(kind)?.planned) && { planned: true }),
         }
-        merged.set(place, { kind, id: cut.id })
+        merged.set(place, { kind, id: cut.id, isWhole: cut.isWhole })
       }
     }
     return [...merged.values()]

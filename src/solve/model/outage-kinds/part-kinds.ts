@@ -2,7 +2,7 @@ import { groupBy, log } from '../../../base/numerics/index.js'
 import { grouped } from '../../../base/units/index.js'
 import { type FailureMode, mayWait, type Scenario } from '../../../scenario/index.js'
 import type { CalendarFault } from '../calendar/calendar-faults.js'
-import { type Component, errorsOf, isOfShock } from '../components/component.js'
+import { type Component, errorsOf, failureModeFor, isOfShock } from '../components/component.js'
 
 /** Kinds of parts. Parts with equal failures and repairs are of one kind. Among many kinds, similar ones are too. */
 export interface PartKinds {
@@ -76,12 +76,9 @@ function originsOf(components: readonly Component[]): number[] {
  * such outages depends only on the number of all of them.
  */
 function described(scenario: Scenario, failing: Component, longRepair: number): Described {
-  const { part, family, meanUp, meanDown } = failing
-  const [owner, failure] = [family.slice(0, family.lastIndexOf(': ')), family.slice(family.lastIndexOf(': ') + 2)]
-  const modes =
-    part.kind === 'fault' ? [] : (part.kind === 'node' ? scenario.nodes : scenario.domains)[part.index].failures
-  const mode = modes.find(({ name }) => name === failure)
-  const name = part.kind === 'node' ? '' : part.kind === 'fault' ? family : owner
+  const { part, family, failure = '', meanUp, meanDown } = failing
+  const mode = failureModeFor(scenario, failing)
+  const name = part.kind === 'node' ? '' : family
   const key = [part.kind, name, failure, meanUp, meanDown, mode?.crew, mode?.spares].join('\n')
   const sizes = [meanDown, longRepair].map(length => Math.round(log(Math.max(1, length)) / Math.LN2))
   const fault = part.kind === 'fault' ? scenario.faults[part.index] : undefined

@@ -10,7 +10,7 @@ import type { ConditionalUnavailability } from './conditional-unavailability.js'
 import { countedCuts } from './counted.js'
 import type { CutFinder } from './cut-kinds.js'
 import type { FailingParts, Failures } from './failures.js'
-import { type CutSubject, identified, WHOLE } from './minimal-cuts.js'
+import { type CutSubject, identified } from './minimal-cuts.js'
 import { anyDown, diagramKinds } from './nested.js'
 import type { OutageKind } from './outage-kind.js'
 
@@ -18,6 +18,7 @@ import type { OutageKind } from './outage-kind.js'
 export interface IdentifiedKind {
   readonly kind: OutageKind
   readonly id: string | undefined
+  readonly isWhole?: true
 }
 
 /** A kind of one service. Those with the same `cut` are the same outages, and those with the same `total` add up. */
@@ -131,11 +132,11 @@ export class Series {
   }
 
   #termsOf(s: number): readonly Term[] {
-    this.#terms[s] ??= this.#kindsOf(this.#finderOf(s)).map(({ kind, id }, i) => {
+    this.#terms[s] ??= this.#kindsOf(this.#finderOf(s)).map(({ kind, id, isWhole: isUnlisted }, i) => {
       const cut = numberIn(this.#cuts, id ?? `${i} of ${s}`)
       this.#counted[cut] ??= 0
       // Kinds that were too many to list may overlap, and so do those of a shock. Their sum would make rare outages look common.
-      const isWhole = id?.startsWith(WHOLE) ?? kind.parts.some(part => this.#ofShocks.has(part))
+      const isWhole = id === undefined ? kind.parts.some(part => this.#ofShocks.has(part)) : isUnlisted
       return { kind, cut, total: numberIn(this.#totals, isWhole ? `cut ${cut}` : `${kind.parts.join()} ${kind.key}`) }
     })
     return this.#terms[s]

@@ -100,14 +100,14 @@ export function cyclesOf(
     }
     return known.get(owner)!
   }
-  return components.map(({ part, family }) => {
+  return components.map(({ part, failure }) => {
     if (part.kind === 'fault') {
       const { when, probability } = faults[part.index]
       if (when.kind !== 'law') return null
       return once(when, thinned(when.law, probability), repairSteps(faults[part.index]), when.hours)
     }
     const { failures } = part.kind === 'node' ? nodes[part.index] : domains[part.index]
-    const mode = failures.find(({ name }) => family.endsWith(`: ${name}`))
+    const mode = failures.find(({ name }) => name === failure)
     if (mode === undefined) return null
     const { detect, diagnose, repair, restore } = mode.repair
     return once(mode, mode.lifetime, [detect, diagnose, repair, restore])

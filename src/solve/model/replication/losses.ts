@@ -23,7 +23,7 @@ import { ASSUMED_FAILOVER_ERROR, type FailoverDowntime } from '../failover/failo
 import { faultsOnMembers } from '../failover/leader-faults.js'
 import { lengthOf } from '../failover/member-failovers.js'
 import { overPageDelays } from '../failover/page-delays.js'
-import { omissionsOf } from '../left-out.js'
+import { type Omission, omissionsOf } from '../left-out.js'
 import type { Model } from '../model.js'
 import type { CompiledTopEvent } from '../structure/top-event.js'
 import { resyncOf } from './awaited.js'
@@ -62,8 +62,14 @@ function lossesOf(model: Model, s: number): Losses | string {
 const anySilentOf = (model: Model, s: number): CompiledTopEvent =>
   model.ask(model.structure.fewerCopies(s, replicationOf(model.scenario.services[s]).copies))
 
+const unboundedOmission = (model: Model, s: number): Omission | undefined =>
+  omissionsOf(model, s).find(({ most }) => most === Infinity)
+
+/** Whether an omitted event keeps the losses of a service from their formula. */
+export const lacksEventsForLosses = (model: Model, s: number): boolean => unboundedOmission(model, s) !== undefined
+
 function whyNoFormula(model: Model, s: number): string | null {
-  const unknown = omissionsOf(model, s).find(({ most }) => most === Infinity)
+  const unknown = unboundedOmission(model, s)
   if (unknown !== undefined) return `formulas leave out ${unknown.reason}; use \`nines run\``
   const service = model.scenario.services[s]
   const isPatroni =

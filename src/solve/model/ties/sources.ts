@@ -17,6 +17,9 @@ import {
 import { type CalendarFault, periodicCauses } from '../calendar/calendar-faults.js'
 import { layoutOf } from '../structure/layout.js'
 
+/** What a repair can wait for. */
+export type Wait = 'working hours' | `the crew ${string}` | `the spares of ${string}`
+
 /** A fault of the file, or one failure mode of a node or a domain. */
 export interface AbsenceSource {
   /** The id of its cause in the simulator. */
@@ -29,7 +32,7 @@ export interface AbsenceSource {
   /** It strikes several nodes at once, and each returns at a time of its own. */
   readonly isShock: boolean
   /** What its repair may wait for together with others, such as `the crew ops` or `working hours`. */
-  readonly waitsFor: readonly string[]
+  readonly waitsFor: readonly Wait[]
   /** Whether the calendar knows a part of its length, such as a boot, only on average. */
   readonly hasAveragedLength: boolean
 }
@@ -86,8 +89,8 @@ function candidatesOf(scenario: Scenario): AbsenceSource[] {
 }
 
 /** A crew with a person for every job and without hours only adds a response of its own to each repair. */
-export function waitsOf(scenario: Scenario, { crew, spares }: RepairNeeds): string[] {
-  const waits = spares === undefined ? [] : [`the spares of ${scenario.spares![spares].id}`]
+export function waitsOf(scenario: Scenario, { crew, spares }: RepairNeeds): Wait[] {
+  const waits: Wait[] = spares === undefined ? [] : [`the spares of ${scenario.spares![spares].id}`]
   if (crew === undefined) return waits
   const { id, hours, onCall } = scenario.crews![crew]
   if (queueingCrewsOf(scenario).has(crew)) waits.push(`the crew ${id}`)
