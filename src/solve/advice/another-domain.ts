@@ -32,12 +32,9 @@ export function overAnotherDomain(draft: Draft, scenario: Scenario, s: number, o
     const { draft: rehoused, moved } = withMoved(larger, scenario, s, { kind, fresh, share, domains: changed.domains })
     const after = rehoused.scenario()
     if (after === null || homesOf(after, s, kind).size !== homes.size + 1) return []
-    const nodes = listed(moved, scenario)
+    const { text: nodes, names: movedNames } = listed(moved, scenario)
     const instruction = `Put ${nodes} in ${larger === draft ? `${kind} ${fresh}` : added}`
-    const names = [
-      ...nodes.split(' and ').map(each => each.replace(/^\d+ of /, '')),
-      ...(larger === draft ? [fresh] : []),
-    ]
+    const names = [...movedNames, ...(larger === draft ? [fresh] : [])]
     return [{ ...spread, what: `${what}, moving ${nodes}`, instruction, names, draft: rehoused, scenario: after }]
   })
 }
@@ -110,11 +107,14 @@ function withMoved(
 }
 
 /** The ids of a few nodes, or the number of nodes in each group. */
-function listed(moved: readonly number[], { nodes }: Scenario): string {
+function listed(moved: readonly number[], { nodes }: Scenario): { text: string; names: string[] } {
   const groups = new Map<string, number>()
   for (const n of moved) groups.set(nodes[n].group, (groups.get(nodes[n].group) ?? 0) + 1)
   const each = [...groups].map(([group, count]) => `${count} of ${group}`)
-  return (moved.length <= 4 ? moved.map(n => nodes[n].id).sort(byText) : each).join(' and ')
+  const ids = moved.map(n => nodes[n].id).sort(byText)
+  return moved.length <= 4
+    ? { text: ids.join(' and '), names: ids }
+    : { text: each.join(' and '), names: [...groups.keys()] }
 }
 
 /** The domain at a path. If the additional domain has none there, the first one at the greatest depth available. */

@@ -1,6 +1,7 @@
 import { leastValueOf } from '../../algorithms/protocols/index.js'
 import { mean } from '../../base/laws/index.js'
 import { byText } from '../../base/numerics/index.js'
+import { withoutColon } from '../../results/stored-text/index.js'
 import type { FailureTime } from '../../scenario/index.js'
 import { ownersOf, pageWaitsOf, providerOf, type Service, writtenIndex } from '../../scenario/index.js'
 import { type Component, isRelease, type Model } from '../model/index.js'
@@ -163,7 +164,7 @@ function tuned(design: TunedScenario, components: readonly Component[], time: Fa
   const after = { ...before, [time]: before[time] * factor }
   return {
     kind: time,
-    what: `${family.replace(': ', ' ')} ${time === 'up' ? 'half as often' : 'repaired in half the time'}`,
+    what: `${withoutColon(family)} ${time === 'up' ? 'half as often' : 'repaired in half the time'}`,
     instruction: time === 'up' ? failingLess(failure) : repairingFaster(failure, lengths),
     names: namesIn(failure),
     design: { ...design, tuning: { ...design.tuning, families: { ...families, [family]: after } } },

@@ -87,8 +87,8 @@ function optionsOf(from: ReadDraft, s: number): Option[] {
   if (members.length === 0) return []
   const placed = sharding === undefined ? [] : shardChanges(draft, scenario, s)
   return [
-    ...placed.map(({ what, instruction, names, ...after }) => ({
-      ...{ kind: what.replace(/\d+/g, '').replace(/, on.*/, ''), instruction, names },
+    ...placed.map(({ setting, instruction, names, ...after }) => ({
+      ...{ kind: setting, instruction, names },
       read: () => after,
     })),
     ...(sharding === undefined ? furtherCopy(from, id) : []),

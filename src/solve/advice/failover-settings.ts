@@ -39,7 +39,7 @@ export function fasterFailover(service: Service): Setting[] {
   if (lowered.length === 0) return []
   const keys = lowered.map(
     ({ owner, value }) =>
-      `${owner.setting.replace(/^detector$/, 'timeout')} ${owner.isCount ? value : formatRounded(value)}`,
+      `${owner.setting === 'detector' ? 'timeout' : owner.setting} ${owner.isCount ? value : formatRounded(value)}`,
   )
   return [
     {

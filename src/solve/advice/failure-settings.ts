@@ -1,8 +1,10 @@
 /** Shorter, rarer and smaller failures of nodes and domains, and faults of the file. */
+
 import { mean } from '../../base/laws/index.js'
 import { sum } from '../../base/numerics/index.js'
 import { inPercent } from '../../base/units/index.js'
 import type { CausingFault } from '../../results/index.js'
+import { readLabel, withoutColon } from '../../results/stored-text/index.js'
 import type { ClusterNode, Domain, FailureMode, Fault, Repair, Scenario, Service } from '../../scenario/index.js'
 import { type FailureName, failingLess, halved, namesIn, repairingFaster } from './instructions.js'
 import type { Setting } from './settings.js'
@@ -56,8 +58,8 @@ export function failureSettings(failure: Failure, isRelease: boolean, boot: numb
   const { of, family, written } = failure
   const lengths = written.map(lengthOf)
   const named = { names: namesIn(failure) }
-  const what = family.replace(': ', ' ')
-  const part = { name: family.split(': ')[0], plurals: isRelease ? ['releases'] : pluralsOf(failure) }
+  const what = withoutColon(family)
+  const part = { name: readLabel(family)?.part ?? family, plurals: isRelease ? ['releases'] : pluralsOf(failure) }
   const shorter: Setting = {
     ...named,
     kind: isRelease ? 'rollback' : of === 'fault' ? 'delay' : 'down',

@@ -2,6 +2,7 @@ import { inSingular } from '../../base/diagnostics/index.js'
 import { sum } from '../../base/numerics/index.js'
 import { formatRounded } from '../../base/units/index.js'
 import type { Described } from './design.js'
+import { readLabel } from '../../results/stored-text/index.js'
 
 /** Changes in the imperative. */
 
@@ -41,8 +42,8 @@ export interface FailureName {
 }
 
 function partsOf({ family }: FailureName): [owner: string, name: string] {
-  const at = family.indexOf(': ')
-  return [family.slice(0, at), family.slice(at + 2)]
+  const { part = family, mode = '' } = readLabel(family) ?? {}
+  return [part, mode]
 }
 
 /** The names from the file that an instruction about a failure has. */

@@ -1,7 +1,9 @@
 /** The table of what engineers do about each kind of cause. */
+
 import { mean } from '../../base/laws/index.js'
 import { groupBy, sum } from '../../base/numerics/index.js'
 import { type EqualCauses, failingOverIn, isProviderFault, LARGE_CAUSE } from '../../results/index.js'
+import { readMechanism } from '../../results/stored-text/index.js'
 import { type ReadDraft, type RepairNeeds, type Service, writtenIndex } from '../../scenario/index.js'
 import { layoutOf, type Model } from '../model/index.js'
 import { overAnotherDomain } from './another-domain.js'
@@ -137,10 +139,11 @@ function settingsFor(
       const pods = struck.flatMap(other => ofPods(scenario, scenario.services[other]))
       return [...operationSettings(scenario, id.slice(OPERATION.length)), ...pods]
     }
-    const replacing = services.get(/^replacement\/(.+?)(\/gone)?$/.exec(id)?.[1] ?? '')
+    const mechanism = readMechanism(id)
+    const replacing = mechanism?.kind === 'replacement' ? services.get(mechanism.service) : undefined
     if (replacing !== undefined) return replacementSettings(scenario.services[replacing])
     // Trials charge the hand-overs of all services to one cause.
-    if (!/^(hand-over|drain)\//.test(id)) return []
+    if (!id.startsWith('hand-over/') && !id.startsWith('drain/')) return []
     return [...services.values()].flatMap(other => warningSettings(scenario, scenario.services[other]))
   }
   if (isProviderFault(fault)) {

@@ -4,15 +4,18 @@ import { layoutOf } from '../model/index.js'
 import type { Revision } from './design.js'
 import { addingNodes } from './instructions.js'
 
+/** `setting` is equal for changes that differ only in a number. */
+type ShardChange = Revision & { readonly setting: string }
+
 /**
  * Suggests more replicas, fixed placement, and `spread` over each kind of domain. A further node alone is
  * not among them: it adds failures that can meet, and no shard gains a replica.
  */
-export function shardChanges(draft: Draft, scenario: Scenario, s: number): Revision[] {
+export function shardChanges(draft: Draft, scenario: Scenario, s: number): ShardChange[] {
   const { id, members, sharding } = scenario.services[s]
   const { replicas, needs, copysets, spread } = sharding as Sharding
   /** @param nodes the number of members that the change needs */
-  const revision = (from: Draft, keys: ShardKeys, nodes: number, what: string, instruction: string): Revision[] => {
+  const revision = (from: Draft, keys: ShardKeys, nodes: number, what: string, instruction: string): ShardChange[] => {
     const [group, ...others] = from.groupsOf(id)
     const more = nodes - members.length
     if (more > 0 && others.length > 0) return []
@@ -23,6 +26,7 @@ export function shardChanges(draft: Draft, scenario: Scenario, s: number): Revis
     return [
       {
         kind: 'members',
+        setting: [...Object.keys(keys), keys.spread].join(' '),
         what: `${id}: ${what}${more > 0 ? `, on ${nodes} nodes` : ''}`,
         instruction: more > 0 ? `${adding} and ${instruction}` : instruction[0].toUpperCase() + instruction.slice(1),
         names: more > 0 ? [id, group] : [id],

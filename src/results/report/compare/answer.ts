@@ -1,3 +1,4 @@
+import { formatDuration } from '../../../base/units/index.js'
 import {
   type ComparedVariant,
   type CompareResult,
@@ -142,7 +143,7 @@ export function tradeOffOf(result: CompareResult): Sentence | null {
   const shown = shownMetric(result)
   const [longer, shorter] = [safe, lossy].map(({ unavailability }) => downtimeText(unavailability!, shown))
   const isNamed = `${namesWith(result, 'pass')}` === safe.name
-  return sentence`${isNamed ? 'it' : nameIn(safe.name)} ${loss(safe)}, but is down ${longer} ${shown.period.replace(/^in /, 'out of ')}; ${nameIn(lossy.name)} ${loss(lossy)}, and is down ${shorter}`
+  return sentence`${isNamed ? 'it' : nameIn(safe.name)} ${loss(safe)}, but is down ${longer} ${shown.isOfHorizon ? `out of ${formatDuration(shown.length)}` : shown.period}; ${nameIn(lossy.name)} ${loss(lossy)}, and is down ${shorter}`
 }
 
 function rankingOf(result: CompareResult): Answer {

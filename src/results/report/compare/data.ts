@@ -23,7 +23,9 @@ export function dataLossText(result: CompareResult, variant: ComparedVariant): s
 }
 
 /** The columns of lost writes and of the RPO. Only a script that loses none has a plain zero. */
-export function dataColumns(result: CompareResult): { title: string; cell(variant: ComparedVariant): string }[] {
+export function dataColumns(
+  result: CompareResult,
+): { title: string; isRpo?: true; cell(variant: ComparedVariant): string }[] {
   const { years } = lossPeriodOf(result)
   const lost = (variant: ComparedVariant): string => {
     const { data } = variant
@@ -43,6 +45,6 @@ export function dataColumns(result: CompareResult): { title: string; cell(varian
       : [{ title: years === 1 ? 'lost writes/y' : 'lost writes', cell: lost }]),
     ...(metric === 'data-loss' || !result.variants.some(({ data }) => data?.rpo?.max)
       ? []
-      : [{ title: 'RPO max', cell: rpo }]),
+      : [{ title: 'RPO max', cell: rpo, isRpo: true }]),
   ]
 }

@@ -34,6 +34,8 @@ export const AVAILABILITY = { metric: 'availability', unit: 'unavailability' } a
 export interface ShownMetric extends ComparedMetric {
   /** `a month`, `a year` or `in 2h` */
   readonly period: string
+  /** Present if the period is the horizon, and not a month or a year. */
+  readonly isOfHorizon?: true
   readonly length: number
 }
 
@@ -45,7 +47,7 @@ export function shownMetric(result: CompareResult | InfluenceResult): ShownMetri
     return { ...by, period: 'a year', length: by.year ?? YEAR }
   // Faults that a script plays in an hour do not come every hour of a month.
   return by.horizon !== undefined && by.horizon < DAY
-    ? { ...by, period: `in ${formatDuration(by.horizon)}`, length: by.horizon }
+    ? { ...by, period: `in ${formatDuration(by.horizon)}`, length: by.horizon, isOfHorizon: true }
     : { ...by, period: 'a month', length: by.month }
 }
 

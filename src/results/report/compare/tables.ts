@@ -7,6 +7,7 @@ import {
   isAboutData,
   isShownAsDowntime,
 } from '../../index.js'
+import { isExactEstimate } from '../../stored-text/index.js'
 import type { Table } from '../document/blocks.js'
 import { money } from '../format/money.js'
 import { grouped } from '../format/numbers.js'
@@ -81,7 +82,7 @@ function downtimeColumn(result: CompareResult, of: 'estimate' | 'unavailability'
     return isBound ? `≤ ${downtimeText({ ...share, low: share.high, value: share.high }, by)}` : downtimeText(share, by)
   }
   // `down in 10m` would read as a forecast.
-  return { title: `${by.period.startsWith('in ') ? 'downtime' : 'down'} ${by.period}`, cell }
+  return { title: `${by.isOfHorizon ? 'downtime' : 'down'} ${by.period}`, cell }
 }
 
 const downtimeColumns = (result: CompareResult): Column[] =>
@@ -99,13 +100,14 @@ const costColumn = ({ by, question }: CompareResult): Column => ({
 /** Waiting for replicas buys data with downtime, so either stands beside the other. */
 const besideData = (result: CompareResult): Column[] => [
   ...(isAboutData(result.by) ? [downtimeColumn(result, 'unavailability')] : []),
-  ...dataColumns(result).map(column => (column.title.startsWith('RPO') ? { ...column, dropped: 3 } : column)),
+  ...dataColumns(result).map(({ isRpo, ...column }) => (isRpo ? { ...column, dropped: 3 } : column)),
 ]
 
 function findingColumn(result: CompareResult): Column {
   const reference = result.variants.find(({ difference }) => difference !== null)?.difference?.to
   const chosen = bestMissesTarget(result) ? result.variants.find(one => standingOf(result, one) === 'pass') : undefined
-  const isEqual = ({ difference }: ComparedVariant): boolean => difference?.estimate.method === 'exact'
+  const isEqual = ({ difference }: ComparedVariant): boolean =>
+    difference !== null && isExactEstimate(difference.estimate)
   const tied = result.variants.filter(({ name }) => result.tied.includes(name))
   const ofFirst = tied.length === 0 ? 'best' : tied.every(isEqual) ? 'equal' : 'tied'
   const cell = (variant: ComparedVariant): string => {
@@ -280,7 +282,7 @@ export function boundsOf(result: CompareResult): string[] {
   const { variants, question } = result
   if (question === 'curve' || question === 'target') return []
   return variants.flatMap(({ name, difference }) => {
-    if (difference?.finding !== 'none' || difference.estimate.method === 'exact') return []
+    if (difference?.finding !== 'none' || isExactEstimate(difference.estimate)) return []
     const most = Math.max(-difference.estimate.low, difference.estimate.high)
     const size = amountText(most, shownMetric(result))
     return [

@@ -212,6 +212,11 @@ function sentenceFacts(
     const long = `${short}, ${effectText(before, row.unavailability)}`
     const value =
       !row.meets && !row.isBound && !row.wideBounds && displayWidth(long) <= COLUMNS - LABEL - 3 ? long : short
-    return { label: i === 0 ? TITLE : '', value, aside: i === rows.length - 1 ? remark : undefined }
+    return {
+      ...(i === 0 && { kind: 'remedy' as const }),
+      label: i === 0 ? TITLE : '',
+      value,
+      aside: i === rows.length - 1 ? remark : undefined,
+    }
   })
 }

@@ -203,7 +203,9 @@ function remedyOf(service: ServiceResult, { metric, op }: ExpectationResult): Bl
       ? `The setting ${found.text} cannot help: ${effect}`
       : `Lower the setting ${found.text}: ${effect}`
   // Under the line that says why formulas give no advice.
-  return factsBlock([{ label: service.advice === undefined ? 'would help' : '', value }])
+  return factsBlock([
+    service.advice === undefined ? { kind: 'remedy', label: 'would help', value } : { label: '', value },
+  ])
 }
 
 export function explainWorkload(workload: WorkloadResult, { result, target }: Explained): Explanation {
@@ -236,11 +238,18 @@ export function explainWorkload(workload: WorkloadResult, { result, target }: Ex
       },
       target?.verdict === 'fail' &&
         isRetryStorm(workload, result) &&
-        factsBlock([{ label: 'would help', value: 'Retries add to the overload; limit them: retry-budget: 10%' }]),
+        factsBlock([
+          { kind: 'remedy', label: 'would help', value: 'Retries add to the overload; limit them: retry-budget: 10%' },
+        ]),
       target?.verdict === 'fail' &&
         isUneven &&
         factsBlock([
-          { label: 'would help', value: 'The load is uneven, so another balancing policy may help:', command },
+          {
+            kind: 'remedy',
+            label: 'would help',
+            value: 'The load is uneven, so another balancing policy may help:',
+            command,
+          },
         ]),
     ],
   }

@@ -11,6 +11,7 @@ import {
   type SolvedExpectation,
   type SolvedService,
 } from '../../index.js'
+import { remedyForUnsolved } from '../../stored-text/index.js'
 import type { Fact } from '../document/blocks.js'
 import { amountText } from '../format/data-loss.js'
 import { solvedDurabilityText } from '../format/durability.js'
@@ -261,7 +262,7 @@ export function solvedShortfall(target: SolvedExpectation): string {
   if (verdict === 'not-solved' && observed !== null)
     return `${chanceText({ value: observed, low: low!, high }, true)}; use \`nines run\``
   if (verdict === 'pass' || (verdict === 'fail' && low === high)) return ''
-  if (verdict === 'not-solved') return why.replace('there is no formula; ', '')
+  if (verdict === 'not-solved') return remedyForUnsolved(why)
   return `${verdict === 'fail' ? 'missed' : 'undecided:'} ${why}`
 }
 

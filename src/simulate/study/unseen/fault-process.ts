@@ -20,5 +20,5 @@ export interface FaultProcess {
 export function labelOfEqual({ scenario }: Plan, { source, label }: FaultProcess, count: number): string {
   if (count === 1) return label ?? source.label
   const owner = source.node >= 0 ? scenario.nodes[source.node].group : scenario.domains[source.domain]?.kind
-  return `${owner}${source.label.slice(source.label.lastIndexOf(': '))}`
+  return `${owner}: ${source.failure}`
 }
