@@ -53,5 +53,6 @@ export {
   statesServing,
   stepOfRepair,
   suspectIn,
+  troubleOfWrites,
   withDurations,
 } from './traces.js'

@@ -56,6 +56,10 @@ export const isElecting = (role: string): boolean =>
 /** The roles of ZAB after its election. */
 export const hasElected = (role: string): boolean => role === 'leading' || role === 'following'
 
+/** Reads the `data` of a lane. */
+export const troubleOfWrites = (data?: string): 'stall' | 'refusal' | null =>
+  data === 'writes stall' ? 'stall' : data === 'refuses writes' ? 'refusal' : null
+
 export const isReadyPhase = (phase: string): boolean => phase.startsWith('Ready')
 
 export function stanceOfMessage(text: string): 'refuses' | 'grants' | 'asks' | null {

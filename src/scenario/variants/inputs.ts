@@ -115,7 +115,7 @@ export function withUpTime(availability: Tree, by: number): Tree | null {
   return withText(availability, `${roundedPercent((100 * value * by) / (value * by + complement))}%`)
 }
 
-type Found = Pick<UncertainInput, 'range'> & { valueAt(share: number): Tree }
+type Found = Pick<UncertainInput, 'range' | 'factor'> & { valueAt(share: number): Tree }
 
 /** Aliases of one YAML anchor are one input. */
 function inputsWhere(tree: MapTree, find: (part: Tree, path: Path) => Found | null): UncertainInput[] {

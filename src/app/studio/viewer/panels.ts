@@ -52,7 +52,7 @@ export function membersPanel(layout: TimelineLayout, event: number): Markup {
     const words = [
       state.serving && '★',
       state.role,
-      (state.run !== 'up' || !state.role) && (state.phase || state.run.replace('empty', 'no pod')),
+      (state.run !== 'up' || !state.role) && (state.phase || (state.run === 'empty' ? 'no pod' : state.run)),
     ].filter(Boolean)
     const numbers = [state.round, state.log, state.commit]
       .slice(0, titles.length - 2)

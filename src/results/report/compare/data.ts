@@ -25,7 +25,7 @@ export function dataLossText(result: CompareResult, variant: ComparedVariant): s
 /** The columns of lost writes and of the RPO. Only a script that loses none has a plain zero. */
 export function dataColumns(
   result: CompareResult,
-): { title: string; isRpo?: true; cell(variant: ComparedVariant): string }[] {
+): { title: string; isRpo?: boolean; cell(variant: ComparedVariant): string }[] {
   const { years } = lossPeriodOf(result)
   const lost = (variant: ComparedVariant): string => {
     const { data } = variant

@@ -29,7 +29,10 @@ export function answerOfRun(subjects: RunSubjects): Content {
 function factOf(subjects: RunSubjects): Content {
   const { result, services, workloads, isAboutRequests } = subjects
   const [first] = subjects.targets
-  const isPlain = first?.op.startsWith('>') && first.metric.endsWith('availability') && subjectOf(first, result)
+  const isPlain =
+    first?.op.startsWith('>') &&
+    ['availability', 'request-availability'].includes(first.metric) &&
+    subjectOf(first, result)
   if (first !== undefined && !isPlain) {
     const [value] = observed(first).split(/ \((?:[\d.]+% CI|exact)/)
     const limit = first.text

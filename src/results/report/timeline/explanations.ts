@@ -6,6 +6,7 @@ import {
   readRaftMessage,
   stepOfRepair,
   suspectIn,
+  troubleOfWrites,
 } from '../../stored-text/index.js'
 import { counted, duration } from '../format/numbers.js'
 import { countWhile, type TimelineLayout } from './layout.js'
@@ -168,8 +169,8 @@ function reasonsOf(layout: TimelineLayout, service: number, i: number, told = ne
   const { run, faults = [], data } = layout.stateAt(service, i)
   const own = (): string[] => {
     if (run === 'partly down' || (faults.length > 0 && blamed.length === 0)) return []
-    if (data === 'writes stall') return [`Writes to ${name} wait for a replica that does not answer.`]
-    if (data === 'refuses writes') return [`${name} refuses writes, because too few members are in sync.`]
+    if (troubleOfWrites(data) === 'stall') return [`Writes to ${name} wait for a replica that does not answer.`]
+    if (troubleOfWrites(data) === 'refusal') return [`${name} refuses writes, because too few members are in sync.`]
     if (rule !== undefined) return [`${name} ${rule}.`]
     if (serving.length === 0) return [`No member of ${name} serves.`]
     return service === 0 ? serving.map(lane => reachOf(layout, lane, i)) : []
