@@ -11,8 +11,6 @@ import { lineOf, type SourceFile, sourcesUnder, visit } from '../support/sources
 /** The readers of text. All but the first read what others wrote. An entry that is no longer needed fails the test. */
 const ALLOWED: Readonly<Record<string, string>> = {
   'results/stored-text/': 'reads the sentences of stored results, which have no kinds',
-  'algorithms/alerts/parse.ts': 'reads PromQL',
-  'algorithms/alerts/regex.ts': 'reads the regular expressions of PromQL',
   'algorithms/balancers/haproxy/config-': 'reads the files of HAProxy',
   'algorithms/balancers/nginx/': 'reads the files and variables of nginx',
   'app/testing/': 'reads the source, the calls and the packets of Node programs',
@@ -33,7 +31,7 @@ const ALLOWED: Readonly<Record<string, string>> = {
 
 /** Places with a few searches. Each has their number, so that a new one fails the test. */
 const COUNTED: Readonly<Record<string, readonly [most: number, reason: string]>> = {
-  'algorithms/alerts/': [5, 'PromQL; and one message gets the name of its rule'],
+  'algorithms/alerts/': [6, 'PromQL; and one message gets the name of its rule'],
   'algorithms/protocols/presets/': [3, 'the messages that a timeline hides as routine'],
   'app/cli/': [39, 'arguments, files, the manual, HTTP and the errors of Node'],
   'app/studio/': [9, 'the keys of the edited file; and two texts are shortened'],
