@@ -26,3 +26,24 @@ describe('files of version 0.23.0', () => {
     expect(variants).toMatchObject([{ trials: 4, difference: { to: 'baseline' } }])
   })
 })
+
+describe('files of version 1.0.0', () => {
+  const files = filesOf('1.0.0')
+  const simulatedBy = [{ version: '1.0.0', trials: 2 }]
+
+  it('a part merges to the figures of its own run', async () => {
+    const merged = await folder(files).json('merge stored/pods.json')
+    const run = JSON.parse(files['results/run-pods.json'])
+    expect(merged).toMatchObject({ simulatedBy, fingerprint: run.fingerprint })
+    expect(merged.services).toMatchObject(run.services.map(({ downtime, causes }) => ({ downtime, causes })))
+  })
+
+  it('a file of --resume keeps its trials', async () => {
+    expect((await folder(files).json('run pods.yaml --resume stored/pods.resume')).simulatedBy).toEqual(simulatedBy)
+  })
+
+  it('a baseline is compared with', async () => {
+    const { variants } = await folder(files).json('compare shop.yaml --baseline stored/baseline.json')
+    expect(variants).toMatchObject([{ trials: 2, difference: { to: 'baseline' } }])
+  })
+})
