@@ -4,7 +4,7 @@
 export interface Activity {
   /** The mean probability. */
   readonly level: number
-  /** By how much the probability falls within the piece, at most. */
+  /** By how much the probability falls within the piece at most, with that of `tail`. */
   readonly drop: number
   /** The mean probability of the latest occurrence that is too old to count in `level`. */
   readonly tail: number
@@ -60,11 +60,11 @@ export class RandomLengths {
       const rounds = Math.floor(i / count)
       const age = time - this.#starts[i - rounds * count] - rounds * this.#span
       const own = this.#slope(age, length)
-      if (age >= this.#oldest || latest - i === MOST_OCCURRENCES) return { level, drop, tail: own }
-      level += own
       // The slope never rises, so those just outside the piece enclose all within it.
       const first = age < this.#step ? 1 : this.#slope(age - this.#step, this.#step)
       drop += Math.max(0, first - this.#slope(age + length, this.#step))
+      if (age >= this.#oldest || latest - i === MOST_OCCURRENCES) return { level, drop, tail: own }
+      level += own
     }
   }
 
