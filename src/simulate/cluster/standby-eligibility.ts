@@ -23,7 +23,7 @@ const ofScenario: Keys<Scenario> = [
 // biome-ignore format: as above
 const ofSource: Keys<Source> = [
   'id', 'label', 'lifetime', 'times', 'recurs', 'begins', 'repair', 'effect', 'probability', 'hits', 'aging', 'node',
-  'domain', 'nodes', 'services', 'crew', 'spares',
+  'domain', 'nodes', 'services', 'crew', 'spares', 'failure',
 ]
 const ofEffect = ['kind', 'nodes', 'domain']
 /** These lists hold for every service on the nodes of a standby. */

@@ -34,7 +34,7 @@ const ofPlan: Keys<Plan> = [
 // biome-ignore format: as above
 const ofSource: Keys<Source> = [
   'id', 'label', 'lifetime', 'repair', 'effect', 'aging', 'node', 'domain', 'nodes', 'services', 'link', 'times',
-  'recurs', 'probability',
+  'recurs', 'probability', 'failure',
 ]
 const ofDomain: Keys<Domain> = ['id', 'kind', 'parent', 'failures', 'linkClass']
 const ofNode: Keys<ClusterNode> = ['id', 'group', 'domain', 'failures', 'disk', 'clock', 'boot', 'speed', 'timerSlack']
