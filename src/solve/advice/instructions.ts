@@ -1,8 +1,8 @@
 import { inSingular } from '../../base/diagnostics/index.js'
 import { sum } from '../../base/numerics/index.js'
 import { formatRounded } from '../../base/units/index.js'
-import type { Described } from './design.js'
 import { readLabel } from '../../results/stored-text/index.js'
+import type { Described } from './design.js'
 
 /** Changes in the imperative. */
 

@@ -1,4 +1,5 @@
 import { adviceOfRunApplies, adviceOfSolveApplies } from './laws/advice-applies.js'
+import { adviceHolds } from './laws/advice-holds.js'
 import { boundsHold } from './laws/bounds-hold.js'
 import { fewTrialsHold } from './laws/few-trials-hold.js'
 import { figuresOfRunArePossible, figuresOfSolveArePossible } from './laws/figures-are-possible.js'
@@ -32,6 +33,7 @@ export const LAWS = {
   'a replay is exact': replayIsExact,
   'advice of solve applies': adviceOfSolveApplies,
   'advice of run applies': adviceOfRunApplies,
+  'ticks and figures of advice hold': adviceHolds,
   'figures of solve are possible': figuresOfSolveArePossible,
   'figures of run are possible': figuresOfRunArePossible,
   'a healthy system fails no request': healthySystemFailsNothing,

@@ -197,6 +197,7 @@ export function subjectOf(file, options = {}) {
     /** Another file, examined with the same effort. */
     withFile: other => subjectOf(other, options),
     withRenamedRun,
+    withSearches,
     shortRun: once(shortRun),
     comparison,
     loaded,
