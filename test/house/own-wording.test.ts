@@ -45,7 +45,7 @@ const COUNTED: Readonly<Record<string, readonly [most: number, reason: string]>>
   // These still reword a text of ours. No figure and no verdict depends on them.
   'results/report/': [27, 'typesetting: columns, capitals, line breaks and hedges'],
   'simulate/study/': [5, 'the wording of two methods and of one note'],
-  'solve/advice/': [6, 'the wording of instructions, and which steps share a line'],
+  'solve/advice/': [4, 'the wording of instructions'],
   'solve/model/outage-kinds/calendar.ts': [1, 'takes a mark out of a label'],
 }
 

@@ -68,6 +68,17 @@ const comparing = change => ({
   },
 })
 
+/** A product whose only advice is a slightly faster repair, with these claims. */
+function boastingAdvice(name: string, claims) {
+  const edits = [{ path: ['nodes', 'box', 'mttr'], value: '230m' }]
+  const steps = [{ instruction: 'Repair it', unavailability: 0.0055, meets: false, edits, ...claims }]
+  const withSteps = result => ({
+    ...result,
+    services: result.services.map(service => ({ ...service, advice: { target: 0.002, steps } })),
+  })
+  return { [name]: (...args) => withSteps(name === 'withAdvice' ? args[0] : NINES.solveScenario(...args)) }
+}
+
 const BREACHES = [
   ['bounds of solve hold', bounds(0, 0.003), /solve gives 0 to 0.003/],
   ['bounds of solve hold', bounds(0.01, null), /solve gives 0.01 to null/],
@@ -85,6 +96,8 @@ const BREACHES = [
   ['figures of solve are possible', nonsenseInText, /the report has/],
   ['figures of run are possible', interval({ level: Number.NaN }), /level is NaN/],
   ['figures of run are possible', interval({ low: 0.5 }), /not in order/],
+  ['ticks and figures of advice hold', boastingAdvice('solveScenario', { meets: true }), /solve: .* is ticked/],
+  ['ticks and figures of advice hold', boastingAdvice('withAdvice', { unavailability: 1e-9 }), /run: .* promises 1e-9/],
   ['a healthy system fails no request', failingRequest, /on nodes, 1 of \d+ requests fail/],
   ['our words as names change no solve', solving(byOwnWord), /outages.count.* is 0, and was 1/],
   ['our words as names change no solve', byContainedWord, /all names contain our words/],

@@ -24,6 +24,9 @@ import { restsOnSideRuns, type SelectionState } from './selection-state.js'
 import type { Tally } from './tally.js'
 import { type ComparedSide, isMeasured, type VariantRun } from './variant-run.js'
 
+/** More trials than this would take months. */
+const BEYOND_REACH = 1e9
+
 const note = (code: string, message: string): Note => ({ code, severity: 'note', message })
 const warning = (code: string, message: string): Note => ({ code, severity: 'warning', message })
 
@@ -110,6 +113,8 @@ function* onTrials(
       'R415',
       `"${unseen.label}" could decide, and the horizon cuts it off; use a longer horizon, or \`start: steady\` if it repeats`,
     )
+  } else if (unseen !== null && trialsToSee(unseen) > BEYOND_REACH) {
+    yield warning('R432', `"${unseen.label}" could decide, and is too rare for any practical number of trials`)
   } else if (unseen !== null) {
     const need = `ten of them need ${trialsToSee(unseen)} trials`
     yield warning(

@@ -1,6 +1,5 @@
 import { leastValueOf } from '../../algorithms/protocols/index.js'
 import { mean } from '../../base/laws/index.js'
-import { byText } from '../../base/numerics/index.js'
 import { withoutColon } from '../../results/stored-text/index.js'
 import type { FailureTime } from '../../scenario/index.js'
 import { ownersOf, pageWaitsOf, providerOf, type Service, writtenIndex } from '../../scenario/index.js'
@@ -135,12 +134,12 @@ function componentsOn({ components, scenario }: Model, all: readonly number[]): 
 
 function familiesOf({ components }: Model, all: readonly number[]): number[][] {
   const found = new Map<string, number[]>()
-  for (const c of all) {
+  for (const c of all.toSorted((a, b) => a - b)) {
     const known = found.get(components[c].family)
     if (known === undefined) found.set(components[c].family, [c])
     else known.push(c)
   }
-  return [...found].sort(([a], [b]) => byText(a, b)).map(([, members]) => members)
+  return [...found.values()]
 }
 
 const untilPageOf = ({ scenario }: TunedScenario, family: string): number =>

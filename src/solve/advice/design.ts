@@ -54,6 +54,8 @@ export interface Described {
   readonly names: readonly string[]
   /** The instruction to make the change several times in a row. */
   readonly repeated?: (times: number) => string
+  /** The nodes that it adds, where that may be more than one. */
+  readonly added?: number
   /** As in `AdvisedChange`. */
   readonly assumes?: string
   /** The indices of the services whose failovers it automates. The instruction then ends with their number. */

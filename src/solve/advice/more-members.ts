@@ -47,7 +47,12 @@ export function moreMembers(draft: Draft, model: Model, s: number, several = 1, 
     const repeated = (times: number): string =>
       addingNodes(names, more * times, inAll(times), more === 1 ? remark.replace(/\d+$/, `${inAll(times)}`) : '') +
       condition
-    const described = { what: `${id}: ${what}${where}`, instruction, names: joined, ...(where === '' && { repeated }) }
+    const described = {
+      what: `${id}: ${what}${where}`,
+      instruction,
+      names: joined,
+      ...(where === '' && { repeated, added: more }),
+    }
     return [{ kind: 'members', ...described, ...read, ...(mayHoldData && { withoutData: names }) }]
   }
   if (isProtocol(redundancy)) {

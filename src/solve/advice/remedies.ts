@@ -226,9 +226,9 @@ function placements({ draft, scenario, model }: Design, n: number, causes: reado
 const revising = (kind: ChangeKind, causes: readonly Blame[], revisions: () => Revision[]): Remedy => ({
   ...{ kind, keys: [], causes },
   changes: () =>
-    revisions().flatMap(({ draft, what, instruction, names, repeated }) => {
+    revisions().flatMap(({ draft, what, instruction, names, repeated, added }) => {
       const read = draft.reread()
-      return read === null ? [] : [{ what, instruction, names, repeated, ...read }]
+      return read === null ? [] : [{ what, instruction, names, repeated, added, ...read }]
     }),
 })
 

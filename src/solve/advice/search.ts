@@ -1,4 +1,4 @@
-import { byText, nearly } from '../../base/numerics/index.js'
+import { nearly } from '../../base/numerics/index.js'
 import { hasLeader, type Scenario } from '../../scenario/index.js'
 import { AnalysisLimitError } from '../bdd/index.js'
 import {
@@ -195,8 +195,9 @@ export class Search {
 
 const keyOf = ({ kind, key }: LazyChanges): string => `${kind} ${key}`
 
+/** Equal changes keep the order in which they were tried, so that no name decides which comes first. */
 const byUnavailability = (a: SolvedChange, b: SolvedChange): number =>
-  nearly(a.solved.unavailability) - nearly(b.solved.unavailability) || byText(a.what, b.what)
+  nearly(a.solved.unavailability) - nearly(b.solved.unavailability)
 
 /** A table of risks may have hundreds of rows and nothing else. */
 const riskWork = (faults: Scenario['faults']): number =>

@@ -141,7 +141,7 @@ export function changesToTarget<J extends Judged>(start: J, goal: Goal, judge: J
 const repeats = (next: Piece<unknown>, last: Piece<unknown>): boolean =>
   next.repeated !== undefined &&
   next.remedy.kind === last.remedy.kind &&
-  next.what.split(/[,\d]/)[0] === last.what.split(/[,\d]/)[0] &&
+  next.added === last.added &&
   next.names[0] === last.names[0]
 
 /** First one for the largest cause if the steps leave that alone, then those that are enough, and last what providers can do. */

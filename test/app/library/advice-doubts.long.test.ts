@@ -44,6 +44,18 @@ describe('advice from trials', () => {
     for (const { unavailability } of own) expect(unavailability).toBeGreaterThanOrEqual(1e-4)
   })
 
+  it('keeps the wait of a disaster for its crew', async () => {
+    // The fault comes at night, so its repair of two hours waits for nine more.
+    const pieces = await piecesFor(`
+crews: { ops: { hours: Mon-Fri 09:00-17:00 } }
+services: { db: { availability: 99.99% } }
+faults: { bug: { every: 360d, for: 2h, errors: { service: db, share: 10% }, crew: ops } }
+expect: ["availability(db) >= 99.988%"]`)
+    const withoutCrew = pieces.filter(({ edits }) => edits.every(({ path }) => path[0] !== 'crews'))
+    for (const { meets } of withoutCrew) expect(meets).toBe(false)
+    expect(pieces.some(({ edits }) => edits[0].path[0] === 'crews')).toBe(true)
+  })
+
   it('ticks nothing that two rare faults together rule out', async () => {
     // Each site is down for 1/60 of the time, so both are for 0.028%, in one outage of 15 days every 150 years.
     const pieces = await piecesFor(`

@@ -50,6 +50,7 @@ export const effortFor = (number: number) => ({
   withSideRuns: number % 20 === 19,
   withComparison: number % 2 === 0,
   withRenamedRun: number % 2 === 1,
+  withHeldAdvice: number % 4 === 2,
 })
 
 /** Tries the laws on a scenario, or those whose name matches `options.laws`. `refusal` has the errors of a file that is not valid. */

@@ -65,6 +65,7 @@ export function subjectOf(file, options = {}) {
     withSideRuns = true,
     withComparison = true,
     withRenamedRun = true,
+    withHeldAdvice = true,
     product = NINES,
   } = options
   const loaded = once(() => load(file))
@@ -197,7 +198,7 @@ export function subjectOf(file, options = {}) {
     /** Another file, examined with the same effort. */
     withFile: other => subjectOf(other, options),
     withRenamedRun,
-    withSearches,
+    withHeldAdvice,
     shortRun: once(shortRun),
     comparison,
     loaded,

@@ -56,6 +56,8 @@ export function withDisasters(causes: readonly Blame[], { each }: Disasters): Bl
     ...cause,
     unavailability: Math.max(cause.unavailability, sum(cause.ids.map(id => shares.get(id) ?? 0))),
   }))
-  const unseen = each.flatMap(({ id, ...disaster }) => (seen.has(id) ? [] : [{ ids: [id], ...disaster }]))
+  const unseen = each.flatMap(({ id, fault, unavailability }) =>
+    seen.has(id) ? [] : [{ ids: [id], fault, unavailability }],
+  )
   return largestFirst([...raised, ...unseen])
 }

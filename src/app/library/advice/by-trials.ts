@@ -2,9 +2,16 @@
 
 import { studentQuantile, sum } from '../../../base/numerics/index.js'
 import { yearLength } from '../../../base/units/index.js'
-import type { Advice, Estimate, LossAdvice, LossChange, RunResult } from '../../../results/index.js'
+import {
+  type Advice,
+  type Estimate,
+  isProviderFault,
+  type LossAdvice,
+  type LossChange,
+  type RunResult,
+} from '../../../results/index.js'
 import type { Expectation, ReadDraft, Scenario } from '../../../scenario/index.js'
-import { highWithDoubts } from '../../../simulate/study/index.js'
+import { type Disasters, highWithDoubts } from '../../../simulate/study/index.js'
 import {
   adviceOf,
   changesToTarget,
@@ -122,7 +129,20 @@ export function adviceByTrials(file: ReadDraft, ofRun: Asked, result: RunResult,
     ...rest,
   }
   const trials = Math.min(unchanged.values.length, ...chosen.map(({ values }) => values.length))
-  return { ...adviceOf(file.scenario, asked, before, found, 'trials'), trials }
+  const advice = adviceOf(file.scenario, asked, before, found, 'trials')
+  return { ...advice, why: advice.why || whyByFormula(unchanged.disasters!, before), trials }
+}
+
+/** A disaster with this share of the downtime explains why the figures of advice differ from that of the run. */
+const NOTABLE_DISASTER = 0.15
+
+function whyByFormula({ each }: Disasters, before: number): string {
+  const [largest] = each
+    .filter(({ fault }) => !isProviderFault(fault))
+    .sort((a, b) => b.unavailability - a.unavailability)
+  return largest?.unavailability >= NOTABLE_DISASTER * before
+    ? `"${largest.label}" is rare in trials, so it counts by its rate`
+    : ''
 }
 
 /** The doubts of a verdict cost more than a few trials, so only the chosen changes get them. */

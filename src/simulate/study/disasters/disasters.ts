@@ -5,6 +5,7 @@
  * For example, a site is lost for 7 days in 100 years. Of 20 trials of a year, most sets have no such loss, and the others
  * at least five times its share. The formula gives 7 / 36,507 = 0.019% to all of them.
  */
+import { mean } from '../../../base/laws/index.js'
 import type { CausingFault } from '../../../results/index.js'
 import { leaderStruck, natureOf, providerFaultId } from '../../../scenario/index.js'
 import { inSeries, namedFault, neededBy, singlePointsOfAny } from '../../../solve/model/outage-kinds/index.js'
@@ -20,6 +21,7 @@ type Ledger = Pick<TrialSummary['services'][number], 'records'>
 export interface Disaster {
   /** Of its cause in a result. */
   readonly id: string
+  readonly label: string
   readonly fault: CausingFault
   /** Without the waits for people and spares, and without boots. Those stay with the trials. */
   readonly unavailability: number
@@ -50,10 +52,11 @@ export function findDisasters(plan: Plan, s: number): Disasters {
   const counted = found.filter(({ source }) => !planned.has(source.id))
   const each = counted.map(({ source, trials }) => ({
     id: source.id,
+    label: source.label,
     fault: isOfPart(source) ? failureOfParts(plan, [source]) : namedFault(scenario, plan.nodesOfDomain, source),
     unavailability: trials.share * (source.effect.kind === 'errors' ? source.effect.share : 1),
   }))
-  const phases = new Map(counted.map(({ source }) => [source, source.repair.map(({ phase }): string => phase)]))
+  const phases = new Map(counted.map(({ source }) => [source, phasesOfWork(source)]))
   const chargedIn = (records: Ledger['records'], isOfRepair: boolean): number => {
     let total = 0
     for (const { charges } of phases.size === 0 ? [] : records)
@@ -68,6 +71,10 @@ export function findDisasters(plan: Plan, s: number): Disasters {
     aftermathIn: ({ records }) => chargedIn(records, false),
   }
 }
+
+/** The phases that the formula has. The steps that wait for a crew or a spare have no length of their own. */
+const phasesOfWork = ({ repair }: Source): string[] =>
+  repair.flatMap(({ phase, law }) => (mean(law) > 0 ? [phase] : []))
 
 /** Returns whether service `s` is down for as long as a fault lasts, whatever its controllers do. */
 function fatalityTest(plan: Plan, s: number): (source: Source) => boolean {

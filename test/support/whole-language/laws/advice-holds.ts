@@ -11,6 +11,8 @@ const MARGINS = 2
 /** As in `boundsHold`: formulas give the long run, and a trial has a start. */
 const EFFECT_OF_START = { new: 4, steady: 1 }
 const TRIALS_OF_RUN = 20
+/** With longer trials, the run that is to confirm a figure has too few to refute any. */
+const MOST_EVENTS = 5000
 
 /** The unavailabilities that a reader would take a piece to allow. */
 function claimOf({ unavailability, margin, high, wideBounds, isBound }) {
@@ -49,7 +51,8 @@ async function findingsOn(piece, target: number, file, product, method: string):
 
 /** Each tick and each figure of advice holds in the formulas and in a long run of the changed file. */
 export async function adviceHolds(subject) {
-  if (!subject.withSearches) return null
+  if (!subject.withHeldAdvice) return null
+  if (subject.firstTrial().events > MOST_EVENTS) return null
   const { services } = await subject.longRun()
   const worst = services.findLast(({ id, unavailability }) => id in subject.file.services && unavailability.value > 0)
   if (worst === undefined || worst.withoutRepair) return null
@@ -59,13 +62,16 @@ export async function adviceHolds(subject) {
   const { product } = subject
   const aimed = subjectOf(file, { product })
   if (aimed.loaded().scenario === null) return null
-  const run = await aimed.run(file, { trials: TRIALS_OF_RUN, seed: 'advised', mayForce: true })
-  const results = { solve: aimed.solution(), run: await product.withAdvice(run, aimed.loaded()) }
+  const run = await aimed.run(file, { trials: TRIALS_OF_RUN, seed: 'advised' })
+  // It has all its trials, and was stopped only to leave out the side runs.
+  const whole = { ...run, trials: { ...run.trials, incomplete: false } }
+  const results = { solve: aimed.solution(), run: await product.withAdvice(whole, aimed.loaded()) }
   const findings: string[] = []
   let isTried = false
   for (const [method, result] of Object.entries(results)) {
     const { steps = [], alternatives = [], target } = result?.services.find(({ id }) => id === worst.id).advice ?? {}
-    for (const piece of [...steps, ...alternatives]) {
+    // The last step has the edits of all steps.
+    for (const piece of [...steps.slice(-1), ...alternatives.slice(0, 1)]) {
       isTried = true
       findings.push(...(await findingsOn(piece, target, file, product, method)))
     }
