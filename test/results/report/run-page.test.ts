@@ -193,7 +193,7 @@ services:
 faults:
   cut: { at: 10s, for: 70s, loss: { between: [redis-1, redis-2], probability: 100% } }
   crash: { at: 60s, for: 1m, crash: redis-1 }
-expect: ['longest-outage(careless) <= 20s']
+expect: ['availability(careless) >= 50%']
 `)
 
   it('has the loss beside the verdict', () => {

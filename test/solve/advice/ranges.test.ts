@@ -40,7 +40,8 @@ expect: ["availability(shop) >= 99.997%"]`
     expect(report).toContain('formulas give only this range')
     expect(report).toMatch(/west, …\): at worst 99\.\d+% ✓/)
     expect(report).toMatch(/add a second a1 node: 99\.\d+% to 99\.\d+%/)
-    expect(report).not.toMatch(/less downtime|next nine/)
+    // The sections of the members follow, and those have exact figures.
+    expect(report.split('east 1 node')[0]).not.toMatch(/less downtime|next nine/)
   })
 })
 

@@ -2,16 +2,9 @@
 
 import { studentQuantile, sum } from '../../../base/numerics/index.js'
 import { yearLength } from '../../../base/units/index.js'
-import {
-  type Advice,
-  type Estimate,
-  isProviderFault,
-  type LossAdvice,
-  type LossChange,
-  type RunResult,
-} from '../../../results/index.js'
+import type { Advice, Estimate, LossAdvice, LossChange, RunResult } from '../../../results/index.js'
 import type { Expectation, ReadDraft, Scenario } from '../../../scenario/index.js'
-import { type Disasters, highWithDoubts } from '../../../simulate/study/index.js'
+import { type Disasters, enoughOutages, highWithDoubts } from '../../../simulate/study/index.js'
 import {
   adviceOf,
   changesToTarget,
@@ -130,18 +123,17 @@ export function adviceByTrials(file: ReadDraft, ofRun: Asked, result: RunResult,
   }
   const trials = Math.min(unchanged.values.length, ...chosen.map(({ values }) => values.length))
   const advice = adviceOf(file.scenario, asked, before, found, 'trials')
-  return { ...advice, why: advice.why || whyByFormula(unchanged.disasters!, before), trials }
+  return { ...advice, why: advice.why || whyByFormula(unchanged.disasters!, before, result), trials }
 }
 
 /** A disaster with this share of the downtime explains why the figures of advice differ from that of the run. */
 const NOTABLE_DISASTER = 0.15
 
-function whyByFormula({ each }: Disasters, before: number): string {
-  const [largest] = each
-    .filter(({ fault }) => !isProviderFault(fault))
-    .sort((a, b) => b.unavailability - a.unavailability)
+function whyByFormula({ each }: Disasters, before: number, { trials }: RunResult): string {
+  const rare = each.filter(({ perTrial }) => perTrial * trials.done < enoughOutages)
+  const [largest] = rare.sort((a, b) => b.unavailability - a.unavailability)
   return largest?.unavailability >= NOTABLE_DISASTER * before
-    ? `"${largest.label}" is rare in trials, so it counts by its rate`
+    ? `"${largest.label}" is too rare for these trials, so it counts by its rate`
     : ''
 }
 
@@ -170,10 +162,10 @@ function doubted(
       bounds,
     )
     const meets = target.isMetBy(high)
-    // As a run does, the change gets more trials where only faults that they may lack keep its target open.
+    // As a run does, the change gets more trials where they could decide its target.
     const { length } = trials.values
     const isAffordable = budget.used + length * (trials.cost + unchanged.cost) <= budget.whole
-    const goesOn = !meets && tried.meets && target.isMetBy(highAtBest) && isAffordable
+    const goesOn = !meets && target.isMetBy(highAtBest) && isAffordable
     if (!goesOn || !unchanged.extend(2 * length) || !trials.extend(2 * length))
       return { ...tried, unavailability: value, meets, high }
   }

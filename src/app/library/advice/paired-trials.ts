@@ -206,7 +206,11 @@ function areTelling({ hadAny }: Trials, count = hadAny.length): boolean {
 export function sizeForChoice(unchanged: Trials, budget: Budget): boolean {
   if (!unchanged.extend(1)) return false
   // Every trial of a large system has hundreds of outages, so a few are enough.
-  const isPrecise = (): boolean => unchanged.mean.error < TO_CHOOSE.error * unchanged.mean.value
+  const isPrecise = (): boolean => {
+    const { value, error } = unchanged.mean
+    // The share of the disasters is known, and says nothing about the changes of the rest.
+    return error < TO_CHOOSE.error * Math.max(value - (unchanged.disasters?.unavailability ?? 0), value / 3)
+  }
   for (;;) {
     const { length } = unchanged.values
     const isTelling = areTelling(unchanged)

@@ -25,6 +25,8 @@ export interface Disaster {
   readonly fault: CausingFault
   /** Without the waits for people and spares, and without boots. Those stay with the trials. */
   readonly unavailability: number
+  /** The expected number in a trial. */
+  readonly perTrial: number
 }
 
 export interface Disasters {
@@ -53,6 +55,7 @@ export function findDisasters(plan: Plan, s: number): Disasters {
   const each = counted.map(({ source, trials }) => ({
     id: source.id,
     label: source.label,
+    perTrial: trials.rate * scenario.horizon,
     fault: isOfPart(source) ? failureOfParts(plan, [source]) : namedFault(scenario, plan.nodesOfDomain, source),
     unavailability: trials.share * (source.effect.kind === 'errors' ? source.effect.share : 1),
   }))
