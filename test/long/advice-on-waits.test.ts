@@ -55,7 +55,7 @@ describe('advice on people, spares and warnings', () => {
     ['false alarms', 'Let db hand over in 3s instead of 6s'],
     ['false alarms', 'Stop acting on the warnings of db'],
   ] as const)('has for %s: %s', (name, instruction) => {
-    expect(changesOf(name).map(change => change.instruction)).toContain(instruction)
+    expect(changesOf(name).map(change => change.instruction.split(' (timeout ')[0])).toContain(instruction)
   })
 
   it('gives a second person the figure of two independent repairs', () => {

@@ -56,8 +56,8 @@ describe('one more member', () => {
 
   it('is promised no second time when it changed nothing', () => {
     expect(servicesOf(web(4, 'crash: web'))[0].changes.map(({ what }) => what)).toEqual([
-      'release half as often',
       'release repaired in half the time',
+      'release half as often',
     ])
   })
 

@@ -37,7 +37,7 @@ export function blamesOf(figures: CountedCauses, unavailability: number, { servi
   )
 }
 
-/** Equal causes share their downtime equally, so a cause keeps the part of its ids that are no disasters. */
+/** Equal causes share their downtime equally, so a cause loses the part of its ids that are disasters. */
 export function withoutDisasters(causes: readonly Blame[], { each }: Disasters): Blame[] {
   const ids = new Set(each.map(({ id }) => id))
   return causes.flatMap(cause => {

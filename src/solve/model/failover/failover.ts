@@ -29,6 +29,7 @@ import { type HandOverDowntime, handOverLaw, handOversOf, Warned } from './hand-
 import { faultsOnLeader, faultsOnMembers, type LeaderFault } from './leader-faults.js'
 import { downtimeOf, type LeaderLosses, Leadership } from './leadership.js'
 import { type Succession, successionOf } from './succession.js'
+import type { FailoverTrigger } from './trigger.js'
 
 /**
  * Downtime of a protocol's service that the structure function leaves out. After its leader or primary has stopped, no
@@ -67,15 +68,6 @@ export interface FailoverDowntime {
   /** The lower of `unavailability` and its mean within the horizon. */
   readonly least: number
   readonly omissions: readonly OmittedCause[]
-}
-
-/** What the failures of one component add to `unavailability`. */
-export interface FailoverTrigger {
-  readonly component: number
-  /** Outages that end with the repair, before a failover does: their rate and their share of time. */
-  readonly repaired: { readonly rate: number; readonly unavailability: number }
-  /** The share of time of the outages that end with a failover. */
-  readonly failedOver: number
 }
 
 export type RateRange = Readonly<Record<'low' | 'high', number>>

@@ -14,11 +14,11 @@ import {
   ASSUMED_FAILOVER_ERROR,
   type FailoverDowntime,
   type FailoverEstimate,
-  type FailoverTrigger,
   type OmittedCause,
   rangeAround,
 } from './failover.js'
 import { lengthOf, type NestedModel, type WithFailovers, withFailovers } from './member-failovers.js'
+import type { FailoverTrigger } from './trigger.js'
 
 /** Detections are uniform from `earliest` to `latest`. `switching` is a promotion, and another one for a failback. */
 interface Times {
