@@ -44,6 +44,16 @@ describe('a percentile with too few values', () => {
     expect((await runText(text, { trials: 20 + moreTrials! })).expectations[0].verdict).toBe('pass')
   })
 
+  it('counts the requests of a single trial', async () => {
+    const text = `horizon: 1m
+nodes: { web: {} }
+services: { s: { on: web } }
+workload: { users: { to: s, arrivals: { regular: 1/s }, service: 1ms..9ms } }
+expect: ["latency(users, p99) <= 1s"]`
+    // Seven trials of 60 requests have the 368 values.
+    expect((await runText(text, { trials: 1 })).expectations[0].moreTrials).toBe(6)
+  })
+
   it('gets the trials in a run that states none', async () => {
     const { expectations, trials } = await runText(standby('failover(s, p90) <= 5m', '5y'), { trials: undefined })
     expect([expectations[0].verdict, trials.done]).toEqual(['pass', 400])

@@ -75,6 +75,11 @@ export function trialsForPercentile(study: StudyTrials, target: AskedMetric): nu
 
 /** For trials with hardly any values: the events that formulas expect, or else one value in all trials if they have any. */
 function valuesPerTrial(study: StudyTrials, target: AskedMetric): number {
+  // A single trial bounds no percentile, however many requests it has.
+  if (target.metric === 'latency') {
+    const { place } = subjectOf(study.plan.scenario, target)
+    return sum(study.trials.map(({ workloads }) => workloads[place].requests)) / trialCount(study.trials)
+  }
   const { missed, form } = unseenFaultsOf(study.plan, target)
   const isOnePerEvent = form.kind === 'values' && form.share === undefined
   const expected = isOnePerEvent
