@@ -7,6 +7,7 @@ const BENCHMARKS = {
     ['ordinary', '', 'a shop with a standby and releases, against SimPy'],
     ['three-zones', '', 'nodes, zones and k of n, against SimPy and C++'],
     ['many-nines', 'SEEDS', 'importance sampling, against exact answers'],
+    ['forecast', 'FOLDER', 'the forecast of calc history, against real years'],
     ['fault-trees', 'FOLDER', 'fault trees, against SCRAM'],
   ],
   commands: [

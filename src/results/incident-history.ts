@@ -14,7 +14,39 @@ export interface RecordedDowntime {
 export interface RecordedGroup extends RecordedDowntime {
   /** The text of the file. */
   readonly name: string
+  /** The number of separate times with at least one of its incidents. */
+  readonly outages: number
+  /** Its downtime if the groups that overlap share that time equally. All groups add up to the downtime of the record. */
+  readonly apportioned: number
 }
+
+/** Twelve months in a row. The first year of a record may have fewer. */
+export interface RecordedYear extends RecordedDowntime {
+  /** The names of its first and last month. */
+  readonly first: string
+  readonly last: string
+  /** Whether the record lacks a part of the year. */
+  readonly partial: boolean
+}
+
+export type Trend = 'rising' | 'falling' | 'none'
+
+/** The downtime of the 365 days after a record. */
+export interface DowntimeForecast {
+  /** The time that counts in those days. */
+  readonly year: number
+  readonly median: number
+  /** The range that holds 8 of 10 real years. */
+  readonly low: number
+  readonly high: number
+  /** The median divided by `low`. */
+  readonly factor: number
+  /** The standard deviation of the downtime's logarithm. */
+  readonly spread: number
+}
+
+/** Why a record has no forecast. */
+export type NoForecast = 'too-short' | 'too-few-outages'
 
 /** A whole month, of which the period may cover a part. */
 export interface RecordedMonth extends RecordedDowntime, TimeSpan {
@@ -50,12 +82,38 @@ export interface IncidentHistory extends RecordedDowntime, TimeSpan {
   readonly repair: { readonly mean: number; readonly median: number; readonly longest: number } | null
   /** All months that the period touches. */
   readonly months: readonly RecordedMonth[]
+  /** Empty for a period of under two years. */
+  readonly years: readonly RecordedYear[]
+  /** Null for a period of under two years. */
+  readonly trend: Trend | null
+  readonly forecast: DowntimeForecast | NoForecast
   /** The largest downtime first. */
   readonly groups: readonly RecordedGroup[]
   /** The time in which no series is up; null unless the file is a log of several. */
   readonly allDown: number | null
   /** The incidents with the most downtime within the period. */
   readonly largest: readonly RecordedIncident[]
+}
+
+/** What a model is drafted from or held to: the main figures of the JSON of `calc history`. */
+export interface OutageRecord extends Pick<IncidentHistory, 'known' | 'downtime' | 'outages' | 'shortestOutage'> {
+  /** The file, as it was given. */
+  readonly file: string
+  /** `2025-01-01 to 2026-01-01`; null without dates. */
+  readonly period: string | null
+  /** Whether maintenance was taken out of it. */
+  readonly unplanned: boolean
+  /** The service hours that it counts; empty if it counts all hours. */
+  readonly hours: readonly string[]
+  /** The column that tells causes apart; null without one. */
+  readonly groupedBy: string | null
+  /** Their downtimes add up to that of the record. The largest comes first. */
+  readonly causes: readonly Pick<RecordedGroup, 'name' | 'outages' | 'downtime'>[]
+  /** The unavailability that `--target` allowed; null without one. */
+  readonly allowed: number | null
+  readonly forecast: Pick<DowntimeForecast, 'low' | 'high'> | null
+  /** What the reading of the list assumed or left out. */
+  readonly notes: readonly string[]
 }
 
 export interface RecordedIncident {

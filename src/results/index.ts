@@ -33,7 +33,17 @@ export type {
 export { INFINITE_LATENCY, NEGLIGIBLE_SHARE, ROUGH } from './compare/compared.js'
 export { notesOnComparing } from './compare/notes-on-comparing.js'
 export { type AsWritten, asWritten, keeps, NO_UPPER_BOUND, type Operator, type Unit } from './comparison.js'
-export type { IncidentHistory, RecordedDowntime, RecordedGroup, RecordedMonth } from './incident-history.js'
+export type {
+  DowntimeForecast,
+  IncidentHistory,
+  NoForecast,
+  OutageRecord,
+  RecordedDowntime,
+  RecordedGroup,
+  RecordedMonth,
+  RecordedYear,
+  Trend,
+} from './incident-history.js'
 export {
   confirm,
   type Decision,

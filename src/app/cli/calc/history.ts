@@ -1,7 +1,8 @@
+import type { Phrase } from '../../../base/diagnostics/index.js'
 import { type Refusal, readIncidents } from '../../../base/incidents/index.js'
 import { type HistoryFacts, historyAnswer, historySummary } from '../../../results/report/calc/history/index.js'
 import type { Answer } from '../../../results/report/index.js'
-import { historyOf } from '../../../solve/calculator/history/index.js'
+import { chanceOfMeeting, historyOf } from '../../../solve/calculator/history/index.js'
 import type { ColorChoice } from '../appearance.js'
 import type { IncidentFlags } from '../commands/incident-options.js'
 import type { Environment } from '../environment.js'
@@ -26,16 +27,33 @@ export async function calcHistory(
   const command = { form: 'history', flags, color, environment }
   const { target } = flags
   const allowed = target === undefined ? null : readBudget({ before: ' history --target', text: target }, environment)
-  const text = await readIncidentText(file, command)
+  return answerForList(await readIncidentText(file, command), nameOf(file), command, allowed)
+}
+
+/**
+ * For a refusal, prints it and ends the command.
+ *
+ * @param help stands before the options that would read a refused list
+ */
+export function answerForList(
+  text: string,
+  name: string,
+  command: IncidentCommand & { readonly flags: HistoryOptions },
+  allowed: number | null,
+  help: readonly Phrase[] = [],
+): Answer {
+  const { flags } = command
   const calculate = (tried: IncidentCommand): HistoryFacts | Refusal => {
-    const list = readIncidents(text, nameOf(file), incidentOptionsOf(tried))
-    if ('code' in list) return list
+    const list = readIncidents(text, name, incidentOptionsOf(tried))
+    if ('code' in list) return { ...list, help: [...list.help, ...help] }
     const period = periodOf(list, tried)
     const hours = (flags.hours ?? []).map(written => readServiceHours(written, list.zone, tried.environment))
     const history = historyOf(list, { ...period, hours })
-    if ('code' in history) return history
+    if ('code' in history) return { ...history, help: [...history.help, ...help] }
     const asked = { from: period.from !== null, to: period.to !== null }
-    return { list, history, allowed, asked, hours, hasPlanned: flags.planned !== undefined }
+    const { forecast } = history
+    const meeting = allowed === null || typeof forecast === 'string' ? null : chanceOfMeeting(forecast, allowed)
+    return { list, history, allowed, meeting, asked, hours, hasPlanned: flags.planned !== undefined }
   }
   return historyAnswer(resultOrExit({ calculate, summarize: historySummary }, command))
 }

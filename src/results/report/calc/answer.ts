@@ -42,7 +42,15 @@ export interface AnswerTile {
   readonly verdict?: 'pass' | 'fail'
 }
 
-export type AnswerChart = MonthsChart | CausesChart | FitChart
+export type AnswerChart = MonthsChart | YearsChart | CausesChart | FitChart
+
+export interface YearsChart {
+  readonly kind: 'years'
+  readonly finding: string
+  readonly years: MonthsChart['months']
+  /** The forecast; null if there is none. */
+  readonly next: Readonly<{ median: number; low: number; high: number; budget: number | null }> | null
+}
 
 export interface MonthsChart {
   readonly kind: 'months'

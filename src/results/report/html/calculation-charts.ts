@@ -8,6 +8,7 @@ import { duration } from '../format/numbers.js'
 import { percent } from '../format/percent-text.js'
 import { cut } from '../format/width.js'
 import { barScaleOf, causeBar } from './cause-bar.js'
+import { yearsFigure } from './years-chart.js'
 
 const MOST_TICKS = 5
 const LONGEST_NAME = 100
@@ -21,6 +22,7 @@ const ALL_SHARES: Scale = {
 /** A chart of `calc history` or `calc fit`. */
 export function chartOf(chart: AnswerChart): Content {
   if (chart.kind === 'months') return monthsFigure(chart)
+  if (chart.kind === 'years') return yearsFigure(chart)
   return chart.kind === 'causes' ? causesFigure(chart) : fitFigure(chart)
 }
 

@@ -3,9 +3,11 @@ import { type Incident, type IncidentList, printMoment, type TimeSpan } from '..
 import { byText, groupBy, lowerBound } from '../../../base/numerics/index.js'
 import { formatDuration, YEAR } from '../../../base/units/index.js'
 import type { IncidentHistory, RecordedGroup } from '../../../results/index.js'
+import { forecastYear } from './forecast.js'
 import { monthAt, monthsOf } from './months.js'
 import { type ServiceClock, type ServiceHours, serviceClockOf, spansOfHours } from './service-time.js'
-import { clipped, coverOf, lengthOf, unionOf, without } from './spans.js'
+import { clipped, coverOf, lengthOf, sharedLengths, unionOf, without } from './spans.js'
+import { trendIn, yearsIn } from './years.js'
 
 /** The ends of a period that the user gave, and the service hours. Without any, all hours count. */
 interface Asked {
@@ -104,6 +106,13 @@ export function historyOf(list: IncidentList, asked: Asked): IncidentHistory | P
   const begins = Float64Array.from(counted.map(({ from }) => from)).sort()
   const groups = list.kind === 'states' ? seriesIn(list, counted, knownOf) : groupsIn(list, counted, clock(period))
   const downtime = lengthOf(outages)
+  const recordedMonths = months.map((month, i) => ({
+    ...month,
+    serviceTime: lengthOf([serviceMonths[i]]),
+    known: knownIn[i],
+    downtime: downIn[i],
+    incidents: lowerBound(begins, serviceMonths[i].to) - lowerBound(begins, serviceMonths[i].from),
+  }))
   const cell = (row: number, column: number | null) => (column === null ? '' : (table.rows[row][column] ?? '').trim())
   return {
     ...period,
@@ -129,13 +138,14 @@ export function historyOf(list: IncidentList, asked: Asked): IncidentHistory | P
             median: (repairs[(repairs.length - 1) >> 1] + repairs[repairs.length >> 1]) / 2,
             longest: repairs[repairs.length - 1],
           },
-    months: months.map((month, i) => ({
-      ...month,
-      serviceTime: lengthOf([serviceMonths[i]]),
-      known: knownIn[i],
-      downtime: downIn[i],
-      incidents: lowerBound(begins, serviceMonths[i].to) - lowerBound(begins, serviceMonths[i].from),
-    })),
+    months: recordedMonths,
+    years: yearsIn(recordedMonths),
+    trend: trendIn(recordedMonths),
+    forecast: forecastYear(
+      outages.map(one => one.to - one.from),
+      lengthOf(known),
+      (YEAR * lengthOf([clock(period)])) / (to - from),
+    ),
     groups: groups.sort((a, b) => b.downtime - a.downtime || byText(a.name, b.name)),
     allDown: list.series.length < 2 ? null : allDownIn(counted, knownOf, known),
     largest: largestOf(counted).map(({ incident: { row, open }, start, from, to, series }) => ({
@@ -218,11 +228,19 @@ function groupsIn(list: IncidentList, counted: readonly Counted[], { from, to }:
   const column = groupColumnOf(list)
   if (column === null) return []
   const groups = groupBy(counted, ({ incident }) => (list.table.rows[incident.row][column] ?? '').trim())
-  return [...groups].map(([name, own]) => ({
+  return measureGroups([...groups].map(([name, own]) => ({ name, own, known: to - from })))
+}
+
+function measureGroups(groups: readonly { name: string; own: readonly Counted[]; known: number }[]): RecordedGroup[] {
+  const outages = groups.map(({ own }) => unionOf(own))
+  const apportioned = sharedLengths(outages)
+  return groups.map(({ name, own, known }, i) => ({
     name,
+    known,
     incidents: own.length,
-    downtime: lengthOf(unionOf(own)),
-    known: to - from,
+    outages: outages[i].length,
+    downtime: lengthOf(outages[i]),
+    apportioned: apportioned[i],
   }))
 }
 
@@ -232,14 +250,8 @@ function seriesIn(
   knownOf: readonly TimeSpan[][],
 ): RecordedGroup[] {
   const outages = groupBy(counted, one => one.series)
-  return series
-    .map(({ name }, i) => ({
-      name,
-      incidents: outages.get(i)?.length ?? 0,
-      downtime: lengthOf(outages.get(i) ?? []),
-      known: lengthOf(knownOf[i]),
-    }))
-    .filter(({ known }) => known > 0)
+  const all = series.map(({ name }, i) => ({ name, own: outages.get(i) ?? [], known: lengthOf(knownOf[i]) }))
+  return measureGroups(all.filter(({ known }) => known > 0))
 }
 
 /** The time in which the state of some series is known, and none is up. */

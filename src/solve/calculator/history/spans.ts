@@ -50,3 +50,25 @@ export function without(union: readonly TimeSpan[], holes: readonly TimeSpan[]):
   }
   return rest
 }
+
+/** The time of each union, if the unions that cover a moment share it equally. The sum is the time that any covers. */
+export function sharedLengths(unions: readonly (readonly TimeSpan[])[]): number[] {
+  const edges = unions
+    .flatMap((union, owner) =>
+      union.flatMap(({ from, to }) => [
+        { time: from, owner, change: 1 },
+        { time: to, owner, change: -1 },
+      ]),
+    )
+    .sort((a, b) => a.time - b.time)
+  const lengths = unions.map(() => 0)
+  // What a union that had been open all the time would have by now. Each gets the growth between its edges.
+  let ofOne = 0
+  let open = 0
+  for (const [i, { time, owner, change }] of edges.entries()) {
+    if (open > 0) ofOne += (time - edges[i - 1].time) / open
+    lengths[owner] -= change * ofOne
+    open += change
+  }
+  return lengths.map(Math.round)
+}

@@ -19,6 +19,8 @@ export interface HistoryFacts {
   readonly history: IncidentHistory
   /** The unavailability that the target allows; null without a target. */
   readonly allowed: number | null
+  /** The chance that the next 365 days meet the target; null without a target or a forecast. */
+  readonly meeting: number | null
   /** Which ends of the period the user gave. */
   readonly asked: { readonly from: boolean; readonly to: boolean }
   /** The service hours; empty if all hours count. */

@@ -26,6 +26,7 @@ import {
   withMinutes,
   yamlOf,
 } from './figures.js'
+import { forecastFacts, forecastNotes, yearsTable } from './forecast.js'
 import { historyDocument } from './history-document.js'
 import { historyPage } from './history-page.js'
 import { notesOf } from './notes.js'
@@ -35,17 +36,18 @@ const WIDTH = 80
 
 export function historyAnswer(facts: HistoryFacts): Answer {
   const notes = notesOf(facts)
+  const years = yearsTable(facts)
   const months = monthsTable(facts)
   const groups = groupsTable(facts)
   const largest = largestTable(facts)
   const reading = readingTable(facts)
-  const tables = [months, fitted(groups, 0), fitted(largest, largest.titles.length - 1), fitted(reading, 1)]
-  const figures = [...availabilityFacts(facts), ...incidentFacts(facts), ...budgetFacts(facts)]
+  const tables = [years, months, fitted(groups, 0), fitted(largest, largest.titles.length - 1), fitted(reading, 1)]
+  const figures = [...availabilityFacts(facts), ...incidentFacts(facts), ...budgetFacts(facts), ...forecastFacts(facts)]
   return {
     facts: figures,
-    page: historyPage(facts, figures, { months, groups, largest, reading }),
+    page: historyPage(facts, figures, { years, months, groups, largest, reading }),
     tables: tables.filter(({ rows }) => rows.length > 0),
-    notes,
+    notes: [...notes, ...forecastNotes(facts)],
     yaml: yamlOf(facts),
     document: historyDocument(facts, notes),
   }

@@ -14,6 +14,7 @@ import {
   unusedIn,
   yamlOf,
 } from './figures.js'
+import { forecastIn } from './forecast.js'
 
 /** Durations are microseconds. Times are ISO 8601 in UTC, or microseconds since the start if the file has no dates. */
 export function historyDocument(facts: HistoryFacts, notes: readonly string[]): Answer['document'] {
@@ -27,6 +28,7 @@ export function historyDocument(facts: HistoryFacts, notes: readonly string[]): 
     incidents: part.incidents,
   })
   const cycle = cycleOf(history)
+  const forecast = forecastIn(facts)
   return {
     form: 'history',
     ...availabilityFields(unavailabilityOf(history)),
@@ -61,6 +63,14 @@ export function historyDocument(facts: HistoryFacts, notes: readonly string[]): 
       allowed === null
         ? null
         : { target: 1 - allowed, allowed: Math.round(allowed * known), left: budgetLeft(history, allowed) },
+    forecast: forecast && {
+      median: Math.round(forecast.median),
+      low: Math.round(forecast.low),
+      high: Math.round(forecast.high),
+      meeting: facts.meeting,
+    },
+    trend: history.trend,
+    years: history.years.map(year => ({ first: year.first, last: year.last, ...figures(year), partial: year.partial })),
     months: history.months.map(month => ({
       month: month.name,
       ...figures(month),
@@ -69,7 +79,12 @@ export function historyDocument(facts: HistoryFacts, notes: readonly string[]): 
       mayBePartial: mayBePartial(month, facts),
     })),
     groupedBy: list.kind === 'states' ? 'series' : groupColumnOf(list),
-    groups: history.groups.map(group => ({ name: group.name, ...figures(group) })),
+    groups: history.groups.map(group => ({
+      name: group.name,
+      ...figures(group),
+      outages: group.outages,
+      apportioned: group.apportioned,
+    })),
     largest: history.largest.map(incident => ({ ...incident, start: time(incident.start) })),
     reading: {
       format: list.format,

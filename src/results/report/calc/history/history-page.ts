@@ -14,16 +14,20 @@ import {
   percentOf,
   unavailabilityOf,
 } from './figures.js'
+import { forecastTile, yearsChart } from './forecast.js'
 
 const MONTHS = 'January February March April May June July August September October November December'.split(' ')
 const MOST_CAUSES = 5
 
-type HistoryTables = Readonly<Record<'months' | 'groups' | 'largest' | 'reading', Table>>
+type HistoryTables = Readonly<Record<'years' | 'months' | 'groups' | 'largest' | 'reading', Table>>
 
 /** What the web page of `calc history` says. `figures` and `tables` are those of the text. */
 export function historyPage(facts: HistoryFacts, figures: readonly Fact[], tables: HistoryTables): AnswerPage {
-  const { months, groups, largest, reading } = tables
-  const charts = facts.history.downtime === 0 ? [] : [groupsChart(facts) ?? incidentsChart(facts), monthsChart(facts)]
+  const { years, months, groups, largest, reading } = tables
+  const charts =
+    facts.history.downtime === 0
+      ? []
+      : [groupsChart(facts) ?? incidentsChart(facts), monthsChart(facts), yearsChart(facts)]
   return {
     name: `Availability from ${withoutFolders(facts.list.table.file)}`,
     answer: answerOf(facts),
@@ -34,6 +38,7 @@ export function historyPage(facts: HistoryFacts, figures: readonly Fact[], table
     charts: charts.filter(chart => chart !== null),
     facts: figures,
     tables: [
+      ...(years.rows.length === 0 ? [] : [{ ...years, title: 'Years' }]),
       { ...months, title: 'Months', rows: months.rows.map(([month, ...cells]) => [monthName(month), ...cells]) },
       { ...groups, title: `By ${groups.titles[0]}${groups.title === undefined ? '' : `: ${groups.title}`}` },
       { ...largest, title: 'Largest incidents', titles: largest.titles.with(0, 'start') },
@@ -67,6 +72,7 @@ function tilesOf(facts: HistoryFacts): (AnswerTile | false)[] {
       note: budget !== null && `the error budget is ${formatRounded(budget)}`,
     },
     { label: 'Incidents', value: grouped(incidents), note: `in ${counted(months.length, 'month')}` },
+    forecastTile(facts),
     repair !== null && {
       label: 'Mean time to repair',
       value: formatRounded(repair.mean),

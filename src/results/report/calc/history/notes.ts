@@ -26,7 +26,7 @@ export function notesOf(facts: HistoryFacts): string[] {
     list.wholeDays && words('Starts have no time of day, so the incidents of one day are assumed not to overlap.'),
     !list.dated && words('The file has no dates, so a month is 30 days.'),
     groupsOverlap &&
-      say`In the table by ${groupColumnOf(list) ?? words('series')}, an overlap counts for each of its rows.`,
+      say`Incidents overlap, so their downtimes by ${groupColumnOf(list) ?? words('series')} add up to more than the whole.`,
   ]
   return [...own.filter(note => note !== false).map(plain), ...list.notes, ...unusedNotes(unusedIn(list))]
 }
