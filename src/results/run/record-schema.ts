@@ -18,6 +18,10 @@ export const recordSchema = z.strictObject({
   periods: z.number(),
   shortest: z.number(),
   unplanned: z.literal(true).optional(),
+  availability: z.number().optional(),
+  meets: z.boolean().nullable().optional(),
+  atMiddle: z.literal(true).optional(),
+  causes: z.array(z.strictObject({ name: z.string(), share: z.number() })).optional(),
   outages: recordedFigure,
   downtime: recordedFigure,
 })

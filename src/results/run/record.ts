@@ -14,6 +14,17 @@ export interface RecordCheck {
   readonly shortest: number
   /** Present if the simulated periods leave maintenance out. */
   readonly unplanned?: true
+  /** The availability of the record. Absent in results of earlier versions. */
+  readonly availability?: number
+  /**
+   * Whether the record itself met the service's targets on availability or downtime; null without one. Absent in results
+   * of earlier versions.
+   */
+  readonly meets?: boolean | null
+  /** Present if the record missed a target, and is worse than the middle of the file's ranges allows. The periods then have those values. */
+  readonly atMiddle?: true
+  /** The record's largest causes, each with its share of the downtime; absent if it names none. */
+  readonly causes?: readonly { readonly name: string; readonly share: number }[]
   /** The number of separate outages. */
   readonly outages: RecordedFigure
   /** The sum of their lengths, in microseconds. */

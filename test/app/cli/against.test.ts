@@ -24,18 +24,44 @@ expect: [availability(orders) >= 99%, availability(api) >= 99%, availability(sit
   'seconds.json': record(6, 0.01, { shortestOutage: 2_000_000 }),
   'hours.json': record(6, 3, { serviceTime: { hours: ['Mon-Fri 9-17'] } }),
   'broken.json': record(-1, 3),
+  'loose.yaml': `version: 1
+name: One server
+horizon: 1y
+nodes: { web: { mtbf: 73d, mttr: 2h } }
+services: { shop: { on: web } }
+expect: [availability(shop) >= 99.8%]
+`,
+  'wide.yaml': `version: 1
+name: Wide ranges
+horizon: 1y
+nodes: { web: { mtbf: { uncertain: 15d..180d }, mttr: { uncertain: 20m..75m } } }
+services: { shop: { on: web } }
+expect: [downtime(shop) <= 8h]
+`,
+  'bad-year.json': record(8, 20, { known: 8760 * HOUR }),
+  'worse-than-middle.json': record(8, 14, { known: 8760 * HOUR }),
+  'causes.csv': 'Start,End,Cause\n2025-01-02 10:00,2025-01-02 13:00,release\n2025-12-30 10:00,2025-12-30 11:00,disk\n',
   'empty.csv': 'Start,End\n',
 }
 const output = async options =>
   (await played(`$ nines run ${options} --trials 20 --workers 1`, files, { runStudy })).replace(/\s+/g, ' ')
 
 it.each([
-  ['shop.yaml --against usual.json', /agrees with the model.*often misses outages up to.*under 1m are left out.*PASS/],
+  ['shop.yaml --against usual.json', /agrees with the model.*often misses outages up to.*PASS/],
   ['shop.yaml --against often.json', /too optimistic.*times as frequent as modelled(?!.*as long).*exit 3/],
   ['shop.yaml --against long.json', /too optimistic(?!.*as frequent).*times as long as modelled.*exit 3/],
   ['layers.yaml --against long.json', /\? availability\(api.*\? availability\(site.*✓ availability\(apart.*exit 3/],
   ['blips.yaml --against usual.json', /the model gives 0 to 0.*has no such outages/],
-  ['blips.yaml --against seconds.json', /agrees with the model.*under 2s are left out/],
+  ['blips.yaml --against seconds.json --details', /agrees with the model.*under 2s are left out/],
+  [
+    'loose.yaml --against bad-year.json',
+    /99.772%; the model gives 99.886%.*PASS The model passes, but the record missed the target/,
+  ],
+  ['loose.yaml --against bad-year.json -q', /PASS .*the record missed the target, with 99.772%/],
+  ['loose.yaml --against bad-year.json --format markdown -q', /The record missed the target/],
+  ['loose.yaml --against bad-year.json --format junit', /the record missed the target/],
+  ['loose.yaml --against causes.csv', /met its target.*its causes release 75%, disk 25% the model's web crashes 100%/],
+  ['wide.yaml --against worse-than-middle.json', /the middle of the ranges gives.*exit 3/],
   ['shop.yaml --against hours.json', /without --hours.*exit 2/],
   ['shop.yaml --against broken.json', /lacks a valid.*exit 2/],
   ['shop.yaml --against empty.csv', /nines calc history.*exit 2/],

@@ -1,10 +1,14 @@
 /** Places a record among the periods of a model, and takes the PASS from a service that it refutes. */
-import { byText, sum } from '../../../base/numerics/index.js'
-import { MINUTE } from '../../../base/units/index.js'
+import { byText, log10, sum } from '../../../base/numerics/index.js'
+import { type Calendar, MINUTE, yearLength } from '../../../base/units/index.js'
 import {
   confirm,
   isWorseThanModel,
+  keeps,
+  limitsDowntime,
   type Note,
+  type Operator,
+  type OutageRecord,
   type RecordCheck,
   type RecordedFigure,
   type RunResult,
@@ -13,20 +17,10 @@ import {
 import type { RangedFile } from '../ranges/ranged-file.js'
 import { PERIODS_PER_TAIL, type PeriodFigure, type Periods, type PeriodsAsked, simulatePeriods } from './periods.js'
 
-/** What a list of incidents says. Times are in microseconds. */
-export interface PastOutages extends Record<PeriodFigure, number> {
-  readonly file: string
-  /** The time that it covers. */
-  readonly length: number
-  /** The shortest outage; null if there is none, or the file does not say. */
-  readonly shortest: number | null
-  /** Whether maintenance was taken out of it. */
-  readonly unplanned: boolean
-}
-
 const BINS = 24
 /** A cause with a smaller share is not named. */
 const NOTABLE = 0.25
+const MOST_CAUSES = 5
 
 /**
  * The result with its `record`; null if it was stopped.
@@ -36,24 +30,39 @@ const NOTABLE = 0.25
 export async function withRecord(
   result: RunResult,
   file: RangedFile,
-  past: PastOutages,
+  past: OutageRecord,
   options: Pick<PeriodsAsked, 'service' | 'workers' | 'stop'>,
 ): Promise<RunResult | null> {
   const { service } = options
-  const { length } = past
-  const shortest = Math.min(MINUTE, past.shortest ?? MINUTE)
+  const { known: length } = past
+  const shortest = Math.min(MINUTE, past.shortestOutage ?? MINUTE)
   const own = file.scenario.expectations.find(({ subject }) => subject === service)
   const unplanned = past.unplanned || own?.unplanned === true
-  const periods = await simulatePeriods(result, file, { ...options, length, shortest, unplanned })
-  if (periods === null) return null
-  const outages = placed(past.outages, periods.outages)
-  const downtime = placed(past.downtime, periods.downtime)
-  const record: RecordCheck = {
-    service,
-    agrees: [outages, downtime].every(({ observed, low, high }) => low <= observed && observed <= high),
-    ...{ file: past.file, length, periods: periods.outages.values.length, shortest, ...(unplanned && { unplanned }) },
-    outages,
-    downtime,
+  const meets = meetsTargets(past, result, service)
+  const causes = largestCauses(past)
+  const placeRecord = async (atMiddle: boolean): Promise<RecordCheck | null> => {
+    const periods = await simulatePeriods(result, file, { ...options, length, shortest, unplanned, atMiddle })
+    if (periods === null) return null
+    const outages = placed(past.outages, periods.outages)
+    const downtime = placed(past.downtime, periods.downtime)
+    return {
+      service,
+      agrees: [outages, downtime].every(({ observed, low, high }) => low <= observed && observed <= high),
+      ...{ file: past.file, length, periods: periods.outages.values.length, shortest, ...(unplanned && { unplanned }) },
+      ...{ availability: 1 - past.downtime / length, meets },
+      ...(atMiddle && { atMiddle }),
+      ...(causes.length > 0 && { causes }),
+      outages,
+      downtime,
+    }
+  }
+  let record = await placeRecord(false)
+  if (record === null) return null
+  // Wide ranges allow almost any record, but the verdict used their middle. A real miss must fit those values too.
+  if (meets === false && file.scenario.uncertain !== undefined && !isWorseThanModel(record)) {
+    const atMiddle = await placeRecord(true)
+    if (atMiddle === null) return null
+    if (isWorseThanModel(atMiddle)) record = atMiddle
   }
   const isRefuted = isWorseThanModel(record)
   const subjects = affectedBy(service, result)
@@ -71,6 +80,27 @@ export async function withRecord(
     notes: [...result.notes, ...notesOf(record)],
   }
 }
+
+/** Null if the service has no target on its availability or downtime. */
+function meetsTargets({ downtime, known }: OutageRecord, result: RunResult, service: string): boolean | null {
+  const targets = result.expectations.filter(target => target.subject === service && limitsDowntime(target))
+  if (targets.length === 0) return null
+  const unavailability = downtime / known
+  const yearly = unavailability * yearLength(result.scenario.calendar as Calendar)
+  return targets.every(({ unit, op, threshold }) => {
+    const value = unit === 'nines' ? -log10(unavailability) : unit === 'duration' ? yearly : unavailability
+    return keeps(unit, op as Operator)(value, threshold)
+  })
+}
+
+/** One group without a name says nothing. */
+const largestCauses = ({ causes, downtime }: OutageRecord): NonNullable<RecordCheck['causes']> =>
+  causes.some(({ name }) => name !== '')
+    ? causes
+        .filter(cause => cause.downtime > 0)
+        .slice(0, MOST_CAUSES)
+        .map(cause => ({ name: cause.name, share: cause.downtime / downtime }))
+    : []
 
 /** The service, all services that need or call it, directly or not, and their workloads. Its outages reach all of these. */
 function affectedBy(service: string, { services, workloads, calls = [] }: RunResult): string[] {

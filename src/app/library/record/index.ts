@@ -1,3 +1,3 @@
 /** Holds a model against a record of real outages. */
-export { type PastOutages, withRecord } from './against.js'
+export { withRecord } from './against.js'
 export { UnfitPeriodError } from './periods.js'

@@ -24,6 +24,8 @@ export interface PeriodsAsked {
   /** Shorter outages are left out. */
   readonly shortest: number
   readonly unplanned: boolean
+  /** Whether to use the middle of the file's ranges, and not values from all over them. */
+  readonly atMiddle: boolean
   readonly workers: number
   readonly stop: { readonly requested: boolean }
 }
@@ -69,7 +71,10 @@ export async function simulatePeriods(
     const tails = Math.floor(work / workOfTrials(middle)(events) / PERIODS_PER_TAIL)
     const count = PERIODS_PER_TAIL * Math.max(1, Math.min(MOST_TAILS, tails)) - 1
     // The truth may be anywhere in the ranges of a file, so its periods come from all over them.
-    const drawn = middle.uncertain === undefined ? [] : drawnFrom({ ...file.original, tree: period.tree }, seed, count)
+    const drawn =
+      middle.uncertain === undefined || asked.atMiddle
+        ? []
+        : drawnFrom({ ...file.original, tree: period.tree }, seed, count)
     const plans = drawn.map(one => compile(withFewEvents(prepared(one), events)))
     let done = 0
     while (done < count && plans.length > 0 && !asked.stop.requested) {

@@ -1,5 +1,6 @@
 import { printAvailability } from '../../../base/units/index.js'
 import type { ServiceResult, WorkloadResult } from '../../index.js'
+import { capitalized } from '../document/blocks.js'
 import { named } from '../document/html-elements.js'
 import { type Content, html } from '../drawing/markup.js'
 import { observed } from '../format/expectation.js'
@@ -9,6 +10,7 @@ import { targetsText } from '../run/brief.js'
 import { downtimeIn } from '../run/facts.js'
 import { dataRisks } from '../run/failover-facts.js'
 import { qualifierOf } from '../run/maintenance.js'
+import { missedText } from '../run/record-facts.js'
 import { harmOf, isDownForFailovers, measureOf, type RunSubjects } from './run-subjects.js'
 
 /** The verdict in words, and the fact behind it. */
@@ -23,7 +25,13 @@ export function answerOfRun(subjects: RunSubjects): Content {
     targetsText(targets) + (result.trials.incomplete ? ' so far' : '')
   const joint = result.verdict === 'pass' ? ', but ' : ', and '
   const first = verdict === false ? harm : [verdict, harm && [joint, harm]]
-  return [first && [first, '. '], factOf(subjects), '.']
+  const missed = missedText(result.record)
+  return [
+    first && [first, '. '],
+    factOf(subjects),
+    '.',
+    missed !== '' && html` <b>${result.verdict === 'pass' ? `But ${missed}` : capitalized(missed)}.</b>`,
+  ]
 }
 
 function factOf(subjects: RunSubjects): Content {

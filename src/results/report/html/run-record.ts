@@ -1,27 +1,50 @@
 /** A record of outages, drawn on the distribution of the model's periods. */
 import { formatDuration } from '../../../base/units/index.js'
-import { isWorseThanModel, type RecordCheck, type RecordedFigure } from '../../index.js'
+import { isWorseThanModel, type RecordCheck, type RecordedFigure, type RunResult } from '../../index.js'
 import { capitalized } from '../document/blocks.js'
-import { figure, grid } from '../document/html-elements.js'
+import { figure, grid, table } from '../document/html-elements.js'
 import { type Content, html } from '../drawing/markup.js'
 import { type Drawing, tickLabels } from '../drawing/row-charts.js'
 import { durations, linear, type Scale } from '../drawing/scales.js'
 import { counted, grouped } from '../format/numbers.js'
 import { percent } from '../format/percent-text.js'
-import { blindnessOf, comparisonOf, diagnosisOf, downtimeText, findingOf, leftOutOf } from '../run/record-facts.js'
+import {
+  availabilitiesText,
+  blindnessOf,
+  causesBeside,
+  comparisonOf,
+  diagnosisOf,
+  downtimeText,
+  findingOf,
+  leftOutOf,
+} from '../run/record-facts.js'
 
 const TOP = 22
 const HEIGHT = 80
+const MOST_CAUSES = 5
 
-export function recordFigures(record: RecordCheck | undefined): Content {
+export function recordFigures(result: RunResult): Content {
+  const { record } = result
   if (record === undefined) return null
   const sentences = [diagnosisOf(record), blindnessOf(record), leftOutOf(record)].filter(Boolean).map(capitalized)
   const wholeNumbers = (values: readonly number[]): Scale =>
     linear(values, value => (Number.isInteger(value) ? grouped(value) : ''))
   return [
-    html`<p class="note${isWorseThanModel(record) && ' warning'}"><b>${capitalized(findingOf(record))}:</b> ${[comparisonOf(record), ...sentences].join('. ')}.</p>`,
+    html`<p class="note${(isWorseThanModel(record) || record.meets === false) && ' warning'}"><b>${capitalized(findingOf(record))}:</b> ${[comparisonOf(record), availabilitiesText(result), ...sentences].filter(Boolean).join('. ')}.</p>`,
     grid(chart(record, 'outages', grouped, wholeNumbers), chart(record, 'downtime', downtimeText, durations)),
+    causeTables(result),
   ]
+}
+
+function causeTables(result: RunResult): Content {
+  const causes = causesBeside(result, MOST_CAUSES)
+  return (
+    causes !== null &&
+    grid(
+      table({ titles: ['causes in the record', 'of its downtime'], rows: causes.recorded }),
+      table({ titles: ['causes in the model', 'of its downtime'], rows: causes.modelled }),
+    )
+  )
 }
 
 function chart(

@@ -92,7 +92,7 @@ export function runSections(result: RunResult, entry: PageExtras = {}): Content 
       answer: answerOfRun(subjects),
       tiles: tilesOfRun(subjects),
       remarks: remarksOfRun(subjects),
-      figures: [riskNotes(subjects), rangeNotes(result.expectations), recordFigures(result.record)],
+      figures: [riskNotes(subjects), rangeNotes(result.expectations), recordFigures(result)],
       system: system !== undefined && systemFigure(system, services[0] && sharesOf(services[0], result)),
       overview,
       links: watching.links,

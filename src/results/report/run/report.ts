@@ -20,6 +20,7 @@ import { healthFacts } from './health-facts.js'
 import { pagerSection, pagersOf } from './paging.js'
 import { queueSections } from './queue-facts.js'
 import { worstParts } from './ranking.js'
+import { missedText } from './record-facts.js'
 import { restoreFacts, restoreLines } from './restore-facts.js'
 import { retryFacts } from './retry-facts.js'
 import { sampledFacts } from './sampled-facts.js'
@@ -53,7 +54,10 @@ export function runReport(stored: RunResult, format: ReportFormat, details = for
       placeholders: scenario.placeholders,
       how: `seed ${scenario.seed} · ${counted(trials.done, 'trial')} × ${formatDuration(scenario.horizon)}`,
       lines: [
-        ...(isHtml ? [] : riskLines(result)).map(text => ({ text, warning: true })),
+        ...(isHtml ? [] : [missedText(result.record), ...riskLines(result)].filter(Boolean)).map(text => ({
+          text,
+          warning: true,
+        })),
         ...dataLines(result),
         ...restoreLines(result),
         ...waitLines(result).map((text, i) => ({ text, strong: true, detail: i >= MOST_WAITS })),

@@ -23,7 +23,7 @@ import { causeRanking, requestCauseRanking } from './cause-rankings.js'
 import { isReplicated, lossRanking } from './data-facts.js'
 import { withExactFigures } from './exact-figures.js'
 import { renderJunit } from './junit.js'
-import { findingOf } from './record-facts.js'
+import { findingOf, missedText } from './record-facts.js'
 import { runReport } from './report.js'
 
 export interface StudiesOptions extends TextOptions {
@@ -81,6 +81,7 @@ export function renderVerdict(stored: RunResult, options: TextOptions = {}): str
     target?.verdict === 'fail' && subject && mainCause(subject, target),
     risks && `with ${risks}`,
     lowestShareText(result.expectations, target),
+    missedText(result.record),
     result.record && findingOf(result.record),
     placeholderText(result.scenario),
   ]
@@ -104,9 +105,8 @@ function renderSummary(result: RunResult): string {
   const { scenario, trials, expectations, services, notes } = result
   const warnings = notes.filter(({ severity }) => severity === 'warning').map(({ code }) => code)
   const study = `${counted(trials.done, 'trial')} × ${formatDuration(scenario.horizon)}${trials.incomplete ? ', interrupted' : ''}`
-  const risks = [...riskLines(result), ...(result.record ? [capitalized(findingOf(result.record))] : [])]
-    .map(line => `${line}. `)
-    .join('')
+  const ofRecord = result.record ? [missedText(result.record), findingOf(result.record)] : []
+  const risks = [...riskLines(result), ...ofRecord.filter(Boolean).map(capitalized)].map(line => `${line}. `).join('')
   const remark = `${risks}Seed ${scenario.seed}, ${study}.${warnings.length === 0 ? '' : ` Warnings: ${[...new Set(warnings)].join(', ')}.`}`
   const table =
     expectations.length === 0
