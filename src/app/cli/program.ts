@@ -344,7 +344,7 @@ function addScenarioCommands(program: Command, environment: Environment, report:
     .option('--from <name>', 'copy a scenario that comes with nines, and the files that it refers to')
     .option(
       '--import <file>',
-      'start from traces, or files of Kubernetes, Compose, HAProxy or nginx; several may follow; - for standard input',
+      'start from a list of incidents, traces, or files of Kubernetes, Compose, HAProxy or nginx; several may follow; - for standard input',
       (file: string, earlier: string[] = []) => [...earlier, file],
     )
     .option('--schema', 'also write nines.schema.json, by which editors complete keys')

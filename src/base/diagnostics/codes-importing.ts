@@ -12,7 +12,7 @@ export const importingPages: readonly CodePage[] = [
   errorPage(
     'S270',
     'a file that cannot be imported',
-    '`nines init --import` reads Kubernetes manifests, Compose files, configurations of HAProxy and nginx, and traces. It recognises them by their content, not by their names. This file is none of them.',
+    '`nines init --import` reads lists of incidents, Kubernetes manifests, Compose files, configurations of HAProxy and nginx, and traces. It recognises them by their content, not by their names. This file is none of them.',
   ),
   errorPage(
     'S271',
@@ -32,7 +32,7 @@ export const importingPages: readonly CodePage[] = [
   errorPage(
     'S274',
     'nothing to import',
-    'The files describe nothing that keeps running: no workload of Kubernetes, no service of Compose, and no backend or upstream with a server. Add the files that do, each with its own `--import`.',
+    'The files describe nothing that keeps running: no workload of Kubernetes, no service of Compose, and no backend or upstream with a server. Add the files that do, each with its own `--import`. Or a record of incidents gives no fault, for example because it has no downtime.',
   ),
   errorPage(
     'S279',

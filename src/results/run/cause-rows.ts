@@ -45,9 +45,11 @@ const rowOf = <Cause extends WeighedCause>(members: readonly Cause[]): CauseRow<
 export function causeRows<Cause extends WeighedCause>(causes: readonly Cause[], listed = 0): CauseRow<Cause>[] {
   const sorted = largestFirst(causes)
   const whole = downtimeOf(sorted)
+  // A table of risks is there to rank its incidents, and a sum of small ones would stand among the largest.
+  const isTableOfRisks = sorted.every(cause => ['incidents', 'releases'].includes(troubleOf(cause)))
   const rows = [...groupBy(sorted.slice(listed), troubleOf)].flatMap(([trouble, alike]) => {
     const hasOneRemedy = OF_ONE_REMEDY.includes(trouble)
-    const mayBeAdded = hasOneRemedy || (trouble !== 'other' && sorted.length > MOST_APART)
+    const mayBeAdded = hasOneRemedy || (trouble !== 'other' && !isTableOfRisks && sorted.length > MOST_APART)
     const ownRowFrom = Math.max(LARGE_CAUSE * whole, hasOneRemedy ? downtimeOf(alike) / 2 : 0)
     const small = alike.filter(({ downtime }) => downtime < ownRowFrom)
     if (!mayBeAdded || small.length < FEWEST_ADDED) return alike.map(cause => rowOf([cause]))

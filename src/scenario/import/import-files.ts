@@ -1,11 +1,13 @@
 import {
   escapeControls,
   helpOf,
+  makeSource,
   messageOf,
   type Problem,
   type SourceText,
   words,
 } from '../../base/diagnostics/index.js'
+import type { OutageRecord } from '../../results/index.js'
 import { LONE_ENTRY, loadScenario } from '../index.js'
 import { readCompose } from './compose/services.js'
 import { readHaproxy } from './haproxy/backends.js'
@@ -18,10 +20,12 @@ import { Workloads } from './traces/manifests.js'
 import { leftOutText } from './traces/omissions.js'
 import type { TraceReader } from './traces/reader.js'
 import { tracedSystemOf } from './traces/system.js'
+import { draftIncidents, type IncidentDraft, LONE_SERVICE, scenarioOfRecord } from './writing/incidents.js'
 import { type JoinedSystem, join } from './writing/join.js'
 import { namesOf } from './writing/named-values.js'
 import { type Printed, print } from './writing/print.js'
 import { scenarioOf } from './writing/scenario.js'
+import { entriesOf } from './writing/targets.js'
 import { type TracedDraft, tracedDraftOf } from './writing/traced.js'
 
 export interface Imported extends Printed {
@@ -30,6 +34,8 @@ export interface Imported extends Printed {
   readonly guessedDependencies: number
   /** Null without traces. */
   readonly traced: TracesUsed | null
+  /** Null without a record of outages. */
+  readonly incidents: IncidentDraft | null
   /** What makes the figure of the entry service too good, or null. */
   readonly warning: string | null
 }
@@ -40,18 +46,32 @@ export interface TracesUsed extends Pick<TracedDraft, 'dependencies' | 'decided'
   readonly questions: number
 }
 
+/** Most real downtime has such causes, and no configuration shows them. */
+export const WITHOUT_INCIDENTS =
+  'This draft has no bad releases, overload or mistakes of people, which cause most real outages. To add them, import your list of incidents too: --import incidents.csv'
+
 /** A valid scenario from at least one file, or the first problem of the files. Lines must end with LF. */
 export async function importFiles(
   configurations: readonly SourceText[],
   find: FindFiles,
   traces: TraceReader,
+  record: OutageRecord | null = null,
 ): Promise<Imported | Problem> {
   try {
-    const sources = [...configurations, ...traces.sources]
+    const place = { source: makeSource(record?.file ?? '', ''), offset: 0 }
+    const isAlone = configurations.length + traces.sources.length === 0
+    const sources = [...configurations, ...traces.sources, ...(record === null ? [] : [place.source])]
     const system = configurations.length === 0 ? new System() : await systemOf(configurations, find)
     const joined = join(system)
     const draft = traces.sources.length === 0 ? null : draftOfTraces(traces, joined, system)
-    const printed = print(scenarioOf(joined, system, draft), system, sources, draft)
+    const struck = draft?.entry ?? entriesOf(joined.services).at(0)?.name ?? LONE_SERVICE
+    const incidents = record && draftIncidents(record, place, struck, isAlone)
+    const entries =
+      isAlone && record && incidents
+        ? scenarioOfRecord(record, incidents)
+        : scenarioOf(joined, system, draft, incidents?.faults ?? [])
+    const remarks = incidents === null ? [WITHOUT_INCIDENTS] : incidents.remarks
+    const printed = print(entries, system, sources, draft, remarks)
     const warning = validate(printed, sources[0]).find(({ code }) => code === LONE_ENTRY)
     const { services } = joined
     const guessed = services.flatMap(({ dependencies }) => [...dependencies.values()]).filter(one => one.guessed)
@@ -69,6 +89,7 @@ export async function importFiles(
         usedSpans: draft.usedSpans,
         omissions: draft.omissions.map(text => escapeControls(text)),
       },
+      incidents,
       warning: warning === undefined ? null : [messageOf(warning), ...helpOf(warning)].join('; '),
     }
   } catch (error) {

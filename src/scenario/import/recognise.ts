@@ -35,8 +35,20 @@ export function recognise(source: SourceText): Recognised {
   rejectTemplate(source)
   throw reject(
     text.trim() === '' ? 'this file is empty' : 'the kind of this file is not recognised',
-    '--import reads files of Kubernetes, Compose, HAProxy and nginx, and traces as OTLP, Jaeger or Zipkin JSON',
+    '--import reads lists of incidents, files of Kubernetes, Compose, HAProxy and nginx, and traces as OTLP, Jaeger or Zipkin JSON',
   )
+}
+
+/** Whether a file is one of a product. Incidents in JSON may have a `kind` too, but they have no `apiVersion`. */
+export function isConfiguration(source: SourceText): boolean {
+  if (/^[\s{-]*["']?apiVersion["']?\s*:/m.test(source.text)) return true
+  try {
+    const found = recognise(source)
+    return found.kind !== 'kubernetes' || found.documents.some(one => at(one, 'apiVersion') !== undefined)
+  } catch (error) {
+    if (error instanceof Rejection) return false
+    throw error
+  }
 }
 
 /** The first format of Compose has its services at the top. */

@@ -58,7 +58,7 @@ export function namesIn(failure: FailureName): string[] {
 export function repairingFaster(failure: FailureName, lengths: readonly number[]): string {
   const means = new Set(lengths.filter(Number.isFinite).map(Math.round))
   const when = means.size === 1 ? halved([...means][0]) : 'in half the time'
-  if (failure.of === 'fault') return `End ${failure.family} ${when}`
+  if (failure.of === 'fault') return `Recover from ${failure.family} ${when}`
   const [owner, name] = partsOf(failure)
   if (failure.of === 'domain') return `Restore ${domainText(owner, name)} ${when}`
   return `Repair ${owner}${name === 'crash' ? '' : ` (${name})`} ${when}`

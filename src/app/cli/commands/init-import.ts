@@ -16,6 +16,7 @@ import {
   looksLikeTraces,
   TraceReader,
   type TracesUsed,
+  WITHOUT_INCIDENTS,
 } from '../../../scenario/import/index.js'
 import type { ColorChoice } from '../appearance.js'
 import type { Environment } from '../environment.js'
@@ -24,6 +25,7 @@ import { collect } from '../files.js'
 import { nameOf, showProblems } from '../input.js'
 import { CliExit, EXIT } from '../io.js'
 import { progressOn } from '../progress.js'
+import { recordAmong } from './init-record.js'
 import type { CopiedScenario } from './init-shipped.js'
 import { openInput } from './init-sources.js'
 
@@ -31,7 +33,7 @@ const MOST_MEBIBYTES = 16
 const MOST_BYTES = MOST_MEBIBYTES * 1024 * 1024
 const MOST_LISTED = 12
 
-/** The scenario for configuration files and traces, and a summary for standard error. */
+/** The scenario for configuration files, traces and incidents, and a summary for standard error. */
 export async function imported(
   environment: Environment,
   files: readonly string[],
@@ -56,7 +58,9 @@ export async function imported(
         throw readError(environment, file, error as NodeJS.ErrnoException)
       }
     }
-    return importFiles(sources, finder(environment), traces)
+    progress.clear()
+    const { configurations, record } = await recordAmong(sources, { form: 'history', flags: {}, color, environment })
+    return importFiles(configurations, finder(environment), traces, record)
   }
   const result = await importAll().finally(progress.clear)
   if ('code' in result) {
@@ -64,7 +68,7 @@ export async function imported(
     showProblems(environment, { problems: [result], sources: () => undefined }, color)
     throw new CliExit(EXIT.usage)
   }
-  const { text, services, guesses, guessedDependencies, omissions, traced, warning } = result
+  const { text, services, guesses, guessedDependencies, omissions, traced, incidents, warning } = result
   const values = `${guesses - guessedDependencies} values`
   const marked =
     guessedDependencies === 0
@@ -73,14 +77,18 @@ export async function imported(
   // What is left out of traces is already summed up, so all of it is shown.
   const omitted = [...(traced?.omissions ?? []), ...shortened(omissions, ' at the end of the scenario')]
   const lines = [
-    `imported ${counted(services.length, 'service')}: ${shortened(services, '').join(', ')}`,
+    ...(services.length === 0
+      ? []
+      : [`imported ${counted(services.length, 'service')}: ${shortened(services, '').join(', ')}`]),
+    ...(incidents === null ? [] : [`imported ${incidents.summary}`]),
     ...(traced === null ? [] : linesOfTraces(traced)),
     ...(warning === null ? [] : [warning]),
     ...(omitted.length === 0 ? [] : ['not taken over:']),
     ...omitted.map(one => `- ${one}`),
-    `${marked} are marked FILL IN; replace them before you rely on a result`,
+    ...(incidents === null ? [WITHOUT_INCIDENTS] : incidents.remarks),
+    ...(guesses === 0 ? [] : [`${marked} are marked FILL IN; replace them before you rely on a result`]),
   ]
-  const summary = `${[...lines.flatMap(line => wrap(line, 80, 2)), ...linesOfOwnFile(text, path)].join('\n')}\n`
+  const summary = `${[...lines.flatMap(line => wrap(escapeControls(line), 80, 2)), ...(guesses === 0 ? [] : linesOfOwnFile(text, path))].join('\n')}\n`
   return { scenario: { path, text }, beside: [], modules: [], summary }
 }
 
@@ -130,7 +138,7 @@ function sourceOf(environment: Environment, file: string, bytes: Uint8Array): So
     throw usageError(
       environment,
       `\`${file}\` is larger than ${MOST_MEBIBYTES} MiB`,
-      'import the files of one application',
+      'import the files of one application; for a list of incidents, import the JSON of `nines calc history`',
     )
   }
   const decoded = decodeText(bytes)

@@ -25,12 +25,20 @@ export function print(
   system: System,
   sources: readonly SourceText[],
   traced: TracedDraft | null,
+  remarks: readonly string[],
 ): Printed {
   const page = new Page(sources)
   page.addComment(`Imported from ${sources.map(source => page.nameOf(source)).join(', ')}.`)
   page.addComment(
-    'Values marked FILL IN are placeholders for what the files do not contain. Every report counts them. Replace them in a file of your own that `extends` this one, so that you can import again. An entry of `values` applies wherever its `$name` stands. Other comments name the file and line of a value, or a default of its product.',
+    !hasGuesses(entries)
+      ? 'Make your changes in a file of your own that `extends` this one, so that you can import again. An entry of `values` applies wherever its `$name` stands.'
+      : 'Values marked FILL IN are placeholders for what the files do not contain. Every report counts them. Replace them in a file of your own that `extends` this one, so that you can import again. An entry of `values` applies wherever its `$name` stands. Other comments name the file and line of a value, or a default of its product.',
   )
+  for (const remark of remarks) {
+    const isItem = remark.startsWith('-')
+    if (!isItem) page.add('#')
+    page.addComment(remark, '', isItem ? 2 : 0)
+  }
   for (const [i, { text, lines }] of (traced?.questions ?? []).entries()) {
     page.add('#')
     page.addComment(`${i + 1}. ${text}`, '', 3)
@@ -59,6 +67,9 @@ export function print(
   const text = `${page.lines.join('\n')}\n`
   return { text, origins: page.origins, guesses: placeholdersIn(text), omissions }
 }
+
+const hasGuesses = (entries: readonly OutputEntry[]): boolean =>
+  entries.some(({ guessed, value }) => guessed === true || (typeof value !== 'string' && hasGuesses(value)))
 
 const lineOf = ({ source, offset }: ImportPlace): number => lineAt(source, offset) + 1
 

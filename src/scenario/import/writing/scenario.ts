@@ -16,7 +16,12 @@ const MOST_SERVERS_WITH_REQUESTS = 12
 const hasPods = (service: JoinedService): boolean => unitsOf(service).some(({ section }) => section !== 'nodes')
 
 /** The keys of the scenario. */
-export function scenarioOf(joined: JoinedSystem, system: System, traced: TracedDraft | null): OutputEntry[] {
+export function scenarioOf(
+  joined: JoinedSystem,
+  system: System,
+  traced: TracedDraft | null,
+  faults: readonly OutputEntry[],
+): OutputEntry[] {
   const { members } = joined
   const entries = entriesOf(joined.services)
   detachTools(joined.services, entries)
@@ -36,6 +41,7 @@ export function scenarioOf(joined: JoinedSystem, system: System, traced: TracedD
       ...services.flatMap(service => [serviceOf(joined, system, service), ...partsOf(service)]),
       ...(traced?.services ?? []),
     ]),
+    ...unlessEmpty('faults', faults),
     ...(updates.length === 0
       ? []
       : [{ ...guess('operations', updates, 'how often you update'), off: updates.every(({ off }) => off) }]),

@@ -13,6 +13,8 @@ import { isDecided, routeOf } from './routes.js'
 import { type JoinedService, sizeOf, unitsOf } from './service.js'
 
 export interface TracedDraft {
+  /** The service that takes the requests of the main route. */
+  readonly entry: string
   readonly nodes: readonly OutputEntry[]
   readonly routes: readonly OutputEntry[]
   readonly services: readonly OutputEntry[]
@@ -71,6 +73,7 @@ export function tracedDraftOf(
     .sort((a, b) => a.count - b.count)
   const hosts = traced.parts.filter(part => !isKept(part) && !workloads.has(part)).length
   return {
+    entry: nameOf(mainEntry),
     nodes: [...nodeNames].map(([part, name]) => nodeOf(name, part)),
     routes,
     services: own.map(part =>
