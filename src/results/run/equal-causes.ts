@@ -47,6 +47,8 @@ export interface SolvedCause extends EqualCauses {
   readonly share: number
   /** Outages per year that begin with it. */
   readonly outagesPerYear: number
+  /** Present if most of its downtime needs another failure at the same time. */
+  readonly byOverlap?: true
   /** Present if it is maintenance. */
   readonly planned?: true
 }
@@ -80,6 +82,7 @@ export const solvedCausesSchema = z.array(
     label: z.string(),
     share: z.number().min(0).max(1),
     outagesPerYear: z.number().nonnegative(),
+    byOverlap: z.literal(true).optional(),
     planned: z.literal(true).optional(),
   }),
 )

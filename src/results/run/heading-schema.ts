@@ -5,5 +5,6 @@ export const headingFields = {
   question: z.string().optional(),
   variant: z.string().optional(),
   variants: z.array(z.string()).optional(),
+  withoutReleases: z.literal(true).optional(),
   forCheck: z.literal(true).optional(),
 }

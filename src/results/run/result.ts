@@ -124,6 +124,8 @@ export interface ScenarioSummary {
   readonly variants?: readonly string[]
   /** Present if the file has a protocol or `replication`, but no fault, workload or target. It is for `nines check`. */
   readonly forCheck?: true
+  /** Present if no fault of the file has `errors` or `bad-release`, so that it lacks bad releases. */
+  readonly withoutReleases?: true
   /** Number of values that the file marks as placeholders with `FILL IN`; absent if there are none. */
   readonly placeholders?: number
   /** Options of the command line that change the simulation. Every command that the report suggests contains them. */

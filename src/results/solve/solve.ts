@@ -28,6 +28,7 @@ export interface SolveResult {
     | 'variant'
     | 'variants'
     | 'forCheck'
+    | 'withoutReleases'
   >
   /**
    * The worst verdict of the targets that formulas can check; `unknown` if there are targets and none can be checked.

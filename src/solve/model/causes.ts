@@ -29,6 +29,8 @@ interface Blamed {
   readonly perYear: number
   /** Whether it takes the service down while everything else is up. */
   readonly isFatal: boolean
+  /** The part of its unavailability that needs no other failure. */
+  readonly byItself: number
 }
 
 /** The causes of a service's downtime, largest first, with equal parts as one cause. Their shares sum to 1. */
@@ -50,6 +52,7 @@ export function causesOf(
     unavailability: parts[i] + repaired(c, 'unavailability'),
     perYear: (Math.max(0, importances[i].rate) + repaired(c, 'rate')) * year,
     isFatal: alone[i].down >= (topEvent.hasShards ? 0.5 : 1),
+    byItself: model.probabilities[c] * (alone[i].down - alone[i].up) + repaired(c, 'unavailability'),
   }))
   const causes = [...alike(model, blamed).map(group => causeOf(model, group)), ...failoversOf(model, s, year, topEvent)]
   const total = sum(causes.map(({ share }) => share))
@@ -118,14 +121,16 @@ function causeOf(model: Model, group: readonly Blamed[]): SolvedCause {
   const { part } = model.components[group[0].c]
   const isProvider = part.kind === 'fault' && providerOf(model.scenario, model.scenario.faults[part.index]) !== null
   const isOfOnePart = isProvider || fault?.strikes === 'node' || fault?.strikes === 'domain'
+  const share = sum(group.map(({ unavailability }) => unavailability))
   return {
     ids: group.map(({ c }) => model.components[c].id),
     singlePoint: group[0].isFatal && isOfOnePart,
     ...(fault && { fault }),
     ...(part.kind === 'fault' && model.scenario.faults[part.index].planned && { planned: true }),
     label: model.components[group[0].c].label,
-    share: sum(group.map(({ unavailability }) => unavailability)),
+    share,
     outagesPerYear: sum(group.map(({ perYear }) => perYear)),
+    ...(sum(group.map(({ byItself }) => byItself)) < share / 2 && { byOverlap: true }),
   }
 }
 

@@ -95,7 +95,7 @@ function addExpectations(page: Page, rows: readonly ExpectationRow[]): void {
     if (why !== '' && !isOpen) page.addText(why, 6, style)
     for (const line of lines) page.addText(line, 6)
     for (const block of blocks.filter(hasContent)) addBlock(page, indented(block))
-    if (blocks.some(hasContent)) page.addGap()
+    if (blocks.some(hasContent) || lines.length > 1) page.addGap()
   }
 }
 

@@ -12,6 +12,7 @@ import { isReplicated } from '../run/data-facts.js'
 import { downtimeIn } from '../run/facts.js'
 import { retryLines } from '../run/retry-facts.js'
 import { slaLines } from '../run/sla-facts.js'
+import { linesWithSubjects, scopeOfRun } from '../run/verdict-scope.js'
 import { warningLines } from '../run/warning-facts.js'
 import { allowedFor, budgetOf, budgetUseText } from './error-budget.js'
 import { measureOf, type RunSubjects } from './run-subjects.js'
@@ -147,12 +148,14 @@ export function remarksOfRun(subjects: RunSubjects): string[] | undefined {
   const service = services.at(0)
   const isOfCopies = isAboutData(target) && service !== undefined && isReplicated(service)
   if (isOfCopies || isAbout(target?.metric, 'durability')) return undefined
-  if (isAboutRequests) return [...slaLines(workloads[0], target, result), ...retryLines(workloads[0], result)]
+  const scope = linesWithSubjects(scopeOfRun(result), target)
+  if (isAboutRequests) return [...slaLines(workloads[0], target, result), ...retryLines(workloads[0], result), ...scope]
   if (service === undefined) return undefined
   return [
     ...(target === undefined ? [] : firstOutageLines(target)),
     ...slaLines(service, target, result),
     ...warningLines(service, period),
     ...(service.shardsDown?.value ? [shardsText(service.shardsDown.value, period)] : []),
+    ...scope,
   ]
 }

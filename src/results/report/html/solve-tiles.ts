@@ -4,6 +4,7 @@ import { named } from '../document/html-elements.js'
 import type { Content } from '../drawing/markup.js'
 import { duration } from '../format/numbers.js'
 import { shardsText } from '../format/shards.js'
+import { linesWithSubjects, scopeOfSolution } from '../run/verdict-scope.js'
 import { periodOf, targetsOf } from '../solve/answer.js'
 import { downtimeText, often, shortAvailability, solvedText, waitingText } from '../solve/facts.js'
 import { chanceText, monthsText, solvedFirstOutageLines, solvedTimeText } from '../solve/over-time.js'
@@ -85,5 +86,6 @@ export function remarksOfSolution(service: SolvedService, result: SolveResult): 
       ? 'Formulas give only a range for this system, and the bar shows an estimate within it. `nines run` gives a figure'
       : '',
     shardsDown ? (leftOut.length > 0 ? 'at least ' : '') + shardsText(shardsDown, periodOf(result)) : '',
+    ...linesWithSubjects(scopeOfSolution(result), target),
   ]
 }

@@ -39,9 +39,10 @@ import { dataRisks, failoverDataOf } from './failover-facts.js'
 import { pagerAnswer, pagersOf } from './paging.js'
 import { rangesLines } from './range-lines.js'
 import { operationFacts, reactionFacts } from './reaction-facts.js'
-import { recordFacts } from './record-facts.js'
+import { missedText, recordFacts } from './record-facts.js'
 import { explainRestores, isMostlyOfFailovers } from './restore-facts.js'
 import { slaLines } from './sla-facts.js'
+import { linesFor, scopeOfRun } from './verdict-scope.js'
 
 type Subject = ServiceResult | WorkloadResult
 
@@ -59,12 +60,14 @@ export function answerOf(result: RunResult, format: ReportFormat, details: boole
   const isIdle = result.services.every(({ downtime }) => downtime === 0)
   if (result.scenario.forCheck && isIdle) return { blocks: [], brief: FOR_CHECK }
   const entries = result.expectations.length > 0 ? targetEntries(result) : figureEntries(result)
+  const scope = scopeOfRun(result)
   const rows = explained(entries, { result, format, details }).map((row, i) => {
     const { target } = entries[i]
     const isChecked = details || i === 0 || target?.verdict !== 'pass'
     const own = target === undefined ? [] : [...(isChecked ? formulaLines(target) : []), ...firstOutageLines(target)]
     const lines = target === undefined ? [] : [...rangesLines(target, format), ...own]
-    return lines.length === 0 ? row : { ...row, lines: [...lines, ...(row.lines ?? [])] }
+    const all = [...lines, ...(row.lines ?? []), ...linesFor(scope, target)]
+    return all.length === 0 ? row : { ...row, lines: all }
   })
   const shown = new Set(entries.flatMap(({ subject }) => subject ?? []))
   // A target on data says nothing of the availability.
@@ -81,7 +84,7 @@ export function answerOf(result: RunResult, format: ReportFormat, details: boole
         valueTitle: 'observed',
         rows: format === 'text' && !details ? withFewPasses(rows) : rows,
       },
-      format !== 'html' && factsBlock(recordFacts(result.record)),
+      format !== 'html' && factsBlock(recordFacts(result, details)),
       format !== 'html' &&
         factsBlock(pagersOf(result).flatMap((pager, _, all) => pagerAnswer(pager, !details && all.length < 3))),
       factsBlock([...operationFacts(result), ...reactionFacts(result)]),
@@ -280,9 +283,13 @@ export function risksText(result: RunResult): string {
 
 function closingOf(result: RunResult): string {
   const risks = risksText(result)
-  const targets = targetsText(result.expectations) + (result.trials.incomplete ? ' so far' : '')
+  const missed = result.verdict === 'pass' ? missedText(result.record) : ''
+  const targets =
+    missed === ''
+      ? targetsText(result.expectations) + (result.trials.incomplete ? ' so far' : '')
+      : `The model passes, but ${missed}`
   if (risks === '') return targets
   return result.expectations.length === 0
     ? `The trials had ${risks}`
-    : `${targets}, ${result.verdict === 'pass' ? 'but ' : ''}with ${risks}`
+    : `${targets}, ${result.verdict === 'pass' && missed === '' ? 'but ' : ''}with ${risks}`
 }

@@ -47,11 +47,12 @@ const ORDER: readonly ExpectationRow['verdict'][] = ['fail', 'unknown', 'not-sol
 export const byUrgency = <T extends Pick<ExpectationRow, 'verdict'>>(rows: readonly T[]): T[] =>
   ORDER.flatMap(verdict => rows.filter(row => row.verdict === verdict))
 
-/** The rows for one screen: all that did not pass, and the first that did. */
+/** The rows for one screen: all that did not pass, the first that did, and those with lines of their own. */
 export function withFewPasses(rows: readonly ExpectationRow[]): ExpectationRow[] {
   const met = rows.filter(({ verdict }) => verdict === 'pass')
   if (met.length <= MOST_MET) return [...rows]
-  const hidden = new Set(met.slice(MOST_MET - 1))
+  const hidden = new Set(met.slice(MOST_MET - 1).filter(({ lines = [] }) => lines.length === 0))
+  if (hidden.size < 2) return [...rows]
   const text = `${grouped(hidden.size)} more targets`
   return [...rows.filter(row => !hidden.has(row)), { verdict: 'pass', text, name: '', value: 'see --details', why: '' }]
 }

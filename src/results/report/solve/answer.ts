@@ -33,6 +33,7 @@ import { withProviderRemark } from '../run/provider-remark.js'
 import { rangesLines } from '../run/range-lines.js'
 import { survivalFacts } from '../run/reaction-facts.js'
 import { riskRanking, riskTableOf } from '../run/risks.js'
+import { linesFor, scopeOfSolution } from '../run/verdict-scope.js'
 import { asCausesOfRun, causesBlock } from './causes.js'
 import { changesBlock } from './changes.js'
 import {
@@ -104,12 +105,13 @@ export function answerOf(
     targets.some(e => e.subject === id && e.verdict !== 'not-solved' && !limitsLosses(e))
   const figures = main
     .filter(({ id }) => !isJudged(id))
-    .map(service => ({ row: figureRow(service), service, durability: undefined, isOfLosses: false }))
+    .map(service => ({ row: figureRow(service), target: undefined, service, durability: undefined, isOfLosses: false }))
   const hasLosses = targets.some(target => limitsLosses(target) && target.verdict !== 'not-solved')
   const entries = [
     ...(hasLosses ? [] : figures),
     ...targets.map(target => ({
       row: targetRow(target, format),
+      target,
       isOfLosses: limitsLosses(target),
       durability:
         isAbout(target.metric, 'durability') && result.services.find(({ id }) => id === target.subject)?.durability,
@@ -122,7 +124,7 @@ export function answerOf(
   ]
   const done = new Set<SolvedService>()
   const advised = new Set<SolvedService>()
-  const rows = entries.map(({ row, service, durability, isOfLosses }, i): ExpectationRow => {
+  const explained = entries.map(({ row, service, durability, isOfLosses }, i): ExpectationRow => {
     if (isOfLosses) {
       if (service === undefined || advised.has(service) || row.verdict === 'pass') return row
       advised.add(service)
@@ -145,6 +147,11 @@ export function answerOf(
     )
     return { ...row, lines: [...(row.lines ?? []), ...lines], blocks }
   })
+  const scope = scopeOfSolution(result)
+  const rows = explained.map((row, i) => ({
+    ...row,
+    lines: [...(row.lines ?? []), ...linesFor(scope, entries[i].target)],
+  }))
   const others = result.services
     .filter(service => !entries.some(entry => entry.service === service))
     .sort((a, b) => b.total - a.total)
