@@ -89,6 +89,8 @@ export default defineConfig(({ mode }) => {
         '--max-semi-space-size=32',
         '--no-parallel-scavenge',
       ],
+      // Otherwise every use of a package's default export passes a proxy, which makes the rules of the repository slow.
+      deps: { interopDefault: false },
       server: { deps: { external: [/\/(dist|\.cache\/modules)\/.*\.js$/] } },
       // A project evaluates this file again, in the default mode unless it names another.
       projects: [
