@@ -84,6 +84,7 @@ export {
   TARGET_METRICS,
 } from './metrics/table.js'
 export type { MtbfEstimate } from './mtbf-estimate.js'
+export { parseOutageRecord } from './outage-record.js'
 export type { HealthResult, MemberResult, TrafficResult } from './run/balancing.js'
 export {
   type ClassedCause,

@@ -162,3 +162,15 @@ function timeOf(
   if (meanings.length === 1) return meanings[0].value
   return refuse('this must be a date such as 2025-01-31, or a time such as 2025-01-31T10:42', written, io)
 }
+
+/** Null unless the text is the JSON of `calc history`. */
+export function historyIn(text: string): object | null {
+  if (!text.trimStart().startsWith('{')) return null
+  try {
+    const document = JSON.parse(text)
+    return document.form === 'history' ? document : null
+  } catch {
+    // It may be a list with an object in each line.
+    return null
+  }
+}

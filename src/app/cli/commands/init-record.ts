@@ -3,7 +3,7 @@ import type { SourceText } from '../../../base/diagnostics/index.js'
 import type { OutageRecord } from '../../../results/index.js'
 import { isConfiguration } from '../../../scenario/import/index.js'
 import { looksLikeScenario } from '../../../scenario/index.js'
-import type { IncidentCommand } from '../calc/incident-file.js'
+import { historyIn, type IncidentCommand } from '../calc/incident-file.js'
 import { usageError } from '../failure.js'
 
 export interface SortedSources {
@@ -35,9 +35,8 @@ const OF_CONFIGURATION = /^(?:[\w.-]+:[ \t]*$|[ \t]*(?:\{\{|\{%|<%))/m
 /** The reader of lists decides whether it is one. Other files are kept from it, because its refusal would mislead. */
 function mayBeRecord(source: SourceText): boolean {
   const { text, file } = source
-  if (TABLE_FILE.test(file)) return true
+  if (TABLE_FILE.test(file) || historyIn(text) !== null) return true
   const head = text.slice(0, 64 * 1024)
-  if (/^\s*\{[^{]*"form"\s*:\s*"history"/.test(head)) return true
   if (OF_CONFIGURATION.test(head) || !(TIME.test(head) || NUMBERS.test(head))) return false
   return !isConfiguration(source) && !looksLikeScenario(text)
 }

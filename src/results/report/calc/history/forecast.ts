@@ -22,7 +22,7 @@ export const forecastIn = ({ history: { forecast } }: HistoryFacts): DowntimeFor
 
 const rangeText = ({ low, high }: DowntimeForecast): string => `${formatRounded(low)} to ${formatRounded(high)}`
 
-/** A range of this width does not bear more than two digits of the unavailability. */
+/** For so wide a range, two digits of the unavailability are enough. */
 const roughAvailability = (unavailability: number): string =>
   unavailability >= 1 ? '0%' : formatAvailability(Number(unavailability.toPrecision(2)))
 
