@@ -24,7 +24,8 @@ const mocking = ['test/simulate/study/traces.long.test.ts']
 const loadingProtocols = [
   'test/algorithms/protocols/own-protocol.long.test.ts',
   'test/app/cli/{own-protocols,shipped}{,.long}.test.ts',
-  'test/check/protocols/{command,library,modules,truth}{,.long}.test.ts',
+  'test/released/stories.long.test.ts',
+  'test/check/protocols/{command,conditions,library,modules,truth}{,.long}.test.ts',
   'test/house/{generated-pages,library-page,own-protocol-page,pages}.test.ts',
   'test/scenario/own-traits.test.ts',
   'test/simulate/cluster/two-leaders.test.ts',

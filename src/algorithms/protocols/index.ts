@@ -31,6 +31,7 @@ export { mistakeRate } from './mistakes.js'
 export { MOST_WAITING_REPLIES } from './outbox.js'
 export {
   adoptProtocol,
+  describeMessage,
   type OwnProtocol,
   ownProtocol,
   ownProtocolNames,

@@ -1,6 +1,7 @@
 import { suggest } from '../../base/diagnostics/index.js'
 import type { Invariant, Plain, Protocol } from './contract.js'
 import { completeTraits, ownTraits, wrongTrait } from './own-traits.js'
+import type { AnyProtocol } from './protocol-for.js'
 import type { Traits } from './traits.js'
 import { type ClientWorkload, type Condition, wrongWorkload } from './workload.js'
 
@@ -32,6 +33,8 @@ export interface OwnProtocol {
   readonly invariants?: { readonly [name: string]: Invariant<unknown, unknown> }
   /** Conditions that must come to hold once faults and requests have ended. */
   readonly eventually?: { readonly [name: string]: Condition<unknown, unknown> }
+  /** Conditions that must each be true after some step of some run. */
+  readonly sometimes?: { readonly [name: string]: Condition<unknown, unknown> }
   readonly workload?: ClientWorkload
   /** The protocol with one rule broken, by the name of the bug. */
   readonly mutants?: { readonly [name: string]: Protocol<unknown, unknown, unknown> }
@@ -43,15 +46,15 @@ export interface OwnProtocol {
 }
 
 const kinds: readonly string[] = ['duration', 'law', 'count', 'share', 'flag', 'choice'] satisfies SettingKind[]
-const duties = ['init', 'step', 'status', 'describe'] as const
-const options = ['advance', 'budget', 'listening', 'aloneUntil'] as const
+const duties = ['init', 'step', 'status'] as const
+const options = ['describe', 'advance', 'budget', 'listening', 'aloneUntil'] as const
 
 /** The protocol that a module exports, or a sentence that says what is wrong with it. */
 export function readOwnProtocol(
   exported: { readonly [name: string]: unknown },
   source: Pick<OwnProtocol, 'digest' | 'file' | 'url'>,
 ): OwnProtocol | string {
-  const { protocol, settings = {}, traits, invariants = {}, mutants = {}, eventually, workload } = exported
+  const { protocol, settings = {}, traits, invariants = {}, mutants = {}, eventually, sometimes, workload } = exported
   if (!isRecord(protocol)) return `it exports no \`protocol\`${renaming(exported, 'protocol')}`
   const { name } = protocol
   if (typeof name !== 'string' || !/^[a-z][a-z0-9-]{0,62}$/.test(name)) {
@@ -83,10 +86,15 @@ export function readOwnProtocol(
     invariants: invariants as OwnProtocol['invariants'],
     mutants: mutants as OwnProtocol['mutants'],
     ...(eventually !== undefined && { eventually: eventually as OwnProtocol['eventually'] }),
+    ...(sometimes !== undefined && { sometimes: sometimes as OwnProtocol['sometimes'] }),
     ...(workload !== undefined && { workload: workload as ClientWorkload }),
     ...source,
   }
 }
+
+/** A message in one short line. A module need not have `describe`. */
+export const describeMessage = (protocol: Partial<Pick<AnyProtocol, 'describe'>>, message: unknown): string =>
+  protocol.describe === undefined ? String(JSON.stringify(message)).slice(0, 60) : protocol.describe(message)
 
 /** The end of a sentence about a missing name, if another one may stand for it. */
 function renaming(owner: { readonly [name: string]: unknown }, meant: string): string {
@@ -100,7 +108,7 @@ function renaming(owner: { readonly [name: string]: unknown }, meant: string): s
  * that use these names for something else.
  */
 export function wrongForChecking(own: OwnProtocol): string | null {
-  const { invariants = {}, eventually = {}, mutants = {}, workload = {}, traits } = own
+  const { invariants = {}, eventually = {}, sometimes = {}, mutants = {}, workload = {}, traits } = own
   const { orders, symmetry } = traits ?? {}
   const order = (['change', 'transfer', 'warn'] as const).find(
     name => !['undefined', 'function'].includes(typeof orders?.[name]),
@@ -109,11 +117,12 @@ export function wrongForChecking(own: OwnProtocol): string | null {
   if (symmetry && ![symmetry.members, ...Object.values(symmetry)].every(part => typeof part === 'function')) {
     return '`traits.symmetry` must be an object of functions, with `members`'
   }
-  for (const [name, conditions] of Object.entries({ invariants, eventually })) {
+  for (const [name, conditions] of Object.entries({ invariants, eventually, sometimes })) {
     if (!isRecord(conditions) || Object.values(conditions).some(condition => typeof condition !== 'function'))
       return `\`${name}\` must be an object of functions`
   }
-  const { whileDown = [] } = traits ?? {}
+  const { whileDown = [], times = [] } = traits ?? {}
+  if (!Array.isArray(times)) return '`traits.times` must be a list of fields of the state'
   if (!Array.isArray(whileDown)) return '`traits.whileDown` must be a list of names from `eventually`'
   const stray = whileDown.find(name => !Object.hasOwn(eventually, name))
   if (stray !== undefined) return `\`traits.whileDown\` names \`${stray}\`, which is not a condition of \`eventually\``

@@ -55,11 +55,16 @@ export interface ClientCall extends Omit<ClientCommand, 'op'> {
   readonly end: number | null
 }
 
-/** An invariant or eventual condition that also sees the operations of the clients so far, in the order of their requests. */
+/**
+ * A condition of `invariants`, `eventually` or `sometimes`. It also sees the operations of the clients so far, in the order
+ * of their requests, and an object of its own that is empty at the start of each run.
+ */
 export type Condition<C, S> = (
   members: readonly MemberView<S>[],
   config: C,
   history: readonly ClientCall[],
+  // biome-ignore lint/suspicious/noExplicitAny: each condition has fields of its own, and a test may call one without it.
+  memory?: any,
 ) => boolean | string
 
 const hint = (name: unknown, known: readonly string[]): string => {

@@ -31,11 +31,13 @@ import { checkOptions, flag, type OptionRule, oneOf, text, wholeFrom } from '../
 
 /** What a module for `--protocol` exports. */
 export interface ProtocolModule<C, S, M> {
-  readonly protocol: Omit<Protocol<C, S, M>, 'advance'> & Partial<Pick<Protocol<C, S, M>, 'advance'>>
+  readonly protocol: Omit<Protocol<C, S, M>, 'advance' | 'describe'> &
+    Partial<Pick<Protocol<C, S, M>, 'advance' | 'describe'>>
   readonly settings?: object
   readonly traits?: object
   readonly invariants?: { readonly [name: string]: Condition<C, S> }
   readonly eventually?: { readonly [name: string]: Condition<C, S> }
+  readonly sometimes?: { readonly [name: string]: Condition<C, S> }
   readonly workload?: ClientWorkload
 }
 
@@ -51,6 +53,8 @@ export interface CheckProtocolOptions<C, S>
   readonly properties?: readonly string[]
   /** In addition to those of the module. */
   readonly invariants?: ProtocolModule<C, S, unknown>['invariants']
+  /** What the runs must reach, in addition to the `sometimes` of the module. */
+  readonly sometimes?: ProtocolModule<C, S, unknown>['sometimes']
   /** The number of runs. It is not a time, so a test has the same result on every machine. */
   readonly budget?: { readonly runs: number }
   /** The file for a failing run; by default one in a new temporary folder. */
@@ -75,7 +79,7 @@ export class CheckFailure extends Error {
   }
 }
 
-/** Within the five seconds that vitest and Jest allow a test. */
+/** For a state machine that is within the five seconds which vitest and Jest allow a test. A Node program may take minutes. */
 const RUNS = 300
 
 const names: OptionRule = [
@@ -90,6 +94,11 @@ const counts = (least: number, ...keys: string[]): OptionRule => [
     Object.entries(given).every(([key, value]) => keys.includes(key) && wholeFrom(least)[1](value)),
 ]
 
+const functions: OptionRule = [
+  'an object of functions',
+  given => typeof given === 'object' && !(given instanceof Map || given instanceof Set),
+]
+
 const rules = {
   scenario: [
     'a path, a file URL or the text of a scenario',
@@ -98,10 +107,8 @@ const rules = {
   service: text,
   faults: names,
   properties: names,
-  invariants: [
-    'an object of functions',
-    given => typeof given === 'object' && !(given instanceof Map || given instanceof Set),
-  ],
+  invariants: functions,
+  sometimes: functions,
   budget: counts(1, 'runs'),
   story: text,
   module: text,
@@ -127,10 +134,19 @@ export function checkProtocol<C, S, M>(
   const exported =
     'protocol' in Object(protocol) ? (protocol as ProtocolModule<C, S, M>) : { protocol: protocol as Protocol<C, S, M> }
   const source = { file: options.module ?? `${exported.protocol?.name}.mjs`, url: '', digest: '' }
-  const own = readOwnProtocol({ ...exported, invariants: joined(exported.invariants, options.invariants) }, source)
+  const invariants = joined(exported.invariants, options.invariants)
+  const twice = Object.entries(options.sometimes ?? {}).find(
+    ([name, one]) => (exported.sometimes?.[name] ?? one) !== one,
+  )
+  if (twice !== undefined)
+    throw new TypeError(`the module has another condition \`${twice[0]}\` in \`sometimes\`; rename one`)
+  const sometimes = joined(exported.sometimes, options.sometimes)
+  const own = readOwnProtocol({ ...exported, invariants, sometimes }, source)
   if (typeof own === 'string') throw new TypeError(`the first argument is not a protocol: ${own}`)
   const misspelt = misspeltExport(
-    'protocol' in protocol ? { ...exported } : { ...exported, invariants: options.invariants },
+    'protocol' in protocol
+      ? { ...exported }
+      : { ...exported, invariants: options.invariants, sometimes: options.sometimes },
   )
   if (misspelt !== null) throw new TypeError(misspelt)
   adoptProtocol(own)
@@ -184,7 +200,7 @@ function caseOf(
 
 type Conditions<C, S> = NonNullable<CheckProtocolOptions<C, S>['invariants']>
 
-/** The invariants of a module and those of the options. Two of one name must both hold. */
+/** The conditions of a module and those of the options. Two of one name must both hold, and each has a memory of its own. */
 function joined<C, S>(own: Conditions<C, S> = {}, added: Conditions<C, S> = {}): Conditions<C, S> {
   // `readOwnProtocol` refuses this, but a spread would turn it into no invariants.
   if (typeof own !== 'object') return own
@@ -192,9 +208,16 @@ function joined<C, S>(own: Conditions<C, S> = {}, added: Conditions<C, S> = {}):
   for (const [name, second] of Object.entries(added)) {
     const first = Object.hasOwn(own ?? {}, name) ? own[name] : second
     if (first === second) continue
-    all[name] = (members, config, history) => {
-      const answer = first(members, config, history)
-      return answer === true ? second(members, config, history) : answer
+    all[name] = (members, config, history, memory) => {
+      const ask = (condition: Condition<C, S>, part: string): boolean | string => {
+        const own = memory[part] ?? {}
+        const answer = condition(members, config, history, own)
+        // The exhaustive search refuses a memory that is not empty.
+        if (Reflect.ownKeys(own).length > 0) memory[part] = own
+        return answer
+      }
+      const answer = ask(first, 'first')
+      return answer === true ? ask(second, 'second') : answer
     }
   }
   return all

@@ -9,6 +9,8 @@ export interface Answer {
   readonly finding: Finding | null
   /** The events that exercise properties, of all runs together. */
   readonly events: number
+  /** The conditions of `sometimes` that came true; absent without a search, because a replay alone does not judge them. */
+  readonly reached?: readonly string[]
   readonly isComplete: boolean
   /** What the protocol was checked without in the runs of all threads. */
   readonly omissions?: readonly string[]

@@ -61,7 +61,17 @@ export function* check(of: Case, options: CheckOptions): Work<CheckResult> {
   const silence = silenceOf(subject.unreached, isLive)
   const untried = finding === null && answer.hasSelectedFaults ? untriedFaults(answer) : []
   const withheld = untried.filter(({ why }) => why === 'withheld').map(({ kind }) => kind)
+  const { reached } = answer
+  const sometimes =
+    reached === undefined || finding !== null
+      ? []
+      : subject.sometimes.map(([name]) => ({ name, reached: reached.includes(name) }))
+  const unreached = sometimes.filter(one => !one.reached).map(({ name }) => `\`${name}\``)
+  const more = explored.scope === undefined ? 'raise --runs or select more faults' : 'widen --scope'
   const caveats = [
+    ...(unreached.length > 0
+      ? [`no run made ${unreached.join(' or ')} true; look for a misspelt field, or ${more}`]
+      : []),
     ...(withheld.length > 0 ? [`for a verdict on the other faults, leave ${withheld.join(', ')} out of --faults`] : []),
     ...(of.mutant === undefined ? [] : [`the mutant has a bug, but no run showed it${remedyForMiss(answer)}`]),
     ...(isLive ? [] : silence),
@@ -82,6 +92,7 @@ export function* check(of: Case, options: CheckOptions): Work<CheckResult> {
     seed,
     verdict: finding !== null ? 'fail' : isComplete && caveats.length === 0 ? 'pass' : 'unknown',
     properties,
+    ...(sometimes.length > 0 && { sometimes }),
     ...(risks.length > 0 && { risks }),
     explored,
     ...(untried.length > 0 && { untried }),
@@ -95,12 +106,18 @@ export function* check(of: Case, options: CheckOptions): Work<CheckResult> {
             ...[...new Set([...(answer.omissions ?? []), ...(subject.protocol.omissions?.() ?? [])])].sort(byText),
             ...notes.filter(note => note !== false),
             ...((answer.events & UNDECIDED) === 0 ? [] : [TOO_HARD]),
+            ...(hasUntriedConditions(subject) ? [UNTRIED_CONDITIONS] : []),
             ...leftOutOf(of),
             ...beyondSearch(subject),
           ]
         : [],
   }
 }
+
+const UNTRIED_CONDITIONS = 'a condition that tests nothing holds too; state in `sometimes` what the runs must reach'
+
+const hasUntriedConditions = ({ module, invariants, eventually, sometimes }: Subject): boolean =>
+  module !== null && invariants.length + eventually.length > 0 && sometimes.length === 0
 
 const remedyForMiss = ({ explored }: Answer): string =>
   explored.scope === undefined ? '; raise --runs, or select more faults and properties' : '; widen --scope'
@@ -148,7 +165,7 @@ function leftOutOf({ scenario, service: s }: Case): string[] {
 }
 
 function propertiesOf(
-  { subject, events, explored }: Answer,
+  { subject, events, explored, finding }: Answer,
   broken: readonly (string | undefined)[],
 ): CheckedProperty[] {
   const known = knownProperties(subject)
@@ -165,6 +182,8 @@ function propertiesOf(
       ...(isProgram && isForeignTo(subject, name) && { applies: false as const }),
     } as const
     if (!subject.properties.has(name)) return { ...skipped, text: subject.skipped.get(name)! }
+    if (finding?.played.violation?.isOfCondition && isOwnCondition(subject, name))
+      return { ...skipped, text: 'an error in a condition ended the check' }
     const hasNoRun = explored.runs === 0 && explored.scope === undefined
     const why = hasNoRun ? 'no run has ended' : whyUnexercised(name, events, subject)
     return why === null ? { name, outcome: 'holds', text } : { ...skipped, text: why, exercised: false }

@@ -17,6 +17,7 @@ export {
   START,
   START_LATE,
   type StepAccount,
+  type StreamPart,
   UncaughtException,
 } from './host/runtime.js'
 export { CONTRACT, STATE_INVARIANT, UNCAUGHT_EXCEPTION, unsupported } from './host/step.js'

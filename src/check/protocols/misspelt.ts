@@ -14,7 +14,7 @@ const holdsFunctions = (value: unknown): boolean =>
 export function misspeltExport(exported: Exports): string | null {
   const { protocol } = exported
   if (!isObject(protocol)) return null
-  for (const name of ['invariants', 'eventually']) {
+  for (const name of ['invariants', 'eventually', 'sometimes']) {
     if (exported[name] instanceof Map || exported[name] instanceof Set)
       return `\`${name}\` must be a plain object of functions`
   }
@@ -23,6 +23,7 @@ export function misspeltExport(exported: Exports): string | null {
   const exports: readonly (readonly [string, number, (value: unknown) => boolean])[] = [
     ['invariants', 2, holdsFunctions],
     ['eventually', 2, holdsFunctions],
+    ['sometimes', 2, holdsFunctions],
     ['workload', 2, value => typeof value === 'string' || (isObject(value) && ('model' in value || 'keys' in value))],
     ['settings', 1, value => isObject(value) && Object.values(value).some(one => isObject(one) && 'is' in one)],
     ['traits', 1, isObject],
@@ -38,7 +39,7 @@ export function misspeltExport(exported: Exports): string | null {
       if (inner !== undefined) return `\`${owner}.${inner}\` is ignored; export it from the module as \`${meant}\``
     }
   }
-  for (const meant of ['budget', 'aloneUntil']) {
+  for (const meant of ['budget', 'aloneUntil', 'describe']) {
     const name = protocol[meant] === undefined ? near(protocol, meant, 2, isFunction) : undefined
     if (name !== undefined) return `\`protocol.${name}\` is ignored; did you mean \`${meant}\`?`
   }

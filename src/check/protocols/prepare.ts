@@ -99,7 +99,12 @@ export function prepare(target: Target, census?: TimerCensus): Prepared {
       brokenInvariant: target.mutant === undefined ? stateInvariants : null,
       mutatedInvariant: isBuiltInMutant ? (stateInvariants ?? (() => null)) : null,
       ...chooseProperties(
-        { ...subject, invariants, eventually: Object.entries(own?.eventually ?? {}) },
+        {
+          ...subject,
+          invariants,
+          eventually: Object.entries(own?.eventually ?? {}),
+          sometimes: Object.entries(own?.sometimes ?? {}),
+        },
         target,
         exclusive,
       ),
@@ -116,6 +121,7 @@ export function unsurveyed(target: Target): Prepared {
   const conditions = {
     invariants: Object.entries(own?.invariants ?? {}),
     eventually: Object.entries(own?.eventually ?? {}),
+    sometimes: Object.entries(own?.sometimes ?? {}),
   }
   return {
     ...subject,

@@ -2,6 +2,7 @@ import type { Answer } from './answer.js'
 import { stoppable } from './host/guard.js'
 import { prepare, unsurveyed } from './prepare.js'
 import { CUT_SHORT, whyUnfelt } from './properties/exercise.js'
+import { refuseKeptState } from './search/kept-state.js'
 import { Search, type SearchOptions } from './search/search.js'
 import type { Case } from './story/counterexample.js'
 import { findingOf, findingWithoutFaults } from './story/finding.js'
@@ -26,6 +27,7 @@ export function* searchRandomly(of: Case, options: SearchOptions): Work<Answer> 
   let end: Resumption['end'] = prepared === null ? (yield { describe: () => 'stopping' }).end : null
   while (prepared !== null && !search.isOver && end === null)
     end = yield* advance(of, subject, search, search.runs === 0 && !isOwn, census?.isSlow ? census.summary() : null)
+  refuseKeptState(subject, search)
   const { runs, steps, visits, lastNew, overlaps, events } = search
   const unfelt = (kind: FaultKind): string | null => whyUnfelt(kind, events, subject)
   const faults = Object.fromEntries(
@@ -38,6 +40,7 @@ export function* searchRandomly(of: Case, options: SearchOptions): Work<Answer> 
     explored: { runs, steps, states: visits.size, lastNew, faults },
     finding: search.failure && (yield* findingOf(of, subject, search.failure)),
     events,
+    reached: [...search.reached],
     isComplete: end !== 'interrupt' && runs > 0,
     omissions: [...search.omissions],
     hasSelectedFaults: of.faults !== undefined,

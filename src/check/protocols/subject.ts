@@ -55,6 +55,8 @@ export interface Subject {
   readonly invariants: NamedConditions
   /** The conditions that must come to hold after the faults. */
   readonly eventually: NamedConditions
+  /** The conditions that some step of some run must make true. */
+  readonly sometimes: NamedConditions
   /** Null unless a module states it. Clients then write and read one register. */
   readonly workload: StatedWorkload | null
   /** Whether a property needs the operations of the clients. They would multiply the states of an exhaustive search. */
@@ -115,6 +117,7 @@ export function plainSubject(
     properties: new Set(),
     invariants: [],
     eventually: [],
+    sometimes: [],
     workload: null,
     keepsHistory: false,
     brokenInvariant: null,

@@ -23,10 +23,12 @@ export interface CheckResult {
   readonly strategy: 'random' | 'pct' | 'guided' | 'exhaustive' | 'replay'
   /** Seed of the search. */
   readonly seed: string
-  /** `unknown` after an interrupt, at a limit of an exhaustive search, if no selected fault occurred, if the protocol withholds one, and if a mutant was not found. */
+  /** `unknown` after an interrupt, at a limit of an exhaustive search, if no selected fault occurred, if the protocol withholds one, if a mutant was not found, and if a condition of `sometimes` was never true. */
   readonly verdict: Verdict
   /** Built-in properties, then invariants. A Node program has its own conditions first. */
   readonly properties: readonly CheckedProperty[]
+  /** The conditions of `sometimes`, and whether a run made each true. Absent for none, after a failure, and for a replay without a search. */
+  readonly sometimes?: readonly { readonly name: string; readonly reached: boolean }[]
   /** What the `replication` of the service allows to go wrong, whatever the verdict; absent for nothing. */
   readonly risks?: readonly Risk[]
   /** What the verdict rests on. */

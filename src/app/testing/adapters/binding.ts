@@ -6,7 +6,7 @@ import { setUpError } from './errors.js'
 export interface Binding<C, M> {
   readonly name: string
   /** One short line. A story identifies a message by it. */
-  describe(message: M): string
+  describe?(message: M): string
   budget?(config: C): FaultBudget
   readonly leaders?: 'one' | 'several'
   /** True if a member that is cut off from its quorum still answers clients. False by default. */
@@ -70,7 +70,7 @@ export function copyOf<T>(value: T): T {
 const COMMON_FIELDS = ['name', 'describe', 'budget', 'leaders', 'answersAlone']
 
 /** The exports of a module, which would check nothing in a binding. */
-const EXPORTS = ['invariants', 'eventually', 'traits', 'settings', 'workload']
+const EXPORTS = ['invariants', 'eventually', 'sometimes', 'traits', 'settings', 'workload']
 
 /** The fields of a binding decide what is checked, so none is ignored. */
 export function requireFields(binding: object, own: readonly string[]): void {

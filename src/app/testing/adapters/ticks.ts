@@ -1,4 +1,5 @@
 import type { Effects, Input, Plain, Reply, Stored, Write } from '../../../algorithms/protocols/index.js'
+import { describeMessage } from '../../../algorithms/protocols/index.js'
 import { unsupported } from '../../../check/protocols/index.js'
 import {
   type AdaptedProtocol,
@@ -60,10 +61,10 @@ export interface TickBinding<C, M> extends Binding<C, M> {
 /** Turns a core in the style of etcd's `RawNode` (tick, step, ready, advance) into a protocol. */
 export function tickProtocol<C, M>(binding: TickBinding<C, M>): AdaptedProtocol<C, M> {
   requireFields(binding, ['period', 'start'])
-  requireFunctions(binding, 'the binding', ['period', 'start', 'describe'])
+  requireFunctions(binding, 'the binding', ['period', 'start', ...(binding.describe === undefined ? [] : ['describe'])])
   const init = (config: C, self: number, stored: Stored) =>
     new ReadyLoop(binding, { config, self, stored: copyOf(stored) })
-  return { ...adapt(binding, init), describe: message => binding.describe(message) }
+  return { ...adapt(binding, init), describe: message => describeMessage(binding, message) }
 }
 
 const MOST_BATCHES = 10_000

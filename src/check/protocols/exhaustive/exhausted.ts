@@ -117,6 +117,7 @@ export function* searchExhaustively(of: Case, { scope: given, symmetry = true }:
         ),
       ),
     events,
+    reached: [...explorer.reached],
     isComplete,
     notes: [
       !isComplete && `the search ended early; it is complete for the scope depth=${depth}`,

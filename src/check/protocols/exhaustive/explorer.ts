@@ -2,6 +2,7 @@ import { quantile } from '../../../base/laws/index.js'
 import type { Scope } from '../../../results/index.js'
 import type { ClientOperation } from '../../../scenario/index.js'
 import { CheckError } from '../check-error.js'
+import { keptStateError } from '../host/audit.js'
 import { mayCrash } from '../host/budget.js'
 import { Host } from '../host/host.js'
 import { earliest, type Member, timerOf } from '../host/member.js'
@@ -13,7 +14,7 @@ import { type Ledger, newLedger } from '../properties/ledger.js'
 import { Monitor } from '../properties/monitor.js'
 import { settle } from '../search/settle.js'
 import { Player, type Setting, type Story } from '../story/player.js'
-import type { Subject } from '../subject.js'
+import { isOwnCondition, type Subject } from '../subject.js'
 import { Catalogue } from './catalogue.js'
 import { type Move, Moves } from './moves.js'
 import { CRASHES, insert, LEDGER, MEMBERS, READS, Representatives, WRITES } from './symmetry.js'
@@ -34,6 +35,8 @@ export class Explorer {
   steps = 0
   /** The events that exercise properties. */
   events = 0
+  /** The conditions of `sometimes` that were true in some state. */
+  readonly reached = new Set<string>()
   /** The bounds of the scope that left out a state. */
   readonly cuts = new Set<'terms' | 'depth'>()
   failure: { readonly violation: Violation; readonly path: readonly Step[] } | null = null
@@ -72,6 +75,7 @@ export class Explorer {
     const host = new Host(subject, [], { draw: law => quantile(law, 0.5) }, monitor)
     host.start()
     this.events = monitor.events
+    this.#noteConditions(monitor)
     if (monitor.violation !== null) this.failure = { violation: monitor.violation, path: [] }
     else
       this.#add(
@@ -118,11 +122,23 @@ export class Explorer {
   /** The failing run with times. */
   story(): Story {
     const { path, violation } = this.failure!
-    const host = this.#play(path)?.host
+    const player = this.#play(path)
+    if (player !== null && isOwnCondition(this.#subject, violation.property) && !this.#breaksAtEnd(path, player))
+      throw keptStateError(violation.property, this.#subject)
+    const host = player?.host
     if (host !== undefined) return { ...this.#setting, draws: host.draws, steps: host.steps }
     throw new CheckError(
       `exhaustive search broke \`${violation.property}\` by steps that cannot happen once time passes`,
       'use another --strategy',
+    )
+  }
+
+  /** The search has seen all earlier states of a path pass, so a condition that keeps no state breaks only in the last. */
+  #breaksAtEnd(path: readonly Step[], { monitor }: Player): boolean {
+    const { property } = this.failure!.violation
+    return (
+      monitor.broken.includes(property) &&
+      (path.length === 0 || !this.#play(path.slice(0, -1))?.monitor.broken.includes(property))
     )
   }
 
@@ -233,10 +249,21 @@ export class Explorer {
     if (!this.#add(next, move.id)) return
     if (this.#risksWrite(move, ledger) && this.#risks.add(next.slice(0, MEMBERS + members.length)))
       this.atRisk.push(this.states - 1)
-    if (!serves && this.#subject.invariants.length === 0) return
+    if (!serves && this.#subject.invariants.length === 0 && this.reached.size === this.#subject.sometimes.length) return
     const monitor = new Monitor(this.#subject, { ...newLedger(), history: this.#ledgers.values[ledger].history })
     monitor.checkStep(members.with(m, moved), m, 0)
+    this.#noteConditions(monitor)
     if (monitor.violation !== null) this.#fail(monitor.violation, move)
+  }
+
+  /** Each state is judged once, whatever the steps that led there. That is right only while every memory stays empty. */
+  #noteConditions({ conditions: { reached, remembering } }: Monitor): void {
+    for (const name of reached) this.reached.add(name)
+    if (remembering === undefined) return
+    throw new CheckError(
+      `exhaustive search merges runs that reach the same state, but the condition \`${remembering}\` keeps a \`memory\` of its run`,
+      'use another --strategy, or keep that value in the state of a member',
+    )
   }
 
   #risksWrite({ step, observations }: Move, ledger: number): boolean {

@@ -1,6 +1,6 @@
 import type { AnyProtocol, Effects } from '../../../algorithms/protocols/index.js'
 import { CheckError } from '../check-error.js'
-import type { Subject } from '../subject.js'
+import type { NamedConditions, Subject } from '../subject.js'
 import { activity } from './guard.js'
 import { runtimeOf } from './runtime.js'
 
@@ -20,11 +20,49 @@ export const determinismHelp = (protocol: AnyProtocol): string =>
 export function audit<T>(subject: Subject, work: (subject: Subject) => T): T {
   if (subject.module === null) return work(subject)
   const digests: number[] = []
-  const once = (): T =>
-    work({ ...subject, config: structuredClone(subject.config), protocol: audited(subject.protocol, digests) })
-  once()
-  return once()
+  const once = (answers: Answer[]): T =>
+    work({
+      ...subject,
+      config: structuredClone(subject.config),
+      protocol: audited(subject.protocol, digests),
+      invariants: recording(subject.invariants, answers),
+      eventually: recording(subject.eventually, answers),
+      sometimes: recording(subject.sometimes, answers),
+    })
+  const first: Answer[] = []
+  const second: Answer[] = []
+  once(first)
+  const result = once(second)
+  const other = second.findIndex(({ name, holds }, i) => name !== first[i]?.name || holds !== first[i].holds)
+  // Where the order of the questions differs, the protocol itself has gone another way.
+  if (other >= 0 && second[other].name === first[other]?.name) throw keptStateError(second[other].name, subject)
+  return result
 }
+
+interface Answer {
+  readonly name: string
+  holds: boolean
+}
+
+const recording = (conditions: NamedConditions, answers: Answer[]): NamedConditions =>
+  conditions.map(([name, condition]) => [
+    name,
+    (...given) => {
+      // It stays false if the condition throws.
+      const noted = { name, holds: false }
+      answers.push(noted)
+      const answer = condition(...given)
+      noted.holds = answer === true
+      return answer
+    },
+  ])
+
+/** The state of a Node program is not compared, so its cause may lie in the program too. */
+export const keptStateError = (condition: string, { protocol }: Subject): CheckError =>
+  new CheckError(
+    `the condition \`${condition}\` gave another answer when the same run was repeated, so it seems to keep state between runs`,
+    `keep what it must remember in its fourth argument, \`memory\`, and not in a variable of the module${protocol.opaque ? `; if it has none, ${determinismHelp(protocol)}` : ''}`,
+  )
 
 function audited(protocol: AnyProtocol, digests: number[]): AnyProtocol {
   let steps = 0
@@ -84,7 +122,7 @@ function audited(protocol: AnyProtocol, digests: number[]): AnyProtocol {
     init,
     step,
     status: status.bind(protocol),
-    describe: describe.bind(protocol),
+    describe: describe?.bind(protocol),
     aloneUntil: aloneUntil?.bind(protocol),
   }
 }

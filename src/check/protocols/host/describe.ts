@@ -1,3 +1,4 @@
+import { describeMessage } from '../../../algorithms/protocols/index.js'
 import { CheckError } from '../check-error.js'
 import type { Subject } from '../subject.js'
 import { shown, thrown } from './contract.js'
@@ -9,7 +10,7 @@ export function describe({ protocol, module }: Subject, message: unknown): strin
   let text: unknown
   try {
     activity.calls(': `describe`')
-    text = protocol.describe(message)
+    text = describeMessage(protocol, message)
   } catch (error) {
     throw new CheckError(`\`describe\` threw ${thrown(error, module)} for the message ${shown(message)}`, help)
   }

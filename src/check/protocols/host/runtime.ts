@@ -25,6 +25,13 @@ export interface StepAccount {
   isNoticed: boolean
 }
 
+/** The places from `from` to before `to` in one direction of one connection. */
+export interface StreamPart {
+  readonly stream: string
+  readonly from: number
+  readonly to: number
+}
+
 /** An effect that only the checker offers. */
 export interface ExitEffects {
   /** The process is about to exit, so conditions get a last look at it. */
@@ -44,6 +51,10 @@ export interface Runtime<S = unknown> {
   /** The number of modules that its last process has evaluated. */
   moduleCount(state: S): number
   lastStep(state: S): StepAccount
+  /** What a segment of TCP carries; null for any other message, and for a segment that is never sent again. */
+  partOfStream(message: unknown): StreamPart | null
+  /** What happens at a timer that the program has not set itself, to follow the name of its member; null for its own. */
+  timerEvent(name: string): string | null
   /** The remedy for a program that is not deterministic. */
   readonly determinism: string
   /** What no search can bring about. */

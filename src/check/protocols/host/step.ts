@@ -89,6 +89,8 @@ export interface Violation {
   readonly property: string
   readonly message: string
   readonly help?: string
+  /** Present if a condition of the module broke the contract, and not its protocol. */
+  readonly isOfCondition?: true
 }
 
 /** The property that a protocol breaks when it throws or misuses its host. It is always checked. */

@@ -37,7 +37,7 @@ const nouns: { readonly [model: string]: string } = {
   append: 'list',
 }
 
-interface Choice extends Pick<Subject, 'properties' | 'invariants' | 'eventually' | 'keepsHistory'> {
+interface Choice extends Pick<Subject, 'properties' | 'invariants' | 'eventually' | 'sometimes' | 'keepsHistory'> {
   readonly skipped: ReadonlyMap<string, string>
 }
 
@@ -50,7 +50,7 @@ export function chooseProperties(
   { properties: asked, also }: { readonly properties?: readonly string[]; readonly also?: string },
   exclusive: boolean,
 ): Choice {
-  const { protocol, traits, budget, invariants, eventually, workload } = subject
+  const { protocol, traits, budget, invariants, eventually, sometimes, workload } = subject
   const own = [...invariants, ...eventually].map(([name]) => name)
   const taken = own.find(name => builtInProperties.has(name) || [CONTRACT, UNCAUGHT_EXCEPTION, ''].includes(name))
   if (taken !== undefined)
@@ -58,6 +58,9 @@ export function chooseProperties(
   const twice = own.find((name, i) => own.indexOf(name) < i)
   if (twice !== undefined)
     throw new CheckError(`\`${twice}\` is in both \`invariants\` and \`eventually\``, 'rename one of them')
+  const reused = sometimes.find(([name]) => own.includes(name) || builtInProperties.has(name))
+  if (reused !== undefined)
+    throw new CheckError(`\`${reused[0]}\` of \`sometimes\` is also the name of a property`, 'rename one of them')
   const { claims = [] } = traits
   if (!Array.isArray(claims) || claims.some(name => !weakProperties.has(name)))
     throw new CheckError(
@@ -69,6 +72,11 @@ export function chooseProperties(
     also === CONTRACT || also === UNCAUGHT_EXCEPTION || (also === STATE_INVARIANT && subject.module === null)
   const named = [...(asked ?? []), ...(also && !isImplied ? [also] : [])]
   const unknown = named.find(name => !all.includes(name))
+  if (sometimes.some(([name]) => name === unknown))
+    throw new CheckError(
+      `\`${unknown}\` is a condition of \`sometimes\`, which is always judged`,
+      'leave it out of --properties',
+    )
   if (unknown !== undefined)
     throw new CheckError(`there is no property \`${unknown}\``, `use some of ${all.join(', ')}`)
   const stray = Object.entries(traits.unclaimed ?? {}).find(
@@ -129,12 +137,13 @@ export function chooseProperties(
     [...weakProperties].some(entry => isChosen(entry) && !own.includes(entry[0])) ||
     eventually.some(isChosen) ||
     // A function with a rest parameter has the length 0.
-    invariants.some(entry => isChosen(entry) && entry[1].length !== 1 && entry[1].length !== 2)
+    [...invariants.filter(isChosen), ...sometimes].some(([, { length }]) => length !== 1 && length !== 2)
   return {
     properties,
     skipped,
     invariants: invariants.filter(isChosen),
     eventually: eventually.filter(isChosen),
+    sometimes,
     keepsHistory,
   }
 }

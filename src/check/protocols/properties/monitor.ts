@@ -1,12 +1,13 @@
-import type { ClientCall, MemberView, Reply, Stored } from '../../../algorithms/protocols/index.js'
+import type { Reply } from '../../../algorithms/protocols/index.js'
 import { shown, thrown } from '../host/contract.js'
 import { activity } from '../host/guard.js'
 import type { Judge } from '../host/host.js'
 import { latest, type Member } from '../host/member.js'
 import { writeText } from '../host/operation.js'
 import { CONTRACT, KEY, type Observation, type Violation } from '../host/step.js'
-import { decidesOnce, type NamedConditions, type Subject } from '../subject.js'
+import { decidesOnce, type Subject } from '../subject.js'
 import { askedIn, mayTakeEffect } from './calls.js'
+import { Conditions } from './conditions.js'
 import { Copies } from './copies.js'
 import { ACKNOWLEDGED, ALONE, APPLIED, READ_BACK, SERVED, STARTED } from './exercise.js'
 import { conflictOf, type Ledger, newLedger } from './ledger.js'
@@ -16,13 +17,6 @@ type Of<K> = Extract<Observation, { kind: K }>
 
 const ASKS_QUORUM =
   'if a leader asks a quorum before every answer, this is harmless: declare it with `aloneUntil: () => 0`'
-
-/** Stands in for a history that is not recorded, so that a condition cannot take it for an empty one. */
-const unrecorded = new Proxy<readonly ClientCall[]>([], {
-  get() {
-    throw new Error('the history is recorded only for a function with three plain parameters')
-  },
-})
 
 /** A command in words. */
 export const commandText = (command: number | string): string =>
@@ -38,6 +32,7 @@ export class Monitor implements Judge {
   /** One step can break several properties. `violation` is the first. */
   readonly broken: string[] = []
   readonly ledger: Ledger
+  readonly conditions: Conditions
   readonly #subject: Subject
   readonly #copies: Copies | null
   readonly #recorder: HistoryRecorder | null
@@ -47,6 +42,7 @@ export class Monitor implements Judge {
   constructor(subject: Subject, ledger = newLedger()) {
     this.#subject = subject
     this.ledger = ledger
+    this.conditions = new Conditions(subject, ledger, violation => this.#note(violation))
     this.#copies = subject.model && new Copies(subject)
     this.#recorder = subject.keepsHistory ? new HistoryRecorder(subject, (ledger.history ??= []), this) : null
   }
@@ -64,8 +60,12 @@ export class Monitor implements Judge {
 
   fail(property: string, message: string, help?: string): void {
     if (property !== CONTRACT && !this.#subject.properties.has(property)) return
-    this.violation ??= { property, message, help }
-    if (!this.broken.includes(property)) this.broken.push(property)
+    this.#note({ property, message, help })
+  }
+
+  #note(violation: Violation): void {
+    this.violation ??= violation
+    if (!this.broken.includes(violation.property)) this.broken.push(violation.property)
   }
 
   observe(observation: Observation): void {
@@ -83,7 +83,9 @@ export class Monitor implements Judge {
     if (protocol.isStarting && members.every(({ state }) => state !== null && !protocol.isStarting!(state)))
       this.events |= STARTED
     if (invariants.length > 0)
-      for (const [name, text] of this.unmet(invariants, members, now)) this.fail(name, text || 'the invariant is false')
+      for (const [name, text] of this.conditions.unmet(invariants, members, now))
+        this.fail(name, text || 'the invariant is false')
+    this.conditions.noteReached(members, now)
   }
 
   #asked(asked: Of<'asked'>): void {
@@ -262,75 +264,5 @@ export class Monitor implements Judge {
     if (isNeeded)
       this.fail(CONTRACT, `${names[m]}: \`aloneUntil\` ${problem}`, 'return a reading of `out.clock()`, or 0')
     return false
-  }
-
-  /** Looks at a condition at a time when it is not due, so an error in it breaks nothing. */
-  holds([name, condition]: NamedConditions[number], members: readonly Member[], now: number): boolean {
-    const views = viewsOf(this.#subject, members, now)
-    try {
-      activity.callsInvariant(name)
-      return condition(views, this.#subject.config, this.ledger.history?.slice() ?? unrecorded) === true
-    } catch {
-      return false
-    }
-  }
-
-  /** The conditions that do not hold, each with its own text, if it returned one. */
-  unmet(conditions: NamedConditions, members: readonly Member[], now: number): [name: string, text: string][] {
-    const unmet: [string, string][] = []
-    const { config, module } = this.#subject
-    const views = viewsOf(this.#subject, members, now)
-    for (const [name, holds] of conditions) {
-      try {
-        activity.callsInvariant(name)
-        // A copy, because a condition may reverse or sort it in place.
-        const answer = holds(views, config, this.ledger.history?.slice() ?? unrecorded)
-        if (answer === true) continue
-        if (answer === false || typeof answer === 'string') unmet.push([name, answer || ''])
-        else
-          this.fail(
-            CONTRACT,
-            `the invariant \`${name}\` returned ${shown(answer)}`,
-            'return true, false, or a text that says what is wrong',
-          )
-      } catch (error) {
-        // A condition for runs without crashes need not expect a member without a state.
-        if (members.some(({ phase }) => phase === 'unstarted')) continue
-        this.fail(
-          CONTRACT,
-          `the invariant \`${name}\` threw ${thrown(error, module)}`,
-          '`state` and `status` are null while a member is down',
-        )
-      }
-    }
-    return unmet
-  }
-}
-
-/** The members as the functions of a module see them. */
-export const viewsOf = ({ names }: Subject, members: readonly Member[], now: number): MemberView<unknown>[] =>
-  members.map((member, m) => new View(names[m], member, now))
-
-class View implements MemberView<unknown> {
-  readonly name: string
-  readonly state: unknown
-  readonly status: Member['status']
-  readonly paused: boolean
-  readonly clock: number
-  readonly #member: Member
-
-  constructor(name: string, member: Member, now: number) {
-    this.name = name
-    // A machine without a process is down for all that a condition can ask.
-    this.state = member.phase === 'running' ? member.state : null
-    this.status = member.phase === 'running' ? member.status : null
-    this.paused = member.paused
-    this.clock = now * member.rate
-    this.#member = member
-  }
-
-  /** A getter, because the copy is costly and few invariants need it. */
-  get stored(): Stored {
-    return this.#member.storage.stored()
   }
 }

@@ -5,7 +5,7 @@ import { thrown } from '../host/contract.js'
 import { activity, isTooSlow } from '../host/guard.js'
 import type { Host } from '../host/host.js'
 import type { Step } from '../host/step.js'
-import { viewsOf } from '../properties/monitor.js'
+import { viewsOf } from '../properties/conditions.js'
 import { typeOf } from './network.js'
 
 /**

@@ -34,7 +34,7 @@ export function awaitQuiet(host: Host, monitor: Monitor, liveness: LivenessPhase
       // Conditions skip a member that they cannot see. While others are down, it may rightly wait for them.
       const hanging = event === AWAITED ? unresolvedStart(host) : null
       if (hanging !== null) return conditions.map(([name]) => [name, hanging])
-      return monitor
+      return monitor.conditions
         .unmet(conditions, members, host.now)
         .map(([name, text]) => [name, when + (text || 'the condition is false')])
     })

@@ -41,6 +41,8 @@ export interface Outcome {
   readonly overlapped: boolean
   /** The events that exercise properties. */
   readonly events: number
+  /** The conditions of `sometimes` that came true. */
+  readonly reached: readonly string[]
   readonly violation: Violation | null
   /** What the protocol was checked without, as far as the thread of this run knows. */
   readonly omissions?: readonly string[]
@@ -138,7 +140,8 @@ export function execute(given: Subject, recipe: Recipe): Run {
   const sent = host.envelopes.some(({ from, to }) => from !== to)
   const events =
     monitor.events | (sent ? SENT : 0) | (host.usesDisk ? PERSISTED : 0) | (host.usesWallClock ? READ_WALL_CLOCK : 0)
-  return { host, told, steps: host.steps.length, states, faults: swarm.counts, overlapped, events, violation }
+  const { reached } = monitor.conditions
+  return { host, told, reached, steps: host.steps.length, states, faults: swarm.counts, overlapped, events, violation }
 }
 
 /** Gives the host a hostile scheduler. Returns the list that receives the abstract states. */

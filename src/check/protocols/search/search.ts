@@ -19,6 +19,7 @@ const CHUNK = 8
 const MOST_FORKS = 6
 const MOST_STEPS_BEFORE = 2000
 const MOST_LEADS = 4096
+const MOST_PASSED = 128
 /** Abstract states beyond these are not told apart, which bounds the memory. */
 const MOST_STATES = 4_000_000
 
@@ -43,6 +44,11 @@ export class Search {
   /** Of the last batch. */
   newStates = 0
   failure: Recipe | null = null
+  failingOutcome: Outcome | null = null
+  /** The last runs that passed. */
+  readonly passed: Recipe[] = []
+  /** The conditions of `sometimes` that came true. */
+  readonly reached = new Set<string>()
   readonly omissions = new Set<string>()
   /** Whether the end of the search has broken off a run. */
   isCutShort = false
@@ -80,18 +86,23 @@ export class Search {
     const recipes = chunks.flat()
     this.newStates = 0
     this.isCutShort = outcomes.some((ofChunk, i) => ofChunk.length < chunks[i].length)
-    for (const [i, { steps, faults, states, overlapped, events, violation, omissions = [] }] of outcomes
-      .flat()
-      .entries()) {
+    for (const [i, outcome] of outcomes.flat().entries()) {
+      const { steps, faults, states, overlapped, events, reached, violation, omissions = [] } = outcome
       if (this.failure !== null) return
       this.runs += 1
       this.steps += steps
       this.events |= events
+      for (const name of reached) this.reached.add(name)
       for (const omission of omissions) this.omissions.add(omission)
       if (overlapped) this.overlaps += 1
       for (const [kind, count] of faults.entries()) this.faults[kind] += count
       for (let s = 0; s < states.length; s += 2) this.#visit(recipes[i], states[s], states[s + 1])
-      if (violation !== null) this.failure = recipes[i]
+      if (violation === null) {
+        if (this.passed.push(recipes[i]) > MOST_PASSED) this.passed.shift()
+        continue
+      }
+      this.failure = recipes[i]
+      this.failingOutcome = outcome
     }
   }
 

@@ -91,6 +91,7 @@ export function* replaySchedule(
       steps: explored.steps + searched.explored.steps,
     },
     events: events | searched.events,
+    reached: [...played.reached, ...(searched.reached ?? [])],
     notes: [skips, ...searched.notes],
     reproduction: { ...nearby.reproduction, foundBy: searched.finding && 'ordinary', ordinaryRuns },
   }

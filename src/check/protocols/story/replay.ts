@@ -16,6 +16,8 @@ export interface Replayed extends Played {
   readonly misfit: CheckError | null
   /** The events that exercise properties. */
   readonly events: number
+  /** The conditions of `sometimes` that came true. */
+  readonly reached: readonly string[]
 }
 
 /** Timers may add so many steps to those of a schedule. */
@@ -44,6 +46,7 @@ export function replay(subject: Subject, schedule: Schedule, refits: boolean): R
     missed,
     misfit,
     events: monitor.events,
+    reached: monitor.conditions.reached,
     host,
   }
 }

@@ -40,12 +40,17 @@ const UNTRIED = {
 } as const
 
 /** What a search without a failure was asked to try or to find, and did not. */
-function gapsOf({ untried = [], mutant, counterexample }: CheckResult): string[] {
+function gapsOf({ untried = [], sometimes = [], mutant, counterexample }: CheckResult): string[] {
   const faults = Object.entries(UNTRIED).flatMap(([reason, text]) => {
     const kinds = untried.filter(({ why }) => why === reason).map(({ kind }) => kind)
     return kinds.length === 0 ? [] : [`${text}: ${kinds.join(', ')}`]
   })
-  return mutant !== null && counterexample === null ? ['the bug of the mutant was not found', ...faults] : faults
+  const never = sometimes.filter(({ reached }) => !reached).map(({ name }) => name)
+  return [
+    ...(mutant !== null && counterexample === null ? ['the bug of the mutant was not found'] : []),
+    ...(never.length > 0 ? [`never true in any run: ${never.join(', ')}`] : []),
+    ...faults,
+  ]
 }
 
 /** The properties that were selected, but that no run could have broken. */
@@ -159,6 +164,8 @@ export function exploredFacts(result: CheckResult): Fact[] {
     .filter(property => !isEventualCondition(property))
     .map(({ name }) => name)
   if (counterexample !== null && holding.length > 0) facts.push({ label: 'still holding', value: holding.join(', ') })
+  const reached = (result.sometimes ?? []).flatMap(one => (one.reached ? [one.name] : []))
+  if (reached.length > 0) facts.push({ label: 'reached', value: reached.join(', ') })
   if (strategy !== 'replay') facts.push({ label: 'explored', value: extentOf(result) })
   else if (reproduction !== undefined) facts.push(...reproductionFacts(reproduction, counterexample))
   else if (counterexample === null) facts.push({ label: 'played', value: extentOf(result) })

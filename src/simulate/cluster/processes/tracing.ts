@@ -1,4 +1,5 @@
 import type { Plain, Status, Write } from '../../../algorithms/protocols/index.js'
+import { describeMessage } from '../../../algorithms/protocols/index.js'
 import { nodeOf } from '../fleet/placement.js'
 import { isCut } from '../network/cuts.js'
 import { protocolOf } from '../services/protocols.js'
@@ -103,7 +104,7 @@ function leaderName(world: World, p: ProcessIndex, leader: MemberIndex): string 
 }
 
 function describe(world: World, p: ProcessIndex, message: Plain): string {
-  return protocolOf(world.plan.scenario.services[world.plan.processes[p].service]).describe(message)
+  return describeMessage(protocolOf(world.plan.scenario.services[world.plan.processes[p].service]), message)
 }
 
 const nodeName = (world: World, p: ProcessIndex): string => world.endpointName(nodeOfProcess(world, p))
