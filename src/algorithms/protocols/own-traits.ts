@@ -36,6 +36,9 @@ const kinds: { readonly [name in Exclude<keyof Traits<unknown>, 'invariants'>]: 
   unclaimed: 'object',
   claims: 'object',
   whileDown: 'object',
+  inWords: 'function',
+  storedInWords: 'function',
+  times: 'object',
 }
 
 /** What is wrong with the `traits` of a module, in a sentence; null when they can be used. */

@@ -49,6 +49,12 @@ export interface Traits<C> {
   readonly claims?: readonly string[]
   /** Conditions of `eventually` that must also come to hold while members stay down within the budget. */
   readonly whileDown?: readonly string[]
+  /** A message for the rows of a counterexample. Saved ones find their messages by `describe`, so only this text is free to change. */
+  inWords?(message: unknown): string
+  /** What a `put` stores, to follow "syncs" in a counterexample; an empty text leaves it out, and undefined shows its key. */
+  storedInWords?(config: C, key: string, value: Plain): string | undefined
+  /** The fields of the state that hold times in microseconds. Counterexamples show them in seconds. */
+  readonly times?: readonly string[]
   /** Further conditions of a preset that `nines check` tests. */
   invariants?(config: C): readonly (readonly [name: string, holds: Invariant<unknown, unknown>])[]
 }

@@ -33,6 +33,7 @@ export {
   segmentIn,
   withoutEnd,
   withoutTimeOfSending,
+  withSavesJoined,
 } from './stories.js'
 export {
   changeInLine,

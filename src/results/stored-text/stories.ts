@@ -8,7 +8,7 @@ const EFFECTS = {
   call: /^(completes|goes on with) /,
   answer: /^(acknowledges|answers) /,
   condition: / stops holding$/,
-  messages: / (lost|on the way)$/,
+  messages: / (lost|on the way|delayed)$/,
   // Such as `log 7` and `log[3].term=2`.
   log: /^\w*(log|entries)(\[|=| \d| cut)/i,
 }
@@ -37,3 +37,24 @@ export const isHttpResponse = (message: string): boolean => /^TCP \S+ "?\d{3} [A
 
 /** A segment without the mark that it closes its connection. */
 export const withoutEnd = (message: string): string => message.replace(/, end$/, '')
+
+/** The effects of a save: a new file is written, synced and renamed, and then its folder may be synced. */
+const SAVE =
+  /^(?:creates|empties) (`[^`]*`)\n((?:writes .* to \1(?: at \d+)?\n)+)syncs \1\nrenames \1 to (`[^`]*`)(\nsyncs `[^`]*`)?(?:\ncompletes .*)?$/gm
+
+/** The effects of a row, with each whole save as one. `say` gets the file, its contents if they are one write, and whether its folder is synced. */
+export const withSavesJoined = (
+  effects: readonly string[],
+  say: (file: string, contents: string | null, isDurable: boolean) => string,
+): string[] =>
+  effects.length === 0
+    ? []
+    : effects
+        .join('\n')
+        .replace(SAVE, (_, temporary: string, writes: string, file: string, folder?: string) => {
+          const [only, second] = writes.trimEnd().split('\n')
+          const contents =
+            second === undefined ? only.slice('writes '.length, only.lastIndexOf(` to ${temporary}`)) : null
+          return say(file, contents, folder !== undefined)
+        })
+        .split('\n')

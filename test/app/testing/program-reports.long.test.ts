@@ -82,6 +82,44 @@ describe('the counterexample of a program', () => {
     expect(rowsOf(checked(COUNTER))).toEqual(rowsOf(checked(COUNTER, { faults: ['none'] })))
   })
 
+  it.each([
+    ['fs.fsyncSync(fs.openSync("."))', 'saves "1" in `old`'],
+    ['', 'saves "1" in `old`, but has not synced its folder'],
+  ])('tells a whole save as one effect %#', (rest, effect) => {
+    const body = `const fs = require('fs')
+      if (self === 0) setTimeout(function save() {
+        fs.writeFileSync('new', '1', { flush: true }); fs.renameSync('new', 'old'); ${rest}
+        setTimeout(function fail() { me.wrong = 'late' }, 300)
+      }, 200)`
+    expect(rowsOf(checked(body, { faults: ['none'] }))[0]).toBe(`handles timer \`save\`; ${effect}`)
+  })
+
+  it('calls a request delayed if TCP sends it again, and counts its age from the first sending', () => {
+    const body = `if (self === 0) require('http').createServer((request, response) => {
+        if (Date.now() - Number(request.headers.sent) > 150) me.wrong = 'late'
+        response.end()
+      }).listen(80)
+      else setTimeout(async function ask() {
+        await fetch('http://member-0/a', { headers: { sent: 'never' } }).then(answer => answer.text(), () => {})
+        setTimeout(() => fetch('http://member-0/b', { headers: { sent: Date.now() } }).catch(() => {}), 50)
+      }, 200)`
+    const rows = rowsOf(checked(body, { faults: ['loss'], runs: 100 })).join('\n')
+    expect(rows).toMatch(/to db-1 is delayed.*GET \/b.* sent 20\dms before/s)
+    expect(rows).not.toMatch(/ lost/)
+  })
+
+  it('tells that a process stood still, and names no timer of the simulator', () => {
+    const body = `if (self === 0) require('http').createServer((_, response) => response.end()).listen(80)
+      else setInterval(async function ask() {
+        const asked = performance.now()
+        const answer = await fetch('http://member-0/', { signal: AbortSignal.timeout(100) }).catch(() => null)
+        if (answer !== null && performance.now() - asked > 600) me.wrong = 'too old'
+      }, 500)`
+    const rows = rowsOf(checked(body, { faults: ['pause'], runs: 200 })).join('\n')
+    expect(rows).toMatch(/stood still|pauses/)
+    expect(rows).not.toMatch(/tcp-timeout|http-idle/)
+  })
+
   costly('has one row for an exchange with its save, and none for the timeouts of finished requests', () => {
     const body = `const fs = require('fs/promises')
       const save = () => fs.writeFile('new', '1').then(() => fs.rename('new', 'old'))

@@ -5,6 +5,7 @@ import { action, type NoteTexts } from '../trace-texts.js'
 import type { Traits } from '../traits.js'
 import { usualTraits } from '../traits.js'
 import type { PaxosLockConfig } from './config.js'
+import { inWords } from './messages.js'
 import { paxosLock } from './paxos-lock.js'
 
 const settings = {
@@ -23,6 +24,7 @@ const settings = {
 
 const traits: Traits<PaxosLockConfig> = {
   ...usualTraits,
+  inWords,
   round: 'ballot',
   keepsLog: false,
   roles: { leading: ['holder'], choosing: ['proposer'] },

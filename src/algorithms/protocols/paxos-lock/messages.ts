@@ -85,3 +85,16 @@ export function describe(message: PaxosLockMessage): string {
       return `refuse ${epoch} b${message.ballot} promised b${message.promised}`
   }
 }
+
+/** The same for the rows of a counterexample. */
+export function inWords(message: PaxosLockMessage): string {
+  const { type, decided, holder } = message
+  if (!('ballot' in message))
+    return `${type}: ${holder < 0 ? 'no holder yet' : `member ${holder} holds epoch ${decided}`}`
+  const ballot = `ballot ${message.ballot} of epoch ${decided + 1}`
+  if (message.type === 'accept') return `accept member ${message.value} in ${ballot}`
+  if (message.type === 'refuse') return `refuse ${ballot}: has promised ballot ${message.promised}`
+  if (message.type !== 'promise') return `${type} in ${ballot}`
+  const { acceptedBallot, acceptedValue } = message
+  return `promise for ${ballot}: has accepted ${acceptedBallot === 0 ? 'nothing' : `member ${acceptedValue} in ballot ${acceptedBallot}`}`
+}

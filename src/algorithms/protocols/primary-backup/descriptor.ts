@@ -5,6 +5,7 @@ import { action, type NoteTexts } from '../trace-texts.js'
 import type { Traits } from '../traits.js'
 import { usualTraits } from '../traits.js'
 import type { PrimaryBackupConfig } from './config.js'
+import { inWords } from './messages.js'
 import { primaryBackup } from './primary-backup.js'
 
 const settings = {
@@ -41,6 +42,7 @@ const settings = {
 
 const traits: Traits<PrimaryBackupConfig> = {
   ...usualTraits,
+  inWords,
   keepsLog: false,
   roles: { leading: ['primary', 'promoting'], choosing: [] },
   servesAlone: true,

@@ -35,3 +35,11 @@ export function describe(message: PrimaryBackupMessage): string {
   const more = `${message.warned ? ' warned' : ''}${message.heir === undefined ? '' : ` heir ${message.heir}`}`
   return `heartbeat e${message.epoch} ${message.part}${message.ready ? ' ready' : ''} copy ${message.copy}${more}`
 }
+
+const COPIES = ['an outdated copy', 'an up-to-date copy', "the primary's copy"] as const
+
+/** The same for the rows of a counterexample. */
+export function inWords({ epoch, part, ready, copy, warned, heir }: PrimaryBackupMessage): string {
+  const more = [ready && 'ready', warned && 'warned', heir !== undefined && `hands over to member ${heir}`]
+  return [`heartbeat in epoch ${epoch}: ${part} with ${COPIES[copy]}`, ...more.filter(Boolean)].join(', ')
+}

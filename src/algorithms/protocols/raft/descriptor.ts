@@ -6,6 +6,7 @@ import { electionTimer } from '../failover.js'
 import type { Traits } from '../traits.js'
 import { usualTraits } from '../traits.js'
 import { firstVoters, type RaftConfig } from './config.js'
+import { inWords } from './format-message.js'
 import { brokenInvariant } from './invariants.js'
 import { raft } from './raft.js'
 import { configure, settings } from './settings.js'
@@ -14,6 +15,7 @@ import { configWarnings } from './warnings.js'
 
 const traits: Traits<RaftConfig> = {
   ...usualTraits,
+  inWords,
   quorums(config) {
     const quorum = majority(firstVoters(config))
     return { elect: quorum, commit: quorum }

@@ -40,3 +40,44 @@ export function describe(message: RaftMessage): string {
       return `transfer-leader to ${index}`
   }
 }
+
+/** `entry 7 of term 2` */
+const entryInWords = (index: number, term: number): string => `entry ${index} of term ${term}`
+
+/** The same for the rows of a counterexample, such as `append in term 3: entry 8 after entry 7 of term 2, commit 7`. */
+export function inWords(message: RaftMessage): string {
+  const { type, term, index, logTerm, commit, reject, rejectHint, entries } = message
+  const log = index === 0 ? 'its log is empty' : `its log ends with ${entryInWords(index, logTerm)}`
+  switch (type) {
+    case 'MsgApp': {
+      const last = index + entries.length
+      const sent =
+        entries.length === 0 ? 'nothing' : entries.length === 1 ? `entry ${last}` : `entries ${index + 1} to ${last}`
+      return `append in term ${term}: ${sent}${index === 0 ? '' : ` after ${entryInWords(index, logTerm)}`}, commit ${commit}`
+    }
+    case 'MsgAppResp':
+      if (!reject) return `appended in term ${term}: up to entry ${index}`
+      return `appended nothing in term ${term}: entry ${index} does not match, try after entry ${rejectHint}`
+    case 'MsgVote':
+      return `request-vote for term ${term}${message.context === null ? '' : ' in a transfer'}: ${log}`
+    case 'MsgPreVote':
+      return `request-pre-vote for term ${term}: ${log}`
+    case 'MsgVoteResp':
+    case 'MsgPreVoteResp':
+      return `${type === 'MsgVoteResp' ? 'vote' : 'pre-vote'} ${reject ? 'refused' : 'granted'} for term ${term}`
+    case 'MsgHeartbeat':
+      return `heartbeat in term ${term}, commit ${commit}`
+    case 'MsgHeartbeatResp':
+      return `heartbeat-heard in term ${term}`
+    case 'MsgSnap':
+      return `snapshot in term ${term}: up to ${entryInWords(message.snapshot?.index ?? 0, message.snapshot?.term ?? 0)}`
+    case 'MsgTimeoutNow':
+      return `timeout-now in term ${term}`
+    case 'MsgProp':
+      return `propose ${entries.length === 1 ? 'an entry' : `${entries.length} entries`}`
+    case 'MsgPropResp':
+      return reject ? 'propose refused' : `proposed as ${entryInWords(index, term)}`
+    default:
+      return describe(message)
+  }
+}

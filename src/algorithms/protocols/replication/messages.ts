@@ -52,3 +52,30 @@ export function describe(message: PrimaryMessage): string {
       return describeRead(message)
   }
 }
+
+/** The same for the rows of a counterexample. */
+export function inWords(message: PrimaryMessage): string {
+  const writes = (count: number): string => `has ${count} ${count === 1 ? 'write' : 'writes'}`
+  switch (message.type) {
+    case 'append': {
+      const { epoch, values } = message.log
+      return values.length === 0
+        ? `heartbeat in epoch ${epoch}`
+        : `append in epoch ${epoch}: up to ${valueText(values.at(-1)!)}`
+    }
+    case 'ack':
+      return `ack in epoch ${message.epoch}: ${writes(message.length)}`
+    case 'in-sync':
+      return `in-sync set of epoch ${message.epoch}: ${message.names}`
+    case 'position':
+      return `position for epoch ${message.epoch}: ${writes(message.candidate.position[1])}`
+    case 'recorded':
+      return `recorded the in-sync set of epoch ${message.epoch}`
+    case 'fence':
+      return `fence: take no writes from before epoch ${message.epoch}`
+    case 'promote':
+      return `promote to primary of epoch ${message.epoch}`
+    default:
+      return describeRead(message)
+  }
+}

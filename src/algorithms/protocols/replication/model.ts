@@ -5,8 +5,9 @@ import { usualTraits } from '../traits.js'
 import type { LeaderlessConfig, PrimaryConfig } from './config.js'
 import { type Gaps, gapsWithoutPrimary, gapsWithPrimary } from './guarantees.js'
 import { type LeaderlessState, leaderless } from './leaderless.js'
+import { inWords } from './messages.js'
 import { leaderlessMutants, primaryMutants } from './mutants.js'
-import type { PrimaryState } from './state.js'
+import { type PrimaryState, storedInWords } from './state.js'
 import { withPrimary } from './with-primary.js'
 
 /** One of the two protocols with its settings, and what they claim. */
@@ -32,7 +33,7 @@ const traitsOf = (hasLeader: boolean, timeout: number): Traits<unknown> => ({
 export const modelWithPrimary = (config: PrimaryConfig): ReplicationModel => ({
   protocol: withPrimary,
   config,
-  traits: traitsOf(true, config.timeout),
+  traits: { ...traitsOf(true, config.timeout), inWords, storedInWords },
   gaps: gapsWithPrimary(config),
   mutants: primaryMutants,
   valuesIn: (state: PrimaryState) => (state.role === 'server' ? state.log.values : []),

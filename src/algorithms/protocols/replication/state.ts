@@ -81,3 +81,11 @@ export function save(state: PrimaryState, out: Out): void {
     writes.map(([key, value]) => ({ kind: 'put', key, value })),
   )
 }
+
+/** What `save` writes, for the rows of a counterexample. */
+export function storedInWords({ names }: PrimaryConfig, key: string, value: unknown): string {
+  if (key === 'epoch') return `epoch ${value}`
+  if (key !== 'set') return key === 'log' ? 'its log' : ''
+  const set = (value as readonly number[]).map(m => names[m])
+  return set.length === 1 ? `that only ${set[0]} is in sync` : `that ${set.join(' and ')} are in sync`
+}

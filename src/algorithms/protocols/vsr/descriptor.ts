@@ -5,12 +5,14 @@ import { electionTimer } from '../failover.js'
 import type { Traits } from '../traits.js'
 import { usualTraits } from '../traits.js'
 import { firstMembers, type VsrConfig } from './config.js'
+import { inWords } from './format-message.js'
 import { brokenInvariant } from './invariants.js'
 import { configure, settings } from './settings.js'
 import { vsr } from './vsr.js'
 
 const traits: Traits<VsrConfig> = {
   ...usualTraits,
+  inWords,
   round: 'view',
   roles: { leading: ['primary'], choosing: ['view-change'] },
   quorums(config) {

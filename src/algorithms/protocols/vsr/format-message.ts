@@ -57,3 +57,38 @@ function vectorText(vector: readonly number[]): string {
 function epochText({ epoch, start, members }: Epoch): string {
   return `e${epoch} after ${start} of ${members.join(' ')}`
 }
+
+/** The same for the rows of a counterexample. Messages keep the names that the paper gives them. */
+export function inWords(message: VsrMessage): string {
+  const view = (epoch: number, number: number): string => `view ${number}${epoch === 0 ? '' : ` of epoch ${epoch}`}`
+  const log = (sent: LogPart, commit: number): string => `log up to op ${endOf(sent)}, commit ${commit}`
+  const { type } = message
+  switch (type) {
+    case 'PREPARE': {
+      const { previous, entries, commit } = message
+      const ops = entries.length === 1 ? `op ${previous + 1}` : `${entries.length} ops after op ${previous}`
+      return `${type} in ${view(message.epoch, message.view)}: ${ops}, commit ${commit}`
+    }
+    case 'PREPAREOK':
+      return `${type} in ${view(message.epoch, message.view)}: up to op ${message.op}`
+    case 'COMMIT':
+      return `${type} in ${view(message.epoch, message.view)}: up to op ${message.commit}`
+    case 'STARTVIEWCHANGE':
+      return `${type} to ${view(message.epoch, message.view)}`
+    case 'DOVIEWCHANGE':
+      return `${type} to ${view(message.epoch, message.view)}: last normal in view ${message.lastNormal}, ${log(message.log, message.commit)}`
+    case 'STARTVIEW':
+    case 'NEWSTATE':
+      return `${type} in ${view(message.epoch, message.view)}: ${log(message.log, message.commit)}`
+    case 'GETSTATE':
+      return `${type} in ${view(message.epoch, message.view)}: after op ${message.op}`
+    case 'RECOVERYRESPONSE':
+      return `${type} in ${view(message.epoch.epoch, message.view)}${message.log === null ? '' : `: ${log(message.log, message.commit)}`}`
+    case 'STARTEPOCH':
+      return `${type} ${message.epoch.epoch} after op ${message.epoch.start}, with the members ${message.epoch.members.join(', ')}`
+    case 'EPOCHSTARTED':
+      return `${type} ${message.epoch}`
+    default:
+      return describe(message)
+  }
+}

@@ -4,12 +4,14 @@ import type { Owner } from '../failover.js'
 import type { Traits } from '../traits.js'
 import { usualTraits } from '../traits.js'
 import { hasWeight, quorumOf, type ZabConfig } from './config.js'
+import { inWords } from './format-message.js'
 import { brokenInvariant } from './invariants.js'
 import { configure, ranges, settings } from './settings.js'
 import { zab } from './zab.js'
 
 const traits: Traits<ZabConfig> = {
   ...usualTraits,
+  inWords,
   round: 'epoch',
   roles: { leading: ['leading'], choosing: ['looking'] },
   quorums(config) {

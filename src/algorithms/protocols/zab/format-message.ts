@@ -53,3 +53,36 @@ function describePacket(body: Packet): string {
       return `SYNC ${body.number}`
   }
 }
+
+/** The same for the rows of a counterexample. Packets keep the names that ZooKeeper gives them. */
+export function inWords(message: ZabMessage): string {
+  if (message.type === 'notification') {
+    const { state, leader, zxid, peerEpoch, round } = message
+    return `${state} in round ${round}: votes for member ${leader} with epoch ${peerEpoch} and zxid ${zxidText(zxid)}`
+  }
+  if (message.type === 'heard') return `heard up to packet ${message.heard}`
+  if (message.type !== 'data') return describe(message)
+  const { body } = message
+  switch (body.packet) {
+    case 'FOLLOWERINFO':
+      return `FOLLOWERINFO: has accepted epoch ${body.acceptedEpoch}`
+    case 'ACKEPOCH':
+      return `ACKEPOCH: ${body.currentEpoch < 0 ? 'not counted' : `current epoch ${body.currentEpoch}`}, last zxid ${zxidText(body.last)}`
+    case 'DIFF':
+    case 'TRUNC':
+    case 'SNAP':
+      return `${body.packet} at entry ${body.index}, zxid ${zxidText(body.zxid)}`
+    case 'PROPOSAL':
+    case 'INFORM': {
+      const { index, txns } = body
+      const entries = txns.length > 1 ? `entries ${index} to ${index + txns.length - 1}, from` : `entry ${index},`
+      return `${body.packet} of ${entries} zxid ${zxidText(txns[0])}`
+    }
+    case 'UPTODATE':
+    case 'ACK':
+    case 'COMMIT':
+      return `${body.packet} up to entry ${body.index}`
+    default:
+      return describePacket(body)
+  }
+}

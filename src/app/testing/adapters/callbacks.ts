@@ -8,7 +8,7 @@ import { EventLoop, type LoopOwner } from './event-loop.js'
 import { type Entry, Machine, type Program, SOCKET_TIMER } from './machine.js'
 import { type Evaluated, Modules } from './modules.js'
 import { NOTHING_STORED } from './no-effects.js'
-import { describePacket, isPacket } from './packets.js'
+import { describePacket, isPacket, partOfStream } from './packets.js'
 import { ProjectFiles } from './project-files.js'
 import { NODE_TIMERS } from './timers.js'
 
@@ -21,6 +21,14 @@ const NEVER_SIMULATED = [
   'a failed lookup',
   'time that passes within a callback',
 ]
+
+/** The author of a program does not know these timers by name. */
+const TIMER_EVENTS: ReadonlyMap<string, string> = new Map([
+  [SOCKET_TIMER, 'hears nothing on a TCP connection'],
+  ['http-idle', 'has an HTTP connection that is idle too long'],
+  ['http-request', 'has waited too long for an HTTP request'],
+  ['http-fetch', 'reaches the built-in timeout of `fetch`'],
+])
 
 /** Turns code with timers, promises, sockets and files into a protocol. */
 export function callbackProtocol<C, M>(binding: CallbackBinding<C, M>): AdaptedProtocol<C, M> {
@@ -93,6 +101,8 @@ function runtimeFor<C, M>({ shareModules }: CallbackBinding<C, M>): Runtime<Mach
     takes: ({ member }, kind) => member?.[kind === 'write' ? 'request' : 'read'] !== undefined,
     moduleCount: machine => machine.modules.size,
     lastStep: machine => machine.account,
+    partOfStream,
+    timerEvent: name => TIMER_EVENTS.get(name.replace(/-\d+$/, '')) ?? null,
     determinism: shareModules
       ? 'remove `shareModules`, because a module keeps state between starts'
       : 'keep no state in an object of Node or in a value of `replace`, because all runs share them',

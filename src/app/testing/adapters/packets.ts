@@ -1,5 +1,5 @@
 import { Buffer } from 'node:buffer'
-import { isPacket as isAnyPacket } from '../../../check/protocols/index.js'
+import { isPacket as isAnyPacket, type StreamPart } from '../../../check/protocols/index.js'
 import type { Packet } from '../simulated-node/system.js'
 
 export const isPacket = isAnyPacket as (message: unknown) => message is Packet
@@ -12,6 +12,14 @@ export function describePacket(packet: Packet): string {
   const { type, port, data, fin } = packet
   const parts = type === 'data' ? [data !== '' && dataText(data), fin && 'end'].filter(Boolean) : [type]
   return `TCP ${port} ${parts.join(', ') || 'open'}`
+}
+
+/** Place 0 of a stream opens it, each byte has a place, and one more closes it. */
+export function partOfStream(message: unknown): StreamPart | null {
+  if (!isPacket(message) || message.$socket !== 'TCP') return null
+  const { type, source: stream, seq, data, fin } = message
+  if (type === 'connect') return { stream, from: -1, to: 0 }
+  return type === 'data' ? { stream, from: seq, to: seq + data.length + Number(fin) } : null
 }
 
 function dataText(latin1: string): string {

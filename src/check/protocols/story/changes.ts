@@ -24,9 +24,20 @@ export const undoneFields = (before: Fields, between: Fields, after: Fields): st
       isSame(before[key], after[key]),
   )
 
+/** `until=12.98s` for a field with a time; null for any other. */
+export const timeText = (key: string, value: unknown, times: readonly string[]): string | null =>
+  times.includes(key) && typeof value === 'number' ? `${key}=${Math.round(value) / 1e6}s` : null
+
 /** How the fields of a state have changed, such as `term=2` or `log[7].value=3`. */
-export function changedFields(before: Fields, after: Fields, only = keysOf(before, after)): string[] {
+export function changedFields(
+  before: Fields,
+  after: Fields,
+  times: readonly string[],
+  only = keysOf(before, after),
+): string[] {
   return only.flatMap(key => {
+    const time = isSame(before[key], after[key]) ? null : timeText(key, after[key], times)
+    if (time !== null) return [time]
     const parts = changesAt(key, before[key], after[key])
     if (parts.length <= MOST_PARTS) return parts
     return [...parts.slice(0, MOST_PARTS - 1), `${parts.length - MOST_PARTS + 1} more changes in ${key}`]

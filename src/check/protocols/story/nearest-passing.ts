@@ -5,6 +5,7 @@ import { type Step, stepOf } from '../host/step.js'
 import type { Subject } from '../subject.js'
 import { isSegment, type Played, playLoosely } from './loose-play.js'
 import type { Story } from './player.js'
+import { messageText } from './wording.js'
 
 interface Candidate extends Omit<Sibling, 'scenario'> {
   readonly differs: Partial<Story>
@@ -87,7 +88,7 @@ function repeats(failing: Played, i: number): Candidate[] {
   const isSame = (other: Step): boolean =>
     kind === 'write' ? other.kind === kind && other.value === value : envelope !== null && other.envelope === envelope
   if (!story.steps.slice(0, i).some(isSame) || isSegment(host, envelope)) return []
-  const what = envelope === null ? 'request' : `\`${host.describe(envelope)}\``
+  const what = envelope === null ? 'request' : `\`${messageText(host, envelope)}\``
   return [without(failing, i, `${nameAt(failing, i)} ignores the repeated ${what}`)]
 }
 
@@ -119,7 +120,7 @@ function oldMessages(failing: Played, i: number, rows: readonly StoryRow[]): Can
   const { envelope, member, peer } = story.steps[i]
   // A program does not see the segments of a connection, so it cannot ignore one.
   if (envelope === null || isSegment(host, envelope)) return []
-  const ignores = `${nameAt(failing, i)} ignores \`${host.describe(envelope)}\``
+  const ignores = `${nameAt(failing, i)} ignores \`${messageText(host, envelope)}\``
   const sentIn = rows[envelope.origin]?.status?.round ?? 0
   const receivedIn = rows.slice(0, i).findLast(row => row.member === member)?.status?.round ?? 0
   const { round } = host.subject.traits

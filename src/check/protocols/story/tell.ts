@@ -9,7 +9,8 @@ import { type Envelope, type Observation, type Step, stepOf } from '../host/step
 import { hasResult } from '../properties/calls.js'
 import { commandText } from '../properties/monitor.js'
 import type { Subject } from '../subject.js'
-import { changedFields, dataOf, undoneFields, valueText } from './changes.js'
+import { changedFields, dataOf, timeText, undoneFields, valueText } from './changes.js'
+import { arrivesLater, type Standstill, standstillAt, standstillText } from './delays.js'
 import { isSegment, type Played, withoutNumbers } from './loose-play.js'
 import { RowParts } from './parts-of-rows.js'
 import { Player } from './player.js'
@@ -39,7 +40,7 @@ export function tell(
 ): Pick<Counterexample, 'story' | 'afterFaults' | 'operations' | 'ending'> {
   const { story: given, host, violation } = played
   const narrator = new Narrator(subject, played, idle)
-  const story = given.steps.map(step => narrator.perform(step))
+  const story = narrator.withOpenStandstills(given.steps.map(step => narrator.perform(step)))
   const breaksLater = violation !== null && story.at(-1)?.broken.includes(violation.property) !== true
   const later = breaksLater ? host.steps.slice(story.length, story.length + MOST_READ) : []
   const told = withoutRepeats(later.map((step, i) => ({ step: story.length + i + 1, ...narrator.perform(step) })))
@@ -88,7 +89,12 @@ function endingOf(subject: Subject, host: Host): string[] {
     if (status === null || phase !== 'running') return 'down'
     const own = Object.keys(fields[m]).filter(differs).slice(0, MOST_FIELDS)
     const role = isPlainPeer(host, status) ? ['runs'] : statusChanges(subject, null, status)
-    return [...role, ...own.map(key => `${key}=${valueText(fields[m][key])}`)].join(', ')
+    return [
+      ...role,
+      ...own.map(
+        key => timeText(key, fields[m][key], subject.traits.times ?? []) ?? `${key}=${valueText(fields[m][key])}`,
+      ),
+    ].join(', ')
   })
 }
 
@@ -106,6 +112,8 @@ class Narrator {
   readonly #written: number[][]
   readonly #requests = new Map<number, { readonly request: Request; readonly place: number }>()
   readonly #lateTimers = new Set<string>()
+  /** By member of a Node program: the time of the last step that its code noticed. */
+  readonly #lastRan: number[] = []
   /** By member: its fields before its last step, and the effects that were told of that step. */
   readonly #last: { readonly fields: Fields; readonly effects: string[] }[] = []
   readonly #idle: ReadonlySet<Step>
@@ -152,14 +160,21 @@ class Narrator {
     const [sent, unsynced, known] = [host.envelopes.length, [...member.storage.unsynced], this.#fields[m]]
     const waited = kind === 'sync' ? at - this.#written[m].shift()! : 0
     const isSlow = waited > subject.patience / 2
-    const hostEvent = kind === 'sync' ? syncText(unsynced[0]) : eventText(host, step)
+    const hostEvent = kind === 'sync' ? syncText(subject, unsynced[0]) : eventText(host, step)
     const arrival = envelope === null ? '' : arrivalText(host, envelope, at)
-    const late = this.#noteLateTimers(m, at)
+    const standstill =
+      host.runtime && this.#played.story.lateTimers ? standstillAt(host, m, this.#lastRan[m] ?? 0, at) : null
+    const late = host.runtime === undefined ? this.#noteLateTimers(m, at) : []
     this.#observed = []
     this.#notes = []
     this.#player.perform(step, at, given.draws)
     const { status, phase } = member
     const account = status !== null && !STEPS_OF_HOST.includes(kind) ? host.runtime?.lastStep(member.state) : undefined
+    // A step that only the runtime sees has no row, so the next one tells of the pause.
+    if (account?.isNoticed) {
+      if (standstill !== null && this.#isUntold(m, standstill)) late.push(standstillText('has stood still', standstill))
+      this.#lastRan[m] = at
+    }
     const delay = isSlow ? `, ${host.runtime ? 'begun' : 'written'} ${formatDuration(waited)} before` : arrival
     const event = (account?.event ?? hostEvent) + delay
     const isRunning = status !== null && phase === 'running'
@@ -174,8 +189,12 @@ class Narrator {
       ...late,
       ...(isRunning && !isPlainPeer(host, status) ? statusChanges(subject, before, status, this.#statuses[m]) : []),
       ...this.#notes,
-      ...(isFirstStart && monitor.violation === null ? [] : changedFields(known, this.#fields[m])),
-      ...(kind === 'crash' && lostWrites.length > 0 ? [`loses what is not synced: ${writesText(lostWrites)}`] : []),
+      ...(isFirstStart && monitor.violation === null
+        ? []
+        : changedFields(known, this.#fields[m], subject.traits.times ?? [])),
+      ...(kind === 'crash' && lostWrites.length > 0
+        ? [`loses what is not synced: ${writesText(subject, lostWrites)}`]
+        : []),
       ...this.#observed.flatMap(observation => this.#note(observation)),
       ...(monitor.violation === null && !isRetransmission ? this.#missingTexts(step, sent) : []),
     ]
@@ -211,10 +230,32 @@ class Narrator {
     const isKeyStep = isEffect('condition', effects.at(-1))
     const facts = {
       envelope,
-      endsOnlyCall: isOnlyCall && !isSlow && !isKeyStep,
-      isUnusual: arrival !== '' || isKeyStep,
+      endsOnlyCall: isOnlyCall && !isSlow && !isKeyStep && late.length === 0,
+      isUnusual: arrival !== '' || isKeyStep || late.length > 0,
     }
     return this.#parts.place(marked, step.index + 1, facts)
+  }
+
+  /** While the same timers stay late, only a long wait for the member's next step is another pause. */
+  #isUntold(m: number, { timers, length }: Standstill): boolean {
+    const told = this.#lateTimers
+    return told.size < told.add(`${m} ${timers}`).size || length > this.#player.host.subject.patience / 2
+  }
+
+  /** A process that still stands still when the story ends has no later row that could say so. Its last one does. */
+  withOpenStandstills(story: readonly StoryRow[]): StoryRow[] {
+    const { host } = this.#player
+    const rows = [...story]
+    if (host.runtime === undefined || !this.#played.story.lateTimers) return rows
+    for (const [m, { status, paused }] of host.members.entries()) {
+      const standstill = status === null || paused ? null : standstillAt(host, m, this.#lastRan[m] ?? 0, host.now)
+      if (standstill === null || standstill.length <= host.subject.patience / 2) continue
+      const own = rows.findLastIndex(({ member, folded }) => member === m && !folded)
+      const verb = own < 0 ? `${host.subject.names[m]} has stood still` : 'then stands still'
+      const place = own < 0 ? rows.length - 1 : own
+      rows[place] = { ...rows[place], effects: [...rows[place].effects, standstillText(verb, standstill)] }
+    }
+    return rows
   }
 
   /** No single step breaks a condition of `eventually`. But the steps at which it turns false show where to look. */
@@ -225,7 +266,7 @@ class Narrator {
     // These conditions are written for the time when all members run.
     if (members.some(({ state, phase }) => state === null || phase !== 'running')) return []
     const held = this.#holds
-    this.#holds = this.#player.monitor.holds(condition, members, now)
+    this.#holds = this.#player.monitor.conditions.peek(condition, members, now)
     return held && !this.#holds ? [`\`${condition[0]}\` stops holding`] : []
   }
 
@@ -240,13 +281,18 @@ class Narrator {
       isSegment(host, envelope)
         ? original.envelopes[first + i]?.deliveries > 0
         : this.#arriving.has(keyOf(host, envelope))
-    const missing = sent.filter((envelope, i) => !arrives(envelope, i))
-    if (story.loses) return lossTexts(host, missing)
-    return lossTexts(
-      host,
-      missing.filter(envelope => isSegment(host, envelope)),
-      'on the way',
-    )
+    const isDelayed = (i: number): boolean =>
+      original.envelopes[first + i] !== undefined && arrivesLater(original, original.envelopes[first + i])
+    const delayed = sent.filter((envelope, i) => !arrives(envelope, i) && isDelayed(i))
+    const missing = sent.filter((envelope, i) => !arrives(envelope, i) && !delayed.includes(envelope))
+    const lost = story.loses
+      ? lossTexts(host, missing)
+      : lossTexts(
+          host,
+          missing.filter(envelope => isSegment(host, envelope)),
+          'on the way',
+        )
+    return [...lossTexts(host, delayed, 'delayed'), ...lost]
   }
 
   #hideUndone(m: number, between: Fields, effects: string[]): void {
@@ -256,8 +302,8 @@ class Narrator {
     const undone = undoneFields(last.fields, between, after)
     const hide = (told: string[], changes: readonly string[]): unknown =>
       told.splice(0, told.length, ...told.filter(effect => !changes.includes(effect)))
-    hide(last.effects, changedFields(last.fields, between, undone))
-    hide(effects, changedFields(between, after, undone))
+    hide(last.effects, changedFields(last.fields, between, [], undone))
+    hide(effects, changedFields(between, after, [], undone))
   }
 
   /** A late timer is a fault only for a protocol whose safety depends on clocks. Each is told once. */

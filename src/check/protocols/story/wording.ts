@@ -7,6 +7,18 @@ import { operationText } from '../host/operation.js'
 import type { Envelope, Step } from '../host/step.js'
 import type { Unsynced } from '../host/storage.js'
 import type { Subject } from '../subject.js'
+import { firstSentAt } from './delays.js'
+
+/** A message for a row. Its text in a saved schedule stays that of `describe`. */
+export function messageText(host: Host, envelope: Envelope): string {
+  try {
+    const text = host.subject.traits.inWords?.(envelope.message)
+    if (typeof text === 'string' && text !== '') return text.slice(0, 200)
+  } catch {
+    // An error in the wording must not cost the counterexample.
+  }
+  return host.describe(envelope)
+}
 
 /** What happens in a step, to follow the name of its member. */
 export function eventText(host: Host, step: Step): string {
@@ -14,8 +26,8 @@ export function eventText(host: Host, step: Step): string {
   const client = step.operation?.client ? ` by client ${step.operation.client}` : ''
   const { names } = host.subject
   const texts: Readonly<Record<Step['kind'], () => string>> = {
-    receive: () => `receives \`${host.describe(envelope!)}\` from ${names[peer]}`,
-    timer: () => `handles timer \`${text}\``,
+    receive: () => `receives \`${messageText(host, envelope!)}\` from ${names[peer]}`,
+    timer: () => host.runtime?.timerEvent(text) ?? `handles timer \`${text}\``,
     sync: () => 'syncs a write to its disk',
     crash: () => 'crashes',
     restart: () => 'restarts',
@@ -52,21 +64,27 @@ export function statusChanges({ traits }: Subject, before: Status | null, now: S
 const MOST_KEYS = 3
 
 /** What some writes to a disk are about, such as "`vote` and its log". */
-export function writesText(unsynced: readonly Unsynced[]): string {
-  const nameOf = (write: Write): string => (write.kind === 'put' ? (write.label ?? `\`${write.key}\``) : 'its log')
-  const names = [...new Set(unsynced.flatMap(({ writes }) => writes.map(nameOf)))]
+export function writesText({ traits, config }: Subject, unsynced: readonly Unsynced[]): string {
+  const nameOf = (write: Write): string =>
+    write.kind === 'put'
+      ? (write.label ?? traits.storedInWords?.(config, write.key, write.value) ?? `\`${write.key}\``)
+      : 'its log'
+  const names = [...new Set(unsynced.flatMap(({ writes }) => writes.map(nameOf)))].filter(name => name !== '')
   const listed = names.length > MOST_KEYS ? [...names.slice(0, MOST_KEYS - 1), 'more'] : names
   return inWords(listed) || 'an empty write'
 }
 
 /** A write with a label is a call of a program, such as a `rename`. Its end need not make anything durable. */
-export const syncText = (unsynced: Unsynced): string =>
-  `${unsynced.writes.some(write => 'label' in write) ? 'completes' : 'syncs'} ${writesText([unsynced])}`
+export const syncText = (subject: Subject, unsynced: Unsynced): string =>
+  `${unsynced.writes.some(write => 'label' in write) ? 'completes' : 'syncs'} ${writesText(subject, [unsynced])}`
 
 const inWords = (items: readonly string[]): string =>
   items.length < 2 ? items.join('') : `${items.slice(0, -1).join(', ')} and ${items.at(-1)}`
 
-/** Messages that never arrive, by the first word of their descriptions. */
+/** Without `describe`, a message is its JSON, whose first value says more than its first key. */
+const FIRST_KEY = /^\{"\w+":(?=")/
+
+/** Messages that do not arrive, by the first word of their descriptions. */
 export function lossTexts(host: Host, all: readonly Envelope[], fate = 'lost'): string[] {
   // A program cannot notice the loss of a segment without data.
   const lost = all.filter(
@@ -74,7 +92,7 @@ export function lossTexts(host: Host, all: readonly Envelope[], fate = 'lost'): 
   )
   const wordOf = (envelope: Envelope): string => {
     const text = host.describe(envelope)
-    return segmentIn(text) ?? /\p{L}[\p{L}_-]{0,29}/u.exec(text)?.[0] ?? 'message'
+    return segmentIn(text) ?? /\p{L}[\p{L}_-]{0,29}/u.exec(text.replace(FIRST_KEY, ''))?.[0] ?? 'message'
   }
   const receivers = [...new Set(lost.map(({ to }) => to))]
   const wordsTo = (m: number): string[] => [...new Set(lost.filter(({ to }) => to === m).map(wordOf))]
@@ -86,15 +104,17 @@ export function lossTexts(host: Host, all: readonly Envelope[], fate = 'lost'): 
 }
 
 /** What is unusual about the arrival of a message, to follow its event. */
-export function arrivalText({ subject, members, steps }: Host, envelope: Envelope, at: number): string {
-  const age = at - envelope.at
+export function arrivalText(host: Host, envelope: Envelope, at: number): string {
+  const { subject, members, steps } = host
+  const sent = envelope.deliveries > 0 ? envelope.at : firstSentAt(host, envelope)
+  const age = at - sent
   // Only an answer can be meant for an earlier life of its receiver.
   const isAnswer = ['receive', 'sync'].includes(steps[envelope.origin]?.kind)
   const restarted = [envelope.from, ...(isAnswer ? [envelope.to] : [])].find(m => members[m].started > envelope.at)
   const when =
     restarted !== undefined
       ? `, sent before ${subject.names[restarted]} restarted`
-      : age > subject.patience / 2
+      : age > subject.patience / 2 || sent < envelope.at
         ? `, sent ${formatDuration(age)} before`
         : ''
   return (envelope.deliveries > 0 ? ' again' : '') + when

@@ -21,11 +21,8 @@ const signed = (us: number): string => `${us < 0 ? '-' : '+'}${duration(Math.abs
 
 type PrintYearly = (estimate: Estimate, period: string) => string
 
-function yearly(cost: YearlyCost, print: PrintYearly): string {
-  return cost.seen
-    ? print(cost.perYear, 'a year')
-    : `none seen, so at most ${rounded(cost.mostIncidents)} detectable incidents a year`
-}
+const yearly = (cost: YearlyCost, print: PrintYearly): string =>
+  cost.seen ? print(cost.perYear, 'a year') : "none seen in the trials below, at the file's failure rates"
 
 /** A correct protocol has such costs too, under faults that it does not claim to tolerate. */
 function beside(cost: YearlyCost, correct: YearlyCost | undefined, print: PrintYearly): string[] {

@@ -1,10 +1,12 @@
 import type { Counterexample, StoryRow } from '../../index.js'
-import { httpTextIn, isEffect } from '../../stored-text/index.js'
+import { httpTextIn, isEffect, withSavesJoined } from '../../stored-text/index.js'
 import type { Table } from '../document/blocks.js'
 import { counted } from '../format/numbers.js'
 import { operationsTable } from '../histories/operations-table.js'
 
 const MOST_OPERATIONS = 16
+/** Longer contents of a file are cut, and say too little for their room. */
+const LONGEST_CONTENTS = 24
 
 /** A step as reports show it, with the numbers of the later steps that share its row. */
 export interface ShownRow extends StoryRow {
@@ -35,7 +37,18 @@ export function shownRows({ story, afterFaults, sibling, members }: Counterexamp
       rows[last] = { ...earlier, status, effects: [...all, ...effects], parts }
     } else lastOf.set(member, rows.push({ ...row, step, parts: [] }) - 1)
   }
-  return rows
+  return rows.map((row, i) =>
+    isInterrupted(row, rows.slice(i + 1)) ? row : { ...row, effects: withSavesJoined(row.effects, saveText) },
+  )
+}
+
+const saveText = (file: string, contents: string | null, isDurable: boolean): string =>
+  `saves ${contents === null || contents.length > LONGEST_CONTENTS ? '' : `${contents} in `}${file}${isDurable ? '' : ', but has not synced its folder'}`
+
+/** Whether the member's calls go on in a later row, or a crash loses some of them. Each call then matters. */
+function isInterrupted({ member }: ShownRow, later: readonly ShownRow[]): boolean {
+  const next = later.find(row => row.member === member)
+  return next?.kind === 'sync' || (next?.kind === 'crash' && next.effects.length > 0)
 }
 
 const httpText = ({ event }: StoryRow): string => httpTextIn(event)

@@ -7,12 +7,14 @@ import type { Traits } from '../../traits.js'
 import { usualTraits } from '../../traits.js'
 import { inBothPhases } from '../quorums.js'
 import { firstQuorums, isWitness, type MultiPaxosConfig } from './config.js'
+import { inWords } from './format-message.js'
 import { brokenInvariant } from './invariants.js'
 import { multiPaxos } from './multi-paxos.js'
 import { configure, settings } from './settings.js'
 
 const traits: Traits<MultiPaxosConfig> = {
   ...usualTraits,
+  inWords,
   round: 'ballot',
   quorums: config => inBothPhases(firstQuorums(config)),
   mayLead: (config, member) => !isWitness(config, member),

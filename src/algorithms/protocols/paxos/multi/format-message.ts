@@ -38,3 +38,37 @@ function listed(slot: number, entries: readonly Entry[], ballots: boolean): stri
   })
   return ` s${slot} ${texts.join(' ')}`
 }
+
+const slotsInWords = (first: number, last: number): string =>
+  last > first ? `slots ${first} to ${last}` : `slot ${first}`
+
+/** The same for the rows of a counterexample: `accept in ballot 7: slot 12, chosen up to 11`. */
+export function inWords(message: MultiPaxosMessage): string {
+  const content = (slot: number, entries: readonly Entry[], snapshot: { readonly index: number } | null): string =>
+    [
+      snapshot !== null && `a snapshot up to slot ${snapshot.index}`,
+      entries.length > 0 && slotsInWords(slot, slot + entries.length - 1),
+    ]
+      .filter(Boolean)
+      .join(' and ') || 'no slot'
+  switch (message.type) {
+    case 'prepare':
+      return `prepare for ballot ${message.ballot}, from slot ${message.slot}`
+    case 'promise':
+      return `promise for ballot ${message.ballot}: has ${content(message.slot, message.entries, message.snapshot)}, chosen up to ${message.chosen}`
+    case 'accept':
+      return `accept in ballot ${message.ballot}: ${content(message.slot, message.entries, null)}, chosen up to ${message.chosen}`
+    case 'accepted':
+      return `accepted in ballot ${message.ballot}: ${slotsInWords(message.slot, message.last)}`
+    case 'refuse':
+      return `refuse ballot ${message.ballot}: has promised ballot ${message.promised}`
+    case 'heartbeat':
+      return `heartbeat in ballot ${message.ballot}: last slot ${message.last}, chosen up to ${message.chosen}`
+    case 'heard':
+      return `heard in ballot ${message.ballot}: accepted up to slot ${message.matched}, chosen up to ${message.chosen}`
+    case 'ask':
+      return `ask for the slots from ${message.slot}`
+    case 'learn':
+      return `learn ${content(message.slot, message.entries, message.snapshot)}, chosen up to ${message.chosen}`
+  }
+}

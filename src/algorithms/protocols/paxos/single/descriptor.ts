@@ -5,6 +5,7 @@ import type { Traits } from '../../traits.js'
 import { usualTraits } from '../../traits.js'
 import { inBothPhases, quorumOptions } from '../quorums.js'
 import { isWitness, quorumsOf, type SinglePaxosConfig } from './config.js'
+import { inWords } from './messages.js'
 import { singlePaxos } from './single-paxos.js'
 
 const settings = {
@@ -20,6 +21,7 @@ const settings = {
 
 const traits: Traits<SinglePaxosConfig> = {
   ...usualTraits,
+  inWords,
   round: 'ballot',
   hasLeader: false,
   roles: { leading: [], choosing: ['proposer'] },

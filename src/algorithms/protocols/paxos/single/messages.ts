@@ -69,3 +69,24 @@ export function describe(message: SinglePaxosMessage): string {
       return `refuse b${message.ballot} promised b${message.promised}`
   }
 }
+
+/** The same for the rows of a counterexample. */
+export function inWords(message: SinglePaxosMessage): string {
+  switch (message.type) {
+    case 'prepare':
+      return `prepare for ballot ${message.ballot}`
+    case 'promise': {
+      const { ballot, acceptedBallot, acceptedValue } = message
+      const accepted = acceptedBallot === 0 ? 'nothing' : `${JSON.stringify(acceptedValue)} in ballot ${acceptedBallot}`
+      return `promise for ballot ${ballot}: has accepted ${accepted}`
+    }
+    case 'accept':
+      return `accept ${JSON.stringify(message.value)} in ballot ${message.ballot}`
+    case 'accepted':
+      return `accepted in ballot ${message.ballot}`
+    case 'refuse':
+      return `refuse ballot ${message.ballot}: has promised ballot ${message.promised}`
+    default:
+      return describe(message)
+  }
+}

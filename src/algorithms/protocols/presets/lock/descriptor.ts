@@ -14,6 +14,7 @@ import { atLeast, firstPlaces, leaderAndVoters } from '../members.js'
 import { presets } from '../presets.js'
 import type { LockConfig, LockRules } from './config.js'
 import { lock } from './lock.js'
+import { inWords } from './messages.js'
 import { noStaleWrite } from './resource.js'
 
 /** The settings that all locks share. */
@@ -95,6 +96,7 @@ export function lockOwners({ lockDelay, promotion, clientsLearn }: LockConfig, d
 
 const traits: Traits<LockConfig> = {
   ...usualTraits,
+  inWords,
   roles: { leading: ['promoting', 'announcing', 'primary'], choosing: [] },
   quorums: ({ quorums }) => quorums,
   mayLead: ({ contenders }, member) => contenders.includes(member),

@@ -1,5 +1,5 @@
 import type { Effects } from '../../contract.js'
-import { describe as describeRaft } from '../../raft/format-message.js'
+import { describe as describeRaft, inWords as raftInWords } from '../../raft/format-message.js'
 import type { RaftMessage } from '../../raft/messages.js'
 import type { Position } from '../replication.js'
 
@@ -73,3 +73,7 @@ export function describe(message: LockMessage): string {
       return 'token' in message ? `${message.type}, token ${message.token}` : message.type
   }
 }
+
+/** The same for the rows of a counterexample. */
+export const inWords = (message: LockMessage): string =>
+  message.type === 'raft' ? `store: ${raftInWords(message.body)}` : describe(message)

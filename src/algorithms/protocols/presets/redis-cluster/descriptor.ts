@@ -90,6 +90,8 @@ export const redisClusterDescriptor: BuiltInProtocol<ShardConfig, typeof setting
   settings,
   traits: {
     ...usualTraits,
+    inWords: ({ type, epoch }: { type: string; epoch?: number }) =>
+      epoch === undefined ? type : `${type} in epoch ${epoch}`,
     round: 'epoch',
     roles: { leading: ['master'], choosing: [] },
     quorums: ({ quorums }) => quorums,

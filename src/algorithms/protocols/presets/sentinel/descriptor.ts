@@ -14,6 +14,7 @@ import { atLeast, firstPlaces, leaderAndVoters } from '../members.js'
 import { presets } from '../presets.js'
 import { redisReleases } from '../releases.js'
 import { HELLO_PERIOD, type SentinelConfig, silenceOf } from './config.js'
+import { inWords } from './messages.js'
 import { redisSentinel } from './sentinel.js'
 
 const settings = {
@@ -131,6 +132,7 @@ export const sentinelDescriptor: BuiltInProtocol<SentinelConfig, typeof settings
   settings,
   traits: {
     ...usualTraits,
+    inWords,
     round: 'epoch',
     roles: { leading: ['master'], choosing: [] },
     quorums: ({ quorums }) => quorums,

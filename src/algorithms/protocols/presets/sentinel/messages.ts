@@ -53,3 +53,11 @@ export function describe(message: SentinelMessage): string {
       return message.type
   }
 }
+
+/** The same for the rows of a counterexample. */
+export function inWords(message: SentinelMessage): string {
+  if (message.type === 'hello') return `hello with the configuration of epoch ${message.configEpoch}`
+  if (message.type === 'is-down' && message.epoch > 0) return `vote for me in epoch ${message.epoch}?`
+  if (message.type !== 'opinion') return describe(message)
+  return `master is ${message.down ? 'down' : 'up'}${message.epoch === 0 ? '' : `, voted in epoch ${message.epoch}`}`
+}
