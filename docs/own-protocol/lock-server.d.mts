@@ -7,3 +7,5 @@ type Module = Required<ProtocolModule<Fields & { members: number }, Fields, Fiel
 export const settings: Module['settings']
 export const protocol: Module['protocol']
 export const invariants: Module['invariants']
+export const traits: Module['traits']
+export const sometimes: Module['sometimes']

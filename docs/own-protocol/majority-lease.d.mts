@@ -6,3 +6,4 @@ type Module = Required<ProtocolModule<Fields & { members: number }, Fields, Fiel
 
 export const protocol: Module['protocol']
 export const settings: Module['settings']
+export const traits: Module['traits']

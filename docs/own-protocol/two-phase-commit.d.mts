@@ -8,3 +8,5 @@ export const protocol: Module['protocol']
 export const traits: Module['traits']
 export const invariants: Module['invariants']
 export const mutants: object
+export const eventually: Module['eventually']
+export const sometimes: Module['sometimes']

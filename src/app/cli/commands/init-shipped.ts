@@ -96,11 +96,16 @@ export async function copyOfShipped(environment: Environment, name: string, file
   const entries = modules.flatMap(
     module => /\bentry: new URL\('(.*?)'/.exec(textOf(environment, join(dirname(found.path), module)))?.[1] ?? [],
   )
+  const imported = entries.flatMap(entry =>
+    [...textOf(environment, join(dirname(found.path), entry)).matchAll(/ from '\.\/(.*?)'/g)].map(([, name]) => name),
+  )
   const declarations = modules.flatMap(module => (module.endsWith('.mjs') ? module.replace(/mjs$/, 'd.mts') : []))
-  const beside = [...filesOf(environment, found, text), ...modules, ...declarations, ...entries].map(path => ({
-    path: join(dirname(file), path),
-    text: textOf(environment, join(dirname(found.path), path)),
-  }))
+  const beside = [...filesOf(environment, found, text), ...modules, ...declarations, ...entries, ...imported].map(
+    path => ({
+      path: join(dirname(file), path),
+      text: textOf(environment, join(dirname(found.path), path)),
+    }),
+  )
   return {
     scenario: { path: file, text },
     beside,
