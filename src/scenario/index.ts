@@ -176,13 +176,16 @@ export { editedText } from './text/edit-text.js'
 export { PLACEHOLDER_MARK, placeholdersIn } from './text/placeholders.js'
 export { printText } from './text/print-tree.js'
 export { ratesByZone, zoneOfDomain, zoneOfNode } from './traffic/client-zones.js'
+export { type ConnectedWorkload, chanceInPlacement, connectedTo } from './traffic/connections.js'
 export { hashesKeys, keepsKeys } from './traffic/key-use.js'
 export type * from './traffic/requests.js'
 export {
+  BUSY_SHARE,
   keepsUpWith,
   longestBackOff,
   longestRequest,
   measuresRetries,
+  peakFactor,
   refillTime,
   stormOf,
   waitBefore,

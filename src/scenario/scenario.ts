@@ -9,7 +9,7 @@ import type { Kubernetes } from './services/kubernetes.js'
 import type { ProcessFailure, ProcessSettings, Restart } from './services/processes.js'
 import type { Monitor, Service } from './services/services.js'
 import type { Costs } from './targets/costs.js'
-import type { Arrivals, BackOff, Keys, RequestClass, RetryBudget } from './traffic/requests.js'
+import type { Arrivals, BackOff, HeldConnections, Keys, RequestClass, RetryBudget } from './traffic/requests.js'
 
 export type * from './faults/faults.js'
 export type * from './services/services.js'
@@ -231,6 +231,8 @@ export interface Workload {
   readonly domain?: number
   /** Time without an answer after which a copy goes to another member; absent for never. */
   readonly hedge?: number
+  /** Absent if the balancer picks a member for each request. */
+  readonly connections?: HeldConnections
   /** Mean arrivals per second. */
   readonly rate: number
   readonly serviceTime: Law

@@ -146,6 +146,8 @@ export interface Policy<C, S> {
    * others.
    */
   retry?(config: C, state: S, request: Request, ending: Ending): Retry
+  /** For a balancer of connections: the server has accepted one. It is reported as `ended` only when it closes. */
+  connected?(state: S, server: number): void
   /**
    * The latest time, in µs, at which the policy needs a `clock` event. Absent or Infinity if time alone changes
    * nothing.

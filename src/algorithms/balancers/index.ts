@@ -89,6 +89,7 @@ export type { NginxConfig, NginxNextOn, NginxServerConfig } from './nginx/config
 export { nginxConfig } from './nginx/config-text.js'
 export { nginx } from './nginx/nginx.js'
 export type { NginxState } from './nginx/state.js'
+export { type ConnectionObstacle, obstacleToConnections, placementBy } from './of-connections.js'
 export type { Played, PlayedPick } from './playing.js'
 export { playPicks } from './playing.js'
 export { policies, policyNamed } from './policies.js'

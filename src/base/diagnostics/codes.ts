@@ -3,6 +3,7 @@ import { calendarErrorPages, calendarWarningPages } from './codes-calendar.js'
 import { schedulePages } from './codes-checking.js'
 import { commonCausePages, shockNotePages } from './codes-common-causes.js'
 import { comparingPages, variantPages, winnerPages } from './codes-comparing.js'
+import { connectionPages } from './codes-connections.js'
 import { crewPages } from './codes-crews.js'
 import { dataTargetPages } from './codes-data-targets.js'
 import { durabilityPages } from './codes-durability.js'
@@ -86,6 +87,7 @@ export const pages: readonly CodePage[] = [
   ...providerPages,
   ...presetErrorPages,
   ...retryPages,
+  ...connectionPages,
   ...failureWarningPages,
   ...importingPages,
   ...incidentPages,

@@ -39,7 +39,8 @@ export interface TrafficResult {
   readonly latency?: QuantileTable | null
   /**
    * The highest value of any member, divided by the mean: for attempts, and for work. The interval is that of work; it
-   * needs two trials. Pods count for their time in the endpoints, and have no interval.
+   * needs two trials. Pods count for their time in the endpoints. With `connections`, the highest value is taken in
+   * each trial. Without them, pods have no interval.
    */
   readonly imbalance: { readonly attempts: number; readonly work: number; readonly interval?: Estimate }
   /** The figures of each member. Of a set of pods, only the slots that were ever in the endpoints. */
@@ -59,4 +60,6 @@ export interface MemberResult {
   readonly latency: QuantileTable | null
   /** Look-ups in the member's cache, how many found their key, and how many missed a key that another member held; absent without a cache. */
   readonly keys?: { readonly lookUps: number; readonly hits: number; readonly moved?: number }
+  /** The connections that it holds at the end of a trial, on average; absent unless a workload has `connections`. */
+  readonly connections?: number
 }

@@ -214,6 +214,7 @@ const wholeService = z.strictObject({
           utilization: number,
           latency: quantiles.nullable(),
           keys: z.strictObject({ lookUps: count, hits: count, moved: count.optional() }).optional(),
+          connections: number.optional(),
         }),
       ),
     })

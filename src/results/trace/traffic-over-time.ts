@@ -42,7 +42,7 @@ export interface TrafficSeries {
   readonly targets: readonly { readonly quantile: number; readonly limit: number }[]
   /** Whether the members are pods, which come and go. */
   readonly isOnPods: boolean
-  /** The members of the workload's service, without pods that got no request. Empty without a balancer. */
+  /** The members of the workload's service, without places that had no pod. Empty without a balancer. */
   readonly members: readonly MemberLoad[]
   /** The faults and operations that concern the service, in order of time. Of very many, the largest are kept. */
   readonly faults: readonly FaultSpan[]

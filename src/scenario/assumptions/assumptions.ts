@@ -69,6 +69,8 @@ export const neededBy = {
   'readable-blocks': ['forcing'],
   /** Equal members are equally near to all clients, and a request has one attempt at a time. */
   'plain-clients': ['sampled-traffic'],
+  /** The balancer picks a member for each request, so where one goes does not depend on faults that are over. */
+  'no-connections': ['sampled-traffic'],
   /** Requests change the state of no node. */
   'passive-traffic': ['time-only', 'forcing'],
 } as const satisfies Record<string, readonly Method[]>

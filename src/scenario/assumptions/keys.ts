@@ -36,7 +36,7 @@ import {
   warnedMembers,
 } from './rules.js'
 import { dormantMembers, manualFailovers } from './standby.js'
-import { placedOrHedged } from './workloads.js'
+import { heldConnections, placedOrHedged } from './workloads.js'
 
 type Rules<Key extends string> = { readonly [K in Key]: readonly BreachFinder[] | null }
 
@@ -160,7 +160,7 @@ const ofScenario: Rules<keyof Scenario> = {
   network: null,
   detectors: null,
   pagers: null,
-  workloads: [placedOrHedged],
+  workloads: [placedOrHedged, heldConnections],
   traffic: null,
   version: null,
   name: null,

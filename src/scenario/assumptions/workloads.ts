@@ -9,3 +9,19 @@ export const placedOrHedged: BreachFinder = {
       return [{ reason, of: id, nodes: services[service].members }]
     }),
 }
+
+export const heldConnections: BreachFinder = {
+  breaks: 'no-connections',
+  find: ({ workloads, services }) =>
+    workloads.flatMap(({ id, service, connections }) =>
+      connections === undefined
+        ? []
+        : [
+            {
+              reason: 'its `connections` remember every earlier fault',
+              of: id,
+              nodes: services[service]?.members ?? [],
+            },
+          ],
+    ),
+}

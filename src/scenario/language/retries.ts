@@ -21,7 +21,12 @@ const jitter = byForm([
 ])
 
 /** A map, or the value of its key `main` alone. */
-function withShortForm<T>(long: Shape<T>, main: string, short: Shape<number>, make: (value: number) => T): Shape<T> {
+export function withShortForm<T>(
+  long: Shape<T>,
+  main: string,
+  short: Shape<number>,
+  make: (value: number) => T,
+): Shape<T> {
   const spelledOut = (tree: Tree): Tree =>
     tree.kind === 'scalar' ? withEntry({ kind: 'map', place: tree.place, entries: [] }, main, tree) : tree
   return {

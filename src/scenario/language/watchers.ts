@@ -5,6 +5,7 @@ import { reference } from '../shape/reference.js'
 import { duration, flag, positiveDuration, share } from '../shape/scalar.js'
 import { located } from '../shape/shape.js'
 import { arrivals } from './arrivals.js'
+import { connectionsKey } from './connections.js'
 import { keys } from './keys.js'
 import { flatWatch } from './monitor.js'
 import { isPagerTree, type PagerEntry, pager } from './pagers.js'
@@ -70,6 +71,7 @@ export const workload = mapOf(
       ),
       ...retryFields,
       hedge: hedgeKey,
+      connections: connectionsKey,
       reads: maybe(
         located(share),
         'for a service with `replication` or a replicated log: the share of requests that read; 0% by default',

@@ -10,7 +10,7 @@ import { standbyOf } from '../services/standby.js'
 import { type Reading, report } from '../shape/reading.js'
 
 /** Why the client of a service cannot choose its member; null if it can. */
-function whyNoChoice(service: Service): string | null {
+export function whyNoChoice(service: Service): string | null {
   if (standbyOf(service) !== null) return 'has one active member'
   return followsReplication(service) || keepsLog(service)
     ? 'sends each request to the member that its data needs'

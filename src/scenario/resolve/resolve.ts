@@ -15,6 +15,7 @@ import { checkBackups } from './backups.js'
 import { timeOperations, trialCalendarOf } from './calendar.js'
 import { resolveCalls, servicesCalled } from './calls.js'
 import { checkChoices } from './choices.js'
+import { checkConnections } from './connections.js'
 import { countMemberships, membersOf, type NamedSection, type NameIndex } from './context.js'
 import { checkControllers } from './controller-limits.js'
 import { resolveCosts } from './costs.js'
@@ -171,6 +172,7 @@ export function resolve(root: Root, reading: Reading): Scenario {
     checkWarnings(root, reading)
     checkBackups(root, scenario, reading)
     checkChoices(root, scenario, reading)
+    checkConnections(root, scenario, reading)
     checkStart(root, scenario, reading)
     checkStores(root.services, scenario, reading)
   }

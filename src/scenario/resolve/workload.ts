@@ -85,6 +85,7 @@ export function resolveWorkloads(
       ...retryingOf(value),
       ...(domain !== undefined && { domain }),
       ...(value.hedge !== null && { hedge: value.hedge.value }),
+      ...(value.connections !== null && { connections: value.connections.value }),
       ...(arrivals !== null && { arrivals }),
       ...(keys !== null && { keys }),
       ...(classes.length > 0 && { classes }),

@@ -78,3 +78,10 @@ export interface RetryBudget {
   /** Maximum number of tokens. */
   readonly burst: number
 }
+
+/** The connections that the clients of a workload hold. The balancer picks a member for each, and not for each request. */
+export interface HeldConnections {
+  readonly count: number
+  /** Absent if a connection stays until something ends it. */
+  readonly lifetime?: Law
+}

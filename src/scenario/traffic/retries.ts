@@ -103,12 +103,12 @@ function canKeepStorm(scenario: Scenario, s: number, pressureOf: (workload: Work
   return serving.some((_, m) => {
     const slots = sum(asking.map(one => (one.rate * one.factor * workOf(scenario, one, m)) / SECOND))
     const timesOut = asking.some(one => (1 + queue / concurrency) * workOf(scenario, one, m) > one.timeout / 2)
-    return timesOut && slots > BUSY * serving.length * concurrency
+    return timesOut && slots > BUSY_SHARE * serving.length * concurrency
   })
 }
 
 /** Above this utilisation, a queue can grow for a long time. */
-const BUSY = 0.9
+export const BUSY_SHARE = 0.9
 
 /** The mean work of a request at member `m` of its service. */
 function workOf({ services, nodes }: Scenario, { service, serviceTime, classes = [] }: Workload, m: number): number {
@@ -129,10 +129,14 @@ export function keepsUpWith(scenario: Scenario, s: number, remaining: number): b
   if (asking.length === 0) return true
   if (calls?.blocking || calls?.after || cache || asking.some(({ arrivals }) => arrivals?.kind === 'replay'))
     return false
-  const peak = Math.max(1, ...scenario.workloads.map(workload => peakRate(workload) / workload.rate || 1))
+  const peak = peakFactor(scenario)
   const slotsAt = (m: number): number => sum(asking.map(one => (one.rate * peak * workOf(scenario, one, m)) / SECOND))
-  return members.every((_, m) => slotsAt(m) <= BUSY * remaining * concurrency)
+  return members.every((_, m) => slotsAt(m) <= BUSY_SHARE * remaining * concurrency)
 }
+
+/** The most by which the rate of any workload exceeds its mean. */
+export const peakFactor = ({ workloads }: Scenario): number =>
+  Math.max(1, ...workloads.map(workload => peakRate(workload) / workload.rate || 1))
 
 const mostAttempts = ({ retries, retryBudget }: Workload): number => 1 + (retryBudget?.share ?? retries)
 

@@ -72,7 +72,7 @@ export const withSampling = (variant: Variant): Variant => ({
 export function notesOnKeys(variants: readonly Variant[], { subject }: Measure): Note[] {
   const keyless = variants.filter(({ scenario }) => {
     const load = scenario.workloads.find(({ id, caller }) => id === subject && caller === undefined)
-    if (load === undefined || load.keys !== undefined) return false
+    if (load === undefined || (load.keys ?? load.connections) !== undefined) return false
     return !(load.arrivals?.kind === 'replay' && load.arrivals.keys !== null) && pathOf(scenario, load).some(hashesKeys)
   })
   if (keyless.length === 0) return []

@@ -1,3 +1,4 @@
+import { sum } from '../../base/numerics/index.js'
 import { emptyHistogram, type Histogram, record } from '../../base/statistics/index.js'
 
 /** Attempts at the members of a balanced service, as plain data. Times are in microseconds. */
@@ -9,6 +10,14 @@ export interface BalancerTally {
   /** Waiting time at the balancer, for attempts that waited. */
   readonly waits: Histogram
   readonly members: MemberTally[]
+  /** With `connections`: the figures of the trial's busiest member. */
+  busiest?: { readonly work: PeakTally; readonly attempts: PeakTally }
+}
+
+/** The highest figure of any member, and the mean of all. Those of several trials add up. */
+export interface PeakTally {
+  readonly peak: number
+  readonly mean: number
 }
 
 export interface MemberTally {
@@ -26,6 +35,8 @@ export interface MemberTally {
   misses?: number
   /** The misses whose key another member held. */
   moved?: number
+  /** With `connections`: those that it holds when measuring ends. */
+  connections?: number
 }
 
 export function openBalancer(members: number): BalancerTally {
@@ -42,6 +53,25 @@ export function countAttemptEnd(tally: BalancerTally, member: number, good: bool
   const of = tally.members[member]
   if (good) record(of.latency, latency)
   else of.failed++
+}
+
+/** A pod counts as there for at least this share of a trial, because a few attempts in a moment say nothing. */
+const BRIEF = 0.05
+
+/**
+ * Connections fall on other members in each trial, so sums over trials would hide how uneven they are. The figure of a
+ * pod is scaled from its time in the endpoints to the whole trial.
+ */
+export function countBusiest(tally: BalancerTally, measured: number): void {
+  const presences = tally.members.map(({ absent = 0 }) => 1 - absent / measured)
+  const peakTally = (figures: readonly number[]): PeakTally => {
+    const mean = sum(figures) / Math.max(BRIEF, sum(presences))
+    return { peak: figures.reduce((most, one, m) => Math.max(most, one / Math.max(BRIEF, presences[m])), mean), mean }
+  }
+  tally.busiest = {
+    work: peakTally(tally.members.map(({ busy }) => busy)),
+    attempts: peakTally(tally.members.map(({ sent }) => sent)),
+  }
 }
 
 export function countWait(tally: BalancerTally, time: number): void {

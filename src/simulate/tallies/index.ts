@@ -4,7 +4,7 @@
  */
 export { ascending } from './ascending.js'
 export type { BalancerTally, MemberTally } from './balancing.js'
-export { countAttemptEnd, countLookUp, countWait, openBalancer } from './balancing.js'
+export { countAttemptEnd, countBusiest, countLookUp, countWait, openBalancer, type PeakTally } from './balancing.js'
 export { conjunction, disjunction, kOfN, minimalSets, setsLimit } from './blame.js'
 export {
   CHANGE_SLOT,

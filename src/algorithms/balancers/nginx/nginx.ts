@@ -20,7 +20,7 @@ import { initState, isSingle, type NginxOpen, type NginxState, setMembership } f
  * unavailable after failed requests (`max_fails`, `fail_timeout`). Requests never wait. `up` and `down` work like
  * `down` in the configuration.
  */
-export const nginx: Policy<NginxConfig, NginxState> = { name: 'nginx', init: initState, pick, tell, retry }
+export const nginx: Policy<NginxConfig, NginxState> = { name: 'nginx', init: initState, pick, tell, retry, connected }
 
 function pick(config: NginxConfig, state: NginxState, request: Request, stream: Stream): Choice {
   let open = state.open[request.id]
@@ -126,6 +126,12 @@ function endAttempt(config: NginxConfig, state: NginxState, happening: Extract<H
     if (peer.effectiveWeight < 0) peer.effectiveWeight = 0
   } else if (peer.accessed < peer.checked) peer.fails = 0
   if (open !== undefined && open.tries > 0) open.tries--
+}
+
+/** `ngx_stream_upstream_notify_round_robin_peer`: an accepted connection clears the failures, as an answer does. */
+function connected({ peers }: NginxState, server: number): void {
+  const peer = peers[server]
+  if (peer.accessed < peer.checked) peer.fails = 0
 }
 
 /**

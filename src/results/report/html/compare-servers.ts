@@ -19,10 +19,10 @@ interface Server {
   readonly p99: number | null
 }
 
-/** Null unless the variants differ in a balancer that has several servers. */
+/** Null unless the variants differ in the balancer of several servers, or in the connections to them. */
 export function serverFigure(result: CompareResult, traffic: TrafficOverTime | undefined): Content {
   const isOfBalancers = result.variants.some(({ settings = {} }) =>
-    Object.keys(settings).some(path => path.split('.').includes('balancer')),
+    Object.keys(settings).some(path => path.split('.').some(key => key === 'balancer' || key === 'connections')),
   )
   const all = (traffic?.series ?? []).filter(({ members }) => members.length > 1)
   if (!isOfBalancers || traffic === undefined || all.length === 0) return null

@@ -21,6 +21,7 @@ import { shardsText } from '../format/shards.js'
 import { adviceBlock, adviceRows, MOST_ROWS, shortensWaits } from './advice.js'
 import { inMetricOf } from './advice-figure.js'
 import { causeRanking, requestCauseRanking } from './cause-rankings.js'
+import { connectionFacts, hasConnections, UNEVEN_CONNECTIONS } from './connection-facts.js'
 import { downtimeIn, dualFact, longestFact, periodOf } from './facts.js'
 import { loweringText, ownerOfWait } from './failover-facts.js'
 import { maintenanceFacts } from './maintenance.js'
@@ -30,7 +31,7 @@ import { survivalFacts } from './reaction-facts.js'
 import { isRetryStorm, retryLines } from './retry-facts.js'
 import { riskRanking, riskTableOf } from './risks.js'
 import { slaLines } from './sla-facts.js'
-import { imbalanceOf } from './traffic-facts.js'
+import { imbalanceOf, isOnPods } from './traffic-facts.js'
 import { warningLines } from './warning-facts.js'
 
 /** What stands under a target: its figure in other words, its causes, and what would help. */
@@ -57,6 +58,8 @@ export function explainService(service: ServiceResult, context: Explained): Expl
   const { result, target, format, details } = context
   if (target?.metric === 'two-at-once' && service.dual > 0)
     return { lines: [], blocks: [factsBlock([dualFact(service, result.scenario)])] }
+  if (target?.metric === 'imbalance' && hasConnections(service))
+    return { lines: [], blocks: [connectionBlock(service, target.verdict === 'fail')] }
   const maintenance = maintenanceFacts(service, periodOf(result)).map(fact => factsBlock([fact]))
   const survives = survivalFacts(service).map(fact => factsBlock([fact]))
   if (service.downtime === 0) return { lines: [], blocks: [...survives, ...maintenance] }
@@ -208,6 +211,9 @@ function remedyOf(service: ServiceResult, { metric, op }: ExpectationResult): Bl
   ])
 }
 
+const connectionBlock = (service: ServiceResult, needsRemedy: boolean) =>
+  factsBlock([...connectionFacts(service), ...(needsRemedy ? [UNEVEN_CONNECTIONS] : [])])
+
 export function explainWorkload(workload: WorkloadResult, { result, target }: Explained): Explanation {
   const { requests, failed, errors, latency } = workload
   if (requests === 0 || (failed === 0 && target?.verdict === 'pass')) return { lines: [], blocks: [] }
@@ -241,8 +247,12 @@ export function explainWorkload(workload: WorkloadResult, { result, target }: Ex
         factsBlock([
           { kind: 'remedy', label: 'would help', value: 'Retries add to the overload; limit them: retry-budget: 10%' },
         ]),
+      isUneven && hasConnections(service) && connectionBlock(service!, target?.verdict === 'fail'),
+      // Pods that come for a peak work more than the mean under any policy.
       target?.verdict === 'fail' &&
         isUneven &&
+        !hasConnections(service) &&
+        !isOnPods(service) &&
         factsBlock([
           {
             kind: 'remedy',

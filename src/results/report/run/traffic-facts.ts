@@ -3,6 +3,7 @@ import type { Fact, Table } from '../document/blocks.js'
 import { quantileText } from '../format/durations.js'
 import { availabilityInterval, counted, duration, grouped, threeDigits, withInterval } from '../format/numbers.js'
 import { percent } from '../format/percent-text.js'
+import { connectionFacts, connectionsText, hasConnections } from './connection-facts.js'
 
 /** Number of members printed in text. The other formats have all of them. */
 const MOST_SHOWN = 3
@@ -32,9 +33,9 @@ export function callFacts({ cancelled, requests }: CallResult): Fact[] {
   return [{ label: 'cancelled', value: `${grouped(cancelled)} of ${grouped(requests + cancelled)}` }]
 }
 
-/** The work of the busiest member divided by the mean; null where members cannot be compared. */
+/** The work of the busiest member divided by the mean; null without two members and an attempt. */
 export function imbalanceOf(service: ServiceResult | undefined): number | null {
-  const traffic = service !== undefined && areComparable(service) ? service.traffic : undefined
+  const traffic = service?.traffic
   return traffic !== undefined && traffic.attempts > 0 && traffic.members.length > 1 ? traffic.imbalance.work : null
 }
 
@@ -53,16 +54,15 @@ export function trafficFacts(service: ServiceResult): Fact[] {
   const facts: Fact[] = [{ label: 'balancer', value: parts.join(' · ') }]
   if (latency !== undefined && latency !== null) facts.push({ label: 'answered in', value: quantileText(latency) })
   if (waits !== null) facts.push({ label: 'queued for', value: quantileText(waits) })
-  if (imbalanceOf(service) !== null) facts.push(...imbalanceFacts(traffic))
-  return [...facts, ...keyFacts(traffic)]
+  if (imbalanceOf(service) !== null) facts.push(...imbalanceFacts(service, traffic))
+  return [...facts, ...connectionFacts(service), ...keyFacts(traffic)]
 }
 
-/** Pods come and go, so their shares of the whole time cannot be compared. */
-const areComparable = ({ preset }: ServiceResult): boolean => preset?.name !== 'kubernetes'
+export const isOnPods = (service: ServiceResult | undefined): boolean => service?.preset?.name === 'kubernetes'
 
 export function slowestFacts(service: ServiceResult): Fact[] {
   const { traffic } = service
-  if (traffic === undefined || traffic.attempts === 0 || !areComparable(service)) return []
+  if (traffic === undefined || traffic.attempts === 0) return []
   return slowest(traffic).map(({ id, attempts, utilization, latency }) => {
     const quantiles = latency === null ? 'no answer' : `p50 ${duration(latency.p50)} · p99 ${duration(latency.p99)}`
     const value = `${id}: ${percent(attempts, traffic.attempts)} of attempts · ${percent(utilization, 1)} busy · ${quantiles}`
@@ -70,15 +70,20 @@ export function slowestFacts(service: ServiceResult): Fact[] {
   })
 }
 
-function imbalanceFacts({ imbalance, members }: TrafficResult): Fact[] {
+function imbalanceFacts(service: ServiceResult, { imbalance, members }: TrafficResult): Fact[] {
   const { attempts, work, interval } = imbalance
   const [value, low, high] = [work, interval?.low ?? work, interval?.high ?? work].map(ratio => ratio.toFixed(2))
   const ratio = interval === undefined || low === high ? value : withInterval(value, low, high, interval.level)
-  const busiest = idOfHighest(members, ({ utilization }) => utilization)
-  const asked = idOfHighest(members, member => member.attempts)
+  // With connections, the busiest may be another one in each trial. The attempts of a pod count by its time.
+  const ofTrial = hasConnections(service) ? 'the busiest member of a trial' : null
+  const busiest = ofTrial ?? idOfHighest(members, ({ utilization }) => utilization)
+  const asked = ofTrial ?? (isOnPods(service) ? 'one pod' : idOfHighest(members, member => member.attempts))
   const works = work < EVEN ? 'all members work equally' : `${busiest} works ${aboveMean(work)}`
   const facts = [{ label: 'imbalance', value: `${ratio}: ${works}` }]
-  return attempts < EVEN ? facts : [...facts, { label: 'most attempts', value: `${asked}, ${aboveMean(attempts)}` }]
+  const isSaid = ofTrial !== null && Math.abs(attempts - work) < EVEN - 1
+  return attempts < EVEN || isSaid
+    ? facts
+    : [...facts, { label: 'most attempts', value: `${asked}, ${aboveMean(attempts)}` }]
 }
 
 /** Below this ratio to the mean, no member is named. */
@@ -112,16 +117,27 @@ function slowest({ members }: TrafficResult): TrafficResult['members'] {
   return [...members].sort((a, b) => (tail(a) === tail(b) ? 0 : tail(b) - tail(a))).slice(0, MOST_SHOWN)
 }
 
-export function memberTable({ traffic }: ServiceResult): Table {
-  const titles = ['member', 'attempts', 'failed', 'busy', 'p50', 'p99']
+export function memberTable(service: ServiceResult): Table {
+  const { traffic } = service
+  const isConnected = hasConnections(service)
+  const titles = [
+    'member',
+    'attempts',
+    'failed',
+    'busy',
+    'p50',
+    'p99',
+    ...(isConnected ? ['connections at the end'] : []),
+  ]
   if (traffic === undefined || traffic.attempts === 0) return { titles, rows: [] }
-  const rows = traffic.members.map(({ id, attempts, failed, utilization, latency }) => [
+  const rows = traffic.members.map(({ id, attempts, failed, utilization, latency }, m) => [
     id,
     percent(attempts, traffic.attempts),
     percent(failed, Math.max(1, attempts)),
     percent(utilization, 1),
     latency === null ? '' : duration(latency.p50),
     latency === null ? '' : duration(latency.p99),
+    ...(isConnected ? [connectionsText(traffic.members[m])] : []),
   ])
   return { titles, rows }
 }

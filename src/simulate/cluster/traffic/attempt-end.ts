@@ -26,6 +26,7 @@ import { attempt, leave, notifyBalancer, notifyPolicy, stopConnecting } from './
 import { reportLoad } from './balancer-events.js'
 import { backOff, claimRetry } from './client-retries.js'
 import { scheduleNextRequest } from './closed-loop.js'
+import { endOnConnection } from './connections.js'
 import { close, countRetries, counts, finish, hasTwin } from './finishing.js'
 import { childOf, isForwarded } from './forwarded.js'
 import { errorOfCall } from './joins.js'
@@ -48,10 +49,11 @@ export function onResponse(world: World, { target: r, a: what, b: serial, payloa
   // The network may duplicate an answer. The first copy has ended the attempt, and the balancer is about to make
   // another.
   if (request.member < 0) return
-  const { pool, host } = routeOf(world, request.workload)
+  const { pool, host, connections } = routeOf(world, request.workload)
   if (what !== OK || payload !== null || host === null || request.call !== null || world.state.networkFaults.length > 0)
     return receive(world, r, request, what, serial, payload as Plain)
-  if (isForwarded(request) || hasTwin(request)) return receive(world, r, request, what, serial, null)
+  if (isForwarded(request) || hasTwin(request) || connections !== null)
+    return receive(world, r, request, what, serial, null)
   // The common case of `receive`: a client gets a good answer through a balancer, so there is no retry to decide.
   const { member: server, id } = request
   const { now } = world
@@ -162,7 +164,7 @@ export function onRetry(world: World, r: RequestIndex, serial: number): void {
   const request = world.state.requests[r]
   if (request === undefined || request.serial !== serial) return
   stopTimer(world, request)
-  attempt(world, routeOf(world, request.workload), r, request)
+  attempt(world, routeOf(world, request.workload), r, request, true)
 }
 
 /** Makes the next attempt after the client's back-off. */
@@ -216,7 +218,13 @@ function endAttempt(
   const { attempts } = world.state.pools[s]
   const measured = attempts !== null && counts(world, request) ? attempts : null
   if (measured !== null) countAttemptEnd(measured, server, error === '', ending.latency)
-  if (!isBalanced(world, request)) return proceed(world, r, request, decideNext(world, request, error, null), error)
+  if (!isBalanced(world, request)) {
+    const route = routeOf(world, request.workload)
+    const retry = route.connections === null ? null : endOnConnection(world, route, request, ending)
+    const next = decideNext(world, request, error, retry)
+    if (next.kind === 'balancer-repeats' && measured !== null) measured.repeated++
+    return proceed(world, r, request, next, error)
+  }
   const balancer = error === '' ? null : balancersRetry(world, s, request, ending)
   const next = decideNext(world, request, error, balancer)
   const again = next.kind === 'balancer-repeats' || (balancer === null && next.kind === 'client-retries')
@@ -231,8 +239,11 @@ function endAttempt(
   proceed(world, r, request, next, error)
 }
 
-const isBalanced = (world: World, request: RequestState): boolean =>
-  !isPinned(request) && routeOf(world, request.workload).host !== null
+/** Whether a policy picked the member for this very attempt. */
+function isBalanced(world: World, request: RequestState): boolean {
+  const { host, connections } = routeOf(world, request.workload)
+  return host !== null && connections === null && !isPinned(request)
+}
 
 /** The next step, with the wait before a retry of the client. */
 type NextStep = RetryDecision & { readonly wait?: number }
@@ -258,7 +269,7 @@ function proceed(world: World, r: RequestIndex, request: RequestState, next: Nex
     world.sim.schedule(world.now + next.delay, RETRY, r, 0, request.serial)
     return
   }
-  attempt(world, routeOf(world, request.workload), r, request)
+  attempt(world, routeOf(world, request.workload), r, request, next.kind === 'balancer-repeats')
 }
 
 function retryAtClient(world: World, r: RequestIndex, request: RequestState, error: string): void {

@@ -1,11 +1,12 @@
 import type { Happening, Release } from '../../../algorithms/balancers/index.js'
 import { countSent, countWait } from '../../tallies/index.js'
 import { transmit, transmitOn } from '../network/sending.js'
-import { CONNECT, REQUEST } from '../world/events.js'
+import { CONNECT, REQUEST, RETRY } from '../world/events.js'
 import type { MemberIndex, RequestIndex, ServiceIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
 import { nextAble } from './choosing.js'
 import { backOff, claimRetry } from './client-retries.js'
+import { takeConnection } from './connections.js'
 import { counts, finish } from './finishing.js'
 import { ask } from './log-clients.js'
 import { placeOf } from './place.js'
@@ -26,7 +27,8 @@ declare module '../world/part.js' {
 
 /** Attempts of requests: routing by the balancer, waiting and sending. */
 
-export function attempt(world: World, route: Route, r: RequestIndex, request: RequestState): void {
+/** @param isRepeated whether the balancer makes the attempt, and not the client */
+export function attempt(world: World, route: Route, r: RequestIndex, request: RequestState, isRepeated = false): void {
   request.serial = ++world.state.attempts
   if (route.host === null) {
     if (route.workload.forwards !== undefined) return world.hooks.forward?.(world, route, r, request)
@@ -40,6 +42,7 @@ export function attempt(world: World, route: Route, r: RequestIndex, request: Re
     startTimer(world, route, r, request)
     return ask(world, r, request)
   }
+  if (route.connections !== null) return attemptOnConnection(world, route, r, request, isRepeated)
   if (request.id === 0) request.id = request.serial
   let server = request.call === null ? -1 : request.call.pinned
   if (server < 0) {
@@ -54,6 +57,25 @@ export function attempt(world: World, route: Route, r: RequestIndex, request: Re
   }
   startTimer(world, route, r, request)
   send(world, route, r, request, server)
+}
+
+/** The policy knows only the connection, so the request gets no number of its own. */
+function attemptOnConnection(
+  world: World,
+  route: Route,
+  r: RequestIndex,
+  request: RequestState,
+  isRepeated: boolean,
+): void {
+  const { stage, member, repeatsAt } = takeConnection(world, route, request, isRepeated)
+  if (stage === 'closed') return refuse(world, route, r, request)
+  startTimer(world, route, r, request)
+  if (member < 0) {
+    world.sim.schedule(repeatsAt, RETRY, r, 0, request.serial)
+    return
+  }
+  send(world, route, r, request, member)
+  if (stage !== 'opening') noteConnected(world, r, request.serial)
 }
 
 /** Asks the balancer for a server. The request is then sent, waits at the balancer, or fails. */

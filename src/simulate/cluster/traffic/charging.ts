@@ -105,6 +105,8 @@ export function setsOf(world: World, request: RequestState, error: string): Char
   const last = lastMemberOf(request)
   const nearest = last < 0 || error === 'no-backend' ? [] : faultsAffecting(world, nodeOf(world, s, last), caller)
   if (nearest.length > 0) return sharedBy(nearest)
+  const { lostBy = -1 } = request
+  if (lostBy >= 0 && world.state.workloads[request.workload].connections !== undefined) return sharedBy([lostBy])
   // The request was lost with a member that has since recovered.
   if (last >= 0 && state.lastDisturbance >= 0 && state.disturbedAt >= request.sentAt)
     return sharedBy([state.lastDisturbance])

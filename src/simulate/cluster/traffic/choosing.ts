@@ -5,13 +5,13 @@ import type { MemberIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
 import { callerOf } from './place.js'
 import type { Route } from './routes.js'
-import type { RequestState } from './state.js'
+import type { Routed } from './state.js'
 
 /** The next member in turn that `isAble` accepts, among the nearest such ones if the service asks for that; -1 if there is none. */
 export function nextAble(
   world: World,
   route: Route,
-  request: RequestState,
+  request: Routed,
   isAble: (m: MemberIndex) => boolean,
 ): MemberIndex {
   const { s, service, clients, byLatency } = route
@@ -26,7 +26,7 @@ export function nextAble(
   return -1
 }
 
-function groupsOf(world: World, s: number, known: NonNullable<Route['byLatency']>, request: RequestState): number[][] {
+function groupsOf(world: World, s: number, known: NonNullable<Route['byLatency']>, request: Routed): number[][] {
   const { scenario } = world.plan
   const from = domainOfEndpoint(scenario, callerOf(world, request))
   if (!known.has(from)) known.set(from, nearestFirst(scenario, s, from))

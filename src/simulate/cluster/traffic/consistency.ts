@@ -20,6 +20,7 @@ export function checkRequests(world: World): void {
   for (const [w, { id }] of world.plan.scenario.workloads.entries())
     assertSame(`the number of open requests of ${id}`, workloads[w].open, open[w])
   checkTimeouts(world)
+  checkConnections(world)
   for (const [s, { members, asks }] of pools.entries()) {
     const { id, concurrency, queue } = services[s]
     assertSame(`whether the number of messages in flight to ${id} is negative`, asks < 0, false)
@@ -36,6 +37,17 @@ export function checkRequests(world: World): void {
         waiting.filter(({ called }) => called === undefined).length > queue,
         false,
       )
+    }
+  }
+}
+
+function checkConnections({ state, plan }: World): void {
+  for (const w of plan.connected) {
+    const { members } = plan.scenario.services[plan.scenario.workloads[w].service]
+    for (const [c, { stage, member }] of state.workloads[w].connections!.all.entries()) {
+      if (stage !== 'opening') assertSame(`whether connection ${c} has a member`, member >= 0, stage !== 'closed')
+      if (stage === 'open')
+        assertSame(`whether the process of connection ${c} runs`, state.nodes[members[member]].running, true)
     }
   }
 }

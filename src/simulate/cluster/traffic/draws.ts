@@ -27,6 +27,7 @@ export class Draws {
   readonly #probes: Stream[] = []
   readonly #shares: Stream[] = []
   readonly #jitter: Stream[] = []
+  readonly #connections: Stream[] = []
   readonly #errors: Stream[][] = []
   readonly #seeds: Stream[] = []
   readonly #abandoned: Stream[] = []
@@ -90,6 +91,11 @@ export class Draws {
   /** Returns the stream of the jitter of a back-off. */
   jitter(w: WorkloadIndex): Stream {
     return (this.#jitter[w] ??= this.#world.streams.of('workload', this.#id(w), 'jitter'))
+  }
+
+  /** Returns the stream of the keys and lifetimes of connections. */
+  connections(w: WorkloadIndex): Stream {
+    return (this.#connections[w] ??= this.#world.streams.of('workload', this.#id(w), 'connections'))
   }
 
   /** Returns the stream that decides which attempts member `m` of service `s` answers with an error. */

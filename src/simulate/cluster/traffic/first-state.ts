@@ -11,6 +11,7 @@ import {
   type SlotTally,
 } from '../../tallies/index.js'
 import type { Plan } from '../world/plan.js'
+import { firstConnections } from './connection-state.js'
 import { firstOfChecks } from './health-checks.js'
 import { newMeter } from './load-meter.js'
 import { policyOf } from './policy-of.js'
@@ -64,8 +65,8 @@ const firstSlots = (plan: Plan, errorShares: readonly number[]): SlotTally =>
     ? openMinutes(plan, errorShares)
     : { start: plan.from, length: CHANGE_SLOT, slots: [] }
 
-export function firstWorkload(workload: Workload, plan: Plan): WorkloadState {
-  const { id, arrivals, caller } = workload
+export function firstWorkload(workload: Workload, w: number, plan: Plan): WorkloadState {
+  const { id, arrivals, caller, connections } = workload
   const errorShares = errorSharesOf(plan.scenario, { subject: id, ofWorkload: true })
   const tally = firstTally(workload, plan)
   // Calls and closed loops have no next arrival that could wake a timeout.
@@ -83,6 +84,7 @@ export function firstWorkload(workload: Workload, plan: Plan): WorkloadState {
     sessions: [],
     dormant: [],
     dormantAfter,
+    ...(connections !== undefined && { connections: firstConnections(connections, w) }),
     ...(errorShares !== null && plan.exposed.length === 0 && { slots: firstSlots(plan, errorShares) }),
   }
 }

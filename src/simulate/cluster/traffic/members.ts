@@ -9,11 +9,12 @@ import { isShardDown } from '../services/sharded-service.js'
 import { CANCEL, REQUEST, RESPONSE, SERVED } from '../world/events.js'
 import type { NodeIndex, RequestIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
-import { CLOSED, DEPENDENCY, ERROR, FULL, OK, REFUSED, SHARD } from './answers.js'
+import { CLOSED, DEPENDENCY, ERROR, FULL, OK, REFUSED, RESET, SHARD } from './answers.js'
 import { noteConnected, stopConnecting } from './attempts.js'
 import { cancelCalls, loseCalls, startCalls } from './calls.js'
 import { noteLostAnswer } from './charging.js'
 import { isClosed } from './closed-ports.js'
+import { arriveOnConnection } from './connections.js'
 import { areDependenciesUp } from './dependencies.js'
 import { drawError } from './errors.js'
 import { noteHealth } from './health-checks.js'
@@ -42,8 +43,13 @@ export function onRequest(world: World, event: EventView): void {
   const order = what !== null && what.kind !== 'task' ? what : null
   if ((order !== null || !isUndisturbed(world, target)) && !reaches(world, target, event, order)) return
   const { backend } = target
-  const { s, service } = target.route
+  const { s, service, connections } = target.route
   const request = world.state.requests[r]
+  if (connections !== null && request.serial === serial && !arriveOnConnection(target, request)) {
+    // A machine that has booted resets a connection from before. A pod has a new address, and the old one is silent.
+    if (service.pods === undefined) answer(world, where, r, serial, RESET)
+    return
+  }
   if (order === null && drawError(world, s, target.member, request.serial === serial ? request : null)) {
     noteConnected(world, r, serial)
     noteError(world, backend)

@@ -11,6 +11,7 @@ import { countAbsence, onBalancerClock, setEligible } from './balancer-events.js
 import { onJoined } from './calls.js'
 import { noteOpenRequests } from './client-retries.js'
 import { resetRequests } from './closed-ports.js'
+import { countConnections, endConnectionsOn, openUnusedConnections } from './connections.js'
 import { checkRequests } from './consistency.js'
 import { Draws } from './draws.js'
 import { recordExposure } from './exposure.js'
@@ -47,7 +48,7 @@ export const traffic: Part = {
   channels: channelsOf,
   state: plan => ({
     pools: plan.scenario.services.map(firstPool),
-    workloads: plan.scenario.workloads.map(workload => firstWorkload(workload, plan)),
+    workloads: plan.scenario.workloads.map((workload, w) => firstWorkload(workload, w, plan)),
     requests: [],
     freeRequests: [],
     attempts: 0,
@@ -97,6 +98,7 @@ export const traffic: Part = {
     },
     measure(world) {
       noteOpenRequests(world, 'openBefore')
+      openUnusedConnections(world)
       countPolicyReactions(world)
       for (const [s, { health }] of world.state.pools.entries())
         for (const m of health?.members.keys() ?? []) noteHealth(world, s, m)
@@ -112,7 +114,10 @@ export const traffic: Part = {
       rescheduleChecks(world, n)
     },
     servingChanged: noteServing,
-    nodeChanged: noteChange,
+    nodeChanged(world, n) {
+      noteChange(world)
+      endConnectionsOn(world, n)
+    },
     faultApplied: noteChange,
     replicasChanged: noteChange,
     settle: settleRounds,
@@ -140,4 +145,5 @@ function closeTallies(world: World): void {
     if (health !== undefined) for (const { watch } of health.members) closeHealth(health.tally, watch, plan.to)
     if (attempts !== null) noteBusy(attempts, members, plan)
   }
+  countConnections(world)
 }

@@ -1,7 +1,7 @@
 import { clientsIn } from '../network/links.js'
 import type { MemberIndex, NodeIndex, WorkloadIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
-import type { RequestState } from './state.js'
+import type { RequestState, Routed } from './state.js'
 
 /**
  * Encodes the caller, the workload and the called member as one number of an event. All clients count as endpoint -1,
@@ -24,7 +24,7 @@ export const callerAt = (world: World, where: number): number =>
 export const clientsOf = ({ plan }: World, w: WorkloadIndex): number => clientsIn(plan.scenario.workloads[w].domain)
 
 /** Returns the node that made a request, or the endpoint of its clients. */
-export const callerOf = (world: World, { call, workload }: RequestState): number =>
+export const callerOf = (world: World, { call, workload }: Routed): number =>
   call === null ? clientsOf(world, workload) : call.node
 
 /** Whether a request has a fixed member, so that the balancer is not asked. */

@@ -14,6 +14,8 @@ interface Traffic {
   readonly probeChannels: readonly number[]
   /** The services whose configurations are recorded because traffic is sampled. Empty when requests are simulated. */
   readonly exposed: readonly number[]
+  /** The workloads that hold connections. */
+  readonly connected: readonly number[]
 }
 
 const makesChecks = ({ balancer }: Service): boolean => balancer?.check !== undefined
@@ -31,6 +33,7 @@ export function trafficOf({ scenario, channels }: Plan): Traffic {
     checkChannels: services.map(service => (makesChecks(service) ? next++ : -1)),
     probeChannels: services.map(service => (sendsProbes(service) ? next++ : -1)),
     exposed: !samplesConfigurations(scenario) ? [] : ascending(workloads.map(w => w.service)),
+    connected: [...workloads.keys()].filter(w => workloads[w].connections !== undefined),
   }
 }
 

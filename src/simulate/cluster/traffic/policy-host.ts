@@ -20,7 +20,7 @@ import type { ServiceIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
 import { callerOf } from './place.js'
 import { type HostedPolicy, policyOf } from './policy-of.js'
-import type { RequestState } from './state.js'
+import type { Routed } from './state.js'
 
 /**
  * The host of a balancing policy: asks it for servers, notifies it of events, and calls it at the times that it asks
@@ -117,14 +117,14 @@ export function countPolicyReactions(world: World): void {
 }
 
 /** Asks the policy for a server. Its answer depends only on what it was notified of. */
-export function choose(world: World, host: PolicyHost, request: RequestState): Choice {
+export function choose(world: World, host: PolicyHost, request: Routed): Choice {
   const choice = host.policy.pick(host.config, host.state, askOf(world, request), host.picks)
   if (host.active) servePolicy(world, host)
   return choice
 }
 
 /** Asks the policy whether it retries a failed attempt. Returns null when it leaves retries to the clients. */
-export function balancersRetry(world: World, s: ServiceIndex, request: RequestState, ending: Ending): Retry | null {
+export function balancersRetry(world: World, s: ServiceIndex, request: Routed, ending: Ending): Retry | null {
   const { policy, config, state } = hostOf(world, s)
   return policy.retry === undefined ? null : policy.retry(config, state, askOf(world, request), ending)
 }
@@ -157,9 +157,9 @@ function scheduleClock(world: World, { policy, state, s }: PolicyHost): void {
 class Ask implements Request {
   readonly now: number
   private readonly world: World
-  private readonly request: RequestState
+  private readonly request: Routed
 
-  constructor(world: World, request: RequestState) {
+  constructor(world: World, request: Routed) {
     this.now = world.now
     this.world = world
     this.request = request
@@ -196,7 +196,7 @@ class Ask implements Request {
   }
 }
 
-const askOf = (world: World, request: RequestState): Request => new Ask(world, request)
+const askOf = (world: World, request: Routed): Request => new Ask(world, request)
 
 /** Returns an address in 10.0.0.0/8. A key above 24 bits sets the first byte too. */
 function addressOf(key: number | string): readonly number[] {

@@ -6,6 +6,7 @@ import { linkIndex, linkOf } from '../network/links.js'
 import type { LinkState } from '../network/state.js'
 import type { MemberIndex, NodeIndex, ServiceIndex, WorkloadIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
+import type { ConnectionTable } from './connection-state.js'
 import { clientsOf, memberAt, placeOf, workloadAt } from './place.js'
 import { hostOf, type PolicyHost } from './policy-host.js'
 import type { MemberState, PoolState, WorkloadState } from './state.js'
@@ -31,6 +32,8 @@ export interface Route {
   readonly pool: PoolState
   /** Null where clients find the member themselves, and for a service without nodes. */
   readonly host: PolicyHost | null
+  /** Null if the balancer picks a member for each request. */
+  readonly connections: ConnectionTable | null
   readonly isReplicated: boolean
   /** Whether a request may carry data to its member. */
   readonly hasTasks: boolean
@@ -93,6 +96,7 @@ function newRoute(world: World, w: WorkloadIndex): Route {
     clients: state.workloads[w],
     pool: state.pools[s],
     host,
+    connections: state.workloads[w].connections ?? null,
     isReplicated,
     hasTasks: hasTasks(workload, service),
     gaps: tools.draws.arrivals(w),

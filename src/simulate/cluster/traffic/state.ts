@@ -1,6 +1,7 @@
 import type { Plain, Session } from '../../../algorithms/protocols/index.js'
 import type { BalancerTally, ByProbe, ChargeSets, RequestTally, SlotTally } from '../../tallies/index.js'
 import type { HealthState } from './check-state.js'
+import type { ConnectionTable } from './connection-state.js'
 import type { Order } from './log-orders.js'
 import type { MemberCache } from './member-cache.js'
 import type { Access } from './replicated/state.js'
@@ -180,6 +181,8 @@ export interface WorkloadState {
   dormantAfter: number
   /** What the retry budget lacks to be full, in parts of a token. Absent without a budget. */
   spent?: number
+  /** Absent if the balancer picks a member for each request. */
+  readonly connections?: ConnectionTable
 }
 
 /** A request. The object is used again for a later request with the same index. */
@@ -248,6 +251,9 @@ export interface RequestState {
   twin?: number
   /** Whether its own attempts have failed, with the error in `why`, while its copy is open. */
   awaitsCopy?: boolean
+  /** With `connections`: the index of the connection of its last attempt, and the `lostBy` of that connection. */
+  connection?: number
+  lostBy?: number
   /** Decides which faults with `errors` hit the request. Absent without such faults. */
   seed?: number
   /** For the last answer that was an error: the fault with `errors` behind it, or -1 for the member's own. */
@@ -255,6 +261,9 @@ export interface RequestState {
   /** Of a request to a service with `replication`. It remains when the object is used for another. */
   access?: Access
 }
+
+/** What a balancer picks a member for: a request or a connection. */
+export type Routed = Readonly<Pick<RequestState, 'id' | 'tried' | 'key' | 'workload' | 'call'>>
 
 /**
  * The work of a member since measuring began, and in the current and the last interval. Times are microseconds summed

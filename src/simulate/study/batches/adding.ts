@@ -212,8 +212,10 @@ const service = withLedger<ServiceOrBatch>({
         hits: plus,
         misses: plus,
         moved: plus,
+        connections: plus,
       }),
     ),
+    busiest: fields({ work: fields({ peak: plus, mean: plus }), attempts: fields({ peak: plus, mean: plus }) }),
   }),
   health: fields({ detection: fields(detection), lastRequest: histogram, spared: plus, sent: plus }),
   durability: fields({

@@ -1,5 +1,5 @@
 /** Estimates for the requests of a workload and for the balancer of a service. */
-import { clopperPearson, peakInterval } from '../../../base/statistics/index.js'
+import { clopperPearson, peakInterval, ratioInterval } from '../../../base/statistics/index.js'
 import { SECOND } from '../../../base/units/index.js'
 import type { Estimate } from '../../../results/index.js'
 import type { BalancerTally, WorkloadSummary } from '../../tallies/index.js'
@@ -82,6 +82,20 @@ export function imbalance({ trials }: StudyTrials, s: number, level: number): Es
 }
 
 export function imbalanceOfWork(tallies: readonly BalancerTally[], level: number): Estimate | null {
+  const peaks = tallies.flatMap(({ busiest }) => busiest?.work ?? [])
+  if (peaks.length > 0) {
+    const ratio = ratioInterval(
+      peaks.map(({ peak, mean }) => ({ numerator: peak, denominator: mean })),
+      level,
+    )
+    return (
+      ratio && {
+        ...ratio,
+        low: Math.min(ratio.value, Math.max(1, ratio.low)),
+        method: `the busiest member of each trial; ${ratio.method}`,
+      }
+    )
+  }
   return peakInterval(
     tallies.map(({ members }) => members.map(({ busy }) => busy)),
     level,

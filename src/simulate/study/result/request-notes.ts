@@ -1,6 +1,13 @@
 /** Keys that a file lacks, where the lack shapes the figures of its requests. */
 import { isAbout, type Note, needsRequests } from '../../../results/index.js'
-import { hashesKeys, isProtocol, keepsKeys, type Measure, type Scenario } from '../../../scenario/index.js'
+import {
+  hashesKeys,
+  isProtocol,
+  keepsKeys,
+  type Measure,
+  type Scenario,
+  type Service,
+} from '../../../scenario/index.js'
 import { talliesOf } from '../metrics/traffic.js'
 import { type StudyTrials, total } from '../run/study-trials.js'
 
@@ -80,7 +87,10 @@ export function requestNotes(study: StudyTrials, scenario: Scenario): Note[] {
   // Another variant of the file may use the keys.
   if ((scenario.variants ?? scenario.variant) !== undefined) return notes
   const keyed = workloads.find(({ keys }) => keys !== undefined)
-  if (keyed === undefined || services.some(service => hashesKeys(service) || keepsKeys(service))) return notes
+  // A balancer of connections hashes their clients.
+  const isHashed = (service: Service, s: number): boolean =>
+    hashesKeys(service) && (s !== keyed?.service || keyed.connections === undefined)
+  if (keyed === undefined || services.some((service, s) => isHashed(service, s) || keepsKeys(service))) return notes
   const message = `the \`keys\` of ${keyed.id} have no effect: no service has a \`cache\`, and no balancer hashes them`
   return [...notes, { code: 'R531', severity: 'warning', message }]
 }

@@ -3,7 +3,7 @@ import { type Histogram, histogramTable, type QuantileTable } from '../../../bas
 import type { CallResult, ClassResult, MemberResult, TrafficResult, WorkloadResult } from '../../../results/index.js'
 import type { Workload } from '../../../scenario/index.js'
 import { causeOfRequest } from '../../cluster/index.js'
-import type { ClassTally, MemberTally, WorkloadSummary } from '../../tallies/index.js'
+import type { ClassTally, MemberTally, PeakTally, WorkloadSummary } from '../../tallies/index.js'
 import { trialCount } from '../estimates/batch.js'
 import * as estimates from '../estimates/index.js'
 import { failedShare, goodput, imbalanceOfWork, requestUnavailability, talliesOf } from '../metrics/traffic.js'
@@ -105,6 +105,7 @@ export function trafficOf({ plan, trials }: StudyTrials, s: number, level: numbe
       return { n, own, time: measured - total(own, t => t.absent ?? 0) }
     })
     .filter(({ time }) => time > 0)
+  const busiest = tallies.flatMap(tally => tally.busiest ?? [])
   const results = present.map(({ n, own, time }): MemberResult => {
     const busy = total(own, t => t.busy)
     return {
@@ -115,28 +116,32 @@ export function trafficOf({ plan, trials }: StudyTrials, s: number, level: numbe
       utilization: busy / Math.max(time * concurrency, busy),
       latency: merged(own.map(t => t.latency)),
       ...keysOf(own),
+      ...(busiest.length > 0 && { connections: (total(own, t => t.connections ?? 0) * horizon) / measured }),
     }
   })
   const presence = present.map(({ time }) => time / measured)
-  const interval =
-    presence.length === members.length && presence.every(share => share === 1) ? imbalanceOfWork(tallies, level) : null
+  const areAllPresent = presence.length === members.length && presence.every(share => share === 1)
+  const interval = areAllPresent || busiest.length > 0 ? imbalanceOfWork(tallies, level) : null
+  const ratios =
+    busiest.length > 0
+      ? { attempts: peakRatio(busiest.map(one => one.attempts)), work: peakRatio(busiest.map(one => one.work)) }
+      : {
+          attempts: peak(
+            results.map((r, m) => r.attempts / presence[m]),
+            presence,
+          ),
+          work: peak(
+            results.map(r => r.utilization),
+            presence,
+          ),
+        }
   return {
     attempts: total(tallies, t => total(t.members, m => m.sent)),
     refused: total(tallies, t => t.refused),
     repeated: total(tallies, t => t.repeated),
     waits: merged(tallies.map(t => t.waits)),
     latency: merged(tallies.flatMap(({ members: all }) => all.map(m => m.latency))),
-    imbalance: {
-      attempts: peak(
-        results.map((r, m) => r.attempts / presence[m]),
-        presence,
-      ),
-      work: peak(
-        results.map(r => r.utilization),
-        presence,
-      ),
-      ...(interval !== null && { interval }),
-    },
+    imbalance: { ...ratios, ...(interval !== null && { interval }) },
     members: results,
   }
 }
@@ -145,6 +150,12 @@ export function trafficOf({ plan, trials }: StudyTrials, s: number, level: numbe
 function peak(values: readonly number[], weights: readonly number[]): number {
   const sum = values.reduce((all, value, i) => all + value * weights[i], 0)
   return sum > 0 ? (values.reduce((most, value) => Math.max(most, value), 0) * total(weights, one => one)) / sum : 1
+}
+
+/** The same for the busiest member of each trial. */
+function peakRatio(tallies: readonly PeakTally[]): number {
+  const means = total(tallies, tally => tally.mean)
+  return means > 0 ? total(tallies, tally => tally.peak) / means : 1
 }
 
 /** Counts of a weighted sample are not whole. */

@@ -49,7 +49,7 @@ export function countIntervals(world: World, workloads: readonly number[], count
     if (!reaches(from + interval < end ? from + interval - 1 : end)) break
     for (const meter of meters) meter.endInterval()
   }
-  return meters.map(({ counted }) => counted)
+  return meters.map(meter => meter.finish())
 }
 
 const undecidedOf = ({ open, tally }: { open: number; tally: RequestTally }): number => open + (tally.cancelled ?? 0)
@@ -60,6 +60,9 @@ class Meter {
   readonly #members: readonly MemberTally[]
   /** The attempts of each member before the current interval. */
   readonly #sent: number[]
+  /** The state of each member, and whether it was ever in the endpoints or got an attempt. */
+  readonly #backends: World['state']['pools'][number]['members']
+  readonly #wasThere: boolean[]
   readonly #clients: World['state']['workloads'][number]
   /** Before the current interval: the requests that were open or cancelled, and the retries. */
   #undecided: number
@@ -73,6 +76,8 @@ class Meter {
     this.#tally = state.workloads[w].tally
     this.#members = state.pools[service].attempts?.members ?? []
     this.#sent = this.#members.map(({ sent }) => sent)
+    this.#backends = state.pools[service].members
+    this.#wasThere = this.#members.map(() => false)
     takeTally(this.#tally)
     // The members go on counting into these histograms, which must not hold the time before the first interval.
     for (const { latency } of this.#members) Object.assign(latency, emptyHistogram())
@@ -102,7 +107,13 @@ class Meter {
     mergeHistogram(counted.latency, latency)
     for (const [m, { sent }] of this.#members.entries()) {
       counted.members[m].attempts.push(sent - this.#sent[m])
+      this.#wasThere[m] ||= sent > this.#sent[m] || (this.#backends[m].removedAt ?? -1) < 0
       this.#sent[m] = sent
     }
+  }
+
+  /** A place without a pod is left out, but a pod that got nothing is not. */
+  finish(): Counts {
+    return { ...this.counted, members: this.counted.members.filter((_, m) => this.#wasThere[m]) }
   }
 }

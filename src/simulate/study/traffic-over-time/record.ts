@@ -201,6 +201,5 @@ function seriesOf(subject: TrafficSubject, i: number, counted: Counts, faults: r
     .filter(demandsGood)
     .map(({ quantile, threshold }) => ({ quantile, limit: threshold }))
   const isOnPods = services[service].pods !== undefined
-  const members = counted.members.filter(({ attempts }) => !isOnPods || sum(attempts) > 0)
-  return { name: subject.workloads[i].name, ...counted, isOnPods, members, timeout: deadline, targets, faults }
+  return { name: subject.workloads[i].name, ...counted, isOnPods, timeout: deadline, targets, faults }
 }

@@ -27,6 +27,7 @@ import {
   outageKindsOf,
   remembered,
 } from './missed.js'
+import { ofConnections } from './of-connections.js'
 import { calledBy, takesDown } from './of-requests.js'
 import { restoresOf } from './of-restores.js'
 import { lateOperations } from './operations.js'
@@ -376,6 +377,7 @@ export const causes = {
       ...withoutFormula(plan, asked),
       ...restoresOfServices(plan, asked),
       ...peaksOn(plan.scenario, called),
+      ...called.flatMap(one => ofConnections(plan, one, 'failures')),
     ]
   }),
   twoLeaders: ofConsequence('twoLeaders'),

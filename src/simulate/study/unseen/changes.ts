@@ -16,9 +16,10 @@ import { causes } from './causes.js'
 import { faultProcessesOf } from './fault-timings.js'
 import { FOREVER, type MissedCause } from './missed.js'
 import { ofPlacedClients } from './of-clients.js'
+import { ofConnections } from './of-connections.js'
 import { failoverLossesBesideBackup, lossesOf, staleReadsOf, writesAffectedBy } from './of-data.js'
 import { outagesOf } from './of-replicas.js'
-import { TIMEOUTS } from './of-requests.js'
+import { calledBy, TIMEOUTS } from './of-requests.js'
 import { restoresOf } from './of-restores.js'
 
 /** A metric with its subject. */
@@ -73,6 +74,17 @@ const ofWorkload: Change['causes'] = (plan, { place }) => [
   ...causes.requests(plan, plan.scenario.workloads[place].service),
   ...ofPlacedClients(plan, place),
 ]
+
+/** Latency and imbalance also change with uneven connections that fail no request. */
+const ofLoad = (plan: Plan, s: number): MissedCause[] =>
+  calledBy(plan.scenario, s).flatMap(one => ofConnections(plan, one, 'load'))
+
+const ofLatency: Change['causes'] = (plan, subject) => [
+  ...ofWorkload(plan, subject),
+  ...ofLoad(plan, plan.scenario.workloads[subject.place].service),
+]
+
+const ofBalance: Change['causes'] = (plan, { place }) => [...causes.requests(plan, place), ...ofLoad(plan, place)]
 
 const ofEither: Change['causes'] = (plan, subject) =>
   (subject.kind === 'workload' ? ofWorkload : of('outages'))(plan, subject)
@@ -191,8 +203,8 @@ const changes: { readonly [M in MetricName]: Change } = {
     causes: ofWorkload,
     form: { kind: 'sum', adds: (cause, target) => -cause.share * offeredRate(target), ideal: offeredRate },
   },
-  latency: { causes: ofWorkload, form: { kind: 'values', largest: longestWait, share: answeredLate } },
-  imbalance: { causes: of('requests'), form: { kind: 'sum', eitherWay: true, adds: unbalancing, ideal: () => 1 } },
+  latency: { causes: ofLatency, form: { kind: 'values', largest: longestWait, share: answeredLate } },
+  imbalance: { causes: ofBalance, form: { kind: 'sum', eitherWay: true, adds: unbalancing, ideal: () => 1 } },
   detection: { causes: of('detection'), form: lengthsByTime },
   'false-suspicions': { causes: of('suspicions'), form: perYear },
 }

@@ -7,6 +7,7 @@ import { groupBy, sum } from '../../../base/numerics/index.js'
 import { SECOND } from '../../../base/units/index.js'
 import {
   type ClusterNode,
+  connectedTo,
   meanRestoreOf,
   type RepairNeeds,
   type Scenario,
@@ -33,7 +34,7 @@ export interface RandomTime {
   readonly holds?: number
 }
 
-/** The times between faults. `causes` bounds the faults that trials have not seen. */
+/** The times between faults, and the lifetimes of connections. `causes` bounds what trials have not seen of those. */
 const BETWEEN_FAULTS = ['lifetime', 'stallEvery']
 /** Each request draws these, and holds one slot of a member for so long. */
 const OF_WORK = ['serviceTime', 'work', 'miss', 'after', 'think']
@@ -204,7 +205,8 @@ function addOfService(times: RandomTimes, scenario: Scenario, s: number, faults:
     stops: sum([...faults.values(), ...operations.map(({ stops }) => stops)]),
     isAtMost: true,
     requests: (sum(asking.map(({ rate }) => rate)) * horizon) / SECOND,
-    members: Math.max(1, service.pods?.replicas ?? service.members.length),
+    // One member may hold all connections.
+    members: connectedTo(scenario, s).length > 0 ? 1 : Math.max(1, service.pods?.replicas ?? service.members.length),
     concurrency: service.concurrency,
   }
   // Where only operations stop equal members, each stop draws the times of a process once.

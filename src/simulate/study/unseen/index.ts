@@ -25,5 +25,5 @@ export {
 } from './of-data.js'
 export { outagesOf } from './of-replicas.js'
 export { durabilityByFormula } from './of-restores.js'
-export { longestDrawn, meanExcess, meanShortfall } from './rare-draws.js'
+export { longestDrawn, meanExcess, meanShortfall, missedShare } from './rare-draws.js'
 export { maySuspectWrongly } from './silences.js'

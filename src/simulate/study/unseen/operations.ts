@@ -5,7 +5,7 @@ import type { Plan } from '../../cluster/index.js'
 import { type MissedCause, missedOf } from './missed.js'
 
 /** The operations that can disturb any of these services. Formulas know the downtime of restarts without a leader. */
-function operationsOn(scenario: Scenario, places: readonly number[], consequence: 'downtime' | 'requests') {
+export function operationsOn(scenario: Scenario, places: readonly number[], consequence: 'downtime' | 'requests') {
   const { services, operations = [], restarts = [], kubernetes } = scenario
   const disturbs = ({ service }: { readonly service: number }): boolean =>
     places.includes(service) && (consequence === 'requests' || hasLeader(services[service]))

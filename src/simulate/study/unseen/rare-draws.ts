@@ -14,7 +14,7 @@ import { expm1, log1p } from '../../../base/numerics/index.js'
  * The largest chance t of an event that all of n draws may have missed, at the confidence `level`. It solves
  * (1 − t)ⁿ = 1 − level. At 95% that is about 3 / n (the rule of three): 100 draws give t = 0.0295.
  */
-const missedShare = (draws: number, level: number): number => -expm1(log1p(-level) / Math.max(1, draws))
+export const missedShare = (draws: number, level: number): number => -expm1(log1p(-level) / Math.max(1, draws))
 
 /**
  * A length that the longest of the draws reaches, with the confidence `level`. For example, of 100 exponential draws

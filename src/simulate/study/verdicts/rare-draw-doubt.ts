@@ -7,7 +7,7 @@ import { mean } from '../../../base/laws/index.js'
 import { log10, pow, sum } from '../../../base/numerics/index.js'
 import { yearLength } from '../../../base/units/index.js'
 import { type Estimate, INFINITE_LATENCY } from '../../../results/index.js'
-import { isProtocol, keepsUpWith, longestRequest, type Scenario } from '../../../scenario/index.js'
+import { connectedTo, isProtocol, keepsUpWith, longestRequest, type Scenario } from '../../../scenario/index.js'
 import { askedBy, neededBy } from '../../../solve/model/outage-kinds/index.js'
 import type { Plan } from '../../cluster/index.js'
 import { trialCount } from '../estimates/batch.js'
@@ -25,6 +25,7 @@ import {
   randomTimesOf,
 } from '../unseen/index.js'
 import type { AskedMetric, RunDoubt } from './run-doubt.js'
+import { unluckyShare } from './unlucky-connections.js'
 
 const OF_REQUESTS = ['request-availability', 'latency', 'good-minutes']
 const OF_TIME = ['availability', 'nines', 'downtime']
@@ -33,7 +34,7 @@ export function rareDrawDoubt(study: StudyTrials, target: AskedMetric, before: E
   const { kind, place } = subjectOf(study.plan.scenario, target)
   const shares =
     kind === 'workload' && OF_REQUESTS.includes(target.metric)
-      ? ofRequests(study, place, target.level)
+      ? [...ofRequests(study, place, target.level), ...ofPlacements(study, place, target.level)]
       : kind === 'service' && OF_TIME.includes(target.metric) && before.low < before.high
         ? ofTime(study, place, target.level)
         : []
@@ -101,6 +102,16 @@ function ofRequests(study: StudyTrials, w: number, level: number): Unseen[] {
   )
 }
 
+function ofPlacements(study: StudyTrials, w: number, level: number): Unseen[] {
+  const { scenario } = study.plan
+  return askedBy(scenario, scenario.workloads[w].service)
+    .flatMap(s => connectedTo(scenario, s))
+    .map(one => ({
+      label: `the number of connections of ${one.id} on one member`,
+      share: unluckyShare(study, one, level),
+    }))
+}
+
 /**
  * Where only an upper bound on the draws is known, all smaller numbers are tried, each half of the one before. In a
  * script, a time is drawn in every trial or in none.
@@ -119,10 +130,11 @@ function atWorstCount({ plan, trials }: StudyTrials, time: RandomTime, harm: (dr
   return { label: time.label, share: worst / (count * plan.scenario.horizon) }
 }
 
-/** The members that serve while the largest fault or operation lasts that leaves any. Pods can share a node. */
+/** The members that serve while the largest fault or operation lasts that leaves any. Pods can share a node, and connections a member. */
 function remainingOf({ scenario, sources }: Plan, s: number): number {
   const { members, pods, redundancy, sharding } = scenario.services[s]
-  if (pods !== undefined || sharding !== undefined || isProtocol(redundancy)) return 1
+  if (pods !== undefined || sharding !== undefined || isProtocol(redundancy) || connectedTo(scenario, s).length > 0)
+    return 1
   const own = new Set(members)
   const struck = sources.map(({ nodes, services }) => (services.includes(s) ? nodes.filter(n => own.has(n)).length : 0))
   const away = [...struck, ...restartsOf(scenario, s)].filter(count => count < members.length)

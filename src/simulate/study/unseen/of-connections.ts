@@ -1,0 +1,155 @@
+/**
+ * Connections remember faults. Those of a lost machine each fail an attempt later, and a member that returns gets none
+ * until others end. So a fault matters for longer than it lasts, and a trial, which begins with none behind it, may
+ * have too little of that time.
+ */
+import { mean, survivalQuantile } from '../../../base/laws/index.js'
+import { expm1, groupBy } from '../../../base/numerics/index.js'
+import { SECOND } from '../../../base/units/index.js'
+import {
+  type ConnectedWorkload,
+  chanceInPlacement,
+  connectedTo,
+  keepsUpWith,
+  rateOf,
+  type Scenario,
+} from '../../../scenario/index.js'
+import type { Plan } from '../../cluster/index.js'
+import { labelOfEqual } from './fault-process.js'
+import { faultProcessesOf } from './fault-timings.js'
+import { enoughOutages, FOREVER, type MissedCause, missedOf, unknownEffect } from './missed.js'
+import { operationsOn } from './operations.js'
+import { startUpShare } from './start.js'
+
+/** A heuristic: a fault is forgotten when only this share of the connections from its time is left. */
+const LEFT_OVER = 0.05
+
+/** A heuristic: after each member has failed so often, connections lie as they do in the long run. */
+const FAULTS_TO_MIX = 3
+
+/**
+ * At under half of its capacity, a member with exponential times finds a queue of 30 full, or takes 40 times the mean
+ * work, for fewer than one request in a billion: 0.45³⁰ and e^(−0.55 × 40), by the formulas of M/M/1.
+ */
+const [SPARE, LONG_QUEUE, LONG_TIMEOUT] = [2, 30, 40]
+
+/** Whether it is known that no more requests fail if any one member has all connections. */
+function failsAlikeAnywhere(scenario: Scenario, s: number): boolean {
+  const { nodes, workloads, network } = scenario
+  const { members, queue, errors = [], work, warmUp } = scenario.services[s]
+  const isPatient = ({ timeout, deadline = timeout, serviceTime, classes = [] }: (typeof workloads)[number]): boolean =>
+    [serviceTime, ...classes.flatMap(one => one.serviceTime ?? [])].every(
+      law => Math.min(timeout, deadline) >= LONG_TIMEOUT * mean(law),
+    )
+  return (
+    keepsUpWith(scenario, s, 1 / SPARE) &&
+    queue >= LONG_QUEUE &&
+    (work ?? warmUp ?? network.links) === undefined &&
+    errors.every(share => share === errors[0]) &&
+    members.every(n => nodes[n].speed >= 1) &&
+    workloads.every(one => one.service !== s || isPatient(one))
+  )
+}
+
+/** Faults or operations of one kind that can move connections. Rates are those of all `count` together. */
+interface Disturbance {
+  readonly label: string
+  readonly count: number
+  readonly inTrials: number
+  /** Null if it belongs to the script of a trial, and has no long run. */
+  readonly inLongRun: number | null
+  /** Whether every trial has it. */
+  readonly isCertain: boolean
+}
+
+function disturbancesOn(plan: Plan, s: number): Disturbance[] {
+  const { scenario } = plan
+  const faults = faultProcessesOf(plan).filter(({ source }) => source.services.includes(s))
+  const moving = faults.filter(({ source }) => source.effect.kind !== 'errors')
+  const ofFaults = [...groupBy(moving, ({ kind }) => kind).values()].map((equal): Disturbance => {
+    const [{ source, trials, longRun }] = equal
+    const isScheduled = source.lifetime === null
+    return {
+      label: labelOfEqual(plan, equal[0], equal.length),
+      count: equal.length,
+      inTrials: equal.length * trials.rate,
+      inLongRun: isScheduled && source.recurs === undefined ? null : equal.length * longRun.rate,
+      isCertain: isScheduled && trials.rate > 0 && (source.probability ?? 1) === 1,
+    }
+  })
+  const ofOperations = operationsOn(scenario, [s], 'requests').flatMap(({ id, times, recurs }): Disturbance[] => {
+    const inTrials = times.filter(time => time < scenario.horizon).length / scenario.horizon
+    return recurs === undefined
+      ? []
+      : [{ label: id, count: 1, inTrials, inLongRun: rateOf(recurs), isCertain: inTrials > 0 }]
+  })
+  return [...ofFaults, ...ofOperations]
+}
+
+/**
+ * Every request may be affected for the time A after a disturbance. At the rate λ, that is the share 1 − e^(−λA) of the
+ * long run. At the time t of a trial it is 1 − e^(−λ min(t, A)), and the share of the trial is the mean of that.
+ *
+ * For example, three nodes that each fail every 30 days and a memory of 90 minutes give 0.62% of the long run, and
+ * 0.21% of a trial of one hour.
+ */
+function afterDisturbance({ horizon }: Scenario, disturbance: Disturbance, memory: number): MissedCause[] {
+  const { label, count, inTrials: rate, inLongRun, isCertain } = disturbance
+  const rising = Math.min(memory, horizon)
+  const ofRandomTimes =
+    rate === 0
+      ? 0
+      : (rising * (1 - startUpShare(1 / rate, rising)) - (horizon - rising) * expm1(-rate * rising)) / horizon
+  const trials = { rate, share: inLongRun === null ? Math.min(1, rate * rising) : Math.max(0, ofRandomTimes) }
+  const begun = isCertain ? enoughOutages : rate * horizon
+  const showsAll = memory <= horizon || (rate / count) * horizon >= FAULTS_TO_MIX
+  return missedOf({
+    ...unknownEffect,
+    label: `${label} with its effect on connections`,
+    leftOut: `connections remember ${label} for longer than the trials show; shorten their \`lifetime\`, or use a longer horizon`,
+    trials,
+    longRun: inLongRun === null ? trials : { rate, share: -expm1(-inLongRun * memory) },
+    begun,
+    ended: showsAll ? begun : 0,
+    longest: memory,
+  })
+}
+
+/** Round robin opens the first connections evenly. They are as uneven as in the long run only after some lifetimes. */
+function ofEvenStart(scenario: Scenario, workload: ConnectedWorkload): MissedCause[] {
+  const { lifetime } = workload.connections
+  if (lifetime === undefined || lifetime.kind === 'constant' || chanceInPlacement(scenario, workload) !== 'gradually')
+    return []
+  return missedOf({
+    ...unknownEffect,
+    label: `the drift of the connections of ${workload.id}`,
+    leftOut: `the connections of ${workload.id} begin more even than they stay; use a horizon of many lifetimes`,
+    trials: { rate: 0, share: 1 - startUpShare(mean(lifetime), scenario.horizon) },
+    longRun: { rate: 0, share: 1 },
+    begun: enoughOutages,
+    ended: enoughOutages,
+    longest: mean(lifetime),
+  })
+}
+
+/**
+ * What trials may lack because of the connections to service `s`.
+ *
+ * @param metric with `failures`, the causes that may fail requests; with `load`, the others, which only shift work
+ */
+export function ofConnections(plan: Plan, s: number, metric: 'failures' | 'load'): MissedCause[] {
+  const { scenario } = plan
+  return connectedTo(scenario, s).flatMap(workload => {
+    const { count, lifetime } = workload.connections
+    const byPlace = failsAlikeAnywhere(scenario, s) ? 'load' : 'failures'
+    const placeMatters = scenario.services[s].members.length > 1 && metric === byPlace
+    if (metric === 'load' && !placeMatters) return []
+    const untilAllUsed = (count / workload.rate) * SECOND
+    const untilReplaced = lifetime === undefined ? FOREVER : survivalQuantile(lifetime, LEFT_OVER)
+    const memory = Math.min(FOREVER, untilAllUsed + (placeMatters ? untilReplaced : 0))
+    return [
+      ...disturbancesOn(plan, s).flatMap(one => afterDisturbance(scenario, one, memory)),
+      ...(placeMatters ? ofEvenStart(scenario, workload) : []),
+    ]
+  })
+}
