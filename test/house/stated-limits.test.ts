@@ -69,6 +69,8 @@ const STATED = {
     ['S222', 'S222', weight('jump', 5)],
     ['0 or the configured weight', 'S222', weight('{ haproxy: { balance: static-rr } }', 5)],
     ['up to 256', 'S222', weight('haproxy', 257)],
+    ['refused beside `hedge`', 'S267', service('') + users('connections: 4, hedge: 30ms')],
+    ['need the answers are refused', 'S268', service('balancer: ewma') + users('connections: 4')],
   ],
   'systems/README.md': [
     ['takes no `balancer`', 'S110', service('protocol: kafka, balancer: { policy: random }') + users()],

@@ -37,6 +37,7 @@ const ANSWERS = {
   'fell-back': 'refuses-stale',
   fencing: 'fenced',
   'flexible-paxos': 'elect-4-commit-3',
+  'grpc-scale-out': 'age-of-10s',
   'haproxy-or-nginx': 'haproxy-queue',
   'hot-warm-or-cold': 'hot',
   'kafka-unclean-election': 'clean',

@@ -240,3 +240,25 @@ costly.each(seedsWhere(({ services }) => services.db.standby))(
     expect(services[0].phases.detect).toBeLessThanOrEqual(failures * 31 * SECOND)
   },
 )
+
+costly.each(['round-robin', 'least-connections', 'random'])(
+  'connections change no outage, and one for each request equals none, under %s',
+  policy => {
+    const trialWith = (keys: string) =>
+      runTrial(
+        compile(
+          scenarioOf(`horizon: 5m
+nodes: { web: { count: 3, mtbf: 1m, mttr: 10s } }
+services: { shop: { on: web, balancer: { policy: ${policy}, health-check: haproxy } } }
+workload: { users: { to: shop, arrivals: { regular: 2/s }, timeout: 100ms, ${keys} } }`),
+        ),
+        '0',
+        1,
+      )
+    const [plain, brief, lasting] = ['', 'connections: { count: 1, lifetime: 1ms }', 'connections: 5'].map(trialWith)
+    expect(plain.workloads[0].failed).toBeGreaterThan(0)
+    expect(brief.workloads[0].failed).toBe(plain.workloads[0].failed)
+    expect(lasting.nodes).toEqual(plain.nodes)
+    expect(lasting.services[0].downtime).toBe(plain.services[0].downtime)
+  },
+)

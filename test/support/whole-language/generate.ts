@@ -8,7 +8,7 @@ import { addBackups, addServices } from './services.js'
 import { addSettings } from './settings.js'
 import { addCosts, addDetectors, addTargets } from './targets.js'
 import { SCALES, timesOf } from './times.js'
-import { addTraffic } from './traffic.js'
+import { addConnections, addTraffic } from './traffic.js'
 
 /** What half of the scenarios are aimed at, with the scales that show it. The others draw everything evenly. */
 const AIMS = { pods: ['minutes'], presets: ['weeks', 'weeks', 'hours'], disaster: ['weeks'] }
@@ -45,6 +45,7 @@ export function generate(seed: string, number: number) {
   const { shop } = system.file.services
   if (shop?.on in system.podSets) delete shop.balancer?.['health-check']
   addKeysOfRun(system)
+  addConnections(system)
   return system.file
 }
 

@@ -1,5 +1,5 @@
 /** Workloads, calls, balancers and health checks. */
-import { policies } from '../../../src/algorithms/balancers/index.js'
+import { obstacleToConnections, policies } from '../../../src/algorithms/balancers/index.js'
 import { membersOf } from './machines.js'
 import { detectorKeys } from './protocols.js'
 import { hasKey } from './schema.js'
@@ -122,6 +122,23 @@ function arrivals({ maybe, pick }) {
     { flash: { rate, peak: '8/s', at: '2m', for: '30s' } },
     { clients: { count: 2 } },
   )
+}
+
+/** Connections for the clients of a policy with all its settings, unless it refuses them. */
+export function connectionKeys({ maybe, pick }, policy = 'round-robin') {
+  const name = typeof policy === 'string' ? policy : Object.keys(policy)[0]
+  const isRefused = name !== 'nearest' && obstacleToConnections(name, { servers: [] }) !== null
+  if (isRefused || hasKey({ policy }, 'maxconn', 'minconn', 'outliers', 'breakers')) return {}
+  const lifetime = pick('20s', { exponential: '1m' }, '10s..3m')
+  return { connections: pick(3, { count: pick(1, 5, 40), ...maybe(0.7, { lifetime }) }) }
+}
+
+/** It comes after the settings, because some of those rule connections out. */
+export function addConnections({ dice, file }) {
+  const { users } = file.workload ?? {}
+  const { shop } = file.services
+  if (users === undefined || users.hedge || file.traffic || !isPool(shop) || shop.replication) return
+  if (dice.chance(0.4)) Object.assign(users, connectionKeys(dice, shop.balancer?.policy))
 }
 
 export function addTraffic(system) {

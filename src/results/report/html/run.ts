@@ -27,6 +27,7 @@ import { detectorTable, sideBySide } from './run-services.js'
 import { type RunSubjects, subjectsOf } from './run-subjects.js'
 import { remarksOfRun, tilesOfRun } from './run-tiles.js'
 import { timelineFigures } from './timeline-figure.js'
+import { memberFigures } from './traffic-members.js'
 import { requestFigures, requestOverview } from './traffic-summary.js'
 
 /** Whether the target is met, what takes the service down, what to change, and how sure that is. */
@@ -44,6 +45,7 @@ export function runSections(result: RunResult, entry: PageExtras = {}): Content 
     isAboutLoss && durability,
     isAboutRequests && section('What users get', requestOverview(subjects)),
     !isAboutLoss && !isAboutRequests && section('What takes it down', causeBars(subjects, listed, MOST_CAUSES.first)),
+    section('Where the connections are', memberFigures(result.services)),
     section('What to change', adviceFigures(subjects, MOST_ROWS), !isAboutLoss && remedies(report)),
   ]
   const charts = [

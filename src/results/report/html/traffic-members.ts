@@ -4,13 +4,16 @@ import { cellBar } from '../drawing/inline-bars.js'
 import { type Content, html } from '../drawing/markup.js'
 import { duration } from '../format/numbers.js'
 import { percent } from '../format/percent-text.js'
-import { connectionsText } from '../run/connection-facts.js'
+import { connectionsText, hasConnections } from '../run/connection-facts.js'
 
 /** Of more members, the busiest and the idlest are shown. "All figures" has the others. */
 const MOST_MEMBERS = 12
 
-/** The share, the load and the connections of each member of a service, over all trials. */
-export function memberFigure({ id, traffic }: ServiceResult): Content {
+/** For each service with connections: the share and the load of each member, over all trials. */
+export const memberFigures = (services: readonly ServiceResult[]): Content =>
+  services.filter(hasConnections).map(memberFigure)
+
+function memberFigure({ id, traffic }: ServiceResult): Content {
   if (traffic === undefined || traffic.attempts === 0 || traffic.members.length < 2) return null
   const byLoad = traffic.members.toSorted((a, b) => b.attempts - a.attempts)
   const hidden = new Set(byLoad.slice(MOST_MEMBERS / 2, -MOST_MEMBERS / 2))
@@ -28,6 +31,6 @@ export function memberFigure({ id, traffic }: ServiceResult): Content {
     most === fewest
       ? html`Over all trials, each member of ${named(id)} gets ${most} of the requests`
       : html`Over all trials, ${named(byLoad[0].id)} gets ${most} of the requests, and ${named(byLoad.at(-1)!.id)} ${fewest}`
-  const titles = ['member', 'share of requests', 'busy', 'p99 latency', 'connections at the end']
+  const titles = ['member', 'share of requests', 'busy', 'p99', 'connections at the end']
   return figure({ finding, titles, rows }, null)
 }

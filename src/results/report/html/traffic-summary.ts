@@ -8,13 +8,11 @@ import { counted, duration, grouped, shareInterval, withInterval } from '../form
 import { percent, shareText } from '../format/percent-text.js'
 import { requestCauseRanking } from '../run/cause-rankings.js'
 import { requestCauseGroups } from '../run/causes.js'
-import { hasConnections } from '../run/connection-facts.js'
 import { attemptsPerRequest } from '../run/retry-facts.js'
 import { imbalanceOf } from '../run/traffic-facts.js'
 import { barScaleOf, causeBar } from './cause-bar.js'
 import { type RunSubjects, wordsOf } from './run-subjects.js'
 import { trafficFigures } from './traffic.js'
-import { memberFigure } from './traffic-members.js'
 import { extremes } from './traffic-words.js'
 
 const MOST_CAUSES = 6
@@ -54,8 +52,7 @@ export function requestFigures(result: RunResult, traffic: TrafficOverTime | und
   const all = [...result.workloads, ...(result.calls ?? [])].filter(({ requests }) => requests > 0)
   if (all.length === 0) return null
   const [, worst] = extremes(all, ({ unavailability }) => unavailability.value)
-  const members = result.services.filter(hasConnections).map(memberFigure)
-  return [summaryFigure(result, all), members, causeChart(worst), trafficFigures(traffic)]
+  return [summaryFigure(result, all), causeChart(worst), trafficFigures(traffic)]
 }
 
 function summaryFigure(result: RunResult, all: readonly WorkloadResult[]): Content {

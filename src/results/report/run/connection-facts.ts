@@ -29,5 +29,5 @@ export function connectionFacts(service: ServiceResult): Fact[] {
 export const UNEVEN_CONNECTIONS: Fact = {
   kind: 'remedy',
   label: 'would help',
-  value: 'Connections stay with their member. A short `lifetime` lets them move, and a larger `count` spreads them',
+  value: 'Connections stay with their member. A shorter lifetime lets them move, and more of them spread better',
 }

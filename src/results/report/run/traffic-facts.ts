@@ -114,7 +114,10 @@ function keyFacts({ members }: TrafficResult): Fact[] {
 /** The members with the slowest answers in the tail, and those without answers. */
 function slowest({ members }: TrafficResult): TrafficResult['members'] {
   const tail = ({ latency }: TrafficResult['members'][number]): number => latency?.p99 ?? Number.POSITIVE_INFINITY
-  return [...members].sort((a, b) => (tail(a) === tail(b) ? 0 : tail(b) - tail(a))).slice(0, MOST_SHOWN)
+  return members
+    .filter(({ attempts }) => attempts > 0)
+    .sort((a, b) => (tail(a) === tail(b) ? 0 : tail(b) - tail(a)))
+    .slice(0, MOST_SHOWN)
 }
 
 export function memberTable(service: ServiceResult): Table {

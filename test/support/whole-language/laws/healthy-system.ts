@@ -1,6 +1,6 @@
 import { diceOf } from '../dice.js'
 import { addSettings } from '../settings.js'
-import { policyName } from '../traffic.js'
+import { connectionKeys, policyName } from '../traffic.js'
 
 const REPLICAS = [1, 2, 3, 7]
 
@@ -30,6 +30,7 @@ function healthySystems(dice) {
   const replicas = pick(...REPLICAS)
   const most = replicas + pick(1, 3, 10)
   const isCalled = dice.chance(0.25)
+  const connections = !isCalled && maybe(0.4, connectionKeys(dice, policy))
   const system = (hosts, check = {}) => ({
     version: 1,
     name: 'A healthy system',
@@ -41,7 +42,7 @@ function healthySystems(dice) {
       shop: { on: 'web', balancer: { policy, ...check } },
       ...(isCalled && { front: { on: 'worker', calls: [{ to: 'shop', service: '10ms', each: true }] } }),
     },
-    workload: { users: { to: isCalled ? 'front' : 'shop', in: 'a', ...LOAD } },
+    workload: { users: { to: isCalled ? 'front' : 'shop', in: 'a', ...LOAD, ...connections } },
   })
   const pods = (kind: string, keys = {}) => ({
     kubernetes: { [kind]: { web: { on: 'worker', replicas, ...GRACEFUL, ...keys } } },
