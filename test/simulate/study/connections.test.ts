@@ -22,6 +22,13 @@ it('the imbalance is that of the busiest member of each trial', async () => {
   expect(verdict).toBe('fail')
 })
 
+it('trials whose few connections are even by luck prove no balance', async () => {
+  const text = shop({ policy: 'random', users: 'connections: 2', target: 'imbalance(shop) <= 1.3', trials: 2 })
+  const { services, verdict } = await studyOf(`${text.replace('count: 3', 'count: 2')}\nseed: 5`)
+  expect(services[0].traffic.imbalance.interval.high).toBeLessThan(1.3)
+  expect(verdict).toBe('unknown')
+})
+
 const RARELY = 'mtbf: 1y, mttr: 1m'
 const FEW_FAIL = 'request-availability(users) >= 99%'
 
@@ -40,9 +47,9 @@ it('connections that stay fail no request of a service that one member can carry
 })
 
 it('a short crash counts for all the connections that it leaves dead', async () => {
-  // A crash a day leaves 20,000 connections dead, which is 1.2% of the requests, and each of the three has one.
-  const keys = { web: 'mtbf: 1d, mttr: 1s', target: FEW_FAIL, trials: 2 }
-  expect(await verdictOf({ ...keys, users: 'connections: { count: 60000, lifetime: 30d }' })).toBe('unknown')
+  // Each of three members leaves 700 connections dead every two hours, which is 1.5% of the requests.
+  const keys = { web: 'mtbf: 2h, mttr: 1s', target: FEW_FAIL, trials: 2 }
+  expect(await verdictOf({ ...keys, users: 'connections: 2100' })).toBe('unknown')
   expect(await verdictOf({ ...keys, users: 'connections: 30' })).toBe('pass')
 })
 

@@ -81,21 +81,18 @@ export function imbalance({ trials }: StudyTrials, s: number, level: number): Es
   return imbalanceOfWork(tallies, level)
 }
 
+/** With connections, the busiest member of each trial counts. Its ratio lies between 1 and the number of members. */
+function ofBusiest(tallies: readonly BalancerTally[], level: number): Estimate | null {
+  const shares = tallies.map(({ busiest }) => ({ numerator: busiest!.work.peak, denominator: busiest!.work.mean }))
+  const ratio = ratioInterval(shares, level)
+  if (ratio === null) return null
+  const low = Math.min(ratio.value, Math.max(1, ratio.low))
+  const high = Math.max(ratio.value, Math.min(tallies[0].members.length, ratio.high))
+  return { ...ratio, low, high, method: `the busiest member of each trial; ${ratio.method}` }
+}
+
 export function imbalanceOfWork(tallies: readonly BalancerTally[], level: number): Estimate | null {
-  const peaks = tallies.flatMap(({ busiest }) => busiest?.work ?? [])
-  if (peaks.length > 0) {
-    const ratio = ratioInterval(
-      peaks.map(({ peak, mean }) => ({ numerator: peak, denominator: mean })),
-      level,
-    )
-    return (
-      ratio && {
-        ...ratio,
-        low: Math.min(ratio.value, Math.max(1, ratio.low)),
-        method: `the busiest member of each trial; ${ratio.method}`,
-      }
-    )
-  }
+  if (tallies[0]?.busiest !== undefined) return ofBusiest(tallies, level)
   return peakInterval(
     tallies.map(({ members }) => members.map(({ busy }) => busy)),
     level,

@@ -14,6 +14,7 @@ import { retryStormDoubt } from './retry-storm.js'
 import type { AskedMetric, RunDoubt } from './run-doubt.js'
 import { tailDoubt } from './tail-doubts.js'
 import { unfinishedDoubt } from './unfinished.js'
+import { luckyBalanceDoubt } from './unlucky-connections.js'
 
 export interface RunEvidence extends VerdictEvidence<RunDoubt> {
   readonly interval: Estimate | null
@@ -23,11 +24,12 @@ export interface RunEvidence extends VerdictEvidence<RunDoubt> {
 /** Widens the bounds so far by one doubt; null if the study has no such doubt. */
 type DoubtFinder = (study: StudyTrials, target: AskedMetric, before: Estimate) => RunDoubt | null
 
-/** Every doubt about a run. More trials close the first three. */
+/** Every doubt about a run. More trials close the first four. */
 const DOUBTS: readonly DoubtFinder[] = [
   rareFaults,
   alsoForGoodput(tailDoubt),
   alsoForGoodput(rareDrawDoubt),
+  luckyBalanceDoubt,
   faultsCutOff,
   endOfTrialsDoubt,
   alsoForGoodput(extraOccurrencesDoubt),

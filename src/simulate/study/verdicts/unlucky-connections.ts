@@ -3,36 +3,60 @@
  * no more than the few placements that the trials drew.
  */
 import { mean } from '../../../base/laws/index.js'
-import { binomialTail, sum } from '../../../base/numerics/index.js'
+import { binomialTail, normalQuantile, sum } from '../../../base/numerics/index.js'
+import type { Estimate } from '../../../results/index.js'
 import {
   BUSY_SHARE,
   type ConnectedWorkload,
   chanceInPlacement,
+  connectedTo,
   hashesKeys,
   peakFactor,
 } from '../../../scenario/index.js'
 import { trialCount } from '../estimates/batch.js'
+import { subjectOf } from '../estimates/subject.js'
 import { talliesOf } from '../metrics/traffic.js'
 import { type StudyTrials, total } from '../run/study-trials.js'
 import { missedShare } from '../unseen/index.js'
+import type { AskedMetric, RunDoubt } from './run-doubt.js'
+
+/** The placements that the trials have drawn: one for each lifetime, and the first one unless it is even. */
+function placementsDrawn({ plan: { scenario }, trials }: StudyTrials, workload: ConnectedWorkload): number {
+  const { lifetime } = workload.connections
+  // A hash sends the next connection of a client to the same member.
+  const staysPut = lifetime === undefined || hashesKeys(scenario.services[workload.service])
+  const lifetimes = staysPut ? 0 : Math.floor(scenario.horizon / Math.max(1, mean(lifetime)))
+  return trialCount(trials) * (lifetimes + Number(chanceInPlacement(scenario, workload) === 'at-once'))
+}
 
 /**
  * The share of the time with a placement that overloads a member, and is worse than all that the trials drew. It is at
- * most the chance of an overload, and at most the chance that so many draws can miss. A trial draws one placement for
- * each lifetime.
+ * most the chance of an overload, and at most the chance that so many draws can miss.
  */
 export function unluckyShare(study: StudyTrials, workload: ConnectedWorkload, level: number): number {
-  const { scenario } = study.plan
-  const chance = chanceInPlacement(scenario, workload)
-  if (chance === 'never') return 0
-  const { lifetime } = workload.connections
-  // A hash sends the next connection of a client to the same member, and those that begin even have drawn nothing yet.
-  const lifetimes =
-    lifetime === undefined || hashesKeys(scenario.services[workload.service])
-      ? 0
-      : Math.floor(scenario.horizon / Math.max(1, mean(lifetime)))
-  const draws = trialCount(study.trials) * (lifetimes + Number(chance === 'at-once'))
+  if (chanceInPlacement(study.plan.scenario, workload) === 'never') return 0
+  const draws = placementsDrawn(study, workload)
   return Math.min(chanceOfOverload(study, workload), draws === 0 ? 1 : missedShare(draws, level))
+}
+
+/**
+ * Few trials of few connections may all be even by luck, and their interval then has no width. But with n connections
+ * on m members, the binomial load of a member has a standard deviation of √((m − 1) / n) times its mean. So the upper
+ * end of an imbalance is at least that of a mean of so many draws. For example, four trials of two connections on two
+ * members that all show 1 give 1 + 1.96 × 0.71 / 2 = 1.69. The true value is 1.5.
+ */
+export function luckyBalanceDoubt(study: StudyTrials, target: AskedMetric, before: Estimate): RunDoubt | null {
+  if (target.metric !== 'imbalance') return null
+  const { scenario } = study.plan
+  const s = subjectOf(scenario, target).place
+  const { length: members } = scenario.services[s].members
+  const errors = connectedTo(scenario, s)
+    .filter(workload => chanceInPlacement(scenario, workload) === 'at-once')
+    .map(workload => Math.sqrt((members - 1) / workload.connections.count / placementsDrawn(study, workload)))
+  const high = Math.min(members, before.value + normalQuantile((1 + target.level) / 2) * Math.max(0, ...errors))
+  if (high <= before.high) return null
+  const method = `${before.method}; with the spread of connections that are placed at random`
+  return { ...before, high, method, kind: 'heavy-tail', why: 'the connections of these trials may be even by chance' }
 }
 
 /**
