@@ -8,6 +8,8 @@ const MOST_LISTED = 4
 export const hasConnections = (service: ServiceResult | undefined): boolean =>
   service?.traffic?.members.some(({ connections }) => connections !== undefined) === true
 
+export const isOnPods = (service: ServiceResult | undefined): boolean => service?.preset?.name === 'kubernetes'
+
 /** A mean over trials need not be whole. */
 export function connectionsText({ connections = 0 }: MemberResult): string {
   return connections >= 10 ? grouped(Math.round(connections)) : String(Number(connections.toFixed(1)))
@@ -22,7 +24,10 @@ export function connectionFacts(service: ServiceResult): Fact[] {
     some.map(member => `${member.id} ${connectionsText(member)}`).join(' · ')
   if (members.length <= MOST_LISTED) return [{ label: 'connections', value: `at the end: ${listed(members)}` }]
   const without = members.filter(({ connections }) => connections === 0).length
-  const fewest = without > 1 ? `${counted(without, 'member')} have none` : `fewest ${listed(byCount.slice(-1))}`
+  const idle = isOnPods(service)
+    ? `${counted(without, 'pod')} have none or are gone`
+    : `${counted(without, 'member')} have none`
+  const fewest = without > 1 ? idle : `fewest ${listed(byCount.slice(-1))}`
   return [{ label: 'connections', value: `at the end: most ${listed(byCount.slice(0, 1))} · ${fewest}` }]
 }
 

@@ -3,7 +3,7 @@ import type { Fact, Table } from '../document/blocks.js'
 import { quantileText } from '../format/durations.js'
 import { availabilityInterval, counted, duration, grouped, threeDigits, withInterval } from '../format/numbers.js'
 import { percent } from '../format/percent-text.js'
-import { connectionFacts, connectionsText, hasConnections } from './connection-facts.js'
+import { connectionFacts, connectionsText, hasConnections, isOnPods } from './connection-facts.js'
 
 /** Number of members printed in text. The other formats have all of them. */
 const MOST_SHOWN = 3
@@ -57,8 +57,6 @@ export function trafficFacts(service: ServiceResult): Fact[] {
   if (imbalanceOf(service) !== null) facts.push(...imbalanceFacts(service, traffic))
   return [...facts, ...connectionFacts(service), ...keyFacts(traffic)]
 }
-
-export const isOnPods = (service: ServiceResult | undefined): boolean => service?.preset?.name === 'kubernetes'
 
 export function slowestFacts(service: ServiceResult): Fact[] {
   const { traffic } = service

@@ -106,7 +106,7 @@ function afterDisturbance({ horizon }: Scenario, disturbance: Disturbance, memor
   return missedOf({
     ...unknownEffect,
     label: `${label} with its effect on connections`,
-    leftOut: `connections remember ${label} for longer than the trials show; shorten their \`lifetime\`, or use a longer horizon`,
+    leftOut: `the effect of ${label} on connections outlasts the trials; give them a shorter \`lifetime\`, or use a longer horizon`,
     trials,
     longRun: inLongRun === null ? trials : { rate, share: -expm1(-inLongRun * memory) },
     begun,
