@@ -10,10 +10,24 @@ export const saysOpen = (text: string): boolean => /open|ongoing|down|active|res
 
 export const isNothing = (text: string): boolean => NOTHING.test(text)
 
+/** Whether a cell is the value of an option. Case does not matter, and `*` stands for any text. */
+export function fitsPattern(cell: string, pattern: string): boolean {
+  const text = cell.toLowerCase()
+  const parts = pattern.trim().toLowerCase().split('*')
+  if (parts.length === 1) return text === parts[0]
+  let at = parts[0].length
+  for (const part of parts.slice(1, -1)) {
+    const found = text.indexOf(part, at)
+    if (found < 0) return false
+    at = found + part.length
+  }
+  return text.startsWith(parts[0]) && text.slice(at).endsWith(parts[parts.length - 1])
+}
+
 /** `clock` is `10:42`, which is a time of day or a duration. */
 export type CellKind = 'moment' | 'date' | 'clock' | 'number' | 'duration' | 'text' | 'empty'
 
-function kindOf(text: string): CellKind {
+export function kindOf(text: string): CellKind {
   if (readNumber(text.replace(/^-/, '')).length > 0) return 'number'
   if (readMoment(text, local => local).length > 0) return /:|\d ?[ap]\.?m/i.test(text) ? 'moment' : 'date'
   if (isTimeOfDay(text)) return 'clock'

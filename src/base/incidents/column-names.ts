@@ -25,7 +25,9 @@ const NAMES = {
     any(`${OUTAGE} (?:${BEGINS})`),
     any(`${BEGINS}|from|timefrom|von|down|outage time|offline|off|ausfall`),
     any('detected|occurred|occurrence|triggered|fired|failed|failure|first seen'),
-    any('open|opened|created|creation|createdat|reported|declared|raised|submitted|erstellt'),
+    // ServiceNow has both. A ticket that is written or imported later is created after it was opened.
+    any('open|opened'),
+    any('created|creation|createdat|reported|declared|raised|submitted|erstellt'),
   ],
   end: [
     any(`${OUTAGE} (?:${ENDS})`),

@@ -4,6 +4,7 @@ import type { Profile } from './cells.js'
 import { flagOf, marksFailures } from './censoring.js'
 import { namesOnlyRepairs, ONE_PART, wordsOf } from './column-names.js'
 import { type Columns, columnsOf, type TimeColumns } from './columns.js'
+import { describeRoles } from './first-rows.js'
 import type { IncidentList } from './incident-list.js'
 import { type LifeData, type LifeDataOptions, namesUpTime, readLifeData } from './life-data.js'
 import { kindOfRows, withoutStatus } from './log-or-list.js'
@@ -107,7 +108,7 @@ function startsOf(reading: Reading, start: TimeColumns): IncidentList {
     if (Number.isNaN(time)) invalid.add(row, () => say`has ${noTime(reading, row, start)}`)
     return time === null || Number.isNaN(time) ? [] : [{ start: time, duration: 0, open: false, row }]
   })
-  invalid.report(reading)
+  invalid.report(reading, describeRoles({ start, ends: [], duration: null, state: null }))
   return {
     format: reading.source.format,
     kind: 'incidents',

@@ -1,26 +1,15 @@
 import type { CsvTable } from '../csv/index.js'
 import { listing, type Phrase, say, suggest, words } from '../diagnostics/index.js'
-import { tallyOf } from './cells.js'
+import { fitsPattern, tallyOf } from './cells.js'
 import { rankOf } from './column-names.js'
 import type { RowFilter, RowMatch } from './incident-list.js'
 import { addNote, cellAt, columnNamed, counted, type Reading, refuse } from './reading.js'
+import { findTotals } from './totals.js'
 
 function keepRows(table: CsvTable, keeps: (row: number) => boolean): CsvTable {
   const kept = table.rows.map((_, row) => keeps(row))
   if (!kept.includes(false)) return table
   return { ...table, rows: table.rows.filter((_, row) => kept[row]), lines: table.lines.filter((_, row) => kept[row]) }
-}
-
-/** Whether a text is the parts of a pattern, with anything between them. */
-function fits(text: string, parts: readonly string[]): boolean {
-  if (parts.length === 1) return text === parts[0]
-  let at = parts[0].length
-  for (const part of parts.slice(1, -1)) {
-    const found = text.indexOf(part, at)
-    if (found < 0) return false
-    at = found + part.length
-  }
-  return text.startsWith(parts[0]) && text.slice(at).endsWith(parts[parts.length - 1])
 }
 
 /** Jira repeats a column for each label or component, so a name stands for all its columns. */
@@ -72,8 +61,7 @@ export function checkValues(
 
 /** A cell may list several tags or components. */
 function hasValue(value: string, cell: string): boolean {
-  const [parts, text] = [value.trim().toLowerCase().split('*'), cell.toLowerCase()]
-  return fits(text, parts) || (text.includes(',') && text.split(',').some(one => fits(one.trim(), parts)))
+  return fitsPattern(cell, value) || (cell.includes(',') && cell.split(',').some(one => fitsPattern(one.trim(), value)))
 }
 
 /** Tells whether a row of the table has one of the values. */
@@ -114,8 +102,6 @@ function applyFilter(reading: Reading, table: CsvTable, filter: RowFilter): CsvT
   return rest
 }
 
-const TOTAL = /^(?:(?:grand |sub)?totals?|sum|summe|gesamt|average|mean):?$/i
-
 /** The line below the header of a table in Markdown. */
 const RULE = /^:?--+:?$/
 
@@ -124,18 +110,15 @@ export function selectRows(reading: Reading): CsvTable {
   const { options, table: whole } = reading
   const { header, rows } = whole
   const filters = options.filters ?? []
-  const isTotal = (row: number) =>
-    row >= rows.length - 3 && TOTAL.test(rows[row].find(cell => cell.trim() !== '')?.trim() ?? '')
+  const totals = findTotals(reading)
   const isHeader = (row: number) =>
     whole.sure &&
     header.length > 0 &&
     header.every((name, i) => cellAt(whole, row, i) === name || (row === 0 && RULE.test(cellAt(whole, row, i))))
-  for (let row = Math.max(0, rows.length - 3); row < rows.length; row++) {
-    if (isTotal(row)) addNote(reading, words(`Left out: row ${whole.lines[row]}, which sums up the others.`))
-  }
+  for (const row of totals) addNote(reading, words(`Left out: row ${whole.lines[row]}, which sums up the others.`))
   const table = filters.reduce(
     (rest, filter) => applyFilter(reading, rest, filter),
-    keepRows(whole, row => !isTotal(row) && !isHeader(row) && rows[row][0] !== '```'),
+    keepRows(whole, row => !totals.includes(row) && !isHeader(row) && rows[row][0] !== '```'),
   )
   const type = header.findIndex(name => rankOf('type', name) === 0)
   if (type < 0 || filters.some(({ column }) => columnsNamed(whole, column).includes(type))) return table

@@ -26,7 +26,6 @@ export function firstRows(reading: Reading, { start, ends, duration, state }: Co
     const meaning = (row: number): Phrase => words(stateOf(cell(row, state), state.name, options) ?? 'up or down')
     roles.push({ role: 'state', name: state.name, show: row => say`${shown(cell(row, state))} (${meaning(row)})` })
   }
-  const joined = (parts: readonly Phrase[]): Phrase => parts.flatMap((part, i) => (i === 0 ? part : say`, ${part}`))
   const rows = table.lines.slice(0, SHOWN_ROWS).map((line, row) => {
     return say`row ${words(`${line}`)}: ${joined(roles.map(({ role, show }) => say`${words(role)} ${show(row)}`))}`
   })
@@ -35,6 +34,19 @@ export function firstRows(reading: Reading, { start, ends, duration, state }: Co
     ...rows,
   ]
 }
+
+/** Help for a row that cannot be read, which may mean that the wrong columns were taken. */
+export function describeRoles({ start, ends, duration, state }: Omit<Columns, 'all'>): Phrase {
+  const roles = [
+    ...(start === null ? [] : [say`${nameOfTime(start)} as the ${words(state === null ? 'start' : 'time')}`]),
+    ...ends.slice(0, 1).map(end => say`${nameOfTime(end)} as the end`),
+    ...(duration === null ? [] : [say`${duration.name} as the duration`]),
+    ...(state === null ? [] : [say`${state.name} as the state`]),
+  ]
+  return say`the command reads ${joined(roles)}`
+}
+
+const joined = (parts: readonly Phrase[]): Phrase => parts.flatMap((part, i) => (i === 0 ? part : say`, ${part}`))
 
 const shown = (text: string): Phrase => (text === '' ? words('empty') : say`${text}`)
 

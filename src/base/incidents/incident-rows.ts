@@ -3,6 +3,7 @@ import { DAY, MILLISECOND } from '../units/index.js'
 import { type Profile, saysOpen } from './cells.js'
 import { unitInName, wordsOf } from './column-names.js'
 import { type Columns, ranked, type TimeColumns } from './columns.js'
+import { describeRoles } from './first-rows.js'
 import type { ColumnUse, Incident, ReadRows } from './incident-list.js'
 import { distinctIncidents, withoutRepeats } from './incident-steps.js'
 import { closedMaintenance, isPlanned } from './planned.js'
@@ -135,7 +136,7 @@ export function readIncidentRows(reading: Reading, columns: Columns): ReadRows {
     else if ('row' in result) incidents.push(result)
     else invalid.add(row, () => result)
   }
-  invalid.report(reading)
+  invalid.report(reading, describeRoles({ start, ends, duration, state: null }))
   if (blank > 0 && blank === table.rows.length) refuse('S137', say`no row of ${table.file} has a time`)
   if (blank > 0) addNote(reading, say`Left out: ${counted(blank, 'row')} without any time.`)
   if (overnight > 0)

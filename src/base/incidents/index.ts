@@ -2,7 +2,7 @@
  * Reads users' records of outages: exports of incident tools, spreadsheets, logs of states, and range queries of
  * Prometheus. What was guessed is part of the result. What cannot be known is refused with the reason.
  */
-export { readFailureRecords } from './failure-records.js'
+export { type FailureList, readFailureRecords } from './failure-records.js'
 export type {
   Incident,
   IncidentList,

@@ -4,7 +4,7 @@ import { SECOND } from '../units/index.js'
 import { rankOf } from './column-names.js'
 import type { IncidentOptions } from './incident-list.js'
 import { addNote, counted, MOST_ROWS, refuse, type Source, tableOf } from './reading.js'
-import { stateOf } from './states.js'
+import { fitsWildcard, stateOf } from './states.js'
 
 function linesOf(text: string, file: string): string[] {
   const lines = text.split(/\r\n?|\n/, MOST_ROWS + 2)
@@ -59,7 +59,9 @@ function entryOf(line: string, down: readonly string[]): string[] | null {
     .trim()
     .split(/ +/, 40)
     .map(part => part.replace(/^[[(]+|[\]):,.!]{1,3}$/g, ''))
-  const at = parts.findIndex((part, i) => i > 0 && (STATE_WORD.test(part) || down.includes(part)))
+  const at = parts.findIndex(
+    (part, i) => i > 0 && (STATE_WORD.test(part) || down.some(one => one === part || fitsWildcard(part, one))),
+  )
   for (let count = at; count > 0; count--) {
     const time = parts.slice(0, count).join(' ')
     if (readMoment(time, local => local).length === 0) continue

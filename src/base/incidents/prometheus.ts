@@ -1,9 +1,10 @@
 import { say, words } from '../diagnostics/index.js'
 import { formatRounded, MILLISECOND } from '../units/index.js'
 import type { ReadRows } from './incident-list.js'
+import { UNKNOWN_TIME } from './pauses.js'
 import { addNote, isObject, type Reading, refuse, type Source, tableOf } from './reading.js'
 import { type StateChange, seriesOf } from './state-log.js'
-import type { State } from './states.js'
+import { fitsWildcard, type State } from './states.js'
 import { UTC } from './time-zone.js'
 
 const RANGE = say`ask ${'/api/v1/query_range'} with ${'query'}, ${'start'}, ${'end'} and ${'step'}`
@@ -63,7 +64,8 @@ export function readSamples(reading: Reading): ReadRows {
     )
   const stateOf = (value: string): State => {
     if (value === 'NaN') return 'unknown'
-    if (options.down !== undefined) return options.down.includes(value) ? 'down' : 'up'
+    if (options.down !== undefined)
+      return options.down.some(one => one === value || fitsWildcard(value, one)) ? 'down' : 'up'
     if (value === '1' || value === '0') return value === '1' ? 'up' : 'down'
     return refuse(
       'S142',
@@ -100,13 +102,16 @@ export function readSamples(reading: Reading): ReadRows {
   const differing = header.flatMap((_, i) => (rows.some(row => row[i] !== rows[0][i]) ? [i] : []))
   const named = differing.length > 0 ? differing : header.flatMap((name, i) => (name === 'instance' ? [i] : []))
   let [from, to] = [Infinity, 0]
+  let longestGap = 0
   const series = all.map((own, row) => {
     const step = isGrid || steps[row] === Infinity ? least : steps[row]
     const changes: StateChange[] = []
     for (const [i, sample] of own.entries()) {
       changes.push(sample)
-      if ((own[i + 1]?.at ?? Infinity) - sample.at > GAP * step)
-        changes.push({ at: sample.at + step, state: 'unknown', row })
+      const next = own[i + 1]?.at ?? Infinity
+      if (next - sample.at <= GAP * step) continue
+      changes.push({ at: sample.at + step, state: 'unknown', row })
+      if (next < Infinity) longestGap = Math.max(longestGap, next - sample.at - step)
     }
     from = Math.min(from, changes[0]?.at ?? from)
     to = Math.max(to, changes.at(-1)?.at ?? to)
@@ -120,6 +125,8 @@ export function readSamples(reading: Reading): ReadRows {
     )
   })
   addNote(reading, words(`A sample stands for its step of ${formatRounded(least)}. Shorter outages may be missing.`))
+  if (longestGap > 0)
+    addNote(reading, say`Samples are missing for up to ${words(formatRounded(longestGap))} in a row. ${UNKNOWN_TIME}`)
   if (rows.some(row => row[header.indexOf('__name__')] === 'up'))
     addNote(reading, say`${'up'} says whether Prometheus could scrape a target, not whether users were served.`)
   return {

@@ -97,8 +97,8 @@ export class InvalidRows {
     this.first ??= { row, why: why() }
   }
 
-  /** Refuses the file if there are any, or notes them if they may be skipped. */
-  report(reading: Reading): void {
+  /** Refuses the file if there are any, or notes them if they may be skipped. `help` names the columns that were read. */
+  report(reading: Reading, ...help: readonly Phrase[]): void {
     if (this.first === null) return
     const { table, options } = reading
     const { why } = this.first
@@ -114,7 +114,7 @@ export class InvalidRows {
       this.count > table.rows.length / 2
         ? []
         : [{ flags: { skipInvalid: true }, when: say`if such rows do not matter` }]
-    refuse('S138', say`${row} of ${table.file} ${why}`, say`correct ${share}, or name other columns`, ...skip)
+    refuse('S138', say`${row} of ${table.file} ${why}`, ...help, say`correct ${share}, or name other columns`, ...skip)
   }
 }
 

@@ -5,7 +5,9 @@ import { requireCertainStates } from './certain-states.js'
 import { unitInName } from './column-names.js'
 import { type Columns, ranked, type TimeColumns } from './columns.js'
 import { checkValues, valuesIn } from './filters.js'
+import { describeRoles } from './first-rows.js'
 import type { ColumnUse, Incident, ReadRows, RowSpan, Series, TimeSpan } from './incident-list.js'
+import { describePauses, findPauses, type LogEntry } from './pauses.js'
 import { isPlanned } from './planned.js'
 import { addNote, cellAt, columnsIn, counted, InvalidRows, type Reading, refuse } from './reading.js'
 import { seriesColumns } from './series-columns.js'
@@ -98,7 +100,7 @@ export function readStateLog(reading: Reading, columns: Columns, start: TimeColu
     else if (until !== null && !(until >= at)) invalid.add(row, () => words('has no end after its start'))
     else changes.push({ at, state: meant, row, until })
   }
-  invalid.report(reading)
+  invalid.report(reading, describeRoles({ ...columns, duration: null }))
   const unread = lengths?.filter(length => Number.isNaN(length)).length ?? 0
   if (unread > 0)
     addNote(
@@ -132,14 +134,25 @@ export function readStateLog(reading: Reading, columns: Columns, start: TimeColu
       return isPlanned(reading, row) ? [{ start: at, duration: end - at, open: false, row }] : []
     }),
   )
+  const entryFor = ({ at, until, state: meant, row }: (typeof changes)[number]): LogEntry => ({
+    ...{ from: at, to: until ?? at, row },
+    ...{ state: meant, text: cellAt(table, row, state.index) },
+  })
+  // Nagios logs every change, and repeats the states whenever it starts.
+  const mayPause = reading.source.format !== 'Nagios log'
+  const pauses = mayPause ? [...bySeries.values()].flatMap(own => findPauses(own.map(entryFor), recorded.to)) : []
+  const pausedAt = new Map(pauses.map(({ row, from }) => [row, from]))
+  const inner = pauses.filter(({ to }) => to < Infinity)
+  if (inner.length > 0) addNote(reading, describePauses(inner, table.lines))
   const series = [...bySeries].map(([name, own]) => {
     const withEnds = own.flatMap((change, i): StateChange[] => {
       const { until, row } = change
       // Durations are rounded, so only an end leaves a gap before the next row.
       const next = own[i + 1]?.at ?? Infinity
-      return until !== null && until < next && (ends !== undefined || next === Infinity)
-        ? [change, { at: until, state: 'unknown', row, isEnd: until < recorded.to && next < Infinity }]
-        : [change]
+      if (until !== null && until < next && (ends !== undefined || next === Infinity))
+        return [change, { at: until, state: 'unknown', row, isEnd: until < recorded.to && next < Infinity }]
+      const pause = pausedAt.get(row)
+      return pause === undefined ? [change] : [change, { at: pause, state: 'unknown', row }]
     })
     return seriesOf(name, withEnds, recorded.to)
   })

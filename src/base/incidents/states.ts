@@ -1,6 +1,6 @@
 import type { CsvTable } from '../csv/index.js'
 import { listing, say } from '../diagnostics/index.js'
-import { type Profile, tallyOf } from './cells.js'
+import { fitsPattern, type Profile, tallyOf } from './cells.js'
 import { wordsOf } from './column-names.js'
 import type { IncidentOptions, RowSpan } from './incident-list.js'
 import { cellAt, type Reading } from './reading.js'
@@ -38,11 +38,18 @@ function spelling(text: string): string {
   return isSign ? text : word
 }
 
+/** Whether a value of `--down` with `*` stands for a state. A star alone is a mark, since no log is always down. */
+export const fitsWildcard = (text: string, value: string): boolean =>
+  value.includes('*') && /[^*\s]/.test(value) && fitsPattern(text, value)
+
 /** The meaning of a cell in a column of states; null if it has none. */
 export function stateOf(text: string, column: string, { down, stateColumn }: IncidentOptions): State | null {
   const word = spelling(text)
   const meant = WORDS.find(([, pattern]) => pattern.test(word))?.[0]
-  if (down !== undefined) return down.some(one => spelling(one) === word) ? 'down' : meant === 'unknown' ? meant : 'up'
+  if (down !== undefined) {
+    if (down.some(one => spelling(one) === word || fitsWildcard(text, one))) return 'down'
+    return meant === 'unknown' ? meant : 'up'
+  }
   if (meant !== undefined) return meant
   if (RECOVERED.test(word)) return 'up'
   const name = wordsOf(column)

@@ -33,8 +33,8 @@ it.each([
   ['start,uptime seconds,seconds / 1,9,5', '1+5'],
   ['start,seconds to resolve,closed / 1,9,5', '1+4'],
   // A total is among the last three rows.
-  ['host,start,end / total,1,2 / a,3,4 / b,5,6', '3+1 5+1'],
-  ['host,start,end / total,1,2 / a,3,4 / b,5,6 / c,7,8', '1+1 3+1 5+1 7+1'],
+  ['host,start,end / total,,2 / a,3,4 / b,5,6', '3+1 5+1'],
+  ['host,start,end / total,,2 / a,3,4 / b,5,6 / c,7,8', 'S138'],
   // Other tickets are left out only beside incidents.
   ['issue type,start,end / Bug,1,2 / Task,3,4', '1+1 3+1'],
   ['issue type,start,end / Bug,1,2 / Outage request,3,4 / Alarm,5,6', '3+1 5+1'],

@@ -1,5 +1,6 @@
-import { expect, it } from 'vitest'
-import { read } from './support.js'
+import { describe, expect, it } from 'vitest'
+import { SECOND } from '../../../src/base/units/index.js'
+import { listOf, read } from './support.js'
 
 it.each([
   ['time,state / 30,up / 10,down / 20,up / 40,down / 45,up', '10+10 40+5'],
@@ -60,4 +61,61 @@ it.each([
   [['8999999999=0 9000000000=1'], 'S142'],
 ])('reads the samples %j as %j', (series, expected) => {
   expect(read(range(...series))).toBe(expected)
+})
+
+describe('a pause in a log of checks', () => {
+  /** Rows from `start` on, ten seconds apart; `d` is down. */
+  const checks = (start: number, states: string, step = 10, more = ''): string[] =>
+    [...states].map((state, i) => `${start + i * step},${state === 'd' ? 'down' : 'up'}${more}`)
+  const known = (rows: readonly string[], header = 'time,state'): string =>
+    listOf([header, ...rows].join('\n'))
+      .series.map(one => one.known.map(({ from, to }) => `${from / SECOND}-${to / SECOND}`).join(' '))
+      .join('; ')
+  const ten = 'uuuuuduuuu'
+
+  it.each([
+    ['five intervals are held', [...checks(0, ten), ...checks(140, ten)], '0-240'],
+    ['more are unknown', [...checks(0, ten), ...checks(141, ten)], '0-100 141-241'],
+    ['after the first check', [...checks(0, 'u'), ...checks(900, ten)], '0-10 900-1000'],
+    [
+      'around lone checks',
+      [...checks(0, ten), ...checks(1000, 'uuu', 1000), ...checks(4000, ten)],
+      '0-100 1000-1010 2000-2010 3000-3010 4000-4100',
+    ],
+    ['a longer interval is no pause', [...checks(0, ten.repeat(9)), ...checks(1000, ten, 100)], '0-2000'],
+    [
+      'checks of three rows',
+      [0, 100, 200, 300, 400, 5000, 5100, 5200].flatMap(at => checks(at, 'uuu', 1)),
+      '0-500 5000-5300',
+    ],
+    ['changes that flap', [...checks(0, 'ududududu'), ...checks(900, 'du')], '0-Infinity'],
+    ['only failures are repeated', [...checks(0, 'ddddddddu'), ...checks(900, 'ddddddddu')], '0-Infinity'],
+    [
+      'old changes before recent checks',
+      [...checks(0, 'ududududu', 1000), ...checks(20_000, ten.repeat(9))],
+      '0-20900',
+    ],
+  ])('%s', (_, rows, expected) => {
+    expect(known(rows)).toBe(expected)
+  })
+
+  it('ends an outage, and is said', () => {
+    const text = ['time,state', ...checks(0, 'uuuuud'), ...checks(660, ten)].join('\n')
+    expect(read(text)).toBe('50+10… 710+10')
+    expect(listOf(text).notes.join()).toContain('pause for 10m after row 7')
+  })
+
+  it('is found in a series that ends early, and in a column for each series', () => {
+    const hosts = [...checks(0, ten, 10, ',a'), ...checks(0, ten.repeat(3), 10, ',b')]
+    expect(known(hosts, 'time,state,host')).toBe('0-100; 0-300')
+    const wide = [...checks(0, ten, 10, ',up'), ...checks(900, ten, 10, ',down')]
+    expect(known(wide, 'time,web,db')).toBe('0-100 900-1000; 0-100 900-1000')
+  })
+})
+
+it('takes `*` in the states that mean down', () => {
+  const log = 'time,message / 10,Fine / 20,Site is slow / 25,Site is gone / 30,Fine'
+  expect(read(log, { down: ['site is*'] })).toBe('20+10')
+  expect(read(range('0=200 10=503 20=200'), { down: ['5*'] })).toBe('10+10')
+  expect(read('time,state / 10,ok / 15,* / 30,ok', { down: ['*'] })).toBe('15+15')
 })

@@ -40,7 +40,7 @@ export function addIncidentOptions(command: Command): Command {
     .option('--end-column <name>', 'the column with ends')
     .option('--duration-column <name>', 'the column with durations')
     .option('--state-column <name>', 'the column of a log with up and down')
-    .option('--down <states>', 'the states that mean down, e.g. 0 or red,orange')
+    .option('--down <states>', 'the states that mean down, e.g. 0, red,orange or 5*')
     .option('--unit <unit>', 'unit of durations: ms, s, m, h, d, h:mm or m:ss')
     .option('--time-unit <unit>', 'unit of starts and ends that are numbers, or spreadsheet')
     .addOption(new Option('--date-order <order>', 'the meaning of 03/04/2025').choices(['dmy', 'mdy', 'ymd']))
