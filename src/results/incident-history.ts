@@ -101,6 +101,8 @@ export interface OutageRecord extends Pick<IncidentHistory, 'known' | 'downtime'
   readonly file: string
   /** `2025-01-01 to 2026-01-01`; null without dates. */
   readonly period: string | null
+  /** The time of its period without data. */
+  readonly unknown: number
   /** Whether maintenance was taken out of it. */
   readonly unplanned: boolean
   /** The service hours that it counts; empty if it counts all hours. */

@@ -1,7 +1,7 @@
 /** Reads the JSON of `calc history`, which any version may have written. */
 import { z } from 'zod'
 import { sum } from '../base/numerics/index.js'
-import { YEAR } from '../base/units/index.js'
+import { MILLISECOND, YEAR } from '../base/units/index.js'
 import type { OutageRecord } from './incident-history.js'
 
 const amount = z.int().nonnegative()
@@ -15,7 +15,10 @@ const historySchema = z
     shortestOutage: amount.nullish(),
     from: z.union([z.string(), z.number()]).optional(),
     to: z.union([z.string(), z.number()]).optional(),
-    serviceTime: z.object({ hours: z.array(z.string()).optional(), plannedRows: amount.optional() }).optional(),
+    serviceTime: z
+      .object({ hours: z.array(z.string()), withinHours: amount, planned: amount, plannedRows: amount })
+      .partial()
+      .optional(),
     budget: z.object({ target: z.number().min(0).max(1) }).nullish(),
     forecast: z.object({ low: amount, high: amount }).nullish(),
     groupedBy: z.string().nullish(),
@@ -34,6 +37,10 @@ const historySchema = z
   })
   .refine(({ known, downtime }) => downtime <= known, { path: ['downtime'] })
 
+/** NaN for a time that the document lacks. */
+const microseconds = (time: string | number | undefined): number =>
+  typeof time === 'string' ? Date.parse(time) * MILLISECOND : Number(time)
+
 /** The record, or the path of the first field that is missing or wrong. */
 export function parseOutageRecord(document: object, file: string): OutageRecord | string {
   const parsed = historySchema.safeParse(document)
@@ -47,10 +54,12 @@ export function parseOutageRecord(document: object, file: string): OutageRecord 
     outages: own,
     downtime: whole === 0 ? 0 : downtime * (parts[i] / whole),
   }))
+  const counted = (serviceTime?.withinHours ?? microseconds(to) - microseconds(from)) - (serviceTime?.planned ?? 0)
   return {
     ...{ file, known, outages, downtime, notes },
     shortestOutage: rest.shortestOutage ?? null,
     period: typeof from === 'string' && typeof to === 'string' ? `${from.slice(0, 10)} to ${to.slice(0, 10)}` : null,
+    unknown: counted > known ? counted - known : 0,
     unplanned: serviceTime?.plannedRows !== undefined,
     hours: serviceTime?.hours ?? [],
     groupedBy: rest.groupedBy ?? null,

@@ -1,6 +1,6 @@
 /** `nines run --against`: reads a record of outages before the run, and holds the result against it afterwards. */
-import { formatDuration } from '../../base/units/index.js'
-import { operand, type RunResult, shellCommand } from '../../results/index.js'
+import { formatDuration, formatRounded, SECOND } from '../../base/units/index.js'
+import { type Note, type OutageRecord, operand, type RunResult, shellCommand } from '../../results/index.js'
 import { leadService, type Scenario } from '../../scenario/index.js'
 import { UnfitPeriodError, withRecord } from '../library/record/index.js'
 import type { ColorChoice } from './appearance.js'
@@ -43,7 +43,9 @@ export async function recordJudgeOf(
       const judged = await withRecord(result, loaded, past, { service, workers, stop })
       if (judged === null) return { ...result, trials: { ...result.trials, incomplete: true, stopped: 'interrupted' } }
       const flags = ['--against', operand(file), ...(options.service === undefined ? [] : ['--service', service])]
-      return { ...judged, reproduce: `${judged.reproduce} ${shellCommand(flags)}` }
+      // The JSON of a record has its period in whole seconds.
+      const notes = past.unknown > SECOND ? [...judged.notes, unknownTimeNote(past, service)] : judged.notes
+      return { ...judged, notes, reproduce: `${judged.reproduce} ${shellCommand(flags)}` }
     } catch (error) {
       if (!(error instanceof UnfitPeriodError)) throw error
       const message = `${loaded.file} cannot be simulated for the ${formatDuration(past.known)} of \`${file}\`: ${error.message}`
@@ -51,6 +53,13 @@ export async function recordJudgeOf(
     }
   }
 }
+
+const unknownTimeNote = ({ file, known, unknown }: OutageRecord, service: string): Note => ({
+  code: 'R570',
+  severity: 'warning',
+  message: `${file} has no data for ${formatRounded(unknown)}, so only its other ${formatRounded(known)} are compared with the model`,
+  services: [service],
+})
 
 /** The service of the first target that has one, or else the one that a report leads with. */
 function recordedService(scenario: Scenario): string | undefined {

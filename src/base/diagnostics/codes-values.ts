@@ -65,4 +65,9 @@ export const valuePages: readonly CodePage[] = [
     'the record is better than the model allows',
     'The record of `--against` has fewer outages or less downtime than nearly all simulated periods of its length. The rates may be too pessimistic. But people also leave outages out of their lists, so no verdict changes.',
   ),
+  warningPage(
+    'R570',
+    'the record has time without data',
+    'The log of `--against` has pauses in its checks, or states that are neither up nor down. That time is left out, and the model is simulated for the rest. A record that agrees says nothing about the missing time. If an outage stopped the checks, the record is too good.',
+  ),
 ]

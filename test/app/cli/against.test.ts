@@ -41,6 +41,7 @@ expect: [downtime(shop) <= 8h]
   'bad-year.json': record(8, 20, { known: 8760 * HOUR }),
   'worse-than-middle.json': record(8, 14, { known: 8760 * HOUR }),
   'causes.csv': 'Start,End,Cause\n2025-01-02 10:00,2025-01-02 13:00,release\n2025-12-30 10:00,2025-12-30 11:00,disk\n',
+  'paused.json': record(6, 3, { from: '2025-01-01T00:00:00Z', to: '2025-05-01T00:00:00Z' }),
   'empty.csv': 'Start,End\n',
 }
 const output = async options =>
@@ -62,6 +63,7 @@ it.each([
   ['loose.yaml --against bad-year.json --format junit', /the record missed the target/],
   ['loose.yaml --against causes.csv', /met its target.*its causes release 75%, disk 25% the model's web crashes 100%/],
   ['wide.yaml --against worse-than-middle.json', /the middle of the ranges gives.*exit 3/],
+  ['shop.yaml --against paused.json', /R570.*no data for 30d, so only its other 90d/],
   ['shop.yaml --against hours.json', /without --hours.*exit 2/],
   ['shop.yaml --against broken.json', /lacks a valid.*exit 2/],
   ['shop.yaml --against empty.csv', /nines calc history.*exit 2/],

@@ -118,3 +118,12 @@ export function yamlOf({ list, history }: HistoryFacts): string[] {
   const merged = !isFleet && outages < history.incidents ? '  # the mean outage, with overlapping incidents merged' : ''
   return [...count, `mtbf: ${mtbf}`, `mttr: ${mttr}${merged}`]
 }
+
+export const timeWithoutData = ({ withinHours, planned, known }: IncidentHistory): number =>
+  withinHours - planned - known
+
+/** Whether the target was met. An outage may have stopped the checks, so time without data leaves a doubt. */
+export function targetOutcome(history: IncidentHistory, allowed: number): string {
+  if (budgetLeft(history, allowed) < 0) return 'missed'
+  return timeWithoutData(history) > 0 ? 'met in the time with data' : 'met'
+}

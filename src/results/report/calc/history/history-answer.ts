@@ -22,6 +22,8 @@ import {
   momentText,
   monthsOverBudget,
   percentOf,
+  targetOutcome,
+  timeWithoutData,
   unavailabilityOf,
   withMinutes,
   yamlOf,
@@ -58,7 +60,7 @@ function availabilityFacts(facts: HistoryFacts): Fact[] {
   const { from, to, known, downtime, summed, allDown, groups, openDowntime } = history
   const unavailability = unavailabilityOf(history)
   const [begin, end] = [from, to].map(time => momentText(time, list).replace(/ 00:00$/, ''))
-  const withoutData = history.withinHours - history.planned - known
+  const withoutData = timeWithoutData(history)
   const several = allDown !== null && groups.length > 1
   return [
     {
@@ -137,7 +139,7 @@ function budgetFacts({ history, allowed }: HistoryFacts): Fact[] {
   return [
     {
       label: 'target',
-      value: `${printAvailability(allowed)}, ${left < 0 ? 'missed' : 'met'}; ${monthsOverBudget(history, allowed)}`,
+      value: `${printAvailability(allowed)}, ${targetOutcome(history, allowed)}; ${monthsOverBudget(history, allowed)}`,
     },
     { label: 'error budget', value: `${withMinutes(budget)} for the period` },
     {

@@ -12,6 +12,7 @@ import {
   momentText,
   monthsOverBudget,
   percentOf,
+  targetOutcome,
   unavailabilityOf,
 } from './figures.js'
 import { forecastTile, yearsChart } from './forecast.js'
@@ -88,7 +89,7 @@ function answerOf(facts: HistoryFacts): string {
   const availability = percentOf(unavailabilityOf(history))
   const figure = `The availability${scope} was ${availability}, with ${formatRounded(history.downtime)} of downtime.`
   if (allowed === null) return figure
-  const verdict = budgetLeft(history, allowed) < 0 ? 'missed' : 'met'
+  const verdict = targetOutcome(history, allowed)
   return `${figure} The SLO of ${printAvailability(allowed)} was ${verdict}, with ${monthsOverBudget(history, allowed)}.`
 }
 
