@@ -104,3 +104,42 @@ describe('nines calc fit', () => {
     expect(err).toContain(`error[${expected}]`)
   })
 })
+
+describe('the lines of nines calc fit', () => {
+  const YEAR_2025 = '--from 2025-01-01 --to 2026-01-01'
+  /** Incidents as hours since 2025 and minutes. */
+  const list = (incidents: readonly (readonly number[])[]): string =>
+    ['start,minutes', ...incidents.map(([hours, minutes]) => `${1735689600 + 3600 * hours},${minutes}`)].join('\n')
+
+  async function linesFor(text: string, options: string): Promise<string> {
+    const { yaml } = JSON.parse((await fitted(text, `--format json ${options}`)).out)
+    return yaml
+  }
+
+  it('have no shape that makes new parts fail too often', async () => {
+    const night = [1200, 1201, 1201.2, 1203, 1203.2, 2200, 6400, 8000].map(hours => [hours, 6])
+    const yaml = await linesFor(list(night), YEAR_2025)
+    // (365 d − 48 m) / 8
+    expect(yaml).toMatch(/^mtbf: \{ exponential: 45.62d \}\n# mtbf: /)
+  })
+
+  it('count the time before the first outage, and overlapping incidents once', async () => {
+    const december = [8100, 8200, 8300].flatMap(hours => [
+      [hours, 60],
+      [hours + 0.5, 60],
+    ])
+    const yaml = await linesFor(list(december), YEAR_2025)
+    expect(yaml).toMatch(/^mtbf: \{ exponential: 121.6d \}/)
+    expect(yaml).toMatch(/^mttr: \{ exponential: 1.5h \}/m)
+  })
+
+  it('keep a shape that many outages bear out', async () => {
+    const weekly = Array.from({ length: 52 }, (_, i) => [84 + 168 * i + 10 * (i % 3), 10])
+    expect(await linesFor(list(weekly), YEAR_2025)).toMatch(/^mtbf: \{ (weibull|lognormal)/)
+  })
+
+  it('have no repairs that vary more than their number allows', async () => {
+    const yaml = await linesFor('repair (s)\n1\n2\n3\n5\n8\n20\n60\n4000\n90000\n', '--as repair')
+    expect(yaml).toMatch(/^mttr: \{ lognormal: \{ mean: 2.904h, cv: 3 \} \}/)
+  })
+})

@@ -1,7 +1,14 @@
 import { problem, say } from '../../../base/diagnostics/index.js'
-import { type LifeDataOptions, type Refusal, readFailureRecords, timeSamplesOf } from '../../../base/incidents/index.js'
+import {
+  type FailureList,
+  type LifeDataOptions,
+  type Refusal,
+  readFailureRecords,
+  timeSamplesOf,
+} from '../../../base/incidents/index.js'
 import { fitSample } from '../../../base/statistics/fit/index.js'
 import { type Answer, type FitFacts, fitAnswer, fitSummary } from '../../../results/report/index.js'
+import { historyOf } from '../../../solve/calculator/history/index.js'
 import { type ColorChoice, glyphsFor } from '../appearance.js'
 import type { IncidentFlags } from '../commands/incident-options.js'
 import type { Environment } from '../environment.js'
@@ -56,7 +63,38 @@ function fitOf(text: string, name: string, command: IncidentCommand): FitFacts |
     const help = [say`a fit needs a duration above zero, or two failures of one part at different times`]
     return problem('S148', 'error', say`${name} has no times to fit`, { help })
   }
-  return { ...data, file: name, samples }
+  const record = 'list' in records ? summarizeRecord(records, periodOf(records.list, command)) : null
+  return { ...data, file: name, samples, record }
+}
+
+/**
+ * The figures of `calc history` for the same file. The samples do not give them: they lack the time before the first
+ * failure, and have a repair for each of several incidents that overlap.
+ */
+function summarizeRecord(
+  { list, lengths, parts }: FailureList,
+  period: Parameters<typeof historyOf>[1],
+): FitFacts['record'] {
+  if (lengths === 'up-time') return null
+  const whole = historyOf(list, period)
+  if ('code' in whole) return null
+  // A fit ends an open incident with the file, and not with its month.
+  const history =
+    whole.open > 0 && period.to === null ? historyOf(list, { ...period, to: whole.recorded?.to ?? null }) : whole
+  if ('code' in history) return null
+  const { known, groups, incidents } = history
+  const isLog = list.kind === 'states'
+  const observed = isLog ? groups.reduce((sum, group) => sum + group.known, 0) : known
+  const downtime = isLog ? history.summed : history.downtime
+  const outages = isLog || lengths === null ? incidents : history.outages
+  const partNames = new Set(
+    list.incidents.map(({ row }) => parts.map(at => list.table.rows[row][at]?.trim()).join('\n')),
+  )
+  // `calc history` takes whole months for a list of outages. Starts alone may be those of a short test.
+  const hasPeriod = lengths !== null || period.from !== null || period.to !== null
+  const hasMeans =
+    hasPeriod && partNames.size === 1 && outages > 0 && downtime < observed && (downtime > 0 || lengths === null)
+  return { length: known, means: hasMeans ? { up: (observed - downtime) / outages, down: downtime / outages } : null }
 }
 
 function readCensored(text: string, environment: Environment): LifeDataOptions['censored'] {

@@ -1,6 +1,6 @@
-import { type LifeData, type SampleKind, unusedNotes } from '../../../base/incidents/index.js'
-import { cdf, coefficientOfVariation, type Law, mean, quantile } from '../../../base/laws/index.js'
-import { FEWEST_FOR_SHAPE, type FittedDistribution, type FittedSample } from '../../../base/statistics/fit/index.js'
+import { type LifeData, unusedNotes } from '../../../base/incidents/index.js'
+import { cdf, type Law, mean, quantile } from '../../../base/laws/index.js'
+import { FEWEST_FOR_SHAPE, type FittedDistribution } from '../../../base/statistics/fit/index.js'
 import { formatRounded } from '../../../base/units/index.js'
 import type { Fact, Table } from '../document/blocks.js'
 import type { Glyphs } from '../document/glyphs.js'
@@ -10,21 +10,25 @@ import { asSetting } from '../format/duration-text.js'
 import { counted, grouped, threeDigits } from '../format/numbers.js'
 import { percent, roundedShareText } from '../format/percent-text.js'
 import { type Answer, type FitChart, withoutFolders } from './answer.js'
-import { plainNumber } from './numbers.js'
-
-type Sample = FittedSample & { readonly kind: SampleKind }
+import {
+  type FittedRecord,
+  MOSTLY_ENDED,
+  observedMean,
+  pastedLines,
+  printLaw,
+  type SampleWithKind as Sample,
+  TITLES,
+} from './fit-lines.js'
 
 export interface FitFacts extends Pick<LifeData, 'uses' | 'unused' | 'notes'> {
   readonly file: string
   readonly samples: readonly Sample[]
+  /** Null for a table of times, which has no period. */
+  readonly record: FittedRecord | null
 }
 
-const TITLES = { 'up-time': 'up time', 'repair-time': 'repair time', 'between-starts': 'time between starts' }
 const PLURALS = { 'up-time': 'up times', 'repair-time': 'repair times', 'between-starts': 'times between starts' }
 const NAMES = { exponential: 'exponential', weibull: 'Weibull', lognormal: 'lognormal' }
-
-/** With a smaller share of ended times, the data says little about the mean. */
-const MOSTLY_ENDED = 0.8
 
 /** `up times (8 ended, 3 censored, 37y in all)` */
 export function fitSummary({ samples }: FitFacts): string {
@@ -34,20 +38,27 @@ export function fitSummary({ samples }: FitFacts): string {
 }
 
 export function fitAnswer(facts: FitFacts, glyphs: Glyphs): Answer {
-  const { file, uses, unused, samples } = facts
+  const { file, uses, unused, samples, record } = facts
   const notes = [...facts.notes, ...unusedNotes(unused)]
   const fitted = samples.filter(({ fits }) => fits.length > 0)
   // `mtbf` runs from the end of a repair, so the time between starts only stands in for it.
   const hasUpTimes = samples.some(({ kind }) => kind === 'up-time')
   const isPasted = ({ kind }: Sample): boolean => kind !== 'between-starts' || !hasUpTimes
   const pasted = fitted.filter(isPasted)
-  const yaml = pasted.flatMap(yamlLines)
+  const yaml = pasted.flatMap(sample => pastedLines(sample, record).lines)
+  const cautions = (sample: Sample): string[] => [
+    ...cautionsOf(sample),
+    ...(pasted.includes(sample) ? pastedLines(sample, record).reasons : []),
+  ]
   return {
     facts: [{ label: 'file', value: file }, ...uses.map(useFact)],
     figure: figureOf(pasted, glyphs),
     page: {
       name: `Distributions fitted to ${withoutFolders(file)}`,
-      answer: samples.filter(isPasted).map(findingOf).join(' '),
+      answer: samples
+        .filter(isPasted)
+        .map(sample => findingOf(sample, record))
+        .join(' '),
       isPasteFirst: true,
       chartsTitle: 'The fit beside the data',
       charts: pasted.filter(({ curve }) => curve.length > 1).map(chartOf),
@@ -55,7 +66,7 @@ export function fitAnswer(facts: FitFacts, glyphs: Glyphs): Answer {
       tables: [...fitted.map(tableOf), readingTable(uses)],
     },
     tables: fitted.map(tableOf),
-    notes: [...samples.filter(isPasted).flatMap(cautionsOf), ...notes],
+    notes: [...samples.filter(isPasted).flatMap(cautions), ...notes],
     yaml,
     document: {
       form: 'fit',
@@ -64,17 +75,17 @@ export function fitAnswer(facts: FitFacts, glyphs: Glyphs): Answer {
       unused,
       samples: samples.map(sample => ({ ...sample, fits: sample.fits.map(fitFields) })),
       yaml: yaml.join('\n'),
-      notes: [...samples.flatMap(cautionsOf), ...notes],
+      notes: [...samples.flatMap(cautions), ...notes],
     },
   }
 }
 
-function findingOf(sample: Sample): string {
+function findingOf(sample: Sample, record: FittedRecord | null): string {
   const { kind, fits } = sample
   if (fits.length === 0) return `No ${TITLES[kind]} above zero has ended, so there is no fit.`
   const [{ law }] = fits
   // The sentence has the same mean as the line to paste.
-  const average = asSetting(meanRatio(sample) === null ? mean(law) : observedMean(sample))
+  const average = asSetting(pastedLines(sample, record).mean)
   if (fits.length === 1) return `The mean ${TITLES[kind]} is ${average}, if it is exponential.`
   const doubt = fitsPoorly(sample) ? ', but not well' : ''
   return `The mean ${TITLES[kind]} is ${average}, and the ${NAMES[law.kind]} distribution fits best${doubt}.`
@@ -97,43 +108,7 @@ const useFact = ({ role, columns, as }: FitFacts['uses'][number]): Fact => ({
 function fitFields({ law, ...rest }: FittedDistribution): Record<string, unknown> {
   const { kind, ...parameters } = law
   const [median, p99] = [0.5, 0.99].map(p => quantile(law, p))
-  return { distribution: kind, ...parameters, mean: mean(law), median, p99, ...rest, yaml: yamlOf(law) }
-}
-
-function yamlOf(law: FittedDistribution['law']): string {
-  if (law.kind === 'exponential') return `{ exponential: ${asSetting(law.mean, 4)} }`
-  if (law.kind === 'weibull')
-    return `{ weibull: { shape: ${plainNumber(law.shape)}, scale: ${asSetting(law.scale, 4)} } }`
-  const [median, p99] = [0.5, 0.99].map(p => quantile(law, p))
-  // Four digits would lose a small spread.
-  const digits = law.sigma < 0.05 ? 6 : 4
-  return `{ lognormal: { median: ${asSetting(median, digits)}, p99: ${asSetting(p99, digits)} } }`
-}
-
-/** Times of zero count here, although no fit has them: failures at one moment are still failures. */
-const observedMean = ({ total, ended, zeros }: Sample): number => total / (ended + zeros)
-
-/**
- * The best fit's mean over the time observed for each end; null if the two agree. Censoring makes the second differ from
- * the true mean, so it widens the tolerance, and much of it leaves nothing to compare.
- */
-function meanRatio(sample: Sample): number | null {
-  const { ended, censored, fits } = sample
-  const ratio = mean(fits[0].law) / observedMean(sample)
-  const share = censored / (ended + censored)
-  return 1 - share >= MOSTLY_ENDED && Math.abs(ratio - 1) > 0.1 + 2 * share ? ratio : null
-}
-
-function yamlLines(sample: Sample): string[] {
-  const key = sample.kind === 'repair-time' ? 'mttr' : 'mtbf'
-  const [{ law }] = sample.fits
-  const best = `${key}: ${yamlOf(law)}`
-  if (meanRatio(sample) === null) return [best]
-  const shape =
-    law.kind === 'weibull' ? `shape: ${plainNumber(law.shape)}` : `cv: ${plainNumber(coefficientOfVariation(law))}`
-  const time = asSetting(observedMean(sample), 4)
-  const observed = `{ ${law.kind}: ${law.kind === 'exponential' ? time : `{ mean: ${time}, ${shape} }`} }`
-  return [`${key}: ${observed}`, `# ${best}   # the best fit`]
+  return { distribution: kind, ...parameters, mean: mean(law), median, p99, ...rest, yaml: printLaw(law) }
 }
 
 function parametersOf({ law, interval }: FittedDistribution): string {
@@ -213,7 +188,6 @@ function cautionsOf(sample: Sample): string[] {
     ]
   }
   const [name, seen] = [NAMES[best.law.kind], curve[curve.length - 1]]
-  const ratio = meanRatio(sample)
   const remedy = censored === 0 ? ' `empirical` in a scenario draws from the data itself.' : ''
   const cautions = [
     second.aic - best.aic < 2 && `For ${subject}, ${NAMES[second.law.kind]} fits about as well as ${name}.`,
@@ -221,8 +195,6 @@ function cautionsOf(sample: Sample): string[] {
       `None fits ${subject} well: ${name} is up to ${Math.round(100 * best.distance)} percentage points from the data.${remedy}`,
     seen.share < MOSTLY_ENDED &&
       `The data on ${subject} ends at ${asSetting(seen.time)}, when ${percent(seen.share, 1)} have ended. Means and later quantiles are extrapolated.`,
-    ratio !== null &&
-      `The fitted mean of ${subject} is ${threeDigits(ratio)} times the observed one. Availability depends mostly on the mean, so the line to paste has the observed one.`,
   ]
   return cautions.filter(caution => caution !== false)
 }
