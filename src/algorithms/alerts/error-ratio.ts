@@ -31,25 +31,30 @@ export const withWindow = (query: string, window: number): string =>
 const enclosed = (query: string): string => (/[\n#]/.test(query) ? `(\n${query}\n)` : `(${query})`)
 
 /** The PromQL for the share of errors in a window. The queries must be valid. */
-export function errorRatioOf(indicator: Indicator, window: number): string {
+export function errorRatioOf(indicator: Indicator, window: number, isSlice = false): string {
   const { slices, ...plain } = indicator
   const meanOf = (query: string, step = ''): string =>
     `avg_over_time(${enclosed(query)}[${promDurationOf(window)}:${step}])`
   if (slices !== undefined) {
-    const ratio = enclosed(errorRatioOf(plain, slices.length))
+    const ratio = enclosed(errorRatioOf(plain, slices.length, true))
     // A slice without requests has the ratio NaN, for which a comparison is false.
     const bad = slices.allowed === null ? `${ratio} >= 0` : `${ratio} > bool ${slices.allowed}`
     return meanOf(bad, promDurationOf(slices.length))
   }
   const query = withWindow(plain.query, window)
   if (plain.kind === 'threshold') return `1 - ${meanOf(`${enclosed(query)} ${plain.comparison}`)}`
-  const share =
-    'total' in plain
-      ? [plain.query, plain.total].map(one => eventsOf(one, window, plain.isCounter)).join('\n/\n')
-      : query === plain.query.trim()
-        ? meanOf(query)
-        : enclosed(query)
-  return plain.kind === 'good' || plain.kind === 'success' ? `1 - ${share}` : share
+  if (!('total' in plain)) {
+    const share = query === plain.query.trim() ? meanOf(query) : enclosed(query)
+    return plain.kind === 'success' ? `1 - ${share}` : share
+  }
+  const part = eventsOf(plain.query, window, plain.isCounter)
+  const total = eventsOf(plain.total, window, plain.isCounter)
+  // A counter often exists only after its first event, and arithmetic with an empty result is empty. So an alert would
+  // end when no request succeeds after a restart, and a mean would skip the slices without errors. Unlike `vector(0)`,
+  // this zero has the labels of the total.
+  const partOrZero = `(\n  ${part}\n  or\n  0 * ${total}\n)`
+  if (plain.kind === 'good') return `1 - ${partOrZero}\n/\n${total}`
+  return `${isSlice ? partOrZero : part}\n/\n${total}`
 }
 
 const allOf = (node: Syntax, name: string): Syntax[] =>

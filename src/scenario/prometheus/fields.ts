@@ -8,8 +8,8 @@ export interface Reporting {
   readonly code: string
 }
 
-export function refuse(reporting: Reporting, place: Place, message: Phrase, help = ''): undefined {
-  report(reporting, reporting.code, place, message, { help: help === '' ? [] : [words(help)] })
+export function refuse(reporting: Reporting, place: Place, message: Phrase, ...help: string[]): undefined {
+  report(reporting, reporting.code, place, message, { help: help.filter(line => line !== '').map(line => words(line)) })
 }
 
 /** The value at a path of keys; undefined if it is absent or null. */

@@ -102,13 +102,21 @@ const mentions = (text: string, names: readonly string[]): boolean =>
 
 const wordsOf = (text: string): string => `-${text.toLowerCase().replace(/[^\p{L}\p{N}]+/gu, '-')}-`
 
+/** `good or 0 * total` counts good requests. Its second half only stands in for a missing series. */
+function withoutZero(expression: PromRule['expression']): PromRule['expression'] {
+  if (expression.kind !== 'binary' || expression.operator !== 'or') return expression
+  const { left, right } = expression
+  const isZero = (factor: PromRule['expression']): boolean => factor.kind === 'number' && factor.text === '0'
+  return right.kind === 'binary' && right.operator === '*' && [right.left, right.right].some(isZero) ? left : expression
+}
+
 /** The counters of the first ratio of failed or successful requests in `rules`; empty if there is none. */
 export function inferCounters(rules: readonly PromRule[], names: readonly string[]): Counters {
   const ratios = rules
     .flatMap(rule => partsOf(rule.expression).map(([part]) => ({ rule, part })))
     .flatMap(({ rule, part }) =>
       part.kind === 'binary' && part.operator === '/'
-        ? (countersOf(scrapedBy(rules, part.left), scrapedBy(rules, part.right), statedRoleOf(rule)) ?? [])
+        ? (countersOf(scrapedBy(rules, withoutZero(part.left)), scrapedBy(rules, part.right), statedRoleOf(rule)) ?? [])
         : [],
     )
   return mentioningFirst(ratios, one => Object.values(one).map(selectorText).join(), names)[0] ?? {}

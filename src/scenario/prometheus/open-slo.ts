@@ -6,6 +6,7 @@ import { parseTrees } from '../text/parse.js'
 import type { ScalarTree, Tree } from '../text/tree.js'
 import { listAt, type Reporting, refuse, scalarAt, valueAt } from './fields.js'
 import { isSloName, readIndicator } from './indicator.js'
+import { findRuleGenerator } from './rule-generators.js'
 
 /** One objective of an SLO in an OpenSLO file. */
 export interface SloObjective {
@@ -60,7 +61,16 @@ export function readOpenSlo(source: SourceText, request: OpenSloRequest, problem
   const slos = all.filter(slo => request.only === undefined || nameOf(slo) === request.only)
   const start = { source, start: 0, end: 0, byDefault: false }
   if (failedSince(reporting, before)) return null
-  if (all.length === 0)
+  const generator = all.length === 0 ? findRuleGenerator(objects, source.file) : null
+  if (generator !== null) {
+    refuse(
+      reporting,
+      start,
+      words(`this is a file of ${generator.name}, and not OpenSLO`),
+      `\`${generator.command}\` writes its alerts; a pager in a scenario tests them as its \`rules\``,
+      'for the burn rates of its objective, give that in place of the file, as in `nines calc alert 99.9%`',
+    )
+  } else if (all.length === 0)
     refuse(reporting, start, words('the file has no SLO'), 'OpenSLO has `apiVersion: openslo/v1` and `kind: SLO`')
   else if (slos.length === 0)
     refuse(reporting, start, say`the file has no SLO ${request.only!}; its first is ${nameOf(all[0]) ?? ''}`)

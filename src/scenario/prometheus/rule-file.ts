@@ -4,6 +4,7 @@ import { failedSince, report } from '../shape/reading.js'
 import { parseTrees } from '../text/parse.js'
 import { entryOf, type Place, type ScalarTree, type Tree } from '../text/tree.js'
 import { listAt, type Reporting, refuse, scalarAt, valueAt } from './fields.js'
+import { findRuleGenerator } from './rule-generators.js'
 
 /** The rules of a file, and for each the place of its name. */
 export interface RuleFile {
@@ -33,7 +34,10 @@ export function readRuleDocuments(documents: readonly Tree[], start: Place, prob
     const help = isTest
       ? 'name a file that its `rule_files` lists'
       : 'a rule file begins with `groups:`, or is a `PrometheusRule` resource'
-    refuse(reporting, start, words('the file has no rules of Prometheus'), help)
+    const generator = findRuleGenerator(documents, start.source.file)
+    const generate =
+      generator && `${generator.name} generates rules from it: run \`${generator.command}\`, and name the result`
+    refuse(reporting, start, words('the file has no rules of Prometheus'), generate ?? help)
   }
   if (failedSince(reporting, before)) return null
   return { rules: found.map(([rule]) => rule), places: found.map(([, place]) => place) }

@@ -3,6 +3,7 @@ import { type Answer, alertAnswer, budgetAnswer } from '../../../results/report/
 import {
   burnAlerts,
   detectionTime,
+  exhaustion,
   failuresToFire,
   firstAlert,
   resetTime,
@@ -18,6 +19,7 @@ export interface BudgetOptions {
   readonly failed?: string
   readonly requests?: string
   readonly elapsed?: string
+  readonly burn?: string
   readonly window: string
 }
 
@@ -31,7 +33,10 @@ export function calcBudget(promise: string, options: BudgetOptions, io: CliIo): 
     refuse('longer than the window of the budget', { before: ' budget --elapsed', text: options.elapsed ?? '' }, io)
   }
   const { failing, ...counts } = failingShare(options, elapsed, io)
-  return budgetAnswer({ allowed, window, elapsed, ...counts, ...standing({ allowed, window }, elapsed, failing) })
+  const soFar = standing({ allowed, window }, elapsed, failing)
+  const burn = options.burn === undefined ? null : readBurn('budget', options.burn, allowed, io)
+  const fromNow = burn === null ? null : { burn, lasts: exhaustion(window, burn, soFar.spent) }
+  return budgetAnswer({ allowed, window, elapsed, ...counts, ...soFar, fromNow })
 }
 
 function failingShare(
@@ -103,14 +108,18 @@ export function alertsFor(allowed: number, window: number, options: AlertOptions
   })
 }
 
-/** The burn rate of an incident. It cannot exceed that of a total outage. */
+/** The burn rate of an incident. */
 function burnAsked(allowed: number, { burn, errors }: AlertOptions, io: CliIo): number | null {
   if (burn !== undefined && errors !== undefined) {
     throw usageError(io, 'the incident is given twice', 'leave out --burn or --errors')
   }
   if (errors !== undefined) return readShare({ before: ' alert --errors', text: errors }, io) / allowed
-  if (burn === undefined) return null
-  const written = { before: ' alert --burn', text: burn }
+  return burn === undefined ? null : readBurn('alert', burn, allowed, io)
+}
+
+/** A burn rate cannot exceed that of a total outage. */
+function readBurn(form: 'alert' | 'budget', burn: string, allowed: number, io: CliIo): number {
+  const written = { before: ` ${form} --burn`, text: burn }
   const rate = readNumber({ ...written, text: burn.replace(/x$/, '') }, io)
   // Rounding may put a total outage slightly above 1: 14.4 times 0.1 %.
   return rate * allowed <= 1 + 1e-9 ? rate : refuse('a total outage burns more slowly than this', written, io)

@@ -98,6 +98,7 @@ export function addForms(calc: Command, environment: Environment, color: () => C
   answers(
     form('budget', 'how much of an error budget is left, and how long it lasts', [
       '99.9% --spent 20m --elapsed 10d',
+      '99.9% --spent 26m --burn 3',
       '99.9% --failed 120 --requests 1000000 --window 28d',
     ])
       .argument('<target>', 'the target: 99.9%, 3 nines, 8.76h/y')
@@ -106,6 +107,7 @@ export function addForms(calc: Command, environment: Environment, color: () => C
       .option('--failed <n>', 'requests that failed so far, with --requests')
       .option('--requests <n>', 'requests so far')
       .option('--elapsed <duration>', 'elapsed part of the window (default: all of it)')
+      .option('--burn <rate>', 'burn rate from now on (default: the rate so far)')
       .option('--window <duration>', 'window of the budget', '30d'),
     async ([promise], options: BudgetOptions) => {
       const { calcBudget } = await import('../calc/budgets.js')

@@ -19,10 +19,12 @@ export interface BudgetFacts {
   readonly counted: boolean
   /** The requests of the elapsed time, if their number is known. */
   readonly requests?: number
+  /** Another burn rate from now on, and how long the rest of the budget lasts at it. */
+  readonly fromNow: { readonly burn: number; readonly lasts: number } | null
 }
 
 export function budgetAnswer(facts: BudgetFacts): Answer {
-  const { allowed, window, elapsed, spent, remaining, burn, exhaustion, counted } = facts
+  const { allowed, window, elapsed, spent, remaining, burn, exhaustion, counted, fromNow } = facts
   const budget = allowed * window
   // The rest of the window is assumed to have requests at the same rate.
   const expected = facts.requests === undefined ? null : (facts.requests * window) / elapsed
@@ -45,11 +47,17 @@ export function budgetAnswer(facts: BudgetFacts): Answer {
       remaining < 0
         ? { label: 'overspent', value: timed(-remaining) }
         : { label: 'remaining', value: timed(remaining) },
-      { label: 'burn rate', value: `${plainNumber(burn)} times what the target allows` },
+      {
+        label: 'burn rate',
+        value: `${plainNumber(burn)} times what the target allows${fromNow === null ? '' : ', so far'}`,
+      },
       exhaustionFact(facts),
     ],
     tables: [],
-    notes: [],
+    notes:
+      fromNow !== null && elapsed === window && spent < 1 && fromNow.burn > 0
+        ? ['A rolling window also drops old spending, so the budget may last longer.']
+        : [],
     document: {
       form: 'budget',
       promise: availabilityFields(allowed),
@@ -63,6 +71,7 @@ export function budgetAnswer(facts: BudgetFacts): Answer {
       remaining,
       burn,
       exhaustion,
+      ...(fromNow !== null && { lastsAtBurn: fromNow.lasts }),
     },
   }
 }
@@ -70,14 +79,18 @@ export function budgetAnswer(facts: BudgetFacts): Answer {
 const counting = (count: number, noun: string): string =>
   `${grouped(Number(count.toFixed(count < 100 ? 1 : 0)))} ${noun}${count === 1 ? '' : 's'}`
 
-function exhaustionFact({ window, elapsed, spent, burn, exhaustion }: BudgetFacts): Fact {
+function exhaustionFact(facts: BudgetFacts): Fact {
+  const { window, elapsed, spent, fromNow } = facts
   if (spent >= 1) return { label: 'lasts', value: 'exhausted' }
-  if (elapsed + exhaustion < window) return { label: 'lasts', value: `${bothForms(exhaustion)} more at this rate` }
+  const { burn, lasts } = fromNow ?? { burn: facts.burn, lasts: facts.exhaustion }
+  const rate = fromNow === null ? 'at this rate' : `at a burn rate of ${plainNumber(burn)}`
+  const isRolling = elapsed === window
+  if (isRolling && lasts === Infinity) return { label: 'lasts', value: `forever ${rate}` }
+  if (isRolling || elapsed + lasts < window) return { label: 'lasts', value: `${bothForms(lasts)} more ${rate}` }
   const atEnd = 1 - spent - (burn * (window - elapsed)) / window
-  if (elapsed === window) return { label: 'lasts', value: 'forever at this rate' }
   return {
     label: 'lasts',
-    value: `to the end of the window at this rate, with ${preciseShareText(Math.max(0, atEnd))} left`,
+    value: `to the end of the window ${rate}, with ${preciseShareText(Math.max(0, atEnd))} left`,
   }
 }
 
@@ -154,7 +167,7 @@ function burnFact({ allowed, window }: AlertFacts, burn: number): Fact {
   const errors = preciseShareText(Math.min(1, burn * allowed))
   return {
     label: 'incident',
-    value: `${plainNumber(burn)}x, errors ${errors}: the budget is gone after ${spanText(window / burn)}`,
+    value: `${plainNumber(burn)}x, errors ${errors}: a full budget is gone after ${spanText(window / burn)}`,
   }
 }
 
@@ -179,12 +192,17 @@ function traffic({ alerts }: AlertFacts): Table {
   }
 }
 
-function alertNotes({ alerts, requests, allowed }: AlertFacts): string[] {
+function alertNotes({ alerts, requests, allowed, burn }: AlertFacts): string[] {
   const never = alerts.filter(alert => alert.total === Infinity).map(alert => `${plainNumber(alert.burn)}x`)
   const early = alerts.filter(alert => alert.burn < 1).map(alert => `${plainNumber(alert.burn)}x`)
   const single = requests !== null && alerts.some(alert => alert.severity === 'page' && alert.failures < 1)
   return [
     'When an alert fires, an incident has spent at least the share of the budget shown for it.',
+    ...(burn === null
+      ? []
+      : [
+          'If a part of the budget is spent already, `nines calc budget` with `--spent` and `--burn` says how long the rest lasts.',
+        ]),
     ...(never.length === 0
       ? []
       : [
