@@ -173,7 +173,7 @@ export {
 } from './targets/slas.js'
 export { type Decoded, decodeScenario, mostBytes } from './text/decode.js'
 export { editedText } from './text/edit-text.js'
-export { PLACEHOLDER_MARK, placeholdersIn } from './text/placeholders.js'
+export { DRAFT_OPENING, looksLikeDraft, PLACEHOLDER_MARK, placeholdersIn } from './text/placeholders.js'
 export { printText } from './text/print-tree.js'
 export { ratesByZone, zoneOfDomain, zoneOfNode } from './traffic/client-zones.js'
 export { type ConnectedWorkload, chanceInPlacement, connectedTo } from './traffic/connections.js'

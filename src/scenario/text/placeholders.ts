@@ -49,3 +49,11 @@ function leavesByLine(source: SourceText): ReadonlyMap<number, readonly Place[]>
   if (own !== null) visit(own)
   return byLine
 }
+
+/** The first words of every draft that an import writes. */
+export const DRAFT_OPENING = 'Imported from'
+
+const opening = new RegExp(String.raw`^(?:# yaml-language-server:.*\r?\n)?# ${DRAFT_OPENING}\s`)
+
+/** No import writes `extends`, so a file with that key is the user's own, even if it began as a copy of a draft. */
+export const looksLikeDraft = (text: string): boolean => opening.test(text) && !/^extends *:/m.test(text)

@@ -36,6 +36,26 @@ describe('nines init --import', () => {
   })
 })
 
+describe('nines init --import --force without a name', () => {
+  it.each(['name: ours\nhorizon: 1y', '# Imported from a.yml.\nextends: draft.yaml\nname: ours'])(
+    'keeps %j',
+    async text => {
+      const on = fake({ files: { 'a.yml': compose('alpha'), 'shop.yaml': text } })
+      expect(await nines('init --import a.yml --force', on)).toBe(2)
+      expect(on.err()).toContain('`shop.yaml` exists already, and is not the draft')
+      expect(on.files.get('shop.yaml')).toBe(text)
+    },
+  )
+
+  it.each(['', '# yaml-language-server: $schema=nines.schema.json\n'])('replaces a draft after %j', async line => {
+    const on = fake({ files: { 'a.yml': compose('alpha'), 'b.yml': compose('beta') } })
+    await nines('init --import a.yml', on)
+    on.files.set('shop.yaml', (line + on.files.get('shop.yaml')).replaceAll('\n', '\r\n'))
+    expect(await nines('init --import b.yml --force', on), on.err()).toBe(0)
+    expect(on.files.get('shop.yaml')).toContain('beta')
+  })
+})
+
 describe('nines init --force', () => {
   it.each([
     '',

@@ -1,6 +1,6 @@
 /** Decides which file `nines init` writes, and which existing files it may replace. */
 import { decodeText, reasonOf } from '../../../base/diagnostics/index.js'
-import { looksLikeScenario, mostBytes } from '../../../scenario/index.js'
+import { looksLikeDraft, looksLikeScenario, mostBytes } from '../../../scenario/index.js'
 import type { Environment } from '../environment.js'
 import { fileError, usageError } from '../failure.js'
 import { type FileToWrite, MOST_SHIPPED } from './init-shipped.js'
@@ -66,6 +66,20 @@ export async function filesToWrite(
       throw usageError(environment, `\`${path}\` exists already`, '--force replaces it')
   }
   return files
+}
+
+/**
+ * Refuses to import over a scenario that no import wrote, where the command does not name it. A team's own file often
+ * has the default name of a draft, and one forgotten word would lose its rates.
+ */
+export async function protectOwnScenario(environment: Environment, path: string): Promise<void> {
+  const text = (await environment.files.exists(path)) ? textAt(environment, path, mostBytes) : null
+  if (text === null || text.trim() === '' || !looksLikeScenario(text) || looksLikeDraft(text)) return
+  throw usageError(
+    environment,
+    `\`${path}\` exists already, and is not the draft of an import`,
+    `name the draft: add \`draft.yaml\`, or \`${path} --force\` to replace it`,
+  )
 }
 
 /** Whether something exists under this name that is not known to be empty or a scenario. */

@@ -4,7 +4,7 @@ import type { Environment } from '../environment.js'
 import { fileError, usageError } from '../failure.js'
 import { EXIT } from '../io.js'
 import { emit } from '../output.js'
-import { filesToWrite, sortArguments } from './init-replacing.js'
+import { filesToWrite, protectOwnScenario, sortArguments } from './init-replacing.js'
 import { schemaFor } from './init-schema.js'
 import { type CopiedScenario, copyOfShipped, type FileToWrite, firstCommandOf, listOfShipped } from './init-shipped.js'
 import { templateFor } from './init-template.js'
@@ -38,6 +38,7 @@ export async function init(names: readonly string[], options: InitOptions, envir
   const { file, inputs } = await sortArguments(environment, names, options.import !== undefined)
   const imports = options.import && [...options.import, ...inputs]
   const path = file ?? `${options.from ?? 'shop'}.yaml`
+  if (imports !== undefined && file === undefined) await protectOwnScenario(environment, path)
   const { scenario, beside, modules, summary = '' } = await chosen(environment, { ...options, import: imports }, path)
   const text = scenario.text.replace(SCHEMA_LINE, '')
   if (path === '-') {

@@ -1,5 +1,5 @@
 import { escapeControls, lineAt, type SourceText, wrap } from '../../../base/diagnostics/index.js'
-import { PLACEHOLDER_MARK as MARK, placeholdersIn } from '../../index.js'
+import { DRAFT_OPENING, PLACEHOLDER_MARK as MARK, placeholdersIn } from '../../index.js'
 import { type OutputEntry, quoted } from '../entry.js'
 import type { ImportPlace } from '../place.js'
 import type { ImportOmission, System } from '../system.js'
@@ -28,7 +28,7 @@ export function print(
   remarks: readonly string[],
 ): Printed {
   const page = new Page(sources)
-  page.addComment(`Imported from ${sources.map(source => page.nameOf(source)).join(', ')}.`)
+  page.addComment(`${DRAFT_OPENING} ${sources.map(source => page.nameOf(source)).join(', ')}.`)
   page.addComment(
     !hasGuesses(entries)
       ? 'Make your changes in a file of your own that `extends` this one, so that you can import again. An entry of `values` applies wherever its `$name` stands.'
