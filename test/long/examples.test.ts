@@ -62,6 +62,7 @@ const ANSWERS = {
   'two-zones-or-three': 'three-zones',
   'vsr-without-disks': 'three-on-disk',
   'which-alert-pages': 'burn-rate',
+  'worker-queue': 'more-workers',
   'zonal-volume': 'three-pods',
   'zookeeper-sync-limit': 'short-ticks',
 }
