@@ -15,6 +15,7 @@ import { presetsPage } from './presets.js'
 import { protocolPage } from './protocols.js'
 import { resultsSchema } from './results-schema.js'
 import { scenarioPages } from './scenario-reference.js'
+import { startingValuesPage } from './starting-values.js'
 
 const PAGES: Readonly<Record<string, PageGenerator>> = {
   'scenario.schema.json': () => `${JSON.stringify(scenarioJsonSchema(), null, 2)}\n`,
@@ -25,6 +26,7 @@ const PAGES: Readonly<Record<string, PageGenerator>> = {
   'docs/glossary.md': glossaryPage,
   'docs/guides/grafana-dashboard.json': grafanaDashboard,
   'docs/limits.md': limitsPage,
+  'docs/model/nodes.md': startingValuesPage,
   'docs/method/simulation.md': leapPage,
   'docs/systems/README.md': presetsPage,
   'docs/protocols/raft.md': page => protocolPage(page, 'raft'),

@@ -2,7 +2,7 @@ import seedrandom from 'seedrandom'
 import { describe, expect, it } from 'vitest'
 import { advanceAlert, bindRules, seriesNameOf } from '../../src/algorithms/alerts/index.js'
 import { main } from '../../src/app/cli/program.js'
-import { makeSource } from '../../src/base/diagnostics/index.js'
+import { makeSource, placeholders } from '../../src/base/diagnostics/index.js'
 import { groupBy, sum } from '../../src/base/numerics/index.js'
 import { readRuleFile } from '../../src/scenario/prometheus/rule-file.js'
 import { query, S, series } from '../algorithms/alerts/rules.js'
@@ -124,6 +124,51 @@ const DOWN = `
 `
 
 describe.skipIf(lacksPromtool)('promtool', () => {
+  it('finds known figures with the queries of the starting values', () => {
+    // One day of samples and a minute, in which each part is down twice: for 10 minutes and for 20.
+    const upAndDown = '1x99 0x9 1x99 0x19 1x1210'
+    const gauges = [
+      'up{job="node"}',
+      'up{job="app"}',
+      'pg_up',
+      'probe_success{job="provider"}',
+      'kube_pod_container_status_running',
+      'kube_node_status_condition{condition="Ready",status="true"}',
+    ]
+    const inputs = {
+      ...Object.fromEntries(gauges.map(name => [name, upAndDown])),
+      'scrape_duration_seconds{job="app"}': '1x99 10x9 1x99 10x19 1x1210',
+      kube_pod_container_status_restarts_total: '0x99 1x109 2x1230',
+      kube_node_info: '1x1440',
+      'kube_pod_status_ready_time{namespace="a",pod="b"}': '107x1440',
+      'kube_pod_container_state_started{namespace="a",pod="b",container="c"}': '100x1440',
+      http_requests_total: '0+120x1440',
+    }
+    const figures = {
+      mtbf: 1411 / 1440 / 2,
+      mttr: 15,
+      availability: 1411 / 1441,
+      count: 1,
+      start: 7,
+      boot: 7,
+      arrivals: 2,
+    }
+    // Unit tests of promtool may load only 10,000 samples, so they get a shorter range.
+    const checks = Object.entries(placeholders).flatMap(([name, row]) =>
+      'query' in row
+        ? {
+            expr: `abs((${row.query.replaceAll('[30d', '[25h')}) / ${figures[name.split('-').at(-1)]} - 1) < bool 0.001`,
+            eval_time: '1d',
+            exp_samples: [{ labels: '{}', value: 1 }],
+          }
+        : [],
+    )
+    const input_series = Object.entries(inputs).map(([name, values]) => ({ series: name, values }))
+    const file = unitTests([{ interval: '1m', input_series, promql_expr_test: checks }])
+    expect(checks.length).toBeGreaterThan(15)
+    expect(promtool({ 'test.yaml': file }, 'test rules test.yaml')).toContain('SUCCESS')
+  })
+
   it('computes the same values', () => {
     const scrapes = scrapesOf(1)
     const data = ours(scrapes)

@@ -22,6 +22,15 @@ export { renderGithub } from './render-github.js'
 export { renderJson } from './render-json.js'
 export { renderConcise, renderText, wrap } from './render-text.js'
 export { lineAt, lineText, makeSource, type SourceText, type Span, STDIN, spanIn } from './source.js'
+export {
+  type Basis,
+  findPlaceholder,
+  OTHER_PLACEHOLDERS,
+  otherStartingValues,
+  type Placeholder,
+  type PlaceholderName,
+  placeholders,
+} from './starting-values.js'
 export { distance, suggest } from './suggest.js'
 export { reasonOf } from './system-error.js'
 export { terms } from './terms.js'

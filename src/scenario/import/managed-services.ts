@@ -1,4 +1,5 @@
 /** Databases, caches and brokers that are rented, by the endings of their hosts. */
+import { placeholders } from '../../base/diagnostics/index.js'
 import { guess, type OutputEntry } from './entry.js'
 
 export interface ManagedService {
@@ -48,6 +49,6 @@ export function managedServiceAt(written: string): ManagedService | null {
 /** A host does not tell the tier of its service, so the figure stays a placeholder. */
 export const MANAGED_AVAILABILITY: OutputEntry = guess(
   'availability',
-  '99.95%',
+  placeholders['PART-availability'].value,
   'the SLA of your tier; docs/model/providers.md lists some',
 )

@@ -3,6 +3,7 @@ import { keyUses, metrics } from '../../../scenario/index.js'
 import type { Environment } from '../environment.js'
 import { usageError } from '../failure.js'
 import { EXIT } from '../io.js'
+import { explainPlaceholder, isNamedPlaceholder } from './explain-placeholders.js'
 import { searchManual } from './explain-search.js'
 import { textbookTerms } from './explain-terms.js'
 
@@ -19,7 +20,13 @@ export async function explain(words: readonly string[], environment: Environment
   const asked = words.join(' ')
   const page = pageOf(asked)
   const parts = page === null ? meaningsOf(asked) : [renderPage(page)]
-  const isWords = page === null && !/^[a-z]\d+$/i.test(asked)
+  const name = normalized(asked)
+  const isOnlyPlaceholder = parts.length === 0 && isNamedPlaceholder(name)
+  const isWords = page === null && !/^[a-z]\d+$/i.test(asked) && !isOnlyPlaceholder
+  // `request-availability` and `high availability` only end as the placeholder of a part does.
+  const mayBePlaceholder = isNamedPlaceholder(name) || (parts.length === 0 && !asked.includes(' '))
+  const placeholder = mayBePlaceholder ? explainPlaceholder(name, environment.home) : null
+  if (placeholder !== null) parts.push(placeholder)
   const rows = isWords ? await textbookTerms(environment, asked) : []
   for (const { names, write, path, example } of rows)
     parts.push(`${entry(names, write)}    ${path}\n${example && `    example: nines init --from ${example}\n`}`)

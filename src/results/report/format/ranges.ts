@@ -1,3 +1,4 @@
+import { findPlaceholder, shellCommand } from '../../../base/diagnostics/index.js'
 import type { RangeShare } from '../../index.js'
 
 /** With a wider interval, the estimate would say more than is known. */
@@ -29,9 +30,15 @@ export function rangesText({ ranges }: { readonly ranges?: RangeShare }): string
     shareOfRanges(ranges) +
     lacking +
     remedy +
-    (isUnanimous || first === undefined ? '' : `; measure ${first} first, because it matters most`)
+    (isUnanimous || first === undefined
+      ? ''
+      : `; measure ${first} first, because it matters most; see ${howToMeasure(first)}`)
   )
 }
+
+/** An input with a path, or with a name of the user's own, has no row among the starting values. */
+const howToMeasure = (input: string): string =>
+  shellCommand(['nines', 'explain', ...(findPlaceholder(input) === null ? ['starting', 'values'] : [input])])
 
 /** For one line on all targets: the lowest share, with its target unless that is the one that the line is about. */
 export function lowestShareText<T extends { readonly text: string; readonly ranges?: RangeShare }>(

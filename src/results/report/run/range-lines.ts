@@ -9,5 +9,7 @@ const ROOM = 74
 export function rangesLines(target: { readonly ranges?: RangeShare }, format: ReportFormat): string[] {
   if (format === 'html' || target.ranges === undefined) return []
   const text = rangesText(target)
-  return format === 'text' && text.length > ROOM ? text.split(/; (?=measure )/) : [text]
+  if (format !== 'text' || text.length <= ROOM) return [text]
+  // A command stays in one line.
+  return text.split(/; (?=measure )/).flatMap(line => (line.length > ROOM ? line.split(/; (?=see nines )/) : [line]))
 }

@@ -50,7 +50,8 @@ function restartOf(service: YamlField, isSwarm: boolean): OutputEntry {
     return { ...entry('mttr', after(delay), policy?.place, `restart: ${condition}`), guessed: hasVariable(policy) }
   }
   const restart = at(service, 'restart')
-  if (isVariable(restart?.text ?? '')) return guess('mttr', '30m', '`restart` is a variable', restart?.place)
+  if (isVariable(restart?.text ?? ''))
+    return guess('mttr', figures.restart.value, '`restart` is a variable', restart?.place)
   const written = restart && { ...restart, text: restart.text.replace(/:\d+$/, '').replace(/^(false|none|)$/, 'no') }
   const condition = read(written, oneOf('always', 'unless-stopped', 'on-failure', 'no'), 'no')
   if (condition === 'no') return byHand(restart)

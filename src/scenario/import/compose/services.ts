@@ -1,4 +1,5 @@
 import type { SourceText } from '../../../base/diagnostics/index.js'
+import { placeholders } from '../../../base/diagnostics/index.js'
 import { callsInCommand, callsInVariable, mentionsIn, unreadCalls } from '../addresses.js'
 import { entry, guess, type OutputEntry } from '../entry.js'
 import { type FindFiles, type ImportedCall, type ImportedContainer, type System, vocabulary } from '../system.js'
@@ -154,6 +155,6 @@ function updateOf(system: System, config: YamlField | undefined, replicas: numbe
   return [
     isAll ? entry('at-once', replicas, atOnce.place, 'all') : atOnce,
     ...takenIfSet('pause', at(config, 'delay'), duration, 0),
-    guess('down', '10s', 'from the stop until it serves'),
+    guess('down', placeholders['PART-down'].value, 'from the stop until it serves'),
   ]
 }

@@ -1,3 +1,4 @@
+import { placeholders } from '../../../base/diagnostics/index.js'
 import { entry, guess, listOf, type OutputEntry, quoted, unlessEmpty } from '../entry.js'
 import { figures } from '../figures.js'
 import { nodeCountOf, zoneCountOf } from '../kubernetes/cluster.js'
@@ -71,7 +72,7 @@ function clusterOf({
   const units = workloads.map(([unit]) => unit)
   const [count, zones] = [nodeCountOf(units), zoneCountOf(units)]
   const node = names.take('node', count)
-  const nodeCount = { ...guess('count', count, 'nodes of the cluster'), name: 'node-count' }
+  const nodeCount = { ...guess('count', count, placeholders['node-count'].about), name: 'node-count' }
   const settingsOf = (unit: ImportedUnit): readonly OutputEntry[] => {
     const all = unit.settings.map(one =>
       unit.isDaemon && one.key === 'replicas' ? { ...nodeCount, key: one.key } : one,
@@ -87,7 +88,7 @@ function clusterOf({
     )
   })
   if (kubernetes.some(({ key }) => key === 'stateful-sets')) {
-    kubernetes.unshift(guess('delete-lost-node', '1h', 'a StatefulSet waits for this'))
+    kubernetes.unshift(figures.lostNode)
   }
   const zone = [guess('count', zones, 'zones of the cluster'), figures.zoneMtbf, figures.zoneRepair]
   const spread = zones === 0 ? [] : [entry('spread', 'zones')]

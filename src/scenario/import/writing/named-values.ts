@@ -38,6 +38,9 @@ function nameAt(path: readonly string[]): string {
 /** A name of a value begins with a letter. */
 const valid = (name: string): string => name.replace(/[^\p{L}\p{N}_.-]+/gu, '-').replace(/^(?=\P{L})/u, 'of-')
 
+const WHERE_FROM =
+  '`nines explain NAME` gives the basis of a placeholder, and a way to measure your own figure. "Starting values" in docs/model/nodes.md has them all.'
+
 /** The entries with `$name` in place of each placeholder that has a name, and `values` before the first section. */
 export function withNamedValues(entries: readonly OutputEntry[]): OutputEntry[] {
   const leaves = leavesOf(entries)
@@ -64,5 +67,9 @@ export function withNamedValues(entries: readonly OutputEntry[]): OutputEntry[] 
   if (values.size === 0) return named
   const sorted = [...values.values()].sort((a, b) => byText(a.key, b.key))
   const firstSection = named.findIndex(({ value }) => typeof value !== 'string')
-  return named.toSpliced(firstSection, 0, entry('values', sorted))
+  return named.toSpliced(
+    firstSection,
+    0,
+    entry('values', sorted, undefined, sorted.some(({ guessed }) => guessed) ? WHERE_FROM : undefined),
+  )
 }

@@ -1,3 +1,4 @@
+import { placeholders } from '../../../base/diagnostics/index.js'
 import { entry, guess, listOf, type OutputEntry, quoted, unlessEmpty } from '../entry.js'
 import { MANAGED_AVAILABILITY } from '../managed-services.js'
 import { mongos } from '../products/mongodb.js'
@@ -61,6 +62,8 @@ export function scenarioOf(
 /** Many replicas fail often, and protocols send many messages. Both are slow to simulate, so they get fewer trials. */
 function trialsFor({ units }: System, services: readonly JoinedService[]): number {
   if (units.length === 0 && services.length === 0) return 200
+  // A lone server fails about once a year, and an interval needs 30 failures.
+  if (units.length === 0 && services.every(service => sizeOf(service) === 1)) return 40
   const isLarge = units.reduce((sum, { replicas }) => sum + replicas, 0) > 30
   return isLarge || services.some(({ product }) => product?.rule !== undefined) ? 5 : 20
 }
@@ -186,7 +189,7 @@ function trafficOf(services: readonly JoinedService[], system: System): OutputEn
       guess('arrivals', pool.balancer.some(({ key }) => key === 'health-check') ? '20/s' : '1/s'),
       guess('service', '{ exponential: 20ms }', 'the work of a request'),
       pool.timeout.value === '0s' ? guess('timeout', '30s', 'in place of 0', pool.timeout.place) : pool.timeout,
-      guess('deadline', '30s', 'how long a client waits'),
+      guess('deadline', placeholders['PART-deadline'].value, placeholders['PART-deadline'].about),
     ]
     return [
       {
