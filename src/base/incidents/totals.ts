@@ -1,7 +1,7 @@
 /** Finds the rows at the end of a table that sum up the others. */
 import { kindOf, type Profile } from './cells.js'
 import { rankOf } from './column-names.js'
-import { type Columns, columnsOf, DATES } from './columns.js'
+import { columnsOf, DATES, type TimeColumns } from './columns.js'
 import { cellAt, type Reading } from './reading.js'
 
 const TOTAL = /^(?:(?:grand |sub)?totals?|sum|summe|gesamt|average|mean):?$/i
@@ -20,18 +20,21 @@ export function findTotals({ table, options, source }: Reading): number[] {
   })
   if (labelled.length === 0) return []
   const columns = columnsOf(table, options)
-  const isIncident = ({ row, label }: (typeof labelled)[number]): boolean =>
-    hasTimes(
-      columns,
-      ({ index }) => cellAt(table, row, index),
-      rankOf('severity', table.header[label] ?? '') < Infinity,
-    )
+  const isIncident = ({ row, label }: (typeof labelled)[number]): boolean => {
+    const isSeverity = rankOf('severity', table.header[label] ?? '') < Infinity
+    if (columns.start === null) return isSeverity && cellAt(table, row, label).toLowerCase() === 'average'
+    return hasTimes(columns.start, columns.ends, ({ index }) => cellAt(table, row, index), isSeverity)
+  }
   return labelled.filter(one => !isIncident(one)).map(({ row }) => row)
 }
 
 /** Small numbers in the column of starts may be a sum of lifetimes, so they need an end or a severity beside them. */
-function hasTimes({ start, ends }: Columns, cell: (column: Profile) => string, isSeverity: boolean): boolean {
-  if (start === null) return false
+function hasTimes(
+  start: TimeColumns,
+  ends: readonly TimeColumns[],
+  cell: (column: Profile) => string,
+  isSeverity: boolean,
+): boolean {
   const isTime = (column: Profile): boolean => {
     const kind = kindOf(cell(column))
     return kind !== 'text' && (kind === column.kind || (DATES.includes(kind) && DATES.includes(column.kind)))

@@ -9,6 +9,7 @@ it.each([
   ['Kind,Start,End / partial,2025-05-01 09:00,2025-05-01 09:10 / Total,2025-05-02 09:00,2025-05-02 09:20', [10, 20]],
   ['Level,Start,Minutes / High,2025-05-01 09:00,10 / Average,2025-05-02 09:00,20 / Total,,30', [10, 20]],
   ['Level,Start,Minutes / High,1746000000,10 / Average,1746090000,20 / Total,2,30', [10, 20]],
+  ['Severity,Minutes / High,10 / Average,20 / Total,30', [10, 20]],
   ['Level,Start,End / High,0,600 / Average,1200,2400', [10, 20]],
   ['Level,Start,Minutes / High,2025-05-01 09:00,10 / High,2025-05-02 09:00,20 / Total,2 rows,30', [10, 20]],
   ['Start,Minutes / 2025-05-01 09:00,10 / 2025-05-02 09:00,20 / Total,30 / Average,15', [10, 20]],
