@@ -145,6 +145,7 @@ export type {
   SampledWorkload,
 } from './run/sampled-traffic.js'
 export { runResultSchema } from './run/schema.js'
+export type { ServiceHoursCounted } from './run/service-hours.js'
 export type { SimulatedBy } from './run/simulated-by.js'
 export type { PeriodsBroken, SlaResult } from './run/sla.js'
 export type { TrialRow } from './run/trial-row.js'

@@ -1,6 +1,7 @@
 /** Reads a scenario file and resolves it to plain data, which the solver, the simulator and the checker share. */
 export { touches } from './assumptions/assumptions.js'
 export { breaches, controllersOf, scalesWithLoad } from './assumptions/keys.js'
+export { findCalendarCause } from './assumptions/service-hours.js'
 export { scenarioDigest } from './digest.js'
 export type { Draft, ReadDraft, ShardKeys } from './draft.js'
 export type { FailureTime } from './failure-edits.js'
@@ -52,6 +53,7 @@ export {
 export { printResolved } from './print.js'
 export { errorOfQuery, isSloName } from './prometheus/indicator.js'
 export { type OpenSloRequest, readOpenSlo, type SloObjective } from './prometheus/open-slo.js'
+export { startInWeek } from './resolve/calendar.js'
 export { nodesInside } from './resolve/domain-nodes.js'
 export { mostSlots } from './resolve/pods.js'
 export { asReceived } from './resolve/routing.js'
@@ -163,6 +165,18 @@ export {
   periodOf,
 } from './targets/metrics.js'
 export { missingPeriod, periodBoundaries } from './targets/periods.js'
+export {
+  countedMonth,
+  countedShare,
+  countedUntil,
+  countedYear,
+  hoursField,
+  notesOnHours,
+  realEnd,
+  realTimeAt,
+  serviceWithHours,
+  yearCountedBy,
+} from './targets/service-hours.js'
 export {
   allowedShare,
   errorSharesOf,

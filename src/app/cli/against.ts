@@ -1,7 +1,8 @@
 /** `nines run --against`: reads a record of outages before the run, and holds the result against it afterwards. */
+
 import { say } from '../../base/diagnostics/index.js'
-import { readIncidents } from '../../base/incidents/index.js'
-import { formatDuration, YEAR } from '../../base/units/index.js'
+import { readIncidents, UTC } from '../../base/incidents/index.js'
+import { formatDuration, type Hours, YEAR } from '../../base/units/index.js'
 import { type IncidentHistory, operand, type RunResult, shellCommand } from '../../results/index.js'
 import { leadService, type Scenario } from '../../scenario/index.js'
 import { historyOf } from '../../solve/calculator/history/index.js'
@@ -13,6 +14,7 @@ import { workersOf } from './executing.js'
 import { usageError } from './failure.js'
 import { nameOf } from './input.js'
 import type { RunnableFile } from './load.js'
+import { hoursInWeek, requireSameHours } from './recorded-hours.js'
 
 interface AgainstOptions {
   readonly color: ColorChoice
@@ -37,7 +39,8 @@ export async function recordJudgeOf(
     throw usageError(environment, `${loaded.file} has no service`, '--against needs the service whose outages it lists')
   const command = { form: 'history', flags: {}, color: options.color, environment }
   const text = await readIncidentText(file, command)
-  const past = fromHistory(text, file, environment) ?? fromList(text, file, command)
+  const hours = hoursInWeek(loaded.scenario, service)
+  const past = fromHistory(text, file, hours, environment) ?? fromList(text, file, hours, command)
   const workers = workersOf(environment, options.workers)
   return async (result, stop) => {
     if (result.trials.incomplete) return result
@@ -68,9 +71,10 @@ function recordedService(scenario: Scenario): string | undefined {
 const historyCommand = (file: string): string =>
   shellCommand(['nines', 'calc', 'history', operand(file), '-o', 'record.json'])
 
-function fromList(text: string, file: string, command: IncidentCommand): PastOutages {
+function fromList(text: string, file: string, hours: Hours | null, command: IncidentCommand): PastOutages {
   const list = readIncidents(text, nameOf(file), incidentOptionsOf(command))
-  const history = 'code' in list ? list : historyOf(list, { from: null, to: null })
+  const history =
+    'code' in list ? list : historyOf(list, { from: null, to: null, ...(hours && { hours: [{ hours, zone: UTC }] }) })
   const help = say`only ${'nines calc history'} has options for reading a list; with ${'-o record.json'} it writes a file for ${'--against'}`
   const { known, outages, downtime, shortestOutage } = orExit<IncidentHistory>(
     'code' in history ? { ...history, help: [...history.help, help] } : history,
@@ -80,7 +84,7 @@ function fromList(text: string, file: string, command: IncidentCommand): PastOut
 }
 
 /** Null unless the text is the JSON of `calc history`. */
-function fromHistory(text: string, file: string, environment: Environment): PastOutages | null {
+function fromHistory(text: string, file: string, own: Hours | null, environment: Environment): PastOutages | null {
   const document = jsonIn(text)
   if (document?.form !== 'history') return null
   const { known, outages, downtime, shortestOutage = null, serviceTime } = document
@@ -91,10 +95,7 @@ function fromHistory(text: string, file: string, environment: Environment): Past
     throw usageError(environment, message, `write it again, as in ${historyCommand('incidents.csv')}`)
   }
   const { hours, plannedRows } = (serviceTime ?? {}) as { readonly hours?: unknown; readonly plannedRows?: unknown }
-  if (Array.isArray(hours) && hours.length > 0) {
-    const message = `\`${file}\` counts only service hours, and a model counts all hours`
-    throw usageError(environment, message, 'write it again without --hours')
-  }
+  requireSameHours(hours, own, file, environment)
   const shortest = isAmount(shortestOutage) ? shortestOutage : null
   return { file, length: known, outages, downtime, shortest, unplanned: plannedRows !== undefined }
 }

@@ -28,6 +28,7 @@ import { replicationPages } from './codes-replication.js'
 import { retryNotePages, retryPages, retryWarningPages } from './codes-retries.js'
 import { runningPages } from './codes-running.js'
 import { samplingPages } from './codes-sampling.js'
+import { serviceHoursPages } from './codes-service-hours.js'
 import { shardingNotePages, shardingPages } from './codes-sharding.js'
 import { solvingPages } from './codes-solving.js'
 import { standbyPages } from './codes-standby.js'
@@ -95,6 +96,7 @@ export const pages: readonly CodePage[] = [
   ...presetWarningPages,
   ...presetNotePages,
   ...calendarWarningPages,
+  ...serviceHoursPages,
   ...retryWarningPages,
   ...withoutEffectPages,
   internal,

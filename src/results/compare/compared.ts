@@ -2,6 +2,7 @@ import type { Operator, Unit } from '../comparison.js'
 import type { EqualCauses } from '../run/equal-causes.js'
 import type { ComparedData } from '../run/replication.js'
 import type { Estimate, ExpectationResult, Note, PhaseTimes, Verdict, WorstOutage } from '../run/result.js'
+import type { ServiceHoursCounted } from '../run/service-hours.js'
 import type { SimulatedBy } from '../run/simulated-by.js'
 
 /**
@@ -48,6 +49,8 @@ export interface ComparedMetric {
   readonly year?: number
   /** Length of a trial. Reports state downtime in a trial if that is short. Absent in results of earlier versions. */
   readonly horizon?: number
+  /** Present if it counts only the hours of its service. `month` and `year` are then the time within them. */
+  readonly hours?: ServiceHoursCounted
 }
 
 /** Variants of a scenario that ran with the same random draws, or were solved. */

@@ -12,6 +12,7 @@ import type { PagingResult } from './paging.js'
 import type { PhaseTimes } from './phase-times.js'
 import type { RangeShare } from './range-share.js'
 import type { RecordCheck } from './record.js'
+import type { ServiceHoursCounted } from './service-hours.js'
 
 export type { Estimate, Note, QuantileTable }
 
@@ -159,6 +160,8 @@ export interface ServiceResult {
   readonly readsOf?: string
   /** Present if it needs a part that is never repaired. It then has no long run, and reports leave such figures out. */
   readonly withoutRepair?: true
+  /** Present if its SLO counts only some hours of the week. */
+  readonly hours?: ServiceHoursCounted
   /** What would keep more writes; present if a target on lost writes or on the RPO is missed, and a change is known. */
   readonly lossAdvice?: LossAdvice
   /** Present if nothing is random, so that the estimate of `unavailability` is exact whatever its confidence interval. */

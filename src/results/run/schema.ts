@@ -17,6 +17,7 @@ import { recordSchema } from './record-schema.js'
 import { replicationSchema } from './replication-schema.js'
 import type { RunResult } from './result.js'
 import { sampledTrafficSchema } from './sampled-traffic.js'
+import { serviceHours } from './service-hours.js'
 
 const number = z.number()
 const count = z.int().nonnegative()
@@ -139,6 +140,7 @@ const wholeService = z.strictObject({
   readsOf: z.string().optional(),
   dependsOn: z.array(z.string()).optional(),
   withoutRepair: z.literal(true).optional(),
+  hours: serviceHours.optional(),
   lossAdvice: lossAdviceSchema.optional(),
   exact: z.literal(true).optional(),
   degraded: estimate.nullable(),

@@ -5,6 +5,7 @@ import { solvedCausesSchema } from '../run/equal-causes.js'
 import { headingFields } from '../run/heading-schema.js'
 import { rangeShareSchema } from '../run/ranges-schema.js'
 import { asWrittenSchema } from '../run/schema.js'
+import { serviceHours } from '../run/service-hours.js'
 import type { SameKeys } from '../schema-keys.js'
 import { adviceSchema, lossAdviceSchema } from './advice-schema.js'
 import { cutSetsListed } from './fault-tree-schema.js'
@@ -70,6 +71,7 @@ const wholeService = z.strictObject({
   dependsOn: z.array(z.string()).optional(),
   readsOf: z.string().optional(),
   withoutRepair: z.literal(true).optional(),
+  hours: serviceHours.optional(),
   losses: z
     .strictObject({ time: figure, writeRate: z.number(), stale: z.number(), guarantee: z.string().optional() })
     .optional(),

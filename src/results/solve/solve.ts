@@ -2,6 +2,7 @@ import type { KindShare } from '../run/cause-shares.js'
 import type { SolvedDurability } from '../run/durability.js'
 import type { SolvedCause } from '../run/equal-causes.js'
 import type { ExpectationResult, Note, ScenarioSummary, Verdict } from '../run/result.js'
+import type { ServiceHoursCounted } from '../run/service-hours.js'
 import type { Tolerance } from '../tolerance.js'
 import type { Advice, LossAdvice } from './advice.js'
 import type { SolvedCutSets } from './fault-tree.js'
@@ -106,6 +107,8 @@ export interface SolvedService {
   readonly readsOf?: string
   /** Present if it needs a part that is never repaired. It then has no long run, and reports leave such figures out. */
   readonly withoutRepair?: true
+  /** Present if its SLO counts only some hours of the week. */
+  readonly hours?: ServiceHoursCounted
   /**
    * Unavailability of the structure: the share of time in which too few members can serve. It is exact under the
    * assumptions in the notes.

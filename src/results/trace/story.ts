@@ -1,4 +1,5 @@
 import type { CauseShare, PhaseTimes, ScenarioSummary } from '../run/result.js'
+import type { ServiceHoursCounted } from '../run/service-hours.js'
 import type { TraceLine } from './trace-line.js'
 
 /**
@@ -17,6 +18,8 @@ export interface OutageStory {
   readonly outage: number
   /** Number of outages in the trial. */
   readonly outages: number
+  /** Present if the service has `hours`. The start and the length of the outage are then those within them. */
+  readonly hours?: ServiceHoursCounted
   /** Start of the outage. */
   readonly start: number
   /** Length of the outage. */

@@ -53,6 +53,8 @@ export const neededBy = {
   'immediate-stops': ['complete-fault-tree', 'pooling', 'forcing'],
   /** Nothing disturbs members at given times. */
   'no-calendar': ['complete-fault-tree', 'forcing'],
+  /** A service with `hours` is down for the same share of them as of all time. */
+  'even-hours': ['fault-tree'],
   /** Only faults stop members. */
   'no-restarts': ['complete-fault-tree', 'pooling', 'sampled-traffic', 'forcing'],
   /** What requests meet depends only on the members that run. */

@@ -35,6 +35,7 @@ import {
   waitingRepairs,
   warnedMembers,
 } from './rules.js'
+import { hoursBesideCalendar } from './service-hours.js'
 import { dormantMembers, manualFailovers } from './standby.js'
 import { placedOrHedged } from './workloads.js'
 
@@ -112,6 +113,7 @@ const ofService: Rules<keyof Service> = {
   replication: [replicatedRequests, controllerQuorums],
   provider: null,
   stateful: null,
+  hours: [hoursBesideCalendar],
   backup: [backups],
   nearest: [placedOrHedged],
   readsOf: null,

@@ -9,6 +9,7 @@ import { choice, count, flag, numberBetween, positiveDuration } from '../shape/s
 import { located, type Shape } from '../shape/shape.js'
 import { entryOf, inLongForm, type Tree, treeOf, withEntry } from '../text/tree.js'
 import { backup } from './backups.js'
+import { hours } from './calendar.js'
 import { calling, calls } from './calls.js'
 import { healthCheck } from './health-check.js'
 import { needs } from './needs.js'
@@ -146,6 +147,11 @@ const service = object(
       flag,
       'whether its members hold data, so that a further one helps only as a standby or within a quorum. It changes no figure: only advice and the notes of `compare` read it',
       { misspellings: ['holds-data', 'persistent'] },
+    ),
+    hours: maybe(
+      located(hours),
+      'its SLO counts only these days and times, in UTC unless an offset follows; all hours by default',
+      { misspellings: ['service-hours', 'business-hours', 'office-hours', 'working-hours', 'during', 'window'] },
     ),
     standby: maybe(standby, 'one member serves, the others stand by'),
     protocol: maybe(

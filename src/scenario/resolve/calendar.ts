@@ -40,10 +40,14 @@ export interface TrialCalendar {
 }
 
 export function trialCalendarOf(root: Root): TrialCalendar {
-  const date = parseDate(root['start-date']?.value ?? '')
+  return { horizon: root.horizon.value, start: startInWeek(root['start-date']?.value ?? ''), left: MOST_OCCURRENCES }
+}
+
+/** The time from Monday 00:00 UTC to the start of measuring. */
+export function startInWeek(startDate: string): number {
+  const date = parseDate(startDate)
   // Day 0 is a Thursday.
-  const weekday = date.ok ? (((dayNumber(date.value) + 3) % 7) + 7) % 7 : 0
-  return { horizon: root.horizon.value, start: weekday * DAY, left: MOST_OCCURRENCES }
+  return date.ok ? ((((dayNumber(date.value) + 3) % 7) + 7) % 7) * DAY : 0
 }
 
 /** Written hours, with the start of measuring as their time 0. */

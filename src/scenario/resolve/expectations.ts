@@ -19,12 +19,14 @@ import { type Reading, report } from '../shape/reading.js'
 import { reportRefusal } from '../shape/scalar.js'
 import { unplannedMetrics, unplannedTargets } from '../targets/maintenance.js'
 import { COST, type Metric, periodOf } from '../targets/metrics.js'
+import { isRefusedByHours } from '../targets/service-hours.js'
 import { hasObjective } from '../targets/slas.js'
 import { partOf, type ScalarTree, spanOf } from '../text/tree.js'
 import { checkDataTarget } from './data-targets.js'
 import { type Line, lineOf, type Piece, reportPiece } from './expectation-line.js'
 import { metricOf } from './metric-name.js'
 import { readsMeasureOf, reportNoReads } from './read-targets.js'
+import { reportHoursInTarget } from './service-hours.js'
 
 /** Ids of all possible subjects of expectations. */
 type Subjects = { readonly [K in SubjectKind]: ReadonlySet<string> }
@@ -69,13 +71,17 @@ export function resolveExpectations(
     if (isSound && readIdOf(subject) !== null && service?.replication === undefined)
       reportNoReads(reading, tree.place, service)
     const unfit = whyNoMetric(expectation, service, expectations)
-    const help = periodOf(metric) === null ? [] : [objectiveHelp(expectation, subjects)]
+    const ofPeriod = periodOf(metric) === null ? [] : [objectiveHelp(expectation, subjects)]
+    const help = isRefusedByHours(expectation, service) ? [hoursHelp(service!)] : ofPeriod
     if (unfit !== null)
       report(reading, 'S209', tree.place, say`${`${metric}(${subjectText(subject)})`} ${words(unfit)}`, { help })
     if (isSound) checkDataTarget(parts, expectation, tree.place, reading)
   }
   return expectations
 }
+
+const hoursHelp = ({ id }: Service): ReturnType<typeof say> =>
+  say`move ${'hours'} and the SLO to a further service, such as ${`${id}-by-day: { depends-on: ${id}, hours: … }`}`
 
 function objectiveHelp({ subject, ofWorkload, unplanned }: Measure, subjects: Subjects): ReturnType<typeof say> {
   if (unplanned) return say`add ${`availability(${subjectText(subject)}, unplanned) >= 99.9%`}`
@@ -94,6 +100,7 @@ export function whyNoMetric(
 ): string | null {
   const { metric } = measure
   const redundancy = service?.redundancy
+  if (isRefusedByHours(measure, service)) return 'does not apply to a service with `hours`, because it counts all hours'
   if (metric === 'shards-down' && service !== undefined && service.sharding === undefined)
     return 'applies only to services with `shards`'
   if (metric === 'durability' && service !== undefined && !holdsCopies(service))
@@ -322,6 +329,7 @@ function thresholdOf(line: Line, metric: Metric, read: typeof readThreshold): nu
     : piece.text
   const parsed = read(metric, perYear)
   if (parsed.ok) return parsed.value
+  if (reportHoursInTarget(line)) return null
   const shifted: Refusal = { ...parsed, at: piece.at + (parsed.at ?? 0) }
   const part: ScalarTree = {
     ...line.tree,

@@ -35,6 +35,7 @@ import { withPagers } from './page-waits.js'
 import { withPods } from './pods.js'
 import { withLoads } from './replication.js'
 import { resolveSchedule } from './schedule.js'
+import { withServiceHours } from './service-hours.js'
 import { resolveServices } from './services.js'
 import { erasesData } from './storage.js'
 import { checkStores } from './stores.js'
@@ -98,7 +99,7 @@ export function resolve(root: Root, reading: Reading): Scenario {
     { names, services: uncalling, workloads: written },
     reading,
   )
-  const services = withLoads(calling, sent)
+  const services = withServiceHours(withLoads(calling, sent), root.services, calendar, reading)
   const workloads = withoutObservedOrders(sent, services)
   const led = (service: number) => hasLeader(services[service])
   const inside = nodesInside({ domains, nodes })

@@ -46,7 +46,7 @@ export function withReads<S extends Services>(scenario: S, subjects: readonly st
 }
 
 function readsOf(service: Service, s: number): Service {
-  const { id, members, of, dependsOn, sharding, concurrency, queue } = service
+  const { id, members, of, dependsOn, sharding, concurrency, queue, hours } = service
   const { readFrom, copies } = replicationOf(service)
   const needs = copiesRead(service)
   const holders = sharding !== undefined || readFrom === 'primary' ? members : members.slice(0, copies)
@@ -55,6 +55,7 @@ function readsOf(service: Service, s: number): Service {
     ...(typeof readFrom !== 'number' && { readsFrom: readFrom }),
     redundancy: { kind: 'k-of-n', needs: sharding === undefined ? needs : members.length - copies + needs },
     ...{ dependsOn, balancer: null, concurrency, queue },
+    ...(hours !== undefined && { hours }),
     ...(sharding !== undefined && { sharding: { ...sharding, needs } }),
   }
 }

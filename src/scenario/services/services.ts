@@ -2,6 +2,7 @@ import type { BalancerConfig, ServerConfig } from '../../algorithms/balancers/in
 import type { DetectorConfig } from '../../algorithms/detectors/index.js'
 import type { BuiltInConfig, BuiltInKind, ElectionRule, WatchedKind } from '../../algorithms/protocols/index.js'
 import type { Law } from '../../base/laws/index.js'
+import type { Hours } from '../../base/units/index.js'
 import type { Backup } from './backups.js'
 import type { Calls } from './calls.js'
 import type { OnPods } from './kubernetes.js'
@@ -53,6 +54,8 @@ export interface Service {
   readonly provider?: Provider
   /** Whether its members hold data; absent if the file does not say. No figure depends on it. */
   readonly stateful?: boolean
+  /** Its SLO counts only these hours, whose time 0 is the start of measuring. They change nothing that happens. */
+  readonly hours?: Hours
   readonly backup?: Backup
   /** Present if requests go to the healthy member with the lowest latency from their client. */
   readonly nearest?: true

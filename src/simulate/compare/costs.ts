@@ -1,7 +1,5 @@
-/** What each variant costs, with its outages. */
-import { yearLength } from '../../base/units/index.js'
 import { type Estimate, isAbout, type VariantCost } from '../../results/index.js'
-import type { Measure } from '../../scenario/index.js'
+import { countedYear, type Measure } from '../../scenario/index.js'
 import { outagePrices } from '../../solve/model/index.js'
 import type { ComparisonDesign } from './design.js'
 import { TOTAL_COST } from './measures.js'
@@ -27,7 +25,7 @@ export function breakEvenOf({ runs, by: { metric, subject } }: ComparisonDesign)
   const costs = runs.map(({ cost }) => cost?.running ?? 0).sort((a, b) => a - b)
   const steps = costs.slice(1).map((cost, i) => cost - costs[i])
   if (steps.length === 0 || steps.some((step, i) => step <= SAME_COST * costs[i])) return null
-  return (Math.min(...steps) / priced.price) * (metric === 'downtime' ? yearLength(scenario.calendar) : 1)
+  return (Math.min(...steps) / priced.price) * (metric === 'downtime' ? countedYear(scenario, priced.s) : 1)
 }
 
 /**

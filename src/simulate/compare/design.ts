@@ -1,5 +1,5 @@
 import { FIRST_LOOK } from '../../base/statistics/decisions/index.js'
-import { monthLength, type Parsed, parseDuration, yearLength } from '../../base/units/index.js'
+import { type Parsed, parseDuration } from '../../base/units/index.js'
 import {
   type Baseline,
   type ComparedAxis,
@@ -12,7 +12,17 @@ import {
   traitsOf,
   unavailabilityAllowedBy,
 } from '../../results/index.js'
-import { dataSubjectOf, type Measure, readIdOf, type Scenario, withReads } from '../../scenario/index.js'
+import {
+  countedMonth,
+  countedYear,
+  dataSubjectOf,
+  type Measure,
+  readIdOf,
+  type Scenario,
+  serviceWithHours,
+  withReads,
+  yearCountedBy,
+} from '../../scenario/index.js'
 import { metricNamed, readAmount, readThreshold, whyUnmeasured } from '../../scenario/variants/index.js'
 import { notesOnKeys, samplingNote, withSampling } from './balancer-traffic.js'
 import { earlierVariants } from './baseline.js'
@@ -160,9 +170,11 @@ export function designOf(input: ComparisonInput, stored: Stored = {}): Compariso
 /** The smallest error budget that a variant has for an availability or a downtime, in its unit; 0 if there is none. */
 function errorBudgetOf(by: Measure, scenarios: readonly Scenario[]): number {
   if (by.metric !== 'availability' && by.metric !== 'downtime') return 0
-  const budgets = scenarios.flatMap(({ expectations, calendar }) => {
-    const year = yearLength(calendar)
-    const own = expectations.filter(({ subject, unplanned }) => subject === by.subject && unplanned === by.unplanned)
+  const budgets = scenarios.flatMap(scenario => {
+    const year = yearCountedBy(scenario, by)
+    const own = scenario.expectations.filter(
+      ({ subject, unplanned }) => subject === by.subject && unplanned === by.unplanned,
+    )
     const allowed = own.flatMap(target => unavailabilityAllowedBy(target, year) ?? [])
     return allowed.map(share => (by.metric === 'downtime' ? share * year : share))
   })
@@ -234,14 +246,15 @@ function accepted(option: string, by: Measure, parsed: Parsed<number>): number {
 }
 
 /** A difference of availability may also be written as downtime: `2m`, `2m/month` or `1h/year`. */
-function readMatters(text: string, by: Measure, { calendar }: Scenario): number {
+function readMatters(text: string, by: Measure, scenario: Scenario): number {
+  const s = serviceWithHours(scenario, by)
   const [, amount, period] = /^(.*?)(?:\s*(?:\/|a |per )\s*(month|year|y))?$/s.exec(text)!
   const downtime = parseDuration(amount)
   const yearly = period === undefined ? by.metric === 'downtime' : period !== 'month'
-  const unit = by.metric === 'downtime' ? yearLength(calendar) : 1
+  const unit = by.metric === 'downtime' ? countedYear(scenario, s) : 1
   const value =
     downtime.ok && (by.metric === 'availability' || by.metric === 'downtime')
-      ? downtime.value * (unit / (yearly ? yearLength : monthLength)(calendar))
+      ? downtime.value * (unit / (yearly ? countedYear : countedMonth)(scenario, s))
       : accepted('--matters', by, readAmount(metricNamed(by.metric), text))
   if (value > 0) return value
   throw new CannotCompare('--matters must be above zero', 'leave it out to look for any difference')

@@ -1,12 +1,16 @@
-import { inPercent, monthLength, yearLength } from '../../base/units/index.js'
+import { inPercent } from '../../base/units/index.js'
 import { type ComparedMetric, isAbout, isAboutFirstOutage, needsRequests } from '../../results/index.js'
 import {
+  countedMonth,
+  countedYear,
   firstOutageText,
+  hoursField,
   logsRequests,
   type Measure,
   needsCounting,
   type Scenario,
   scalesWithLoad,
+  serviceWithHours,
   subjectText,
   timeOnly,
   unsampled,
@@ -57,10 +61,12 @@ export function textOf(measure: Measure): string {
   return `${metric}(${subject}${argument})`
 }
 
-export function described(measure: Measure, { calendar, horizon }: Scenario): ComparedMetric {
+export function described(measure: Measure, scenario: Scenario): ComparedMetric {
   const { metric } = measure
   const { unit } = metricNamed(metric)
-  return { text: textOf(measure), metric, unit, month: monthLength(calendar), year: yearLength(calendar), horizon }
+  const s = serviceWithHours(scenario, measure)
+  const periods = { month: countedMonth(scenario, s), year: countedYear(scenario, s), horizon: scenario.horizon }
+  return { text: textOf(measure), metric, unit, ...periods, ...hoursField(scenario, s) }
 }
 
 export function requireMeasure(name: string, scenario: Scenario, measure: Measure): void {

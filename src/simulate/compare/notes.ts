@@ -11,7 +11,14 @@ import {
   notesOnComparing,
   version,
 } from '../../results/index.js'
-import { gainsBareMembers, type Measure, memberCountOf, notesOnProtocols } from '../../scenario/index.js'
+import {
+  gainsBareMembers,
+  type Measure,
+  memberCountOf,
+  notesOnHours,
+  notesOnProtocols,
+  serviceWithHours,
+} from '../../scenario/index.js'
 import { outagePrices } from '../../solve/model/index.js'
 import { probeNotes } from '../study/index.js'
 import type { ComparisonDesign } from './design.js'
@@ -54,10 +61,27 @@ export function notesOf(
     ...onMetric(design, selection),
     ...onBaseline(design),
     ...onStatefulServices(design.runs),
+    ...onHours(design),
     ...design.notes,
     ...notesOnComparing({ uncertain }),
     ...(design.runs.some(({ scenario }) => scenario.certainty !== undefined) ? [WITHOUT_SHARES] : []),
     ...notesOnProtocols(...design.runs.map(({ scenario }) => scenario)),
+  ]
+}
+
+/** A report turns availability into downtime by the hours of the first variant. */
+function onHours({ runs, by, availability }: ComparisonDesign): Note[] {
+  if (needsRequests(by)) return notesOnHours(runs[0].scenario)
+  const texts = runs.map(
+    ({ scenario }) => scenario.services[serviceWithHours(scenario, availability ?? by)]?.hours?.text,
+  )
+  if (texts.every(text => text === texts[0])) return []
+  const each = some(runs.map(({ name }, v) => `${name} ${texts[v] ?? 'all hours'}`))
+  return [
+    warning(
+      'R535',
+      `the variants count different hours (${each}); an availability is shown as downtime in those of ${runs[0].name}`,
+    ),
   ]
 }
 

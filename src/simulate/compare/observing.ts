@@ -6,7 +6,7 @@ import {
   type TrialObservation,
 } from '../../base/statistics/decisions/index.js'
 import { bucketsOf, type Histogram } from '../../base/statistics/index.js'
-import { nines, SECOND, yearLength } from '../../base/units/index.js'
+import { nines, SECOND } from '../../base/units/index.js'
 import {
   countsFailed,
   isAbout,
@@ -16,7 +16,14 @@ import {
   needsRequests,
   traitsOf,
 } from '../../results/index.js'
-import { dataSubjectOf, type Measure, writeRateOf } from '../../scenario/index.js'
+import {
+  countedUntil,
+  dataSubjectOf,
+  type Measure,
+  serviceWithHours,
+  writeRateOf,
+  yearCountedBy,
+} from '../../scenario/index.js'
 import { MEAN_LATENCY } from '../../scenario/variants/index.js'
 import { Model, outagePrices, runningCost } from '../../solve/model/index.js'
 import type { Plan } from '../cluster/index.js'
@@ -150,8 +157,9 @@ export function observerOf(plan: Plan, measure: Measure): Observer {
   const ofSla = slaObserverOf(plan, measure)
   if (ofSla !== null) return ofSla
   if (measure.unplanned) return withoutMaintenance(plan, measure)
-  const { horizon, calendar } = plan.scenario
-  const subject = { plan, measure, ...subjectOf(plan.scenario, measure), years: horizon / yearLength(calendar) }
+  const { scenario } = plan
+  const counted = countedUntil(scenario.services[serviceWithHours(scenario, measure)] ?? {}, scenario.horizon)
+  const subject = { plan, measure, ...subjectOf(scenario, measure), years: counted / yearCountedBy(scenario, measure) }
   const observe = observers[measure.metric as keyof typeof observers](subject)
   const reduce: Observer = measure.quantile < 1 ? observe : trial => maximumOf(observe(trial))
   if (isPageDelay(plan.scenario, measure))
@@ -189,7 +197,9 @@ function downShare({ kind, place }: Subject): Observer {
 }
 
 function brokenShare({ plan, place }: Subject, period: 'months' | 'years'): Observer {
-  const [objective, ends, add] = [objectiveOf(plan.scenario, place) ?? 1, plan[period], byPeriod(plan, period)]
+  const objective = objectiveOf(plan.scenario, place) ?? 1
+  const ends = plan[period].map(boundary => countedUntil(plan.scenario.services[place], boundary))
+  const add = byPeriod(plan, period)
   return trial => {
     const { windows, excluded } = trial.services[place]
     const [downtimes, planned] = [add(windows), excluded && add(excluded.windows)]
@@ -204,7 +214,7 @@ function brokenShare({ plan, place }: Subject, period: 'months' | 'years'): Obse
 function totalCost({ scenario }: Plan): Observer {
   const [prices, running] = [outagePrices(scenario), runningCost(new Model(scenario))?.running ?? 0]
   return ({ services, measured }) => {
-    const lost = sum(prices.map(({ s, price }) => price * services[s].downtime))
+    const lost = sum(prices.map(({ s, price }) => price * services[s].downtime * (measured / services[s].measured)))
     return [lost, measured, sum(prices.map(({ s }) => services[s].outages)), running]
   }
 }

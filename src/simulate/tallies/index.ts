@@ -60,6 +60,7 @@ export type { ClassTally, RequestTally, RetryTally } from './requests.js'
 export { chargeRequest, countAnswered, countCancelled, countFailed, openRequests } from './requests.js'
 export { splitDowntime } from './split.js'
 export {
+  aroundTheClock,
   downtimeOf,
   summariseComponent,
   summariseDetection,
@@ -69,6 +70,7 @@ export {
   timeInOutages,
 } from './summarise.js'
 export type {
+  AllHoursSummary,
   ByProbe,
   ComponentSummary,
   DataTally,

@@ -1,5 +1,5 @@
 import { emptyHistogram, type Histogram, record } from '../../base/statistics/index.js'
-import type { ChargePhase } from '../../base/units/index.js'
+import { type ChargePhase, type Hours, openTimeUntil } from '../../base/units/index.js'
 import {
   areSameCharges,
   areSameSets,
@@ -106,6 +106,10 @@ export interface ServiceLedger {
   readonly dropped: Histogram
   /** Absent unless a target counts its bad minutes. */
   readonly minutes?: MinuteTally
+  /** Its clock runs only within these hours. So a night takes no time, and an outage that lasts through it is one. */
+  readonly hours?: Hours
+  /** With `hours`, the same service on the real clock. */
+  readonly allHours?: ServiceLedger
 }
 
 export interface LedgerOptions {
@@ -115,13 +119,16 @@ export interface LedgerOptions {
   readonly keep?: number
   /** A tally of bad minutes for the ledger to fill. */
   readonly minutes?: MinuteTally
+  /** The hours that count, from the start of measuring; all by default. Not together with `minutes`. */
+  readonly hours?: Hours | undefined
 }
 
 /**
  * A ledger that measures from `start` (absolute, microseconds). The service is up until `observe` records otherwise.
  */
 export function openLedger(start: number, options: LedgerOptions = {}): ServiceLedger {
-  const boundaries = options.boundaries ?? []
+  const { hours, boundaries: real = [] } = options
+  const boundaries = hours === undefined ? real : real.map(boundary => openTimeUntil(hours, boundary))
   const ledger: Writable<ServiceLedger> = {
     start,
     boundaries,
@@ -146,6 +153,7 @@ export function openLedger(start: number, options: LedgerOptions = {}): ServiceL
     dropped: emptyHistogram(),
   }
   if (options.minutes !== undefined) ledger.minutes = options.minutes
+  if (hours !== undefined) Object.assign(ledger, { hours, allHours: openLedger(start, { keep: 1 }) })
   return ledger
 }
 
@@ -170,6 +178,7 @@ export function observe(ledger: ServiceLedger, now: number, condition: ServiceCo
   if (!consistent || condition.sets.some(set => set.length === 0)) {
     throw new Error(`a condition must have fault sets if and only if the service is down; up: ${condition.up}`)
   }
+  if (ledger.allHours !== undefined) observe(ledger.allHours, now, condition)
   if (now >= ledger.start + ledger.since && !ledger.closed && continues(ledger.condition, condition)) return
   settle(ledger, now)
   ledger.condition = condition
@@ -195,20 +204,26 @@ function continues(before: ServiceCondition, now: ServiceCondition): boolean {
  */
 export function closeLedger(ledger: ServiceLedger, end: number): void {
   settle(ledger, end)
-  if (ledger.open !== null) endOutage(ledger, ledger.since, true)
+  const { allHours } = ledger
+  if (allHours !== undefined) closeLedger(allHours, end)
+  // With hours, an outage may have ended after the last closing, or begun before the first opening.
+  if (ledger.open !== null) endOutage(ledger, ledger.since, allHours === undefined || allHours.censored > 0)
+  if (allHours?.downAtStart === false) ledger.downAtStart = false
   keepLongest(ledger)
   // Only dropping records disturbs their order.
   if (ledger.records.length < ledger.outages) ledger.records.sort((a, b) => a.start - b.start)
   ledger.closed = true
 }
 
-/** The downtime up to `now` (absolute), without changing the ledger. */
-export const downtimeUpTo = ({ downtime, start, since, condition }: ServiceLedger, now: number): number =>
-  downtime + Math.floor(Math.max(0, now - start - since) * shareIn(condition))
+/** The downtime of all hours up to `now` (absolute), without changing the ledger. */
+export function downtimeUpTo(ledger: ServiceLedger, now: number): number {
+  const { downtime, start, since, condition } = ledger.allHours ?? ledger
+  return downtime + Math.floor(Math.max(0, now - start - since) * shareIn(condition))
+}
 
 function settle(ledger: ServiceLedger, now: number): void {
   const from = ledger.since
-  const to = now - ledger.start
+  const to = ledger.hours === undefined ? now - ledger.start : openTimeUntil(ledger.hours, now - ledger.start)
   if (ledger.closed || to < from) throw new Error(`a ledger settled to ${from} cannot go to ${to}`)
   if (to === from) return
   ledger.since = to

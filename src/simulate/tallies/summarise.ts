@@ -5,6 +5,7 @@ import type { OutageRecord, ServiceLedger, Writable } from './ledger.js'
 import { closeMinutes, isMinuteTally, type SlotTally } from './minutes.js'
 import type { RequestTally } from './requests.js'
 import type {
+  AllHoursSummary,
   CauseSummary,
   ComponentSummary,
   DetectionSummary,
@@ -35,8 +36,16 @@ export function summariseLedger(ledger: ServiceLedger): LedgerSummary {
   }
   if (ledger.spared !== undefined) summary.spared = ledger.spared
   if (ledger.minutes !== undefined) summary.byWindow = closeMinutes(ledger.minutes)
+  if (ledger.allHours !== undefined) {
+    const { since: measured, downtime, outages } = ledger.allHours
+    summary.allHours = { measured, downtime, outages }
+  }
   return summary
 }
+
+/** The time, downtime and outages of all hours, which are what requests and shards meet. */
+export const aroundTheClock = (summary: Pick<LedgerSummary, 'allHours' | keyof AllHoursSummary>): AllHoursSummary =>
+  summary.allHours ?? summary
 
 /** Unplanned downtime, with the planned downtime that its period lacks. */
 export function summariseUnplanned(unplanned: ServiceLedger, { downtime, windows }: ServiceLedger): LedgerSummary {

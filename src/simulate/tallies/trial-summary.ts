@@ -176,7 +176,11 @@ export interface LedgerSummary {
   readonly dropped: Histogram
   /** Its bad minutes; absent unless a target counts them. */
   readonly byWindow?: WindowCounts
+  /** Present for a service with `hours`. Its other times are then on a clock that runs only within them. */
+  readonly allHours?: AllHoursSummary
 }
+
+export type AllHoursSummary = Pick<LedgerSummary, 'measured' | 'downtime' | 'outages'>
 
 export interface CauseSummary {
   readonly cause: number

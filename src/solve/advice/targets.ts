@@ -1,7 +1,6 @@
 import { groupBy } from '../../base/numerics/index.js'
-import { yearLength } from '../../base/units/index.js'
 import { isProven, unavailabilityAllowedBy } from '../../results/index.js'
-import type { Expectation, Scenario } from '../../scenario/index.js'
+import { countedYear, type Expectation, type Scenario } from '../../scenario/index.js'
 
 /** The targets of a service that limit its downtime. */
 export interface DowntimeTarget {
@@ -20,13 +19,13 @@ export function downtimeTarget(scenario: Scenario, s: number): DowntimeTarget | 
       groupBy(scenario.expectations, ({ subject }) => subject),
     )
   const own = bySubject.get(scenario)!.get(scenario.services[s].id) ?? []
-  const all = own.flatMap(one => (one.unplanned === undefined ? (limitOf(one, scenario) ?? []) : []))
+  const all = own.flatMap(one => (one.unplanned === undefined ? (limitOf(one, countedYear(scenario, s)) ?? []) : []))
   if (all.length === 0) return null
   return { allowed: Math.min(...all.map(({ allowed }) => allowed)), isMetBy: u => all.every(one => one.isMetBy(u)) }
 }
 
-function limitOf({ metric, op, threshold }: Expectation, { calendar }: Scenario): DowntimeTarget | null {
-  const allowed = unavailabilityAllowedBy({ metric, op, threshold }, yearLength(calendar))
+function limitOf({ metric, op, threshold }: Expectation, year: number): DowntimeTarget | null {
+  const allowed = unavailabilityAllowedBy({ metric, op, threshold }, year)
   if (allowed === null) return null
   return {
     allowed,

@@ -1,7 +1,6 @@
 import { byText, groupBy } from '../../base/numerics/index.js'
-import { yearLength } from '../../base/units/index.js'
 import type { CausingFault, SolvedCause } from '../../results/index.js'
-import { providerOf, readIdOf } from '../../scenario/index.js'
+import { countedYear, providerOf, readIdOf } from '../../scenario/index.js'
 import { namedFault, ofDomains, ofNodes } from './causing-fault.js'
 import { failureModeFor } from './components/component.js'
 import type { HandOverDowntime, HandOvers } from './failover/hand-overs.js'
@@ -38,7 +37,7 @@ export function causesOf(
   topEvent: CompiledTopEvent,
   importances = componentImportances(topEvent, model.components, model.probabilities),
 ): SolvedCause[] {
-  const year = yearLength(model.scenario.calendar)
+  const year = countedYear(model.scenario, s)
   const parts = partsOfUnavailability(model, topEvent)
   const alone = topEvent.eachDownAndUp(new Float64Array(model.components.length))
   // As in a run, an outage of the active member that ends before its failover belongs to its fault.

@@ -1,4 +1,4 @@
-import { nines, yearLength } from '../../base/units/index.js'
+import { nines } from '../../base/units/index.js'
 import {
   asWritten,
   decide,
@@ -12,7 +12,15 @@ import {
   type Verdict,
   worst,
 } from '../../results/index.js'
-import { dependsOnUnrepaired, type Expectation, type Measure, metrics } from '../../scenario/index.js'
+import {
+  countedYear,
+  dependsOnUnrepaired,
+  type Expectation,
+  type Measure,
+  metrics,
+  type Scenario,
+  serviceWithHours,
+} from '../../scenario/index.js'
 import { assertBounds } from './bounded-estimate.js'
 import { type BoundedEstimate, exactly, partBounds, serviceBounds } from './bounds.js'
 import { hasKnownOverlaps } from './calendar/periodic.js'
@@ -106,6 +114,7 @@ function knownOf(model: Model, services: readonly SolvedService[], expectation: 
   const { metric, subject } = expectation
   const s = services.findIndex(({ id }) => id === subject)
   const bounded = <T extends BoundedEstimate | string>(of: (one: Model) => T) => overPageDelays(model, of(model), of)
+  if (!hasFormulaWithinHours(model.scenario, expectation)) return NO_FORMULA
   if (isAboutFirstOutage(expectation)) return bounded(one => firstOutageFor(one, s, expectation))
   if (metric === 'durability') return lossBounds(model, s)
   if (metric === 'months-broken' && !expectation.ofWorkload)
@@ -132,7 +141,7 @@ export function shareOfTimeFor(model: Model, { metric, subject }: Measure): Boun
   if (metric === 'availability') return u
   if (metric === 'nines')
     return { ...u, observed: inNines(u.observed), low: u.high === null ? 0 : inNines(u.high), high: inNines(u.low) }
-  const year = yearLength(model.scenario.calendar) * (1 - (s < 0 ? 0 : model.excluded(s).value))
+  const year = countedYear(model.scenario, s) * (1 - (s < 0 ? 0 : model.excluded(s).value))
   return { ...u, observed: u.observed * year, low: u.low * year, high: u.high === null ? null : u.high * year }
 }
 
@@ -141,6 +150,10 @@ export const solvable: ReadonlySet<string> = new Set([
   ...['availability', 'nines', 'downtime', 'degraded', 'shards-down'],
   ...['outages', 'mean-outage', 'mean-up'],
 ])
+
+/** Within the hours of a service, formulas know shares of time. Nights join and shorten its outages. */
+export const hasFormulaWithinHours = (scenario: Scenario, measure: Measure): boolean =>
+  serviceWithHours(scenario, measure) < 0 || isAbout(measure.metric, 'uptime', 'partial')
 
 const NO_FORMULA = 'there is no formula; use `nines run`'
 

@@ -1,16 +1,22 @@
 import { type Law, mean } from '../../base/laws/index.js'
 import { sum } from '../../base/numerics/index.js'
-import { yearLength } from '../../base/units/index.js'
 import { isAboutFirstOutage, NO_UPPER_BOUND } from '../../results/index.js'
 import { breaches } from '../../scenario/assumptions/index.js'
-import { type Expectation, hasPrimary, type Measure, pageWaitsOf, type Scenario } from '../../scenario/index.js'
+import {
+  countedYear,
+  type Expectation,
+  hasPrimary,
+  type Measure,
+  pageWaitsOf,
+  type Scenario,
+} from '../../scenario/index.js'
 import { AnalysisLimitError } from '../bdd/index.js'
 import { bootError, leastAgeingShare, TOLERANCE } from './assumptions.js'
 import { partBounds } from './bounds.js'
 import { hasKnownOverlaps } from './calendar/periodic.js'
 import { marginsOfGroups } from './dependent/bounds.js'
 import { lossBounds } from './durability/figures.js'
-import { inNines, solvable } from './expectations.js'
+import { hasFormulaWithinHours, inNines, solvable } from './expectations.js'
 import { outlastingService } from './failover/short-store-outages.js'
 import { leftOutOf } from './left-out.js'
 import type { Model } from './model.js'
@@ -89,8 +95,9 @@ function costOf(model: Model): Formula | null {
   return all
 }
 
-function metricOf(model: Model, { metric, subject }: Measure): Formula | null {
-  if (!solvable.has(metric)) return null
+function metricOf(model: Model, measure: Measure): Formula | null {
+  const { metric, subject } = measure
+  if (!solvable.has(metric) || !hasFormulaWithinHours(model.scenario, measure)) return null
   const { scenario, structure, components, probabilities } = model
   const s = scenario.services.findIndex(({ id }) => id === subject)
   if (metric === 'shards-down') {
@@ -99,7 +106,7 @@ function metricOf(model: Model, { metric, subject }: Measure): Formula | null {
   }
   const u = s >= 0 ? unavailabilityOf(model, s) : ofPart(model, subject)
   if (u === null || metric === 'availability') return u
-  const year = yearLength(scenario.calendar)
+  const year = countedYear(scenario, s)
   if (metric === 'nines') return { ...u, value: inNines(u.value) }
   if (metric === 'downtime') return { ...u, value: u.value * year * (1 - model.excluded(s).value) }
   if (metric === 'degraded') {

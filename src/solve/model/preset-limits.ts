@@ -2,7 +2,7 @@
 import { isQuorum } from '../../algorithms/quorum/index.js'
 import { mean } from '../../base/laws/index.js'
 import { log10, pow, sum } from '../../base/numerics/index.js'
-import { SECOND, yearLength } from '../../base/units/index.js'
+import { SECOND } from '../../base/units/index.js'
 import {
   isAbout,
   isAboutData,
@@ -14,6 +14,7 @@ import {
   type VerdictDoubt,
 } from '../../results/index.js'
 import {
+  countedShare,
   dataSubjectOf,
   faultsWithCoverage,
   firstQuorums,
@@ -29,6 +30,8 @@ import {
   productOf,
   type Scenario,
   type Service,
+  serviceWithHours,
+  yearCountedBy,
 } from '../../scenario/index.js'
 import { lateMessagesFor } from './late-messages.js'
 import { unseenByData } from './replication/unseen-by-data.js'
@@ -224,13 +227,16 @@ const SLIGHT_SHARE = 1e-6
 
 /** The bounds of a metric if a further share of the time or of the requests may fail; null if that bounds nothing. */
 function withFailedShare(
-  { calendar }: Scenario,
-  { metric }: Measure,
+  scenario: Scenario,
+  measure: Measure,
   { low, high }: MetricBounds,
-  share: number,
+  ofAllTime: number,
 ): MetricBounds | null {
+  const { metric } = measure
+  // All of it may fall within the hours of a service.
+  const share = ofAllTime / countedShare(scenario.services[serviceWithHours(scenario, measure)])
   if (metric === 'availability' || metric === 'request-availability') return { low, high: Math.min(1, high + share) }
-  if (metric === 'downtime') return { low, high: high + share * yearLength(calendar) }
+  if (metric === 'downtime') return { low, high: high + share * yearCountedBy(scenario, measure) }
   if (metric === 'nines') return { low: Math.max(0, -log10(pow(10, -low) + share)), high }
   if (metric === 'goodput') return { low: low * Math.max(0, 1 - share), high }
   return share < SLIGHT_SHARE ? { low, high } : null

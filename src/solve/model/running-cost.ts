@@ -1,6 +1,6 @@
 import { HOUR, monthLength } from '../../base/units/index.js'
 import type { RunningCost } from '../../results/index.js'
-import type { Scenario } from '../../scenario/index.js'
+import { countedShare, type Scenario } from '../../scenario/index.js'
 import type { Model } from './model.js'
 import { strikesOnLeaders } from './outage-kinds/leaders.js'
 
@@ -13,8 +13,14 @@ export function runningCost({ scenario, components }: Model): RunningCost | null
   return { currency, nodes, transfers, incidents, other, running: nodes + transfers + incidents + other }
 }
 
-/** The services whose downtime has a price, each with the price of a whole month of it. */
-export function outagePrices({ costs, calendar }: Scenario): { readonly s: number; readonly price: number }[] {
+/** The services whose downtime has a price, each with the price of a whole month of the hours that it counts. */
+export function outagePrices({
+  costs,
+  calendar,
+  services,
+}: Scenario): { readonly s: number; readonly price: number }[] {
   const hours = monthLength(calendar) / HOUR
-  return (costs?.perOutageHour ?? []).flatMap((price, s) => (price > 0 ? [{ s, price: price * hours }] : []))
+  return (costs?.perOutageHour ?? []).flatMap((price, s) =>
+    price > 0 ? [{ s, price: price * hours * countedShare(services[s]) }] : [],
+  )
 }

@@ -17,6 +17,7 @@ import {
   type Draft,
   hasUnrepairedParts,
   headingOf,
+  hoursField,
   kindOf,
   notesOnProtocols,
   notesOnProviders,
@@ -160,7 +161,7 @@ function solvedService(model: Model, effort: Effort, { cutSets, draft, details }
   const importances = componentImportances(topEvent, components, probabilities)
   const rate = importances.reduce((sum, importance) => sum + importance.rate, 0)
   const inOutages = model.structural(topEvent.onClock).value
-  const { readsOf } = scenario.services[s]
+  const { readsOf, hours } = scenario.services[s]
   const overcount = model.needed(s).reduce((sum, n) => sum + overcountOf(model, n), 0)
   const degraded = structure.serviceDegraded(s)
   const solved = { design: { scenario, draft, tuning: model.tuning }, model, topEvent, unavailability: total }
@@ -177,6 +178,7 @@ function solvedService(model: Model, effort: Effort, { cutSets, draft, details }
     dependsOn: servicesUsed(scenario.services[s]).map(used => scenario.services[used].id),
     ...(readsOf !== undefined && { readsOf: scenario.services[readsOf].id }),
     ...(hasUnrepairedParts(scenario, s) && { withoutRepair: true }),
+    ...hoursField(scenario, s),
     unavailability,
     total,
     leftOut: leftOutOf(model, s, topEvent),
@@ -188,11 +190,11 @@ function solvedService(model: Model, effort: Effort, { cutSets, draft, details }
     degraded: degraded === null ? null : model.ask(degraded).probability(probabilities),
     ...(scenario.services[s].sharding !== undefined && { shardsDown: shardsDownBounds(model, s).observed }),
     outages:
-      rate === 0 || reason !== null
+      rate === 0 || reason !== null || hours !== undefined
         ? null
         : { perYear: rate * year, meanUp: (1 - inOutages) / rate, meanOutage: inOutages / rate },
     ...(durability && { durability: withDurabilityAdvice(durability, scenario, s, draft) }),
-    ...(overTime !== null && figuresOverTime(model, s, overTime)),
+    ...(overTime !== null && hours === undefined && figuresOverTime(model, s, overTime)),
     ...figuresOfLosses(model, s),
     // Only its components tell an exact zero from an underflow.
     ...(isListed || total === 0

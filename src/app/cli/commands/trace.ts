@@ -1,7 +1,7 @@
 import { escapeControls, operand, shellCommand, suggest } from '../../../base/diagnostics/index.js'
 import { tracedService, variantOption } from '../../../results/index.js'
 import { counted, renderStory } from '../../../results/report/index.js'
-import { timetablesOf } from '../../../scenario/index.js'
+import { realEnd, timetablesOf } from '../../../scenario/index.js'
 import type { Environment } from '../environment.js'
 import { execute } from '../executing.js'
 import { usageError } from '../failure.js'
@@ -147,7 +147,8 @@ async function traceInTrial(
     )
   }
   if (!isText(options)) {
-    await draw(loaded, { from: story.start, to: story.start + story.length, outage: true }, options, environment)
+    const to = realEnd(loaded.scenario.services.find(({ id }) => id === story.service)!, story.start, story.length)
+    await draw(loaded, { from: story.start, to, outage: true }, options, environment)
     return EXIT.ok
   }
   const look = lookFor(environment, options.color, options.output ?? null)

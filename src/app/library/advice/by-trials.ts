@@ -3,7 +3,7 @@
 import { studentQuantile, sum } from '../../../base/numerics/index.js'
 import { yearLength } from '../../../base/units/index.js'
 import type { Advice, Estimate, LossAdvice, LossChange, RunResult } from '../../../results/index.js'
-import type { Expectation, ReadDraft, Scenario } from '../../../scenario/index.js'
+import { countedUntil, type Expectation, type ReadDraft, type Scenario } from '../../../scenario/index.js'
 import { type Disasters, enoughOutages, highWithDoubts } from '../../../simulate/study/index.js'
 import {
   adviceOf,
@@ -71,7 +71,7 @@ export function adviceByTrials(file: ReadDraft, ofRun: Asked, result: RunResult,
   if (!sizeForChoice(unchanged, budget)) return null
   const asked = { ...ofRun, causes: withDisasters(ofRun.causes, unchanged.disasters!) }
   const known = (): Mean => bestKnown(ofRun, result, unchanged)
-  const unseen = asked.meanOutage / file.scenario.horizon
+  const unseen = asked.meanOutage / countedUntil(file.scenario.services[asked.s], file.scenario.horizon)
   const figuresOf = ({ draft, scenario }: ReadDraft, trials: Trials): Tried => {
     const beside = trials.meanBeside(unchanged, known())
     const mean = { ...beside, value: Math.max(beside.value, trials.disasters!.unavailability) }
@@ -208,7 +208,9 @@ export function lossAdviceByTrials(
   )
   const lost = unchanged.mean
   const downIn = ({ all }: Trials, count = all.length): number =>
-    sum(all.slice(0, count).map(trial => trial[s].downtime)) / count / file.scenario.horizon
+    sum(all.slice(0, count).map(trial => trial[s].downtime)) /
+    count /
+    countedUntil(file.scenario.services[s], file.scenario.horizon)
   const before = result.services.find(service => service.id === id)!.unavailability.value
   const changes = tried.flatMap(({ instruction, read, trials }): LossChange[] => {
     const mean = trials.meanBeside(unchanged, lost)

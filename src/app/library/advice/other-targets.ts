@@ -1,8 +1,7 @@
 /** Whether a change that lowers the downtime of one service works against another target of the file. */
 import { sum } from '../../../base/numerics/index.js'
-import { yearLength } from '../../../base/units/index.js'
 import { type ExpectationResult, limitsLosses } from '../../../results/index.js'
-import type { Expectation, Scenario } from '../../../scenario/index.js'
+import { countedUntil, countedYear, type Expectation, type Scenario } from '../../../scenario/index.js'
 import { downtimeTarget } from '../../../solve/advice/index.js'
 import type { Kept, Trials } from './paired-trials.js'
 
@@ -16,12 +15,17 @@ const quantileOf = (values: readonly number[], p: number): number =>
   values.toSorted((a, b) => a - b)[Math.ceil(p * values.length) - 1] ?? 0
 
 /** The figure of a target on outages or failovers; null for other targets. */
-function figureOf({ metric, quantile }: Expectation, trials: readonly Kept[], scenario: Scenario): number | null {
-  const time = trials.length * scenario.horizon
+function figureOf(
+  { metric, quantile }: Expectation,
+  trials: readonly Kept[],
+  scenario: Scenario,
+  s: number,
+): number | null {
+  const time = trials.length * countedUntil(scenario.services[s], scenario.horizon)
   const outages = totalOf(trials, 'outages')
   switch (metric) {
     case 'outages':
-      return (outages * yearLength(scenario.calendar)) / time
+      return (outages * countedYear(scenario, s)) / time
     case 'mean-up':
       return (time - totalOf(trials, 'downtime')) / outages
     case 'mean-outage':
@@ -58,12 +62,13 @@ export function harms(after: KeptTrials, before: KeptTrials, scenario: Scenario,
     const own = ({ all }: KeptTrials): Kept[] => all.slice(0, count).map(trial => trial[other])
     if (limitsLosses(target)) return grows(({ lost }) => sum(lost.slice(0, count).map(trial => trial[other])))
     if (target.metric === 'two-at-once') return grows(trials => totalOf(own(trials), 'dual'))
-    const [now, then] = [after, before].map(trials => figureOf(target, own(trials), scenario))
+    const [now, then] = [after, before].map(trials => figureOf(target, own(trials), scenario, other))
     if (now !== null && then !== null)
       return target.op.startsWith('<')
         ? now > Math.max(target.threshold, WORSE * then)
         : now < Math.min(target.threshold, then / WORSE)
-    const downIn = (trials: KeptTrials): number => totalOf(own(trials), 'downtime') / count / scenario.horizon
+    const downIn = (trials: KeptTrials): number =>
+      totalOf(own(trials), 'downtime') / count / countedUntil(scenario.services[other], scenario.horizon)
     return other !== s && downtimeTarget(scenario, other)?.isMetBy(downIn(after)) === false && grows(downIn)
   })
 }

@@ -2,7 +2,7 @@
 import { sum } from '../../../base/numerics/index.js'
 import { SeedTree } from '../../../base/random/index.js'
 import { drawnMeans } from '../../../base/statistics/index.js'
-import { nines, yearLength } from '../../../base/units/index.js'
+import { nines } from '../../../base/units/index.js'
 import {
   decide,
   type MeetingDraws,
@@ -11,7 +11,7 @@ import {
   rangeShareOf,
   type Verdict,
 } from '../../../results/index.js'
-import type { Expectation, Scenario } from '../../../scenario/index.js'
+import { type Expectation, type Scenario, yearCountedBy } from '../../../scenario/index.js'
 import { metricNamed, type RangeDraws } from '../../../scenario/variants/index.js'
 import { strongestInput } from '../../../solve/model/index.js'
 import type { RangedFile } from './ranged-file.js'
@@ -83,10 +83,10 @@ function inputToMeasure(
 /** The verdict on a share of time down that lies between two bounds. */
 type Judge = (low: number, high: number) => Verdict
 
-function judgeOf(target: Expectation, { calendar }: Scenario): Judge {
+function judgeOf(target: Expectation, scenario: Scenario): Judge {
   const { unit } = metricNamed(target.metric)
   const limit = { ...target, unit }
-  const scale = unit === 'duration' ? yearLength(calendar) : 1
+  const scale = unit === 'duration' ? yearCountedBy(scenario, target) : 1
   return (low, high) => {
     const interval =
       unit === 'nines'

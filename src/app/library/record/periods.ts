@@ -3,7 +3,7 @@ import { messageOf, type Problem } from '../../../base/diagnostics/index.js'
 import { bucketsOf } from '../../../base/statistics/index.js'
 import { SECOND } from '../../../base/units/index.js'
 import type { RunResult } from '../../../results/index.js'
-import { type Scenario, withoutNeedlessRequests } from '../../../scenario/index.js'
+import { realEnd, type Scenario, withoutNeedlessRequests } from '../../../scenario/index.js'
 import { type Original, RangeDraws, withHorizon, workOfReading } from '../../../scenario/variants/index.js'
 import { compile, type Plan, runTrial } from '../../../simulate/cluster/index.js'
 import { BatchRunner, turn, variationIn, vary } from '../../../simulate/study/index.js'
@@ -55,7 +55,9 @@ export async function simulatePeriods(
   const { fidelity } = variationIn(options)
   const prepared = (one: Scenario): Scenario => withoutNeedlessRequests(vary(one, { fidelity }).scenario, [])
   const problems: Problem[] = []
-  const period = withHorizon(file.original, asked.length, problems)
+  // The length of a record is the time within the hours of its service.
+  const horizon = realEnd(file.scenario.services.find(({ id }) => id === asked.service)!, 0, asked.length)
+  const period = withHorizon(file.original, horizon, problems)
   if (period === null) throw new UnfitPeriodError(messageOf(problems.find(({ severity }) => severity === 'error')!))
   const middle = prepared(period.scenario)
   const s = middle.services.findIndex(({ id }) => id === asked.service)

@@ -47,7 +47,7 @@ export function shownMetric(result: CompareResult | InfluenceResult): ShownMetri
     return { ...by, period: 'a year', length: by.year ?? YEAR }
   // Faults that a script plays in an hour do not come every hour of a month.
   return by.horizon !== undefined && by.horizon < DAY
-    ? { ...by, period: `in ${formatDuration(by.horizon)}`, length: by.horizon, isOfHorizon: true }
+    ? { ...by, period: `in ${formatDuration(by.horizon)}`, length: by.hours?.inTrial ?? by.horizon, isOfHorizon: true }
     : { ...by, period: 'a month', length: by.month }
 }
 

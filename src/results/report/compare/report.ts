@@ -7,6 +7,7 @@ import { toMarkdown, toShortMarkdown } from '../document/to-markdown.js'
 import { toText } from '../document/to-text.js'
 import { ASSUMED, decisive } from '../format/expectation.js'
 import { counted } from '../format/numbers.js'
+import { duringText } from '../format/service-hours.js'
 import { answerOf, notesBeside, quietAnswer, shownVerdict } from './answer.js'
 import { areCausesOfMetric, causeFacts, causeTable } from './causes.js'
 import { addCurve, addGrid } from './curve-text.js'
@@ -41,7 +42,12 @@ export function renderCompareText(
   result: CompareResult,
   options: TextOptions & { readonly quiet?: boolean } = {},
 ): string {
-  if (options.quiet) return verdictLine(shownVerdict(result), withPlaceholders(quietAnswer(result), result), options)
+  if (options.quiet)
+    return verdictLine(
+      shownVerdict(result),
+      withPlaceholders(quietAnswer(result) + duringText(result.by), result),
+      options,
+    )
   const report = compareReport(result, 'text', options.details ? wholeBlocks(result, 'text') : briefBlocks(result))
   // The answer follows the question and the table, as the last line.
   const { answer, ...title } = report.headline
@@ -52,7 +58,7 @@ export function renderCompareText(
 
 export function renderCompareMarkdown(result: CompareResult, quiet = false): string {
   if (!quiet) return toMarkdown(compareReport(result, 'markdown', wholeBlocks(result, 'markdown')))
-  const answer = `${plainOf(answerOf(result))}${result.stopped === 'interrupted' ? ' (interrupted)' : ''}`
+  const answer = `${plainOf(answerOf(result))}${duringText(result.by)}${result.stopped === 'interrupted' ? ' (interrupted)' : ''}`
   const [e] = decisive(result.expectations)
   const remark =
     e === undefined
@@ -69,6 +75,7 @@ export function renderCompareMarkdown(result: CompareResult, quiet = false): str
 /** A comparison: the answer, the variants, then the method and the command that repeats it. */
 export function compareReport(result: CompareResult, format: ReportFormat, variants: Blocks): Report {
   const { name, stopped, expectations, notes, reproduce } = result
+  const counting = result.causesOf ?? result.by
   const rows = expectations.map(e => ({
     ...e,
     ...{ text: targetText(e), name: '', value: `${e.name}: ${observedDifference(e)}`, why: '' },
@@ -80,6 +87,7 @@ export function compareReport(result: CompareResult, format: ReportFormat, varia
       question: result.scenarioQuestion,
       answer: plainOf(answerOf(result)),
       placeholders: result.placeholders,
+      ...(counting.hours && { lines: [{ text: `${counting.text} counts only ${counting.hours.text}` }] }),
     },
     summary: [
       stopped === 'interrupted' && {

@@ -1,17 +1,18 @@
 /** The error budget on the first screen of `run` and `solve`. */
-import { type Calendar, yearLength } from '../../../base/units/index.js'
+
 import { type RunResult, type SolveResult, unavailabilityAllowedBy } from '../../index.js'
 import { yardstickOf } from '../drawing/heat.js'
 import { factor } from '../format/expectation.js'
 import { duration } from '../format/numbers.js'
 import { percent } from '../format/percent-text.js'
+import { countedPeriod, countedYearIn, type WithHours } from '../format/service-hours.js'
 import { shownTargets } from '../run/maintenance.js'
 import type { Period } from '../solve/facts.js'
 import type { BarScale } from './cause-bar.js'
 
 /** The unavailability that the strictest target of a service allows; 0 without such a target. */
 export function allowedFor(service: { readonly id: string }, result: RunResult | SolveResult): number {
-  const year = yearLength(result.scenario.calendar as Calendar)
+  const year = countedYearIn(result, service.id)
   const allowed = shownTargets<(typeof result.expectations)[number]>(result.expectations, [service])
     .filter(({ subject }) => subject === service.id)
     .flatMap(target => unavailabilityAllowedBy(target, year) ?? [])
@@ -27,12 +28,12 @@ export const budgetOf = (allowed: number, { length }: Period): BarScale['budget'
 
 /** The scales for the bars of several services. Each has its own budget, and all have one yardstick. */
 export function scalesOf(
-  services: readonly { readonly id: string }[],
+  services: readonly WithHours[],
   downtimes: readonly number[],
   result: RunResult | SolveResult,
   period: Period,
 ): BarScale[] {
-  const budgets = services.map(service => budgetOf(allowedFor(service, result), period))
+  const budgets = services.map(service => budgetOf(allowedFor(service, result), countedPeriod(service, period)))
   const yardstick = yardstickOf(downtimes, Math.max(0, ...budgets.map(budget => budget?.value ?? 0)))
   return budgets.map(budget => ({ budget, yardstick }))
 }

@@ -8,6 +8,7 @@ import { columns } from '../drawing/plots.js'
 import { durations, linear, type Scale } from '../drawing/scales.js'
 import { counted, duration, grouped } from '../format/numbers.js'
 import { percent, shareText } from '../format/percent-text.js'
+import { shareCounted } from '../format/service-hours.js'
 import { badWhen } from '../run/sla-facts.js'
 import type { RunSubjects } from './run-subjects.js'
 
@@ -60,7 +61,7 @@ const badMinutes = (errorShare: number): Counted => ({
 })
 
 /** The months of a service or a workload. */
-interface Months extends Pick<ServiceResult, 'id' | 'months' | 'years'> {
+interface Months extends Pick<ServiceResult, 'id' | 'months' | 'years' | 'hours'> {
   readonly of: Counted
   readonly monthly: MonthlyDowntime | undefined
   /** The amount in each month, summed over trials; null where months do not differ. */
@@ -149,10 +150,10 @@ function distributionChart({ id, monthly, years, of }: Months): Content {
 /** A longer trial is drawn by years. */
 const MOST_MONTHS = 36
 
-function overTimeChart({ id, byMonth, months, of }: Months, { trials, scenario }: RunResult): Content {
+function overTimeChart({ id, byMonth, months, of, hours }: Months, { trials, scenario }: RunResult): Content {
   if (byMonth === null) return null
   const [period, size] = byMonth.length > MOST_MONTHS ? ['year', 12] : ['month', 1]
-  const length = of.isShare ? 1 : size * monthLength(scenario.calendar as Calendar)
+  const length = of.isShare ? 1 : size * monthLength(scenario.calendar as Calendar) * shareCounted({ hours })
   const means = Array.from(
     { length: Math.floor(byMonth.length / size) },
     (_, i) => byMonth.slice(i * size, (i + 1) * size).reduce((a, b) => a + b) / trials.done / (of.isShare ? size : 1),

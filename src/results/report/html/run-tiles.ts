@@ -1,4 +1,5 @@
 /** The key figures of a run, and the remarks that stand below them. */
+
 import { type ExpectationResult, isAbout, isAboutData, type ServiceResult, type WorkloadResult } from '../../index.js'
 import { named } from '../document/html-elements.js'
 import { type Content, html } from '../drawing/markup.js'
@@ -6,6 +7,7 @@ import { observed } from '../format/expectation.js'
 import { firstOutageLines } from '../format/first-outage.js'
 import { atLeast, availabilityInterval, counted, duration, durationValue, grouped } from '../format/numbers.js'
 import { percent } from '../format/percent-text.js'
+import { countedPeriod } from '../format/service-hours.js'
 import { shardsText } from '../format/shards.js'
 import { subjectOf } from '../run/answer.js'
 import { isReplicated } from '../run/data-facts.js'
@@ -59,7 +61,7 @@ function serviceTiles(service: ServiceResult, subjects: RunSubjects): Tiles {
     !isFirst('downtime') && {
       label: `Downtime ${period.text}`,
       value: u.value === 0 ? 'none' : durationValue(downtime),
-      note: budgetUseText(downtime.value, budgetOf(allowedFor(service, result), period)),
+      note: budgetUseText(downtime.value, budgetOf(allowedFor(service, result), countedPeriod(service, period))),
     },
     !isFirst('outages') && outagesTile(service, subjects),
     months !== null &&
@@ -86,7 +88,7 @@ function serviceTiles(service: ServiceResult, subjects: RunSubjects): Tiles {
 const noOutageText = ({ weakBound, unavailability }: ServiceResult): string =>
   weakBound ? 'no outage seen' : `≥ ${atLeast(unavailability.high)} (a lower bound, because no trial had an outage)`
 
-function outagesTile({ outages, measured, forcing }: ServiceResult, { result, period }: RunSubjects): Tile {
+function outagesTile({ outages, measured, forcing, hours }: ServiceResult, { result, period }: RunSubjects): Tile {
   if (forcing !== undefined) {
     const note = `an outage lasts ${duration(forcing.meanOutage)} on average`
     return { label: 'Outages', value: frequencyText(forcing.outagesPerYear.value, 'year'), note }
@@ -94,7 +96,8 @@ function outagesTile({ outages, measured, forcing }: ServiceResult, { result, pe
   const { count, lengths } = outages
   const trials = `${counted(result.trials.done, 'trial')} of ${duration(result.scenario.horizon)}`
   if (count === 0) return { label: 'Outages', value: 'none seen', note: `in ${trials}` }
-  const rate = (count * (period.isTrial ? result.scenario.horizon : period.year)) / measured
+  const { length, year } = countedPeriod({ hours }, period)
+  const rate = (count * (period.isTrial ? length : year)) / measured
   const note =
     count < FEW_OUTAGES || lengths === null
       ? `from only ${counted(count, 'outage')} in ${trials}`

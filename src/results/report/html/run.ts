@@ -5,6 +5,7 @@ import { contentOf, toHtml } from '../document/to-html.js'
 import { type Content, html } from '../drawing/markup.js'
 import { ASSUMED } from '../format/expectation.js'
 import { availabilityValue, counted, duration } from '../format/numbers.js'
+import { hoursLines } from '../format/service-hours.js'
 import { MOST_ROWS } from '../run/advice.js'
 import { durabilitySections } from '../run/durability-facts.js'
 import { runReport } from '../run/report.js'
@@ -84,7 +85,11 @@ export function runSections(result: RunResult, entry: PageExtras = {}): Content 
   // The charts of failovers and of data have the other lines of the headline.
   const { description, horizon, seed } = result.scenario
   const how = `the simulation ran ${counted(result.trials.done, 'trial')} of ${duration(horizon)}, with the seed ${seed}`
-  const headline = { ...report.headline, how, lines: [{ text: description }] }
+  const headline = {
+    ...report.headline,
+    how,
+    lines: [description, ...hoursLines(result.services)].map(text => ({ text })),
+  }
   const method = report.method?.filter(fact => fact !== ASSUMED || system === undefined)
   return toHtml(
     { ...report, headline, summary: report.summary.filter(block => !isOfOperations(block)), method, notes: urgent },

@@ -1,8 +1,10 @@
 /** The key figures of a solved scenario, and the remarks that stand below them. */
+
 import { isAbout, limitsLosses, type SolvedExpectation, type SolvedService, type SolveResult } from '../../index.js'
 import { named } from '../document/html-elements.js'
 import type { Content } from '../drawing/markup.js'
 import { duration } from '../format/numbers.js'
+import { countedPeriod } from '../format/service-hours.js'
 import { shardsText } from '../format/shards.js'
 import { periodOf, targetsOf } from '../solve/answer.js'
 import { downtimeText, often, shortAvailability, solvedText, waitingText } from '../solve/facts.js'
@@ -27,7 +29,7 @@ export function tilesOfSolution(service: SolvedService, result: SolveResult): Co
   const target = firstSolved(result)
   const isFirst = (metric: string): boolean => target?.metric === metric && target.subject === service.id
   const { outages, failover, monthsBroken, firstOutage, wideBounds, withoutRepair } = service
-  const period = periodOf(result)
+  const period = countedPeriod(service, periodOf(result))
   const budget = budgetOf(allowedFor(service, result), period)
   const hasFailovers = failover !== null && failover.perYear > 0
   const ofLongRun: (Tile | false)[] = [

@@ -5,6 +5,7 @@ import { toHtml } from '../document/to-html.js'
 import { type Content, html } from '../drawing/markup.js'
 import { money } from '../format/money.js'
 import { duration } from '../format/numbers.js'
+import { countedPeriod } from '../format/service-hours.js'
 import { MOST_ROWS } from '../run/advice.js'
 import { targetsText } from '../run/brief.js'
 import { rowsOfCauses } from '../run/cause-rows.js'
@@ -125,7 +126,7 @@ function sentenceOf(service: SolvedService, result: SolveResult): Content {
 /** A stacked bar for each service. They have one scale of downtime, so that they compare across services. */
 function causeBars(services: readonly SolvedService[], result: SolveResult, most: number): Content {
   const period = periodOf(result)
-  const downtimes = services.map(({ total }) => total * period.length)
+  const downtimes = services.map(service => service.total * countedPeriod(service, period).length)
   const scales = scalesOf(services, downtimes, result, period)
   return services.map((service, i) => {
     const notable = rowsOfCauses(asCausesOfRun(service)).filter(({ downtime }) => downtime >= NOTABLE).length

@@ -229,7 +229,7 @@ function othersOf(result: RunResult, shown: ReadonlySet<Subject>): string[] {
       if (u.value === 0) return `${id} no outage`
       if (subject.withoutRepair) return `${id} up for ${availabilityValue(u)} of a trial`
       return result.scripted
-        ? `${id} down ${duration(u.value * period.length)} ${period.text}`
+        ? `${id} down ${duration(downtimeIn(subject, period).value)} ${period.text}`
         : `${id} ${availabilityValue(u)}`
     })
 }

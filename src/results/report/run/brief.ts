@@ -32,6 +32,7 @@ export const QUALIFYING = [
   'R487',
   'R503',
   'R504',
+  'R534',
   'R540',
 ]
 

@@ -17,6 +17,7 @@ import { amountOf, amountText, type CountPeriod, countIn, countPeriodOf, rpoText
 import { quantileText } from '../format/durations.js'
 import { counted, duration, grouped, shareInterval } from '../format/numbers.js'
 import { shareText } from '../format/percent-text.js'
+import { shareCounted } from '../format/service-hours.js'
 import { momentCommand, trialCommand } from '../format/trace-command.js'
 import { causeRanking } from './cause-rankings.js'
 import { lossAdviceBlock } from './loss-advice.js'
@@ -114,11 +115,11 @@ export function failoversText(replication: ReplicationResult): string {
 }
 
 /** The time in which writes had fewer copies than their clients believed. */
-function fallBackFacts({ replication, measured }: Replicated, result: RunResult): Fact[] {
-  const { fallBacks, fallenBack, asynchronous } = replication
+function fallBackFacts(service: Replicated, result: RunResult): Fact[] {
+  const { fallBacks, fallenBack, asynchronous } = service.replication
   if (fallBacks === 0 && fallenBack === 0) return []
   const { text, years } = countPeriodIn(result)
-  const periods = measured / (years * yearLength(result.scenario.calendar as Calendar))
+  const periods = service.measured / shareCounted(service) / (years * yearLength(result.scenario.calendar as Calendar))
   const alone = asynchronous === fallenBack ? 'asynchronous' : 'with fewer copies'
   const part = asynchronous > 0 && asynchronous < fallenBack ? `, ${duration(asynchronous / periods)} asynchronous` : ''
   const times = amountText(fallBacks / periods) === '1' ? 'once' : amountOf(fallBacks / periods, 'time')

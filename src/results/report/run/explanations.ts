@@ -17,6 +17,7 @@ import { factor } from '../format/expectation.js'
 import { compareCommand } from '../format/heading.js'
 import { counted, duration, durationValue, grouped } from '../format/numbers.js'
 import { percent } from '../format/percent-text.js'
+import { countedPeriod, shareCounted } from '../format/service-hours.js'
 import { shardsText } from '../format/shards.js'
 import { adviceBlock, adviceRows, MOST_ROWS, shortensWaits } from './advice.js'
 import { inMetricOf } from './advice-figure.js'
@@ -89,7 +90,7 @@ export function explainService(service: ServiceResult, context: Explained): Expl
   return {
     lines: [
       ...(joined.length <= COLUMNS - 6 ? [joined] : lines),
-      ...warningLines(service, periodOf(result)),
+      ...warningLines(service, countedPeriod(service, periodOf(result))),
       ...(service.shardsDown?.value ? [shardsText(service.shardsDown.value, periodOf(result))] : []),
     ],
     blocks: [
@@ -102,7 +103,13 @@ export function explainService(service: ServiceResult, context: Explained): Expl
       ...maintenance,
       waits !== '' && factsBlock([{ label: TIME_SPENT, value: waits }, ...queues]),
       advice !== undefined &&
-        adviceBlock(advice, format, details, service.unavailability.value, inMetricOf(target, periodOf(result).year)),
+        adviceBlock(
+          advice,
+          format,
+          details,
+          service.unavailability.value,
+          inMetricOf(target, periodOf(result).year * shareCounted(service)),
+        ),
       target?.verdict === 'fail' &&
         (advice === undefined || adviceRows(advice).length === 0 || ignoresWaits(service, advice)) &&
         remedyOf(service, target),
@@ -121,20 +128,20 @@ function downtimeLine(service: ServiceResult, result: RunResult, target?: Expect
   const share = ratio > 1 ? `${factor(ratio)} times` : `${percent(ratio, 1)} of`
   // Under another kind of target, a reader must be told which SLO the budget belongs to.
   const slo = target === undefined || promisesAvailability(target) ? '' : ` at ${printAvailability(budget.objective)}`
-  return `${down}, ${share} the error budget of ${duration(budget.objective * period.length)}${slo}`
+  return `${down}, ${share} the error budget of ${duration(budget.objective * countedPeriod(service, period).length)}${slo}`
 }
 
 /** `9 outages a year, median 18m; 44% of months miss the target` */
-function outagesLine({ outages, measured, months, forcing }: ServiceResult, result: RunResult): string {
-  const { isTrial, year } = periodOf(result)
+function outagesLine(service: ServiceResult, result: RunResult): string {
+  const { outages, measured, months, forcing } = service
+  const { isTrial, year } = countedPeriod(service, periodOf(result))
+  const trial = service.hours?.inTrial ?? result.scenario.horizon
   const count = forcing === undefined ? outages.count : (forcing.outagesPerYear.value * measured) / year
-  const rate = (count * (isTrial ? result.scenario.horizon : year)) / measured
+  const rate = (count * (isTrial ? trial : year)) / measured
   const rounded = (x: number): number => (x >= 10 && forcing === undefined ? Math.round(x) : Number(x.toPrecision(2)))
   const years = Math.round(measured / year)
   const simulated =
-    isTrial || years === 0
-      ? counted(Math.round(measured / result.scenario.horizon), 'trial')
-      : counted(years, 'simulated year')
+    isTrial || years === 0 ? counted(Math.round(measured / trial), 'trial') : counted(years, 'simulated year')
   // Formulas or side runs can give a downtime although no outage was counted.
   if (count === 0) return `no outage in ${simulated}`
   // The causes and lengths of so few outages may be chance, so the reader needs their number.

@@ -23,6 +23,7 @@ import {
   shareInterval,
 } from '../format/numbers.js'
 import { levelText, percent, shareText } from '../format/percent-text.js'
+import { countedPeriod, shareCounted } from '../format/service-hours.js'
 import { momentCommand, traceCommand } from '../format/trace-command.js'
 import { failoverFacts } from './failover-facts.js'
 import { forcingFacts } from './forcing-facts.js'
@@ -51,7 +52,9 @@ export function periodOf({ scenario, services, expectations }: RunResult): Repor
   return { text: `a ${budget.window}`, length: budget.windowLength, isTrial: false, year }
 }
 
-export function downtimeIn({ unavailability: u }: ServiceResult, { length }: ReportPeriod): Estimate {
+export function downtimeIn(service: ServiceResult, period: ReportPeriod): Estimate {
+  const { unavailability: u } = service
+  const { length } = countedPeriod(service, period)
   return { ...u, value: u.value * length, low: u.low * length, high: u.high * length }
 }
 
@@ -63,7 +66,7 @@ export function availabilityText(service: ServiceResult, { scenario, trials }: R
   if (u.high === 0)
     return `100%: nothing ${qualifierOf(service) === '' ? 'in this scenario' : 'but maintenance'} can take it down`
   if (service.weakBound) return `no outage in ${counted(trials.done, 'trial')}`
-  const time = simulatedTime(service.measured, scenario.calendar)
+  const time = simulatedTime(service.measured / shareCounted(service), scenario.calendar)
   return `no outage in ${time}; at least ${atLeast(u.high)} (${levelText(u.level)} bound)`
 }
 
@@ -77,7 +80,7 @@ export function availabilityFacts(service: ServiceResult, result: RunResult): Fa
   if (u.value > 0) facts.push({ label: 'downtime', value: durationInterval(downtimeIn(service, period), period.text) })
   facts.push(...maintenanceFacts(service, period))
   if (budget === null) return facts
-  const allowed = `${duration(budget.objective * period.length)} ${period.text} at ${printAvailability(budget.objective)}`
+  const allowed = `${duration(budget.objective * countedPeriod(service, period).length)} ${period.text} at ${printAvailability(budget.objective)}`
   const spent = u.value === 0 ? 'none' : percent(u.value, budget.objective)
   return [...facts, { label: 'error budget', value: budget.objective === 0 ? allowed : `${allowed}; ${spent} spent` }]
 }
@@ -112,7 +115,9 @@ function phaseFacts({ phases, downtime }: ServiceResult): Fact[] {
   return value === '' ? [] : [{ label: TIME_SPENT, value }]
 }
 
-function countFacts({ outages, measured }: ServiceResult, scenario: ScenarioSummary): Fact[] {
+function countFacts(service: ServiceResult, scenario: ScenarioSummary): Fact[] {
+  const { outages } = service
+  const measured = service.measured / shareCounted(service)
   const { count, censored, meanUp, meanOutage, meanBetweenStarts, lengths } = outages
   if (count === 0) return []
   const open = censored === 0 ? '' : `; ${grouped(censored)} still open at the end`

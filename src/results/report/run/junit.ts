@@ -4,12 +4,13 @@ import { OUTCOMES, type RefusedFile, type TestCase, toJunit } from '../document/
 import { observed, shortfall } from '../format/expectation.js'
 import { designName } from '../format/heading.js'
 import { rangesText } from '../format/ranges.js'
+import { hoursLines } from '../format/service-hours.js'
 import { withExactFigures } from './exact-figures.js'
 
 /** A suite for each study, and a test case for each expectation. */
 export function renderJunit(results: readonly RunResult[], refused: readonly RefusedFile[] = []): string {
   const seen = new Set<string>()
-  const suites = results.map(withExactFigures).map(({ scenario, expectations, fingerprint, reproduce }) => ({
+  const suites = results.map(withExactFigures).map(({ scenario, expectations, services, fingerprint, reproduce }) => ({
     // CI tracks a suite by its name, so that stays when a file gets variants.
     name: withPlaceholders(designName({ name: scenario.name, variant: chosenVariant(scenario) }), scenario),
     cases: expectations.map(
@@ -21,7 +22,10 @@ export function renderJunit(results: readonly RunResult[], refused: readonly Ref
         message: `${e.text}: observed ${observed(e)}; ${[shortfall(e), rangesText(e)].filter(Boolean).join('; ')}`,
       }),
     ),
-    output: `seed: ${scenario.seed}\nfingerprint: ${fingerprint}\nreproduce: ${reproduce}`,
+    output: [
+      ...hoursLines(services),
+      `seed: ${scenario.seed}\nfingerprint: ${fingerprint}\nreproduce: ${reproduce}`,
+    ].join('\n'),
   }))
   return toJunit(suites, refused)
 }

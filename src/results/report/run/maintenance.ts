@@ -1,7 +1,9 @@
 /** A report tells of a service with or without maintenance, as its most urgent target does, and adds the other figure. */
+
 import { type Estimate, type RunResult, type ServiceResult, UNPLANNED_FIELDS } from '../../index.js'
 import type { Fact } from '../document/blocks.js'
 import { availabilityInterval, duration } from '../format/numbers.js'
+import { countedPeriod } from '../format/service-hours.js'
 import { byUrgency } from './brief.js'
 
 /** `whole` is present if its other figures leave out maintenance. */
@@ -48,7 +50,7 @@ export function maintenanceFacts(
 ): Fact[] {
   const { unplanned, whole = service, measured } = service
   if (unplanned === undefined || whole.downtime === 0) return []
-  const planned = ((whole.downtime - unplanned.downtime) / measured) * period.length
+  const planned = ((whole.downtime - unplanned.downtime) / measured) * countedPeriod(service, period).length
   if (planned <= 0) return [{ label: 'maintenance', value: 'never takes it down by itself' }]
   const textOf = (u: Estimate): string => (u.value > 0 ? availabilityInterval(u) : 'no outage')
   const other =

@@ -6,6 +6,7 @@ import { ASSUMED, verdictOf } from '../format/expectation.js'
 import { designName, referralOf } from '../format/heading.js'
 import { availabilityInterval, counted, duration, grouped } from '../format/numbers.js'
 import { percent } from '../format/percent-text.js'
+import { hoursLines } from '../format/service-hours.js'
 import { kindText } from '../format/service-kind.js'
 import { answerOf, riskLines } from './answer.js'
 import { causeRanking, requestCauseRanking } from './cause-rankings.js'
@@ -54,6 +55,7 @@ export function runReport(stored: RunResult, format: ReportFormat, details = for
       how: `seed ${scenario.seed} · ${counted(trials.done, 'trial')} × ${formatDuration(scenario.horizon)}`,
       lines: [
         ...(isHtml ? [] : riskLines(result)).map(text => ({ text, warning: true })),
+        ...hoursLines(result.services).map(text => ({ text })),
         ...dataLines(result),
         ...restoreLines(result),
         ...waitLines(result).map((text, i) => ({ text, strong: true, detail: i >= MOST_WAITS })),

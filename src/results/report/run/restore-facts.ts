@@ -1,4 +1,5 @@
 /** What a run says about the restores of a service with `backup`. */
+
 import { type Calendar, yearLength } from '../../../base/units/index.js'
 import {
   countsWrites,
@@ -12,14 +13,15 @@ import { type ExpectationRow, type Fact, factsBlock, type HeadlineLine } from '.
 import { countIn } from '../format/data-loss.js'
 import { quantileText } from '../format/durations.js'
 import { counted, duration, grouped } from '../format/numbers.js'
+import { shareCounted } from '../format/service-hours.js'
 import { countPeriodIn } from './data-facts.js'
 import { lossAdviceBlock } from './loss-advice.js'
 
 type Restores = NonNullable<DurabilityResult['restores']>
 
-function howOften({ measured }: ServiceResult, count: number, { scenario, scripted, trials }: RunResult): string {
+function howOften(service: ServiceResult, count: number, { scenario, scripted, trials }: RunResult): string {
   if (scripted) return `${counted(count, 'restore')} in ${counted(trials.done, 'trial')}`
-  const years = measured / count / yearLength(scenario.calendar as Calendar)
+  const years = service.measured / shareCounted(service) / count / yearLength(scenario.calendar as Calendar)
   const rounded = (x: number): string => grouped(Number(x.toPrecision(2)))
   return years > 1.05 ? `one restore every ${rounded(years)} years` : `${rounded(1 / years)} restores a year`
 }

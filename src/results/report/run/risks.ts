@@ -1,8 +1,9 @@
-import { type Calendar, MINUTE, yearLength } from '../../../base/units/index.js'
+import { MINUTE } from '../../../base/units/index.js'
 import { type ExpectationResult, type ServiceResult, unavailabilityAllowedBy } from '../../index.js'
 import type { Ranking } from '../document/blocks.js'
 import { grouped } from '../format/numbers.js'
 import { percent, wholePercent } from '../format/percent-text.js'
+import { countedYearIn, type WithHours } from '../format/service-hours.js'
 import { type CauseGroup, causeGroups } from './causes.js'
 import { mainCauses } from './ranking.js'
 
@@ -10,6 +11,7 @@ type Causes = Pick<ServiceResult, 'causes' | 'equalCauses'>
 
 /** What the results of a run and of formulas have in common. */
 interface Result {
+  readonly services: readonly WithHours[]
   readonly scenario: { readonly calendar: string }
   readonly expectations: readonly Pick<ExpectationResult, 'metric' | 'subject' | 'op' | 'threshold' | 'unit'>[]
 }
@@ -35,7 +37,7 @@ export const TOO_BIG_TEXT = 'over a quarter of the error budget'
 /** Null unless a fault with `errors` is among the causes of the service. */
 export function riskTableOf(id: string, causes: Causes, unavailability: number, result: Result): RiskTable | null {
   if (!causes.equalCauses?.some(({ fault }) => fault?.share !== undefined)) return null
-  const year = yearLength(result.scenario.calendar as Calendar)
+  const year = countedYearIn(result, id)
   const minutes = (unavailability * year) / MINUTE
   const allowed = result.expectations.flatMap(target => {
     const share = target.subject === id ? unavailabilityAllowedBy(target, year) : null

@@ -17,6 +17,7 @@ import { decisive, observed, verdictOf } from '../format/expectation.js'
 import { designName } from '../format/heading.js'
 import { availabilityInterval, counted } from '../format/numbers.js'
 import { lowestShareText, rangesText } from '../format/ranges.js'
+import { duringText } from '../format/service-hours.js'
 import { figureOf, mainSubjects, riskLines, risksText, subjectOf } from './answer.js'
 import { totalLine } from './brief.js'
 import { causeRanking, requestCauseRanking } from './cause-rankings.js'
@@ -77,7 +78,7 @@ export function renderVerdict(stored: RunResult, options: TextOptions = {}): str
       : { text: '', value: '' }
   const risks = risksText(result)
   const parts = [
-    `${text} ${value}`,
+    `${text} ${value}${duringText(subject)}`,
     target?.verdict === 'fail' && subject && mainCause(subject, target),
     risks && `with ${risks}`,
     lowestShareText(result.expectations, target),

@@ -14,6 +14,7 @@ import { COLUMNS } from '../document/page.js'
 import { factor } from '../format/expectation.js'
 import { counted, duration } from '../format/numbers.js'
 import { percent } from '../format/percent-text.js'
+import { countedPeriod, countedYearIn } from '../format/service-hours.js'
 import { shardsText } from '../format/shards.js'
 import { adviceBlock } from '../run/advice.js'
 import { inMetricOf } from '../run/advice-figure.js'
@@ -86,9 +87,10 @@ export function budgetText(service: SolvedService, result: SolveResult): string 
   const targets = shownTargets(result.expectations, [service]).filter(e => e.subject === id && promisesAvailability(e))
   const allowed = Math.min(...targets.map(({ threshold }) => threshold))
   if (targets.length === 0 || allowed === 0) return ''
-  if (service.wideBounds !== undefined) return `with an error budget of ${duration(allowed * periodOf(result).length)}`
+  const budget = duration(allowed * countedPeriod(service, periodOf(result)).length)
+  if (service.wideBounds !== undefined) return `with an error budget of ${budget}`
   const share = total > allowed ? `${factor(total / allowed)} times` : `${percent(total, allowed)} of`
-  return `${share} the error budget of ${duration(allowed * periodOf(result).length)}`
+  return `${share} the error budget of ${budget}`
 }
 
 /** The first screen of `solve`: each target, the causes of those that are missed, and what would help. */
@@ -230,7 +232,8 @@ function explanationOf(
   target?: SolvedExpectation,
 ): Pick<ExpectationRow, 'lines' | 'blocks'> {
   const { advice, leftOut } = service
-  const down = `down ${downtimeText(service, periodOf(result))}`
+  const period = countedPeriod(service, periodOf(result))
+  const down = `down ${downtimeText(service, period)}`
   const isBrief = format === 'text' && !details
   const risks = isBrief ? null : riskTableOf(service.id, asCausesOfRun(service), service.total, result)
   const isAsked = withMetric(result.expectations, 'months-broken', service.id).length > 0
@@ -254,20 +257,14 @@ function explanationOf(
         ? causesBlock(service, MOST_CAUSES)
         : { kind: 'ranking', ...withProviderRemark(riskRanking(risks), { id: service.id, ...asCausesOfRun(service) }) },
       (!isBrief || target?.verdict === 'pass') && factsBlock(survivalFacts(service)),
-      ...solvedMaintenanceFacts(service, periodOf(result)).map(fact => factsBlock([fact])),
+      ...solvedMaintenanceFacts(service, period).map(fact => factsBlock([fact])),
       !details &&
         !result.expectations.some(one => one.subject === service.id && limitsLosses(one)) &&
         factsBlock(lossFacts(service)),
       // The section of the service has all changes. Their figures would mislead where causes are left out.
       advice === undefined
         ? !details && leftOut.length === 0 && changesBlock(service)
-        : adviceBlock(
-            advice,
-            format,
-            details,
-            advice.before,
-            inMetricOf(target, yearLength(result.scenario.calendar as Calendar)),
-          ),
+        : adviceBlock(advice, format, details, advice.before, inMetricOf(target, countedYearIn(result, service.id))),
       leftOut.length > 0 && factsBlock([{ label: 'left out', value: omitted }]),
     ],
   }

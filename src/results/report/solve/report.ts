@@ -12,6 +12,7 @@ import { priceOfChange } from '../format/money.js'
 import { duration } from '../format/numbers.js'
 import { percent } from '../format/percent-text.js'
 import { lowestShareText } from '../format/ranges.js'
+import { countedPeriod, duringText, hoursLines } from '../format/service-hours.js'
 import { kindText } from '../format/service-kind.js'
 import { assumedBy, CUT_SHORT, effectOfRow } from '../run/advice.js'
 import { outcomeText } from '../run/advice-figure.js'
@@ -79,7 +80,7 @@ export function renderSolveVerdict(stored: SolveResult, options: TextOptions = {
       : rowsOfCauses(asCausesOfRun(service))
   const open = result.expectations.filter(({ verdict }) => verdict === 'not-solved').length
   const parts = [
-    row && `${row.text} ${row.value}`,
+    row && `${row.text} ${row.value}${duringText(service)}`,
     cause && `${percent(cause.downtime, 1)} caused by: ${cause.label}`,
     lowestShareText(result.expectations, target),
     open > 0 && `${open} of ${result.expectations.length} not solved`,
@@ -116,13 +117,16 @@ export function solveReport(stored: SolveResult, format: ReportFormat, details =
       ...(unchecked !== '' && { isPartial: true }),
       lines: [
         ...(unchecked === '' ? [] : [{ text: unchecked, warning: true }]),
+        ...hoursLines(result.services).map(text => ({ text })),
         { text: scenario.description, detail: true },
       ],
     },
     summary: blocks,
     brief,
     details: [
-      ...services.map((service, i) => (i < MOST_IN_FULL ? serviceSection : shortSection)(service, period, format)),
+      ...services.map((service, i) =>
+        (i < MOST_IN_FULL ? serviceSection : shortSection)(service, countedPeriod(service, period), format),
+      ),
       ...(format === 'html' ? [] : solvedDurabilitySections(services, format)),
     ],
     notes,

@@ -55,6 +55,7 @@ export function renderStory(story: OutageStory, options: OutageTextOptions = {})
   if (phases !== '') page.addField(TIME_SPENT, phases)
   const began = story.start === 0 ? 'at the start of the trial' : `${duration(story.start)} into the trial`
   page.addField('began', story.censored ? `${began}; still down at its end` : began)
+  if (story.hours) page.addField('hours', `only ${story.hours.text} count; it may have begun before them`)
   page.addGap()
   const shown = addEvents(page, story, details)
   page.addGap()

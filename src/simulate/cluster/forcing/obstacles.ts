@@ -38,6 +38,9 @@ const MOST_SERVICES = 100
 export function obstacleToForcing(plan: Plan, topEvent: ForcedEvent): string | null {
   const { scenario } = plan
   if (scenario.services.length > MOST_SERVICES) return `the scenario has more than ${MOST_SERVICES} services`
+  const { id: own, hours } = scenario.services[topEvent.service]
+  // A side run begins at any time, and knows no week. Data is lost at all hours.
+  if (hours !== undefined && topEvent.of !== 'losses') return `${own} counts only its hours`
   const gates = gatesOf(treeOf(plan, topEvent))
   const forced = sourcesOf(plan, topEvent, gates).map(s => plan.sources[s])
   const nodes = [...gates.flatMap(gate => gate.nodes), ...forced.flatMap(source => source.nodes)]

@@ -57,7 +57,7 @@ export function recordingOf(plan: Plan, trial: TrialSummary): Recording {
 const ofLedgers: { readonly [K in keyof LedgerSummary | 'unplanned']-?: true } = {
   ...{ measured: true, downtime: true, spared: true, excluded: true, degraded: true, outages: true, censored: true },
   ...{ censoredDowntime: true, downAtStart: true, betweenStarts: true, longest: true, charges: true, causes: true },
-  ...{ windows: true, records: true, dropped: true, byWindow: true, unplanned: true },
+  ...{ windows: true, records: true, dropped: true, byWindow: true, allHours: true, unplanned: true },
 }
 
 function ownFiguresOf(service: ServiceSummary): OwnFigures {

@@ -103,6 +103,7 @@ export function ledgerOptionsOf(plan: Plan, service: Service): LedgerOptions {
   return {
     boundaries: plan.windows,
     keep: plan.scenario.limits.outagesKept,
+    hours: service.hours,
     minutes: errorShares === null ? undefined : openMinutes(plan, errorShares),
   }
 }
@@ -139,8 +140,12 @@ export function firstService(plan: Plan, service: Service): ServiceState {
     charges: [],
     ...(plan.plannedCauses.size > 0 && {
       maintenance: {
-        planned: openLedger(plan.from, { boundaries: plan.windows, keep: 1 }),
-        unplanned: openLedger(plan.from, { boundaries: plan.windows, keep: plan.scenario.limits.outagesKept }),
+        planned: openLedger(plan.from, { boundaries: plan.windows, keep: 1, hours: service.hours }),
+        unplanned: openLedger(plan.from, {
+          boundaries: plan.windows,
+          keep: plan.scenario.limits.outagesKept,
+          hours: service.hours,
+        }),
       },
     }),
     ...(service.standby !== undefined && { standby: firstStandby(service) }),

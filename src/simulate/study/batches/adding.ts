@@ -143,6 +143,7 @@ const ledger: RulesOf<Further<LedgerOrBatch>> = {
   spared: plus,
   excluded: fields({ downtime: plus, windows: numbers }),
   byWindow: windows,
+  allHours: fields({ measured: plus, downtime: plus, outages: plus }),
   counted: fields<CountedInBatch>({
     downAtStart: plus,
     incomplete: plus,

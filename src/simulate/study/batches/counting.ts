@@ -99,8 +99,8 @@ function countingWindows(plan: Plan, of: SlaSubject): Count<WindowsOrBatch> {
 function countingService(plan: Plan, s: number): Count<ServiceOrBatch> {
   const [objective, transient] = [objectiveOf(plan.scenario, s), initialTransientOf(plan, s)]
   const ofLedger = counting<LedgerOrBatch>([
-    monthsByDowntime(plan, objective),
-    ...(objective === null ? [] : PERIODS.map(period => brokenPeriods(plan.windows, plan[period], objective))),
+    monthsByDowntime(plan, s, objective),
+    ...(objective === null ? [] : PERIODS.map(period => brokenPeriods(plan, s, period, objective))),
     ...(transient?.kind === 'settles' ? [lateCycles(transient.from)] : []),
   ])
   const ofWindows = countingWindows(plan, { subject: plan.scenario.services[s].id })

@@ -16,6 +16,7 @@ import {
   visit,
   type World,
 } from '../../cluster/index.js'
+import { aroundTheClock } from '../../tallies/index.js'
 import { type ObservedProtocol, observed } from './observed.js'
 import { WriteBook } from './write-book.js'
 import { writeTimes } from './write-times.js'
@@ -151,7 +152,9 @@ export class CostTrials {
       this.sources.every(source => !hasFault(state.sources[source])) &&
       plan.scenario.services[this.#s].members.every(n => state.nodes[n].running)
     const unrecovered = !up && repaired && plan.to - disturbedAt > Math.max(plan.from, plan.settle[this.#s])
-    const { downtime, measured, outages, dual } = summarise(world).services[this.#s]
+    const service = summarise(world).services[this.#s]
+    const { downtime, measured, outages } = aroundTheClock(service)
+    const { dual } = service
     return { kind: 'finished', downtime, measured, outages, dual, ...this.#book.tally(), struck, served, unrecovered }
   }
 }

@@ -5,6 +5,7 @@
  * For example, a site is lost for 7 days in 100 years. Of 20 trials of a year, most sets have no such loss, and the others
  * at least five times its share. The formula gives 7 / 36,507 = 0.019% to all of them.
  */
+
 import { mean } from '../../../base/laws/index.js'
 import type { CausingFault } from '../../../results/index.js'
 import { leaderStruck, natureOf, providerFaultId } from '../../../scenario/index.js'
@@ -14,6 +15,7 @@ import type { TrialSummary } from '../../tallies/index.js'
 import { failureOfParts, isOfPart, strikesOneOf } from '../result/equal-causes.js'
 import { faultProcessesOf } from '../unseen/fault-timings.js'
 import { takesDown } from '../unseen/of-requests.js'
+import { hasUnevenHours } from '../unseen/within-hours.js'
 
 type Source = Plan['sources'][number]
 type Ledger = Pick<TrialSummary['services'][number], 'records'>
@@ -51,7 +53,8 @@ export function findDisasters(plan: Plan, s: number): Disasters {
     return isSeldom && isPlain && source.hits === undefined && isFatal(source)
   })
   const planned = new Set(scenario.faults.flatMap(({ id, planned }) => (planned ? [id] : [])))
-  const counted = found.filter(({ source }) => !planned.has(source.id))
+  // The formula has the share of all time, which may not be that of the hours of a service.
+  const counted = hasUnevenHours(plan, s) ? [] : found.filter(({ source }) => !planned.has(source.id))
   const each = counted.map(({ source, trials }) => ({
     id: source.id,
     label: source.label,

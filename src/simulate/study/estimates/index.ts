@@ -2,7 +2,7 @@
 export { unavailabilities } from './components.js'
 export { meanOutage, outageLength, outageLengths } from './outages.js'
 export { pageDelay } from './page-delays.js'
-export { type Periods, periodsBroken } from './periods.js'
+export { brokenPeriods, type Periods, periodsOf } from './periods.js'
 export { histogramEstimate, mergedHistogram, quantileOf } from './quantiles.js'
 export { perYear } from './rates.js'
 export { requestUnavailability } from './requests.js'

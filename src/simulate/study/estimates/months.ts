@@ -1,6 +1,8 @@
 /** The bins of the histogram of months, and the counters that fill them. */
+
 import { lowerBound } from '../../../base/numerics/index.js'
 import { DAY, HOUR, MINUTE, monthLength, SECOND } from '../../../base/units/index.js'
+import { countedMonth, countedUntil } from '../../../scenario/index.js'
 import type { Plan } from '../../cluster/index.js'
 import type { LedgerOrBatch, TrialCounter, WindowsOrBatch } from './batch.js'
 import { ratioOf, sharesByPeriod } from './slas.js'
@@ -75,11 +77,11 @@ function binOf({ edges, atBudget }: MonthBins, amount: number, isOver: boolean):
   return isOver ? Math.max(bin, atBudget + 1) : Math.min(bin, atBudget)
 }
 
-export function monthsByDowntime(plan: Plan, objective: number | null): MonthCounter<LedgerOrBatch> {
-  const { months } = plan
-  const scale = timeScale(plan)
+export function monthsByDowntime(plan: Plan, s: number, objective: number | null): MonthCounter<LedgerOrBatch> {
+  const months = plan.months.map(boundary => countedUntil(plan.scenario.services[s], boundary))
+  const scale = { ...timeScale(plan), whole: countedMonth(plan.scenario, s) }
   const bins = binsOf(objective, scale)
-  const places = months.map(boundary => lowerBound(plan.windows, boundary))
+  const places = plan.months.map(boundary => lowerBound(plan.windows, boundary))
   const add = (counts: number[], { windows, excluded }: LedgerOrBatch): void => {
     for (let m = 0; m + 1 < places.length; m++) {
       let downtime = 0

@@ -1,6 +1,8 @@
 import { lowerBound } from '../../../base/numerics/index.js'
 import { clopperPearson, clusteredProportion, type Share } from '../../../base/statistics/index.js'
 import type { Estimate } from '../../../results/index.js'
+import { countedUntil } from '../../../scenario/index.js'
+import type { Plan } from '../../cluster/index.js'
 import { countsBy, type LedgerOrBatch, type Summed, type TrialCounter, trialCount } from './batch.js'
 import { manyTrials } from './trials.js'
 
@@ -11,32 +13,15 @@ export interface Periods {
   readonly share: Estimate
 }
 
-/** Times from the start of measuring, ascending. */
-type Boundaries = readonly number[]
-
-/**
- * Counts the periods whose downtime exceeds what the objective allows in a period of that length. Null if no trial
- * contains a whole period.
- *
- * @param windows the boundaries by which downtime was counted, which include every boundary of a period
- */
-export function periodsBroken(
-  summaries: readonly LedgerOrBatch[],
-  windows: Boundaries,
-  periods: Boundaries,
-  objective: number,
-  level: number,
-): Periods | null {
-  return periodsOf(summaries, brokenPeriods(windows, periods, objective), level)
-}
-
-/** Counts the broken periods of a trial, and all its periods. */
+/** Counts the periods of a trial whose downtime exceeds what the objective allows in their length, and all its periods. */
 export function brokenPeriods(
-  windows: Boundaries,
-  periods: Boundaries,
+  plan: Plan,
+  s: number,
+  period: 'months' | 'years',
   objective: number,
 ): TrialCounter<LedgerOrBatch> {
-  const edges = periods.map(boundary => lowerBound(windows, boundary))
+  const edges = plan[period].map(boundary => lowerBound(plan.windows, boundary))
+  const periods = plan[period].map(boundary => countedUntil(plan.scenario.services[s], boundary))
   const add = (counts: number[], { windows: downtimes, excluded }: LedgerOrBatch): void => {
     for (let p = 0; p + 1 < edges.length; p++) {
       let downtime = 0

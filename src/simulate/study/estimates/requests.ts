@@ -1,6 +1,6 @@
 import { clopperPearson, ratioInterval, unavailabilityInterval } from '../../../base/statistics/index.js'
 import type { Estimate } from '../../../results/index.js'
-import type { ServiceSummary, WorkloadSummary } from '../../tallies/index.js'
+import type { AllHoursSummary, WorkloadSummary } from '../../tallies/index.js'
 import { atMostOne } from './trials.js'
 
 type Counts = Pick<WorkloadSummary, 'requests' | 'failed'>
@@ -12,7 +12,7 @@ type Counts = Pick<WorkloadSummary, 'requests' | 'failed'>
 export function requestUnavailability(
   summaries: readonly Counts[],
   level: number,
-  services: readonly ServiceSummary[] = [],
+  services: readonly AllHoursSummary[] = [],
 ): Estimate | null {
   // Counts of a weighted sample are not whole.
   const requests = Math.round(summaries.reduce((sum, s) => sum + s.requests, 0))
@@ -28,7 +28,7 @@ export function requestUnavailability(
 }
 
 /** Requests that fail in the same outage are one event. */
-function ofOneTrial(failed: number, requests: number, services: readonly ServiceSummary[], level: number): Estimate {
+function ofOneTrial(failed: number, requests: number, services: readonly AllHoursSummary[], level: number): Estimate {
   const [{ downtime, measured, outages } = { downtime: 0, measured: 1, outages: 0 }] = services
   const together = Math.min(failed, Math.round((requests * downtime) / measured))
   if (together === 0 || together === requests) return clopperPearson(failed, requests, level)

@@ -1,7 +1,7 @@
 import { sum } from '../../../base/numerics/index.js'
 import { nines, yearLength } from '../../../base/units/index.js'
 import type { Estimate, MetricName } from '../../../results/index.js'
-import { dataSubjectOf, type Measure, metrics, objectivesOf, pagerAt } from '../../../scenario/index.js'
+import { countedYear, dataSubjectOf, type Measure, metrics, objectivesOf, pagerAt } from '../../../scenario/index.js'
 import { startsDown, trialCount } from '../estimates/batch.js'
 import { decisionsOf, failoversOf, lossWindowsOf, numberOf } from '../estimates/durations.js'
 import * as estimates from '../estimates/index.js'
@@ -37,12 +37,12 @@ type Evaluate = (study: StudyTrials, expectation: MeasureAtLevel, at: number) =>
 /** One estimate for each metric. A metric without an entry does not compile. */
 const values: { readonly [M in Exclude<MetricName, 'nines'>]: Evaluate } = {
   availability: unavailabilityOfAny,
-  downtime: (study, e, s) => scaled(downShare(study, s, e.level), year(study)),
+  downtime: (study, e, s) => scaled(downShare(study, s, e.level), countedYear(study.plan.scenario, s)),
   outages: (study, { level }, s) =>
     estimates.perYear(
       service(study, s).map(t => t.outages - startsDown(t)),
-      timesOf(study),
-      year(study),
+      service(study, s).map(t => t.measured),
+      countedYear(study.plan.scenario, s),
       level,
     ),
   'longest-outage': (study, { level }, s) => {
@@ -179,17 +179,20 @@ function shareBroken(
   s: number,
   period: 'months' | 'years',
 ): Estimate | null {
-  const [{ scenario, [period]: periods }, { level }] = [study.plan, measure]
+  const { scenario } = study.plan
+  const { level } = measure
   if (judgesPeriods(scenario, measure))
     return periodsMissing(study, measure, period, objectivesOf(scenario, measure), level)?.share ?? null
   const objective = objectiveOf(study.plan.scenario, s)
   if (objective === null) return null
-  return estimates.periodsBroken(service(study, s), study.plan.windows, periods, objective, level)?.share ?? null
+  return (
+    estimates.periodsOf(service(study, s), estimates.brokenPeriods(study.plan, s, period, objective), level)?.share ??
+    null
+  )
 }
 
 const service = (study: StudyTrials, s: number) => summariesOf(study.trials, s)
 const hasBackup = ({ plan }: StudyTrials, s: number): boolean => plan.scenario.services[s].backup !== undefined
-const year = (study: StudyTrials): number => yearLength(study.plan.scenario.calendar)
 
 function scaled({ value, low, high, level, method }: Estimate, by: number): Estimate {
   return { value: value * by, low: low * by, high: high * by, level, method }

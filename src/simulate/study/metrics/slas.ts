@@ -11,7 +11,7 @@ import {
   type SlaObjective,
   type SlaSubject,
 } from '../../../scenario/index.js'
-import type { TrialSummary, WindowCounts } from '../../tallies/index.js'
+import { aroundTheClock, type TrialSummary, type WindowCounts } from '../../tallies/index.js'
 import { sizeOf, totalsBy, trialCount, type WindowsOrBatch } from '../estimates/batch.js'
 import * as estimates from '../estimates/index.js'
 import { type StudyTrials, summariesOf, total } from '../run/study-trials.js'
@@ -57,8 +57,8 @@ export function badMinutes(study: StudyTrials, of: SlaSubject, errorShare: numbe
   const place = placeOf(plan.scenario, of)
   const summaries = summariesOf(trials, of.ofWorkload ? plan.scenario.workloads[place].service : place)
   const [outages, down] = [
-    total(summaries, t => t.outages),
-    total(summaries, t => (sizeOf(t) * t.downtime) / t.measured),
+    total(summaries, t => aroundTheClock(t).outages),
+    total(summaries, t => (sizeOf(t) * aroundTheClock(t).downtime) / aroundTheClock(t).measured),
   ]
   // If no outage made a minute bad, a further one still might.
   const inOutages =

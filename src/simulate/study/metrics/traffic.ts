@@ -2,13 +2,13 @@
 import { clopperPearson, peakInterval } from '../../../base/statistics/index.js'
 import { SECOND } from '../../../base/units/index.js'
 import type { Estimate } from '../../../results/index.js'
-import type { BalancerTally, WorkloadSummary } from '../../tallies/index.js'
+import { aroundTheClock, type BalancerTally, type WorkloadSummary } from '../../tallies/index.js'
 import * as estimates from '../estimates/index.js'
 import { type StudyTrials, summariesOf, timesOf } from '../run/study-trials.js'
 import { sampledLatency, sampledUnavailability, withErrorOfWindows } from '../sampled/index.js'
 import { causes, ofPlacedClients } from '../unseen/index.js'
 import { rareAmong, withRare } from './rare.js'
-import { unavailability } from './unavailability.js'
+import { ofAllHours } from './unavailability.js'
 
 /** Share of requests of a workload that were not answered in time. */
 export function requestUnavailability(study: StudyTrials, w: number, level: number): Estimate | null {
@@ -28,7 +28,7 @@ export function failedShare(
   level: number,
 ): Estimate | null {
   const { service: s } = study.plan.scenario.workloads[w]
-  const services = summariesOf(study.trials, s)
+  const services = summariesOf(study.trials, s).map(aroundTheClock)
   const seen = estimates.requestUnavailability(counts, level, services)
   if (seen === null) return null
   const samples = study.plan.sampling === null ? [] : study.trials.flatMap(t => t.workloads[w].sample ?? [])
@@ -42,9 +42,9 @@ export function failedShare(
 function failedTogether(study: StudyTrials, w: number, seen: Estimate): Estimate {
   const { service: s } = study.plan.scenario.workloads[w]
   const { level } = seen
-  const outages = summariesOf(study.trials, s).reduce((sum, t) => sum + t.outages, 0)
+  const outages = summariesOf(study.trials, s).reduce((sum, t) => sum + aroundTheClock(t).outages, 0)
   const harmless = seen.value === 0 && outages > 0
-  const inOutages = harmless ? clopperPearson(0, outages, level).high * unavailability(study, s, level).high : 0
+  const inOutages = harmless ? clopperPearson(0, outages, level).high * ofAllHours(study, s, level).high : 0
   const bounded =
     inOutages > seen.high ? { ...seen, high: inOutages, method: `no request failed in ${outages} outages` } : seen
   const rare = rareAmong(study, [...causes.requests(study.plan, s), ...ofPlacedClients(study.plan, w)], s)

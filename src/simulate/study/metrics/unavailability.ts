@@ -1,12 +1,13 @@
-import { pow } from '../../../base/numerics/index.js'
+import { log, pow } from '../../../base/numerics/index.js'
 import type { Estimate } from '../../../results/index.js'
 import { hasUncertainFaults } from '../../../scenario/index.js'
+import { aroundTheClock } from '../../tallies/index.js'
 import { areEqual, type ServiceOrBatch, trialCount } from '../estimates/batch.js'
 import * as estimates from '../estimates/index.js'
 import { meanOutageOf } from '../estimates/objectives.js'
 import { forcedOf, forcedShare } from '../forced/index.js'
-import { type StudyTrials, summariesOf } from '../run/study-trials.js'
-import { causes, outagesOf } from '../unseen/index.js'
+import { type StudyTrials, summariesOf, total } from '../run/study-trials.js'
+import { causes, hasUnevenHours, outagesAtAllHours, outagesOf } from '../unseen/index.js'
 import { type Failing, failingOfDomain, failingOfNode, failingOfService, leastCertain } from './determined.js'
 import { kindsOfDomains, kindsOfNodes } from './equivalent-nodes.js'
 import { type RareCauses, rareAmong, withoutRare, withRare } from './rare.js'
@@ -75,7 +76,7 @@ export function downShare(study: StudyTrials, s: number, level: number): Estimat
   const exact = exactForService(study, s, seen)
   if (exact !== null) return exact
   const rare = rareOutages(study, s)
-  const usual = withEqualTrials(study, s, seen)
+  const usual = withOverruns(study, s, withEqualTrials(study, s, seen), rare)
   return rare.unavailability === 0 ? usual : withRare(usual, commonUnavailability(study, s, rare, level).high, rare)
 }
 
@@ -98,14 +99,43 @@ function withEqualTrials({ plan, trials }: StudyTrials, s: number, seen: Estimat
   return { ...seen, low, high, method: `${seen.method}; widened, because all trials were equal by chance` }
 }
 
-/** The same without rare outages. */
+/**
+ * A cause that trials have often may seldom reach the hours of a service, as a patch that overruns the night. If trials
+ * lack it there, they should have had at most −ln(α / 2) of it, which is 3.7 at 95% (Garwood). The upper end has room for
+ * so many of mean length, or for a long one. Where trials have seen it, their own interval is soon wider than that.
+ */
+function withOverruns(study: StudyTrials, s: number, seen: Estimate, { common }: RareCauses): Estimate {
+  if (!hasUnevenHours(study.plan, s)) return seen
+  const measured = total(summariesOf(study.trials, s), t => t.measured)
+  const time = (measured * (study.assumedTrials ?? trialCount(study.trials))) / trialCount(study.trials)
+  const count = -log((1 - seen.level) / 2)
+  const room = common.reduce(
+    (most, { share, rate, longest }) =>
+      Math.max(most, Math.min(share, Math.max(rate > 0 ? (count * share) / rate : 0, longest) / time)),
+    0,
+  )
+  const high = Math.min(1, seen.value + room)
+  if (high <= seen.high) return seen
+  return { ...seen, high, method: `${seen.method}; the upper end with outages that seldom reach the hours` }
+}
+
+/** The unavailability that requests and shards meet. It is that of all hours, whichever the service counts. */
+export function ofAllHours(study: StudyTrials, s: number, level: number): Estimate {
+  if (study.plan.scenario.services[s].hours === undefined) return unavailability(study, s, level)
+  const all = summariesOf(study.trials, s).map(aroundTheClock)
+  const parts = all.map(({ measured, downtime, outages }) => ({ measured, downtime, failures: outages }))
+  const seen = estimates.componentUnavailability(parts, level, trialCount(study.trials))
+  return ofPart(seen, rareAmong(study, outagesAtAllHours(study.plan, s), s))
+}
+
+/** The share of `downShare` without rare outages. */
 export function commonUnavailability(study: StudyTrials, s: number, rare: RareCauses, level: number): Estimate {
   const summaries = withoutRare(study.plan, summariesOf(study.trials, s), rare)
   const longest = rare.common.reduce((most, kind) => Math.max(most, kind.share / kind.rate), 0)
   const never = longest === 0 && summaries.every(({ downtime }) => downtime === 0)
   return never
     ? estimates.exactly(0, level, 'nothing else takes it down')
-    : estimates.serviceUnavailability(summaries, longest, level)
+    : withOverruns(study, s, estimates.serviceUnavailability(summaries, longest, level), rare)
 }
 
 export function nodeUnavailability(study: StudyTrials, n: number, level: number): Estimate {
@@ -148,10 +178,10 @@ export function degradedShare(study: StudyTrials, s: number, level: number): Est
   const seen = estimates.degradedShare(summaries, level)
   const involved = [s, ...study.plan.scenario.services[s].dependsOn.map(({ service }) => service)]
   const failing = leastCertain(involved.map(service => failingOfService(study.plan, service)))
-  return (
-    exactIfDetermined(study, failing, seen, () => summaries.map(t => t.degraded)) ??
-    ofPart(seen, rareAmong(study, causes.degrading(study.plan, s)))
-  )
+  const exact = exactIfDetermined(study, failing, seen, () => summaries.map(t => t.degraded))
+  if (exact !== null) return exact
+  const rare = rareAmong(study, causes.degrading(study.plan, s))
+  return ofPart(withOverruns(study, s, seen, rare), rare)
 }
 
 /** Such time is not recorded by cause. If there are common failures, rare ones are added to the whole observed time. */

@@ -2,15 +2,17 @@
  * A service that does not fail back spends the beginning of each trial on its first leader. Where its members differ, a
  * trial then differs from the long run, however many trials there are. The formulas of `solve` say by how much.
  */
+
 import { byText, pow, sum } from '../../../base/numerics/index.js'
-import { formatDuration, formatRounded, yearLength } from '../../../base/units/index.js'
+import { formatDuration, formatRounded } from '../../../base/units/index.js'
 import { isAbout, type Note } from '../../../results/index.js'
-import { type Expectation, hasLeader, type Scenario, standbyOf } from '../../../scenario/index.js'
+import { countedYear, type Expectation, hasLeader, type Scenario, standbyOf } from '../../../scenario/index.js'
 import { AnalysisLimitError, componentImportances, Model, rateOfStops } from '../../../solve/model/index.js'
 import { inSeries, neededBy } from '../../../solve/model/outage-kinds/index.js'
 import type { Plan } from '../../cluster/index.js'
 import { unavailability } from '../metrics/unavailability.js'
 import type { StudyTrials } from '../run/study-trials.js'
+import { hasUnevenHours } from '../unseen/index.js'
 
 /** The start matters if it moves the downtime by this share of the larger figure. */
 const MATTERS = 0.2
@@ -35,7 +37,11 @@ export function firstLeaderNotes(study: StudyTrials, subjects: readonly string[]
   let model: Model | undefined
   try {
     for (const [s, { id }] of services.entries()) {
-      const standbys = subjects.includes(id) ? inSeries(scenario, neededBy(scenario, s)).filter(d => uneven.has(d)) : []
+      // Formulas do not know the long run of such hours.
+      const standbys =
+        subjects.includes(id) && !hasUnevenHours(study.plan, s)
+          ? inSeries(scenario, neededBy(scenario, s)).filter(d => uneven.has(d))
+          : []
       if (standbys.length === 0) continue
       model ??= new Model(scenario, undefined, { maxNodes: MOST_DIAGRAM_NODES })
       const note = noteOn(study, model, s, standbys)
@@ -70,11 +76,12 @@ function noteOn(study: StudyTrials, model: Model, s: number, standbys: readonly 
   const { id } = scenario.services[s]
   const excessIn = (one: Model): number => sum(standbys.map(d => excessOf(one, d)))
   const seen = unavailability(study, s, 0.95).value
+  const year = countedYear(scenario, s)
   const excess = excessIn(model)
   const longRun = model.total(s)
   const scale = Math.max(seen, longRun, longRun + excess)
   const contested = scenario.expectations.find(target => {
-    const allowed = target.subject === id ? allowedShareOf(target, scenario) : null
+    const allowed = target.subject === id ? allowedShareOf(target, year) : null
     return allowed !== null && [longRun + excess, seen].some(early => early > allowed !== longRun > allowed)
   })
   if (!(Math.abs(excess) > (contested === undefined ? MATTERS : NEGLIGIBLE_SHARE) * scale)) return null
@@ -85,13 +92,13 @@ function noteOn(study: StudyTrials, model: Model, s: number, standbys: readonly 
   const verdict =
     contested === undefined
       ? ''
-      : `, and may ${longRun > allowedShareOf(contested, scenario)! ? 'miss' : 'meet'} its target`
+      : `, and may ${longRun > allowedShareOf(contested, year)! ? 'miss' : 'meet'} its target`
   const remedy =
     horizon === undefined ? '`nines solve` gives it' : `write \`horizon: ${formatDuration(horizon)}\` to see it`
   const message =
     `the start decides this figure: ${firstLeaderText(scenario, main)}. ` +
-    `In the long run ${id} is down about ${formatRounded(longRun * yearLength(scenario.calendar))} a year, ` +
-    `against ${formatRounded(seen * yearLength(scenario.calendar))} within this horizon${verdict}; ${remedy}`
+    `In the long run ${id} is down about ${formatRounded(longRun * year)} a year, ` +
+    `against ${formatRounded(seen * year)} within this horizon${verdict}; ${remedy}`
   return { code: 'R532', severity: 'warning', message, services: [id] }
 }
 
@@ -102,10 +109,10 @@ function firstLeaderText({ services, nodes }: Scenario, s: number): string {
 }
 
 /** The share of time that a target allows its service to be down; null for a target on something else. */
-function allowedShareOf({ metric, threshold, unplanned }: Expectation, { calendar }: Scenario): number | null {
+function allowedShareOf({ metric, threshold, unplanned }: Expectation, year: number): number | null {
   if (!isAbout(metric, 'uptime') || unplanned) return null
   if (metric === 'nines') return pow(10, -threshold)
-  return metric === 'downtime' ? threshold / yearLength(calendar) : threshold
+  return metric === 'downtime' ? threshold / year : threshold
 }
 
 /** The share of time by which a service is down longer within the horizon than in the long run; negative for less. */

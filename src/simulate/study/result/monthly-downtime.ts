@@ -14,10 +14,11 @@ const SHORTEST = 0.05
  */
 export function monthlyDowntimeOf(
   plan: Plan,
+  s: number,
   summaries: readonly ServiceOrBatch[],
   objective: number | null,
 ): MonthlyDowntime | undefined {
-  return plan.months.length < 2 ? undefined : monthlyHistogram(summaries, monthsByDowntime(plan, objective))
+  return plan.months.length < 2 ? undefined : monthlyHistogram(summaries, monthsByDowntime(plan, s, objective))
 }
 
 /** The histogram of a share over the months of all trials, as amounts of a whole month. */

@@ -3,6 +3,7 @@ import { formatDuration, inPercent } from '../../../base/units/index.js'
 import { isAbout, type Note, notesOnComparing, notesOnErrors } from '../../../results/index.js'
 import {
   controllersOf,
+  notesOnHours,
   notesOnProtocols,
   notesOnProviders,
   type Scenario,
@@ -67,6 +68,7 @@ export function notesOf(
     ...levelNote(scenario, level),
     ...fidelityNotes(study.plan, trialCount(study.trials)),
     ...leftOutNote(leftOut),
+    ...notesOnHours(written),
     ...notesOnErrors(scenario),
     ...notesOnProviders(scenario),
     ...notesOnProtocols(scenario),

@@ -1,6 +1,8 @@
 /** Keys that a file lacks, where the lack shapes the figures of its requests. */
+
 import { isAbout, type Note, needsRequests } from '../../../results/index.js'
 import { hashesKeys, isProtocol, keepsKeys, type Measure, type Scenario } from '../../../scenario/index.js'
+import { aroundTheClock } from '../../tallies/index.js'
 import { talliesOf } from '../metrics/traffic.js'
 import { type StudyTrials, total } from '../run/study-trials.js'
 
@@ -54,7 +56,7 @@ function shareSentToDead({ trials }: StudyTrials, { services }: Scenario, s: num
   const measured = total(trials, one => one.measured)
   const down = total(trials, one => total(members, n => one.nodes[n].downtime)) / members.length
   const needsOne = isProtocol(redundancy) || redundancy.needs === 1
-  const allDown = needsOne ? total(trials, one => one.services[s].downtime) : 0
+  const allDown = needsOne ? total(trials, one => aroundTheClock(one.services[s]).downtime) : 0
   const attempts = talliesOf(trials, s).flatMap(tally => tally.members)
   const sent = total(attempts, one => one.sent)
   return Math.min((down - allDown) / measured, sent === 0 ? failed : total(attempts, one => one.failed) / sent)

@@ -1,4 +1,3 @@
-import { monthLength } from '../../../base/units/index.js'
 import {
   type BudgetUse,
   type CauseShare,
@@ -13,7 +12,7 @@ import {
   type UnplannedResult,
   withMetric,
 } from '../../../results/index.js'
-import { hasUnrepairedParts, kindOf } from '../../../scenario/index.js'
+import { countedMonth, hasUnrepairedParts, hoursField, kindOf, realTimeAt } from '../../../scenario/index.js'
 import { toleranceFields } from '../../../solve/model/index.js'
 import type { OutageRecord } from '../../tallies/index.js'
 import type { ServiceOrBatch } from '../estimates/batch.js'
@@ -53,7 +52,7 @@ export function serviceResult(study: StudyTrials, s: number, level: number): Ser
   const soft = dependsOn.some(d => d.kind === 'soft')
   const equalCauses = equalCausesOfDowntime(study.plan, s, summaries)
   const causes = causesOf(study, s, summaries)
-  const monthlyDowntime = monthlyDowntimeOf(study.plan, summaries, objective)
+  const monthlyDowntime = monthlyDowntimeOf(study.plan, s, summaries, objective)
   return {
     id: scenario.services[s].id,
     kind: kindOf(scenario.services[s]),
@@ -61,6 +60,7 @@ export function serviceResult(study: StudyTrials, s: number, level: number): Ser
     ...(readsOf !== undefined && { readsOf: scenario.services[readsOf].id }),
     ...(dependsOn.length > 0 && { dependsOn: dependsOn.map(({ service }) => scenario.services[service].id) }),
     ...(hasUnrepairedParts(scenario, s) && { withoutRepair: true }),
+    ...hoursField(scenario, s),
     unavailability: stored,
     ...(u.low === u.high && stored.low < stored.high && { exact: true }),
     ...(u.value === 0 && u.high > 0 && !hasRandomOutages(study.plan, s) && { weakBound: true }),
@@ -74,7 +74,7 @@ export function serviceResult(study: StudyTrials, s: number, level: number): Ser
     measured: total(summaries, t => t.measured),
     causes,
     ...(equalCauses.length > 0 && { equalCauses, kinds: kindsOf({ causes, equalCauses }) }),
-    budget: objective === null ? null : budgetOf(objective, u, monthLength(scenario.calendar)),
+    budget: objective === null ? null : budgetOf(objective, u, countedMonth(scenario, s)),
     months: objective === null ? null : brokenOf(study, s, 'months', objective, level),
     ...(objective !== null && { years: brokenOf(study, s, 'years', objective, level) }),
     downtimeByMonth: byPeriod(
@@ -119,6 +119,11 @@ function outagesOf(study: StudyTrials, s: number, summaries: readonly ServiceOrB
   const { mean, table } = estimates.outageLengths(summaries, level)
   const exact = (estimate: Estimate | null): Estimate | null =>
     estimate && (exactMeanForService(study, s, estimate) ?? estimate)
+  const longest = longestOf(study, summaries)
+  const withRealStart = <T extends OutageRef>(outage: T): T => ({
+    ...outage,
+    start: realTimeAt(study.plan.scenario.services[s], outage.start),
+  })
   return {
     count: total(summaries, t => t.outages),
     censored: total(summaries, t => t.censored),
@@ -126,8 +131,8 @@ function outagesOf(study: StudyTrials, s: number, summaries: readonly ServiceOrB
     meanOutage: exact(mean),
     meanBetweenStarts: exact(estimates.meanBetweenStarts(summaries, level, transient)),
     lengths: table,
-    longest: longestOf(study, summaries),
-    worst: worstOf(study, summaries),
+    longest: longest && withRealStart(longest),
+    worst: worstOf(study, summaries).map(withRealStart),
   }
 }
 
@@ -202,7 +207,7 @@ function brokenOf(
   level: number,
 ): PeriodsBroken | null {
   const { plan, trials } = study
-  const found = estimates.periodsBroken(summariesOf(trials, s), plan.windows, plan[period], objective, level)
+  const found = estimates.periodsOf(summariesOf(trials, s), estimates.brokenPeriods(plan, s, period, objective), level)
   if (found === null) return null
   return {
     total: found.total,

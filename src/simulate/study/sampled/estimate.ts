@@ -1,7 +1,7 @@
 import { exp, log, studentQuantile, sum } from '../../../base/numerics/index.js'
 import { histogramQuantile, logInterval, logRatioSpread, type Spread } from '../../../base/statistics/index.js'
 import type { Estimate } from '../../../results/index.js'
-import type { ServiceSummary, WorkloadSummary } from '../../tallies/index.js'
+import { type AllHoursSummary, aroundTheClock, type ServiceSummary, type WorkloadSummary } from '../../tallies/index.js'
 import type { TrafficSample } from './sample-traffic.js'
 import { latencySections, type SampleSpread, spreadOfSample } from './weigh.js'
 
@@ -50,14 +50,16 @@ export function sampledUnavailability(
     return { estimate: { value: 0, low: 0, high, level, method }, parts: none, spread }
   }
   const relative = 1 / (failed * failed)
-  const over = shares.length > 1 ? logRatioSpread(shares) : spreadOfOne(services[0], failed / requests)
+  const over = shares.length > 1 ? logRatioSpread(shares) : spreadOfOne(aroundTheClock(services[0]), failed / requests)
   const parts = { trials: over.variance, settled: spread.settled * relative, changes: spread.changes * relative }
   const own = parts.settled + parts.changes
   const variance = over.variance + own
   const rests = (over.variance * over.variance) / over.dof + (own * own) / spread.dof
   const dof = rests > 0 ? (variance * variance) / rests : 1
   const trials =
-    shares.length > 1 ? `jackknife over ${shares.length} trials` : `the ${services[0].outages} outages of one trial`
+    shares.length > 1
+      ? `jackknife over ${shares.length} trials`
+      : `the ${aroundTheClock(services[0]).outages} outages of one trial`
   const method = `sampled, ${sample.simulated} requests simulated: on the log of the ratio, variance of the ${trials} plus W² var p of ${sample.services[place].measures.size} settled configurations plus N² var x of ${sample.classes.filter(c => c.traffic === sample.services[place]).length} classes of changes; a Poisson bound for those where none failed`
   const interval = logInterval(failed / requests, { variance, dof }, level, method)
   return { estimate: { ...interval, high: Math.min(1, interval.high + beyond / requests) }, parts, spread }
@@ -67,7 +69,7 @@ export function sampledUnavailability(
  * For a single trial, only its outages show the variance between trials. Up times and outages are assumed to be
  * exponential. The sample alone determines the precision of failures outside of outages.
  */
-function spreadOfOne({ outages, downtime, measured }: ServiceSummary, failed: number): Spread {
+function spreadOfOne({ outages, downtime, measured }: AllHoursSummary, failed: number): Spread {
   if (outages === 0) return { variance: 0, dof: 1 }
   const together = Math.min(1, downtime / measured / failed)
   return { variance: (together * together * 2) / outages, dof: outages }

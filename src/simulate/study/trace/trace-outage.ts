@@ -7,7 +7,16 @@ import {
   type WorstOutage,
 } from '../../../results/index.js'
 import { changeInLine } from '../../../results/stored-text/index.js'
-import { followsPrimary, leadService, type Scenario, servicesUsed, writtenIndex } from '../../../scenario/index.js'
+import {
+  followsPrimary,
+  hoursField,
+  leadService,
+  realEnd,
+  realTimeAt,
+  type Scenario,
+  servicesUsed,
+  writtenIndex,
+} from '../../../scenario/index.js'
 import {
   compileWithMessages,
   failingShare,
@@ -61,7 +70,8 @@ export function traceOutage(written: Scenario, options: TraceOptions): OutageSto
   const found = find(records, options.outage)
   if (found === null) return null
   const { record, place } = found
-  const began = plan.from + record.start
+  const start = realTimeAt(scenario.services[s], record.start)
+  const began = plan.from + start
   const from = began - lead(plan, s)
   const traced: TraceRecord[] = []
   const trace = new Trace('story', r => traced.push(r))
@@ -76,7 +86,7 @@ export function traceOutage(written: Scenario, options: TraceOptions): OutageSto
   }
   again.run(began)
   look()
-  runAndLook(again, began + record.length, () => traced.length, look)
+  runAndLook(again, plan.from + realEnd(scenario.services[s], start, record.length), () => traced.length, look)
   // A run counts the mean latency of a standby's messages, so with drawn ones the outage may end a little later.
   const isOver = (): boolean => failingShare(again, s) === 0
   if (ofRun !== plan && !isOver()) again.run(plan.to, undefined, isOver)
@@ -90,7 +100,8 @@ export function traceOutage(written: Scenario, options: TraceOptions): OutageSto
     service: scenario.services[s].id,
     outage: place,
     outages,
-    start: record.start,
+    ...hoursField(scenario, s),
+    start,
     length: record.length,
     censored: record.censored,
     phases: phasesOfOutage(record),

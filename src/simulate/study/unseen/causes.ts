@@ -33,6 +33,7 @@ import { lateOperations } from './operations.js'
 import { peaksOn } from './peaks.js'
 import { withPlacements } from './placements.js'
 import { hasQueues, ofLongWaits, ofWaitingFault, ofWaitingPart } from './waits/long-waits.js'
+import { withinHours } from './within-hours.js'
 import { mayLackSuccessor, ofCombinations, ofSplitVotes, withoutFormula } from './without-formula.js'
 
 type Source = Plan['sources'][number]
@@ -352,9 +353,15 @@ export const causes = {
     ...ofSplitVotes(plan, s),
   ]),
   /** Outages of the soft dependencies of a service. */
-  degrading: listed('degrading', (plan, s): MissedCause[] =>
-    plan.scenario.services[s].dependsOn.flatMap(one => (one.kind === 'soft' ? causes.outages(plan, one.service) : [])),
-  ),
+  degrading: listed('degrading', (plan, s): MissedCause[] => [
+    ...withinHours(
+      plan,
+      s,
+      plan.scenario.services[s].dependsOn.flatMap(one =>
+        one.kind === 'soft' ? causes.outages(plan, one.service) : [],
+      ),
+    ),
+  ]),
   /** Outages of all services that requests need, and faults that fail or delay them while those are up. */
   requests: listed('requests', (plan, s) => {
     const [asked, called] = [askedBy(plan.scenario, s), calledBy(plan.scenario, s)]

@@ -2,12 +2,14 @@ import { mean } from '../../../base/laws/index.js'
 import { MINUTE, monthLength, yearLength } from '../../../base/units/index.js'
 import type { MetricName } from '../../../results/index.js'
 import {
+  countedShare,
   hasPrimary,
   longestRequest,
   type Measure,
   objectivesOf,
   pagerAt,
   type Scenario,
+  serviceWithHours,
 } from '../../../scenario/index.js'
 import type { Plan } from '../../cluster/index.js'
 import { type MetricSubject, subjectOf } from '../estimates/subject.js'
@@ -90,11 +92,15 @@ const writesAYear: ChangeForm = {
   adds: (cause, { scenario, place }) =>
     writesAffectedBy(cause, scenario.services[place]) * yearLength(scenario.calendar),
 }
+/** The part of a period that a metric counts. */
+const counted = (length: typeof monthLength, { scenario, measure }: TargetMetric): number =>
+  length(scenario.calendar) * countedShare(scenario.services[serviceWithHours(scenario, measure)])
+
 const share: ChangeForm = { kind: 'sum', adds: cause => cause.share }
 const perYear: ChangeForm = {
   kind: 'sum',
   counts: 'events',
-  adds: ({ rate, events }, { scenario }) => rate * events * yearLength(scenario.calendar),
+  adds: ({ rate, events }, target) => rate * events * counted(yearLength, target),
 }
 const lengths: Values = { kind: 'values', largest: ({ longest }) => longest }
 const lengthsByTime: ChangeForm = { ...lengths, share: cause => cause.share }
@@ -117,12 +123,12 @@ const badMinutes = ({ share: u, rate, longest, events }: MissedCause, errorShare
 const brokenPeriods = (lengthOf: typeof monthLength): ChangeForm => ({
   kind: 'sum',
   counts: 'periods',
-  adds: (cause, { scenario, measure }) => {
-    const budgetShares = objectivesOf(scenario, measure).map(
+  adds: (cause, target) => {
+    const budgetShares = objectivesOf(target.scenario, target.measure).map(
       ({ errorShare, allowed }) => (errorShare === undefined ? cause.share : badMinutes(cause, errorShare)) / allowed,
     )
     const byBudget = budgetShares.length === 0 ? cause.share : budgetShares.reduce((a, b) => a + b)
-    return Math.min(1, cause.share + cause.rate * lengthOf(scenario.calendar), byBudget)
+    return Math.min(1, cause.share + cause.rate * counted(lengthOf, target), byBudget)
   },
 })
 
@@ -154,7 +160,7 @@ const changes: { readonly [M in MetricName]: Change } = {
   nines: { causes: ofAny, form: share },
   downtime: {
     causes: of('outages'),
-    form: { kind: 'sum', adds: (cause, { scenario }) => cause.share * yearLength(scenario.calendar) },
+    form: { kind: 'sum', adds: (cause, target) => cause.share * counted(yearLength, target) },
   },
   outages: { causes: of('outages'), form: perYear },
   'longest-outage': { causes: of('outages'), form: lengths },

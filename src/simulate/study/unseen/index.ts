@@ -2,6 +2,7 @@
 export { causes } from './causes.js'
 export { type UnseenFaults, unseenFaultsOf } from './changes.js'
 export { longestTimerOf, type RandomTime, randomTimesOf } from './draws.js'
+export { failoverBound } from './failover-bound.js'
 export { largestOf, rangeWith } from './metric-range.js'
 export {
   enoughOutages,
@@ -23,7 +24,8 @@ export {
   whyNoStaleRead,
   writesAffectedBy,
 } from './of-data.js'
-export { outagesOf } from './of-replicas.js'
+export { outagesAtAllHours, outagesOf } from './of-replicas.js'
 export { durabilityByFormula } from './of-restores.js'
 export { longestDrawn, meanExcess, meanShortfall } from './rare-draws.js'
 export { maySuspectWrongly } from './silences.js'
+export { hasUnevenHours } from './within-hours.js'

@@ -2,6 +2,7 @@
  * Upper bounds on what replicas that answer late, or still copy, do to the writes of a service. Trials show a replica
  * that is always too late. They leave out one that is late by chance, so no number of them replaces these bounds.
  */
+
 import { sum } from '../../../base/numerics/index.js'
 import {
   hasPrimary,
@@ -18,12 +19,17 @@ import { addedLagOf, type Disturbance, latenessOf, linksOf, writesIn } from './l
 import { type MemberFault, memberFaultsOf } from './member-faults.js'
 import { FOREVER, type MissedCause, missedOf, remembered, unknownEffect } from './missed.js'
 import { startUpShare } from './start.js'
+import { withinHours } from './within-hours.js'
 import { ofCombinations } from './without-formula.js'
 
 const lists = remembered<readonly MissedCause[]>()
 
+/** The outages that the SLO of a service counts. */
+export const outagesOf = (plan: Plan, s: number): readonly MissedCause[] =>
+  withinHours(plan, s, outagesAtAllHours(plan, s))
+
 /** The outages of a service and its hard dependencies, with those in which writes wait for a replica. */
-export function outagesOf(plan: Plan, s: number): readonly MissedCause[] {
+export function outagesAtAllHours(plan: Plan, s: number): readonly MissedCause[] {
   const usual = causes.outages(plan, s)
   if (plan.replicaNodes === undefined) return usual
   return lists(plan, `${s}`, () => {

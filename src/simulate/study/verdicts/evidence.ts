@@ -1,4 +1,5 @@
 /** What a run, or a variant of a comparison, knows about a metric: the interval of its trials or side runs, and all that it leaves out. */
+
 import { type Estimate, largestValueOf, type VerdictEvidence } from '../../../results/index.js'
 import type { Measure } from '../../../scenario/index.js'
 import { presetDoubt } from '../../../solve/model/index.js'
@@ -9,6 +10,7 @@ import type { StudyTrials } from '../run/study-trials.js'
 import { withoutMaintenanceFor } from '../run/unplanned.js'
 import { isRare, largestOf, type MissedCause, unseenFaultsOf } from '../unseen/index.js'
 import { endOfTrialsDoubt, extraOccurrencesDoubt } from './horizon-doubts.js'
+import { hoursDoubt } from './hours-doubt.js'
 import { rareDrawDoubt } from './rare-draw-doubt.js'
 import { retryStormDoubt } from './retry-storm.js'
 import type { AskedMetric, RunDoubt } from './run-doubt.js'
@@ -31,6 +33,7 @@ const DOUBTS: readonly DoubtFinder[] = [
   faultsCutOff,
   endOfTrialsDoubt,
   alsoForGoodput(extraOccurrencesDoubt),
+  hoursDoubt,
   unfinishedDoubt,
   ofScenario(presetDoubt),
   ofScenario(retryStormDoubt),

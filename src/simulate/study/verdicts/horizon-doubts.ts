@@ -2,7 +2,7 @@
 import { type Law, survivalQuantile } from '../../../base/laws/index.js'
 import { sum } from '../../../base/numerics/index.js'
 import type { Estimate } from '../../../results/index.js'
-import { rateOf, type Scenario, timetablesOf } from '../../../scenario/index.js'
+import { rateOf, type Scenario, serviceWithHours, timetablesOf } from '../../../scenario/index.js'
 import { askedBy, neededBy } from '../../../solve/model/outage-kinds/index.js'
 import { trialCount } from '../estimates/batch.js'
 import { subjectOf } from '../estimates/subject.js'
@@ -69,7 +69,8 @@ const SAME = 1e-3
 export function extraOccurrencesDoubt(study: StudyTrials, target: AskedMetric, before: Estimate): RunDoubt | null {
   const { scenario, sources, withoutMaintenance } = study.plan
   const { kind, place } = subjectOf(scenario, target)
-  if (!OF_SUMS.has(target.metric)) return null
+  // `hoursDoubt` counts the occurrences within the hours of a service.
+  if (!OF_SUMS.has(target.metric) || serviceWithHours(scenario, target) >= 0) return null
   const s = kind === 'workload' ? scenario.workloads[place].service : place
   const isRecorded = kind === 'service' && target.metric !== 'outages' && target.metric !== 'nines'
   const shareOf = (cause: number): number => {

@@ -5,9 +5,16 @@
  */
 import { mean } from '../../../base/laws/index.js'
 import { log10, pow, sum } from '../../../base/numerics/index.js'
-import { yearLength } from '../../../base/units/index.js'
 import { type Estimate, INFINITE_LATENCY } from '../../../results/index.js'
-import { isProtocol, keepsUpWith, longestRequest, type Scenario } from '../../../scenario/index.js'
+import {
+  countedShare,
+  isProtocol,
+  keepsUpWith,
+  longestRequest,
+  type Scenario,
+  serviceWithHours,
+  yearCountedBy,
+} from '../../../scenario/index.js'
 import { askedBy, neededBy } from '../../../solve/model/outage-kinds/index.js'
 import type { Plan } from '../../cluster/index.js'
 import { trialCount } from '../estimates/batch.js'
@@ -37,8 +44,10 @@ export function rareDrawDoubt(study: StudyTrials, target: AskedMetric, before: E
       : kind === 'service' && OF_TIME.includes(target.metric) && before.low < before.high
         ? ofTime(study, place, target.level)
         : []
-  const share = Math.min(1, sum(shares.map(unseen => unseen.share)))
-  const bounds = share > 0 ? widened(study, target, before, share) : before
+  // All of it may fall within the hours of a service.
+  const counted = countedShare(study.plan.scenario.services[serviceWithHours(study.plan.scenario, target)])
+  const share = Math.min(1, sum(shares.map(unseen => unseen.share)) / counted)
+  const bounds = share > 0 ? widenedByShare(study, target, before, share) : before
   if (bounds.low === before.low && bounds.high === before.high) return null
   const { label } = shares.reduce((most, unseen) => (unseen.share > most.share ? unseen : most))
   const method = `${before.method}; with longer waits than the trials drew`
@@ -133,9 +142,10 @@ const restartsOf = ({ restarts = [] }: Scenario, s: number): number[] =>
   restarts.filter(({ service }) => service === s).map(({ atOnce }) => atOnce)
 
 /** The bounds of a metric if everything may fail for a further `share` of the time. */
-function widened(study: StudyTrials, target: AskedMetric, before: Estimate, share: number): Estimate {
+export function widenedByShare(study: StudyTrials, target: AskedMetric, before: Estimate, share: number): Estimate {
   const { low, high } = before
-  if (target.metric === 'downtime') return { ...before, high: high + share * yearLength(study.plan.scenario.calendar) }
+  if (target.metric === 'downtime')
+    return { ...before, high: high + share * yearCountedBy(study.plan.scenario, target) }
   if (target.metric === 'nines') return { ...before, low: Math.max(0, -log10(pow(10, -low) + share)) }
   // A wait spoils a minute once it fails `errorShare` of its requests.
   if (target.metric !== 'latency') return { ...before, high: Math.min(1, high + share / (target.errorShare ?? 1)) }

@@ -1,8 +1,7 @@
 import { exp, log, normalQuantile, pow } from '../../../base/numerics/index.js'
 import { moreTrialsNeeded } from '../../../base/statistics/index.js'
-import { yearLength } from '../../../base/units/index.js'
 import { decide, type Estimate, isAbout } from '../../../results/index.js'
-import type { Expectation } from '../../../scenario/index.js'
+import { type Expectation, yearCountedBy } from '../../../scenario/index.js'
 import { metricNamed } from '../../../scenario/variants/index.js'
 import { trialCount } from '../estimates/batch.js'
 import { exactly } from '../estimates/index.js'
@@ -65,7 +64,7 @@ function trialsToSettle(study: StudyTrials, expectation: Expectation): number | 
   const seen = measured({ ...study, seenOnly: true }, ofTime ? { ...expectation, metric: 'availability' } : expectation)
   if (rare.unavailability === 0 || seen === null) return undefined
   const common = commonOf(study, expectation, rare) ?? seen
-  const allowed = asShare[metric](threshold, yearLength(study.plan.scenario.calendar))
+  const allowed = asShare[metric](threshold, yearCountedBy(study.plan.scenario, expectation))
   return furtherTrials(study, { seen, common, rare }, allowed)
 }
 

@@ -50,8 +50,8 @@ const lengthenings: { readonly [Key in keyof Service]-?: Lengthening | null } = 
   // These concern only requests.
   ...{ balancer: null, concurrency: null, queue: null, whenFull: null, work: null, errors: null },
   ...{ cache: null, warmUp: null, calls: null, nearest: null },
-  // This changes no figure.
-  stateful: null,
+  // These change nothing that happens.
+  ...{ stateful: null, hours: null },
 }
 
 /** Where replicas are awaited, the members know who is in sync, and `waitsForReplicas` applies. */

@@ -11,7 +11,7 @@ import {
   type TimelineLoss,
   tracedService,
 } from '../../../../results/index.js'
-import { roundOf, type Scenario } from '../../../../scenario/index.js'
+import { realTimeAt, roundOf, type Scenario } from '../../../../scenario/index.js'
 import {
   compile,
   compileWithMessages,
@@ -206,5 +206,6 @@ export function outagesOfTrial(
     return outagesOfTrial({ ...written, horizon: world.now - plan.from }, options)
   }
   const { services, events } = summarise(world)
-  return { ...services[s], strikes, events, horizon: scenario.horizon }
+  const records = services[s].records.map(one => ({ ...one, start: realTimeAt(scenario.services[s], one.start) }))
+  return { ...services[s], records, strikes, events, horizon: scenario.horizon }
 }

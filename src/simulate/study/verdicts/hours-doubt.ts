@@ -1,0 +1,185 @@
+/**
+ * A patch every 30 days moves through the week. So a trial may have it on a Saturday only, where the long run has five
+ * of seven within the hours of a service. All trials have the same days, and no number of them shows that.
+ */
+import { coefficientOfVariation, mean } from '../../../base/laws/index.js'
+import { sum } from '../../../base/numerics/index.js'
+import { type Hours, isOpen, openShare, openTimeUntil, WEEK, YEAR } from '../../../base/units/index.js'
+import type { Estimate } from '../../../results/index.js'
+import {
+  countedYear,
+  leastMultiple,
+  occurrencesOf,
+  type Recurrence,
+  rateOf,
+  repetitionOf,
+  serviceWithHours,
+  timetablesOf,
+} from '../../../scenario/index.js'
+import { absencesOf, neededBy } from '../../../solve/model/outage-kinds/index.js'
+import type { Plan } from '../../cluster/index.js'
+import { type StudyTrials, summariesOf, total } from '../run/study-trials.js'
+import { FOREVER, failoverBound, hasUnevenHours, remembered } from '../unseen/index.js'
+import { widenedByShare } from './rare-draw-doubt.js'
+import type { AskedMetric, RunDoubt } from './run-doubt.js'
+import { scaledBounds } from './scaled-bounds.js'
+
+/** A fault or an operation with a period. */
+interface Recurring {
+  readonly label: string
+  /** The id of its cause. */
+  readonly cause: string
+  readonly times: readonly number[]
+  readonly recurs: Recurrence
+  /** The mean time for which one occurrence may disturb the service. */
+  readonly length: number
+}
+
+/** How much of a recurring cause falls within the hours, for each microsecond of them. */
+interface Exposure {
+  /** The time that its occurrences cover, and the number of those that cover any. */
+  readonly share: number
+  readonly rate: number
+  /** The number of those that begin within the hours. A failover costs only there. */
+  readonly starts: number
+}
+
+type ComparedExposure = Pick<Recurring, 'label' | 'cause'> & Record<'trial' | 'longRun', Exposure>
+
+/** The metrics that add up over the occurrences of a cause. */
+const OF_SUMS = ['availability', 'nines', 'downtime', 'degraded', 'outages']
+/** A smaller difference is rounding. */
+const SAME = 1e-3
+/** Other metrics have no bound. They stand if trials are this near to the long run, as for the warning on a horizon. */
+const TYPICAL = 0.05
+/** A lifetime with a smaller coefficient of variation keeps its place in the week. */
+const PERIODIC = 0.05
+/** The long run is one repetition of a cause and the week, but at most so many occurrences and so long. */
+const LONG_RUN = { occurrences: 5000, time: 200 * YEAR }
+
+const exposures = remembered<readonly ComparedExposure[]>()
+
+/**
+ * If a share w of the downtime is due to a cause that the long run has g times as much within the hours, the long run
+ * has 1 + w (g − 1) times the downtime. A cause of which trials have nothing there may cost all the time that it covers.
+ */
+export function hoursDoubt(study: StudyTrials, target: AskedMetric, before: Estimate): RunDoubt | null {
+  const { plan } = study
+  const s = serviceWithHours(plan.scenario, target)
+  if (s < 0 || !hasUnevenHours(plan, s)) return null
+  const all = exposures(plan, `${s}`, () => compareExposures(plan, s))
+  const lacking = all.filter(({ trial, longRun }) => ratios(trial, longRun).includes(Infinity))
+  const changes = all
+    .filter(one => !lacking.includes(one))
+    .map(({ label, cause, trial, longRun }) => {
+      const weight = weightOfCause(study, s, cause, target.metric)
+      const growths = [0, ...ratios(trial, longRun).map(ratio => weight * (ratio - 1))]
+      return { label, less: -Math.min(...growths), more: Math.max(...growths) }
+    })
+  const surplus = surplusOfHours(plan, s)
+  const less = Math.max(0, 1 - sum(changes.map(one => one.less))) * Math.min(1, surplus)
+  const more = (1 + sum(changes.map(one => one.more))) * Math.max(1, surplus)
+  const isSum = OF_SUMS.includes(target.metric)
+  if (lacking.length === 0 && more - less <= (isSum ? SAME : TYPICAL)) return null
+  const [largest] = changes.filter(one => one.less + one.more > 0).sort((a, b) => b.less + b.more - a.less - a.more)
+  const lacks = (of: keyof Exposure): number => sum(lacking.map(({ longRun }) => longRun[of]))
+  const scaled = isSum ? scaledBounds(target, before, less, more) : { ...before, low: 0, high: FOREVER }
+  const bounds =
+    !isSum || lacking.length === 0
+      ? scaled
+      : target.metric === 'outages'
+        ? { ...scaled, high: scaled.high + lacks('rate') * countedYear(plan.scenario, s) }
+        : widenedByShare(study, target, scaled, lacks('share'))
+  const label = (lacking.at(0) ?? largest)?.label
+  return {
+    ...bounds,
+    method: `${before.method}; with what the long run has within the hours`,
+    kind: 'horizon',
+    why:
+      label === undefined
+        ? 'a trial has other days than the long run; use a horizon of whole weeks'
+        : `${label} meets the hours otherwise in the long run; use a period and a horizon of whole weeks`,
+  }
+}
+
+/** The long run divided by a trial, for the time and for the starts that the long run has at all. */
+const ratios = (trial: Exposure, longRun: Exposure): number[] =>
+  (['share', 'starts'] as const).flatMap(of => (longRun[of] > 0 ? [longRun[of] / trial[of]] : []))
+
+/** The share of a metric that is due to a cause. It is 1 where that is not recorded. */
+function weightOfCause({ plan, trials }: StudyTrials, s: number, id: string, metric: string): number {
+  const cause = plan.causes.findIndex(one => one.id === id)
+  if (cause < 0 || metric === 'degraded') return 1
+  const summaries = summariesOf(trials, s)
+  const own = total(summaries, t => t.causes.find(one => one.cause === cause)?.downtime ?? 0)
+  if (own === 0) return 0
+  return ['availability', 'nines', 'downtime'].includes(metric) ? own / total(summaries, t => t.downtime) : 1
+}
+
+/** Where random faults or crews keep to days, a trial of nine days spreads their downtime over too many hours. */
+function surplusOfHours({ scenario, sources }: Plan, s: number): number {
+  const { services, crews = [], horizon } = scenario
+  const hasDays = sources.some(({ begins }) => begins) || crews.some(({ hours, onCall }) => hours ?? onCall)
+  const hours = services[s].hours!
+  return hasDays ? openTimeUntil(hours, horizon) / (openShare(hours) * horizon) : 1
+}
+
+function compareExposures(plan: Plan, s: number): ComparedExposure[] {
+  const { services, horizon } = plan.scenario
+  const hours = services[s].hours!
+  return recurringCauses(plan, s).map(({ label, cause, times, recurs, length }) => {
+    const { from, length: repetition } = repetitionOf(recurs)
+    const most = Math.min(LONG_RUN.time, LONG_RUN.occurrences / rateOf(recurs))
+    const span = Math.min(leastMultiple(repetition, WEEK), Math.ceil(most / WEEK) * WEEK)
+    const inTrial = times.filter(time => time < horizon)
+    return {
+      ...{ label, cause, trial: exposureAt(inTrial, length, hours, openTimeUntil(hours, horizon)) },
+      longRun: exposureAt(occurrencesOf(recurs, from + span, from), length, hours, openShare(hours) * span),
+    }
+  })
+}
+
+function exposureAt(times: readonly number[], length: number, hours: Hours, counted: number): Exposure {
+  const covered = times.map(time => openTimeUntil(hours, time + length) - openTimeUntil(hours, time))
+  return {
+    share: sum(covered) / counted,
+    rate: covered.filter(time => time > 0).length / counted,
+    starts: times.filter(time => isOpen(hours, time)).length / counted,
+  }
+}
+
+function recurringCauses(plan: Plan, s: number): Recurring[] {
+  const { scenario, sources, withoutMaintenance } = plan
+  const { services, nodes, horizon } = scenario
+  const used = [s, ...services[s].dependsOn.map(({ service }) => service)].flatMap(one => neededBy(scenario, one))
+  const failover = used.reduce((most, one) => Math.max(most, failoverBound(plan, one)), 1)
+  const lasting = (time: number): number => Math.round(Math.min(horizon, time + failover))
+  const faults = sources.flatMap((source, cause): Recurring[] => {
+    const { id, label, lifetime, repair } = source
+    if (!source.services.some(one => used.includes(one))) return []
+    if (withoutMaintenance && plan.plannedCauses.has(cause)) return []
+    const repairTime = sum(repair.map(({ law }) => mean(law)))
+    const boot = source.nodes.reduce((most, n) => Math.max(most, mean(nodes[n].boot)), 0)
+    const recurs = lifetime === null ? source.recurs : asRecurrence(plan, source, repairTime)
+    if (recurs === undefined) return []
+    const times = lifetime === null ? source.times : occurrencesOf(recurs, horizon)
+    return [{ label, cause: id, times, recurs, length: lasting(repairTime + boot) }]
+  })
+  const absences = new Map(absencesOf(scenario).map(({ id, batches }) => [id, sum(batches.map(one => one.length))]))
+  const operations = timetablesOf(scenario).flatMap((operation): Recurring[] => {
+    const { id, times, recurs, planned } = operation
+    const isElsewhere = 'service' in operation && !used.includes(operation.service as number)
+    if (recurs === undefined || isElsewhere || (withoutMaintenance && planned)) return []
+    return [{ label: id, cause: `operations/${id}`, times, recurs, length: lasting(absences.get(id) ?? 0) }]
+  })
+  return [...faults, ...operations]
+}
+
+/** The times of a source whose lives hardly vary; undefined for any other. */
+function asRecurrence({ scenario }: Plan, source: Plan['sources'][number], repairTime: number): Recurrence | undefined {
+  const life = Math.round(mean(source.lifetime!))
+  const every = Math.round(life + repairTime)
+  const isPeriodic = scenario.start === 'new' && coefficientOfVariation(source.lifetime!) < PERIODIC
+  if (!isPeriodic || !(every > 0 && every < LONG_RUN.time)) return undefined
+  return { first: [life], every, ...(source.begins && { hours: source.begins.hours, waits: true }) }
+}
