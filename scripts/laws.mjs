@@ -4,6 +4,7 @@
 //   --from N                      begins with scenario N
 //   --only N                      only scenario N, whose file is kept; COUNT may be left out
 //   --laws PATTERN                only the laws whose name matches
+//   --with PATTERN                only scenarios whose file matches, such as 'connections:'; COUNT of those are tried
 //   --keep FOLDER                 where the files with findings go; .cache/laws by default
 import { fork } from 'node:child_process'
 import { once } from 'node:events'
@@ -20,13 +21,15 @@ const V8_OPTIONS = ['--max-semi-space-size=32', '--single-threaded-gc', '--no-tu
 const text = { type: 'string' }
 const { values, positionals } = parseArgs({
   allowPositionals: true,
-  options: { from: text, only: text, keep: text, laws: text },
+  options: { from: text, only: text, keep: text, laws: text, with: text },
 })
 const seed = positionals[0]
 const first = Number(values.only ?? values.from ?? 0)
 const count = values.only === undefined ? Number(positionals[1]) : 1
 if (seed === undefined || !Number.isInteger(first) || !Number.isInteger(count)) {
-  console.error('usage: npm run laws -- SEED COUNT [--from N] [--only N] [--laws PATTERN] [--keep FOLDER]')
+  console.error(
+    'usage: npm run laws -- SEED COUNT [--from N] [--only N] [--laws PATTERN] [--with PATTERN] [--keep FOLDER]',
+  )
   process.exit(2)
 }
 const folder = resolve(process.env.INIT_CWD ?? '.', values.keep ?? join(ROOT, '.cache/laws'))
@@ -54,7 +57,17 @@ async function examineApart(number) {
 }
 
 const reports = []
-for (let number = first; number < first + count; number++) {
+const wanted = new RegExp(values.with ?? '', 'm')
+/** A pattern that matches none of so many scenarios in a row is taken to be mistaken. */
+const MOST_SKIPPED = 20_000
+for (let number = first, skipped = 0; reports.length < count; number++) {
+  if (values.with !== undefined && values.only === undefined && !wanted.test(textOf(generate(seed, number)))) {
+    if (++skipped < MOST_SKIPPED) continue
+    console.error(`no scenario matches ${wanted}`)
+    process.exitCode = 2
+    break
+  }
+  skipped = 0
   const report = await examineApart(number)
   reports.push(report)
   if (reports.length % 100 === 0) console.error(`${reports.length} of ${count} scenarios`)

@@ -144,6 +144,7 @@ export {
   type StoredData,
   storedDataOf,
 } from './services/storage.js'
+export { hasSwitchovers, meanLearning, switchesOver } from './services/switchover.js'
 export type { ReadFile } from './shape/reading.js'
 export type { JsonSchema } from './shape/shape.js'
 export { type Agreement, type CreditTier, type LoadedAgreement, loadAgreement } from './targets/credits.js'

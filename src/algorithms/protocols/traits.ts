@@ -65,6 +65,10 @@ export interface Orders {
   transfer?(to: number): Plain
   /** A warning of this member's failure begins or ends. The protocol then hands over by itself, without `transfer`. */
   warn?(isWarned: boolean): Plain
+  /** Like `transfer`, for a primary without a log. The search for counterexamples does not give it. */
+  switchOver?(to: number): Plain
+  /** This member is about to be restarted. It hands over as soon as it can, and takes no role until it has stopped. */
+  readonly leave?: Plain
   /** These members vote from then on, in place of those who vote `now`; null if nothing changes. */
   change?(members: readonly number[], now: readonly number[]): Plain
   readonly snapshot?: Plain

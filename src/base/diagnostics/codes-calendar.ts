@@ -68,4 +68,11 @@ export const calendarWarningPages: readonly CodePage[] = [
     `${shop}\n${fault('at: 2h, every: 1d, for: 5m')}\nexpect:\n  - availability(shop, unplanned) >= 99%`,
     `${planned}\nexpect:\n  - availability(shop, unplanned) >= 99%`,
   ),
+  warningPage(
+    'S344',
+    'a weekday with a period that is not whole weeks',
+    'A weekday under `at` gives only the first time, and `every` counts from there. Thirty days are four weeks and two days, so a patch that begins on a Sunday comes next on a Tuesday. For a monthly window on one weekday, write `4w`.',
+    fault('at: Sun 02:00, every: 30d, for: 5m'),
+    fault('at: Sun 02:00, every: 4w, for: 5m'),
+  ),
 ]

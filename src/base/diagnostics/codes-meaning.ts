@@ -133,7 +133,7 @@ export const meaningPages: readonly CodePage[] = [
   page(
     'S219',
     'a service without a replicated log',
-    'Clients of a service with a replicated log look for its leader, follow redirects, and write or read. A service of `needs: 2 of 3`, a standby or a lock has no log. There a balancer sends each request to a member, and it takes no operations. Single-decree Paxos supports one operation, `propose`.',
+    'Clients of a service with a replicated log look for its leader, follow redirects, and write or read. A service of `needs: 2 of 3`, a standby or a lock has no log. There a balancer sends each request to a member, and it takes no operations on a log; a standby takes `transfer`. Single-decree Paxos supports one operation, `propose`.',
     'services: { shop: { on: web } }\nworkload: { users: { to: shop, arrivals: { poisson: 5/s }, reads: 90% } }',
     `${three}\nservices: { store: { on: db, protocol: { raft: {} } } }\nworkload: { users: { to: store, arrivals: { poisson: 5/s }, reads: 90% } }`,
   ),

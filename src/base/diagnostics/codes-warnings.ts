@@ -15,7 +15,7 @@ export const failureWarningPages: readonly CodePage[] = [
   warningPage(
     'S356',
     'a warning or a hand-over without effect',
-    'A warning prevents no failure; it moves the work away first. The primary of a `standby` hands over, and so does the leader of Raft, etcd, Consul or a lock such as Patroni. A member of a service with `needs` is drained from its balancer, which changes only the fate of requests. Other protocols, shards, pods and services of services ignore warnings. `hand-over` applies only after a warning and with `failback`.',
+    'A warning prevents no failure; it moves the work away first. The primary of a `standby` hands over, and so does the leader of Raft, etcd, Consul or a lock such as Patroni. A member of a service with `needs` is drained from its balancer, which changes only the fate of requests. Other protocols, shards, pods and services of services ignore warnings. `hand-over` applies only after a warning, with `failback`, and in the operations `restart` and `transfer`. With `failback`, the first member undoes a `transfer` at once.',
     pair('lead: 10m', 'needs: any'),
     pair('lead: 10m'),
   ),

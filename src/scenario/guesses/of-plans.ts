@@ -1,5 +1,8 @@
 /** What people write for targets, faults and people on call before they have read the manual. */
+
+import { namesWeekday } from '../../base/units/index.js'
 import { flowOf } from '../text/print-tree.js'
+import { entryOf } from '../text/tree.js'
 import {
   amountIn,
   type Guess,
@@ -54,6 +57,18 @@ function cronLines({ path: [section], owner, text }: Written): Lines {
   return /^\d$/.test(days) ? { add: `${section}: { ${owner}: { ${instead}, every: 1w } }` } : { instead }
 }
 
+/** Months and years are not whole weeks, so they would move a weekday. */
+const IN_WEEKS: Readonly<Record<string, string>> = { '30d': '4w', '1y': '52w' }
+
+function everyLines({ parent, text }: Written): Lines | null {
+  const period = periodIn(text)
+  if (period === undefined) return null
+  const at = parent.kind === 'map' ? entryOf(parent, 'at')?.value : undefined
+  const times = at?.kind === 'list' ? at.items : at === undefined ? [] : [at]
+  const hasWeekday = times.some(time => time.kind === 'scalar' && namesWeekday(time.text))
+  return { instead: `every: ${(hasWeekday && IN_WEEKS[period]) || period}` }
+}
+
 /** The service of `leader of db`, `primary(db)` or `{ leader-of: db }`. */
 function leaderIn({ root, value }: Written): string | null {
   const [, name] = /^\W*(?:leader|primary)(?:[ -]of)?\W+([\w.-]+)\W*$/.exec(value) ?? []
@@ -100,10 +115,7 @@ export const ofPlans: readonly Guess[] = [
       }
     },
   ],
-  [
-    /^(faults|operations|services \S+ backup) (\S+ )?every$/,
-    ({ text }) => (periodIn(text) === undefined ? null : { instead: `every: ${periodIn(text)}` }),
-  ],
+  [/^(faults|operations|services \S+ backup) (\S+ )?every$/, everyLines],
   [
     /^(faults|operations) \S+ at$/,
     ({ text }) =>

@@ -64,6 +64,10 @@ const fields = {
     },
   ),
   promotion: preset(located(time), '0s', 'time from an election until producers use the new leader'),
+  'clients-learn': maybe(
+    located(time),
+    'further time until clients use a new leader, as for stale metadata; none by default',
+  ),
   resync: preset(located(time), '0s', 'time that a returning follower needs to catch up'),
 }
 
@@ -86,7 +90,18 @@ function bodyOf(keys: FieldsOf<typeof fields>, { place }: Tree): StoreBody {
   const hasEligible = keys['eligible.leader.replicas.version'] === 1 && floor.value > 1
   return {
     kind: 'store',
-    standby: { kind, settings: { ...settings, heartbeat, detector: timeout, promotion, resync, stale } },
+    standby: {
+      kind,
+      settings: {
+        ...settings,
+        heartbeat,
+        detector: timeout,
+        promotion,
+        resync,
+        stale,
+        'clients-learn': keys['clients-learn'],
+      },
+    },
     keys: { acks, 'fall-back': fallBack, ...(waits && { 'min-acks': floor }) },
     names: { acks: 'acks', 'min-acks': 'min.insync.replicas', 'fall-back': 'broker.session.timeout.ms' },
     // The leader looks for slow followers every half of this time.

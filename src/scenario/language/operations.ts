@@ -38,7 +38,9 @@ const toKubernetes = {
 } satisfies KeyFields
 
 const orders = {
-  transfer: maybe(reference('a node'), 'the leader hands over to this member (Raft)'),
+  transfer: maybe(reference('a node'), 'the leader of Raft, or the primary of a standby, hands over to this member', {
+    misspellings: ['switchover', 'switch-over', 'promote'],
+  }),
   members: maybe(someMembers, 'these members vote from then on'),
   snapshot: maybe(located(flag), 'the leader takes a snapshot'),
   propose: maybe(text, 'the member named under `by` proposes this value (single-decree Paxos)', {

@@ -6,6 +6,8 @@ import type { Root } from '../language/root.js'
 import { writtenWarnings } from '../resolve/warnings.js'
 import type { Scenario, Service } from '../scenario.js'
 import { isProtocol } from '../services/service-shape.js'
+import { standbyOf } from '../services/standby.js'
+import { hasSwitchovers } from '../services/switchover.js'
 import type { Warn } from './warn.js'
 
 /** Warns of a `warning` or a `hand-over` that has no effect. */
@@ -31,10 +33,21 @@ export function warnOfIdleWarnings(root: Root, scenario: Scenario, warn: Warn): 
     const { redundancy } = service
     const place = root.services[s].value.standby?.settings['hand-over']?.place
     if (place === undefined || redundancy.kind !== 'standby' || redundancy.config.failback === true) continue
-    if (preventionOf(scenario, service) === null)
+    if (preventionOf(scenario, service) === null && !hasSwitchovers(scenario, s))
       warn('S356', place, say`${'hand-over'} has no effect: the primary of ${service.id} never hands over`, [
-        say`give its nodes a ${'warning'}, or write ${'failback: true'}; a failover takes ${'promotion'}`,
+        say`give its nodes a ${'warning'}, write ${'failback: true'}, or add a ${'restart'}; a failover takes ${'promotion'}`,
       ])
+  }
+  for (const { id, service, order } of scenario.operations ?? []) {
+    if (order.kind !== 'transfer' || order.to === 0 || standbyOf(scenario.services[service])?.failback !== true)
+      continue
+    const { place } = root.operations.find(({ name }) => name === id)!.value.transfer!
+    warn(
+      'S356',
+      place,
+      say`${id} does not last: the first member of ${scenario.services[service].id} takes the role back`,
+      [say`remove ${'failback'} to keep the new primary`],
+    )
   }
 }
 

@@ -60,6 +60,7 @@ export function withTimesInTrial(root: Root, reading: Reading): Root {
   const { start } = trialCalendarOf(root)
   const moved = <T extends Pick<FaultEntry, 'at' | 'every'>>(entry: Named<T>): Named<T> => {
     if (entry.value.at === null || reading.broken.has(entry.value)) return entry
+    warnOfDriftingWeekday(entry, reading)
     const at = entry.value.at.map(({ value, place, inWeek }) => ({
       value: inWeek ? (value - start + WEEK) % WEEK : value,
       place,
@@ -70,6 +71,22 @@ export function withTimesInTrial(root: Root, reading: Reading): Root {
     return { ...entry, value: { ...entry.value, at, every } }
   }
   return { ...root, faults: root.faults.map(moved), operations: root.operations.map(moved) }
+}
+
+/** A period that divides a week, such as a day, also comes on the weekday every time. */
+function warnOfDriftingWeekday(
+  { name, value: { at, every } }: Named<Pick<FaultEntry, 'at' | 'every'>>,
+  reading: Reading,
+): void {
+  const first = at!.find(({ inWeek }) => inWeek)
+  if (first === undefined || every?.value.kind !== 'constant') return
+  const period = Math.round(every.value.value)
+  if (!(period > 0 && period < LONGEST_DURATION) || period % WEEK === 0 || WEEK % period === 0) return
+  const second = words(`${printTimeOfWeek((first.value + period) % WEEK)}`)
+  const weeks = `every: ${Math.max(1, Math.round(period / WEEK))}w`
+  const message = say`${name} leaves its weekday, because its period is not whole weeks: the second time is ${second}`
+  const help = [say`write ${weeks} to keep the day, or a time from the start such as ${'at: 2h'} to let it move`]
+  report(reading, 'S344', every.place, message, { help }, 'warning')
 }
 
 interface Timed {

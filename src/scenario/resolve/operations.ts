@@ -33,6 +33,10 @@ export function resolveOperations(
       return order === null ? [] : [{ ...common, order }]
     }
     const traits = traitsFor(service.redundancy)
+    if (value.transfer !== null && traits?.orders.switchOver !== undefined) {
+      const [to] = placesOf([value.transfer], group)
+      return to === undefined ? [] : [{ ...common, order: { kind: 'transfer', to } }]
+    }
     if (traits?.keepsLog !== true) {
       report(reading, 'S219', place, say`${service.id} has no replicated log, so it does not support operations`)
       return []

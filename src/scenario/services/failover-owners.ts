@@ -58,6 +58,7 @@ export function ownersOf(service: Service): Owners {
       detect: { setting: 'detector', value: detectorOwner(standby.monitor, 1).value },
       ...byHand,
       promote: { setting: 'promotion', value: mean(standby.promotion) },
+      ...(standby.clientsLearn && { learn: { setting: 'clients-learn', value: mean(standby.clientsLearn) } }),
     }
   if (!isProtocol(redundancy)) return ownersOfPods(service)
   const owners = describedOf(service)?.owners?.(redundancy.config) ?? {}

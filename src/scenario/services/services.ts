@@ -101,6 +101,8 @@ export interface NestedStandby {
   readonly monitor: Monitor
   /** Time from the suspicion until clients reach the next member. */
   readonly promotion: Law
+  /** Further time after each promotion; absent if the file has none. */
+  readonly clientsLearn?: Law
   /** Time for which a member that has missed writes copies from the active one. */
   readonly resync: Law
   readonly failback: boolean

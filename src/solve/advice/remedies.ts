@@ -17,7 +17,7 @@ import { isSingleNode, moreMembers, secondNodes } from './more-members.js'
 import { podSettings, rolloutSettings } from './pod-settings.js'
 import { processSettings, replacementSettings } from './process-settings.js'
 import { providerSettings, secondRegion } from './providers.js'
-import { failingLess, warningSettings } from './safer-failover.js'
+import { failingLess, switchoverSettings, warningSettings } from './safer-failover.js'
 import type { Setting } from './settings.js'
 import { stallSettings } from './shorter-stalls.js'
 import { waitSettings } from './shorter-waits.js'
@@ -137,7 +137,8 @@ function settingsFor(
     if (id.startsWith(OPERATION)) {
       const ofPods = operation?.kind === 'rollout' ? rolloutSettings : podSettings
       const pods = struck.flatMap(other => ofPods(scenario, scenario.services[other]))
-      return [...operationSettings(scenario, id.slice(OPERATION.length)), ...pods]
+      const name = id.slice(OPERATION.length)
+      return [...switchoverSettings(scenario, name), ...operationSettings(scenario, name), ...pods]
     }
     const mechanism = readMechanism(id)
     const replacing = mechanism?.kind === 'replacement' ? services.get(mechanism.service) : undefined

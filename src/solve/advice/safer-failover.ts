@@ -1,9 +1,9 @@
 /** Fewer failovers that need a person, and cheaper warnings. */
 
 import { mean } from '../../base/laws/index.js'
-import { formatRounded, printRatio } from '../../base/units/index.js'
+import { formatRounded, printDuration, printRatio, SECOND } from '../../base/units/index.js'
 import type { Scenario, Service } from '../../scenario/index.js'
-import { ownersOf, writtenServices } from '../../scenario/index.js'
+import { hasSwitchovers, ownersOf, writtenServices } from '../../scenario/index.js'
 import type { Model } from '../model/index.js'
 import type { LazyChanges, TunedScenario } from './design.js'
 import { halved } from './instructions.js'
@@ -83,15 +83,40 @@ const fasterHandOver = ({ id }: Service, length: number): Setting => ({
   edits: draft => draft.scaling([['services', id, 'standby', 'hand-over']], 0.5),
 })
 
+/** The file has no figure for a switchover that it lacks. */
+const USUAL_HAND_OVER = 30 * SECOND
+
+/** For a rolling restart that takes a standby down: a switchover, or a faster one. */
+export function switchoverSettings({ restarts = [], services }: Scenario, operation: string): Setting[] {
+  const service = services[restarts.find(({ id }) => id === operation)?.service ?? -1]
+  // A broker of Kafka hands over by itself when it is stopped.
+  if (service?.redundancy.kind !== 'standby' || service.replication?.preset === 'kafka') return []
+  const { id } = service
+  const { handOver, promotion } = service.redundancy.config
+  if (handOver !== undefined) return [fasterHandOver(service, mean(handOver))]
+  const length = Math.max(USUAL_HAND_OVER, Math.round(mean(promotion)))
+  if (length === Infinity) return []
+  return [
+    {
+      ...{ kind: 'failover', names: [id], what: `${id}: a switchover before restarts` },
+      instruction: `Switch ${id} over before its restart (hand-over ${formatRounded(length)})`,
+      edits: () => [{ path: ['services', id, 'standby', 'hand-over'], value: printDuration(length) }],
+    },
+  ]
+}
+
 /** Null if another service has nodes of the same groups, because it may gain from their warnings. */
-function ignoringWarnings({ services, nodes }: Scenario, { id, members, redundancy }: Service): Setting | null {
+function ignoringWarnings(scenario: Scenario, service: Service): Setting | null {
+  const { services, nodes } = scenario
+  const { id, members, redundancy } = service
   const groups = new Set(members.map(n => nodes[n].group))
   if (
     writtenServices({ services }).some(other => other.id !== id && other.members.some(n => groups.has(nodes[n].group)))
   )
     return null
   const isIdle = redundancy.kind === 'standby' && redundancy.config.handOver && redundancy.config.failback !== true
-  const idle = isIdle ? [['services', id, 'standby', 'hand-over']] : []
+  const idle =
+    isIdle && !hasSwitchovers(scenario, services.indexOf(service)) ? [['services', id, 'standby', 'hand-over']] : []
   return {
     ...{ kind: 'alarms', names: [id], what: `${id}: no warnings` },
     instruction: `Stop acting on the warnings of ${id}`,

@@ -3,6 +3,7 @@ import { addDisaster } from './disasters.js'
 import { addFaults } from './faults.js'
 import { addCrew, addDomains, addNetwork } from './machines.js'
 import { addOperations } from './operations.js'
+import { addServiceHours, addSwitchovers } from './schedules.js'
 import { hasKey } from './schema.js'
 import { addBackups, addServices } from './services.js'
 import { addSettings } from './settings.js'
@@ -45,6 +46,10 @@ export function generate(seed: string, number: number) {
   const { shop } = system.file.services
   if (shop?.on in system.podSets) delete shop.balancer?.['health-check']
   addKeysOfRun(system)
+  const own = diceOf(`${seed} schedules`, number)
+  const withOwnDice = { ...system, dice: own, time: timesOf(own, SCALES[scale]) }
+  addSwitchovers(withOwnDice)
+  addServiceHours(withOwnDice)
   return system.file
 }
 

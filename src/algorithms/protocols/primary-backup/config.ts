@@ -20,6 +20,8 @@ export interface PrimaryBackupConfig {
   readonly resync: Law
   /** Time for which a primary that hands over no longer serves, and is still needed. `promotion` unless given. */
   readonly handOver?: Law
+  /** Time after each promotion, also that of a hand-over, until clients use the new primary. None unless given. */
+  readonly clientsLearn?: Law
   /** Whether a primary hands over to a preferred member with an up-to-date copy. False unless given. */
   readonly failback?: boolean
   /**

@@ -1,5 +1,6 @@
 import type { BuiltInProtocol } from '../built-in-protocol.js'
 import { waitsFor } from '../failover.js'
+import { clientsLearnSetting } from '../presets/clients.js'
 import { positive, type ValuesOf } from '../settings.js'
 import { action, type NoteTexts } from '../trace-texts.js'
 import type { Traits } from '../traits.js'
@@ -19,9 +20,11 @@ const settings = {
   'hand-over': {
     is: 'law',
     default: null,
-    about: 'downtime when a running primary hands over, after a warning or in a failback; by default `promotion`',
+    about:
+      'downtime of a switchover: after a warning, in a failback or by `transfer`; by default `promotion`. If it is stated, a rolling restart switches over too',
     slips: ['handover', 'switchover', 'switch-over', 'handoff'],
   },
+  'clients-learn': { ...clientsLearnSetting, default: null },
   failback: { is: 'flag', default: false, about: 'whether a preferred member takes over again after its return' },
   stale: {
     is: 'choice',
@@ -44,7 +47,12 @@ const traits: Traits<PrimaryBackupConfig> = {
   keepsLog: false,
   roles: { leading: ['primary', 'promoting'], choosing: [] },
   servesAlone: true,
-  orders: { warn: isWarned => ({ kind: 'warn', isWarned }) },
+  waits: ({ clientsLearn }) => (clientsLearn === undefined ? [] : [clientsLearn]),
+  orders: {
+    warn: isWarned => ({ kind: 'warn', isWarned }),
+    switchOver: to => ({ kind: 'switch-over', to }),
+    leave: { kind: 'leave' },
+  },
 }
 
 const notes: NoteTexts = {
@@ -56,10 +64,20 @@ const notes: NoteTexts = {
 }
 
 function configure(parsed: ValuesOf<typeof settings>, members: number): PrimaryBackupConfig {
-  const { heartbeat, promotion, resync, failback, stale, elect, 'hand-over': handOver } = parsed
+  const {
+    heartbeat,
+    promotion,
+    resync,
+    failback,
+    stale,
+    elect,
+    'hand-over': handOver,
+    'clients-learn': clientsLearn,
+  } = parsed
   return {
     ...{ members, heartbeat, promotion, resync, failback, stale },
     ...(handOver !== null && { handOver }),
+    ...(clientsLearn !== null && { clientsLearn }),
     ...(elect && elect !== 'order' && { elect }),
   }
 }
@@ -72,5 +90,8 @@ export const primaryBackupDescriptor: BuiltInProtocol<PrimaryBackupConfig, typeo
   about: 'one serves, the others stand by',
   configure,
   trace: { notes },
-  owners: ({ promotion }) => ({ promote: waitsFor('promotion', promotion) }),
+  owners: ({ promotion, clientsLearn }) => ({
+    promote: waitsFor('promotion', promotion),
+    ...(clientsLearn && { learn: waitsFor('clients-learn', clientsLearn) }),
+  }),
 }

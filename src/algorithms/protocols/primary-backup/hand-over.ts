@@ -2,16 +2,44 @@
  * A running primary passes its role on. It stops serving for the time of the hand-over, and then names its heir in its
  * heartbeats. Until the heir answers it stays the primary, so its failure in between is an ordinary one.
  */
-import type { Effects } from '../contract.js'
+import type { Effects, Reply } from '../contract.js'
 import type { PrimaryBackupConfig } from './config.js'
 import type { PrimaryBackupMessage } from './messages.js'
 import { broadcastHeartbeat } from './send.js'
-import { isWarned, type PrimaryBackupState } from './state.js'
+import { isServing, isWarned, type PrimaryBackupState } from './state.js'
 
 type Out = Effects<PrimaryBackupMessage>
 
 export function setWarned(state: PrimaryBackupState, member: number, warned: boolean): void {
   if (warned !== isWarned(state, member)) state.warned = (state.warned ?? 0) ^ (1 << member)
+}
+
+/** The orders of `descriptor.ts`. */
+export type StandbyOrder =
+  | { readonly kind: 'warn'; readonly isWarned: boolean }
+  | { readonly kind: 'switch-over'; readonly to: number }
+  | { readonly kind: 'leave' }
+
+export function onOrder(
+  config: PrimaryBackupConfig,
+  state: PrimaryBackupState,
+  out: Out,
+  id: number,
+  order: StandbyOrder,
+): void {
+  if (order.kind === 'leave') state.isLeaving = true
+  if (order.kind === 'switch-over') out.reply(id, switchOver(config, state, out, order.to))
+  else onWarning(config, state, out, state.isLeaving === true || (order.kind === 'warn' && order.isWarned))
+}
+
+/** An heir that is down or behind may be ready soon, so the operator tries again. */
+function switchOver(config: PrimaryBackupConfig, state: PrimaryBackupState, out: Out, to: number): Reply {
+  if (!isServing(state)) return { kind: 'redirect', redirect: state.leader }
+  if (to !== state.self) {
+    if (!isReady(state, to) || !mayInherit(out, to)) return { kind: 'busy' }
+    beginHandOver(config, state, out, to)
+  }
+  return { kind: 'done', index: 0, result: null }
 }
 
 /** A warning of this member's own failure begins or ends. */
@@ -48,7 +76,10 @@ export function considerHandOver(config: PrimaryBackupConfig, state: PrimaryBack
     out.note('serving', state.epoch)
   }
   const heir = heirOf(config, state, out)
-  if (heir < 0) return
+  if (heir >= 0) beginHandOver(config, state, out, heir)
+}
+
+function beginHandOver(config: PrimaryBackupConfig, state: PrimaryBackupState, out: Out, heir: number): void {
   state.handOver = { heir, isDone: false }
   out.note('hand-over', heir)
   out.after('hand-over', config.handOver ?? config.promotion)

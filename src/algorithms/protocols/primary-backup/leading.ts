@@ -108,6 +108,10 @@ export function stepDown(
   copy: Copy,
 ): void {
   out.cancel('promote')
+  if (state.awaitsClients === true) {
+    state.awaitsClients = false
+    out.cancel('learn')
+  }
   endHandOver(state, out)
   setPart(state, out, 'backup')
   state.announced = 0

@@ -2,7 +2,7 @@ import type { Effects, Input, Protocol, Status } from '../contract.js'
 import { isSynced, settle } from '../outbox.js'
 import type { PrimaryBackupConfig } from './config.js'
 import { countWrites, readPosition } from './election.js'
-import { onHandOverDone, onWarning } from './hand-over.js'
+import { onHandOverDone, onOrder, type StandbyOrder } from './hand-over.js'
 import { considerTakeOver, onRaised, onSynced, serve } from './leading.js'
 import { describe, type PrimaryBackupMessage } from './messages.js'
 import { onHeartbeat, onSuspect } from './receive.js'
@@ -16,12 +16,12 @@ type Out = Effects<PrimaryBackupMessage>
  * Primary–backup with failover by heartbeat, without a quorum: a backup that suspects the primary promotes itself.
  * Under a partition, or a false suspicion, two members may serve at once, in different epochs; when they hear of each
  * other the lower epoch steps down and its writes are lost. Two that promote themselves at the same time find out
- * before they serve if promotion takes longer than a write and a message. Timers: `promote`, `resync`,
+ * before they serve if promotion takes longer than a write and a message. Timers: `promote`, `learn`, `resync`,
  * `hand-over`; cadence: `heartbeat`.
  *
  * Notes: `election-started` (epoch), `role` (`waiting`, `promoting`, `primary`, `backup`), `serving` (epoch), `leader` (whom),
  * `stale-promotion` (epoch; the copy may lack the last writes), `dual-primary` (the other's epoch), `resynced` (epoch),
- * `epoch` (a leader's own, raised), `hand-over` (to whom, by `failback` or after a warning).
+ * `epoch` (a leader's own, raised), `hand-over` (to whom, by `failback`, after a warning or on an order).
  */
 export const primaryBackup: Protocol<PrimaryBackupConfig, PrimaryBackupState, PrimaryBackupMessage> = {
   name: 'primary-backup',
@@ -62,7 +62,7 @@ function step(
       else out.reply(input.id, { kind: 'redirect', redirect: state.leader })
       break
     case 'operate':
-      onWarning(config, state, out, (input.operation as { readonly isWarned: boolean }).isWarned)
+      onOrder(config, state, out, input.id, input.operation as StandbyOrder)
       break
     case 'start':
       start(config, state, out)
@@ -93,7 +93,11 @@ function onTimer(config: PrimaryBackupConfig, state: PrimaryBackupState, out: Ou
     broadcastHeartbeat(config, state, out)
     // The host's candidates can change while no peer is heard.
     if (lacksPrimary(state) && (out.candidates?.() ?? null) !== null) considerTakeOver(config, state, out)
-  } else if (name === 'promote' && state.part === 'promoting') {
+  } else if (name === 'promote' && state.part === 'promoting' && config.clientsLearn !== undefined) {
+    state.awaitsClients = true
+    out.after('learn', config.clientsLearn)
+  } else if ((name === 'promote' || name === 'learn') && state.part === 'promoting') {
+    if (state.awaitsClients === true) state.awaitsClients = false
     state.promoted = 1
     if (state.syncedEpoch === state.epoch) serve(config, state, out)
   } else if (name === 'hand-over') {
@@ -115,6 +119,7 @@ function status(config: PrimaryBackupConfig, state: PrimaryBackupState): Status 
       (isSynced(state.outbox) ? 0 : 1) +
       (state.part === 'promoting' || state.handOver !== undefined ? 1 : 0) +
       (state.resyncing === 0 ? 0 : 1),
+    ...(state.awaitsClients === true && { step: 'learn' as const }),
     ...(config.stale === 'refuse' && state.part === 'backup' && state.ready === 0 && { awaitsAll: true }),
   }
 }

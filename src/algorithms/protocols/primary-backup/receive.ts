@@ -105,7 +105,7 @@ function onBackup(
   }
   if (state.part !== 'backup' && message.epoch > state.epoch) raise(config, state, out, message.epoch)
   const caughtUp = message.ready && message.epoch === state.epoch
-  if (config.handOver !== undefined || state.warned !== undefined) considerHandOver(config, state, out)
+  if ((config.handOver ?? state.warned ?? state.handOver) !== undefined) considerHandOver(config, state, out)
   else if (
     config.failback === true &&
     state.part === 'primary' &&

@@ -37,6 +37,10 @@ export interface PrimaryBackupState {
   peerCopy: number[]
   /** A bit for each member whose failure is announced, this one included; absent before the first warning. */
   warned?: number
+  /** True once an operator has announced its restart. It then counts as warned until it stops. */
+  isLeaving?: boolean
+  /** True while the promotion is over, and the clients have not yet learnt of it. */
+  awaitsClients?: boolean
   /** Of a primary that has stopped serving: who follows, and whether the time of the hand-over has passed. */
   handOver?: { readonly heir: number; isDone: boolean }
   outbox: Outbox<PrimaryBackupMessage>

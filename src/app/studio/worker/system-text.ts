@@ -1,5 +1,5 @@
 import { helpOf, messageOf } from '../../../base/diagnostics/index.js'
-import { isNines, parseMeanDuration, parseNines, parseRatio } from '../../../base/units/index.js'
+import { isNines, parseDuration, parseMeanDuration, parseNines, parseRatio, WEEK } from '../../../base/units/index.js'
 import type { EmbeddedScenario } from '../../../results/report/html/index.js'
 import { loadScenario } from '../../../scenario/index.js'
 import { refusalText } from './refusal.js'
@@ -165,7 +165,7 @@ function linesOf(fields: SystemFields): Line[] {
     [''],
     ['faults:'],
     ['  release:', 'releaseEvery'],
-    ['    at: Tue 10:00', 'releaseEvery'],
+    [`    at: ${firstRelease(releaseEvery)}`, 'releaseEvery'],
     [`    every: ${releaseEvery}`, 'releaseEvery'],
     [`    probability: ${fields.releaseBad}`, 'releaseBad'],
     [`    for: ${fields.releaseFor}`, 'releaseFor'],
@@ -179,4 +179,10 @@ function linesOf(fields: SystemFields): Line[] {
     ...release,
     ...([[''], ['expect:'], [`  - availability(${tiers[0].name}) >= ${target}`, 'target']] as const),
   ]
+}
+
+/** A weekday would move with a period that is not whole weeks. */
+function firstRelease(every: string): string {
+  const period = parseDuration(every)
+  return !period.ok || period.value % WEEK === 0 || WEEK % period.value === 0 ? 'Tue 10:00' : '34h'
 }

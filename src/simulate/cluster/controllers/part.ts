@@ -1,10 +1,12 @@
+import type { Restart } from '../../../scenario/index.js'
 import { beginLook, wake } from '../world/alarm.js'
 import { CONTROL } from '../world/events.js'
 import type { Part } from '../world/part.js'
 import type { Plan } from '../world/plan.js'
 import { continueReplacing, parkSpares } from './replacements.js'
 import { continueRestart } from './restarts.js'
-import type { ReplacementState } from './state.js'
+import type { ReplacementState, RestartState } from './state.js'
+import { findSwitchovers } from './switchovers.js'
 
 /** Rolling restarts, and replacements of lost voters. */
 export const controllers: Part = {
@@ -40,11 +42,14 @@ export const controllers: Part = {
       const { restarts, replacements, control } = world.state
       if (restarts.length + replacements.length > 0) wake(world, control)
     },
-    findBoundaries({ state: { control, restarts, replacements }, now, plan }, { kind, nodes }, at) {
-      const own = restarts.filter((_, r) => mayReach(plan, r, nodes))
+    findLeadMoves: findSwitchovers,
+    findBoundaries({ state: { control, restarts, replacements }, now, plan }, { kind, index, nodes }, at) {
+      const own = [...restarts.keys()].filter(r => mayReach(plan, r, nodes))
       if (control.handle >= 0 && own.length + replacements.length > 0) at.push(control.at)
-      // The next member leaves when another has started, which may be outside the group.
-      if (own.some(({ turns }) => turns.length > 0)) at.push(now)
+      for (const r of own) {
+        const restart = plan.scenario.restarts![r]
+        if (mayGoOnAtAnyTime(restart, restarts[r], now, kind === 'service' && index === restart.service)) at.push(now)
+      }
       // A replacement may wait for an election, which a watch does not see.
       if (
         kind === 'watch' &&
@@ -53,6 +58,17 @@ export const controllers: Part = {
         at.push(now)
     },
   },
+}
+
+/**
+ * Whether the next step of a restart has no known time. Otherwise the alarm has it.
+ *
+ * @param isOwn whether the group is the restarted service. A switchover waits for changes of that group, which no leap skips.
+ */
+function mayGoOnAtAnyTime({ atOnce }: Restart, { turns, waiting }: RestartState, now: number, isOwn: boolean): boolean {
+  // A primary that waits for its turn may lose its role, and then take a free place.
+  if (!isOwn && waiting.length > 0 && turns.length < atOnce) return true
+  return turns.some(({ stage, until }) => (stage === 'switching' ? !isOwn : until <= now))
 }
 
 /** Whether rolling restart `r` may affect these nodes. */

@@ -6,24 +6,34 @@ import { carryOutOrder } from '../traffic/balancer-orders.js'
 import { hasCome, wake } from '../world/alarm.js'
 import type { World } from '../world/world.js'
 import type { Turn } from './state.js'
+import { awaitHandOver, takeNextMembers } from './switchovers.js'
 
 /** Continues rolling restart `r`. A round that is due during another one follows it. */
 export function continueRestart(world: World, r: number): void {
   const restart = world.plan.scenario.restarts![r]
   const { control, restarts } = world.state
   const state = restarts[r]
-  for (const turn of state.turns) advance(world, restart, world.plan.firstCause.controllers + r, turn)
+  const cause = world.plan.firstCause.controllers + r
+  for (const turn of state.turns) advance(world, restart, cause, turn)
   state.turns = state.turns.filter(({ stage }) => stage !== 'done')
   const isIdle = state.turns.length + state.waiting.length === 0
   if (isIdle && hasCome(world, control, world.plan.from + (restart.times[state.next] ?? Infinity))) {
     state.next++
     for (const member of restart.members) state.waiting.push(member)
   }
-  for (const member of state.waiting.splice(0, restart.atOnce - state.turns.length)) {
-    const drainAt = world.now + draw(world, restart, 'endpointLag')
-    state.turns.push({ member, stage: 'leaving', until: world.now + restart.preStop, drainAt })
-    wake(world, control)
+  for (const member of takeNextMembers(world, restart, state)) {
+    const turn: Turn = { member, stage: 'switching', until: world.now, drainAt: -1 }
+    state.turns.push(turn)
+    leaveAfterHandOver(world, restart, cause, turn)
   }
+}
+
+function leaveAfterHandOver(world: World, restart: Restart, cause: number, turn: Turn): void {
+  if (awaitHandOver(world, restart, cause, turn)) return
+  turn.stage = 'leaving'
+  turn.until = world.now + restart.preStop
+  turn.drainAt = world.now + draw(world, restart, 'endpointLag')
+  wake(world, world.state.control)
 }
 
 function advance(world: World, restart: Restart, cause: number, turn: Turn): void {
@@ -43,7 +53,10 @@ function advance(world: World, restart: Restart, cause: number, turn: Turn): voi
     tellBalancer('drain')
   }
   if (!hasCome(world, control, turn.until)) return
-  if (turn.stage === 'leaving') {
+  if (turn.stage === 'switching') leaveAfterHandOver(world, restart, cause, turn)
+  else if (turn.stage === 'leaving') {
+    // A failover may have made it the primary since its turn began.
+    if (awaitHandOver(world, restart, cause, turn)) return
     stop(world, n, cause)
     enter('stopping')
   } else if (turn.stage === 'stopping' && !nodes[n].running) {

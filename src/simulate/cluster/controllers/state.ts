@@ -9,7 +9,7 @@ declare module '../world/state.js' {
   }
 }
 
-interface RestartState {
+export interface RestartState {
   /** Index of its next time. */
   next: number
   readonly waiting: MemberIndex[]
@@ -19,10 +19,10 @@ interface RestartState {
 /** The restart of one member. */
 export interface Turn {
   readonly member: MemberIndex
-  stage: 'leaving' | 'stopping' | 'down' | 'starting' | 'joining' | 'pausing' | 'done'
+  stage: 'switching' | 'leaving' | 'stopping' | 'down' | 'starting' | 'joining' | 'pausing' | 'done'
   /** The earliest end of the stage. */
   until: number
-  /** When the balancer learns that the member leaves; -1 once it has. */
+  /** When the balancer learns that the member leaves; -1 once it has, and while the member switches over. */
   drainAt: number
 }
 

@@ -1,6 +1,14 @@
 /** The downtime that one fault causes by a failover. The fault tree knows none, and it may outweigh all that it knows. */
 import { mean } from '../../../base/laws/index.js'
-import { dependenciesOf, hasPrimary, horizonOf, isProtocol, needsAll, standbyOf } from '../../../scenario/index.js'
+import {
+  dependenciesOf,
+  hasPrimary,
+  horizonOf,
+  isProtocol,
+  meanLearning,
+  needsAll,
+  standbyOf,
+} from '../../../scenario/index.js'
 import type { Source } from '../faults/source.js'
 import type { ServiceIndex } from '../world/indices.js'
 import type { Plan } from '../world/plan.js'
@@ -52,7 +60,10 @@ export function failoversBy(plan: Plan, topEvent: ForcedEvent, source: Source): 
       mayFailBack: failback,
       chance: 1 / (of.length || members.length),
       detection: standby === undefined ? plan.settle[s] / 10 : horizonOf(standby.monitor),
-      promotion: Math.min(plan.to, byHand + (promotion === undefined ? 0 : mean(promotion))),
+      promotion: Math.min(
+        plan.to,
+        byHand + (promotion === undefined ? 0 : mean(promotion)) + meanLearning(standbyOf(services[s])),
+      ),
     }
   })
 }

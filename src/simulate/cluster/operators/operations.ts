@@ -142,7 +142,7 @@ function orderFor(world: World, s: ServiceIndex, order: Exclude<Operation['order
   const orders = traitsFor(redundancy)?.orders
   if (order.kind === 'propose') return order.value
   if (order.kind === 'snapshot') return orders?.snapshot ?? null
-  if (order.kind === 'transfer') return orders?.transfer?.(order.to) ?? null
+  if (order.kind === 'transfer') return (orders?.transfer ?? orders?.switchOver)?.(order.to) ?? null
   const { quorum } = world.state.services[s]
   return orders?.change?.(order.members, quorum === null ? members.map((_, m) => m) : membersOf(quorum)) ?? null
 }

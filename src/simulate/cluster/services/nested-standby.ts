@@ -138,7 +138,8 @@ function finishPromotion(group: Group): ChargeSets | null {
     return null
   }
   if (own.promotedAt < 0) {
-    own.promotedAt = endOf(world, sample(standby.promotion, streamOf(group, 'promotion')))
+    const learning = standby.clientsLearn === undefined ? 0 : sample(standby.clientsLearn, streamOf(group, 'learn'))
+    own.promotedAt = endOf(world, sample(standby.promotion, streamOf(group, 'promotion')) + learning)
     enterStep(world, state, 'promote')
   }
   if (!hasCome(group, own.promotedAt)) return inPhase(own.causes, 'restore')

@@ -1,6 +1,6 @@
 import { mean } from '../../../base/laws/index.js'
 import { promisesAvailability } from '../../../results/index.js'
-import { horizonOf, leadService, type Scenario } from '../../../scenario/index.js'
+import { horizonOf, leadService, meanLearning, type Scenario } from '../../../scenario/index.js'
 import { neededBy } from '../../../solve/model/outage-kinds/index.js'
 import type { Plan } from '../../cluster/index.js'
 import { sourcesOn } from './needed-services.js'
@@ -37,7 +37,10 @@ export function meanOutageOf(plan: Plan, s: number): number | undefined {
   const { of, standby } = plan.scenario.services[s]
   const own = of === undefined ? longestRepairOf(plan, s) : 0
   const repairs = own > 0 ? [own] : neededBy(plan.scenario, s).map(needed => longestRepairOf(plan, needed))
-  const failover = of === undefined || standby === undefined ? 0 : horizonOf(standby.monitor) + mean(standby.promotion)
+  const failover =
+    of === undefined || standby === undefined
+      ? 0
+      : horizonOf(standby.monitor) + mean(standby.promotion) + meanLearning(standby)
   const longest = greatest([...repairs, failover])
   return longest > 0 && Number.isFinite(longest) ? longest : undefined
 }

@@ -35,7 +35,8 @@ function standbyBounds({ scenario }: Plan): number[] {
   const bounds: number[] = []
   for (const [s, { standby }] of scenario.services.entries()) {
     if (standby === undefined) continue
-    const length = horizonOf(standby.monitor) + ATTEMPTS * lengthOf(standby.promotion)
+    const length =
+      horizonOf(standby.monitor) + ATTEMPTS * (lengthOf(standby.promotion) + lengthOf(standby.clientsLearn ?? 0))
     for (const needed of neededBy(scenario, s)) bounds[needed] = (bounds[needed] ?? 0) + length
   }
   return bounds

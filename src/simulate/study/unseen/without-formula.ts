@@ -229,7 +229,7 @@ function hasRandomRecovery({ services, nodes }: Scenario, s: number): boolean {
   const standby = standbyOf(service)
   const laws = [
     ...service.members.map(n => nodes[n].boot),
-    ...(standby === null ? [] : [standby.promotion, standby.resync]),
+    ...(standby === null ? [] : [standby.promotion, standby.resync, standby.clientsLearn ?? standby.promotion]),
   ]
   return service.manual !== undefined || laws.some(({ kind }) => kind !== 'constant')
 }

@@ -3,7 +3,7 @@ import { type BuiltInKind, meanToFailedCheck } from '../../../algorithms/protoco
 import { type Law, mean, quantile, survivalQuantile } from '../../../base/laws/index.js'
 import { pow } from '../../../base/numerics/index.js'
 import { SECOND } from '../../../base/units/index.js'
-import type { BuiltInRedundancy, Monitor, OwnRedundancy } from '../../../scenario/index.js'
+import { type BuiltInRedundancy, type Monitor, meanLearning, type OwnRedundancy } from '../../../scenario/index.js'
 
 /** The parts of a failover with their mean lengths, or the reason why there is no formula. */
 export type FailoverTerms = readonly { readonly what: string; readonly mean: number }[] | string
@@ -39,6 +39,7 @@ const formulas: { readonly [K in BuiltInKind]: (redundancy: BuiltInRedundancy<K>
     return [
       { what: 'notice', mean: notice },
       { what: 'promotion', mean: mean(config.promotion) },
+      ...(config.clientsLearn ? [{ what: 'clients learn', mean: meanLearning(config) }] : []),
     ]
   },
   paxos({ config, monitor }, { latency, sync, rivals }) {

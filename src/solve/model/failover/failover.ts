@@ -7,6 +7,7 @@ import {
   isProtocol,
   logsRequests,
   mayLead,
+  meanLearning,
   natureOf,
   nodesStruck,
   ownersOf,
@@ -15,6 +16,7 @@ import {
   processFaultsOn,
   type Scenario,
   type Service,
+  standbyOf,
   writtenIndex,
 } from '../../../scenario/index.js'
 import { type Component, failoverFactor, type Tuning } from '../components/component.js'
@@ -119,7 +121,9 @@ export function failoverOf(
   if (presetOf(service) !== null && processFaultsOn(scenario, service.members).length > 0)
     return { why: 'a process that ends is not replaced in the same time as a lost machine' }
   const isWarned = preventionOf(scenario, service) !== null
-  if (isWarned && presetOf(service) !== null) return { why: 'there is no formula for its hand-overs after warnings' }
+  const learning = meanLearning(standbyOf(service))
+  if (isWarned && (presetOf(service) !== null || learning > 0))
+    return { why: 'there is no formula for its hand-overs after warnings' }
   const prompt = termsOf(scenario, layout, service)
   if (typeof prompt === 'string') return { why: prompt }
   const terms = [...lateTimers(scenario, service), ...prompt]
@@ -130,7 +134,11 @@ export function failoverOf(
   const handOver = handOverLaw(service, rest, factor)
   const written = writtenIndex(scenario, s)
   const rules = withAwaitedReplicas(successionOf(service), scenario.services[written])
-  const succession = withHandOver(faster(withRequests(rules, scenario, written), factor), service, handOver)
+  const succession = withHandOver(
+    faster(withRequests(rules, scenario, written), factor),
+    service,
+    mean(handOver) + factor * learning,
+  )
   const strikes = [...faultsOnMembers(service, succession.candidates, components), ...faultsOnLeader(scenario, written)]
   const warned = isWarned ? new Warned(scenario, service, succession, handOver, strikes) : null
   const leaderFaults = warned?.faults ?? strikes
@@ -213,9 +221,9 @@ function longestNotice(strikes: readonly LeaderFault[], notice: number, delaysOf
 }
 
 /** A failback is a hand-over. */
-function withHandOver(succession: Succession, { redundancy }: Service, handOver: Law): Succession {
+function withHandOver(succession: Succession, { redundancy }: Service, length: number): Succession {
   const hasOwnTime = redundancy.kind === 'standby' && redundancy.config.handOver !== undefined
-  return hasOwnTime ? { ...succession, handBack: mean(handOver) } : succession
+  return hasOwnTime ? { ...succession, handBack: length } : succession
 }
 
 function faster(succession: Succession, factor: number): Succession {
@@ -264,11 +272,16 @@ function weighed(
 }
 
 /** The rate at which the leader is lost within the horizon. If it is not known who leads, this is an upper bound. */
-export function rateOfStops(components: readonly Component[], service: Service, horizon: number): number {
+export function rateOfStops(
+  components: readonly Component[],
+  service: Service,
+  horizon: number,
+  isMoved = false,
+): number {
   const succession = successionOf(service)
   const leaderFaults = faultsOnMembers(service, succession.candidates, components)
   const leadership = new Leadership(succession, { notice: 0, rest: 0, period: 0 }, leaderFaults)
-  return unknownLeader(succession, leaderFaults)
+  return isMoved || unknownLeader(succession, leaderFaults)
     ? Math.max(0, ...leadership.each.map(({ rate }) => rate))
     : leadership.over(horizon).rate
 }
@@ -281,12 +294,14 @@ export function ratesWithWarnings(
   scenario: Scenario,
   components: readonly Component[],
   service: Service,
+  isMoved = false,
 ): Pick<LeaderLosses, 'rate' | 'warned' | 'alarms'> {
   const succession = successionOf(service)
   const strikes = faultsOnMembers(service, succession.candidates, components)
   const warned = new Warned(scenario, service, succession, handOverLaw(service, 0, 1), strikes)
   const leadership = new Leadership(succession, { notice: 0, rest: 0, period: 0 }, warned.faults)
-  const all = unknownLeader(succession, warned.faults) ? leadership.each : [leadership.over(scenario.horizon)]
+  const all =
+    isMoved || unknownLeader(succession, warned.faults) ? leadership.each : [leadership.over(scenario.horizon)]
   const most = (of: keyof LeaderLosses): number => Math.max(0, ...all.map(one => one[of]))
   return { rate: most('rate') + warned.rateWithoutHeir(false), warned: most('warned'), alarms: most('alarms') }
 }

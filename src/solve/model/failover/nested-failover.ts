@@ -6,7 +6,7 @@
 
 import { mean } from '../../../base/laws/index.js'
 import { exp, expm1, sum } from '../../../base/numerics/index.js'
-import { horizonOf, type NestedStandby } from '../../../scenario/index.js'
+import { horizonOf, meanLearning, type NestedStandby } from '../../../scenario/index.js'
 import { type Component, failoverFactor } from '../components/component.js'
 import { componentImportances } from '../structure/importance.js'
 import type { Delay, DelaysOf, ManualDowntime } from './delays.js'
@@ -65,10 +65,10 @@ export function nestedFailoverOf(
   delaysOf: DelaysOf,
 ): FailoverEstimate {
   const { id, of = [] } = model.scenario.services[s]
-  if (mean(standby.promotion) === Infinity) return { why: 'its promotion has no mean' }
+  if (mean(standby.promotion) + meanLearning(standby) === Infinity) return { why: 'its promotion has no mean' }
   const factor = failoverFactor(model.tuning, id)
   const latest = factor * horizonOf(standby.monitor)
-  const promotion = factor * mean(standby.promotion)
+  const promotion = factor * (mean(standby.promotion) + meanLearning(standby))
   const handBack = standby.failback ? promotion : 0
   const times = { earliest: latest - factor * standby.monitor.heartbeat, latest, switching: promotion + handBack }
   const tree = withFailovers(model, model.needed(s).slice(1))

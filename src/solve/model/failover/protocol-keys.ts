@@ -36,6 +36,7 @@ const ofLock: Rules<BuiltInConfig<'patroni'>> = {
 const rules: { readonly [K in BuiltInKind]: Rules<BuiltInConfig<K>> | null } = {
   standby: {
     ...{ members: null, heartbeat: null, promotion: null, failback: null, resync: null, elect: null, handOver: null },
+    clientsLearn: null,
     stale: waitsForAll,
   },
   paxos: { members: null, heartbeat: null, backoff: null, patience: null },

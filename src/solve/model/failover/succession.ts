@@ -1,7 +1,14 @@
 import { ADDRESS_OWNER, type BuiltInKind, meanToFailedCheck, resumesLock } from '../../../algorithms/protocols/index.js'
 import { membersOf } from '../../../algorithms/quorum/index.js'
 import { mean } from '../../../base/laws/index.js'
-import { type BuiltInRedundancy, firstQuorums, isProtocol, mayLead, type Service } from '../../../scenario/index.js'
+import {
+  type BuiltInRedundancy,
+  firstQuorums,
+  isProtocol,
+  mayLead,
+  meanLearning,
+  type Service,
+} from '../../../scenario/index.js'
 
 /** Which member of a service leads, and which follows it. Members are places in the service, times are microseconds. */
 export interface Succession {
@@ -40,12 +47,12 @@ const rules: { readonly [K in BuiltInKind]: (redundancy: BuiltInRedundancy<K>, c
   'multi-paxos': () => ({ next: 'any', rejoin: 'quick-election' }),
   paxos: () => ({ next: 'any', restart: { downtime: 0, keepsLead: true }, rejoin: 'quick-election' }),
   vsr: () => ({ next: 'following', restart: { downtime: 0, keepsLead: false }, rejoin: 'unknown' }),
-  standby: ({ config: { failback, promotion, resync, elect } }, candidates) => ({
+  standby: ({ config: { failback, promotion, resync, elect, clientsLearn } }, candidates) => ({
     next: elect === undefined || candidates.length === 2 ? 'first' : 'unknown',
     ...(failback === true && { ranks: candidates }),
     catchUp: mean(resync),
-    handBack: mean(promotion),
-    restart: { downtime: mean(promotion), keepsLead: false },
+    handBack: mean(promotion) + meanLearning({ clientsLearn }),
+    restart: { downtime: mean(promotion) + meanLearning({ clientsLearn }), keepsLead: false },
     rejoin: 'takes-over',
   }),
   keepalived({ config: { priorities, preempt, preemptDelay, clientsLearn } }, members) {

@@ -2,11 +2,14 @@ import { redisShardsOf } from '../../../algorithms/protocols/index.js'
 import { mean } from '../../../base/laws/index.js'
 import {
   handOverOf,
+  hasSwitchovers,
   leaderStruck,
+  meanLearning,
   natureOf,
   preventionOf,
   type Scenario,
   type Service,
+  standbyOf,
   writtenIndex,
 } from '../../../scenario/index.js'
 import type { Component, Effect } from '../components/component.js'
@@ -76,9 +79,12 @@ export function leaderlessOf(
   const unknown = typeof terms === 'string'
   const length = unknown ? 0 : terms.reduce((sum, term) => sum + term.mean, 0)
   const onNodes = components.filter(({ set }) => set >= 0)
-  const warned = preventionOf(scenario, service) === null ? null : ratesWithWarnings(scenario, onNodes, service)
+  // Operators may give the role to the member that fails most.
+  const isMoved = hasSwitchovers(scenario, writtenIndex(scenario, s))
+  const warned =
+    preventionOf(scenario, service) === null ? null : ratesWithWarnings(scenario, onNodes, service, isMoved)
   const [ofLeader, ofShards] = [`leader:${service.id}`, `shards:${service.id}`]
-  const rates = new Map([[ofLeader, warned?.rate ?? rateOfStops(onNodes, service, scenario.horizon)]])
+  const rates = new Map([[ofLeader, warned?.rate ?? rateOfStops(onNodes, service, scenario.horizon, isMoved)]])
   const leading = leadingNodes(service)
   const { redundancy, members } = service
   const labels = new Map([
@@ -122,7 +128,8 @@ function handOvers(
   const { id, redundancy } = service
   const own = handOverOf(service)
   const times = redundancy.kind === 'standby' && redundancy.config.failback === true ? 2 : 1
-  const lasting = own === null ? failover : { length: times * mean(own), unknown: false }
+  const lasting =
+    own === null ? failover : { length: times * (mean(own) + meanLearning(standbyOf(service))), unknown: false }
   return [
     { label: `hand-over of ${id} after a warning`, key: `warning:${id}`, rate: warned, ...lasting },
     { label: `hand-over of ${id} after a false alarm`, key: `false-alarm:${id}`, rate: alarms, ...lasting },

@@ -1,7 +1,7 @@
 /** Kinds of outages of services with redundant services as members. Counting does not cover what those share. */
 import { mean, quantile } from '../../../base/laws/index.js'
 import { groupBy, sum } from '../../../base/numerics/index.js'
-import { horizonOf, type Scenario, type Service } from '../../../scenario/index.js'
+import { horizonOf, meanLearning, type Scenario, type Service } from '../../../scenario/index.js'
 import { AnalysisLimitError } from '../../bdd/index.js'
 import type { Component } from '../components/component.js'
 import type { ShardMeasure } from '../shards/shard-gate.js'
@@ -82,7 +82,7 @@ export function standbyKinds(
   if (standby === undefined) return []
   const latest = horizonOf(standby.monitor)
   const long = longFailoverOf(standby)
-  const usual = Math.min(long, mean(standby.promotion)) * (standby.failback ? 2 : 1)
+  const usual = Math.min(long, mean(standby.promotion) + meanLearning(standby)) * (standby.failback ? 2 : 1)
   const found = new Map<string, OutageKind>()
   const active = activeAtMost(standby, ofMembers, horizon)
   for (const [m, kinds] of ofMembers.entries()) {
@@ -121,7 +121,8 @@ export function lossesOfMembers(
 
 type Standby = NonNullable<Service['standby']>
 
-const longFailoverOf = ({ monitor, promotion }: Standby): number => horizonOf(monitor) + quantile(promotion, 0.99)
+const longFailoverOf = ({ monitor, promotion, clientsLearn }: Standby): number =>
+  horizonOf(monitor) + quantile(promotion, 0.99) + (clientsLearn === undefined ? 0 : quantile(clientsLearn, 0.99))
 
 /** The largest share of time for which each member of a standby is active. */
 export function activeAtMost(

@@ -84,6 +84,7 @@ function stepsOf({ standby, redundancy, manual }: Service, estimate: FailoverDow
   if (own === null) return null
   const silence = horizonOf(own.monitor)
   const steps = [uniform(Math.max(0, silence - own.monitor.heartbeat), silence), own.promotion]
+  if (own.clientsLearn !== undefined) steps.push(own.clientsLearn)
   if (manual === undefined) return steps
   const wait: Law = {
     kind: 'shifted',

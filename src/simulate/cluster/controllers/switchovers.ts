@@ -1,0 +1,61 @@
+/** A rolling restart of a standby that states its `hand-over` takes the primary last, and moves its role first. */
+import { traitsFor } from '../../../algorithms/protocols/index.js'
+import { type Restart, switchesOver } from '../../../scenario/index.js'
+import { isLive } from '../fleet/nodes.js'
+import { nodeOf, nodesOf } from '../fleet/placement.js'
+import { stepProcess } from '../processes/step.js'
+import { noteDisturbance } from '../services/charges.js'
+import type { MemberIndex, ServiceIndex } from '../world/indices.js'
+import type { World } from '../world/world.js'
+import type { RestartState, Turn } from './state.js'
+
+/** Above the request numbers of clients and operators. The order has no reply. */
+const REQUEST = Number.MAX_SAFE_INTEGER
+
+/** Whether a member runs, and is the primary or becomes it. One that hangs cannot hand over. */
+function leads(world: World, s: ServiceIndex, m: MemberIndex): boolean {
+  const { status } = world.state.processes[world.plan.firstProcess[s] + m]
+  const { leading } = traitsFor(world.plan.scenario.services[s].redundancy)!.roles
+  return status !== null && leading.includes(status.role) && isLive(world, nodeOf(world, s, m))
+}
+
+/** Takes those of the waiting members whose turn begins now. The primary goes alone, when all others are done. */
+export function takeNextMembers(world: World, restart: Restart, { waiting, turns }: RestartState): MemberIndex[] {
+  const room = restart.atOnce - turns.length
+  if (!switchesOver(world.plan.scenario.services[restart.service])) return waiting.splice(0, room)
+  if (turns.some(({ stage }) => stage === 'switching')) return []
+  const standbys = waiting.filter(m => !leads(world, restart.service, m))
+  const next = standbys.length + turns.length > 0 ? standbys.slice(0, room) : waiting.slice(0, 1)
+  for (const member of next) waiting.splice(waiting.indexOf(member), 1)
+  return next
+}
+
+/**
+ * Tells the member of a turn that it is about to stop, and returns whether it must hand over before that. Its protocol
+ * waits until a standby is up to date. If none runs, there is nothing to wait for.
+ */
+export function awaitHandOver(world: World, { service: s }: Restart, cause: number, turn: Turn): boolean {
+  const service = world.plan.scenario.services[s]
+  if (!switchesOver(service)) return false
+  const p = world.plan.firstProcess[s] + turn.member
+  const nodes = nodesOf(world, s)
+  const { state } = world.state.processes[p]
+  // A process that has started again has forgotten the order.
+  if (state !== null && isLive(world, nodes[turn.member]) && (state as { isLeaving?: boolean }).isLeaving !== true) {
+    noteDisturbance(world, s, cause)
+    stepProcess(world, p, { kind: 'operate', id: REQUEST, operation: traitsFor(service.redundancy)!.orders.leave! })
+  }
+  return leads(world, s, turn.member) && nodes.some((n, m) => m !== turn.member && isLive(world, n))
+}
+
+/** Adds the rolling restarts for which the primary of a service begins to hand over now. */
+export function findSwitchovers(world: World, s: ServiceIndex, by: number[]): void {
+  const { leader, handedOverAt } = world.state.services[s]
+  if (handedOverAt !== world.now || !switchesOver(world.plan.scenario.services[s])) return
+  const isLeaving = ({ member, stage }: Turn): boolean =>
+    member === leader && (stage === 'switching' || stage === 'leaving')
+  for (const [r, { turns }] of world.state.restarts.entries()) {
+    if (world.plan.scenario.restarts![r].service === s && turns.some(isLeaving))
+      by.push(world.plan.firstCause.controllers + r)
+  }
+}
