@@ -9,6 +9,7 @@ question: How much downtime does a switchover take out of patch night?
 description: A primary and a standby that a person fails over. Each is down for 20 minutes of patches every four weeks.
 seed: patch-night
 horizon: 52w
+trials: 20
 
 nodes:
   sql: { count: 2, mtbf: 180d, mttr: 2h }

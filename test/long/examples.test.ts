@@ -43,6 +43,7 @@ const ANSWERS = {
   'one-region-or-two': 'active-active',
   'one-replica-or-a-majority': 'majority',
   'one-technician-or-two': 'one-on-call',
+  'patch-night': 'switchover',
   'rack-power': 'three-racks',
   'raft-broken-links': 'both-options',
   'raft-election-timeouts': '150-200ms',

@@ -148,6 +148,19 @@ const RELATIONS = [
     },
     worse: both,
   },
+  {
+    name: 'the hours of a service change nothing for those that need it',
+    change: ({ services }) => Object.assign(services.pay, { hours: 'Mon-Fri 07:00-19:00' }),
+    // Formulas decline service hours beside the calendar.
+    from: ({ faults }) => ['release', 'patch', 'outage'].map(name => delete faults[name]),
+    same: both,
+  },
+  {
+    name: 'clients that must learn never help',
+    applies: ({ services }) => services.db.standby !== undefined,
+    change: ({ services }) => Object.assign(services.db.standby, { 'clients-learn': '10m' }),
+    worse: ['downtime'],
+  },
 ]
 
 describe.each(RELATIONS)(
@@ -180,6 +193,15 @@ describe.each(RELATIONS)(
     })
   },
 )
+
+it.each(seedsWhere().slice(0, 3))('the downtimes by day and at other times add up to the whole, in system %i', seed => {
+  const downtimesIn = hours => {
+    const text = changed(generatedSystem(seed), ({ services }) => Object.assign(services.shop, hours && { hours }))
+    return OF_TRIAL.downtime(runTrial(compile(scenarioOf(text)), '0', 1).services)
+  }
+  const [day, rest, whole] = ['Mon-Fri 07:00-19:00', 'Mon-Fri 00:00-07:00,19:00-24:00; Sat,Sun', null].map(downtimesIn)
+  expect(Math.abs(day + rest - whole)).toBeLessThan(SECOND)
+})
 
 costly.each(seedsWhere())('scaling all times changes no availability, in system %i', seed => {
   // A week cannot be scaled, and neither can the heartbeats that a standby does not state.

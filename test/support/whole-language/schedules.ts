@@ -5,7 +5,7 @@ import { membersOf } from './machines.js'
 /** Each of these has some time within a trial of its scale, on whichever day that begins. */
 const HOURS = {
   weeks: ['Mon-Fri 07:00-19:00', 'Sat,Sun', '22:00-06:00 +02:00'],
-  hours: ['00:00-01:00,02:00-09:00', '00:30-12:00'],
+  hours: ['00:00-00:15,00:35-09:00', '00:12-12:00'],
   minutes: ['00:00-00:03,00:05-12:00', '00:02-12:00'],
 }
 

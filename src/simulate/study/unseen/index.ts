@@ -2,7 +2,6 @@
 export { causes } from './causes.js'
 export { type UnseenFaults, unseenFaultsOf } from './changes.js'
 export { longestTimerOf, type RandomTime, randomTimesOf } from './draws.js'
-export { failoverBound } from './failover-bound.js'
 export { largestOf, rangeWith } from './metric-range.js'
 export {
   enoughOutages,
@@ -28,4 +27,5 @@ export { outagesAtAllHours, outagesOf } from './of-replicas.js'
 export { durabilityByFormula } from './of-restores.js'
 export { longestDrawn, meanExcess, meanShortfall } from './rare-draws.js'
 export { maySuspectWrongly } from './silences.js'
+export { type TimedCause, timedCauses } from './timed-causes.js'
 export { hasUnevenHours } from './within-hours.js'

@@ -1,8 +1,13 @@
 /** Causes as the SLO of a service with `hours` meets them. Shares and rates are then those of the time within the hours. */
-import { openShare, openTimeUntil, WEEK } from '../../../base/units/index.js'
+
+import { mean, survival, survivalQuantile } from '../../../base/laws/index.js'
+import { groupBy, sum } from '../../../base/numerics/index.js'
+import { closedTimes, type Hours, nextOpening, openShare, openTimeUntil, WEEK } from '../../../base/units/index.js'
 import { findCalendarCause } from '../../../scenario/index.js'
 import type { Plan } from '../../cluster/index.js'
-import { type MissedCause, remembered } from './missed.js'
+import { type MissedCause, missedOf, remembered, unknownEffect } from './missed.js'
+import { meanExcess } from './rare-draws.js'
+import { type TimedCause, timedCauses } from './timed-causes.js'
 
 const calendars = remembered<boolean>()
 
@@ -17,7 +22,7 @@ export const hasUnevenHours = (plan: Plan, s: number): boolean =>
  *
  * For example, 4 h in 20 years are 0.0023% of all time, and at most 0.0064% of 60 hours a week.
  *
- * Trials see only σ of its occurrences, so it needs more of them to stop being rare.
+ * Trials see only the occurrences that begin within the hours or reach them, so it needs more trials to stop being rare.
  */
 export function withinHours(plan: Plan, s: number, causes: readonly MissedCause[]): readonly MissedCause[] {
   const { services, horizon } = plan.scenario
@@ -25,11 +30,59 @@ export function withinHours(plan: Plan, s: number, causes: readonly MissedCause[
   if (hours === undefined) return causes
   const open = Math.min(openShare(hours), openTimeUntil(hours, horizon) / horizon)
   const openingRate = hours.windows.length / (open * WEEK)
-  return causes.map(cause => {
+  const scaled = causes.map(cause => {
     const { share, rate } = cause
-    const perTrial = cause.perTrial * open
+    // Other causes have only an upper bound for their length.
+    const length = (cause.exact || cause.waits) && rate > 0 ? share / rate : 0
+    const reaching = sum(closedTimes(hours).map(closed => Math.min(closed, length))) / WEEK
+    const perTrial = cause.perTrial * Math.min(1, open + reaching)
     return hasUnevenHours(plan, s)
       ? { ...cause, perTrial, share: Math.min(1, share / open), rate: rate / open, exact: false }
       : { ...cause, perTrial, rate: Math.min(rate / open, rate + (share / (cause.failing ?? 1)) * openingRate) }
   })
+  return [...scaled, ...overruns(plan, `${s}`, () => timedCauses(plan, s).flatMap(one => overrun(plan, hours, one)))]
 }
+
+const overruns = remembered<readonly MissedCause[]>()
+
+/**
+ * A patch of the night reaches the hours if one of its n random times X is long enough. The time until the opening that
+ * their means leave is divided among them, which gives each a limit g. Their sum then overruns by at most Σ (X − g)⁺.
+ *
+ * For example, a weekly patch at 01:00 takes 1 h, exponentially distributed. It reaches 07:00 with the chance e⁻⁶, and
+ * then takes another hour on average. That is 0.0025 h in 60, or 0.0041%.
+ */
+function overrun(
+  { scenario: { horizon } }: Plan,
+  hours: Hours,
+  { label, times, length, laws }: TimedCause,
+): MissedCause[] {
+  const counted = openTimeUntil(hours, horizon)
+  let begun = 0
+  let time = 0
+  let longest = 0
+  for (const [gap, equal] of groupBy(times, at => nextOpening(hours, at) - at)) {
+    for (const law of gap === 0 ? [] : laws) {
+      const limit = Math.max(0, Math.min(horizon, mean(law)) + (gap - length) / laws.length)
+      const chance = survival(law, limit)
+      if (!(chance > NEGLIGIBLE)) continue
+      begun += equal.length * chance
+      time += equal.length * meanExcess(law, limit, horizon)
+      longest = Math.max(longest, survivalQuantile(law, chance / 20) - limit)
+    }
+  }
+  if (begun === 0) return []
+  const trials = { rate: begun / counted, share: Math.min(1, time / counted) }
+  return missedOf({
+    ...unknownEffect,
+    label: `an overrun of ${label}`,
+    trials,
+    longRun: trials,
+    begun,
+    ended: begun,
+    longest,
+  })
+}
+
+/** A smaller chance of an overrun is dropped. Each day for a million years would have none. */
+const NEGLIGIBLE = 1e-12

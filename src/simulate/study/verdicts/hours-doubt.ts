@@ -1,8 +1,3 @@
-/**
- * A patch every 30 days moves through the week. So a trial may have it on a Saturday only, where the long run has five
- * of seven within the hours of a service. All trials have the same days, and no number of them shows that.
- */
-import { coefficientOfVariation, mean } from '../../../base/laws/index.js'
 import { sum } from '../../../base/numerics/index.js'
 import { type Hours, isOpen, openShare, openTimeUntil, WEEK, YEAR } from '../../../base/units/index.js'
 import type { Estimate } from '../../../results/index.js'
@@ -10,30 +5,16 @@ import {
   countedYear,
   leastMultiple,
   occurrencesOf,
-  type Recurrence,
   rateOf,
   repetitionOf,
   serviceWithHours,
-  timetablesOf,
 } from '../../../scenario/index.js'
-import { absencesOf, neededBy } from '../../../solve/model/outage-kinds/index.js'
 import type { Plan } from '../../cluster/index.js'
 import { type StudyTrials, summariesOf, total } from '../run/study-trials.js'
-import { FOREVER, failoverBound, hasUnevenHours, remembered } from '../unseen/index.js'
+import { FOREVER, hasUnevenHours, remembered, type TimedCause, timedCauses } from '../unseen/index.js'
 import { widenedByShare } from './rare-draw-doubt.js'
 import type { AskedMetric, RunDoubt } from './run-doubt.js'
 import { scaledBounds } from './scaled-bounds.js'
-
-/** A fault or an operation with a period. */
-interface Recurring {
-  readonly label: string
-  /** The id of its cause. */
-  readonly cause: string
-  readonly times: readonly number[]
-  readonly recurs: Recurrence
-  /** The mean time for which one occurrence may disturb the service. */
-  readonly length: number
-}
 
 /** How much of a recurring cause falls within the hours, for each microsecond of them. */
 interface Exposure {
@@ -44,7 +25,7 @@ interface Exposure {
   readonly starts: number
 }
 
-type ComparedExposure = Pick<Recurring, 'label' | 'cause'> & Record<'trial' | 'longRun', Exposure>
+type ComparedExposure = Pick<TimedCause, 'label' | 'cause'> & Record<'trial' | 'longRun', Exposure>
 
 /** The metrics that add up over the occurrences of a cause. */
 const OF_SUMS = ['availability', 'nines', 'downtime', 'degraded', 'outages']
@@ -52,8 +33,6 @@ const OF_SUMS = ['availability', 'nines', 'downtime', 'degraded', 'outages']
 const SAME = 1e-3
 /** Other metrics have no bound. They stand if trials are this near to the long run, as for the warning on a horizon. */
 const TYPICAL = 0.05
-/** A lifetime with a smaller coefficient of variation keeps its place in the week. */
-const PERIODIC = 0.05
 /** The long run is one repetition of a cause and the week, but at most so many occurrences and so long. */
 const LONG_RUN = { occurrences: 5000, time: 200 * YEAR }
 
@@ -127,13 +106,13 @@ function surplusOfHours({ scenario, sources }: Plan, s: number): number {
 function compareExposures(plan: Plan, s: number): ComparedExposure[] {
   const { services, horizon } = plan.scenario
   const hours = services[s].hours!
-  return recurringCauses(plan, s).map(({ label, cause, times, recurs, length }) => {
+  return timedCauses(plan, s).flatMap(({ label, cause, times, recurs, length }) => {
+    if (recurs === undefined) return []
     const { from, length: repetition } = repetitionOf(recurs)
     const most = Math.min(LONG_RUN.time, LONG_RUN.occurrences / rateOf(recurs))
     const span = Math.min(leastMultiple(repetition, WEEK), Math.ceil(most / WEEK) * WEEK)
-    const inTrial = times.filter(time => time < horizon)
     return {
-      ...{ label, cause, trial: exposureAt(inTrial, length, hours, openTimeUntil(hours, horizon)) },
+      ...{ label, cause, trial: exposureAt(times, length, hours, openTimeUntil(hours, horizon)) },
       longRun: exposureAt(occurrencesOf(recurs, from + span, from), length, hours, openShare(hours) * span),
     }
   })
@@ -146,40 +125,4 @@ function exposureAt(times: readonly number[], length: number, hours: Hours, coun
     rate: covered.filter(time => time > 0).length / counted,
     starts: times.filter(time => isOpen(hours, time)).length / counted,
   }
-}
-
-function recurringCauses(plan: Plan, s: number): Recurring[] {
-  const { scenario, sources, withoutMaintenance } = plan
-  const { services, nodes, horizon } = scenario
-  const used = [s, ...services[s].dependsOn.map(({ service }) => service)].flatMap(one => neededBy(scenario, one))
-  const failover = used.reduce((most, one) => Math.max(most, failoverBound(plan, one)), 1)
-  const lasting = (time: number): number => Math.round(Math.min(horizon, time + failover))
-  const faults = sources.flatMap((source, cause): Recurring[] => {
-    const { id, label, lifetime, repair } = source
-    if (!source.services.some(one => used.includes(one))) return []
-    if (withoutMaintenance && plan.plannedCauses.has(cause)) return []
-    const repairTime = sum(repair.map(({ law }) => mean(law)))
-    const boot = source.nodes.reduce((most, n) => Math.max(most, mean(nodes[n].boot)), 0)
-    const recurs = lifetime === null ? source.recurs : asRecurrence(plan, source, repairTime)
-    if (recurs === undefined) return []
-    const times = lifetime === null ? source.times : occurrencesOf(recurs, horizon)
-    return [{ label, cause: id, times, recurs, length: lasting(repairTime + boot) }]
-  })
-  const absences = new Map(absencesOf(scenario).map(({ id, batches }) => [id, sum(batches.map(one => one.length))]))
-  const operations = timetablesOf(scenario).flatMap((operation): Recurring[] => {
-    const { id, times, recurs, planned } = operation
-    const isElsewhere = 'service' in operation && !used.includes(operation.service as number)
-    if (recurs === undefined || isElsewhere || (withoutMaintenance && planned)) return []
-    return [{ label: id, cause: `operations/${id}`, times, recurs, length: lasting(absences.get(id) ?? 0) }]
-  })
-  return [...faults, ...operations]
-}
-
-/** The times of a source whose lives hardly vary; undefined for any other. */
-function asRecurrence({ scenario }: Plan, source: Plan['sources'][number], repairTime: number): Recurrence | undefined {
-  const life = Math.round(mean(source.lifetime!))
-  const every = Math.round(life + repairTime)
-  const isPeriodic = scenario.start === 'new' && coefficientOfVariation(source.lifetime!) < PERIODIC
-  if (!isPeriodic || !(every > 0 && every < LONG_RUN.time)) return undefined
-  return { first: [life], every, ...(source.begins && { hours: source.begins.hours, waits: true }) }
 }
