@@ -63,6 +63,11 @@ const FEATURES: Readonly<Record<string, Feature>> = {
   'faults that recur (`at` with `every`), or keep to `hours`': {
     top: 'faults: [{ at: 5s, every: 20s, hours: Mon-Fri, crash: n-1, for: 1s }]',
   },
+  '`hours` of a service': { service: 'hours: Mon-Fri' },
+  '`hours` of a service, beside a schedule or other `hours`': {
+    service: 'hours: Mon-Fri',
+    top: 'faults: [{ at: 5s, every: 20s, crash: n-1, for: 1s }]',
+  },
   'partial outages (`errors` of a fault)': {
     top: 'faults: [{ mtbf: 1d, for: 1m, errors: { service: s, share: 20% } }]',
   },

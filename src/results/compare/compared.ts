@@ -61,6 +61,8 @@ export interface CompareResult extends Compared {
   readonly question: 'ranking' | 'target' | 'curve' | 'baseline'
   /** Id of the main service; absent without one, and in results of earlier versions. */
   readonly service?: string
+  /** Present if that service counts only some hours. */
+  readonly serviceHours?: ServiceHoursCounted
   /** What the `causes` of the variants divide: an availability, failed requests, lost writes or a durability. */
   readonly causesOf?: ComparedMetric
   /** The worst verdict of the targets and of the answer. A target that no variant meets fails. */

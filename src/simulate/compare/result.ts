@@ -106,6 +106,7 @@ export function resultOf(
   const breakEven = design.rules.matters === null ? breakEvenOf(design) : null
   const blindNames = blind.map(({ name }) => name)
   const placeholders = Math.max(...design.input.files.map(({ scenario }) => scenario.placeholders ?? 0))
+  const { hours } = availability ? described(availability, runs[0].scenario) : {}
   return {
     format: 'nines.compare/1',
     version,
@@ -116,6 +117,7 @@ export function resultOf(
     question,
     by: described(by, runs[0].scenario),
     ...(availability && { service: availability.subject }),
+    ...(hours && { serviceHours: hours }),
     ...(design.blamed && { causesOf: described(design.blamed, runs[0].scenario) }),
     verdict: worst([answered, ...selection.expectations.map(({ verdict }) => verdict)]),
     stopped: ending.stopped,

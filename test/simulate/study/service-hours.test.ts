@@ -53,8 +53,8 @@ describe('the ledger of a service with hours', () => {
     expect(traceOutage(scenarioOf(text), { trial: 1, outage: 2, service: 'lab', file: 'x' }).start).toBe(
       9 * DAY + 12 * HOUR,
     )
-    for (const options of [{ format: 'text' }, { format: 'markdown' }, { format: 'junit' }])
-      expect(renderResults(result, options)).toContain('lab counts only Mon-Fri 07:00-19:00')
+    for (const format of ['text', 'markdown', 'junit'])
+      expect(renderResults(result, format)).toContain('lab counts only Mon-Fri 07:00-19:00')
   })
 
   it('changes no figure of requests, and says so', async () => {

@@ -1,15 +1,17 @@
 /** What the variants of a comparison do to data. */
+
 import { YEAR } from '../../../base/units/index.js'
 import type { ComparedVariant, CompareResult } from '../../index.js'
 import { amountOf, amountText, type CountPeriod, countPeriodOf } from '../format/data-loss.js'
 import { duration } from '../format/numbers.js'
+import { shareCounted } from '../format/service-hours.js'
 import { knownValue } from './numbers.js'
 
 export const losesData = ({ data }: ComparedVariant): boolean => Boolean(data?.lostWrites?.value || data?.rpo?.max)
 
 export function lossPeriodOf({ by, variants }: CompareResult): CountPeriod {
   const horizons = new Set(variants.flatMap(({ data }) => data?.horizon ?? []))
-  return countPeriodOf(horizons.size === 1 ? [...horizons][0] : Infinity, by.year ?? YEAR)
+  return countPeriodOf(horizons.size === 1 ? [...horizons][0] : Infinity, (by.year ?? YEAR) / shareCounted(by))
 }
 
 /** `loses 1,210 writes a year`; empty for a variant that loses none. */

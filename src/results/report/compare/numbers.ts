@@ -6,6 +6,7 @@ import {
   type ExpectationResult,
   INFINITE_LATENCY,
   type InfluenceResult,
+  isAbout,
   isShownAsDowntime,
   ROUGH,
   traitsOf,
@@ -39,9 +40,17 @@ export interface ShownMetric extends ComparedMetric {
   readonly length: number
 }
 
+/** Beside another metric, such as the cost, a report states the downtime of the main service. */
+function withHoursOfService(result: CompareResult | InfluenceResult): ComparedMetric {
+  const { by } = result
+  const hours = 'serviceHours' in result ? result.serviceHours : undefined
+  if (hours === undefined || by.hours !== undefined || isAbout(by.metric, 'uptime')) return by
+  return { ...by, hours, month: by.month * hours.share, year: (by.year ?? YEAR) * hours.share }
+}
+
 /** The metric `downtime` and its thresholds are those of a year. A report that has one states all downtime so. */
 export function shownMetric(result: CompareResult | InfluenceResult): ShownMetric {
-  const { by } = result
+  const by = withHoursOfService(result)
   const targets = 'variants' in result ? [...result.expectations, ...result.variants.flatMap(v => v.targets ?? [])] : []
   if ([by, ...targets].some(({ metric }) => metric === 'downtime'))
     return { ...by, period: 'a year', length: by.year ?? YEAR }

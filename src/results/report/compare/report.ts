@@ -7,7 +7,7 @@ import { toMarkdown, toShortMarkdown } from '../document/to-markdown.js'
 import { toText } from '../document/to-text.js'
 import { ASSUMED, decisive } from '../format/expectation.js'
 import { counted } from '../format/numbers.js'
-import { duringText } from '../format/service-hours.js'
+import { duringText, hoursLines } from '../format/service-hours.js'
 import { answerOf, notesBeside, quietAnswer, shownVerdict } from './answer.js'
 import { areCausesOfMetric, causeFacts, causeTable } from './causes.js'
 import { addCurve, addGrid } from './curve-text.js'
@@ -75,7 +75,7 @@ export function renderCompareMarkdown(result: CompareResult, quiet = false): str
 /** A comparison: the answer, the variants, then the method and the command that repeats it. */
 export function compareReport(result: CompareResult, format: ReportFormat, variants: Blocks): Report {
   const { name, stopped, expectations, notes, reproduce } = result
-  const counting = result.causesOf ?? result.by
+  const lines = hoursLines([{ id: result.service ?? '', hours: result.serviceHours }]).map(text => ({ text }))
   const rows = expectations.map(e => ({
     ...e,
     ...{ text: targetText(e), name: '', value: `${e.name}: ${observedDifference(e)}`, why: '' },
@@ -87,7 +87,7 @@ export function compareReport(result: CompareResult, format: ReportFormat, varia
       question: result.scenarioQuestion,
       answer: plainOf(answerOf(result)),
       placeholders: result.placeholders,
-      ...(counting.hours && { lines: [{ text: `${counting.text} counts only ${counting.hours.text}` }] }),
+      ...(lines.length > 0 && { lines }),
     },
     summary: [
       stopped === 'interrupted' && {
