@@ -53,7 +53,6 @@ export {
 export { printResolved } from './print.js'
 export { errorOfQuery, isSloName } from './prometheus/indicator.js'
 export { type OpenSloRequest, readOpenSlo, type SloObjective } from './prometheus/open-slo.js'
-export { startInWeek } from './resolve/calendar.js'
 export { nodesInside } from './resolve/domain-nodes.js'
 export { mostSlots } from './resolve/pods.js'
 export { asReceived } from './resolve/routing.js'

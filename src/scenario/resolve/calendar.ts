@@ -40,14 +40,10 @@ export interface TrialCalendar {
 }
 
 export function trialCalendarOf(root: Root): TrialCalendar {
-  return { horizon: root.horizon.value, start: startInWeek(root['start-date']?.value ?? ''), left: MOST_OCCURRENCES }
-}
-
-/** The time from Monday 00:00 UTC to the start of measuring. */
-export function startInWeek(startDate: string): number {
-  const date = parseDate(startDate)
+  const date = parseDate(root['start-date']?.value ?? '')
   // Day 0 is a Thursday.
-  return date.ok ? ((((dayNumber(date.value) + 3) % 7) + 7) % 7) * DAY : 0
+  const weekday = date.ok ? (((dayNumber(date.value) + 3) % 7) + 7) % 7 : 0
+  return { horizon: root.horizon.value, start: weekday * DAY, left: MOST_OCCURRENCES }
 }
 
 /** Written hours, with the start of measuring as their time 0. */

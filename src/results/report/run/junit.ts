@@ -6,27 +6,33 @@ import { designName } from '../format/heading.js'
 import { rangesText } from '../format/ranges.js'
 import { hoursLines } from '../format/service-hours.js'
 import { withExactFigures } from './exact-figures.js'
+import { missedText } from './record-facts.js'
 
 /** A suite for each study, and a test case for each expectation. */
 export function renderJunit(results: readonly RunResult[], refused: readonly RefusedFile[] = []): string {
   const seen = new Set<string>()
-  const suites = results.map(withExactFigures).map(({ scenario, expectations, services, fingerprint, reproduce }) => ({
-    // CI tracks a suite by its name, so that stays when a file gets variants.
-    name: withPlaceholders(designName({ name: scenario.name, variant: chosenVariant(scenario) }), scenario),
-    cases: expectations.map(
-      (e): TestCase => ({
-        file: scenario.file,
-        name: claimName(seen, scenario.file, e.name === '' ? e.text : e.name),
-        outcome: OUTCOMES[e.verdict],
-        type: e.verdict === 'fail' ? 'expectation' : 'inconclusive',
-        message: `${e.text}: observed ${observed(e)}; ${[shortfall(e), rangesText(e)].filter(Boolean).join('; ')}`,
-      }),
-    ),
-    output: [
-      ...hoursLines(services),
-      `seed: ${scenario.seed}\nfingerprint: ${fingerprint}\nreproduce: ${reproduce}`,
-    ].join('\n'),
-  }))
+  const suites = results
+    .map(withExactFigures)
+    .map(({ scenario, expectations, services, fingerprint, reproduce, record }) => ({
+      // CI tracks a suite by its name, so that stays when a file gets variants.
+      name: withPlaceholders(designName({ name: scenario.name, variant: chosenVariant(scenario) }), scenario),
+      cases: expectations.map(
+        (e): TestCase => ({
+          file: scenario.file,
+          name: claimName(seen, scenario.file, e.name === '' ? e.text : e.name),
+          outcome: OUTCOMES[e.verdict],
+          type: e.verdict === 'fail' ? 'expectation' : 'inconclusive',
+          message: `${e.text}: observed ${observed(e)}; ${[shortfall(e), rangesText(e)].filter(Boolean).join('; ')}`,
+        }),
+      ),
+      output: [
+        missedText(record),
+        ...hoursLines(services),
+        `seed: ${scenario.seed}\nfingerprint: ${fingerprint}\nreproduce: ${reproduce}`,
+      ]
+        .filter(Boolean)
+        .join('\n'),
+    }))
   return toJunit(suites, refused)
 }
 

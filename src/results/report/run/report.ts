@@ -21,6 +21,7 @@ import { healthFacts } from './health-facts.js'
 import { pagerSection, pagersOf } from './paging.js'
 import { queueSections } from './queue-facts.js'
 import { worstParts } from './ranking.js'
+import { missedText } from './record-facts.js'
 import { restoreFacts, restoreLines } from './restore-facts.js'
 import { retryFacts } from './retry-facts.js'
 import { sampledFacts } from './sampled-facts.js'
@@ -54,7 +55,10 @@ export function runReport(stored: RunResult, format: ReportFormat, details = for
       placeholders: scenario.placeholders,
       how: `seed ${scenario.seed} · ${counted(trials.done, 'trial')} × ${formatDuration(scenario.horizon)}`,
       lines: [
-        ...(isHtml ? [] : riskLines(result)).map(text => ({ text, warning: true })),
+        ...(isHtml ? [] : [missedText(result.record), ...riskLines(result)].filter(Boolean)).map(text => ({
+          text,
+          warning: true,
+        })),
         ...hoursLines(result.services).map(text => ({ text })),
         ...dataLines(result),
         ...restoreLines(result),
