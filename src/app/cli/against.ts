@@ -5,6 +5,7 @@ import { operand, type RunResult, shellCommand } from '../../results/index.js'
 import { leadService, type Scenario } from '../../scenario/index.js'
 import { UnfitPeriodError, withRecord } from '../library/record/index.js'
 import type { ColorChoice } from './appearance.js'
+import type { HistoryOptions } from './calc/history.js'
 import { readIncidentText } from './calc/incident-file.js'
 import type { Environment } from './environment.js'
 import { workersOf } from './executing.js'
@@ -33,12 +34,8 @@ export async function recordJudgeOf(
     throw usageError(environment, `${loaded.file} has no service`, '--against needs the service whose outages it lists')
   // A plain list is counted within the hours of the service.
   const hours = loaded.scenario.services.find(({ id }) => id === service)?.hours?.text ?? null
-  const command = {
-    form: 'history',
-    flags: hours === null ? {} : { hours: [hours] },
-    color: options.color,
-    environment,
-  }
+  const flags: HistoryOptions = hours === null ? {} : { hours: [hours] }
+  const command = { form: 'history', flags, color: options.color, environment }
   const text = await readIncidentText(file, command)
   const past = readRecord(text, file, '--against', command)
   requireSameHours(past.hours, hours, file, environment)

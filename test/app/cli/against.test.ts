@@ -18,6 +18,7 @@ nodes: { db: { mtbf: 15d, mttr: 30m }, other: { mtbf: 15d, mttr: 30m } }
 services: { orders: { on: db }, api: { depends-on: orders }, site: { of: [api], needs: any }, apart: { on: other } }
 expect: [availability(orders) >= 99%, availability(api) >= 99%, availability(site) >= 99%, availability(apart) >= 99%]
 `,
+  'by-day.yaml': oneServer('15d').replace(/on: web/, 'on: web, hours: Mon-Fri 09:00-17:00'),
   'usual.json': record(6, 3),
   'often.json': record(30, 3),
   'long.json': record(6, 30),
@@ -48,6 +49,8 @@ const output = async options =>
 
 it.each([
   ['shop.yaml --against usual.json', /agrees with the model.*often misses outages up to.*PASS/],
+  ['by-day.yaml --against hours.json', /6 outages and 3h of downtime in 90d of service hours/],
+  ['by-day.yaml --against usual.json', /counts all hours.*--hours 'Mon-Fri 09:00-17:00'.*exit 2/],
   ['shop.yaml --against often.json', /too optimistic.*times as frequent as modelled(?!.*as long).*exit 3/],
   ['shop.yaml --against long.json', /too optimistic(?!.*as frequent).*times as long as modelled.*exit 3/],
   ['layers.yaml --against long.json', /\? availability\(api.*\? availability\(site.*✓ availability\(apart.*exit 3/],

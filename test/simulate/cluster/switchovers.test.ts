@@ -1,7 +1,10 @@
 import { describe, expect, it } from 'vitest'
+import { advisedRun } from '../../../src/app/library/advice/advise-run.js'
 import { HOUR, MINUTE, SECOND } from '../../../src/base/units/index.js'
+import { loadScenario } from '../../../src/scenario/index.js'
 import { compile, runTrial } from '../../../src/simulate/cluster/index.js'
-import { scenarioOf } from '../../support/durability.js'
+import { runStudy } from '../../../src/simulate/study/index.js'
+import { fileOf, scenarioOf } from '../../support/durability.js'
 import { codesOf, interruptedTrial, studyOf } from '../../support/studies.js'
 
 const pair = ({ standby = '', restart = '', more = '', count = 2, service = '', horizon = '4h' } = {}) => `
@@ -107,6 +110,18 @@ operations: { move: { at: 1h, service: db, transfer: new } }
 expect: ["availability(db) >= 99.9998%"]`)
     expect(verdict).toBe('unknown')
   })
+})
+
+it('advice offers the switchover where patches break a target', async () => {
+  const text = fileOf(`horizon: 1w
+trials: 2
+nodes: { sql: { count: 2 } }
+services: { db: { on: sql, standby: { manual: { constant: 45m } } } }
+operations: { patch: { at: Sun 02:00, every: 1w, service: db, restart: { down: 30m } } }
+expect: ["availability(db) >= 99.95%"]`)
+  const { scenario, draft } = loadScenario(text, 'x.yaml')
+  const [{ advice }] = advisedRun(await runStudy(scenario, { workers: 1, file: 'x.yaml' }), scenario, draft).services
+  expect(advice.steps[0].edits).toEqual([{ path: ['services', 'db', 'standby', 'hand-over'], value: '30s' }])
 })
 
 it.each([

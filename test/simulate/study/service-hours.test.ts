@@ -54,7 +54,7 @@ describe('the ledger of a service with hours', () => {
       9 * DAY + 12 * HOUR,
     )
     for (const format of ['text', 'markdown', 'junit'])
-      expect(renderResults(result, format)).toContain('lab counts only Mon-Fri 07:00-19:00')
+      expect(renderResults(result, format)).toMatch(/lab counts only Mon-Fri 07\\?:00-19/)
   })
 
   it('changes no figure of requests, and says so', async () => {

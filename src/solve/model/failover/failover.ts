@@ -236,7 +236,7 @@ function faster(succession: Succession, factor: number): Succession {
 }
 
 /** Whether the chain does not know which member leads. Where a preferred one takes the lead back, it does. */
-function unknownLeader({ next, rejoin, ranks }: Succession, leaderFaults: readonly LeaderFault[]): boolean {
+export function unknownLeader({ next, rejoin, ranks }: Succession, leaderFaults: readonly LeaderFault[]): boolean {
   if (next === 'unknown') return true
   // A warned leader chooses its heir, so the members do not lead in turn.
   if (next === 'any' && leaderFaults.some(({ warning }) => warning !== undefined)) return true
@@ -269,41 +269,6 @@ function weighed(
     least: Math.min(downtimeOf(usual), downtimeOf(other)),
     omissions: excess > 0 ? [{ kind: 'order-of-leaders', reason, most: ASSUMED_FAILOVER_ERROR * excess }] : [],
   }
-}
-
-/** The rate at which the leader is lost within the horizon. If it is not known who leads, this is an upper bound. */
-export function rateOfStops(
-  components: readonly Component[],
-  service: Service,
-  horizon: number,
-  isMoved = false,
-): number {
-  const succession = successionOf(service)
-  const leaderFaults = faultsOnMembers(service, succession.candidates, components)
-  const leadership = new Leadership(succession, { notice: 0, rest: 0, period: 0 }, leaderFaults)
-  return isMoved || unknownLeader(succession, leaderFaults)
-    ? Math.max(0, ...leadership.each.map(({ rate }) => rate))
-    : leadership.over(horizon).rate
-}
-
-/**
- * The same for a service that acts on warnings: the rates of failovers, and of hand-overs after true warnings and after
- * false alarms.
- */
-export function ratesWithWarnings(
-  scenario: Scenario,
-  components: readonly Component[],
-  service: Service,
-  isMoved = false,
-): Pick<LeaderLosses, 'rate' | 'warned' | 'alarms'> {
-  const succession = successionOf(service)
-  const strikes = faultsOnMembers(service, succession.candidates, components)
-  const warned = new Warned(scenario, service, succession, handOverLaw(service, 0, 1), strikes)
-  const leadership = new Leadership(succession, { notice: 0, rest: 0, period: 0 }, warned.faults)
-  const all =
-    isMoved || unknownLeader(succession, warned.faults) ? leadership.each : [leadership.over(scenario.horizon)]
-  const most = (of: keyof LeaderLosses): number => Math.max(0, ...all.map(one => one[of]))
-  return { rate: most('rate') + warned.rateWithoutHeir(false), warned: most('warned'), alarms: most('alarms') }
 }
 
 /** The nodes of a service without the observers and stores that a preset adds. */

@@ -13,7 +13,8 @@ import {
   writtenIndex,
 } from '../../../scenario/index.js'
 import type { Component, Effect } from '../components/component.js'
-import { leadingNodes, rateOfStops, ratesWithWarnings, termsOf } from '../failover/failover.js'
+import { leadingNodes, termsOf } from '../failover/failover.js'
+import { rateOfStops, ratesWithWarnings } from '../failover/leader-rates.js'
 import type { Layout } from '../structure/layout.js'
 
 /** Time without a leader, which structure functions do not contain. */
