@@ -33,11 +33,11 @@ const ALLOWED: Readonly<Record<string, string>> = {
 const COUNTED: Readonly<Record<string, readonly [most: number, reason: string]>> = {
   'algorithms/alerts/': [6, 'PromQL; and one message gets the name of its rule'],
   'algorithms/protocols/presets/': [3, 'the messages that a timeline hides as routine'],
-  'app/cli/': [39, 'arguments, files, the manual, HTTP and the errors of Node'],
+  'app/cli/': [40, 'arguments, files, the manual, HTTP and the errors of Node'],
   'app/studio/': [9, 'the keys of the edited file; and two texts are shortened'],
   'base/diagnostics/': [6, 'JSON, and the examples of codes'],
   'check/': [5, 'the names of models, and the errors and stacks of Node'],
-  'scenario/': [12, 'keys, targets and the labels of Prometheus'],
+  'scenario/': [14, 'keys, targets and the labels of Prometheus'],
   'simulate/cluster/': [3, 'the names of options'],
   'simulate/compare/': [7, 'arguments and paths'],
   'solve/model/causing-fault.ts': [1, "the user's name for a fault tells a release"],

@@ -1,6 +1,6 @@
 /** A rolling restart of a standby that states its `hand-over` takes the primary last, and moves its role first. */
 import { traitsFor } from '../../../algorithms/protocols/index.js'
-import { type Restart, switchesOver } from '../../../scenario/index.js'
+import { type Restart, standbyOf, switchesOver } from '../../../scenario/index.js'
 import { isLive } from '../fleet/nodes.js'
 import { nodeOf, nodesOf } from '../fleet/placement.js'
 import { stepProcess } from '../processes/step.js'
@@ -40,12 +40,19 @@ export function awaitHandOver(world: World, { service: s }: Restart, cause: numb
   const p = world.plan.firstProcess[s] + turn.member
   const nodes = nodesOf(world, s)
   const { state } = world.state.processes[p]
-  // A process that has started again has forgotten the order.
-  if (state !== null && isLive(world, nodes[turn.member]) && (state as { isLeaving?: boolean }).isLeaving !== true) {
+  // A standby needs the order only against a failback. A process that has started again has forgotten it.
+  const isPrimary = leads(world, s, turn.member)
+  const mayLead = isPrimary || standbyOf(service)!.failback === true
+  if (
+    mayLead &&
+    state !== null &&
+    isLive(world, nodes[turn.member]) &&
+    (state as { isLeaving?: boolean }).isLeaving !== true
+  ) {
     noteDisturbance(world, s, cause)
     stepProcess(world, p, { kind: 'operate', id: REQUEST, operation: traitsFor(service.redundancy)!.orders.leave! })
   }
-  return leads(world, s, turn.member) && nodes.some((n, m) => m !== turn.member && isLive(world, n))
+  return isPrimary && nodes.some((n, m) => m !== turn.member && isLive(world, n))
 }
 
 /** Adds the rolling restarts for which the primary of a service begins to hand over now. */
