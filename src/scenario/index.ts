@@ -1,6 +1,7 @@
 /** Reads a scenario file and resolves it to plain data, which the solver, the simulator and the checker share. */
 export { touches } from './assumptions/assumptions.js'
 export { breaches, controllersOf, scalesWithLoad } from './assumptions/keys.js'
+export { findCalendarCause } from './assumptions/service-hours.js'
 export { scenarioDigest } from './digest.js'
 export type { Draft, ReadDraft, ShardKeys } from './draft.js'
 export type { FailureTime } from './failure-edits.js'
@@ -142,6 +143,7 @@ export {
   type StoredData,
   storedDataOf,
 } from './services/storage.js'
+export { hasSwitchovers, meanLearning, switchesOver } from './services/switchover.js'
 export type { ReadFile } from './shape/reading.js'
 export type { JsonSchema } from './shape/shape.js'
 export { type Agreement, type CreditTier, type LoadedAgreement, loadAgreement } from './targets/credits.js'
@@ -163,6 +165,18 @@ export {
   periodOf,
 } from './targets/metrics.js'
 export { missingPeriod, periodBoundaries } from './targets/periods.js'
+export {
+  countedMonth,
+  countedShare,
+  countedUntil,
+  countedYear,
+  hoursField,
+  notesOnHours,
+  realEnd,
+  realTimeAt,
+  serviceWithHours,
+  yearCountedBy,
+} from './targets/service-hours.js'
 export {
   allowedShare,
   errorSharesOf,

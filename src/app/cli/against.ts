@@ -4,12 +4,14 @@ import { type Note, type OutageRecord, operand, type RunResult, shellCommand } f
 import { leadService, type Scenario } from '../../scenario/index.js'
 import { UnfitPeriodError, withRecord } from '../library/record/index.js'
 import type { ColorChoice } from './appearance.js'
+import type { HistoryOptions } from './calc/history.js'
 import { readIncidentText } from './calc/incident-file.js'
 import type { Environment } from './environment.js'
 import { workersOf } from './executing.js'
 import { usageError } from './failure.js'
 import type { RunnableFile } from './load.js'
 import { readRecord } from './record-file.js'
+import { requireSameHours } from './recorded-hours.js'
 
 interface AgainstOptions {
   readonly color: ColorChoice
@@ -29,13 +31,13 @@ export async function recordJudgeOf(
   const service = options.service ?? recordedService(loaded.scenario)
   if (service === undefined)
     throw usageError(environment, `${loaded.file} has no service`, '--against needs the service whose outages it lists')
-  const command = { form: 'history', flags: {}, color: options.color, environment }
+  // A plain list is counted within the hours of the service.
+  const hours = loaded.scenario.services.find(({ id }) => id === service)?.hours?.text ?? null
+  const flags: HistoryOptions = hours === null ? {} : { hours: [hours] }
+  const command = { form: 'history', flags, color: options.color, environment }
   const text = await readIncidentText(file, command)
   const past = readRecord(text, file, '--against', command)
-  if (past.hours.length > 0) {
-    const message = `\`${file}\` counts only service hours, and a model counts all hours`
-    throw usageError(environment, message, 'write it again without --hours')
-  }
+  requireSameHours(past.hours, hours, file, environment)
   const workers = workersOf(environment, options.workers)
   return async (result, stop) => {
     if (result.trials.incomplete) return result

@@ -14,6 +14,8 @@ export interface RecordCheck {
   readonly shortest: number
   /** Present if the simulated periods leave maintenance out. */
   readonly unplanned?: true
+  /** Present if the record and the periods count only the hours of the service. `length` is then the time within them. */
+  readonly withinHours?: true
   /** The availability of the record. Absent in results of earlier versions. */
   readonly availability?: number
   /**

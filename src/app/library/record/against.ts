@@ -51,6 +51,7 @@ export async function withRecord(
       ...{ file: past.file, length, periods: periods.outages.values.length, shortest, ...(unplanned && { unplanned }) },
       ...{ availability: 1 - past.downtime / length, meets },
       ...(atMiddle && { atMiddle }),
+      ...(past.hours.length > 0 && { withinHours: true }),
       ...(causes.length > 0 && { causes }),
       outages,
       downtime,
@@ -86,7 +87,8 @@ function meetsTargets({ downtime, known }: OutageRecord, result: RunResult, serv
   const targets = result.expectations.filter(target => target.subject === service && limitsDowntime(target))
   if (targets.length === 0) return null
   const unavailability = downtime / known
-  const yearly = unavailability * yearLength(result.scenario.calendar as Calendar)
+  const counted = result.services.find(({ id }) => id === service)?.hours?.share ?? 1
+  const yearly = unavailability * yearLength(result.scenario.calendar as Calendar) * counted
   return targets.every(({ unit, op, threshold }) => {
     const value = unit === 'nines' ? -log10(unavailability) : unit === 'duration' ? yearly : unavailability
     return keeps(unit, op as Operator)(value, threshold)

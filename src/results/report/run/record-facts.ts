@@ -32,9 +32,17 @@ export function findingOf(record: RecordCheck): string {
 }
 
 /** `shop had 31 outages and 19h of downtime in 1y; the model gives 14 to 28, and 6h to 17h` */
-export function comparisonOf({ service, length, outages, downtime, unplanned, atMiddle }: RecordCheck): string {
+export function comparisonOf({
+  service,
+  length,
+  outages,
+  downtime,
+  unplanned,
+  atMiddle,
+  withinHours,
+}: RecordCheck): string {
   const count = counted(outages.observed, unplanned ? 'unplanned outage' : 'outage')
-  const had = `${service} had ${count} and ${downtimeText(downtime.observed)} of downtime in ${formatDuration(length)}`
+  const had = `${service} had ${count} and ${downtimeText(downtime.observed)} of downtime in ${formatDuration(length)}${withinHours ? ' of service hours' : ''}`
   const counts = `${grouped(outages.low)} to ${grouped(outages.high)}`
   return `${had}; ${atMiddle ? 'the middle of the ranges' : 'the model'} gives ${counts}, and ${downtimeText(downtime.low)} to ${downtimeText(downtime.high)}`
 }

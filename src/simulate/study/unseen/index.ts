@@ -23,7 +23,9 @@ export {
   whyNoStaleRead,
   writesAffectedBy,
 } from './of-data.js'
-export { outagesOf } from './of-replicas.js'
+export { outagesAtAllHours, outagesOf } from './of-replicas.js'
 export { durabilityByFormula } from './of-restores.js'
 export { longestDrawn, meanExcess, meanShortfall, missedShare } from './rare-draws.js'
 export { maySuspectWrongly } from './silences.js'
+export { type TimedCause, timedCauses } from './timed-causes.js'
+export { hasUnevenHours } from './within-hours.js'

@@ -113,7 +113,10 @@ export function ownWordsChangeNoSolution(subject) {
 
 /** Most reasons for leaving a target open belong to the first outage, so the file gets that target. */
 function changesByJoinedWords({ file, solveChanged }): string[] {
-  const expect = Object.keys(file.services).map(name => `first-outage(${name}) >= 30d`)
+  // A service with hours refuses it.
+  const expect = Object.keys(file.services).map(name =>
+    file.services[name].hours ? `mean-up(${name}) >= 30d` : `first-outage(${name}) >= 30d`,
+  )
   const asked = { ...file, expect }
   const words = joinOwnWords(file, [...NAMED_PARTS, 'nodes'])
   const before = solveChanged(asked)
