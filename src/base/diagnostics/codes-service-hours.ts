@@ -2,7 +2,7 @@ import { type CodePage, errorPage, notePage, warningPage } from './page.js'
 
 const shop = (keys: string): string => `services:\n  shop: { on: web${keys} }`
 const byDay = shop(', hours: Mon-Fri 07:00-19:00')
-const users = 'workload:\n  users: { to: shop, rate: 1/s }'
+const users = 'workload:\n  users: { to: shop, arrivals: { poisson: 1/m } }'
 
 export const serviceHoursPages: readonly CodePage[] = [
   errorPage(
