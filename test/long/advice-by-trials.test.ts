@@ -142,7 +142,7 @@ faults: { release: { mtbf: 30d, for: 25m, errors: { service: s, share: 50% } } }
     const body = `nodes: { n: { count: 3 } }\nservices: { s: { on: n, protocol: { zab: { sync-limit: 2 } } } }
 faults: { gc: { every: 3h, for: 3s, pause-leader: s } }`
     const { steps } = (await advised(file(body, 'availability(s) >= 99.999%').replace('1y', '2d'), 4)).advice
-    expect(steps[0].instruction).toMatch(/^(End gc in 1.5s|Make gc happen half as often)/)
+    expect(steps[0].instruction).toMatch(/^(Recover from gc in 1.5s|Make gc happen half as often)/)
   })
 
   costly('bounds the gain by the share of the cause where trials are too long', async () => {

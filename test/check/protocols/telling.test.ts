@@ -87,10 +87,10 @@ describe('a change of a long value', () => {
     [{ by: { a: log(5), b: 1, c: 1 } }, { by: { a: log(5), b: 2 } }, ['by.b=2', 'by.c removed']],
     [{ s: 'a'.repeat(50) }, { s: `${'a'.repeat(50)}b` }, ['s="…aaaaaaaab"']],
   ])('is shown by its parts: %#', (before, after, expected) => {
-    expect(changedFields(before, after)).toEqual(expected)
+    expect(changedFields(before, after, [])).toEqual(expected)
   })
 
   it('is counted where many parts differ', () => {
-    expect(changedFields({}, { log: log(9) }).at(-1)).toBe('6 more changes in log')
+    expect(changedFields({}, { log: log(9) }, []).at(-1)).toBe('6 more changes in log')
   })
 })

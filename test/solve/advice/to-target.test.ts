@@ -63,7 +63,10 @@ describe('the steps to a target', () => {
 
   it('halve a time only once', () => {
     const body = 'nodes: { n: {} }\nservices: { s: { on: n } }\nfaults: { release: { mtbf: 7d, for: 1h, crash: n } }'
-    expect(stepsOf(file(body))).toEqual(['End release in 30m instead of 1h', 'Make release happen half as often'])
+    expect(stepsOf(file(body))).toEqual([
+      'Recover from release in 30m instead of 1h',
+      'Make release happen half as often',
+    ])
   })
 
   it('do not grow a protocol beyond seven members', () => {
@@ -166,7 +169,7 @@ describe('a run', () => {
   it('gets advice by trials where a fault at a given time is the main cause', async () => {
     const { steps, trials } = await adviceOfRun(single('faults: { move: { at: 9d, for: 20d, crash: n } }'))
     expect(trials).toBeGreaterThan(1)
-    expect(steps[0].instruction).toBe('End move in 10d instead of 20d')
+    expect(steps[0].instruction).toBe('Recover from move in 10d instead of 20d')
     // Ten days, and the crashes of the other 355.
     expect(steps[0].unavailability).toBeCloseTo(10 / 365 + 355 / 365 / 241, 3)
   })
