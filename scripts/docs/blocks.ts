@@ -11,6 +11,9 @@ export const read = (path: string): string => readFileSync(new URL(`../../${path
 
 export const fenced = (language: string, text: string): string => `\`\`\`${language}\n${text.trimEnd()}\n\`\`\``
 
+export const table = (titles: readonly string[], rows: readonly (readonly string[])[]): string =>
+  [titles, titles.map(() => '---'), ...rows].map(cells => `| ${cells.join(' | ')} |`).join('\n')
+
 /** The page with new text between each `<!-- KIND: WORDS -->` and the next `<!-- end -->`. */
 export async function withBlocksOfKind(page: string, kind: string, generate: BlockGenerator): Promise<string> {
   let text = ''

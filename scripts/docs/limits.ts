@@ -6,6 +6,7 @@ import type { SolveResult } from '../../src/results/index.js'
 import * as experiments from '../../src/simulate/study/index.js'
 import { fake } from '../../test/app/cli/fake-environment.js'
 import { withBlocks } from './blocks.js'
+import { leftOutTable } from './topics.js'
 
 /** YAML to add to a scenario of one service with requests: to its node group, service or workload, or at the top. */
 interface Feature {
@@ -166,5 +167,5 @@ export async function limitsPage(page: string): Promise<string> {
     '| --- | --- | --- | --- | --- | --- |',
   ]
   for (const [name, feature] of Object.entries(FEATURES)) rows.push(await rowOf(name, feature))
-  return withBlocks(page, { features: () => rows.join('\n') })
+  return withBlocks(page, { features: () => rows.join('\n'), 'left-out': leftOutTable })
 }

@@ -16,6 +16,7 @@ import { protocolPage } from './protocols.js'
 import { resultsSchema } from './results-schema.js'
 import { scenarioPages } from './scenario-reference.js'
 import { startingValuesPage } from './starting-values.js'
+import { overviewPage } from './topics.js'
 
 const PAGES: Readonly<Record<string, PageGenerator>> = {
   'scenario.schema.json': () => `${JSON.stringify(scenarioJsonSchema(), null, 2)}\n`,
@@ -26,6 +27,7 @@ const PAGES: Readonly<Record<string, PageGenerator>> = {
   'docs/glossary.md': glossaryPage,
   'docs/guides/grafana-dashboard.json': grafanaDashboard,
   'docs/limits.md': limitsPage,
+  'docs/model/overview.md': overviewPage,
   'docs/model/nodes.md': startingValuesPage,
   'docs/method/simulation.md': leapPage,
   'docs/systems/README.md': presetsPage,

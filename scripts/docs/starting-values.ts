@@ -5,10 +5,7 @@ import {
   type Placeholder,
   placeholders,
 } from '../../src/base/diagnostics/index.js'
-import { withBlocks } from './blocks.js'
-
-const table = (titles: readonly string[], rows: readonly (readonly string[])[]): string =>
-  [titles, titles.map(() => '---'), ...rows].map(cells => `| ${cells.join(' | ')} |`).join('\n')
+import { table, withBlocks } from './blocks.js'
 
 const basisCell = ({ kind, text }: Basis): string => `**${kind}**${text && `: ${text}`}`
 const code = (text: string): string => `\`${text}\``

@@ -1,6 +1,6 @@
 import { byText } from '../base/numerics/index.js'
 import { root } from './language/root.js'
-import type { JsonSchema } from './shape/shape.js'
+import { type JsonSchema, saying } from './shape/shape.js'
 
 /** JSON Schema (draft 7) of a file whose named values are written out. It is generated from the shapes that read it. */
 export function languageSchema(): JsonSchema {
@@ -22,7 +22,11 @@ export function scenarioJsonSchema(): JsonSchema {
   const { required, allOf, ...schema } = withNames(languageSchema())
   // A file with `extends` may have its name and its nodes from the other file.
   const ofWholeFile = { if: { required: ['extends'] }, else: { required, allOf } }
-  const named = { type: 'string', pattern: '^\\$[^\\s\\d$]\\S*$', description: 'an entry of `values`' }
+  const named = {
+    type: 'string',
+    pattern: '^\\$[^\\s\\d$]\\S*$',
+    ...saying('a name such as $repair'),
+  }
   return { ...schema, ...ofWholeFile, definitions: { ...(schema.definitions as JsonSchema), [NAMED_VALUE]: named } }
 }
 
@@ -39,15 +43,28 @@ function withNames(schema: JsonSchema): JsonSchema {
     if (keyword !== 'items' && keyword !== 'additionalProperties') return [keyword, value]
     return [keyword, Array.isArray(value) ? value.map(orName) : orName(value as JsonSchema)]
   })
-  return Object.fromEntries(entries)
+  return { ...Object.fromEntries(entries), ...messagesFor(schema) }
+}
+
+/** For a pattern that its shape gave no message. */
+function messagesFor({ pattern, examples, errorMessage }: JsonSchema): JsonSchema {
+  if (pattern === undefined || errorMessage !== undefined || !Array.isArray(examples)) return {}
+  return saying(`a value such as ${examples.slice(0, 2).join(' or ')}`)
+}
+
+/** What a bare value means, from the schema or from one of its forms. */
+function remarkIn({ $comment, allOf = [], anyOf = [] }: JsonSchema): string | undefined {
+  const forms = [allOf, anyOf].flat() as JsonSchema[]
+  return ($comment as string | undefined) ?? forms.map(remarkIn).find(Boolean)
 }
 
 /** Editors show the description and the default of the outer schema. */
 function orName(schema: JsonSchema): JsonSchema {
   if (typeof schema !== 'object') return schema
   const { description, default: usual, ...rest } = withNames(schema)
+  const remark = remarkIn(schema)
   return {
-    ...(description !== undefined && { description }),
+    ...(description !== undefined && { description: remark === undefined ? description : `${description}. ${remark}` }),
     ...(usual !== undefined && { default: usual }),
     anyOf: [rest, { $ref: `#/definitions/${NAMED_VALUE}` }],
   }

@@ -2,6 +2,7 @@ import { makeSource } from '../base/diagnostics/index.js'
 import { languageSchema } from './json-schema.js'
 import { parseTree } from './text/parse.js'
 import { flowOf } from './text/print-tree.js'
+import type { Tree } from './text/tree.js'
 import { valuesIn } from './text/values.js'
 
 /** The keywords that the schema of scenarios uses. */
@@ -60,8 +61,12 @@ export interface KeyUse {
   readonly description: string
 }
 
+let allUses: readonly KeyUse[] | undefined
+
 /** All keys, shortest paths first. A map that several keys share is listed under the first of them. */
-export function keyUses(): KeyUse[] {
+export const keyUses = (): readonly KeyUse[] => (allUses ??= listUses())
+
+function listUses(): KeyUse[] {
   root ??= languageSchema() as Schema
   const uses: KeyUse[] = []
   const seen = new Set<Schema>()
@@ -94,6 +99,18 @@ function describe(forms: readonly Schema[]): string {
   return usual === undefined
     ? description
     : `${description} (default: ${typeof usual === 'string' ? usual : JSON.stringify(usual)})`
+}
+
+/** Whether the text of a file has the key of a `KeyUse`. */
+export function usesKey(text: string, path: string): boolean {
+  const has = (tree: Tree, keys: readonly string[]): boolean => {
+    if (keys.length === 0 || tree.kind === 'scalar') return keys.length === 0
+    if (tree.kind === 'list') return tree.items.some(item => has(item, keys))
+    return tree.entries.some(({ key, value }) => [key, 'NAME'].includes(keys[0]) && has(value, keys.slice(1)))
+  }
+  const steps = path.split('.')
+  const tree = text.includes(`${steps.at(-1)}:`) ? parseTree(makeSource('', text), []) : null
+  return tree !== null && has(tree, steps)
 }
 
 /** The entries of `values` in the text of a file; none while it is not YAML. */

@@ -4,7 +4,13 @@ import { parse } from 'yaml'
 import { loadScenario, scenarioJsonSchema } from '../../src/scenario/index.js'
 import { scenarios } from './samples.js'
 
-const ajv = new Ajv({ strict: true, strictRequired: false, strictTypes: false, allErrors: true })
+const ajv = new Ajv({
+  strict: true,
+  strictRequired: false,
+  strictTypes: false,
+  allErrors: true,
+  keywords: ['errorMessage'],
+})
 const accepts = ajv.compile(scenarioJsonSchema())
 
 describe('the JSON Schema for editors', () => {

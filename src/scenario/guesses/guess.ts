@@ -15,6 +15,8 @@ export interface Written {
   /** Its value as YAML in one line, and that of a scalar as text, which is otherwise empty. */
   readonly value: string
   readonly text: string
+  /** The code of its first error. */
+  readonly code: string
 }
 
 /** What to write. Without `instead`, the entry is to be removed. */
@@ -66,23 +68,10 @@ export function nodesOf({ parent, owner }: Written): string {
   return on === undefined ? owner : flowOf(on.kind === 'list' ? (on.items[0] ?? on) : on)
 }
 
-/** The text if it is a duration, and otherwise an example. */
+/** The text if it is a duration or a range of them, and otherwise an example. */
 export const durationOr = (text: string, example: string): string =>
-  /^[\d.]+ ?[a-z]{1,7}$/.test(text) ? text : example
+  /^[\d.]+ ?[a-z]{1,7}(\.\.[\d.]+ ?[a-z]{1,7})?$/.test(text) ? text : example
 
 export const shareOr = (text: string, example: string): string => (/^[\d.]+ ?%$/.test(text) ? text : example)
 
 export const amountIn = (text: string): string => /\d+(\.\d+)?/.exec(text.replaceAll(',', ''))?.[0] ?? '100'
-
-const PERIODS: Readonly<Record<string, string>> = {
-  hour: '1h',
-  da: '1d',
-  night: '1d',
-  week: '1w',
-  month: '30d',
-  year: '1y',
-}
-
-/** `1w` for `weekly`. */
-export const periodIn = (text: string): string | undefined =>
-  Object.entries(PERIODS).find(([word]) => text.toLowerCase().startsWith(word))?.[1]

@@ -4,7 +4,7 @@ import { type MapTree, type Tree, withoutKeys } from '../text/tree.js'
 import { amountIn, type Guess, keysOf, sectionOf, serviceOn, shareOr, type Written } from './guess.js'
 
 /** Whether the file has a domain of this name, such as `eu/a`, or `rack-2` of a group with a count. */
-function isDomain(root: Tree, name: string): boolean {
+export function isDomain(root: Tree, name: string): boolean {
   const own = name.split('/').at(-1)!
   const isIn = (tree: Tree): boolean =>
     ['regions', 'zones', 'racks', 'domains']
@@ -58,10 +58,6 @@ export const ofMachines: readonly Guess[] = [
   ],
   [/^nodes \S+ in$/, ({ text }) => (/^(zone|region|rack)s$/.test(text) ? { instead: `spread: ${text}` } : null)],
   [
-    /^(nodes|kubernetes \S+) \S+ (needs|depends-on|standby|replication|backup|protocol)$/,
-    written => ({ add: serviceOn(written, `${written.key}: ${written.value}`), note: 'this key belongs to a service' }),
-  ],
-  [
     /^nodes \S+ role$/,
     written => ({ add: serviceOn(written, 'standby: {}'), note: 'the first of its nodes is the primary' }),
   ],
@@ -86,7 +82,6 @@ export const ofMachines: readonly Guess[] = [
         : { instead: `${written.key}: { ${domains.join(', ')} }`, note: 'with your own rates' }
     },
   ],
-  [/^(deployments|stateful-sets)$/, ({ key, value }) => ({ add: `kubernetes: { ${key}: ${value} }` })],
   [
     /^kubernetes (?!(deployments|stateful-sets|replica-sets|control-plane)$)\S+$/,
     ({ tree }) =>

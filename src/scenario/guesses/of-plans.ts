@@ -1,8 +1,5 @@
 /** What people write for targets, faults and people on call before they have read the manual. */
-
-import { namesWeekday } from '../../base/units/index.js'
 import { flowOf } from '../text/print-tree.js'
-import { entryOf } from '../text/tree.js'
 import {
   amountIn,
   type Guess,
@@ -10,12 +7,12 @@ import {
   keysOf,
   type Lines,
   mainService,
-  periodIn,
   sectionOf,
   shareOr,
   type Written,
 } from './guess.js'
 import { domainIn } from './of-machines.js'
+import { durationIn } from './of-times.js'
 
 const targetOf = (service: string, share: string): string => `availability(${service}) >= ${shareOr(share, '99.9%')}`
 
@@ -55,18 +52,6 @@ function cronLines({ path: [section], owner, text }: Written): Lines {
   const instead = `at: ${named} ${hour.padStart(2, '0')}:${minute.padStart(2, '0')}`
   // One day alone would not recur.
   return /^\d$/.test(days) ? { add: `${section}: { ${owner}: { ${instead}, every: 1w } }` } : { instead }
-}
-
-/** Months and years are not whole weeks, so they would move a weekday. */
-const IN_WEEKS: Readonly<Record<string, string>> = { '30d': '4w', '1y': '52w' }
-
-function everyLines({ parent, text }: Written): Lines | null {
-  const period = periodIn(text)
-  if (period === undefined) return null
-  const at = parent.kind === 'map' ? entryOf(parent, 'at')?.value : undefined
-  const times = at?.kind === 'list' ? at.items : at === undefined ? [] : [at]
-  const hasWeekday = times.some(time => time.kind === 'scalar' && namesWeekday(time.text))
-  return { instead: `every: ${(hasWeekday && IN_WEEKS[period]) || period}` }
 }
 
 /** The service of `leader of db`, `primary(db)` or `{ leader-of: db }`. */
@@ -111,20 +96,14 @@ export const ofPlans: readonly Guess[] = [
           : 'at: Tue 10:00, every: 1w, probability: 5%, for: 30m'
       return {
         add: `faults: { ${key}: { ${when}, errors: { service: ${mainService(root)}, share: 100% } } }`,
-        note: 'with your own figures',
+        note: 'with your own figures; for one member at a time, write a `restart` under `operations`',
       }
     },
-  ],
-  [/^(faults|operations|services \S+ backup) (\S+ )?every$/, everyLines],
-  [
-    /^(faults|operations) \S+ at$/,
-    ({ text }) =>
-      /^\d\d?:\d\d$/.test(text) ? { instead: `at: daily ${text}`, note: 'for that time of the day' } : null,
   ],
   [/^(faults|operations) \S+ (cron|schedule)$/, cronLines],
   [
     /^faults \S+ (rate|frequency)$/,
-    ({ text }) => (periodIn(text) === undefined ? null : { instead: `mtbf: ${periodIn(text)}` }),
+    ({ text }) => (durationIn(text) === undefined ? null : { instead: `mtbf: ${durationIn(text)}` }),
   ],
   [
     /^operations \S+ (rollout|deploy|deployment|release)$/,

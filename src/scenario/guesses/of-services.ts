@@ -11,11 +11,11 @@ import {
   type Lines,
   nodesOf,
   ofScalar,
-  periodIn,
   sectionOf,
   shareOr,
   type Written,
 } from './guess.js'
+import { durationIn } from './of-times.js'
 
 function standbyFor({ text }: Written): Lines {
   if (/manual/i.test(text)) return { instead: 'standby: { manual: 30m }' }
@@ -86,7 +86,7 @@ export const ofServices: readonly Guess[] = [
   ],
   [
     /^services \S+ backup (frequency|interval|schedule)$/,
-    ({ text }) => ({ instead: `every: ${periodIn(text) ?? durationOr(text, '1d')}` }),
+    ({ text }) => ({ instead: `every: ${durationIn(text) ?? durationOr(text, '1d')}` }),
   ],
   [/^services \S+ (min-healthy|min-available|min-up)$/, ofScalar(({ text }) => ({ instead: `needs: ${text}` }))],
   [
@@ -100,14 +100,6 @@ export const ofServices: readonly Guess[] = [
       add: `services: { ${owner}: { balancer: { health-check: { heartbeat: ${durationOr(text, '5s')} } } } }`,
       note: 'health checks act on the requests of a `workload`',
     }),
-  ],
-  [
-    /^services \S+ (retries|timeout)$/,
-    () => ({ note: 'this key belongs to the caller: a `workload`, or one of `calls`' }),
-  ],
-  [
-    /^services \S+ circuit-?breaker$/,
-    () => ({ note: 'circuit breakers are not simulated; a dependency with a fallback is `soft`' }),
   ],
   [/^services \S+ replication$/, ofScalar(replicationFor)],
   [
@@ -123,7 +115,7 @@ export const ofServices: readonly Guess[] = [
   [
     /^services \S+ backups?$/,
     ofScalar(({ text }) => ({
-      instead: `backup: { every: ${periodIn(text) ?? durationOr(text, '1d')}, restore: 1h }`,
+      instead: `backup: { every: ${durationIn(text) ?? durationOr(text, '1d')}, restore: 1h }`,
     })),
   ],
   [
@@ -154,7 +146,7 @@ export const ofServices: readonly Guess[] = [
     ({ text }) => (text === 'true' ? { instead: 'balancer: round-robin' } : null),
   ],
   [
-    /^services \S+ (count|instances)$/,
+    /^services \S+ instances$/,
     written => ({
       add: `nodes: { ${nodesOf(written)}: { count: ${amountIn(written.text)} } }`,
       note: 'this key belongs to its nodes',

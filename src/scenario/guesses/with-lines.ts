@@ -6,9 +6,12 @@ import { keysOf, type Lines, sectionOf, type Written } from './guess.js'
 import { ofMachines } from './of-machines.js'
 import { ofPlans } from './of-plans.js'
 import { ofServices } from './of-services.js'
+import { ofTimes } from './of-times.js'
+import { withKindsOfNames } from './other-kind.js'
 import { isIn } from './own-errors.js'
+import { isPlainUnknownKey, linesForUnknownKey, withMeaningOfWord, withWayToKeys } from './unknown-words.js'
 
-const GUESSES = [...ofMachines, ...ofServices, ...ofPlans]
+const GUESSES = [...ofMachines, ...ofServices, ...ofPlans, ...ofTimes]
 
 /** No guess is deeper. */
 const MOST_DEPTH = 6
@@ -28,9 +31,21 @@ export function withLinesToWrite(root: MapTree, problems: readonly Problem[]): P
       if (own.length === 0) continue
       const path = [...above, key]
       const text = tree.kind === 'scalar' ? tree.text : ''
-      const written = { root, path, parent, tree, key, text, owner: printText(above.at(-1) ?? ''), value: flowOf(tree) }
-      const lines = linesFor(written)
-      if (lines === null || (lines.instead ?? lines.add ?? '').length > LONGEST_LINE) {
+      const owner = printText(above.at(-1) ?? '')
+      const written = { root, path, parent, tree, key, text, owner, value: flowOf(tree), code: own[0].code }
+      const unknown = own.find(problem => problem.span?.start === keyPlace.start && isPlainUnknownKey(problem))
+      const guessed = linesFor(written)
+      const byRule = unknown === undefined || guessed !== null ? null : shortened(linesForUnknownKey(written))
+      // A similar key comes first, and the rule stands in for it if it does not mend the file.
+      const lines = guessed ?? (unknown?.suggestion === null ? byRule : null)
+      if (lines === null || isLong(lines)) {
+        const improved = (problem: Problem): Problem => {
+          if (problem !== unknown) return own.includes(problem) ? withMeaningOfWord(problem, written) : problem
+          if (byRule === null || problem.suggestion === null) return withWayToKeys(problem, written)
+          const otherwise = withLines(problem, byRule, place, written).help
+          return { ...problem, suggestion: { ...problem.suggestion, otherwise } }
+        }
+        found = found.map(improved)
         visit(tree, path)
         continue
       }
@@ -47,8 +62,13 @@ export function withLinesToWrite(root: MapTree, problems: readonly Problem[]): P
     }
   }
   visit(root, [])
-  return found
+  return withKindsOfNames(root, found)
 }
+
+const isLong = ({ instead, add }: Lines): boolean => (instead ?? add ?? '').length > LONGEST_LINE
+
+const shortened = (lines: Lines | null): Lines | null =>
+  lines !== null && isLong(lines) ? { note: lines.note!, isOnlyNote: true } : lines
 
 function linesFor(written: Written): Lines | null {
   const path = written.path.join(' ')

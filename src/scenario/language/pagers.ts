@@ -148,5 +148,7 @@ export const detect: Shape<{ readonly law: Law; readonly pager: Reference | null
       : { law: time.read(tree, reading), pager: null },
   fallback: () => ({ law: time.fallback(), pager: null }),
   complete: tree => (isName(tree) ? tree : time.complete(tree)),
-  schema: schemas => ({ anyOf: [time.schema(schemas), { type: 'string', pattern: NAME_PATTERN }] }),
+  schema: schemas => ({
+    anyOf: [time.schema(schemas), { type: 'string', pattern: NAME_PATTERN, examples: ['pager'] }],
+  }),
 }

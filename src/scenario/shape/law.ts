@@ -16,9 +16,10 @@ import { type TaggedCase, tagged } from './tagged.js'
 /** The law of a duration without further keys. */
 type Bare = 'exponential' | 'constant'
 
+/** For the hover of an editor. As a description, it would hide that of the key. */
 const about = {
-  exponential: 'a distribution of time; a bare duration is the mean of an exponential',
-  constant: 'a distribution of time; a bare duration is a constant, `150ms..300ms` is uniform',
+  exponential: 'A bare duration is the mean of an exponential distribution.',
+  constant: 'A bare duration is a constant, and `150ms..300ms` is uniform.',
 }
 
 /** A law of time to failure or of repair. A bare duration is the mean of an exponential law. */
@@ -76,7 +77,7 @@ function lawShape(bare: Bare): Shape<Law> {
     },
     schema: schemas => ({ ...named('law', () => anyLaw).schema(schemas) }),
   }
-  return { ...shape, schema: schemas => ({ allOf: [shape.schema(schemas)], description: about[bare] }) }
+  return { ...shape, schema: schemas => ({ allOf: [shape.schema(schemas)], $comment: about[bare] }) }
 }
 
 /** Converts `5m - 10m` and `5 to 10 min` to a range; null for other texts. */

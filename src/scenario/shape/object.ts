@@ -15,7 +15,7 @@ import {
 import { spacedEntry } from '../text/unspaced-colon.js'
 import { failedSince, inWhere, type Reading, readingAside, report, within } from './reading.js'
 import { atMostOne, exactlyOne, type KeyRule } from './rule.js'
-import { type JsonSchema, reportMismatch, type Schemas, type Shape } from './shape.js'
+import { type JsonSchema, reportMismatch, type Schemas, type Shape, saying } from './shape.js'
 
 /** One key of a map with a fixed set of keys. */
 export interface KeyField<T> {
@@ -209,8 +209,15 @@ function reportUnknownKey(entry: MapEntry, meant: string | null, fields: KeyFiel
   })
 }
 
+const keyLists = new WeakSet<Phrase>()
+
+/** Whether a help only lists the keys of a map. Rules that see the whole file replace it. */
+export const isKeyList = (help: Phrase): boolean => keyLists.has(help)
+
 function keyList(keys: readonly string[]): Phrase {
-  return [`the allowed keys are ${keys.map(key => `\`${key}\``).join(', ')}`]
+  const list = [`the allowed keys are ${keys.map(key => `\`${key}\``).join(', ')}`]
+  keyLists.add(list)
+  return list
 }
 
 function reportMissingKey(key: string, of: KeyField<unknown>, tree: MapTree, reading: Reading): void {
@@ -276,7 +283,12 @@ function schemaOf(fields: KeyFields, rules: readonly KeyRule[], schemas: Schemas
 
 /** A duration without its unit, as a number or in quotes. A smaller number would be written with an exponent. */
 function bareNumbersFor(duration: JsonSchema): JsonSchema[] {
-  const positive = { type: ['number', 'string'], minimum: 1e-6, pattern: `(?=.*[1-9])${BARE_NUMBER.source}` }
+  const positive = {
+    type: ['number', 'string'],
+    minimum: 1e-6,
+    pattern: `(?=.*[1-9])${BARE_NUMBER.source}`,
+    ...saying('a number such as 5000'),
+  }
   const isPositive = JSON.stringify(duration).includes('positive-duration')
   return isPositive ? [positive] : [positive, { enum: [0, '0'] }]
 }

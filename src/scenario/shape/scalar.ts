@@ -22,7 +22,7 @@ import {
 } from '../../base/units/index.js'
 import { isNull, partOf, type ScalarTree, spanOf, type Tree } from '../text/tree.js'
 import { inWhere, type Reading, report } from './reading.js'
-import { defined, type JsonSchema, rejectType, type Shape } from './shape.js'
+import { defined, type JsonSchema, rejectType, type Shape, saying } from './shape.js'
 
 interface Scalar<T> {
   /** The name of its schema among the definitions, if many keys share it. */
@@ -38,6 +38,14 @@ export function scalar<T>(of: Scalar<T>): Shape<T> {
   const shape: Shape<T> = {
     expected: of.expected,
     read(tree, reading) {
+      const first = tree.kind === 'list' ? tree.items.at(0) : undefined
+      if (first?.kind === 'scalar' && !isNull(first) && of.parse(first.text).ok) {
+        const help = [say`only one can stand here; write it without brackets, such as ${first.text}`]
+        report(reading, 'S103', tree.place, say`expected ${words(of.expected)}, found a list${inWhere(reading)}`, {
+          help,
+        })
+        return of.fallback
+      }
       if (tree.kind !== 'scalar' || isNull(tree)) return rejectType(shape, tree, reading)
       const parsed = parseCorrecting(tree.text, of.parse)
       if (parsed.ok) return parsed.value
@@ -46,7 +54,11 @@ export function scalar<T>(of: Scalar<T>): Shape<T> {
     },
     fallback: () => of.fallback,
     complete: tree => tree,
-    schema: schemas => (of.name === undefined ? of.schema : defined(of.name, of.schema, schemas)),
+    schema(schemas) {
+      const forms = (of.schema.anyOf as JsonSchema[] | undefined)?.map(form => ({ ...form, ...saying(of.expected) }))
+      const schema = { ...of.schema, ...(forms === undefined ? saying(of.expected) : { anyOf: forms }) }
+      return of.name === undefined ? schema : defined(of.name, schema, schemas)
+    },
   }
   return shape
 }
@@ -132,7 +144,7 @@ export const signedDuration = scalar<number>({
 /** A share as a number between 0 and 1. */
 export const share = scalar<number>({
   name: 'share',
-  expected: 'a share such as `0.01%` or `0.0001`',
+  expected: 'a share such as `99.9%` or `0.999`',
   parse: text => {
     const parsed = parseRatio(text)
     return parsed.ok ? { ok: true, value: parsed.value.value } : parsed
@@ -140,8 +152,9 @@ export const share = scalar<number>({
   fallback: 0,
   schema: {
     anyOf: [
-      { type: 'number', minimum: 0, maximum: 1 },
+      // An editor reports the first form, and `99.9` needs the message of this one.
       { ...orUncertain('string'), pattern: RATIO_PATTERN },
+      { type: 'number', minimum: 0, maximum: 1 },
     ],
     examples: ['99.95%', '0.01%', 0.001],
   },
@@ -201,14 +214,17 @@ export const bytes = scalar<number>({
   schema: { type: ['string', 'integer'], minimum: 0, pattern: `^\\d+$|${SIZE_PATTERN}`, examples: ['1MiB', 1048576] },
 })
 
+export const textAs = (expected: string): Shape<string> =>
+  scalar<string>({
+    name: 'text',
+    expected,
+    parse: value => ({ ok: true, value: value.trim() }),
+    fallback: '',
+    schema: { type: ['string', 'number', 'boolean'] },
+  })
+
 /** Any word or number, as written. */
-export const text = scalar<string>({
-  name: 'text',
-  expected: 'a text',
-  parse: value => ({ ok: true, value: value.trim() }),
-  fallback: '',
-  schema: { type: ['string', 'number', 'boolean'] },
-})
+export const text = textAs('a text')
 
 export const date = scalar<string>({
   name: 'date',
@@ -318,6 +334,7 @@ function ranged(
       ...schema,
       ...(schema.type === 'number' ? orUncertain('number', 'string') : { type: [schema.type, 'string'] }),
       pattern: form.source,
+      ...saying(expected),
     }),
   }
   return shape

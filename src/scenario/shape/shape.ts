@@ -67,6 +67,11 @@ export function defined(name: string, schema: JsonSchema, { definitions }: Schem
   return { $ref: `#/definitions/${name}` }
 }
 
+/** What an editor says of a wrong value, in place of a regular expression or a type. It shows no Markdown there. */
+export const saying = (expected: string): JsonSchema => ({
+  errorMessage: `Expected ${expected.replaceAll('`', '')}.`,
+})
+
 export function rejectType<T>(shape: Shape<T>, tree: Tree, reading: Reading): T {
   reportMismatch(shape.expected, tree, reading)
   return shape.fallback()

@@ -140,7 +140,12 @@ export function draws(seed: number): Draw {
 
 /** Reads scenarios with the schema and with the program, and keeps where they disagree. */
 export class Agreement {
-  readonly #accepts = new Ajv({ strict: true, strictRequired: false, strictTypes: false }).compile(languageSchema())
+  readonly #accepts = new Ajv({
+    strict: true,
+    strictRequired: false,
+    strictTypes: false,
+    keywords: ['errorMessage'],
+  }).compile(languageSchema())
   readonly #sampler: Sampler
   readonly #draw: Draw
   readonly #keys: readonly string[]

@@ -1,6 +1,12 @@
 /** What `nines explain` says about the placeholders of drafts: their basis, and how to measure them. */
 import { join } from 'node:path'
-import { findPlaceholder, OTHER_PLACEHOLDERS, placeholders, wrap } from '../../../base/diagnostics/index.js'
+import {
+  findPlaceholder,
+  OTHER_PLACEHOLDERS,
+  placeholders,
+  withoutLinks,
+  wrap,
+} from '../../../base/diagnostics/index.js'
 
 const WHOLE_TABLE = ['starting-values', 'starting-value', 'placeholders', 'placeholder', 'fill-in']
 
@@ -9,9 +15,6 @@ export const isNamedPlaceholder = (name: string): boolean =>
   WHOLE_TABLE.includes(name) || Object.hasOwn(placeholders, name)
 
 const indented = (text: string): string[] => wrap(text, 76, 0).map(line => `    ${line}`)
-
-/** The texts have the links of the manual. */
-const withoutLinks = (text: string): string => text.replace(/\[([^\]]*)\](?:\[[^\]]*\])?/g, '$1')
 
 /**
  * The text for one placeholder, or the list of all; null for other words.

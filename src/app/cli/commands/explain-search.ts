@@ -1,6 +1,7 @@
-import { join } from 'node:path'
-import { reasonOf } from '../../../base/diagnostics/index.js'
+import { join, relative } from 'node:path'
+import { reasonOf, stemsOf } from '../../../base/diagnostics/index.js'
 import type { Environment } from '../environment.js'
+import { exampleOfSection } from './explain-examples.js'
 import { textOf } from './init-shipped.js'
 
 /** The pages that say how to do something, those for newcomers first. `reference` is what `explain` itself prints. */
@@ -17,9 +18,17 @@ export interface Found {
   /** The first sentence or row with the word. */
   readonly excerpt: string
   readonly score: number
+  readonly heading: string
 }
 
-/** The best section of each page, best first. Without the words in a row, most of them must stand together. */
+/** The name of a shipped scenario for a section that was found. */
+export function exampleFor(environment: Environment, { path, heading }: Found): string | undefined {
+  const page = textOf(environment, path)
+  const section = page.split(/^#+ /m).find(one => one.startsWith(`${heading}\n`)) ?? ''
+  return exampleOfSection(section, page, relative(join(environment.home, 'docs'), path).replaceAll('\\', '/'))
+}
+
+/** The best section of each page, best first. Without the words in a row, all of them must stand together. */
 export async function searchManual(environment: Environment, asked: string): Promise<Found[]> {
   const pages = (await pagesOf(environment)).map(path => ({ path, sections: sectionsOf(textOf(environment, path)) }))
   const search = (judge: (section: Section, path: string) => Found): Found[] =>
@@ -38,15 +47,6 @@ export async function searchManual(environment: Environment, asked: string): Pro
   const stems = stemsOf(asked)
   const byStems = search((section, path) => judgedByStems(section, stems, path))
   return byStems.filter(({ score }) => 2 * score > byStems[0].score)
-}
-
-const FILLERS = /^(a|an|and|are|do|does|for|how|i|in|is|my|of|on|or|the|to|what|with)$/
-
-/** `cod` for `coding`, `codes` and `code`. */
-export function stemsOf(text: string): string[] {
-  const words = text.toLowerCase().match(/[\p{L}\d]+/gu) ?? []
-  const stemOf = (word: string): string => word.replace(/(?<=.{3})(ions?|ing|ies|ed|es|e|ys?|(?<!s)s)$/, '')
-  return [...new Set(words.filter(word => !FILLERS.test(word)).map(stemOf))]
 }
 
 const byScore = (a: Found, b: Found): number => b.score - a.score
@@ -113,7 +113,7 @@ function judged({ page, heading, sentences }: Section, pattern: RegExp, path: st
   const score =
     TITLE * Number(has(heading)) * (heading.search(pattern) === 0 ? 2 : 1) + Math.min(MOST_MENTIONS, mentions.length)
   const excerpt = (has(heading) ? sentences.find(isSentence) : undefined) ?? mentions[0] ?? sentences[0] ?? ''
-  return { title: titleOf(page, heading), path, excerpt, score: excerpt === '' ? 0 : score }
+  return { title: titleOf(page, heading), path, heading, excerpt, score: excerpt === '' ? 0 : score }
 }
 
 const titleOf = (page: string, heading: string): string => (heading === page ? page : `${page}: ${heading}`)
@@ -121,13 +121,12 @@ const titleOf = (page: string, heading: string): string => (heading === page ? p
 /** Not the head of a table, nor a lead-in to a block that is left out. */
 const isSentence = (text: string): boolean => text.endsWith('.')
 
-/** At least two thirds of the words must be in the heading or in one sentence. Each further word counts far more than a title. */
+/** All words must be in the heading or in one sentence. With fewer, a shared word would pass off one thing as another. */
 function judgedByStems({ page, heading, sentences }: Section, stems: readonly string[], path: string): Found {
   const countIn = (text: string): number => stemsOf(text).filter(stem => stems.includes(stem)).length
   const counts = sentences.map(sentence => countIn(`${heading} ${sentence}`))
   const most = Math.max(0, ...counts)
   const mentions = Math.min(MOST_MENTIONS, counts.filter(count => count === most).length)
-  const score =
-    3 * most < 2 * stems.length || most === 0 ? 0 : 4 * TITLE * most * most + TITLE * countIn(heading) + mentions
-  return { title: titleOf(page, heading), path, excerpt: sentences[counts.indexOf(most)] ?? '', score }
+  const score = most < stems.length || most === 0 ? 0 : TITLE * (1 + countIn(heading)) + mentions
+  return { title: titleOf(page, heading), path, heading, excerpt: sentences[counts.indexOf(most)] ?? '', score }
 }

@@ -1,15 +1,26 @@
-import { explain as pageOf, pages, renderPage, suggest, terms, wrap } from '../../../base/diagnostics/index.js'
-import { keyUses, metrics } from '../../../scenario/index.js'
+import { join } from 'node:path'
+import {
+  adviceFor,
+  findTopics,
+  explain as pageOf,
+  pages,
+  renderPage,
+  suggest,
+  terms,
+  wrap,
+} from '../../../base/diagnostics/index.js'
+import { helpAt, keyUses, metrics } from '../../../scenario/index.js'
 import type { Environment } from '../environment.js'
 import { usageError } from '../failure.js'
 import { EXIT } from '../io.js'
+import { exampleLine, exampleWithKey } from './explain-examples.js'
 import { explainPlaceholder, isNamedPlaceholder } from './explain-placeholders.js'
-import { searchManual } from './explain-search.js'
-import { textbookTerms } from './explain-terms.js'
+import { exampleFor, searchManual } from './explain-search.js'
 
 /** A key such as `timeout` has dozens of meanings. The shortest paths are the usual ones. */
 const MOST_MEANINGS = 6
 const MOST_PAGES = 3
+const MOST_TOPICS = 2
 
 /** Prints the meaning of a code, a key, a metric or a term, and where the manual speaks of it. Without words, lists all codes. */
 export async function explain(words: readonly string[], environment: Environment): Promise<number> {
@@ -19,7 +30,7 @@ export async function explain(words: readonly string[], environment: Environment
   }
   const asked = words.join(' ')
   const page = pageOf(asked)
-  const parts = page === null ? meaningsOf(asked) : [renderPage(page)]
+  const parts = page === null ? await meaningsOf(asked, environment) : [renderPage(page)]
   const name = normalized(asked)
   const isOnlyPlaceholder = parts.length === 0 && isNamedPlaceholder(name)
   const isWords = page === null && !/^[a-z]\d+$/i.test(asked) && !isOnlyPlaceholder
@@ -27,15 +38,33 @@ export async function explain(words: readonly string[], environment: Environment
   const mayBePlaceholder = isNamedPlaceholder(name) || (parts.length === 0 && !asked.includes(' '))
   const placeholder = mayBePlaceholder ? explainPlaceholder(name, environment.home) : null
   if (placeholder !== null) parts.push(placeholder)
-  const rows = isWords ? await textbookTerms(environment, asked) : []
-  for (const { names, write, path, example } of rows)
-    parts.push(`${entry(names, write)}    ${path}\n${example && `    example: nines init --from ${example}\n`}`)
-  const found = isWords && rows.length === 0 ? await searchManual(environment, asked) : []
-  for (const { title, excerpt, path } of found.slice(0, parts.length === 0 ? MOST_PAGES : 1))
-    parts.push(`${entry(`manual: ${title}`, excerpt)}    ${path}\n`)
-  if (parts.length === 0) throw unknown(asked, environment)
-  environment.stdout.write(parts.join('\n'))
+  const isOfLanguage = parts.length > 0 && (LISTS.includes(name) || name.includes('.'))
+  const all = isWords && !isOfLanguage ? await withTopics(parts, asked, environment) : parts
+  if (all.length === 0) throw unknown(asked, environment)
+  environment.stdout.write(all.join('\n'))
   return EXIT.ok
+}
+
+/** Adds the topics of that name, or else the manual. Topics that only share words with it come last, and say so. */
+async function withTopics(meanings: readonly string[], asked: string, environment: Environment): Promise<string[]> {
+  const { has, lacks, isExact } = findTopics(asked)
+  const pageLine = (page: string): string => `    ${join(environment.home, 'docs', page.split('#')[0])}\n`
+  const near = isExact ? '' : 'related: '
+  const lacking = lacks.map(one => entry(`${near}not modelled: ${one.topic}`, adviceFor(one)) + pageLine('limits.md'))
+  const existing = has.map(
+    ({ names, write, page, example }) => entry(near + names.join(', '), write) + pageLine(page) + exampleLine(example),
+  )
+  const topics = [...lacking, ...existing].slice(0, MOST_TOPICS)
+  // A key of one product may have the name of what others lack, so the lack must not be buried below it.
+  if (isExact) return lacks.length > 0 ? [...topics, ...meanings] : [...meanings, ...topics]
+  const most = meanings.length + topics.length === 0 ? MOST_PAGES : 1
+  const sections = (await searchManual(environment, asked))
+    .slice(0, most)
+    .map(
+      (one, i) =>
+        `${entry(`manual: ${one.title}`, one.excerpt)}    ${one.path}\n${i === 0 ? exampleLine(exampleFor(environment, one)) : ''}`,
+    )
+  return [...meanings, ...sections, ...topics]
 }
 
 /** People type `Error budget`, `error-budget` and `mtbf:`. */
@@ -44,8 +73,23 @@ const normalized = (name: string): string => name.toLowerCase().replace(/[ _]+/g
 const entry = (title: string, text: string): string =>
   `${[...wrap(title, 80, 0), ...wrap(text, 76, 0).map(line => `    ${line}`)].join('\n')}\n`
 
-function meaningsOf(asked: string): string[] {
+/** The words that ask for all keys at the top of a file, and for all metrics. */
+const LISTS = ['keys', 'metrics']
+
+/** The keys of the map at a path; empty if it has none. */
+function keysEntry(path: readonly string[]): string[] {
+  const { keys } = helpAt(path)
+  const title = path.length === 0 ? 'keys at the top of a file' : `keys of ${path.join('.')}`
+  return keys.length === 0 ? [] : [entry(title, keys.map(({ key }) => key).join(', '))]
+}
+
+async function meaningsOf(asked: string, environment: Environment): Promise<string[]> {
   const name = normalized(asked)
+  const lists =
+    name === 'metrics' ? [entry('metrics', metrics.map(({ example }) => example.split('(')[0]).join(', '))] : []
+  // A section is a map of names, and its keys are those of an entry.
+  const steps = name === 'keys' ? [] : name.split('.')
+  const inside = [...keysEntry(steps), ...(steps.length === 1 ? keysEntry([...steps, 'NAME']) : [])].slice(-1)
   // Nodes share their keys with zones and racks, and are what most people mean.
   const rank = (path: string): number => (path.startsWith('nodes.') ? 0 : 1)
   const uses = keyUses()
@@ -53,14 +97,20 @@ function meaningsOf(asked: string): string[] {
     .sort((a, b) => rank(a.path) - rank(b.path))
   const keys = uses.filter((use, i) => uses.findIndex(({ description }) => description === use.description) === i)
   const [further] = keys.slice(MOST_MEANINGS)
+  const example = keys.length === 0 ? undefined : await exampleWithKey(environment, keys[0])
   return [
+    ...lists,
+    ...(name === 'keys' ? inside : []),
     ...terms
       .filter(({ names }) => names.some(one => normalized(one) === name))
       .map(({ names, text }) => entry(names[0], text)),
     ...metrics
       .filter(metric => metric.name === name)
       .map(({ about, example }) => entry(`metric ${name}`, `${about}; for example \`${example}\``)),
-    ...keys.slice(0, MOST_MEANINGS).map(({ path, description }) => entry(`key ${path}`, description)),
+    ...keys
+      .slice(0, MOST_MEANINGS)
+      .map(({ path, description }, i) => entry(`key ${path}`, description) + (i === 0 ? exampleLine(example) : '')),
+    ...(name === 'keys' ? [] : inside),
     ...(further === undefined
       ? []
       : [
