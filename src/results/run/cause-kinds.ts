@@ -32,11 +32,11 @@ const OF_SINGLE_NODES: Readonly<Record<string, Trouble>> = {
   'crash-loop': 'exits',
 }
 
-export function troubleOf({ id, planned, fault, operation }: ClassedCause): Trouble {
+export function troubleOf({ id, label, planned, fault, operation }: ClassedCause): Trouble {
   if (planned) return 'maintenance'
   if (operation !== undefined) return operation.kind === 'drain-nodes' ? 'drains' : 'rollouts'
   // Writes that wait for a replica have a primary all the time.
-  if (fault === undefined) return failingOverIn(id) === null || id.includes('/stall/') ? 'other' : 'failovers'
+  if (fault === undefined) return failingOverIn(id, label) === null || id.includes('/stall/') ? 'other' : 'failovers'
   if (isProviderFault(fault)) return 'providers'
   if (fault.effect === 'erase') return 'restores'
   if (fault.isRelease) return 'releases'

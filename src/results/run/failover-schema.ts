@@ -44,4 +44,5 @@ export const failoverFields = {
   panics: amount.optional(),
   scaling: z.strictObject({ up: amount, down: amount, fewest: amount, most: amount }).optional(),
   survives: z.array(z.strictObject({ kind: z.string(), count: z.number() })).optional(),
+  survivesAfter: z.array(z.string()).optional(),
 }

@@ -221,6 +221,8 @@ export interface ServiceResult {
   readonly scaling?: { readonly up: number; readonly down: number; readonly fewest: number; readonly most: number }
   /** The failures at one time that it outlasts. Only for a service with a target, and absent if there are none. */
   readonly survives?: readonly Tolerance[]
+  /** With `survives`: the services that fail over after such a loss. This one is down meanwhile. */
+  readonly survivesAfter?: readonly string[]
   /** Lost writes, the RPO, conflicts and stale reads; absent without `replication`. */
   readonly replication?: ReplicationResult
   /** Absent unless it acts on warnings of its members. */

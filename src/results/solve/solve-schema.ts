@@ -106,6 +106,7 @@ const wholeService = z.strictObject({
   domains: z.array(group),
   listsOmitted: z.literal(true).optional(),
   survives: z.array(z.strictObject({ kind: z.string(), count: z.number() })).optional(),
+  survivesAfter: z.array(z.string()).optional(),
   cutSets: cutSetsListed.nullable(),
   changes: z.array(change),
   nextNine: z.strictObject({ target: share, reached: z.boolean(), steps: z.array(change) }),

@@ -161,6 +161,8 @@ export interface SolvedService {
   readonly listsOmitted?: true
   /** The failures at one time that it outlasts. Only for a service with a target, and absent if there are none. */
   readonly survives?: readonly Tolerance[]
+  /** With `survives`: the services that fail over after such a loss. This one is down meanwhile. */
+  readonly survivesAfter?: readonly string[]
   /** Minimal sets of components whose joint failure takes the service down; null unless requested. */
   readonly cutSets: Pick<SolvedCutSets, 'maxOrder' | 'count' | 'byOrder' | 'sets'> | null
   /** Effects of single changes, the best first. Those with a known cost lead, in order of gain per cost. */

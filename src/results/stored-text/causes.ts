@@ -10,8 +10,9 @@ export function readLabel(label: string): { readonly part: string; readonly mode
 export const withoutColon = (label: string): string => label.replace(': ', ' ')
 
 /** The service whose failovers, hand-overs or stalls a cause without a fault stands for; null for other causes. */
-export const failingOverIn = (id: string): string | null =>
-  /^(.+)\/(?:failover|hand-over|stall)(?:\/[\w-]+)?$/.exec(id)?.[1] ?? null
+export const failingOverIn = (id: string, label?: string): string | null =>
+  // An operation may be named `failover`. Its label is its name.
+  id === `operations/${label}` ? null : (/^(.+)\/(?:failover|hand-over|stall)(?:\/[\w-]+)?$/.exec(id)?.[1] ?? null)
 
 /** The service of a cause that stands for all of its failovers; null for a failure mode that is named `failover`. */
 export const serviceOfFailovers = (id: string, label: string): string | null =>

@@ -87,7 +87,7 @@ export function causePeriod(result: CompareResult): string {
   const metric = result.causesOf?.metric
   if (isAbout(metric, 'uptime')) return shownMetric(result).period
   if (isAbout(metric, 'lost-data')) return `writes ${lossPeriodOf(result).text}`
-  return isAbout(metric, 'requests') ? 'of the requests' : 'of the years'
+  return isAbout(metric, 'requests') ? 'of all requests' : 'of the years'
 }
 
 export function causeAmount(result: CompareResult, amount: Estimate): string {
@@ -102,9 +102,14 @@ const ROOM = COLUMNS - LABEL - 3
 
 /** The largest causes of each of these variants. If all have the same, they take one line. */
 export function causeFacts(result: CompareResult, variants: readonly ComparedVariant[]): Fact[] {
+  // The table above has shares of all requests.
+  const whole = isAbout(result.causesOf?.metric, 'requests') ? ' of the failures' : ''
   const rows = variants.flatMap(variant => {
     const causes = causesOf(result, variant).filter(({ share }, i) => i === 0 || (i === 1 && share >= LEAST_SHARE))
-    const texts = causes.map(({ words, share }) => `${plainOf(words)}${share > 0.995 ? '' : ` ${percent(share, 1)}`}`)
+    const texts = causes.map(
+      ({ words, share }, i) =>
+        `${plainOf(words)}${share > 0.995 ? '' : ` ${percent(share, 1)}${i === 0 ? whole : ''}`}`,
+    )
     const fits = displayWidth(`${variant.name}: ${texts.join('; ')}`) <= ROOM
     return texts.length === 0 ? [] : [{ name: variant.name, text: fits ? texts.join('; ') : texts[0] }]
   })

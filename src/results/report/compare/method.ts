@@ -9,7 +9,7 @@ export function briefMethod({ variants }: CompareResult): string {
   const trials = variants.flatMap(one => (one.exact ? [] : [one.trials]))
   if (trials.length === 0) return 'by formula'
   if (variants.some(one => one.sideRuns !== undefined)) return 'with importance sampling'
-  return `${trials.length < variants.length ? 'by formula, or ' : ''}${span(trials)} trials each`
+  return trials.length < variants.length ? 'some by formula, the others simulated' : `${span(trials)} trials each`
 }
 
 /** How the answer was obtained. */

@@ -25,15 +25,36 @@ import {
   type ShownCause,
   totalOf,
 } from './causes.js'
+import { cheapestOf } from './findings.js'
 import { amountText, isBounded, knownValue, shownMetric } from './numbers.js'
 import { hasOutagePrice, type Pair, pairOf } from './pair.js'
 import { nameIn, plainOf, type Sentence, sentence } from './sentence.js'
 
 /** Whole sentences, without their full stops. */
 export function reasonsOf(result: CompareResult): Sentence[] {
-  const pair = pairOf(result)
+  const pair = explainedPair(result)
   const reasons = pair === null ? [] : [priceOf(result, pair), sourceOf(result, pair), providersIn(result, pair)]
   return reasons.filter(reason => reason !== null)
+}
+
+/**
+ * Where the cheapest variant that meets the target is the answer, a reader asks what it gains over today's design, and
+ * not what a dearer one would add. Files list today's design first, as a rule.
+ */
+export function explainedPair(result: CompareResult): Pair | null {
+  const pair = pairOf(result)
+  const ahead = cheapestOf(result)?.variant
+  const behind = result.variants.find(({ at }) => at.every(place => place === 0))
+  if (pair === null || !ahead?.estimate || !behind?.estimate || !isShownAsDowntime(result.by)) return pair
+  if (pair.ahead === ahead && pair.behind === behind) return pair
+  // The trials compare each variant with the best one, so the gap of these two comes from their own intervals.
+  const gap = {
+    ...behind.estimate,
+    low: behind.estimate.low - ahead.estimate.high,
+    value: behind.estimate.value - ahead.estimate.value,
+    high: behind.estimate.high - ahead.estimate.low,
+  }
+  return gap.low > 0 ? { ahead, behind, gap, costGap: null, isFound: true } : pair
 }
 
 /** A comparison of rented parts with one's own favours one's own. */

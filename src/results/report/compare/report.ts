@@ -14,9 +14,8 @@ import { addCurve, addGrid } from './curve-text.js'
 import { cheapestOf, featuredVariant } from './findings.js'
 import { briefMethod, methodFacts } from './method.js'
 import { briefNotes, notesForPage } from './notes.js'
-import { estimateText, observedDifference, periodOfValue, withPeriod } from './numbers.js'
-import { pairOf } from './pair.js'
-import { reasonsOf } from './reasons.js'
+import { estimateText, NO_LATENCY, observedDifference, periodOfValue, withPeriod } from './numbers.js'
+import { explainedPair, reasonsOf } from './reasons.js'
 import { plainOf } from './sentence.js'
 import {
   boundsOf,
@@ -116,6 +115,13 @@ const plotOf = (result: CompareResult, height?: number): Blocks[number] =>
     draw: page => (result.axes.length > 1 ? addGrid(page, result) : addCurve(page, result, height)),
   }
 
+/** What the word in a table of latencies means. */
+export function unansweredLines(result: CompareResult): string[] {
+  const { variants, columns } = mainTable(result)
+  const isShown = columns.some(({ cell }) => variants.some(variant => cell(variant) === NO_LATENCY))
+  return isShown ? [`${NO_LATENCY}: too many requests got no answer, such as over 1% for a p99`] : []
+}
+
 /** Variants whose causes fit the screen. */
 const MOST_BLAMED = 3
 
@@ -138,14 +144,14 @@ function briefBlocks(result: CompareResult): Blocks {
   const tables = [0, 1, 2, 3, 4].map(step =>
     tableOf(result, { variants: shown, columns: narrowed(columns, step) }, true),
   )
-  const pair = pairOf(result)
+  const pair = explainedPair(result)
   const blamed =
-    shown.length <= MOST_BLAMED ? shown : pair === null ? [featuredVariant(result)] : [pair.ahead, pair.behind]
+    shown.length <= MOST_BLAMED ? shown : pair === null ? [featuredVariant(result)] : [pair.behind, pair.ahead]
   const targets = briefTargetLines(result)
   // Several targets leave no room for these.
   const bounds = chosen === undefined && targets.length < 2 ? boundsOf(result).slice(0, 2) : []
   const more = hidden > 0 ? [`${counted(hidden, 'more variant')} (--details)`] : []
-  const lines = [...more, ...targets, ...bounds]
+  const lines = [...more, ...unansweredLines(result), ...targets, ...bounds]
   return [
     { kind: 'table', ...(tables.find(table => widthOf(table) <= COLUMNS) ?? tables.at(-1)!) },
     lines.length > 0 ? { kind: 'list', items: lines } : { kind: 'plot', draw: page => page.addGap() },

@@ -150,7 +150,7 @@ export function valueTable(result: CompareResult): VariantTable {
     ...besideData(result),
     costColumn(result),
     // In a narrow table, the last line of the report says why this variant is recommended.
-    { ...mark('cheapest that meets the target'), dropped: 2, narrower: mark('recommended') },
+    mark('recommended'),
   ]
   return { variants: question === 'ranking' && cheapest ? byCost(variants) : variants, columns }
 }
@@ -204,7 +204,7 @@ export function requestTable(result: CompareResult): VariantTable | null {
   if (variants.some(({ requests }) => (requests!.imbalance?.value ?? 1) >= LEAST_IMBALANCE))
     usual.push({
       ...column('imbalance', ({ imbalance }) => pointText(imbalance, { metric: 'imbalance', unit: 'count' })),
-      ...(by.metric !== 'imbalance' && { title: 'max/mean load', dropped: 3 }),
+      ...(by.metric !== 'imbalance' && { title: 'busiest/average', dropped: 3 }),
     })
   if (variants.some(({ requests }) => requests!.keys !== undefined)) usual.push(...KEY_COLUMNS)
   const own = valueColumn(result)

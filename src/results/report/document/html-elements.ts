@@ -99,10 +99,10 @@ export function code(text: string | undefined): Content {
   return lines !== undefined && html`<pre>${lines.map((line, i) => [i > 0 && trusted('\n'), line])}</pre>`
 }
 
-export const notes = (all: readonly Note[]): Content =>
+export const notes = (all: readonly Note[], hasCodes = true): Content =>
   all.map(
     note =>
-      html`<p class="note ${note.severity}"><b>${note.severity === 'note' ? 'Note' : 'Warning'} ${note.code}</b> ${messageOf(note)}</p>`,
+      html`<p class="note ${note.severity}" title="${note.code}"><b>${note.severity === 'note' ? 'Note' : 'Warning'}${hasCodes && ` ${note.code}`}:</b> ${messageOf(note)}</p>`,
   )
 
 /** A reader of a page has no command line, so a later clause that names a flag without its command is left out. */

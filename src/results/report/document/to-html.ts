@@ -91,9 +91,16 @@ export function toHtml(report: Report, extras: HtmlExtras = {}): Content {
     extras.tiles ?? null,
     headline.referral !== undefined && [aside(headline.referral.text), code(headline.referral.command)],
     isFolded && report.brief ? summary.map(block => briefContent(block, extras.remarks)) : contentOf(summary),
-    notes(headline.placeholders ? [{ code: '', severity: 'warning', message: `${placeholderText(headline)}.` }] : []),
+    notes(
+      headline.placeholders ? [{ code: '', severity: 'warning', message: `${placeholderText(headline)}.` }] : [],
+      false,
+    ),
     extras.figures ?? null,
-    notes(all.filter(note => !late.includes(note))),
+    // A code means nothing to the reader of a first screen.
+    notes(
+      all.filter(note => !late.includes(note)),
+      false,
+    ),
     isFolded
       ? [
           html`<div class="overview-page"><div>${overview}</div>${system}</div>`,

@@ -21,6 +21,10 @@ const COLOURS = {
   'heat-1': ['#f7dc9c', '#6b5a26'],
   'heat-2': ['#f2b04e', '#8f5a0e'],
   'heat-3': ['#ee7b6e', '#ad362e'],
+  // Further large causes of one level.
+  'heat-a': ['#cdb0ee', '#65409b'],
+  'heat-b': ['#86d3c7', '#17675e'],
+  'heat-c': ['#9fc3f5', '#28569c'],
   // For the parts of a stacked bar, never for text.
   'part-1': ['#1a5bb8', '#82b4ff'],
   'part-2': ['#e08a1e', '#f0a850'],

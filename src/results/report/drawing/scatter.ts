@@ -42,7 +42,7 @@ export function scatter(dots: readonly Dot[], across: Scale, up: Scale, limit: P
     const labels = dots
       .toSorted((a, b) => Number(b.isChosen) - Number(a.isChosen))
       .slice(0, MOST_LABELS)
-      .map(dot => placeLabel(dot, across.at(dot.x), y(dot.value), taken, TOP + HEIGHT))
+      .map(dot => placeLabel(dot, across.at(dot.x), y(dot.value), taken, limit && y(limit.value)))
     const marks = dots.map(({ x, low, value, high, isBad }) => {
       const at = across.at(x)
       return html`<g class="${isBad ? 'bad' : 'fine'}"><line x1="${at}%" x2="${at}%" y1="${y(low)}" y2="${y(high)}"/>
@@ -52,16 +52,18 @@ export function scatter(dots: readonly Dot[], across: Scale, up: Scale, limit: P
   })
 }
 
-/** Takes the first free place around a point. Below `floor` are the labels of the axis. */
-function placeLabel({ label, isChosen }: Dot, x: number, y: number, taken: Box[], floor: number): Content {
+/** Takes the first free place around a point that the line of the target, at `lineY`, does not strike. */
+function placeLabel({ label, isChosen }: Dot, x: number, y: number, taken: Box[], lineY: number | null): Content {
   const text = cut(label, 24, '…')
   const width = LETTER * displayWidth(text)
   const places = [0, -LINE, LINE, -1.5 * LINE, 1.5 * LINE].flatMap(down => [
     { from: x + 2, to: x + 2 + width, y: y + down, side: 1 },
     { from: x - 2 - width, to: x - 2, y: y + down, side: -1 },
   ])
-  const isInside = (box: Box): boolean => box.from >= -2 && box.to <= 102 && box.y <= floor
-  const place = places.find(one => isInside(one) && !taken.some(other => overlap(one, other)))
+  // Below the plot are the labels of the axis.
+  const isInside = (box: Box): boolean => box.from >= -2 && box.to <= 102 && box.y <= TOP + HEIGHT
+  const isStruck = (box: Box): boolean => lineY !== null && Math.abs(box.y - lineY) < LINE / 2
+  const place = places.find(one => isInside(one) && !isStruck(one) && !taken.some(other => overlap(one, other)))
   if (place === undefined) return null
   taken.push(place)
   return html`<text class="halo${isChosen && ' value'}" x="${x}%" dx="${9 * place.side}" y="${place.y + 4}" text-anchor="${place.side > 0 ? 'start' : 'end'}">${text}</text>`

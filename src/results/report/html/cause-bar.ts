@@ -41,12 +41,27 @@ interface Segment {
   readonly colour: string
 }
 
-const segmentsOf = (causes: readonly BarCause[], { yardstick }: BarScale): Segment[] =>
-  causes.map(({ value }, i) => ({
+/** The level of heat from which a cause is large. */
+const LARGE = 2
+const FURTHER_COLOURS = ['heat-a', 'heat-b', 'heat-c']
+
+/** A large cause has the colour of its heat, unless a cause before it has that already. */
+function colourCauses(causes: readonly BarCause[], yardstick: number): string[] {
+  const levels = causes.map(({ value }) => heatLevel(value / yardstick))
+  let repeats = 0
+  return levels.map((level, i) =>
+    level >= LARGE && levels.indexOf(level) < i ? FURTHER_COLOURS[repeats++ % FURTHER_COLOURS.length] : `heat-${level}`,
+  )
+}
+
+function segmentsOf(causes: readonly BarCause[], { yardstick }: BarScale): Segment[] {
+  const colours = colourCauses(causes, yardstick)
+  return causes.map(({ value }, i) => ({
     x: (100 * sum(causes.slice(0, i).map(earlier => earlier.value))) / yardstick,
     width: Math.max(i === 0 ? THINNEST : 0, (100 * value) / yardstick),
-    colour: `heat-${heatLevel(value / yardstick)}`,
+    colour: colours[i],
   }))
+}
 
 const placeOfBudget = ({ budget, yardstick }: BarScale): number | null => budget && (100 * budget.value) / yardstick
 

@@ -52,7 +52,7 @@ function tilesOfCheck({ verdict, counterexample, explored }: CheckResult, judged
     counterexample !== null && {
       label: 'Counterexample',
       value: counted(counterexample.story.length, 'step'),
-      note: 'The timeline below shows them.',
+      note: 'The timeline is below.',
     },
     { label: 'Runs explored', value: grouped(explored.runs), note: `with ${counted(explored.steps, 'step')} in all` },
     explored.states > 0 && { label: 'Distinct states reached', value: grouped(explored.states) },

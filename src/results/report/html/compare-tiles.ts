@@ -11,33 +11,20 @@ import { decidingFigure } from './compare-elements.js'
 import { type Tile, tiles } from './tiles.js'
 
 const LATENCY = { metric: 'latency', unit: 'duration' } as const
-const ON_TARGET = {
-  pass: 'It meets the target.',
-  fail: 'It misses the target.',
-  unknown: 'It is not known to meet the target.',
-}
 
 export function tilesOfComparison(result: CompareResult, { shown }: Review): Content {
   const { by, variants } = result
-  const recommended = recommendationOf(result)?.variant ?? null
-  const variant = recommended ?? featuredVariant(result)
+  const variant = recommendationOf(result)?.variant ?? featuredVariant(result)
   const other = shown.find(one => one !== variant)
   const tileOf = (label: Content, textOf: (one: ComparedVariant) => string | null): Tile | false => {
     const [value, against] = [variant, other].map(one => (one === undefined ? null : textOf(one)))
-    return (
-      value !== null && { label, value, note: against !== null && html`against ${against} for ${named(other!.name)}` }
-    )
+    const beside = against !== null && html`, against ${against} with ${named(other!.name)}`
+    return value !== null && { label, value, note: html`with ${named(variant.name)}${beside}` }
   }
   const standing = standingOf(result, variant)
   const met = namesWith(result, 'pass').length
   const metric = shownMetric(result)
   return tiles([
-    {
-      label: recommended === null ? 'Variant in these tiles' : 'Recommended',
-      value: variant.name,
-      note: standing !== null && ON_TARGET[standing],
-      verdict: standing,
-    },
     tileOf(named(by.text), one =>
       decidingFigure(result, one, (estimate, by) => pointText(estimate, by) + periodOfValue(by)),
     ),

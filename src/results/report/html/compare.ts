@@ -4,8 +4,8 @@ import { cheapestOf, featuredVariant } from '../compare/findings.js'
 import { briefMethod } from '../compare/method.js'
 import { methodNotes, notesForPage } from '../compare/notes.js'
 import { reasonsOf } from '../compare/reasons.js'
-import { recommendationOf, reviewOf } from '../compare/recommendation.js'
-import { compareReport, intervalLines } from '../compare/report.js'
+import { type Recommendation, recommendationOf, reviewOf } from '../compare/recommendation.js'
+import { compareReport, intervalLines, unansweredLines } from '../compare/report.js'
 import { boundsOf, waitTable } from '../compare/tables.js'
 import { targetLines } from '../compare/targets.js'
 import { aside, grid, named, notes, section, table } from '../document/html-elements.js'
@@ -23,6 +23,15 @@ import { trafficFigures } from './traffic.js'
 
 /** With more variants the table stands only behind the charts. */
 const MOST_LISTED = 12
+
+/** The reasons for the choice. It is stated only if the answer above it does not begin with that variant. */
+function whyParagraph(result: CompareResult, { variant, text }: Recommendation): Content {
+  const first = answerOf(result).find(part => typeof part !== 'string')
+  const isStated = variant !== null && first?.name === variant.name
+  const reasons = reasonsOf(result).map(reason => html` ${sentenceContent(reason)}.`)
+  if (isStated && reasons.length === 0) return null
+  return html`<p class="recommendation">${!isStated && html`<b>${sentenceContent(text)}.</b>`}${reasons}</p>`
+}
 
 export function compareSections(
   result: CompareResult,
@@ -48,14 +57,18 @@ export function compareSections(
   ].filter(Boolean)
   const report = compareReport(result, 'html', [])
   const servers = serverFigure(result, traffic)
-  const variants = [isListed && variantTable(result), targetLines(result).map(line => aside(sentenceContent(line)))]
+  const variants = [
+    isListed && variantTable(result),
+    unansweredLines(result).map(line => aside(line)),
+    targetLines(result).map(line => aside(sentenceContent(line))),
+  ]
   const designs =
     review !== null &&
     section(
       'The designs',
       designCards(result, review, systems),
       aside(
-        html`All bars and colours have one scale, on which a longer bar and a redder part are worse. A purple ring marks a part that differs from ${named(review.shown[0].name)}.`,
+        html`All bars have one scale, and so have the colours of the pictures, where a redder part is worse. A purple ring marks a part that differs from ${named(review.shown[0].name)}.`,
       ),
     )
   const ranking = section(
@@ -75,13 +88,7 @@ export function compareSections(
           aside(html`The picture shows the variant ${named(featured.name)}.`),
           systemFigure(system),
         ],
-      figures: [
-        recommendation !== null &&
-          html`<p class="recommendation">${[recommendation.text, ...reasonsOf(result)].map((text, i) =>
-            i === 0 ? html`<b>${sentenceContent(text)}.</b>` : html` ${sentenceContent(text)}.`,
-          )}</p>`,
-        servers === null && variants,
-      ],
+      figures: [recommendation !== null && whyParagraph(result, recommendation), servers === null && variants],
       overview: review === null ? section('The variants', charts.slice(0, 1)) : overview,
       charts: [
         servers !== null && designs,

@@ -7,6 +7,7 @@ import { type Content, html } from '../drawing/markup.js'
 import { phaseWords } from '../format/durations.js'
 import { duration, durationValue } from '../format/numbers.js'
 import { percent } from '../format/percent-text.js'
+import { singlePointText } from '../run/cause-rankings.js'
 import type { CauseGroup } from '../run/causes.js'
 import { downtimeIn, type ReportPeriod } from '../run/facts.js'
 import { lengthsText, loweringText, ownerOfWait, settingText, stepLabels } from '../run/failover-facts.js'
@@ -20,6 +21,8 @@ import { type RunSubjects, serviceLabel, tag, wordsOf } from './run-subjects.js'
 
 /** Causes of the first service, and of each further one. */
 export const MOST_CAUSES = { first: 5, further: 3 }
+/** Smaller causes share a row. */
+const LEAST_SHARE = 0.005
 /** A cause has no confidence interval. It is rounded as if it had that of its service, or at least this one. */
 const LEAST_UNCERTAINTY = 0.1
 
@@ -51,14 +54,15 @@ export const causeTitles = (service: string, { text }: { readonly text: string }
   `downtime ${text}`,
 ]
 
-export const causeLabel = ({ words, singlePoint }: CauseGroup): Content => [
+export const causeLabel = ({ words, singlePoint, ids }: CauseGroup): Content => [
   wordsOf(words),
-  singlePoint && tag('single point of failure'),
+  singlePoint && tag(singlePointText(ids.length > 1)),
 ]
 
 function causesOf(service: ServiceResult, period: ReportPeriod, most: number): BarCause[] {
   const whole = downtimeIn(service, period)
-  return mainCauses(service, most).map(cause => {
+  const noticeable = mainCauses(service, most).filter(({ downtime }) => downtime >= LEAST_SHARE * service.downtime)
+  return mainCauses(service, Math.min(most, noticeable.length)).map(cause => {
     const value = (whole.value * cause.downtime) / service.downtime
     const open = value * Math.max(LEAST_UNCERTAINTY, 1 - whole.low / whole.value)
     const part =

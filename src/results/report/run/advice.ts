@@ -64,18 +64,14 @@ function rowsOf(
   return [...chain, ...others].slice(0, most)
 }
 
-const FRACTIONS = ['half', 'a third of', 'a quarter of', 'a fifth of']
-
-/** `a third of the downtime`, `41% less downtime`. */
+/** `41% less downtime`, `1/30 of the downtime`. */
 export function effectText(before: number, after: number): string {
   if (after === 0) return 'no downtime'
   const ratio = before / after
-  const whole = Math.round(ratio)
   if (ratio < 1.005) return 'no gain by itself'
   if (ratio >= 1e6) return 'almost no downtime'
   if (ratio >= 10) return `1/${grouped(Number(ratio.toPrecision(2)))} of the downtime`
-  const fraction = Math.abs(ratio / whole - 1) < 0.04 ? FRACTIONS[whole - 2] : undefined
-  return fraction === undefined ? `${percent(before - after, before)} less downtime` : `${fraction} the downtime`
+  return `${percent(before - after, before)} less downtime`
 }
 
 /** Empty where formulas have only a range. */

@@ -31,6 +31,9 @@ export function requestCauseRanking(workload: WorkloadResult, most: number): Ran
   return rankingOf(all, most, 'failed requests')
 }
 
+/** Beside several parts, the singular would read as if they were one. */
+export const singlePointText = (areSeveral = false): string => `${areSeveral ? 'each a ' : ''}single point of failure`
+
 interface Row {
   readonly label: string
   readonly singlePoint: boolean
@@ -51,7 +54,7 @@ function rankingOf(all: readonly Row[], most: number, countTitle: string): Ranki
   return {
     titles: ['caused by', 'share', countTitle],
     rows: rows.map(({ label, amount, count }) => [label, percent(amount, whole), grouped(count)]),
-    asides: rows.map(({ singlePoint, isSum }) => (singlePoint ? `single point${isSum ? 's' : ''} of failure` : '')),
+    asides: rows.map(({ singlePoint, isSum }) => (singlePoint ? singlePointText(isSum) : '')),
     shares: rows.map(({ amount }) => amount / whole),
     textColumns: 2,
     bare: true,

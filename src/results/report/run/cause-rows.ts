@@ -50,7 +50,7 @@ const OF_PARTS: readonly Trouble[] = ['hangs', 'exits', 'pod-exits', 'crashes', 
 function nameOf({ id, fault, operation, label }: CauseGroup, trouble: Trouble): string {
   if (fault === undefined) {
     if (trouble === 'rollouts') return operation!.of!
-    return failingOverIn(id) ?? (id.startsWith('operations/') ? id.slice('operations/'.length) : label)
+    return failingOverIn(id, label) ?? (id.startsWith('operations/') ? id.slice('operations/'.length) : label)
   }
   const isUnnamed = fault.name === fault.effect
   if (fault.strikes === 'domain' && isUnnamed) return fault.parts.length === 1 ? fault.parts[0] : fault.kind

@@ -28,10 +28,10 @@ import { loweringText, ownerOfWait } from './failover-facts.js'
 import { maintenanceFacts } from './maintenance.js'
 import { withProviderRemark } from './provider-remark.js'
 import { queueLines } from './queue-facts.js'
-import { survivalFacts } from './reaction-facts.js'
 import { isRetryStorm, retryLines } from './retry-facts.js'
 import { riskRanking, riskTableOf } from './risks.js'
 import { slaLines } from './sla-facts.js'
+import { survivalFacts } from './survival.js'
 import { imbalanceOf } from './traffic-facts.js'
 import { warningLines } from './warning-facts.js'
 
@@ -62,7 +62,7 @@ export function explainService(service: ServiceResult, context: Explained): Expl
   if (target?.metric === 'imbalance' && hasConnections(service))
     return { lines: [], blocks: [connectionBlock(service, target.verdict === 'fail')] }
   const maintenance = maintenanceFacts(service, periodOf(result)).map(fact => factsBlock([fact]))
-  const survives = survivalFacts(service).map(fact => factsBlock([fact]))
+  const survives = survivalFacts(service, result.services).map(fact => factsBlock([fact]))
   if (service.downtime === 0) return { lines: [], blocks: [...survives, ...maintenance] }
   // Its figures for a year or a month would depend on the horizon.
   if (service.withoutRepair)
@@ -155,10 +155,17 @@ function outagesLine(service: ServiceResult, result: RunResult): string {
         ? `one outage every ${grouped(rounded(1 / rate))} ${isTrial ? 'trials' : 'years'}`
         : `${counted(rounded(rate), 'outage')} a ${isTrial ? 'trial' : 'year'}`
   if (forcing !== undefined) return `${often}, mean ${duration(forcing.meanOutage)}`
-  const length = outages.lengths === null ? '' : `, median ${duration(outages.lengths.p50)}`
+  // A reader who multiplies these two figures would get more downtime than there is.
+  const arePartial =
+    outages.lengths !== null && outages.lengths.p50 * count > service.downtime && hasPartialOutages(service)
+  const median = outages.lengths === null ? '' : `, median ${duration(outages.lengths.p50)}`
+  const length = arePartial ? `${median}; partial ones count by their share` : median
   if (!months?.broken) return often + length
   return `${often}${length}; ${percent(months.broken, months.total)} of months are over the budget`
 }
+
+const hasPartialOutages = ({ equalCauses = [] }: ServiceResult): boolean =>
+  equalCauses.some(({ fault }) => (fault?.share ?? 1) < 1)
 
 /** What shortens each phase of an outage. */
 const REMEDIES: Readonly<Record<keyof PhaseTimes, string>> = {

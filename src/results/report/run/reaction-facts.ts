@@ -1,18 +1,7 @@
-import { inSingular } from '../../../base/diagnostics/index.js'
-import type { OperationResult, RunResult, Tolerance } from '../../index.js'
+import type { OperationResult, RunResult } from '../../index.js'
 import type { Fact } from '../document/blocks.js'
 import { amountText } from '../format/data-loss.js'
 import { counted, duration, grouped } from '../format/numbers.js'
-
-/** `the loss of any one zone, or of any 2 nodes` */
-export function survivalFacts({ survives = [] }: { readonly survives?: readonly Tolerance[] }): Fact[] {
-  const parts = survives.map(
-    ({ kind, count }) => `any ${count === 1 ? `one ${inSingular(kind)}` : counted(count, kind)}`,
-  )
-  return parts.length === 0
-    ? []
-    : [{ kind: 'survives', label: 'survives', value: `the loss of ${parts.join(', or of ')}` }]
-}
 
 /** By default, Envoy and gRPC eject at most a tenth of the members. */
 const FEWEST_FOR_DEFAULT = 10

@@ -32,8 +32,8 @@ import { explainSolvedDurability, untargetedDurability } from '../run/durability
 import { shownTargets } from '../run/maintenance.js'
 import { withProviderRemark } from '../run/provider-remark.js'
 import { rangesLines } from '../run/range-lines.js'
-import { survivalFacts } from '../run/reaction-facts.js'
 import { riskRanking, riskTableOf } from '../run/risks.js'
+import { survivalFacts } from '../run/survival.js'
 import { linesFor, scopeOfSolution } from '../run/verdict-scope.js'
 import { asCausesOfRun, causesBlock } from './causes.js'
 import { changesBlock } from './changes.js'
@@ -263,7 +263,7 @@ function explanationOf(
       risks === null
         ? causesBlock(service, MOST_CAUSES)
         : { kind: 'ranking', ...withProviderRemark(riskRanking(risks), { id: service.id, ...asCausesOfRun(service) }) },
-      (!isBrief || target?.verdict === 'pass') && factsBlock(survivalFacts(service)),
+      (!isBrief || target?.verdict === 'pass') && factsBlock(survivalFacts(service, result.services)),
       ...solvedMaintenanceFacts(service, period).map(fact => factsBlock([fact])),
       !details &&
         !result.expectations.some(one => one.subject === service.id && limitsLosses(one)) &&

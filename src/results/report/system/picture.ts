@@ -22,7 +22,7 @@ const FITTED = 0.68
 /** The widest picture that is legible in half of a page. */
 const BESIDE = 760
 /** With more boxes and arrows of services, a picture leaves the first screen. */
-const MOST_DRAWN = 12
+const MOST_DRAWN = 18
 
 export interface PictureOptions {
   readonly colour?: Palette

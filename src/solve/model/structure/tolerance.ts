@@ -11,7 +11,7 @@ const MOST_WORK = 200_000
 const MOST_TARGETS = 12
 
 /** How many domains of each kind, and how many nodes, a service with a target can lose at once. */
-export function toleranceFields(scenario: Scenario, s: number): { survives?: Tolerance[] } {
+export function toleranceFields(scenario: Scenario, s: number): { survives?: Tolerance[]; survivesAfter?: string[] } {
   const { services, nodes, domains, expectations } = scenario
   if (!expectations.slice(0, MOST_TARGETS).some(({ subject }) => subject === services[s].id)) return {}
   const needed = neededBy(scenario, s)
@@ -41,7 +41,10 @@ export function toleranceFields(scenario: Scenario, s: number): { survives?: Tol
       ),
   }
   const survives = [...ofDomains, ofNodes].filter(({ count }) => count > 0)
-  return survives.length === 0 ? {} : { survives }
+  const failingOver = needed
+    .map(n => services[n])
+    .filter(one => isProtocol(one.redundancy) || one.standby !== undefined)
+  return survives.length === 0 ? {} : { survives, survivesAfter: failingOver.map(({ id }) => id) }
 }
 
 /** Pools in series need no search, however large they are. Null for other systems. */
