@@ -8,18 +8,21 @@ import { fileURLToPath } from 'node:url'
 
 const NINES = fileURLToPath(new URL('../../dist/cli/main.js', import.meta.url))
 const REFUSED = '  # refused\n'
-const BLOCK = /(?:<!-- file: (\S+) -->\n+)?^```(\w*)\n([\s\S]*?)^```$/gm
+const BLOCK = /(?:<!-- (file|same as): (\S+) -->\n+)?^```(\w*)\n([\s\S]*?)^```$/gm
 
 /**
  * In a block of the language `console`, each line `$ nines …` gets what the command prints. A block below
- * `<!-- file: NAME -->` is saved under that name first, and a block of the language `diff` changes that file. Each SVG
+ * `<!-- file: NAME -->` is saved under that name first, and a block of the language `diff` changes that file. A block
+ * below `<!-- same as: NAME -->` gets the text of that file. Each SVG
  * file that the commands write and the page shows is a picture of the manual.
  */
 export function withConsoleOutput(page: string, savePicture: (name: string, svg: string) => void): string {
   if (!page.includes('```console')) return page
   const folder = mkdtempSync(join(tmpdir(), 'nines-page-'))
   try {
-    const text = page.replace(BLOCK, (whole, file: string | undefined, language: string, body: string) => {
+    const text = page.replace(BLOCK, (whole, use: string, file: string | undefined, language: string, body: string) => {
+      if (use === 'same as')
+        return `<!-- same as: ${file} -->\n\n\`\`\`${language}\n${readFileSync(join(folder, file!), 'utf8')}\`\`\``
       if (file !== undefined) {
         const path = join(folder, file)
         writeFileSync(path, language === 'diff' ? patched(readFileSync(path, 'utf8'), body) : body)

@@ -16,7 +16,7 @@ import type { ReadFile, Reading } from './shape/reading.js'
 import { extend } from './text/extend.js'
 import { otherFormat } from './text/other-format.js'
 import { parseTree } from './text/parse.js'
-import { placeholdersLeftIn } from './text/placeholders.js'
+import { type MarkedLine, placeholdersLeftIn } from './text/placeholders.js'
 import { printTree } from './text/print-tree.js'
 import { type MapTree, withEntry } from './text/tree.js'
 import { withMiddles } from './text/uncertain.js'
@@ -49,6 +49,8 @@ export interface LoadedScenario {
   readonly draft: Draft | null
   /** Absent if there are errors. */
   readonly original?: Original
+  /** The lines that are marked as placeholders; absent if there are errors. */
+  readonly placeholders?: readonly MarkedLine[]
 }
 
 /** A file as its author wrote it, merged with everything it extends. Variants are made from it. */
@@ -99,7 +101,8 @@ function loadUntried(text: string, file: string, options: LoadOptions): LoadedSc
   const readTable = cachedReader(readFile, tables)
   const made = asked === null ? null : readTree(asked, readTable, problems)
   if (tree !== null && !hasErrors(problems)) warnOfUnusedValues(tree, problems)
-  const placeholders = asked === null ? 0 : placeholdersLeftIn(withoutUnusedValues(asked), sources.values())
+  const marked = asked === null ? [] : placeholdersLeftIn(withoutUnusedValues(asked), sources.values())
+  const placeholders = marked.length
   if (made !== null && placeholders > 0 && !hasErrors(problems)) problems.push(...loneEntry(made.parsed, made.scenario))
   const helped =
     asked !== null && hasErrors(problems)
@@ -116,7 +119,14 @@ function loadUntried(text: string, file: string, options: LoadOptions): LoadedSc
   const original = { text: whole, tree: asked, readFile: readTable, tables }
   const names = variant === undefined ? variantNamesIn(asked) : { variant }
   const scenario = { ...made.scenario, ...names, ...(placeholders > 0 && { placeholders }) }
-  return { ...found, scenario, tree: made.tree, draft: draftOf(made.parsed, asked, readTable), original }
+  return {
+    ...found,
+    scenario,
+    tree: made.tree,
+    draft: draftOf(made.parsed, asked, readTable),
+    original,
+    placeholders: marked,
+  }
 }
 
 /** Its values are written out, so an edit changes one use of a `$name` and leaves the others. */

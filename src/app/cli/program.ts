@@ -27,6 +27,7 @@ import {
   variant,
   workers,
 } from './study-options.js'
+import { withMeant } from './usual-slips.js'
 
 /**
  * Runs a command line and returns its exit code. Commands are loaded when they are called, so a calculation does not
@@ -38,7 +39,7 @@ export async function main(args: readonly string[], environment: Environment): P
     return EXIT.usage
   }
   let code: number = EXIT.ok
-  const program = commandLine(environment, result => {
+  const program = commandLine(args, environment, result => {
     code = result
   })
   try {
@@ -90,7 +91,7 @@ standard output, everything else to standard error.`
 
 type Report = (code: number) => void
 
-function commandLine(environment: Environment, report: Report): Command {
+function commandLine(args: readonly string[], environment: Environment, report: Report): Command {
   const program = new Command('nines')
     .description('Simulates a cluster from a scenario file: its availability, and the causes of its downtime.')
     .version(environment.version)
@@ -105,6 +106,7 @@ function commandLine(environment: Environment, report: Report): Command {
     .configureOutput({
       writeOut: text => environment.stdout.write(text),
       writeErr: text => environment.stderr.write(text),
+      outputError: (text, write) => write(withMeant(text, args)),
       getOutHelpWidth: () => 80,
       getErrHelpWidth: () => 80,
     })

@@ -238,9 +238,7 @@ export const otherStartingValues: readonly { readonly part: string; readonly wri
     {
       part: 'cloud VM',
       write: `\`mtbf: ${SERVER_MTBF}\`, \`mttr: ${placeholders['machine-mttr'].value}\``,
-      basis: guessed(
-        'we found no measured rate for a public cloud, so it is that of a server. [Azure] states the repair',
-      ),
+      basis: guessed('it is the rate of a server. [Azure] states the repair'),
     },
     {
       part: 'GPU server',

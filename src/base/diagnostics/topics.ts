@@ -13,7 +13,7 @@ export interface Topic {
 
 // biome-ignore format: a table
 const ROWS: readonly (readonly [names: string, write: string, title: string, page: string, example: string])[] = [
-  ['redundancy, fault tolerance, high availability, HA, replicas', 'a `count` of nodes, and how many the service `needs`', 'Services', 'model/services.md#when-a-service-is-up', 'web-shop'],
+  ['redundancy, fault tolerance, high availability, HA', 'a `count` of nodes, and how many the service `needs`', 'Services', 'model/services.md#when-a-service-is-up', 'web-shop'],
   ['failover, automatic recovery, heartbeat, failure detector', '`standby` with its `detector`', 'Failover', 'model/failover.md', 'active-standby'],
   ['failover time, time to fail over', '`promotion` and `detector` of a `standby` set it, and the target `failover` limits it', 'Failover', 'model/failover.md', 'active-standby'],
   ['manual recovery, manual failover', '`manual` of a `standby`, or a `crew`', 'On call', 'model/on-call.md', 'one-technician-or-two'],

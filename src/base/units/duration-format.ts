@@ -1,7 +1,11 @@
-import { DURATION_UNITS, MILLISECOND, MINUTE, SECOND, WEEK } from './duration-units.js'
+import { DURATION_UNITS, MILLISECOND, MINUTE, SECOND, WEEK, YEAR } from './duration-units.js'
 
 /** The units in output. Weeks are accepted in input only. */
 const SHOWN = DURATION_UNITS.filter(([, length]) => length !== WEEK)
+
+/** Further digits tell nobody anything, and soon need an exponent. */
+export const LONGEST_SHOWN = 1e12 * YEAR
+const OVER_LONGEST = 'over a trillion years'
 
 /**
  * A readable duration, rounded to its two largest units: `6m 12s`, `1d 4h`, `250ms`. Less than a microsecond has three
@@ -14,6 +18,7 @@ export function formatDuration(us: number): string {
   if (us < 0) return `-${formatDuration(-us)}`
   if (us === Infinity) return 'forever'
   if (us === 0) return '0s'
+  if (us > LONGEST_SHOWN) return OVER_LONGEST
   if (us < 1) return `${Number(us.toPrecision(3))}us`
   const first = SHOWN.findIndex(([, length]) => length <= us)
   const fine = Math.min(first + 1, SHOWN.length - 1)

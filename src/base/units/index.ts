@@ -34,7 +34,7 @@ export {
   parseMeanDuration,
   parseSignedDuration,
 } from './duration.js'
-export { formatDuration, formatRounded, printDuration } from './duration-format.js'
+export { formatDuration, formatRounded, LONGEST_SHOWN, printDuration } from './duration-format.js'
 export { DURATION_PATTERN, POSITIVE_DURATION_PATTERN } from './duration-pattern.js'
 export {
   DAY,

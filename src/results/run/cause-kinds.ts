@@ -11,7 +11,9 @@ const OF_LINKS = ['partition', 'one-way', 'loss', 'delay']
 export { failingOverIn, isProviderFault }
 
 /** A cause with what is known of its origin. */
-export interface ClassedCause extends Pick<CauseShare, 'id' | 'planned'>, Pick<EqualCauses, 'fault' | 'operation'> {}
+export interface ClassedCause extends Pick<CauseShare, 'id' | 'planned'>, Pick<EqualCauses, 'fault' | 'operation'> {
+  readonly label?: string
+}
 
 /** What would mend a cause, and the kind under which the JSON of a result counts it. */
 // biome-ignore format: a line each for services, nodes, and the rest

@@ -1,5 +1,6 @@
 /** Adds the lines to write to the errors of a natural guess. The shapes cannot, because they see only their own value. */
 import { type Phrase, type Problem, say, words } from '../../base/diagnostics/index.js'
+import { isKeyList } from '../shape/object.js'
 import { flowOf, printText } from '../text/print-tree.js'
 import { type MapTree, type Place, spanOf, type Tree } from '../text/tree.js'
 import { keysOf, type Lines, sectionOf, type Written } from './guess.js'
@@ -19,7 +20,7 @@ const LONGEST_LINE = 400
 
 /** All errors within such an entry become one. */
 export function withLinesToWrite(root: MapTree, problems: readonly Problem[]): Problem[] {
-  let found = [...problems]
+  let found = withKindsOfNames(root, problems)
   const visit = (parent: Tree, above: readonly string[]): void => {
     if (parent.kind === 'scalar' || above.length === MOST_DEPTH) return
     const parts =
@@ -42,7 +43,8 @@ export function withLinesToWrite(root: MapTree, problems: readonly Problem[]): P
         const improved = (problem: Problem): Problem => {
           if (problem !== unknown) return own.includes(problem) ? withMeaningOfWord(problem, written) : problem
           if (byRule === null || problem.suggestion === null) return withWayToKeys(problem, written)
-          const otherwise = withLines(problem, byRule, place, written).help
+          const similar = problem.suggestion.otherwise!.filter(help => !isKeyList(help))
+          const otherwise = [...similar, ...withLines(problem, byRule, place, written).help]
           return { ...problem, suggestion: { ...problem.suggestion, otherwise } }
         }
         found = found.map(improved)
@@ -62,7 +64,7 @@ export function withLinesToWrite(root: MapTree, problems: readonly Problem[]): P
     }
   }
   visit(root, [])
-  return withKindsOfNames(root, found)
+  return found
 }
 
 const isLong = ({ instead, add }: Lines): boolean => (instead ?? add ?? '').length > LONGEST_LINE

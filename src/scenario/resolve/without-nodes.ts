@@ -3,6 +3,11 @@ import type { Root } from '../language/root.js'
 import type { Scenario } from '../scenario.js'
 import { hasNoNodes } from '../services/service-kind.js'
 import { type Reading, report } from '../shape/reading.js'
+import type { Place } from '../text/tree.js'
+
+/** Whether other services come from another file, as they do where a file extends a draft that has dropped this one. */
+const isOnlyChanged = ({ source }: Place, { services }: Root): boolean =>
+  services.some(({ namePlace }) => namePlace.source !== source)
 
 /** Reports services without members that would always be up, and those that get restarts. */
 export function checkServicesWithoutNodes(root: Root, scenario: Scenario, reading: Reading): void {
@@ -16,6 +21,9 @@ export function checkServicesWithoutNodes(root: Root, scenario: Scenario, readin
         help: [
           words('name the nodes that it runs on with `on`, or write the `availability` of a service that you rent'),
           say`or give it a hard dependency, or a fault with ${`errors: { service: ${id}, share: 100% }`}`,
+          ...(isOnlyChanged(place, root)
+            ? [say`if you meant to change ${id} of the file that this one extends: it has no such service now`]
+            : []),
         ],
       })
     }

@@ -1,6 +1,7 @@
-import { type Phrase, say, suggest } from '../../base/diagnostics/index.js'
+import { listing, type Phrase, say, suggest } from '../../base/diagnostics/index.js'
 import { parseHours } from '../../base/units/index.js'
 import { flowOf } from '../text/print-tree.js'
+import { addSpellings } from '../text/spellings.js'
 import {
   isNull,
   type MapEntry,
@@ -78,17 +79,19 @@ export function object<F extends KeyFields>(
   refused: Refusals = {},
 ): Shape<FieldsOf<F>> {
   const keys = Object.keys(fields)
+  const aliases = keys.flatMap(key => (fields[key].alias === null ? [] : [[fields[key].alias, key] as const]))
+  if (aliases.length > 0) addSpellings(new Map([...keys.map(key => [key, key] as const), ...aliases]))
   return {
-    expected: `a map of ${keys
-      .slice(0, 4)
-      .map(key => `\`${key}\``)
-      .join(', ')}${keys.length > 4 ? ', …' : ''}`,
+    expected: mapText(keys),
     read: (tree, reading) => read(fields, rules, refused, tree, reading) as FieldsOf<F>,
     fallback: () => Object.fromEntries(keys.map(key => [key, absent(fields[key])])) as FieldsOf<F>,
     complete: tree => complete(fields, tree),
     schema: schemas => schemaOf(fields, rules, schemas),
   }
 }
+
+const mapText = (keys: readonly string[]): string =>
+  `a map of ${[...keys.slice(0, 4).map(key => `\`${key}\``), ...(keys.length > 4 ? ['…'] : [])].join(', ')}`
 
 const nowhere: Place = { source: { file: '', text: '', lineStarts: [0] }, start: 0, end: 0, byDefault: true }
 
@@ -122,7 +125,7 @@ function read(
     }
     for (const rule of rules) rule.check(present, tree, reading)
   } else {
-    reportMismatch(object(fields).expected, tree, reading, inMainKey(fields, tree))
+    reportMismatch(mapText(Object.keys(fields)), tree, reading, inMainKey(fields, tree))
     for (const key of Object.keys(fields)) value[key] = absent(fields[key], tree.place)
   }
   if (failedSince(reading, before)) reading.broken.add(value)
@@ -204,9 +207,21 @@ function reportUnknownKey(entry: MapEntry, meant: string | null, fields: KeyFiel
     suggestion:
       text === null || meant === null
         ? null
-        : { text, edits: [{ span: spanOf(entry.keyPlace), replacement: meant }], otherwise: [keyList(keys)] },
+        : {
+            text,
+            edits: [{ span: spanOf(entry.keyPlace), replacement: meant }],
+            otherwise: [similarKeys(entry.key, meant, keys), keyList(keys)],
+          },
     help: meant === null ? [...(taken === null ? [] : [say`did you mean ${taken}?`]), keyList(keys)] : [],
   })
+}
+
+const MOST_SIMILAR = 4
+
+/** For a key whose value does not fit the key that it resembles most. */
+function similarKeys(key: string, meant: string, keys: readonly string[]): Phrase {
+  const similar = [...new Set([meant, ...keys.filter(one => one.startsWith(key.slice(0, 4)))])].slice(0, MOST_SIMILAR)
+  return say`it resembles ${listing(similar, 'and')}, but a new name alone does not mend this entry`
 }
 
 const keyLists = new WeakSet<Phrase>()

@@ -1,6 +1,7 @@
 import { makeSource, type Problem, type SourceText, say, words } from '../../base/diagnostics/index.js'
 import { type ReadFile, report } from '../shape/reading.js'
 import { parseTree } from './parse.js'
+import { otherSpelling } from './spellings.js'
 import {
   entryOf,
   inLongForm,
@@ -83,7 +84,12 @@ export function merge(
   prepare: (map: MapTree, keys: readonly string[]) => MapTree = map => map,
   path: Path = [],
 ): MapTree {
-  const upper = new Map(over.entries.map(entry => [entry.key, entry]))
+  const baseKeys = base.entries.map(({ key }) => key)
+  // The keys of a section are the user's names.
+  const inBase = (key: string): string => (path.length === 1 ? undefined : otherSpelling(key, baseKeys)) ?? key
+  const isTwice = new Set(over.entries.map(({ key }) => inBase(key))).size < over.entries.length
+  const keyFor = ({ key }: MapEntry): string => (isTwice ? key : inBase(key))
+  const upper = new Map(over.entries.map(entry => [keyFor(entry), entry]))
   const entries: MapEntry[] = []
   for (const entry of prepare(base, [...upper.keys()]).entries) {
     const top = upper.get(entry.key)
@@ -96,6 +102,6 @@ export function merge(
     else if (!isNull(top.value)) entries.push(top)
   }
   // A null that removes nothing stays, and is reported as a key without a value.
-  for (const entry of over.entries) if (upper.has(entry.key)) entries.push(entry)
+  for (const entry of over.entries) if (upper.has(keyFor(entry))) entries.push(entry)
   return { ...over, entries }
 }

@@ -10,9 +10,17 @@ const marked = new RegExp(String.raw`^[^#\n]*#[ \t]*${PLACEHOLDER_MARK}\b`, 'gm'
 
 export const placeholdersIn = (text: string): number => text.match(marked)?.length ?? 0
 
-/** The number of marks in some files, without those whose whole value is absent from the tree that they merge to. */
-export function placeholdersLeftIn(merged: MapTree, sources: Iterable<SourceText>): number {
-  let count = 0
+export interface MarkedLine {
+  readonly file: string
+  /** From 1. */
+  readonly line: number
+  /** Without its comment. */
+  readonly text: string
+}
+
+/** The marks in some files, without those whose whole value is absent from the tree that they merge to. */
+export function placeholdersLeftIn(merged: MapTree, sources: Iterable<SourceText>): MarkedLine[] {
+  const found: MarkedLine[] = []
   for (const source of sources) {
     const marks = [...source.text.matchAll(marked)]
     if (marks.length === 0) continue
@@ -23,10 +31,11 @@ export function placeholdersLeftIn(merged: MapTree, sources: Iterable<SourceText
       let line = lineAt(source, index)
       // A long comment stands above its value.
       while (lines[line]?.trimStart().startsWith('#')) line++
-      if (byLine.get(line)?.some(({ start }) => left.has(start)) ?? true) count++
+      if (byLine.get(line)?.some(({ start }) => left.has(start)) ?? true)
+        found.push({ file: source.file, line: line + 1, text: (lines[line] ?? '').replace(/#.*/s, '').trim() })
     }
   }
-  return count
+  return found
 }
 
 const partsOf = (tree: Tree): readonly Tree[] =>

@@ -3,6 +3,7 @@ import { fields } from '../language/root.js'
 import { reportUnknownName } from '../resolve/context.js'
 import { type Reading, readingAside, report } from '../shape/reading.js'
 import { merge } from '../text/extend.js'
+import { otherSpelling } from '../text/spellings.js'
 import {
   entryOf,
   inLongForm,
@@ -123,13 +124,13 @@ function replaced(tree: Tree, steps: readonly Step[], value: Tree, parent: strin
   // The keys of Kafka contain dots, also those that the file leaves at their defaults.
   const isKafka = parent === 'kafka'
   const { key, rest } = firstKey(steps, isKafka ? [steps.map(({ key }) => key).join('.')] : keys)
-  const old = entryOf(map, key)
   const noun = NAMED.get(parent)
+  const old = entryOf(map, (noun === undefined ? otherSpelling(key, keys) : undefined) ?? key)
   if (old === undefined && noun !== undefined && (rest.length > 0 || value.kind !== 'map' || parent === VALUES)) {
     reportUnknownName(reading, noun, { value: key, place }, keys)
     return tree
   }
-  if (old !== undefined && rest.length === 0 && isNull(value)) return withoutKeys(map, [key])
+  if (old !== undefined && rest.length === 0 && isNull(value)) return withoutKeys(map, [old.key])
   const inside: Tree = old === undefined ? { kind: 'map', place, entries: [] } : inLongForm(key, old.value)
   const entry = { key, keyPlace: place, value: replaced(inside, rest, value, noun === undefined ? key : '', reading) }
   if (old !== undefined) return { ...map, entries: map.entries.map(one => (one === old ? entry : one)) }

@@ -1,4 +1,11 @@
-import { hasErrors, renderConcise, renderGithub, renderJson, sortProblems } from '../../../base/diagnostics/index.js'
+import {
+  escapeControls,
+  hasErrors,
+  renderConcise,
+  renderGithub,
+  renderJson,
+  sortProblems,
+} from '../../../base/diagnostics/index.js'
 import { counted } from '../../../results/report/index.js'
 import { writtenServices } from '../../../scenario/index.js'
 import { patchesOf, readVariant } from '../../../scenario/variants/index.js'
@@ -51,6 +58,11 @@ function withVariants(read: ScenarioFile): ScenarioFile {
   return { ...read, problems }
 }
 
+/** The figures that an import left open, each with its place. A named one stands for all its uses. */
+function placeholderLines({ placeholders = [] }: ScenarioFile): string {
+  return placeholders.map(({ file, line, text }) => `  ${file}:${line}: ${escapeControls(text)}\n`).join('')
+}
+
 function showRead(environment: Environment, read: ScenarioFile, color: ColorChoice): void {
   showProblems(environment, read, color)
   if (hasErrors(read.problems) || read.scenario === null) return
@@ -63,4 +75,5 @@ function showRead(environment: Environment, read: ScenarioFile, color: ColorChoi
   ]
   const warned = read.problems.length > 0 ? `, ${tally(read.problems)}` : ''
   environment.stdout.write(`${read.file}: valid${warned} (${parts.join(', ')})\n`)
+  environment.stdout.write(placeholderLines(read))
 }

@@ -6,6 +6,7 @@ import {
   formatRounded,
   grouped,
   HOUR,
+  LONGEST_SHOWN,
   MILLISECOND,
   MINUTE,
   SECOND,
@@ -21,7 +22,7 @@ export function durationWithin(us: number, open: number): string {
   const steps = us >= YEAR ? YEAR_STEPS : STEPS
   const step = steps.findLast(s => s <= Math.min(open, us)) ?? steps[0]
   const rounded = Math.round(us / step) * step
-  if (us < YEAR) return formatRounded(rounded, 16)
+  if (us < YEAR || us > LONGEST_SHOWN) return formatRounded(rounded, 16)
   const decimals = step < YEAR / 10 ? 2 : step < YEAR ? 1 : 0
   return `${grouped((rounded / YEAR).toFixed(decimals))}y`
 }

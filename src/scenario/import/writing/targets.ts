@@ -4,6 +4,10 @@ import { type JoinedService, reachedFrom, unitsOf } from './service.js'
 
 const MOST_TARGETS = 3
 
+/** Nobody calls a worker either, so only its name tells it from an entry. The names decide the order, and no figure. */
+const BACKGROUND = /worker|consumer|scheduler|cron|sidekiq|celery|beat\b|\bjobs?\b|processor|migrat|cleanup/i
+const FRONT = /front|\bweb\b|\bui\b|\bwww\b|gateway|ingress|proxy|nginx/i
+
 const hasOnly = (service: JoinedService, test: (unit: ImportedUnit) => boolean): boolean =>
   unitsOf(service).length > 0 && unitsOf(service).every(test)
 
@@ -39,5 +43,10 @@ export function entriesOf(services: readonly JoinedService[]): JoinedService[] {
   const outermost = candidates.filter(
     service => !candidates.some(other => other !== service && reached.get(other)!.has(service)),
   )
-  return outermost.sort((a, b) => reached.get(b)!.size - reached.get(a)!.size).slice(0, MOST_TARGETS)
+  const isNamed = (pattern: RegExp, { name }: JoinedService): number => Number(pattern.test(name))
+  const inOrder = (a: JoinedService, b: JoinedService): number =>
+    isNamed(BACKGROUND, a) - isNamed(BACKGROUND, b) ||
+    reached.get(b)!.size - reached.get(a)!.size ||
+    isNamed(FRONT, b) - isNamed(FRONT, a)
+  return outermost.sort(inOrder).slice(0, MOST_TARGETS)
 }

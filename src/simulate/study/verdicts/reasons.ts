@@ -7,6 +7,7 @@ import {
   isAboutFirstOutage,
 } from '../../../results/index.js'
 import { backupAskedFor, type Expectation, hasPrimary, needsCounting } from '../../../scenario/index.js'
+import { whyLagIsNeeded } from '../../../solve/model/index.js'
 import { subjectOf } from '../estimates/subject.js'
 import { hasNoUpperEnd, whyNone } from '../metrics/data.js'
 import { withLossRemedy } from '../metrics/durability.js'
@@ -85,5 +86,7 @@ function onData({ plan, trials }: StudyTrials, expectation: Expectation, judged:
       : isOfFailovers
         ? ': faults that meet by chance, or a false suspicion'
         : ''
-  return { open: null, result: { ...result, why: `no trial showed this, but it can happen${cause}`, moreTrials: null } }
+  // Without a lag, trials lack the usual way to lose a write.
+  const doubt = whyLagIsNeeded(plan.scenario, expectation) ?? `no trial showed this, but it can happen${cause}`
+  return { open: null, result: { ...result, why: doubt, moreTrials: null } }
 }

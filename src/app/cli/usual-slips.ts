@@ -1,0 +1,22 @@
+/** Command lines that other programs accept, and for which commander has no suggestion. */
+import { operand } from '../../base/diagnostics/index.js'
+
+const FORMATS: Readonly<Record<string, string>> = {
+  json: '--format json',
+  csv: '--format csv',
+  junit: '--format junit',
+  markdown: '--format markdown',
+  md: '--format markdown',
+  html: '-o report.html',
+}
+
+/** Commander's message with what was probably meant. It has the offending word in quotes. */
+export function withMeant(message: string, args: readonly string[]): string {
+  const slip = args.find(word => message.includes(`'${word}'`)) ?? ''
+  const format = slip.slice(2)
+  const meant =
+    slip.startsWith('--') && Object.hasOwn(FORMATS, format)
+      ? FORMATS[format]
+      : slip === args[0] && /\.(ya?ml|json)$/i.test(slip) && `nines run ${operand(slip)}`
+  return meant ? `${message.split('\n')[0]}\n(Did you mean ${meant}?)\n` : message
+}
