@@ -50,6 +50,7 @@ const ROWS: readonly (readonly [names: string, write: string, title: string, pag
   ['canary, blue-green, blast radius, bad release, rollback, deploys', 'the `share` of `errors`', 'Releases', 'model/releases.md', 'releases'],
   ['rolling update, pod disruption budget', '`rollout`, `disruption-budget`', 'Kubernetes', 'systems/kubernetes.md#operations', 'careful-rollout'],
   ['graceful degradation, fallback, optional dependency', 'a `soft` dependency', 'Services', 'model/services.md#dependencies', 'cloud-system'],
+  ['kill, reboot, power off', 'a fault with `crash` for a node, or with `kill-process` for its process', 'Faults', 'model/faults.md#effects', ''],
   ['gray failure, grey failure, slow node, limping', 'a fault with `slow`', 'Faults', 'model/faults.md#effects', 'slow-node'],
   ['cascading failure, thundering herd, retry storm, metastable failure', '`retries`', 'Calls', 'model/calls.md', 'retry-storm'],
   ['response time, service time, latency, tail latency', '`service-time` of a service or `service` of a workload for the work, `latency` of the `network` for messages, and the target `latency`', 'Requests', 'model/requests.md#path-of-a-request', 'balancers'],

@@ -15,8 +15,8 @@ export interface Written {
   /** Its value as YAML in one line, and that of a scalar as text, which is otherwise empty. */
   readonly value: string
   readonly text: string
-  /** The code of its first error. */
-  readonly code: string
+  /** Whether its value could not be read, and its shape knows no correction. */
+  readonly isUnread: boolean
 }
 
 /** What to write. Without `instead`, the entry is to be removed. */

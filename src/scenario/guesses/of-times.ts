@@ -18,7 +18,10 @@ const amountIn = (text: string): number => (Object.hasOwn(AMOUNTS, text) ? AMOUN
 
 /** `1w` for `weekly`, `30m` for `half an hour`, and `84h` for `twice a week`. */
 export function durationIn(written: string): string | undefined {
-  const text = written.toLowerCase().trim()
+  const text = written
+    .toLowerCase()
+    .trim()
+    .replace(/(?<=\d) ?mo(nths?)?$/, ' month')
   const [, times, amount = 'a', word] = /^(?:(\w+)(?: times)? (?:a|an|per) |(.+) )?([a-z]+)$/.exec(text) ?? []
   if (word === undefined) return undefined
   const unit = Object.hasOwn(ADVERBS, word) ? ADVERBS[word] : word.replace(/(ly|s)$/, '')
@@ -86,10 +89,5 @@ function durationLines({ key, text }: Written): Lines | null {
 export const ofTimes: readonly Guess[] = [
   [/^(faults|operations) \S+ every$/, everyLines],
   [/^(faults|operations) \S+ at$/, atLines],
-  // The shapes correct what begins with a number and a unit.
-  [
-    /./,
-    written =>
-      written.code === 'S106' && !/^[\d.]+ ?(mo|months?)$/.test(written.text) ? durationLines(written) : null,
-  ],
+  [/./, written => (written.isUnread ? durationLines(written) : null)],
 ]

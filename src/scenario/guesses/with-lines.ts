@@ -32,8 +32,9 @@ export function withLinesToWrite(root: MapTree, problems: readonly Problem[]): P
       if (own.length === 0) continue
       const path = [...above, key]
       const text = tree.kind === 'scalar' ? tree.text : ''
+      const isUnread = own[0].code === 'S106' && own[0].suggestion === null
       const owner = printText(above.at(-1) ?? '')
-      const written = { root, path, parent, tree, key, text, owner, value: flowOf(tree), code: own[0].code }
+      const written = { root, path, parent, tree, key, text, owner, value: flowOf(tree), isUnread }
       const unknown = own.find(problem => problem.span?.start === keyPlace.start && isPlainUnknownKey(problem))
       const guessed = linesFor(written)
       const byRule = unknown === undefined || guessed !== null ? null : shortened(linesForUnknownKey(written))

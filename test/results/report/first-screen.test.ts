@@ -17,8 +17,8 @@ describe('the stacked bar', () => {
     const { text } = html`${causeBar(['cause', 'downtime'], causes, scale)}`
     return {
       text,
-      starts: numbersIn(text, /<rect class="heat-\d" x="([\d.]+)%/g),
-      widths: numbersIn(text, /<rect class="heat-\d"[^>]* width="([\d.]+)%/g),
+      starts: numbersIn(text, /<rect class="heat-\w" x="([\d.]+)%/g),
+      widths: numbersIn(text, /<rect class="heat-\w"[^>]* width="([\d.]+)%/g),
       colours: numbersIn(text, /<rect class="heat-(\d)/g),
       line: numbersIn(text, /class="limit" x1="([\d.]+)%/g),
     }
@@ -145,7 +145,7 @@ it('the page of a history fits overlapping incidents into its downtime', async (
   const csv = 'start,end,cause\n2025-01-01 00:00,2025-01-01 03:00,disk\n2025-01-01 01:00,2025-01-01 04:00,network\n'
   const { nines } = folder({ 'a.csv': csv })
   const { out } = await nines('calc history a.csv --from 2025-01-01 --to 2025-01-31 --target 99.9% --format html')
-  expect(numbersIn(out, /<rect class="heat-\d"[^>]* width="([\d.]+)%/g)).toEqual([50, 50])
+  expect(numbersIn(out, /<rect class="heat-\w"[^>]* width="([\d.]+)%/g)).toEqual([50, 50])
   expect(numbersIn(out, /class="limit" x1="([\d.]+)%/g)).toEqual([18])
   expect(wordsIn(/<main>.*<\/main>/s.exec(out)[0])).toMatch(/Fail .*Downtime 4h .*Some incidents overlap/)
 })

@@ -230,5 +230,5 @@ it.each([
   ['a; the p99 decides, and --by chooses another metric', 'a; the p99 decides'],
   ['a; `nines compare --what-matters` uses <all>', 'a; nines compare --what-matters uses <all>'],
 ])('a note names a flag only with its command: %s', (message, shown) =>
-  expect(textOf(html`${notes([{ code: 'R400', severity: 'note', message }])}`.text)).toBe(`Note R400 ${shown} | `),
+  expect(textOf(html`${notes([{ code: 'R400', severity: 'note', message }])}`.text)).toBe(`Note R400: ${shown} | `),
 )

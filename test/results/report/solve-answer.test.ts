@@ -108,8 +108,8 @@ describe('advice', () => {
   it('has three rows on one screen, of which the last is the end of the steps', () => {
     const steps = [step(1), step(2), step(3), step(9, true)]
     expect(linesOf({ steps })).toEqual([
-      'Add node 1: 99.50%, half the downtime',
-      'and add node 2: 99.67%, a third of the downtime',
+      'Add node 1: 99.50%, 50% less downtime',
+      'and add node 2: 99.67%, 67% less downtime',
       'and 2 more changes (--details): 99.90% ✓',
       'by formulas',
     ])
@@ -144,7 +144,7 @@ describe('advice', () => {
 
   it.each([
     [0.7, '30% less downtime'],
-    [0.334, 'a third of the downtime'],
+    [0.334, '67% less downtime'],
     [0.15, '85% less downtime'],
     [0.0023, '1/430 of the downtime'],
     [1, 'no gain by itself'],

@@ -64,7 +64,7 @@ async function withTopics(meanings: readonly string[], asked: string, environmen
       (one, i) =>
         `${entry(`manual: ${one.title}`, one.excerpt)}    ${one.path}\n${i === 0 ? exampleLine(exampleFor(environment, one)) : ''}`,
     )
-  return [...meanings, ...sections, ...topics]
+  return meanings.length > 0 ? [...meanings, ...sections] : [...sections, ...topics]
 }
 
 /** People type `Error budget`, `error-budget` and `mtbf:`. */
