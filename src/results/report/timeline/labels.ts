@@ -6,6 +6,9 @@ import { type Frame, LETTER } from './frame.js'
 
 type Colour = Parameters<Palette>[0]
 
+/** In a narrower picture, marks and arrows stand so close that they would run into the later parts of a label. */
+const NARROW = 480
+
 /** The texts of a picture. A text that would cover an earlier one is left out. */
 export class Labels {
   readonly all: Markup[] = []
@@ -22,7 +25,8 @@ export class Labels {
   within(text: string, x: number, y: number, room: number, colour: Colour, ground: Colour): void {
     const letters = Math.floor(room / LETTER)
     if (letters < Math.min(4, text.length)) return
-    this.put(displayWidth(text) <= letters ? text : cut(text.split(' · ')[0], letters, '…'), x, y, colour, ground)
+    const isWhole = displayWidth(text) <= letters && this.#frame.width >= NARROW
+    this.put(isWhole ? text : cut(text.split(' · ')[0], letters, '…'), x, y, colour, ground)
   }
 
   /** Returns whether there was room. */
