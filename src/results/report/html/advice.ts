@@ -41,8 +41,7 @@ export function adviceFigure(advice: Advice, most?: number, measured?: number): 
   // The advice has its own figure for the unchanged system. The page names it only where a gain would look like harm.
   const looksWorse = measured !== undefined && rows.some(({ unavailability }) => unavailability >= measured)
   const remark =
-    adviceRemark(advice, undefined, looksWorse ? measured : before) +
-    (providers === null ? '' : `. Providers ${providers}`)
+    adviceRemark(advice, rows, looksWorse ? measured : before) + (providers === null ? '' : `. Providers ${providers}`)
   return changesFigure(rows, { finding, before, target, remark })
 }
 

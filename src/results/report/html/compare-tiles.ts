@@ -18,7 +18,7 @@ export function tilesOfComparison(result: CompareResult, { shown }: Review): Con
   const other = shown.find(one => one !== variant)
   const tileOf = (label: Content, textOf: (one: ComparedVariant) => string | null): Tile | false => {
     const [value, against] = [variant, other].map(one => (one === undefined ? null : textOf(one)))
-    const beside = against !== null && html`, against ${against} with ${named(other!.name)}`
+    const beside = against !== null && html`<br>against ${against} with ${named(other!.name)}`
     return value !== null && { label, value, note: html`with ${named(variant.name)}${beside}` }
   }
   const standing = standingOf(result, variant)
