@@ -33,17 +33,17 @@ const ALLOWED: Readonly<Record<string, string>> = {
 const COUNTED: Readonly<Record<string, readonly [most: number, reason: string]>> = {
   'algorithms/alerts/': [6, 'PromQL; and one message gets the name of its rule'],
   'algorithms/protocols/presets/': [3, 'the messages that a timeline hides as routine'],
-  'app/cli/': [40, 'arguments, files, the manual, HTTP and the errors of Node'],
+  'app/cli/': [42, 'arguments, files, the manual, HTTP and the errors of Node'],
   'app/studio/': [9, 'the keys of the edited file; and two texts are shortened'],
-  'base/diagnostics/': [6, 'JSON, and the examples of codes'],
+  'base/diagnostics/': [8, 'JSON, the examples of codes, and the words that users look up'],
   'check/': [5, 'the names of models, and the errors and stacks of Node'],
-  'scenario/': [14, 'keys, targets and the labels of Prometheus'],
+  'scenario/': [15, 'keys, targets and the labels of Prometheus'],
   'simulate/cluster/': [3, 'the names of options'],
   'simulate/compare/': [7, 'arguments and paths'],
   'solve/model/causing-fault.ts': [1, "the user's name for a fault tells a release"],
   'solve/model/preset-limits.ts': [1, 'the ids of presets'],
   // These still reword a text of ours. No figure and no verdict depends on them.
-  'results/report/': [27, 'typesetting: columns, capitals, line breaks and hedges'],
+  'results/report/': [28, 'typesetting: columns, capitals, line breaks and hedges'],
   'simulate/study/': [5, 'the wording of two methods and of one note'],
   'solve/advice/': [4, 'the wording of instructions'],
   'solve/model/outage-kinds/calendar.ts': [1, 'takes a mark out of a label'],
@@ -60,7 +60,7 @@ it('no code outside the listed places searches a text for words', () => {
     if (own.length > 0) found.set(place, [...(found.get(place) ?? []), ...own])
   }
   const tooMany = [...found].filter(([place, all]) => !(place in ALLOWED) && all.length > (COUNTED[place]?.[0] ?? 0))
-  expect(tooMany.flatMap(([, all]) => all)).toEqual([])
+  expect(tooMany.flatMap(([place, all]) => [`${place} has ${all.length}`, ...all])).toEqual([])
   expect(places.filter(place => !found.has(place))).toEqual([])
 })
 

@@ -9,13 +9,15 @@ export interface Topic {
   readonly page: string
   /** The name of a shipped scenario, or empty. */
   readonly example: string
+  /** The metric of a target on it, if it has one. */
+  readonly metric: string | undefined
 }
 
 // biome-ignore format: a table
-const ROWS: readonly (readonly [names: string, write: string, title: string, page: string, example: string])[] = [
+const ROWS: readonly (readonly [names: string, write: string, title: string, page: string, example: string, metric?: string])[] = [
   ['redundancy, fault tolerance, high availability, HA', 'a `count` of nodes, and how many the service `needs`', 'Services', 'model/services.md#when-a-service-is-up', 'web-shop'],
   ['failover, automatic recovery, heartbeat, failure detector', '`standby` with its `detector`', 'Failover', 'model/failover.md', 'active-standby'],
-  ['failover time, time to fail over', '`promotion` and `detector` of a `standby` set it, and the target `failover` limits it', 'Failover', 'model/failover.md', 'active-standby'],
+  ['failover time, time to fail over', '`promotion` and `detector` of a `standby` set it, and the target `failover` limits it', 'Failover', 'model/failover.md', 'active-standby', 'failover'],
   ['manual recovery, manual failover', '`manual` of a `standby`, or a `crew`', 'On call', 'model/on-call.md', 'one-technician-or-two'],
   ['preventive failover, preemptive failover', 'a `warning` before a crash', 'Failover', 'model/failover.md', 'false-alarms'],
   ['virtual IP, keepalived, VRRP, MySQL, nginx', '`protocol: keepalived`, `protocol: mysql`', 'Real systems', 'systems/README.md', 'nginx-keepalived-mysql'],
@@ -53,9 +55,9 @@ const ROWS: readonly (readonly [names: string, write: string, title: string, pag
   ['kill, reboot, power off', 'a fault with `crash` for a node, or with `kill-process` for its process', 'Faults', 'model/faults.md#effects', ''],
   ['gray failure, grey failure, slow node, limping', 'a fault with `slow`', 'Faults', 'model/faults.md#effects', 'slow-node'],
   ['cascading failure, thundering herd, retry storm, metastable failure', '`retries`', 'Calls', 'model/calls.md', 'retry-storm'],
-  ['response time, service time, latency, tail latency', '`service-time` of a service or `service` of a workload for the work, `latency` of the `network` for messages, and the target `latency`', 'Requests', 'model/requests.md#path-of-a-request', 'balancers'],
-  ['throughput, requests per second, traffic, load', '`arrivals` of a `workload`, and the target `goodput`', 'Requests', 'model/requests.md#arrivals', 'balancers'],
-  ['error rate, success rate, failed requests', 'the target `request-availability`', 'Metrics', 'model/slos.md#metrics', 'retry-storm'],
+  ['response time, service time, latency, tail latency', '`service-time` of a service or `service` of a workload for the work, `latency` of the `network` for messages, and the target `latency`', 'Requests', 'model/requests.md#path-of-a-request', 'balancers', 'latency'],
+  ['throughput, requests per second, traffic, load', '`arrivals` of a `workload`, and the target `goodput`', 'Requests', 'model/requests.md#arrivals', 'balancers', 'goodput'],
+  ['error rate, success rate, failed requests', 'the target `request-availability`', 'Metrics', 'model/slos.md#metrics', 'retry-storm', 'request-availability'],
   ['exponential backoff, jitter', '`back-off` of a workload or a call', 'Back-off', 'model/calls.md#back-off', 'retry-storm'],
   ['network partition, netsplit, packet loss', 'a fault with `partition` or `loss`', 'The network', 'model/faults.md#the-network', 'raft-broken-links'],
   ['correlated failures, common mode, common cause, beta factor', 'the domains that parts share, or a fault with `hits`', 'Common causes', 'model/releases.md#common-causes', 'rack-power'],
@@ -63,7 +65,7 @@ const ROWS: readonly (readonly [names: string, write: string, title: string, pag
   ['k of n, k-out-of-n', '`needs: 2 of 3`', 'Services', 'model/services.md#when-a-service-is-up', 'lanl-cluster'],
   ['N+1', '`needs: 5 of 6`', 'Services', 'model/services.md#when-a-service-is-up', 'web-shop'],
   ['quorum', '`needs: majority`, or a `protocol`', 'Elections', 'model/failover.md#elections', 'two-zones-or-three'],
-  ['split brain, STONITH, fencing token, fencing', 'the target `two-at-once`', 'Faults', 'model/faults.md', 'fencing'],
+  ['split brain, STONITH, fencing token, fencing', 'the target `two-at-once`', 'Faults', 'model/faults.md', 'fencing', 'two-at-once'],
   ['composite SLA, third party, SaaS, vendor', 'providers in `depends-on`', 'Providers', 'model/providers.md', 'cloud-system'],
   ['series, parallel, serial, reliability block diagram', '`depends-on` for series, `needs: any` for parallel; `and` and `or` in `nines calc`', 'Combined parts', 'guides/calculator.md#combined-parts', 'rack-power'],
   ['maintenance window, planned downtime, maintenance', 'a fault with `at`, `every` and `planned: true`', 'Maintenance', 'model/faults.md#maintenance', 'releases'],
@@ -76,11 +78,11 @@ const ROWS: readonly (readonly [names: string, write: string, title: string, pag
   ['RPO, RTO', 'the targets `data-loss` and `outage-length`', 'Backups', 'model/durability.md#backups', 'disaster-recovery'],
   ['message queue, asynchronous work, queues, broker, consumers, background jobs', 'producers and consumers that depend on a broker', 'Queues', 'model/services.md#queues-and-asynchronous-work', 'cloud-system'],
   ['worker pool, job queue, load leveling, burst, workers, threads, thread pool, capacity', 'the `concurrency` and `queue` of a service, and `arrivals` with `mmpp`', 'Requests', 'model/requests.md#arrivals', 'worker-queue'],
-  ['error budget, SLO', 'the target `availability`; `months-broken` limits the share of months over the budget', 'Error budget', 'model/slos.md#months-years-and-the-error-budget', 'web-shop'],
+  ['error budget, SLO', 'the target `availability`; `months-broken` limits the share of months over the budget', 'Error budget', 'model/slos.md#months-years-and-the-error-budget', 'web-shop', 'availability'],
   ['time to exhaustion of the error budget', '`nines calc budget 99.9% --spent 20m --elapsed 10d`', 'Error budgets', 'guides/calculator.md#error-budgets-and-alerts', ''],
   ['confidence interval of an MTBF', '`nines calc --failures 2 --in 800h`', 'Your own incidents', 'model/nodes.md#your-own-incidents', ''],
 ]
 
-export const topics: readonly Topic[] = ROWS.map(([names, write, title, page, example]) => ({
-  ...{ names: names.split(', '), write, title, page, example },
+export const topics: readonly Topic[] = ROWS.map(([names, write, title, page, example, metric]) => ({
+  ...{ names: names.split(', '), write, title, page, example, metric },
 }))

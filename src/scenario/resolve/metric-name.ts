@@ -1,4 +1,4 @@
-import { type Phrase, say, suggest, topicHint, words } from '../../base/diagnostics/index.js'
+import { findTopics, type Phrase, say, suggest, topicHint, words } from '../../base/diagnostics/index.js'
 import { COST, type Metric, metrics } from '../targets/metrics.js'
 import { type Line, reportPiece } from './expectation-line.js'
 
@@ -45,7 +45,8 @@ function percentileHint(name: string, line: Line): Phrase | null {
 /** What `nines explain` says of the word, with a target of the metric that it names. */
 function termHint(name: string, line: Line): Phrase | null {
   const hint = topicHint(name)
-  const metric = metrics.find(one => hint?.includes(`target \`${one.name}\``))
+  const named = hint === null ? undefined : findTopics(name).has.at(0)?.metric
+  const metric = metrics.find(one => one.name === named)
   if (metric === undefined) return hint === null ? null : words(hint)
   return say`write a target such as ${metric.example.replace(/(?<=\()[^,)]+/, () => line.piece('subject')?.text ?? '')}`
 }
