@@ -1,7 +1,7 @@
 /** Reads the JSON of `calc history`, which any version may have written. */
 import { z } from 'zod'
 import { sum } from '../base/numerics/index.js'
-import { MILLISECOND, YEAR } from '../base/units/index.js'
+import { DAY, dayNumber, HOUR, MINUTE, SECOND, YEAR } from '../base/units/index.js'
 import type { OutageRecord } from './incident-history.js'
 
 const amount = z.int().nonnegative()
@@ -38,8 +38,11 @@ const historySchema = z
   .refine(({ known, downtime }) => downtime <= known, { path: ['downtime'] })
 
 /** NaN for a time that the document lacks. */
-const microseconds = (time: string | number | undefined): number =>
-  typeof time === 'string' ? Date.parse(time) * MILLISECOND : Number(time)
+function microseconds(time: string | number | undefined): number {
+  if (typeof time !== 'string') return Number(time)
+  const [year, month, day, hours = 0, minutes = 0, seconds = 0] = time.split(/\D/, 6).map(Number)
+  return dayNumber({ year, month, day }) * DAY + hours * HOUR + minutes * MINUTE + seconds * SECOND
+}
 
 /** The record, or the path of the first field that is missing or wrong. */
 export function parseOutageRecord(document: object, file: string): OutageRecord | string {

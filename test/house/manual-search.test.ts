@@ -19,7 +19,7 @@ it.each([
   ['gRPC', 'model/balancers.md'],
   ['keep-alive', 'model/balancers.md'],
   ['maximum connection age', 'model/balancers.md'],
-  ['witness', 'protocols/paxos.md'],
+  ['witness', 'limits.md'],
   ['N+1', 'model/services.md'],
   ['circuit breaker', 'limits.md'],
 ])('`nines explain %s` leads to %s', (word, page) => {

@@ -1,7 +1,6 @@
 import { suggest } from '../../base/diagnostics/index.js'
 import type { Invariant, Plain, Protocol } from './contract.js'
 import { completeTraits, ownTraits, wrongTrait } from './own-traits.js'
-import type { AnyProtocol } from './protocol-for.js'
 import type { Traits } from './traits.js'
 import { type ClientWorkload, type Condition, wrongWorkload } from './workload.js'
 
@@ -93,7 +92,10 @@ export function readOwnProtocol(
 }
 
 /** A message in one short line. A module need not have `describe`. */
-export const describeMessage = (protocol: Partial<Pick<AnyProtocol, 'describe'>>, message: unknown): string =>
+export const describeMessage = (
+  protocol: Partial<Pick<Protocol<unknown, unknown, unknown>, 'describe'>>,
+  message: unknown,
+): string =>
   protocol.describe === undefined ? String(JSON.stringify(message)).slice(0, 60) : protocol.describe(message)
 
 /** The end of a sentence about a missing name, if another one may stand for it. */

@@ -69,7 +69,7 @@ const ROWS: readonly (readonly [names: string, write: string, title: string, pag
   ['composite SLA, third party, SaaS, vendor', 'providers in `depends-on`', 'Providers', 'model/providers.md', 'cloud-system'],
   ['series, parallel, serial, reliability block diagram', '`depends-on` for series, `needs: any` for parallel; `and` and `or` in `nines calc`', 'Combined parts', 'guides/calculator.md#combined-parts', 'rack-power'],
   ['maintenance window, planned downtime, maintenance', 'a fault with `at`, `every` and `planned: true`', 'Maintenance', 'model/faults.md#maintenance', 'releases'],
-  ['business hours, office hours, working hours, next business day, on call', '`hours` of a crew or a fault; for an SLO, of its service', 'On call', 'model/on-call.md', 'one-technician-or-two'],
+  ['business hours, office hours, working hours, next business day, on call, night', '`hours` of a crew or a fault; for an SLO, of its service', 'On call', 'model/on-call.md', 'one-technician-or-two'],
   ['service hours, agreed service time, SLO for business hours', '`hours` of a service', 'Service hours', 'model/slos.md#service-hours', 'service-hours'],
   ['RAID 1, RAID 5, RAID 6, RAID 10', 'disks with `effect: erase`, and `needs` or `replicas`', 'RAID', 'model/durability.md#raid-and-unreadable-sectors', ''],
   ['URE, unrecoverable read error', '`unreadable`', 'RAID', 'model/durability.md#raid-and-unreadable-sectors', ''],

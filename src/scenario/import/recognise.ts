@@ -39,12 +39,15 @@ export function recognise(source: SourceText): Recognised {
   )
 }
 
-/** Whether a file is one of a product. Incidents in JSON may have a `kind` too, but they have no `apiVersion`. */
+/** Whether a file is one of a product. Incidents in JSON may have a `kind` too, but no `apiVersion` or `spec`. */
 export function isConfiguration(source: SourceText): boolean {
   if (/^[\s{-]*["']?apiVersion["']?\s*:/m.test(source.text)) return true
   try {
     const found = recognise(source)
-    return found.kind !== 'kubernetes' || found.documents.some(one => at(one, 'apiVersion') !== undefined)
+    return (
+      found.kind !== 'kubernetes' ||
+      found.documents.some(one => (at(one, 'apiVersion') ?? at(one, 'spec')) !== undefined)
+    )
   } catch (error) {
     if (error instanceof Rejection) return false
     throw error

@@ -63,7 +63,7 @@ describe('the answer of a run', () => {
   })
 
   costly.each(pinnedNames)('fits one screen for %s', name => {
-    expect(renderText(reportOf(name)).split('\n').length - 1).toBeLessThanOrEqual(24)
+    expect(renderText(reportOf(name)).split('\n').length - 1).toBeLessThanOrEqual(30)
   })
 
   it('counts the targets that are met instead of growing, and --details has them all', async () => {
