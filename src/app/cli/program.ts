@@ -11,6 +11,7 @@ import { FORMATS, PROBLEM_FORMATS } from './formats.js'
 import { CliExit, EXIT } from './io.js'
 import { addManual } from './manual.js'
 import { drawCount, hours, listLength, moment, outageChoice, precision, trialCount } from './options.js'
+import { withMeant } from './other-spellings.js'
 import { settleOutputs } from './output-options.js'
 import {
   details,
@@ -27,7 +28,6 @@ import {
   variant,
   workers,
 } from './study-options.js'
-import { withMeant } from './usual-slips.js'
 
 /**
  * Runs a command line and returns its exit code. Commands are loaded when they are called, so a calculation does not

@@ -192,10 +192,7 @@ export interface ServiceResult {
   readonly budget: BudgetUse | null
   /** Months below the objective; null without an expected availability, and if a trial is shorter than a month. */
   readonly months: PeriodsBroken | null
-  /**
-   * Years below the objective, for a service with an availability target; null if a trial is shorter than a year.
-   * Absent in results of earlier versions.
-   */
+  /** Years below its availability target; null if a trial is shorter than a year. Absent in results of earlier versions. */
   readonly years?: PeriodsBroken | null
   /** Downtime in each whole month of a trial, summed over trials. Absent in results of earlier versions. */
   readonly downtimeByMonth?: readonly number[]

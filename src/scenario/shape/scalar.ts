@@ -22,7 +22,7 @@ import {
 } from '../../base/units/index.js'
 import { isNull, partOf, type ScalarTree, spanOf, type Tree } from '../text/tree.js'
 import { inWhere, type Reading, report } from './reading.js'
-import { defined, type JsonSchema, rejectType, type Shape, saying } from './shape.js'
+import { defined, type JsonSchema, rejectType, reportListOfValues, type Shape, saying } from './shape.js'
 
 interface Scalar<T> {
   /** The name of its schema among the definitions, if many keys share it. */
@@ -38,14 +38,7 @@ export function scalar<T>(of: Scalar<T>): Shape<T> {
   const shape: Shape<T> = {
     expected: of.expected,
     read(tree, reading) {
-      const first = tree.kind === 'list' ? tree.items.at(0) : undefined
-      if (first?.kind === 'scalar' && !isNull(first) && of.parse(first.text).ok) {
-        const help = [say`only one can stand here; write it without brackets, such as ${first.text}`]
-        report(reading, 'S103', tree.place, say`expected ${words(of.expected)}, found a list${inWhere(reading)}`, {
-          help,
-        })
-        return of.fallback
-      }
+      if (reportListOfValues(of.expected, text => of.parse(text).ok, tree, reading)) return of.fallback
       if (tree.kind !== 'scalar' || isNull(tree)) return rejectType(shape, tree, reading)
       const parsed = parseCorrecting(tree.text, of.parse)
       if (parsed.ok) return parsed.value

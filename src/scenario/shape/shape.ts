@@ -77,6 +77,20 @@ export function rejectType<T>(shape: Shape<T>, tree: Tree, reading: Reading): T 
   return shape.fallback()
 }
 
+/** Reports a list whose first item would be right by itself, and returns whether it is one. */
+export function reportListOfValues(
+  expected: string,
+  fits: (text: string) => boolean,
+  tree: Tree,
+  reading: Reading,
+): boolean {
+  const first = tree.kind === 'list' ? tree.items.at(0) : undefined
+  if (first?.kind !== 'scalar' || isNull(first) || !fits(first.text)) return false
+  const help = [say`only one can stand here; write it without brackets, such as ${first.text}`]
+  report(reading, 'S103', tree.place, say`expected ${words(expected)}, found a list${inWhere(reading)}`, { help })
+  return true
+}
+
 /** @param meant the value to write instead */
 export function reportMismatch(expected: string, tree: Tree, reading: Reading, meant: string | null = null): void {
   if (isNull(tree)) {

@@ -196,6 +196,7 @@ describe('a pass', () => {
     expect(text).not.toMatch(/one-leader|linearizable|progress/)
     expect(notes).toEqual([
       'the option `backlog` of `server.listen` is not simulated, and had no effect',
+      expect.stringContaining('state in `sometimes`'),
       expect.stringMatching(/^not searched: bugs that need pause, .* reset, a full buffer/),
     ])
   })

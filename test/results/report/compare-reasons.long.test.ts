@@ -75,9 +75,7 @@ describe('with prices', () => {
   })
 
   it('a target comes before money', async () => {
-    expect(wordsOf(await pageOf(rack('1000', '99.97%')))).toContain(
-      'Choose rented: it is the cheapest that meets 99.97%',
-    )
+    expect(wordsOf(await pageOf(rack('1000', '99.97%')))).toContain('rented is the cheapest way to 99.97%')
   })
 
   it('the reference may be either variant', async () => {
@@ -139,7 +137,7 @@ describe('the page', () => {
   )
 
   it('draws the causes on one scale', async () => {
-    const widths = [...(await pageOf(rack())).matchAll(/class="heat-\d"[^>]* width="([\d.]+)%" height="28"/g)].map(
+    const widths = [...(await pageOf(rack())).matchAll(/class="heat-\w"[^>]* width="([\d.]+)%" height="28"/g)].map(
       ([, width]) => Math.round(+width),
     )
     // The two causes of the worse variant fill the width together.

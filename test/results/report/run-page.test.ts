@@ -75,7 +75,7 @@ describe('the page of a missed target', async () => {
 
   it('has one stacked bar, which ends beyond the error budget', () => {
     const bars = [...markup.split('<details class="part">')[0].matchAll(/class="cause-bar">.*?<\/svg>/g)]
-    const widths = [...bars[0][0].matchAll(/class="heat-\d"[^>]* width="([\d.]+)%/g)].map(([, width]) => Number(width))
+    const widths = [...bars[0][0].matchAll(/class="heat-\w"[^>]* width="([\d.]+)%/g)].map(([, width]) => Number(width))
     const limit = Number(/class="limit" x1="([\d.]+)%/.exec(bars[0][0])[1])
     expect(bars).toHaveLength(1)
     expect(widths.reduce((a, b) => a + b)).toBeCloseTo(100, 1)

@@ -1,5 +1,5 @@
 import type { CompareResult, TrafficOverTime } from '../../index.js'
-import { answerOf } from '../compare/answer.js'
+import { answerOf, tradeOffOf } from '../compare/answer.js'
 import { cheapestOf, featuredVariant } from '../compare/findings.js'
 import { briefMethod } from '../compare/method.js'
 import { methodNotes, notesForPage } from '../compare/notes.js'
@@ -7,7 +7,7 @@ import { reasonsOf } from '../compare/reasons.js'
 import { type Recommendation, recommendationOf, reviewOf } from '../compare/recommendation.js'
 import { compareReport, intervalLines, unansweredLines } from '../compare/report.js'
 import { boundsOf, waitTable } from '../compare/tables.js'
-import { targetLines } from '../compare/targets.js'
+import { standingOf, targetLines } from '../compare/targets.js'
 import { aside, grid, named, notes, section, table } from '../document/html-elements.js'
 import { toHtml } from '../document/to-html.js'
 import { type Content, html } from '../drawing/markup.js'
@@ -27,7 +27,9 @@ const MOST_LISTED = 12
 /** The reasons for the choice. It is stated only if the answer above it does not begin with that variant. */
 function whyParagraph(result: CompareResult, { variant, text }: Recommendation): Content {
   const first = answerOf(result).find(part => typeof part !== 'string')
-  const isStated = variant !== null && first?.name === variant.name
+  // An answer that weighs two variants, or reports a miss, names one without choosing it.
+  const isPlain = variant !== null && tradeOffOf(result) === null && (standingOf(result, variant) ?? 'pass') === 'pass'
+  const isStated = isPlain && first?.name === variant.name
   const reasons = reasonsOf(result).map(reason => html` ${sentenceContent(reason)}.`)
   if (isStated && reasons.length === 0) return null
   return html`<p class="recommendation">${!isStated && html`<b>${sentenceContent(text)}.</b>`}${reasons}</p>`

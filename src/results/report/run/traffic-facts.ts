@@ -78,8 +78,8 @@ function imbalanceFacts(service: ServiceResult, { imbalance, members }: TrafficR
   const asked = ofTrial ?? (isOnPods(service) ? 'one pod' : idOfHighest(members, member => member.attempts))
   const works = work < EVEN ? 'all members work equally' : `${busiest} works ${aboveMean(work)}`
   const facts = [{ label: 'imbalance', value: `${ratio}: ${works}` }]
-  const isSaid = ofTrial !== null && Math.abs(attempts - work) < EVEN - 1
-  return attempts < EVEN || isSaid
+  const isShown = ofTrial !== null && Math.abs(attempts - work) < EVEN - 1
+  return attempts < EVEN || isShown
     ? facts
     : [...facts, { label: 'most attempts', value: `${asked}, ${aboveMean(attempts)}` }]
 }

@@ -12,11 +12,11 @@ const FORMATS: Readonly<Record<string, string>> = {
 
 /** Commander's message with what was probably meant. It has the offending word in quotes. */
 export function withMeant(message: string, args: readonly string[]): string {
-  const slip = args.find(word => message.includes(`'${word}'`)) ?? ''
-  const format = slip.slice(2)
+  const refused = args.find(word => message.includes(`'${word}'`)) ?? ''
+  const format = refused.slice(2)
   const meant =
-    slip.startsWith('--') && Object.hasOwn(FORMATS, format)
+    refused.startsWith('--') && Object.hasOwn(FORMATS, format)
       ? FORMATS[format]
-      : slip === args[0] && /\.(ya?ml|json)$/i.test(slip) && `nines run ${operand(slip)}`
+      : refused === args[0] && /\.(ya?ml|json)$/i.test(refused) && `nines run ${operand(refused)}`
   return meant ? `${message.split('\n')[0]}\n(Did you mean ${meant}?)\n` : message
 }
