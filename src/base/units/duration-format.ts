@@ -3,7 +3,7 @@ import { DURATION_UNITS, MILLISECOND, MINUTE, SECOND, WEEK, YEAR } from './durat
 /** The units in output. Weeks are accepted in input only. */
 const SHOWN = DURATION_UNITS.filter(([, length]) => length !== WEEK)
 
-/** Further digits tell nobody anything, and soon need an exponent. */
+/** Further digits mean nothing to a reader, and soon need an exponent. */
 export const LONGEST_SHOWN = 1e12 * YEAR
 const OVER_LONGEST = 'over a trillion years'
 

@@ -28,7 +28,7 @@ export function durationIn(written: string): string | undefined {
   const factor = times === undefined ? amountIn(amount) : times === 'half' ? 0.5 : 1 / amountIn(times)
   const length = Object.hasOwn(UNITS, unit) ? UNITS[unit] * factor : NaN
   if (!(length >= SECOND && length <= 100 * YEAR)) return undefined
-  // Nobody means the minutes of a third of a year.
+  // A third of a year is not meant to the minute.
   const step = length >= 4 * DAY ? DAY : length >= 4 * HOUR ? HOUR : SECOND
   const rounded = Math.round(length / step) * step
   const [letter, size] = Object.entries(LETTERS).find(([, size]) => rounded % size === 0)!

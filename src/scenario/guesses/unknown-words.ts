@@ -5,7 +5,7 @@ import { isKeyList } from '../shape/object.js'
 import { keysOf, type Lines, type Written } from './guess.js'
 import { linesForOtherPlace } from './other-place.js'
 
-/** A longer list is no hint. */
+/** A longer list does not help. */
 const MOST_LISTED = 8
 
 /** Whether the shapes had nothing to say of this key but a list or a similar key. */

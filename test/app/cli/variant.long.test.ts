@@ -102,7 +102,10 @@ describe('--variant', () => {
 
 describe.each(['run', 'solve'])('%s', command => {
   it.each([
-    ['orders.yaml', /Orders \(variant single\).*pay\?\n +To compare its 3 variants: nines compare orders.yaml\n/s],
+    [
+      'orders.yaml',
+      /Orders \(as written, which equals single\).*pay\?\n +To compare its 3 variants: nines compare orders.yaml\n/s,
+    ],
     ['other.yaml', /Orders \(without its variants\)/],
     ['other.yaml --variant base', /Orders \(variant base\)/],
   ])('names the design of %s', async (file, expected) => {
@@ -121,6 +124,6 @@ it('a run with few outages shows the causes of its formula', async () => {
   const [rare] = (await jsonOf('run rare.yaml')).services
   expect(rare.formulaCauses).toEqual((await jsonOf('solve rare.yaml')).services[0].causes)
   expect(rare.causes).toEqual([])
-  expect((await outcomeOf('run rare.yaml')).out).toMatch(/from the formula\n +caused by +a db node crashes +100%/)
+  expect((await outcomeOf('run rare.yaml')).out).toMatch(/from the formula\n.* +caused by +a db node crashes +100%/s)
   expect((await outcomeOf('run orders.yaml')).out).not.toMatch(/from the formula/)
 })

@@ -4,7 +4,7 @@ import { type JoinedService, reachedFrom, unitsOf } from './service.js'
 
 const MOST_TARGETS = 3
 
-/** Nobody calls a worker either, so only its name tells it from an entry. The names decide the order, and no figure. */
+/** A worker has no callers either, so only its name tells it from an entry. The names decide the order, and no figure. */
 const BACKGROUND = /worker|consumer|scheduler|cron|sidekiq|celery|beat\b|\bjobs?\b|processor|migrat|cleanup/i
 const FRONT = /front|\bweb\b|\bui\b|\bwww\b|gateway|ingress|proxy|nginx/i
 
