@@ -109,6 +109,7 @@ function scenarioWith(key) {
 const COVERED = [
   [/\.(mtbf|every|stall-every)$/, 'a time between faults: a fault counts as an outage until trials have seen it'],
   [/\.noticed$/, 'no request waits for it; the bound on lost writes has its rare values'],
+  [/connections\.lifetime$/, 'no request waits for it; the bounds on connections follow its tail'],
 ]
 
 describe('every key that takes a distribution', () => {
