@@ -1,7 +1,6 @@
 import type { Advice, AdvisedChange } from '../../results/index.js'
 import type { ReadDraft, Scenario } from '../../scenario/index.js'
-import { leftOutOf } from '../model/index.js'
-import { hasOnlyRange, needsTrials } from './bounded.js'
+import { hasOnlyRange, leavesCausesOut, needsTrials } from './bounded.js'
 import { blamesByFormula, FormulaJudge } from './by-formula.js'
 import { type JudgeKind, uncheckedTargets } from './checked-targets.js'
 import { isOfProviders, type SolvedDesign } from './design.js'
@@ -28,7 +27,7 @@ export const noAdvice = ({ allowed }: DowntimeTarget, why: string, before: numbe
 
 /** Advice for a solved service; undefined unless its estimate misses a target on its downtime. */
 export function adviceByFormula(solved: SolvedDesign, s: number, startSearch: () => Search): Advice | undefined {
-  const { design, model, topEvent, unavailability } = solved
+  const { design, unavailability } = solved
   const { scenario, draft } = design
   const target = downtimeTarget(scenario, s)
   if (target === null || target.isMetBy(unavailability)) return undefined
@@ -42,10 +41,9 @@ export function adviceByFormula(solved: SolvedDesign, s: number, startSearch: ()
   const found = changesToTarget(start, goal, judge)
   if (found.steps.length === 0 && found.truncated) return adviceByShares(start, goal, unavailability)
   const advice = adviceOf(scenario, goal, unavailability, found, 'formulas')
-  const isComplete = leftOutOf(model, s, topEvent).length === 0
-  return isComplete || found.steps.length === 0
-    ? advice
-    : { ...advice, why: 'the best case ignores the causes that are left out' }
+  return found.steps.length > 0 && leavesCausesOut(solved, s)
+    ? { ...advice, why: 'the best case ignores the causes that are left out' }
+    : advice
 }
 
 /**
