@@ -6,7 +6,7 @@
 import { rmSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
-import { fingerprintsOf, isTest, projectFiles } from './release/fingerprints.mjs'
+import { fingerprintsOf, isTest, projectFiles, untrackedFiles } from './release/fingerprints.mjs'
 import { passedSteps, runStages } from './release/runner.mjs'
 import { VERSION } from './release/stamp.mjs'
 import { FOLDER, stagesFor } from './release/steps.mjs'
@@ -28,6 +28,13 @@ if (wanted.some(name => !names.includes(name))) {
   console.error(
     `usage: npm run release [-- STEP... | -- --list]\nThere is no step ${wanted.find(name => !names.includes(name))}.`,
   )
+  process.exit(2)
+}
+
+// A stray file would count as new code, and the first step would then erase hours of passes.
+const untracked = untrackedFiles()
+if (untracked.length > 0) {
+  console.error(`Git does not track these files. Add or remove them, and run the gate again.\n${untracked.join('\n')}`)
   process.exit(2)
 }
 

@@ -4,12 +4,16 @@ import { createHash } from 'node:crypto'
 import { existsSync, readFileSync } from 'node:fs'
 import { posix } from 'node:path'
 
-/** All files that git tracks or would add. */
-export const projectFiles = () =>
-  execFileSync('git', ['ls-files', '-z', '-co', '--exclude-standard'], { encoding: 'utf8', maxBuffer: 2 ** 26 })
+const listedByGit = which =>
+  execFileSync('git', ['ls-files', '-z', which, '--exclude-standard'], { encoding: 'utf8', maxBuffer: 2 ** 26 })
     .split('\0')
     .filter(path => path !== '' && existsSync(path))
     .sort()
+
+/** All files that git tracks or would add. */
+export const projectFiles = () => listedByGit('-co')
+
+export const untrackedFiles = () => listedByGit('-o')
 
 export const isTest = path => /^test\/.*\.test\.ts$/.test(path)
 
