@@ -175,3 +175,12 @@ describe('natural spellings', () => {
 it('all missing keys of a map are reported at once', () => {
   expect(errorsOf('nodes: { web: {} }').flatMap(helpOf).join()).toMatch(/`version`.*`name`.*`horizon`/)
 })
+
+it.each([
+  ['web', /the service `shop` runs on it/],
+  ['disk', /has no service yet/],
+])('a dependency on the node %s is told which service it has', (node, help) => {
+  const services = `services: { shop: { on: web }, site: { depends-on: ${node} } }`
+  const [problem] = errorsOf(`${HEAD}horizon: 1y\nnodes: { web: {}, disk: {} }\n${services}`)
+  expect(helpOf(problem)[0]).toMatch(help)
+})

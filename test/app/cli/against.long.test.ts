@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
 import { placed } from '../../../src/app/library/record/against.js'
+import { parseOutageRecord } from '../../../src/results/outage-record.js'
 import { runStudy } from '../../../src/simulate/study/index.js'
 import { oneServer } from '../../support/guesses.js'
 import { played } from './transcript.js'
@@ -43,6 +44,8 @@ expect: [downtime(shop) <= 8h]
   'worse-than-middle.json': record(8, 14, { known: 8760 * HOUR }),
   'causes.csv': 'Start,End,Cause\n2025-01-02 10:00,2025-01-02 13:00,release\n2025-12-30 10:00,2025-12-30 11:00,disk\n',
   'paused.json': record(6, 3, { from: '2025-01-01T00:00:00Z', to: '2025-05-01T00:00:00Z' }),
+  'patched.yaml': `${oneServer('15d')}\nfaults: { patch: { every: 1d, for: 1h, crash: web, planned: true } }`,
+  'unplanned.json': record(6, 3, { serviceTime: { plannedRows: 90 } }),
   'empty.csv': 'Start,End\n',
 }
 const output = async options =>
@@ -68,6 +71,8 @@ it.each([
   ['loose.yaml --against causes.csv', /met its target.*its causes release 75%, disk 25% the model's web crashes 100%/],
   ['wide.yaml --against worse-than-middle.json', /the middle of the ranges gives.*exit 3/],
   ['shop.yaml --against paused.json', /R570.*no data for 30d, so only its other 90d/],
+  ['patched.yaml --against unplanned.json --format json', /"agrees": true/],
+  ['patched.yaml --against usual.json --format json', /"agrees": false/],
   ['shop.yaml --against hours.json', /without --hours.*exit 2/],
   ['shop.yaml --against broken.json', /lacks a valid.*exit 2/],
   ['shop.yaml --against empty.csv', /nines calc history.*exit 2/],
@@ -80,4 +85,9 @@ it.each([
 it('leaves one of 80 ranks outside the range on each side', () => {
   const values = Array.from({ length: 799 }, (_, i) => i + 1)
   expect(placed(0, { values, causes: new Map() })).toMatchObject({ low: 10, high: 790, mean: 400 })
+})
+
+it('counts the time without data to the second', () => {
+  const period = { from: '2025-01-01T00:00:00Z', to: '2025-04-01T01:02:03Z' }
+  expect(parseOutageRecord(JSON.parse(record(6, 3, period)), 'x.json').unknown).toBe(3723e6)
 })

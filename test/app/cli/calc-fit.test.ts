@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { mean } from '../../../src/base/laws/index.js'
 import { HOUR } from '../../../src/base/units/index.js'
 import { loadScenario } from '../../../src/index.js'
+import { pastedLines } from '../../../src/results/report/calc/fit-lines.js'
 import { fake, nines } from './fake-environment.js'
 
 async function fitted(text: string, options = '') {
@@ -142,4 +143,14 @@ describe('the lines of nines calc fit', () => {
     const yaml = await linesFor('repair (s)\n1\n2\n3\n5\n8\n20\n60\n4000\n90000\n', '--as repair')
     expect(yaml).toMatch(/^mttr: \{ lognormal: \{ mean: 2.904h, cv: 3 \} \}/)
   })
+})
+
+it.each([
+  [0.5, 'more'],
+  [3, 'less'],
+])('a new part with a Weibull shape of %d would fail %s often than its record', (shape, how) => {
+  const life = 1e13
+  const sample = { kind: 'lifetime', fits: [{ law: { kind: 'weibull', shape, scale: life } }] }
+  const { reasons } = pastedLines(sample, { length: life, means: { up: life } })
+  expect(reasons.at(-1)).toContain(`would fail ${how} often`)
 })

@@ -1,8 +1,11 @@
 import { describe, expect, it } from 'vitest'
 import { explainsRun } from '../../../src/app/library/advice/advise-run.js'
+import { withDoubts } from '../../../src/app/library/advice/doubted.js'
 import { harms, lossTargetsOf } from '../../../src/app/library/advice/other-targets.js'
 import { MINUTE, SECOND } from '../../../src/base/units/index.js'
 import { loadScenario } from '../../../src/scenario/index.js'
+import { compile, runTrial } from '../../../src/simulate/cluster/index.js'
+import { findDisasters } from '../../../src/simulate/study/index.js'
 import { uncheckedTargets } from '../../../src/solve/advice/checked-targets.js'
 import { whyNotLargest } from '../../../src/solve/advice/largest-cause.js'
 
@@ -84,4 +87,16 @@ describe('a first step', () => {
   ])('acts on the largest cause, or says why not (%#)', (remedies, truncated, why) => {
     expect(whyNotLargest([large, small], { remedies, truncated })).toBe(why)
   })
+})
+
+it.each([
+  ['below the mean of the trials is ignored', 0.001, 0.003],
+  ['within their interval narrows it', 0.0025, 0.0025],
+])('an upper bound from formulas that is %s', (_, bound, high) => {
+  const scenario = scenarioWith('availability(shop) >= 99.85%')
+  const plan = compile(scenario)
+  const study = { plan, trials: Array.from({ length: 30 }, (_, t) => runTrial(plan, '0', t + 1)) }
+  const trials = { study, disasters: findDisasters(plan, 0) }
+  const figure = withDoubts({ value: 0.002, high: 0.003 }, trials, scenario.expectations[0], { low: 0, high: bound })
+  expect(figure.high).toBeCloseTo(high, 5)
 })

@@ -3,6 +3,7 @@ import { DAY, HOUR, MINUTE } from '../../../src/base/units/index.js'
 import { renderResults } from '../../../src/index.js'
 import { compile, runTrial } from '../../../src/simulate/cluster/index.js'
 import { traceOutage } from '../../../src/simulate/study/index.js'
+import { hoursDoubt } from '../../../src/simulate/study/verdicts/hours-doubt.js'
 import { solveScenario } from '../../../src/solve/result/index.js'
 import { scenarioOf } from '../../support/durability.js'
 import { codesOf, studyOf } from '../../support/studies.js'
@@ -140,4 +141,16 @@ describe('a file', () => {
     expect(codesOf(lab('', { node, target: 'availability(lab) >= 99% during Mon-Fri 07:00-19:00' }))).toEqual(['S286'])
     expect(codesOf(lab('', { node, horizon: '6h' }))).toEqual(['S286'])
   })
+})
+
+it.each([
+  ['small', 'large'],
+  ['large', 'small'],
+])('of the causes %s and %s, the one that a trial misjudges more is named', (...names) => {
+  // A trial of one week has both within the hours. In the long run they come every second week.
+  const timings = { small: 'at: Mon 10:00, for: 10m', large: 'at: Tue 10:00, for: 2h' }
+  const faults = names.map(name => `${name}: { ${timings[name]}, every: 2w, crash: app }`).join(', ')
+  const plan = compile(scenarioOf(lab(faults, { horizon: '1w' })))
+  const study = { plan, trials: [runTrial(plan, '0', 1)] }
+  expect(hoursDoubt(study, plan.scenario.expectations[0], { low: 0.03, high: 0.04 }).why).toMatch(/^large /)
 })

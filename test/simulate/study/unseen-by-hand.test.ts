@@ -4,6 +4,7 @@ import { HOUR, MINUTE, SECOND } from '../../../src/base/units/index.js'
 import { compile } from '../../../src/simulate/cluster/index.js'
 import { causes } from '../../../src/simulate/study/unseen/causes.js'
 import { faultProcessesOf } from '../../../src/simulate/study/unseen/fault-timings.js'
+import { latenessOf } from '../../../src/simulate/study/unseen/lateness.js'
 import { rangeWith } from '../../../src/simulate/study/unseen/metric-range.js'
 import { outageKindsOf } from '../../../src/simulate/study/unseen/missed.js'
 import { ofConnections } from '../../../src/simulate/study/unseen/of-connections.js'
@@ -11,6 +12,7 @@ import { lossesOf } from '../../../src/simulate/study/unseen/of-data.js'
 import { badLinks, unevenCut } from '../../../src/simulate/study/unseen/of-protocols.js'
 import { outagesOf } from '../../../src/simulate/study/unseen/of-replicas.js'
 import { requestsHit } from '../../../src/simulate/study/unseen/of-requests.js'
+import { lateOperations } from '../../../src/simulate/study/unseen/operations.js'
 import { withPlacements } from '../../../src/simulate/study/unseen/placements.js'
 import { splitVotes } from '../../../src/simulate/study/unseen/split-votes.js'
 import { ofCombinations } from '../../../src/simulate/study/unseen/without-formula.js'
@@ -157,4 +159,56 @@ it.each([
   const { plan } = impactOf('count: 10', 'shards: 1, replicas: 2', `crash: ${nodes}`)
   const [cause] = withPlacements(plan, [0], [{ parts: [outageKindsOf(plan).partKind('f') ?? -1], perTrial: 5 }])
   expect(cause.perTrial).toBeCloseTo(perTrial, 9)
+})
+
+it('a trial sees the end of an outage only as often as a fault ends in it and causes one', () => {
+  const fault =
+    'faults: { f: { mtbf: 100d, for: { constant: 4d }, loss: { probability: 0.0001%, between: [n-1, n-2] } } }'
+  const plan = planOf('count: 3', 'protocol: raft', `horizon: 10d\n${fault}`)
+  const [begun, ended] = causes.outages(plan, 0).map(({ perTrial }) => perTrial)
+  // A trial has 0.1 faults. Few of them lose a message, and only those of its first six days end in it.
+  expect(begun).toBeLessThan(0.05)
+  expect(ended / begun).toBeCloseTo(0.6, 2)
+})
+
+it('a delayed write has what is left of its limit after the lag, both latencies and the sync', () => {
+  const { plan, effect } = impactOf(
+    'count: 2, disk: { sync: { constant: 200ms } }',
+    'standby: {}, replication: { lag: { constant: 200ms } }',
+    'delay: { by: { exponential: 1s }, between: [n-1, n-2] }',
+    'network: { default: { latency: { constant: 300ms } } }',
+  )
+  // 4 s of the 5 s are left, so one of the two ways must take more than 2 s.
+  expect(latenessOf(plan.scenario, 0, effect, 5 * SECOND).chance).toBeCloseTo(2 * Math.exp(-2), 9)
+})
+
+it.each([
+  ['each disk', ', failures: { f: { mtbf: 1y, mttr: 1h, effect: slow, factor: 20 } }', '', true],
+  ['one disk', '', 'faults: { f: { mtbf: 1y, for: 1h, slow: n-2, factor: 20 } }', false],
+])('whether a slowdown of %s can make both replicas late', (_, modes, faults, canHoldUp) => {
+  const nodes = `count: 3, disk: { sync: { exponential: 10ms } }${modes}`
+  const plan = planOf(nodes, 'standby: {}, replication: { acks: 2, fall-back: 1s }', faults)
+  expect(outagesOf(plan, 0).some(({ leftOut }) => leftOut?.includes('holds up the replicas'))).toBe(canHoldUp)
+})
+
+it('a cut that hides a member of shards from all others and the clients is left to the formulas, like a crash', () => {
+  const cut = 'partition: [[n-1], [n-2, n-3, clients]]'
+  expect(unevenCut(impactOf('count: 3', 'shards: 3, replicas: 2, replication: { acks: 2 }', cut))).toBeNull()
+})
+
+it('a slow host may have every pod of a service', () => {
+  const plan = compile(
+    scenarioOf(`nodes: { n: { count: 3 } }
+kubernetes: { deployments: { web: { on: n, replicas: 2 } } }
+services: { s: { on: web } }
+faults: { f: { mtbf: 1y, for: 1h, slow: n-1, factor: 10 } }`),
+  )
+  const source = plan.sources.find(({ id }) => id === 'f')
+  expect(requestsHit({ plan, source, effect: source.effect, length: HOUR, place: 0 }).members).toBeGreaterThanOrEqual(2)
+})
+
+it('an operation that no trial reaches may last until its next turn', () => {
+  const patch = 'horizon: 1h\noperations: { patch: { at: 1d, every: 7d, service: s, restart: { down: 2m } } }'
+  const [{ longest }] = lateOperations(planOf('count: 2', 'standby: {}', patch), [0], 'downtime')
+  expect(longest / HOUR).toBeCloseTo(7 * 24, 6)
 })

@@ -322,3 +322,12 @@ it('a run without outages continues only if a quarter of the trials that it need
   const least = 30 + Math.ceil(verdictOn(study, plan.scenario.expectations[0]).result.moreTrials / 4)
   expect([least - 1, least].map(most => needsTrials(study, 1, most))).toEqual([false, true])
 })
+
+it('asks for no more trials where they contradict the formula', () => {
+  const planOf = mttr => compile(load(server(`mtbf: 100h, mttr: ${mttr}`, 'availability(s) >= 98%')).scenario!)
+  // The formula gives 99%, but these trials are of a server with 98%.
+  const [plan, worse] = [planOf('1h'), planOf('122m')]
+  const trials = Array.from({ length: 30 }, (_, t) => runTrial(worse, '0', t + 1))
+  const { result } = verdictOn({ plan, trials }, plan.scenario.expectations[0])
+  expect(result).toMatchObject({ verdict: 'unknown', moreTrials: null })
+})

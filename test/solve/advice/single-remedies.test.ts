@@ -1,6 +1,8 @@
 import { expect, it } from 'vitest'
 import { blamesOf } from '../../../src/app/library/advice/blames.js'
+import { overAnotherDomain } from '../../../src/solve/advice/another-domain.js'
 import { fasterFailover } from '../../../src/solve/advice/failover-settings.js'
+import { failureSettings } from '../../../src/solve/advice/failure-settings.js'
 import { failingOverFaster } from '../../../src/solve/advice/instructions.js'
 import { moreMembers } from '../../../src/solve/advice/more-members.js'
 import { podSettings } from '../../../src/solve/advice/pod-settings.js'
@@ -92,4 +94,21 @@ it.each([
   const nodes = 'nodes: { a: { count: 2, mtbf: 30d, mttr: 1h }, b: { count: 2, mtbf: 30d, mttr: 1h } }'
   const { scenario, draft } = load(fileOf(`${nodes}\nservices: { s: { on: ${on} } }`))
   expect(moreMembers(draft, new Model(scenario), 0).map(change => change.added)).toEqual([added])
+})
+
+it('members move to an empty zone of their own region, and to none of another', () => {
+  const zone = '{ mtbf: 1y, mttr: 2h }'
+  const { scenario, draft } = load(
+    fileOf(`regions: { far: { zones: { x: ${zone} } }, near: { zones: { a: ${zone}, b: ${zone} } } }
+nodes: { n: { count: 2, in: near/a } }
+services: { s: { on: n } }`),
+  )
+  expect(overAnotherDomain(draft, scenario, 0).map(one => one.instruction)).toEqual(['Put n-2 in zone near/b'])
+})
+
+it('a fault that waits to be detected is told to be detected sooner', () => {
+  const fault = 'faults: { bug: { mtbf: 30d, crash: n, repair: { detect: 1h, repair: 10m } } }'
+  const { faults } = loaded('', '', fault).scenario
+  const settings = failureSettings({ of: 'fault', family: 'bug', written: faults }, false, 0)
+  expect(settings.map(({ instruction }) => instruction)).toContain('Detect bug in 30m instead of 1h')
 })
