@@ -39,6 +39,17 @@ describe('advice from trials', () => {
     expect(second).toMatchObject({ instruction: 'Put db-2 in a second region', meets: true })
   })
 
+  it('leaves a site alone whose service has a twin on pods elsewhere', async () => {
+    const [first] = await piecesFor(`
+zones: { home: { mtbf: 5y, mttr: 5d }, cloud: {} }
+nodes: { a: { in: home }, b: { in: cloud }, web: { in: cloud, mtbf: 20d, mttr: 1h } }
+kubernetes: { deployments: { pods: { on: b, replicas: 1 } } }
+services: { shop: { on: web, stateful: false, depends-on: site }, site: { of: [old, moved] }, old: { on: a }, moved: { on: pods } }
+expect: ["availability(shop) >= 99.9%"]`)
+    // Both web nodes are down once in 13 years, so a few trials give only a rough figure.
+    expect(first).toMatchObject({ instruction: 'Add a second web node', meets: true, isEstimate: true })
+  })
+
   it('stays below the cap of a provider', async () => {
     const pieces = await piecesFor(byHand('{}', 'payments: { availability: 99.99% }'))
     const own = pieces.filter(({ names }) => !names.includes('payments'))
@@ -87,6 +98,14 @@ describe('the disasters of a service', () => {
       `regions: { a: ${SITE}, b: ${SITE} }\nnodes: { worker: { count: 2, spread: regions } }\n${PODS}`,
       [],
     ],
+    [
+      'no site that the pods of its members can leave',
+      `regions: { a: ${SITE}, b: ${SITE} }
+nodes: { worker: { count: 2, spread: regions } }
+kubernetes: { deployments: { pod: { on: worker, replicas: 1 } } }
+services: { api: { of: [one, two] }, one: { on: pod }, two: { on: pod } }`,
+      [],
+    ],
     ['no fault that every trial has', 'nodes: { web: { mtbf: 30d, mttr: 1h } }\nservices: { api: { on: web } }', []],
     [
       'the share of a rare partial outage',
@@ -103,6 +122,32 @@ describe('the disasters of a service', () => {
     expect(each.map(({ unavailability }, i) => unavailability / shares[i])).toEqual(
       shares.map(() => expect.closeTo(1, 1)),
     )
+  })
+
+  it.each([
+    ['of: [old, twin]', true],
+    ['of: [old, moved], needs: all', true],
+    ['on: pods, depends-on: old', true],
+    ['on: pods, depends-on: [old, either]', true],
+    ['on: server-2, depends-on: moved', true],
+    ['of: [old, moved]', false],
+    ['of: [old, replaced]', false],
+    ['on: pods, depends-on: either', false],
+    ['on: pods, depends-on: { old: 10% }', false],
+  ])('with `%s` have the site of old: %s', (keys, isFatal) => {
+    const { scenario } = load(`
+regions: { a: ${SITE}, b: {} }
+nodes: { server: { count: 2, in: a }, worker: { in: b }, db: { count: 4, in: b } }
+kubernetes: { deployments: { pods: { on: worker, replicas: 1 } } }
+services:
+  shop: { ${keys} }
+  old: { on: server-1 }
+  twin: { on: server-2 }
+  moved: { on: pods }
+  replaced: { on: db, protocol: { raft: { members: [db-1, db-2, db-3] } }, replacement: { after: 5m } }
+  either: { of: [old, moved] }`)
+    const shop = scenario.services.findIndex(({ id }) => id === 'shop')
+    expect(findDisasters(compile(scenario), shop).each).toHaveLength(Number(isFatal))
   })
 })
 

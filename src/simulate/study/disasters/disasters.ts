@@ -92,7 +92,8 @@ function fatalityTest(plan: Plan, s: number): (source: Source) => boolean {
   const stays = (n: number): boolean => services[n].pods === undefined && services[n].replacement === undefined
   const points = singlePointsOfAny(
     scenario,
-    needed.filter(n => stays(n) && (services[n].of === undefined || neededBy(scenario, n).every(stays))),
+    needed,
+    n => stays(n) && (services[n].of === undefined || neededBy(scenario, n).every(stays)),
   )
   const hosts = [...series].flatMap(n => (services[n].pods ? [kubernetes!.sets[services[n].pods.set].hosts] : []))
   return source => {

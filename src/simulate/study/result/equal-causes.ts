@@ -161,8 +161,8 @@ function classesOf(
 ): number[][] {
   const { scenario, sources } = plan
   // Pods move, so their first places do not tell the nodes apart.
-  const withoutPods = needed.filter(s => scenario.services[s].pods === undefined)
-  const fixed = withoutPods.length === needed.length ? points : singlePointsOfAny(scenario, withoutPods)
+  const hasNoPods = (s: number): boolean => scenario.services[s].pods === undefined
+  const fixed = needed.every(hasNoPods) ? points : singlePointsOfAny(scenario, needed, hasNoPods)
   const alike = alikeFaults(plan, '', () => {
     const keys = sources.map((source, cause) => (isOfPart(source) ? kindOf(plan, source) : cause))
     const groups = groupBy(sources.keys(), cause => keys[cause])

@@ -41,8 +41,15 @@ const known = new WeakMap<Scenario, (SinglePoints | null)[]>()
 /**
  * The parts whose loss takes down one of these services, without regard to their dependencies. A service does not count
  * if it is only a redundant member of another one of them.
+ *
+ * @param counts leaves services out. A shorter list cannot do that, because the redundant members and the partial
+ * dependencies of a service that it lacks would look like services that must be up.
  */
-export function singlePointsOfAny(scenario: Scenario, services: readonly number[]): SinglePoints {
+export function singlePointsOfAny(
+  scenario: Scenario,
+  services: readonly number[],
+  counts: (s: number) => boolean = () => true,
+): SinglePoints {
   if (!known.has(scenario)) {
     const layout = layoutOf(scenario)
     known.set(
@@ -54,7 +61,7 @@ export function singlePointsOfAny(scenario: Scenario, services: readonly number[
   }
   const own = known.get(scenario)!
   const [nodes, domains] = [new Set<number>(), new Set<number>()]
-  for (const s of inSeries(scenario, services)) {
+  for (const s of inSeries(scenario, services).filter(counts)) {
     own[s] ??= sharedByMembers(scenario, scenario.services[s])
     if (own[s].nodes.size > 0) for (const n of own[s].nodes) nodes.add(n)
     if (own[s].domains.size > 0) for (const d of own[s].domains) domains.add(d)
