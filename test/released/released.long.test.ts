@@ -13,6 +13,7 @@ describe.each([
   ['0.19.2', '0.19.2/'],
   ['0.23.0', '0.23.0/'],
   ['1.0.0', '1.0.0/'],
+  ['1.1.1', '1.1.1/'],
 ])('the interface of version %s', (_, at) => {
   it('exports of the package are there', () => {
     const now = new Set(exportsIn(readFileSync(new URL('../house/public-exports.txt', import.meta.url), 'utf8')))

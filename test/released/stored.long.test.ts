@@ -27,9 +27,9 @@ describe('files of version 0.23.0', () => {
   })
 })
 
-describe('files of version 1.0.0', () => {
-  const files = filesOf('1.0.0')
-  const simulatedBy = [{ version: '1.0.0', trials: 2 }]
+describe.each(['1.0.0', '1.1.1'])('files of version %s', version => {
+  const files = filesOf(version)
+  const simulatedBy = [{ version, trials: 2 }]
 
   it('a part merges to the figures of its own run', async () => {
     const merged = await folder(files).json('merge stored/pods.json')
