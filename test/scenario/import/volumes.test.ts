@@ -48,6 +48,7 @@ volumes: { records: {}, scratch: { driver_opts: { type: tmpfs } } }`
 
   it.each([
     'records:/srv/records',
+    '/srv/records',
     './records:/srv/records:rw,z',
     './app.db:/srv/app.db',
     'C:\\records:/srv/records',
@@ -58,7 +59,7 @@ volumes: { records: {}, scratch: { driver_opts: { type: tmpfs } } }`
 
   it.each([
     'records:/srv/records:z,ro',
-    '/srv/records',
+    '/srv/code/node_modules',
     'scratch:/srv/records',
     '/var/run/docker.sock:/var/run/docker.sock',
     './web.toml:/srv/settings',

@@ -4,7 +4,7 @@ import { at, itemsAt, textAt, type YamlField } from '../yaml-fields.js'
 
 interface Mount {
   readonly type: string
-  /** Empty for an anonymous volume, which a new container does not get. */
+  /** Empty for an anonymous volume, which `docker compose up` hands to the next container. */
   readonly source: string
   readonly target: string
   readonly isReadOnly: boolean
@@ -23,7 +23,7 @@ function readMount(mount: YamlField): Mount {
   return { type, source, target, isReadOnly: options.split(',').includes('ro') }
 }
 
-/** The first named volume or folder of the host that the service can write its data to; undefined if there is none. */
+/** The first volume or folder of the host that the service can write its data to; undefined if there is none. */
 export function findDataVolume(service: YamlField, documents: readonly YamlField[]): YamlField | undefined {
   const isInMemory = (name: string): boolean =>
     documents.some(document => textAt(at(document, 'volumes', name), 'driver_opts', 'type') === 'tmpfs')
@@ -33,7 +33,7 @@ export function findDataVolume(service: YamlField, documents: readonly YamlField
   const isSourceCode = (path: string): boolean => sources.map(trimmed).includes(trimmed(path))
   return itemsAt(service, 'volumes').find(field => {
     const { type, source, target, isReadOnly } = readMount(field)
-    if (isReadOnly || source === '') return false
+    if (isReadOnly) return false
     if (type === 'bind') return isDataBind(source, target) && !isSourceCode(source)
     return (type === 'volume' || type === 'cluster') && isDataTarget(target) && !isInMemory(source)
   })
