@@ -130,7 +130,6 @@ describe.skipIf(lacksPromtool)('promtool', () => {
     const gauges = [
       'up{job="node"}',
       'up{job="app"}',
-      'pg_up',
       'probe_success{job="provider"}',
       'kube_pod_container_status_running',
       'kube_node_status_condition{condition="Ready",status="true"}',
@@ -139,6 +138,9 @@ describe.skipIf(lacksPromtool)('promtool', () => {
       ...Object.fromEntries(gauges.map(name => [name, upAndDown])),
       'scrape_duration_seconds{job="app"}': '1x99 10x9 1x99 10x19 1x1210',
       kube_pod_container_status_restarts_total: '0x99 1x109 2x1230',
+      // The second outage takes the exporter along.
+      'pg_up{job="postgres",instance="a",server="db"}': '1x99 0x9 1x99 stale _x19 1x1210',
+      'up{job="postgres",instance="a"}': '1x209 0x19 1x1210',
       kube_node_info: '1x1440',
       'kube_pod_status_ready_time{namespace="a",pod="b"}': '107x1440',
       'kube_pod_container_state_started{namespace="a",pod="b",container="c"}': '100x1440',

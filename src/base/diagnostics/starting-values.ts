@@ -34,6 +34,8 @@ const minutesOfRepair = (series: string): string => `${minutesUp(`(1 - ${series}
 
 const MACHINE = 'up{job="node"}'
 const INSTANCE = 'up{job="app"}'
+/** An outage that takes the exporter along leaves no sample of `pg_up`, so the failed scrape stands in for it. */
+const STORE = 'min by (instance) (pg_up or up{job="postgres"})'
 
 const SERVER_MTBF = '294d'
 const machine = (noun: string, series: string): Placeholder & { readonly value: string } => ({
@@ -163,15 +165,17 @@ export const placeholders = {
     about: 'between failures of a store',
     value: '90d',
     basis: guessed(),
-    measure: 'Divide the days that all members were up by their failures. The query is for PostgreSQL.',
-    query: daysBetweenFailures('pg_up'),
+    measure:
+      'Divide the days that all members were up by their failures. The query is for PostgreSQL, and counts a lost exporter as a failure.',
+    query: daysBetweenFailures(STORE),
   },
   'store-mttr': {
     about: 'until a store is back',
     value: '30m',
     basis: guessed(),
-    measure: 'Divide the minutes that all members were down by their failures. The query is for PostgreSQL.',
-    query: minutesOfRepair('pg_up'),
+    measure:
+      'Divide the minutes that all members were down by their failures. The query is for PostgreSQL, and counts a lost exporter as a failure.',
+    query: minutesOfRepair(STORE),
   },
   'provider-availability': { about: 'of a provider', ...AVAILABILITY },
 
