@@ -3,7 +3,7 @@ import type { Scenario } from './scenario.js'
 
 /**
  * SHA-256 in hex of everything in a scenario that affects its trials. It is the same for two files that resolve to
- * equal scenarios. It leaves out the question, the description, the schedule, whether `trials`, `lag` and settings are stated, the
+ * equal scenarios. It leaves out the question, the description, the schedule, whether `trials`, `lag`, `drain` and settings are stated, the
  * marks of placeholders, `certainty`, the warm-ups of earlier releases and the places of expectations in their file.
  */
 export function scenarioDigest(scenario: Scenario): string {
@@ -26,7 +26,8 @@ export function scenarioDigest(scenario: Scenario): string {
     ...service,
     replication: service.replication && { ...service.replication, lacksLag: undefined },
   }))
-  const digest = sha256(new TextEncoder().encode(canonical({ ...rest, services, expectations })))
+  const restarts = rest.restarts?.map(restart => ({ ...restart, drain: restart.drain === false ? false : undefined }))
+  const digest = sha256(new TextEncoder().encode(canonical({ ...rest, services, expectations, restarts })))
   return Array.from(digest, byte => byte.toString(16).padStart(2, '0')).join('')
 }
 

@@ -13,6 +13,7 @@ import type { PodSet } from './services/kubernetes.js'
  * absent unless the file has its key needs none. `test/released/stored.test.ts` fails where one is missing.
  */
 const UNDO: readonly ((scenario: Scenario) => Scenario)[] = [
+  withoutMajorities,
   withRulesOfTargets,
   withBackupsOnCopies,
   withEarlierStores,
@@ -26,6 +27,12 @@ export function digestsOfReleases(scenario: Scenario): string[] {
   for (const undo of UNDO) forms.push(undo(forms[forms.length - 1]))
   const digests = new Map([...new Set(forms)].map(form => [form, scenarioDigest(form)]))
   return forms.map(form => digests.get(form)!)
+}
+
+/** Until version 1.1.1 `needs: majority` was only a number. */
+function withoutMajorities(scenario: Scenario): Scenario {
+  if (!scenario.services.some(({ needsMajority }) => needsMajority)) return scenario
+  return { ...scenario, services: scenario.services.map(({ needsMajority: _, ...service }) => service) }
 }
 
 /** Until version 0.23.0 a target on the data of a protocol gave it a whole block `replication`, which took its requests. */

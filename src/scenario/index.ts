@@ -26,6 +26,7 @@ export {
   processFaultsOn,
   repairSteps,
   serviceStruck,
+  silencesMember,
 } from './faults/fault-kinds.js'
 export { timetablesOf } from './faults/operations.js'
 export { meanWorkOf, type RepairLoad, repairLoadsOf } from './faults/repair-loads.js'
@@ -66,7 +67,14 @@ export { isAutoscaled, machinesBehind, machinesOf } from './services/controllers
 export { needsPeers, onlyIsolates, replicasNeeded } from './services/coordinators.js'
 export { ownersOf, presetOf, productOf } from './services/failover-owners.js'
 export { faultsWithCoverage, unvalidatedFaults } from './services/faults-of-presets.js'
-export { hasLeader, keepsLog, logsRequests, needsQuorum } from './services/keeps-log.js'
+export {
+  balancerInUse,
+  hasLeader,
+  keepsLog,
+  leaderAnswersAlone,
+  logsRequests,
+  needsQuorum,
+} from './services/keeps-log.js'
 export {
   type Autoscaler,
   claimOf,
@@ -84,6 +92,7 @@ export {
 export { leadService } from './services/lead-service.js'
 export { classOfDomains, nearestFirst } from './services/link-classes.js'
 export { notesOnProtocols } from './services/model-notes.js'
+export { isPromotedFromOutside, reconnectIntervalOf } from './services/mysql.js'
 export {
   alwaysNeeded,
   dependenciesFirst,

@@ -148,6 +148,8 @@ export interface Policy<C, S> {
   retry?(config: C, state: S, request: Request, ending: Ending): Retry
   /** For a balancer of connections: the server has accepted one. It is reported as `ended` only when it closes. */
   connected?(state: S, server: number): void
+  /** For a client that keeps a connection to each server: the server has closed its port, or listens again. */
+  listening?(state: S, server: number, listens: boolean): void
   /**
    * The latest time, in µs, at which the policy needs a `clock` event. Absent or Infinity if time alone changes
    * nothing.

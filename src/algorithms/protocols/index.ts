@@ -72,7 +72,7 @@ export {
 export type { ElectionRule, PrimaryBackupConfig } from './primary-backup/config.js'
 export type { PrimaryBackupMessage, PrimaryBackupReply } from './primary-backup/messages.js'
 export { primaryBackup } from './primary-backup/primary-backup.js'
-export { nextEpoch, type PrimaryBackupState } from './primary-backup/state.js'
+export { INTERVALS_TO_LISTEN, leaderOfEpoch, nextEpoch, type PrimaryBackupState } from './primary-backup/state.js'
 export { type AnyProtocol, protocolFor, stateInvariantsFor, traceTextsFor, traitsFor } from './protocol-for.js'
 export { defaultDriftBound, etcdWays, firstVoters, type RaftConfig } from './raft/config.js'
 export type { Configuration, ConfigurationChange } from './raft/configuration.js'

@@ -5,6 +5,8 @@ const pods = (body: string, kind = 'deployments') => `kubernetes:\n  ${kind}: { 
 const store = (raft: string) =>
   `nodes: { db: { count: 4 } }\nservices:\n  store:\n    on: db\n    protocol: { raft: ${raft} }\n    replacement: { after: 5m }`
 const shop = (body: string) => `${pods(body)}\nservices: { shop: { on: app } }`
+const restarted = (keys: string): string =>
+  `nodes: { web: { count: 2 } }\nservices: { shop: { on: web } }\noperations:\n  deploy: { at: 1m, service: shop, restart: { ${keys} } }`
 const rollout = 'operations: [{ at: 1m, rollout: app }]'
 const badRelease = 'faults: [{ at: 1m, for: 10m, bad-release: app }]'
 const scaled = shop('pre-stop: 5s, autoscaler: { max-replicas: 5 }')
@@ -63,6 +65,13 @@ export const rolloutPages: readonly CodePage[] = [
     'The balancer learns after `endpoint-lag` that a member leaves. The member closes its port after `pre-stop`. Requests in between fail. The warning uses the 99th percentile of the lag. In a set of pods, `termination-grace-period` limits `pre-stop`, and `meant: true` suppresses the warning.',
     `${shop('pre-stop: 0s')}\n${rollout}`,
     `${shop('pre-stop: 5s')}\n${rollout}`,
+  ),
+  warningPage(
+    'S359',
+    'a lag of a message that is not sent',
+    '`endpoint-lag` is the time until a balancer is told that a member leaves. With `drain: false` it is never told, and learns from its health check or from failed requests.',
+    restarted('drain: false, endpoint-lag: 2s'),
+    restarted('drain: false'),
   ),
   warningPage(
     'S322',

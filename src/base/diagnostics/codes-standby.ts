@@ -1,6 +1,7 @@
 import { type CodePage, errorPage, notePage, warningPage } from './page.js'
 
 const pair = 'nodes: { db: { count: 2, mtbf: 60d, mttr: 4h } }\nservices:\n'
+const orders = 'workload: { users: { to: orders, arrivals: 1/h, service: 5ms } }'
 
 /** Problems of `dormancy`, `manual` and `elect`. */
 export const standbyPages: readonly CodePage[] = [
@@ -28,9 +29,16 @@ export const standbyPages: readonly CodePage[] = [
   warningPage(
     'S355',
     'other work on a member that waits',
-    'A dormant node fails less often, whatever else runs on it. A service that uses such a node gets too good a result. So do requests to a standby between nodes: its balancer sends them to the backups too, which answer them during a failover. With `replication`, or between services, they follow the primary.',
+    'A dormant node fails less often, whatever else runs on it. A service that uses such a node gets too good a result.',
     `${pair}  orders: { on: db, standby: { dormancy: 0% } }\n  reports: { on: db-2 }`,
     `${pair}  orders: { on: db, standby: {} }\n  reports: { on: db-2 }`,
+  ),
+  warningPage(
+    'S358',
+    'a balancer before a primary',
+    'Requests to a standby or a lock go to the member that serves, or that served last. No policy, health check, weight or drain changes that. If a proxy finds the new primary by its checks, write the time that it needs as `clients-learn`. If every member answers, write `needs: any` in place of `standby`.',
+    `${pair}  orders: { on: db, standby: { promotion: 30s }, balancer: { health-check: haproxy } }\n${orders}`,
+    `${pair}  orders: { on: db, standby: { promotion: 30s, clients-learn: 4s } }\n${orders}`,
   ),
   notePage(
     'R472',

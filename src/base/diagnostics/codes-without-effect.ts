@@ -11,6 +11,15 @@ const zoned = (place: string): string =>
 const slowJobs = (further: string): string =>
   `horizon: 2d\nnodes: { worker: {} }\nservices: { work: { on: worker } }\nworkload:\n  jobs: { to: work, arrivals: 1/h, service: 1s..3s, timeout: 2.5s }\nexpect: ["latency(jobs, p90) <= 3s"${further}]`
 
+const deployed = (restart: string): string => `horizon: 1m
+trials: 5
+nodes: { web: { count: 2 } }
+services: { shop: { on: web } }
+workload: { users: { to: shop, arrivals: 5/s, service: 5ms } }
+operations:
+  deploy: { at: 10s, service: shop, restart: { ${restart} } }
+expect: [request-availability(users) >= 95%]`
+
 /** What a file states without effect, and what decides an answer though the file does not state it. */
 export const withoutEffectPages: readonly CodePage[] = [
   warningPage(
@@ -34,6 +43,13 @@ export const withoutEffectPages: readonly CodePage[] = [
     'A target on `latency` is about the answered requests. A request that times out, or that a full queue turns away, has no latency, so a short `timeout` or `queue` makes such a target easier to meet. To require that 99% of all requests are answered within a minute, write `timeout: 1m` and the target `request-availability(NAME) >= 99%`.',
     slowJobs(''),
     slowJobs(', request-availability(jobs) >= 50%'),
+  ),
+  warningPage(
+    'R538',
+    'a default decides who learns of a failure',
+    'Unless the file says otherwise, a rolling restart drains each member, a timeout closes its connection, and a health check needs an answer of the process. Many real systems lack one of the three. The warning appears if the requests to the members in question are enough to miss a target that is met. It does not ask whether retries would save them. State `drain`, `dead-after` or `connect-only` to end it. The defaults are `drain: true`, `dead-after: timeout` and `connect-only: false`.',
+    deployed('down: 10s'),
+    deployed('down: 10s, drain: true'),
   ),
   warningPage(
     'R532',

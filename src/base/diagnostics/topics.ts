@@ -29,7 +29,7 @@ const ROWS: readonly (readonly [names: string, write: string, title: string, pag
   ['health check, outlier detection, ejection', '`health-check` of a `balancer`', 'Health checks', 'model/balancers.md#health-checks', 'haproxy-or-nginx'],
   ['probe interval, readiness probe, liveness probe', '`period` of a probe of pods, or the `health-check` of a `balancer`', 'Kubernetes', 'systems/kubernetes.md#failures-of-a-container', 'careful-rollout'],
   ['connection draining, deregistration delay, graceful shutdown', '`pre-stop` and `endpoint-lag` of a `restart`, or the operation `drain`', 'Drains', 'model/balancers.md#drains-and-weights', 'careful-rollout'],
-  ['gRPC, HTTP/2, keep-alive, keepalive, long-lived connections, persistent connections, connection pool, WebSocket, sticky connections, layer 4', '`connections` of a workload', 'Connections', 'model/balancers.md#connections', 'grpc-scale-out'],
+  ['gRPC, HTTP/2, keep-alive, keepalive, long-lived connections, persistent connections, connection pool, sticky connections, layer 4', '`connections` of a workload', 'Connections', 'model/balancers.md#connections', 'grpc-scale-out'],
   ['maximum connection age, max connection age, connection lifetime', '`lifetime` of `connections`', 'Connections', 'model/balancers.md#connections', 'grpc-scale-out'],
   ['switchover, planned failover, patching, patch night, OS updates', '`hand-over` of a `standby`, with a `restart` or a `transfer`', 'Switchover', 'model/failover.md#switchover', 'patch-night'],
   ['leader election, Raft', '`protocol: raft`', 'Elections', 'model/failover.md#elections', 'raft-three-or-five'],

@@ -96,6 +96,7 @@ const ofService: Rules<keyof Service> = {
   dormancy: [dormantMembers],
   manual: [manualFailovers],
   redundancy: null,
+  needsMajority: null,
   dependsOn: null,
   balancer: null,
   concurrency: null,

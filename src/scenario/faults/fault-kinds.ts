@@ -91,6 +91,12 @@ const kindOf = ({ kind }: FaultEffect) => faultKinds[kind] as FaultKind<FaultEff
 
 export const natureOf = (kind: FaultEffect['kind']): FaultNature => faultKinds[kind].nature
 
+/** Whether a fault leaves requests to a member without any answer. The kernel answers for a process that has ended. */
+export function silencesMember(kind: FaultEffect['kind']): boolean {
+  const nature = natureOf(kind)
+  return nature === 'pause' || nature === 'cut' || (nature === 'stop' && !strikesProcess(kind))
+}
+
 /** The nodes that a fault affects, as indices with repetitions. -1 represents the clients. */
 export function nodesStruck(
   { services }: Pick<Scenario, 'services'>,

@@ -5,11 +5,23 @@ import { time } from '../shape/law.js'
 import { maybe, object, required } from '../shape/object.js'
 import { report } from '../shape/reading.js'
 import { count } from '../shape/scalar.js'
-import { located } from '../shape/shape.js'
+import { located, type Shape } from '../shape/shape.js'
+import type { Tree } from '../text/tree.js'
 import type { HeldConnections } from '../traffic/requests.js'
 import { withShortForm } from './retries.js'
 
 const connectionCount = count(1, 100_000)
+
+const wordIn = (tree: Tree): 'never' | 'timeout' | undefined =>
+  (['never', 'timeout'] as const).find(word => tree.kind === 'scalar' && tree.text.toLowerCase() === word)
+
+const deadAfter: Shape<NonNullable<HeldConnections['deadAfter']>> = {
+  ...time,
+  expected: `\`never\`, \`timeout\`, or ${time.expected}`,
+  read: (tree, reading) => wordIn(tree) ?? time.read(tree, reading),
+  complete: tree => (wordIn(tree) === undefined ? time.complete(tree) : tree),
+  schema: schemas => ({ anyOf: [time.schema(schemas), { enum: ['never', 'timeout'] }] }),
+}
 
 const longForm = refine(
   object({
@@ -21,8 +33,17 @@ const longForm = refine(
       'time after which a connection is replaced, such as a maximum connection age; without it a connection stays',
       { misspellings: ['max-age', 'max-connection-age', 'max-lifetime', 'age', 'ttl', 'keep-alive'] },
     ),
+    'dead-after': maybe(
+      deadAfter,
+      'a timeout leaves a connection open, as with HTTP/2, and the client closes it when its member has been silent for this time, or `never`; `timeout`, which is assumed, closes it at any timeout, as with HTTP/1',
+      { misspellings: ['keepalive-timeout', 'keepalive-time', 'ping', 'pings', 'ping-timeout'] },
+    ),
   }),
-  ({ count, lifetime }): HeldConnections => ({ count, ...(lifetime !== null && { lifetime: lifetime.value }) }),
+  ({ count, lifetime, 'dead-after': deadAfter }): HeldConnections => ({
+    count,
+    ...(lifetime !== null && { lifetime: lifetime.value }),
+    ...(deadAfter !== null && { deadAfter }),
+  }),
   ({ lifetime }, _tree, reading) => {
     if (lifetime === null || Number.isFinite(mean(lifetime.value))) return
     report(reading, 'S267', lifetime.place, say`the ${'lifetime'} of connections has no finite mean`, {

@@ -1,11 +1,12 @@
 import { healthChecks } from '../../algorithms/balancers/index.js'
+import { say, words } from '../../base/diagnostics/index.js'
 import type { Law } from '../../base/laws/index.js'
 import { byForm, isMapTree, isScalarTree, refine } from '../shape/collection.js'
 import { time } from '../shape/law.js'
 import { type KeyFields, maybe, object } from '../shape/object.js'
-import { readingAside } from '../shape/reading.js'
+import { readingAside, report } from '../shape/reading.js'
 import { atMostOne, needs } from '../shape/rule.js'
-import { choice } from '../shape/scalar.js'
+import { choice, flag } from '../shape/scalar.js'
 import type { Shape } from '../shape/shape.js'
 import { entryOf, type Tree, treeOf } from '../text/tree.js'
 import { type MonitorBody, watchFields } from './monitor.js'
@@ -20,6 +21,8 @@ export type HealthCheckBody =
       readonly options: { readonly [name: string]: unknown }
       /** The work of an answer; null for none. */
       readonly work: Law | null
+      /** Null if the file does not say. */
+      readonly connectOnly: boolean | null
     }
 
 const names = healthChecks.map(({ description }) => description.name)
@@ -39,15 +42,21 @@ const ofProducts: KeyFields = {
   work: maybe(time, 'for checks of a product: the work of a member for an answer; none by default', {
     misspellings: ['service-time', 'service'],
   }),
+  'connect-only': maybe(
+    flag,
+    "for checks of a product: whether a check passes once the kernel accepts its connection, as HAProxy's does without `option httpchk`; by default it needs an answer of the process",
+    { misspellings: ['tcp', 'tcp-check', 'port-check', 'layer4'] },
+  ),
 }
 
 const whole = object({ ...watchFields, ...ofProducts } as KeyFields, [
   atMostOne([...names, 'heartbeat']),
   ...names.map(name => atMostOne([name, 'detector'])),
   needs('work', names),
+  needs('connect-only', names),
 ])
 
-const long: Shape<HealthCheckBody> = refine(whole, (read): HealthCheckBody => {
+const bodyOf = (read: ReturnType<typeof whole.read>): HealthCheckBody => {
   const name = names.find(one => read[one] !== null)
   if (name === undefined) return { kind: 'heartbeats', watch: read as unknown as MonitorBody }
   return {
@@ -55,7 +64,16 @@ const long: Shape<HealthCheckBody> = refine(whole, (read): HealthCheckBody => {
     name,
     options: read[name] as { readonly [name: string]: unknown },
     work: read.work as Law | null,
+    connectOnly: read['connect-only'] as boolean | null,
   }
+}
+
+const long: Shape<HealthCheckBody> = refine(whole, bodyOf, (read, tree, reading) => {
+  if (read['connect-only'] !== true || read.work === null) return
+  const message = say`a check with ${'connect-only'} does not reach the process, so it has no ${'work'}`
+  report(reading, 'S110', entryOf(tree, 'work')?.keyPlace ?? tree.place, message, {
+    help: [words('remove one of the two')],
+  })
 })
 
 const ofHeartbeats = object(watchFields)

@@ -16,8 +16,13 @@ const heaviest = 65_535
 const restart = object({
   members: maybe(someMembers, 'the members to restart; all by default'),
   'at-once': preset(count(1, 100_000), 1, 'number of members that are restarted at the same time'),
-  'endpoint-lag': preset(time, '0s', 'time until the balancer learns that a member leaves or is back'),
-  'pre-stop': preset(duration, '0s', 'time for which a leaving member works on before SIGTERM'),
+  drain: maybe(
+    flag,
+    'whether the balancer is told that a member leaves, which is assumed; with `false` it learns that from its checks or from failed requests',
+    { misspellings: ['draining', 'graceful'] },
+  ),
+  'endpoint-lag': preset(located(time), '0s', 'time until the balancer learns that a member leaves or is back'),
+  'pre-stop': preset(located(duration), '0s', 'time for which a leaving member works on before SIGTERM'),
   down: preset(time, '0s', 'time from its exit until it is started again'),
   pause: preset(duration, '0s', 'time from its return until the next member leaves'),
 })

@@ -5,6 +5,7 @@ import type { Root } from '../language/root.js'
 import { setEntries } from '../resolve/pods.js'
 import type { Scenario } from '../scenario.js'
 import { isAutoscaled } from '../services/controllers.js'
+import { balancerInUse } from '../services/keeps-log.js'
 import { type Kubernetes, type PodSet, protectedPods, rollingLimits, timeToStart } from '../services/kubernetes.js'
 import { isProtocol } from '../services/service-shape.js'
 import type { Place } from '../text/tree.js'
@@ -13,9 +14,14 @@ import type { Warn } from './warn.js'
 /** Warns of settings of rollouts and of Kubernetes that are known to cause outages. */
 export function warnOfControllers(root: Root, scenario: Scenario, warn: Warn): void {
   const { kubernetes, services, restarts = [] } = scenario
-  for (const { id, service, preStop, endpointLag } of restarts) {
-    const { namePlace } = root.operations.find(({ name }) => name === id)!
-    if (services[service].balancer !== null)
+  for (const { id, service, drain, preStop, endpointLag } of restarts) {
+    const { namePlace, value } = root.operations.find(({ name }) => name === id)!
+    const lag = value.restart!['endpoint-lag'].place
+    if (drain === false && !lag.byDefault)
+      warn('S359', lag, say`${'endpoint-lag'} has no effect, because with ${'drain: false'} the balancer is not told`, [
+        words('remove one of the two'),
+      ])
+    if (drain !== false && balancerInUse(services[service]) !== null)
       warnOfShortPreStop(services[service].id, namePlace, preStop, endpointLag, warn)
   }
   warnOfLateOrders(root, scenario, warn)

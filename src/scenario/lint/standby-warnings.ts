@@ -1,24 +1,33 @@
 import { say, words } from '../../base/diagnostics/index.js'
 import type { Root } from '../language/root.js'
+import { isForBalancer } from '../resolve/balancer-orders.js'
 import { keysOf } from '../resolve/standby.js'
 import type { Scenario } from '../scenario.js'
+import { leaderAnswersAlone } from '../services/keeps-log.js'
 import { nodesByMember, servicesWithin } from '../services/standby.js'
 import type { Place } from '../text/tree.js'
 import type { Warn } from './warn.js'
 
 export function warnOfStandbys(root: Root, scenario: Scenario, warn: Warn): void {
-  for (const [s, { id, dormancy, manual, balancer }] of scenario.services.entries()) {
-    if (dormancy === undefined && manual === undefined) continue
-    const keys = keysOf(root.services[s].value.standby!)
-    if (balancer !== null) {
-      const message = say`requests to ${id} also go to its backups, which answer them during a failover`
-      const help = words(
-        'add `replication: {}`, so that requests follow the primary; or give each member a service, and put the `standby` on a service with `of`',
-      )
-      warn('S355', root.services[s].namePlace, message, [help])
-    }
-    if (dormancy !== undefined) warnOfDormancy(scenario, s, keys.dormancy!.place, warn)
+  for (const [s, service] of scenario.services.entries()) {
+    if (service.balancer !== null && leaderAnswersAlone(service)) warnOfIdleBalancer(root, s, warn)
+    if (service.dormancy !== undefined)
+      warnOfDormancy(scenario, s, keysOf(root.services[s].value.standby!).dormancy!.place, warn)
   }
+}
+
+function warnOfIdleBalancer({ services, operations }: Root, s: number, warn: Warn): void {
+  const { name, namePlace, value } = services[s]
+  const why = say`requests to ${name} go to its primary alone`
+  if (value.balancer !== null)
+    warn('S358', namePlace, say`${why}, so its ${'balancer'} has no effect`, [
+      words('remove it; the time that a proxy needs to find the new primary is `clients-learn`'),
+    ])
+  const order = operations.find(({ value: one }) => one.service?.value === name && isForBalancer(one))
+  if (order !== undefined)
+    warn('S358', order.namePlace, say`${why}, so ${order.name} has no effect`, [
+      words('`transfer` moves the primary of a standby'),
+    ])
 }
 
 function warnOfDormancy({ services, nodes }: Scenario, s: number, place: Place, warn: Warn): void {

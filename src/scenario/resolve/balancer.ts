@@ -33,7 +33,12 @@ export function balancerOf(
     ...(connect !== null && { connectTimeout: connect.value }),
     monitor: check?.kind === 'heartbeats' ? monitorOf(check.watch) : null,
     ...(check?.kind === 'active' && {
-      check: { name: check.name, config: check.options, ...(check.work !== null && { work: check.work }) },
+      check: {
+        name: check.name,
+        config: check.options,
+        ...(check.work !== null && { work: check.work }),
+        ...(check.connectOnly !== null && { connectOnly: check.connectOnly }),
+      },
     }),
   }
 }

@@ -88,6 +88,9 @@ export function resolveRestarts(
     const group = { name: ref.value, members: services[s].members, names, nodeIds, place: ref.place, reading }
     const members = restart.members === null ? [...group.members.keys()] : placesOf(restart.members, group)
     const { 'at-once': atOnce, 'pre-stop': preStop, 'endpoint-lag': endpointLag, down, pause } = restart
-    return [{ id: name, ...timetable, service: s, members, atOnce, preStop, endpointLag, down, pause }]
+    // A file that times the drain has said that there is one.
+    const drain = restart.drain ?? (preStop.place.byDefault && endpointLag.place.byDefault ? null : true)
+    const times = { preStop: preStop.value, endpointLag: endpointLag.value, down, pause }
+    return [{ id: name, ...timetable, service: s, members, atOnce, ...times, ...(drain !== null && { drain }) }]
   })
 }

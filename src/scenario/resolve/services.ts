@@ -39,7 +39,7 @@ export function resolveServices(
   const nodeIds = machines.nodes.map(({ id }) => id)
   const services = entries.map((written): Service => {
     if (written.value.of !== null) {
-      const nested = nestedService(written, names, reading)
+      const nested = { ...nestedService(written, names, reading), ...majorityFieldOf(written, called) }
       return withReplication(nested, written, nested.of?.length ?? 0, reading)
     }
     const own = membersOf(reading, names, written.value.on ?? [], nodeIds)
@@ -61,6 +61,7 @@ export function resolveServices(
       members: members ?? [],
       ...standbyFieldsOf(value.standby, names, reading),
       redundancy,
+      ...majorityFieldOf(entry, called),
       dependsOn: dependenciesOf(entry, names, reading),
       balancer:
         called.has(name) && !led && value.on !== null
@@ -101,6 +102,11 @@ export function resolveServices(
   checkDormancy(entries, services, nodeIds, reading)
   const routed = services.map((service, s) => withRouting(service, entries[s], reading))
   return checkNesting(entries, routed, names, reading)
+}
+
+function majorityFieldOf({ name, value }: ServiceEntry, called: ReadonlySet<string>): Pick<Service, 'needsMajority'> {
+  const isQuorum = value.needs?.value.kind === 'majority' && value.shards === null
+  return isQuorum && called.has(name) ? { needsMajority: true } : {}
 }
 
 function providerFieldsOf({ availability, mttr }: ServiceEntry['value']): Pick<Service, 'provider'> {

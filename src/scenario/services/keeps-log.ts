@@ -23,6 +23,17 @@ export function hasLeader({ redundancy }: Pick<Service, 'redundancy'>): boolean 
   return traitsFor(redundancy)?.hasLeader === true
 }
 
+/**
+ * Whether the leader of a service answers all its requests by itself, as the primary of a standby or the holder of a lock
+ * does. Such a service keeps its `balancer`, so that the orders and targets which name it stay valid, but does not ask it.
+ */
+export const leaderAnswersAlone = (service: Pick<Service, 'redundancy' | 'replication'>): boolean =>
+  hasLeader(service) && !keepsLog(service) && !followsReplication(service)
+
+/** The balancer that picks the members of a service for its requests; null if none does. */
+export const balancerInUse = (service: Service): Service['balancer'] =>
+  leaderAnswersAlone(service) ? null : service.balancer
+
 /** Whether a member serves only with a quorum; one of a pair serves alone. */
 export function needsQuorum({ redundancy }: Pick<Service, 'redundancy'>): boolean {
   return traitsFor(redundancy)?.servesAlone === false

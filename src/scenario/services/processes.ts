@@ -58,6 +58,8 @@ export interface Restart extends Timetable {
   readonly service: number
   readonly members: readonly number[]
   readonly atOnce: number
+  /** Whether the balancer is told that a member leaves and is back. Absent if the file does not say; it is then told. */
+  readonly drain?: boolean
   readonly preStop: number
   readonly endpointLag: Law
   readonly down: Law

@@ -26,6 +26,11 @@ export interface Service {
   /** Of a standby between nodes or services; absent if every failover works by itself. */
   readonly manual?: ManualFailover
   readonly redundancy: Redundancy
+  /**
+   * Present if it gets requests and states `needs: majority`. That is a quorum, without which it answers none. Any other
+   * `needs` is a capacity. A service with shards has a quorum for each.
+   */
+  readonly needsMajority?: true
   readonly dependsOn: readonly ServiceDependency[]
   /** The balancer of the service; null if no workload targets it. */
   readonly balancer: BalancerUse | null
@@ -160,6 +165,8 @@ export interface CheckUse {
   readonly config: { readonly [option: string]: unknown }
   /** Work of a member for an answer; absent for none. */
   readonly work?: Law
+  /** Whether a check passes once the kernel has accepted its connection; absent if the file does not say. */
+  readonly connectOnly?: boolean
 }
 
 /** A service that is rented. A fault of the scenario stands for its outages. */

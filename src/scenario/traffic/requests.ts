@@ -84,4 +84,6 @@ export interface HeldConnections {
   readonly count: number
   /** Absent if a connection stays until something ends it. */
   readonly lifetime?: Law
+  /** The silence of its member after which a client closes a connection. Absent, it is `timeout`: any timeout closes it. */
+  readonly deadAfter?: Law | 'never' | 'timeout'
 }

@@ -4,8 +4,8 @@ import { isAbout, withMetric } from '../../results/index.js'
 import { breaches, touches } from '../assumptions/index.js'
 import { processFaultsOn } from '../faults/fault-kinds.js'
 import type { SampledTraffic, Scenario, Workload } from '../scenario.js'
-import { keepsLog } from '../services/keeps-log.js'
 import { hasPartialDependency } from '../services/nesting.js'
+import { isProtocol } from '../services/service-shape.js'
 import { sharesForMinutes, unsampledSlas } from '../targets/slas.js'
 import { whyRetriesUnsampled } from './retries.js'
 
@@ -82,7 +82,7 @@ export function needsWindows(scenario: Scenario): boolean {
     if (service === undefined) return false
     const { members, calls } = service
     return (
-      keepsLog(service) ||
+      isProtocol(service.redundancy) ||
       calls !== undefined ||
       members.length === 0 ||
       faults.some(({ effect }) => effect.kind === 'errors') ||

@@ -43,7 +43,10 @@ export function timeOnly(scenario: Scenario): Scenario {
   if (judged !== undefined) throw new RangeError(`without requests ${judged.text} cannot be checked`)
   const [breach] = breaches(scenario, 'time-only')
   if (breach !== undefined) throw new RangeError(breach.reason)
-  const services = scenario.services.map(({ calls: _, ...service }) => ({ ...service, balancer: null }))
+  const services = scenario.services.map(({ calls: _, needsMajority: _majority, ...service }) => ({
+    ...service,
+    balancer: null,
+  }))
   const { operations = [], ...rest } = scenario
   const left = operations.filter(({ order }) => !forBalancers.has(order.kind))
   return { ...rest, services, workloads: [], ...(left.length > 0 && { operations: left }) }

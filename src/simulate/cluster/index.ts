@@ -32,7 +32,7 @@ export { failingShare } from './services/partial-outages.js'
 export type { HostedService } from './services/protocols.js'
 export { causeOfRequest } from './traffic/charging.js'
 export { type MemberCondition, readConfiguration, type ServiceConfiguration } from './traffic/configuration.js'
-export { policyOf } from './traffic/policy-of.js'
+export { policyOf, seesClosedPorts } from './traffic/policy-of.js'
 export {
   endMeasuring,
   restoreWorld,

@@ -188,6 +188,7 @@ export function requestSettings(scenario: Scenario, service: Service): unknown {
   const stages = calls?.stages.map(stage => stage.map(call => ({ ...call, workload: workloads[call.workload].id })))
   return [
     [concurrency, queue, whenFull, cache, warmUp, { ...calls, stages }, work, members.map(n => nodes[n].speed)],
+    service.needsMajority,
     distinct(errors),
     [network.classes, faultsOf(scenario, members, onlyDegrades)],
     workloads

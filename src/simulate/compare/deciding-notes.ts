@@ -1,7 +1,7 @@
 /** What decides a comparison, though no variant states it. */
 import { isAbout, type Note, needsRequests } from '../../results/index.js'
 import { asReceived, hashesKeys, keepsKeys, type Measure, type Scenario, type Service } from '../../scenario/index.js'
-import { firstLeaderNotes, panicNotes, uncheckedNote, uncheckedServices } from '../study/index.js'
+import { defaultNotes, firstLeaderNotes, panicNotes, uncheckedNote, uncheckedServices } from '../study/index.js'
 import { called, differ, policyOf, reached } from './changes.js'
 import type { ComparisonDesign } from './design.js'
 import { some } from './notes.js'
@@ -10,7 +10,12 @@ import type { VariantRun } from './variant-run.js'
 
 export function decidingNotesOf({ runs, by }: ComparisonDesign, tallies: ReadonlyMap<number, Tally>): Note[] {
   if (needsRequests(by))
-    return [...onHealthChecks(runs, by, tallies), ...onCaches(runs, by), ...onPanics(runs, tallies)]
+    return [
+      ...onHealthChecks(runs, by, tallies),
+      ...onCaches(runs, by),
+      ...onPanics(runs, tallies),
+      ...onDefaults(runs, tallies),
+    ]
   if (!isAbout(by.metric, 'uptime')) return []
   for (const [v, { name }] of runs.entries()) {
     const study = tallies.get(v)?.study
@@ -62,6 +67,16 @@ function onPanics(runs: readonly VariantRun[], tallies: ReadonlyMap<number, Tall
     severity,
     message: `in ${first.name}, ${message}${also}`,
   }))
+}
+
+/** The defaults that can decide a target, in the first variant that has any. */
+function onDefaults(runs: readonly VariantRun[], tallies: ReadonlyMap<number, Tally>): Note[] {
+  for (const [v, { name, simulated }] of runs.entries()) {
+    const study = tallies.get(v)?.study
+    const notes = study === undefined || study.trials.length === 0 ? [] : defaultNotes(study, simulated)
+    if (notes.length > 0) return notes.map(note => ({ ...note, message: `in ${name}, ${note.message}` }))
+  }
+  return []
 }
 
 /** Hashing pays only where a member keeps something for a key. Otherwise a comparison of policies sees only its cost. */

@@ -2,6 +2,24 @@ import { describe, expect, it } from 'vitest'
 import { imported } from './importing.js'
 
 describe('HAProxy', () => {
+  it.each([
+    ['', '', true],
+    ['option httpchk GET /health', '', false],
+    ['option pgsql-check user a', '', false],
+    ['option tcp-check\n  tcp-check connect', '', true],
+    ['option tcp-check\n  tcp-check send PING\n  tcp-check expect string PONG', '', false],
+    ['option httpchk\n  option tcp-check', '', true],
+    ['', 'ssl', false],
+    ['', 'ssl port 81', true],
+    ['', 'ssl no-check-ssl', true],
+    ['', 'check-ssl port 81', false],
+  ])('says whether the check only connects: %s %s', async (lines, options, connectOnly) => {
+    const { said } = await imported({
+      'haproxy.cfg': `backend web\n  ${lines}\n  server a 10.0.0.1:80 check ${options}`,
+    })
+    expect(said.services.web.balancer['health-check']['connect-only']).toBe(connectOnly)
+  })
+
   it('applies defaults, and default-server to later servers only', async () => {
     const { said, text, comments } = await imported({
       a: `defaults base
@@ -33,7 +51,7 @@ backend web from base
         },
       },
       'connect-timeout': '1500ms',
-      'health-check': { haproxy: { inter: '500ms', fall: 1, rise: 2 } },
+      'health-check': { haproxy: { inter: '500ms', fall: 1, rise: 2 }, 'connect-only': true },
     })
     expect(text).toMatch(/weight: 7 +# a:12/)
     for (const item of ['13: `b` has inter 2s', '14: server `c`', '15: `t` has no check', '16: `frobnicate` is not']) {

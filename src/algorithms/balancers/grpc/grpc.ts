@@ -14,6 +14,7 @@ export const grpc: Policy<GrpcConfig, GrpcState> = {
     outliers: newGrpcOutliers(servers),
     sequence: 0,
     connected: -1,
+    closed: servers.map(() => false),
     worth: servers.map(() => 0),
     reportedAt: servers.map(() => -1),
     reportingSince: servers.map(() => -1),
@@ -21,6 +22,7 @@ export const grpc: Policy<GrpcConfig, GrpcState> = {
   }),
   pick,
   tell,
+  listening,
   begun: (config, { outliers }, share) => {
     if (config.outliers !== undefined) outliers.due = (1 - share) * grpcIntervalOf(config.outliers)
   },
@@ -29,8 +31,18 @@ export const grpc: Policy<GrpcConfig, GrpcState> = {
   due: ({ outliers }) => (outliers.due < 0 ? Infinity : outliers.due),
 }
 
-function ready({ roster, outliers }: GrpcState): number[] {
-  return usable(roster).filter(i => outliers.endpoints[i].ejectedAt < 0)
+function ready({ roster, outliers, closed }: GrpcState): number[] {
+  return usable(roster).filter(i => outliers.endpoints[i].ejectedAt < 0 && !closed[i])
+}
+
+/** A subchannel whose connection has closed is not ready, so no call is sent on it. */
+function listening(state: GrpcState, server: number, listens: boolean): void {
+  if (state.closed[server] !== listens) return
+  state.closed[server] = !listens
+  state.roster.changes++
+  // A new connection begins a new blackout period (A58).
+  if (listens) state.reportingSince[server] = -1
+  else if (state.connected === server) state.connected = -1
 }
 
 function pick(config: GrpcConfig, state: GrpcState, request: Request, stream: Stream): Choice {

@@ -8,6 +8,8 @@ export interface GrpcState {
   sequence: number
   /** For `pick_first`: the server with the connection, or -1. */
   connected: number
+  /** By server, whether it refuses connections. */
+  readonly closed: boolean[]
   /** For weights: each server's latest report, its time, and the time of the first report. */
   readonly worth: number[]
   readonly reportedAt: number[]

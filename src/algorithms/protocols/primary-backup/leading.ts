@@ -1,3 +1,4 @@
+import { constant } from '../../../base/laws/index.js'
 import type { Effects } from '../contract.js'
 import { type Deferred, deferOwn, persist } from '../outbox.js'
 import type { PrimaryBackupConfig } from './config.js'
@@ -5,14 +6,14 @@ import { drawLot, readPosition } from './election.js'
 import { endHandOver } from './hand-over.js'
 import type { Copy, Part, PrimaryBackupMessage } from './messages.js'
 import { broadcastHeartbeat } from './send.js'
-import { epochWrites, nextEpoch, type PrimaryBackupState } from './state.js'
-import { isFirstOf, isNext, lacksPrimary, mayBeStale } from './succession.js'
+import { epochWrites, INTERVALS_TO_LISTEN, leaderOfEpoch, nextEpoch, type PrimaryBackupState } from './state.js'
+import { hearsOfNewerLeader, isFirstOf, isNext, lacksPrimary, mayBeStale } from './succession.js'
 
 type Out = Effects<PrimaryBackupMessage>
 
 /** Promotes this member if there is no primary and it is the next one. The host may overrule that choice. */
 export function considerTakeOver(config: PrimaryBackupConfig, state: PrimaryBackupState, out: Out): void {
-  if (!lacksPrimary(state)) return setWaiting(state, out, false)
+  if (!lacksPrimary(state) || hearsOfNewerLeader(state)) return setWaiting(state, out, false)
   readPosition(state, out)
   if (state.election?.follows === 1) {
     state.election.follows = 0
@@ -63,10 +64,38 @@ export function onSynced(config: PrimaryBackupConfig, state: PrimaryBackupState,
 }
 
 /**
+ * A backup has a higher epoch than this leader. If that epoch's leader is a backup itself by now, it is certainly gone.
+ * Otherwise it may only not have been heard yet, by the backup or by this member, and to outbid it would lose its writes.
+ */
+export function considerRaise(config: PrimaryBackupConfig, state: PrimaryBackupState, out: Out, above: number): void {
+  if (hearsOfNewerLeader(state)) return stopListening(state, out)
+  const former = leaderOfEpoch(above, config.members)
+  const hasResigned = state.peerEpoch[former] >= above && state.peerLeads[former] === 0 && state.suspected[former] === 0
+  if (hasResigned) return raise(config, state, out, above)
+  if (state.listens === true || state.raising > above) return
+  state.listens = true
+  out.after('listen', constant(INTERVALS_TO_LISTEN * config.heartbeat))
+}
+
+/** No leader of a higher epoch has been heard in time. */
+export function onListened(config: PrimaryBackupConfig, state: PrimaryBackupState, out: Out): void {
+  if (state.listens !== true) return
+  state.listens = false
+  const above = Math.max(...state.peerEpoch.filter((_, peer) => state.suspected[peer] === 0))
+  if (above > state.epoch && !hearsOfNewerLeader(state)) raise(config, state, out, above)
+}
+
+function stopListening(state: PrimaryBackupState, out: Out): void {
+  if (state.listens !== true) return
+  state.listens = false
+  out.cancel('listen')
+}
+
+/**
  * A member that was away returns with a higher epoch, whose primary is gone. The present leader continues in an epoch
  * above it, once that is on disk. Writes that only the other one had are lost.
  */
-export function raise(config: PrimaryBackupConfig, state: PrimaryBackupState, out: Out, above: number): void {
+function raise(config: PrimaryBackupConfig, state: PrimaryBackupState, out: Out, above: number): void {
   if (state.raising > above) return
   state.raising = nextEpoch(above, state.self, config.members)
   persist(state.outbox, out, [{ kind: 'put', key: 'epoch', value: state.raising }])
@@ -112,6 +141,7 @@ export function stepDown(
     state.awaitsClients = false
     out.cancel('learn')
   }
+  stopListening(state, out)
   endHandOver(state, out)
   setPart(state, out, 'backup')
   state.announced = 0

@@ -18,6 +18,8 @@ export interface PrimaryBackupMessage {
   readonly copy: Copy
   /** True for a backup with an up-to-date copy that has not been away since, so that it can be promoted. */
   readonly ready: boolean
+  /** Of a backup: the highest epoch of a leader that it does not suspect. Absent if it knows of none. */
+  readonly follows?: number
   /** With `elect`: the lowest rank takes over. */
   readonly rank?: number
   /** True while the failure of the sender is announced. */

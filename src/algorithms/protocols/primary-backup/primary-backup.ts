@@ -3,7 +3,7 @@ import { isSynced, settle } from '../outbox.js'
 import type { PrimaryBackupConfig } from './config.js'
 import { countWrites, readPosition } from './election.js'
 import { onHandOverDone, onOrder, type StandbyOrder } from './hand-over.js'
-import { considerTakeOver, onRaised, onSynced, serve } from './leading.js'
+import { considerTakeOver, onListened, onRaised, onSynced, serve } from './leading.js'
 import { describe, type PrimaryBackupMessage } from './messages.js'
 import { onHeartbeat, onSuspect } from './receive.js'
 import { broadcastHeartbeat } from './send.js'
@@ -17,7 +17,7 @@ type Out = Effects<PrimaryBackupMessage>
  * Under a partition, or a false suspicion, two members may serve at once, in different epochs; when they hear of each
  * other the lower epoch steps down and its writes are lost. Two that promote themselves at the same time find out
  * before they serve if promotion takes longer than a write and a message. Timers: `promote`, `learn`, `resync`,
- * `hand-over`; cadence: `heartbeat`.
+ * `hand-over`, `listen`; cadence: `heartbeat`.
  *
  * Notes: `election-started` (epoch), `role` (`waiting`, `promoting`, `primary`, `backup`), `serving` (epoch), `leader` (whom),
  * `stale-promotion` (epoch; the copy may lack the last writes), `dual-primary` (the other's epoch), `resynced` (epoch),
@@ -102,6 +102,8 @@ function onTimer(config: PrimaryBackupConfig, state: PrimaryBackupState, out: Ou
     if (state.syncedEpoch === state.epoch) serve(config, state, out)
   } else if (name === 'hand-over') {
     onHandOverDone(config, state, out)
+  } else if (name === 'listen') {
+    onListened(config, state, out)
   } else if (name === 'resync' && state.resyncing === 1) {
     state.resyncing = 2
   }
@@ -118,7 +120,8 @@ function status(config: PrimaryBackupConfig, state: PrimaryBackupState): Status 
     pending:
       (isSynced(state.outbox) ? 0 : 1) +
       (state.part === 'promoting' || state.handOver !== undefined ? 1 : 0) +
-      (state.resyncing === 0 ? 0 : 1),
+      (state.resyncing === 0 ? 0 : 1) +
+      (state.listens === true ? 1 : 0),
     ...(state.awaitsClients === true && { step: 'learn' as const }),
     ...(config.stale === 'refuse' && state.part === 'backup' && state.ready === 0 && { awaitsAll: true }),
   }

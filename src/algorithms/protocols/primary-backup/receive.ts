@@ -3,7 +3,7 @@ import type { Effects } from '../contract.js'
 import type { PrimaryBackupConfig } from './config.js'
 import { followLeader } from './election.js'
 import { considerHandOver, mayInherit, setWarned } from './hand-over.js'
-import { adopt, cancelResync, considerTakeOver, promote, raise, stepDown } from './leading.js'
+import { adopt, cancelResync, considerRaise, considerTakeOver, promote, stepDown } from './leading.js'
 import type { PrimaryBackupMessage } from './messages.js'
 import { broadcastHeartbeat, sendHeartbeat } from './send.js'
 import { isServing, type PrimaryBackupState } from './state.js'
@@ -21,6 +21,7 @@ export function onHeartbeat(
   state.peerEpoch[from] = message.epoch
   state.peerReady[from] = message.ready ? 1 : 0
   state.peerCopy[from] = message.copy
+  state.peerFollows[from] = message.follows ?? 0
   state.peerLeads[from] = message.part === 'backup' ? 0 : 1
   if (state.election !== undefined) state.election.peerRank[from] = message.rank ?? 0
   setWarned(state, from, message.warned === true)
@@ -103,7 +104,7 @@ function onBackup(
     state.leader = -1
     cancelResync(state, out)
   }
-  if (state.part !== 'backup' && message.epoch > state.epoch) raise(config, state, out, message.epoch)
+  if (state.part !== 'backup' && message.epoch > state.epoch) considerRaise(config, state, out, message.epoch)
   const caughtUp = message.ready && message.epoch === state.epoch
   if ((config.handOver ?? state.warned ?? state.handOver) !== undefined) considerHandOver(config, state, out)
   else if (

@@ -3,6 +3,7 @@ import type { PrimaryBackupConfig } from './config.js'
 import { rankToSend } from './election.js'
 import type { PrimaryBackupMessage } from './messages.js'
 import { isWarned, type PrimaryBackupState } from './state.js'
+import { epochOfLiveLeader } from './succession.js'
 
 type Out = Effects<PrimaryBackupMessage>
 
@@ -26,6 +27,8 @@ function heartbeatOf(state: PrimaryBackupState): PrimaryBackupMessage {
     ready: part === 'backup' && state.ready === 1,
   }
   // After a leading spread, V8 would give each message a hidden class of its own.
+  const follows = part === 'backup' ? epochOfLiveLeader(state) : 0
+  if (follows > 0) message.follows = follows
   if (state.election !== undefined) message.rank = rankToSend(state.election)
   if (isWarned(state, state.self)) message.warned = true
   if (state.handOver?.isDone) message.heir = state.handOver.heir

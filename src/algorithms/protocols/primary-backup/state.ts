@@ -17,6 +17,8 @@ export interface PrimaryBackupState {
   announced: number
   /** The epoch in which a primary will continue, while it is being written; 0 for none. */
   raising: number
+  /** True while a leader listens for the leader of a higher epoch, before it raises its own. */
+  listens?: boolean
   /** 1 while this member's copy allows a promotion. */
   ready: number
   /** Peer believed to be primary or promoting, or -1. */
@@ -35,6 +37,8 @@ export interface PrimaryBackupState {
   peerLeads: number[]
   peerReady: number[]
   peerCopy: number[]
+  /** By peer, from its last heartbeat: the epoch of the leader that it follows, or 0. */
+  peerFollows: number[]
   /** A bit for each member whose failure is announced, this one included; absent before the first warning. */
   warned?: number
   /** True once an operator has announced its restart. It then counts as warned until it stops. */
@@ -105,6 +109,7 @@ export function init(config: PrimaryBackupConfig, self: number, stored: Stored):
     peerLeads: all(0),
     peerReady: all(0),
     peerCopy: all(0),
+    peerFollows: all(0),
     outbox: newOutbox(),
     ...(election !== null && { election }),
   }
@@ -124,3 +129,12 @@ export function epochWrites(state: PrimaryBackupState): Write[] {
 export function nextEpoch(epoch: number, member: number, members: number): number {
   return (Math.floor(epoch / members) + 1) * members + (members - 1 - member)
 }
+
+/** The member that has led an epoch. It is the inverse of `nextEpoch`. */
+export const leaderOfEpoch = (epoch: number, members: number): number => members - 1 - (epoch % members)
+
+/**
+ * The heartbeat intervals for which a leader listens before it takes the leader of a higher epoch to be gone. A backup
+ * hears that leader within one interval and says so within the next. The third allows for the messages on their way.
+ */
+export const INTERVALS_TO_LISTEN = 3

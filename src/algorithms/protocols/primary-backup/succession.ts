@@ -11,6 +11,24 @@ export function lacksPrimary(state: PrimaryBackupState): boolean {
   return true
 }
 
+/** The highest epoch of a peer that leads and is not suspected; 0 if there is none. */
+export function epochOfLiveLeader({ peerLeads, peerEpoch, suspected }: PrimaryBackupState): number {
+  let epoch = 0
+  for (let peer = 0; peer < peerLeads.length; peer++)
+    if (peerLeads[peer] === 1 && suspected[peer] === 0) epoch = Math.max(epoch, peerEpoch[peer])
+  return epoch
+}
+
+/**
+ * Whether a peer follows a leader of a later epoch than this member's. That leader lives, although this member may not
+ * have heard it yet, as in the first heartbeat interval after a partition.
+ */
+export function hearsOfNewerLeader({ peerFollows, suspected, epoch }: PrimaryBackupState): boolean {
+  for (let peer = 0; peer < peerFollows.length; peer++)
+    if (peerFollows[peer] > epoch && suspected[peer] === 0) return true
+  return false
+}
+
 /** Whether this member knows of no better candidate. */
 export function isNext(config: PrimaryBackupConfig, state: PrimaryBackupState): boolean {
   if (state.epoch === 0 && !knowsOfAll(state)) return false

@@ -9,6 +9,7 @@ import {
   horizonOf,
   isProtocol,
   kindOf,
+  leaderAnswersAlone,
   type Pager,
   partialDependencies,
   preventionOf,
@@ -143,7 +144,10 @@ function risksOf(scenario: Scenario, s: number): string[] {
 }
 
 /** The policy, and for a product its method: `round-robin`, `envoy least-request`. */
-function balancerOf({ balancer, members, nearest }: Service): string | undefined {
+function balancerOf(service: Service): string | undefined {
+  const { members, nearest } = service
+  if (leaderAnswersAlone(service)) return undefined
+  const { balancer } = service
   if (nearest) return 'to the nearest member'
   if (balancer === null || members.length === 1) return undefined
   const use = balancer.config

@@ -1,8 +1,8 @@
 import { SECOND } from '../../../base/units/index.js'
 import { entry, guess, type OutputEntry } from '../entry.js'
 import type { System } from '../system.js'
-import { count, printTime, read, taken, takenIfSet } from '../values.js'
-import { type ImportedSection, last } from './sections.js'
+import { count, printTime, read, taken, takenIfSet, type WrittenSetting } from '../values.js'
+import { type HaproxyStatement, type ImportedSection, last } from './sections.js'
 import { duration, type ImportedHaproxyServer, type ImportedServerOptions, serversOf } from './servers.js'
 
 /** A server's options, and the backend that checks it. */
@@ -24,9 +24,7 @@ export function checkOf(
   const first = all.findIndex(({ options }) => options.has('check'))
   if (first === -1) return null
   const signature = (one: Checked): string =>
-    timingsOf(one)
-      .map(({ key, value }) => `${key} ${value}`)
-      .join(', ')
+    [...timingsOf(one).map(({ key, value }) => `${key} ${value}`), ...(handshakeOf(one) ? ['TLS'] : [])].join(', ')
   for (const [i, one] of all.entries()) {
     const own = one.options.has('check') ? signature(one) : 'no check'
     if (own === signature(all[first])) continue
@@ -41,7 +39,11 @@ export function checkOf(
     ...takenIfSet('connect-timeout', timeout && last(all[first].backend, 'timeout connect'), duration, INTER),
   ].filter(({ key, value }) => !(key.endsWith('timeout') && value === '0s'))
   return {
-    check: entry('health-check', [entry('haproxy', settings)], all[first].options.get('check')?.place),
+    check: entry(
+      'health-check',
+      [entry('haproxy', settings), connectOnlyOf(all[first])],
+      all[first].options.get('check')?.place,
+    ),
     standby: servers.length > 1 ? standbyOf(all[first]) : undefined,
   }
 }
@@ -52,6 +54,29 @@ const timingsOf = ({ options }: Checked): OutputEntry[] => [
   taken('fall', options.get('fall'), count, 3),
   taken('rise', options.get('rise'), count, 2),
 ]
+
+/** The options with which a check speaks a protocol to the process, or runs a program. */
+const ASKING = /^option (httpchk|smtpchk|ssl-hello-chk|(external|ldap|mysql|pgsql|redis|spop)-check)$/
+
+/** A check inherits `ssl` from its server, unless it has a port or an address of its own. */
+function handshakeOf({ options }: Checked): WrittenSetting | undefined {
+  const inherits = !options.has('port') && !options.has('addr') && !options.has('no-check-ssl')
+  return options.get('check-ssl') ?? (inherits ? options.get('ssl') : undefined)
+}
+
+/** The kernel accepts a connection for a hung process. Only a check that is known to wait for more finds one. */
+function connectOnlyOf(checked: Checked): OutputEntry {
+  const { backend } = checked
+  // Of several kinds of check, the last one applies.
+  const kind = backend.statements.findLast(({ key }) => ASKING.test(key) || key === 'option tcp-check')
+  const waits = ({ key, text, rest }: HaproxyStatement): boolean =>
+    key === 'tcp-check' && (text === 'expect' || (text === 'connect' && rest.includes('ssl')))
+  const question = kind?.negated ? undefined : kind?.key === 'option tcp-check' ? backend.statements.find(waits) : kind
+  const answer = question ?? handshakeOf(checked)
+  return answer === undefined
+    ? entry('connect-only', true, undefined, 'it asks nothing, so it does not find a hung process')
+    : entry('connect-only', false, answer.place)
+}
 
 function tracked(system: System, parts: readonly ImportedSection[], own: Checked): Checked {
   const track = own.options.get('track')

@@ -66,8 +66,11 @@ function optionsOf(
   for (let i = from; i < rest.length; i++) {
     const key = rest[i]
     if (key === 'enabled') options.delete('disabled')
-    else if (key.startsWith('no-')) options.delete(key.slice(3))
-    else if (isVariable(key)) system.omit(place, 'options of a server in a variable are not known')
+    else if (key.startsWith('no-')) {
+      options.delete(key.slice(3))
+      // It also ends what a check inherits from `ssl`.
+      if (key === 'no-check-ssl') options.set(key, { key, text: '', place })
+    } else if (isVariable(key)) system.omit(place, 'options of a server in a variable are not known')
     else {
       const isKnown = used.test(key) || known.harmless.test(key) || known.unmodelled.test(key)
       // An unknown keyword must not take a known one as its value.

@@ -2,7 +2,7 @@ import { MILLISECOND, SECOND } from '../../../base/units/index.js'
 import { entry, type OutputEntry } from '../entry.js'
 import { count, taken, takenIfSet, time } from '../values.js'
 import { duration, rulesAt } from './passes.js'
-import { type NginxStatement, parametersOf } from './statements.js'
+import { inStream, type NginxStatement, parametersOf } from './statements.js'
 
 const plainMilliseconds = time(text => Number(text) * MILLISECOND)
 
@@ -15,13 +15,14 @@ export function checkOf(
   passes: readonly NginxStatement[],
   http: readonly NginxStatement[],
 ): OutputEntry[] {
-  const check = (line: NginxStatement, settings: OutputEntry[]): OutputEntry[] => [
-    entry('health-check', [entry('envoy', settings, undefined, 'the nearest model')], line.place),
-  ]
+  const check = (line: NginxStatement, connectOnly: boolean, settings: OutputEntry[]): OutputEntry[] => {
+    const model = entry('envoy', settings, undefined, 'the nearest model')
+    return [entry('health-check', connectOnly ? [model, entry('connect-only', true)] : [model], line.place)]
+  }
   const own = upstream.inner.find(({ key }) => key === 'check')
   if (own !== undefined) {
     const given = parametersOf(own, 0)
-    return check(own, [
+    return check(own, (given.get('type')?.text ?? 'tcp') === 'tcp', [
       taken('interval', given.get('interval'), plainMilliseconds, 30 * SECOND),
       taken('timeout', given.get('timeout'), plainMilliseconds, SECOND),
       taken('unhealthy-threshold', given.get('fall'), count, 5),
@@ -33,7 +34,7 @@ export function checkOf(
     if (line === undefined) continue
     const given = parametersOf(line, 0)
     const { balancer, timeout } = rulesAt(pass, http)
-    return check(line, [
+    return check(line, inStream(line) && !given.has('match'), [
       taken('interval', given.get('interval'), duration, 5 * SECOND),
       { ...(balancer.find(({ key }) => key === 'connect-timeout') ?? timeout), key: 'timeout' },
       taken('unhealthy-threshold', given.get('fails'), count, 1),

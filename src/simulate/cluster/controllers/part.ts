@@ -6,7 +6,7 @@ import type { Plan } from '../world/plan.js'
 import { continueReplacing, parkSpares } from './replacements.js'
 import { continueRestart } from './restarts.js'
 import type { ReplacementState, RestartState } from './state.js'
-import { findSwitchovers } from './switchovers.js'
+import { findSwitchovers, isSwitching } from './switchovers.js'
 
 /** Rolling restarts, and replacements of lost voters. */
 export const controllers: Part = {
@@ -41,6 +41,9 @@ export const controllers: Part = {
     settle(world) {
       const { restarts, replacements, control } = world.state
       if (restarts.length + replacements.length > 0) wake(world, control)
+    },
+    workEnded(world, s) {
+      if (isSwitching(world, s)) wake(world, world.state.control)
     },
     findLeadMoves: findSwitchovers,
     findBoundaries({ state: { control, restarts, replacements }, now, plan }, { kind, index, nodes }, at) {

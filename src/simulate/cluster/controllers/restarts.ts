@@ -6,7 +6,7 @@ import { carryOutOrder } from '../traffic/balancer-orders.js'
 import { hasCome, wake } from '../world/alarm.js'
 import type { World } from '../world/world.js'
 import type { Turn } from './state.js'
-import { awaitHandOver, takeNextMembers } from './switchovers.js'
+import { mustWait, takeNextMembers } from './switchovers.js'
 
 /** Continues rolling restart `r`. A round that is due during another one follows it. */
 export function continueRestart(world: World, r: number): void {
@@ -24,15 +24,15 @@ export function continueRestart(world: World, r: number): void {
   for (const member of takeNextMembers(world, restart, state)) {
     const turn: Turn = { member, stage: 'switching', until: world.now, drainAt: -1 }
     state.turns.push(turn)
-    leaveAfterHandOver(world, restart, cause, turn)
+    leaveWhenReady(world, restart, cause, turn)
   }
 }
 
-function leaveAfterHandOver(world: World, restart: Restart, cause: number, turn: Turn): void {
-  if (awaitHandOver(world, restart, cause, turn)) return
+function leaveWhenReady(world: World, restart: Restart, cause: number, turn: Turn): void {
+  if (mustWait(world, restart, cause, turn)) return
   turn.stage = 'leaving'
   turn.until = world.now + restart.preStop
-  turn.drainAt = world.now + draw(world, restart, 'endpointLag')
+  turn.drainAt = world.now + drawLag(world, restart)
   wake(world, world.state.control)
 }
 
@@ -41,7 +41,7 @@ function advance(world: World, restart: Restart, cause: number, turn: Turn): voi
   const n = nodeOf(world, restart.service, turn.member)
   const tellBalancer = (kind: 'drain' | 'ready'): void => {
     markDisturbed(world, n, cause)
-    carryOutOrder(world, restart.service, cause, { kind, members: [turn.member] })
+    if (restart.drain !== false) carryOutOrder(world, restart.service, cause, { kind, members: [turn.member] })
   }
   const enter = (stage: Turn['stage'], length = 0): void => {
     turn.stage = stage
@@ -53,10 +53,10 @@ function advance(world: World, restart: Restart, cause: number, turn: Turn): voi
     tellBalancer('drain')
   }
   if (!hasCome(world, control, turn.until)) return
-  if (turn.stage === 'switching') leaveAfterHandOver(world, restart, cause, turn)
+  if (turn.stage === 'switching') leaveWhenReady(world, restart, cause, turn)
   else if (turn.stage === 'leaving') {
     // A failover may have made it the primary since its turn began.
-    if (awaitHandOver(world, restart, cause, turn)) return
+    if (mustWait(world, restart, cause, turn)) return
     stop(world, n, cause)
     enter('stopping')
   } else if (turn.stage === 'stopping' && !nodes[n].running) {
@@ -65,12 +65,15 @@ function advance(world: World, restart: Restart, cause: number, turn: Turn): voi
     release(world, n, cause)
     enter('starting')
   } else if (turn.stage === 'starting' && nodes[n].running) {
-    enter('joining', draw(world, restart, 'endpointLag'))
+    enter('joining', drawLag(world, restart))
   } else if (turn.stage === 'joining' && turn.drainAt < 0) {
     tellBalancer('ready')
     enter('pausing', restart.pause)
   } else if (turn.stage === 'pausing') enter('done')
 }
+
+const drawLag = (world: World, restart: Restart): number =>
+  restart.drain === false ? 0 : draw(world, restart, 'endpointLag')
 
 const draw = (world: World, restart: Restart, what: 'endpointLag' | 'down'): number =>
   Math.round(sample(restart[what], world.streams.of('restart', restart.id, what)))

@@ -47,6 +47,8 @@ export interface ReplicaState {
   mustCopy: boolean
   copyTime: number
   copiedAt: number
+  /** With a `reconnectIntervalOf`: when it found the primary stopped, unless it has connected since. */
+  disconnectedAt: number
   /** When it last began to stream. */
   streamsSince: number
   /** Since when it has not answered, and when it leaves the in-sync set for that. */
@@ -87,7 +89,7 @@ export function firstPrimary({ copies }: Replication): PrimaryState {
   // After a leading spread, V8 would give each of these objects a hidden class of its own.
   const firstReplica = (): ReplicaState => ({
     rank: -1,
-    ...{ mustCopy: false, copyTime: 0, copiedAt: -1, streamsSince: -1 },
+    ...{ mustCopy: false, copyTime: 0, copiedAt: -1, disconnectedAt: -1, streamsSince: -1 },
     ...{ silentSince: -1, leavesAt: -1, isCutOff: false, isClosing: false, cause: -1, movedBy: -1 },
   })
   return {

@@ -130,7 +130,7 @@ function changePrimary(set: ReplicaSet, m: MemberIndex): void {
   state.streaming = state.heirs = 0
   state.isClosing = false
   for (const replica of members) {
-    replica.copiedAt = -1
+    replica.copiedAt = replica.disconnectedAt = -1
     delete replica.delay
     delete replica.arriving
   }

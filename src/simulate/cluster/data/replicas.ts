@@ -1,6 +1,6 @@
 /** The replicas of a primary: who streams, who catches up, and who leaves the in-sync set. */
 import { sample } from '../../../base/random/index.js'
-import { limitsCandidates, refusesStale, standbyOf } from '../../../scenario/index.js'
+import { limitsCandidates, reconnectIntervalOf, refusesStale, standbyOf } from '../../../scenario/index.js'
 import { bitCount, hasBit } from '../services/views.js'
 import { DATA_DUE } from '../world/events.js'
 import type { MemberIndex } from '../world/indices.js'
@@ -40,6 +40,7 @@ export function advanceReplicas(set: ReplicaSet): void {
     if (service.of !== undefined) replica.mustCopy &&= hasBit(live, m)
     else replica.mustCopy ||= !world.state.nodes[service.members[m]].running
     if (set.replication.cutOff !== undefined) watchReplica(set, m)
+    if (reconnectIntervalOf(service) > 0) watchConnection(set, m, followers)
     if (!hasBit(followers, m)) replica.copiedAt = -1
     else if (!hasBit(state.streaming, m) && hasCaughtUp(set, m)) {
       state.streaming |= 1 << m
@@ -76,11 +77,29 @@ function noteCause(set: ReplicaSet, m: MemberIndex): void {
   if (cause >= 0) members[m].cause = cause
 }
 
+/** A replica that outlives its primary tries to connect at once, which fails, and then at fixed intervals. */
+function watchConnection(set: ReplicaSet, m: MemberIndex, followers: number): void {
+  const { world, state, service } = set
+  const replica = state.members[m]
+  const runs = (member: MemberIndex): boolean => world.state.nodes[service.members[member]].running
+  if (m === state.primary || !runs(m)) replica.disconnectedAt = -1
+  else if (replica.disconnectedAt < 0) replica.disconnectedAt = runs(state.primary) ? -1 : world.now
+  else if (hasBit(followers, m) && nextReconnect(set, m) === world.now) replica.disconnectedAt = -1
+}
+
+/** The time of the next attempt of a replica to connect, which may be now; -1 if it is connected. */
+function nextReconnect({ world, state, service }: ReplicaSet, m: MemberIndex): number {
+  const { disconnectedAt } = state.members[m]
+  if (disconnectedAt < 0) return -1
+  const interval = reconnectIntervalOf(service)
+  return disconnectedAt + interval * Math.max(1, Math.ceil((world.now - disconnectedAt) / interval))
+}
+
 function hasCaughtUp(set: ReplicaSet, m: MemberIndex): boolean {
   const { world, s, state, service } = set
   const replica = state.members[m]
   const resync = standbyOf(service)?.resync
-  if (lacksControllers(set) && !hasBit(state.inSync, m)) return false
+  if (replica.disconnectedAt >= 0 || (lacksControllers(set) && !hasBit(state.inSync, m))) return false
   if (replica.mustCopy && resync !== undefined) {
     if (replica.copiedAt < 0) {
       if (!hasBit(set.serving, state.primary)) return false
@@ -134,12 +153,14 @@ export function modeOf({ world, s, state, replication, serving, reachable }: Rep
   return bitCount(among & answeringIn(state)) >= count ? 'acknowledges' : 'stalls'
 }
 
-/** Updates the service again at the next fall-back, end of a resynchronisation, or arrival of delayed writes. */
-export function setTimer({ world, s, state }: ReplicaSet): void {
+/** Updates the service again at the next fall-back, reconnection, end of a resynchronisation, or arrival of delayed writes. */
+export function setTimer(set: ReplicaSet): void {
+  const { world, s, state } = set
   let due = -1
-  for (const [m, { leavesAt, copiedAt, delay, arriving }] of state.members.entries()) {
+  for (const [m, { leavesAt, copiedAt, disconnectedAt, delay, arriving }] of state.members.entries()) {
     const arrivesAt = arriving && delay ? arriving.at + delay.by : -1
-    for (const time of [hasBit(state.inSync, m) ? leavesAt : -1, copiedAt, arrivesAt])
+    const connectsAt = disconnectedAt >= 0 && hasBit(followersOf(set), m) ? nextReconnect(set, m) : -1
+    for (const time of [hasBit(state.inSync, m) ? leavesAt : -1, connectsAt, copiedAt, arrivesAt])
       if (time > world.now && (due < 0 || time < due)) due = time
   }
   if (due === state.dueAt) return

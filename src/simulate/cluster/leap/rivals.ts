@@ -1,6 +1,6 @@
 /**
- * Two primaries that are cut from each other may share their backups. Each then learns from a backup of the other's
- * epoch, and raises its own above it, until the link is repaired. Both serve all that time.
+ * Two primaries that are cut from each other may share their backups. These follow the one with the higher epoch, and the
+ * other goes on serving until the link is repaired.
  */
 
 import { survival } from '../../../base/laws/index.js'

@@ -2,7 +2,7 @@ import type { Input, Plain, Status } from '../../../algorithms/protocols/index.j
 import { noteChange } from '../network/beats-ahead.js'
 import { markDirty } from '../services/dirty.js'
 import { sameQuorum } from '../services/service-quorum.js'
-import type { ProcessIndex } from '../world/indices.js'
+import type { ProcessIndex, ServiceIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
 import { traceStatus } from './tracing.js'
 
@@ -10,6 +10,8 @@ declare module '../world/part.js' {
   interface Hooks {
     /** Process `p`, which decides itself when it exits, has made a step. */
     mayExit(world: World, p: ProcessIndex): void
+    /** A process of service `s` has nothing pending any more, as at the end of a resync. */
+    workEnded(world: World, s: ServiceIndex): void
   }
 }
 
@@ -26,7 +28,9 @@ export function stepProcess(world: World, p: ProcessIndex, input: Input<Plain>):
     const isWork = process.status?.pending !== status.pending || (host.onlyBeats && !isRoutine(world, input))
     if (isNew || isWork) noteChange(host.ahead, world.now)
   }
+  const hadWork = process.status !== null && process.status.pending > 0
   process.status = status
+  if (hadWork && status.pending === 0) world.hooks.workEnded?.(world, host.process.service)
   if (protocol.stopped !== undefined) world.hooks.mayExit?.(world, p)
 }
 

@@ -5,13 +5,14 @@
 import type { Status } from '../../../algorithms/protocols/index.js'
 import { sample } from '../../../base/random/index.js'
 import type { ChargePhase } from '../../../base/units/index.js'
-import { type ManualFailover, nodesByMember } from '../../../scenario/index.js'
+import { isPromotedFromOutside, type ManualFailover, nodesByMember } from '../../../scenario/index.js'
 import { earliestArrival, endJob, queueJob } from '../crews/crews.js'
 import { drawChance } from '../world/bias.js'
 import { MANUAL_DONE } from '../world/events.js'
 import type { MemberIndex, ServiceIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
 import { markDirty } from './dirty.js'
+import { hasBit, viewOf } from './views.js'
 
 declare module '../world/part.js' {
   interface Hooks {
@@ -114,14 +115,30 @@ export const hasJob = (state: ManualState | undefined): boolean =>
  */
 export function takesOver(world: World, s: ServiceIndex, m: MemberIndex, isChosen: boolean): boolean {
   const { manual, leader } = world.state.services[s]
+  if (isPromotedFromOutside(world.plan.scenario.services[s]) && !wouldBePromoted(world, s, m)) return false
   if (manual === undefined) return isChosen
   if (m === leader) return isChosen || manual.stage === 'failed' || hasJob(manual)
   return isChosen && tryFailover(world, s)
 }
 
+/**
+ * A tool or a person sees the members as the clients do. It promotes no member that it cannot reach, and none while it
+ * reaches another one that leads.
+ */
+function wouldBePromoted(world: World, s: ServiceIndex, m: MemberIndex): boolean {
+  const { reachable } = viewOf(world, s)
+  const first = world.plan.firstProcess[s]
+  const leads = (other: MemberIndex): boolean => {
+    const role = world.state.processes[first + other].status?.role
+    return other !== m && hasBit(reachable, other) && (role === 'primary' || role === 'promoting')
+  }
+  return hasBit(reachable, m) && !world.plan.scenario.services[s].members.some((_, other) => leads(other))
+}
+
 /** While a member serves, a decision holds for as long as another one wants to take over. */
 export function noteServing(world: World, s: ServiceIndex, statuses: readonly (Status | null)[]): void {
-  const isContested = statuses.some(status => status?.role === 'waiting' || status?.role === 'promoting')
+  const wantsRole = (status: Status | null): boolean => status?.role === 'waiting' || status?.role === 'promoting'
+  const isContested = statuses.some(wantsRole) && !isPromotedFromOutside(world.plan.scenario.services[s])
   if (!isContested) dismissPerson(world, s, 'open')
   else if (hasJob(stateOf(world, s))) dismissPerson(world, s, 'failed')
 }

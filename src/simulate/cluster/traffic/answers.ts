@@ -22,10 +22,14 @@ export const RESET = 9
 export const ERROR = 10
 /** The shard of the request lacks the replicas that it needs. */
 export const SHARD = 11
-/** With `replication`: enough replicas have answered; the member is not the primary; it has too few replicas. */
+/** With `replication`: enough replicas have answered. */
 export const REPLICATED = 12
+/** The member is not the primary. */
 export const NO_PRIMARY = 13
+/** With `replication`: the member has too few replicas. */
 export const TOO_FEW = 14
+/** A majority of the members does not serve. */
+export const NO_QUORUM = 15
 
 /** Whether the kernel answers in place of a process. */
 export const isOfKernel = (code: number): boolean => code === CLOSED || code === RESET
@@ -47,8 +51,9 @@ const errors: readonly string[] = [
   '',
   'no-primary',
   'too-few-replicas',
+  'no-quorum',
 ]
-const statuses: readonly number[] = [200, 503, 503, 0, 0, 504, 502, 504, 0, 0, 503, 503, 200, 503, 503]
+const statuses: readonly number[] = [200, 503, 503, 0, 0, 504, 502, 504, 0, 0, 503, 503, 200, 503, 503, 503]
 
 export const errorOf = (code: number): string => errors[code]
 

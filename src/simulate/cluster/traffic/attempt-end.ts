@@ -7,7 +7,7 @@ import { nodeOf } from '../fleet/placement.js'
 import { isCut } from '../network/cuts.js'
 import { transmit } from '../network/sending.js'
 import { ANSWERED, CANCEL, RESPONSE, RETRY, TIMEOUT } from '../world/events.js'
-import type { RequestIndex, ServiceIndex } from '../world/indices.js'
+import type { RequestIndex, ServiceIndex, WorkloadIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
 import {
   CALL_FAILED,
@@ -26,7 +26,7 @@ import { attempt, leave, notifyBalancer, notifyPolicy, stopConnecting } from './
 import { reportLoad } from './balancer-events.js'
 import { backOff, claimRetry } from './client-retries.js'
 import { scheduleNextRequest } from './closed-loop.js'
-import { endOnConnection } from './connections.js'
+import { closeConnection, connectionUnder, endOnConnection, leaveConnection } from './connections.js'
 import { close, countRetries, counts, finish, hasTwin } from './finishing.js'
 import { childOf, isForwarded } from './forwarded.js'
 import { errorOfCall } from './joins.js'
@@ -128,7 +128,8 @@ function continueAfterAsk(world: World, r: RequestIndex, request: RequestState, 
 export function onTimeout(world: World, r: RequestIndex, held: number, serial: number): void {
   const request = world.state.requests[r]
   if (request === undefined || request.serial !== serial || (held === 1 && hasTimer(request))) return
-  const { service: s } = world.plan.scenario.workloads[request.workload]
+  const route = routeOf(world, request.workload)
+  const { s } = route
   request.timeout = -1
   const caller = callerOf(world, request)
   if (caller >= 0 && isPaused(world, caller))
@@ -142,11 +143,36 @@ export function onTimeout(world: World, r: RequestIndex, held: number, serial: n
   }
   // The balancer is waiting before its next attempt, or the service has no nodes.
   if (request.member < 0) {
-    if (world.plan.scenario.services[s].members.length > 0) leave(world, s, request)
+    if (route.connections !== null) leaveConnection(world, route, request)
+    else if (route.service.members.length > 0) leave(world, s, request)
     return retryAtClient(world, r, request, 'timeout')
   }
   abandon(world, s, r, request)
-  endAttempt(world, s, r, request, silenceOf(request.connected, world.now - request.sentAt), 'timeout')
+  const waited = world.now - request.sentAt
+  // The deadline is the client's and the timeout is the proxy's. A proxy whose client leaves has seen no server fail.
+  const hasLeftProxy = isLate(world, request) && waited < route.workload.timeout && route.host?.runsInClient === false
+  if (hasLeftProxy && route.connections !== null) leaveConnection(world, route, request)
+  endAttempt(world, s, r, request, hasLeftProxy ? cancelled(waited) : silenceOf(request.connected, waited), 'timeout')
+}
+
+/** A client gives up on a connection whose member does not answer its pings. The attempts on it fail with it. */
+export function onConnectionDead(world: World, w: WorkloadIndex, index: number): void {
+  const route = routeOf(world, w)
+  const connection = route.connections!.all[index]
+  const { member } = connection
+  const isOnIt = (request: RequestState): boolean =>
+    request.serial > 0 &&
+    request.workload === w &&
+    request.member === member &&
+    connectionUnder(route, request) === connection
+  const { requests } = world.state
+  const open = route.pool.members[member].inFlight === 0 ? [] : [...requests.keys()].filter(r => isOnIt(requests[r]))
+  connection.giveUp = -1
+  closeConnection(world, route, connection)
+  for (const r of open) {
+    stopTimer(world, requests[r])
+    endAttempt(world, route.s, r, requests[r], endingOf(RESET, world.now - requests[r].sentAt), errorOf(RESET))
+  }
 }
 
 /** Handles the connect timeout of an attempt. */

@@ -12,6 +12,7 @@ import { ask } from './log-clients.js'
 import { placeOf } from './place.js'
 import { choose, hostOf, type PolicyHost, servePolicy } from './policy-host.js'
 import { memberFor } from './replicated/access.js'
+import { leaderFor } from './roles.js'
 import { type Route, routeOf, targetOf } from './routes.js'
 import type { RequestState } from './state.js'
 import { taskOf } from './task.js'
@@ -36,6 +37,10 @@ export function attempt(world: World, route: Route, r: RequestIndex, request: Re
     if (route.isReplicated) {
       startTimer(world, route, r, request)
       return send(world, route, r, request, memberFor(world, route.s, request))
+    }
+    if (route.goesToLeader) {
+      startTimer(world, route, r, request)
+      return send(world, route, r, request, leaderFor(world, route, request))
     }
     request.hops = 0
     request.why = ''

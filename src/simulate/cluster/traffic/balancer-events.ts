@@ -1,7 +1,12 @@
 import type { LoadReport } from '../../../algorithms/balancers/index.js'
-import type { MemberIndex, ServiceIndex } from '../world/indices.js'
+import { isLive } from '../fleet/nodes.js'
+import { memberOn, servicesOn } from '../fleet/placement.js'
+import { isCut } from '../network/cuts.js'
+import type { MemberIndex, NodeIndex, ServiceIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
 import { notifyBalancer } from './attempts.js'
+import { isClosed } from './closed-ports.js'
+import { hostOf } from './policy-host.js'
 
 /** Notifications to balancers about health, load and time. */
 
@@ -30,6 +35,20 @@ export function countAbsence({ state, plan, now }: World, s: ServiceIndex, membe
   if (attempts === null || removedAt < 0) return
   const tally = attempts.members[member]
   tally.absent = (tally.absent ?? 0) + Math.max(0, until - Math.max(removedAt, plan.from))
+}
+
+/**
+ * Tells the policies that keep a connection to each member whether a node still listens. Such a connection closes when
+ * the process ends, and opens when it runs again. A hung process, a lost machine and a cut link close nothing.
+ */
+export function noteListening(world: World, n: NodeIndex): void {
+  for (const s of servicesOn(world, n)) {
+    if (world.plan.scenario.services[s].balancer === null) continue
+    const { policy, state } = hostOf(world, s)
+    if (policy.listening === undefined || isCut(world, n, -1)) continue
+    const hasClosed = isClosed(world, s, n)
+    if (hasClosed || isLive(world, n)) policy.listening(state, memberOn(world, s, n), !hasClosed)
+  }
 }
 
 export function reportLoad(world: World, s: ServiceIndex, member: MemberIndex, report: LoadReport): void {

@@ -86,7 +86,7 @@ export function setsOf(world: World, request: RequestState, error: string): Char
     if (down !== undefined) return world.state.services[down.service].charges
     if (state.restoring !== undefined) return state.charges
   }
-  if (error === 'shard' && !state.up) return state.charges
+  if (ofOutages.has(error) && !state.up) return state.charges
   const { failedBy = -1 } = request
   if (error === 'error' && failedBy >= 0) return sharedBy([failedBy])
   if (error === 'error') return sharedBy([ownErrors(world.plan, s, lastMemberOf(request))])
@@ -149,6 +149,9 @@ const lastMemberOf = ({ last, member }: RequestState): MemberIndex => (last >= 0
 function faultsOfMembers(world: World, s: ServiceIndex, caller: NodeIndex): readonly number[] {
   return unionOf(nodesOf(world, s).map(n => faultsAffecting(world, n, caller)))
 }
+
+/** Errors with which a member that works says that its service is down. */
+const ofOutages: ReadonlySet<string> = new Set(['shard', 'no-primary', 'no-quorum'])
 
 /** Errors of requests that receive no answer. */
 const withoutAnswer: ReadonlySet<string> = new Set(['timeout', 'connect-timeout'])

@@ -10,6 +10,8 @@ export interface ConnectionTable {
 
 /** A place for one connection at a time. Attempts have ascending numbers, which tell on which of those each one was. */
 export interface Connection {
+  /** Its place in the table. */
+  readonly index: number
   /** `opening`: no process has accepted it yet. `lost`: its process has ended, and the client has not heard of it. */
   stage: 'closed' | 'opening' | 'open' | 'lost'
   /** The policy's number for it, which is that of its first attempt; 0 while the place has had no connection. */
@@ -25,6 +27,8 @@ export interface Connection {
   endsAt: number
   /** While it is `lost`, the cause that ended its process; otherwise -1. */
   lostBy: number
+  /** With `deadAfter`: the event at which the client gives up on a silent member, or -1. */
+  giveUp: number
   /** What a policy hashes. It stands for the address of a client, so later connections in this place have the same. */
   key: number
   /** A policy finds the zone of the client by these two, as for a request. */
@@ -33,7 +37,8 @@ export interface Connection {
 }
 
 export function firstConnections({ count }: HeldConnections, workload: WorkloadIndex): ConnectionTable {
-  const unused = (): Connection => ({
+  const unused = (_: unknown, index: number): Connection => ({
+    index,
     stage: 'closed',
     id: 0,
     member: -1,
@@ -42,6 +47,7 @@ export function firstConnections({ count }: HeldConnections, workload: WorkloadI
     repeatsAt: 0,
     endsAt: Number.MAX_SAFE_INTEGER,
     lostBy: -1,
+    giveUp: -1,
     key: 0,
     workload,
     call: null,

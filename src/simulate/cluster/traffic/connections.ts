@@ -7,7 +7,8 @@ import { sample, sampleEquilibrium } from '../../../base/random/index.js'
 import { countBusiest } from '../../tallies/index.js'
 import { blockersOf, isLive } from '../fleet/nodes.js'
 import { memberOn, servicesOn } from '../fleet/placement.js'
-import { isCut } from '../network/cuts.js'
+import { areLinked, isCut } from '../network/cuts.js'
+import { CONNECTION_DEAD } from '../world/events.js'
 import type { NodeIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
 import { nextAble } from './choosing.js'
@@ -67,15 +68,17 @@ function pickMember(world: World, route: Route, connection: Connection, serial: 
   connection.member = server
   connection.pickedFor = serial
   connection.tried.push(server)
+  watchSilence(world, route, connection)
   tellPolicy(world, route, { kind: 'sent', server, id: connection.id, now: world.now })
 }
 
-function closeConnection(world: World, route: Route, connection: Connection, ending = ORDERLY): void {
+export function closeConnection(world: World, route: Route, connection: Connection, ending = ORDERLY): void {
   const { id, member: server } = connection
   const { now } = world
   connection.stage = 'closed'
   connection.member = connection.lostBy = -1
   connection.tried.length = 0
+  watchSilence(world, route, connection)
   tellPolicy(
     world,
     route,
@@ -89,7 +92,7 @@ function establish({ host }: Route, connection: Connection): void {
 }
 
 /** The connection of an attempt; null if that has closed since, even if another has taken its place. */
-function connectionUnder({ connections }: Route, request: RequestState): Connection | null {
+export function connectionUnder({ connections }: Route, request: RequestState): Connection | null {
   const connection = connections!.all[request.connection!]
   return connection.stage !== 'closed' && connection.id <= request.serial ? connection : null
 }
@@ -120,6 +123,7 @@ export function endOnConnection(world: World, route: Route, request: RequestStat
   const wasSent = request.connected || ending.outcome === 'reset'
   if (hasMovedOn(connection, request)) return wasSent ? null : AT_ONCE
   const isConnecting = connection.stage === 'opening' && !wasSent
+  if (!isConnecting && ending.outcome === 'timeout' && outlivesTimeouts(route)) return null
   const retry = isConnecting ? balancersRetry(world, route.s, connection, ending) : null
   if (retry === null || !retry.again) {
     closeConnection(world, route, connection, isConnecting ? ending : ORDERLY)
@@ -128,8 +132,49 @@ export function endOnConnection(world: World, route: Route, request: RequestStat
   const { id, member: server } = connection
   connection.member = -1
   connection.repeatsAt = world.now + retry.delay
+  watchSilence(world, route, connection)
   tellPolicy(world, route, { kind: 'ended', server, id, now: world.now, ending, again: true })
   return AT_ONCE
+}
+
+const outlivesTimeouts = ({ workload }: Route): boolean => (workload.connections!.deadAfter ?? 'timeout') !== 'timeout'
+
+/**
+ * A client stops waiting before the balancer has ended its attempt, or between two tries to connect. With HTTP/1 it can
+ * say so only by closing the connection, which the balancer does not hold against the member.
+ */
+export function leaveConnection(world: World, route: Route, request: RequestState): void {
+  const connection = outlivesTimeouts(route) ? null : connectionUnder(route, request)
+  if (connection !== null) closeConnection(world, route, connection)
+}
+
+/**
+ * With `deadAfter`, a client pings the member of each connection. This starts the wait when the member falls silent, and
+ * ends it when the member answers again. A member that is only slow answers pings.
+ */
+function watchSilence(world: World, route: Route, connection: Connection): void {
+  const { deadAfter } = route.workload.connections!
+  if (typeof deadAfter !== 'object') return
+  const isSilent = connection.member >= 0 && (connection.stage === 'lost' || !answersPings(world, route, connection))
+  if (isSilent === connection.giveUp >= 0) return
+  if (isSilent) {
+    const at = Math.round(world.now + sample(deadAfter, world.tools.draws.connections(route.w)))
+    connection.giveUp = world.sim.schedule(Math.min(at, world.plan.to + 1), CONNECTION_DEAD, route.w, connection.index)
+  } else {
+    world.sim.cancel(connection.giveUp)
+    connection.giveUp = -1
+  }
+}
+
+function answersPings(world: World, route: Route, { member }: Connection): boolean {
+  const { node } = targetOf(world, route, member)
+  return isLive(world, node) && areLinked(world, node, clientsOf(world, route.w))
+}
+
+/** Called when a fault of links has begun or ended. */
+export function watchAllConnections(world: World): void {
+  for (const route of connectedRoutes(world).filter(outlivesTimeouts))
+    for (const connection of route.connections!.all) watchSilence(world, route, connection)
 }
 
 function connectedRoutes(world: World): Route[] {
@@ -158,13 +203,15 @@ export function endConnectionsOn(world: World, n: NodeIndex): void {
   for (const route of connectedRoutes(world)) {
     if (!servicesOn(world, n).includes(route.s)) continue
     const isHeard = isClosed(world, route.s, n) && !isCut(world, n, clientsOf(world, route.w))
-    if (!isHeard && world.state.nodes[n].running) continue
+    const hasEnded = isHeard || !world.state.nodes[n].running
+    if (!hasEnded && !outlivesTimeouts(route)) continue
     const member = memberOn(world, route.s, n)
     const [cause = world.currentSource] = blockersOf(world, n)
     for (const connection of route.connections!.all) {
-      if (connection.member !== member || connection.stage !== 'open') continue
-      if (isHeard) closeConnection(world, route, connection)
-      else Object.assign(connection, { stage: 'lost', lostBy: cause })
+      if (connection.member !== member) continue
+      if (connection.stage === 'open' && isHeard) closeConnection(world, route, connection)
+      else if (connection.stage === 'open' && hasEnded) Object.assign(connection, { stage: 'lost', lostBy: cause })
+      watchSilence(world, route, connection)
     }
   }
 }

@@ -37,6 +37,7 @@ function errorOfService(world: World, s: ServiceIndex): string {
   if (up) return ''
   if (service.replication !== undefined) return areDependenciesUp(world, service) ? '' : 'dependency'
   if (standby?.promoting === true) return 'failover'
+  if (!ownUp && service.needsMajority === true) return 'no-quorum'
   // Members that are too few still answer, as the nodes of a service do.
   const lacksMembers = !ownUp && !needsAll(service)
   return lacksMembers && areDependenciesUp(world, service) ? '' : 'dependency'

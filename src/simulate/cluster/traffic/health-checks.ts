@@ -26,6 +26,7 @@ interface HostedCheck {
   readonly check: HealthCheck<object, object>
   readonly config: object
   readonly work: Law | undefined
+  readonly connectOnly: boolean
 }
 
 const known = new WeakMap<CheckUse, HostedCheck>()
@@ -38,7 +39,7 @@ function checksOf({ balancer }: Service): HostedCheck | null {
   if (hosted === undefined) {
     const described = healthCheckNamed(use.name)
     if (described === null) throw new Error(`there is no health check ${use.name}`)
-    hosted = { check: described.check, config: use.config, work: use.work }
+    hosted = { check: described.check, config: use.config, work: use.work, connectOnly: use.connectOnly === true }
     known.set(use, hosted)
   }
   return hosted
@@ -141,9 +142,10 @@ export function onChecked(world: World, s: ServiceIndex, m: MemberIndex, serial:
   // The connection is established when its acceptance has returned. The kernel accepts connections while processes are
   // paused.
   if (!isRefused && state.serial === serial) state.connected = !isCut(world, node, -1)
+  const { work, connectOnly } = hostedOf(world, s)
+  if (connectOnly && !isRefused) return answer(world, s, m, serial)
   if (isPaused(world, node)) return defer(world, node, { kind: CHECKED, target: s, a: m, b: serial, payload: null })
   if (isRefused) return answer(world, s, m, refusal(serial))
-  const { work } = hostedOf(world, s)
   if (work === undefined) return answer(world, s, m, serial)
   const demand = sample(work, world.tools.draws.checkWork(s, m))
   const length = (demand * slowness(world, node)) / world.plan.scenario.nodes[node].speed

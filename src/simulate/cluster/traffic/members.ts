@@ -24,6 +24,7 @@ import type { Order } from './log-orders.js'
 import { emptyCache } from './member-cache.js'
 import { callerAt, memberAt, workloadAt } from './place.js'
 import { beginRound } from './replicated/rounds.js'
+import { refusalOf } from './roles.js'
 import { type RouteTarget, targetAt } from './routes.js'
 import type { Job, RequestTask } from './state.js'
 import { accept, answer, append, free } from './work.js'
@@ -146,6 +147,11 @@ export function onServed(world: World, { target: r, a: where, b: serial }: Event
   ) {
     free(world, target, done)
     return answer(world, where, r, serial, SHARD)
+  }
+  const refusal = target.route.mayRefuse ? refusalOf(world, target, world.state.requests[r]) : OK
+  if (refusal !== OK) {
+    free(world, target, done)
+    return answer(world, where, r, serial, refusal)
   }
   const hasData = service.backup === undefined || world.state.services[s].restoring === undefined
   const isAble = hasData && (service.dependsOn.length === 0 || areDependenciesUp(world, service))

@@ -6,12 +6,21 @@ import * as events from '../world/events.js'
 import type { Part } from '../world/part.js'
 import type { World } from '../world/world.js'
 import { onArrival, startWorkloads } from './arrivals.js'
-import { onAnswered, onBackedOff, onConnect, onForwarded, onResponse, onRetry, onTimeout } from './attempt-end.js'
-import { countAbsence, onBalancerClock, setEligible } from './balancer-events.js'
+import {
+  onAnswered,
+  onBackedOff,
+  onConnect,
+  onConnectionDead,
+  onForwarded,
+  onResponse,
+  onRetry,
+  onTimeout,
+} from './attempt-end.js'
+import { countAbsence, noteListening, onBalancerClock, setEligible } from './balancer-events.js'
 import { onJoined } from './calls.js'
 import { noteOpenRequests } from './client-retries.js'
 import { resetRequests } from './closed-ports.js'
-import { countConnections, endConnectionsOn, openUnusedConnections } from './connections.js'
+import { countConnections, endConnectionsOn, openUnusedConnections, watchAllConnections } from './connections.js'
 import { checkRequests } from './consistency.js'
 import { Draws } from './draws.js'
 import { recordExposure } from './exposure.js'
@@ -72,6 +81,7 @@ export const traffic: Part = {
     [events.RESPONSE]: onResponse,
     [events.TIMEOUT]: (world, { target, a, b }) => onTimeout(world, target, a, b),
     [events.CONNECT]: (world, { target, b }) => onConnect(world, target, b),
+    [events.CONNECTION_DEAD]: (world, { target, a }) => onConnectionDead(world, target, a),
     [events.RETRY]: (world, { target, a, b }) => (a === 0 ? onRetry(world, target, b) : onBackedOff(world, target, b)),
     [events.CANCEL]: (world, { target, a, b }) => onCancel(world, target, a, b),
     [events.JOINED]: (world, { target, b }) => onJoined(world, target, b),
@@ -117,8 +127,15 @@ export const traffic: Part = {
     nodeChanged(world, n) {
       noteChange(world)
       endConnectionsOn(world, n)
+      noteListening(world, n)
     },
-    faultApplied: noteChange,
+    machineChanged: noteListening,
+    faultApplied(world, source) {
+      noteChange(world)
+      if (world.plan.sources[source].link === null) return
+      watchAllConnections(world)
+      for (const n of world.plan.sources[source].nodes) if (n >= 0) noteListening(world, n)
+    },
     replicasChanged: noteChange,
     settle: settleRounds,
     writesLost: countLostWriteRange,

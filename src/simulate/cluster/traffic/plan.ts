@@ -40,5 +40,5 @@ export function trafficOf({ scenario, channels }: Plan): Traffic {
 /** Removes the balancers from a scenario whose requests are not simulated. */
 export const withoutBalancers = (scenario: Scenario): Scenario => ({
   ...scenario,
-  services: scenario.services.map(service => ({ ...service, balancer: null })),
+  services: scenario.services.map(({ needsMajority: _, ...service }) => ({ ...service, balancer: null })),
 })

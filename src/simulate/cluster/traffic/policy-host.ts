@@ -60,13 +60,14 @@ interface PlainRule {
 export const hostOf = (world: World, s: ServiceIndex): PolicyHost => (world.tools.policyHosts[s] ??= newHost(world, s))
 
 function newHost(world: World, s: ServiceIndex): PolicyHost {
-  const { policy, config, reports } = policyOf(world.plan.scenario.services[s])
+  const { policy, config, reports, runsInClient } = policyOf(world.plan.scenario.services[s])
   const state = world.state.pools[s].balancer as object
   const active = policy.due !== undefined || policy.probes !== undefined
   return {
     policy,
     config: withZonesOfPods(world.plan.scenario, s, config),
     reports,
+    runsInClient,
     s,
     state,
     picks: world.tools.draws.picks(s),

@@ -7,6 +7,8 @@ export interface HostedPolicy {
   readonly config: object
   /** Whether the policy uses load reports, which servers send with their answers. */
   readonly reports: boolean
+  /** Whether the policy is part of the client, and so knows of its deadline. Any other is a proxy. */
+  readonly runsInClient: boolean
 }
 
 const known = new WeakMap<BalancerUse, HostedPolicy>()
@@ -30,11 +32,16 @@ export function policyOf({ id, balancer, members }: Service): HostedPolicy {
 export const sendsProbes = (service: Service): boolean =>
   service.balancer !== null && policyOf(service).policy.probes !== undefined
 
+/** Whether the balancer of a service avoids a member whose process has ended, without a health check. */
+export const seesClosedPorts = (service: Service): boolean =>
+  service.balancer !== null && policyOf(service).policy.listening !== undefined
+
 function hostedOf({ config: use }: BalancerUse, members: number): HostedPolicy {
   const { name, config } = 'policy' in use ? plainUse(use, members) : use
   const described = policyNamed(name)
   if (described === null) throw new Error(`there is no policy ${name}`)
-  return { policy: described.policy, config, reports: name === 'reported-load' || isWeightedByReports(config) }
+  const reports = name === 'reported-load' || isWeightedByReports(config)
+  return { policy: described.policy, config, reports, runsInClient: name === 'grpc' || name === 'finagle' }
 }
 
 /** Converts a simple rule to a policy whose servers have weights and no other settings. */

@@ -21,7 +21,7 @@ export function begin(world: World, route: Route, r: RequestIndex, request: Requ
   // `sample` also draws latencies, and its choice of the law would be mispredicted.
   request.demand = law.kind === 'exponential' ? law.mean * route.demands.exponential() : sample(law, route.demands)
   if (route.isReplicated) beginAccess(world, request)
-  else if (route.host === null && route.service.members.length > 0) drawOrder(world, request)
+  else if (route.host === null && !route.goesToLeader && route.service.members.length > 0) drawOrder(world, request)
   if (route.workload.hedge !== undefined) world.scheduleWithin(world.now + route.workload.hedge, HEDGE, r)
   attempt(world, route, r, request)
 }

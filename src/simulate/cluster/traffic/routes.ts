@@ -1,5 +1,12 @@
 import type { Stream } from '../../../base/random/index.js'
-import { followsReplication, keepsLog, type Service, type Workload } from '../../../scenario/index.js'
+import {
+  followsReplication,
+  isProtocol,
+  keepsLog,
+  leaderAnswersAlone,
+  type Service,
+  type Workload,
+} from '../../../scenario/index.js'
 import { nodeOf } from '../fleet/placement.js'
 import type { NodeState } from '../fleet/state.js'
 import { linkIndex, linkOf } from '../network/links.js'
@@ -35,6 +42,10 @@ export interface Route {
   /** Null if the balancer picks a member for each request. */
   readonly connections: ConnectionTable | null
   readonly isReplicated: boolean
+  /** Whether its requests go to the leader, which answers them without a log or replicas. */
+  readonly goesToLeader: boolean
+  /** Whether a member that runs may have to refuse a request, because of its role or for lack of a quorum. */
+  readonly mayRefuse: boolean
   /** Whether a request may carry data to its member. */
   readonly hasTasks: boolean
   readonly gaps: Stream
@@ -80,7 +91,8 @@ function newRoute(world: World, w: WorkloadIndex): Route {
   const s = workload.service
   const service = plan.scenario.services[s]
   const isReplicated = followsReplication(service)
-  const isDirect = isReplicated ? service.balancer === null : keepsLog(service)
+  const goesToLeader = leaderAnswersAlone(service)
+  const isDirect = isReplicated ? service.balancer === null : goesToLeader || keepsLog(service)
   const host = isDirect || service.members.length === 0 ? null : hostOf(world, s)
   const usesKeys =
     isReplicated ||
@@ -98,6 +110,9 @@ function newRoute(world: World, w: WorkloadIndex): Route {
     host,
     connections: state.workloads[w].connections ?? null,
     isReplicated,
+    goesToLeader,
+    mayRefuse:
+      service.needsMajority === true || (isProtocol(service.redundancy) && !isReplicated && !keepsLog(service)),
     hasTasks: hasTasks(workload, service),
     gaps: tools.draws.arrivals(w),
     keys: usesKeys ? tools.draws.keys(w) : null,

@@ -144,6 +144,9 @@ export const RESTORED = 74
 /** Request `target` has had no answer for the time of its `hedge`. */
 export const HEDGE = 75
 
+/** The member of connection `a` of workload `target` has been silent for the time of `dead-after`. */
+export const CONNECTION_DEAD = 76
+
 /** The failure of fault source `target` is announced. */
 export const WARN = 84
 /** A false alarm of the monitor of fault source `target` begins. */

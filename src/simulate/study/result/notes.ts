@@ -24,6 +24,7 @@ import type { VariedScenario } from '../run/variation.js'
 import { sampleNotes, windowNotes } from '../sampled/index.js'
 import { precisionNotes } from '../verdicts/precision.js'
 import type { JudgedExpectation } from '../verdicts/reasons.js'
+import { defaultNotes } from './default-notes.js'
 import { firstLeaderNotes } from './first-leader.js'
 import { firstEventNotes, forcingNotes } from './forcing-result.js'
 import { unrepairedNotes } from './paging-result.js'
@@ -67,6 +68,7 @@ export function notesOf(
     ...firstLeaderNotes(study, subjectsOfUptime(scenario)),
     ...panicNotes(study),
     ...requestNotes(study, written),
+    ...defaultNotes(study, written),
     ...levelNote(scenario, level),
     ...fidelityNotes(study.plan, trialCount(study.trials)),
     ...leftOutNote(leftOut),

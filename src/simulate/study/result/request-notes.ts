@@ -2,13 +2,16 @@
 
 import { isAbout, type Note, needsRequests } from '../../../results/index.js'
 import {
+  balancerInUse,
   hashesKeys,
   isProtocol,
   keepsKeys,
   type Measure,
   type Scenario,
   type Service,
+  silencesMember,
 } from '../../../scenario/index.js'
+import { type Plan, seesClosedPorts } from '../../cluster/index.js'
 import { aroundTheClock } from '../../tallies/index.js'
 import { talliesOf } from '../metrics/traffic.js'
 import { type StudyTrials, total } from '../run/study-trials.js'
@@ -16,10 +19,10 @@ import { type StudyTrials, total } from '../run/study-trials.js'
 /** A cause of this share of the failed requests decides their number. */
 const MOST_OF_FAILURES = 0.5
 /** For a metric without a quantile, such as the imbalance: fewer wasted attempts hardly move it. */
-const NOTICEABLE = 0.01
+export const NOTICEABLE = 0.01
 
 /** The services that the requests of a measure reach. Its subject is a workload or a service. */
-function servicesReached({ services, workloads }: Scenario, subject: string): Set<number> {
+export function servicesReached({ services, workloads }: Scenario, subject: string): Set<number> {
   const first = workloads.filter(({ id, service }) => id === subject || services[service].id === subject)
   const reached = new Set(first.map(({ service }) => service))
   for (const s of reached) for (const { caller, service } of workloads) if (caller === s) reached.add(service)
@@ -56,10 +59,14 @@ export function uncheckedServices(
  *
  * @param failed the share of requests that fail, for sampled traffic, which counts no attempts
  */
-function shareSentToDead({ trials }: StudyTrials, { services }: Scenario, s: number, failed: number): number {
-  const { balancer, members, pods, redundancy } = services[s]
+function shareSentToDead({ trials, plan }: StudyTrials, { services }: Scenario, s: number, failed: number): number {
+  const { members, pods, redundancy } = services[s]
+  const balancer = balancerInUse(services[s])
   // Kubernetes takes dead pods out of the endpoints.
   if (balancer === null || (balancer.monitor ?? balancer.check ?? pods) !== undefined || members.length < 2) return 0
+  const isNoticed = ({ effect, services: struck }: Plan['sources'][number]): boolean =>
+    !struck.includes(s) || !silencesMember(effect.kind)
+  if (seesClosedPorts(services[s]) && plan.sources.every(isNoticed)) return 0
   const measured = total(trials, one => one.measured)
   const down = total(trials, one => total(members, n => one.nodes[n].downtime)) / members.length
   const needsOne = isProtocol(redundancy) || redundancy.needs === 1

@@ -40,7 +40,7 @@ export function staged(
       {
         ...service,
         members: [...members.keys()],
-        redundancy: { kind: 'k-of-n', needs: 1 },
+        redundancy: service.needsMajority ? service.redundancy : { kind: 'k-of-n', needs: 1 },
         dependsOn: needed.map((_, d) => ({ service: d + 1, kind: 'hard' })),
       },
       ...needed.map((_, d) => standIn(`needed ${d + 1}`, members.length + d)),

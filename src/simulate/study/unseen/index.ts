@@ -2,6 +2,7 @@
 export { causes } from './causes.js'
 export { type UnseenFaults, unseenFaultsOf } from './changes.js'
 export { longestTimerOf, type RandomTime, randomTimesOf } from './draws.js'
+export { faultProcessesOf, scheduledFaultsOf } from './fault-timings.js'
 export { largestOf, rangeWith } from './metric-range.js'
 export {
   enoughOutages,
@@ -25,6 +26,7 @@ export {
 } from './of-data.js'
 export { outagesAtAllHours, outagesOf } from './of-replicas.js'
 export { durabilityByFormula } from './of-restores.js'
+export { operationsTaking } from './operations.js'
 export { longestDrawn, meanExcess, meanShortfall, missedShare } from './rare-draws.js'
 export { maySuspectWrongly } from './silences.js'
 export { type TimedCause, timedCauses } from './timed-causes.js'

@@ -35,6 +35,8 @@ export interface MemberFault {
   readonly members: number
   /** `silent`: the members run on, but they or their messages are held up. `stall`: their disks are. */
   readonly nature: 'stop' | 'erase' | 'silent' | 'stall' | 'cut'
+  /** Absent for an operation, and for the outages of a member service. */
+  readonly cycle?: RenewalCycle
   /** Absent unless it only makes answers late. */
   readonly disturbance?: Disturbance
   /** Whether it comes at given times, and whether it is certain to. */
@@ -70,7 +72,7 @@ function ofSources(plan: Plan, s: number): MemberFault[] {
     const { source, trials, longRun, cycle } = timed
     const hasTimes = source.lifetime === null
     return {
-      ...{ label: labelOfEqual(plan, timed, count), count, trials, longRun, ...hindrance },
+      ...{ label: labelOfEqual(plan, timed, count), count, trials, longRun, cycle, ...hindrance },
       ...{ age: ageOf(cycle), longest: longRepair(cycle), hasTimes, isScheduled: hasTimes && !isUncertain(source) },
       ...(isDisturbance(source.effect) && { disturbance: source.effect }),
     }

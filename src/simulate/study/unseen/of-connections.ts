@@ -132,6 +132,12 @@ function ofEvenStart(scenario: Scenario, workload: ConnectedWorkload): MissedCau
   })
 }
 
+/** The address of a lost pod never answers again, so a connection that outlives timeouts fails until `deadAfter`. */
+function silenceOfLostPods({ services }: Scenario, { service, connections: { deadAfter } }: ConnectedWorkload): number {
+  if (deadAfter === undefined || deadAfter === 'timeout' || services[service].pods === undefined) return 0
+  return deadAfter === 'never' ? FOREVER : survivalQuantile(deadAfter, LEFT_OVER)
+}
+
 /**
  * What trials may lack because of the connections to service `s`.
  *
@@ -146,7 +152,8 @@ export function ofConnections(plan: Plan, s: number, metric: 'failures' | 'load'
     if (metric === 'load' && !placeMatters) return []
     const untilAllUsed = (count / workload.rate) * SECOND
     const untilReplaced = lifetime === undefined ? FOREVER : survivalQuantile(lifetime, LEFT_OVER)
-    const memory = Math.min(FOREVER, untilAllUsed + (placeMatters ? untilReplaced : 0))
+    const untilGivenUp = Math.min(untilReplaced, silenceOfLostPods(scenario, workload))
+    const memory = Math.min(FOREVER, untilAllUsed + (placeMatters ? untilReplaced : untilGivenUp))
     return [
       ...disturbancesOn(plan, s).flatMap(one => afterDisturbance(scenario, one, memory)),
       ...(placeMatters ? ofEvenStart(scenario, workload) : []),

@@ -15,13 +15,20 @@ import {
   whyFailoversKeepWrites,
   writeRateOf,
 } from '../../../scenario/index.js'
-import { atLeast, neededBy, resyncOf, type ShareAndRate } from '../../../solve/model/outage-kinds/index.js'
+import {
+  atLeast,
+  neededBy,
+  resyncOf,
+  type ShareAndRate,
+  timeWithoutReplicas,
+} from '../../../solve/model/outage-kinds/index.js'
 import type { Plan } from '../../cluster/index.js'
 import { causes } from './causes.js'
 import { failoverBound } from './failover-bound.js'
 import { faultProcessesOf } from './fault-timings.js'
 import { type MemberFault, memberFaultsOf } from './member-faults.js'
 import { FOREVER, type MissedCause, missedOf, remembered } from './missed.js'
+import { lossesBeforeReconnection } from './of-reconnections.js'
 import { lossesToLateReplicas } from './of-replicas.js'
 import { lateOperations } from './operations.js'
 import { maySuspectWrongly } from './silences.js'
@@ -106,7 +113,7 @@ export const staleReadsOf = (plan: Plan, s: number): readonly MissedCause[] =>
     if (whyNoStaleRead(plan, s) !== null) return []
     const service = plan.scenario.services[s]
     if (replicationOf(service).readFrom === 'primary') return [...lossesOf(plan, s), ...causes.twoLeaders(plan, s)]
-    const after = hasPrimary(service) ? resyncOf(service) : timeForAllKeys(service)
+    const after = hasPrimary(service) ? timeWithoutReplicas(service) : timeForAllKeys(service)
     return [...memberFaultsOf(plan, s).flatMap(fault => ofEach(plan, fault, Infinity, after)), ...ofClockSteps(plan, s)]
   })
 
@@ -146,6 +153,7 @@ const withPrimary = (plan: Plan, s: number): MissedCause[] => [
   ...ofSingleFaults(plan, s),
   ...ofOverlaps(plan, s),
   ...lossesToLateReplicas(plan, s),
+  ...lossesBeforeReconnection(plan, s),
   ...lateOperations(plan, [s], 'downtime'),
 ]
 

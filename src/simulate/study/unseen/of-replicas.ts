@@ -18,6 +18,7 @@ import { causes } from './causes.js'
 import { addedLagOf, type Disturbance, latenessOf, linksOf, writesIn } from './lateness.js'
 import { type MemberFault, memberFaultsOf } from './member-faults.js'
 import { FOREVER, type MissedCause, missedOf, remembered, unknownEffect } from './missed.js'
+import { stallsBeforeReconnection } from './of-reconnections.js'
 import { startUpShare } from './start.js'
 import { withinHours } from './within-hours.js'
 import { ofCombinations } from './without-formula.js'
@@ -44,7 +45,10 @@ function waitsOf(plan: Plan, s: number): MissedCause[] {
   // Reads from the primary need one, and that may have to wait for a member which copies.
   if (services[s].readsFrom === 'primary') return ofFirstCopies(plan, writtenIndex(plan.scenario, s), false)
   if (replication === undefined) return []
-  const waits = replication.acks === 1 ? [] : [...ofSilentReplicas(plan, s), ...ofLateReplicas(plan, s)]
+  const waits =
+    replication.acks === 1
+      ? []
+      : [...ofSilentReplicas(plan, s), ...ofLateReplicas(plan, s), ...stallsBeforeReconnection(plan, s)]
   return [...waits, ...ofFirstCopies(plan, s, true)]
 }
 

@@ -10,6 +10,7 @@ import {
   type Service,
   type Workload,
 } from '../../../scenario/index.js'
+import { timeWithoutReplicas } from '../../../solve/model/outage-kinds/index.js'
 import { type ConsequenceRule, type FaultImpact, throughout } from './consequence.js'
 import { failoverBound } from './failover-bound.js'
 import { onMembers } from './of-protocols.js'
@@ -88,7 +89,8 @@ function aftermath({ plan, place, effect }: FaultImpact, { members, concurrency,
   if (natureOf(effect.kind) !== 'stop') return drainTime + failoverBound(plan, place)
   const { redundancy, replication } = plan.scenario.services[place]
   // Writes may stall until a replica that is back has caught up.
-  const resyncTime = replication !== undefined && redundancy.kind === 'standby' ? mean(redundancy.config.resync) : 0
+  const resyncTime =
+    replication !== undefined && redundancy.kind === 'standby' ? timeWithoutReplicas(plan.scenario.services[place]) : 0
   const startTimes = members.map(n => {
     const { boot, process } = nodes[n]
     const delay = effect.kind === 'crash-loop' ? process?.supervisor?.maxDelay : process?.supervisor?.delay

@@ -30,9 +30,11 @@ import { type BoundedEstimate, exactly, serviceBounds } from '../bounds.js'
 import { isOfShock } from '../components/component.js'
 import { earlyFactors } from '../components/early-failures.js'
 import { ASSUMED_FAILOVER_ERROR } from '../failover/failover.js'
+import { lengthOf } from '../failover/member-failovers.js'
 import type { Model } from '../model.js'
 import { resyncOf } from '../replication/awaited.js'
 import { guaranteeOf, lossFor } from '../replication/losses.js'
+import { reconnectionsOf } from '../replication/reconnections.js'
 import { type Absence, type Addition, absencesOf, conflictsAfter, staleAfter } from './absences.js'
 import { type Asked, mostOnItsWay, steadySharesOf } from './steady.js'
 
@@ -150,7 +152,9 @@ function behindPrimary(model: Model, s: number, absences: readonly Absence[], { 
   const apart = sum(absences.map(({ members, share }) => (members === null ? share : 0)))
   const copying = resyncOf(service) * sum(absences.map(({ rate, members }) => rate * (members ?? replication.copies)))
   const afterFailovers = resyncOf(service) * ASSUMED_FAILOVER_ERROR * failover.estimate.rate
-  const most = ofLost + apart + copying + afterFailovers + (serviceBounds(model, s).high ?? Infinity)
+  const faults = absences.map(({ component }) => component)
+  const reconnecting = reconnectionsOf(service, faults, ASSUMED_FAILOVER_ERROR * lengthOf(failover.estimate)).share
+  const most = ofLost + apart + copying + reconnecting + afterFailovers + (serviceBounds(model, s).high ?? Infinity)
   // A member that catches up lacks the keys that were written while it was away.
   const lackingAfter = (T: number): number =>
     sum(steady.classes.map(({ lasting }, k) => -shares[k] * expm1(-lasting * T)))

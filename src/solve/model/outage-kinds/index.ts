@@ -2,6 +2,7 @@
 
 export { namedFault, ofDomains, ofNodes } from '../causing-fault.js'
 export { resyncOf } from '../replication/awaited.js'
+export { chanceToKeepRole, timeWithoutReplicas } from '../replication/reconnections.js'
 export { IndependentMembers } from '../shards/independent-members.js'
 export { poisson, victimsLeft } from '../shocks/counts.js'
 export { askedBy, inSeries, neededBy } from '../structure/needed.js'

@@ -6,6 +6,7 @@ import { SECOND, yearLength } from '../../../base/units/index.js'
 import { countsWrites, isAbout, NO_UPPER_BOUND, type SolvedService } from '../../../results/index.js'
 import {
   hasPrimary,
+  isPromotedFromOutside,
   keepsLog,
   type Measure,
   refusesStale,
@@ -28,6 +29,7 @@ import type { Model } from '../model.js'
 import type { CompiledTopEvent } from '../structure/top-event.js'
 import { resyncOf } from './awaited.js'
 import { meanOfLeast, type Promotions } from './promotions.js'
+import { reconnectionsOf, timeWithoutReplicas } from './reconnections.js'
 import { isErasable, type StalePromotions, stalePromotionsOf } from './stale-promotions.js'
 import { chancesWithRecovery, isOfIndependentParts, rateOf, relativeErrorFor } from './stalls.js'
 
@@ -112,18 +114,27 @@ function estimated(model: Model, s: number): Losses {
   // No writes arrive while the service is down.
   const passing = 1 - (serviceBounds(model, s).high ?? 1)
   const early = Math.max(1, ...earlyFactors(scenario, own))
+  const { struck } = reconnectionsOf(service, own, ASSUMED_FAILOVER_ERROR * lengthOf(failover))
   const share = widened(ofLag + stale.estimate + split, [
     [
       'failovers',
       ofLag - (fewest * shortest * (1 - rougher) * passing * shareInTerm(lag, most + together) || 0),
       mostOfLag - ofLag + ((together + unawaited) * mean(lag) || 0),
     ],
-    ['stale members', stale.estimate - stale.least * passing, stale.most - stale.estimate],
+    [
+      'stale members',
+      stale.estimate - stale.least * passing,
+      stale.most - stale.estimate + struck * timeWithoutReplicas(service),
+    ],
     ['split brains', split, sum(cuts.map(cut => ofCut(cut, failover, lag))) + mistaken - split],
     ['early failures', 0, (early * early - 1) * (mostOfLag + stale.most) || 0],
   ])
   const others =
-    stale.rate + unawaited + sum(cuts.map(({ rate }) => 2 * rate)) + (mistaken && mistaken / lengthOf(failover))
+    stale.rate +
+    struck +
+    unawaited +
+    sum(cuts.map(({ rate }) => 2 * rate)) +
+    (mistaken && mistaken / lengthOf(failover))
   const changes = ASSUMED_FAILOVER_ERROR * together + others + Math.max(promotions.most, failover.rate * (1 + error))
   // At most `changes` happen, and at least `fewest` of them are plain promotions, which lose the lag. Even those lose
   // less if the last change was less than a lag ago, which has a chance of at most its rate times the mean lag.
@@ -176,6 +187,7 @@ const ofCut = ({ unavailability, rate }: Component, failover: FailoverDowntime, 
 /** A standby that loses its primary promotes itself, and the primary steps down when the cut ends. */
 function ofSplitBrains(service: Service, cuts: readonly Component[], failover: FailoverDowntime): number {
   const { copies, acks, fallBack } = replicationOf(service)
+  if (isPromotedFromOutside(service)) return 0
   if (service.redundancy.kind !== 'standby' || (acks > 1 && (refusesStale(service) || !fallBack))) return 0
   const shares = faultsOnMembers(service, [...service.members.keys()], cuts).map(one => {
     const { kind, members, share, meanDown, within } = one

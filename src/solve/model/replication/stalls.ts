@@ -11,12 +11,14 @@ import { expm1, sum } from '../../../base/numerics/index.js'
 import { type Replication, refusesStale, type Service, standbyOf, writtenIndex } from '../../../scenario/index.js'
 import type { Component } from '../components/component.js'
 import type { FailoverDowntime, FailoverEstimate, OmittedCause } from '../failover/failover.js'
+import { ASSUMED_FAILOVER_ERROR } from '../failover/failover.js'
 import { withBoot } from '../failover/leader-faults.js'
 import { lengthOf, type NestedModel } from '../failover/member-failovers.js'
 import { componentImportances } from '../structure/importance.js'
 import type { CompiledTopEvent } from '../structure/top-event.js'
 import { tiedAbsencesOf } from '../ties/ties.js'
 import { awaitingOf, copiesNeeded, firstNeeded, resyncOf } from './awaited.js'
+import { reconnectionsOf, timeWithoutReplicas } from './reconnections.js'
 import type { Stall } from './strikes.js'
 
 /**
@@ -110,6 +112,7 @@ export function withStalls(model: NestedModel, s: number, found: FailoverEstimat
         waitForResync(context),
         waitForCandidate(context, replication.minAcks),
         waitForFirstReplicas(context),
+        waitForReconnection(context),
       ]
   const stalls = figures.flatMap(({ stall }) => (stall !== undefined && stall.most > 0 ? [stall] : []))
   const omissions = figures.flatMap(({ omitted }) => (omitted !== undefined && omitted.most > 0 ? [omitted] : []))
@@ -351,4 +354,18 @@ function waitBehindCuts({ model, service, replication, anySilent }: StallContext
   const cuts = anySilent.components.map(c => model.components[c]).filter(({ effect }) => effect.kind === 'cut')
   const most = sum(cuts.map(({ unavailability }) => unavailability))
   return { omitted: { reason: 'no replica replaces a primary that is cut off, unless it can write', most } }
+}
+
+/**
+ * After a restart of the primary, writes stall until its replicas connect or it falls back. With `stale: refuse`, a
+ * further fault before they connect is an outage for its whole length, and all faults together take `unreadyShare`.
+ */
+function waitForReconnection(context: StallContext): StallFigures {
+  const { model, service, replication, failover, anySilent, unreadyShare } = context
+  const faults = anySilent.components.map(c => model.components[c])
+  const { rate, share } = reconnectionsOf(service, faults, ASSUMED_FAILOVER_ERROR * lengthOf(failover))
+  if (rate === 0) return {}
+  const stall = Math.min(timeWithoutReplicas(service), replication.fallBack ? mean(replication.fallBack) : Infinity)
+  const most = rate * stall + (refusesStale(service) ? share * unreadyShare : 0)
+  return { omitted: { reason: 'replicas take up to a minute to reconnect to a restarted source', most } }
 }

@@ -1,7 +1,7 @@
 /** What one fault at a time does to writes that wait for replicas. */
 import { type Law, quantile } from '../../../base/laws/index.js'
 import { sum } from '../../../base/numerics/index.js'
-import { refusesStale, type Service } from '../../../scenario/index.js'
+import { isPromotedFromOutside, refusesStale, type Service } from '../../../scenario/index.js'
 import type { LeaderFault } from '../failover/leader-faults.js'
 import type { Succession } from '../failover/succession.js'
 import { awaitingOf, keepsWriting, resyncOf } from './awaited.js'
@@ -71,9 +71,12 @@ export function stallsOfStrikes(service: Service): StallOf | undefined {
   }
 }
 
-/** A replica that is cut off stays a replica if it could not write alone, or if its election would not be clean. */
+/**
+ * A replica that is cut off stays a replica if it does not promote itself, if it could not write alone, or if its election
+ * would not be clean.
+ */
 export function withAwaitedReplicas(succession: Succession, service: Service): Succession {
   const awaiting = awaitingOf(service)
-  const stays = awaiting !== null && (awaiting.minAcks > 1 || refusesStale(service))
+  const stays = isPromotedFromOutside(service) || (awaiting !== null && (awaiting.minAcks > 1 || refusesStale(service)))
   return stays && succession.rejoin === 'takes-over' ? { ...succession, rejoin: 'nothing' } : succession
 }

@@ -49,7 +49,7 @@ const lengthenings: { readonly [Key in keyof Service]-?: Lengthening | null } = 
   ...{ pods: null, replacement: null, backup: null },
   // These concern only requests.
   ...{ balancer: null, concurrency: null, queue: null, whenFull: null, work: null, errors: null },
-  ...{ cache: null, warmUp: null, calls: null, nearest: null },
+  ...{ cache: null, warmUp: null, calls: null, nearest: null, needsMajority: null },
   // These change nothing that happens.
   ...{ stateful: null, hours: null },
 }

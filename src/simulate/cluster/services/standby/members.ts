@@ -3,7 +3,7 @@
  * latency, so what a member knows follows from when its peers started and stopped. The draws come from the streams of
  * the protocol's processes, so a trial has the same failovers with and without messages.
  */
-import { nextEpoch } from '../../../../algorithms/protocols/index.js'
+import { INTERVALS_TO_LISTEN, leaderOfEpoch, nextEpoch } from '../../../../algorithms/protocols/index.js'
 import { sample } from '../../../../base/random/index.js'
 import type { MemberIndex } from '../../world/indices.js'
 import type { Streams } from '../../world/streams.js'
@@ -101,14 +101,19 @@ export function promote(
   return promotedAt
 }
 
-/** A member with a higher epoch makes the leader continue above it, once the leader has heard of that and written it. */
+/**
+ * A member with a higher epoch makes the leader continue above it, once the leader has heard of that and written it. If
+ * the leader of that epoch does not run, the present one first listens for it.
+ */
 export function raiseEpoch(plan: StandbyPlan, group: StandbyMembers, now: number): void {
   const { members } = group
   const leader = members[group.leader]
   for (let m = 0; m < members.length; m++) {
     if (!members[m].runs || members[m].epoch <= leader.epoch) continue
     group.base = leader.epoch
-    group.announcedAt = heardAt(plan, group, m, group.leader, now) + plan.syncs[group.leader]
+    const listening = members[leaderOfEpoch(members[m].epoch, members.length)].runs ? 0 : INTERVALS_TO_LISTEN
+    group.announcedAt =
+      heardAt(plan, group, m, group.leader, now) + listening * plan.heartbeat + plan.syncs[group.leader]
     leader.epoch = nextEpoch(members[m].epoch, group.leader, members.length)
     leader.extra.push(group.announcedAt)
     leader.extra.sort((a, b) => a - b)
