@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { costly } from '../support/costly.js'
+import { drawDesign } from '../support/whole-language/designs.js'
 import { examine, LAWS, NO_INTERNAL_ERROR } from '../support/whole-language/examine.js'
 import { NINES, subjectOf } from '../support/whole-language/subject.js'
 
@@ -57,6 +58,17 @@ const failingRequest = {
     return { ...trial, workloads: trial.workloads.map(workload => ({ ...workload, failed: 1 })) }
   },
 }
+/** A product whose trials are changed by a function that also gets their scenario. */
+const withTrials = change => ({
+  runTrial(plan, ...args) {
+    const trial = structuredClone(NINES.runTrial(plan, ...args))
+    change(trial, plan.scenario)
+    return trial
+  },
+})
+const neverFailing = withTrials(({ workloads }) => Object.assign(workloads[0], { failed: 0 }))
+const byMembers = withTrials(({ services }, { nodes }) => (services[0].downtime *= nodes.length ** 2))
+const byHorizon = withTrials(({ services }, { horizon }) => (services[0].downtime += horizon / 10))
 const byOwnWord = ({ services }) => (services[0].outages = { count: Number(services[0].id === 'db') })
 const byContainedWord = solving(({ services }) => (services[0].total *= /shards-/.test(services[0].id) ? 2 : 1))
 const renaming = (name: string) => result => Object.assign(result.scenario ?? result, { name })
@@ -116,6 +128,18 @@ describe('the laws of generated scenarios', () => {
 
   costly.each(BREACHES)('find planted breach %#: %s', async (law, faulty, finding) => {
     expect((await LAWS[law](subjectWith(faulty))).join('\n')).toMatch(finding)
+  })
+
+  it.each([
+    ['requests agree with time', neverFailing, /requests fail for 0 s/],
+    ['protection does no harm', byMembers, /"count":4} is down for/],
+    ['the system recovers', byHorizon, /twice the horizon raises down/],
+    ['settings act', neverFailing, /and 0 s of failed requests/],
+  ])('find a planted breach under one fault: %s', async (law, faulty, finding) => {
+    const designs = Array.from({ length: 100 }, (_, seed) => drawDesign(`${seed}`, 'standby'))
+    const losesPrimary = ({ faults }) => faults?.trouble.crash === 'db-1' && faults.trouble.for === '120s'
+    const design = designs.find(({ fileOf }) => losesPrimary(fileOf()))
+    expect((await LAWS[law](subjectWith(faulty), design)).join()).toMatch(finding)
   })
 
   it('report an internal error once', async () => {

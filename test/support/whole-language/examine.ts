@@ -11,6 +11,7 @@ import {
   unrelatedServiceChangesNothing,
 } from './laws/names-change-nothing.js'
 import { noInternalError } from './laws/no-internal-error.js'
+import { protectionDoesNoHarm, requestsAgreeWithTime, settingsAct, systemRecovers } from './laws/one-fault.js'
 import {
   outputOfCompareIsReadable,
   outputOfRunIsReadable,
@@ -37,6 +38,10 @@ export const LAWS = {
   'figures of solve are possible': figuresOfSolveArePossible,
   'figures of run are possible': figuresOfRunArePossible,
   'a healthy system fails no request': healthySystemFailsNothing,
+  'requests agree with time': requestsAgreeWithTime,
+  'protection does no harm': protectionDoesNoHarm,
+  'the system recovers': systemRecovers,
+  'settings act': settingsAct,
   'our words as names change no solve': ownWordsChangeNoSolution,
   'our words as names change no run': ownWordsChangeNoRun,
   'output of solve is readable': outputOfSolveIsReadable,

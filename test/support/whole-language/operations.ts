@@ -16,7 +16,7 @@ function onService(system, name: string) {
     { weight: { [member]: dice.pick(0, 1) } },
   ]
   const operations = [
-    { restart: { down: time.wait(), ...dice.maybe(0.2, { members: member }) } },
+    { restart: { down: time.wait(), ...dice.maybe(0.2, { members: member }), ...dice.maybe(0.3, { drain: false }) } },
     ...(service.balancer ? onBalancer : []),
     ...(protocolOf(service) === 'raft'
       ? [{ transfer: members[1] }, { members: members.slice(0, 2) }, { snapshot: true }]

@@ -62,7 +62,7 @@ function balancer(system, on: string) {
   const check = dice.pick(
     product,
     { [product]: {}, ...dice.maybe(0.3, { work: '1ms' }) },
-    { [product]: {} },
+    { [product]: {}, ...dice.maybe(0.5, { 'connect-only': dice.pick(true, true, false) }) },
     { heartbeat: '2s', detector: detectorKeys(dice) },
   )
   return { policy: policy(system, on), ...(!(on in podSets) && dice.maybe(0.6, { 'health-check': check })) }
@@ -130,7 +130,8 @@ export function connectionKeys({ maybe, pick }, policy = 'round-robin') {
   const isRefused = name !== 'nearest' && obstacleToConnections(name, { servers: [] }) !== null
   if (isRefused || hasKey({ policy }, 'maxconn', 'minconn', 'outliers', 'breakers')) return {}
   const lifetime = pick('20s', { exponential: '1m' }, '10s..3m')
-  return { connections: pick(3, { count: pick(1, 5, 40), ...maybe(0.7, { lifetime }) }) }
+  const deadAfter = maybe(0.5, { 'dead-after': pick('never', '2s..12s', '5s', 'timeout') })
+  return { connections: pick(3, { count: pick(1, 5, 40), ...maybe(0.7, { lifetime }), ...deadAfter }) }
 }
 
 /** It comes after the settings, because some of those rule connections out. */
