@@ -140,7 +140,7 @@ const DESIGNS = {
     }),
   mongodb: () => protocol('mongodb', 10, s => ({ electionTimeoutMillis: `${s}s` })),
   kafka: () => protocol('kafka', 9, s => ({ 'broker.session.timeout.ms': `${s}s` }), { step: 1 }),
-  patroni: () => protocol('patroni', 30, s => ({ store: 'store', ttl: `${s}s` }), STORE),
+  patroni: () => protocol('patroni', 30, s => ({ store: 'store', ttl: `${s}s` }), { ...STORE, loopWait: 10 }),
   'redis-sentinel': () => protocol('redis-sentinel', 5, s => ({ sentinels: 'store', 'down-after': `${s}s` }), STORE),
   keepalived: () =>
     protocol('keepalived', 1, () => ({}), {
@@ -206,6 +206,10 @@ export function drawDesign(seed: string, kind?: string) {
   // A standby that has begun its promotion completes it, and the primary yields as soon as it hears of that.
   const { detector, promotion, 'clients-learn': learning = 0 } = design.settings
   const endsInPromotion = design.isStandby && (partition ?? pause ?? hang) && seconds <= detector + promotion + learning
-  const returns = design.returns || (endsInPromotion && 'a promotion is under way')
+  // Patroni demotes a primary that wakes without its lock. Until a replica's next loop, no other one has taken over.
+  const wakesAlone =
+    design.loopWait && (pause ?? hang) && seconds <= Object.values(design.settings)[0] + design.loopWait
+  const returns =
+    design.returns || (endsInPromotion && 'a promotion is under way') || (wakesAlone && 'its lock has expired')
   return { ...design, returns, horizon, endsAt: seconds === null ? null : FAULT_AT + seconds, fileOf }
 }
