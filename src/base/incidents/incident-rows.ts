@@ -6,6 +6,7 @@ import { type Columns, ranked, type TimeColumns } from './columns.js'
 import { describeRoles } from './first-rows.js'
 import type { ColumnUse, Incident, ReadRows } from './incident-list.js'
 import { distinctIncidents, withoutRepeats } from './incident-steps.js'
+import { noteOtherLengths } from './other-lengths.js'
 import { closedMaintenance, isPlanned } from './planned.js'
 import { addNote, cellAt, counted, InvalidRows, type Reading, refuse } from './reading.js'
 import { repeated, UTC, utcOf } from './time-zone.js'
@@ -25,6 +26,8 @@ interface Lengths {
   readonly duration: Profile | null
   /** The unit of the duration, if the kind of file implies it. */
   readonly unit: number | null
+  /** A duration beside the ends, which it should agree with. */
+  readonly beside?: Profile
 }
 
 export function lengthsOf(reading: Reading, { all, start, ends, duration }: Columns): Lengths {
@@ -61,14 +64,14 @@ export function lengthsOf(reading: Reading, { all, start, ends, duration }: Colu
         ? unitInName(duration.name) !== null
         : duration.sample.every(text => /:.*:/.test(text))))
   const hasGaps = reading.table.rows.some((_, row) => writtenTime(reading, row, ends[0]) === '')
-  return { ends, duration: isPlain && hasGaps ? duration : null, unit: null }
+  return { ends, duration: isPlain && hasGaps ? duration : null, unit: null, ...(isPlain && { beside: duration }) }
 }
 
 /** Reads a table with an incident in each row. */
 export function readIncidentRows(reading: Reading, columns: Columns): ReadRows {
   const { table, options } = reading
   const { start, all } = columns
-  const { ends, duration, unit } = lengthsOf(reading, columns)
+  const { ends, duration, unit, beside } = lengthsOf(reading, columns)
   const times = start === null ? null : readTimes(reading, [start, ...ends])
   const [starts, ...endings] = times?.values ?? []
   const lengths = duration === null ? null : readLengths(reading, duration, unit)
@@ -138,6 +141,15 @@ export function readIncidentRows(reading: Reading, columns: Columns): ReadRows {
   }
   invalid.report(reading, describeRoles({ start, ends, duration, state: null }))
   if (blank > 0 && blank === table.rows.length) refuse('S137', say`no row of ${table.file} has a time`)
+  // A list that is read rightly may have one incident that still lasts, and a filter may leave only such ones.
+  const isWhole = table.rows.length === reading.source.table.rows.length
+  if (isWhole && incidents.length > 1 && incidents.every(({ open }) => open))
+    refuse(
+      'S137',
+      say`every incident of ${table.file} is open, so none has a length`,
+      say`if a column has their ends or durations, name it with ${'--end-column'} or ${'--duration-column'}`,
+    )
+  if (beside !== undefined) noteOtherLengths(reading, incidents, beside)
   if (blank > 0) addNote(reading, say`Left out: ${counted(blank, 'row')} without any time.`)
   if (overnight > 0)
     addNote(reading, say`An end before the start is read as on the next day (${counted(overnight, 'row')}).`)

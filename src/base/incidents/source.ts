@@ -15,6 +15,11 @@ const OTHER_KINDS: readonly (readonly [begins: RegExp, what: string, help: strin
   [/^<[?!a-z]/i, 'XML', 'export the incidents as CSV or JSON'],
   [/^%PDF/, 'a PDF document', 'export the incidents as CSV or JSON'],
   [/^SQLite format/, 'a database of SQLite', 'export a table of it as CSV'],
+  [
+    /^(?:(?:---|#.*|[\w-]+:)[ \t]*\r?\n)*[ \t]*- +[\w-]+:\s/,
+    'YAML',
+    'YAML is not read: export the incidents as CSV or JSON',
+  ],
   [/^# (?:HELP|TYPE) /, 'a text of metrics', 'ask Prometheus for a range: /api/v1/query_range?query=up'],
 ]
 

@@ -24,7 +24,7 @@ export async function recordAmong(sources: readonly SourceText[], command: Incid
   return { configurations: sources.filter(source => !records.includes(source)), record }
 }
 
-const TABLE_FILE = /\.[ct]sv$/i
+const TABLE_FILE = /\.(?:[ct]sv|jsonl|ndjson)$/i
 /** A date in digits or with the name of a month, a time of day, or a time that counts from 1970. */
 const TIME = /\d[-/.]\d\d?[-/.]\d|\d,? [A-Z][a-z]+,? \d{4}|[A-Z][a-z]+ \d\d?,? \d{4}|\b\d\d?:\d\d\b|\b\d{10}(\d{3})?\b/
 /** The first lines of a table of plain numbers. */

@@ -79,7 +79,7 @@ const MAINTENANCE = /^(?:(?:planned|scheduled)[ _-]?)?maintenance$|^(?:planned|s
 function maintenanceNote({ list, hasPlanned }: HistoryFacts): Phrase | false {
   if (hasPlanned || list.kind === 'states') return false
   const { table, labels, incidents } = list
-  for (const column of [labels.severity, labels.group]) {
+  for (const column of new Set([labels.severity, labels.group, ...table.header.keys()])) {
     if (column === null) continue
     const textIn = (row: number): string => (table.rows[row][column] ?? '').trim()
     const found = incidents.find(({ row }) => MAINTENANCE.test(textIn(row)))
