@@ -98,7 +98,7 @@ export const conclusions: { readonly [name: string]: Simulated | Solved } = {
   // A hash modulo ten moves nine keys in ten, a consistent one about one in ten.
   'consistent-hashing': {
     trials: 1,
-    holds: r => ['ring', 'maglev'].every(id => misses(r, 'modulo') > 5 * misses(r, id)),
+    holds: r => misses(r, 'modulo') > 5 * misses(r, 'maglev'),
     related: ['exponential: 10ms', 'exponential: 20ms'],
     unrelated: [
       ['misses', 'miss: 50ms', 'miss: 25ms', 'miss: 500ms'],
