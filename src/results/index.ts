@@ -97,6 +97,7 @@ export {
 } from './run/cause-kinds.js'
 export { type CauseRow, causeRows, LARGE_CAUSE, shownCauseRows } from './run/cause-rows.js'
 export type { CauseKind, KindShare } from './run/cause-shares.js'
+export { CONTRADICTED, isContradicted } from './run/contradiction.js'
 export type { DataLayout, DurabilityResult, ErasureCause, SolvedDurability } from './run/durability.js'
 export type { CausingFault, EqualCauses, SolvedCause } from './run/equal-causes.js'
 export { notesOnErrors } from './run/error-notes.js'
@@ -112,6 +113,7 @@ export type {
 } from './run/failover.js'
 export type { FidelityResult, GroupFidelity } from './run/fidelity.js'
 export type { Forecast } from './run/forecast.js'
+export type { InstantStep } from './run/instant-step.js'
 export { type ParsedResult, parseResult, writeResult } from './run/json.js'
 export { UNPLANNED_FIELDS, unplannedMark } from './run/maintenance.js'
 export type { MonthlyDowntime } from './run/monthly-downtime.js'
@@ -155,6 +157,7 @@ export type {
   SampledTransient,
   SampledWorkload,
 } from './run/sampled-traffic.js'
+export { isAboutScenario, scenarioWarnings, withWarnings } from './run/scenario-warnings.js'
 export { runResultSchema } from './run/schema.js'
 export type { ServiceHoursCounted } from './run/service-hours.js'
 export type { SimulatedBy } from './run/simulated-by.js'

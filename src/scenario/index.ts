@@ -20,6 +20,7 @@ export {
   domainStruck,
   type FaultNature,
   leaderStruck,
+  lengthOfRepair,
   messagesHit,
   natureOf,
   nodesStruck,
@@ -39,6 +40,7 @@ export { helpAt, type KeyUse, keyUses, usesKey, valuesInText } from './key-help.
 export { wrongDefault } from './language/own-protocol.js'
 export { cassandraReleases, kafkaReleases, mysqlReleases } from './language/product-releases.js'
 export { LONE_ENTRY } from './lint/lone-entry.js'
+export { defaultLinkBetweenRegions } from './lint/unstated-links.js'
 export { type LoadedScenario, type LoadOptions, loadScenario, withVariantName } from './load.js'
 export { looksLikeScenario } from './looks-like-scenario.js'
 export type { Pager, PageWait } from './monitoring/pagers.js'
@@ -140,8 +142,8 @@ export { firstQuorums, mayLead } from './services/service-quorums.js'
 export { hasPrimary, isProtocol, replicationOf, shapeOf } from './services/service-shape.js'
 export { type Copyset, fatalLosses, MOST_DRAWN_REPLICAS, placementUnits, type Sharding } from './services/sharding.js'
 export { nodesByMember, standbyOf } from './services/standby.js'
-export { isDefault } from './services/stated-settings.js'
-export { gainsBareMembers, hasBareMembers, hasPlainQuorum, memberCountOf } from './services/stateful.js'
+export { isDefault, isStated } from './services/stated-settings.js'
+export { gainsBareMembers, hasBareMembers, hasPlainQuorum, holdsData, memberCountOf } from './services/stateful.js'
 export {
   areErasedOnlyTogether,
   arraysOf,
@@ -208,6 +210,8 @@ export {
   longestBackOff,
   longestRequest,
   measuresRetries,
+  membersForLoad,
+  offeredLoad,
   peakFactor,
   refillTime,
   stormOf,

@@ -43,7 +43,7 @@ export interface Scenario {
   readonly defaultTrials?: number
   /** The number of values that the files mark with `FILL IN`, if there are any. */
   readonly placeholders?: number
-  /** Settings of failovers that the file states at their default values, each as `service setting`. */
+  /** Settings of failovers, starts and requests that the file states at their default values, each as `part setting`. */
   readonly statedSettings?: readonly string[]
   /**
    * Relative half-width at which the study stops, for the unavailability of every service named in an expectation; 0

@@ -86,7 +86,7 @@ describe('the policy of a balancer', () => {
     const loaded = read('{ envoy: { policy: maglev, servers: { web-2: { weight: 3 } } } }')
     const printed = printResolved(loaded)
     expect(printed).toMatch(/maglev: \{ size: 65537, balance-factor: 0% \}/)
-    expect(loadScenario(printed, 'x.yaml').scenario).toEqual(loaded.scenario)
+    expect({ ...loadScenario(printed, 'x.yaml').scenario, statedSettings: undefined }).toEqual(loaded.scenario)
   })
 
   it('is told what is wrong, where', () => {

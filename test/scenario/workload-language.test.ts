@@ -144,7 +144,9 @@ describe('phases of bursts', () => {
     if (arrivals?.kind !== 'phases') throw new Error('no phases')
     for (const [i, share] of [2, 0.75, 4].entries()) expect(arrivals.phases[i].share).toBeCloseTo(share / 6.75, 12)
     const loaded = read(`arrivals: ${text}`)
-    expect(loadScenario(printResolved(loaded), 'x.yaml').scenario).toEqual(loaded.scenario)
+    expect({ ...loadScenario(printResolved(loaded), 'x.yaml').scenario, statedSettings: undefined }).toEqual(
+      loaded.scenario,
+    )
   })
 
   it('are told what cannot be', () => {
@@ -177,7 +179,9 @@ describe('a workload', () => {
       ],
     })
     const loaded = read(whole)
-    expect(loadScenario(printResolved(loaded), 'x.yaml').scenario).toEqual(loaded.scenario)
+    expect({ ...loadScenario(printResolved(loaded), 'x.yaml').scenario, statedSettings: undefined }).toEqual(
+      loaded.scenario,
+    )
   })
 
   it('is told what is wrong with it', () => {

@@ -1,4 +1,4 @@
-import { plain } from '../../base/diagnostics/index.js'
+import { asErrors, plain } from '../../base/diagnostics/index.js'
 import { type LoadedScenario, mostBytes, requestExpectations, scalesWithLoad, unsampled } from '../../scenario/index.js'
 import type { ComparedFile } from '../../simulate/compare/index.js'
 import { scenarioIn } from '../library/files/index.js'
@@ -44,13 +44,12 @@ export function scenarioFrom(environment: Environment, { file, at, bytes }: Inpu
 export async function loadAll(
   environment: Environment,
   files: readonly string[],
-  color: ColorChoice,
-  variant?: string,
+  { color, variant, strict }: { readonly color: ColorChoice; readonly variant?: string; readonly strict?: boolean },
 ): Promise<LoadedFiles> {
   const loaded: (RunnableFile | UnusableFile)[] = []
   for (const file of files) {
     try {
-      loaded.push(reportLoaded(environment, await readScenario(environment, file, variant), color))
+      loaded.push(reportLoaded(environment, await readScenario(environment, file, variant), color, strict))
     } catch (error) {
       // The reason has been printed.
       if (!(error instanceof CliExit)) throw error
@@ -65,11 +64,13 @@ export function reportLoaded(
   environment: Environment,
   read: ScenarioFile,
   color: ColorChoice,
+  strict = false,
 ): RunnableFile | UnusableFile {
-  showProblems(environment, read, color)
-  const { file, scenario, original, problems } = read
-  if (scenario !== null && original !== undefined) return { ...read, scenario, original }
+  const { file, scenario, original, sources } = read
+  const problems = strict ? asErrors(read.problems) : read.problems
+  showProblems(environment, { problems, sources }, color)
   const error = problems.find(({ severity }) => severity === 'error')
+  if (scenario !== null && original !== undefined && error === undefined) return { ...read, scenario, original }
   return { file, why: error === undefined ? 'it is not a scenario' : plain(error.message) }
 }
 

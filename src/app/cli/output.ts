@@ -29,6 +29,16 @@ export function lookFor(environment: Environment, color: ColorChoice, output: st
     : { paint: paintFor(color, environment.stdout, environment.env), glyphs: glyphsFor(environment.env) }
 }
 
+/** The same for a command that has printed the problems of its scenarios. Only a file needs their warnings again. */
+export const lookAfterProblems = (
+  environment: Environment,
+  color: ColorChoice,
+  output: string | null,
+): TextOptions => ({
+  ...lookFor(environment, color, output),
+  omitsScenarioWarnings: !toFile(output),
+})
+
 /** Ends the command early if its results could not be written later. */
 export async function checkOutput(environment: Environment, output: string | null): Promise<void> {
   if (!toFile(output)) return

@@ -23,6 +23,7 @@ import {
   resume,
   saveAdvice,
   shard,
+  strict,
   TIME_ONLY,
   traffic,
   variant,
@@ -176,6 +177,7 @@ function addRun(program: Command, environment: Environment, report: Report, colo
     )
     .addOption(saveAdvice())
     .option('--dry-run', 'forecast events, outages, precision and run time, without running the trials')
+    .addOption(strict())
     .addOption(details())
     .option('-q, --quiet', 'print only the verdict with its figure, and no progress; in Markdown, ten lines')
     .addHelpText(
@@ -219,6 +221,7 @@ function addSolve(program: Command, environment: Environment, report: Report, co
     .addOption(format(['text', 'json', 'markdown', 'html']))
     .addOption(light())
     .addOption(output())
+    .addOption(strict())
     .addOption(details())
     .option('-q, --quiet', 'print only the verdict line of each scenario or top event')
     .addHelpText(
@@ -289,6 +292,7 @@ function addScenarioCommands(program: Command, environment: Environment, report:
     .summary('check scenarios and print all problems')
     .description('Reads scenarios and prints every problem with its place, without running them.')
     .argument('<file...>', 'scenario files; - for standard input')
+    .addOption(strict())
     .addOption(format(PROBLEM_FORMATS))
     .action(async (files: string[], options) => {
       const { validate } = await import('./commands/validate.js')

@@ -2,7 +2,7 @@ import type { RunResult } from '../../results/index.js'
 import { renderStudies } from '../../results/report/index.js'
 import type { Environment } from './environment.js'
 import type { RunnableFile, UnusableFile } from './load.js'
-import { lookFor, type OutputOptions, type OutputText, renderPage } from './output.js'
+import { lookAfterProblems, type OutputOptions, type OutputText, renderPage } from './output.js'
 import type { TrialTable } from './trial-table.js'
 
 export interface RunOutput {
@@ -32,7 +32,7 @@ export async function renderResults(
       return rows.pieces()
     default:
       return renderStudies(results, options.format, {
-        ...lookFor(environment, options.color, options.output),
+        ...lookAfterProblems(environment, options.color, options.output),
         details: options.details,
         quiet: options.quiet,
         refused,

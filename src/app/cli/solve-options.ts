@@ -5,6 +5,7 @@ import type { ColorChoice } from './appearance.js'
 export interface SolveCommandOptions {
   readonly color: ColorChoice
   readonly variant?: string
+  readonly strict?: boolean
   readonly cutSets?: number
   readonly maxOrder?: number
   readonly primeImplicants?: boolean

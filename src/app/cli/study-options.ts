@@ -48,3 +48,5 @@ export const details = (): Option => new Option('--details', 'print all figures,
 
 export const variant = (): Option =>
   new Option('--variant <name>', 'use one of the variants of the file (default: the file without their changes)')
+
+export const strict = (): Option => new Option('--strict', 'treat a warning about the scenario as an error')

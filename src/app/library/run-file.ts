@@ -1,6 +1,6 @@
 import { availableParallelism } from 'node:os'
-import type { Problem } from '../../base/diagnostics/index.js'
-import type { RunResult } from '../../results/index.js'
+import { asErrors, type Problem } from '../../base/diagnostics/index.js'
+import { type RunResult, withWarnings } from '../../results/index.js'
 import type { LoadedScenario } from '../../scenario/index.js'
 import { type Downtimes, runStudy, type StudyOptions } from '../../simulate/study/index.js'
 import { withAdvice } from './advice/index.js'
@@ -12,6 +12,8 @@ export interface RunFileOptions
   extends Omit<StudyOptions, 'file' | 'workers' | 'onDowntimes' | 'onRows' | 'onTrialRows' | 'store' | 'text'> {
   /** Runs this entry of the file's `variants`. If the file lacks it, `problems` has an error. */
   readonly variant?: string
+  /** Treats a warning about the scenario as an error, so that there is no result. */
+  readonly strict?: boolean
   /** Number of threads; by default one for each processor. The result does not depend on it. */
   readonly workers?: number
   /** Ends the study after the running trials. The promise is then rejected with the signal's reason. */
@@ -31,6 +33,7 @@ export interface FileRun {
 
 const rules = {
   variant: text,
+  strict: flag,
   seed: text,
   trials: wholeFrom(1),
   precision: ['a share from 0 to below 1, such as 0.05', share => typeof share === 'number' && share >= 0 && share < 1],
@@ -55,9 +58,10 @@ const rules = {
  */
 export async function runFile(path: string, options: RunFileOptions = {}): Promise<FileRun> {
   checkOptions(options, rules)
-  const { variant, signal, stop = { requested: false }, workers = availableParallelism(), ...rest } = options
+  const { variant, strict, signal, stop = { requested: false }, workers = availableParallelism(), ...rest } = options
   signal?.throwIfAborted()
   const { scenario, problems, sources, original, draft } = await loadFile(path, { variant })
+  if (strict && problems.length > 0) return { result: null, downtimes: {}, problems: asErrors(problems), sources }
   if (scenario === null) return { result: null, downtimes: {}, problems, sources }
   const abort = (): void => {
     stop.requested = true
@@ -79,7 +83,7 @@ export async function runFile(path: string, options: RunFileOptions = {}): Promi
     })
     signal?.throwIfAborted()
     const judged = await withRanges(
-      await withAdvice(result, { scenario, draft }),
+      await withAdvice(withWarnings(result, problems), { scenario, draft }),
       { scenario, original: original! },
       stop,
     )

@@ -41,6 +41,7 @@ export function solve(loaded: Solvable, options: SolveOptions = {}): SolveResult
     file,
     draft,
     original,
+    problems,
     cutSets: cutSets === undefined ? null : { most: cutSets, maxOrder: maxOrder ?? null },
     reproduce: shellCommand(['nines', 'solve', operand(file), ...variantOption(scenario), ...flags]),
   })

@@ -20,7 +20,8 @@ export class TargetFailure extends Error {
 }
 
 /**
- * Does what `nines run` does, and returns the result only if the file has targets and meets all of them.
+ * Does what `nines run` does, and returns the result only if the file has targets and meets all of them. It prints
+ * the warnings about a scenario that passes; with `strict` they are errors.
  *
  * @throws TargetFailure with the report
  * @throws Error with the diagnostics of a wrong file, and the errors of `runFile`
@@ -30,6 +31,8 @@ export async function assertTargets(path: string, options: RunFileOptions = {}):
   const { renderResults, runFile } = await import('../library/index.js')
   const { result, problems, sources } = await runFile(path, options)
   if (result === null) throw new Error(`\n${renderText(problems, { sources })}`)
-  if (result.verdict === 'pass' && result.expectations.length > 0) return result
-  throw new TargetFailure(renderResults(result), result)
+  if (result.verdict !== 'pass' || result.expectations.length === 0)
+    throw new TargetFailure(renderResults(result), result)
+  if (problems.length > 0) process.stderr.write(`${renderText(problems, { sources })}\n`)
+  return result
 }

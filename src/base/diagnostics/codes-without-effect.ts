@@ -25,7 +25,7 @@ export const withoutEffectPages: readonly CodePage[] = [
   warningPage(
     'R530',
     'dead members without a health check',
-    'Without a `health-check`, a balancer never learns that a member is down. Here the requests to dead members are at least half of the failed ones, or enough to set the latency or the imbalance. A ranking then says which policy happens to avoid a dead member. Write `balancer: { health-check: haproxy }`, or the check that you use; `--balancers` keeps it.',
+    'Without a `health-check`, a balancer never learns that a member is down, and a retry may go to that member again. Here the requests to dead members are at least half of the failed ones, or enough to set the latency or the imbalance. A ranking then says which policy happens to avoid a dead member. Write `balancer: { health-check: haproxy }`, or the check that you use; `--balancers` keeps it.',
   ),
   warningPage(
     'R531',
@@ -77,8 +77,8 @@ export const withoutEffectPages: readonly CodePage[] = [
   ),
   warningPage(
     'S395',
-    'zone-aware routing without effect',
-    '`zone-aware` keeps a request in the zone of its client, which is the `in` of a workload or the zone of a calling node. It needs members in that zone and in another one. Otherwise requests go to all members. Envoy also ignores zones with a policy that hashes, with `locality-weights`, with fewer members than `minimum-hosts`, and with clients in a single zone unless `direct` is set.',
+    'routing by place without effect',
+    '`zone-aware` keeps a request in the zone of its client, which is the `in` of a workload or the zone of a calling node. It needs members in that zone and in another one. Otherwise requests go to all members. Envoy also ignores zones with a policy that hashes, with `locality-weights`, with fewer members than `minimum-hosts`, and with clients in a single zone unless `direct` is set. `nearest` needs latencies that differ: without `network`, all members are equally near, and take turns.',
     zoned(''),
     zoned('in: a, '),
   ),

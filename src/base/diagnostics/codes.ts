@@ -6,6 +6,7 @@ import { comparingPages, variantPages, winnerPages } from './codes-comparing.js'
 import { connectionPages } from './codes-connections.js'
 import { crewPages } from './codes-crews.js'
 import { dataTargetPages } from './codes-data-targets.js'
+import { defaultPages } from './codes-defaults.js'
 import { durabilityPages } from './codes-durability.js'
 import { expressionPages } from './codes-expression.js'
 import { faultTreePages } from './codes-fault-trees.js'
@@ -101,6 +102,7 @@ export const pages: readonly CodePage[] = [
   ...serviceHoursPages,
   ...retryWarningPages,
   ...withoutEffectPages,
+  ...defaultPages,
   internal,
 ].sort((a, b) => (a.code < b.code ? -1 : 1))
 

@@ -11,6 +11,7 @@ export { leftOut } from './left-out.js'
 export type { CodePage, Example } from './page.js'
 export { inPlural, inSingular, listing, type Phrase, plain, say, words } from './phrase.js'
 export {
+  asErrors,
   type Details,
   hasErrors,
   helpOf,

@@ -1,4 +1,4 @@
-import { type Phrase, plain } from './phrase.js'
+import { type Phrase, plain, words } from './phrase.js'
 import type { Span } from './source.js'
 
 export type Severity = 'error' | 'warning'
@@ -67,6 +67,14 @@ export function helpOf(problem: Problem): string[] {
 export function hasErrors(problems: readonly Problem[]): boolean {
   return problems.some(p => p.severity === 'error')
 }
+
+/** The problems of a strict reading, in which every warning is an error. */
+export const asErrors = (problems: readonly Problem[]): Problem[] =>
+  problems.map(one =>
+    one.severity === 'error'
+      ? one
+      : { ...one, severity: 'error', help: [...one.help, words('this is a warning, which `strict` makes an error')] },
+  )
 
 /**
  * Sorts problems by file in the order of `files` (others after them, by name), then by position. Problems without a

@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { instantSteps } from './instant-step-schema.js'
 
 const amount = z.number().nonnegative()
 const lengths = z.strictObject({ mean: amount, p5: amount, p50: amount, p95: amount })
@@ -45,4 +46,6 @@ export const failoverFields = {
   scaling: z.strictObject({ up: amount, down: amount, fewest: amount, most: amount }).optional(),
   survives: z.array(z.strictObject({ kind: z.string(), count: z.number() })).optional(),
   survivesAfter: z.array(z.string()).optional(),
+  instantSteps,
+  forecastFactor: z.number().optional(),
 }

@@ -5,6 +5,7 @@ import type { FailoverShare, KindShare } from './cause-shares.js'
 import type { DurabilityResult } from './durability.js'
 import type { FailoverData, FailoverSteps, PresetResult, WarningCounts } from './failover.js'
 import type { ForcingResult } from './forcing.js'
+import type { InstantStep } from './instant-step.js'
 import type { UNPLANNED_FIELDS } from './maintenance.js'
 import type { Note } from './note.js'
 import type { OperationResult } from './operations.js'
@@ -220,6 +221,10 @@ export interface ServiceResult {
   readonly survives?: readonly Tolerance[]
   /** With `survives`: the services that fail over after such a loss. This one is down meanwhile. */
   readonly survivesAfter?: readonly string[]
+  /** The steps of its recovery to which the file gives no time; absent if there are none. */
+  readonly instantSteps?: readonly InstantStep[]
+  /** The `forecast-factor` of the file: 8 of 10 real years have a downtime within this factor of the model's. */
+  readonly forecastFactor?: number
   /** Lost writes, the RPO, conflicts and stale reads; absent without `replication`. */
   readonly replication?: ReplicationResult
   /** Absent unless it acts on warnings of its members. */

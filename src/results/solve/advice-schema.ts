@@ -30,6 +30,7 @@ export const adviceSchema = z.strictObject({
   promise: share.optional(),
   unchecked: z.array(z.string()).optional(),
   notLargest: z.string().optional(),
+  forecastFactor: z.number().optional(),
   savedAs: z.string().optional(),
 })
 

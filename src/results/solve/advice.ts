@@ -22,6 +22,8 @@ export interface Advice {
   readonly unchecked?: readonly string[]
   /** Why the first change does not act on the largest cause; absent if it does. */
   readonly notLargest?: string
+  /** That of the service, from which the chance of each change follows. */
+  readonly forecastFactor?: number
   /** The file to which `--save-advice` wrote the changes as variants. */
   readonly savedAs?: string
 }

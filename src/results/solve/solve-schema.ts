@@ -3,6 +3,7 @@ import { kindsSchema } from '../run/cause-shares.js'
 import { solvedDurabilitySchema } from '../run/durability-schema.js'
 import { solvedCausesSchema } from '../run/equal-causes.js'
 import { headingFields } from '../run/heading-schema.js'
+import { instantSteps } from '../run/instant-step-schema.js'
 import { rangeShareSchema } from '../run/ranges-schema.js'
 import { asWrittenSchema } from '../run/schema.js'
 import { serviceHours } from '../run/service-hours.js'
@@ -107,6 +108,8 @@ const wholeService = z.strictObject({
   listsOmitted: z.literal(true).optional(),
   survives: z.array(z.strictObject({ kind: z.string(), count: z.number() })).optional(),
   survivesAfter: z.array(z.string()).optional(),
+  instantSteps,
+  forecastFactor: z.number().optional(),
   cutSets: cutSetsListed.nullable(),
   changes: z.array(change),
   nextNine: z.strictObject({ target: share, reached: z.boolean(), steps: z.array(change) }),

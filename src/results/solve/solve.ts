@@ -1,6 +1,7 @@
 import type { KindShare } from '../run/cause-shares.js'
 import type { SolvedDurability } from '../run/durability.js'
 import type { SolvedCause } from '../run/equal-causes.js'
+import type { InstantStep } from '../run/instant-step.js'
 import type { ExpectationResult, Note, ScenarioSummary, Verdict } from '../run/result.js'
 import type { ServiceHoursCounted } from '../run/service-hours.js'
 import type { Tolerance } from '../tolerance.js'
@@ -163,6 +164,10 @@ export interface SolvedService {
   readonly survives?: readonly Tolerance[]
   /** With `survives`: the services that fail over after such a loss. This one is down meanwhile. */
   readonly survivesAfter?: readonly string[]
+  /** The steps of its recovery to which the file gives no time; absent if there are none. */
+  readonly instantSteps?: readonly InstantStep[]
+  /** The `forecast-factor` of the file: 8 of 10 real years have a downtime within this factor of the model's. */
+  readonly forecastFactor?: number
   /** Minimal sets of components whose joint failure takes the service down; null unless requested. */
   readonly cutSets: Pick<SolvedCutSets, 'maxOrder' | 'count' | 'byOrder' | 'sets'> | null
   /** Effects of single changes, the best first. Those with a known cost lead, in order of gain per cost. */

@@ -114,6 +114,7 @@ const ofService: Rules<keyof Service> = {
   replication: [replicatedRequests, controllerQuorums],
   provider: null,
   stateful: null,
+  forecastFactor: null,
   hours: [hoursBesideCalendar],
   backup: [backups],
   nearest: [placedOrHedged],

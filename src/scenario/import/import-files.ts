@@ -20,7 +20,13 @@ import { Workloads } from './traces/manifests.js'
 import { leftOutText } from './traces/omissions.js'
 import type { TraceReader } from './traces/reader.js'
 import { tracedSystemOf } from './traces/system.js'
-import { draftIncidents, type IncidentDraft, LONE_SERVICE, scenarioOfRecord } from './writing/incidents.js'
+import {
+  draftIncidents,
+  type IncidentDraft,
+  LONE_SERVICE,
+  scenarioOfRecord,
+  withIncidentKeys,
+} from './writing/incidents.js'
 import { type JoinedSystem, join } from './writing/join.js'
 import { namesOf } from './writing/named-values.js'
 import { type Printed, print } from './writing/print.js'
@@ -71,7 +77,13 @@ export async function importFiles(
         ? scenarioOfRecord(record, incidents)
         : scenarioOf(joined, system, draft, incidents?.faults ?? [])
     const remarks = incidents === null ? [WITHOUT_INCIDENTS] : incidents.remarks
-    const printed = print(entries, system, sources, draft, remarks)
+    const printed = print(
+      incidents ? withIncidentKeys(entries, struck, incidents) : entries,
+      system,
+      sources,
+      draft,
+      remarks,
+    )
     const warning = validate(printed, sources[0]).find(({ code }) => code === LONE_ENTRY)
     const { services } = joined
     const guessed = services.flatMap(({ dependencies }) => [...dependencies.values()]).filter(one => one.guessed)

@@ -4,7 +4,17 @@ import type { KeyRule } from '../shape/rule.js'
 import { entryOf, type Tree } from '../text/tree.js'
 
 /** The keys that a service of services takes. All others describe nodes and their work. */
-const besideOf = ['of', 'needs', 'standby', 'replication', 'depends-on', 'balancer', 'stateful', 'hours']
+const besideOf = [
+  'of',
+  'needs',
+  'standby',
+  'replication',
+  'depends-on',
+  'balancer',
+  'stateful',
+  'hours',
+  'forecast-factor',
+]
 
 /** Refuses the keys beside `of` that only a service on nodes has. */
 export const onlyOnNodes: KeyRule = {

@@ -145,8 +145,12 @@ const service = object(
     ...shardingFields,
     stateful: maybe(
       flag,
-      'whether its members hold data, so that a further one helps only as a standby or within a quorum. It changes no figure: only advice and the notes of `compare` read it',
+      'whether its members hold data, so that a further one helps only as a standby or within a quorum. It changes no figure: only advice and notes read it',
       { misspellings: ['holds-data', 'persistent'] },
+    ),
+    'forecast-factor': maybe(
+      numberBetween(1.01, 1_000),
+      '8 of 10 real years have a downtime within this factor of that of the model; the import of incidents writes it. Reports then give the chance of meeting a target next year',
     ),
     hours: maybe(
       located(hours),

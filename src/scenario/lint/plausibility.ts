@@ -30,6 +30,7 @@ import { warnOfControllers } from './controller-warnings.js'
 import { warnOfCrews } from './crew-warnings.js'
 import { warnOfDurability } from './durability-warnings.js'
 import { warnOfIdleWarnings } from './failure-warnings.js'
+import { warnOfFlatteringParts } from './flattering-parts.js'
 import { impatientChecks } from './impatient-checks.js'
 import { warnOfProtocols } from './protocol-warnings.js'
 import { warnOfReplication } from './replication-warnings.js'
@@ -37,6 +38,7 @@ import { warnOfRetries } from './retry-warnings.js'
 import { warnOfStandbys } from './standby-warnings.js'
 import { warnOfStores } from './store-warnings.js'
 import { warnOfUncountedCalls } from './uncounted-calls.js'
+import { warnOfUnstatedLinks } from './unstated-links.js'
 import type { Warn } from './warn.js'
 import { warnOfIneffective } from './without-effect.js'
 import { warnOfUnusedZones } from './zone-warnings.js'
@@ -75,6 +77,8 @@ export function warnOfImplausible(root: Root, scenario: Scenario, reading: Readi
   warnOfReplication(root, scenario, warn)
   warnOfStores(root, scenario, warn)
   warnOfUnusedZones(root, scenario, warn)
+  warnOfUnstatedLinks(root, scenario, warn)
+  warnOfFlatteringParts(root, scenario, warn)
   warnOfIneffective(root, scenario, warn)
   warnOfLateFaults(root, scenario, warn)
   warnOfCalendar(root, scenario, warn)

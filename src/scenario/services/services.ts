@@ -59,6 +59,8 @@ export interface Service {
   readonly provider?: Provider
   /** Whether its members hold data; absent if the file does not say. No figure depends on it. */
   readonly stateful?: boolean
+  /** 8 of 10 real years have a downtime within this factor of the model's. No figure depends on it. */
+  readonly forecastFactor?: number
   /** Its SLO counts only these hours, whose time 0 is the start of measuring. They change nothing that happens. */
   readonly hours?: Hours
   readonly backup?: Backup

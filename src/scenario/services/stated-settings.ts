@@ -1,10 +1,14 @@
-/** Which settings of a failover a file states. A report marks the others as defaults, which a reader should check. */
+/** Which settings a file states. A report marks the others as defaults, which a reader should check. */
 import type { Owner } from '../../algorithms/protocols/index.js'
+import { mean } from '../../base/laws/index.js'
+import { MILLISECOND } from '../../base/units/index.js'
 import { productKeyOf } from '../language/product-keys.js'
 import type { Scenario, Service } from '../scenario.js'
 import { valueAt } from '../text/edit-tree.js'
 import { entryOf, type MapTree, type Path } from '../text/tree.js'
 import { hasDefaultValue, ownersOf } from './failover-owners.js'
+
+const POD_SETS = ['deployments', 'replica-sets', 'stateful-sets']
 
 const nameOf = ({ id }: Service, setting: string): string => `${id} ${setting}`
 
@@ -12,16 +16,57 @@ const nameOf = ({ id }: Service, setting: string): string => `${id} ${setting}`
 function pathsOf(root: MapTree, { id, redundancy, replication, pods }: Service): Path[] {
   const own = ['services', id]
   const on = valueAt(root, [...own, 'on'])
-  const sets =
-    pods === undefined || on?.kind !== 'scalar'
-      ? []
-      : ['deployments', 'replica-sets', 'stateful-sets'].map(kind => ['kubernetes', kind, on.text])
+  const sets = pods === undefined || on?.kind !== 'scalar' ? [] : POD_SETS.map(kind => ['kubernetes', kind, on.text])
   const protocol = [...own, 'protocol', replication?.preset ?? redundancy.kind]
   return [[...own, 'standby'], protocol, ['kubernetes'], ...sets]
 }
 
 /** The settings that the file states although they have their default values. Other values speak for themselves. */
-export function statedSettingsIn(root: MapTree, { services }: Scenario): string[] {
+export const statedSettingsIn = (root: MapTree, scenario: Scenario): string[] => [
+  ...new Set([...statedOwners(root, scenario), ...statedZeros(root, scenario), ...statedOfRequests(root, scenario)]),
+]
+
+/** The times of nodes and pods, and the promotion of a standby of services. A stated `down` stands for `start`. */
+function statedZeros(root: MapTree, { nodes, services, restarts = [] }: Scenario): string[] {
+  const has = (...path: string[]): boolean => valueAt(root, path) !== undefined
+  const groups = [...new Map(nodes.map(node => [node.group, node]))]
+  const ofGroups = groups.flatMap(([group, { boot, process }]) => {
+    const hasStart =
+      has('nodes', group, 'process', 'start') || POD_SETS.some(kind => has('kubernetes', kind, group, 'start'))
+    return [
+      ...(has('nodes', group, 'boot') && mean(boot) === 0 ? [`${group} boot`] : []),
+      ...(hasStart && process !== undefined && mean(process.start) === 0 ? [`${group} start`] : []),
+    ]
+  })
+  const ofRestarts = restarts
+    .filter(({ id, down }) => mean(down) === 0 && has('operations', id, 'restart', 'down'))
+    .flatMap(({ service }) => services[service].members.map(n => `${nodes[n].group} start`))
+  const ofStandbys = services
+    .filter(
+      ({ id, standby }) => standby && mean(standby.promotion) === 0 && has('services', id, 'standby', 'promotion'),
+    )
+    .map(service => nameOf(service, 'promotion'))
+  return [...ofGroups, ...ofRestarts, ...ofStandbys]
+}
+
+/** Keys of requests at their defaults of one request at a time and one millisecond. */
+const statedOfRequests = (root: MapTree, { services, workloads }: Scenario): string[] => [
+  ...services
+    .filter(({ id, concurrency }) => concurrency === 1 && valueAt(root, ['services', id, 'concurrency']) !== undefined)
+    .map(service => nameOf(service, 'concurrency')),
+  ...workloads
+    .filter(({ id, serviceTime }) => mean(serviceTime) === MILLISECOND && valueAt(root, ['workload', id, 'service']))
+    .map(({ id }) => `${id} service`),
+]
+
+/** Whether the file states the default value for a service, a workload, or a group of nodes or pods. */
+export const isStated = (
+  { statedSettings = [] }: Scenario,
+  part: string,
+  setting: 'boot' | 'start' | 'promotion' | 'concurrency' | 'service',
+): boolean => statedSettings.includes(`${part} ${setting}`)
+
+function statedOwners(root: MapTree, { services }: Scenario): string[] {
   return services.flatMap(service => {
     const isStated = (setting: string): boolean =>
       pathsOf(root, service).some(path => {

@@ -2,6 +2,9 @@
 import { isProtocol } from './service-shape.js'
 import type { Service } from './services.js'
 
+/** Whether its members hold data; undefined if the file does not say. Only data has a backup. */
+export const holdsData = ({ stateful, backup }: Service): boolean | undefined => stateful ?? (backup && true)
+
 /** A set of pods has more slots than replicas. */
 export const memberCountOf = ({ pods, members }: Service): number => pods?.replicas ?? members.length
 

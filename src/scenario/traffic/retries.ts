@@ -123,15 +123,27 @@ function workOf({ services, nodes }: Scenario, { service, serviceTime, classes =
  * Whether so many members of service `s` are known to keep up with its peak load, so that no queue grows for as long
  * as the others are away. It is not known where a request holds its slot for more than its work.
  */
-export function keepsUpWith(scenario: Scenario, s: number, remaining: number): boolean {
+export const keepsUpWith = (scenario: Scenario, s: number, remaining: number): boolean =>
+  remaining >= membersForLoad(scenario, s)
+
+/** The members, in fractions, from which `keepsUpWith` holds: 0 without requests, and Infinity where it is not known. */
+export function membersForLoad(scenario: Scenario, s: number): number {
   const { members, concurrency, calls, cache } = scenario.services[s]
   const asking = scenario.workloads.filter(({ service }) => service === s)
-  if (asking.length === 0) return true
+  if (asking.length === 0) return 0
   if (calls?.blocking || calls?.after || cache || asking.some(({ arrivals }) => arrivals?.kind === 'replay'))
-    return false
+    return Infinity
   const peak = peakFactor(scenario)
   const slotsAt = (m: number): number => sum(asking.map(one => (one.rate * peak * workOf(scenario, one, m)) / SECOND))
-  return members.every((_, m) => slotsAt(m) <= BUSY_SHARE * remaining * concurrency)
+  return members.reduce((most, _, m) => Math.max(most, slotsAt(m)), 0) / (BUSY_SHARE * concurrency)
+}
+
+/** The mean number of requests that service `s` would work on at the peak, at its fastest member's speed. */
+export function offeredLoad(scenario: Scenario, s: number): number {
+  const asking = scenario.workloads.filter(({ service }) => service === s)
+  const peakOf = (one: Workload): number => (one.caller === undefined ? peakRate(one) : one.rate)
+  const slotsAt = (m: number): number => sum(asking.map(one => (peakOf(one) * workOf(scenario, one, m)) / SECOND))
+  return scenario.services[s].members.reduce((least, _, m) => Math.min(least, slotsAt(m)), Infinity)
 }
 
 /** The most by which the rate of any workload exceeds its mean. */

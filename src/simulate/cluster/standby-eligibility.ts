@@ -36,6 +36,7 @@ const ofService: Keys<Service> = [
   'concurrency',
   'queue',
   'stateful',
+  'forecastFactor',
   'hours',
 ]
 const ofNode: Keys<ClusterNode> = ['id', 'group', 'domain', 'failures', 'disk', 'clock', 'boot', 'speed']

@@ -1,20 +1,37 @@
 /** What decides a comparison, though no variant states it. */
 import { isAbout, type Note, needsRequests } from '../../results/index.js'
-import { asReceived, hashesKeys, keepsKeys, type Measure, type Scenario, type Service } from '../../scenario/index.js'
-import { defaultNotes, firstLeaderNotes, panicNotes, uncheckedNote, uncheckedServices } from '../study/index.js'
+import {
+  asReceived,
+  defaultLinkBetweenRegions,
+  hashesKeys,
+  keepsKeys,
+  type Measure,
+  type Scenario,
+  type Service,
+} from '../../scenario/index.js'
+import {
+  concurrencyNotes,
+  defaultNotes,
+  firstLeaderNotes,
+  panicNotes,
+  uncheckedNote,
+  uncheckedServices,
+} from '../study/index.js'
 import { called, differ, policyOf, reached } from './changes.js'
 import type { ComparisonDesign } from './design.js'
 import { some } from './notes.js'
 import type { Tally } from './tally.js'
 import type { VariantRun } from './variant-run.js'
 
-export function decidingNotesOf({ runs, by }: ComparisonDesign, tallies: ReadonlyMap<number, Tally>): Note[] {
+export function decidingNotesOf({ runs, by, input }: ComparisonDesign, tallies: ReadonlyMap<number, Tally>): Note[] {
   if (needsRequests(by))
     return [
       ...onHealthChecks(runs, by, tallies),
       ...onCaches(runs, by),
+      // A file with a target on latency has this warning already.
+      ...(input.problems.some(({ code }) => code === 'S397') ? [] : onLinks(runs, by)),
       ...onPanics(runs, tallies),
-      ...onDefaults(runs, tallies),
+      ...onDefaults(runs, by, tallies),
     ]
   if (!isAbout(by.metric, 'uptime')) return []
   for (const [v, { name }] of runs.entries()) {
@@ -50,7 +67,13 @@ function onHealthChecks(runs: readonly VariantRun[], by: Measure, tallies: Reado
   if (found.length === 0) return []
   const [{ id }] = found
   const names = found.filter(one => one.id === id).map(({ name }) => name)
-  return [uncheckedNote(id, checkedIn(id).length === 0 ? '' : ` in ${some(names)}`)]
+  return [
+    uncheckedNote(
+      runs.find(({ name }) => name === names[0])!.scenario,
+      id,
+      checkedIn(id).length === 0 ? '' : ` in ${some(names)}`,
+    ),
+  ]
 }
 
 /** The first variant with a panic has the figures, and the others are named. */
@@ -70,13 +93,22 @@ function onPanics(runs: readonly VariantRun[], tallies: ReadonlyMap<number, Tall
 }
 
 /** The defaults that can decide a target, in the first variant that has any. */
-function onDefaults(runs: readonly VariantRun[], tallies: ReadonlyMap<number, Tally>): Note[] {
+function onDefaults(runs: readonly VariantRun[], by: Measure, tallies: ReadonlyMap<number, Tally>): Note[] {
   for (const [v, { name, simulated }] of runs.entries()) {
     const study = tallies.get(v)?.study
-    const notes = study === undefined || study.trials.length === 0 ? [] : defaultNotes(study, simulated)
+    if (study === undefined || study.trials.length === 0) continue
+    const notes = [...concurrencyNotes(study, simulated, [by.subject]), ...defaultNotes(study, simulated)]
     if (notes.length > 0) return notes.map(note => ({ ...note, message: `in ${name}, ${note.message}` }))
   }
   return []
+}
+
+function onLinks(runs: readonly VariantRun[], by: Measure): Note[] {
+  if (!isAbout(by.metric, 'latency')) return []
+  const [pair] = runs.flatMap(({ scenario }) => defaultLinkBetweenRegions(scenario, by.subject) ?? [])
+  if (pair === undefined) return []
+  const message = `requests cross ${pair}, and that link takes 500µs by default; state \`between-regions\` under \`network\``
+  return [{ code: 'R547', severity: 'warning', message }]
 }
 
 /** Hashing pays only where a member keeps something for a key. Otherwise a comparison of policies sees only its cost. */

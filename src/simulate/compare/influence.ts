@@ -1,7 +1,15 @@
 import type { Problem } from '../../base/diagnostics/index.js'
 import { SeedTree } from '../../base/random/index.js'
 import { sobolIndices, type TrialObservation } from '../../base/statistics/decisions/index.js'
-import { INFINITE_LATENCY, type InfluenceResult, isAbout, type Note, traitsOf, version } from '../../results/index.js'
+import {
+  INFINITE_LATENCY,
+  type InfluenceResult,
+  isAbout,
+  type Note,
+  scenarioWarnings,
+  traitsOf,
+  version,
+} from '../../results/index.js'
 import type { Measure, Scenario } from '../../scenario/index.js'
 import {
   isNeededFor,
@@ -76,7 +84,8 @@ export async function whatMatters(
   const found =
     otherwise !== null && failed?.mean !== 0 ? failed : await influenceOn(by, input, inputs, factor, execution)
   const leftOut = all.filter(one => !inputs.includes(one))
-  return found && { ...found, notes: [...found.notes, ...notes, ...notesOnLeftOut(leftOut, by)] }
+  const warnings = scenarioWarnings(input.files[0].problems)
+  return found && { ...found, notes: [...warnings, ...found.notes, ...notes, ...notesOnLeftOut(leftOut, by)] }
 }
 
 function notesOnLeftOut(inputs: readonly UncertainInput[], by: Measure): Note[] {

@@ -4,6 +4,7 @@ import {
   type CompareResult,
   type ExpectationResult,
   INFINITE_LATENCY,
+  scenarioWarnings,
   version,
   withShare,
   worst,
@@ -24,6 +25,7 @@ import { LEVEL } from './ranking.js'
 import { requestFiguresOf } from './request-figures.js'
 import { type SelectionState, selectionStateOf } from './selection-state.js'
 import type { Tally } from './tally.js'
+import { tieNotes } from './tie-notes.js'
 import { figuresOf } from './variant-figures.js'
 import { isMeasured } from './variant-run.js'
 
@@ -89,10 +91,12 @@ export function resultOf(
     variants,
     expectations: selection.expectations,
     notes: [
+      ...scenarioWarnings(design.input.problems),
       ...notesOf(design, selection, best, blindNames),
       ...probeNotesOf(runs, tallies),
       ...noteOtherWorkloads(design, tallies),
       ...decidingNotesOf(design, tallies),
+      ...tieNotes(design, selection, estimates),
     ],
     events: sum([...tallies.values()].map(({ events }) => events)),
     reproduce: commandOf(design, ending),

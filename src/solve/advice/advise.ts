@@ -78,6 +78,7 @@ export function adviceOf(
     ...(promise !== undefined && { promise }),
     ...(unchecked.length > 0 && { unchecked }),
     ...(notLargest !== undefined && { notLargest }),
+    ...(scenario.services[s].forecastFactor && { forecastFactor: scenario.services[s].forecastFactor }),
   }
 }
 

@@ -87,7 +87,8 @@ export function failureSettings(failure: Failure, isRelease: boolean, boot: numb
   }
   return [
     ...(lengths[0] >= LEAST_PART * boot ? [shorter] : []),
-    rarer,
+    // The dates of planned work are a decision that was already taken.
+    ...((written[0] as Fault).planned ? [] : [rarer]),
     ...(of === 'fault' ? smallerIncidents(written[0] as Fault, isRelease) : []),
   ]
 }

@@ -5,6 +5,7 @@ import {
   firstQuorums,
   hasBareMembers,
   hasPlainQuorum,
+  holdsData,
   isProtocol,
   needsQuorum,
   presetOf,
@@ -29,10 +30,10 @@ export function moreMembers(draft: Draft, model: Model, s: number, several = 1, 
   const { id, members, redundancy, sharding } = services[s]
   if (sharding !== undefined) return shardChanges(draft, scenario, s)
   const n = members.length
-  const holdsData = services[s].stateful === true && hasBareMembers(services[s])
-  if (holdsData && !hasPlainQuorum(services[s])) return n === 1 ? withStandby(draft, id) : []
+  const hasData = holdsData(services[s]) === true && hasBareMembers(services[s])
+  if (hasData && !hasPlainQuorum(services[s])) return n === 1 ? withStandby(draft, id) : []
   // A file that already has two such members has said that they can replace each other.
-  const mayHoldData = n === 1 && services[s].stateful === undefined && hasBareMembers(services[s])
+  const mayHoldData = n === 1 && holdsData(services[s]) === undefined && hasBareMembers(services[s])
   const odd = n % 2 === 1
   const grown = (more: number, what: string, from = draft, remark = ''): Revision[] => {
     const found = withMore({ draft: from, scenario, joined: [] }, model, s, more)
@@ -75,7 +76,7 @@ export function moreMembers(draft: Draft, model: Model, s: number, several = 1, 
   const one = `one more, ${needs} of ${n + 1}${majority && odd ? ' (no majority)' : ''}`
   const two = `two more, ${needs + 1} of ${n + 2}`
   if (draft.needsMajority(id)) return odd ? grown(2, two) : grown(1, one)
-  if (holdsData)
+  if (hasData)
     return odd ? grown(2, two, draft.withNeeds(id, needs + 1), `needs ${needs + 1} of ${n + 2}`) : grown(1, one)
   const same = draft.withNeeds(id, needs)
   const remark = (majority && odd) || (n > 1 && draft.needsAll(id)) ? `needs ${needs} of ${n + several}` : ''
@@ -89,7 +90,7 @@ export function moreMembers(draft: Draft, model: Model, s: number, several = 1, 
 /** Whether a second node would take over at once, unless the service turns out to hold data. */
 export const isSingleNode = (service: Service): boolean =>
   service.members.length === 1 &&
-  service.stateful !== true &&
+  holdsData(service) !== true &&
   service.pods === undefined &&
   service.sharding === undefined &&
   hasBareMembers(service)

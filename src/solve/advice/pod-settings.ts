@@ -5,6 +5,7 @@ import type { ScenarioEdit } from '../../results/index.js'
 import {
   hasBareMembers,
   hasPlainQuorum,
+  holdsData,
   isProtocol,
   type PodSet,
   type Scenario,
@@ -51,7 +52,7 @@ export function rolloutSettings(scenario: Scenario, service: Service): Setting[]
   const changes: PodChange[] = []
   const probe = set.readiness === null ? { 'readiness-probe': '{}' } : null
   // Two pods of a store must not run on the same data at once.
-  if (set.kind === 'deployment' && set.rolling === null && service.stateful !== true) {
+  if (set.kind === 'deployment' && set.rolling === null && holdsData(service) !== true) {
     // Without a readiness probe, a rolling update ends the old pods before the new ones serve.
     const text = `Give % a rolling update${probe === null ? '' : ' and a readiness probe'}`
     changes.push({ text, keys: { strategy: 'rolling-update', ...probe } })
@@ -70,7 +71,8 @@ export function podSettings(scenario: Scenario, service: Service): Setting[] {
   if (kubernetes === undefined || service.pods === undefined) return []
   const set = kubernetes.sets[service.pods.set]
   const changes: PodChange[] = []
-  if (domains.filter(({ kind }) => kind === 'zone').length > 1 && set.spread === undefined) {
+  const isSpread = set.spread !== undefined || set.apart?.required?.over === 'zone'
+  if (domains.filter(({ kind }) => kind === 'zone').length > 1 && !isSpread) {
     const keys = { 'topology-spread': '{ over: zones, max-skew: 1 }' }
     changes.push({ text: 'Spread % over the zones (topology-spread)', keys })
   }
@@ -122,7 +124,8 @@ function commonSettings(scenario: Scenario, service: Service, set: PodSet): Sett
 }
 
 function moreReplicas({ domains }: Scenario, service: Service, { kind, replicas }: PodSet): PodChange[] {
-  const { id, redundancy, stateful } = service
+  const { id, redundancy } = service
+  const stateful = holdsData(service)
   if (isProtocol(redundancy)) return []
   const running = (count: number, remark = '', further: ScenarioEdit[] = []): PodChange => ({
     ...{ kind: 'members', keys: { replicas: `${count}` }, further },

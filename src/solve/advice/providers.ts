@@ -17,7 +17,6 @@ export const SLAS = [1e-2, 5e-3, 1e-3, 5e-4, 1e-4, 5e-5, 1e-5]
 
 /** In the table of docs/model/providers.md, four databases promise more, and no other service does. */
 const BEST_USUAL_SLA = 1e-4
-const SELDOM_OFFERED = 'an SLA above 99.99% may not be on offer: the manual lists one for only four databases'
 
 /** For each service, the providers of which each alone takes it down wholly. */
 function singleProviders(services: readonly Service[], order: readonly number[]): Set<number>[] {
@@ -145,7 +144,7 @@ function softDependency({ services }: Scenario, user: number, p: number): Settin
 function betterSla({ services }: Scenario, p: number, excess: number): Setting[] {
   const { id, provider } = services[p]
   const now = provider!.unavailability
-  const better = SLAS.filter(one => one < 0.99 * now)
+  const better = SLAS.filter(one => one < 0.99 * now && one >= BEST_USUAL_SLA)
   if (better.length === 0) return []
   const allowed = better.find(one => one < 0.99 * (1 - excess) * now) ?? better[0]
   const value = printAvailability(allowed)
@@ -153,7 +152,6 @@ function betterSla({ services }: Scenario, p: number, excess: number): Setting[]
     {
       ...{ kind: 'sla', what: `${id}: an SLA of ${value}`, names: [id] },
       instruction: `Buy an SLA of ${value} for ${id}`,
-      ...(allowed < BEST_USUAL_SLA && { assumes: SELDOM_OFFERED }),
       edits: () => [{ path: ['services', id, 'availability'], value }],
     },
   ]

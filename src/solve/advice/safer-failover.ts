@@ -92,15 +92,13 @@ export function switchoverSettings({ restarts = [], services }: Scenario, operat
   // A broker of Kafka hands over by itself when it is stopped.
   if (service?.redundancy.kind !== 'standby' || service.replication?.preset === 'kafka') return []
   const { id } = service
-  const { handOver, promotion } = service.redundancy.config
+  const { handOver } = service.redundancy.config
   if (handOver !== undefined) return [fasterHandOver(service, mean(handOver))]
-  const length = Math.max(USUAL_HAND_OVER, Math.round(mean(promotion)))
-  if (length === Infinity) return []
   return [
     {
       ...{ kind: 'failover', names: [id], what: `${id}: a switchover before restarts` },
-      instruction: `Switch ${id} over before its restart (hand-over ${formatRounded(length)})`,
-      edits: () => [{ path: ['services', id, 'standby', 'hand-over'], value: printDuration(length) }],
+      instruction: `Switch ${id} over before its restart (hand-over ${formatRounded(USUAL_HAND_OVER)})`,
+      edits: () => [{ path: ['services', id, 'standby', 'hand-over'], value: printDuration(USUAL_HAND_OVER) }],
     },
   ]
 }

@@ -1,3 +1,4 @@
+import type { Problem } from '../../base/diagnostics/index.js'
 import { byText } from '../../base/numerics/index.js'
 import { yearLength } from '../../base/units/index.js'
 import {
@@ -10,6 +11,7 @@ import {
   type SolvedFailover,
   type SolvedService,
   type SolveResult,
+  scenarioWarnings,
   version,
 } from '../../results/index.js'
 import { breaches } from '../../scenario/assumptions/index.js'
@@ -40,6 +42,7 @@ import {
   figuresOfLosses,
   figuresOverTime,
   groupImportances,
+  instantStepFields,
   judged,
   largestFirst,
   leftOutOf,
@@ -68,6 +71,8 @@ export interface SolveScenarioOptions {
   readonly draft?: Draft | null
   /** The file as it was written. Without it, targets get no share of its ranges. */
   readonly original?: Original
+  /** Those of the file. Its warnings become notes. */
+  readonly problems?: readonly Problem[]
   /** Null for no cut sets. */
   readonly cutSets: CutSetsAsked | null
   readonly reproduce: string
@@ -90,7 +95,16 @@ class NoFormulaError extends Error {
  */
 export function solveScenario(
   scenario: Scenario,
-  { file, draft = null, original, cutSets, reproduce, searches = true, details = true }: SolveScenarioOptions,
+  {
+    file,
+    draft = null,
+    original,
+    problems = [],
+    cutSets,
+    reproduce,
+    searches = true,
+    details = true,
+  }: SolveScenarioOptions,
 ): SolveResult {
   const refusal = (why: string): Error => new NoFormulaError(`${file} has no formula, because ${why}`)
   const [breach] = breaches(scenario, 'fault-tree')
@@ -132,6 +146,7 @@ export function solveScenario(
     expectations,
     services,
     notes: [
+      ...scenarioWarnings(problems),
       ...assumptionsOf(model),
       ...notesOnShards(model),
       ...notesOnShocks(model),
@@ -204,6 +219,8 @@ function solvedService(model: Model, effort: Effort, { cutSets, draft, details }
         }
       : { causes: [], ...UNRANKED, listsOmitted: true }),
     ...toleranceFields(scenario, s),
+    ...instantStepFields(scenario, s),
+    ...(scenario.services[s].forecastFactor && { forecastFactor: scenario.services[s].forecastFactor }),
     cutSets: cutSets === null ? null : cutSetsOf(model, topEvent, cutSets),
     ...improvements(solved, s, search),
     ...(advice && { advice }),

@@ -100,3 +100,20 @@ it.each([
   const figure = withDoubts({ value: 0.002, high: 0.003 }, trials, scenario.expectations[0], { low: 0, high: bound })
   expect(figure.high).toBeCloseTo(high, 5)
 })
+
+it.each([
+  ['a', 1],
+  ['[a, b]', 0],
+])('a zone with both members of a service is a disaster unless its pods can leave: hosts in %s', (zones, count) => {
+  const { scenario } = loadScenario(
+    `version: 1
+name: x
+horizon: 1y
+zones: { a: { mtbf: 20y, mttr: 7d }, b: {} }
+nodes: { vm: { in: a }, worker: { count: 2, in: ${zones} } }
+kubernetes: { deployments: { p: { on: worker, replicas: 1 } } }
+services: { shop: { of: [old, new] }, old: { on: vm }, new: { on: p } }`,
+    'x.yaml',
+  )
+  expect(findDisasters(compile(scenario), 0).each).toHaveLength(count)
+})

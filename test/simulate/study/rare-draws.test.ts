@@ -78,6 +78,7 @@ const SETTINGS = [
   [/replication/, () => '{ services: { x: { standby: {}, replication: { acks: 2 } } } }'],
   [/hand-over/, () => '{ nodes: { x: { warning: { share: 100%, lead: 1m } } } }'],
   [/clients\.think/, () => '{ workload: { x: { arrivals: { clients: { count: 2 } } } } }'],
+  [/dead-after/, () => '{ workload: { x: { connections: { count: 2 } } } }'],
   [/classes/, () => '{ workload: { x: { classes: { x: { share: 100% } } } } }'],
 ]
 

@@ -40,7 +40,9 @@ describe('an exact formula', () => {
     expect(result).toMatchObject({ verdict: 'pass', trials: { done: 100 } })
     expect(result.expectations[0].formula! * 8761 * 8761).toBeCloseTo(1, 6)
     expect(result.services[0].formula).toBe(result.expectations[0].formula)
-    expect(renderResults(result)).toMatch(/99\.999998\d*% \(exact formula\)\n +as a cross-check, the simulation gives/)
+    expect(renderResults(result)).not.toContain('cross-check')
+    expect(renderResults(result)).toMatch(/99\.999998\d*% \(exact formula\)/)
+    expect(renderResults(result, 'markdown')).toContain('as a cross-check, the simulation gives')
   })
 
   it('decides nothing for parts that wear out and start new', async () => {

@@ -74,15 +74,14 @@ services: { shop: { on: web, stateful: true } }
 expect: ["availability(shop) >= 99.99%"]`
     expect(await reportOf('solve', text)).toContain('needs a watchdog, because Docker alone restarts no unhealthy')
   })
+})
 
-  it.each([
-    ['99.98%', 'Buy an SLA of 99.99% for db', false],
-    ['99.998%', 'Buy an SLA of 99.999% for db', true],
-  ])('of an SLA for a target of %s', (target, instruction, isRare) => {
+describe('the best SLA that is offered is 99.99%', () => {
+  it.each(['99.98%', '99.998%'])('for a target of %s', target => {
     const { steps, alternatives } = solved(`services: { shop: { depends-on: db }, db: { availability: 99.95% } }
 expect: ["availability(shop) >= ${target}"]`).advice
-    const piece = [...steps, ...alternatives].find(one => one.instruction === instruction)
-    expect(piece.assumes !== undefined).toBe(isRare)
+    const slas = [...steps, ...alternatives].map(one => one.instruction).filter(text => text.includes('SLA'))
+    expect(slas).toEqual(['Buy an SLA of 99.99% for db'])
   })
 })
 

@@ -18,8 +18,8 @@ describe('what advice says of itself', () => {
     expect(adviceRemark(advice)).toContain(
       'none of these changes reaches 99.9999%; after all steps you can promise 99.95%',
     )
-    // A quarter of the release's 0.1% is left, and half of the provider's 0.01%.
-    expect(advice.steps.at(-1).unavailability).toBeCloseTo(0.0003, 6)
+    // A quarter of the release's 0.1% is left, and a second provider leaves next to nothing of its 0.01%.
+    expect(advice.steps.at(-1).unavailability).toBeCloseTo(0.00025, 6)
   })
 
   it('names a target that formulas do not check', () => {

@@ -11,6 +11,7 @@ import {
   output,
   resume,
   shard,
+  strict,
   TIME_ONLY,
   traffic,
   workers,
@@ -85,6 +86,7 @@ export function addCompare(program: Command, environment: Environment, report: R
     .addOption(light())
     .addOption(output())
     .option('--dry-run', 'count the variants and forecast the run time')
+    .addOption(strict())
     .addOption(details())
     .option('-q, --quiet', 'print only the answer; in Markdown, ten lines')
     .addHelpText('before', EXAMPLES)

@@ -7,6 +7,7 @@ import type { CompareFormat } from '../formats.js'
 
 export interface CompareOptions extends CompareRequest {
   readonly color: ColorChoice
+  readonly strict?: boolean
   readonly whatMatters?: boolean
   readonly factor?: number
   readonly baseline?: string

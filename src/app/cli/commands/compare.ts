@@ -1,4 +1,4 @@
-import { escapeControls } from '../../../base/diagnostics/index.js'
+import { asErrors, escapeControls } from '../../../base/diagnostics/index.js'
 import { type CompareResult, exitCode, type SystemView } from '../../../results/index.js'
 import {
   counted,
@@ -27,7 +27,7 @@ import { showProblems } from '../input.js'
 import { CliExit, EXIT } from '../io.js'
 import { openJournal } from '../journal.js'
 import { loadAll, type RunnableFile } from '../load.js'
-import { announce, checkOutput, emit, lookFor, renderPage, toFile } from '../output.js'
+import { announce, checkOutput, emit, lookAfterProblems, renderPage, toFile } from '../output.js'
 import { readStored, withChecksum } from '../stored-file.js'
 import { TrialTable } from '../trial-table.js'
 import { forecastOf, paceOf } from './compare-forecast.js'
@@ -40,7 +40,7 @@ export async function compareFiles(
   environment: Environment,
 ): Promise<number> {
   checkOptions(options, files.length, environment)
-  const { scenarios, refused } = await loadAll(environment, files, options.color)
+  const { scenarios, refused } = await loadAll(environment, files, options)
   return refused.length > 0 ? EXIT.usage : compareLoaded(scenarios, options, environment)
 }
 
@@ -54,7 +54,8 @@ export async function compareLoaded(
   const input = new ComparisonInput(files, options)
   let shown = input.problems.length
   const show = (): void => {
-    showProblems(environment, { problems: input.problems.slice(shown), sources: input.sources }, options.color)
+    const problems = options.strict ? asErrors(input.problems.slice(shown)) : input.problems.slice(shown)
+    showProblems(environment, { problems, sources: input.sources }, options.color)
     shown = input.problems.length
   }
   try {
@@ -64,6 +65,7 @@ export async function compareLoaded(
       file === undefined ? undefined : { file, baseline: await readStored(environment, file, 'nines.baseline/1') }
     const design = designOf(input, { against, save: options.saveBaseline, rows: options.format === 'csv' })
     show()
+    if (options.strict && shown > 0) return EXIT.usage
     return await runComparison(design, files, options, environment, parts)
   } catch (error) {
     if (!(error instanceof CannotCompare)) throw error
@@ -138,7 +140,7 @@ async function runComparison(
   )
   const result = versions.stated(compared)
   const text = (to: string | null): string =>
-    renderCompareText(result, { ...lookFor(environment, options.color, to), quiet, details: options.details })
+    renderCompareText(result, { ...lookAfterProblems(environment, options.color, to), quiet, details: options.details })
   const renderers = {
     text: () => text(output),
     json: () => asJson(result),
@@ -183,7 +185,11 @@ async function influence(input: ComparisonInput, options: CompareOptions, enviro
   const result = versions.stated(found)
   const renderers = {
     text: () =>
-      renderInfluenceText(result, { ...lookFor(environment, options.color, output), quiet, details: options.details }),
+      renderInfluenceText(result, {
+        ...lookAfterProblems(environment, options.color, output),
+        quiet,
+        details: options.details,
+      }),
     json: () => asJson(result),
     html: () => renderPage(environment, [result], { files: input.files, light: options.light }),
     markdown: () => renderInfluenceMarkdown(result, quiet),

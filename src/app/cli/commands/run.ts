@@ -1,5 +1,5 @@
 import { escapeControls, suggest } from '../../../base/diagnostics/index.js'
-import { exitCode, type Part, type RunResult, type TrialRow, worst } from '../../../results/index.js'
+import { exitCode, type Part, type RunResult, type TrialRow, withWarnings, worst } from '../../../results/index.js'
 import { designName, limitedTo, renderForecast, renderStudies } from '../../../results/report/index.js'
 import type { Scenario } from '../../../scenario/index.js'
 import type { TrialStore } from '../../../simulate/study/index.js'
@@ -26,6 +26,7 @@ import { TrialTable } from '../trial-table.js'
 export interface RunOptions {
   readonly color: ColorChoice
   readonly variant?: string
+  readonly strict?: boolean
   readonly seed?: string
   readonly trials?: number
   readonly precision?: number
@@ -71,7 +72,7 @@ export async function run(files: readonly string[], options: RunOptions, environ
   }
   if (options.saveAdvice !== undefined && (options.dryRun || options.shard !== undefined))
     throw usageError(environment, '--save-advice needs a whole run, without --dry-run and --shard')
-  const loaded = await loadAll(environment, files, options.color, options.variant)
+  const loaded = await loadAll(environment, files, options)
   if (options.saveAdvice !== undefined)
     await (await import('../saved-advice.js')).checkAdviceFile(environment, options.saveAdvice, files)
   return runLoaded(loaded, options, environment)
@@ -203,7 +204,7 @@ async function studies(
   const { stop } = interruption
   const onTurn = memoryGuard(environment)
   try {
-    for (const { scenario, file, original, draft } of scenarios) {
+    for (const { scenario, file, original, draft, problems } of scenarios) {
       if (interruption.stop.requested) break
       const progress = progressOn(environment, scenarios.length > 1 ? scenario.name : '')
       line = progress
@@ -233,7 +234,7 @@ async function studies(
           onTurn,
           stop,
         })
-        const advised = await withAdvice(result, { scenario, draft })
+        const advised = await withAdvice(withWarnings(result, problems), { scenario, draft })
         const judged = await withRanges(advised, { scenario, original }, stop)
         results.push((await judgeByRecord?.(judged, stop)) ?? judged)
       } finally {

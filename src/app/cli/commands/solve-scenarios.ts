@@ -6,7 +6,7 @@ import { usageError } from '../failure.js'
 import type { InputFile } from '../input.js'
 import { EXIT } from '../io.js'
 import { type LoadedFiles, reportLoaded, scenarioFrom, withoutRefused } from '../load.js'
-import { announce, emit, lookFor, renderPage } from '../output.js'
+import { announce, emit, lookAfterProblems, renderPage } from '../output.js'
 import { commandOf, cutSetsAsked, type SolveCommandOptions } from '../solve-options.js'
 
 export async function solveScenarios(
@@ -20,7 +20,7 @@ export async function solveScenarios(
     throw usageError(environment, `--${flag} applies only to fault trees, and this is a scenario`, 'leave it out')
   }
   const loaded = inputs.map(input =>
-    reportLoaded(environment, scenarioFrom(environment, input, options.variant), options.color),
+    reportLoaded(environment, scenarioFrom(environment, input, options.variant), options.color, options.strict),
   )
   const cutSets = cutSetsAsked(options)
   const { scenarios, refused } = withoutRefused(loaded)
@@ -34,11 +34,12 @@ export async function solveScenarios(
   const searches = saving !== null || !(options.quiet && options.format === 'text')
   // Cut sets turn the details of text on too.
   const details = options.format !== 'text' || (searches && (options.details === true || cutSets !== null))
-  const results = scenarios.map(({ scenario, draft, file, original }) => ({
+  const results = scenarios.map(({ scenario, draft, file, original, problems }) => ({
     ...solveScenario(scenario, {
       file,
       draft,
       original,
+      problems,
       cutSets,
       searches,
       details,
@@ -65,7 +66,7 @@ async function renderScenarios(
   if (options.format === 'json') return (await import('../../../results/index.js')).writeSolveResults(results)
   if (options.format === 'html') return renderPage(environment, results, { files, refused, light: options.light })
   return renderSolutions(results, options.format, {
-    ...lookFor(environment, options.color, options.output ?? null),
+    ...lookAfterProblems(environment, options.color, options.output ?? null),
     details: options.details,
     quiet: options.quiet,
     refused: refused.length,

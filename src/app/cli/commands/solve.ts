@@ -1,4 +1,11 @@
-import { decodeText, hasErrors, makeSource, type SourceText, suggest } from '../../../base/diagnostics/index.js'
+import {
+  asErrors,
+  decodeText,
+  hasErrors,
+  makeSource,
+  type SourceText,
+  suggest,
+} from '../../../base/diagnostics/index.js'
 import type { FaultTreeResult } from '../../../results/index.js'
 import { renderFaultTreeMarkdown, renderFaultTreeText, renderFaultTreeVerdict } from '../../../results/report/index.js'
 import { type OpenPsaModel, readOpenPsa } from '../../../solve/open-psa/index.js'
@@ -95,7 +102,8 @@ async function loadModel(
 ): Promise<OpenPsaModel> {
   const sources = inputs.map(input => sourceOf(input, environment))
   const commonCause = options.independent !== true
-  const { model, problems } = await readOpenPsa(sources, { missionTime: options.missionTime, commonCause })
+  const { model, problems: found } = await readOpenPsa(sources, { missionTime: options.missionTime, commonCause })
+  const problems = options.strict ? asErrors(found) : found
   const byName = new Map(sources.map(source => [source.file, source]))
   showProblems(environment, { problems, sources: file => byName.get(file) }, options.color)
   if (model === null || hasErrors(problems)) throw new CliExit(EXIT.usage)

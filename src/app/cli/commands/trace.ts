@@ -15,7 +15,7 @@ import { stretchOf, type TraceCommandOptions, traceStretch } from './trace-windo
 export async function trace(file: string, options: TraceCommandOptions, environment: Environment): Promise<number> {
   const {
     scenarios: [loaded],
-  } = await loadAll(environment, [file], options.color, options.variant)
+  } = await loadAll(environment, [file], options)
   const { scenario } = loaded
   const { service, traffic, timeOnly } = options
   if (timeOnly) refuseRequests(loaded, environment)

@@ -1,4 +1,5 @@
 import {
+  asErrors,
   escapeControls,
   hasErrors,
   renderConcise,
@@ -19,16 +20,20 @@ import { readScenario, type ScenarioFile } from '../load.js'
 export interface ValidateOptions {
   readonly color: ColorChoice
   readonly format: ProblemFormat
+  readonly strict?: boolean
 }
 
-/** Reads scenarios and prints every problem, without running them. Warnings alone do not count as failure. */
+/** Reads scenarios and prints every problem, without running them. Warnings fail only with `--strict`. */
 export async function validate(
   files: readonly string[],
   options: ValidateOptions,
   environment: Environment,
 ): Promise<number> {
   const reads: ScenarioFile[] = []
-  for (const file of files) reads.push(withVariants(await readScenario(environment, file)))
+  for (const file of files) {
+    const read = withVariants(await readScenario(environment, file))
+    reads.push(options.strict ? { ...read, problems: asErrors(read.problems) } : read)
+  }
   const problems = sortProblems(
     reads.flatMap(read => read.problems),
     files,

@@ -5,6 +5,7 @@ import {
   type ScenarioEdit,
   solveResultSchema,
   variantOption,
+  withWarnings,
 } from '../../../results/index.js'
 import { articleOf, type EmbeddedScenario, type PageEntry, studyOf } from '../../../results/report/html/index.js'
 import { availabilityInterval, counted } from '../../../results/report/index.js'
@@ -97,17 +98,17 @@ export const jobs = {
   },
   async run(carried: EmbeddedScenario, progress: Progress): Promise<Outcome> {
     const advised = await withAdvice(await study(carried, progress, true), read(carried))
-    const result = runResultSchema.parse(await withRanges(advised, read(carried)))
+    const result = runResultSchema.parse(await withRanges(withWarnings(advised, read(carried).problems), read(carried)))
     const timelines = worstTimelines(read(carried).scenario, result)
     const traffic = trafficOfRun(read(carried).scenario, result)
     const system = systemOf(read(carried).scenario)
     return outcomeOf({ result, system, timelines, traffic, carried: { ...carried, study: studyOf(result) } })
   },
   solve(carried: EmbeddedScenario): Outcome {
-    const { scenario, draft, file, original } = read(carried)
+    const { scenario, draft, file, original, problems } = read(carried)
     const reproduce = shellCommand(['nines', 'solve', operand(file), ...variantOption(scenario)])
     const result = solveResultSchema.parse({
-      ...solveScenario(scenario, { file, draft, original, cutSets: null, reproduce }),
+      ...solveScenario(scenario, { file, draft, original, problems, cutSets: null, reproduce }),
       text: original.text,
     })
     return outcomeOf({ result, system: systemOf(scenario) })

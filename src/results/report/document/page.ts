@@ -14,6 +14,8 @@ export interface TextOptions {
   readonly glyphs?: Glyphs
   /** Print the whole report, where the default is one screen. */
   readonly details?: boolean
+  /** Leave out the warnings about the scenario, because the reader has just seen them with their lines. */
+  readonly omitsScenarioWarnings?: boolean
 }
 
 type Style = (text: string) => string

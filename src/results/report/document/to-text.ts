@@ -1,5 +1,5 @@
 import { displayWidth } from '../../../base/diagnostics/index.js'
-import type { Note } from '../../index.js'
+import { isAboutScenario, type Note } from '../../index.js'
 import { padEnd, wrap } from '../format/width.js'
 import { type Block, type ExpectationRow, type Fact, hasContent, type Report } from './blocks.js'
 import { addHeadline, addVerdict, shade, withPlaceholders, wordOf } from './headline.js'
@@ -15,8 +15,9 @@ export function toText(report: Report, options: TextOptions = {}): string {
   const isShort = brief !== undefined && !options.details
   addHeadline(page, headline, !isShort)
   for (const block of summary.filter(hasContent)) addBlock(page, block)
-  if (isShort) addNotes(page, brief.notes)
-  else addDetails(page, report)
+  const isNew = (note: Note): boolean => !options.omitsScenarioWarnings || !isAboutScenario(note)
+  if (isShort) addNotes(page, brief.notes.filter(isNew))
+  else addDetails(page, { ...report, notes: report.notes?.filter(isNew) })
   if (brief !== undefined) {
     page.addGap()
     const closing = withPlaceholders(brief.closing, headline)

@@ -36,7 +36,7 @@ export function adviceFigure(advice: Advice, most?: number, measured?: number): 
   const finding =
     steps.at(-1)?.meets || byEstimate !== ''
       ? `${steps.length === 1 ? 'One change reaches' : `${counted(steps.length, 'change')} together reach`} the target of ${goal}${byEstimate}`
-      : `These changes bring the service closer to the target of ${goal}`
+      : `These changes ${rows.some(row => row.isBound) ? 'may ' : ''}bring the service closer to the target of ${goal}`
   const providers = providersText(advice)
   // The advice has its own figure for the unchanged system. The page names it only where a gain would look like harm.
   const looksWorse = measured !== undefined && rows.some(({ unavailability }) => unavailability >= measured)

@@ -30,6 +30,8 @@ const NOTABLE_DOUBT = 0.25
  * `about 99.998% (at worst 99.98%)` where the doubt is on one side.
  */
 export function outcomeText(row: Figures, target?: number, inMetric?: InMetric): string {
+  // The figure of such a change is only what its causes cost, and it may remove none of that.
+  if (row.isBound) return 'untested'
   const words = inMetric ?? {
     before: '',
     figure: (u: number) => availabilityAfter(u, target),
@@ -38,18 +40,18 @@ export function outcomeText(row: Figures, target?: number, inMetric?: InMetric):
   }
   const tick = row.meets ? ' ✓' : ''
   if (row.wideBounds !== undefined) return words.before + rangeText(row.wideBounds, words) + words.after + tick
-  const { unavailability, isEstimate, isBound, margin = 0, high = unavailability + margin } = row
+  const { unavailability, isEstimate, margin = 0, high = unavailability + margin } = row
   const figure = words.figure(unavailability)
   const spread = marginText(margin, figure)
   const isDoubted = high > (1 + NOTABLE_DOUBT) * (unavailability + margin)
   // A target that the whole interval meets needs the reason why it has no tick.
   const lacksTick = !row.meets && target !== undefined && unavailability + margin <= target && high > target
-  const isOneSided = spread === null || margin >= unavailability || lacksTick || (isDoubted && !row.meets)
+  const isOneSided = spread === null || margin >= unavailability || lacksTick || isDoubted
   if (row.margin !== undefined && isOneSided) {
     const worst = high >= 1 ? 'no bound' : hedged('at worst ', words.figure(high))
     return `${words.before}${hedged('about ', figure)}${words.after} (${worst})${tick}`
   }
-  const qualifier = isBound ? 'at best ' : isEstimate && !spread ? 'about ' : ''
+  const qualifier = isEstimate && !spread ? 'about ' : ''
   return words.before + hedged(qualifier, figure) + words.after + (spread ?? '') + tick
 }
 

@@ -6,6 +6,7 @@ import { type Block, type Fact, factsBlock, type ReportFormat } from '../documen
 import { COLUMNS, LABEL } from '../document/page.js'
 import { availabilityAfter } from '../format/exact.js'
 import { factor } from '../format/expectation.js'
+import { chanceNextYear } from '../format/next-year.js'
 import { counted, grouped } from '../format/numbers.js'
 import { percent } from '../format/percent-text.js'
 import { type InMetric, outcomeText } from './advice-figure.js'
@@ -20,6 +21,8 @@ const TO_CONFIRM = 'only the estimate meets the target: try the change in nines 
 /** A change as a row. Its text begins with `and` if it builds on the row above, and with `or` if it does not. */
 export interface AdviceRow extends AdvisedChange {
   readonly text: string
+  /** For a model from incidents: `62% chance next year`. */
+  readonly chance?: string
 }
 
 export const joined = (word: string, { instruction }: Pick<AdvisedChange, 'instruction'>): string =>
@@ -30,7 +33,16 @@ export const isUnconfirmed = ({ meets, isEstimate, unavailability }: AdvisedChan
   !meets && isEstimate === true && unavailability <= target
 
 /** The steps, then the alternatives. A change that shortens long waits always has a row. */
-export function adviceRows({ steps, alternatives, target, before }: Advice, most = Infinity): AdviceRow[] {
+export function adviceRows(advice: Advice, most = Infinity): AdviceRow[] {
+  const { forecastFactor, target } = advice
+  return chosenRows(advice, most).map(row =>
+    forecastFactor === undefined || row.isBound
+      ? row
+      : { ...row, chance: `${chanceNextYear(row.unavailability / target, forecastFactor)} chance next year` },
+  )
+}
+
+function chosenRows({ steps, alternatives, target, before }: Advice, most: number): AdviceRow[] {
   const reaches = (one: AdvisedChange): boolean => one.meets || isUnconfirmed(one, target)
   const ofWaits = alternatives.filter(
     one => shortensWaits([one]) && one.unavailability <= (1 - LARGE_GAIN) * (before ?? 0),
@@ -74,9 +86,11 @@ export function effectText(before: number, after: number): string {
   return `${percent(before - after, before)} less downtime`
 }
 
-/** Empty where formulas have only a range. */
-export const effectOfRow = (row: Omit<AdvisedChange, 'instruction' | 'meets'>, before: number): string =>
-  row.isBound ? boundText(row, before) : row.wideBounds ? '' : effectText(before, row.unavailability)
+/** Empty where formulas have only a range, and for a change that was not tried. */
+export function effectOfRow(row: Omit<AdviceRow, 'instruction' | 'meets' | 'text'>, before: number): string {
+  const effect = row.isBound || row.wideBounds ? '' : effectText(before, row.unavailability)
+  return [effect, row.chance].filter(Boolean).join('; ')
+}
 
 /** Whether one of the rows changes a crew or a stock of spares. */
 export const shortensWaits = (rows: readonly AdvisedChange[]): boolean =>
@@ -91,10 +105,6 @@ export function providersText({ providers, target }: Advice): string | null {
   const used = providers > target ? `${factor(providers / target)} times` : `${percent(providers, target)} of`
   return `use ${used} the error budget, and cap you at ${formatAvailability(providers)}`
 }
-
-/** A change that was not tried saves at most the downtime of its causes. */
-export const boundText = ({ unavailability }: Pick<AdvisedChange, 'unavailability'>, before: number): string =>
-  `saves at most ${percent(before - unavailability, before)} of the downtime`
 
 /**
  * How the figures were obtained, and what they cannot say. Changes start from a figure of their own. Beside another
@@ -118,7 +128,7 @@ export function adviceRemark(advice: Advice, rows = adviceRows(advice), measured
   if (all.some(({ isBound }) => isBound))
     return [
       ...assumedBy(rows),
-      'these limits follow from the shares of the causes; try a change with nines compare',
+      'these changes address the largest causes, and may save nothing; try them with nines compare',
       untried,
     ]
       .filter(Boolean)
@@ -204,10 +214,10 @@ function sentenceFacts(
   inMetric?: InMetric,
 ): Fact[] {
   return rows.map((row, i) => {
-    const short = `${row.text}: ${row.isBound ? boundText(row, before) : outcomeText(row, target, inMetric)}`
+    const short = `${row.text}: ${outcomeText(row, target, inMetric)}${row.chance === undefined ? '' : `, ${row.chance}`}`
     const long = `${short}, ${effectText(before, row.unavailability)}`
-    const value =
-      !row.meets && !row.isBound && !row.wideBounds && displayWidth(long) <= COLUMNS - LABEL - 3 ? long : short
+    const hasEffect = !row.meets && !row.isBound && !row.wideBounds && row.chance === undefined
+    const value = hasEffect && displayWidth(long) <= COLUMNS - LABEL - 3 ? long : short
     return {
       ...(i === 0 && { kind: 'remedy' as const }),
       label: i === 0 ? TITLE : '',

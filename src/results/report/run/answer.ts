@@ -2,6 +2,10 @@ import {
   type ExpectationResult,
   isAbout,
   isAboutData,
+  isAboutScenario,
+  isContradicted,
+  isDecidedByFormula,
+  limitsDowntime,
   type Note,
   operand,
   promisesAvailability,
@@ -58,12 +62,14 @@ const isWorkload = (subject: Subject): subject is WorkloadResult => 'requests' i
 /** The first screen of a run: each target, the causes of those that are missed, and what would help. */
 export function answerOf(result: RunResult, format: ReportFormat, details: boolean): { blocks: Blocks; brief: Brief } {
   const isIdle = result.services.every(({ downtime }) => downtime === 0)
-  if (result.scenario.forCheck && isIdle) return { blocks: [], brief: FOR_CHECK }
+  if (result.scenario.forCheck && isIdle)
+    return { blocks: [], brief: { ...FOR_CHECK, notes: result.notes.filter(isAboutScenario) } }
   const entries = result.expectations.length > 0 ? targetEntries(result) : figureEntries(result)
   const scope = scopeOfRun(result)
   const rows = explained(entries, { result, format, details }).map((row, i) => {
     const { target } = entries[i]
-    const isChecked = details || i === 0 || target?.verdict !== 'pass'
+    // A cross-check is about the method. A formula beside an estimate is a second opinion on an open or missed target.
+    const isChecked = details || (target !== undefined && target.verdict !== 'pass' && !isDecidedByFormula(target))
     const own = target === undefined ? [] : [...(isChecked ? formulaLines(target) : []), ...firstOutageLines(target)]
     const lines = target === undefined ? [] : [...rangesLines(target, format), ...own]
     const all = [...lines, ...(row.lines ?? []), ...linesFor(scope, target)]
@@ -173,8 +179,11 @@ function explained(entries: readonly Entry[], context: Omit<Explained, 'target'>
   const printed = new Set<string>()
   const ofData = new Set<Subject>()
   const ofDurability = new Set<Subject>()
-  return entries.map(({ row, subject, target }) => {
-    const isWanted = hasMiss ? row.verdict !== 'pass' : done.size + ofData.size + ofDurability.size === 0
+  const hasBudget = ({ target }: Entry): boolean => target !== undefined && limitsDowntime(target)
+  return entries.map((entry, i) => {
+    const { row, subject, target } = entry
+    const isFirst = done.size + ofData.size + ofDurability.size === 0
+    const isWanted = hasMiss ? row.verdict !== 'pass' : isFirst
     if (subject === undefined || !isWanted) return row
     if (isAbout(target?.metric, 'durability') && !isWorkload(subject)) {
       if (subject.durability === undefined || ofDurability.has(subject)) return row
@@ -201,7 +210,10 @@ function explained(entries: readonly Entry[], context: Omit<Explained, 'target'>
     // Its causes are shown once, but each way of counting has its own figures.
     const ofSla = slaLines(subject, target, context.result).filter(line => !printed.has(line))
     for (const line of ofSla) printed.add(line)
-    if (done.has(subject)) return ofSla.length === 0 ? row : { ...row, lines: ofSla }
+    // The error budget belongs under the target that sets it.
+    const waits =
+      !hasMiss && !hasBudget(entry) && entries.slice(i).some(later => later.subject === subject && hasBudget(later))
+    if (done.has(subject) || waits) return ofSla.length === 0 ? row : { ...row, lines: ofSla }
     const explanation: Explanation = isWorkload(subject)
       ? explainWorkload(subject, { ...context, target })
       : explainService(subject, { ...context, target })
@@ -246,6 +258,8 @@ function isUrgent({ code, severity, services }: Note, shown: ReadonlySet<Subject
   const { expectations } = result
   // The lines of the record say the same.
   if (code === 'R563') return false
+  // Forced failures are only a cross-check where formulas decide.
+  if (code === 'R503' && expectations.length > 0 && expectations.every(isDecidedByFormula)) return false
   if (expectations.length > 0 && DOUBTS.includes(code)) return false
   if (expectations.length > 0 && OF_OPEN_TARGETS.includes(code) && expectations.every(one => one.verdict !== 'unknown'))
     return false
@@ -277,6 +291,7 @@ export function risksText(result: RunResult): string {
     services.some(service => losesWrites(service) || failoverDataOf(service)?.stalePromotions) && 'lost writes',
     services.some(({ failoverData }) => failoverData?.staleWrites) && 'stale writes',
     services.some(({ dual }) => dual > 0) && 'split brain',
+    services.some(({ id }) => isContradicted(result.notes, id)) && 'failed requests',
   ]
   return kinds.filter(Boolean).join(' and ')
 }

@@ -4,6 +4,8 @@ import {
   demandsGood,
   type ExpectationResult,
   isAbout,
+  isContradicted,
+  limitsDowntime,
   type PhaseTimes,
   promisesAvailability,
   type RunResult,
@@ -62,7 +64,8 @@ export function explainService(service: ServiceResult, context: Explained): Expl
   if (target?.metric === 'imbalance' && hasConnections(service))
     return { lines: [], blocks: [connectionBlock(service, target.verdict === 'fail')] }
   const maintenance = maintenanceFacts(service, periodOf(result)).map(fact => factsBlock([fact]))
-  const survives = survivalFacts(service, result.services).map(fact => factsBlock([fact]))
+  const survival = isContradicted(result.notes, service.id) ? [] : survivalFacts(service, result.services)
+  const survives = survival.map(fact => factsBlock([fact]))
   if (service.downtime === 0) return { lines: [], blocks: [...survives, ...maintenance] }
   // Its figures for a year or a month would depend on the horizon.
   if (service.withoutRepair)
@@ -83,7 +86,7 @@ export function explainService(service: ServiceResult, context: Explained): Expl
     ...slaLines(service, target, result),
     ...(isRepeated ? [] : [downtimeLine(service, result, target)]),
     outagesLine(service, result),
-    ...(service.formulaCauses !== undefined && service.outages.count < FEW_TO_RANK
+    ...(details && service.formulaCauses !== undefined && service.outages.count < FEW_TO_RANK
       ? ['the trials had too few outages, so the causes below come from the formula']
       : []),
   ]
@@ -126,7 +129,8 @@ function downtimeLine(service: ServiceResult, result: RunResult, target?: Expect
   const { budget } = service
   const period = periodOf(result)
   const down = `down ${durationValue(downtimeIn(service, period))} ${period.text}`
-  if (budget === null || budget.objective === 0) return down
+  // The error budget stands only under a target on downtime.
+  if (budget === null || budget.objective === 0 || (target !== undefined && !limitsDowntime(target))) return down
   const ratio = service.unavailability.value / budget.objective
   const share = ratio > 1 ? `${factor(ratio)} times` : `${percent(ratio, 1)} of`
   // Under another kind of target, a reader must be told which SLO the budget belongs to.

@@ -7,13 +7,15 @@ import { rangesText } from '../format/ranges.js'
 import { hoursLines } from '../format/service-hours.js'
 import { withExactFigures } from './exact-figures.js'
 import { missedText } from './record-facts.js'
+import { scopeOfRun, shortLines } from './verdict-scope.js'
 
 /** A suite for each study, and a test case for each expectation. */
 export function renderJunit(results: readonly RunResult[], refused: readonly RefusedFile[] = []): string {
   const seen = new Set<string>()
   const suites = results
     .map(withExactFigures)
-    .map(({ scenario, expectations, services, fingerprint, reproduce, record }) => ({
+    .map(result => ({ ...result, scope: shortLines(scopeOfRun(result), undefined) }))
+    .map(({ scenario, expectations, services, fingerprint, reproduce, record, notes, scope }) => ({
       // CI tracks a suite by its name, so that stays when a file gets variants.
       name: withPlaceholders(designName({ name: scenario.name, variant: chosenVariant(scenario) }), scenario),
       cases: expectations.map(
@@ -26,6 +28,8 @@ export function renderJunit(results: readonly RunResult[], refused: readonly Ref
         }),
       ),
       output: [
+        ...notes.filter(({ severity }) => severity === 'warning').map(note => `warning[${note.code}]: ${note.message}`),
+        ...scope,
         missedText(record),
         ...hoursLines(services),
         `seed: ${scenario.seed}\nfingerprint: ${fingerprint}\nreproduce: ${reproduce}`,

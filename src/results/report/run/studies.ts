@@ -26,6 +26,7 @@ import { withExactFigures } from './exact-figures.js'
 import { renderJunit } from './junit.js'
 import { findingOf, missedText } from './record-facts.js'
 import { runReport } from './report.js'
+import { scopeOfRun, shortLines } from './verdict-scope.js'
 
 export interface StudiesOptions extends TextOptions {
   /** Print only the verdict line of each, or in Markdown its summary. */
@@ -82,6 +83,7 @@ export function renderVerdict(stored: RunResult, options: TextOptions = {}): str
     target?.verdict === 'fail' && subject && mainCause(subject, target),
     risks && `with ${risks}`,
     lowestShareText(result.expectations, target),
+    ...shortLines(scopeOfRun(result), target),
     missedText(result.record),
     result.record && findingOf(result.record),
     placeholderText(result.scenario),
@@ -107,7 +109,10 @@ function renderSummary(result: RunResult): string {
   const warnings = notes.filter(({ severity }) => severity === 'warning').map(({ code }) => code)
   const study = `${counted(trials.done, 'trial')} × ${formatDuration(scenario.horizon)}${trials.incomplete ? ', interrupted' : ''}`
   const ofRecord = result.record ? [missedText(result.record), findingOf(result.record)] : []
-  const risks = [...riskLines(result), ...ofRecord.filter(Boolean).map(capitalized)].map(line => `${line}. `).join('')
+  const scope = shortLines(scopeOfRun(result), undefined)
+  const risks = [...riskLines(result), ...ofRecord.filter(Boolean).map(capitalized), ...scope]
+    .map(line => `${line}. `)
+    .join('')
   const remark = `${risks}Seed ${scenario.seed}, ${study}.${warnings.length === 0 ? '' : ` Warnings: ${[...new Set(warnings)].join(', ')}.`}`
   const table =
     expectations.length === 0

@@ -1,14 +1,20 @@
-/** What a verdict of `run` or `solve` does not cover: causes that the file lacks, and parts that fail together. */
+/** What a verdict of `run` or `solve` rests on: the causes and times that the file has, and independent failures. */
 import { pow, sum } from '../../../base/numerics/index.js'
+import { SECOND } from '../../../base/units/index.js'
 import {
   type ExpectationResult,
+  type InstantStep,
+  isContradicted,
   isDecidedByFormula,
   limitsDowntime,
   type RunResult,
+  type ServiceResult,
   type SolvedCause,
   type SolvedExpectation,
   type SolveResult,
 } from '../../index.js'
+import { chanceNextYear } from '../format/next-year.js'
+import { duration } from '../format/numbers.js'
 import { percent } from '../format/percent-text.js'
 import { firstOf } from './brief.js'
 
@@ -18,11 +24,14 @@ type AnyTarget = ExpectationResult | SolvedExpectation
 export interface ScopeLine {
   readonly target: AnyTarget
   readonly text: string
+  /** For an output of one line; absent unless a reader must know it to trust the verdict. */
+  readonly short?: string
 }
 
 /** A target on the availability or downtime of a service. */
 interface UptimeTarget {
   readonly target: AnyTarget
+  readonly service: Pick<ServiceResult, 'instantSteps' | 'forecastFactor'>
   /** Its figure, in the unit of the target. */
   readonly value: number
   /** Whether that is only the worst that the figure can be. */
@@ -34,19 +43,22 @@ interface UptimeTarget {
 /** Leaves room for the words around the names of further services. */
 const NAME_COLUMNS = 50
 
-export function scopeOfRun({ expectations, services, scenario }: RunResult): ScopeLine[] {
+export function scopeOfRun({ expectations, services, scenario, notes }: RunResult): ScopeLine[] {
   const targets = expectations.filter(limitsDowntime).flatMap((target): UptimeTarget[] => {
     const service = services.find(({ id }) => id === target.subject)
     const { observed, formula, unit } = target
     if (service === undefined) return []
     if (isDecidedByFormula(target))
-      return [{ target, value: formula!, isBound: false, causes: service.formulaCauses ?? [] }]
+      return [{ target, service, value: formula!, isBound: false, causes: service.formulaCauses ?? [] }]
     if (observed === null) return []
     const worst = unit === 'nines' ? observed.low : observed.high
     const isBound = service.unavailability.value === 0 && service.unavailability.high > 0
-    return [{ target, value: isBound ? worst : observed.value, isBound, causes: [] }]
+    return [{ target, service, value: isBound ? worst : observed.value, isBound, causes: [] }]
   })
-  return [...budgetLeft(targets, scenario.withoutReleases === true), ...independence(targets)]
+  const left = budgetLeft(targets, scenario.withoutReleases === true).filter(
+    ({ target }) => !isContradicted(notes, target.subject),
+  )
+  return [...chances(targets), ...(shortestBreakEven(targets) ?? left), ...independence(targets)]
 }
 
 export function scopeOfSolution({ expectations, services, scenario }: SolveResult): ScopeLine[] {
@@ -56,13 +68,22 @@ export function scopeOfSolution({ expectations, services, scenario }: SolveResul
     if (service === undefined || observed === null) return []
     const isBound = service.wideBounds !== undefined
     const worst = (unit === 'nines' ? low : high) ?? observed
-    return [{ target, value: isBound ? worst : observed, isBound, causes: (low === high && service.causes) || [] }]
+    return [
+      { target, service, value: isBound ? worst : observed, isBound, causes: (low === high && service.causes) || [] },
+    ]
   })
-  return [...budgetLeft(targets, scenario.withoutReleases === true), ...independence(targets)]
+  const left = budgetLeft(targets, scenario.withoutReleases === true)
+  return [...chances(targets), ...(shortestBreakEven(targets) ?? left), ...independence(targets)]
 }
 
 export const linesFor = (lines: readonly ScopeLine[], target: AnyTarget | undefined): string[] =>
   lines.filter(line => line.target === target).map(({ text }) => text)
+
+/** What the line of `--quiet` adds to its verdict. */
+export const shortLines = (lines: readonly ScopeLine[], shown: AnyTarget | undefined): string[] =>
+  lines.flatMap(({ target, short }) =>
+    short === undefined ? [] : [target === shown ? short : `${target.subject}: ${short}`],
+  )
 
 /** For a page, where the lines stand apart from their targets. Those about another service than the first name it. */
 export const linesWithSubjects = (lines: readonly ScopeLine[], first: AnyTarget | undefined): string[] =>
@@ -70,6 +91,42 @@ export const linesWithSubjects = (lines: readonly ScopeLine[], first: AnyTarget 
 
 function spentShare({ target: { unit, threshold }, value }: UptimeTarget): number {
   return unit === 'nines' ? pow(10, threshold - value) : value / threshold
+}
+
+const chances = (targets: readonly UptimeTarget[]): ScopeLine[] =>
+  targets.flatMap(one => {
+    const { target, service } = one
+    if (service.forecastFactor === undefined || target.threshold === 0) return []
+    const chance = chanceNextYear(spentShare(one), service.forecastFactor)
+    const text = `real years vary, so the chance that the next one meets the target is ${chance}`
+    return [{ target, text, short: `${chance} chance next year` }]
+  })
+
+/** A process usually starts within 30 s. The manual's starting values for a failover or a boot reach 120 s. */
+const usualLength = ({ step }: InstantStep): number => (step === 'start' ? 30 : 120) * SECOND
+
+/** The one missing time that would miss a passing target soonest; null if usual values miss none. */
+function shortestBreakEven(targets: readonly UptimeTarget[]): ScopeLine[] | null {
+  const [first] = targets
+    .filter(({ target }) => target.verdict === 'pass')
+    .flatMap(one =>
+      (one.service.instantSteps ?? [])
+        .filter(({ target }) => target === one.target.text)
+        .map(step => ({ ...one, step, limit: Math.max(0, 1 - spentShare(one)) * step.wholeBudget })),
+    )
+    .filter(({ step, limit }) => limit < usualLength(step))
+    .sort((a, b) => a.limit - b.limit)
+  if (first === undefined) return null
+  const limit = duration(Number(first.limit.toPrecision(2)))
+  const text = `${assumedText(first.step)}; over ${limit} ${first.isBound ? 'could' : 'would'} miss the target`
+  return [{ target: first.target, text, short: text }]
+}
+
+function assumedText({ step, of }: InstantStep): string {
+  const names = firstOf(of, NAME_COLUMNS / 2)
+  if (step === 'takeover') return `a failover of ${names} takes no time`
+  if (step === 'election') return `an election in ${names} takes no time`
+  return `${names} ${of.length === 1 ? 'states' : 'state'} no \`${step}\`, so it takes 0s`
 }
 
 /** Under the tightest target that passes. A service that misses another such target has nothing left. */

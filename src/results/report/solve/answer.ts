@@ -1,6 +1,8 @@
 import { type Calendar, monthLength, yearLength } from '../../../base/units/index.js'
 import {
   isAbout,
+  isAboutScenario,
+  limitsDowntime,
   limitsLosses,
   type Note,
   promisesAvailability,
@@ -100,7 +102,8 @@ export function answerOf(
   format: ReportFormat,
   details: boolean,
 ): { blocks: Blocks; brief: Brief } {
-  if (result.scenario.forCheck) return { blocks: [], brief: FOR_CHECK }
+  if (result.scenario.forCheck)
+    return { blocks: [], brief: { ...FOR_CHECK, notes: result.notes.filter(isAboutScenario) } }
   const main = mainServices(result)
   const targets = targetsOf(result)
   const isJudged = (id: string): boolean =>
@@ -137,6 +140,10 @@ export function answerOf(
       return { ...row, ...explainSolvedDurability(durability, format === 'text' && !details) }
     // Formulas leave many targets undecided, and explaining each would fill the screen.
     const isWanted = row.verdict === 'fail' || done.size + advised.size === 0
+    // The error budget belongs under the target that sets it.
+    const hasBudget = ({ target }: (typeof entries)[number]): boolean => target !== undefined && limitsDowntime(target)
+    const isLater = (other: (typeof entries)[number]): boolean => other.service === service && hasBudget(other)
+    if (row.verdict === 'pass' && !hasBudget(entries[i]) && entries.slice(i).some(isLater)) return row
     if (service === undefined || service.total === 0 || service.withoutRepair || done.has(service) || !isWanted)
       return row
     done.add(service)
@@ -249,8 +256,11 @@ function explanationOf(
   const omitted = details ? leftOut.join('; ') : firstOf(leftOut, LIST_COLUMNS)
   return {
     lines: [
-      [down, budgetText(service, result)].filter(Boolean).join(', '),
-      ...(joined.length <= COLUMNS - 6 ? [joined] : often),
+      [down, target === undefined || limitsDowntime(target) ? budgetText(service, result) : '']
+        .filter(Boolean)
+        .join(', '),
+      // Under a target that is met, the lines on what that rests on need the room.
+      ...(joined.length <= COLUMNS - 6 ? [joined] : often.slice(0, isBrief && target?.verdict === 'pass' ? 1 : 2)),
       waitingText(service),
       service.wideBounds && result.verdict !== 'unknown'
         ? 'formulas give only this range; `nines run` gives a figure'

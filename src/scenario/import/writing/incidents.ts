@@ -10,6 +10,7 @@ import {
   MINUTE,
   printAvailability,
   SECOND,
+  YEAR,
 } from '../../../base/units/index.js'
 import type { OutageRecord } from '../../../results/index.js'
 import { entry, type OutputEntry, quoted } from '../entry.js'
@@ -18,6 +19,8 @@ import { counted } from '../traces/omissions.js'
 
 export interface IncidentDraft {
   readonly faults: readonly OutputEntry[]
+  /** The keys of the service that they strike. */
+  readonly keys: readonly OutputEntry[]
   /** One line on what was imported. */
   readonly summary: string
   /** What a reader must know before relying on the draft. Both the import and the draft say it. */
@@ -39,6 +42,9 @@ export const LONE_SERVICE = 'service'
 const MOST_CAUSES = 200
 /** With `recorded-` and `-length`, the name of a value then has the 64 characters that a scenario allows. */
 const LONGEST_NAME = 48
+const UNKNOWN = 'unknown-cause'
+/** Names of columns that hold causes. Others hold severities, services or ids. */
+const OF_CAUSES = /cause|causa|ursache|reason|grund|trigger|category|symptom/i
 const HASH_DIGITS = 6
 /** The unavailabilities that usual SLOs allow. */
 const USUAL_TARGETS = [0.1, 0.05, 0.01, 0.005, 0.001, 0.0005, 0.0001, 0.00005, 0.00001]
@@ -56,26 +62,58 @@ export function draftIncidents(
   const causes = withFewCauses(all.filter(cause => cause.downtime > 0))
   const instant = all.filter(cause => cause.downtime === 0).map(({ name }) => name)
   const isGrouped = groupedBy !== null && record.causes.length > 0
-  const by = isGrouped ? `, with ${counted(causes.length, 'cause')} by \`${groupedBy}\`` : ''
+  const areCauses = !isGrouped || OF_CAUSES.test(groupedBy)
+  const by = !isGrouped
+    ? ''
+    : areCauses
+      ? `, with ${counted(causes.length, 'cause')} by \`${groupedBy}\``
+      : `, grouped by \`${groupedBy}\``
+  const kind = areCauses ? 'cause' : 'group'
+  // Advice names a fault, and "make minor happen half as often" would read as if a severity were a cause.
+  const faultName = ({ name }: NamedCause): string =>
+    areCauses || name === 'incidents' ? name : `${name === UNKNOWN ? 'ungrouped' : name}-incidents`
   const remarks = [
     pastText(record),
     !isGrouped && 'The record names no causes. With a column `Cause`, each gets a fault of its own.',
     causes.length + instant.length < all.length &&
-      `The record has ${counted(all.length, 'cause')}, so the smallest share the fault \`${causes.at(-1)!.name}\`. \`nines calc history --by\` chooses another column.`,
-    instant.length > 0 && `These causes have no downtime, and get no fault: ${instant.join(', ')}.`,
+      `The record has ${counted(all.length, kind)}, so the smallest share the fault \`${faultName(causes.at(-1)!)}\`. \`nines calc history --by\` chooses another column.`,
+    instant.length > 0 && `These ${kind}s have no downtime, and get no fault: ${instant.join(', ')}.`,
     record.unplanned && 'Planned maintenance was taken out of the record, so the draft has none.',
     !isAlone &&
-      `The incidents strike ${service}, which users seem to call. They may include crashes that the placeholders model too, which then count twice. To take a cause out, write \`faults: { ${quoted(causes[0].name)}: null }\` in your own file. To take a placeholder out, give it an MTBF of 100y.`,
+      `The incidents strike ${service}, which users seem to call. They may include crashes that the placeholders model too, which then count twice. To take a ${kind} out, write \`faults: { ${quoted(faultName(causes[0]))}: null }\` in your own file. To take a placeholder out, give it an MTBF of 100y.`,
     record.notes.length > 0 &&
       'To read the list in another way, import the JSON of `nines calc history`, which has the options. It notes:',
     ...record.notes.map(note => `- ${note}`),
   ]
   return {
-    faults: causes.map(cause => faultFor(cause, record, service)),
+    faults: causes.map(cause => ({ ...faultFor(cause, record, service), key: faultName(cause) })),
+    keys: forecastKeys(record),
     summary: `${counted(outages, 'outage')} in ${formatDuration(known)}${period === null ? '' : ` (${period})`}${by}: ${formatAvailability(downtime / known, 3)} available`,
     remarks: remarks.filter(remark => remark !== false),
   }
 }
+
+/** The forecast lies around the yearly downtime of the record. Its upper end may be cut off at a whole year. */
+function forecastKeys({ forecast, downtime, known }: OutageRecord): OutputEntry[] {
+  if (forecast === null || forecast.low === 0) return []
+  const factor = Math.min(1000, Math.max(1.1, ((downtime / known) * YEAR) / forecast.low))
+  const note = "8 of 10 real years have a downtime within this factor of the model's"
+  return [entry('forecast-factor', Number(factor.toPrecision(3)), undefined, note)]
+}
+
+/** Adds the keys of a record to the service that its faults strike. */
+export const withIncidentKeys = (
+  entries: readonly OutputEntry[],
+  service: string,
+  { keys }: IncidentDraft,
+): OutputEntry[] =>
+  entries.map(section => {
+    if (section.key !== 'services' || typeof section.value === 'string') return section
+    const value = section.value.map(one =>
+      one.key === service && typeof one.value !== 'string' ? { ...one, value: [...one.value, ...keys] } : one,
+    )
+    return { ...section, value }
+  })
 
 function refuseUnfit({ known, downtime, hours }: OutageRecord, place: ImportPlace): void {
   const refuse = (message: string, help: string): never => {
@@ -102,7 +140,7 @@ function nameCause(text: string): string {
     .toLowerCase()
     .replace(/[^\p{L}\p{N}]+/gu, '-')
     .replace(/^-|-$/g, '')
-  if (text === '') return 'unknown-cause'
+  if (text === '') return UNKNOWN
   if (name !== '' && name.length <= LONGEST_NAME) return name
   const start = name.slice(0, LONGEST_NAME - HASH_DIGITS - 1).replace(/[^\p{L}\p{N}]+$/u, '') || 'cause'
   const hash = sha256(new TextEncoder().encode(name || text)).slice(0, HASH_DIGITS / 2)
@@ -181,7 +219,10 @@ export function scenarioOfRecord(record: OutageRecord, { faults }: IncidentDraft
   const target = `availability(${LONE_SERVICE}) >= ${printAvailability(Number(allowed.toPrecision(8)))}`
   return [
     entry('version', 1),
-    entry('name', quoted(record.period === null ? 'Past incidents' : `Incidents from ${record.period}`)),
+    entry(
+      'name',
+      quoted(record.period === null ? 'Model from past incidents' : `Model from the incidents of ${record.period}`),
+    ),
     entry('horizon', '1y'),
     entry('services', [entry(LONE_SERVICE, [])]),
     entry('faults', faults),

@@ -9,7 +9,13 @@
 import { mean } from '../../../base/laws/index.js'
 import type { CausingFault } from '../../../results/index.js'
 import { leaderStruck, natureOf, providerFaultId } from '../../../scenario/index.js'
-import { inSeries, namedFault, neededBy, singlePointsOfAny } from '../../../solve/model/outage-kinds/index.js'
+import {
+  inSeries,
+  namedFault,
+  neededBy,
+  outageTest,
+  singlePointsOfAny,
+} from '../../../solve/model/outage-kinds/index.js'
 import type { Plan } from '../../cluster/index.js'
 import type { TrialSummary } from '../../tallies/index.js'
 import { failureOfParts, isOfPart, strikesOneOf } from '../result/equal-causes.js'
@@ -95,12 +101,21 @@ function fatalityTest(plan: Plan, s: number): (source: Source) => boolean {
     needed,
     n => stays(n) && (services[n].of === undefined || neededBy(scenario, n).every(stays)),
   )
-  const hosts = [...series].flatMap(n => (services[n].pods ? [kubernetes!.sets[services[n].pods.set].hosts] : []))
+  const isStranded = (n: number, lost: readonly number[]): boolean =>
+    services[n].pods !== undefined && kubernetes!.sets[services[n].pods.set].hosts.every(host => lost.includes(host))
+  const mayMove = (n: number): boolean => services[n].members.length > 0 && !stays(n)
+  const hasMovers = needed.some(mayMove)
+  // Members that may come back elsewhere count as lost only where nothing is left to run them.
+  const servicesDown = hasMovers ? outageTest(scenario, needed) : null
+  const ownerOf = new Map(needed.filter(mayMove).flatMap(n => services[n].members.map(member => [member, n])))
   return source => {
     const { effect, nodes } = source
     const struck = source.services.filter(n => series.has(n) && (stays(n) || effect.kind === 'errors'))
     if (struck.some(place => takesDown({ plan, effect, source, place, length: 0 }))) return true
     if (natureOf(effect.kind) !== 'stop' || leaderStruck(effect) >= 0) return false
-    return strikesOneOf(plan, source, points) || hosts.some(all => all.every(host => nodes.includes(host)))
+    if (strikesOneOf(plan, source, points)) return true
+    const isLost = (node: number): boolean =>
+      ownerOf.has(node) ? isStranded(ownerOf.get(node)!, nodes) : nodes.includes(node)
+    return servicesDown?.(isLost).get(s) ?? false
   }
 }

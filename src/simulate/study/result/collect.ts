@@ -33,6 +33,7 @@ import { levelAt } from '../verdicts/continuation.js'
 import { formulaOn } from '../verdicts/exact-formula.js'
 import { hasPrecision } from '../verdicts/precision.js'
 import { verdictOn } from '../verdicts/verdicts.js'
+import { contradictionNotes } from './contradiction-notes.js'
 import { formulaCausesOf } from './formula-causes.js'
 import { withBatchesNamed, withLooksNamed } from './interval-names.js'
 import { notesOf } from './notes.js'
@@ -141,7 +142,8 @@ export function collect(
     fingerprint: fingerprintOf(trials.map(t => t.fingerprints ?? t.fingerprint)),
     reproduce: reproductionCommand(context, trialCount(trials)),
   }
-  const named = trials.length < result.trials.done ? withBatchesNamed(result, trials.length) : result
+  const noted = { ...result, notes: [...contradictionNotes(scenario, result), ...result.notes] }
+  const named = trials.length < result.trials.done ? withBatchesNamed(noted, trials.length) : noted
   const levels = [LEVEL, ...scenario.expectations.map(target => target.level)]
   return continued ? withLooksNamed(named, new Map(levels.map(one => [atLook(one), one]))) : named
 }

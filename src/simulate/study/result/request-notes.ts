@@ -77,10 +77,10 @@ function shareSentToDead({ trials, plan }: StudyTrials, { services }: Scenario, 
 }
 
 /** @param where the variants that it concerns, or an empty text */
-export const uncheckedNote = (id: string, where: string): Note => ({
+export const uncheckedNote = ({ services, workloads }: Scenario, id: string, where: string): Note => ({
   code: 'R530',
   severity: 'warning',
-  message: `${id} has no health check${where}, so its dead members keep getting requests, and that decides these figures; give its \`balancer\` a \`health-check\``,
+  message: `${id} has no health check${where}, so its dead members keep getting requests${workloads.some(({ service, retries }) => retries > 0 && services[service].id === id) ? ', retries too' : ''}, and that decides these figures; give its \`balancer\` a \`health-check\``,
 })
 
 /** For a run. Without targets it reports the failed requests of each workload. */
@@ -92,7 +92,7 @@ export function requestNotes(study: StudyTrials, scenario: Scenario): Note[] {
       ? expectations.filter(needsRequests)
       : clients.map(({ id }) => ({ metric: 'request-availability', subject: id, quantile: 0 }))
   const [unchecked] = measures.flatMap(measure => uncheckedServices(study, scenario, measure))
-  const notes = unchecked === undefined ? [] : [uncheckedNote(unchecked, '')]
+  const notes = unchecked === undefined ? [] : [uncheckedNote(scenario, unchecked, '')]
   // Another variant of the file may use the keys.
   if ((scenario.variants ?? scenario.variant) !== undefined) return notes
   const keyed = workloads.find(({ keys }) => keys !== undefined)

@@ -13,7 +13,7 @@ import {
   withMetric,
 } from '../../../results/index.js'
 import { countedMonth, hasUnrepairedParts, hoursField, kindOf, realTimeAt } from '../../../scenario/index.js'
-import { toleranceFields } from '../../../solve/model/index.js'
+import { instantStepFields, toleranceFields } from '../../../solve/model/index.js'
 import type { OutageRecord } from '../../tallies/index.js'
 import type { ServiceOrBatch } from '../estimates/batch.js'
 import { addWindows, byPeriod } from '../estimates/by-period.js'
@@ -88,6 +88,8 @@ export function serviceResult(study: StudyTrials, s: number, level: number): Ser
     ...failoverFields(study.plan, s, summaries),
     ...reactionsOf(summaries),
     ...toleranceFields(scenario, s),
+    ...instantStepFields(scenario, s),
+    ...(scenario.services[s].forecastFactor && { forecastFactor: scenario.services[s].forecastFactor }),
     ...replicationFields(study, s, level),
     decision: tableOf(pooled(summaries.map(decisionsOf))),
     dual: total(summaries, t => t.dual),

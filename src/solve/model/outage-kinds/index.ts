@@ -6,6 +6,7 @@ export { chanceToKeepRole, timeWithoutReplicas } from '../replication/reconnecti
 export { IndependentMembers } from '../shards/independent-members.js'
 export { poisson, victimsLeft } from '../shocks/counts.js'
 export { askedBy, inSeries, neededBy } from '../structure/needed.js'
+export { outageTest } from '../structure/outage-test.js'
 export { type SinglePoints, singlePointsOfAny } from '../structure/single-points.js'
 export { tiedAbsencesOf } from '../ties/ties.js'
 export { absencesOf, machineOf } from './absences.js'

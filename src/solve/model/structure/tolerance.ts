@@ -1,16 +1,15 @@
 import type { Tolerance } from '../../../results/index.js'
-import { alwaysNeeded, isProtocol, type Scenario, shapeOf } from '../../../scenario/index.js'
-import { keepsWriting } from '../replication/awaited.js'
+import { isProtocol, membersForLoad, type Scenario, shapeOf } from '../../../scenario/index.js'
 import { layoutOf } from './layout.js'
-import { bottomUp, neededBy } from './needed.js'
-import { outageRule } from './single-points.js'
+import { neededBy } from './needed.js'
+import { outageTest } from './outage-test.js'
 
 /** Members that are examined for one kind of part. After that, the count that has been shown so far is stated. */
 const MOST_WORK = 200_000
 /** Each further target would cost as much again. */
 const MOST_TARGETS = 12
 
-/** How many domains of each kind, and how many nodes, a service with a target can lose at once. */
+/** How many domains of each kind, and how many nodes, a service with a target can lose at once, under its load. */
 export function toleranceFields(scenario: Scenario, s: number): { survives?: Tolerance[]; survivesAfter?: string[] } {
   const { services, nodes, domains, expectations } = scenario
   if (!expectations.slice(0, MOST_TARGETS).some(({ subject }) => subject === services[s].id)) return {}
@@ -22,7 +21,12 @@ export function toleranceFields(scenario: Scenario, s: number): { survives?: Tol
   const machines = [...new Set(members.map(machineOf))]
   const { domainsOfNode } = layoutOf(scenario)
   const used = [...new Set(machines.flatMap(n => domainsOfNode[n]))].sort((a, b) => a - b)
-  const isDown = outageTest(scenario, needed, machineOf)
+  const [servicesDown, isOverloaded] = [outageTest(scenario, needed), overloadTest(scenario, needed)]
+  const isDown = (lost: ReadonlySet<number>): boolean => {
+    const isLost = (n: number): boolean => lost.has(machineOf(n))
+    const down = servicesDown(isLost)
+    return down.get(s)! || isOverloaded(isLost, down)
+  }
   const budget = MOST_WORK / (members.length + needed.length)
   const ofDomains = [...new Set(used.map(d => domains[d].kind))].map(kind => {
     const parts = used
@@ -48,42 +52,47 @@ export function toleranceFields(scenario: Scenario, s: number): { survives?: Tol
 }
 
 /** Pools in series need no search, however large they are. Null for other systems. */
-function spareNodes({ services }: Scenario, needed: readonly number[]): number | null {
-  const withNodes = needed.map(n => services[n]).filter(service => shapeOf(service).kind !== 'no-nodes')
+function spareNodes(scenario: Scenario, needed: readonly number[]): number | null {
+  const withNodes = needed.filter(n => shapeOf(scenario.services[n]).kind !== 'no-nodes')
   let fewest = withNodes.length === 0 ? 0 : Infinity
-  for (const service of withNodes) {
+  for (const n of withNodes) {
+    const service = scenario.services[n]
     const shape = shapeOf(service)
     if (shape.kind !== 'pool' || service.pods !== undefined) return null
-    fewest = Math.min(fewest, service.members.length - shape.needs)
+    fewest = Math.min(fewest, service.members.length - Math.max(shape.needs, Math.ceil(membersForLoad(scenario, n))))
   }
   return fewest
 }
 
-/** Returns whether the first of the services stays down without these machines. */
-function outageTest(
-  { services, nodes }: Scenario,
+/**
+ * Returns whether the members that remain are not known to carry the requests of the file. Where one member serves at a
+ * time, a loss moves the load and adds none.
+ */
+function overloadTest(
+  scenario: Scenario,
   needed: readonly number[],
-  machineOf: (n: number) => number,
-): (lost: ReadonlySet<number>) => boolean {
-  const wanted = new Set(needed)
-  const placed = services.map(({ members }) => members.flatMap((n, m) => (nodes[n].pod?.vacant ? [] : [m])))
-  const rules = new Map(needed.flatMap(s => (services[s].of ? [] : [[s, outageRule(services[s], placed[s])] as const])))
-  const order = bottomUp({ services }).filter(s => wanted.has(s))
-  return lost => {
-    const down = new Map<number, boolean>()
-    // Each service comes after those that it needs, so a long chain of them needs no recursion.
-    for (const s of order) {
-      const service = services[s]
-      const { of, members, redundancy } = service
-      const isLost = (m: number): boolean => (of ? down.get(of[m])! : lost.has(machineOf(members[m])))
-      const lacksMembers = of
-        ? of.filter((_, m) => !isLost(m)).length < (isProtocol(redundancy) ? of.length : redundancy.needs) ||
-          !keepsWriting(service, isLost)
-        : rules.get(s)!(new Set(placed[s].filter(isLost)))
-      down.set(s, lacksMembers || alwaysNeeded(service).some(d => down.get(d)))
-    }
-    return down.get(needed[0])!
+): (isLost: (node: number) => boolean, down: ReadonlyMap<number, boolean>) => boolean {
+  const { services, nodes, workloads } = scenario
+  const placed = (s: number): number[] => services[s].members.filter(n => nodes[n].pod?.vacant !== true)
+  /** The members of pool `s` that carry all requests to service `entry`. */
+  const fewest = (s: number, entry: number): number => {
+    const moved = workloads.filter(({ service }) => service === entry).map(one => ({ ...one, service: s }))
+    return membersForLoad(s === entry ? scenario : { ...scenario, workloads: moved }, s)
   }
+  const isPool = (s: number): boolean => shapeOf(services[s]).kind === 'pool'
+  const loads = needed
+    .filter(entry => workloads.some(({ service }) => service === entry))
+    .map(entry => ({
+      entry,
+      pools: (services[entry].of ?? [entry]).filter(isPool).map(s => ({ s, on: placed(s), needs: fewest(s, entry) })),
+    }))
+  return (isLost, down) =>
+    loads.some(({ entry, pools }) => {
+      if (down.get(entry) || !pools.some(({ on }) => on.some(isLost))) return false
+      const { of = [entry], standby } = services[entry]
+      const sharers = standby === undefined ? of.filter(s => !down.get(s)).length : 1
+      return pools.some(({ s, on, needs }) => !down.get(s) && on.filter(n => !isLost(n)).length * sharers < needs)
+    })
 }
 
 /** The largest number of parts of which every choice may be lost. Each part is a list of machines. */

@@ -51,7 +51,7 @@ const lengthenings: { readonly [Key in keyof Service]-?: Lengthening | null } = 
   ...{ balancer: null, concurrency: null, queue: null, whenFull: null, work: null, errors: null },
   ...{ cache: null, warmUp: null, calls: null, nearest: null, needsMajority: null },
   // These change nothing that happens.
-  ...{ stateful: null, hours: null },
+  ...{ stateful: null, forecastFactor: null, hours: null },
 }
 
 /** Where replicas are awaited, the members know who is in sync, and `waitsForReplicas` applies. */

@@ -1,0 +1,61 @@
+/** By default a member works on one request at a time, for a millisecond. Either may be all that a figure shows. */
+import { mean } from '../../../base/laws/index.js'
+import { MILLISECOND } from '../../../base/units/index.js'
+import { isAbout, type Note, needsRequests } from '../../../results/index.js'
+import { BUSY_SHARE, isProtocol, isStated, memberCountOf, offeredLoad, type Scenario } from '../../../scenario/index.js'
+import { talliesOf } from '../metrics/traffic.js'
+import { type StudyTrials, total } from '../run/study-trials.js'
+import type { JudgedExpectation } from '../verdicts/reasons.js'
+import { servicesReached } from './request-notes.js'
+
+/** The first service that the default `concurrency` overloads, among those that the requests in question reach. */
+export function concurrencyNotes({ trials }: StudyTrials, scenario: Scenario, subjects: readonly string[]): Note[] {
+  for (const s of new Set(subjects.flatMap(subject => [...servicesReached(scenario, subject)]))) {
+    const service = scenario.services[s]
+    const { id, concurrency, members, redundancy, pods } = service
+    // An autoscaler adds the capacity that is missing at first.
+    const grows = pods !== undefined && scenario.kubernetes?.sets[pods.set].autoscaler !== null
+    if (concurrency > 1 || members.length === 0 || grows || isStated(scenario, id, 'concurrency')) continue
+    const capacity = isProtocol(redundancy) ? 1 : memberCountOf(service)
+    // A member that waits for its own calls is busy for longer than its work.
+    const busy = total(talliesOf(trials, s), tally => total(tally.members, member => member.busy))
+    const measured = busy / total(trials, one => one.measured)
+    const load = Math.max(offeredLoad(scenario, s), measured)
+    if (load < capacity && measured <= ((1 + BUSY_SHARE) / 2) * capacity) continue
+    const need = load > capacity ? `needs ${Number(load.toPrecision(2))} at once` : 'keeps it busy'
+    const message = `${id} states no \`concurrency\`, so it handles ${capacity === 1 ? 'one request' : `${capacity} requests`} at once, one for each member that serves; its load ${need}, and that decides these figures`
+    return [{ code: 'R544', severity: 'warning', message }]
+  }
+  return []
+}
+
+/** The subjects of the targets on requests; without any target, the workloads of clients. */
+export const askedSubjects = ({ expectations, workloads }: Scenario): string[] =>
+  expectations.length > 0
+    ? expectations.filter(needsRequests).map(({ subject }) => subject)
+    : workloads.flatMap(({ id, caller }) => (caller === undefined ? [id] : []))
+
+/** A latency that passes although nothing on its path states how long a request takes. */
+export function serviceTimeNotes(scenario: Scenario, judged: readonly JudgedExpectation[]): Note[] {
+  const { services, workloads } = scenario
+  const lacksTimes = (subject: string): boolean => {
+    const reached = servicesReached(scenario, subject)
+    const isPlain = (s: number): boolean => {
+      const { work, cache, redundancy, replication } = services[s]
+      return (work ?? cache ?? replication) === undefined && !isProtocol(redundancy)
+    }
+    const onPath = workloads.filter(({ id, caller }) => id === subject || reached.has(caller ?? -1))
+    return (
+      !isStated(scenario, subject, 'service') &&
+      [...reached].every(isPlain) &&
+      onPath.every(({ serviceTime, classes }) => mean(serviceTime) === MILLISECOND && classes === undefined)
+    )
+  }
+  const found = judged.find(
+    ({ result: { metric, subject, verdict } }) =>
+      verdict === 'pass' && isAbout(metric, 'latency') && lacksTimes(subject),
+  )
+  if (found === undefined) return []
+  const message = `${found.result.subject} states no \`service\`, so the work of a request takes 1ms by default, and its latency says little; write the service time of your requests`
+  return [{ code: 'R545', severity: 'warning', message }]
+}

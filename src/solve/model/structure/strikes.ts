@@ -1,0 +1,117 @@
+/** Everything in a scenario that takes members away, with a rough rate. It serves hints, and no verdict. */
+import { mean } from '../../../base/laws/index.js'
+import { groupBy } from '../../../base/numerics/index.js'
+import {
+  type FailureMode,
+  type Fault,
+  leaderStruck,
+  lengthOfRepair,
+  natureOf,
+  nodesStruck,
+  type PodSet,
+  rollingLimits,
+  type Scenario,
+  serviceStruck,
+} from '../../../scenario/index.js'
+import { layoutOf } from './layout.js'
+
+export interface Strike {
+  /** Machines, or slots of pods. */
+  readonly nodes: readonly number[]
+  /** A service that fails as a whole. */
+  readonly service?: number
+  /** How the nodes return: by a boot, by a start of their processes, or after a time that the file states. */
+  readonly returns: 'boot' | 'start' | 'stated'
+  /** Occurrences per microsecond, or their times in a trial. */
+  readonly when: number | readonly number[]
+  /** The mean number of strikes like this one in each occurrence. */
+  readonly count: number
+  readonly planned?: true
+}
+
+type Target = Pick<Strike, 'nodes' | 'service' | 'count'>
+
+export function strikesIn(scenario: Scenario): Strike[] {
+  return [
+    ...ofParts(scenario),
+    ...scenario.faults.flatMap(fault => ofFault(scenario, fault)),
+    ...ofOperations(scenario),
+  ]
+}
+
+const returnAfter = (kind: string): Strike['returns'] =>
+  kind === 'power' ? 'boot' : kind === 'kill-process' ? 'start' : 'stated'
+
+function ofParts(scenario: Scenario): Strike[] {
+  const { nodes, domains } = scenario
+  const { nodesOfDomain } = layoutOf(scenario)
+  const ofModes = (modes: readonly FailureMode[], targets: readonly Target[]): Strike[] =>
+    modes
+      .filter(({ effect }) => effect !== 'slow')
+      .flatMap(({ effect, lifetime, repair }) => {
+        const when = 1 / (mean(lifetime) + mean(lengthOfRepair(repair)))
+        return targets.map(target => ({ ...target, when, returns: returnAfter(effect) }))
+      })
+  const groups = groupBy(nodes.keys(), n => (nodes[n].pod?.vacant ? '' : nodes[n].group))
+  groups.delete('')
+  return [
+    ...[...groups.values()].flatMap(group => ofModes(nodes[group[0]].failures, singly(group))),
+    ...domains.flatMap(({ failures }, d) => ofModes(failures, [{ nodes: nodesOfDomain[d], count: 1 }])),
+  ]
+}
+
+/** In a larger group, so many nodes stand for the others. */
+const MOST_ALONE = 8
+
+/** Each of the nodes alone. */
+function singly(nodes: readonly number[], count = 1): Target[] {
+  const some = nodes.slice(0, MOST_ALONE)
+  return some.map(n => ({ nodes: [n], count: (count * nodes.length) / some.length }))
+}
+
+function ofFault(scenario: Scenario, { effect, when, duration, hits, planned, probability = 1 }: Fault): Strike[] {
+  const targets = (): Target[] => {
+    if (effect.kind === 'errors') return [{ nodes: [], service: serviceStruck(effect), count: effect.share }]
+    if (effect.kind !== 'network' && !['stop', 'pause'].includes(natureOf(effect.kind))) return []
+    const nodes = nodesStruck(scenario, effect, layoutOf(scenario).nodesOfDomain)
+    if (hits !== undefined) return singly(nodes, hits.kind === 'each' ? hits.probability : hits.count / nodes.length)
+    // Each member counts as the active one by its share, so a fault on the leader strikes every member.
+    return leaderStruck(effect) < 0 ? [{ nodes, count: 1 }] : singly(nodes)
+  }
+  return targets().map(target => ({
+    ...target,
+    count: target.count * probability,
+    when: when.kind === 'at' ? when.times : 1 / (mean(when.law) + mean(duration)),
+    returns: returnAfter(effect.kind),
+    planned,
+  }))
+}
+
+function ofOperations({ services, restarts = [], kubernetes }: Scenario): Strike[] {
+  const inBatches = (nodes: readonly number[], size: number): Target[] =>
+    size === 1 ? singly(nodes) : [{ nodes: nodes.slice(0, size), count: Math.ceil(nodes.length / size) }]
+  const ofRestarts = restarts.flatMap(({ service, members, atOnce, down, times, planned }) => {
+    const nodes = members.map(m => services[service].members[m])
+    const returns = mean(down) > 0 ? 'stated' : 'start'
+    return inBatches(nodes, atOnce).map((target): Strike => ({ ...target, returns, when: times, planned }))
+  })
+  const ofOrders = (kubernetes?.orders ?? []).flatMap(({ order, times, planned }) => {
+    const set = order.kind === 'rollout' ? kubernetes!.sets[order.set] : undefined
+    const size = set === undefined ? 0 : replacedAtOnce(set)
+    const targets =
+      order.kind === 'drain-nodes'
+        ? inBatches(order.nodes, order.atOnce)
+        : size > 0
+          ? inBatches(set!.slots.slice(0, set!.replicas), size)
+          : []
+    return targets.map((target): Strike => ({ ...target, returns: 'start', when: times, planned }))
+  })
+  return [...ofRestarts, ...ofOrders]
+}
+
+/** The pods that a rollout would lack if they took time to start. Without a probe it waits for none. */
+function replacedAtOnce({ kind, rolling, replicas, readiness, startup }: PodSet): number {
+  if (readiness === null && startup === undefined) return replicas
+  if (kind === 'stateful-set') return 1
+  return rolling === null ? replicas : rollingLimits(rolling, replicas).unavailable
+}
