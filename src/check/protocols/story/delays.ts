@@ -10,9 +10,13 @@ const overlap = (a: StreamPart, b: StreamPart | null): boolean =>
   b !== null && a.stream === b.stream && a.from < b.to && b.from < a.to
 
 /** The segments of a run that carry some of the same bytes, in the order of their sending. */
-function withSameBytes({ runtime, envelopes }: Host, { message }: Envelope): Envelope[] {
+function withSameBytes({ runtime, envelopes }: Host, { message, from, to }: Envelope): Envelope[] {
   const part = runtime?.partOfStream(message) ?? null
-  return part === null ? [] : envelopes.filter(other => overlap(part, runtime!.partOfStream(other.message)))
+  if (part === null) return []
+  // The number of a connection is unique only within the member that opened it.
+  return envelopes.filter(
+    other => other.from === from && other.to === to && overlap(part, runtime!.partOfStream(other.message)),
+  )
 }
 
 /** Whether the bytes of a segment that is lost arrive in another one. */
