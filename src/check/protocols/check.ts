@@ -11,6 +11,7 @@ import { knownProperties } from './properties/choice.js'
 import { risksOf } from './properties/claims.js'
 import { isForeignTo, UNDECIDED, WRITE_UNSHOWN, whyUnexercised } from './properties/exercise.js'
 import { searchRandomly } from './sampling.js'
+import { notesOnTimestamps } from './search/long-pauses.js'
 import type { SearchOptions } from './search/search.js'
 import { type Case, counterexampleOf } from './story/counterexample.js'
 import { replaySchedule } from './story/regression.js'
@@ -86,6 +87,7 @@ export function* check(of: Case, options: CheckOptions): Work<CheckResult> {
             ...(subject.unreached.length > 0 && showsLiveness(subject, properties) ? [explainSilence(subject)] : []),
             ...[...new Set([...(answer.omissions ?? []), ...(subject.protocol.omissions?.() ?? [])])].sort(byText),
             ...notes.filter(note => note !== false),
+            ...notesOnTimestamps(subject, answer.events),
             ...((answer.events & UNDECIDED) === 0 ? [] : [TOO_HARD]),
             ...(hasUntriedConditions(subject) ? [UNTRIED_CONDITIONS] : []),
             ...leftOutOf(of),
@@ -142,6 +144,9 @@ function propertiesOf(
   const known = knownProperties(subject)
   const listed = [...known.keys()].filter(name => subject.properties.has(name) || subject.skipped.has(name))
   const isProgram = runtimeOf(subject.protocol) !== undefined
+  // A module that elects one leader is a consensus protocol, and its author must learn that it applies no commands.
+  const mayLackParts =
+    isProgram || (subject.module !== null && (!subject.traits.hasLeader || subject.protocol.leaders === 'several'))
   const first = isProgram ? [...subject.properties].filter(name => isOwnCondition(subject, name)) : []
   return [...new Set([...first, ...listed, ...subject.properties, ...subject.skipped.keys()])].map(name => {
     const kind = subject.eventually.some(([own]) => own === name) ? 'an eventual condition' : 'an invariant'
@@ -150,7 +155,7 @@ function propertiesOf(
     const skipped = {
       name,
       outcome: 'skipped',
-      ...(isProgram && isForeignTo(subject, name) && { applies: false as const }),
+      ...(mayLackParts && isForeignTo(subject, name) && { applies: false as const }),
     } as const
     if (!subject.properties.has(name)) return { ...skipped, text: subject.skipped.get(name)! }
     if (finding?.played.violation?.isOfCondition && isOwnCondition(subject, name))

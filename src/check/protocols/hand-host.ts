@@ -8,9 +8,10 @@ import {
   traitsFor,
 } from '../../algorithms/protocols/index.js'
 import { quantile } from '../../base/laws/index.js'
-import { Host, type Judge } from './host/host.js'
+import { Host } from './host/host.js'
 import { dueAfter, earliest, timerOf } from './host/member.js'
 import { obstacle } from './host/obstacle.js'
+import type { Judge } from './host/scheduler.js'
 import { type Envelope, receiving, type Step, stepOf } from './host/step.js'
 import { MemoryStorage } from './host/storage.js'
 import { plainSubject } from './subject.js'

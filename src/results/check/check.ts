@@ -60,7 +60,7 @@ export interface CheckedProperty {
   readonly text: string
   /** False if it is skipped because no run could have broken it; else absent. */
   readonly exercised?: false
-  /** False if it is about something that a Node program does not have, such as a leader; else absent. */
+  /** False if it is about something that a Node program, or a module without a single leader, does not have, such as a log; else absent. */
   readonly applies?: false
 }
 

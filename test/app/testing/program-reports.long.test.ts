@@ -217,3 +217,22 @@ describe('the time limit', () => {
     )
   })
 })
+
+describe('a timestamp', () => {
+  const idlingOut = now => `let last = ${now}
+  setInterval(() => { if (${now} - last > 600_000) me.wrong = 'idle for ten minutes'; last = ${now} }, 1000)`
+
+  it.each(['Date.now()', 'performance.now()', 'Number(process.hrtime.bigint()) / 1e6', 'process.uptime() * 1000'])(
+    'from %s grows old',
+    now => {
+      const { counterexample } = checked(idlingOut(now), { faults: ['pause'], runs: 60 })
+      expect(counterexample.message).toBe('idle for ten minutes')
+    },
+  )
+
+  it('is not what the runtime takes for its connections', () => {
+    const body = `require('http').createServer((_, response) => response.end()).listen(80)
+  if (self === 1) fetch('http://' + names[0]).catch(() => {})`
+    expect(checked(body, { runs: 2 }).notes.join()).not.toContain('timestamp')
+  })
+})

@@ -355,6 +355,7 @@ export class Machine<C, M> implements Running<M>, LoopOwner {
       life: () => (life ??= this.#out.starts?.() ?? Math.round(this.#out.clock())),
       now: () => this.#out.clock() / 1000,
       date: () => (this.#out.wallClock?.() ?? this.#out.clock()) / 1000,
+      timestamp: () => this.#out.timestamp?.(),
       random: numbers(() => String(self)),
       unique: numbers(() => `${self} ${kernel.life()}`),
       choose: (purpose, count) => drawBelow(this.#out, purpose, count),

@@ -5,7 +5,7 @@ import { fetch, Request, Response } from './fetch.js'
 import { Headers } from './headers.js'
 import { performance } from './measuring.js'
 import { process } from './process.js'
-import { EPOCH, ignoring, kernel, lacking, loop, missing } from './system.js'
+import { EPOCH, ignoring, kernel, lacking, loop, missing, timestampOn } from './system.js'
 import { timers } from './timers.js'
 import { compileInStep } from './web-assembly.js'
 import { WEB_STREAMS, webStreams } from './web-streams.js'
@@ -23,7 +23,7 @@ ignoring(IdleRegistry.prototype, 'register unregister')
 export function installGlobals(): void {
   compileInStep()
   lacking(console, 'console', 'Console')
-  const now = (): number => EPOCH + Math.floor(kernel().date())
+  const now = (): number => EPOCH + Math.floor(timestampOn('date'))
   Math.random = () => kernel().random()
   Date.now = now
   Object.assign(globalThis, timers, {

@@ -1,12 +1,12 @@
-import { absent, EPOCH, ignoring, kernel, lacking, loop, perProcess } from './system.js'
+import { absent, EPOCH, ignoring, lacking, loop, perProcess, timestampOn } from './system.js'
 
 // What programs measure of their own process. No time passes within a step and memory has no limit, so all of it is 0.
 
 const marks = perProcess(() => new Map<string, number>())
 
 function mark(name: string): object {
-  marks().set(name, kernel().now())
-  return { name, entryType: 'mark', startTime: kernel().now(), duration: 0 }
+  marks().set(name, timestampOn('now'))
+  return { name, entryType: 'mark', startTime: timestampOn('now'), duration: 0 }
 }
 
 function measure(
@@ -14,7 +14,7 @@ function measure(
   from?: string | { start?: string | number; end?: string | number },
   to?: string,
 ): object {
-  const { start = 0, end = kernel().now() } = typeof from === 'object' ? from : { start: from, end: to }
+  const { start = 0, end = timestampOn('now') } = typeof from === 'object' ? from : { start: from, end: to }
   const timeOf = (moment: string | number): number => (typeof moment === 'number' ? moment : (marks().get(moment) ?? 0))
   return { name, entryType: 'measure', startTime: timeOf(start), duration: timeOf(end) - timeOf(start) }
 }
@@ -23,8 +23,8 @@ export const performance = {
   mark,
   measure,
   timeOrigin: EPOCH,
-  now: (): number => kernel().now(),
-  eventLoopUtilization: () => ({ idle: kernel().now(), active: 0, utilization: 0 }),
+  now: (): number => timestampOn('now'),
+  eventLoopUtilization: () => ({ idle: timestampOn('now'), active: 0, utilization: 0 }),
 }
 
 ignoring(performance, 'markResourceTiming clearMarks clearMeasures clearResourceTimings setResourceTimingBufferSize')

@@ -1,5 +1,5 @@
 import { EventEmitter } from 'node:events'
-import { coded, ignoring, kernel, lacking, perProcess, nextTick as queue } from './system.js'
+import { coded, ignoring, kernel, lacking, perProcess, nextTick as queue, timestampOn } from './system.js'
 
 /** The working folder of every member. */
 export const HOME = '/app'
@@ -37,7 +37,7 @@ function kill(id: number, signal: string | number = 'SIGTERM'): true {
   return true
 }
 
-const nanos = (): bigint => BigInt(Math.round(kernel().now() * 1000)) * 1000n
+const nanos = (): bigint => BigInt(Math.round(timestampOn('now') * 1000)) * 1000n
 
 function hrtime([seconds, rest] = [0, 0]): [number, number] {
   const passed = nanos() - BigInt(seconds) * 1_000_000_000n - BigInt(rest)
@@ -100,7 +100,7 @@ export const process = {
   nextTick,
   cwd: () => HOME,
   umask: () => 0o22,
-  uptime: () => kernel().now() / 1000,
+  uptime: () => timestampOn('now') / 1000,
   memoryUsage: Object.assign(memoryUsage, { rss: () => 0 }),
   cpuUsage: () => ({ user: 0, system: 0 }),
   getActiveResourcesInfo: () => [],

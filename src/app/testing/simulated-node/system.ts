@@ -58,6 +58,8 @@ export interface Kernel {
   now(): number
   /** The wall clock, from 0 at the first start. */
   date(): number
+  /** The program itself reads a clock. The runtime's own readings do not call this. */
+  timestamp(): void
   random(): number
   /** Like `random`, but no two starts of a member get the same numbers. */
   unique(): number
@@ -216,4 +218,10 @@ export function ignoring(prototype: object, names: string): void {
     return this
   }
   for (const name of names.split(' ')) Object.defineProperty(prototype, name, { value: ignored, writable: true })
+}
+
+/** A reading of a clock by the program, in milliseconds. */
+export function timestampOn(clock: 'now' | 'date'): number {
+  kernel().timestamp()
+  return kernel()[clock]()
 }

@@ -25,6 +25,7 @@ export interface EffectsHost {
   draw(law: Law): number
   /** `input`: the wall clock, whose reading follows as an input. */
   readsClock(which: 'monotonic' | 'wall' | 'input'): void
+  takesTimestamp(): void
   readonly judge: { checkStep(members: readonly Member[], moved: number, now: number): void }
   readonly scheduler: { noted?(what: string, value: Plain): void }
 }
@@ -132,6 +133,7 @@ export function effectsOf(host: EffectsHost, m: number): Effects<unknown> & Exit
       return host.now * member.rate + member.offset
     },
     starts: () => member.starts,
+    timestamp: () => host.takesTimestamp(),
     exits: () => host.judge.checkStep(host.members, m, host.now),
   }
 }

@@ -1,4 +1,4 @@
-import type { Effects, HeldOutput, Input, Plain, Reply, Status, Stored } from '../../../algorithms/protocols/index.js'
+import type { Effects, HeldOutput, Input, Plain, Reply, Stored } from '../../../algorithms/protocols/index.js'
 import { membersOf } from '../../../algorithms/quorum/index.js'
 import type { Law } from '../../../base/laws/index.js'
 import { CheckError } from '../check-error.js'
@@ -9,6 +9,7 @@ import { type EffectsHost, effectsOf } from './effects.js'
 import { activity, isTooSlow } from './guard.js'
 import { endProcess, type Member, newMember, type Timer, timerOf } from './member.js'
 import { ARM_KILL, DISARM_KILL, isTimerStep, KILL, RESET, type Runtime, runtimeOf, START_LATE } from './runtime.js'
+import type { Judge, Scheduler } from './scheduler.js'
 import {
   CONTRACT,
   type Envelope,
@@ -17,30 +18,9 @@ import {
   STATE_INVARIANT,
   type Step,
   UNCAUGHT_EXCEPTION,
-  type Violation,
 } from './step.js'
 import { violationOf } from './step-error.js'
 import { commandFor } from './workload.js'
-
-/** Decides when things happen. The host tells it what there is to decide. */
-export interface Scheduler {
-  draw(law: Law): number
-  sent?(envelope: Envelope): void
-  timerSet?(member: number, timer: Timer): void
-  persisted?(member: number): void
-  observed?(observation: Observation): void
-  noted?(what: string, value: Plain): void
-  /** `before` is the status of the member before the step. */
-  stepped?(step: Step, before: Status | null): void
-}
-
-/** Checks properties. */
-export interface Judge {
-  violation: Violation | null
-  observe(observation: Observation): void
-  /** Called after every step of member `moved`. */
-  checkStep(members: readonly Member[], moved: number, now: number): void
-}
 
 /** A client that repeats its write until it is answered. */
 interface ClientSession {
@@ -75,6 +55,8 @@ export class Host implements EffectsHost {
   reconfigured = false
   usesClock = false
   usesWallClock = false
+  /** The last step in which a user's own code read a clock; -1 for the start, and null if it read none. */
+  lastTimestamp: number | null = null
   usesDisk = false
   forgetsTimers = false
   scheduler: Scheduler
@@ -382,9 +364,15 @@ export class Host implements EffectsHost {
     return value
   }
 
+  takesTimestamp(): void {
+    if (this.subject.module !== null) this.lastTimestamp = this.steps.length - 1
+  }
+
   readsClock(which: 'monotonic' | 'wall' | 'input'): void {
     this.usesClock = true
     this.usesWallClock ||= which !== 'monotonic'
+    // The simulated runtime of a Node program reads the clock for itself too, and reports the readings of the program.
+    if (this.runtime === undefined) this.takesTimestamp()
     if (which !== 'input') return
     this.#count()
     this.#clockReads += 1

@@ -32,10 +32,12 @@ export interface StreamPart {
   readonly to: number
 }
 
-/** An effect that only the checker offers. */
+/** Effects that only the checker offers. */
 export interface ExitEffects {
   /** The process is about to exit, so conditions get a last look at it. */
   exits?(): void
+  /** The program itself reads a clock, so it may have a timeout that no timer shows. */
+  timestamp?(): void
 }
 
 /** What the adapter of Node programs offers to the search. `S` is the state of a member. */

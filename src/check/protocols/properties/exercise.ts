@@ -32,6 +32,11 @@ export const READ_WALL_CLOCK = 65_536
 export const STARTED = 131_072
 /** A group stayed stuck after the faults, and so did not show whether it has kept its last acknowledged write. */
 export const WRITE_UNSHOWN = 262_144
+/** The code of a user read a clock; and a run recovered only in the further time that such code gets. */
+export const READ_CLOCK = 1 << 19
+export const AWAITED_CLOCK = 1 << 20
+/** All members were paused for the shortest of the long pauses. The next bits stand for the longer ones. */
+export const PAUSED_LONG = 1 << 21
 
 /** Why a kind of fault cannot have reached a module in runs with these events; null if it can. */
 export function whyUnfelt(kind: FaultKind, events: number, { module }: Subject): string | null {

@@ -8,6 +8,7 @@ import { DISARM_KILL, isRuntimeTimer } from '../host/runtime.js'
 import { isUnsupported, KEY, type Observation, stepOf } from '../host/step.js'
 import { operationOn, writesOf } from '../host/workload.js'
 import { decidesOnce } from '../subject.js'
+import { LONGEST_PAUSE } from './long-pauses.js'
 import { ROAMING_CLIENTS } from './operations.js'
 import { RandomChoices } from './random-choices.js'
 import { START_WINDOW, Timeline } from './timeline.js'
@@ -23,6 +24,9 @@ const STORM = 4
 
 /** The group must work again within so many of its longest waits. Random time-outs can need several attempts. */
 export const RECOVERY = 200
+
+/** A recovery may need several timestamps to expire, one after the other. */
+const MOST_LONG_WAITS = 3
 
 /** Microseconds in which TCP gives up on a peer, after the first probe or retransmission that has no answer. */
 const RUNTIME_MARGIN = 52_000_000
@@ -137,6 +141,22 @@ export class LivenessPhase {
         .map(timer => earliest(member, timer)),
     )
     return dues.length === 0 ? 0 : Math.max(now, ...dues) - now + RUNTIME_MARGIN + LEAST_WAITS * subject.longestWait
+  }
+
+  /**
+   * Further time for a module that reads a clock, whose recovery may wait for a timestamp. Each value is a time to wait,
+   * after the clock has advanced in a pause of all members. Where the budget forbids pauses, that time is waited out.
+   */
+  *furtherWaits(): Generator<number> {
+    const { lastTimestamp, subject } = this.#host
+    const mayPause = subject.budget.pauses !== false
+    for (let left = lastTimestamp === null ? 0 : mayPause ? MOST_LONG_WAITS : 1; left > 0 && this.#goesOn(); left--) {
+      const paused = mayPause ? this.line.pauseAll(LONGEST_PAUSE) : []
+      if (paused === null) return
+      for (const m of paused) this.line.attempt(stepOf('resume', m))
+      this.renewSteps()
+      yield mayPause ? LEAST_WAITS * subject.longestWait : LONGEST_PAUSE
+    }
   }
 
   /** Lets time pass. Returns false if a property broke or the steps ran out before. */

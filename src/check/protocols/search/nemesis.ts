@@ -44,6 +44,7 @@ const LEADER_CHANCE = 0.6
 /** The length of a fault in units of the members' patience, and the fraction by which it varies up and down. */
 const LENGTHS = [0.3, 1.2, 2, 3, 6]
 const LENGTH_JITTER = 0.5
+export const LONGEST_FAULT = Math.max(...LENGTHS) * (1 + LENGTH_JITTER)
 
 /** The probability that a member is on the first side of a random partition. */
 const SIDE_CHANCE = 0.5

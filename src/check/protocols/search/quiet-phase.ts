@@ -6,9 +6,9 @@ import type { Host } from '../host/host.js'
 import { CONTRACT, KEY, stepOf } from '../host/step.js'
 import { hasReads, operationOn } from '../host/workload.js'
 import { missingFrom, writesTo } from '../properties/calls.js'
-import { AWAITED, AWAITED_DOWN, COMPARED, CUT_SHORT, READ_FINALLY } from '../properties/exercise.js'
+import { AWAITED, AWAITED_CLOCK, AWAITED_DOWN, COMPARED, CUT_SHORT, READ_FINALLY } from '../properties/exercise.js'
 import type { Monitor } from '../properties/monitor.js'
-import { checksBuiltIn, type NamedConditions, type Subject } from '../subject.js'
+import { checksBuiltIn, isOwnCondition, type NamedConditions, type Subject } from '../subject.js'
 import { type LivenessPhase, RECOVERY } from './liveness-phase.js'
 
 /** A property that does not hold yet, with the reason. */
@@ -16,6 +16,8 @@ type Lack = readonly [property: string, text: string]
 
 /** Rounds for which a key without any answer is waited for. That it has none is a matter of `progress`. */
 const UNANSWERED_ROUNDS = 8
+
+const NAME_THE_WAIT = 'if the module only needs more time than its timers show, state that time in the trait `waits`'
 
 /** Nothing is left of a lock that was released, or of what was dequeued. */
 const readsForLosses = ({ workload, properties }: Subject): boolean =>
@@ -29,7 +31,7 @@ export function awaitQuiet(host: Host, monitor: Monitor, liveness: LivenessPhase
   if (!reads && !awaitsStarts && subject.eventually.length === 0) return false
   const awaitConditions = (conditions: NamedConditions, event: number, when = ''): readonly Lack[] => {
     if (conditions.length === 0) return []
-    return awaitRounds(host, liveness, () => () => {
+    return awaitRounds(host, monitor, liveness, () => () => {
       monitor.events |= event
       // Conditions skip a member that they cannot see. While others are down, it may rightly wait for them.
       const hanging = event === AWAITED ? unresolvedStart(host) : null
@@ -50,15 +52,17 @@ export function awaitQuiet(host: Host, monitor: Monitor, liveness: LivenessPhase
   }
   // Invariants skip such a member too, so a recovery that hangs would hide what it has lost.
   if (awaitsStarts && lacks.length === 0 && unresolvedStart(host) !== null)
-    lacks = awaitRounds(host, liveness, () => () => {
+    lacks = awaitRounds(host, monitor, liveness, () => () => {
       const hanging = unresolvedStart(host)
       return hanging === null ? [] : [[CONTRACT, hanging]]
     })
   if (reads && lacks.length === 0)
-    lacks = awaitRounds(host, liveness, round => readEverywhere(host, monitor, liveness, round))
+    lacks = awaitRounds(host, monitor, liveness, round => readEverywhere(host, monitor, liveness, round))
   if (monitor.violation !== null) return true
   if (liveness.isCutShort) monitor.events |= CUT_SHORT
-  else for (const [property, text] of lacks) monitor.fail(property, text)
+  else
+    for (const [property, text] of lacks)
+      monitor.fail(property, text, isOwnCondition(subject, property) ? NAME_THE_WAIT : undefined)
   liveness.renewSteps()
   return false
 }
@@ -75,6 +79,7 @@ function unresolvedStart({ members, subject }: Host): string | null {
  */
 function awaitRounds(
   host: Host,
+  monitor: Monitor,
   liveness: LivenessPhase,
   begin: (round: number) => () => readonly Lack[] | null,
 ): Lack[] {
@@ -86,8 +91,17 @@ function awaitRounds(
   let extra: number | null = null
   const hasTime = (): boolean =>
     host.now - began < usual || host.now - began < usual + (extra ??= liveness.runtimeWait())
+  const further = liveness.furtherWaits()
+  let wait = patience
+  let end: number | null = null
+  const hasFurtherTime = (): boolean => {
+    if (end !== null && host.now < end) return true
+    const { done, value } = further.next()
+    if (!done) [end, wait] = [host.now + value, patience]
+    return !done
+  }
   liveness.renewSteps()
-  for (let round = 0, good = 0, wait = patience; good > 0 || hasTime(); round++, wait *= 1.2) {
+  for (let round = 0, good = 0; good > 0 || hasTime() || hasFurtherTime(); round++, wait *= 1.2) {
     const test = begin(round)
     if (!liveness.wait(wait)) {
       // A storm of messages can use up the steps before any round has shown what is lacking.
@@ -99,11 +113,12 @@ function awaitRounds(
     }
     const lacks = test()
     good = lacks?.length === 0 ? good + 1 : 0
+    if (good === 2 && end !== null) monitor.events |= AWAITED_CLOCK
     if (good === 2) return []
     last = lacks ?? []
     tested = host.now
   }
-  const waited = formatDuration(Math.min(tested - began, usual + (extra ?? 0)))
+  const waited = formatDuration(end === null ? Math.min(tested - began, usual + (extra ?? 0)) : tested - began)
   return last.map(([property, text]) => [property, `${text} after ${waited} without faults or writes`])
 }
 

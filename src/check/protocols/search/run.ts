@@ -5,12 +5,13 @@ import { guarded, stoppable, terminations } from '../host/guard.js'
 import { Host } from '../host/host.js'
 import { START_LATE } from '../host/runtime.js'
 import { receiving, stepOf, type Violation } from '../host/step.js'
-import { PERSISTED, READ_WALL_CLOCK, SENT } from '../properties/exercise.js'
+import { PERSISTED, READ_CLOCK, READ_WALL_CLOCK, SENT } from '../properties/exercise.js'
 import { Monitor } from '../properties/monitor.js'
 import { decidesOnce, losesMessages, type Subject } from '../subject.js'
 import { Aim } from './aim.js'
 import { Clients } from './clients.js'
 import { Coverage } from './coverage.js'
+import { hasLongPauses, LongPauses } from './long-pauses.js'
 import { Nemesis } from './nemesis.js'
 import { Network } from './network.js'
 import { Priorities } from './priorities.js'
@@ -112,7 +113,8 @@ export function execute(given: Subject, recipe: Recipe): Run {
   const most = Math.max(size * STEPS, Math.min(MOST_STEPS, 6 * subject.behaviour.pace))
   const steps = recipe.steps ?? Math.ceil((most * (recipe.depth === 0 ? 1000 : random.pick([8, 32, 128, 512]))) / 1000)
   const priorities = recipe.depth === 0 ? null : new Priorities(random, size * size + size, steps, recipe.depth)
-  const states = installScheduler(line, swarm, priorities)
+  const longPauses = hasLongPauses(subject, recipe.streams[0][1]) ? new LongPauses(line, swarm) : null
+  const states = installScheduler(line, swarm, priorities, longPauses)
   const late = host.runtime === undefined ? [] : [...host.members.keys()]
   host.start(late)
   for (const m of late) line.attempt(stepOf('timer', m, { text: START_LATE }))
@@ -120,14 +122,17 @@ export function execute(given: Subject, recipe: Recipe): Run {
   for (let part = 0; part < recipe.streams.length; part++) {
     if (part > 0) random.stream = streamOf(part)
     const last = recipe.streams[part + 1]?.[0] ?? host.steps.length + steps
-    const until =
+    // Long pauses do not count against the length of a run.
+    const end =
       Math.max(host.now, late.length > 0 ? START_WINDOW : 0) +
-      (recipe.steps === undefined ? length : subject.patience * steps)
-    const passTime = (): boolean => line.advance(until)
+      (recipe.steps === undefined ? length : subject.patience * steps) -
+      line.skipped
+    const until = (): number => end + line.skipped
+    const passTime = (): boolean => line.advance(until())
     const advance =
       priorities === null
         ? passTime
-        : () => priorities.step(starves && line.actions.next <= until ? passTime : null) || passTime()
+        : () => priorities.step(starves && line.actions.next <= until() ? passTime : null) || passTime()
     while (monitor.violation === null && host.steps.length < last && advance());
   }
   // Few runs would end with a member down by themselves.
@@ -138,14 +143,20 @@ export function execute(given: Subject, recipe: Recipe): Run {
   const told = settle(host, monitor, losesMessages(subject))
   const { violation, overlapped } = monitor
   const sent = host.envelopes.some(({ from, to }) => from !== to)
+  const ofClocks = (host.usesWallClock ? READ_WALL_CLOCK : 0) | (host.lastTimestamp === null ? 0 : READ_CLOCK)
   const events =
-    monitor.events | (sent ? SENT : 0) | (host.usesDisk ? PERSISTED : 0) | (host.usesWallClock ? READ_WALL_CLOCK : 0)
+    monitor.events | (sent ? SENT : 0) | (host.usesDisk ? PERSISTED : 0) | ofClocks | (longPauses?.events ?? 0)
   const { reached } = monitor.conditions
   return { host, told, reached, steps: host.steps.length, states, faults: swarm.counts, overlapped, events, violation }
 }
 
 /** Gives the host a hostile scheduler. Returns the list that receives the abstract states. */
-function installScheduler(line: Timeline, swarm: Swarm, priorities: Priorities | null): number[] {
+function installScheduler(
+  line: Timeline,
+  swarm: Swarm,
+  priorities: Priorities | null,
+  longPauses: LongPauses | null,
+): number[] {
   const { host, random } = line
   const { members, subject } = host
   const network = new Network(line, swarm)
@@ -190,6 +201,7 @@ function installScheduler(line: Timeline, swarm: Swarm, priorities: Priorities |
     stepped(step, before) {
       nemesis.stepped(step, before)
       aim?.stepped(step, before)
+      longPauses?.stepped(step)
       coverage.stepped(step, before)
     },
   }

@@ -1,7 +1,7 @@
 import { formatDuration } from '../../../base/units/index.js'
 import type { Host } from '../host/host.js'
 import { forgotten, neverApplied, showsLastWrite } from '../properties/durability.js'
-import { CUT_SHORT, RECOVERED, WRITE_UNSHOWN } from '../properties/exercise.js'
+import { AWAITED_CLOCK, CUT_SHORT, RECOVERED, WRITE_UNSHOWN } from '../properties/exercise.js'
 import type { Monitor } from '../properties/monitor.js'
 import { allowsStaleReads, decidesOnce } from '../subject.js'
 import { LivenessPhase, RECOVERY } from './liveness-phase.js'
@@ -86,6 +86,14 @@ export function settle(host: Host, monitor: Monitor, loses: boolean): number {
   if (mustWork && host.runtime !== undefined) liveness.run(liveness.runtimeWait(), works, poke)
   // A write counts as lost only after the whole time for a recovery.
   if (!mustWork && (loss() !== null || hidesLastWrite())) liveness.run(recovery, works, poke)
+  let hasWaitedLonger = false
+  for (const length of !works() && (mustWork || loss() !== null) ? liveness.furtherWaits() : []) {
+    hasWaitedLonger = true
+    liveness.run(length, works, poke)
+    if (!works()) continue
+    monitor.events |= AWAITED_CLOCK
+    break
+  }
   if (monitor.violation !== null) return host.steps.length
   if (liveness.isCutShort && !works()) {
     monitor.events |= CUT_SHORT
@@ -96,7 +104,8 @@ export function settle(host: Host, monitor: Monitor, loses: boolean): number {
   const lack = missing()
   const lost = loss()
   if (lack !== null && mustWork) {
-    const waited = host.now - began < recovery ? `${host.steps.length - before} steps` : formatDuration(recovery)
+    const time = hasWaitedLonger ? host.now - began : recovery
+    const waited = host.now - began < recovery ? `${host.steps.length - before} steps` : formatDuration(time)
     monitor.fail('progress', `${lack} after ${waited} without faults`, behaviour.help)
   }
   if (lost !== null) monitor.fail('durability', lost, behaviour.keepsValues ? undefined : behaviour.help)

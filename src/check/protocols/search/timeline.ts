@@ -1,9 +1,10 @@
 import type { Law } from '../../../base/laws/index.js'
 import { sample } from '../../../base/random/index.js'
-import type { Host, Scheduler } from '../host/host.js'
+import type { Host } from '../host/host.js'
 import { dueAfter, type Timer } from '../host/member.js'
 import { obstacle } from '../host/obstacle.js'
 import { isTimerStep, RESTART, START } from '../host/runtime.js'
+import type { Scheduler } from '../host/scheduler.js'
 import { type Envelope, receiving, type Step, stepOf } from '../host/step.js'
 import { ActionQueue } from './action-queue.js'
 import type { RandomChoices } from './random-choices.js'
@@ -19,6 +20,8 @@ export class Timeline {
   readonly host: Host
   readonly random: RandomChoices
   readonly actions = new ActionQueue()
+  /** The time that `pauseAll` has let pass. */
+  skipped = 0
   /** What happens to a message at the end of its way. A network with faults replaces it. */
   arrive = (envelope: Envelope): void => this.offer(receiving(envelope))
   /** By member: what waits for the end of its pause. */
@@ -106,6 +109,21 @@ export class Timeline {
       for (const timers of [false, true]) for (const { act, isTimer } of waiting) if (isTimer === timers) act()
     }
     return true
+  }
+
+  /**
+   * Pauses every member that runs, and lets time pass. The actions stay as they are, so those that are overdue follow the
+   * resume. Returns the members that the caller must resume; null if some member cannot pause, or none runs.
+   */
+  pauseAll(length: number): number[] | null {
+    const { host } = this
+    const running = [...host.members.keys()].filter(m => host.members[m].status !== null && !host.members[m].paused)
+    const pauses = running.map(m => stepOf('pause', m))
+    if (pauses.length === 0 || pauses.some(step => obstacle(host, step, host.now) !== null)) return null
+    if (!pauses.every(step => this.attempt(step))) return null
+    host.now += length
+    this.skipped += length
+    return running
   }
 
   /** No two processes start in the same millisecond. Programs that rank members by their start rely on that. */

@@ -28,6 +28,8 @@ export interface Finding {
   readonly subject: Subject
   readonly played: Played
   readonly foundSteps: number
+  /** Whether only the shortening made timers late. The run that was found then shows that the bug needs no pause. */
+  readonly wasPunctual?: boolean
   /** The number of members in the search, if the run has fewer. */
   readonly searchedMembers?: number
   readonly unfinished?: Counterexample['unfinished']
@@ -71,6 +73,7 @@ export function* shrink(
     subject: shrinker.subject,
     played: shrinker.best,
     foundSteps: story.steps.length,
+    wasPunctual: !story.lateTimers && story.steps.every(({ kind }) => kind !== 'pause'),
     searchedMembers: given.scenario.schedule?.searchedMembers ?? (of === given ? undefined : subject.names.length),
     ...(shrinker.isExhausted && subject.protocol.opaque && { unfinished: 'limit' }),
   })
@@ -111,7 +114,7 @@ export function counterexampleOf(finding: Finding, seed: string): Counterexample
   const { property, message, help = '' } = played.violation!
   const idle = stoppable(() => idleTimers(subject, played))?.value ?? new Set()
   const told = guarded(() => tell(subject, played, idle))
-  const sought = stoppable(() => nearestPassing(subject, played, told.story))
+  const sought = stoppable(() => nearestPassing(subject, played, told.story, finding.wasPunctual))
   const nearest = sought?.value ?? null
   const unfinished = sought === null ? 'stopped' : finding.unfinished
   return {

@@ -35,7 +35,7 @@ export function playLoosely(subject: Subject, story: Story, settles: boolean): P
   const indices = new Map([[-1, -1]])
   const replacements = new Map<Envelope, Envelope>()
   const skipped: Step[] = []
-  for (const given of story.steps) {
+  for (const [i, given] of story.steps.entries()) {
     const step = stepOf(given.kind, given.member, given)
     const member = host.members[step.member]
     const timer = step.kind === 'timer' ? timerOf(member, step.text) : undefined
@@ -44,7 +44,10 @@ export function playLoosely(subject: Subject, story: Story, settles: boolean): P
     const isPunctual = timer !== undefined && !story.lateTimers && !(host.runtime && isTimerStep(step, START, RESTART))
     const soon = isPunctual ? due : Math.ceil(Math.max(host.now + 1, due) / tick) * tick
     const at = host.late.size > 0 ? 0 : Math.max(host.now, due, given.at === SOON ? soon : given.at)
-    if (!player.catchUp(at, 2 * story.steps.length + 100) || monitor.violation !== null) break
+    const hasCaughtUp = player.catchUp(at, 2 * story.steps.length + 100)
+    // Punctual timers can fill a long gap with too many steps. A run that ends there has not shown that it passes.
+    if (!hasCaughtUp) for (const rest of story.steps.slice(i)) skipped.push(rest)
+    if (!hasCaughtUp || monitor.violation !== null) break
     if (given.envelope !== null) {
       step.envelope =
         replacements.get(given.envelope) ?? replacementOf(player, given.envelope, indices.get(given.envelope.origin))

@@ -26,11 +26,14 @@ const ENOUGH = 12
 /**
  * The passing run that is nearest to a failing one. Every step of a shortened story is needed, so nearly every change
  * makes it pass. Only changes that name a remedy are tried, those that say most first.
+ *
+ * @param wasPunctual whether a run is known that fails with punctual timers, so that these are no remedy
  */
 export function nearestPassing(
   subject: Subject,
   failing: Played,
   rows: readonly StoryRow[],
+  wasPunctual = false,
 ): (Omit<Sibling, 'scenario'> & { readonly played: Played }) | null {
   const original = new Set(failing.story.steps.map(({ index }) => index))
   let effort = EFFORT
@@ -44,6 +47,7 @@ export function nearestPassing(
     const safe: { readonly candidate: Candidate; readonly skips: number }[] = []
     for (const candidate of guarded(() => lastSteps(failing).flatMap(i => kind(failing, i, rows)))) {
       if (effort < EFFORT / 2 || safe.filter(({ skips }) => skips === 0).length === ENOUGH) break
+      if (wasPunctual && candidate.differs.lateTimers === false) continue
       const { violation, skipped } = play(candidate, false)
       const skips = skipped.filter(({ index }) => original.has(index)).length
       if (violation === null && !skipped.includes(candidate.placed!) && skips <= (candidate.mostSkipped ?? Infinity))

@@ -18,6 +18,7 @@ const ATTEMPT = 20
 /** Pairs of steps are removed from stories up to this length. */
 const SHORT = 60
 const SHORT_OF_PROGRAM = 24
+const MOST_GAPS = 4
 
 /** Delta debugging (Zeller and Hildebrandt 2002): keeps every change after which the same property still breaks. */
 export class Shrinker {
@@ -111,6 +112,7 @@ export class Shrinker {
         if (this.best === last) yield change(({ at }, i) => ({ at: i === from ? SOON : at }))
       }
     }
+    yield* this.#narrowGaps()
     yield* this.#exactClocks()
     yield* this.#plainDraws()
     yield* this.#removeFaults()
@@ -127,6 +129,26 @@ export class Shrinker {
       session: sessions.indexOf(session),
     }))
     yield () => this.#try({ lateTimers: false }, 0)
+  }
+
+  /** Bisects each long time without steps, so that the reader sees the timeout that it must outlast. */
+  *#narrowGaps(): Generator<() => void> {
+    const { module, longestWait } = this.subject
+    const gapBefore = (i: number): number => (this.#steps[i]?.at ?? 0) - (this.#steps[i - 1]?.at ?? 0)
+    const long = [...this.#steps.keys()].filter(i => module !== null && gapBefore(i) > 2 * longestWait)
+    for (const i of long.sort((a, b) => gapBefore(b) - gapBefore(a)).slice(0, MOST_GAPS)) {
+      // The timeout may be a second or an hour, so the middle is the geometric mean. Two digits are enough.
+      for (let tooShort = longestWait / 2; ; ) {
+        const gap = gapBefore(i)
+        const middle = Number(Math.sqrt(tooShort * gap).toPrecision(2))
+        if (!(middle > tooShort && middle < gap)) break
+        const steps = this.#steps.map((step, other) =>
+          other < i ? step : { ...step, at: step.at - gap + Math.round(middle) },
+        )
+        yield () => this.#try({ steps }, 0)
+        if (gapBefore(i) > middle) tooShort = middle
+      }
+    }
   }
 
   /** No later attempt can bring back a kind that is gone, as removing a message would bring back a loss. */
