@@ -6,8 +6,8 @@ import { sized } from './test/support/effort.js'
 import { findTurn } from './test/support/turn.js'
 
 /** `npm run test:long` runs these files, and `npm test` all others. */
-const LONG = ['test/{house,long}/*.test.ts', 'test/**/*.long.test.ts']
-const QUICK = 'test/!(house|long)/**/!(*.long).test.ts'
+const LONG = ['test/{repository,long}/*.test.ts', 'test/**/*.long.test.ts']
+const QUICK = 'test/!(repository|long)/**/!(*.long).test.ts'
 const ALL = ['test/**/*.test.ts']
 
 /** The files that each mode leaves out. Planted mistakes meet the tests that lie in the folders of the source. */
@@ -15,7 +15,7 @@ const LEFT_OUT: Record<string, string[]> = {
   quick: LONG,
   long: [QUICK],
   release: [],
-  mutants: ['test/{house,long}/*.test.ts'],
+  mutants: ['test/{repository,long}/*.test.ts'],
 }
 
 /** These tests replace modules, which requires that vitest loads the source. */
@@ -27,7 +27,7 @@ const loadingProtocols = [
   'test/app/cli/{own-protocols,shipped}{,.long}.test.ts',
   'test/released/stories.long.test.ts',
   'test/check/protocols/{command,conditions,library,modules,truth}{,.long}.test.ts',
-  'test/house/{generated-pages,library-page,own-protocol-page,pages}.test.ts',
+  'test/repository/{generated-pages,library-page,own-protocol-page,pages}.test.ts',
   'test/scenario/own-traits.test.ts',
   'test/simulate/cluster/two-leaders.test.ts',
 ]

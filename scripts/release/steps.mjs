@@ -24,9 +24,9 @@ const benchStep = (name, path, argument = '') => ({
 /** A step is a file of test/long, or a folder of other tests. So an interruption or a mended test costs only minutes. */
 const stepNameOf = test => /^test\/(long\/[^.]+|[^/]+\/[^/]+(?=\/)|[^/]+)/.exec(test)[1]
 
-const isOfHouse = test => test.startsWith('test/house/')
+const isOfRepository = test => test.startsWith('test/repository/')
 
-const isQuick = test => !/^test\/(house|long)\/|\.long\.test\.ts$/.test(test)
+const isQuick = test => !/^test\/(repository|long)\/|\.long\.test\.ts$/.test(test)
 
 /** The steps with most files come first, so that no core waits long for the last one. */
 function testSteps(tests) {
@@ -63,7 +63,7 @@ export const stagesFor = tests => [
       },
       benchStep('planted-bugs', 'protocols/check-mutants'),
       benchStep('counterexamples', 'protocols/check-counterexamples', '16'),
-      ...testSteps(tests.filter(test => !isOfHouse(test))),
+      ...testSteps(tests.filter(test => !isOfRepository(test))),
     ],
   },
   {
@@ -81,8 +81,8 @@ export const stagesFor = tests => [
       // The step before has just written the generated pages.
       {
         ...testStep(
-          'house',
-          tests.filter(test => isOfHouse(test) && !test.includes('generated-pages')),
+          'repository',
+          tests.filter(test => isOfRepository(test) && !test.includes('generated-pages')),
           2,
         ),
         isAlwaysRun: true,

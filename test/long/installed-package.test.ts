@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { packageExports } from '../house/package-exports.js'
+import { packageExports } from '../repository/package-exports.js'
 import { costly } from '../support/costly.js'
 import { sized } from '../support/effort.js'
 

@@ -16,7 +16,7 @@ describe.each([
   ['1.1.1', '1.1.1/'],
 ])('the interface of version %s', (_, at) => {
   it('exports of the package are there', () => {
-    const now = new Set(exportsIn(readFileSync(new URL('../house/public-exports.txt', import.meta.url), 'utf8')))
+    const now = new Set(exportsIn(readFileSync(new URL('../repository/public-exports.txt', import.meta.url), 'utf8')))
     expect(exportsIn(kept(`${at}exports.txt`)).filter(name => !now.has(name))).toEqual([])
   })
 

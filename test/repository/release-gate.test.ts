@@ -38,7 +38,7 @@ describe('the gate of a release', () => {
     const tests = projectFiles().filter(isTest)
     const steps = stagesFor(tests).flatMap(stage => stage.steps)
     const run = steps.flatMap(({ command }) => command.match(/test\/\S+\.test\.ts/g) ?? [])
-    expect([...run, 'test/house/generated-pages.test.ts'].sort()).toEqual(tests)
+    expect([...run, 'test/repository/generated-pages.test.ts'].sort()).toEqual(tests)
     expect(new Set(steps.map(({ name }) => name)).size).toBe(steps.length)
   })
 
