@@ -35,7 +35,7 @@ const loadingProtocols = [
 /** Long simulations lose more to V8's optimisations for other code than it costs to load the modules again. */
 const computing = [
   'test/long/{statistics,leap,sampled}-*.test.ts',
-  'test/long/{consensus-laws,presets,protocol*,real-latencies,stations}.test.ts',
+  'test/long/{consensus-invariants,presets,protocol*,real-latencies,stations}.test.ts',
   'test/algorithms/protocols/*-laws.long.test.ts',
   'test/simulate/cluster/{raft-election,traffic}.long.test.ts',
   'test/simulate/study/{forecasts,pace}.long.test.ts',

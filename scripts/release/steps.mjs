@@ -4,7 +4,7 @@ import { VERSION } from './stamp.mjs'
 
 export const FOLDER = '.cache/release'
 
-const SCENARIOS_FOR_LAWS = 200
+const SCENARIOS_FOR_INVARIANTS = 200
 const SCENARIOS_FOR_HUNT = 60
 
 /** The summary fails if a test was skipped. */
@@ -52,9 +52,9 @@ export const stagesFor = tests => [
     lanes: Math.max(2, availableParallelism() - 1),
     steps: [
       {
-        name: 'laws',
-        command: `npm run laws -- v${VERSION} ${SCENARIOS_FOR_LAWS}`,
-        entries: ['scripts/laws/examiner.ts'],
+        name: 'invariants',
+        command: `npm run invariants -- v${VERSION} ${SCENARIOS_FOR_INVARIANTS}`,
+        entries: ['scripts/invariants/examiner.ts'],
       },
       {
         name: 'hunt',

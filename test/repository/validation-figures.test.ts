@@ -49,11 +49,11 @@ const FIGURES: Record<string, () => string[]> = {
     const held = columnOf('comparisons', 'all intervals hold')
     return [`${held.length} cases of ${sizeOn('comparisons', /Shares are of (\d+) repetitions/)} runs | ${span(held)}`]
   },
-  'consensus-laws'() {
-    const mutants = rowsOf('consensus-laws', 'seeds until detected')
+  'consensus-invariants'() {
+    const mutants = rowsOf('consensus-invariants', 'seeds until detected')
     const missed = numbersIn(mutants, 'seeds until detected').filter(Number.isNaN)
     return [
-      `no violation in ${grouped(sum(columnOf('consensus-laws', 'seeds', 'Violations')))} schedules`,
+      `no violation in ${grouped(sum(columnOf('consensus-invariants', 'seeds', 'Violations')))} schedules`,
       `misses ${missed.length} of ${mutants.length} mutants`,
     ]
   },

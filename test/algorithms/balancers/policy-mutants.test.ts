@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import * as room from '../../../src/algorithms/balancers/index.js'
-import { movesLittle, neverEjected, sameStreamSamePicks, sharesFollowWeights } from './policy-laws.js'
+import { movesLittle, neverEjected, sameStreamSamePicks, sharesFollowWeights } from './policy-invariants.js'
 import { type Subject, subject, subjects } from './policy-subjects.js'
 
-// What the laws are worth: each must find a policy that breaks it, whatever the policy was before.
+// What the invariants are worth: each must find a policy that breaks it, whatever the policy was before.
 
 /** The same policy, but for what is given. */
 function broken(of: Subject, how: (policy: Subject['policy']) => Partial<Subject['policy']>): Subject {
@@ -16,22 +16,22 @@ const deafTo = (of: Subject, ...kinds: readonly string[]): Subject =>
     tell: (config, state, happening) => (kinds.includes(happening.kind) ? [] : tell(config, state, happening)),
   }))
 
-/** Which of all subjects to which a law applies come through it. */
-const spared = (law: (of: Subject) => void, mutants: readonly Subject[]): string[] =>
+/** Which of all subjects to which an invariant applies come through it. */
+const spared = (invariant: (of: Subject) => void, mutants: readonly Subject[]): string[] =>
   mutants.flatMap(mutant => {
     try {
-      law(mutant)
+      invariant(mutant)
     } catch {
       return []
     }
     return [mutant.name]
   })
 
-// One in three is enough to see that a law bites, and cheap.
+// One in three is enough to see that an invariant bites, and cheap.
 const some = (of: readonly Subject[]): readonly Subject[] => of.filter((_, i) => i % 3 === 0)
 const weighed = some(subjects.filter(({ shares }) => shares === 'by weight'))
 
-describe('the law', () => {
+describe('the invariant', () => {
   it('of those who may be picked finds who goes on sending to the dead, or to the drained', () => {
     expect(
       spared(

@@ -1,9 +1,9 @@
 import * as room from '../../../src/algorithms/balancers/index.js'
 
-/** What the laws need to know of a policy. */
+/** What the invariants need to know of a policy. */
 export interface Subject {
   readonly name: string
-  // The laws treat configuration and state as opaque.
+  // The invariants treat configuration and state as opaque.
   readonly policy: room.Policy<object, object>
   config(weights: readonly number[]): object
   /** Whether long runs of requests, each ended before the next, are shared out by weight; or evenly. */
@@ -23,7 +23,7 @@ const servers = (weights: readonly number[]) => weights.map((weight, i) => ({ na
 export function subject<C extends object, S extends object>(
   policy: room.Policy<C, S>,
   rest: Omit<C, 'servers'>,
-  laws: Pick<Subject, 'shares' | 'keeps' | 'points' | 'whole' | 'fixedWeights'> = {},
+  invariants: Pick<Subject, 'shares' | 'keeps' | 'points' | 'whole' | 'fixedWeights'> = {},
   perServer: (i: number) => object = () => ({}),
 ): Subject {
   const options = JSON.stringify(rest)
@@ -31,7 +31,7 @@ export function subject<C extends object, S extends object>(
     name: options === '{}' ? policy.name : `${policy.name} ${options}`,
     policy: policy as unknown as room.Policy<object, object>,
     config: weights => ({ ...rest, servers: servers(weights).map((server, i) => ({ ...server, ...perServer(i) })) }),
-    ...laws,
+    ...invariants,
   }
 }
 
@@ -41,9 +41,9 @@ const byFixedWeight = { ...byWeight, fixedWeights: true } as const
 const evenly = { shares: 'evenly' } as const
 
 /** A policy as scenarios have it by that word. */
-function word(name: room.BalancerPolicy, laws: Pick<Subject, 'shares' | 'keeps'>): Subject {
+function word(name: room.BalancerPolicy, invariants: Pick<Subject, 'shares' | 'keeps'>): Subject {
   const { policy } = room.policyNamed(name) as room.DescribedPolicy
-  return { ...subject(policy, {}, laws), name: `the word ${name}` }
+  return { ...subject(policy, {}, invariants), name: `the word ${name}` }
 }
 
 export const subjects: readonly Subject[] = [
@@ -93,7 +93,7 @@ export const subjects: readonly Subject[] = [
   // It hashes again by CRC-32, which is linear: keys of one that is away go on by the same few bits, all to one other.
   subject(room.nginx, { method: 'hash' }, { ...byFixedWeight, whole: true }),
   subject(room.nginx, { method: 'hash-consistent' }, { ...byFixedWeight, points: weight => 160 * weight, keeps: 1 }),
-  // Panic sends to hosts that are down; the laws are for what is left without it.
+  // Panic sends to hosts that are down; the invariants are for what is left without it.
   subject(room.envoy, { policy: { by: 'round-robin' }, panicThreshold: 0 }, byWeight),
   subject(room.envoy, { policy: { by: 'random' }, panicThreshold: 0 }, evenly),
   subject(room.envoy, { policy: { by: 'least-request' }, panicThreshold: 0 }, byWeight),
@@ -125,7 +125,7 @@ export const subjects: readonly Subject[] = [
   subject(room.grpc, { policy: { by: 'least_request' } }, evenly),
   subject(room.grpc, { policy: { by: 'weighted_round_robin' } }, evenly),
   subject(room.grpc, { policy: { by: 'ring_hash', minimum: 256 } }, { keeps: 1 }),
-  // Panic sends to servers that are down; the laws are for what is left without it.
+  // Panic sends to servers that are down; the invariants are for what is left without it.
   subject(room.finagle, { maxEffort: 0 }, evenly),
   subject(room.finagle, { load: 'peak-ewma', maxEffort: 0 }),
   subject(room.finagle, { aperture: { by: 'deterministic', client: 1, clients: 3, least: 2 }, maxEffort: 0 }),

@@ -30,7 +30,7 @@ function court() {
     reply: (node: number, request: number, result: Reply) => book.replied({ node, request, result: result as Plain }),
     hash: (node: number) => machines[node].hash,
     seen: (node: number) => machines[node].read('a'),
-    broken: () => verdict.broken?.law ?? null,
+    broken: () => verdict.broken?.invariant ?? null,
   }
 }
 
@@ -40,7 +40,7 @@ const ask = (c: Court, ...commands: string[]) => commands.map(command => c.book.
 const done = (c: Court, node: number, request: number, index: number) =>
   c.reply(node, request, { kind: 'done', index, result: c.hash(node) })
 
-const breaches: readonly [law: string, what: string, act: (c: Court) => void][] = [
+const breaches: readonly [invariant: string, what: string, act: (c: Court) => void][] = [
   [
     'agreement',
     'two commands at one index',
@@ -185,12 +185,12 @@ const breaches: readonly [law: string, what: string, act: (c: Court) => void][] 
   ],
 ]
 
-describe('the judges of the consensus laws notice:', () => {
-  for (const [law, what, act] of breaches) {
-    it(`${law}: ${what}`, () => {
+describe('the judges of the consensus invariants notice:', () => {
+  for (const [invariant, what, act] of breaches) {
+    it(`${invariant}: ${what}`, () => {
       const c = court()
       act(c)
-      expect(c.broken()).toBe(law)
+      expect(c.broken()).toBe(invariant)
     })
   }
 

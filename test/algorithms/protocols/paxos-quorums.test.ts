@@ -8,7 +8,7 @@ import {
   unsafeSinglePaxosQuorums,
 } from '../../../src/algorithms/protocols/index.js'
 import { count, grid, majority } from '../../../src/algorithms/quorum/index.js'
-import { SinglePaxosLaws } from './support/paxos-single-duels.js'
+import { SinglePaxosInvariants } from './support/paxos-single-duels.js'
 import { ProtocolNetwork } from './support/protocol-network.js'
 
 const all = (members: number) => Array.from({ length: members }, (_, member) => member)
@@ -28,13 +28,13 @@ function twoSides(prepare: number, accept: number): { broken: string | null; dec
     sync: { kind: 'constant', value: 500 },
     freeze: true,
   })
-  const laws = new SinglePaxosLaws(network)
+  const invariants = new SinglePaxosInvariants(network)
   network.start()
   network.partition([0, 1], [2, 3])
-  laws.ask(0, 1, 'left')
-  laws.ask(3, 2, 'right')
+  invariants.ask(0, 1, 'left')
+  invariants.ask(3, 2, 'right')
   network.run(500_000)
-  return { broken: laws.broken, decided: network.members.map(({ state }) => state.decision as string | null) }
+  return { broken: invariants.broken, decided: network.members.map(({ state }) => state.decision as string | null) }
 }
 
 describe('Flexible Paxos (Howard, Malkhi & Spiegelman 2016)', () => {

@@ -14,7 +14,7 @@ const seeds = ['seed', 'seed-', 'forgetting', 'staleness'].flatMap(word => [0, 1
  */
 describe('witnesses of Paxos', () => {
   for (const of of [caseOf(multiPaxosWitnesses), caseOf(singlePaxosWitnesses)]) {
-    costly(`${of.name} keeps every law under ${seeds.length} hostile histories`, { timeout: 60_000 }, () => {
+    costly(`${of.name} keeps every invariant under ${seeds.length} hostile histories`, { timeout: 60_000 }, () => {
       for (const seed of seeds) expect(reproduction(of, seed, of.run(seed))).toBe(`${of.name} holds on ${seed}`)
     })
   }

@@ -19,13 +19,13 @@ function raftWith(options: Partial<RaftConfig>) {
   })
 }
 
-/** The first of so many seeds that breaks a law, and which. */
+/** The first of so many seeds that breaks an invariant, and which. */
 function breachOf(options: Partial<RaftConfig>, hostility: string, seeds: number) {
   const of = raftWith(options)
   for (let n = 0; n < seeds; n++) {
     const seed = `${hostility}/${n}`
     const { breach } = of.run(seed)
-    if (breach !== null) return { seed, law: breach.law }
+    if (breach !== null) return { seed, invariant: breach.invariant }
   }
   return null
 }
@@ -63,7 +63,7 @@ describe('ways of Raft that have a price', () => {
     // Clocks are up to 20 % wrong: 20 ms on the slowest are 25 ms, and 25 ms on the fastest are less than 21.
     const close = { redraw: 'each-term', electionTimeout: { kind: 'uniform', low: 20_000, high: 25_000 } } as const
     const found = breachOf(close, 'seed', 20)
-    expect(found?.law).toBe('progress')
+    expect(found?.invariant).toBe('progress')
     expect(raftWith({ ...close, preVote: true }).run(found?.seed ?? '').breach).toBeNull()
     expect(raftWith({ ...close, redraw: 'each-reset' }).run(found?.seed ?? '').breach).toBeNull()
   })

@@ -110,7 +110,7 @@ it('gives the same state and effects whether Raft steps before or after a renami
       return { ...drawn, config: { ...drawn.config, configurationWhen, snapshotEvery: 5 } }
     }
     const { breach } = runTrial({ ...raftSubject, protocol, draw }, `${n % 2 === 0 ? 'seed' : 'changing'}/${n}`)
-    expect(breach?.law).not.toBe('throws')
+    expect(breach?.invariant).not.toBe('throws')
     for (const [renamedFirst, steppedFirst] of differences) expect(renamedFirst).toBe(steppedFirst)
   }
   expect([...types]).toEqual(expect.arrayContaining(['MsgVote', 'MsgApp', 'MsgSnap', 'MsgReadIndex']))

@@ -10,7 +10,7 @@ import { emptyDisk } from '../../support/protocol-process.js'
 import { ProtocolNetwork } from './support/protocol-network.js'
 import { expectedTranscript, ProtocolTranscript } from './support/protocol-transcript.js'
 import { diskOf, figure7, figure8, type RaftNetwork, scripted, termsOf } from './support/raft-figures.js'
-import { RaftLaws } from './support/raft-laws.js'
+import { RaftInvariants } from './support/raft-invariants.js'
 
 const ms = 1000
 
@@ -76,7 +76,7 @@ describe('transcripts (UPDATE=1 rewrites them)', () => {
       network,
       'Figure 8 (c) and (d): S1 to S5 are 0 to 4; term 2 is on a majority, and lost.',
     )
-    const laws = new RaftLaws(network)
+    const invariants = new RaftInvariants(network)
     network.start()
     transcript.say(
       '(c) 0 leads term 4 and replicates its entry of term 2 to 1 and 2, but not yet that of term 4 to anyone',
@@ -93,7 +93,7 @@ describe('transcripts (UPDATE=1 rewrites them)', () => {
     network.run(260 * ms)
     showLogs(network, transcript)
     expect(termsOf(network, 2)).toBe('135')
-    expect(laws.broken).toBeNull()
+    expect(invariants.broken).toBeNull()
     check('raft-figure-8-d', transcript)
   })
 
@@ -120,10 +120,10 @@ describe('transcripts (UPDATE=1 rewrites them)', () => {
     check('raft-figure-8-e', transcript)
   })
 
-  it('figure 8 (d) breaks a law when a leader does count replicas of earlier terms', () => {
+  it('figure 8 (d) breaks an invariant when a leader does count replicas of earlier terms', () => {
     const mutant = raftCoreMutants.find(({ id }) => id === 'raft-fig8-old-term-commit')
     const { network, story } = figure8(mutant?.protocol)
-    const laws = new RaftLaws(network)
+    const invariants = new RaftInvariants(network)
     network.start()
     network.run(125 * ms)
     network.crash(0)
@@ -131,7 +131,7 @@ describe('transcripts (UPDATE=1 rewrites them)', () => {
     network.crash(4)
     network.restart(4)
     network.run(260 * ms)
-    expect(laws.broken).toMatch(/lacks committed entry 2/)
+    expect(invariants.broken).toMatch(/lacks committed entry 2/)
   })
 
   it('a duel of two Paxos proposers, ended by a longer back-off', () => {

@@ -1,6 +1,6 @@
 /**
  * Ordinary designs of a service `db`, each under one scripted fault and a light load. The relations of
- * `laws/one-fault.ts` need figures that one fault explains, which generated files do not have.
+ * `invariants/one-fault.ts` need figures that one fault explains, which generated files do not have.
  */
 import { diceOf } from './dice.js'
 

@@ -1,30 +1,30 @@
-import { adviceOfRunApplies, adviceOfSolveApplies } from './laws/advice-applies.js'
-import { adviceHolds } from './laws/advice-holds.js'
-import { boundsHold } from './laws/bounds-hold.js'
-import { fewTrialsHold } from './laws/few-trials-hold.js'
-import { figuresOfRunArePossible, figuresOfSolveArePossible } from './laws/figures-are-possible.js'
-import { healthySystemFailsNothing } from './laws/healthy-system.js'
+import { adviceOfRunApplies, adviceOfSolveApplies } from './invariants/advice-applies.js'
+import { adviceHolds } from './invariants/advice-holds.js'
+import { boundsHold } from './invariants/bounds-hold.js'
+import { fewTrialsHold } from './invariants/few-trials-hold.js'
+import { figuresOfRunArePossible, figuresOfSolveArePossible } from './invariants/figures-are-possible.js'
+import { healthySystemFailsNothing } from './invariants/healthy-system.js'
 import {
   namesChangeNothing,
   ownWordsChangeNoRun,
   ownWordsChangeNoSolution,
   unrelatedServiceChangesNothing,
-} from './laws/names-change-nothing.js'
-import { noInternalError } from './laws/no-internal-error.js'
-import { protectionDoesNoHarm, requestsAgreeWithTime, settingsAct, systemRecovers } from './laws/one-fault.js'
+} from './invariants/names-change-nothing.js'
+import { noInternalError } from './invariants/no-internal-error.js'
+import { protectionDoesNoHarm, requestsAgreeWithTime, settingsAct, systemRecovers } from './invariants/one-fault.js'
 import {
   outputOfCompareIsReadable,
   outputOfRunIsReadable,
   outputOfSolveIsReadable,
-} from './laws/outputs-are-readable.js'
-import { replayIsExact } from './laws/replay-is-exact.js'
-import { targetsChangeNothing } from './laws/targets-change-nothing.js'
+} from './invariants/outputs-are-readable.js'
+import { replayIsExact } from './invariants/replay-is-exact.js'
+import { targetsChangeNothing } from './invariants/targets-change-nothing.js'
 import { errorsOf, isCap, subjectOf } from './subject.js'
 
 export const NO_INTERNAL_ERROR = 'no internal error'
 
-/** Each law returns its findings, or null if it does not apply to the scenario. */
-export const LAWS = {
+/** Each invariant returns its findings, or null if it does not apply to the scenario. */
+export const INVARIANTS = {
   [NO_INTERNAL_ERROR]: noInternalError,
   'bounds of solve hold': boundsHold,
   'few trials hold': fewTrialsHold,
@@ -58,16 +58,16 @@ export const effortFor = (number: number) => ({
   withHeldAdvice: number % 4 === 2,
 })
 
-/** Tries the laws on a scenario, or those whose name matches `options.laws`. `refusal` has the errors of a file that is not valid. */
+/** Tries the invariants on a scenario, or those whose name matches `options.invariants`. `refusal` has the errors of a file that is not valid. */
 export async function examine(file, options = {}) {
   const subject = subjectOf(file, options)
   const report = { refusal: '', isCapped: false, tried: [NO_INTERNAL_ERROR], findings: [] }
   function noteError(error) {
     const finding = error.stack.split('\n', 3).join(' ').replace(/\s+/g, ' ')
-    // Laws share their runs, so several meet the same error.
+    // Invariants share their runs, so several meet the same error.
     const isNew = report.findings.every(known => !known.finding.includes(error.message))
     if (isCap(error)) report.isCapped = true
-    else if (isNew) report.findings.push({ law: NO_INTERNAL_ERROR, finding })
+    else if (isNew) report.findings.push({ invariant: NO_INTERNAL_ERROR, finding })
   }
   try {
     report.refusal = errorsOf(subject.loaded())
@@ -75,13 +75,13 @@ export async function examine(file, options = {}) {
     noteError(error)
   }
   if (report.refusal !== '' || report.findings.length > 0) return report
-  for (const [law, findingsOf] of Object.entries(LAWS)) {
-    if (!new RegExp(options.laws ?? '').test(law)) continue
+  for (const [invariant, findingsOf] of Object.entries(INVARIANTS)) {
+    if (!new RegExp(options.invariants ?? '').test(invariant)) continue
     try {
       const findings = await findingsOf(subject)
       if (findings === null) continue
-      if (law !== NO_INTERNAL_ERROR) report.tried.push(law)
-      report.findings.push(...findings.map(finding => ({ law, finding })))
+      if (invariant !== NO_INTERNAL_ERROR) report.tried.push(invariant)
+      report.findings.push(...findings.map(finding => ({ invariant, finding })))
     } catch (error) {
       noteError(error)
     }

@@ -1,4 +1,4 @@
-/** A scenario under examination, and the answers that several laws share. */
+/** A scenario under examination, and the answers that several invariants share. */
 import { stringify } from 'yaml'
 import { withAdvice } from '../../../src/app/library/advice/index.js'
 import { plain } from '../../../src/base/diagnostics/index.js'
@@ -8,12 +8,12 @@ import { unsolved } from '../../../src/simulate/compare/compare.js'
 import { CannotCompare, ComparisonInput, compare, designOf } from '../../../src/simulate/compare/index.js'
 import { solveScenario } from '../../../src/solve/result/index.js'
 
-/** The functions under test. The tests of the laws replace them by faulty ones. */
+/** The functions under test. The tests of the invariants replace them by faulty ones. */
 export const NINES = { solveScenario, runStudy, runTrial, withAdvice, compare }
 
 /** Work is counted in events, so that a seed gives the same findings on every machine. */
 const EVENTS = {
-  /** A scenario with more in its first trial is capped: only laws that need no simulation are tried. */
+  /** A scenario with more in its first trial is capped: only invariants that need no simulation are tried. */
   firstTrial: 30_000,
   /** Later trials may be unluckier than the first. */
   anyTrial: 2_000_000,

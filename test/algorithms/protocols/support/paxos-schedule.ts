@@ -7,7 +7,7 @@ import {
 } from '../../../../src/algorithms/protocols/index.js'
 import { SeedTree } from '../../../support/seed-tree.js'
 import { hostileNetwork, makeTrouble, watch } from './hostility.js'
-import { PaxosLaws } from './paxos-laws.js'
+import { PaxosInvariants } from './paxos-invariants.js'
 import { ProtocolNetwork } from './protocol-network.js'
 
 export type PaxosLock = Protocol<PaxosLockConfig, PaxosLockState, PaxosLockMessage>
@@ -39,17 +39,18 @@ export function runPaxosSchedule(seed: string, protocol: PaxosLock = paxosLock):
     members,
     options,
   )
-  const laws = new PaxosLaws(network)
+  const invariants = new PaxosInvariants(network)
   watch(network, 20_000, 3000)
   network.start()
   makeTrouble(network, stream, { until: trouble, every: 8000 })
-  network.run(trouble, () => laws.broken !== null)
+  network.run(trouble, () => invariants.broken !== null)
   options.loss = 0
   options.duplicate = 0
   network.heal()
   network.start()
-  while (laws.broken === null && !isSettled(network) && network.now < trouble + calm) network.run(network.now + 25_000)
-  return { broken: laws.broken, settled: isSettled(network), decisions: laws.decisions }
+  while (invariants.broken === null && !isSettled(network) && network.now < trouble + calm)
+    network.run(network.now + 25_000)
+  return { broken: invariants.broken, settled: isSettled(network), decisions: invariants.decisions }
 }
 
 function isSettled(network: ProtocolNetwork<PaxosLockConfig, PaxosLockState, PaxosLockMessage>): boolean {

@@ -17,7 +17,7 @@ type Network = ProtocolNetwork<SinglePaxosConfig, SinglePaxosState, SinglePaxosM
  * What "Paxos Made Simple" asks for, judged from messages and disks: only a proposed value is chosen, only one is, nobody
  * learns another (section 2.1); P1a, P2b and one value a ballot, on which that rests (section 2.2).
  */
-export class SinglePaxosLaws implements Observer<SinglePaxosState, SinglePaxosMessage> {
+export class SinglePaxosInvariants implements Observer<SinglePaxosState, SinglePaxosMessage> {
   broken: string | null = null
   chosen: string | null = null
   private readonly network: Network
@@ -115,7 +115,7 @@ export function runDuel(
     freeze: true,
   }
   const network: Network = new ProtocolNetwork(protocol, config, members, options)
-  const laws = new SinglePaxosLaws(network)
+  const invariants = new SinglePaxosInvariants(network)
   let ballots = 0
   network.observers.push({
     noted: (_node, what) => {
@@ -123,21 +123,22 @@ export function runDuel(
     },
   })
   network.start()
-  for (let node = 0; node < members; node++) network.at(stream.below(12_000), () => laws.ask(node, node, `v${node}`))
-  harm(network, stream, laws)
-  network.run(80_000, () => laws.broken !== null)
+  for (let node = 0; node < members; node++)
+    network.at(stream.below(12_000), () => invariants.ask(node, node, `v${node}`))
+  harm(network, stream, invariants)
+  network.run(80_000, () => invariants.broken !== null)
   // Duels end when messages are quick against the back-off.
   Object.assign(options, { loss: 0, latency: { kind: 'constant', value: 200 }, sync: { kind: 'constant', value: 100 } })
   network.heal()
   network.start()
   // Crashes may have left nobody who asks.
-  laws.ask(stream.below(members), members, 'last')
+  invariants.ask(stream.below(members), members, 'last')
   const known = () => network.members.every(({ state }) => state.decided)
-  while (laws.broken === null && !known() && network.now < 2_000_000) network.run(network.now + 20_000)
-  return { broken: laws.broken, decided: known(), ballots }
+  while (invariants.broken === null && !known() && network.now < 2_000_000) network.run(network.now + 20_000)
+  return { broken: invariants.broken, decided: known(), ballots }
 }
 
-function harm(network: Network, stream: Stream, laws: SinglePaxosLaws): void {
+function harm(network: Network, stream: Stream, invariants: SinglePaxosInvariants): void {
   const members = network.members.length
   const deed = () => {
     if (network.now > 70_000) return
@@ -146,7 +147,7 @@ function harm(network: Network, stream: Stream, laws: SinglePaxosLaws): void {
     if (kind < 2) {
       network.crash(node)
       network.restart(node)
-      if (kind === 0) laws.ask(node, 100 + node, `w${node}`)
+      if (kind === 0) invariants.ask(node, 100 + node, `w${node}`)
     } else if (kind === 2) network.crash(node)
     else if (kind === 3) network.cut(node, stream.below(members))
     else {

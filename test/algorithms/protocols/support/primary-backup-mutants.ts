@@ -5,7 +5,7 @@ function mutant(name: string, changed: Partial<PrimaryBackup>): PrimaryBackup {
   return { ...primaryBackup, ...changed, name }
 }
 
-/** Primary-backup with one rule broken on purpose, from outside; the law suite must notice. */
+/** Primary-backup with one rule broken on purpose, from outside; the invariant suite must notice. */
 export const primaryBackupMutants: readonly PrimaryBackup[] = [
   mutant('the epoch is not persisted', {
     step(config, state, input, out) {

@@ -19,7 +19,7 @@ type Network = ProtocolNetwork<PrimaryBackupConfig, PrimaryBackupState, PrimaryB
  * lower one. And where no message is lost or late: never two that serve at once, and nobody serves who may lack a write
  * while one who has them all is up.
  */
-export class PrimaryBackupLaws implements Observer<PrimaryBackupState, PrimaryBackupMessage> {
+export class PrimaryBackupInvariants implements Observer<PrimaryBackupState, PrimaryBackupMessage> {
   broken: string | null = null
   terms = 0
   dual = 0
@@ -120,16 +120,17 @@ export function runPrimaryBackupSchedule(
   const calmNetwork = { latency: { kind: 'constant', value: 500 }, sync: { kind: 'constant', value: 300 } } as const
   const options = { seed, loss: 0, duplicate: 0, ...(quiet ? calmNetwork : hostileNetwork(stream)) }
   const network: Network = new ProtocolNetwork(protocol, config, members, options)
-  const laws = new PrimaryBackupLaws(network, quiet)
+  const invariants = new PrimaryBackupInvariants(network, quiet)
   watch(network, 18_000, 1000)
   network.start()
   makeTrouble(network, stream, { until: trouble, every: 12_000, partitions: !quiet })
-  network.run(trouble, () => laws.broken !== null)
+  network.run(trouble, () => invariants.broken !== null)
   Object.assign(options, { loss: 0, duplicate: 0 })
   network.heal()
   network.start()
-  while (laws.broken === null && !isSettled(network) && network.now < trouble + calm) network.run(network.now + 25_000)
-  return { broken: laws.broken, settled: isSettled(network), terms: laws.terms, dual: laws.dual }
+  while (invariants.broken === null && !isSettled(network) && network.now < trouble + calm)
+    network.run(network.now + 25_000)
+  return { broken: invariants.broken, settled: isSettled(network), terms: invariants.terms, dual: invariants.dual }
 }
 
 function isSettled(network: Network): boolean {

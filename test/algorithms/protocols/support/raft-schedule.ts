@@ -10,7 +10,7 @@ import type { Stream } from '../../../../src/base/random/index.js'
 import { SeedTree } from '../../../support/seed-tree.js'
 import { hostileNetwork, leaderOf, makeTrouble } from './hostility.js'
 import { ProtocolNetwork } from './protocol-network.js'
-import { RaftLaws } from './raft-laws.js'
+import { RaftInvariants } from './raft-invariants.js'
 
 export type Raft = Protocol<RaftConfig, RaftState, RaftMessage>
 
@@ -34,23 +34,23 @@ export function runSchedule(seed: string, protocol: Raft = raft): Outcome {
   const hostile = hostileNetwork(stream)
   const options = { seed, ...hostile }
   const network = new ProtocolNetwork<RaftConfig, RaftState, RaftMessage>(protocol, config, members, options)
-  const laws = new RaftLaws(network)
+  const invariants = new RaftInvariants(network)
   network.start()
-  makeTrouble(network, stream, { until: trouble, every: 8000, deeds: requests(network, laws, stream) })
-  network.run(trouble, () => laws.broken !== null)
+  makeTrouble(network, stream, { until: trouble, every: 8000, deeds: requests(network, invariants, stream) })
+  network.run(trouble, () => invariants.broken !== null)
   options.loss = 0
   options.duplicate = 0
   network.heal()
   network.start()
   // With timeouts this close to the latencies (section 5.6 asks for much more) votes are split often, but not for ever.
-  while (laws.broken === null && !hasConverged(network) && network.now < trouble + calm)
+  while (invariants.broken === null && !hasConverged(network) && network.now < trouble + calm)
     network.run(network.now + 25_000)
   return {
-    broken: laws.broken,
+    broken: invariants.broken,
     converged: hasConverged(network),
     steps: network.steps,
-    commits: laws.commits,
-    leaders: laws.leaders,
+    commits: invariants.commits,
+    leaders: invariants.leaders,
   }
 }
 
@@ -70,13 +70,13 @@ function drawConfig(members: number, stream: Stream): RaftConfig {
 /** Single requests to anyone, and bursts to whoever leads. */
 function requests(
   network: ProtocolNetwork<RaftConfig, RaftState, RaftMessage>,
-  laws: RaftLaws,
+  invariants: RaftInvariants,
   stream: Stream,
 ): (() => void)[] {
   let id = 0
   const request = (node: number) => {
     id += 1
-    laws.requested(id, `c${id}`)
+    invariants.requested(id, `c${id}`)
     network.request(node, id, `c${id}`)
   }
   const one = () => request(stream.below(network.members.length))

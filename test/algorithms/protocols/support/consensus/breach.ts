@@ -1,5 +1,5 @@
 /**
- * The laws, and where they are stated.
+ * The invariants, and where they are stated.
  *
  * - `agreement`: no two processes apply different commands at one index; a snapshot holds the state of its index. State
  *   machine safety, figure 3 of Ongaro & Ousterhout 2014; only one value is chosen, section 2.1 of Lamport 2001; total
@@ -19,7 +19,7 @@
  *   the leap).
  * - `throws`: no input makes a step throw.
  */
-export const laws = [
+export const invariants = [
   'agreement',
   'validity',
   'integrity',
@@ -33,29 +33,29 @@ export const laws = [
   'throws',
 ] as const
 
-export type Law = (typeof laws)[number]
+export type Invariant = (typeof invariants)[number]
 
 export interface Breach {
-  readonly law: Law
+  readonly invariant: Invariant
   readonly what: string
   /** Microseconds from the start. */
   readonly at: number
 }
 
-/** Keeps the first breach, and counts how often each law was judged: a law that is never judged holds of nothing. */
+/** Keeps the first breach, and counts how often each invariant was judged: an invariant that is never judged holds of nothing. */
 export class Verdict {
   broken: Breach | null = null
-  readonly judged: Record<Law, number>
+  readonly judged: Record<Invariant, number>
   private readonly now: () => number
 
   constructor(now: () => number) {
     this.now = now
-    this.judged = Object.fromEntries(laws.map(law => [law, 0])) as Record<Law, number>
+    this.judged = Object.fromEntries(invariants.map(invariant => [invariant, 0])) as Record<Invariant, number>
   }
 
-  /** The law was judged here once more: it holds, or `what` says how it is broken. */
-  judge(law: Law, holds: boolean, what: () => string): void {
-    this.judged[law] += 1
-    if (!holds && this.broken === null) this.broken = { law, what: what(), at: this.now() }
+  /** The invariant was judged here once more: it holds, or `what` says how it is broken. */
+  judge(invariant: Invariant, holds: boolean, what: () => string): void {
+    this.judged[invariant] += 1
+    if (!holds && this.broken === null) this.broken = { invariant, what: what(), at: this.now() }
   }
 }

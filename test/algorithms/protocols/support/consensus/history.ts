@@ -56,8 +56,8 @@ export class History<S, M> implements Observer<S, M> {
       verdict.judge('integrity', false, () => `${node} applies ${text} at ${index}, where another applied nothing`)
       return
     }
-    const law = index <= book.answeredIndex ? 'durability' : 'agreement'
-    verdict.judge(law, known.text === text, () => `${node} applies ${text} at ${index}, another ${known.text}`)
+    const invariant = index <= book.answeredIndex ? 'durability' : 'agreement'
+    verdict.judge(invariant, known.text === text, () => `${node} applies ${text} at ${index}, another ${known.text}`)
     verdict.judge('agreement', known.hash === result, () => `${node} is in another state after ${index}`)
   }
 

@@ -1,4 +1,4 @@
-import { type Law, laws } from './breach.js'
+import { type Invariant, invariants } from './breach.js'
 import type { Hostility } from './hostilities.js'
 import { type Case, reproduction, seedOf } from './suite.js'
 import type { Outcome } from './trial.js'
@@ -24,16 +24,16 @@ export interface Sweep {
   readonly hostility: Hostility
   readonly seeds: number
   readonly sums: Readonly<Record<(typeof counted)[number], number>>
-  readonly judged: Readonly<Record<Law, number>>
+  readonly judged: Readonly<Record<Invariant, number>>
   /** Microseconds. */
   readonly slowest: number
-  /** A line for each seed that breaks a law, by which it is found again. */
+  /** A line for each seed that breaks an invariant, by which it is found again. */
   readonly breaches: readonly string[]
 }
 
 export function sweep(of: Case, hostility: Hostility, share = 1): Sweep {
   const sums = Object.fromEntries(counted.map(what => [what, 0])) as Record<(typeof counted)[number], number>
-  const judged = Object.fromEntries(laws.map(law => [law, 0])) as Record<Law, number>
+  const judged = Object.fromEntries(invariants.map(invariant => [invariant, 0])) as Record<Invariant, number>
   const breaches: string[] = []
   let slowest = 0
   const seeds = Math.ceil(seedsOf[hostility] * share)
@@ -41,7 +41,7 @@ export function sweep(of: Case, hostility: Hostility, share = 1): Sweep {
     const seed = seedOf(hostility, 'hunt', n)
     const outcome = of.run(seed)
     for (const what of counted) sums[what] += outcome[what]
-    for (const law of laws) judged[law] += outcome.judged[law]
+    for (const invariant of invariants) judged[invariant] += outcome.judged[invariant]
     slowest = Math.max(slowest, outcome.healing)
     if (outcome.breach !== null) breaches.push(reproduction(of, seed, outcome))
   }
@@ -55,10 +55,10 @@ export interface Search {
   readonly hostility: Hostility
   /** Seeds looked at. */
   readonly seeds: number
-  /** The law that the last of them breaks; null: none does. */
-  readonly law: Law | null
+  /** The invariant that the last of them breaks; null: none does. */
+  readonly invariant: Invariant | null
   /** What the protocol itself breaks on that seed, in that configuration; null: nothing. */
-  readonly faithful: Law | null
+  readonly faithful: Invariant | null
   readonly unsafe: boolean
 }
 
@@ -70,14 +70,14 @@ export function search(of: Case, mutant: number): Search {
   for (; breach === null && n < (hunted || patience); n++) breach = of.run(seed(), { mutant }).breach
   n -= 1
   const same = breach === null || unsafe ? null : of.run(seed(), { mutant, faithful: true }).breach
-  const law = breach?.law ?? null
+  const invariant = breach?.invariant ?? null
   return {
     protocol: of.name,
     rule: `\`${name}\`: ${rule}`,
     hostility,
     seeds: n + 1,
-    law,
-    faithful: same?.law ?? null,
+    invariant,
+    faithful: same?.invariant ?? null,
     unsafe,
   }
 }
@@ -87,7 +87,8 @@ export function pageOf(sweeps: readonly Sweep[], searches: readonly Search[], sh
   const names = [...new Set(sweeps.map(({ protocol }) => protocol))]
   const of = (name: string) => sweeps.filter(({ protocol }) => protocol === name)
   const sum = (name: string, count: (sweep: Sweep) => number) => of(name).reduce((total, one) => total + count(one), 0)
-  const broken = (list: readonly string[], law: Law) => list.filter(line => line.includes(` breaks ${law} at `)).length
+  const broken = (list: readonly string[], invariant: Invariant) =>
+    list.filter(line => line.includes(` breaks ${invariant} at `)).length
   const subjects = names.map(name => {
     const slowest = Math.max(...of(name).map(one => one.slowest))
     const counts = counted.map(what => sum(name, ({ sums }) => sums[what]))
@@ -99,17 +100,24 @@ export function pageOf(sweeps: readonly Sweep[], searches: readonly Search[], sh
     )
   })
   const byHostility = sweeps.map(({ protocol, hostility, seeds, breaches }) =>
-    row(protocol, hostility, seeds, ...laws.map(law => broken(breaches, law))),
+    row(protocol, hostility, seeds, ...invariants.map(invariant => broken(breaches, invariant))),
   )
-  const judged = names.map(name => row(name, ...laws.map(law => sum(name, one => one.judged[law]))))
-  const mutants = searches.map(({ protocol, rule, hostility, seeds, law, faithful, unsafe }) => {
-    const kept = unsafe ? 'the configuration is broken' : law === null ? '' : (faithful ?? 'holds')
-    return row(protocol, rule, hostility, law === null ? `none of ${seeds}` : seeds, law ?? 'unnoticed', kept)
+  const judged = names.map(name => row(name, ...invariants.map(invariant => sum(name, one => one.judged[invariant]))))
+  const mutants = searches.map(({ protocol, rule, hostility, seeds, invariant, faithful, unsafe }) => {
+    const kept = unsafe ? 'the configuration is broken' : invariant === null ? '' : (faithful ?? 'holds')
+    return row(
+      protocol,
+      rule,
+      hostility,
+      invariant === null ? `none of ${seeds}` : seeds,
+      invariant ?? 'unnoticed',
+      kept,
+    )
   })
   return [
     '# Consensus protocols under one set of properties',
     '',
-    `Made by \`NINES_FULL_SIZE=1 npm run test:long -- long/consensus-laws\`, which runs ${100 * share}% of all seeds.
+    `Made by \`NINES_FULL_SIZE=1 npm run test:long -- long/consensus-invariants\`, which runs ${100 * share}% of all seeds.
 
 Every seed draws three things:
 
@@ -119,7 +127,7 @@ Every seed draws three things:
 - clients with sessions, reads and an operator.
 
 The properties are checked from outside, by the contract alone. \`test/algorithms/protocols/support/consensus/breach.ts\` lists them with their sources. This command prints one
-seed in detail: \`SUBJECT='Raft' SEED='hunt/17' npx vitest run test/algorithms/protocols/consensus-laws.long.test.ts\`. Seeds with all kinds of faults are \`hunt/0\`,
+seed in detail: \`SUBJECT='Raft' SEED='hunt/17' npx vitest run test/algorithms/protocols/consensus-invariants.long.test.ts\`. Seeds with all kinds of faults are \`hunt/0\`,
 \`hunt/1\` and so on; the others begin with the name of their kind.`,
     '',
     row('protocol', 'seeds', ...counted, 'slowest to heal'),
@@ -128,14 +136,14 @@ seed in detail: \`SUBJECT='Raft' SEED='hunt/17' npx vitest run test/algorithms/p
     '',
     '## Violations',
     '',
-    row('protocol', 'faults', 'seeds', ...laws),
-    row('---', '---', ...['seeds', ...laws].map(() => '---:')),
+    row('protocol', 'faults', 'seeds', ...invariants),
+    row('---', '---', ...['seeds', ...invariants].map(() => '---:')),
     ...byHostility,
     '',
     '## Checks of each property',
     '',
-    row('protocol', ...laws),
-    rule(laws.length + 1),
+    row('protocol', ...invariants),
+    rule(invariants.length + 1),
     ...judged,
     '',
     '## Mutants',

@@ -4,11 +4,11 @@ import type { Stream } from '../../../../../src/base/random/index.js'
 import type { Hostility } from './hostilities.js'
 
 /**
- * A consensus protocol as it is put to the laws (`laws.ts`), which judge from outside, through the contract alone. A seed draws
+ * A consensus protocol as it is put to the invariants (`invariants.ts`), which judge from outside, through the contract alone. A seed draws
  * a configuration, a hostile world (`world.ts`) and clients (`clients.ts`), so that only what differs from protocol to
  * protocol is said here.
  *
- * The laws assume of every protocol: what it applies with the command `null`, and every index it passes over without
+ * The invariants assume of every protocol: what it applies with the command `null`, and every index it passes over without
  * applying, is its own affair (no-ops, memberships, repeats of a session's request), and all processes do the same there; a
  * request answered `redirect`, `busy` or `refused` has no effect, ever; `index` in a reply is the one it was applied at.
  */
@@ -17,7 +17,7 @@ export interface Subject<C, S, M> {
   readonly protocol: Protocol<C, S, M>
   /** A small configuration with all its options drawn, for messages that take about 1 to 10 ms and syncs of about as long. */
   draw(stream: Stream): Drawn<C>
-  /** The protocol with one rule broken on purpose, which some law must notice. */
+  /** The protocol with one rule broken on purpose, which some invariant must notice. */
   readonly mutants: readonly Mutant<C, S, M>[]
   /** False where processes take no commands and apply none (a lock). True unless given. */
   readonly commands?: boolean

@@ -57,7 +57,7 @@ export function caseOf<C, S, M>(subject: Subject<C, S, M>): Case {
           tellFaults(network, text)
         },
       })
-      const ends = breach === null ? 'no breach' : `${breach.law} is broken at ${breach.at}: ${breach.what}`
+      const ends = breach === null ? 'no breach' : `${breach.invariant} is broken at ${breach.at}: ${breach.what}`
       return `${(text as ProtocolTranscript<C, S, M> | null)?.text() ?? ''}\n${ends}\n`
     },
   }
@@ -73,5 +73,5 @@ export function reproduction(of: Case, seed: string, { breach }: Outcome, mutant
   if (breach === null) return `${of.name} holds on ${seed}`
   const time = `${(breach.at / 1000).toFixed(3)} ms`
   const which = mutant === undefined ? '' : ` (${mutant})`
-  return `SUBJECT='${of.name}' SEED='${seed}' breaks ${breach.law} at ${time}${which}: ${breach.what}`
+  return `SUBJECT='${of.name}' SEED='${seed}' breaks ${breach.invariant} at ${time}${which}: ${breach.what}`
 }

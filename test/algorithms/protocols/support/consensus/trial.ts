@@ -3,14 +3,14 @@ import { SeedTree } from '../../../../support/seed-tree.js'
 import { watch } from '../hostility.js'
 import { ProtocolNetwork } from '../protocol-network.js'
 import { Book } from './book.js'
-import { type Breach, type Law, Verdict } from './breach.js'
+import { type Breach, type Invariant, Verdict } from './breach.js'
 import { Clients } from './clients.js'
 import { heals } from './healing.js'
 import { History } from './history.js'
 import { hostilityOf } from './hostilities.js'
 import { chained, KeyValueMachine, startHash } from './machine.js'
 import { keepsQuiet } from './quiet.js'
-import { StatusLaw } from './status-law.js'
+import { StatusInvariant } from './status-invariant.js'
 import type { Mutant, Subject } from './subject.js'
 import { drawDrift, drawWeather } from './weather.js'
 import { World } from './world.js'
@@ -18,7 +18,7 @@ import { World } from './world.js'
 /** What came of one seed. */
 export interface Outcome {
   readonly breach: Breach | null
-  readonly judged: Readonly<Record<Law, number>>
+  readonly judged: Readonly<Record<Invariant, number>>
   readonly steps: number
   readonly messages: number
   readonly crashes: number
@@ -73,13 +73,13 @@ export function runTrial<C, S, M>(
   book.history = history
   book.reads = drawn.reads ?? 'linearizable'
   book.once = subject.once === true
-  const statusLaw = new StatusLaw(network, history, verdict, {
+  const statusInvariant = new StatusInvariant(network, history, verdict, {
     stream: seeds.stream('looks'),
     gap,
     oneLeaderATerm: subject.oneLeaderATerm === true,
   })
   let messages = 0
-  network.observers.push(history, book, statusLaw, {
+  network.observers.push(history, book, statusInvariant, {
     sent: () => {
       messages += 1
     },
@@ -99,7 +99,7 @@ export function runTrial<C, S, M>(
     watch: detectors,
     hostility,
   })
-  statusLaw.changed = (node, before, now) => world.changed(node, before, now)
+  statusInvariant.changed = (node, before, now) => world.changed(node, before, now)
   const clients = new Clients(network, book, subject, drawn, stream, hostility)
   world.clients = clients
   let healing = 0
@@ -142,7 +142,7 @@ export function runTrial<C, S, M>(
     restores: history.restores,
     writes: book.writesDone,
     reads: book.readsDone,
-    terms: statusLaw.served.size,
+    terms: statusInvariant.served.size,
     healing,
     digest,
   }

@@ -28,7 +28,7 @@ export const paxosLockSubject: Subject<PaxosLockConfig, PaxosLockState, PaxosLoc
       detector: { timeout: 20_000, period: 3000 },
     }
   },
-  // P1 and P2 themselves (`paxos-laws.ts`) notice the rare ones at once.
+  // P1 and P2 themselves (`paxos-invariants.ts`) notice the rare ones at once.
   mutants: sought(paxosLockMutants, {
     'lock-promise-lost': { hostility: 'duels', ...rare },
     'lock-accept-below-promise': late,

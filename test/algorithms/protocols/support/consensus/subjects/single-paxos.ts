@@ -12,7 +12,7 @@ import { late, type Mutant, rare, type Subject, sought } from '../subject.js'
 
 export type SinglePaxos = Protocol<SinglePaxosConfig, SinglePaxosState, SinglePaxosMessage>
 
-/** The protocol answers a request with the value that was chosen; the laws ask for what the machine said to it. */
+/** The protocol answers a request with the value that was chosen; the invariants ask for what the machine said to it. */
 export function answering(protocol: SinglePaxos): SinglePaxos {
   return {
     ...protocol,

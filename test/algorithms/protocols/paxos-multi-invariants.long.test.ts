@@ -11,11 +11,11 @@ import { SeedTree } from '../../support/seed-tree.js'
 import { multiPaxosSubject } from './support/consensus/subjects/multi-paxos.js'
 import { hostileNetwork, leaderOf, makeTrouble } from './support/hostility.js'
 import type { MultiPaxos } from './support/paxos-multi.js'
-import { MultiPaxosLaws } from './support/paxos-multi-laws.js'
+import { MultiPaxosInvariants } from './support/paxos-multi-invariants.js'
 import { ProtocolNetwork } from './support/protocol-network.js'
 
 /** One small hostile history of restless ballots. */
-function run(seed: string, protocol: MultiPaxos = multiPaxos): MultiPaxosLaws {
+function run(seed: string, protocol: MultiPaxos = multiPaxos): MultiPaxosInvariants {
   const stream = new SeedTree(seed).stream('schedule')
   const members = 3 + 2 * stream.below(2)
   const config: MultiPaxosConfig = {
@@ -34,7 +34,7 @@ function run(seed: string, protocol: MultiPaxos = multiPaxos): MultiPaxosLaws {
     members,
     options,
   )
-  const laws = new MultiPaxosLaws(network)
+  const invariants = new MultiPaxosInvariants(network)
   let id = 0
   const ask = () => {
     id += 1
@@ -42,17 +42,17 @@ function run(seed: string, protocol: MultiPaxos = multiPaxos): MultiPaxosLaws {
   }
   network.start()
   makeTrouble(network, stream, { until: 600_000, every: 4000, deeds: [ask, ask, ask, ask, ask, ask] })
-  network.run(600_000, () => laws.broken !== null)
-  return laws
+  network.run(600_000, () => invariants.broken !== null)
+  return invariants
 }
 
 describe('Multi-Paxos under random schedules (PMMC, section 2)', () => {
   costly('keeps A1, A2, A5, C1, C2, R1 and R5', () => {
     let slots = 0
     for (let n = 0; n < sized(60, 200); n++) {
-      const laws = run(`multi/${n}`)
-      expect(`${n}: ${laws.broken}`).toBe(`${n}: null`)
-      slots += laws.chosenSlots
+      const invariants = run(`multi/${n}`)
+      expect(`${n}: ${invariants.broken}`).toBe(`${n}: null`)
+      slots += invariants.chosenSlots
     }
     expect(slots).toBeGreaterThan(20 * sized(60, 200))
   })
@@ -67,12 +67,12 @@ describe('the invariants notice a broken rule:', () => {
     ['mpaxos-gap-not-filled', /C2|A5|R1/],
     ['mpaxos-duplicate-counted', /C2|R1/],
   ] as const
-  for (const [name, law] of rules) {
+  for (const [name, invariant] of rules) {
     it(name, () => {
       const found = multiPaxosSubject.mutants.find(mutant => mutant.name === name)
       let broken: string | null = null
       for (let n = 0; broken === null && n < 1500; n++) broken = run(`mutant/${n}`, found?.protocol).broken
-      expect(broken).toMatch(law)
+      expect(broken).toMatch(invariant)
     })
   }
 })

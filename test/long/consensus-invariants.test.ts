@@ -30,11 +30,11 @@ for (const of of cases) {
         const found = search(of, place)
         searches.push(found)
         // Some are so rare from outside that a hunt of this length may miss them.
-        if (of.mutants[place].hunted > 0) expect(found.law).not.toBeNull()
+        if (of.mutants[place].hunted > 0) expect(found.invariant).not.toBeNull()
         expect(found.faithful).toBeNull()
       },
     )
   })
 }
 
-afterAll(() => writeMeasuredPage('consensus-laws', pageOf(sweeps, searches, share)))
+afterAll(() => writeMeasuredPage('consensus-invariants', pageOf(sweeps, searches, share)))

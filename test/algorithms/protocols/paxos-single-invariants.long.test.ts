@@ -18,7 +18,7 @@ describe('single-decree Paxos in short duels with crashes, cuts, losses, doubles
   })
 })
 
-describe('the laws notice a broken rule:', () => {
+describe('the invariants notice a broken rule:', () => {
   for (const { name, protocol, draw } of brokenSinglePaxos) {
     it(name, () => {
       const unsafe =

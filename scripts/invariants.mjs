@@ -1,11 +1,13 @@
-// Tries the laws of test/support/whole-language on generated scenarios. It exits with 1 if it has findings.
+// Tries the invariants of test/support/whole-language on generated scenarios. It exits with 1 if it has findings.
 //
-//   npm run laws -- SEED COUNT    the scenarios 0 to COUNT - 1 of this seed
-//   --from N                      begins with scenario N
-//   --only N                      only scenario N, whose file is kept; COUNT may be left out
-//   --laws PATTERN                only the laws whose name matches
-//   --with PATTERN                only scenarios whose file matches, such as 'connections:'; COUNT of those are tried
-//   --keep FOLDER                 where the files with findings go; .cache/laws by default
+//   npm run invariants -- SEED COUNT    the scenarios 0 to COUNT - 1 of this seed
+//   --from N                            begins with scenario N
+//   --only N                            only scenario N, whose file is kept; COUNT may be left out
+//   --invariants PATTERN                only the invariants whose name matches
+//   --with PATTERN                      only scenarios whose file matches, such as 'connections:'; COUNT of those are tried
+//   --keep FOLDER                       where the files with findings go; .cache/invariants by default
+//
+// `npm run laws` and `--laws` are other names of the same.
 import { fork } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
@@ -21,24 +23,24 @@ const V8_OPTIONS = ['--max-semi-space-size=32', '--single-threaded-gc', '--no-tu
 const text = { type: 'string' }
 const { values, positionals } = parseArgs({
   allowPositionals: true,
-  options: { from: text, only: text, keep: text, laws: text, with: text },
+  options: { from: text, only: text, keep: text, invariants: text, laws: text, with: text },
 })
 const seed = positionals[0]
 const first = Number(values.only ?? values.from ?? 0)
 const count = values.only === undefined ? Number(positionals[1]) : 1
 if (seed === undefined || !Number.isInteger(first) || !Number.isInteger(count)) {
   console.error(
-    'usage: npm run laws -- SEED COUNT [--from N] [--only N] [--laws PATTERN] [--with PATTERN] [--keep FOLDER]',
+    'usage: npm run invariants -- SEED COUNT [--from N] [--only N] [--invariants PATTERN] [--with PATTERN] [--keep FOLDER]',
   )
   process.exit(2)
 }
-const folder = resolve(process.env.INIT_CWD ?? '.', values.keep ?? join(ROOT, '.cache/laws'))
+const folder = resolve(process.env.INIT_CWD ?? '.', values.keep ?? join(ROOT, '.cache/invariants'))
 
 // Rounds may run side by side, so each has its own bundle.
-const bundle = join(ROOT, `.cache/laws-${process.pid}.mjs`)
+const bundle = join(ROOT, `.cache/invariants-${process.pid}.mjs`)
 process.chdir(ROOT)
-await bundleScript('scripts/laws/examiner.ts', bundle)
-const { generate, LAWS, NO_INTERNAL_ERROR, PATIENCE_SECONDS, textOf } = await import(pathToFileURL(bundle).href)
+await bundleScript('scripts/invariants/examiner.ts', bundle)
+const { generate, INVARIANTS, NO_INTERNAL_ERROR, PATIENCE_SECONDS, textOf } = await import(pathToFileURL(bundle).href)
 
 let examiner = null
 
@@ -46,14 +48,14 @@ let examiner = null
 async function examineApart(number) {
   examiner ??= fork(bundle, { execArgv: V8_OPTIONS })
   const waiting = new AbortController()
-  examiner.send({ seed, number, laws: values.laws })
+  examiner.send({ seed, number, invariants: values.invariants ?? values.laws })
   const [answer, signal] = await Promise.race(['message', 'exit'].map(event => once(examiner, event, waiting)))
   waiting.abort()
   if (answer?.findings) return answer
   examiner = null
   if (signal === 'SIGTERM') return { tried: [], findings: [], isSlow: true, seconds: PATIENCE_SECONDS }
   const finding = `the process ended by itself (${signal ?? answer})`
-  return { tried: [NO_INTERNAL_ERROR], findings: [{ law: NO_INTERNAL_ERROR, finding }], seconds: 0 }
+  return { tried: [NO_INTERNAL_ERROR], findings: [{ invariant: NO_INTERNAL_ERROR, finding }], seconds: 0 }
 }
 
 const reports = []
@@ -72,7 +74,7 @@ for (let number = first, skipped = 0; reports.length < count; number++) {
   reports.push(report)
   if (reports.length % 100 === 0) console.error(`${reports.length} of ${count} scenarios`)
   const name = `${seed}-${number}`
-  const lines = report.findings.map(({ law, finding }) => `${law}: ${finding}`)
+  const lines = report.findings.map(({ invariant, finding }) => `${invariant}: ${finding}`)
   for (const line of lines) console.log(`${name}: ${line}`)
   if (report.refusal) console.log(`${name} is not valid: ${report.refusal}`)
   if (report.isSlow) console.log(`${name} was ended after ${PATIENCE_SECONDS} processor seconds`)
@@ -87,12 +89,13 @@ examiner?.disconnect()
 rmSync(bundle)
 
 const howMany = condition => reports.filter(condition).length
-const row = (law, ...cells) => console.log(law.padEnd(38) + cells.map(cell => `${cell}`.padStart(15)).join(''))
+const row = (invariant, ...cells) =>
+  console.log(invariant.padEnd(38) + cells.map(cell => `${cell}`.padStart(15)).join(''))
 row('\nlaw', 'tried on', 'with findings')
-for (const law of Object.keys(LAWS)) {
-  const tried = howMany(report => report.tried.includes(law))
-  const broken = howMany(report => report.findings.some(finding => finding.law === law))
-  row(law, tried, broken)
+for (const invariant of Object.keys(INVARIANTS)) {
+  const tried = howMany(report => report.tried.includes(invariant))
+  const broken = howMany(report => report.findings.some(finding => finding.invariant === invariant))
+  row(invariant, tried, broken)
 }
 const invalid = howMany(report => report.refusal)
 const capped = howMany(report => report.isCapped)

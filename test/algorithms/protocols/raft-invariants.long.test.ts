@@ -4,7 +4,7 @@ import { sized } from '../../support/effort.js'
 import { figure2Mutants, runSchedule } from './support/raft-schedule.js'
 
 describe('Raft under random schedules of crashes, partitions, losses, doubles, overtaking and slow disks', () => {
-  costly('keeps the laws of figure 3, and recovers when the trouble ends', () => {
+  costly('keeps the invariants of figure 3, and recovers when the trouble ends', () => {
     let commits = 0
     let leaders = 0
     for (let n = 0; n < sized(200, 1000); n++) {
@@ -19,7 +19,7 @@ describe('Raft under random schedules of crashes, partitions, losses, doubles, o
   })
 })
 
-describe('the laws notice a broken rule:', () => {
+describe('the invariants notice a broken rule:', () => {
   for (const protocol of figure2Mutants) {
     // Figure 8 takes a long coincidence: its transcript shows it at once, and the long tests hunt for it.
     if (protocol.name === 'raft-fig8-old-term-commit') continue

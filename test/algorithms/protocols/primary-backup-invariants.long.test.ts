@@ -24,7 +24,7 @@ describe('primary-backup under random schedules', () => {
 })
 
 describe.each(['newest', 'oldest', 'random'] as const)('primary-backup with elect: %s', elect => {
-  it.each([true, false])('keeps the same laws (only processes fail: %s)', quiet => {
+  it.each([true, false])('keeps the same invariants (only processes fail: %s)', quiet => {
     for (let n = 0; n < sized(12, 1000); n++) {
       const outcome = runPrimaryBackupSchedule(`${elect}/${n}`, quiet, undefined, elect)
       expect(`${n}: ${outcome.broken}, settled ${outcome.settled}`).toBe(`${n}: null, settled true`)
@@ -32,7 +32,7 @@ describe.each(['newest', 'oldest', 'random'] as const)('primary-backup with elec
   })
 })
 
-describe('the laws notice a broken rule:', () => {
+describe('the invariants notice a broken rule:', () => {
   for (const protocol of primaryBackupMutants) {
     it(protocol.name, () => {
       const bad = (n: number, quiet: boolean) => {

@@ -11,10 +11,10 @@ interface Committed {
 }
 
 /**
- * The laws of figure 3 of the Raft paper, and what they rest on, judged after every step from states, messages and disks
+ * The invariants of figure 3 of the Raft paper, and what they rest on, judged after every step from states, messages and disks
  * alone. The first breach is kept in `broken`.
  */
-export class RaftLaws implements Observer<RaftState, RaftMessage> {
+export class RaftInvariants implements Observer<RaftState, RaftMessage> {
   broken: string | null = null
   commits = 0
   leaders = 0

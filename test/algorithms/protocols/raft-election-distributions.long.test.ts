@@ -34,7 +34,7 @@ function expectShare(hits: number, trials: number, chance: number): void {
 }
 
 const unitsOf = (name: string) => {
-  const stream = new SeedTree('raft-election-laws').stream(name)
+  const stream = new SeedTree('raft-election-distributions').stream(name)
   return () => stream.unit()
 }
 

@@ -16,7 +16,7 @@ describe('the Paxos lock under random schedules of crashes, partitions, losses, 
   })
 })
 
-describe('the laws notice a broken rule:', () => {
+describe('the invariants notice a broken rule:', () => {
   for (const { protocol } of paxosLockMutants) {
     it(protocol.name, () => {
       let broken: string | null = null

@@ -9,9 +9,9 @@ import { cases } from './support/consensus/subjects/index.js'
 import { reproduction, seedOf } from './support/consensus/suite.js'
 
 /**
- * Every consensus protocol under the same laws (`test/algorithms/protocols/support/consensus/breach.ts` names and cites them). To read the whole
- * story of one seed: SUBJECT='Raft' SEED='seed/17' npx vitest run test/algorithms/protocols/consensus-laws.long.test.ts; with MUTANT='…' that
- * of a broken one. Thousands of seeds, and the mutants that take more than a few of them: `test/long/consensus-laws.test.ts`.
+ * Every consensus protocol under the same invariants (`test/algorithms/protocols/support/consensus/breach.ts` names and cites them). To read the whole
+ * story of one seed: SUBJECT='Raft' SEED='seed/17' npx vitest run test/algorithms/protocols/consensus-invariants.long.test.ts; with MUTANT='…' that
+ * of a broken one. Thousands of seeds, and the mutants that take more than a few of them: `test/long/consensus-invariants.test.ts`.
  */
 const seeds = [
   ...Array.from({ length: sized(2, 15) }, (_, n) => `seed/${n}`),
@@ -35,7 +35,7 @@ if (chosen !== undefined) {
 for (const of of chosen === undefined ? cases : []) {
   describe(of.name, () => {
     costly(
-      `keeps every law under ${seeds.length} hostile histories, and is well when the trouble ends`,
+      `keeps every invariant under ${seeds.length} hostile histories, and is well when the trouble ends`,
       () => {
         const sum = { writes: 0, crashes: 0, terms: 0 }
         for (const seed of seeds) {

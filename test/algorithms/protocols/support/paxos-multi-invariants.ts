@@ -8,7 +8,7 @@ import type { Observer } from './protocol-network.js'
  * The invariants of "Paxos Made Moderately Complex" (van Renesse & Altinbuken 2015, section 2), judged from messages and
  * disks, for members that stay the same and majorities: acceptors A1, A2, A5; commanders C1, C2; replicas R1, R5.
  */
-export class MultiPaxosLaws implements Observer<MultiPaxosState, MultiPaxosMessage> {
+export class MultiPaxosInvariants implements Observer<MultiPaxosState, MultiPaxosMessage> {
   broken: string | null = null
   chosenSlots = 0
   private readonly network: MultiPaxosNetwork

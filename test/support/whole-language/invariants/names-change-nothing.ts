@@ -128,7 +128,7 @@ function changesByJoinedWords({ file, solveChanged }): string[] {
   return changes.map(change => `${change} (all names contain our words, and the targets are on the first outage)`)
 }
 
-/** Advice simulates many designs, and this law does so twice, which only short trials allow. */
+/** Advice simulates many designs, and this invariant does so twice, which only short trials allow. */
 const EVENTS_WITH_ADVICE = 500
 
 /** The same for `run` and its advice, with the same random draws. */

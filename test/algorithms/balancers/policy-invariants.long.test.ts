@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import { policies } from '../../../src/algorithms/balancers/index.js'
-import { movesLittle, neverEjected, sameStreamSamePicks, sharesFollowWeights } from './policy-laws.js'
+import { movesLittle, neverEjected, sameStreamSamePicks, sharesFollowWeights } from './policy-invariants.js'
 import { subjects } from './policy-subjects.js'
 
-it('every policy there is has its laws', () => {
+it('every policy there is has its invariants', () => {
   const held = new Set(subjects.map(({ policy }) => policy.name))
   expect(policies.map(({ policy }) => policy.name).filter(name => !held.has(name))).toEqual([])
 })

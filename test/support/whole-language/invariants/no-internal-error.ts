@@ -2,7 +2,7 @@ import { parseResult, renderResults, renderSolved, renderText } from '../../../.
 import { loadScenario, printResolved } from '../../../../src/scenario/index.js'
 import { errorsOf } from '../subject.js'
 
-/** Every command gives an answer that can be rendered. What a law throws is reported as a finding of this one. */
+/** Every command gives an answer that can be rendered. What an invariant throws is reported as a finding of this one. */
 export async function noInternalError(subject) {
   const findings = []
   const loaded = subject.loaded()

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { costly } from '../support/costly.js'
 import { drawDesign } from '../support/whole-language/designs.js'
-import { examine, LAWS, NO_INTERNAL_ERROR } from '../support/whole-language/examine.js'
+import { examine, INVARIANTS, NO_INTERNAL_ERROR } from '../support/whole-language/examine.js'
 import { NINES, subjectOf } from '../support/whole-language/subject.js'
 
 const FILE = {
@@ -119,15 +119,15 @@ const BREACHES = [
   ['output of compare is readable', comparing(renaming(`${undefined}`)), /compare as text has .*undefined/],
 ]
 
-describe('the laws of generated scenarios', () => {
+describe('the invariants of generated scenarios', () => {
   const subjectWith = faulty => subjectOf(FILE, { product: { ...NINES, ...faulty } })
 
   it('are all tried on a plain file, and find nothing', async () => {
-    expect(await examine(FILE)).toEqual({ refusal: '', isCapped: false, tried: Object.keys(LAWS), findings: [] })
+    expect(await examine(FILE)).toEqual({ refusal: '', isCapped: false, tried: Object.keys(INVARIANTS), findings: [] })
   })
 
-  costly.each(BREACHES)('find planted breach %#: %s', async (law, faulty, finding) => {
-    expect((await LAWS[law](subjectWith(faulty))).join('\n')).toMatch(finding)
+  costly.each(BREACHES)('find planted breach %#: %s', async (invariant, faulty, finding) => {
+    expect((await INVARIANTS[invariant](subjectWith(faulty))).join('\n')).toMatch(finding)
   })
 
   it.each([
@@ -135,24 +135,24 @@ describe('the laws of generated scenarios', () => {
     ['protection does no harm', byMembers, /"count":4} is down for/],
     ['the system recovers', byHorizon, /twice the horizon raises down/],
     ['settings act', neverFailing, /and 0 s of failed requests/],
-  ])('find a planted breach under one fault: %s', async (law, faulty, finding) => {
+  ])('find a planted breach under one fault: %s', async (invariant, faulty, finding) => {
     const designs = Array.from({ length: 100 }, (_, seed) => drawDesign(`${seed}`, 'standby'))
     const losesPrimary = ({ faults }) => faults?.trouble.crash === 'db-1' && faults.trouble.for === '120s'
     const design = designs.find(({ fileOf }) => losesPrimary(fileOf()))
-    expect((await LAWS[law](subjectWith(faulty), design)).join()).toMatch(finding)
+    expect((await INVARIANTS[invariant](subjectWith(faulty), design)).join()).toMatch(finding)
   })
 
   it('report an internal error once', async () => {
     const product = { ...NINES, ...running(result => result.missing.field) }
     const { findings } = await examine(FILE, { product })
-    expect(findings).toEqual([{ law: NO_INTERNAL_ERROR, finding: expect.stringContaining('TypeError') }])
+    expect(findings).toEqual([{ invariant: NO_INTERNAL_ERROR, finding: expect.stringContaining('TypeError') }])
   })
 
   it('drop an alarm that the longer run does not confirm', async () => {
     const unlucky = running(({ expectations }, _, { seed }) => {
       if (seed === 'long') Object.assign(expectations[0].observed, { low: 0.5, high: 0.6 })
     })
-    expect(await LAWS['bounds of solve hold'](subjectWith(unlucky))).toEqual([])
+    expect(await INVARIANTS['bounds of solve hold'](subjectWith(unlucky))).toEqual([])
   })
 
   it('count a scenario with too many events as capped', async () => {

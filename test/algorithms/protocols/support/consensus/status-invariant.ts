@@ -5,7 +5,7 @@ import type { Verdict } from './breach.js'
 import type { History } from './history.js'
 
 /** `Status` told honestly at every step, and state that is plain data at some. */
-export class StatusLaw<C, S, M> implements Observer<S, M> {
+export class StatusInvariant<C, S, M> implements Observer<S, M> {
   /** Terms in which somebody served. */
   readonly served = new Map<number, number>()
   private readonly before: (Status | null)[] = []

@@ -13,7 +13,7 @@ type Network = ProtocolNetwork<PaxosLockConfig, PaxosLockState, PaxosLockMessage
  * What "Paxos Made Simple" asks for, judged for every epoch from messages and disks: only a proposed value is chosen, only one
  * is, nobody learns another (section 2.1); and P1, P2b and one value a ballot, on which that rests (section 2.2).
  */
-export class PaxosLaws implements Observer<PaxosLockState, PaxosLockMessage> {
+export class PaxosInvariants implements Observer<PaxosLockState, PaxosLockMessage> {
   broken: string | null = null
   decisions = 0
   private readonly network: Network
