@@ -36,7 +36,7 @@ const loadingProtocols = [
 const computing = [
   'test/long/{statistics,leap,sampled}-*.test.ts',
   'test/long/{consensus-invariants,presets,protocol*,real-latencies,stations}.test.ts',
-  'test/algorithms/protocols/*-laws.long.test.ts',
+  'test/algorithms/protocols/*-{invariants,distributions}.long.test.ts',
   'test/simulate/cluster/{raft-election,traffic}.long.test.ts',
   'test/simulate/study/{forecasts,pace}.long.test.ts',
 ]

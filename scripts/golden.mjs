@@ -30,7 +30,7 @@ const [PART, PARTS] = (options.part ?? '1/1').split('/').map(Number)
 const load = folder => import(pathToFileURL(join(MODULES, folder, 'index.js')).href)
 
 const numerics = await load('base/numerics')
-const laws = await load('base/laws')
+const distributions = await load('base/distributions')
 const random = await load('base/random')
 const kernel = await load('simulate/kernel')
 const statistics = await load('base/statistics')
@@ -79,30 +79,30 @@ function* numericCases() {
   yield ['studentQuantile', shares.map((p, i) => studentQuantile(p, small[i] + 1))]
 }
 
-const everyLaw = [
-  laws.uniform(150, 300),
-  laws.exponential(60),
-  laws.weibull({ shape: 0.7, mean: 90 }),
-  laws.lognormal({ median: 250, p99: 2000 }),
-  laws.gamma({ shape: 0.3, mean: 5 }),
-  laws.erlang({ stages: 4, mean: 100 }),
-  laws.pareto({ minimum: 100, shape: 2.5 }),
-  laws.hyperexponential([
+const everyDistribution = [
+  distributions.uniform(150, 300),
+  distributions.exponential(60),
+  distributions.weibull({ shape: 0.7, mean: 90 }),
+  distributions.lognormal({ median: 250, p99: 2000 }),
+  distributions.gamma({ shape: 0.3, mean: 5 }),
+  distributions.erlang({ stages: 4, mean: 100 }),
+  distributions.pareto({ minimum: 100, shape: 2.5 }),
+  distributions.hyperexponential([
     { weight: 0.9, mean: 5 },
     { weight: 0.1, mean: 100 },
   ]),
-  laws.truncated(laws.lognormal({ median: 250, p99: 2000 }), 100, 900),
-  laws.shifted(laws.exponential(20), 100),
-  laws.empirical([1, 1, 2, 3, 5, 8, 13, 21]),
+  distributions.truncated(distributions.lognormal({ median: 250, p99: 2000 }), 100, 900),
+  distributions.shifted(distributions.exponential(20), 100),
+  distributions.empirical([1, 1, 2, 3, 5, 8, 13, 21]),
 ]
 
-function* lawCases() {
-  for (const [i, law] of everyLaw.entries()) {
-    const name = `${i + 1} ${law.kind}`
-    const xs = shares.map(p => laws.quantile(law, p))
+function* distributionCases() {
+  for (const [i, distribution] of everyDistribution.entries()) {
+    const name = `${i + 1} ${distribution.kind}`
+    const xs = shares.map(p => distributions.quantile(distribution, p))
     yield [`${name} quantiles`, xs]
-    yield [`${name} cdf`, xs.map(x => laws.cdf(law, x))]
-    yield [`${name} residual life`, xs.slice(0, 50).map(x => laws.equilibriumCdf(law, x))]
+    yield [`${name} cdf`, xs.map(x => distributions.cdf(distribution, x))]
+    yield [`${name} residual life`, xs.slice(0, 50).map(x => distributions.equilibriumCdf(distribution, x))]
   }
 }
 
@@ -115,10 +115,10 @@ function* randomCases() {
   yield ['exponential', times(200000, () => stream.exponential())]
   yield ['normal', times(200000, () => stream.normal())]
   yield ['first words', times(1000, i => tree.stream(`node-${i}`).uint32())]
-  for (const [i, law] of everyLaw.entries()) {
-    const name = `${i + 1} ${law.kind}`
-    yield [`${name} sample`, times(2000, () => random.sample(law, stream))]
-    yield [`${name} equilibrium`, times(200, () => random.sampleEquilibrium(law, stream))]
+  for (const [i, distribution] of everyDistribution.entries()) {
+    const name = `${i + 1} ${distribution.kind}`
+    yield [`${name} sample`, times(2000, () => random.sample(distribution, stream))]
+    yield [`${name} equilibrium`, times(200, () => random.sampleEquilibrium(distribution, stream))]
   }
 }
 
@@ -216,7 +216,7 @@ function slowCases() {
 async function compute() {
   const digests = {}
   for (const [name, values] of numericCases()) digests[`numerics ${name}`] = ofNumbers(values)
-  for (const [name, values] of lawCases()) digests[`law ${name}`] = ofNumbers(values)
+  for (const [name, values] of distributionCases()) digests[`law ${name}`] = ofNumbers(values)
   for (const [name, values] of randomCases()) digests[`random ${name}`] = ofNumbers(values)
   for (const [name, values] of statisticsCases()) digests[`statistics ${name}`] = ofNumbers(values)
   digests['kernel queue'] = ofText(kernelCase())

@@ -38,7 +38,7 @@ const requiredSaxes = {
  */
 const GROUPS = [
   ['basics', /src.base.(units|diagnostics|numerics).|src.results.(version|metrics|run.maintenance)|seedrandom/, 4],
-  ['distributions', /src.base.(laws|options|random)./, 8],
+  ['distributions', /src.base.(distributions|options|random)./, 8],
   // A group takes along all that its modules import, so the last one would hold these. Only JSON needs them.
   ['result-schemas', /node_modules.zod|src.results.*(schema|stored|later-fields)/, 1],
   ['algorithms', /src.algorithms./, 12],

@@ -1,4 +1,4 @@
-import type { Law } from '../base/laws/index.js'
+import type { Distribution } from '../base/distributions/index.js'
 import type { SolvedService } from './solve/solve.js'
 
 /**
@@ -26,11 +26,11 @@ export interface SystemView {
     readonly id: string
     readonly count: number
     readonly hours?: string
-    readonly response?: Law
+    readonly response?: Distribution
     /** Outside these hours it has this response. */
-    readonly onCall?: { readonly hours: string; readonly response: Law }
+    readonly onCall?: { readonly hours: string; readonly response: Distribution }
   }[]
-  readonly spares?: readonly { readonly id: string; readonly count: number; readonly restock: Law }[]
+  readonly spares?: readonly { readonly id: string; readonly count: number; readonly restock: Distribution }[]
   readonly faults: readonly SystemFault[]
   /** The distinct lists of failure modes. Parts that fail in the same ways share one. */
   readonly profiles: readonly (readonly SystemFailure[])[]
@@ -113,11 +113,11 @@ export interface SystemFailure {
   readonly effect: string
   /** How strong it is, where that varies: `8 times`, `of 5%`. */
   readonly amount: string
-  readonly lifetime: Law
+  readonly lifetime: Distribution
   /** The share of failures that a monitor announces, how long before, and the mean time between its false alarms. */
-  readonly warning?: { readonly share: number; readonly lead: Law; readonly falseEvery?: number }
-  /** The successive steps that take any time, including the boot. `text` replaces a law that is only an estimate. */
-  readonly repair: readonly { readonly step: string; readonly law: Law; readonly text?: string }[]
+  readonly warning?: { readonly share: number; readonly lead: Distribution; readonly falseEvery?: number }
+  /** The successive steps that take any time, including the boot. `text` replaces a distribution that is only an estimate. */
+  readonly repair: readonly { readonly step: string; readonly law: Distribution; readonly text?: string }[]
   /** What the repair waits for: indices into `crews` and `spares`. */
   readonly crew?: number
   readonly spares?: number
@@ -137,13 +137,13 @@ export interface SystemFault extends Pick<SystemFailure, 'effect' | 'amount' | '
   readonly sides: readonly (readonly string[])[]
   readonly isOneWay: boolean
   /** Its scheduled times, or the time from the end of one to the next. */
-  readonly when: readonly number[] | Law
+  readonly when: readonly number[] | Distribution
   /** The first times and the period, if its times recur. */
   readonly recurs?: { readonly first: readonly number[]; readonly every: number }
   /** The hours in which it may begin, as the scenario has them. */
   readonly hours?: string
   /** The time from the damage until it is noticed, which is when the fault begins. */
-  readonly noticed?: Law
+  readonly noticed?: Distribution
   /** Present if it is maintenance. */
   readonly planned?: true
   /** The share of its occurrences that happen, if it is below 1. */
@@ -151,7 +151,7 @@ export interface SystemFault extends Pick<SystemFailure, 'effect' | 'amount' | '
   /** For a shock: the number of its victims, or the probability of each node. */
   readonly hits?: { readonly count: number } | { readonly probability: number }
   /** Null for a fault that takes no time. */
-  readonly duration: Law | null
+  readonly duration: Distribution | null
 }
 
 /** The part of a solved service that colours the picture. */

@@ -1,5 +1,5 @@
 import { type ConsulConfig, failsAfter } from '../algorithms/protocols/index.js'
-import { constant, type Law, mean } from '../base/laws/index.js'
+import { constant, type Distribution, mean } from '../base/distributions/index.js'
 import { SECOND } from '../base/units/index.js'
 import { scenarioDigest } from './digest.js'
 import { patroniDefaults } from './language/patroni.js'
@@ -112,9 +112,12 @@ function withEarlierConsul(scenario: Scenario): Scenario {
 /** Until version 0.12.0 a follower of Consul counted from the last heartbeat, so its silence began at the timeout. */
 function withShortSilence(config: ConsulConfig): ConsulConfig {
   const low = config.multiplier * SECOND
-  const shifted = (law: Law): Law => {
-    if (law.kind === 'mixture') return { ...law, parts: law.parts.map(part => ({ ...part, law: shifted(part.law) })) }
-    return law.kind === 'uniform' ? { ...law, low, high: low + law.high - law.low } : law
+  const shifted = (distribution: Distribution): Distribution => {
+    if (distribution.kind === 'mixture')
+      return { ...distribution, parts: distribution.parts.map(part => ({ ...part, law: shifted(part.law) })) }
+    return distribution.kind === 'uniform'
+      ? { ...distribution, low, high: low + distribution.high - distribution.low }
+      : distribution
   }
   return { ...config, silence: shifted(config.silence) }
 }

@@ -1,5 +1,5 @@
 import type { Span } from '../base/diagnostics/index.js'
-import type { Law } from '../base/laws/index.js'
+import type { Distribution } from '../base/distributions/index.js'
 import type { Calendar } from '../base/units/index.js'
 import type { Crew, RepairNeeds, SpareStock } from './faults/crews.js'
 import type { Fault, Operation, Repair } from './faults/faults.js'
@@ -128,11 +128,11 @@ export interface ClusterNode {
   readonly disk: Disk
   readonly clock: Clock
   /** Time from power on until processes start, after the repair of a crash and after the return of a domain's power. */
-  readonly boot: Law
+  readonly boot: Distribution
   /** Service times are divided by this number. */
   readonly speed: number
   /** Delay of each timer of a protocol or detector; absent for none. */
-  readonly timerSlack?: Law
+  readonly timerSlack?: Distribution
   /** The chance that reading the whole node meets a sector that cannot be read; absent for none. */
   readonly unreadable?: number
   /** Absent for the defaults, which have no supervisor. */
@@ -146,7 +146,7 @@ export interface FailureMode extends RepairNeeds {
   /** `crash` unless the author names it. Causes contain this name. */
   readonly name: string
   /** Up time from the end of a repair to the next failure. */
-  readonly lifetime: Law
+  readonly lifetime: Distribution
   readonly repair: Repair
   /** Present if the repair waits for a page. */
   readonly page?: PageWait
@@ -170,17 +170,17 @@ export interface FailureWarning {
   /** The share of failures that are announced. */
   readonly share: number
   /** Time from the warning to the failure, and the length of a false alarm. */
-  readonly lead: Law
+  readonly lead: Distribution
   /** Mean time between the false alarms of one node, which are a Poisson process; absent for none. */
   readonly falseEvery?: number
 }
 
 export interface Disk {
   /** Time from `persist` until the data is synced. */
-  readonly sync: Law
+  readonly sync: Distribution
   /** Time until a stall, which lasts for `stall`; null for no stalls. */
-  readonly stallEvery: Law | null
-  readonly stall: Law
+  readonly stallEvery: Distribution | null
+  readonly stall: Distribution
 }
 
 export interface Clock {
@@ -201,7 +201,7 @@ export interface Network {
 export interface LinkClass {
   readonly name: string
   /** One-way. */
-  readonly latency: Law
+  readonly latency: Distribution
   readonly loss: number
   readonly duplicate: number
   /** Probability that a message is delayed by a second draw of the latency, so that later ones overtake it. */
@@ -235,7 +235,7 @@ export interface Workload {
   readonly connections?: HeldConnections
   /** Mean arrivals per second. */
   readonly rate: number
-  readonly serviceTime: Law
+  readonly serviceTime: Distribution
   readonly timeout: number
   readonly retries: number
   /** Absent if a retry follows at once. */

@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest'
 import {
+  type Distribution,
   erlang,
   exponential,
   hyperexponential,
-  type Law,
   lognormal,
   mean,
   uniform,
   weibull,
-} from '../../src/base/laws/index.js'
+} from '../../src/base/distributions/index.js'
 import { normalQuantile } from '../../src/base/numerics/index.js'
 import { clopperPearson } from '../../src/base/statistics/index.js'
 import { DAY, HOUR } from '../../src/base/units/index.js'
@@ -24,7 +24,7 @@ const page = measuredPage(
 the simulation with its relative half-width at 95%, and the difference in standard errors.`,
 )
 
-const lives: [string, Law][] = [
+const lives: [string, Distribution][] = [
   ['exponential', exponential(60 * DAY)],
   ['Weibull 0.5', weibull({ shape: 0.5, mean: 60 * DAY })],
   ['Weibull 0.7', weibull({ shape: 0.7, mean: 60 * DAY })],
@@ -33,7 +33,7 @@ const lives: [string, Law][] = [
   ['Erlang 4', erlang({ stages: 4, mean: 60 * DAY })],
 ]
 
-const repairs: [string, Law][] = [
+const repairs: [string, Distribution][] = [
   ['exponential', exponential(10 * HOUR)],
   ['lognormal, cv 2', lognormal({ mean: 10 * HOUR, cv: 2 })],
   ['uniform', uniform(5 * HOUR, 15 * HOUR)],
@@ -57,11 +57,11 @@ function binomialTail(k: number, n: number, u: number): number {
   return sum
 }
 
-it('one repairable unit and k of n, whatever the laws', () => {
+it('one repairable unit and k of n, whatever the distributions', () => {
   const scores: number[] = []
   const rows: string[][] = []
   for (const [i, [life, up]] of everyNth(3, [...lives.entries()])) {
-    // Below full size, each law of lives meets one law of repairs.
+    // Below full size, each distribution of lives meets one distribution of repairs.
     for (const [repair, down] of FULL_SIZE ? repairs : [repairs[i % repairs.length]]) {
       const unit = (n: number, perTrial: number, seed: string) =>
         scenario({

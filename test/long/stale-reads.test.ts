@@ -1,12 +1,18 @@
 import { describe, expect, it } from 'vitest'
 import { raceOf } from '../../src/algorithms/quorum/staleness/index.js'
-import { certainly, chanceAbove, type Discrete, discreteOf, discreteSum } from '../../src/base/laws/discrete/index.js'
-import { empirical, exponential, type Law, mixture, pareto } from '../../src/base/laws/index.js'
+import {
+  certainly,
+  chanceAbove,
+  type Discrete,
+  discreteOf,
+  discreteSum,
+} from '../../src/base/distributions/discrete/index.js'
+import { type Distribution, empirical, exponential, mixture, pareto } from '../../src/base/distributions/index.js'
 import { SeedTree, sample } from '../../src/base/random/index.js'
 
 /** Bailis et al., "Probabilistically Bounded Staleness", VLDB 2012: three replicas, with one for a write and a read. */
 describe('the race between a write and a read', () => {
-  const fitted = (share: number, minimum: number, shape: number, rate: number): Law =>
+  const fitted = (share: number, minimum: number, shape: number, rate: number): Distribution =>
     mixture([
       { weight: share, law: pareto({ minimum, shape }) },
       { weight: 1 - share, law: exponential(1 / rate) },
@@ -15,10 +21,10 @@ describe('the race between a write and a read', () => {
   const quantileOf = (of: Discrete, tail: number) => of.values.find(x => chanceAbove(of, x) <= tail)!
 
   /** Their read goes to all three replicas. This is the way to the one that answers first. */
-  function fastestRead(law: Law): Law {
+  function fastestRead(distribution: Distribution): Distribution {
     const stream = new SeedTree('bailis').stream('reads')
     const draws = Array.from({ length: 4000 }, () => {
-      const trips = [0, 1, 2].map(() => [sample(law, stream), sample(law, stream)])
+      const trips = [0, 1, 2].map(() => [sample(distribution, stream), sample(distribution, stream)])
       return trips.reduce((best, one) => (one[0] + one[1] < best[0] + best[1] ? one : best))[0]
     })
     return empirical(draws)

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { hyperexponential, type Law } from '../../src/base/laws/index.js'
+import { type Distribution, hyperexponential } from '../../src/base/distributions/index.js'
 import { histogramMean, type Interval, meanInterval } from '../../src/base/statistics/index.js'
 import { MILLISECOND as MS, SECOND } from '../../src/base/units/index.js'
 import { perYear, requestUnavailability } from '../../src/simulate/study/estimates/index.js'
@@ -16,7 +16,7 @@ const T39 = 4.34
 const trials = 40
 
 const tenMs = exponential(10 * MS)
-const mixed: Law = hyperexponential([
+const mixed: Distribution = hyperexponential([
   { weight: 0.5, mean: 2 * MS },
   { weight: 0.5, mean: 18 * MS },
 ])

@@ -188,7 +188,7 @@ describe('systems that are no renewal processes', () => {
   const rows: string[][] = []
   const unit = { up: plainUnits.exponential.down, down: { kind: 'exponential', mean: HOUR } } as const
   const u = unavailabilityOf(unit)
-  /** Hours between outages; k of n by the binomial law, their frequency from the flow over the border (1/10 per hour and unit). */
+  /** Hours between outages; k of n by the binomial distribution, their frequency from the flow over the border (1/10 per hour and unit). */
   const systems = {
     'both of two units': {
       truth: u * u,

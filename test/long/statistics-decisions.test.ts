@@ -1,5 +1,12 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { equilibriumSurvival, exponential, type Law, mean, quantile, weibull } from '../../src/base/laws/index.js'
+import {
+  type Distribution,
+  equilibriumSurvival,
+  exponential,
+  mean,
+  quantile,
+  weibull,
+} from '../../src/base/distributions/index.js'
 import { log, pow } from '../../src/base/numerics/index.js'
 import { SeedTree, type Stream, sample } from '../../src/base/random/index.js'
 import {
@@ -189,10 +196,10 @@ interval allows for one unseen outage, which makes it conservative.`,
   )
 })
 
-function stretched(law: Law, factor: number): Law {
-  if (law.kind === 'exponential') return exponential(law.mean * factor)
-  if (law.kind === 'weibull') return weibull({ shape: law.shape, scale: law.scale * factor })
-  throw new Error(`no stretched ${law.kind}`)
+function stretched(distribution: Distribution, factor: number): Distribution {
+  if (distribution.kind === 'exponential') return exponential(distribution.mean * factor)
+  if (distribution.kind === 'weibull') return weibull({ shape: distribution.shape, scale: distribution.scale * factor })
+  throw new Error(`no stretched ${distribution.kind}`)
 }
 
 describe('no outage seen', () => {
@@ -246,7 +253,7 @@ describe('means and quantiles', () => {
     })
 
     const least = name === 'Weibull 0.7' && count === 10 ? 0.91 : undefined
-    const knownMiss = lowCoverage('ten values are too few for so skewed a law', least, () => positive)
+    const knownMiss = lowCoverage('ten values are too few for so skewed a distribution', least, () => positive)
     itHolds('the interval of the mean covers 95 %', knownMiss, () => expectCoverage(positive))
     it('the interval of the median covers 95 %', () => expectCoverage(median))
   })

@@ -5,7 +5,18 @@ import { packageExports } from './package-exports.js'
 
 /** A folder imports only folders before it. docs/ARCHITECTURE.md has the same list. */
 const LAYERS = Object.entries({
-  base: ['numerics', 'units', 'laws', 'statistics', 'diagnostics', 'options', 'random', 'csv', 'incidents', 'modules'],
+  base: [
+    'numerics',
+    'units',
+    'distributions',
+    'statistics',
+    'diagnostics',
+    'options',
+    'random',
+    'csv',
+    'incidents',
+    'modules',
+  ],
   algorithms: ['quorum', 'detectors', 'balancers', 'protocols', 'alerts'],
   results: ['', 'report'],
   scenario: ['', 'import'],
@@ -121,8 +132,8 @@ describe('the layers of the source', () => {
   })
 
   it.each([
-    ['base/laws/law', 'scenario/index', 'a later layer'],
-    ['scenario/load', 'base/laws/law', 'not an index'],
+    ['base/distributions/law', 'scenario/index', 'a later layer'],
+    ['scenario/load', 'base/distributions/law', 'not an index'],
     ['solve/model/model', 'results/report/index', 'only app prints reports'],
     ['simulate/cluster/trial', 'solve/model/index', 'another answer'],
     ['check/protocols/check', 'simulate/kernel/index', 'another answer'],

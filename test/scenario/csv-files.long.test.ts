@@ -19,8 +19,12 @@ const told = (text: string, csv: string) =>
 
 const samples = (options: string, csv: string, codePage?: string) => {
   const { scenario: read, problems } = load(scenario(`{ empirical: { csv: f.csv${options} } }`), csv, codePage)
-  const law = read?.nodes[0].failures[0].repair.repair
-  return { values: law?.kind === 'empirical' ? law.values : null, codes: problems.map(({ code }) => code), read }
+  const distribution = read?.nodes[0].failures[0].repair.repair
+  return {
+    values: distribution?.kind === 'empirical' ? distribution.values : null,
+    codes: problems.map(({ code }) => code),
+    read,
+  }
 }
 
 const replay = (options: string, classes = '') =>

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { helpOf, messageOf } from '../../src/base/diagnostics/index.js'
-import { mean } from '../../src/base/laws/index.js'
+import { mean } from '../../src/base/distributions/index.js'
 import { DAY, HOUR, MINUTE, YEAR } from '../../src/base/units/index.js'
 import { loadScenario, printResolved } from '../../src/scenario/index.js'
 import { scaledInputs } from '../../src/scenario/variants/inputs.js'

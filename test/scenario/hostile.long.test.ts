@@ -192,7 +192,7 @@ describe('quantities beyond reason', () => {
   })
 })
 
-describe('laws that would stop time', () => {
+describe('distributions that would stop time', () => {
   it.each([
     ['a fault that recurs at once', 'faults: { f: { every: 0s, for: 0s, crash: web } }'],
     ['a mean up time of nothing', 'nodes: { web: { mtbf: { constant: 0s }, mttr: { constant: 0s } } }'],

@@ -30,7 +30,7 @@ describe('the JSON Schema for editors', () => {
     ['a number without a unit', 'nodes: { web: { mtbf: 60d, mttr: 300 } }'],
     ['an unknown unit', 'nodes: { web: { mtbf: 60 dyas, mttr: 5m } }'],
     ['an mtbf without a repair', 'nodes: { web: { mtbf: 60d } }'],
-    ['two laws at once', 'nodes: { web: { mtbf: { exponential: 60d, constant: 60d }, mttr: 5m } }'],
+    ['two distributions at once', 'nodes: { web: { mtbf: { exponential: 60d, constant: 60d }, mttr: 5m } }'],
     ['an unknown word', 'start: stedy'],
     ['two effects in one fault', 'faults: { f: { at: 1d, for: 5m, crash: web, pause: web } }'],
     ['a fault without an effect', 'faults: { f: { at: 1d, for: 5m } }'],

@@ -140,7 +140,7 @@ function expectSound(scenario: Scenario): void {
   }
   const ids = nodes.map(n => n.id)
   expect(new Set(ids).size).toBe(ids.length)
-  // Workers get it as plain data; only the open end of a truncated law may be infinite.
+  // Workers get it as plain data; only the open end of a truncated distribution may be infinite.
   const odd: string[] = []
   JSON.stringify(scenario, (key, value) => {
     if (value === undefined || (typeof value === 'number' && key !== 'high' && !Number.isFinite(value))) odd.push(key)

@@ -24,7 +24,7 @@ const settings = Object.entries(protocolsIn(language))
     Object.entries(properties as Schemas).map(([key, schema]) => [protocol, key, defined(schema)] as const),
   )
 
-/** A schema as its definition has it, but for laws. */
+/** A schema as its definition has it, but for distributions. */
 function defined(schema: JsonSchema): JsonSchema {
   const ref = (schema.allOf as JsonSchema[] | undefined)?.[0].$ref as string | undefined
   if (ref === undefined || ref.endsWith('/law')) return schema

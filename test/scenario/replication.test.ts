@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { constant } from '../../src/base/laws/index.js'
+import { constant } from '../../src/base/distributions/index.js'
 import { loadScenario } from '../../src/scenario/index.js'
 
 const load = (service, more = '', count = 3) =>

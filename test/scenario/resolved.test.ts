@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { exponential, gamma, lognormal, mean, variance, weibull } from '../../src/base/laws/index.js'
+import { exponential, gamma, lognormal, mean, variance, weibull } from '../../src/base/distributions/index.js'
 import { DAY, HOUR, MINUTE, SECOND, YEAR } from '../../src/base/units/index.js'
 import { loadScenario, printResolved, type Scenario, scenarioDigest } from '../../src/scenario/index.js'
 import { scenarios } from './samples.js'
@@ -13,7 +13,7 @@ function load(text: string): Scenario {
   return scenario!
 }
 
-function lawOf(written: string) {
+function distributionOf(written: string) {
   return load(`nodes: { web: { mtbf: 60d, mttr: 5m, boot: ${written} } }`).nodes[0].boot
 }
 
@@ -48,7 +48,7 @@ describe('the example of the design', () => {
     ])
   })
 
-  it('takes mtbf and mttr for a failure mode with exponential laws, or those written', () => {
+  it('takes mtbf and mttr for a failure mode with exponential distributions, or those written', () => {
     const [zone] = shop.domains
     expect(zone.failures).toEqual([
       {
@@ -210,7 +210,7 @@ describe('link classes', () => {
   })
 })
 
-describe('laws', () => {
+describe('distributions', () => {
   it.each([
     ['5m', { kind: 'constant', value: 5 * MINUTE }],
     ['150ms..300ms', { kind: 'uniform', low: 150 * ms, high: 300 * ms }],
@@ -240,14 +240,14 @@ describe('laws', () => {
         ],
       },
     ],
-  ])('%s', (written, law) => {
-    expect(lawOf(written)).toEqual(law)
+  ])('%s', (written, distribution) => {
+    expect(distributionOf(written)).toEqual(distribution)
   })
 
   it('a hyperexponential by mean and cv has that mean and cv', () => {
-    const law = lawOf('{ hyperexponential: { mean: 1h, cv: 2.5 } }')
-    expect(mean(law) / HOUR).toBeCloseTo(1, 12)
-    expect(Math.sqrt(variance(law)) / HOUR).toBeCloseTo(2.5, 10)
+    const distribution = distributionOf('{ hyperexponential: { mean: 1h, cv: 2.5 } }')
+    expect(mean(distribution) / HOUR).toBeCloseTo(1, 12)
+    expect(Math.sqrt(variance(distribution)) / HOUR).toBeCloseTo(2.5, 10)
   })
 
   it('measured values come from a column of a CSV file, in its unit', () => {
@@ -309,7 +309,7 @@ describe('faults', () => {
     })
   })
 
-  it('come by schedule, in order, or by law', () => {
+  it('come by schedule, in order, or by distribution', () => {
     const { faults } = load(
       'nodes: { n: { mtbf: 60d, mttr: 5m } }\nfaults: { a: { at: [3d, 1d], for: 1m..2m, crash: n }, b: { mtbf: 5d, for: 1m, crash: n }, c: { every: 5d, for: 1m, crash: n } }',
     )

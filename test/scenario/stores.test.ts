@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { constant, uniform } from '../../src/base/laws/index.js'
+import { constant, uniform } from '../../src/base/distributions/index.js'
 import { SECOND } from '../../src/base/units/index.js'
 import { loadScenario, printResolved } from '../../src/scenario/index.js'
 

@@ -143,10 +143,10 @@ export interface Comparison {
   readonly means: readonly [number, number]
 }
 
-/** Fewer than this many of a kind say little about their law. */
+/** Fewer than this many of a kind say little about their distribution. */
 const enough = 40
 
-/** Every law and every mean that both have enough of, each at level `alpha`, of which `z` is the normal deviate on two sides. */
+/** Every distribution and every mean that both have enough of, each at level `alpha`, of which `z` is the normal deviate on two sides. */
 export function compareFidelities(a: Observed, b: Observed, alpha: number, z: number): Comparison[] {
   const comparisons: Comparison[] = []
   for (const measure of Object.keys(a.happened)) {

@@ -19,7 +19,7 @@ export interface KsResult {
 /**
  * One-sample test of `sample` against a distribution function.
  *
- * @param cdfBelow P(X < x), to be given when the law has atoms (the test is then conservative).
+ * @param cdfBelow P(X < x), to be given when the distribution has atoms (the test is then conservative).
  */
 export function ksOneSample(
   sample: readonly number[],
@@ -40,7 +40,7 @@ export function ksOneSample(
   return { distance, critical: kolmogorovCritical(alpha) / Math.sqrt(n) }
 }
 
-/** Two-sample test: do both samples come from one law? */
+/** Two-sample test: do both samples come from one distribution? */
 export function ksTwoSample(a: readonly number[], b: readonly number[], alpha: number): KsResult {
   const xs = Float64Array.from(a).sort()
   const ys = Float64Array.from(b).sort()

@@ -1,5 +1,5 @@
 import type { Effects, Input, Plain, Protocol, Status, Stored, Write } from '../../src/algorithms/protocols/index.js'
-import type { Law } from '../../src/base/laws/index.js'
+import type { Distribution } from '../../src/base/distributions/index.js'
 import { assertInvariants } from './state-invariants.js'
 
 /** What one step asked of its host. */
@@ -7,7 +7,7 @@ export interface Asked<M> {
   readonly sent: { readonly to: number; readonly message: M }[]
   readonly timers: {
     readonly name: string
-    readonly law: Law | null
+    readonly law: Distribution | null
     readonly period: number
     readonly again: boolean
   }[]
@@ -55,7 +55,7 @@ export function frozen<T>(value: T): T {
   return value
 }
 
-/** One process with a hand-cranked host: a test gives it inputs and reads what it asked for. Draws answer the law's low end. */
+/** One process with a hand-cranked host: a test gives it inputs and reads what it asked for. Draws answer the distribution's low end. */
 export class ProtocolProcess<C, S, M> {
   readonly protocol: Protocol<C, S, M>
   readonly config: C
@@ -128,7 +128,7 @@ export class ProtocolProcess<C, S, M> {
 function recorder<M>(asked: Asked<M>, clock: number): Effects<M> {
   return {
     send: (to, message) => asked.sent.push({ to, message: frozen(message) }),
-    after: (name, law) => asked.timers.push({ name, law, period: 0, again: false }),
+    after: (name, distribution) => asked.timers.push({ name, law: distribution, period: 0, again: false }),
     again: name => asked.timers.push({ name, law: null, period: 0, again: true }),
     every: (name, period) => asked.timers.push({ name, law: null, period, again: false }),
     cancel: name => asked.cancelled.push(name),

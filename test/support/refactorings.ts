@@ -1,15 +1,16 @@
 import type { AnyProtocol } from '../../src/algorithms/protocols/index.js'
-import type { Law } from '../../src/base/laws/index.js'
+import type { Distribution } from '../../src/base/distributions/index.js'
 
 const LONGER = 1.2
 /** The token of the added writes, which no protocol uses. */
 const ADDED = -1
 const added = [{ kind: 'put', key: 'added', value: true }] as const
 
-function longer(law: Law): Law {
-  if (law.kind === 'constant') return { ...law, value: law.value * LONGER }
-  if (law.kind === 'uniform') return { ...law, low: law.low * LONGER, high: law.high * LONGER }
-  throw new Error(`a timer has the distribution ${law.kind}`)
+function longer(distribution: Distribution): Distribution {
+  if (distribution.kind === 'constant') return { ...distribution, value: distribution.value * LONGER }
+  if (distribution.kind === 'uniform')
+    return { ...distribution, low: distribution.low * LONGER, high: distribution.high * LONGER }
+  throw new Error(`a timer has the distribution ${distribution.kind}`)
 }
 
 const withLongerTimes = (protocol: AnyProtocol): AnyProtocol => ({
@@ -17,7 +18,7 @@ const withLongerTimes = (protocol: AnyProtocol): AnyProtocol => ({
   step: (config, state, input, out) =>
     protocol.step(config, state, input, {
       ...out,
-      after: (name, law) => out.after(name, longer(law)),
+      after: (name, distribution) => out.after(name, longer(distribution)),
       every: (name, period) => out.every(name, period * LONGER),
       clock: () => out.clock() / LONGER,
     }),

@@ -1,14 +1,14 @@
-import type { Law } from '../../src/base/laws/index.js'
+import type { Distribution } from '../../src/base/distributions/index.js'
 import { DAY, YEAR } from '../../src/base/units/index.js'
 import type { ClusterNode, Domain, FailureMode, LinkClass, Scenario, Service } from '../../src/scenario/index.js'
 
 /** Building blocks for tests that speak of resolved scenarios, without a file in between. */
 
-export const constant = (value: number): Law => ({ kind: 'constant', value })
-export const exponential = (mean: number): Law => ({ kind: 'exponential', mean })
+export const constant = (value: number): Distribution => ({ kind: 'constant', value })
+export const exponential = (mean: number): Distribution => ({ kind: 'exponential', mean })
 export const nothing = constant(0)
 
-export function mode(lifetime: Law, repair: Law, more: Partial<FailureMode> = {}): FailureMode {
+export function mode(lifetime: Distribution, repair: Distribution, more: Partial<FailureMode> = {}): FailureMode {
   return {
     name: 'crash',
     lifetime,
@@ -55,7 +55,7 @@ export function service(id: string, members: readonly number[], more: Partial<Se
   }
 }
 
-export function link(latency: Law, more: Partial<LinkClass> = {}): LinkClass {
+export function link(latency: Distribution, more: Partial<LinkClass> = {}): LinkClass {
   return { name: 'default', latency, loss: 0, duplicate: 0, reorder: 0, overtaking: false, ...more }
 }
 

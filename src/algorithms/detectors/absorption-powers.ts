@@ -1,4 +1,4 @@
-import { type BeatLaw, good, NEGLIGIBLE } from './beat-law.js'
+import { type BeatDistribution, good, NEGLIGIBLE } from './beat-distribution.js'
 
 /**
  * Transitions over 2^i beats, for each i. `step[i]` holds the probability of going from state r to state s without
@@ -21,12 +21,12 @@ const MOST_DOUBLINGS = 52
  * up to one (Grassmann, Taksar and Heyman, Operations Research 33, 1985). A probability of 1e-15 per beat is still
  * accurate after 1e15 beats.
  */
-export function absorptionPowers(law: BeatLaw): AbsorptionPowers {
-  let { step, absorbed } = oneBeat(law)
+export function absorptionPowers(distribution: BeatDistribution): AbsorptionPowers {
+  let { step, absorbed } = oneBeat(distribution)
   const powers = { step: [step], absorbed: [absorbed], alive: [mend(step, absorbed)] }
   for (let i = 0; i < MOST_DOUBLINGS && powers.alive[i].some(mass => mass > NEGLIGIBLE); i++) {
     absorbed = absorbed.map((within, r) => within + product(step, r, absorbed))
-    step = squared(step, law.needed)
+    step = squared(step, distribution.needed)
     powers.step.push(step)
     powers.absorbed.push(absorbed)
     powers.alive.push(mend(step, absorbed))
@@ -56,13 +56,13 @@ export function invertPassage(powers: AbsorptionPowers, run: number, u: number):
   return beats + 1
 }
 
-function oneBeat(law: BeatLaw): { step: Float64Array; absorbed: Float64Array } {
-  const { needed, mild, veryLate } = law
+function oneBeat(distribution: BeatDistribution): { step: Float64Array; absorbed: Float64Array } {
+  const { needed, mild, veryLate } = distribution
   const step = new Float64Array(needed * needed)
   const absorbed = new Float64Array(needed).fill(veryLate)
   absorbed[needed - 1] += mild
   for (let r = 0; r < needed; r++) {
-    step[r * needed] = good(law)
+    step[r * needed] = good(distribution)
     if (r + 1 < needed) step[r * needed + r + 1] = mild
   }
   return { step, absorbed }

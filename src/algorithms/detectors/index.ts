@@ -1,5 +1,5 @@
 /** Failure detectors, and formulas for their detection times and false suspicions. */
-export type { Beat } from './beat-law.js'
+export type { Beat } from './beat-distribution.js'
 export type { DetectorConfig, DetectorState } from './detector-for.js'
 export { detectorFor, detectors } from './detector-for.js'
 export type { LossyLink } from './link-delay.js'

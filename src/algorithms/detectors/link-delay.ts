@@ -1,9 +1,9 @@
-import { type Law, survival } from '../../base/laws/index.js'
+import { type Distribution, survival } from '../../base/distributions/index.js'
 import { exp, log1p } from '../../base/numerics/index.js'
 
 /** A link that delivers in order. Losses and latencies are independent, and the mean latency must be finite. */
 export interface LossyLink {
-  readonly latency: Law
+  readonly latency: Distribution
   readonly loss: number
 }
 
@@ -23,7 +23,7 @@ const SINGLE_BEATS = 32
 const LONGEST = 2_251_799_813_685_248
 
 /** P(latency > x), for latencies that are rounded to whole microseconds. */
-export const lateBy = (latency: Law, x: number): number => (x < 0 ? 1 : survival(latency, x + 0.5))
+export const lateBy = (latency: Distribution, x: number): number => (x < 0 ? 1 : survival(latency, x + 0.5))
 
 /** P(delay <= x). A heartbeat is delayed by its own latency, and by every earlier one that is still on the link. */
 function delayCdf({ latency, loss }: LossyLink, heartbeat: number, x: number): number {
@@ -56,7 +56,7 @@ export function delayQuantile(link: LossyLink, heartbeat: number, share: number)
   return firstWhere(x => delayCdf(link, heartbeat, x) >= share)
 }
 
-/** The law of the delay of a delivered heartbeat. Halving finds the jumps of constant and measured latencies. */
+/** The distribution of the delay of a delivered heartbeat. Halving finds the jumps of constant and measured latencies. */
 export function delayCells(link: LossyLink, heartbeat: number): DelayCell[] {
   const cells: DelayCell[] = []
   const divide = (low: number, high: number, below: number, upTo: number): void => {

@@ -1,4 +1,4 @@
-import { type BeatLaw, good, NEGLIGIBLE } from './beat-law.js'
+import { type BeatDistribution, good, NEGLIGIBLE } from './beat-distribution.js'
 
 /**
  * The probability that the next beat is mild if absorption happens at exactly the n-th beat from now, at (n - 2) *
@@ -17,8 +17,8 @@ const ALIKE = 1 / 562949953421312
  * proportion to mild f(r + 1, n - 1), and good in proportion to good f(0, n - 1). Rows are computed until as many in a
  * row are equal as the recurrence looks back, because the odds have then converged, or until no run lasts that long.
  */
-export function passageOdds(law: BeatLaw): PassageOdds {
-  const { needed, mild, veryLate } = law
+export function passageOdds(distribution: BeatDistribution): PassageOdds {
+  const { needed, mild, veryLate } = distribution
   const f = new Float64Array(needed).fill(veryLate)
   f[needed - 1] += mild
   const alive = new Float64Array(needed).fill(1)
@@ -27,7 +27,7 @@ export function passageOdds(law: BeatLaw): PassageOdds {
     scale(f)
     const before = odds.length - needed
     let same = before >= 0
-    const recovered = good(law) * f[0]
+    const recovered = good(distribution) * f[0]
     for (let r = 0; r < needed; r++) {
       const worse = r + 1 < needed ? mild * f[r + 1] : 0
       f[r] = worse + recovered
@@ -36,7 +36,7 @@ export function passageOdds(law: BeatLaw): PassageOdds {
       same &&= Math.abs(now - odds[before + r]) <= ALIKE * now
     }
     alike = same ? alike + 1 : 0
-    if (outlived(law, alive) < NEGLIGIBLE) break
+    if (outlived(distribution, alive) < NEGLIGIBLE) break
   }
   return { mild: Float64Array.from(odds), rows: odds.length / needed }
 }
@@ -49,8 +49,9 @@ function scale(f: Float64Array): void {
 }
 
 /** Adds one beat. Returns the highest probability of surviving all beats so far. */
-function outlived(law: BeatLaw, alive: Float64Array): number {
-  const recovered = good(law) * alive[0]
-  for (let r = 0; r < alive.length; r++) alive[r] = recovered + (r + 1 < alive.length ? law.mild * alive[r + 1] : 0)
+function outlived(distribution: BeatDistribution, alive: Float64Array): number {
+  const recovered = good(distribution) * alive[0]
+  for (let r = 0; r < alive.length; r++)
+    alive[r] = recovered + (r + 1 < alive.length ? distribution.mild * alive[r + 1] : 0)
   return alive[0]
 }

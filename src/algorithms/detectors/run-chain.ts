@@ -1,5 +1,5 @@
 import { type AbsorptionPowers, absorptionPowers, invertPassage } from './absorption-powers.js'
-import { type Beat, type BeatLaw, good } from './beat-law.js'
+import { type Beat, type BeatDistribution, good } from './beat-distribution.js'
 import { requireWhole } from './checks.js'
 import { type PassageOdds, passageOdds } from './passage-odds.js'
 
@@ -12,7 +12,7 @@ import { type PassageOdds, passageOdds } from './passage-odds.js'
  * `firstPassage` draws the number of beats to the next candidate, and `nextBeat` then draws each beat given that
  * number. The beats are independent and have the same distribution as if drawn one by one.
  */
-export interface RunChain extends BeatLaw {
+export interface RunChain extends BeatDistribution {
   readonly powers: AbsorptionPowers
   readonly odds: PassageOdds
 }
@@ -21,7 +21,7 @@ const MOST_NEEDED = 64
 
 /**
  * Computes the tables of a chain: at most 53 matrices of needed by needed. For 8 they take well under a millisecond,
- * for 64 they take 30 ms and 2 MB. All links with equal laws share them. Both probabilities may be zero; there are no
+ * for 64 they take 30 ms and 2 MB. All links with equal distributions share them. Both probabilities may be zero; there are no
  * candidates then.
  *
  * @throws {RangeError} unless `needed` is a whole number from 1 to 64, and the probabilities are not negative and add
@@ -35,8 +35,8 @@ export function runChain(needed: number, mild: number, veryLate: number): RunCha
       `runChain: mild and veryLate must be probabilities of at most 1 together, not ${mild}, ${veryLate}`,
     )
   }
-  const law = { needed, mild, veryLate }
-  return { ...law, powers: absorptionPowers(law), odds: passageOdds(law) }
+  const distribution = { needed, mild, veryLate }
+  return { ...distribution, powers: absorptionPowers(distribution), odds: passageOdds(distribution) }
 }
 
 /**
@@ -98,7 +98,7 @@ export function meanPassage(chain: RunChain, run: number): number {
 }
 
 /** 1 + q + … + q^(terms - 1) and its last term, where q is the probability of a mild beat. */
-function geometric({ mild, needed }: BeatLaw, terms = needed): { sum: number; last: number } {
+function geometric({ mild, needed }: BeatDistribution, terms = needed): { sum: number; last: number } {
   let sum = 1
   let last = 1
   for (let i = 1; i < terms; i++) sum += last *= mild

@@ -1,4 +1,4 @@
-import { survivalQuantile } from '../../base/laws/index.js'
+import { survivalQuantile } from '../../base/distributions/index.js'
 import { type DelayCell, delayCells, delayQuantile, firstWhere, type LossyLink, lateBy } from './link-delay.js'
 
 /** How fast and how reliable a fixed time-out is on a link. Times are in microseconds. */

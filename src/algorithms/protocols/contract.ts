@@ -1,4 +1,4 @@
-import type { Law } from '../../base/laws/index.js'
+import type { Distribution } from '../../base/distributions/index.js'
 import type { Quorum } from '../quorum/index.js'
 import type { FailoverStep, Silence } from './failover.js'
 
@@ -78,7 +78,7 @@ export interface Effects<M> {
    */
   send(to: number, message: M): void
   /** Sets or replaces the timer `name`. It goes off once, after a time drawn from `law`, on the node's own clock. */
-  after(name: string, law: Law): void
+  after(name: string, distribution: Distribution): void
   /** Restarts the timer `name` with the time that was drawn before. Does nothing if the timer was never set. */
   again(name: string): void
   /**
@@ -107,7 +107,7 @@ export interface Effects<M> {
   /** A fact for traces and measures, such as `('role', 'leader')`. Never read back. */
   note(what: string, value: Plain): void
   /** A random draw, answered at once from a stream named after the process and the purpose. */
-  draw(purpose: string, law: Law): number
+  draw(purpose: string, distribution: Distribution): number
   /** Asks for the wall clock, which may step; answered by the input `clock`. */
   readClock(): void
   /**

@@ -1,4 +1,4 @@
-import { constant, type Law, mean } from '../../base/laws/index.js'
+import { constant, type Distribution, mean } from '../../base/distributions/index.js'
 
 /** The steps of a failover, in order. `attach`: replicas attach. `learn`: clients learn of the new leader. */
 export const failoverSteps = ['detect', 'agree', 'promote', 'attach', 'learn'] as const
@@ -8,7 +8,7 @@ export type FailoverStep = (typeof failoverSteps)[number]
 /** How the silence of a leader starts a failover. Times are in microseconds. */
 export interface Silence {
   /** Time from the last heartbeat until a watcher acts. Each watcher has its own draw. */
-  readonly timeout: Law
+  readonly timeout: Distribution
   readonly period: number
   readonly watchers: number
   /** Number of watchers that must miss the leader at the same time; 1 unless given. */
@@ -52,16 +52,16 @@ export function loweredValueOf(owner: Owner): number | null {
 }
 
 /** The owner of a step that waits for a time from `law`. */
-export const waitsFor = (setting: string, law: Law): Owner => ({ setting, value: mean(law) })
+export const waitsFor = (setting: string, distribution: Distribution): Owner => ({ setting, value: mean(distribution) })
 
 /** The owner of the detection where each follower has an election timer. */
-export function electionTimer(setting: string, law: Law, rest: Omit<Silence, 'timeout'>): Owner {
+export function electionTimer(setting: string, distribution: Distribution, rest: Omit<Silence, 'timeout'>): Owner {
   return {
-    ...waitsFor(setting, law),
+    ...waitsFor(setting, distribution),
     silence(factor) {
-      if (law.kind === 'constant') return { ...rest, timeout: constant(factor * law.value) }
-      if (law.kind !== 'uniform') return null
-      return { ...rest, timeout: { ...law, low: factor * law.low, high: factor * law.high } }
+      if (distribution.kind === 'constant') return { ...rest, timeout: constant(factor * distribution.value) }
+      if (distribution.kind !== 'uniform') return null
+      return { ...rest, timeout: { ...distribution, low: factor * distribution.low, high: factor * distribution.high } }
     },
   }
 }

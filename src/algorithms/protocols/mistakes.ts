@@ -1,9 +1,9 @@
-import { type Law, quantile, survival } from '../../base/laws/index.js'
+import { type Distribution, quantile, survival } from '../../base/distributions/index.js'
 import { pow } from '../../base/numerics/index.js'
 import type { Silence } from './failover.js'
 
 interface Link {
-  readonly latency: Law
+  readonly latency: Distribution
   readonly loss: number
 }
 

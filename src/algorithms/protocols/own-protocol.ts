@@ -5,7 +5,7 @@ import type { Traits } from './traits.js'
 import { type ClientWorkload, type Condition, wrongWorkload } from './workload.js'
 
 /**
- * The kind of a setting: a duration, a law of durations, a whole number, a share of one, a flag, or one of some words.
+ * The kind of a setting: a duration, a distribution of durations, a whole number, a share of one, a flag, or one of some words.
  */
 export type SettingKind = 'duration' | 'law' | 'count' | 'share' | 'flag' | 'choice'
 
@@ -21,7 +21,7 @@ export interface Setting {
 
 /**
  * A user's protocol: a module that exports `protocol`, `settings` and `traits`. Its configuration is `members` and the
- * settings under their names, with durations and laws in microseconds.
+ * settings under their names, with durations and distributions in microseconds.
  */
 export interface OwnProtocol {
   readonly name: string

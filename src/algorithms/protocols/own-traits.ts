@@ -1,5 +1,5 @@
 import { suggest } from '../../base/diagnostics/index.js'
-import type { Law } from '../../base/laws/index.js'
+import type { Distribution } from '../../base/distributions/index.js'
 import type { Traits } from './traits.js'
 import { usualTraits } from './traits.js'
 
@@ -64,6 +64,7 @@ interface Declared {
 /** All traits of a user's protocol. One of its settings is what it waits for, unless it states its waits. */
 export function completeTraits({ settings, traits }: Declared): Traits<unknown> {
   const times = Object.keys(settings).filter(key => settings[key].is === 'duration' || settings[key].is === 'law')
-  const waits = (config: unknown) => times.map(key => (config as { readonly [key: string]: Law | number })[key])
+  const waits = (config: unknown) =>
+    times.map(key => (config as { readonly [key: string]: Distribution | number })[key])
   return { ...ownTraits, waits, ...traits }
 }

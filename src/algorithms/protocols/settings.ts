@@ -1,4 +1,4 @@
-import type { Law } from '../../base/laws/index.js'
+import type { Distribution } from '../../base/distributions/index.js'
 import type { Quorum } from '../quorum/index.js'
 import type { Setting } from './own-protocol.js'
 import type { Releases } from './releases.js'
@@ -59,7 +59,7 @@ export interface ChosenQuorums {
 
 interface Values {
   readonly duration: number
-  readonly law: Law
+  readonly law: Distribution
   readonly count: number
   readonly share: number
   readonly flag: boolean

@@ -1,4 +1,4 @@
-import type { Law } from '../../base/laws/index.js'
+import type { Distribution } from '../../base/distributions/index.js'
 import type { Quorum } from '../quorum/index.js'
 import type { Invariant, MemberView, Plain, Symmetry } from './contract.js'
 
@@ -24,7 +24,7 @@ export interface Traits<C> {
   /** Whether a member may ever lead. */
   mayLead(config: C, member: number): boolean
   /** The longest waits of a member, after which the protocol has settled. */
-  waits(config: C): readonly (Law | number)[]
+  waits(config: C): readonly (Distribution | number)[]
   /** The longest silence of a leader that followers tolerate, in microseconds; twice the shortest (`Listening`) unless given. */
   patience?(config: C): number
   readonly orders: Orders

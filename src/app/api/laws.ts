@@ -4,6 +4,8 @@ export {
   cdf,
   coefficientOfVariation,
   constant,
+  type Distribution as Law,
+  DistributionError as LawError,
   describe,
   empirical,
   equilibriumCdf,
@@ -13,8 +15,6 @@ export {
   exponential,
   gamma,
   hyperexponential,
-  type Law,
-  LawError,
   lognormal,
   mean,
   mixture,
@@ -28,4 +28,4 @@ export {
   uniform,
   variance,
   weibull,
-} from '../../base/laws/index.js'
+} from '../../base/distributions/index.js'

@@ -52,11 +52,13 @@ export function binomial(n: number, m: number, p: number, q = 1 - p): number {
  *
  * @param q 1 - p, which may have more precision than p gives
  */
-export function binomialLaw(n: number, p: number, q = 1 - p): Float64Array {
-  const law = new Float64Array(n + 1)
+export function binomialDistribution(n: number, p: number, q = 1 - p): Float64Array {
+  const distribution = new Float64Array(n + 1)
   const mode = p === 0 ? 0 : q === 0 ? n : Math.min(n, Math.floor((n + 1) * p))
-  law[mode] = binomial(n, mode, p, q)
-  for (let m = mode; m > 0 && law[m] > 0; m--) law[m - 1] = law[m] * (m / (n - m + 1)) * (q / p)
-  for (let m = mode; m < n && law[m] > 0; m++) law[m + 1] = law[m] * ((n - m) / (m + 1)) * (p / q)
-  return law
+  distribution[mode] = binomial(n, mode, p, q)
+  for (let m = mode; m > 0 && distribution[m] > 0; m--)
+    distribution[m - 1] = distribution[m] * (m / (n - m + 1)) * (q / p)
+  for (let m = mode; m < n && distribution[m] > 0; m++)
+    distribution[m + 1] = distribution[m] * ((n - m) / (m + 1)) * (p / q)
+  return distribution
 }

@@ -28,7 +28,7 @@ function peak(a: number, b: number): number {
   return (gammaPeak(a) * gammaPeak(b)) / gammaPeak(a + b)
 }
 
-/** log(x^a y^b / B(a,b)): x y times the density of the beta law. */
+/** log(x^a y^b / B(a,b)): x y times the density of the beta distribution. */
 export function logBetaWeight(a: number, b: number, at: UnitPoint): number {
   return log(peak(a, b)) - pairDeviance(a, b, at, excess(a, b, at))
 }

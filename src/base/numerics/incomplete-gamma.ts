@@ -6,7 +6,7 @@ import { deviance, gammaPeak } from './saddle-point.js'
 
 const TWO_PI = 6.283185307179586
 
-/** x^a e^-x / Γ(a): x times the density of the gamma law of shape a. */
+/** x^a e^-x / Γ(a): x times the density of the gamma distribution of shape a. */
 function gammaWeight(a: number, x: number): number {
   return gammaPeak(a) * exp(-deviance(a, x))
 }

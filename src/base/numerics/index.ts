@@ -7,7 +7,7 @@
  * Microsystems, Inc. All rights reserved. Permission to use, copy, modify, and distribute this software is freely
  * granted, provided that this notice is preserved.
  */
-export { binomial, binomialLaw, binomialTail, choose } from './binomial.js'
+export { binomial, binomialDistribution, binomialTail, choose } from './binomial.js'
 export { erf, erfc } from './error-function.js'
 export { exp, expm1 } from './exp.js'
 export { groupBy } from './group-by.js'

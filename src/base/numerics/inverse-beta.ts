@@ -39,7 +39,7 @@ export function inverseBetaOdds(a: number, b: number, p: number, q: number): num
 }
 
 /**
- * The x with I_x(a,b) = p: the quantile of the beta law. It requires a, b > 0 and 0 <= p <= 1, otherwise it is NaN. The
+ * The x with I_x(a,b) = p: the quantile of the beta distribution. It requires a, b > 0 and 0 <= p <= 1, otherwise it is NaN. The
  * relative error is below 1e-13 for a, b >= 0.01. For an x very near 1, compute its distance as 1 - x = inverseBetaI(b,
  * a, 1 - p).
  */

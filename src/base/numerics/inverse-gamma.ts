@@ -51,7 +51,7 @@ function inverse(a: number, p: number, q: number): number {
 }
 
 /**
- * The x with P(a,x) = p: the quantile of the gamma law of shape `a` and scale 1. It requires a > 0 and 0 <= p <= 1,
+ * The x with P(a,x) = p: the quantile of the gamma distribution of shape `a` and scale 1. It requires a > 0 and 0 <= p <= 1,
  * otherwise it is NaN. The relative error is below 1e-13 for a >= 0.01.
  */
 export function inverseGammaP(a: number, p: number): number {

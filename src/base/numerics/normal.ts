@@ -8,7 +8,7 @@ const SQRT_HALF_LOW = -4.833646656726457e-17
 const ONE_OVER_SQRT_PI = 0.5641895835477563
 
 /**
- * The distribution function of the standard normal law. The relative error is below 1e-15 for normal results, including
+ * The distribution function of the standard normal distribution. The relative error is below 1e-15 for normal results, including
  * the lower tail.
  */
 export function normalCdf(z: number): number {

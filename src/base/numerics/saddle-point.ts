@@ -3,7 +3,7 @@ import { log, log1p } from './log.js'
 import { logGamma, logGammaOnePlus } from './log-gamma.js'
 
 /**
- * The densities of the gamma and beta laws are exponentials of differences of large numbers. Loader's saddle-point form
+ * The densities of the gamma and beta distributions are exponentials of differences of large numbers. Loader's saddle-point form
  * (C. Loader, "Fast and accurate computation of binomial probabilities", 2000) computes the small difference directly,
  * from a deviance and the error of Stirling's formula.
  */

@@ -13,10 +13,10 @@ function nearlyNormalQuantile(p: number, dof: number): number {
 }
 
 /**
- * The quantile of Student's law with `dof` degrees of freedom (any positive number; Infinity gives the normal law).
+ * The quantile of Student's law with `dof` degrees of freedom (any positive number; Infinity gives the normal distribution).
  * ∓Infinity at 0 and 1, NaN outside. Relative error below 1e-13.
  *
- * t²/(dof + t²) has the beta law of ½ and dof/2.
+ * t²/(dof + t²) has the beta distribution of ½ and dof/2.
  */
 export function studentQuantile(p: number, dof: number): number {
   if (!(p >= 0 && p <= 1 && dof > 0)) return NaN

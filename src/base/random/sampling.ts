@@ -1,94 +1,98 @@
-import type { Law } from '../laws/index.js'
-import { equilibriumQuantile, LawError, mean, quantile } from '../laws/index.js'
+import type { Distribution } from '../distributions/index.js'
+import { DistributionError, equilibriumQuantile, mean, quantile } from '../distributions/index.js'
 import { exp, log, pow } from '../numerics/index.js'
 import type { Stream } from './stream.js'
 
-/** A draw of the law, in the law's own unit and not rounded. */
-export function sample(law: Law, stream: Stream): number {
-  switch (law.kind) {
+/** A draw of the distribution, in the distribution's own unit and not rounded. */
+export function sample(distribution: Distribution, stream: Stream): number {
+  switch (distribution.kind) {
     case 'constant':
-      return law.value
+      return distribution.value
     case 'uniform':
-      return law.low + (law.high - law.low) * stream.unit()
+      return distribution.low + (distribution.high - distribution.low) * stream.unit()
     case 'exponential':
-      return law.mean * stream.exponential()
+      return distribution.mean * stream.exponential()
     case 'weibull':
-      return law.scale * pow(stream.exponential(), 1 / law.shape)
+      return distribution.scale * pow(stream.exponential(), 1 / distribution.shape)
     case 'lognormal':
-      return exp(law.mu + law.sigma * stream.normal())
+      return exp(distribution.mu + distribution.sigma * stream.normal())
     case 'gamma':
-      return law.scale * standardGamma(law.shape, stream)
+      return distribution.scale * standardGamma(distribution.shape, stream)
     case 'pareto':
-      return law.minimum * exp(stream.exponential() / law.shape)
+      return distribution.minimum * exp(stream.exponential() / distribution.shape)
     case 'mixture': {
       let rest = stream.unit()
-      for (const part of law.parts) {
+      for (const part of distribution.parts) {
         rest -= part.weight
         if (rest < 0) return sample(part.law, stream)
       }
-      return sample(law.parts[law.parts.length - 1].law, stream)
+      return sample(distribution.parts[distribution.parts.length - 1].law, stream)
     }
     case 'truncated':
-      return truncatedDraw(law, stream)
+      return truncatedDraw(distribution, stream)
     case 'shifted':
-      return law.by + sample(law.law, stream)
+      return distribution.by + sample(distribution.law, stream)
     case 'empirical':
-      return law.values[stream.below(law.values.length)]
+      return distribution.values[stream.below(distribution.values.length)]
   }
 }
 
 /**
- * A draw of the residual life in equilibrium. If the law allows, a life is drawn in proportion to its length, because a
+ * A draw of the residual life in equilibrium. If the distribution allows, a life is drawn in proportion to its length, because a
  * random moment is more likely to be in a long life. It is then cut at a uniform place.
  *
- * @throws {LawError} if the law has no finite mean, and hence no equilibrium
+ * @throws {DistributionError} if the distribution has no finite mean, and hence no equilibrium
  */
-export function sampleEquilibrium(law: Law, stream: Stream): number {
-  const whole = law.kind === 'exponential' ? law.mean : mean(law)
-  if (whole === Infinity) throw new LawError(law.kind, 'mean', whole, 'finite for an equilibrium to exist')
+export function sampleEquilibrium(distribution: Distribution, stream: Stream): number {
+  const whole = distribution.kind === 'exponential' ? distribution.mean : mean(distribution)
+  if (whole === Infinity)
+    throw new DistributionError(distribution.kind, 'mean', whole, 'finite for an equilibrium to exist')
   if (whole === 0) return 0
-  switch (law.kind) {
+  switch (distribution.kind) {
     case 'constant':
-      return law.value * stream.unit()
+      return distribution.value * stream.unit()
     case 'uniform': {
-      const life = Math.sqrt(law.low * law.low + (law.high - law.low) * (law.high + law.low) * stream.unit())
+      const life = Math.sqrt(
+        distribution.low * distribution.low +
+          (distribution.high - distribution.low) * (distribution.high + distribution.low) * stream.unit(),
+      )
       return life * stream.unit()
     }
     case 'exponential':
-      return sample(law, stream)
+      return sample(distribution, stream)
     case 'weibull': {
-      const life = law.scale * pow(standardGamma(1 + 1 / law.shape, stream), 1 / law.shape)
+      const life = distribution.scale * pow(standardGamma(1 + 1 / distribution.shape, stream), 1 / distribution.shape)
       return life * stream.unit()
     }
     case 'lognormal': {
-      const life = exp(law.mu + law.sigma * (law.sigma + stream.normal()))
+      const life = exp(distribution.mu + distribution.sigma * (distribution.sigma + stream.normal()))
       return life * stream.unit()
     }
     case 'gamma':
-      return law.scale * standardGamma(law.shape + 1, stream) * stream.unit()
+      return distribution.scale * standardGamma(distribution.shape + 1, stream) * stream.unit()
     case 'mixture': {
       let rest = stream.unit() * whole
-      for (const part of law.parts) {
+      for (const part of distribution.parts) {
         rest -= part.weight * mean(part.law)
         if (rest < 0) return sampleEquilibrium(part.law, stream)
       }
-      return sampleEquilibrium(law.parts[law.parts.length - 1].law, stream)
+      return sampleEquilibrium(distribution.parts[distribution.parts.length - 1].law, stream)
     }
     case 'shifted': {
       const place = stream.unit() * whole
-      return place < law.by ? place : law.by + sampleEquilibrium(law.law, stream)
+      return place < distribution.by ? place : distribution.by + sampleEquilibrium(distribution.law, stream)
     }
     case 'empirical': {
-      let rest = stream.unit() * whole * law.values.length
-      for (const value of law.values) {
+      let rest = stream.unit() * whole * distribution.values.length
+      for (const value of distribution.values) {
         rest -= value
         if (rest < 0) return value * stream.unit()
       }
-      return law.values[law.values.length - 1] * stream.unit()
+      return distribution.values[distribution.values.length - 1] * stream.unit()
     }
     case 'pareto':
     case 'truncated':
-      return equilibriumQuantile(law, stream.openUnit())
+      return equilibriumQuantile(distribution, stream.openUnit())
   }
 }
 
@@ -98,12 +102,12 @@ const TRIES = 4
  * Tries a few plain draws first, because most truncations cut off little. Then it uses inversion, which costs more but
  * always succeeds. Both have the same distribution, so the result does too.
  */
-function truncatedDraw(law: Extract<Law, { kind: 'truncated' }>, stream: Stream): number {
+function truncatedDraw(distribution: Extract<Distribution, { kind: 'truncated' }>, stream: Stream): number {
   for (let tries = 0; tries < TRIES; tries++) {
-    const x = sample(law.law, stream)
-    if (x >= law.low && x <= law.high) return x
+    const x = sample(distribution.law, stream)
+    if (x >= distribution.low && x <= distribution.high) return x
   }
-  return quantile(law, stream.openUnit())
+  return quantile(distribution, stream.openUnit())
 }
 
 /** Marsaglia and Tsang, A simple method for generating gamma variables, 2000; scale one. */

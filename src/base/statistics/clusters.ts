@@ -13,7 +13,7 @@ export interface Ranks {
  *
  * They are the ranks of an independent sample (binomial tails) of the effective size: the size at which the share below
  * the quantile has the same variance. The R package survey bounds a proportion in this way (`svyciprop`, method beta,
- * after Korn & Graubard). So the interval is as skewed as the law, and exact for independent values. The variance from
+ * after Korn & Graubard). So the interval is as skewed as the distribution, and exact for independent values. The variance from
  * few trials is uncertain, so Student's quantile widens the interval on the scale of the log odds.
  *
  * @param influences what each trial adds to the error of the share of values up to the quantile; the values of a single
@@ -38,7 +38,7 @@ export function quantileRanks(p: number, count: number, influences: readonly num
 const oddsOf = (share: number): number => share / (1 - share)
 
 /**
- * The ranks for `count` values, of which `size` are independent. Between whole numbers the binomial law is continued by
+ * The ranks for `count` values, of which `size` are independent. Between whole numbers the binomial distribution is continued by
  * the beta function.
  */
 function independentRanks(p: number, count: number, size: number, level: number): Ranks {

@@ -13,7 +13,7 @@ export interface TailDiagnosis {
   readonly heavy: boolean
 }
 
-/** With fewer values an exponential law would too often look heavy-tailed. */
+/** With fewer values an exponential distribution would too often look heavy-tailed. */
 const ENOUGH_VALUES = 50
 const HEAVY_CV2 = 3
 const HEAVY_TAIL_INDEX = 2
@@ -25,7 +25,7 @@ const HEAVY_TAIL_INDEX = 2
  *
  * At 100 values it warns of 3 % of exponential samples, 40 % of Weibull samples of shape 0.7, and more than 80 % of
  * lognormal ones with sigma 1.4. At 300 values the shares are 0 %, 17 % and 85 %. The absence of a warning proves
- * nothing: a sample that lacks its rare long values looks harmless. If the law is known, its own coefficient of
+ * nothing: a sample that lacks its rare long values looks harmless. If the distribution is known, its own coefficient of
  * variation is more reliable.
  */
 export function diagnoseTail(values: ArrayLike<number>): TailDiagnosis | null {

@@ -22,8 +22,8 @@ export interface NoOutageBound {
 }
 
 /**
- * Exact bounds for a study without an outage: for the rate of outages by the Poisson law, and for the share of trials
- * with an outage by the binomial law (Clopper & Pearson 1934 without hits). They are one-sided, because neither can be
+ * Exact bounds for a study without an outage: for the rate of outages by the Poisson distribution, and for the share of trials
+ * with an outage by the binomial distribution (Clopper & Pearson 1934 without hits). They are one-sided, because neither can be
  * below zero.
  *
  * @throws RangeError without a trial or measured time

@@ -3,7 +3,7 @@ import { type Interval, requireCount, requireLevel } from './interval.js'
 
 /**
  * The exact interval for the rate of a Poisson process with `events` in `exposure`, in events per unit of exposure. Its
- * coverage is at least `level`. Garwood 1936, by quantiles of the gamma law (half of chi-square's).
+ * coverage is at least `level`. Garwood 1936, by quantiles of the gamma distribution (half of chi-square's).
  *
  * @throws RangeError unless `events` is whole and exposure > 0
  */

@@ -4,7 +4,7 @@ import { type Share, spreadOf } from './ratio.js'
 
 /**
  * The exact interval for a proportion with `hits` among `total` independent draws. Its coverage is at least `level` for
- * every proportion, and higher near 0 and 1. Clopper & Pearson 1934, by quantiles of the beta law.
+ * every proportion, and higher near 0 and 1. Clopper & Pearson 1934, by quantiles of the beta distribution.
  *
  * @throws RangeError unless 0 <= hits <= total are whole and total > 0
  */

@@ -61,8 +61,8 @@ export function quantileTable(values: ArrayLike<number>): QuantileTable | null {
 }
 
 /**
- * The interval for the p-quantile of a continuous law, between two ordered values of an independent sample. It assumes
- * nothing else about the law and covers at least `level` (David & Nagaraja 2003, section 7.1). Null if the sample is
+ * The interval for the p-quantile of a continuous distribution, between two ordered values of an independent sample. It assumes
+ * nothing else about the distribution and covers at least `level` (David & Nagaraja 2003, section 7.1). Null if the sample is
  * too small to bound the quantile on both sides: the 99th percentile needs 368 values at 95 %.
  */
 export function quantileInterval(values: ArrayLike<number>, p: number, level = 0.95): Interval | null {

@@ -154,7 +154,7 @@ function lastUpTo(times: readonly number[], time: number): number {
 
 /**
  * The mean length, with an interval that takes censored lengths into account. The distribution beyond the longest
- * observed length is extrapolated by a Weibull law through the estimate there and at its middle. The interval allows
+ * observed length is extrapolated by a Weibull distribution through the estimate there and at its middle. The interval allows
  * for half and for twice that part. Null if more than a quarter of the lengths exceed all observed ends.
  */
 export function lengthMean(trials: Sample, level = 0.95): Interval | null {

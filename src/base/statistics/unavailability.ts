@@ -17,7 +17,7 @@ export interface UnavailabilityData {
   readonly trials: readonly TrialDowntime[]
   /** The cycles of all trials (`cyclesOf`), in order. They are needed for a good interval from few trials. */
   readonly cycles?: readonly Cycle[]
-  /** The mean outage by the scenario's laws, used if no outage occurred. Without it nothing is assumed. */
+  /** The mean outage by the scenario's distributions, used if no outage occurred. Without it nothing is assumed. */
   readonly meanOutage?: number
   /** The number of trials, if each of `trials` is the sum of several. */
   readonly count?: number
@@ -88,7 +88,7 @@ function withoutUpTime(trials: number, level: number): Interval {
 
 /**
  * With n exponential up times and n exponential outages, the odds of being down divided by their true value follow the
- * F law with 2n and 2n degrees of freedom.
+ * F distribution with 2n and 2n degrees of freedom.
  */
 function markovInterval(trials: readonly TrialDowntime[], value: number, level: number): Interval {
   const outages = Math.max(1, sum(trials.map(trial => trial.outages)))

@@ -6,7 +6,7 @@ import { accept, type Parsed, parseCorrecting, type Refusal, refuse, refuseWitho
 /** The longest duration: 285 years, within 2^53 µs. */
 export const LONGEST_DURATION = 285 * YEAR
 
-/** The longest mean, scale or other parameter of a law. */
+/** The longest mean, scale or other parameter of a distribution. */
 export const LONGEST_MEAN = 1_000_000_000 * YEAR
 
 const UNIT_LIST = 'us, ms, s, m, h, d, w, y'
@@ -111,7 +111,7 @@ function readDuration(text: string): Parsed<number> {
 }
 
 /**
- * Like `parseDuration`, for a parameter of a law. It may be longer than a simulation: disks are sold with a mean time
+ * Like `parseDuration`, for a parameter of a distribution. It may be longer than a simulation: disks are sold with a mean time
  * to failure of 2.5 million hours. The result is exact up to 2^53 µs, and the nearest double beyond. Values above a
  * billion years are refused.
  */

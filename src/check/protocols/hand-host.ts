@@ -7,7 +7,7 @@ import {
   type Stored,
   traitsFor,
 } from '../../algorithms/protocols/index.js'
-import { quantile } from '../../base/laws/index.js'
+import { quantile } from '../../base/distributions/index.js'
 import { Host } from './host/host.js'
 import { dueAfter, earliest, timerOf } from './host/member.js'
 import { obstacle } from './host/obstacle.js'
@@ -31,7 +31,7 @@ const MOST_STEPS = 100_000
 
 /**
  * Drives the members of a protocol by hand. Nothing happens by itself: messages wait for `deliver`, writes for `sync`,
- * and timers for `fire` or `advance`. A random draw gives the median of its law. A step that cannot happen throws.
+ * and timers for `fire` or `advance`. A random draw gives the median of its distribution. A step that cannot happen throws.
  */
 export class HandHost<C extends { readonly members: number }, S, M> {
   /** The first answer to each request, by its id. */
@@ -54,7 +54,7 @@ export class HandHost<C extends { readonly members: number }, S, M> {
     this.#host = new Host(
       subject,
       [],
-      { draw: law => quantile(law, 0.5), sent: envelope => this.#flying.push(envelope) },
+      { draw: distribution => quantile(distribution, 0.5), sent: envelope => this.#flying.push(envelope) },
       judge,
     )
     for (const [m, member] of this.#host.members.entries()) member.storage = new MemoryStorage(disks[m])
@@ -124,7 +124,7 @@ export class HandHost<C extends { readonly members: number }, S, M> {
     this.#perform(stepOf('timer', member, { text: name }))
   }
 
-  /** Lets microseconds pass. Timers go off after the median of their laws. */
+  /** Lets microseconds pass. Timers go off after the median of their distributions. */
   advance(time: number): void {
     if (!(Number.isFinite(time) && time >= 0)) throw new TypeError('the time must be a number of microseconds')
     const host = this.#host

@@ -6,7 +6,7 @@ import {
   traitsFor,
   wrongForChecking,
 } from '../../algorithms/protocols/index.js'
-import { quantile } from '../../base/laws/index.js'
+import { quantile } from '../../base/distributions/index.js'
 import { SECOND } from '../../base/units/index.js'
 import { withMetric } from '../../results/index.js'
 import type { Scenario, Service } from '../../scenario/index.js'

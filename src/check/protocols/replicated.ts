@@ -4,7 +4,7 @@ import {
   modelWithPrimary,
   type ReplicationModel,
 } from '../../algorithms/protocols/replication/index.js'
-import { quantile } from '../../base/laws/index.js'
+import { quantile } from '../../base/distributions/index.js'
 import { DAY, MILLISECOND, SECOND } from '../../base/units/index.js'
 import { countsWrites, isAbout } from '../../results/index.js'
 import { clocksDiffer } from '../../scenario/consistency/index.js'

@@ -1,4 +1,4 @@
-import { quantile } from '../../base/laws/index.js'
+import { quantile } from '../../base/distributions/index.js'
 import { CheckError } from './check-error.js'
 import { audit } from './host/audit.js'
 import { Host } from './host/host.js'
@@ -26,7 +26,7 @@ const FIRST_VALUE = 4700
 /** Runs a protocol without faults, to learn its times and what it does for clients. With `atStart` no time passes. */
 function survey(subject: Subject, atStart: boolean, census?: TimerCensus, firstValue = FIRST_VALUE): Survey {
   const monitor = new Monitor(subject)
-  const host = new Host(subject, [], { draw: law => quantile(law, 0.5) }, monitor)
+  const host = new Host(subject, [], { draw: distribution => quantile(distribution, 0.5) }, monitor)
   census?.watch(host)
   host.start()
   host.written = firstValue
@@ -57,7 +57,9 @@ function survey(subject: Subject, atStart: boolean, census?: TimerCensus, firstV
   const pace = Math.ceil(host.steps.length * Math.min(1, subject.patience / (host.now + 1)))
   const term = Math.max(...host.members.map(({ status }) => status?.term ?? 0))
   const waits = host.members.flatMap(({ timers }) =>
-    timers.filter(({ name }) => !isRuntimeTimer(subject.protocol, name)).map(({ law }) => quantile(law, 0.5)),
+    timers
+      .filter(({ name }) => !isRuntimeTimer(subject.protocol, name))
+      .map(({ law: distribution }) => quantile(distribution, 0.5)),
   )
   return { liveness, host, monitor, applies: applies(), pace, term, waits, violation: monitor.violation }
 }

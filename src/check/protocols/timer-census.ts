@@ -1,4 +1,4 @@
-import { quantile } from '../../base/laws/index.js'
+import { quantile } from '../../base/distributions/index.js'
 import { formatDuration } from '../../base/units/index.js'
 import { placeIn } from './host/contract.js'
 import type { Host } from './host/host.js'
@@ -71,8 +71,8 @@ export class TimerCensus {
     return this.#hosts.toSorted((a, b) => b.steps.length - a.steps.length)[0]
   }
 
-  #note({ subject }: Host, { name, law }: Timer, count: number): void {
-    const length = quantile(law, 0.5)
+  #note({ subject }: Host, { name, law: distribution }: Timer, count: number): void {
+    const length = quantile(distribution, 0.5)
     const isLongest = length > (this.#longest?.length ?? -1)
     // A stack takes as long as several steps, so it is read ever more rarely.
     const isPowerOfTwo = (count & (count - 1)) === 0

@@ -1,4 +1,4 @@
-import { type Law, mean, variance } from '../../base/laws/index.js'
+import { type Distribution, mean, variance } from '../../base/distributions/index.js'
 import { memoryOf } from '../faults/common-causes.js'
 import type { RepairNeeds } from '../faults/crews.js'
 import { leaderStruck, natureOf, nodesStruck, processFaultsOn, repairSteps } from '../faults/fault-kinds.js'
@@ -270,10 +270,10 @@ const MOST_VARIATION = 0.05
 const MOST_DRIFT = 0.25
 
 /** Sources that start new at the same time, and whose cycles hardly vary, keep their phases to each other. */
-function keepsPhase({ start, horizon }: Scenario, cycle: readonly Law[]): boolean {
+function keepsPhase({ start, horizon }: Scenario, cycle: readonly Distribution[]): boolean {
   if (start === 'steady' || cycle[0].kind === 'exponential') return false
-  const length = cycle.reduce((sum, law) => sum + mean(law), 0)
-  const variation = Math.sqrt(cycle.reduce((sum, law) => sum + variance(law), 0)) / length
+  const length = cycle.reduce((sum, distribution) => sum + mean(distribution), 0)
+  const variation = Math.sqrt(cycle.reduce((sum, distribution) => sum + variance(distribution), 0)) / length
   return variation < MOST_VARIATION && variation * Math.sqrt(horizon / length) < MOST_DRIFT
 }
 

@@ -7,8 +7,8 @@ import {
   discreteOf,
   discreteSum,
   kthSmallest,
-} from '../../base/laws/discrete/index.js'
-import type { Law } from '../../base/laws/index.js'
+} from '../../base/distributions/discrete/index.js'
+import type { Distribution } from '../../base/distributions/index.js'
 import { byText, sum } from '../../base/numerics/index.js'
 import { SECOND } from '../../base/units/index.js'
 import type { Scenario } from '../scenario.js'
@@ -26,8 +26,8 @@ export class SteadyRates {
   readonly #ordersWrites: boolean
   /** The rate of the requests that members take in turn; 0 if they do not. */
   readonly #inTurns: number
-  readonly #laws: Law[] = []
-  readonly #places = new Map<Law | string, number>()
+  readonly #distributions: Distribution[] = []
+  readonly #places = new Map<Distribution | string, number>()
   readonly #lag: Way
   /** By load, the time from an acknowledgement at a coordinator until a read that follows it has begun at one. */
   readonly #turns: readonly Way[]
@@ -53,15 +53,15 @@ export class SteadyRates {
     this.#turns = load.map(({ work }) => this.wayOf([...toClients, ...(isEven && work !== undefined ? [work] : [])]))
   }
 
-  /** Equal laws have the same index. */
-  wayOf(laws: readonly Law[]): Way {
-    return laws.map(law => {
-      if (!this.#places.has(law)) {
-        const text = JSON.stringify(law)
-        if (!this.#places.has(text)) this.#places.set(text, this.#laws.push(law) - 1)
-        this.#places.set(law, this.#places.get(text)!)
+  /** Equal distributions have the same index. */
+  wayOf(distributions: readonly Distribution[]): Way {
+    return distributions.map(distribution => {
+      if (!this.#places.has(distribution)) {
+        const text = JSON.stringify(distribution)
+        if (!this.#places.has(text)) this.#places.set(text, this.#distributions.push(distribution) - 1)
+        this.#places.set(distribution, this.#places.get(text)!)
       }
-      return this.#places.get(law)!
+      return this.#places.get(distribution)!
     })
   }
 
@@ -155,7 +155,7 @@ export class SteadyRates {
     if (way === null || way.length === 0) return certainly(way === null ? Infinity : 0)
     return remembered(this.#delays, way.join(), () =>
       way.length === 1
-        ? discreteOf(this.#laws[way[0]])
+        ? discreteOf(this.#distributions[way[0]])
         : discreteSum(this.#delayOf(way.slice(0, -1)), this.#delayOf(way.slice(-1))),
     )
   }

@@ -1,4 +1,4 @@
-import { type Law, mean } from '../../base/laws/index.js'
+import { type Distribution, mean } from '../../base/distributions/index.js'
 import type { Hours } from '../../base/units/index.js'
 
 /** People who repair. Each does one job at a time. Of the jobs that are ready, the one that failed first goes first. */
@@ -8,13 +8,16 @@ export interface Crew {
   /** When a job may begin; absent for always. Time 0 is the start of measuring. A job goes on past closing time. */
   readonly hours?: Hours
   /** Time from taking a job until work begins, during which the person is occupied; absent for none. */
-  readonly response?: Law
+  readonly response?: Distribution
   /** Present if it takes jobs at any time, and responds by the hour. `response` is then that at a random time. */
-  readonly onCall?: { readonly hours: Hours; readonly within: Law; readonly outside: Law }
+  readonly onCall?: { readonly hours: Hours; readonly within: Distribution; readonly outside: Distribution }
 }
 
 /** The responses of a crew on call with the lower and the higher mean. Bounds use them, because the hour is not known. */
-export function responsesOf({ within, outside }: NonNullable<Crew['onCall']>): { faster: Law; slower: Law } {
+export function responsesOf({ within, outside }: NonNullable<Crew['onCall']>): {
+  faster: Distribution
+  slower: Distribution
+} {
   return mean(within) <= mean(outside) ? { faster: within, slower: outside } : { faster: outside, slower: within }
 }
 
@@ -25,7 +28,7 @@ export interface SpareStock {
   /** The number of spares while none is on order. */
   readonly count: number
   /** Time from an order to its delivery. Deliveries are independent. */
-  readonly restock: Law
+  readonly restock: Distribution
 }
 
 /** What a repair waits for: indices into `Scenario.crews` and `Scenario.spares`, each absent for nothing. */

@@ -1,5 +1,5 @@
 /** Random faults that begin only within hours. Their lifetimes pass only within them. */
-import { mean, quantile } from '../../base/laws/index.js'
+import { mean, quantile } from '../../base/distributions/index.js'
 import { afterOpenTime, type Hours, openShare, openTimeUntil, WEEK } from '../../base/units/index.js'
 import type { Fault } from '../scenario.js'
 
@@ -14,14 +14,14 @@ const LENGTHS = 64
  */
 export function paceOf({ when, duration, probability = 1, hits }: Fault): number {
   if (when.kind !== 'law' || when.hours === undefined || when.waits) return 1
-  const { hours, law } = when
+  const { hours, law: distribution } = when
   // The time to the next shock counts from the beginning of the last.
   if (hits !== undefined) return openShare(hours)
   const lengths =
     duration.kind === 'constant'
       ? [duration.value]
       : Array.from({ length: LENGTHS }, (_, i) => quantile(duration, (i + 0.5) / LENGTHS))
-  return openShare(hours) - (probability * meanOf(lengths.map(length => excessOf(hours, length)))) / mean(law)
+  return openShare(hours) - (probability * meanOf(lengths.map(length => excessOf(hours, length)))) / mean(distribution)
 }
 
 /** By how much a fault that begins within the hours covers more of them than one that begins at any time. */

@@ -1,4 +1,4 @@
-import { constant, type Law, mean, shifted } from '../../base/laws/index.js'
+import { constant, type Distribution, mean, shifted } from '../../base/distributions/index.js'
 import type { Fault, FaultEffect, Repair, Scenario } from '../scenario.js'
 import { strikesProcess } from '../services/processes.js'
 
@@ -122,14 +122,14 @@ export const serviceStruck = (effect: FaultEffect): number =>
   effect.kind === 'errors' && effect.share > 0 ? effect.service : -1
 
 /** The distributions of the steps of a fault, in order. Their sum is its length. */
-export const repairSteps = ({ duration, repair }: Pick<Fault, 'duration' | 'repair'>): Law[] =>
+export const repairSteps = ({ duration, repair }: Pick<Fault, 'duration' | 'repair'>): Distribution[] =>
   repair === undefined ? [duration] : [repair.detect, repair.diagnose, repair.repair, repair.restore]
 
 /** The longest random phase, after the others with their mean lengths. It is exact if at most one phase is random. */
-export function lengthOfRepair({ detect, diagnose, repair, restore }: Repair): Law {
+export function lengthOfRepair({ detect, diagnose, repair, restore }: Repair): Distribution {
   const phases = [detect, diagnose, repair, restore]
   const [longest] = phases.filter(({ kind }) => kind !== 'constant').sort((a, b) => mean(b) - mean(a))
-  const others = phases.filter(law => law !== longest).map(mean)
+  const others = phases.filter(distribution => distribution !== longest).map(mean)
   const rest = others.reduce((sum, length) => (length < Infinity ? sum + length : sum), 0)
   return longest === undefined ? constant(rest) : shifted(longest, rest)
 }

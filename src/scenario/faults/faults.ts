@@ -1,4 +1,4 @@
-import type { Law } from '../../base/laws/index.js'
+import type { Distribution } from '../../base/distributions/index.js'
 import type { Hours } from '../../base/units/index.js'
 import type { PageWait } from '../monitoring/pagers.js'
 import type { ProcessEffect } from '../services/processes.js'
@@ -13,11 +13,11 @@ export interface Fault {
      * Time from the start, or from the end of the last fault, to the next one. With `hours`, a fault `waits` for the
      * next opening, or else equally many faults are spread over them.
      */
-    | { readonly kind: 'law'; readonly law: Law; readonly hours?: Hours; readonly waits?: true }
+    | { readonly kind: 'law'; readonly law: Distribution; readonly hours?: Hours; readonly waits?: true }
   /** Its downtime is maintenance. */
   readonly planned?: true
   /** With `repair`, a distribution with the mean of all its phases together. `repairSteps` gives the exact ones. */
-  readonly duration: Law
+  readonly duration: Distribution
   /** The phases, where the file has them in place of `for`. */
   readonly repair?: Repair
   /** Present if the repair waits for a page. */
@@ -28,7 +28,7 @@ export interface Fault {
   /** With a crash, or with errors of a service without nodes: the data is lost, and is back when the fault ends. */
   readonly erases?: true
   /** With `erases`: the time from the damage until it is noticed. The fault begins then, so `when` includes it. */
-  readonly noticed?: Law
+  readonly noticed?: Distribution
   /** The share of occurrences that happen, below 1. The others take no time. */
   readonly probability?: number
   /**
@@ -40,10 +40,10 @@ export interface Fault {
 
 /** The successive phases of a repair. */
 export interface Repair {
-  readonly detect: Law
-  readonly diagnose: Law
-  readonly repair: Law
-  readonly restore: Law
+  readonly detect: Distribution
+  readonly diagnose: Distribution
+  readonly repair: Distribution
+  readonly restore: Distribution
 }
 
 /** Each node with a probability, or so many nodes at random. */
@@ -96,7 +96,7 @@ export type FaultEffect =
       readonly from: readonly number[]
       readonly to: readonly number[]
       readonly both?: boolean
-      readonly by: Law
+      readonly by: Distribution
     } & NamedDomains)
   | { readonly kind: 'clock-step'; readonly nodes: readonly number[]; readonly by: number }
   | { readonly kind: 'disk-stall'; readonly nodes: readonly number[] }

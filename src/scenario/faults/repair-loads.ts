@@ -1,5 +1,5 @@
 /** The work that failures and faults bring to crews, and the spares that they take. */
-import { constant, exponential, type Law, mean } from '../../base/laws/index.js'
+import { constant, type Distribution, exponential, mean } from '../../base/distributions/index.js'
 import { sum } from '../../base/numerics/index.js'
 import type { FailureMode, Fault, Scenario } from '../scenario.js'
 import { rateOf } from './calendar.js'
@@ -12,10 +12,10 @@ export interface RepairLoad extends RepairNeeds {
   /** The ids of their causes, one for each part. */
   readonly ids: string[]
   /** The time to the next failure of one part. A fault on schedule counts as a random one with the same rate. */
-  readonly life: Law
-  readonly detect: Law
+  readonly life: Distribution
+  readonly detect: Distribution
   /** The steps for which a person is occupied, the response included: of a crew on call, the slower one. */
-  readonly work: readonly Law[]
+  readonly work: readonly Distribution[]
   /** The mean number of jobs that one failure brings, and the most that one part can have open. Above 1 for a shock. */
   readonly jobs: number
   readonly mostJobs: number
@@ -26,7 +26,7 @@ const none = constant(0)
 
 export function repairLoadsOf({ crews = [], spares = [], domains, nodes, faults, horizon }: Scenario): RepairLoad[] {
   if (crews.length + spares.length === 0) return []
-  const workOf = ({ crew }: RepairNeeds, steps: readonly Law[]): Law[] => {
+  const workOf = ({ crew }: RepairNeeds, steps: readonly Distribution[]): Distribution[] => {
     const { onCall, response = none } = crews[crew ?? -1] ?? {}
     return [onCall === undefined ? response : responsesOf(onCall).slower, ...steps]
   }
@@ -56,7 +56,7 @@ export function repairLoadsOf({ crews = [], spares = [], domains, nodes, faults,
   return [...loads.values(), ...ofFaults]
 }
 
-function lifeOf({ when, probability = 1 }: Fault, horizon: number): Law | null {
+function lifeOf({ when, probability = 1 }: Fault, horizon: number): Distribution | null {
   if (when.kind === 'law') return thinned(when.law, probability)
   const rate = when.recurs ? rateOf(when.recurs) : when.times.length / Math.max(horizon, when.times.at(-1) ?? 0)
   return rate > 0 ? exponential(1 / (rate * probability)) : null

@@ -1,5 +1,5 @@
 /** Queues have no formula for their equilibrium. With `start: steady`, their past is simulated before each trial. */
-import { mean } from '../../base/laws/index.js'
+import { mean } from '../../base/distributions/index.js'
 import { sum } from '../../base/numerics/index.js'
 import { WEEK, YEAR } from '../../base/units/index.js'
 import type { Scenario } from '../scenario.js'
@@ -27,7 +27,7 @@ export function runInOf(scenario: Scenario, loads = repairLoadsOf(scenario)): nu
     ...work,
     ...(stock === undefined ? [] : [spares[stock].restock]),
   ]
-  if (loads.some(load => stepsOf(load).some(law => mean(law) === Infinity))) return Infinity
+  if (loads.some(load => stepsOf(load).some(distribution => mean(distribution) === Infinity))) return Infinity
   const relaxations = [
     ...crews.map((crew, c) =>
       relaxationOf(

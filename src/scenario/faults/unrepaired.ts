@@ -1,10 +1,11 @@
-import { type Law, mean } from '../../base/laws/index.js'
+import { type Distribution, mean } from '../../base/distributions/index.js'
 import { YEAR } from '../../base/units/index.js'
 import type { FailureMode, Measure, Scenario } from '../scenario.js'
 import { servicesBehind, servicesUsed } from '../services/nesting.js'
 
 /** Before `never`, the manual advised a repair of a million years. A heavy tail without a mean is still a repair. */
-const isEndless = (law: Law): boolean => mean(law) >= 1e5 * YEAR && mean(law) < Infinity
+const isEndless = (distribution: Distribution): boolean =>
+  mean(distribution) >= 1e5 * YEAR && mean(distribution) < Infinity
 
 const isUnrepaired = ({ spares = [] }: Scenario, mode: FailureMode): boolean =>
   isEndless(mode.repair.repair) || (mode.spares !== undefined && isEndless(spares[mode.spares].restock))

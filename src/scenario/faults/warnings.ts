@@ -1,5 +1,5 @@
 import { traitsFor } from '../../algorithms/protocols/index.js'
-import type { Law } from '../../base/laws/index.js'
+import type { Distribution } from '../../base/distributions/index.js'
 import type { ClusterNode, FailureWarning, Scenario, Service } from '../scenario.js'
 import { isProtocol } from '../services/service-shape.js'
 
@@ -20,5 +20,5 @@ export const preventionOf = ({ nodes }: Scenario, service: Service): ReturnType<
   service.members.some(n => nodes[n].failures.some(({ warning }) => warning !== undefined)) ? reactionOf(service) : null
 
 /** The time without a primary when a standby hands over; null for other services. */
-export const handOverOf = ({ redundancy }: Service): Law | null =>
+export const handOverOf = ({ redundancy }: Service): Distribution | null =>
   redundancy.kind === 'standby' ? (redundancy.config.handOver ?? redundancy.config.promotion) : null

@@ -1,5 +1,5 @@
 import { words } from '../../base/diagnostics/index.js'
-import { time } from '../shape/law.js'
+import { time } from '../shape/distribution.js'
 import { type KeyRefusal, maybe, object, preset, required } from '../shape/object.js'
 import { positiveDuration, rate, share } from '../shape/scalar.js'
 import { located } from '../shape/shape.js'

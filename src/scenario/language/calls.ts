@@ -1,5 +1,5 @@
 import { byForm, isListTree, isMapTree, isScalarTree, listOf, oneOrMany, refine } from '../shape/collection.js'
-import { time } from '../shape/law.js'
+import { time } from '../shape/distribution.js'
 import { type FieldsOf, maybe, object, preset, required } from '../shape/object.js'
 import { type Reference, reference } from '../shape/reference.js'
 import { atMostOne } from '../shape/rule.js'

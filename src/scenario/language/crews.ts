@@ -1,7 +1,7 @@
 /** The keys for the people who repair, and for spare parts. */
 import { say } from '../../base/diagnostics/index.js'
 import { mapOf } from '../shape/collection.js'
-import { orNever, time } from '../shape/law.js'
+import { orNever, time } from '../shape/distribution.js'
 import { maybe, object, preset, required } from '../shape/object.js'
 import { inWhere, report } from '../shape/reading.js'
 import { reference } from '../shape/reference.js'

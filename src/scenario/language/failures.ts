@@ -1,9 +1,9 @@
 import { say, words } from '../../base/diagnostics/index.js'
-import { constant, exponential, type Law, mean } from '../../base/laws/index.js'
+import { constant, type Distribution, exponential, mean } from '../../base/distributions/index.js'
 import { parseDuration } from '../../base/units/index.js'
 import type { FailureMode, Repair } from '../scenario.js'
 import { mapOf, refine } from '../shape/collection.js'
-import { lifetime, orNever, time } from '../shape/law.js'
+import { lifetime, orNever, time } from '../shape/distribution.js'
 import { type KeyFields, maybe, object, preset } from '../shape/object.js'
 import { inWhere, report } from '../shape/reading.js'
 import type { Reference } from '../shape/reference.js'
@@ -17,14 +17,14 @@ import { detect } from './pagers.js'
 import { warningFields, warningRule } from './warnings.js'
 
 /** What `mttr: 0s` gives. It needs a crew or spares, because otherwise the part would never be down. */
-export const noRepairTime: Law = constant(0)
+export const noRepairTime: Distribution = constant(0)
 
 function isZero(tree: Tree): boolean {
   const parsed = tree.kind === 'scalar' ? parseDuration(tree.text) : null
   return parsed?.ok === true && parsed.value === 0
 }
 
-const repairTime: Shape<Law> = {
+const repairTime: Shape<Distribution> = {
   ...lifetime,
   read: (tree, reading) => (isZero(tree) ? noRepairTime : lifetime.read(tree, reading)),
   complete: tree => (isZero(tree) ? time : lifetime).complete(tree),
@@ -44,7 +44,11 @@ export const repair: Shape<RepairBody> = named('repair', () =>
       repair: preset(time, '0s', 'time of the repair itself'),
       restore: preset(time, '0s', 'time until it serves again: reboot, reload, copy data back'),
     }),
-    ({ detect: { law, pager }, ...phases }) => ({ detect: law, ...phases, ...(pager !== null && { pager }) }),
+    ({ detect: { law: distribution, pager }, ...phases }) => ({
+      detect: distribution,
+      ...phases,
+      ...(pager !== null && { pager }),
+    }),
   ),
 )
 
@@ -137,7 +141,7 @@ export const domainFailures = mapOf('failure', domainFailure)
 
 /** The keys that determine the length of a repair. */
 export interface Repairing {
-  readonly mttr: Located<Law> | null
+  readonly mttr: Located<Distribution> | null
   readonly repair: Located<RepairBody> | null
 }
 
@@ -149,7 +153,7 @@ export function repairOf({ mttr, repair }: Repairing): RepairBody {
 
 /** The keys that determine how often a part fails. */
 export interface Ageing extends Repairing {
-  readonly mtbf: Law | null
+  readonly mtbf: Distribution | null
   readonly availability: Located<number> | null
 }
 
@@ -160,7 +164,7 @@ export function meanRepairOf(body: Repairing): number {
 }
 
 /** The distribution of up times; null for a part that never fails, and for an availability that gives none. */
-export function upTimeOf(body: Ageing): Law | null {
+export function upTimeOf(body: Ageing): Distribution | null {
   if (body.availability === null) return body.mtbf
   const up = meanRepairOf(body) * body.availability.value
   return up >= 1 && Number.isFinite(up) ? exponential(up) : null

@@ -1,6 +1,6 @@
 import type { FaultEffect } from '../scenario.js'
 import { byForm, isListTree, isMapTree, listOf, mapOf, type Named, oneOrMany, refine } from '../shape/collection.js'
-import { time } from '../shape/law.js'
+import { time } from '../shape/distribution.js'
 import { type FieldsOf, type KeyFields, maybe, object, required } from '../shape/object.js'
 import { reference } from '../shape/reference.js'
 import { atLeastOne, atMostOne, exactlyOne, type KeyRule, needs } from '../shape/rule.js'

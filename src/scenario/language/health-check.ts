@@ -1,8 +1,8 @@
 import { healthChecks } from '../../algorithms/balancers/index.js'
 import { say, words } from '../../base/diagnostics/index.js'
-import type { Law } from '../../base/laws/index.js'
+import type { Distribution } from '../../base/distributions/index.js'
 import { byForm, isMapTree, isScalarTree, refine } from '../shape/collection.js'
-import { time } from '../shape/law.js'
+import { time } from '../shape/distribution.js'
 import { type KeyFields, maybe, object } from '../shape/object.js'
 import { readingAside, report } from '../shape/reading.js'
 import { atMostOne, needs } from '../shape/rule.js'
@@ -20,7 +20,7 @@ export type HealthCheckBody =
       readonly name: string
       readonly options: { readonly [name: string]: unknown }
       /** The work of an answer; null for none. */
-      readonly work: Law | null
+      readonly work: Distribution | null
       /** Null if the file does not say. */
       readonly connectOnly: boolean | null
     }
@@ -63,7 +63,7 @@ const bodyOf = (read: ReturnType<typeof whole.read>): HealthCheckBody => {
     kind: 'active',
     name,
     options: read[name] as { readonly [name: string]: unknown },
-    work: read.work as Law | null,
+    work: read.work as Distribution | null,
     connectOnly: read['connect-only'] as boolean | null,
   }
 }

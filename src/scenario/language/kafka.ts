@@ -1,9 +1,9 @@
 /** The preset `kafka`: one partition, with a replica on each node of the service. */
 import { say, words } from '../../base/diagnostics/index.js'
-import { uniform } from '../../base/laws/index.js'
+import { uniform } from '../../base/distributions/index.js'
 import { formatDuration, printDuration } from '../../base/units/index.js'
 import { refine } from '../shape/collection.js'
-import { time } from '../shape/law.js'
+import { time } from '../shape/distribution.js'
 import { type FieldsOf, type KeyRefusal, maybe, preset } from '../shape/object.js'
 import { type Reading, readingAside, report } from '../shape/reading.js'
 import { reference } from '../shape/reference.js'

@@ -1,6 +1,6 @@
 import type { Amount } from '../services/kubernetes.js'
 import { mapOf, oneOrMany } from '../shape/collection.js'
-import { time } from '../shape/law.js'
+import { time } from '../shape/distribution.js'
 import { type FieldsOf, type KeyFields, maybe, object, preset, required } from '../shape/object.js'
 import { reference } from '../shape/reference.js'
 import { exactlyOne, needs } from '../shape/rule.js'

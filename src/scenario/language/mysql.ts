@@ -2,7 +2,7 @@
 
 import { builtIn, isSince } from '../../algorithms/protocols/index.js'
 import { say, words } from '../../base/diagnostics/index.js'
-import { constant } from '../../base/laws/index.js'
+import { constant } from '../../base/distributions/index.js'
 import { refine } from '../shape/collection.js'
 import { preset } from '../shape/object.js'
 import { report } from '../shape/reading.js'

@@ -1,6 +1,6 @@
 import { say, suggest, words } from '../../base/diagnostics/index.js'
 import { listOf, mapOf, type Named } from '../shape/collection.js'
-import { time } from '../shape/law.js'
+import { time } from '../shape/distribution.js'
 import { object, preset, required } from '../shape/object.js'
 import { inWhere, type Reading, report } from '../shape/reading.js'
 import { reference } from '../shape/reference.js'

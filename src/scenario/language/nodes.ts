@@ -1,6 +1,6 @@
 import { expm1 } from '../../base/numerics/index.js'
 import { byForm, isMapTree, isScalarTree, mapOf, oneOrMany, refine } from '../shape/collection.js'
-import { time } from '../shape/law.js'
+import { time } from '../shape/distribution.js'
 import { maybe, object, preset, required } from '../shape/object.js'
 import { reference } from '../shape/reference.js'
 import { needs } from '../shape/rule.js'

@@ -1,5 +1,5 @@
 import { byForm, isListTree, isMapTree, listOf, mapOf, type Named, oneOrMany, refine } from '../shape/collection.js'
-import { time } from '../shape/law.js'
+import { time } from '../shape/distribution.js'
 import { type FieldsOf, type KeyFields, maybe, object, preset, required } from '../shape/object.js'
 import { reference } from '../shape/reference.js'
 import { atLeastOne, atMostOne, exactlyOne, needs } from '../shape/rule.js'

@@ -1,11 +1,11 @@
 /** The keys of a detector that is made of alert rules, and of a repair that waits for its page. */
 import { type PromRule, parsePromql, type Selector } from '../../algorithms/alerts/index.js'
 import { makeSource, say, words } from '../../base/diagnostics/index.js'
-import { constant, type Law } from '../../base/laws/index.js'
+import { constant, type Distribution } from '../../base/distributions/index.js'
 import { formatDuration, HOUR, MINUTE, parseMeanDuration, SECOND } from '../../base/units/index.js'
 import { type RuleFile, readRuleDocuments, readRuleFile } from '../prometheus/rule-file.js'
 import { byForm, isListTree, isMapTree, isScalarTree, mapOf, oneOrMany, refine } from '../shape/collection.js'
-import { time } from '../shape/law.js'
+import { time } from '../shape/distribution.js'
 import { maybe, object, preset, required } from '../shape/object.js'
 import { inWhere, type Reading, report } from '../shape/reading.js'
 import { type Reference, reference } from '../shape/reference.js'
@@ -140,7 +140,7 @@ const isName = (tree: Tree): tree is ScalarTree =>
   !parseMeanDuration(tree.text).ok
 
 /** The phase `detect` of a repair: a time, or the name of a pager. */
-export const detect: Shape<{ readonly law: Law; readonly pager: Reference | null }> = {
+export const detect: Shape<{ readonly law: Distribution; readonly pager: Reference | null }> = {
   expected: time.expected,
   read: (tree, reading) =>
     isName(tree)

@@ -1,5 +1,5 @@
 /** The keys of the preset `patroni` that concern its data. */
-import { type Law, mixture, uniform } from '../../base/laws/index.js'
+import { type Distribution, mixture, uniform } from '../../base/distributions/index.js'
 import type { Located } from '../shape/shape.js'
 import type { ParsedSettings } from './protocol-settings.js'
 import { at, idleKeys, type StoreBody } from './store-body.js'
@@ -29,7 +29,7 @@ export const patroniDefaults = {
  * in its next loop (`current_state` in postgresql/sync.py). The difference of two uniform phases is triangular; two
  * uniform distributions have its mean and its range, and its variance.
  */
-const untilKeyIsMissed = (ttl: number, loop: number): Law =>
+const untilKeyIsMissed = (ttl: number, loop: number): Distribution =>
   mixture([
     { weight: 1 / 3, law: uniform(ttl - loop, ttl + loop) },
     { weight: 2 / 3, law: uniform(ttl - loop / 2, ttl + loop / 2) },

@@ -1,6 +1,6 @@
 import type { ProcessSettings, Supervisor } from '../services/processes.js'
 import { byForm, isMapTree, isScalarTree, refine } from '../shape/collection.js'
-import { time } from '../shape/law.js'
+import { time } from '../shape/distribution.js'
 import { maybe, object, preset } from '../shape/object.js'
 import { readingAside } from '../shape/reading.js'
 import { choice, count, duration, flag, numberBetween, positiveDuration } from '../shape/scalar.js'

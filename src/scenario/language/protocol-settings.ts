@@ -1,6 +1,6 @@
 import type { BuiltInSetting, BuiltInSettings } from '../../algorithms/protocols/index.js'
 import { mapOf, refine } from '../shape/collection.js'
-import { time } from '../shape/law.js'
+import { time } from '../shape/distribution.js'
 import { type KeyField, type KeyFields, maybe, preset } from '../shape/object.js'
 import { reference } from '../shape/reference.js'
 import { bytes, choice, count, drift, duration, flag, positiveDuration, share, size } from '../shape/scalar.js'

@@ -1,6 +1,6 @@
 /** A provider is a service without nodes, and a fault that fails all its requests. */
 import { say } from '../../base/diagnostics/index.js'
-import { exponential, mean } from '../../base/laws/index.js'
+import { exponential, mean } from '../../base/distributions/index.js'
 import { DEFAULT_OUTAGE, providerFaultId } from '../services/providers.js'
 import { type Reading, report } from '../shape/reading.js'
 import { treeOf } from '../text/tree.js'

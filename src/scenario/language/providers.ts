@@ -1,6 +1,6 @@
 /** The keys of a service that is rented. */
 import { say, words } from '../../base/diagnostics/index.js'
-import { lifetime } from '../shape/law.js'
+import { lifetime } from '../shape/distribution.js'
 import { type KeyFields, maybe } from '../shape/object.js'
 import { inWhere, report } from '../shape/reading.js'
 import { type KeyRule, needs } from '../shape/rule.js'

@@ -1,6 +1,6 @@
 /** The block `replication` of a service. */
 import { suggest, words } from '../../base/diagnostics/index.js'
-import { time } from '../shape/law.js'
+import { time } from '../shape/distribution.js'
 import { type FieldsOf, type KeyRefusal, maybe, object } from '../shape/object.js'
 import { choice, duration, positiveDuration, rate, scalar } from '../shape/scalar.js'
 import { located, type Shape } from '../shape/shape.js'

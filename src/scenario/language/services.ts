@@ -1,6 +1,6 @@
 import { words } from '../../base/diagnostics/index.js'
 import { byForm, isMapTree, isScalarTree, mapOf, oneOrMany, refine } from '../shape/collection.js'
-import { time } from '../shape/law.js'
+import { time } from '../shape/distribution.js'
 import { type KeyRefusal, maybe, object, preset, required } from '../shape/object.js'
 import { report } from '../shape/reading.js'
 import { type Reference, reference } from '../shape/reference.js'
@@ -188,7 +188,7 @@ const service = object(
       'what a member does with a request beyond its queue: answers with an error, or refuses the connection',
     ),
     'service-time': preset(
-      mapOf('law', time),
+      mapOf('distribution', time),
       {},
       'the work of a request by node or group, instead of the workload setting',
     ),

@@ -1,7 +1,7 @@
 /** The keys of a standby that concern its machines and people. The others are settings of its protocol. */
 import { words } from '../../base/diagnostics/index.js'
 import { byForm, isScalarTree, refine } from '../shape/collection.js'
-import { time } from '../shape/law.js'
+import { time } from '../shape/distribution.js'
 import { type FieldsOf, type KeyRefusal, maybe } from '../shape/object.js'
 import { report } from '../shape/reading.js'
 import { type KeyRule, needs } from '../shape/rule.js'

@@ -1,6 +1,6 @@
 import type { FailureWarning } from '../scenario.js'
 import { refine } from '../shape/collection.js'
-import { time } from '../shape/law.js'
+import { time } from '../shape/distribution.js'
 import { type KeyFields, maybe, object, required } from '../shape/object.js'
 import { type KeyRule, needs } from '../shape/rule.js'
 import { share } from '../shape/scalar.js'

@@ -1,5 +1,5 @@
 import { byForm, mapOf, type Named, oneOrMany } from '../shape/collection.js'
-import { time } from '../shape/law.js'
+import { time } from '../shape/distribution.js'
 import { maybe, object, preset, required } from '../shape/object.js'
 import { reference } from '../shape/reference.js'
 import { duration, flag, positiveDuration, share } from '../shape/scalar.js'

@@ -1,5 +1,5 @@
 import { type Phrase, say, words } from '../../base/diagnostics/index.js'
-import { mean } from '../../base/laws/index.js'
+import { mean } from '../../base/distributions/index.js'
 import {
   DAY,
   formatDuration,
@@ -45,9 +45,9 @@ export function warnOfCalendar(root: Root, scenario: Scenario, warn: Warn): void
 }
 
 /** The earliest start of a fault with hours; 0 for one without. */
-function earliestOf({ law, hours, waits }: Fault['when'] & { kind: 'law' }, { start }: Scenario): number {
+function earliestOf({ law: distribution, hours, waits }: Fault['when'] & { kind: 'law' }, { start }: Scenario): number {
   if (hours === undefined) return 0
-  return nextOpening(hours, waits && law.kind === 'constant' && start === 'new' ? law.value : 0)
+  return nextOpening(hours, waits && distribution.kind === 'constant' && start === 'new' ? distribution.value : 0)
 }
 
 const horizonText = (length: number): string =>

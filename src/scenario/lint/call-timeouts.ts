@@ -1,6 +1,6 @@
 /** `optional` and `retries` act on a silent member only when the call times out. The request must still be awaited then. */
 import { type Phrase, say, words } from '../../base/diagnostics/index.js'
-import { quantile } from '../../base/laws/index.js'
+import { quantile } from '../../base/distributions/index.js'
 import { groupBy } from '../../base/numerics/index.js'
 import { formatDuration } from '../../base/units/index.js'
 import type { Root } from '../language/root.js'

@@ -1,5 +1,5 @@
 import { listing, say, words } from '../../base/diagnostics/index.js'
-import { type Law, quantile } from '../../base/laws/index.js'
+import { type Distribution, quantile } from '../../base/distributions/index.js'
 import { formatDuration, LONGEST_DURATION } from '../../base/units/index.js'
 import type { Root } from '../language/root.js'
 import { setEntries } from '../resolve/pods.js'
@@ -95,7 +95,7 @@ function isStuck({ nodes }: Scenario, { sets, orders, maxPods }: Kubernetes, i: 
   })
 }
 
-function warnOfShortProbe(set: PodSet, start: Law, place: Place, warn: Warn): void {
+function warnOfShortProbe(set: PodSet, start: Distribution, place: Place, warn: Warn): void {
   const { id, startup } = set
   const patience = timeToStart(set)
   const slow = slowTime(start)
@@ -136,7 +136,8 @@ function warnOfShortPreStops(root: Root, { services }: Scenario, kubernetes: Kub
   warnOfShortPreStop(sets[first].id, entries[first].namePlace, sets[first].preStop, endpointLag, warn, alike)
 }
 
-const slowTime = (law: Law): number => Math.min(LONGEST_DURATION, Math.round(quantile(law, 0.99)))
+const slowTime = (distribution: Distribution): number =>
+  Math.min(LONGEST_DURATION, Math.round(quantile(distribution, 0.99)))
 
 function endsPods({ sets, orders }: Kubernetes, i: number): boolean {
   return (
@@ -152,7 +153,7 @@ function warnOfShortPreStop(
   name: string,
   place: Place,
   preStop: number,
-  lag: Law,
+  lag: Distribution,
   warn: Warn,
   alike: string[] = [],
 ): void {

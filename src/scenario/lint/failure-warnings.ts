@@ -1,5 +1,5 @@
 import { type Phrase, say, words } from '../../base/diagnostics/index.js'
-import { mean } from '../../base/laws/index.js'
+import { mean } from '../../base/distributions/index.js'
 import { formatRounded } from '../../base/units/index.js'
 import { handOverOf, preventionOf, reactionOf } from '../faults/warnings.js'
 import type { Root } from '../language/root.js'

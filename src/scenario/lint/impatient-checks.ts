@@ -1,6 +1,6 @@
 import { healthCheckNamed } from '../../algorithms/balancers/index.js'
 import { type Phrase, say, words } from '../../base/diagnostics/index.js'
-import { quantile } from '../../base/laws/index.js'
+import { quantile } from '../../base/distributions/index.js'
 import { formatDuration } from '../../base/units/index.js'
 import type { Scenario, Service } from '../scenario.js'
 

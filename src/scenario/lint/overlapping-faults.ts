@@ -1,4 +1,4 @@
-import { mean } from '../../base/laws/index.js'
+import { mean } from '../../base/distributions/index.js'
 import type { Root } from '../language/root.js'
 import type { FaultEffect, Scenario } from '../scenario.js'
 

@@ -1,8 +1,8 @@
 import { detectorFor } from '../../algorithms/detectors/index.js'
 import { traitsFor } from '../../algorithms/protocols/index.js'
 import { type Phrase, say, suggest, words } from '../../base/diagnostics/index.js'
-import { type Law, mean, quantile } from '../../base/laws/index.js'
-import { failuresBy, meanRepair, type RenewalCycle } from '../../base/laws/renewal/index.js'
+import { type Distribution, mean, quantile } from '../../base/distributions/index.js'
+import { failuresBy, meanRepair, type RenewalCycle } from '../../base/distributions/renewal/index.js'
 import { formatDuration, MINUTE, SECOND, YEAR } from '../../base/units/index.js'
 import { isAbout } from '../../results/index.js'
 import { thinned } from '../faults/common-causes.js'
@@ -210,7 +210,7 @@ function watchOf({ value }: ServiceEntry): MonitorBody | null {
   return check?.kind === 'heartbeats' ? check.watch : null
 }
 
-function warnOfSilences({ heartbeat, detector }: MonitorBody, latency: Law, warn: Warn): void {
+function warnOfSilences({ heartbeat, detector }: MonitorBody, latency: Distribution, warn: Warn): void {
   if (detectorFor(detector.value).memory(detector.value) > 0) return
   const needed = 2 * heartbeat.value + quantile(latency, 0.99)
   const allowed = horizonOf({ heartbeat: heartbeat.value, detector: detector.value })
@@ -222,13 +222,13 @@ function warnOfSilences({ heartbeat, detector }: MonitorBody, latency: Law, warn
 /** Members in further places are assumed to be like those in the first. */
 const mostPlaces = 12
 
-/** The slowest latency law between any two of these nodes; that of the clients' class for fewer than two nodes. */
-function slowest({ network, nodes, domains }: Scenario, members: readonly number[]): Law {
+/** The slowest latency distribution between any two of these nodes; that of the clients' class for fewer than two nodes. */
+function slowest({ network, nodes, domains }: Scenario, members: readonly number[]): Distribution {
   const places = [...new Set(members.map(node => nodes[node].domain))].slice(0, mostPlaces)
   const used = new Set<number>(members.length < 2 ? [network.clients] : [])
   for (const a of places) for (const b of places) used.add(classOfDomains({ network, domains }, a, b))
-  const laws = [...used].map(i => network.classes[i].latency)
-  return laws.reduce((slow, law) => (mean(law) > mean(slow) ? law : slow))
+  const distributions = [...used].map(i => network.classes[i].latency)
+  return distributions.reduce((slow, distribution) => (mean(distribution) > mean(slow) ? distribution : slow))
 }
 
 function warnOfLateFaults(root: Root, { horizon }: Scenario, warn: Warn): void {

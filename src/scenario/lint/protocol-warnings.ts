@@ -1,6 +1,6 @@
 import { type AnyBuiltInProtocol, builtIn, type ConfigWarning, type Group } from '../../algorithms/protocols/index.js'
 import { type Details, type Label, type Phrase, say, words } from '../../base/diagnostics/index.js'
-import { type Law, mean, quantile } from '../../base/laws/index.js'
+import { type Distribution, mean, quantile } from '../../base/distributions/index.js'
 import { formatDuration } from '../../base/units/index.js'
 import type { BuiltInBody } from '../language/protocols.js'
 import type { Root } from '../language/root.js'
@@ -11,7 +11,13 @@ import { type Place, spanOf } from '../text/tree.js'
 import { presetWarnings } from './preset-warnings.js'
 
 /** Warnings about the protocol of a service, whose members are `latency` away from each other. */
-export function warnOfProtocols(root: Root, scenario: Scenario, s: number, latency: Law, reading: Reading): void {
+export function warnOfProtocols(
+  root: Root,
+  scenario: Scenario,
+  s: number,
+  latency: Distribution,
+  reading: Reading,
+): void {
   const entry = root.services[s]
   const { redundancy, members } = scenario.services[s]
   if (entry.value.protocol === null || entry.value.protocol.value.kind === 'own' || !('config' in redundancy)) return
@@ -31,15 +37,15 @@ export function warnOfProtocols(root: Root, scenario: Scenario, s: number, laten
 }
 
 /** An election timeout that the network or the heartbeats are too slow for. */
-function warnOfShortTimeout({ settings }: BuiltInBody, name: string, latency: Law, reading: Reading): void {
-  const { value: law, place } = settings[name] as Located<Law>
+function warnOfShortTimeout({ settings }: BuiltInBody, name: string, latency: Distribution, reading: Reading): void {
+  const { value: distribution, place } = settings[name] as Located<Distribution>
   const heartbeat = settings['heartbeat']?.value as number
-  const shortest = law.kind === 'uniform' ? law.low : quantile(law, 0.001)
+  const shortest = distribution.kind === 'uniform' ? distribution.low : quantile(distribution, 0.001)
   const roundTrip = 2 * mean(latency)
   const warn = (code: string, message: Phrase, help: string) =>
     report(reading, code, place, message, { help: [words(help)] }, 'warning')
-  if (mean(law) <= roundTrip) {
-    const message = say`an election timeout of ${formatDuration(mean(law))} must be above the round trip of ${formatDuration(roundTrip)}`
+  if (mean(distribution) <= roundTrip) {
+    const message = say`an election timeout of ${formatDuration(mean(distribution))} must be above the round trip of ${formatDuration(roundTrip)}`
     warn('S306', message, 'otherwise votes arrive after the next election has begun')
   } else if (shortest < heartbeat + quantile(latency, 0.99)) {
     const message = say`an election timeout may be ${formatDuration(shortest)}, less than a heartbeat interval and the latency`
@@ -48,7 +54,11 @@ function warnOfShortTimeout({ settings }: BuiltInBody, name: string, latency: La
 }
 
 /** Warns of attempts that are abandoned within two round trips, the minimum time for a decision. */
-function warnOfShortAttempt({ value: patience, place }: Located<number>, latency: Law, reading: Reading): void {
+function warnOfShortAttempt(
+  { value: patience, place }: Located<number>,
+  latency: Distribution,
+  reading: Reading,
+): void {
   const roundTrips = 4 * mean(latency)
   if (patience > roundTrips) return
   const message = say`an attempt is abandoned after ${formatDuration(patience)}, but needs two round trips, ${formatDuration(roundTrips)}`

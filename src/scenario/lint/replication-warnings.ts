@@ -1,6 +1,6 @@
 /** Settings of `replication` that promise less than they seem to. */
 import { say, words } from '../../base/diagnostics/index.js'
-import { type Law, quantile } from '../../base/laws/index.js'
+import { type Distribution, quantile } from '../../base/distributions/index.js'
 import { formatDuration } from '../../base/units/index.js'
 import { countsWrites, isAbout } from '../../results/index.js'
 import { writesOverlap } from '../consistency/index.js'
@@ -120,9 +120,9 @@ function warnOfPauses(scenario: Scenario, { service, replication, keys, place, n
 /** The recurring times for which a healthy member is silent, with their usual lengths. */
 function pausesOf(scenario: Scenario, service: Service): { what: string; length: number }[] {
   const { members } = service
-  const usual = (what: string, ...laws: Law[]) => ({
+  const usual = (what: string, ...distributions: Distribution[]) => ({
     what,
-    length: laws.reduce((sum, law) => sum + quantile(law, 0.5), 0),
+    length: distributions.reduce((sum, distribution) => sum + quantile(distribution, 0.5), 0),
   })
   const own = members.flatMap(n =>
     scenario.nodes[n].failures

@@ -1,7 +1,7 @@
 /** Without `network`, all links take the same half millisecond, also between regions. */
 
 import { say, words } from '../../base/diagnostics/index.js'
-import { mean } from '../../base/laws/index.js'
+import { mean } from '../../base/distributions/index.js'
 import { isAbout, needsRequests } from '../../results/index.js'
 import type { Root } from '../language/root.js'
 import type { Scenario, Workload } from '../scenario.js'

@@ -1,6 +1,6 @@
 /** Questions about the pagers of a scenario, and about the repairs that wait for them. */
 import type { PagerConfig } from '../../algorithms/alerts/pager/index.js'
-import type { Law } from '../../base/laws/index.js'
+import type { Distribution } from '../../base/distributions/index.js'
 import { lengthOfRepair } from '../faults/fault-kinds.js'
 import type { FailureMode, Fault, Scenario, Service } from '../scenario.js'
 import type { Pager, PageWait } from './pagers.js'
@@ -46,7 +46,7 @@ interface PagedRepair {
   readonly id: string
   readonly family: string
   readonly page: PageWait
-  readonly delay: Law
+  readonly delay: Distribution
 }
 
 export function pageWaitsOf({ pagers, domains, nodes, faults }: Scenario): PagedRepair[] {
@@ -77,7 +77,7 @@ export function withModes<P extends { readonly failures: readonly FailureMode[] 
 }
 
 /** The scenario with a time of detection in place of each wait for a page. */
-export function withPageDelays(scenario: Scenario, delayOf: (wait: PageWait) => Law): Scenario {
+export function withPageDelays(scenario: Scenario, delayOf: (wait: PageWait) => Distribution): Scenario {
   const timed = <T extends Pick<Fault, 'page' | 'repair'>>(failure: T): T => {
     const { page, ...rest } = failure
     return page === undefined ? failure : ({ ...rest, repair: { ...failure.repair, detect: delayOf(page) } } as T)

@@ -1,5 +1,5 @@
 import { say, words } from '../../base/diagnostics/index.js'
-import { mean } from '../../base/laws/index.js'
+import { mean } from '../../base/distributions/index.js'
 import { formatRounded, printRatio } from '../../base/units/index.js'
 import type { Root } from '../language/root.js'
 import type { ServiceEntry } from '../language/services.js'

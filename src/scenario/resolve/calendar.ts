@@ -1,6 +1,6 @@
 /** Resolves `at`, `every` and `hours` of faults and operations. */
 import { say, words } from '../../base/diagnostics/index.js'
-import { type Law, mean } from '../../base/laws/index.js'
+import { type Distribution, mean } from '../../base/distributions/index.js'
 import {
   DAY,
   dayNumber,
@@ -88,16 +88,16 @@ function warnOfDriftingWeekday(
 interface Timed {
   readonly name: string
   readonly at: readonly Located<number>[] | null
-  readonly every: Located<Law> | null
+  readonly every: Located<Distribution> | null
   readonly hours: Located<Hours> | null
 }
 
 export function whenOf({ name, value }: Named<FaultEntry>, calendar: TrialCalendar, reading: Reading): Fault['when'] {
-  const law = value.every?.value ?? value.mtbf
-  if (value.at === null && law !== null) {
+  const distribution = value.every?.value ?? value.mtbf
+  if (value.at === null && distribution !== null) {
     const hours = value.hours && hoursInTrial(value.hours.value, calendar)
-    if (hours === null || openShare(hours) === 1) return { kind: 'law', law }
-    return { kind: 'law', law, hours, ...(value.every !== null && { waits: true }) }
+    if (hours === null || openShare(hours) === 1) return { kind: 'law', law: distribution }
+    return { kind: 'law', law: distribution, hours, ...(value.every !== null && { waits: true }) }
   }
   return { kind: 'at', ...timesOf({ ...value, name }, calendar, reading) }
 }
@@ -144,15 +144,19 @@ function withoutRepeats(times: readonly number[], period: number): number[] {
   return [...firsts.values()].sort((a, b) => a - b)
 }
 
-function periodOf(name: string, { value: law, place }: Located<Law>, reading: Reading): number | null {
-  if (law.kind !== 'constant') {
-    const fixed = `every: ${printDuration(Math.min(LONGEST_DURATION, Math.max(1, Math.round(mean(law)))))}`
+function periodOf(
+  name: string,
+  { value: distribution, place }: Located<Distribution>,
+  reading: Reading,
+): number | null {
+  if (distribution.kind !== 'constant') {
+    const fixed = `every: ${printDuration(Math.min(LONGEST_DURATION, Math.max(1, Math.round(mean(distribution)))))}`
     report(reading, 'S247', place, say`the period of ${name} must be a fixed time`, {
       help: [say`write ${fixed}; only a fault without ${'at'} recurs at random times`],
     })
     return null
   }
-  if (law.value >= 1 && law.value <= LONGEST_DURATION) return Math.round(law.value)
+  if (distribution.value >= 1 && distribution.value <= LONGEST_DURATION) return Math.round(distribution.value)
   report(reading, 'S107', place, say`the period of ${name} must be above zero, and at most 285 years`)
   return null
 }

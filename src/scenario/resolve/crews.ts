@@ -1,6 +1,6 @@
 /** Resolves crews and spares, and the keys that refer to them. */
 import { say } from '../../base/diagnostics/index.js'
-import { mean, mixture } from '../../base/laws/index.js'
+import { mean, mixture } from '../../base/distributions/index.js'
 import { openShare } from '../../base/units/index.js'
 import type { Crew, RepairNeeds, SpareStock } from '../faults/crews.js'
 import type { FaultEntry } from '../language/faults.js'

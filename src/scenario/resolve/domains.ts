@@ -1,5 +1,5 @@
 import { inPlural, say, suggest, words } from '../../base/diagnostics/index.js'
-import { mean } from '../../base/laws/index.js'
+import { mean } from '../../base/distributions/index.js'
 import { mayWait } from '../faults/crews.js'
 import type { DomainBody, Nested } from '../language/domains.js'
 import {

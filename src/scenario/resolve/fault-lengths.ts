@@ -1,5 +1,5 @@
 import { say } from '../../base/diagnostics/index.js'
-import { mean } from '../../base/laws/index.js'
+import { mean } from '../../base/distributions/index.js'
 import { formatDuration } from '../../base/units/index.js'
 import { paceOf } from '../faults/fault-hours.js'
 import type { Root } from '../language/root.js'

@@ -1,5 +1,5 @@
 import { say, words } from '../../base/diagnostics/index.js'
-import { constant, mean } from '../../base/laws/index.js'
+import { constant, mean } from '../../base/distributions/index.js'
 import { lengthOfRepair } from '../faults/fault-kinds.js'
 import { type EffectKey, effectNames, type FaultEntry } from '../language/faults.js'
 import type { Fault, FaultEffect, NamedDomains } from '../scenario.js'
@@ -32,8 +32,8 @@ type Direction = NonNullable<FaultEntry['loss']>
 
 export function resolveFaults(entries: readonly Named<FaultEntry>[], context: FaultContext, reading: Reading): Fault[] {
   return entries.map(({ name, namePlace, value }): Fault => {
-    const law = value.every?.value ?? value.mtbf
-    if (value.at === null && law !== null && !(mean(law) >= 1))
+    const distribution = value.every?.value ?? value.mtbf
+    if (value.at === null && distribution !== null && !(mean(distribution) >= 1))
       report(reading, 'S107', namePlace, say`the time between two faults ${name} must be above zero`)
     const effect = effectOf(value, context, reading)
     const length = value.for ?? constant(0)

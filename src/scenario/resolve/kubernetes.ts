@@ -1,5 +1,5 @@
 import { say, words } from '../../base/diagnostics/index.js'
-import { mean } from '../../base/laws/index.js'
+import { mean } from '../../base/distributions/index.js'
 import type { KubernetesEntry } from '../language/kubernetes.js'
 import { leastOf } from '../language/needs.js'
 import type { OperationEntry } from '../language/operations.js'

@@ -1,7 +1,7 @@
 import { detectorFor } from '../../algorithms/detectors/index.js'
 import type { PrimaryBackupConfig } from '../../algorithms/protocols/index.js'
 import { type Phrase, say, words } from '../../base/diagnostics/index.js'
-import type { Law } from '../../base/laws/index.js'
+import type { Distribution } from '../../base/distributions/index.js'
 import { formatDuration } from '../../base/units/index.js'
 import type { MonitorBody } from '../language/monitor.js'
 import type { BuiltInBody } from '../language/protocols.js'
@@ -67,7 +67,7 @@ export function nestedStandbyOf({ settings }: BuiltInBody, reading: Reading): Ne
   return {
     monitor,
     promotion: setting('promotion'),
-    ...(settings['clients-learn'] && { clientsLearn: settings['clients-learn'].value as Law }),
+    ...(settings['clients-learn'] && { clientsLearn: settings['clients-learn'].value as Distribution }),
     resync: setting('resync'),
     failback: setting('failback'),
     stale: setting('stale'),

@@ -3,7 +3,7 @@
  * restore looks back to the damage.
  */
 import { say } from '../../base/diagnostics/index.js'
-import { constant, type Law, mean, shifted } from '../../base/laws/index.js'
+import { constant, type Distribution, mean, shifted } from '../../base/distributions/index.js'
 import { formatRounded, type Hours, hoursFrom } from '../../base/units/index.js'
 import { occurrencesOf } from '../faults/calendar.js'
 import type { Fault } from '../scenario.js'
@@ -14,7 +14,7 @@ import type { TrialCalendar } from './calendar.js'
 /** @param when the times of the damage */
 export function whenNoticed(
   when: Fault['when'],
-  { value: noticed, place }: Located<Law>,
+  { value: noticed, place }: Located<Distribution>,
   { horizon }: TrialCalendar,
   reading: Reading,
 ): Pick<Fault, 'when' | 'noticed'> {
@@ -35,14 +35,14 @@ export function whenNoticed(
 function delayed(when: Fault['when'], by: number, horizon: number): Fault['when'] {
   const later = (times: readonly number[]): number[] => times.map(time => time + by)
   const laterHours = (hours: Hours | undefined): { hours?: Hours } => (hours ? { hours: hoursFrom(hours, -by) } : {})
-  if (when.kind === 'law') return { ...when, law: delayedLaw(when.law, by), ...laterHours(when.hours) }
+  if (when.kind === 'law') return { ...when, law: delayedDistribution(when.law, by), ...laterHours(when.hours) }
   if (when.recurs === undefined) return { ...when, times: later(when.times) }
   const recurs = { ...when.recurs, first: later(when.recurs.first), ...laterHours(when.recurs.hours) }
   return { ...when, times: occurrencesOf(recurs, horizon), recurs }
 }
 
 /** A Poisson process whose points are delayed, also by independent random times, is a Poisson process of the same rate. */
-function delayedLaw(law: Law, by: number): Law {
-  if (law.kind === 'exponential') return law
-  return law.kind === 'constant' ? constant(law.value + by) : shifted(law, by)
+function delayedDistribution(distribution: Distribution, by: number): Distribution {
+  if (distribution.kind === 'exponential') return distribution
+  return distribution.kind === 'constant' ? constant(distribution.value + by) : shifted(distribution, by)
 }

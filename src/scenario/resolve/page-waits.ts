@@ -3,7 +3,7 @@
 import { selectorsOf } from '../../algorithms/alerts/index.js'
 import { timeToPage } from '../../algorithms/alerts/pager/index.js'
 import { say, words } from '../../base/diagnostics/index.js'
-import { constant, empirical } from '../../base/laws/index.js'
+import { constant, empirical } from '../../base/distributions/index.js'
 import { LONGEST_DURATION } from '../../base/units/index.js'
 import { type FailureAlone, failuresAlone } from '../faults/failure-alone.js'
 import { lengthOfRepair } from '../faults/fault-kinds.js'

@@ -1,5 +1,5 @@
 import { say } from '../../base/diagnostics/index.js'
-import { constant, mean } from '../../base/laws/index.js'
+import { constant, mean } from '../../base/distributions/index.js'
 import { repairOf } from '../language/failures.js'
 import type { KubernetesEntry, PodSetEntry } from '../language/kubernetes.js'
 import type { Root } from '../language/root.js'

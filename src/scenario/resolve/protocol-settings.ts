@@ -1,6 +1,6 @@
 import type { AnyBuiltInProtocol, BuiltInSettings } from '../../algorithms/protocols/index.js'
 import { say, words } from '../../base/diagnostics/index.js'
-import { type Law, mean, quantile } from '../../base/laws/index.js'
+import { type Distribution, mean, quantile } from '../../base/distributions/index.js'
 import { formatDuration } from '../../base/units/index.js'
 import type { ParsedSettings } from '../language/protocol-settings.js'
 import type { QuorumBody } from '../language/quorums.js'
@@ -25,7 +25,8 @@ type Values = { readonly [name: string]: unknown }
 export function resolvedSettings(protocol: AnyBuiltInProtocol, parsed: ParsedSettings, group: PlacedGroup): Values {
   const { settings } = protocol
   for (const [name, { means }] of Object.entries(settings)) {
-    if (means === 'silence') checkTimeout(parsed[name] as Located<Law>, parsed['heartbeat'] as Located<number>, group)
+    if (means === 'silence')
+      checkTimeout(parsed[name] as Located<Distribution>, parsed['heartbeat'] as Located<number>, group)
   }
   checkRanges(protocol, parsed, group)
   const { voters, members } = membersAmong(settings, parsed, group)
@@ -133,7 +134,11 @@ function checkRanges({ settings, ranges = [] }: AnyBuiltInProtocol, parsed: Pars
 }
 
 /** A timeout must be above zero, and longer than the time between two heartbeats. */
-function checkTimeout(timeout: Located<Law>, heartbeat: Located<number>, { reading, place }: GroupContext): void {
+function checkTimeout(
+  timeout: Located<Distribution>,
+  heartbeat: Located<number>,
+  { reading, place }: GroupContext,
+): void {
   if (!(mean(timeout.value) >= 1)) report(reading, 'S107', place, words('an election timeout must be above zero'))
   const longest = quantile(timeout.value, 1)
   if (!(longest >= 1) || heartbeat.value < longest) return

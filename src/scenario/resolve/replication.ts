@@ -1,5 +1,5 @@
 import { say, words } from '../../base/diagnostics/index.js'
-import { constant, mixture, shifted, uniform } from '../../base/laws/index.js'
+import { constant, mixture, shifted, uniform } from '../../base/distributions/index.js'
 import { patroniDefaults } from '../language/patroni.js'
 import type { Copies, ReplicationKeys } from '../language/replication.js'
 import type { Service, Workload } from '../scenario.js'

@@ -1,6 +1,6 @@
 /** How requests find their member in a service with `replication`, and which of them reach it. */
 import { say, words } from '../../base/diagnostics/index.js'
-import { mean } from '../../base/laws/index.js'
+import { mean } from '../../base/distributions/index.js'
 import { MILLISECOND, SECOND } from '../../base/units/index.js'
 import type { ServiceEntry } from '../language/services.js'
 import type { Service, Workload } from '../scenario.js'

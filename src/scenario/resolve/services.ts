@@ -1,5 +1,5 @@
 import { say, words } from '../../base/diagnostics/index.js'
-import type { Law } from '../../base/laws/index.js'
+import type { Distribution } from '../../base/distributions/index.js'
 import { leastOf, type NeededMembers } from '../language/needs.js'
 import { NEAREST } from '../language/policies.js'
 import type { ServiceEntry } from '../language/services.js'
@@ -172,7 +172,7 @@ function workOf(
   members: readonly number[],
   machines: Machines,
   reading: Reading,
-): (Law | null)[] {
+): (Distribution | null)[] {
   const told = settingsByNode(entries, new Set(members), machines, reading)
   return members.map(n => told.get(n) ?? null)
 }

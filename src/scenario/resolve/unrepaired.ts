@@ -1,7 +1,7 @@
 import { say, words } from '../../base/diagnostics/index.js'
 import type { Root } from '../language/root.js'
 import type { Scenario } from '../scenario.js'
-import { NEVER } from '../shape/law.js'
+import { NEVER } from '../shape/distribution.js'
 import { type Reading, report } from '../shape/reading.js'
 
 /** In the long run, every part without repair has failed. */

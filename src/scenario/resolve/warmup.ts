@@ -1,7 +1,7 @@
 import { healthCheckNamed } from '../../algorithms/balancers/index.js'
 import { detectorFor } from '../../algorithms/detectors/index.js'
 import { traitsFor } from '../../algorithms/protocols/index.js'
-import { type Law, quantile } from '../../base/laws/index.js'
+import { type Distribution, quantile } from '../../base/distributions/index.js'
 import type { BalancerUse, DetectorGroup, Monitor, Scenario, Service } from '../scenario.js'
 import { ownersOf } from '../services/failover-owners.js'
 import { isProtocol } from '../services/service-shape.js'
@@ -67,7 +67,7 @@ export function horizonOf({ heartbeat, detector }: Monitor): number {
   return detectorFor(detector).silence(detector, heartbeat)
 }
 
-/** The maximum of a law, or its 99.9 % quantile if it has no maximum, in whole microseconds. */
-export function longestOf(law: Law): number {
-  return Math.ceil(law.kind === 'uniform' ? law.high : quantile(law, 0.999))
+/** The maximum of a distribution, or its 99.9 % quantile if it has no maximum, in whole microseconds. */
+export function longestOf(distribution: Distribution): number {
+  return Math.ceil(distribution.kind === 'uniform' ? distribution.high : quantile(distribution, 0.999))
 }

@@ -1,4 +1,4 @@
-import { type Law, mean } from '../../base/laws/index.js'
+import { type Distribution, mean } from '../../base/distributions/index.js'
 import type { DataLoad } from './replication.js'
 
 /** A copy of a service's data that no fault reaches. */
@@ -6,7 +6,7 @@ export interface Backup {
   /** It has the state at each multiple of this time, also before time 0. */
   readonly every: number
   /** The time of one attempt to restore. */
-  readonly restore: Law
+  readonly restore: Distribution
   /** The share of copies that turn out to be useless after a whole attempt. The one before is tried next. */
   readonly fails: number
   /** The writes that a restore loses. */

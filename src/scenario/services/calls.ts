@@ -1,4 +1,4 @@
-import type { Law } from '../../base/laws/index.js'
+import type { Distribution } from '../../base/distributions/index.js'
 
 /** The calls that a request of a service makes to other services. */
 export interface Calls {
@@ -7,7 +7,7 @@ export interface Calls {
   /** Successive stages. The calls of a stage are made at once. */
   readonly stages: readonly (readonly Call[])[]
   /** Further work after the calls; absent for none. */
-  readonly after?: Law
+  readonly after?: Distribution
 }
 
 /** A call that a request makes to another service. */

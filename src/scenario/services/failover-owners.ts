@@ -7,7 +7,7 @@ import {
   type Preset,
 } from '../../algorithms/protocols/index.js'
 import { makeSource } from '../../base/diagnostics/index.js'
-import { constant, type Law, mean } from '../../base/laws/index.js'
+import { constant, type Distribution, mean } from '../../base/distributions/index.js'
 import { SECOND } from '../../base/units/index.js'
 import { controlPlaneKeys, podKeys } from '../language/kubernetes.js'
 import { fieldsOf } from '../language/protocol-settings.js'
@@ -90,7 +90,7 @@ export function hasDefaultValue(service: Service, { setting, value }: Owner): bo
   return (typeof plain === 'number' ? plain : mean(plain)) === value
 }
 
-type Read = number | Law
+type Read = number | Distribution
 
 function detectorOwner({ detector, heartbeat: period }: Monitor, watchers: number): Owner {
   const { silence, memory } = detectorFor(detector)

@@ -1,5 +1,5 @@
 /** The faults of a scenario that strike a service, and what its preset knows of them. */
-import { mean } from '../../base/laws/index.js'
+import { mean } from '../../base/distributions/index.js'
 import { MILLISECOND } from '../../base/units/index.js'
 import { messagesHit, nodesStruck } from '../faults/fault-kinds.js'
 import { nodesInside } from '../resolve/domain-nodes.js'

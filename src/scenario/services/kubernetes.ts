@@ -1,4 +1,4 @@
-import type { Law } from '../../base/laws/index.js'
+import type { Distribution } from '../../base/distributions/index.js'
 import type { Timetable } from '../faults/calendar.js'
 
 /** The control plane and what it runs. Durations are in microseconds. */
@@ -8,10 +8,10 @@ export interface Kubernetes {
   readonly gracePeriod: number
   /** Minimum time between two nodes of a zone that are tainted for eviction. */
   readonly evictionInterval: number
-  readonly endpointLag: Law
+  readonly endpointLag: Distribution
   /** Time from NotReady until the node is deleted; null for never. Its pods are removed `podGc` later. */
-  readonly deleteLostNode: Law | null
-  readonly podGc: Law
+  readonly deleteLostNode: Distribution | null
+  readonly podGc: Distribution
   readonly maxPods: number
   /** The control plane works while so many of these nodes serve. Absent if it never fails. */
   readonly controlPlane?: { readonly nodes: readonly number[]; readonly needs: number }
@@ -98,7 +98,12 @@ export interface KubernetesOrder extends Timetable {
     | { readonly kind: 'rollout'; readonly set: number }
     | { readonly kind: 'scale'; readonly sizes: readonly { readonly set: number; readonly replicas: number }[] }
     | { readonly kind: 'delete-node'; readonly nodes: readonly number[] }
-    | { readonly kind: 'drain-nodes'; readonly nodes: readonly number[]; readonly atOnce: number; readonly down: Law }
+    | {
+        readonly kind: 'drain-nodes'
+        readonly nodes: readonly number[]
+        readonly atOnce: number
+        readonly down: Distribution
+      }
 }
 
 /** What a service on pods knows of them. `waits` has the setting behind each step of a failover, and its mean. */

@@ -1,4 +1,4 @@
-import { mean } from '../../base/laws/index.js'
+import { mean } from '../../base/distributions/index.js'
 import { sum } from '../../base/numerics/index.js'
 import type { Scenario } from '../scenario.js'
 import { nodesByMember } from './standby.js'

@@ -1,12 +1,12 @@
-import { constant, type Law } from '../../base/laws/index.js'
+import { constant, type Distribution } from '../../base/distributions/index.js'
 import type { Timetable } from '../faults/calendar.js'
 
 /** How the processes of a node start and end. Durations are in microseconds. */
 export interface ProcessSettings {
   /** Time from a restart until the process serves. */
-  readonly start: Law
+  readonly start: Distribution
   /** Time from the request to stop until the process exits. It is killed after `grace`. */
-  readonly shutdown: Law
+  readonly shutdown: Distribution
   readonly grace: number
   readonly supervisor: Supervisor | null
 }
@@ -61,8 +61,8 @@ export interface Restart extends Timetable {
   /** Whether the balancer is told that a member leaves and is back. Absent if the file does not say; it is then told. */
   readonly drain?: boolean
   readonly preStop: number
-  readonly endpointLag: Law
-  readonly down: Law
+  readonly endpointLag: Distribution
+  readonly down: Distribution
   readonly pause: number
 }
 

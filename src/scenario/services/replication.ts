@@ -1,4 +1,4 @@
-import { type Law, quantile } from '../../base/laws/index.js'
+import { type Distribution, quantile } from '../../base/distributions/index.js'
 import type { Arrivals, Keys } from '../traffic/requests.js'
 
 /** How the members of a service copy writes to each other. All counts include the member that takes the write. */
@@ -15,15 +15,15 @@ export interface Replication {
   /** With fewer members in sync, writes are refused. Equal to `acks` without `fallBack`. */
   readonly minAcks: number
   /** After this wait, a silent replica leaves the in-sync set. Absent for never. */
-  readonly fallBack?: Law
+  readonly fallBack?: Distribution
   /** A write waits for the first replicas of the in-sync set, in the order of the members. Absent for any of them. */
   readonly awaits?: 'first'
   /** Time until a write is sent to a replica. The network adds its latency. */
-  readonly lag: Law
+  readonly lag: Distribution
   /** The file states neither `lag` nor `every`. Trials take the lag as zero, so only verdicts depend on this. */
   readonly lacksLag?: true
   /** Present if writes leave together at each multiple of `every`. `lag` above then includes the wait for that. */
-  readonly batches?: { readonly every: number; readonly lag: Law }
+  readonly batches?: { readonly every: number; readonly lag: Distribution }
   /** A number: so many members, chosen at random. `replicas`: any one but the primary. */
   readonly readFrom: 'primary' | 'replicas' | number
   /** Without a primary: how long into a member's absence its writes are kept for it. */
@@ -31,7 +31,7 @@ export interface Replication {
   /** The product whose keys set it. */
   readonly preset?: 'kafka' | 'mysql' | 'cassandra' | 'patroni' | 'mongodb'
   /** In place of `fallBack`. Kafka: for a replica that is cut off from its leader alone. Patroni: for a silent one. */
-  readonly cutOff?: Law
+  readonly cutOff?: Distribution
   /** A replica that lacks more writes than this is not promoted. */
   readonly maxLag?: number
   /** What Patroni's defaults have added to the file, for the digests of earlier releases. */
@@ -57,7 +57,7 @@ export interface DataLoad {
   /** How long a client waits for a write that stalls; absent for `writes`, which have no client. */
   readonly timeout?: number
   /** The work of a member before it reads its copy; absent for `writes`. */
-  readonly work?: Law
+  readonly work?: Distribution
   /** Absent if all requests have the same key. */
   readonly keys?: Keys
   /** Absent for Poisson arrivals at a constant rate. */
@@ -80,10 +80,10 @@ export const limitsCandidates = ({ acks, preset, maxLag, onlyObserves }: Replica
  * for a wait without an end.
  */
 export function waitLimitsOf(replication: Replication, end: 0 | 1): { fallBack: number; timeout: number } {
-  const law = limitsCandidates(replication) ? (replication.cutOff ?? replication.fallBack) : undefined
+  const distribution = limitsCandidates(replication) ? (replication.cutOff ?? replication.fallBack) : undefined
   const timeouts = replication.load.filter(({ reads }) => reads < 1).map(({ timeout = Infinity }) => timeout)
   const timeout = timeouts.length === 0 ? Infinity : (end === 0 ? Math.min : Math.max)(...timeouts)
-  return { fallBack: law === undefined ? Infinity : quantile(law, end), timeout }
+  return { fallBack: distribution === undefined ? Infinity : quantile(distribution, end), timeout }
 }
 
 /** A primary and its replicas send a lost message again after this time, which doubles with each loss. */

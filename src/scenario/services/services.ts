@@ -1,7 +1,7 @@
 import type { BalancerConfig, ServerConfig } from '../../algorithms/balancers/index.js'
 import type { DetectorConfig } from '../../algorithms/detectors/index.js'
 import type { BuiltInConfig, BuiltInKind, ElectionRule, WatchedKind } from '../../algorithms/protocols/index.js'
-import type { Law } from '../../base/laws/index.js'
+import type { Distribution } from '../../base/distributions/index.js'
 import type { Hours } from '../../base/units/index.js'
 import type { Backup } from './backups.js'
 import type { Calls } from './calls.js'
@@ -40,14 +40,14 @@ export interface Service {
   /** `refuse`: a request beyond the queue gets no connection. Absent: it gets an error. */
   readonly whenFull?: 'refuse'
   /** Work of a request by member, where it differs from the workload's. */
-  readonly work?: readonly (Law | null)[]
+  readonly work?: readonly (Distribution | null)[]
   /** By member, the share of attempts that it answers with an error. The service stays up. */
   readonly errors?: readonly number[]
   /**
    * Each member caches this number of recently used keys. A request with another key costs this additional work, and
    * its calls.
    */
-  readonly cache?: { readonly entries: number; readonly miss: Law }
+  readonly cache?: { readonly entries: number; readonly miss: Distribution }
   /** After a boot, work takes `factor` times as long. The factor falls linearly. */
   readonly warmUp?: { readonly window: number; readonly factor: number }
   /** Calls to other services after the work of a request; absent for none. */
@@ -97,7 +97,7 @@ export interface ManualFailover {
   /** The share of failovers that wait for a person, above 0. */
   readonly fails: number
   /** Time that the person needs. The promotion follows. */
-  readonly time: Law
+  readonly time: Distribution
   /** Index into `Scenario.crews` of the crew that the failover waits for; absent if a person begins at once. */
   readonly crew?: number
 }
@@ -107,11 +107,11 @@ export interface NestedStandby {
   /** Watches the active member from outside, and never errs. Its detector has no memory. */
   readonly monitor: Monitor
   /** Time from the suspicion until clients reach the next member. */
-  readonly promotion: Law
+  readonly promotion: Distribution
   /** Further time after each promotion; absent if the file has none. */
-  readonly clientsLearn?: Law
+  readonly clientsLearn?: Distribution
   /** Time for which a member that has missed writes copies from the active one. */
-  readonly resync: Law
+  readonly resync: Distribution
   readonly failback: boolean
   /** Whether a member that has missed writes is promoted if no other is up. */
   readonly stale: 'allow' | 'refuse' | 'any'
@@ -166,7 +166,7 @@ export interface CheckUse {
   readonly name: string
   readonly config: { readonly [option: string]: unknown }
   /** Work of a member for an answer; absent for none. */
-  readonly work?: Law
+  readonly work?: Distribution
   /** Whether a check passes once the kernel has accepted its connection; absent if the file does not say. */
   readonly connectOnly?: boolean
 }

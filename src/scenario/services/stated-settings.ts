@@ -1,6 +1,6 @@
 /** Which settings a file states. A report marks the others as defaults, which a reader should check. */
 import type { Owner } from '../../algorithms/protocols/index.js'
-import { mean } from '../../base/laws/index.js'
+import { mean } from '../../base/distributions/index.js'
 import { MILLISECOND } from '../../base/units/index.js'
 import { productKeyOf } from '../language/product-keys.js'
 import type { Scenario, Service } from '../scenario.js'

@@ -1,5 +1,5 @@
 /** When operators move the primary of a standby. */
-import { type Law, mean } from '../../base/laws/index.js'
+import { type Distribution, mean } from '../../base/distributions/index.js'
 import type { Scenario, Service } from '../scenario.js'
 
 /** Whether a rolling restart moves the primary before it restarts it. The file says so by stating a `hand-over`. */
@@ -16,5 +16,5 @@ export function hasSwitchovers({ services, operations = [], restarts = [] }: Sce
 }
 
 /** The mean time after each promotion of a standby until its clients use the new primary. */
-export const meanLearning = (standby: { readonly clientsLearn?: Law | undefined } | null): number =>
+export const meanLearning = (standby: { readonly clientsLearn?: Distribution | undefined } | null): number =>
   standby?.clientsLearn === undefined ? 0 : mean(standby.clientsLearn)

@@ -108,8 +108,8 @@ export const duration = scalar<number>({
   schema: durationSchema,
 })
 
-/** A parameter of a law in microseconds, which may be longer than a simulation. */
-export const lawDuration = scalar<number>({
+/** A parameter of a distribution in microseconds, which may be longer than a simulation. */
+export const distributionDuration = scalar<number>({
   name: 'duration',
   expected: 'a duration such as `30s`',
   parse: parseMeanDuration,

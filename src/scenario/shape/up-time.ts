@@ -1,8 +1,8 @@
 import { say, words } from '../../base/diagnostics/index.js'
-import { exponential, type Law } from '../../base/laws/index.js'
+import { type Distribution, exponential } from '../../base/distributions/index.js'
 import { FAILURE_RATE_PATTERN, isFailureRate, parseFailureRate, parseRatio, YEAR } from '../../base/units/index.js'
 import type { Tree } from '../text/tree.js'
-import { lifetime } from './law.js'
+import { lifetime } from './distribution.js'
 import { inWhere, report } from './reading.js'
 import { positiveDuration, scalar, share } from './scalar.js'
 import { defined, type Shape } from './shape.js'
@@ -20,7 +20,7 @@ const rateSchema: Shape<number>['schema'] = schemas =>
 const isRate = (tree: Tree): boolean => tree.kind === 'scalar' && isFailureRate(tree.text)
 
 /** The value of `mtbf`: a distribution of time, or the rate of an exponential one. */
-export const upTime: Shape<Law> = {
+export const upTime: Shape<Distribution> = {
   ...lifetime,
   read(tree, reading) {
     if (tree.kind !== 'scalar' || !isRate(tree)) return lifetime.read(tree, reading)

@@ -1,4 +1,4 @@
-import type { Law } from '../../base/laws/index.js'
+import type { Distribution } from '../../base/distributions/index.js'
 
 /** The arrival process, if it is not Poisson at a constant rate. Times are from the start of measuring. */
 export type Arrivals =
@@ -25,7 +25,7 @@ export type Arrivals =
       readonly every: number
     }
   /** A number of clients, each of which thinks between an answer and its next request. */
-  | { readonly kind: 'clients'; readonly count: number; readonly think: Law }
+  | { readonly kind: 'clients'; readonly count: number; readonly think: Distribution }
 
 export interface Phase {
   /** Rate in this phase, per second. */
@@ -59,7 +59,7 @@ export interface RequestClass {
   readonly id: string
   readonly share: number
   /** Null for that of the workload. */
-  readonly serviceTime: Law | null
+  readonly serviceTime: Distribution | null
 }
 
 /** The waits of a client between its attempts, in microseconds. */
@@ -83,7 +83,7 @@ export interface RetryBudget {
 export interface HeldConnections {
   readonly count: number
   /** Absent if a connection stays until something ends it. */
-  readonly lifetime?: Law
+  readonly lifetime?: Distribution
   /** The silence of its member after which a client closes a connection. Absent, it is `timeout`: any timeout closes it. */
-  readonly deadAfter?: Law | 'never' | 'timeout'
+  readonly deadAfter?: Distribution | 'never' | 'timeout'
 }

@@ -1,4 +1,4 @@
-import { mean } from '../../base/laws/index.js'
+import { mean } from '../../base/distributions/index.js'
 import { sum } from '../../base/numerics/index.js'
 import { HOUR, MINUTE, SECOND } from '../../base/units/index.js'
 import type { Scenario, Service, Workload } from '../scenario.js'

@@ -1,6 +1,6 @@
 import { exp, log } from '../../base/numerics/index.js'
 import { parseRatio } from '../../base/units/index.js'
-import { LAW_NAMES } from '../shape/law.js'
+import { DISTRIBUTION_NAMES } from '../shape/distribution.js'
 import { along, quantityOf, rangeOf, roundedPercent, type ValueRange } from '../text/range.js'
 import { type MapEntry, type MapTree, mapTree, type Path, type Tree, withText } from '../text/tree.js'
 import { uncertainIn } from '../text/uncertain.js'
@@ -44,8 +44,8 @@ export const SYSTEM = [
 ]
 
 /**
- * Every other duration, rate, law of time, and share or probability of a fault, from `1 / factor` to `factor` times its value, uniform on
- * a logarithmic scale. A law is scaled as a whole, so that it keeps its shape. Of an availability, the up time is scaled.
+ * Every other duration, rate, distribution of time, and share or probability of a fault, from `1 / factor` to `factor` times its value, uniform on
+ * a logarithmic scale. A distribution is scaled as a whole, so that it keeps its shape. Of an availability, the up time is scaled.
  * Where `values` has such figures, they are the only inputs.
  */
 export function scaledInputs(tree: MapTree, factor: number): UncertainInput[] {
@@ -73,9 +73,10 @@ function scaledAt(part: Tree, path: Path, factor: number): Found | null {
   if (path.at(-2) === 'standby' && ['fails', 'dormancy'].includes(path.at(-1)!)) return scaledShare(part, factor)
   if (path[0] === 'faults' && path.length === 3 && ['probability', 'hits'].includes(path[2]))
     return scaledShare(part, factor)
-  const isLaw = part.kind === 'map' && part.entries.length === 1 && LAW_NAMES.includes(part.entries[0].key)
+  const isDistribution =
+    part.kind === 'map' && part.entries.length === 1 && DISTRIBUTION_NAMES.includes(part.entries[0].key)
   const scale = path.at(-1) === 'availability' ? withUpTime : scaled
-  if (!(part.kind === 'scalar' || isLaw) || scale(part, 1) === null) return null
+  if (!(part.kind === 'scalar' || isDistribution) || scale(part, 1) === null) return null
   const valueAt = (share: number): Tree => scale(part, exp((2 * share - 1) * log(factor))) ?? part
   return { range: `1/${factor}..${factor} times`, factor, valueAt }
 }

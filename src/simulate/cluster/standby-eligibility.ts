@@ -3,7 +3,7 @@
  * reach a standby. Any other key must be absent or empty. So a new key brings the messages back until it is listed here.
  */
 import type { PrimaryBackupConfig } from '../../algorithms/protocols/index.js'
-import { type Law, mean, survivalQuantile } from '../../base/laws/index.js'
+import { type Distribution, mean, survivalQuantile } from '../../base/distributions/index.js'
 import type { ClusterNode, LinkClass, Scenario, Service } from '../../scenario/index.js'
 import type { Source } from './faults/source.js'
 import { classBetween } from './network/links.js'
@@ -72,7 +72,7 @@ function standbyPlanOf(plan: Plan, s: ServiceIndex): StandbyPlan | null {
   if (!sources.every(f => onlyStops(plan.sources[f])) || !members.every(n => isPlainNode(plan, n))) return null
   const links = members.map(from => members.map(to => scenario.network.classes[classBetween(plan, from, to)]))
   const syncs = members.map(n => scenario.nodes[n].disk.sync)
-  const isShort = (law: Law): boolean => survivalQuantile(law, 0.001) <= SHORT * heartbeat
+  const isShort = (distribution: Distribution): boolean => survivalQuantile(distribution, 0.001) <= SHORT * heartbeat
   const used = links.flatMap((row, from) => row.filter((_, to) => to !== from))
   if (!used.every(link => isReliable(link) && isShort(link.latency)) || !syncs.every(isShort)) return null
   return {

@@ -1,5 +1,5 @@
 import { leastValueOf } from '../../algorithms/protocols/index.js'
-import { mean } from '../../base/laws/index.js'
+import { mean } from '../../base/distributions/index.js'
 import { withoutColon } from '../../results/stored-text/index.js'
 import type { FailureTime } from '../../scenario/index.js'
 import { ownersOf, pageWaitsOf, providerOf, type Service, writtenIndex } from '../../scenario/index.js'

@@ -1,5 +1,5 @@
 /** Changes to a scenario file that make a loss of data less likely. */
-import { mean } from '../../base/laws/index.js'
+import { mean } from '../../base/distributions/index.js'
 import { sum } from '../../base/numerics/index.js'
 import { type AdvisedChange, demandsGood, isProven, type SolvedDurability, withMetric } from '../../results/index.js'
 import { type Draft, isProtocol, type ReadDraft, type Scenario, storedDataOf } from '../../scenario/index.js'

@@ -1,6 +1,6 @@
 /** Shorter failovers, and fewer needless ones. */
 import { loweredValueOf, type Owner } from '../../algorithms/protocols/index.js'
-import { mean } from '../../base/laws/index.js'
+import { mean } from '../../base/distributions/index.js'
 import { sum } from '../../base/numerics/index.js'
 import { formatRounded, MINUTE, printDuration, SECOND } from '../../base/units/index.js'
 import type { ScenarioEdit } from '../../results/index.js'

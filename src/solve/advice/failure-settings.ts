@@ -1,6 +1,6 @@
 /** Shorter, rarer and smaller failures of nodes and domains, and faults of the file. */
 
-import { mean } from '../../base/laws/index.js'
+import { mean } from '../../base/distributions/index.js'
 import { sum } from '../../base/numerics/index.js'
 import { inPercent } from '../../base/units/index.js'
 import type { CausingFault } from '../../results/index.js'

@@ -1,5 +1,5 @@
 /** Changes that lose fewer writes, and what they cost in availability. */
-import { mean } from '../../base/laws/index.js'
+import { mean } from '../../base/distributions/index.js'
 import { nearly } from '../../base/numerics/index.js'
 import { formatRounded } from '../../base/units/index.js'
 import { isProven, type LossAdvice, type LossChange, limitsLosses, type ScenarioEdit } from '../../results/index.js'

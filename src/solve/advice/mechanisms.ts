@@ -1,5 +1,5 @@
 /** Mechanisms that end a failure without a person, or call one sooner. Their times are modest guesses, which the advice prints. */
-import { mean } from '../../base/laws/index.js'
+import { mean } from '../../base/distributions/index.js'
 import { formatRounded, MINUTE, printDuration, SECOND } from '../../base/units/index.js'
 import type { ScenarioEdit } from '../../results/index.js'
 import type { ClusterNode, Draft, FailureMode, Scenario } from '../../scenario/index.js'

@@ -1,5 +1,5 @@
 /** Keys of a Deployment, ReplicaSet or StatefulSet that shorten or avoid the outages of its service. */
-import { mean } from '../../base/laws/index.js'
+import { mean } from '../../base/distributions/index.js'
 import { formatRounded, MINUTE, printDuration, SECOND } from '../../base/units/index.js'
 import type { ScenarioEdit } from '../../results/index.js'
 import {

@@ -1,5 +1,5 @@
 /** Keys that bring back a dead or hung process sooner, and that replace a lost member of a quorum. */
-import { mean } from '../../base/laws/index.js'
+import { mean } from '../../base/distributions/index.js'
 import { formatRounded, MINUTE, printDuration, SECOND } from '../../base/units/index.js'
 import type { CausingFault } from '../../results/index.js'
 import type { ClusterNode, Scenario, Service } from '../../scenario/index.js'

@@ -1,6 +1,6 @@
 /** The table of what engineers do about each kind of cause. */
 
-import { mean } from '../../base/laws/index.js'
+import { mean } from '../../base/distributions/index.js'
 import { groupBy, sum } from '../../base/numerics/index.js'
 import { type EqualCauses, failingOverIn, isProviderFault, LARGE_CAUSE } from '../../results/index.js'
 import { readMechanism } from '../../results/stored-text/index.js'

@@ -1,6 +1,6 @@
 /** Fewer failovers that need a person, and cheaper warnings. */
 
-import { mean } from '../../base/laws/index.js'
+import { mean } from '../../base/distributions/index.js'
 import { formatRounded, printDuration, printRatio, SECOND } from '../../base/units/index.js'
 import type { Scenario, Service } from '../../scenario/index.js'
 import { hasSwitchovers, ownersOf, writtenServices } from '../../scenario/index.js'

@@ -1,5 +1,5 @@
 /** Shorter waits of writes for their replicas. */
-import { mean } from '../../base/laws/index.js'
+import { mean } from '../../base/distributions/index.js'
 import { sum } from '../../base/numerics/index.js'
 import { formatRounded } from '../../base/units/index.js'
 import type { Service } from '../../scenario/index.js'

@@ -1,5 +1,5 @@
 /** Changes of the crews and spares that repairs and manual failovers wait for. */
-import { constant, mean } from '../../base/laws/index.js'
+import { constant, mean } from '../../base/distributions/index.js'
 import { formatRounded, MINUTE, printDuration } from '../../base/units/index.js'
 import type { Crew, RepairNeeds, Scenario, SpareStock } from '../../scenario/index.js'
 import type { LazyChanges, SolvedDesign } from './design.js'

@@ -1,4 +1,4 @@
-import { binomialLaw } from '../../base/numerics/index.js'
+import { binomialDistribution } from '../../base/numerics/index.js'
 import type { ArgumentGroup, CountedGate } from './counted-gate.js'
 import { added, type Counts, countsOfEqual, countsOfNone, expected, type Given, givenPart, orAll } from './counts.js'
 
@@ -163,7 +163,7 @@ function equalArguments(own: ArgumentGroup['own'], leaves: Leaves, cap: number):
     size: args.length,
     counts: countsOfEqual(args.length, p, q, cap),
     tell(given, local) {
-      const others: Counts = { from: 0, chances: binomialLaw(args.length - 1, p, q) }
+      const others: Counts = { from: 0, chances: binomialDistribution(args.length - 1, p, q) }
       const [down, up] = [expected(others, given, 1), expected(others, given)]
       const swing = swingOf(others, given, count => count + 1)
       for (const arg of args) {

@@ -1,4 +1,4 @@
-import { binomialLaw } from '../../base/numerics/index.js'
+import { binomialDistribution } from '../../base/numerics/index.js'
 import { AnalysisLimitError } from '../bdd/index.js'
 
 /**
@@ -24,10 +24,10 @@ const MOST_STEPS = 400_000_000
 
 /** The distribution of the number of true things among `size` equal ones. */
 export function countsOfEqual(size: number, p: number, q: number, cap: number): Counts {
-  const law = binomialLaw(size, p, q)
-  if (size <= cap) return trimmed(0, law)
-  const chances = law.slice(0, cap + 1)
-  for (let i = cap + 1; i <= size; i++) chances[cap] += law[i]
+  const distribution = binomialDistribution(size, p, q)
+  if (size <= cap) return trimmed(0, distribution)
+  const chances = distribution.slice(0, cap + 1)
+  for (let i = cap + 1; i <= size; i++) chances[cap] += distribution[i]
   return trimmed(0, chances)
 }
 

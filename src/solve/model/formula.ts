@@ -1,4 +1,4 @@
-import { type Law, mean } from '../../base/laws/index.js'
+import { type Distribution, mean } from '../../base/distributions/index.js'
 import { sum } from '../../base/numerics/index.js'
 import { isAboutFirstOutage, NO_UPPER_BOUND } from '../../results/index.js'
 import { breaches } from '../../scenario/assumptions/index.js'
@@ -146,15 +146,15 @@ function ofPart(model: Model, subject: string): Formula | null {
 /** New parts behave as in the long run if they do not age, and their repairs are short beside the horizon. */
 function hasSettledParts({ scenario, written, components }: Model): boolean {
   if (components.some(({ meanDown }) => meanDown === Infinity)) return false
-  const laws = lifetimesOf(written)
-  if (scenario.start === 'steady') return laws.every(law => Number.isFinite(mean(law)))
+  const distributions = lifetimesOf(written)
+  if (scenario.start === 'steady') return distributions.every(distribution => Number.isFinite(mean(distribution)))
   const deliveries = (scenario.spares ?? []).map(({ restock }) => mean(restock))
   const times = [...components.map(({ meanDown }) => meanDown), ...deliveries]
   const brief = times.every(time => time <= TOLERANCE * scenario.horizon)
-  return brief && laws.every(({ kind }) => kind === 'exponential')
+  return brief && distributions.every(({ kind }) => kind === 'exponential')
 }
 
-function lifetimesOf({ nodes, domains, faults }: Scenario): Law[] {
+function lifetimesOf({ nodes, domains, faults }: Scenario): Distribution[] {
   const own = [...nodes, ...domains].flatMap(({ failures }) => failures.map(({ lifetime }) => lifetime))
   return [...own, ...faults.flatMap(({ when }) => (when.kind === 'law' ? [when.law] : []))]
 }

@@ -1,5 +1,5 @@
 /** Time-outs of products that their presets do not apply to slow or lossy links, and how often a message can miss them. */
-import { type Law, survivalQuantile } from '../../base/laws/index.js'
+import { type Distribution, survivalQuantile } from '../../base/distributions/index.js'
 import { groupBy, pow, sum } from '../../base/numerics/index.js'
 import { printDuration, SECOND } from '../../base/units/index.js'
 import {
@@ -23,7 +23,7 @@ export interface LateMessages {
 /** What slows the messages on some links: a fault, or a class of `network`. */
 interface Hindrance {
   readonly name: string
-  readonly delay?: Law
+  readonly delay?: Distribution
   readonly loss?: number
 }
 

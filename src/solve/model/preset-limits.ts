@@ -1,6 +1,6 @@
 /** The limits of presets that a scenario meets. Each is on the product's page, and keeps open the targets that it could change. */
 import { isQuorum } from '../../algorithms/quorum/index.js'
-import { mean } from '../../base/laws/index.js'
+import { mean } from '../../base/distributions/index.js'
 import { log10, pow, sum } from '../../base/numerics/index.js'
 import { SECOND } from '../../base/units/index.js'
 import {

@@ -1,9 +1,9 @@
-import type { Law } from '../../base/laws/index.js'
+import type { Distribution } from '../../base/distributions/index.js'
 import { exp, log, normalQuantile } from '../../base/numerics/index.js'
 import { type Stream, sample } from '../../base/random/index.js'
 import type { NumericOperation } from './operation.js'
 
-const gammaLaw = (shape: number, scale: number): Law => ({ kind: 'gamma', shape, scale })
+const gammaDistribution = (shape: number, scale: number): Distribution => ({ kind: 'gamma', shape, scale })
 
 /**
  * The normal distribution behind a lognormal, which is given by its mean and error factor at a level, or by mu and
@@ -82,7 +82,7 @@ export const DEVIATES: Readonly<Record<string, NumericOperation>> = {
     most: 2,
     fault: ([shape, scale]) => (shape > 0 && scale > 0 ? null : 'shape or scale is not above 0'),
     compute: ([shape, scale]) => shape * scale,
-    draw: ([shape, scale], stream) => sample(gammaLaw(shape, scale), stream),
+    draw: ([shape, scale], stream) => sample(gammaDistribution(shape, scale), stream),
   },
   'beta-deviate': {
     least: 2,
@@ -90,8 +90,8 @@ export const DEVIATES: Readonly<Record<string, NumericOperation>> = {
     fault: ([alpha, beta]) => (alpha > 0 && beta > 0 ? null : 'alpha or beta is not above 0'),
     compute: ([alpha, beta]) => alpha / (alpha + beta),
     draw: ([alpha, beta], stream) => {
-      const a = sample(gammaLaw(alpha, 1), stream)
-      return a / (a + sample(gammaLaw(beta, 1), stream))
+      const a = sample(gammaDistribution(alpha, 1), stream)
+      return a / (a + sample(gammaDistribution(beta, 1), stream))
     },
   },
   histogram: {

@@ -15,9 +15,9 @@ import { everyNth } from '../../support/costly.js'
 import { ksOneSample } from '../../support/ks.js'
 
 /** needed, mild, very late. */
-type Law = readonly [needed: number, mild: number, veryLate: number]
+type Distribution = readonly [needed: number, mild: number, veryLate: number]
 
-const laws: readonly Law[] = [
+const distributions: readonly Distribution[] = [
   [1, 0.2, 0.1],
   [1, 0, 0.01],
   [2, 0.05, 0.001],
@@ -31,7 +31,7 @@ const laws: readonly Law[] = [
 ]
 
 /** The probability of absorption at exactly the n-th beat, [n][r], by one beat after another, straight from the model. */
-function exactly([needed, mild, veryLate]: Law, most: number): number[][] {
+function exactly([needed, mild, veryLate]: Distribution, most: number): number[][] {
   const f = [
     Array<number>(needed).fill(0),
     Array.from({ length: needed }, (_, r) => veryLate + (r === needed - 1 ? mild : 0)),
@@ -82,13 +82,13 @@ function withRareTogether(cells: readonly Cell[]): Cell[] {
   return rare.expected >= 5 ? [...often, rare] : [...often.slice(1), join([often[0], rare])]
 }
 
-describe.each(everyNth(2, laws))('the chain of runs of %d at %d and %d', (...law) => {
-  const [needed, mild, veryLate] = law
-  const chain = runChain(...law)
-  const f = exactly(law, 600)
+describe.each(everyNth(2, distributions))('the chain of runs of %d at %d and %d', (...distribution) => {
+  const [needed, mild, veryLate] = distribution
+  const chain = runChain(...distribution)
+  const f = exactly(distribution, 600)
   const runs = [...new Set([0, Math.min(1, needed - 1), needed >> 1, needed - 1])]
 
-  it('draws the first passage from its exact law', () => {
+  it('draws the first passage from its exact distribution', () => {
     for (const run of runs) {
       let below = 0
       for (let n = 1; n <= 600; n++) {
@@ -104,8 +104,8 @@ describe.each(everyNth(2, laws))('the chain of runs of %d at %d and %d', (...law
     }
   })
 
-  it('has the mean that its law sums to', () => {
-    const long = exactly(law, 20_000)
+  it('has the mean that its distribution sums to', () => {
+    const long = exactly(distribution, 20_000)
     for (let run = 0; run < needed; run++) {
       let mean = 0
       for (let n = 1; n < long.length; n++) mean += n * long[n][run]
@@ -141,7 +141,11 @@ describe.each(everyNth(2, laws))('the chain of runs of %d at %d and %d', (...law
   })
 
   it('yields independent beats, with the candidates where they were foretold', () => {
-    const { beats, misplaced, candidates } = drawn(chain, 400_000, new SeedTree('beat-runs').stream(...law.map(String)))
+    const { beats, misplaced, candidates } = drawn(
+      chain,
+      400_000,
+      new SeedTree('beat-runs').stream(...distribution.map(String)),
+    )
     expect(misplaced).toBe(0)
     // Four beats in a row, in blocks that do not overlap: expected by multiplication.
     const classes = [1 - (mild + veryLate), mild, veryLate]
@@ -168,7 +172,7 @@ describe.each(everyNth(2, laws))('the chain of runs of %d at %d and %d', (...law
     expect(Math.abs(candidates - expected)).toBeLessThan(3.9 * Math.sqrt(expected * (2 * needed - 1)) + needed)
   })
 
-  it('has the candidates per beat of its stationary law', () => {
+  it('has the candidates per beat of its stationary distribution', () => {
     let place: number[] = Array.from({ length: needed }, (_, r) => (r === 0 ? 1 : 0))
     for (let i = 0; i < 20_000; i++) {
       const next = place.map(() => 0)
@@ -199,11 +203,11 @@ describe('runs in beats drawn through the chain', () => {
   })
 
   it('reach the length needed when independent beats do', () => {
-    const law: Law = [4, 0.35, 0.001]
-    const chain = runChain(...law)
+    const distribution: Distribution = [4, 0.35, 0.001]
+    const chain = runChain(...distribution)
     const stream = new SeedTree('beat-runs').stream('passages')
     const drawn = Array.from({ length: 20_000 }, () => firstPassage(chain, 0, stream.unit()))
-    const cumulated = exactly(law, 5000).map(row => row[0])
+    const cumulated = exactly(distribution, 5000).map(row => row[0])
     for (let n = 1; n < cumulated.length; n++) cumulated[n] += cumulated[n - 1]
     const cdf = (n: number) => cumulated[Math.min(n, cumulated.length - 1)]
     const { distance, critical } = ksOneSample(drawn, cdf, 1e-4, n => cdf(n - 1))

@@ -6,7 +6,7 @@ import {
   timeoutFor,
   timeoutQuality,
 } from '../../../src/algorithms/detectors/index.js'
-import { constant, empirical, exponential, survival, uniform } from '../../../src/base/laws/index.js'
+import { constant, empirical, exponential, survival, uniform } from '../../../src/base/distributions/index.js'
 import { DAY, MILLISECOND as MS, SECOND } from '../../../src/base/units/index.js'
 
 const MONTH = 30 * DAY
@@ -46,7 +46,7 @@ describe('the quality of a time-out', () => {
     ['uniform', uniform(0, 100 * MS), 50 * MS, 0.5 ** 2 / 2],
     ['uniform, near its end', uniform(0, 100 * MS), 99 * MS, 0.01 ** 2 / 2],
     ['measured', empirical([MS, 2 * MS, 3 * MS, 9 * MS]), 6 * MS, 2 / 16],
-  ])('follows the law of a difference of latencies to 0.5 %%: %s', (_, latency, slack, chance) => {
+  ])('follows the distribution of a difference of latencies to 0.5 %%: %s', (_, latency, slack, chance) => {
     const { betweenMistakes } = timeoutQuality({ latency, loss: 0 }, SECOND, SECOND + slack)
     expect((betweenMistakes * chance) / SECOND).toBeCloseTo(1, 2)
   })

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { protocol } from '../../../docs/own-protocol/majority-lease.mjs'
 import type { Input, Protocol } from '../../../src/algorithms/protocols/index.js'
-import { uniform } from '../../../src/base/laws/index.js'
+import { uniform } from '../../../src/base/distributions/index.js'
 import { costly } from '../../support/costly.js'
 import { ProtocolProcess } from '../../support/protocol-process.js'
 import { SeedTree } from '../../support/seed-tree.js'

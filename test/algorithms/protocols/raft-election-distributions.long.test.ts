@@ -21,7 +21,7 @@ import { firstElection } from './support/raft-split-vote-trial.js'
 
 /**
  * All comparisons of this file with chance in them together go wrong once in a thousand choices of seeds: 9 cells by the
- * small simulation, 9 by the protocol, 2 in etcd's ways; 2 rates with variable latency; 3 means and 3 laws on the WAN.
+ * small simulation, 9 by the protocol, 2 in etcd's ways; 2 rates with variable latency; 3 means and 3 distributions on the WAN.
  */
 const comparisons = 9 + 9 + 2 + 2 + 3 + 3
 const alpha = 0.001 / comparisons

@@ -29,7 +29,7 @@ describe('the time to detect and replace a crashed leader (section 9.3, figure 1
   // Kolmogorov–Smirnov at 0.1 % for each of 12 comparisons; 1000 against 1000: critical distance 0.0872.
   for (const model of models) {
     for (const redraw of ['each-reset', 'each-election'] as const) {
-      it(`has the law of the independent model: ${model.name}, ${redraw}`, () => {
+      it(`has the distribution of the independent model: ${model.name}, ${redraw}`, () => {
         const here = Array.from({ length: trials }, (_, n) =>
           electionTrial(model, `${model.name}/${redraw}/${n}`, redraw),
         )

@@ -32,7 +32,7 @@ function end() {
   const cancelled: string[] = []
   const out = {
     send: (_to: number, message: ZabMessage) => sent.push(message),
-    after: (name: string, law: { value?: number }) => timers.push({ name, value: law.value ?? 0 }),
+    after: (name: string, distribution: { value?: number }) => timers.push({ name, value: distribution.value ?? 0 }),
     cancel: (name: string) => cancelled.push(name),
   } as unknown as Parameters<typeof sendPacket>[2]
   const take = (segment: Segment) =>

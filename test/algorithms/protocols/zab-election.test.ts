@@ -125,8 +125,8 @@ describe('lookForLeader', () => {
     const waits = Array.from({ length: 11 }, () => {
       const { sent, timers } = process.fire('notification')
       expect(sent).toHaveLength(2)
-      const law = timers.find(({ name }) => name === 'notification')?.law
-      return law?.kind === 'constant' ? law.value / ms : null
+      const distribution = timers.find(({ name }) => name === 'notification')?.law
+      return distribution?.kind === 'constant' ? distribution.value / ms : null
     })
     expect(waits).toEqual([400, 800, 1600, 3200, 6400, 12_800, 25_600, 51_200, 60_000, 60_000, 60_000])
   })

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { raceOf, raceTableOf, staleShareOf } from '../../../src/algorithms/quorum/staleness/index.js'
-import { certainly, type Discrete, discreteOf } from '../../../src/base/laws/discrete/index.js'
-import { exponential } from '../../../src/base/laws/index.js'
+import { certainly, type Discrete, discreteOf } from '../../../src/base/distributions/discrete/index.js'
+import { exponential } from '../../../src/base/distributions/index.js'
 
 const [AT_ONCE, NEVER] = [certainly(0), certainly(Infinity)]
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { mean } from '../../../src/base/laws/index.js'
+import { mean } from '../../../src/base/distributions/index.js'
 import { HOUR } from '../../../src/base/units/index.js'
 import { loadScenario } from '../../../src/index.js'
 import { pastedLines } from '../../../src/results/report/calc/fit-lines.js'

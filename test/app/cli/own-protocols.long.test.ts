@@ -104,7 +104,7 @@ describe('a protocol of one’s own in a scenario', () => {
     expect(result.reproduce).toContain('--protocol docs/own-protocol/majority-lease.mjs')
   })
 
-  costly('is the same in law when every message is simulated', () => {
+  costly('is the same in distribution when every message is simulated', () => {
     adoptProtocol(own)
     const often = (yaml: string) => yaml.replace('mtbf: 60d, mttr: 10m', 'mtbf: 20m, mttr: 1m..5m').replace('1y', '6h')
     const { scenario } = load(often)

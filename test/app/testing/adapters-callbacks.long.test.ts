@@ -108,10 +108,12 @@ describe('virtual timers and clocks', () => {
     expect(names(one.hear(1, 'c'))).toEqual(['retry'])
   })
 
-  it('take the name and the law from the binding', () => {
-    const law = { kind: 'uniform', low: 1000, high: 9000 } as const
-    const one = running('setTimeout(say, 5)', { timer: (_, delay, callback) => ({ name: callback + delay, law }) })
-    expect(one.hear(1, null).timers).toMatchObject([{ name: 'say5', law }])
+  it('take the name and the distribution from the binding', () => {
+    const distribution = { kind: 'uniform', low: 1000, high: 9000 } as const
+    const one = running('setTimeout(say, 5)', {
+      timer: (_, delay, callback) => ({ name: callback + delay, law: distribution }),
+    })
+    expect(one.hear(1, null).timers).toMatchObject([{ name: 'say5', law: distribution }])
   })
 
   it('repeat an interval until it is cleared', () => {

@@ -120,7 +120,7 @@ describe("Student's quantile", () => {
     }
   })
 
-  it('goes over into the normal law without a step', () => {
+  it('goes over into the normal distribution without a step', () => {
     for (const p of [1e-12, 0.01, 0.4, 0.975]) {
       expect(relativeError(studentQuantile(p, 1e8), studentQuantile(p, 1.00000001e8))).toBeLessThan(1e-13)
       expect(studentQuantile(p, Infinity)).toBe(normalQuantile(p))
@@ -159,7 +159,7 @@ describe('edges', () => {
     for (const x of [-0.5, -1, -Infinity, NaN]) expect(logGamma(x)).toBeNaN()
   })
 
-  it('the incomplete functions end at 0 and 1 and refuse parameters that make no law', () => {
+  it('the incomplete functions end at 0 and 1 and refuse parameters that make no distribution', () => {
     expect([gammaP(3, 0), gammaQ(3, 0), gammaP(3, Infinity), gammaQ(3, Infinity)]).toEqual([0, 1, 1, 0])
     expect([betaI(2, 3, 0), betaI(2, 3, 1)]).toEqual([0, 1])
     expect(gammaQ(3, 1e6)).toBe(0)

@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest'
-import type { Law } from '../../../src/base/laws/index.js'
+import type { Distribution } from '../../../src/base/distributions/index.js'
 import {
   cdf,
   constant,
+  DistributionError,
   empirical,
   equilibriumCdf,
   erlang,
   exponential,
   gamma,
   hyperexponential,
-  LawError,
   lognormal,
   mean,
   mixture,
@@ -19,7 +19,7 @@ import {
   uniform,
   variance,
   weibull,
-} from '../../../src/base/laws/index.js'
+} from '../../../src/base/distributions/index.js'
 import { normalCdf } from '../../../src/base/numerics/index.js'
 import { SeedTree, sample, sampleEquilibrium } from '../../../src/base/random/index.js'
 import { costly } from '../../support/costly.js'
@@ -55,7 +55,7 @@ describe('ziggurats', () => {
     expectShare(sampled, x => x > 0, 1 / 2)
   })
 
-  it('tails follow their law, given that they were reached', () => {
+  it('tails follow their distribution, given that they were reached', () => {
     const stream = tree.stream('tails')
     const exponentialTail: number[] = []
     const normalTail: number[] = []
@@ -77,7 +77,7 @@ const retry = mixture([
   { weight: 0.75, law: exponential(40) },
 ])
 
-const laws: [string, Law][] = [
+const distributions: [string, Distribution][] = [
   ['uniform', uniform(150, 300)],
   ['exponential', exponential(60)],
   ['Weibull, infant mortality', weibull({ shape: 0.7, mean: 90 })],
@@ -106,36 +106,36 @@ const laws: [string, Law][] = [
   ['empirical', empirical([1, 1, 2, 3, 5, 8, 13, 21])],
 ]
 
-describe.each(laws)('%s', (name, law) => {
+describe.each(distributions)('%s', (name, distribution) => {
   it('sampler against distribution function and moments', () => {
     const stream = tree.stream('law', name)
-    const sampled = draws(N, () => sample(law, stream))
-    const below = (x: number) => cdf(law, x * (1 - 1e-12))
-    const hasAtoms = name.includes('mixture') || law.kind === 'empirical'
-    const { distance, critical } = ksOneSample(sampled, x => cdf(law, x), ALPHA, hasAtoms ? below : undefined)
+    const sampled = draws(N, () => sample(distribution, stream))
+    const below = (x: number) => cdf(distribution, x * (1 - 1e-12))
+    const hasAtoms = name.includes('mixture') || distribution.kind === 'empirical'
+    const { distance, critical } = ksOneSample(sampled, x => cdf(distribution, x), ALPHA, hasAtoms ? below : undefined)
     expect(distance).toBeLessThan(critical)
-    expectMoments(sampled, mean(law), variance(law))
+    expectMoments(sampled, mean(distribution), variance(distribution))
   })
 
   it('residual life in equilibrium', () => {
     const stream = tree.stream('equilibrium', name)
-    const sampled = draws(N / sized(24, 6), () => sampleEquilibrium(law, stream))
-    const { distance, critical } = ksOneSample(sampled, x => equilibriumCdf(law, x), ALPHA)
+    const sampled = draws(N / sized(24, 6), () => sampleEquilibrium(distribution, stream))
+    const { distance, critical } = ksOneSample(sampled, x => equilibriumCdf(distribution, x), ALPHA)
     expect(distance).toBeLessThan(critical)
   })
 })
 
 describe('residual life', () => {
   costly('is what an inspector sees who comes at random: Monte Carlo of a renewal process', () => {
-    const law = weibull({ shape: 0.7, mean: 90 })
+    const distribution = weibull({ shape: 0.7, mean: 90 })
     const stream = tree.stream('inspector')
     const seen = draws(5000, () => {
       const visit = 20_000 + 1000 * stream.unit()
       let renewal = 0
-      while (renewal <= visit) renewal += sample(law, stream)
+      while (renewal <= visit) renewal += sample(distribution, stream)
       return renewal - visit
     })
-    const { distance, critical } = ksOneSample(seen, x => equilibriumCdf(law, x), ALPHA)
+    const { distance, critical } = ksOneSample(seen, x => equilibriumCdf(distribution, x), ALPHA)
     expect(distance).toBeLessThan(critical)
   })
 
@@ -152,14 +152,14 @@ describe('residual life', () => {
   })
 
   it('does not exist without a mean', () => {
-    expect(() => sampleEquilibrium(pareto({ minimum: 1, shape: 1 }), tree.stream('x'))).toThrow(LawError)
+    expect(() => sampleEquilibrium(pareto({ minimum: 1, shape: 1 }), tree.stream('x'))).toThrow(DistributionError)
   })
 })
 
 describe('golden draws', () => {
   it('never change', () => {
     const stream = new SeedTree('golden').stream('laws')
-    expect(laws.map(([, law]) => sample(law, stream))).toEqual(GOLDEN)
+    expect(distributions.map(([, distribution]) => sample(distribution, stream))).toEqual(GOLDEN)
   })
 })
 
@@ -170,7 +170,7 @@ function expectShare(sampled: readonly number[], has: (x: number) => boolean, p:
   expect(Math.abs(count - n * p) / Math.sqrt(n * p * (1 - p))).toBeLessThan(Z)
 }
 
-/** z-tests on the mean, with the law's own variance, and on the second moment, with the sample's fourth. */
+/** z-tests on the mean, with the distribution's own variance, and on the second moment, with the sample's fourth. */
 function expectMoments(sampled: readonly number[], expectedMean: number, expectedVariance: number): void {
   const n = sampled.length
   const first = sampled.reduce((sum, x) => sum + x, 0) / n

@@ -17,7 +17,7 @@ const fans = {
 describe('fitSample', () => {
   it('agrees with survreg of R on censored data', () => {
     const { fits } = fitSample(fans)
-    expect(fits.map(({ law }) => law.kind)).toEqual(['exponential', 'lognormal', 'weibull'])
+    expect(fits.map(({ law: distribution }) => distribution.kind)).toEqual(['exponential', 'lognormal', 'weibull'])
     const [exponential, lognormal, weibull] = fits
     const error = ({ interval }) => Math.log(interval[1] / interval[0]) / 2 / 1.959963984540054
     const pairs = [

@@ -1,11 +1,11 @@
-import { type Law, mean } from '../../../src/base/laws/index.js'
+import { type Distribution, mean } from '../../../src/base/distributions/index.js'
 import { type SeedTree, type Stream, sample, sampleEquilibrium } from '../../../src/base/random/index.js'
 import { type Cycle, cyclesOf, type TrialDowntime } from '../../../src/base/statistics/index.js'
 
-/** A unit that fails and is repaired for ever: its unavailability is known exactly, whatever the laws. */
+/** A unit that fails and is repaired for ever: its unavailability is known exactly, whatever the distributions. */
 export interface Unit {
-  readonly up: Law
-  readonly down: Law
+  readonly up: Distribution
+  readonly down: Distribution
 }
 
 export interface Study {
@@ -26,7 +26,7 @@ export function unavailabilityOf({ up, down }: Unit): number {
 }
 
 /**
- * Outages of a unit over [0, horizon), started in equilibrium: down with chance U, residual life as its law says. Moments
+ * Outages of a unit over [0, horizon), started in equilibrium: down with chance U, residual life as its distribution says. Moments
  * are rounded to microseconds.
  */
 export function outagesOf(unit: Unit, horizon: number, stream: Stream): Outage[] {

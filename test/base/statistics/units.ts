@@ -1,4 +1,4 @@
-import { exponential, lognormal, pareto, weibull } from '../../../src/base/laws/index.js'
+import { exponential, lognormal, pareto, weibull } from '../../../src/base/distributions/index.js'
 import type { Unit } from './renewal.js'
 
 export const HOUR = 3_600_000_000

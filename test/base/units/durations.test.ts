@@ -71,7 +71,7 @@ describe('durations are read exactly', () => {
   })
 })
 
-describe('a parameter of a law', () => {
+describe('a parameter of a distribution', () => {
   it('may be longer than time is counted: exact up to 2^53 µs, then the nearest double', () => {
     const readMean = (text: string) => {
       const parsed = parseMeanDuration(text)

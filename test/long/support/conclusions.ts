@@ -1,4 +1,4 @@
-import { mean } from '../../../src/base/laws/index.js'
+import { mean } from '../../../src/base/distributions/index.js'
 import type {
   RunResult,
   ServiceResult,

@@ -31,7 +31,7 @@ export function agreement(
   const byTest = (test: Comparison['test']) => all.filter(c => c.test === test)
   const worst = (of: readonly Comparison[]) =>
     [...of].sort((a, b) => b.statistic / b.critical - a.statistic / a.critical)[0]
-  const [law, mean] = [worst(byTest('Kolmogorov–Smirnov')), worst(byTest('mean'))]
+  const [distribution, mean] = [worst(byTest('Kolmogorov–Smirnov')), worst(byTest('mean'))]
   const show = (c: Comparison, digits: number) =>
     `${c.measure}: ${c.statistic.toFixed(digits)} of ${c.critical.toFixed(digits)}`
   expect(all.filter(c => !(c.statistic < c.critical))).toEqual([])
@@ -45,8 +45,8 @@ export function agreement(
     (full.events / leap.events).toFixed(1),
     `${sizes}`,
     `${all.length}`,
-    show(law, 4),
-    (law.statistic / law.critical).toFixed(2),
+    show(distribution, 4),
+    (distribution.statistic / distribution.critical).toFixed(2),
     show(mean, 2),
     (mean.statistic / mean.critical).toFixed(2),
   ]

@@ -12,13 +12,13 @@ export function worldOf({ members, live, low, high, latency }: SplitVoteModel): 
     electionTimeout: { kind: 'uniform' as const, low, high },
     heartbeat: Math.round(low / 2),
   }
-  const law = latency[0] === latency[1] ? constant(latency[0]) : uniform(latency)
+  const distribution = latency[0] === latency[1] ? constant(latency[0]) : uniform(latency)
   return compile(
     scenario({
       horizon: 600 * high,
       nodes: nodes(members, { disk: { sync: constant(0), stallEvery: null, stall: constant(0) } }),
       // Messages of one link keep their order, which does not matter: before the first leader no two are under way on one.
-      network: { classes: [link(law)], between: 0, clients: 0 },
+      network: { classes: [link(distribution)], between: 0, clients: 0 },
       services: [service('raft', all, { redundancy: { kind: 'raft', config } })],
       faults: all.slice(live).map(node => ({
         id: `down-${node}`,

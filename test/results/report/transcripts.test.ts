@@ -45,7 +45,7 @@ const story: OutageStory = {
       at: 203 * 24 * HOUR + 4 * HOUR + 342 * SECOND,
       subject: 'zone a',
       kind: 'repair',
-      text: 'power back; the nodes inside begin to boot, each with a time of its own drawn from the law of its group',
+      text: 'power back; the nodes inside begin to boot, each with a time of its own drawn from the distribution of its group',
     },
     { at: 203 * 24 * HOUR + 4 * HOUR + 372 * SECOND, subject: 'shop', kind: 'up', text: '4 of 6 members up' },
   ],

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest'
 import type { Plain } from '../../../src/algorithms/protocols/index.js'
-import { exponential, type Law } from '../../../src/base/laws/index.js'
+import { type Distribution, exponential } from '../../../src/base/distributions/index.js'
 import { MILLISECOND as MS, SECOND } from '../../../src/base/units/index.js'
 import type { Disk, Scenario } from '../../../src/scenario/index.js'
 import { constant, nodes, nothing } from '../../support/scenarios.js'
@@ -8,10 +8,10 @@ import { scheduled, tracedWorld } from '../../support/worlds.js'
 import { actors, noted, script } from './support/scripted.js'
 
 /**
- * Every 10 ms, or after gaps of a law, the member appends to its log the next number and how long the log was when it came
+ * Every 10 ms, or after gaps of a distribution, the member appends to its log the next number and how long the log was when it came
  * up; it notes what is synced, and what it finds when it starts.
  */
-const write = (gaps: Law | null) =>
+const write = (gaps: Distribution | null) =>
   script(({ stored, memory }, input, out) => {
     if (input.kind === 'start') {
       out.note('found', [...stored.log])
@@ -137,7 +137,7 @@ describe('a disk', () => {
     expect(took.filter((_, i) => written[i][0] >= 1500 * MS)).toEqual(new Array(synced.length - 149).fill(2 * MS))
   })
 
-  it('stalls by itself as often and as long as its laws say', () => {
+  it('stalls by itself as often and as long as its distributions say', () => {
     const { synced } = writing({ stallEvery: constant(400 * MS), stall: constant(100 * MS) })
     const silent = [0, 1, 2, 3].map(i => 400 + 500 * i)
     const at = new Set(synced.map(([time]) => time / MS))

@@ -16,7 +16,7 @@ function generated(seed) {
   const subset = count => [...new Set(some(1, count, () => stream.below(count)))]
   const unit = pick(0.5, 1, 1000, DAY)
   const isRegular = pick(false, false, true)
-  const law = mean =>
+  const distribution = mean =>
     isRegular
       ? constant(pick(1, 2) * mean * unit)
       : pick(
@@ -29,11 +29,16 @@ function generated(seed) {
         )
   // One crash of one step and members to spare, which the fast path has a shortcut for.
   const isSimple = seed % 2 === 0
-  const step = () => (isSimple ? constant(0) : pick(constant(0), constant(0), law(1)))
-  const repair = () => ({ detect: step(), diagnose: step(), repair: pick(law(1), law(3), step()), restore: step() })
+  const step = () => (isSimple ? constant(0) : pick(constant(0), constant(0), distribution(1)))
+  const repair = () => ({
+    detect: step(),
+    diagnose: step(),
+    repair: pick(distribution(1), distribution(3), step()),
+    restore: step(),
+  })
   const modes = (...effects) =>
     some(0, 2, i =>
-      mode(law(pick(10, 40)), constant(0), {
+      mode(distribution(pick(10, 40)), constant(0), {
         name: `mode-${i}`,
         repair: repair(),
         effect: pick(...effects),
@@ -47,11 +52,15 @@ function generated(seed) {
     node(`n${n}`, {
       domain: stream.below(domains.length + 1) - 1,
       failures: isSimple
-        ? [mode(law(10), law(1), { aging: pick('while-up', 'always') })]
+        ? [mode(distribution(10), distribution(1), { aging: pick('while-up', 'always') })]
         : modes('crash', 'crash', 'crash', 'pause', 'slow'),
       boot: step(),
       clock: { drift: pick(0, 1e-5) },
-      disk: { sync: constant(0), stallEvery: isSimple ? null : pick(null, null, law(40)), stall: law(1) },
+      disk: {
+        sync: constant(0),
+        stallEvery: isSimple ? null : pick(null, null, distribution(40)),
+        stall: distribution(1),
+      },
     }),
   )
   const effect = () =>
@@ -60,8 +69,8 @@ function generated(seed) {
       : { kind: pick('crash', 'pause'), nodes: subset(nodes.length) }
   const faults = some(0, 2, f => ({
     id: `f${f}`,
-    when: { kind: 'law', law: law(30) },
-    duration: law(2),
+    when: { kind: 'law', law: distribution(30) },
+    duration: distribution(2),
     effect: effect(),
   }))
   const services = some(1, 3, s => {

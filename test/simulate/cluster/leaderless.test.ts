@@ -60,8 +60,8 @@ describe('conflicts', () => {
   it('follow the popularity of keys', () => {
     const ranks = Array.from({ length: 50_000 }, (_, i) => (i + 1) ** -0.9)
     const total = ranks.reduce((a, b) => a + b)
-    const conflictsOf = (law: string) =>
-      outcomeOf(store('acks: 1', [cut('[[db-1], [db-2]]')], pair(`keys: { ${law} }`))).conflicts
+    const conflictsOf = (distribution: string) =>
+      outcomeOf(store('acks: 1', [cut('[[db-1], [db-2]]')], pair(`keys: { ${distribution} }`))).conflicts
     const truth = ranks.reduce((sum, one) => sum + written((5000 * one) / total) ** 2, 0)
     expectNear(conflictsOf('zipf: { keys: 50000, exponent: 0.9 }'), truth, 1e-3)
     expectNear(conflictsOf('hot: { keys: 10010, hot: 10, share: 50% }'), 10 + 10_000 * written(0.25) ** 2)

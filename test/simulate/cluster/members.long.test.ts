@@ -49,7 +49,7 @@ describe('a request that is given up', () => {
   costly(
     'leaves room where its member is told: the finite dam of M/M/1 (Cohen, The Single Server Queue, 1982, III.5)',
     () => {
-      // Work never reaches beyond the patience; its law is that of the infinite queue, cut off there.
+      // Work never reaches beyond the patience; its distribution is that of the infinite queue, cut off there.
       const [l, m, t] = [arrivals, served, patience]
       const idle = 1 / (1 + (l * (1 - Math.exp(-(m - l) * t))) / (m - l))
       const below = (x: number) => idle * l * Math.exp(-(m - l) * x) * (1 - Math.exp(-m * (t - x)))

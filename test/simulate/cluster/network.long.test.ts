@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { cdf, lognormal } from '../../../src/base/laws/index.js'
+import { cdf, lognormal } from '../../../src/base/distributions/index.js'
 import { MILLISECOND as MS, SECOND } from '../../../src/base/units/index.js'
 import type { Fault, FaultEffect, LinkClass, Scenario } from '../../../src/scenario/index.js'
 import { costly } from '../../support/costly.js'
@@ -56,10 +56,10 @@ const ticks = (list: readonly Delivery[]): number[] => list.map(d => d.tick)
 const isAscending = (list: readonly number[]): boolean => list.every((x, i) => i === 0 || list[i - 1] <= x)
 
 describe('a link', () => {
-  it('delivers after a time with the law of its latency', () => {
+  it('delivers after a time with the distribution of its latency', () => {
     const list = deliveries({ ...over(milliseconds, { overtaking: true }), horizon: 200 * SECOND })
     expect(list.length).toBeGreaterThan(19_900)
-    // Arrivals are whole microseconds; the law has no mass finer than that to speak of.
+    // Arrivals are whole microseconds; the distribution has no mass finer than that to speak of.
     const { distance, critical } = ksOneSample(
       list.map(d => d.arrived - d.sent),
       x => cdf(milliseconds, x),

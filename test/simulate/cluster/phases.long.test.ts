@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { uniform } from '../../../src/base/laws/index.js'
+import { uniform } from '../../../src/base/distributions/index.js'
 import { MINUTE, MILLISECOND as MS, SECOND } from '../../../src/base/units/index.js'
 import type { Redundancy } from '../../../src/scenario/index.js'
 import { costly, everyNth } from '../../support/costly.js'

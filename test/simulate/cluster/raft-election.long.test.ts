@@ -29,7 +29,7 @@ describe('a crashed Raft leader is replaced in the simulated world (Ongaro & Ous
 
   // Kolmogorov–Smirnov, 300 against 1200 at 0.1 % for each of four: critical distance 0.126.
   for (const [name, row] of everyNth(4, Object.entries(rows))) {
-    costly(`after a time with the law of an independent model: ${name}`, () => {
+    costly(`after a time with the distribution of an independent model: ${name}`, () => {
       const { distance, critical } = ksTwoSample(world(row), oracle(row), 0.001)
       expect(distance).toBeLessThan(critical)
     })

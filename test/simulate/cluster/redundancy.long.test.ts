@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { erlang, type Law, lognormal } from '../../../src/base/laws/index.js'
+import { type Distribution, erlang, lognormal } from '../../../src/base/distributions/index.js'
 import { HOUR } from '../../../src/base/units/index.js'
 import type { Scenario, Service } from '../../../src/scenario/index.js'
 import { costly } from '../../support/costly.js'
@@ -20,12 +20,12 @@ function binomialTail(k: number, n: number, u: number): number {
 
 /**
  * Outages an hour in steady state: a member fails (once in a mean cycle) while exactly k of n are up, itself among them.
- * No matter what the laws are (Barlow & Proschan 1975, section 7.2: the frequency of system failures).
+ * No matter what the distributions are (Barlow & Proschan 1975, section 7.2: the frequency of system failures).
  */
 const outageRate = (k: number, n: number, u: number, cycle: number): number =>
   (n / cycle) * choose(n - 1, k - 1) * (1 - u) ** (k - 1) * u ** (n - k)
 
-function kOfN(k: number, n: number, up: Law, down: Law, more: Partial<Scenario> = {}): Scenario {
+function kOfN(k: number, n: number, up: Distribution, down: Distribution, more: Partial<Scenario> = {}): Scenario {
   return scenario({
     start: 'steady',
     seed: `${k} of ${n}`,
@@ -44,14 +44,16 @@ function kOfN(k: number, n: number, up: Law, down: Law, more: Partial<Scenario> 
 describe('k of n with independent repair', () => {
   // Mean up and down times in hours; horizons long enough for 10,000 outages or more in all.
   const systems = [
-    { k: 1, n: 2, up: 10, down: 1, horizon: 16_000, upLaw: exponential, downLaw: exponential },
-    { k: 2, n: 3, up: 20, down: 1, horizon: 16_000, upLaw: exponential, downLaw: erlangOf2 },
-    { k: 4, n: 6, up: 20, down: 2, horizon: 10_000, upLaw: lognormalOf, downLaw: exponential },
-    { k: 5, n: 10, up: 6, down: 2, horizon: 3500, upLaw: erlangOf2, downLaw: lognormalOf },
+    { k: 1, n: 2, up: 10, down: 1, horizon: 16_000, upDistribution: exponential, downDistribution: exponential },
+    { k: 2, n: 3, up: 20, down: 1, horizon: 16_000, upDistribution: exponential, downDistribution: erlangOf2 },
+    { k: 4, n: 6, up: 20, down: 2, horizon: 10_000, upDistribution: lognormalOf, downDistribution: exponential },
+    { k: 5, n: 10, up: 6, down: 2, horizon: 3500, upDistribution: erlangOf2, downDistribution: lognormalOf },
   ]
   const trials = 60
   const studies = systems.map(s => {
-    const system = kOfN(s.k, s.n, s.upLaw(s.up * HOUR), s.downLaw(s.down * HOUR), { horizon: s.horizon * HOUR })
+    const system = kOfN(s.k, s.n, s.upDistribution(s.up * HOUR), s.downDistribution(s.down * HOUR), {
+      horizon: s.horizon * HOUR,
+    })
     const u = s.down / (s.up + s.down)
     return { name: `${s.k} of ${s.n}`, ...s, u, summaries: ofService(trialsOf(system, trials)) }
   })
@@ -161,10 +163,10 @@ describe('parts inside parts', () => {
   })
 })
 
-function erlangOf2(mean: number): Law {
+function erlangOf2(mean: number): Distribution {
   return erlang({ stages: 2, mean })
 }
 
-function lognormalOf(mean: number): Law {
+function lognormalOf(mean: number): Distribution {
   return lognormal({ mu: Math.log(mean) - 0.125, sigma: 0.5 })
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { type Law, lognormal, mean, weibull } from '../../../src/base/laws/index.js'
+import { type Distribution, lognormal, mean, weibull } from '../../../src/base/distributions/index.js'
 import { HOUR } from '../../../src/base/units/index.js'
 import type { Scenario } from '../../../src/scenario/index.js'
 import { everyNth } from '../../support/costly.js'
@@ -10,7 +10,7 @@ import { expectedDowntime, unavailabilityFromNew } from './support/renewal-equat
 /** Two-sided critical value of a single z-test at level 1e-4. */
 const Z = 3.891
 
-const unit = (life: Law, repair: Law, more: Partial<Scenario> = {}): Scenario =>
+const unit = (life: Distribution, repair: Distribution, more: Partial<Scenario> = {}): Scenario =>
   scenario({
     name: 'one repairable unit',
     nodes: [node('n', { failures: [mode(life, repair)] })],
@@ -18,7 +18,7 @@ const unit = (life: Law, repair: Law, more: Partial<Scenario> = {}): Scenario =>
     ...more,
   })
 
-/** Laws by their mean: a Weibull's is scale * gamma(1 + 1/shape), a lognormal's exp(mu + sigma²/2). */
+/** Distributions by their mean: a Weibull's is scale * gamma(1 + 1/shape), a lognormal's exp(mu + sigma²/2). */
 const withMean = {
   exponential,
   'Weibull 0.7': (m: number) => weibull({ shape: 0.7, scale: m / 1.2658235060572 }),
@@ -28,20 +28,20 @@ const withMean = {
 
 describe('one repairable unit in steady state', () => {
   const lives = Object.entries(withMean)
-  const repairs: [string, Law][] = [
+  const repairs: [string, Distribution][] = [
     ['exponential', exponential(HOUR)],
     ['lognormal', lognormal({ mu: Math.log(HOUR) - 0.5, sigma: 1 })],
   ]
   const truth = 1 / 101
   const studies = lives.flatMap(([life, of]) =>
-    repairs.map(([repair, law]) => {
+    repairs.map(([repair, distribution]) => {
       const cycles = { horizon: 100 * 101 * HOUR, start: 'steady', seed: `steady/${life}/${repair}` } as const
-      const trials = trialsOf(unit(of(100 * HOUR), law, cycles), 400)
+      const trials = trialsOf(unit(of(100 * HOUR), distribution, cycles), 400)
       return { name: `${life} lives, ${repair} repairs`, estimate: unavailability(ofService(trials)) }
     }),
   )
 
-  it('is unavailable for mean down / (mean up + mean down), whatever the laws', () => {
+  it('is unavailable for mean down / (mean up + mean down), whatever the distributions', () => {
     for (const [, of] of lives) expect(mean(of(100))).toBeCloseTo(100, 9)
     // Eight independent z-scores: the sum of their squares has 8 degrees of freedom, 26.12 at 0.1 %. Of eight intervals at
     // 95 %, more than three miss with probability 0.04 %.
@@ -80,7 +80,7 @@ describe('a unit started in equilibrium', () => {
 })
 
 describe('a unit started new', () => {
-  it('with exponential laws: U(t) = λ/(λ+μ) (1 − exp(−(λ+μ)t)), integrated', () => {
+  it('with exponential distributions: U(t) = λ/(λ+μ) (1 − exp(−(λ+μ)t)), integrated', () => {
     const life = 10 * HOUR
     const repair = 2 * HOUR
     const trials = ofService(

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { hyperexponential } from '../../../src/base/laws/index.js'
+import { hyperexponential } from '../../../src/base/distributions/index.js'
 import { histogramMean } from '../../../src/base/statistics/index.js'
 import { MILLISECOND as MS } from '../../../src/base/units/index.js'
 import { costly } from '../../support/costly.js'
@@ -17,11 +17,11 @@ const response = (what: Parameters<typeof trialsOf>[0]) =>
 describe('stations of one and of many servers', () => {
   it('make clients wait by the variance of service, as M/G/1 does', () => {
     // Means 2 and 18 ms, half and half: second moment 328, squared variation 2.28.
-    const law = hyperexponential([
+    const distribution = hyperexponential([
       { weight: 0.5, mean: 2 * MS },
       { weight: 0.5, mean: 18 * MS },
     ])
-    const mean = meanOver(response(station({ rate: 50, serviceTime: law, seconds: 8 }, 'M/G/1')))
+    const mean = meanOver(response(station({ rate: 50, serviceTime: distribution, seconds: 8 }, 'M/G/1')))
     expect(Math.abs(mean.z(mg1(0.05, 0.1, 2.28)))).toBeLessThan(T19)
     expect(mean.error / mean.mean).toBeLessThan(0.08)
   })

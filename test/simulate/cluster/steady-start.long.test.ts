@@ -25,7 +25,7 @@ const inZone = (zone: readonly FailureMode[], more: Partial<Scenario>): Scenario
   })
 
 describe('a trial that starts in the steady state is in it from the first moment', () => {
-  // All laws are exponential, so that the state of the whole system is a Markov chain with a known long run.
+  // All distributions are exponential, so that the state of the whole system is a Markov chain with a known long run.
   const cases: [string, Scenario][] = [
     [
       'two modes of one node, and boots',

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { timeoutQuality } from '../../../src/algorithms/detectors/index.js'
-import { empirical, exponential, type Law, lognormal } from '../../../src/base/laws/index.js'
+import { type Distribution, empirical, exponential, lognormal } from '../../../src/base/distributions/index.js'
 import { histogramMean } from '../../../src/base/statistics/index.js'
 import { MILLISECOND as MS, SECOND } from '../../../src/base/units/index.js'
 import type { Fault } from '../../../src/scenario/index.js'
@@ -17,7 +17,7 @@ const heartbeat = 100 * MS
 const CYCLE = 6 * SECOND
 const CYCLES = sized(20, 600)
 
-const LINKS: readonly [name: string, latency: Law, loss: number, timeout: number][] = [
+const LINKS: readonly [name: string, latency: Distribution, loss: number, timeout: number][] = [
   ['loss and jitter', exponential(20 * MS), 0.2, 220 * MS],
   ['latencies above the period', lognormal({ median: 80 * MS, p99: 500 * MS }), 0.05, 250 * MS],
   ['rare stalls', empirical([...Array.from({ length: 9 }, () => MS), 700 * MS]), 0.1, 350 * MS],

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { Law } from '../../../src/base/laws/index.js'
+import type { Distribution } from '../../../src/base/distributions/index.js'
 import { histogramMean } from '../../../src/base/statistics/index.js'
 import { HOUR, MILLISECOND as MS, SECOND } from '../../../src/base/units/index.js'
 import type { Scenario, Service, Workload } from '../../../src/scenario/index.js'
@@ -17,7 +17,7 @@ const T = 4.53
 
 interface Traffic {
   readonly rate: number
-  readonly serviceTime: Law
+  readonly serviceTime: Distribution
   readonly servers?: number
   readonly service?: Partial<Service>
   readonly workload?: Partial<Workload>

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { constant } from '../../../src/base/laws/index.js'
+import { constant } from '../../../src/base/distributions/index.js'
 import { SECOND } from '../../../src/base/units/index.js'
 import { tidyWriteRanges } from '../../../src/simulate/cluster/data/positions.js'
 import { writesBetween } from '../../../src/simulate/cluster/data/write-rate.js'

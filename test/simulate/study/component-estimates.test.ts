@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { exponential } from '../../../src/base/laws/index.js'
+import { exponential } from '../../../src/base/distributions/index.js'
 import { SeedTree } from '../../../src/base/random/index.js'
 import { loadScenario } from '../../../src/scenario/index.js'
 import { compile } from '../../../src/simulate/cluster/index.js'

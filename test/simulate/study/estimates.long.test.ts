@@ -26,7 +26,7 @@ describe('a quantile of what was counted in trials', () => {
     expect(covered).toBeGreaterThanOrEqual(86)
   })
 
-  it('reaches further up than down, as the law does', () => {
+  it('reaches further up than down, as the distribution does', () => {
     // A single interval may lean either way, so that the sum over many counts.
     let lean = 0
     for (let study = 0; study < 50; study++) {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { constant, exponential, type Law, weibull } from '../../../src/base/laws/index.js'
+import { constant, type Distribution, exponential, weibull } from '../../../src/base/distributions/index.js'
 import { SeedTree, type Stream, sample } from '../../../src/base/random/index.js'
 import type { Estimate } from '../../../src/results/index.js'
 import { meanBetweenStarts, meanOutage, meanUp, outageLength } from '../../../src/simulate/study/estimates/index.js'
@@ -30,7 +30,7 @@ function summaryOf(
 }
 
 /** A trial of a unit that begins new. */
-function newUnit(up: Law, down: Law, horizon: number, stream: Stream): ServiceSummary {
+function newUnit(up: Distribution, down: Distribution, horizon: number, stream: Stream): ServiceSummary {
   const outages: { start: number; length: number }[] = []
   for (let now = Math.round(sample(up, stream)); now < horizon; ) {
     const length = Math.max(1, Math.round(sample(down, stream)))

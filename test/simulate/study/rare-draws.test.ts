@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { parse, stringify } from 'yaml'
-import { constant, exponential, mixture, quantile, uniform } from '../../../src/base/laws/index.js'
+import { constant, exponential, mixture, quantile, uniform } from '../../../src/base/distributions/index.js'
 import { HOUR } from '../../../src/base/units/index.js'
 import { compile } from '../../../src/simulate/cluster/index.js'
 import { longestDrawn, meanExcess, meanShortfall, randomTimesOf } from '../../../src/simulate/study/unseen/index.js'
@@ -123,7 +123,11 @@ describe('every key that takes a distribution', () => {
   it.each(keys)('counts by its draws: %s', key => {
     const plan = compile(scenarioWith(key))
     const times = randomTimesOf(plan, [...plan.scenario.services.keys()])
-    expect(times.some(({ law }) => quantile(law, 0.9999) >= 7 * HOUR && quantile(law, 0.5) < HOUR)).toBe(true)
+    expect(
+      times.some(
+        ({ law: distribution }) => quantile(distribution, 0.9999) >= 7 * HOUR && quantile(distribution, 0.5) < HOUR,
+      ),
+    ).toBe(true)
   })
 })
 
@@ -228,8 +232,10 @@ expect: ['${target}']`
     ['a backup that fails', ', effect: erase', 'backup: { every: 1d, restore: 7h, fails: 1% }'],
   ])('counts the chance of %s by its draws', (_, node, service) => {
     const text = `nodes: { x: { count: 2, mtbf: 1d, mttr: { constant: 7h }${node} } }\nservices: { x: { on: x, ${service} } }`
-    const [{ law }] = randomTimesOf(compile(scenarioOf(text)), [0]).filter(time => time.law.kind === 'mixture')
-    expect(meanExcess(law, longestDrawn(law, 20, 0.95)) / HOUR).toBeCloseTo(0.07, 2)
+    const [{ law: distribution }] = randomTimesOf(compile(scenarioOf(text)), [0]).filter(
+      time => time.law.kind === 'mixture',
+    )
+    expect(meanExcess(distribution, longestDrawn(distribution, 20, 0.95)) / HOUR).toBeCloseTo(0.07, 2)
   })
 })
 

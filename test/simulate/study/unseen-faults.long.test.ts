@@ -267,7 +267,7 @@ zones: { a: { mtbf: 1y, mttr: 4h } }
 nodes: { cache: { in: a, mtbf: 20d, mttr: ${mttr} } }
 services: { cache: { on: cache }, shop: { on: cache } }`
 
-  it('of a heavy tail follow the laws, and name a cause once', async () => {
+  it('of a heavy tail follow the distributions, and name a cause once', async () => {
     for (const seed of ['a', 'b', 'c', 'd', 'e']) {
       expect(said(await study(repaired('5m'), { seed }), 'R401')).toBe('')
       expect(said(await study(repaired('{ lognormal: { median: 5m, p99: 5h } }'), { seed }), 'R401')).toBe(

@@ -139,7 +139,7 @@ function grow({ nodes }: File, service: Body, change: string): void {
   if (needs !== null) service.needs = Number(needs[1])
 }
 
-/** Laws of one kind of failure: of a group of nodes, of all domains of a kind, or of a fault of the file's own. */
+/** Distributions of one kind of failure: of a group of nodes, of all domains of a kind, or of a fault of the file's own. */
 function scaleFailures(file: File, family: string, rarer: boolean): void {
   const scale = (of: Body): void => {
     if (rarer && 'probability' in of) {
@@ -161,15 +161,16 @@ function scaleFailures(file: File, family: string, rarer: boolean): void {
 }
 
 /** Durations times a factor, those measured in a file and those given as a rate among them. */
-function scaled(law: Value, factor: number): Value {
-  if (typeof law === 'string' && /^[\d.]+%?\//.test(law))
-    return law.replace(/^[\d.]+/, rate => `${Number(rate) / factor}`)
-  if (typeof law === 'string' && /^[\d.]+[a-z]/.test(law))
-    return law.replace(/\d+(\.\d+)?/g, digits => `${Number(digits) * factor}`)
-  if (Array.isArray(law)) return law.map(each => scaled(each, factor))
-  if (typeof law !== 'object' || law === null) return law
-  if (typeof law.csv === 'string') return measured(law).map(value => `${Number(value) * factor}${law.unit}`)
-  return Object.fromEntries(Object.entries(law).map(([key, value]) => [key, scaled(value, factor)]))
+function scaled(distribution: Value, factor: number): Value {
+  if (typeof distribution === 'string' && /^[\d.]+%?\//.test(distribution))
+    return distribution.replace(/^[\d.]+/, rate => `${Number(rate) / factor}`)
+  if (typeof distribution === 'string' && /^[\d.]+[a-z]/.test(distribution))
+    return distribution.replace(/\d+(\.\d+)?/g, digits => `${Number(digits) * factor}`)
+  if (Array.isArray(distribution)) return distribution.map(each => scaled(each, factor))
+  if (typeof distribution !== 'object' || distribution === null) return distribution
+  if (typeof distribution.csv === 'string')
+    return measured(distribution).map(value => `${Number(value) * factor}${distribution.unit}`)
+  return Object.fromEntries(Object.entries(distribution).map(([key, value]) => [key, scaled(value, factor)]))
 }
 
 /** A column of a file beside the shipped scenarios, whose cells are plain numbers. */

@@ -1,6 +1,6 @@
 import type { PaxosQuorums } from '../../../src/algorithms/protocols/index.js'
 import type { Quorum } from '../../../src/algorithms/quorum/index.js'
-import { type Law, lognormal, mean, uniform, weibull } from '../../../src/base/laws/index.js'
+import { type Distribution, lognormal, mean, uniform, weibull } from '../../../src/base/distributions/index.js'
 import { Stream } from '../../../src/base/random/index.js'
 import type {
   ClusterNode,
@@ -40,29 +40,33 @@ export function withoutStandstill(design: Scenario): Scenario {
   }
 }
 
-/** The same with exponential laws of the same means, as a Markov chain has them. */
+/** The same with exponential distributions of the same means, as a Markov chain has them. */
 export function memoryless(design: Scenario): Scenario {
-  const law = (of: Law): Law => (mean(of) === 0 ? of : exponential(mean(of)))
+  const distribution = (of: Distribution): Distribution => (mean(of) === 0 ? of : exponential(mean(of)))
   const all = (failures: readonly FailureMode[]): FailureMode[] =>
-    failures.map(m => ({ ...m, lifetime: law(m.lifetime), repair: { ...m.repair, repair: law(m.repair.repair) } }))
+    failures.map(m => ({
+      ...m,
+      lifetime: distribution(m.lifetime),
+      repair: { ...m.repair, repair: distribution(m.repair.repair) },
+    }))
   return {
     ...design,
     domains: design.domains.map(d => ({ ...d, failures: all(d.failures) })),
-    nodes: design.nodes.map(n => ({ ...n, failures: all(n.failures), boot: law(n.boot) })),
-    faults: design.faults.map(fault => ({ ...fault, duration: law(fault.duration) })),
+    nodes: design.nodes.map(n => ({ ...n, failures: all(n.failures), boot: distribution(n.boot) })),
+    faults: design.faults.map(fault => ({ ...fault, duration: distribution(fault.duration) })),
   }
 }
 
 /**
- * A random design for the simulator: members that need no election, lives and repairs of every law, long enough that a
+ * A random design for the simulator: members that need no election, lives and repairs of every distribution, long enough that a
  * microsecond is nothing, and failures that meet often: boots, several power failures of one domain, pauses beside crashes,
  * parts that age always.
  */
 export function randomCluster(seed: number): Scenario {
   const design = randomDesign(seed)
   const draw = new Draw(seed ^ 0x2545f491)
-  const life = (of: Law): Law => anyLaw(draw, 4e6 * mean(of), 0.7)
-  const repair = (of: Law): Law => anyLaw(draw, 1e6 * mean(of), 0.8)
+  const life = (of: Distribution): Distribution => anyDistribution(draw, 4e6 * mean(of), 0.7)
+  const repair = (of: Distribution): Distribution => anyDistribution(draw, 1e6 * mean(of), 0.8)
   const all = (failures: readonly FailureMode[]): FailureMode[] =>
     failures.map(m => ({ ...m, lifetime: life(m.lifetime), repair: { ...m.repair, repair: repair(m.repair.repair) } }))
   return {
@@ -71,7 +75,7 @@ export function randomCluster(seed: number): Scenario {
     nodes: design.nodes.map(n => ({
       ...n,
       failures: all(n.failures),
-      boot: mean(n.boot) === 0 ? n.boot : anyLaw(draw, 4e6 * mean(n.boot), 0.8),
+      boot: mean(n.boot) === 0 ? n.boot : anyDistribution(draw, 4e6 * mean(n.boot), 0.8),
     })),
     faults: design.faults.map(fault => ({
       ...fault,
@@ -85,9 +89,9 @@ export function randomCluster(seed: number): Scenario {
   }
 }
 
-/** With this mean; a Weibull law of a shape below one has more short values than an exponential one. */
-function anyLaw(draw: Draw, of: number, shape: number): Law {
-  return draw.of<() => Law>(
+/** With this mean; a Weibull distribution of a shape below one has more short values than an exponential one. */
+function anyDistribution(draw: Draw, of: number, shape: number): Distribution {
+  return draw.of<() => Distribution>(
     () => exponential(of),
     () => exponential(of),
     () => constant(of),

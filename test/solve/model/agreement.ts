@@ -1,4 +1,4 @@
-import { mean } from '../../../src/base/laws/index.js'
+import { mean } from '../../../src/base/distributions/index.js'
 import type { SolvedService } from '../../../src/results/index.js'
 import type { FailureMode, Scenario } from '../../../src/scenario/index.js'
 import { runStudy } from '../../../src/simulate/study/index.js'

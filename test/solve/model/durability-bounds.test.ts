@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { uniform } from '../../../src/base/laws/index.js'
+import { uniform } from '../../../src/base/distributions/index.js'
 import { DAY, YEAR } from '../../../src/base/units/index.js'
 import { renewalsOf } from '../../../src/solve/model/durability/times.js'
 import { lossOf } from '../../../src/solve/model/index.js'

@@ -62,8 +62,8 @@ describe('sums by hand', () => {
 
   it.each(['24h', '12h..36h', '{ weibull: { shape: 2, mean: 24h } }'])(
     'parallel rebuilds of %s need only their mean',
-    law => {
-      expect((solvedLoss(disks(3, dying(law), THREE)).rate * YEAR) / rate).toBeCloseTo(1, 2)
+    distribution => {
+      expect((solvedLoss(disks(3, dying(distribution), THREE)).rate * YEAR) / rate).toBeCloseTo(1, 2)
     },
   )
 

@@ -1,5 +1,5 @@
 import type { Quorum } from '../../../src/algorithms/quorum/index.js'
-import { mean } from '../../../src/base/laws/index.js'
+import { mean } from '../../../src/base/distributions/index.js'
 import type { FailureMode, Fault, FaultEffect, Redundancy, Scenario } from '../../../src/scenario/index.js'
 
 /**
@@ -99,7 +99,7 @@ function together(failures: readonly FailureMode[]): FailureMode[][] {
 }
 
 /**
- * While the part is well, the time since its last repair has the law of the shortest of all residual lives; which failure
+ * While the part is well, the time since its last repair has the distribution of the shortest of all residual lives; which failure
  * that was follows from how often each happens. Where one begins, its own life has just ended and the others run on.
  */
 function states(cycles: readonly Cycle[]): Pick<Part, 'states' | 'strikes'> {

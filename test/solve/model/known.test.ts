@@ -213,7 +213,7 @@ describe('boots of random length', () => {
   })
 })
 
-describe('laws without a mean', () => {
+describe('distributions without a mean', () => {
   const pareto = { kind: 'pareto', minimum: 1e6, shape: 0.9 } as const
 
   it('a life counts as never failing, a repair as never ending, and both have no answer', () => {

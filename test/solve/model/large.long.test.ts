@@ -13,7 +13,7 @@ describe('thousands of nodes', () => {
   const equal = (needs: string) =>
     `nodes: { web: { count: 2000, mtbf: 60d, mttr: 2d } }\nservices: { job: { on: web, needs: ${needs} } }`
 
-  costly('that are equal are down together as the binomial law says', () => {
+  costly('that are equal are down together as the binomial distribution says', () => {
     const [job] = solved(equal('1900')).services
     // P(X > 100) for X ~ B(2000, 2 / 62), summed in whole numbers.
     expect(job.unavailability / 1.1335281920382156e-5).toBeCloseTo(1, 10)

@@ -1,9 +1,9 @@
-import { type Law, mean } from '../../../src/base/laws/index.js'
+import { type Distribution, mean } from '../../../src/base/distributions/index.js'
 import type { FaultEffect, Scenario } from '../../../src/scenario/index.js'
 import { upServices } from './every-state.js'
 
 /**
- * The whole scenario as one Markov chain, for laws that are all exponential: which faults are active, and which nodes run.
+ * The whole scenario as one Markov chain, for distributions that are all exponential: which faults are active, and which nodes run.
  * No part is taken to be independent of another. Shares no code with the models, and none with the simulator.
  */
 
@@ -49,9 +49,9 @@ export function solvedChain(scenario: Scenario, most = 400): ChainAnswer[] | nul
   })
 }
 
-function rateOf(law: Law): number {
-  if (law.kind !== 'exponential') throw new Error('the chain knows exponential laws only')
-  return 1 / mean(law)
+function rateOf(distribution: Distribution): number {
+  if (distribution.kind !== 'exponential') throw new Error('the chain knows exponential distributions only')
+  return 1 / mean(distribution)
 }
 
 function sourcesOf({ domains, nodes, faults }: Scenario): Source[] {

@@ -1,4 +1,4 @@
-import { mean as meanOf } from '../../../src/base/laws/index.js'
+import { mean as meanOf } from '../../../src/base/distributions/index.js'
 import type { Note } from '../../../src/results/index.js'
 import type { FailureMode, Scenario } from '../../../src/scenario/index.js'
 import { compile, runTrial } from '../../../src/simulate/cluster/index.js'

@@ -6,7 +6,8 @@ import { compileDiagram, uncertainty } from '../../../src/solve/fault-tree/index
 import { readOpenPsa, sampler, treeOf } from '../../../src/solve/open-psa/index.js'
 
 const float = (value: number) => `<float value="${value}"/>`
-const deviate = (law: string, ...args: number[]) => `<${law}-deviate>${args.map(float).join('')}</${law}-deviate>`
+const deviate = (distribution: string, ...args: number[]) =>
+  `<${distribution}-deviate>${args.map(float).join('')}</${distribution}-deviate>`
 
 async function load(events: Record<string, string>, parameters: Record<string, string> = {}) {
   const define =
@@ -37,7 +38,7 @@ const COUNT = 20_000
 const mean = (values: Float64Array) => values.reduce((sum, x) => sum + x, 0) / values.length
 
 describe('draws of deviates', () => {
-  // By name: mean and variance of each law. Five standard errors are one in 1.7 million.
+  // By name: mean and variance of each distribution. Five standard errors are one in 1.7 million.
   it.each([
     ['uniform', deviate('uniform', 0.1, 0.3), 0.2, 0.04 / 12],
     ['normal', deviate('normal', 0.5, 0.05), 0.5, 0.0025],

@@ -54,7 +54,7 @@ function schemaOfKey({ properties, patternProperties, additionalProperties }, ke
 
 /**
  * Calls `visit` with each map of a file, its form and the path of its form, such as `nodes.disk`. A path leaves out
- * the user's names, and that of a definition begins there, as in `law.weibull`. Keys that `visit` adds are visited too.
+ * the user's names, and that of a definition begins there, as in `distribution.weibull`. Keys that `visit` adds are visited too.
  */
 export function visitMaps(value, visit, schema = SCHEMA, path = '') {
   if (Array.isArray(value)) {

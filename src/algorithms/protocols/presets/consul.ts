@@ -1,4 +1,4 @@
-import { type Law, mixture, uniform } from '../../../base/laws/index.js'
+import { type Distribution, mixture, uniform } from '../../../base/distributions/index.js'
 import { MILLISECOND, SECOND } from '../../../base/units/index.js'
 import { moreThanHalf } from '../../quorum/index.js'
 import type { BuiltInProtocol } from '../built-in-protocol.js'
@@ -40,7 +40,7 @@ const settings = {
 export interface ConsulConfig extends RaftConfig {
   readonly multiplier: number
   /** The silence after which a follower leaves its leader. */
-  readonly silence: Law
+  readonly silence: Distribution
 }
 
 /** A leader also sends its commit index every 50 to 100 ms (`CommitTimeout`). This is the mean age of the last one. */
@@ -51,7 +51,7 @@ const LAST_CONTACT = 39 * MILLISECOND
  * the rest of one such interval. The density of that rest is flat up to T and then falls, here in four steps. Only
  * heartbeats are simulated, and the last one is older than the last contact.
  */
-function silenceOf(timeout: number): Law {
+function silenceOf(timeout: number): Distribution {
   const ends = [2.125, 2.375, 2.625, 2.875]
   const later = Math.max(0, timeout / 20 - LAST_CONTACT)
   return mixture(ends.map(end => ({ weight: (end - 1) / 6, law: uniform(timeout + later, end * timeout + later) })))
@@ -77,10 +77,10 @@ export function consulConfig(members: number, multiplier: number, preVote: boole
 }
 
 class FollowerTimer extends Relay<RaftMessage, RaftMessage> {
-  readonly #silence: Law
+  readonly #silence: Distribution
   readonly #state: RaftState
 
-  constructor(out: Effects<RaftMessage>, silence: Law, state: RaftState) {
+  constructor(out: Effects<RaftMessage>, silence: Distribution, state: RaftState) {
     super(out)
     this.#silence = silence
     this.#state = state
@@ -90,9 +90,9 @@ class FollowerTimer extends Relay<RaftMessage, RaftMessage> {
     this.out.send(to, message)
   }
 
-  override after(name: string, law: Law): void {
+  override after(name: string, distribution: Distribution): void {
     if (name !== 'sticky')
-      this.out.after(name, name === 'election' && this.#state.role === 'follower' ? this.#silence : law)
+      this.out.after(name, name === 'election' && this.#state.role === 'follower' ? this.#silence : distribution)
   }
 
   /** A candidate asks once in a term. */

@@ -1,5 +1,5 @@
 import { words } from '../../../base/diagnostics/index.js'
-import { type Law, quantile, uniform } from '../../../base/laws/index.js'
+import { type Distribution, quantile, uniform } from '../../../base/distributions/index.js'
 import { MILLISECOND, SECOND } from '../../../base/units/index.js'
 import { moreThanHalf } from '../../quorum/index.js'
 import type { BuiltInProtocol } from '../built-in-protocol.js'
@@ -66,10 +66,12 @@ class Ticks extends Relay<RaftMessage, RaftMessage> {
     this.out.send(to, message)
   }
 
-  override after(name: string, law: Law): void {
+  override after(name: string, distribution: Distribution): void {
     this.out.after(
       name,
-      name === 'sticky' && law.kind === 'constant' ? uniform(law.value, law.value + this.#tick) : law,
+      name === 'sticky' && distribution.kind === 'constant'
+        ? uniform(distribution.value, distribution.value + this.#tick)
+        : distribution,
     )
   }
 

@@ -1,4 +1,4 @@
-import { type Law, mean } from '../../../base/laws/index.js'
+import { type Distribution, mean } from '../../../base/distributions/index.js'
 import type { Effects } from '../contract.js'
 
 export const loadSetting = {
@@ -9,10 +9,10 @@ export const loadSetting = {
 } as const
 
 /** The part of a configuration that the setting gives. */
-export const loadOf = (load: Law): { readonly load?: Law } => (mean(load) > 0 ? { load } : {})
+export const loadOf = (load: Distribution): { readonly load?: Distribution } => (mean(load) > 0 ? { load } : {})
 
 /** Sets the timer `loaded` if a starting server has to load. Servers have run for long when a trial begins. */
-export function beginLoad<M>(load: Law | undefined, out: Effects<M>): boolean {
+export function beginLoad<M>(load: Distribution | undefined, out: Effects<M>): boolean {
   if (load === undefined || out.clock() === 0) return false
   out.after('loaded', load)
   return true

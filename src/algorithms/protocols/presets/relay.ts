@@ -1,4 +1,4 @@
-import type { Law } from '../../../base/laws/index.js'
+import type { Distribution } from '../../../base/distributions/index.js'
 import type { Effects, Plain, Write } from '../contract.js'
 
 /** Passes the effects of an inner protocol with messages `I` to the host of an outer one with messages `O`. */
@@ -11,8 +11,8 @@ export abstract class Relay<I, O> implements Effects<I> {
 
   abstract send(to: number, message: I): void
 
-  after(name: string, law: Law): void {
-    this.out.after(name, law)
+  after(name: string, distribution: Distribution): void {
+    this.out.after(name, distribution)
   }
   again(name: string): void {
     this.out.again(name)
@@ -44,8 +44,8 @@ export abstract class Relay<I, O> implements Effects<I> {
   note(what: string, value: Plain): void {
     this.out.note(what, value)
   }
-  draw(purpose: string, law: Law): number {
-    return this.out.draw(purpose, law)
+  draw(purpose: string, distribution: Distribution): number {
+    return this.out.draw(purpose, distribution)
   }
   readClock(): void {
     this.out.readClock()

@@ -1,4 +1,4 @@
-import { constant, type Law } from '../../../base/laws/index.js'
+import { constant, type Distribution } from '../../../base/distributions/index.js'
 import { MILLISECOND, SECOND } from '../../../base/units/index.js'
 import { membersOf } from '../../quorum/index.js'
 import type { BuiltInProtocol } from '../built-in-protocol.js'
@@ -26,7 +26,7 @@ const settings = {
 } as const
 
 export interface ZooKeeperConfig extends ZabConfig {
-  readonly promotion: Law
+  readonly promotion: Distribution
 }
 
 interface ZooKeeperState extends ZabState {

@@ -1,4 +1,4 @@
-import type { Law } from '../../../base/laws/index.js'
+import type { Distribution } from '../../../base/distributions/index.js'
 
 /** `newest`: the member with the latest data. `oldest`: the one that started first. `random`: any, with equal chances. */
 export type ElectionRule = 'newest' | 'oldest' | 'random'
@@ -12,16 +12,16 @@ export interface PrimaryBackupConfig {
   /** Period of every member's heartbeats, which carry its epoch and its role. */
   readonly heartbeat: number
   /** From the decision to take over to serving: mounting, replaying, moving an address. */
-  readonly promotion: Law
+  readonly promotion: Distribution
   /**
    * Time for which a restarted member copies from the primary before it can be promoted. The copy ends with the next
    * heartbeat.
    */
-  readonly resync: Law
+  readonly resync: Distribution
   /** Time for which a primary that hands over no longer serves, and is still needed. `promotion` unless given. */
-  readonly handOver?: Law
+  readonly handOver?: Distribution
   /** Time after each promotion, also that of a hand-over, until clients use the new primary. None unless given. */
-  readonly clientsLearn?: Law
+  readonly clientsLearn?: Distribution
   /** Whether a primary hands over to a preferred member with an up-to-date copy. False unless given. */
   readonly failback?: boolean
   /**

@@ -1,4 +1,4 @@
-import { constant } from '../../../base/laws/index.js'
+import { constant } from '../../../base/distributions/index.js'
 import type { Effects } from '../contract.js'
 import { type Deferred, deferOwn, persist } from '../outbox.js'
 import type { PrimaryBackupConfig } from './config.js'

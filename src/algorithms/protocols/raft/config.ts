@@ -1,4 +1,4 @@
-import { type Law, quantile } from '../../../base/laws/index.js'
+import { type Distribution, quantile } from '../../../base/distributions/index.js'
 
 /**
  * Raft: Ongaro & Ousterhout, USENIX ATC 2014 (extended version), and Ongaro's thesis, "Consensus: Bridging Theory and
@@ -36,7 +36,7 @@ import { type Law, quantile } from '../../../base/laws/index.js'
  * | entries are applied                           | as soon as committed                                                      | when the application says so                                        | `RawNode`           |
  *
  * `etcdWays` chooses etcd's way wherever an option does; `RawNode` has all of them. In both a snapshot is one message
- * (the thesis sends it in pieces). Three of etcd's ways have a price, which the laws show when they are mixed freely
+ * (the thesis sends it in pieces). Three of etcd's ways have a price, which the distributions show when they are mixed freely
  * with crashes: configurations used when applied can leave a group without a leader, when the one with the longest log
  * has applied its own removal and the others do not know of it; an election timeout redrawn at each term lets processes
  * with fast clocks and old logs keep slow ones from ever standing, without PreVote; and its lease is not safe by
@@ -46,7 +46,7 @@ export interface RaftConfig {
   /** Processes, members at first or later; they are numbered from 0. */
   readonly members: number
   /** Drawn at the moments that `redraw` names; the paper recommends uniform on 150–300 ms (section 9.3). */
-  readonly electionTimeout: Law
+  readonly electionTimeout: Distribution
   /** Period of a leader's heartbeats, and of a candidate's repeated requests to peers that have not answered. */
   readonly heartbeat: number
   /**
@@ -55,7 +55,7 @@ export interface RaftConfig {
    * when a process starts an election, and when it starts up or steps down from leading; in between the old value is
    * armed again. `each-term`: at every change of term or role, which also restarts the wait, as etcd's `reset` does.
    * The paper (section 5.2) asks only for what all do: "Each candidate restarts its randomized election timeout at the
-   * start of an election". One wait has the same law under the first two; they differ in whether a process that drew a
+   * start of an election". One wait has the same distribution under the first two; they differ in whether a process that drew a
    * short timeout keeps being the first.
    */
   readonly redraw?: 'each-reset' | 'each-election' | 'each-term'

@@ -1,4 +1,4 @@
-import { quantile } from '../../../base/laws/index.js'
+import { quantile } from '../../../base/distributions/index.js'
 import { majority, moreThanHalf } from '../../quorum/index.js'
 import type { BuiltInProtocol } from '../built-in-protocol.js'
 import type { Plain } from '../contract.js'

@@ -1,5 +1,5 @@
 import { say, words } from '../../../base/diagnostics/index.js'
-import { quantile } from '../../../base/laws/index.js'
+import { quantile } from '../../../base/distributions/index.js'
 import { formatDuration } from '../../../base/units/index.js'
 import type { ConfigWarning, Group } from '../built-in-protocol.js'
 import { firstVoters, type RaftConfig } from './config.js'
@@ -19,8 +19,8 @@ function stickyLease({ reads, stickiness }: RaftConfig, { service }: Group): Con
 
 /** Members with equal timeouts start elections together. Each votes for itself, and all wait equally long again. */
 function equalTimeouts(config: RaftConfig, { service }: Group): ConfigWarning | null {
-  const law = config.electionTimeout
-  const [least, most] = [quantile(law, 0), quantile(law, 1)]
+  const distribution = config.electionTimeout
+  const [least, most] = [quantile(distribution, 0), quantile(distribution, 1)]
   if (least !== most || firstVoters(config).length < 3) return null
   const fixed = `election-timeout: ${formatDuration(least)}`
   const range = `election-timeout: ${formatDuration(least)}..${formatDuration(2 * least)}`
@@ -57,8 +57,11 @@ function starvedElections(config: RaftConfig, { members }: Group): ConfigWarning
   if (config.redraw !== 'each-term' || config.preVote === true) return null
   const voters = firstVoters(config).map(voter => members[voter])
   if (voters.length < 2) return null
-  const law = config.electionTimeout
-  const [least, most] = law.kind === 'uniform' ? [law.low, law.high] : [quantile(law, 0), quantile(law, 1)]
+  const distribution = config.electionTimeout
+  const [least, most] =
+    distribution.kind === 'uniform'
+      ? [distribution.low, distribution.high]
+      : [quantile(distribution, 0), quantile(distribution, 1)]
   const waits = voters.map(({ drift, slowSync }) => {
     const sync = config.campaign === 'at-once' ? 0 : slowSync
     return { slowest: least / (1 - drift) + sync, fastest: most / (1 + drift), odd: drift + sync > 0 }

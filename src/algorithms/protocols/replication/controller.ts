@@ -1,4 +1,4 @@
-import { constant, uniform } from '../../../base/laws/index.js'
+import { constant, uniform } from '../../../base/distributions/index.js'
 import type { Input } from '../contract.js'
 import { respond } from '../outbox.js'
 import { awaitedIn, type PrimaryConfig } from './config.js'

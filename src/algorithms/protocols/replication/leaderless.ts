@@ -1,4 +1,4 @@
-import { constant } from '../../../base/laws/index.js'
+import { constant } from '../../../base/distributions/index.js'
 import type { Effects, Input, Plain, Protocol } from '../contract.js'
 import { type Deferred, deferOwn, newOutbox, type Outbox, persist, respond, settle } from '../outbox.js'
 import { type LeaderlessConfig, peersOf } from './config.js'

@@ -1,4 +1,4 @@
-import { uniform } from '../../../base/laws/index.js'
+import { uniform } from '../../../base/distributions/index.js'
 import { deferOwn, respond } from '../outbox.js'
 import { awaitedIn, controllerOf, type PrimaryConfig, peersOf } from './config.js'
 import { type Out, type Primary, type Server, save } from './state.js'

@@ -1,4 +1,4 @@
-import { type Law, quantile } from '../../../base/laws/index.js'
+import { type Distribution, quantile } from '../../../base/distributions/index.js'
 
 /**
  * Viewstamped Replication: Liskov & Cowling, "Viewstamped Replication Revisited", MIT-CSAIL-TR-2012-021 (sections named
@@ -18,7 +18,7 @@ export interface VsrConfig {
    * A backup changes the view after a silence of its primary of this length, and every member after a view change that
    * takes so long.
    */
-  readonly viewTimeout: Law
+  readonly viewTimeout: Distribution
   /**
    * When a new timeout is drawn, which the paper does not say. `each-reset` (default): whenever the wait starts again.
    * `each-view`: when a process enters a view or starts; otherwise the old value is used again.

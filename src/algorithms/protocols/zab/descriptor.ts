@@ -1,4 +1,4 @@
-import { constant } from '../../../base/laws/index.js'
+import { constant } from '../../../base/distributions/index.js'
 import type { BuiltInProtocol } from '../built-in-protocol.js'
 import type { Owner } from '../failover.js'
 import type { Traits } from '../traits.js'

@@ -2,7 +2,13 @@
  * The race between a write and a later read: the WARS model of Bailis et al., "Probabilistically Bounded Staleness"
  * (VLDB 2012). They sample it. Here it is computed, since the replicas are independent at each age of the write.
  */
-import { allValuesOf, chanceAbove, type Discrete, discreteSum, kthSmallest } from '../../../base/laws/discrete/index.js'
+import {
+  allValuesOf,
+  chanceAbove,
+  type Discrete,
+  discreteSum,
+  kthSmallest,
+} from '../../../base/distributions/discrete/index.js'
 import { exp, expm1 } from '../../../base/numerics/index.js'
 import { affinitiesOf, TURN_STEP } from './round-robin.js'
 

@@ -6,10 +6,10 @@ import {
   timeoutQuality,
 } from '../../../algorithms/detectors/index.js'
 import { makeSource, type Problem } from '../../../base/diagnostics/index.js'
-import { type Law, mean } from '../../../base/laws/index.js'
+import { type Distribution, mean } from '../../../base/distributions/index.js'
 import { DAY, parseDuration, parseMeanDuration, SECOND, windowLength } from '../../../base/units/index.js'
 import { type Answer, type DetectorFacts, detectorAnswer } from '../../../results/report/index.js'
-import { readLawOption } from '../../../scenario/variants/index.js'
+import { readDistributionOption } from '../../../scenario/variants/index.js'
 import { readBeside } from '../../library/files/index.js'
 import { type ColorChoice, glyphsFor } from '../appearance.js'
 import type { Environment } from '../environment.js'
@@ -84,7 +84,7 @@ function readBetween(written: CalcArgument, io: CliIo): number {
   return refuse('this must be a rate above zero, such as `1/month`, `2/y` or `1/90d`', written, io)
 }
 
-function readLatency(text: string, color: ColorChoice, environment: Environment): Law {
+function readLatency(text: string, color: ColorChoice, environment: Environment): Distribution {
   const written = option('latency', text)
   if (text.trim() === '')
     refuse('this must be a distribution of time, such as `5ms` or `1ms..40ms`', written, environment)
@@ -92,8 +92,12 @@ function readLatency(text: string, color: ColorChoice, environment: Environment)
     refuse('a brace of this distribution is not closed', written, environment)
   const source = makeSource('<option>', `--latency ${text.replace(/\s/g, ' ')}`)
   const problems: Problem[] = []
-  const law = readLawOption(source, (path, from) => readBeside(path, from, environment.files.readNow), problems)
+  const distribution = readDistributionOption(
+    source,
+    (path, from) => readBeside(path, from, environment.files.readNow),
+    problems,
+  )
   showProblems(environment, { problems, sources: file => (file === source.file ? source : undefined) }, color)
-  if (law === null) throw new CliExit(EXIT.usage)
-  return mean(law) <= DAY ? law : refuse('the mean latency must be at most 1d', written, environment)
+  if (distribution === null) throw new CliExit(EXIT.usage)
+  return mean(distribution) <= DAY ? distribution : refuse('the mean latency must be at most 1d', written, environment)
 }

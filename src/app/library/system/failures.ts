@@ -1,4 +1,4 @@
-import { type Law, mean } from '../../../base/laws/index.js'
+import { type Distribution, mean } from '../../../base/distributions/index.js'
 import { formatDuration, formatRounded, inPercent } from '../../../base/units/index.js'
 import type { SystemFailure, SystemFault } from '../../../results/index.js'
 import type {
@@ -14,20 +14,24 @@ import type {
 function stepsOf(
   { detect, diagnose, repair, restore }: FailureMode['repair'],
   page?: PageWait,
-  boot?: Law,
+  boot?: Distribution,
 ): SystemFailure['repair'] {
   const steps = Object.entries({ detect, diagnose, repair, restore, ...(boot && { boot }) })
   return steps
-    .filter(([, law]) => mean(law) > 0)
-    .map(([step, law]) => ({ step, law, ...(page && step === 'detect' && { text: pageText(page, law) }) }))
+    .filter(([, distribution]) => mean(distribution) > 0)
+    .map(([step, distribution]) => ({
+      step,
+      law: distribution,
+      ...(page && step === 'detect' && { text: pageText(page, distribution) }),
+    }))
 }
 
-const pageText = ({ most }: PageWait, delay: Law): string =>
+const pageText = ({ most }: PageWait, delay: Distribution): string =>
   most === null ? 'a page, which may never come' : `a page, after about ${formatRounded(mean(delay))}`
 
 function failureOf(
   { name, effect, erases, factor, lifetime, repair, warning, page, crew, spares }: FailureMode,
-  boot?: Law,
+  boot?: Distribution,
 ): SystemFailure {
   return {
     ...{ name, effect: erases ? 'erase' : effect, lifetime, amount: effect === 'slow' ? `${factor} times` : '' },

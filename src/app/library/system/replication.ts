@@ -1,4 +1,4 @@
-import { type Law, mean } from '../../../base/laws/index.js'
+import { type Distribution, mean } from '../../../base/distributions/index.js'
 import { formatRounded } from '../../../base/units/index.js'
 import { hasPrimary, type Replication, type Service } from '../../../scenario/index.js'
 
@@ -22,9 +22,9 @@ export function replicationDetailsOf(service: Service): (string | undefined)[] {
   ]
 }
 
-function lengthOf(law: Law): string {
-  if (mean(law) === Infinity) return 'a long time'
-  return `${law.kind === 'constant' ? '' : 'about '}${formatRounded(mean(law))}`
+function lengthOf(distribution: Distribution): string {
+  if (mean(distribution) === Infinity) return 'a long time'
+  return `${distribution.kind === 'constant' ? '' : 'about '}${formatRounded(mean(distribution))}`
 }
 
 function readsOf({ readFrom, copies }: Replication): string | undefined {

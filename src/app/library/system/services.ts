@@ -1,5 +1,5 @@
 import { inPlural } from '../../../base/diagnostics/index.js'
-import { mean } from '../../../base/laws/index.js'
+import { mean } from '../../../base/distributions/index.js'
 import { formatRounded, printAvailability, printRatio } from '../../../base/units/index.js'
 import { promisesAvailability, type SystemLink, type SystemService } from '../../../results/index.js'
 import { kindText } from '../../../results/report/index.js'

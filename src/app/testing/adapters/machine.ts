@@ -1,5 +1,5 @@
 import type { Effects, Input, Plain, Stored, Write } from '../../../algorithms/protocols/index.js'
-import type { Law } from '../../../base/laws/index.js'
+import type { Distribution } from '../../../base/distributions/index.js'
 import { SeedTree, type Stream } from '../../../base/random/index.js'
 import {
   ARM_KILL,
@@ -52,8 +52,8 @@ const SEEDS = 1_000_000
 const KILL_ODDS = 3
 
 /** Microseconds until a late machine starts its process, and until a supervisor starts the next one. */
-const START_DELAY: Law = { kind: 'uniform', low: 0, high: 100_000 }
-const RESTART_DELAY: Law = { kind: 'exponential', mean: 50_000 }
+const START_DELAY: Distribution = { kind: 'uniform', low: 0, high: 100_000 }
+const RESTART_DELAY: Distribution = { kind: 'exponential', mean: 50_000 }
 
 const PEER: MemberStatus = { role: 'peer', term: 0, leader: -1, serving: true }
 

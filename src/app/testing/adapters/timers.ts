@@ -1,5 +1,5 @@
 import type { Effects } from '../../../algorithms/protocols/index.js'
-import type { Law } from '../../../base/laws/index.js'
+import type { Distribution } from '../../../base/distributions/index.js'
 
 export type Callback = (...values: unknown[]) => void
 
@@ -16,8 +16,8 @@ export interface Timeout {
 export interface TimerFacts {
   /** In stories; by default the name of the callback. */
   readonly name?: string
-  /** The law from which the code drew the delay of a timeout, in microseconds. The host then chooses the delay. */
-  readonly law?: Law
+  /** The distribution from which the code drew the delay of a timeout, in microseconds. The host then chooses the delay. */
+  readonly law?: Distribution
 }
 
 interface Timer {
@@ -52,7 +52,7 @@ export class Timers {
     // Node treats every delay outside this range as 1 ms.
     const delay = Number(asked) >= 1 && Number(asked) <= LONGEST_DELAY ? Math.trunc(Number(asked)) : 1
     const isOfNode = NODE_TIMERS.includes(called as NodeTimer)
-    const { name, law } = (isOfNode ? undefined : this.#factsOf(delay, called)) ?? {}
+    const { name, law: distribution } = (isOfNode ? undefined : this.#factsOf(delay, called)) ?? {}
     const stem = name || called || (repeats ? 'interval' : 'timeout')
     const timer: Timer = { id: ++this.#count, repeats, run: () => callback.call(handle, ...values), cleared: false }
     const handle: Timeout = {
@@ -61,7 +61,8 @@ export class Timers {
       hasRef: () => true,
       close: () => this.clear(handle),
       refresh: () => {
-        if (!timer.cleared) this.#arm(timer, this.#nameOfPending(timer.id) ?? this.#freeName(stem), delay * 1000, law)
+        if (!timer.cleared)
+          this.#arm(timer, this.#nameOfPending(timer.id) ?? this.#freeName(stem), delay * 1000, distribution)
         return handle
       },
       [Symbol.toPrimitive]: () => timer.id,
@@ -90,10 +91,10 @@ export class Timers {
     timer?.run()
   }
 
-  #arm(timer: Timer, name: string, micros: number, law?: Law): void {
+  #arm(timer: Timer, name: string, micros: number, distribution?: Distribution): void {
     this.#pending.set(name, timer)
     if (timer.repeats) this.#out().every(name, micros)
-    else this.#out().after(name, law ?? { kind: 'constant', value: micros })
+    else this.#out().after(name, distribution ?? { kind: 'constant', value: micros })
   }
 
   #nameOfPending(id: number): string | undefined {

@@ -1,4 +1,4 @@
-import { cdf, type Law } from '../../laws/index.js'
+import { cdf, type Distribution } from '../../distributions/index.js'
 import { exp, log, lowerBound, normalQuantile, sum } from '../../numerics/index.js'
 import { SECOND } from '../../units/index.js'
 import { poissonRateInterval } from '../poisson.js'
@@ -6,7 +6,7 @@ import { endedShares, type LifeTable, lifeTableOf, type Observations } from './l
 import { type Maximum, maximise, smallestExtremeValue, standardNormal } from './likelihood.js'
 
 export interface FittedDistribution {
-  readonly law: Extract<Law, { readonly kind: 'exponential' | 'weibull' | 'lognormal' }>
+  readonly law: Extract<Distribution, { readonly kind: 'exponential' | 'weibull' | 'lognormal' }>
   /** The 95% confidence interval of the exponential's mean, the Weibull's shape or the lognormal's sigma. */
   readonly interval: readonly [low: number, high: number]
   /** For times in seconds, as is the next one. */
@@ -46,10 +46,10 @@ export function fitSample(observations: Observations): FittedSample {
   const total = sum(table.times.map((time, i) => time * (table.ended[i] + table.censored[i])))
   const hasShape = ended >= FEWEST_FOR_SHAPE && table.ended.filter(count => count > 0).length > 1
   const found = ended === 0 ? [] : [exponentialFit(ended, total), ...(hasShape ? shapedFits(table) : [])]
-  const fits = found.map(({ law, interval, logLikelihood: inMicroseconds }) => {
+  const fits = found.map(({ law: distribution, interval, logLikelihood: inMicroseconds }) => {
     const logLikelihood = inMicroseconds + ended * log(SECOND)
-    const aic = 2 * (law.kind === 'exponential' ? 1 : 2) - 2 * logLikelihood
-    return { law, interval, logLikelihood, aic, distance: distanceOf(law, table, shares) }
+    const aic = 2 * (distribution.kind === 'exponential' ? 1 : 2) - 2 * logLikelihood
+    return { law: distribution, interval, logLikelihood, aic, distance: distanceOf(distribution, table, shares) }
   })
   const quantile = (p: number): number | null => table.times[shares.findIndex(share => share >= p - 1e-9)] ?? null
   return {
@@ -87,9 +87,9 @@ function shapedFits(table: LifeTable): Found[] {
 }
 
 /** The statistic of Kolmogorov and Smirnov. */
-function distanceOf(law: Law, { times }: LifeTable, shares: readonly number[]): number {
+function distanceOf(distribution: Distribution, { times }: LifeTable, shares: readonly number[]): number {
   return times.reduce((most, time, i) => {
-    const fitted = cdf(law, time)
+    const fitted = cdf(distribution, time)
     return Math.max(most, shares[i] - fitted, fitted - (shares[i - 1] ?? 0))
   }, 0)
 }

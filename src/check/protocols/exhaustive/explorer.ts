@@ -1,4 +1,4 @@
-import { quantile } from '../../../base/laws/index.js'
+import { quantile } from '../../../base/distributions/index.js'
 import type { Scope } from '../../../results/index.js'
 import type { ClientOperation } from '../../../scenario/index.js'
 import { CheckError } from '../check-error.js'
@@ -72,7 +72,7 @@ export class Explorer {
         : null
     this.#states = this.representatives === null ? this.#seen.lists : new Lists()
     const monitor = new Monitor(subject)
-    const host = new Host(subject, [], { draw: law => quantile(law, 0.5) }, monitor)
+    const host = new Host(subject, [], { draw: distribution => quantile(distribution, 0.5) }, monitor)
     host.start()
     this.events = monitor.events
     this.#noteConditions(monitor)

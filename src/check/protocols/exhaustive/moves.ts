@@ -1,5 +1,5 @@
 import type { HeldOutput, Stored } from '../../../algorithms/protocols/index.js'
-import { type Law, quantile } from '../../../base/laws/index.js'
+import { type Distribution, quantile } from '../../../base/distributions/index.js'
 import { byText } from '../../../base/numerics/index.js'
 import { CheckError } from '../check-error.js'
 import { audit } from '../host/audit.js'
@@ -42,7 +42,7 @@ export interface Move {
 /** Each of the first draws of a step is tried with a low and a high value. */
 const BRANCHING_DRAWS = 3
 const QUANTILES = [0.01, 0.99]
-const anyLength: Law = { kind: 'constant', value: 1 }
+const anyLength: Distribution = { kind: 'constant', value: 1 }
 
 /** Messages that wait for a sync are a set, like those that were sent. A timer could otherwise add to them without end. */
 function asSet(held: readonly HeldOutput[]): HeldOutput[] {
@@ -139,9 +139,9 @@ export class Moves {
   #compute(subject: Subject, local: number, step: Step, choice: number, request: number): Move {
     const observations: Observation[] = []
     const judge: Judge = { violation: null, observe: one => observations.push(one), checkStep() {} }
-    const draw = (law: Law): number => {
+    const draw = (distribution: Distribution): number => {
       this.drew = true
-      return quantile(law, QUANTILES[(choice >> step.draws.length) & 1])
+      return quantile(distribution, QUANTILES[(choice >> step.draws.length) & 1])
     }
     const host = new Host(subject, [], { draw }, judge)
     Object.assign(host.members[step.member], this.#load(this.locals.copyOf(local)))

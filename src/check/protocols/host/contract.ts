@@ -1,7 +1,7 @@
 import { dirname, join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import type { Status, Write } from '../../../algorithms/protocols/index.js'
-import { type Law, mean } from '../../../base/laws/index.js'
+import { type Distribution, mean } from '../../../base/distributions/index.js'
 import { packageRoot } from '../../../base/modules/index.js'
 import { CheckError } from '../check-error.js'
 
@@ -17,17 +17,17 @@ export function shown(value: unknown): string {
   }
 }
 
-export function requireLaw(call: string, law: Law): void {
+export function requireDistribution(call: string, distribution: Distribution): void {
   let average = Number.NaN
   try {
-    average = law.kind === 'constant' ? law.value : mean(law)
+    average = distribution.kind === 'constant' ? distribution.value : mean(distribution)
   } catch {
     // Reported below.
   }
   // A deadline that has just passed gives a negative length. Such a timer goes off at once.
-  if (Number.isFinite(average) || (average > 0 && law.kind !== 'constant')) return
+  if (Number.isFinite(average) || (average > 0 && distribution.kind !== 'constant')) return
   throw new CheckError(
-    `\`${call}\` was given ${shown(law)} as a law`,
+    `\`${call}\` was given ${shown(distribution)} as a distribution`,
     "give a distribution in microseconds, such as { kind: 'constant', value: 1000 }",
   )
 }

@@ -1,9 +1,9 @@
 import type { Effects, HeldOutput, Plain } from '../../../algorithms/protocols/index.js'
-import type { Law } from '../../../base/laws/index.js'
+import type { Distribution } from '../../../base/distributions/index.js'
 import { CheckError } from '../check-error.js'
 import type { Subject } from '../subject.js'
 import { type Contents, outcomeOf } from './contents.js'
-import { requireLaw, requireWrites, shown } from './contract.js'
+import { requireDistribution, requireWrites, shown } from './contract.js'
 import { type Machine, type Member, type Timer, timerOf } from './member.js'
 import type { ExitEffects } from './runtime.js'
 import { KEY, type Observation } from './step.js'
@@ -22,7 +22,7 @@ export interface EffectsHost {
   /** Returns whether a write of the member makes the output wait. */
   hold(member: number, output: HeldOutput): boolean
   observe(observation: Observation): void
-  draw(law: Law): number
+  draw(distribution: Distribution): number
   /** `input`: the wall clock, whose reading follows as an input. */
   readsClock(which: 'monotonic' | 'wall' | 'input'): void
   takesTimestamp(): void
@@ -35,15 +35,15 @@ export function effectsOf(host: EffectsHost, m: number): Effects<unknown> & Exit
   const member = host.members[m]
   const { workload } = host.subject
   const contents = (): Contents => (member.machine.value || {}) as Contents
-  const set = (name: string, law: Law, repeats: boolean): void => {
+  const set = (name: string, distribution: Distribution, repeats: boolean): void => {
     let timer = timerOf(member, name)
-    if (timer?.law !== law) requireLaw('after', law)
+    if (timer?.law !== distribution) requireDistribution('after', distribution)
     if (timer === undefined) {
       if (typeof name !== 'string' || name === '')
         throw new CheckError(`a timer was named ${shown(name)}`, 'name timers by texts')
-      member.timers.push((timer = { name, law, repeats, since: -1, drawn: -1, version: 0 }))
+      member.timers.push((timer = { name, law: distribution, repeats, since: -1, drawn: -1, version: 0 }))
     }
-    timer.law = law
+    timer.law = distribution
     timer.repeats = repeats
     timer.drawn = -1
     host.arm(m, timer)
@@ -59,7 +59,7 @@ export function effectsOf(host: EffectsHost, m: number): Effects<unknown> & Exit
       if (member.storage.unsynced.length === 0 || !host.hold(m, { to, message: message as Plain }))
         host.send(m, to, message)
     },
-    after: (name, law) => set(name, law, false),
+    after: (name, distribution) => set(name, distribution, false),
     every(name, period) {
       if (!(Number.isFinite(period) && period > 0)) {
         throw new CheckError(
@@ -119,9 +119,9 @@ export function effectsOf(host: EffectsHost, m: number): Effects<unknown> & Exit
       if (!host.hold(m, { id, reply })) host.observe({ kind: 'replied', member: m, id, reply })
     },
     note: (what, value) => host.scheduler.noted?.(what, value),
-    draw(_purpose, law) {
-      requireLaw('draw', law)
-      return host.draw(law)
+    draw(_purpose, distribution) {
+      requireDistribution('draw', distribution)
+      return host.draw(distribution)
     },
     readClock: () => host.readsClock('input'),
     clock() {

@@ -1,6 +1,6 @@
 import type { Effects, HeldOutput, Input, Plain, Reply, Stored } from '../../../algorithms/protocols/index.js'
 import { membersOf } from '../../../algorithms/quorum/index.js'
-import type { Law } from '../../../base/laws/index.js'
+import type { Distribution } from '../../../base/distributions/index.js'
 import { CheckError } from '../check-error.js'
 import type { Subject } from '../subject.js'
 import { requireStatus, shown } from './contract.js'
@@ -355,9 +355,9 @@ export class Host implements EffectsHost {
     if (step.kind === 'open-session' && typeof reply.result === 'number') session.client = reply.result
   }
 
-  draw(law: Law): number {
+  draw(distribution: Distribution): number {
     this.#count()
-    const value = this.scheduler.draw(law)
+    const value = this.scheduler.draw(distribution)
     const holder = this.steps.at(-1) ?? this
     if (holder.draws.length === 0) holder.draws = [value]
     else (holder.draws as number[]).push(value)

@@ -1,12 +1,12 @@
 import type { Status } from '../../../algorithms/protocols/index.js'
-import { type Law, quantile } from '../../../base/laws/index.js'
+import { type Distribution, quantile } from '../../../base/distributions/index.js'
 import type { Contents } from './contents.js'
 import type { ProcessPhase } from './runtime.js'
 import { MemoryStorage } from './storage.js'
 
 export interface Timer {
   readonly name: string
-  law: Law
+  law: Distribution
   repeats: boolean
   /** True time at which it was set; -1 while it is not set. */
   since: number

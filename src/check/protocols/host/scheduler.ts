@@ -1,11 +1,11 @@
 import type { Plain, Status } from '../../../algorithms/protocols/index.js'
-import type { Law } from '../../../base/laws/index.js'
+import type { Distribution } from '../../../base/distributions/index.js'
 import type { Member, Timer } from './member.js'
 import type { Envelope, Observation, Step, Violation } from './step.js'
 
 /** Decides when things happen. The host tells it what there is to decide. */
 export interface Scheduler {
-  draw(law: Law): number
+  draw(distribution: Distribution): number
   sent?(envelope: Envelope): void
   timerSet?(member: number, timer: Timer): void
   persisted?(member: number): void

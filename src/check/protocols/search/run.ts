@@ -1,4 +1,4 @@
-import { quantile } from '../../../base/laws/index.js'
+import { quantile } from '../../../base/distributions/index.js'
 import { SeedTree } from '../../../base/random/index.js'
 import { audit } from '../host/audit.js'
 import { guarded, stoppable, terminations } from '../host/guard.js'
@@ -176,7 +176,7 @@ function installScheduler(
   }
   const coverage = new Coverage(host)
   host.scheduler = {
-    draw: law => line.draw(law),
+    draw: distribution => line.draw(distribution),
     sent(envelope) {
       network.send(envelope)
       races?.sent(envelope)

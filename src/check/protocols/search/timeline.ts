@@ -1,4 +1,4 @@
-import type { Law } from '../../../base/laws/index.js'
+import type { Distribution } from '../../../base/distributions/index.js'
 import { sample } from '../../../base/random/index.js'
 import type { Host } from '../host/host.js'
 import { dueAfter, type Timer } from '../host/member.js'
@@ -54,7 +54,7 @@ export class Timeline {
   /** The scheduler of a world without faults. */
   fair(): Scheduler {
     return {
-      draw: law => this.draw(law),
+      draw: distribution => this.draw(distribution),
       sent: envelope => this.deliverInOrder(envelope, this.moment()),
       timerSet: (m, timer) => this.setTimer(m, timer),
       persisted: m => this.sync(m, this.moment()),
@@ -66,8 +66,8 @@ export class Timeline {
     return this.host.subject.tick * this.random.between(0.5, 1.5)
   }
 
-  draw(law: Law): number {
-    return sample(law, this.random.stream)
+  draw(distribution: Distribution): number {
+    return sample(distribution, this.random.stream)
   }
 
   link(from: number, to: number): number {

@@ -1,4 +1,4 @@
-import { type Law, quantile } from '../../../base/laws/index.js'
+import { type Distribution, quantile } from '../../../base/distributions/index.js'
 import { Host } from '../host/host.js'
 import { latest } from '../host/member.js'
 import { lateMembers } from '../host/runtime.js'
@@ -45,7 +45,7 @@ export class Player {
     this.#draws = setting.draws
     this.monitor = new Monitor(subject)
     const scheduler: Scheduler = {
-      draw: law => this.#draw(law),
+      draw: distribution => this.#draw(distribution),
       sent: envelope => {
         this.sentOn(envelope.from, envelope.to).push(envelope)
         if (!lateMessages) this.#prompt.push({ ...receiving(envelope), at: envelope.at })
@@ -103,9 +103,11 @@ export class Player {
     return first
   }
 
-  /** A recorded number is used only if the law can give it. */
-  #draw(law: Law): number {
+  /** A recorded number is used only if the distribution can give it. */
+  #draw(distribution: Distribution): number {
     const value = this.#draws[this.#drawn++]
-    return value >= quantile(law, 0) && value <= quantile(law, 1) ? value : quantile(law, 0.5)
+    return value >= quantile(distribution, 0) && value <= quantile(distribution, 1)
+      ? value
+      : quantile(distribution, 0.5)
   }
 }

@@ -1,5 +1,5 @@
 import { DETECTED_SHARE, type LossyLink, MOST_BEATS, type TimeoutQuality } from '../../../algorithms/detectors/index.js'
-import { describe } from '../../../base/laws/index.js'
+import { describe } from '../../../base/distributions/index.js'
 import { exp, log } from '../../../base/numerics/index.js'
 import { DAY, MINUTE, printDuration, SECOND } from '../../../base/units/index.js'
 import type { Fact, Table } from '../document/blocks.js'

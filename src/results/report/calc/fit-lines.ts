@@ -1,6 +1,7 @@
 /** The lines of a fit for a scenario. Pasted into a node, they must give the outages and the downtime of their data. */
+
+import { coefficientOfVariation, mean, quantile } from '../../../base/distributions/index.js'
 import type { SampleKind } from '../../../base/incidents/index.js'
-import { coefficientOfVariation, mean, quantile } from '../../../base/laws/index.js'
 import type { FittedDistribution, FittedSample } from '../../../base/statistics/fit/index.js'
 import { formatRounded, YEAR } from '../../../base/units/index.js'
 import { asSetting } from '../format/duration-text.js'
@@ -8,7 +9,7 @@ import { threeDigits } from '../format/numbers.js'
 import { plainNumber } from './numbers.js'
 
 export type SampleWithKind = FittedSample & { readonly kind: SampleKind }
-type FittedLaw = FittedDistribution['law']
+type BestFit = FittedDistribution['law']
 
 /** What a list of incidents or a log says about one part. Times are in microseconds. */
 export interface FittedRecord {
@@ -43,31 +44,33 @@ export const observedMean = ({ total, ended, zeros }: FittedSample): number => t
 const censoredShare = ({ ended, censored }: FittedSample): number => censored / (ended + censored)
 const hasMostlyEnded = (sample: FittedSample): boolean => 1 - censoredShare(sample) >= MOSTLY_ENDED
 
-export function printLaw(law: FittedLaw): string {
-  if (law.kind === 'exponential') return `{ exponential: ${asSetting(law.mean, 4)} }`
-  if (law.kind === 'weibull')
-    return `{ weibull: { shape: ${plainNumber(law.shape)}, scale: ${asSetting(law.scale, 4)} } }`
-  const [median, p99] = [0.5, 0.99].map(p => quantile(law, p))
+export function printDistribution(distribution: BestFit): string {
+  if (distribution.kind === 'exponential') return `{ exponential: ${asSetting(distribution.mean, 4)} }`
+  if (distribution.kind === 'weibull')
+    return `{ weibull: { shape: ${plainNumber(distribution.shape)}, scale: ${asSetting(distribution.scale, 4)} } }`
+  const [median, p99] = [0.5, 0.99].map(p => quantile(distribution, p))
   // Four digits would lose a small spread.
-  const digits = law.sigma < 0.05 ? 6 : 4
+  const digits = distribution.sigma < 0.05 ? 6 : 4
   return `{ lognormal: { median: ${asSetting(median, digits)}, p99: ${asSetting(p99, digits)} } }`
 }
 
-function printWithMean(law: FittedLaw, average: number): string {
-  if (law.kind === 'exponential') return printLaw({ ...law, mean: average })
+function printWithMean(distribution: BestFit, average: number): string {
+  if (distribution.kind === 'exponential') return printDistribution({ ...distribution, mean: average })
   const shape =
-    law.kind === 'weibull' ? `shape: ${plainNumber(law.shape)}` : `cv: ${plainNumber(coefficientOfVariation(law))}`
-  return `{ ${law.kind}: { mean: ${asSetting(average, 4)}, ${shape} } }`
+    distribution.kind === 'weibull'
+      ? `shape: ${plainNumber(distribution.shape)}`
+      : `cv: ${plainNumber(coefficientOfVariation(distribution))}`
+  return `{ ${distribution.kind}: { mean: ${asSetting(average, 4)}, ${shape} } }`
 }
 
 /** @param record null for a table of times. The sample must have a fit. */
 export function pastedLines(sample: SampleWithKind, record: FittedRecord | null): PastedLines {
   const isRepair = sample.kind === 'repair-time'
   const key = isRepair ? 'mttr' : 'mtbf'
-  const [{ law }] = sample.fits
+  const [{ law: distribution }] = sample.fits
   const recorded = record?.means?.[isRepair ? 'down' : 'up']
   const observed = recorded ?? observedMean(sample)
-  const ratio = mean(law) / observed
+  const ratio = mean(distribution) / observed
   // Censoring makes the time observed for each end differ from the true mean, so it widens the tolerance, and much of it
   // leaves nothing to compare.
   const isMeanOff =
@@ -76,26 +79,31 @@ export function pastedLines(sample: SampleWithKind, record: FittedRecord | null)
       : Math.abs(ratio - 1) > MEAN_TOLERANCE.record
   const reasons = isMeanOff ? [explainMean(sample, ratio, record)] : []
   const instead = (line: string, more: readonly string[]): PastedLines => ({
-    lines: [`${key}: ${line}`, `# ${key}: ${printLaw(law)}   # the best fit`],
+    lines: [`${key}: ${line}`, `# ${key}: ${printDistribution(distribution)}   # the best fit`],
     mean: observed,
     reasons: [...reasons, ...more],
   })
   if (!isRepair && changesCount(sample, record, observed)) {
-    const how = coefficientOfVariation(law) > 1 ? 'more' : 'less'
-    return instead(printLaw({ kind: 'exponential', mean: observed }), [
-      `A simulated part starts new, and with the fitted shape it would fail ${how} often than in the file. So the line to paste is exponential. To keep the shape, write \`${key}: ${printWithMean(law, observed)}\`, and \`start: steady\` at the top of the scenario.`,
+    const how = coefficientOfVariation(distribution) > 1 ? 'more' : 'less'
+    return instead(printDistribution({ kind: 'exponential', mean: observed }), [
+      `A simulated part starts new, and with the fitted shape it would fail ${how} often than in the file. So the line to paste is exponential. To keep the shape, write \`${key}: ${printWithMean(distribution, observed)}\`, and \`start: steady\` at the top of the scenario.`,
     ])
   }
   // The coefficient of variation of n positive numbers is below the root of n. A fit that varies more has much of its
   // mean in repairs far longer than any in the file, which few trials see and the horizon cuts off.
   const widest = Math.sqrt(sample.ended)
-  if (isRepair && law.kind !== 'exponential' && hasMostlyEnded(sample) && coefficientOfVariation(law) > widest) {
+  if (
+    isRepair &&
+    distribution.kind !== 'exponential' &&
+    hasMostlyEnded(sample) &&
+    coefficientOfVariation(distribution) > widest
+  ) {
     return instead(`{ lognormal: { mean: ${asSetting(observed, 4)}, cv: ${plainNumber(widest)} } }`, [
       `The fit of the repair time varies more than ${sample.ended} times can, so the line to paste has a shorter tail.`,
     ])
   }
-  if (isMeanOff) return instead(printWithMean(law, observed), [])
-  return { lines: [`${key}: ${printLaw(law)}`], mean: mean(law), reasons }
+  if (isMeanOff) return instead(printWithMean(distribution, observed), [])
+  return { lines: [`${key}: ${printDistribution(distribution)}`], mean: mean(distribution), reasons }
 }
 
 function explainMean({ kind }: SampleWithKind, ratio: number, record: FittedRecord | null): string {

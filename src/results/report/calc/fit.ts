@@ -1,5 +1,5 @@
+import { cdf, type Distribution, mean, quantile } from '../../../base/distributions/index.js'
 import { type LifeData, unusedNotes } from '../../../base/incidents/index.js'
-import { cdf, type Law, mean, quantile } from '../../../base/laws/index.js'
 import { FEWEST_FOR_SHAPE, type FittedDistribution } from '../../../base/statistics/fit/index.js'
 import { formatRounded } from '../../../base/units/index.js'
 import type { Fact, Table } from '../document/blocks.js'
@@ -15,7 +15,7 @@ import {
   MOSTLY_ENDED,
   observedMean,
   pastedLines,
-  printLaw,
+  printDistribution,
   type SampleWithKind as Sample,
   TITLES,
 } from './fit-lines.js'
@@ -83,12 +83,12 @@ export function fitAnswer(facts: FitFacts, glyphs: Glyphs): Answer {
 function findingOf(sample: Sample, record: FittedRecord | null): string {
   const { kind, fits } = sample
   if (fits.length === 0) return `No ${TITLES[kind]} above zero has ended, so there is no fit.`
-  const [{ law }] = fits
+  const [{ law: distribution }] = fits
   // The sentence has the same mean as the line to paste.
   const average = asSetting(pastedLines(sample, record).mean)
   if (fits.length === 1) return `The mean ${TITLES[kind]} is ${average}, if it is exponential.`
   const doubt = fitsPoorly(sample) ? ', but not well' : ''
-  return `The mean ${TITLES[kind]} is ${average}, and the ${NAMES[law.kind]} distribution fits best${doubt}.`
+  return `The mean ${TITLES[kind]} is ${average}, and the ${NAMES[distribution.kind]} distribution fits best${doubt}.`
 }
 
 /** By the 5% point of the Kolmogorov statistic. It is lenient, because the parameters come from the same data. */
@@ -105,15 +105,23 @@ const useFact = ({ role, columns, as }: FitFacts['uses'][number]): Fact => ({
   value: [columns.join(' + '), as].filter(text => text !== '').join(', '),
 })
 
-function fitFields({ law, ...rest }: FittedDistribution): Record<string, unknown> {
-  const { kind, ...parameters } = law
-  const [median, p99] = [0.5, 0.99].map(p => quantile(law, p))
-  return { distribution: kind, ...parameters, mean: mean(law), median, p99, ...rest, yaml: printLaw(law) }
+function fitFields({ law: distribution, ...rest }: FittedDistribution): Record<string, unknown> {
+  const { kind, ...parameters } = distribution
+  const [median, p99] = [0.5, 0.99].map(p => quantile(distribution, p))
+  return {
+    distribution: kind,
+    ...parameters,
+    mean: mean(distribution),
+    median,
+    p99,
+    ...rest,
+    yaml: printDistribution(distribution),
+  }
 }
 
-function parametersOf({ law, interval }: FittedDistribution): string {
-  if (law.kind === 'exponential') return `mean ${interval.map(time => asSetting(time)).join(' to ')}`
-  const [name, value] = law.kind === 'weibull' ? ['shape', law.shape] : ['sigma', law.sigma]
+function parametersOf({ law: distribution, interval }: FittedDistribution): string {
+  if (distribution.kind === 'exponential') return `mean ${interval.map(time => asSetting(time)).join(' to ')}`
+  const [name, value] = distribution.kind === 'weibull' ? ['shape', distribution.shape] : ['sigma', distribution.sigma]
   return `${name} ${threeDigits(value)} (${interval.map(end => threeDigits(end)).join(' to ')})`
 }
 
@@ -124,8 +132,8 @@ function tableOf(sample: Sample): Table {
     ...(censored > 0 ? [`${grouped(censored)} censored`] : []),
     ...(zeros > 0 ? [`${grouped(zeros)} of zero left out`] : []),
   ]
-  const times = (law: Law): string[] =>
-    [mean(law), quantile(law, 0.5), quantile(law, 0.99)].map(time => asSetting(time))
+  const times = (distribution: Distribution): string[] =>
+    [mean(distribution), quantile(distribution, 0.5), quantile(distribution, 0.99)].map(time => asSetting(time))
   const observed = [censored === 0 ? observedMean(sample) : null, median, p99].map(time =>
     time === null ? '' : asSetting(time),
   )
@@ -144,11 +152,11 @@ function tableOf(sample: Sample): Table {
   }
 }
 
-const chartOf = ({ kind, curve, fits: [{ law, distance }] }: Sample): FitChart => ({
+const chartOf = ({ kind, curve, fits: [{ law: distribution, distance }] }: Sample): FitChart => ({
   kind: 'fit',
   finding: `The fit of the ${TITLES[kind]} is up to ${Math.round(100 * distance)} percentage points from the data`,
-  fitted: NAMES[law.kind],
-  shares: curve.map(({ time, share }) => ({ label: asSetting(time, 2), seen: share, fit: cdf(law, time) })),
+  fitted: NAMES[distribution.kind],
+  shares: curve.map(({ time, share }) => ({ label: asSetting(time, 2), seen: share, fit: cdf(distribution, time) })),
 })
 
 function figureOf(samples: readonly Sample[], glyphs: Glyphs): string[] {

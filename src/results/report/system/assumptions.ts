@@ -1,4 +1,4 @@
-import { describe, type Law, mean } from '../../../base/laws/index.js'
+import { type Distribution, describe, mean } from '../../../base/distributions/index.js'
 import { inPercent, LONGEST_DURATION } from '../../../base/units/index.js'
 import type { SystemFailure, SystemFault, SystemPart, SystemView } from '../../index.js'
 import { aside, named, table } from '../document/html-elements.js'
@@ -93,10 +93,10 @@ function familiesOf({ domains, nodes }: SystemView): Family[] {
 
 const meanText = (us: number): string => (us < LONGEST_DURATION ? duration(us) : 'infinite')
 
-const lengthOf = (law: Law): string =>
-  law.kind === 'constant' || (law.kind === 'exponential' && mean(law) >= LONGEST_DURATION)
-    ? meanText(mean(law))
-    : describe(law)
+const lengthOf = (distribution: Distribution): string =>
+  distribution.kind === 'constant' || (distribution.kind === 'exponential' && mean(distribution) >= LONGEST_DURATION)
+    ? meanText(mean(distribution))
+    : describe(distribution)
 
 function waitsOf({ crew, spares }: Pick<SystemFailure, 'crew' | 'spares'>, system: SystemView): Content {
   return [
@@ -106,19 +106,20 @@ function waitsOf({ crew, spares }: Pick<SystemFailure, 'crew' | 'spares'>, syste
 }
 
 /** The mean has a column of its own. */
-const shapeOf = (law: Law): string => (law.kind === 'exponential' || law.kind === 'constant' ? law.kind : describe(law))
+const shapeOf = (distribution: Distribution): string =>
+  distribution.kind === 'exponential' || distribution.kind === 'constant' ? distribution.kind : describe(distribution)
 
 function cellsOf({ name, effect, amount, lifetime, repair, ...needs }: SystemFailure, system: SystemView): Content[] {
   const steps =
     repair.length === 1 && repair[0].text === undefined
       ? [`repair: ${shapeOf(repair[0].law)}`]
-      : repair.map(({ step, law, text }) => `${step}: ${text ?? describe(law)}`)
+      : repair.map(({ step, law: distribution, text }) => `${step}: ${text ?? describe(distribution)}`)
   const lines = [`time to failure: ${shapeOf(lifetime)}`, ...steps]
   const isUsual = repair.length === 1 && [lifetime, repair[0].law].every(({ kind }) => kind === 'exponential')
   return [
     html`${`${verbs[effect][0]} ${amount}`.trim()}${name.replace('/', '-') !== effect && html` (${named(name)})`}`,
     meanText(mean(lifetime)),
-    [meanText(sum(repair.map(({ law }) => mean(law)))), waitsOf(needs, system)],
+    [meanText(sum(repair.map(({ law: distribution }) => mean(distribution)))), waitsOf(needs, system)],
     isUsual ? 'exponential' : lines.map(line => html`<div>${line}</div>`),
   ]
 }
@@ -177,8 +178,9 @@ function faultCells(fault: SystemFault, system: SystemView): Content[] {
       fault.noticed !== undefined && `; that is when it is noticed, ${lengthOf(fault.noticed)} after the damage`,
     ],
     [
-      fault.repair?.map(({ step, law, text }) => html`<div>${step}: ${text ?? lengthOf(law)}</div>`) ??
-        (lasts === null ? '' : lengthOf(lasts)),
+      fault.repair?.map(
+        ({ step, law: distribution, text }) => html`<div>${step}: ${text ?? lengthOf(distribution)}</div>`,
+      ) ?? (lasts === null ? '' : lengthOf(lasts)),
       waitsOf(fault, system),
     ],
   ]

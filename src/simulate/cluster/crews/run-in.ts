@@ -2,7 +2,7 @@
  * The start of a trial in equilibrium, where repairs wait. A run-in simulates only the faults that wait or that stop
  * the ageing of others, without services. The trial inherits their state, and draws that of all other faults as usual.
  */
-import { constant } from '../../../base/laws/index.js'
+import { constant } from '../../../base/distributions/index.js'
 import { SeedTree } from '../../../base/random/index.js'
 import {
   type FailureMode,

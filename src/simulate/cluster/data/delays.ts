@@ -1,5 +1,5 @@
 /** Replicas that get their writes late, or answer too late. A random delay counts with its least value. */
-import { quantile } from '../../../base/laws/index.js'
+import { quantile } from '../../../base/distributions/index.js'
 import { sum } from '../../../base/numerics/index.js'
 import { waitLimitsOf } from '../../../scenario/index.js'
 import { delayingFaults, linkFault } from '../network/cuts.js'

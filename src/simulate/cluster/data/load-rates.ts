@@ -1,5 +1,5 @@
 /** The figures of a service that follow from its load and its links, kept for all trials of a plan. */
-import type { Law } from '../../../base/laws/index.js'
+import type { Distribution } from '../../../base/distributions/index.js'
 import { type RoundTrip, readSharesOf, SteadyRates, writeSharesOf } from '../../../scenario/consistency/index.js'
 import { replicationOf } from '../../../scenario/index.js'
 import { delayingFaults, linkFault } from '../network/cuts.js'
@@ -40,6 +40,7 @@ function newRates({ scenario, sources }: Plan, s: ServiceIndex): LoadRates {
 export function tripBetween(world: World, steady: SteadyRates, from: NodeIndex, to: NodeIndex): RoundTrip {
   const { network, nodes } = world.plan.scenario
   const { latency } = network.classes[classBetween(world.plan, from, to)]
-  const added = (a: NodeIndex, b: NodeIndex): Law[] => delayingFaults(world, a, b).map(f => linkFault(world, f).delay!)
+  const added = (a: NodeIndex, b: NodeIndex): Distribution[] =>
+    delayingFaults(world, a, b).map(f => linkFault(world, f).delay!)
   return [steady.wayOf([latency, ...added(from, to)]), steady.wayOf([nodes[to].disk.sync, latency, ...added(to, from)])]
 }

@@ -1,5 +1,5 @@
 /** Which member has which of the acknowledged writes. */
-import { survivalQuantile } from '../../../base/laws/index.js'
+import { survivalQuantile } from '../../../base/distributions/index.js'
 import { sample } from '../../../base/random/index.js'
 import { isErased } from '../faults/erasure.js'
 import { isCut } from '../network/cuts.js'

@@ -2,7 +2,7 @@
  * The rules of Kafka's controller and of Patroni. Both keep the in-sync set outside the members, and drop a dead member
  * sooner than one that is only cut off.
  */
-import { quantile, uniform } from '../../../base/laws/index.js'
+import { quantile, uniform } from '../../../base/distributions/index.js'
 import { sample } from '../../../base/random/index.js'
 import { SECOND } from '../../../base/units/index.js'
 import { standbyOf } from '../../../scenario/index.js'

@@ -1,5 +1,5 @@
 /** The round trips of writes between a primary and its replicas, with the delays and slow disks of the moment. */
-import { type Law, mean, quantile } from '../../../base/laws/index.js'
+import { type Distribution, mean, quantile } from '../../../base/distributions/index.js'
 import { sum } from '../../../base/numerics/index.js'
 import { SeedTree, sample } from '../../../base/random/index.js'
 import type { Replication } from '../../../scenario/index.js'
@@ -26,14 +26,14 @@ export function slowingFaults(set: ReplicaSet, m: MemberIndex): SourceIndex[] {
 
 /** A time that is `factor` times a draw of `law`. */
 interface Leg {
-  readonly law: Law
+  readonly law: Distribution
   readonly factor: number
 }
 
 /** The times that add up to a round trip: those that faults leave alone or have slowed, and those that they add. */
 function legsTo(set: ReplicaSet, m: MemberIndex): { readonly usual: Leg[]; readonly added: Leg[] } {
   const { world, service, replication } = set
-  const leg = (law: Law, factor = 1): Leg => ({ law, factor })
+  const leg = (distribution: Distribution, factor = 1): Leg => ({ law: distribution, factor })
   const [from, to] = endsOf(set, m) ?? []
   if (from === undefined || to === undefined) return { usual: [leg(replication.lag)], added: [] }
   const { network, nodes } = world.plan.scenario
@@ -82,11 +82,14 @@ function nameOfTrip(set: ReplicaSet, m: MemberIndex): string {
 
 /** The mean of the `rank`-th shortest trip. Of several trips it is estimated, from the same draws in every trial. */
 function meanOfRank(trips: readonly (readonly Leg[])[], rank: number): number {
-  if (trips.length === 1) return trips[0].reduce((time, { law, factor }) => time + factor * mean(law), 0)
+  if (trips.length === 1)
+    return trips[0].reduce((time, { law: distribution, factor }) => time + factor * mean(distribution), 0)
   const stream = new SeedTree('replication').stream('wait')
   let total = 0
   for (let i = 0; i < samples; i++) {
-    const times = trips.map(legs => legs.reduce((time, { law, factor }) => time + factor * sample(law, stream), 0))
+    const times = trips.map(legs =>
+      legs.reduce((time, { law: distribution, factor }) => time + factor * sample(distribution, stream), 0),
+    )
     total += times.sort((a, b) => a - b)[rank - 1]
   }
   return total / samples

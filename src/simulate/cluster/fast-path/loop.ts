@@ -1,4 +1,4 @@
-import type { Law } from '../../../base/laws/index.js'
+import type { Distribution } from '../../../base/distributions/index.js'
 import { sample } from '../../../base/random/index.js'
 import { EventHistory } from '../../kernel/index.js'
 import {
@@ -376,8 +376,8 @@ export class FastPath {
 /** The result of `draw`. V8 would box a returned number. */
 const drawn = new Float64Array(1)
 
-function draw(law: Law, name: StreamName): void {
+function draw(distribution: Distribution, name: StreamName): void {
   const stream = streamOf(name)
-  if (law.kind === 'exponential') drawn[0] = law.mean * stream.exponential()
-  else drawn[0] = sample(law, stream)
+  if (distribution.kind === 'exponential') drawn[0] = distribution.mean * stream.exponential()
+  else drawn[0] = sample(distribution, stream)
 }

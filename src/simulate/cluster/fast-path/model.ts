@@ -1,5 +1,5 @@
 /** The plan and the state of the fast path, as objects that refer to each other. One model serves many trials. */
-import type { Law } from '../../../base/laws/index.js'
+import type { Distribution } from '../../../base/distributions/index.js'
 import { isProtocol, type Service } from '../../../scenario/index.js'
 import {
   type ChargeSets,
@@ -34,7 +34,7 @@ export class Component {
   services: readonly FastService[] = []
   /** The standbys among its services, and its place in each. */
   standbys: readonly { readonly service: ServiceIndex; readonly member: MemberIndex }[] = []
-  boot: { readonly law: Law; readonly stream: StreamName } | null = null
+  boot: { readonly law: Distribution; readonly stream: StreamName } | null = null
   bootingAfter: FastSource | null = null
   /** The first `faults` entries are the sources of those faults. */
   readonly blockers: FastSource[] = listOf([], source => source)
@@ -49,14 +49,14 @@ export class Component {
 export class FastSource {
   readonly index: SourceIndex
   /** As in `Source`. */
-  readonly lifetime: Law | null
+  readonly lifetime: Distribution | null
   readonly times: readonly number[]
   readonly probability: number | null
   readonly chanceStream: StreamName
   readonly lifeStream: StreamName
   readonly repairStream: StreamName
-  /** The law of each repair step; null if it takes no time. */
-  readonly steps: readonly (Law | null)[]
+  /** The distribution of each repair step; null if it takes no time. */
+  readonly steps: readonly (Distribution | null)[]
   /** For each step and for the end, the first step from there on that takes time, or the number of steps. */
   readonly nextSteps: readonly number[]
   /** Its charge as the only cause: in each step, and in a boot after the last. */
@@ -95,9 +95,9 @@ export class FastSource {
     this.times = source.times
     this.probability = source.probability ?? null
     this.failsRequests = effect.kind === 'errors'
-    this.steps = listOf(repair, ({ law }) => unlessZero(law))
+    this.steps = listOf(repair, ({ law: distribution }) => unlessZero(distribution))
     this.nextSteps = listOf([...repair, null], (_, from) => {
-      const next = this.steps.findIndex((law, at) => at >= from && law !== null)
+      const next = this.steps.findIndex((distribution, at) => at >= from && distribution !== null)
       return next < 0 ? repair.length : next
     })
     this.charges = listOf([...repair, { phase: 'restore' } as const], ({ phase }) => [[{ cause: s, phase }]])
@@ -192,7 +192,8 @@ export function modelOf(plan: Plan, streams: Streams): Model {
   return { nodes, domains, services, sources }
 }
 
-const unlessZero = (law: Law): Law | null => (law.kind === 'constant' && law.value === 0 ? null : law)
+const unlessZero = (distribution: Distribution): Distribution | null =>
+  distribution.kind === 'constant' && distribution.value === 0 ? null : distribution
 
 /** Like `map`, but all lists of objects are of one kind for V8, even empty ones. */
 function listOf<T, U>(items: readonly T[], make: (item: T, index: number) => U): U[] {

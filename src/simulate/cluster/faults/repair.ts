@@ -1,5 +1,5 @@
 /** A fault from its beginning, through the steps of its repair, to its end. */
-import type { Law } from '../../../base/laws/index.js'
+import type { Distribution } from '../../../base/distributions/index.js'
 import { sample } from '../../../base/random/index.js'
 import { drawTime } from '../world/bias.js'
 import { FAULTS_FIRST, STEP } from '../world/events.js'
@@ -40,7 +40,7 @@ export function onStrike(world: World, s: SourceIndex): void {
 }
 
 /** Begins the next lifetime at once, after an occurrence that takes no time. */
-function awaitNext(world: World, s: SourceIndex, lifetime: Law): void {
+function awaitNext(world: World, s: SourceIndex, lifetime: Distribution): void {
   const state = world.state.sources[s]
   state.handle = -1
   setLifetime(world, s, Math.max(0, sample(lifetime, lifeStream(world, s)) + state.due - world.now))
@@ -77,9 +77,9 @@ function beginStep(world: World, s: SourceIndex, step: number, rest: number | nu
   const { label, repair } = world.plan.sources[s]
   let at = step
   for (; at < repair.length; at++) {
-    const { law, waits } = repair[at]
+    const { law: distribution, waits } = repair[at]
     if (at === step && rest !== null) state.due = Math.min(UNKNOWN_END, state.due + rest)
-    else if (waits === undefined) state.due += drawTime(world, law, repairStream(world, s), s, at)
+    else if (waits === undefined) state.due += drawTime(world, distribution, repairStream(world, s), s, at)
     else if (beginWait(world, s, -1, waits)) state.due = UNKNOWN_END
     if (Math.round(state.due) > world.now) break
   }

@@ -92,8 +92,8 @@ export function advanceVictims(world: World, s: SourceIndex): void {
   const { label, repair } = world.plan.sources[s]
   for (const victim of shock.repairs) {
     while (Math.round(victim.due) <= world.now && ++victim.step < repair.length) {
-      const { law, waits } = repair[victim.step]
-      if (waits === undefined) victim.due += sample(law, repairStream(world, s))
+      const { law: distribution, waits } = repair[victim.step]
+      if (waits === undefined) victim.due += sample(distribution, repairStream(world, s))
       else if (beginWait(world, s, victim.node, waits)) victim.due = UNKNOWN_END
     }
   }

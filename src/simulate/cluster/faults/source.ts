@@ -1,4 +1,4 @@
-import type { Law } from '../../../base/laws/index.js'
+import type { Distribution } from '../../../base/distributions/index.js'
 import type { ChargePhase } from '../../../base/units/index.js'
 import type { FaultEffect, Recurrence, RepairNeeds, Victims } from '../../../scenario/index.js'
 import type { LinkFault } from '../network/link-faults.js'
@@ -6,7 +6,7 @@ import type { DomainIndex, NodeIndex, ServiceIndex } from '../world/indices.js'
 import type { SourceHours } from './hours.js'
 
 export interface RepairStep {
-  readonly law: Law
+  readonly law: Distribution
   readonly phase: ChargePhase
   readonly name: string
   /** What the step waits for, such as `crew`, if another part decides when it ends. See `waits.ts`. */
@@ -21,7 +21,7 @@ export interface Source extends RepairNeeds {
   /** The name of the failure mode of a node or domain; absent for a fault. */
   readonly failure?: string
   /** Time to the next fault, or null for a source with scheduled `times`. */
-  readonly lifetime: Law | null
+  readonly lifetime: Distribution | null
   readonly times: readonly number[]
   readonly recurs?: Recurrence
   readonly begins?: SourceHours
@@ -33,7 +33,7 @@ export interface Source extends RepairNeeds {
   /** Its victims are without their data while it keeps them down. */
   readonly erases?: true
   /** The time for which the damage has gone unnoticed when a fault begins. */
-  readonly noticed?: Law
+  readonly noticed?: Distribution
   /** The share of occurrences that happen, and the victims of a shock, as in `Fault`. */
   readonly probability?: number
   readonly hits?: Victims

@@ -1,4 +1,4 @@
-import type { Law } from '../../../base/laws/index.js'
+import type { Distribution } from '../../../base/distributions/index.js'
 import {
   type Domain,
   type FailureMode,
@@ -23,7 +23,7 @@ import { linkFaultOf } from './effects.js'
 import { calendarOf } from './hours.js'
 import type { RepairStep, Source } from './source.js'
 
-const nothing: Law = { kind: 'constant', value: 0 }
+const nothing: Distribution = { kind: 'constant', value: 0 }
 
 type Affected = Pick<Source, 'nodes' | 'services'>
 
@@ -86,7 +86,7 @@ function modeSource(
 
 /**
  * The diagnosis by operators counts to the phase `decide`, as a protocol's election does: both choose the reaction to a
- * detected failure. The law of a wait for a page is not drawn from, but formulas and the steady start use it.
+ * detected failure. The distribution of a wait for a page is not drawn from, but formulas and the steady start use it.
  */
 function repairSteps(repair: Repair, page?: PageWait): Source['repair'] {
   return [
@@ -121,7 +121,12 @@ function nodeEffect(mode: FailureMode, node: NodeIndex): FaultEffect {
   return { kind: 'crash', nodes: [node] }
 }
 
-function stallSource(id: string, node: NodeIndex, every: Law, stall: Law): Omit<Source, 'nodes' | 'services' | 'link'> {
+function stallSource(
+  id: string,
+  node: NodeIndex,
+  every: Distribution,
+  stall: Distribution,
+): Omit<Source, 'nodes' | 'services' | 'link'> {
   return {
     id: `${id}/disk/stall`,
     label: `${id}: disk stall`,

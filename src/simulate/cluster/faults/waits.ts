@@ -1,6 +1,6 @@
 /**
  * Repair steps whose end another part decides: the wait for a spare, a crew or a signal. Such a step has `waits`, and a
- * law of zero. It is never the first step of a repair.
+ * distribution of zero. It is never the first step of a repair.
  */
 import { FAULTS_FIRST, STEP } from '../world/events.js'
 import type { NodeIndex, SourceIndex } from '../world/indices.js'

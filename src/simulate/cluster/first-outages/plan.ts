@@ -1,4 +1,4 @@
-import { mean } from '../../../base/laws/index.js'
+import { mean } from '../../../base/distributions/index.js'
 import { sum } from '../../../base/numerics/index.js'
 import { yearLength } from '../../../base/units/index.js'
 import {
@@ -74,7 +74,7 @@ export function firstOutagesOf(plan: Plan): FirstOutagePlan[] {
       ...needed.map(s => plan.settle[s] + timesIn([services[s].redundancy, services[s].standby])),
     ])
     const repair = sources.reduce(
-      (most, f) => Math.max(most, sum(plan.sources[f].repair.map(({ law }) => mean(law)))),
+      (most, f) => Math.max(most, sum(plan.sources[f].repair.map(({ law: distribution }) => mean(distribution)))),
       0,
     )
     const wanted = MARGIN.repairs * (repair + sum(spares.map(({ restock }) => mean(restock)))) + 2 * settling
@@ -106,15 +106,14 @@ function questionsOf(scenario: Scenario, measures: readonly Measure[], hasFailov
   return all.filter((question, i) => all.findIndex(other => isSameQuestion(question, other)) === i)
 }
 
-const LAWS = 'constant uniform exponential weibull lognormal gamma pareto mixture truncated shifted empirical'.split(
-  ' ',
-)
+const DISTRIBUTIONS =
+  'constant uniform exponential weibull lognormal gamma pareto mixture truncated shifted empirical'.split(' ')
 
 /** The sum of all times in some settings, whatever the protocol. Counts among them add only microseconds. */
 function timesIn(settings: unknown): number {
   if (typeof settings === 'number') return Number.isFinite(settings) ? settings : 0
   if (typeof settings !== 'object' || settings === null) return 0
-  if ('kind' in settings && LAWS.includes(settings.kind as string))
+  if ('kind' in settings && DISTRIBUTIONS.includes(settings.kind as string))
     return longestOf(settings as Parameters<typeof longestOf>[0])
   return sum(Object.values(settings).map(timesIn))
 }

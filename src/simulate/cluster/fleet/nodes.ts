@@ -75,9 +75,9 @@ function endProcesses(world: World, n: NodeIndex): void {
 export function tryBoot(world: World, n: NodeIndex, s: SourceIndex): void {
   const node = world.state.nodes[n]
   if (node.running || node.crashes.length > 0 || externalBlockersOf(world, n).length > 0) return
-  const law = world.plan.scenario.nodes[n].boot
-  if (law.kind === 'constant' && law.value === 0) return startNode(world, n)
-  bootWithin(world, n, s, sample(law, world.streams.of('node', world.endpointName(n), 'boot')))
+  const distribution = world.plan.scenario.nodes[n].boot
+  if (distribution.kind === 'constant' && distribution.value === 0) return startNode(world, n)
+  bootWithin(world, n, s, sample(distribution, world.streams.of('node', world.endpointName(n), 'boot')))
 }
 
 /** Schedules the end of a boot after fault source `s`. `length` is the remaining time in microseconds. */

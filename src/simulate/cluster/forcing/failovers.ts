@@ -1,5 +1,5 @@
 /** The downtime that one fault causes by a failover. The fault tree knows none, and it may outweigh all that it knows. */
-import { mean } from '../../../base/laws/index.js'
+import { mean } from '../../../base/distributions/index.js'
 import {
   dependenciesOf,
   hasPrimary,

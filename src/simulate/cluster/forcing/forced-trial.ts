@@ -3,7 +3,7 @@
  * branch off from it, each with a first fault. They count what happens until all is repaired, and the trial itself
  * counts only the time between such periods. So nothing is counted twice.
  */
-import { cdf, hazard, type Law, mean, quantile } from '../../../base/laws/index.js'
+import { cdf, type Distribution, hazard, mean, quantile } from '../../../base/distributions/index.js'
 import { sum } from '../../../base/numerics/index.js'
 import type { Stream } from '../../../base/random/index.js'
 import type { Scenario } from '../../../scenario/index.js'
@@ -45,7 +45,7 @@ export class Forcing {
    * New parts are all of one age, so they fail together where their hazard has a peak. As many starts again follow the
    * distributions of their first lives. Each has its chance of ending within the horizon.
    */
-  readonly #firstLives: readonly { readonly life: Law; readonly chance: number }[]
+  readonly #firstLives: readonly { readonly life: Distribution; readonly chance: number }[]
 
   /** @param scenario one for which `obstacleToForcing` is null */
   constructor(scenario: Scenario, topEvent: ForcedEvent) {

@@ -2,7 +2,7 @@
  * Chooses the rates of forced faults and the bias of repair times, in proportion to the downtime that is likely to
  * follow. A wrong guess makes the weights uneven, but leaves their mean right.
  */
-import { type Law, survivalQuantile } from '../../../base/laws/index.js'
+import { type Distribution, survivalQuantile } from '../../../base/distributions/index.js'
 import { pow } from '../../../base/numerics/index.js'
 import type { Stream } from '../../../base/random/index.js'
 import { downtimeBy, type Failover } from './failovers.js'
@@ -48,15 +48,15 @@ const HASTE = 1.2
 const FASTEST = 1e-3
 
 /** The time that stands for a cell. Mixtures and measured values can jump within one, and its longest times count most. */
-function timeOfCell(law: Law, i: number): number {
-  const longest = TAILS[i + 1] > 0 ? survivalQuantile(law, TAILS[i + 1]) : 0
-  return Math.max(survivalQuantile(law, TAILS[i + 1] + CHANCES[i] / 3), longest / 2)
+function timeOfCell(distribution: Distribution, i: number): number {
+  const longest = TAILS[i + 1] > 0 ? survivalQuantile(distribution, TAILS[i + 1]) : 0
+  return Math.max(survivalQuantile(distribution, TAILS[i + 1] + CHANCES[i] / 3), longest / 2)
 }
 
 export class Guide {
   readonly #forcing: ForcingPlan
   readonly #outlooks: Outlooks
-  readonly #cells = new Map<Law, readonly number[]>()
+  readonly #cells = new Map<Distribution, readonly number[]>()
 
   constructor(forcing: ForcingPlan) {
     this.#forcing = forcing
@@ -110,7 +110,7 @@ export class Guide {
    * @param failback the downtime that follows whatever is drawn
    */
   draw(
-    law: Law,
+    distribution: Distribution,
     stream: Stream,
     pending: readonly Pending[],
     prolonged: Prolonged,
@@ -124,7 +124,7 @@ export class Guide {
       during: this.#outlooks.courseOf(this.#add(span.outlook, units)).downtime,
       after: span === idle ? null : this.#outlooks.courseOf(span.outlook).downtime,
     }))
-    const times = this.#cellsOf(law)
+    const times = this.#cellsOf(distribution)
     const [useful, longer] = [[] as number[], [] as number[]]
     let [allUseful, allLonger] = [0, 0]
     for (let i = 0; i < CELLS; i++) {
@@ -143,7 +143,7 @@ export class Guide {
         : CHANCES[i]
     let cell = 0
     for (let left = stream.unit(); cell < CELLS - 1; cell++) if ((left -= chanceOf(cell)) < 0) break
-    const time = survivalQuantile(law, TAILS[cell + 1] + CHANCES[cell] * stream.openUnit())
+    const time = survivalQuantile(distribution, TAILS[cell + 1] + CHANCES[cell] * stream.openUnit())
     return [time, CHANCES[cell] / chanceOf(cell)]
   }
 
@@ -165,9 +165,9 @@ export class Guide {
     return spans.reverse()
   }
 
-  #cellsOf(law: Law): readonly number[] {
-    const known = this.#cells.get(law) ?? CHANCES.map((_, i) => timeOfCell(law, i))
-    this.#cells.set(law, known)
+  #cellsOf(distribution: Distribution): readonly number[] {
+    const known = this.#cells.get(distribution) ?? CHANCES.map((_, i) => timeOfCell(distribution, i))
+    this.#cells.set(distribution, known)
     return known
   }
 }

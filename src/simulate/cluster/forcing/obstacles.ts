@@ -1,4 +1,4 @@
-import { hasDensity, mean } from '../../../base/laws/index.js'
+import { hasDensity, mean } from '../../../base/distributions/index.js'
 import { breaches, type FaultEffect, standbyOf, touches } from '../../../scenario/index.js'
 import type { Source } from '../faults/source.js'
 import type { Plan } from '../world/plan.js'
@@ -76,11 +76,13 @@ function obstacleOf({ label, lifetime, repair, begins, hits, probability }: Sour
   if (lifetime === null || begins !== undefined) return `${label} follows the calendar`
   if (hits !== undefined || probability !== undefined) return `${label} happens by chance`
   if (!hasDensity(lifetime)) return `the lifetimes of ${label} have fixed values`
-  const laws = [lifetime, ...repair.map(({ law }) => law)]
-  return laws.every(law => Number.isFinite(mean(law))) ? null : `a distribution of ${label} has no mean`
+  const distributions = [lifetime, ...repair.map(({ law: distribution }) => distribution)]
+  return distributions.every(distribution => Number.isFinite(mean(distribution)))
+    ? null
+    : `a distribution of ${label} has no mean`
 }
 
 function shareOf({ lifetime, repair }: Source): number {
-  const down = repair.reduce((all, { law }) => all + mean(law), 0)
+  const down = repair.reduce((all, { law: distribution }) => all + mean(distribution), 0)
   return lifetime === null ? 0 : down / (down + mean(lifetime))
 }

@@ -1,5 +1,5 @@
 /** A world that is watched from outside: the ages of its fault sources, and whether anything is still to be repaired. */
-import { hazard, survival, survivalQuantile } from '../../../base/laws/index.js'
+import { hazard, survival, survivalQuantile } from '../../../base/distributions/index.js'
 import { lifeLeft, speedOf } from '../faults/ageing.js'
 import { failingShare } from '../services/partial-outages.js'
 import { BOOT, DELIVERY, FAULTS_FIRST, STEP, STRIKE } from '../world/events.js'
@@ -139,9 +139,9 @@ function firstLives(world: World, { forced, plan }: ForcingPlan): number[] {
   const lives = plan.sources.map(() => 0)
   const stream = world.streams.of('forcing', 'ages')
   for (const s of forced) {
-    const [law, left] = [plan.sources[s].lifetime!, lifeLeft(world, s)]
-    const isNew = plan.scenario.start === 'new' || law.kind === 'exponential'
-    const whole = isNew ? left : survivalQuantile(law, stream.openUnit() * survival(law, left))
+    const [distribution, left] = [plan.sources[s].lifetime!, lifeLeft(world, s)]
+    const isNew = plan.scenario.start === 'new' || distribution.kind === 'exponential'
+    const whole = isNew ? left : survivalQuantile(distribution, stream.openUnit() * survival(distribution, left))
     lives[s] = Number.isFinite(whole) ? Math.max(left, whole) : left
   }
   return lives

@@ -1,5 +1,5 @@
 /** What the guide may know of a world. That is the repairs under way, and never the end of a lifetime. */
-import { mean } from '../../../base/laws/index.js'
+import { mean } from '../../../base/distributions/index.js'
 import { earliestArrival } from '../crews/crews.js'
 import { UNKNOWN_END, waitOf } from '../faults/waits.js'
 import type { RepairTime } from '../world/bias.js'
@@ -55,7 +55,10 @@ const waitsFor = (world: World, s: SourceIndex, crew: number): boolean =>
   world.plan.sources[s].crew === crew && waitOf(world, s, -1) === 'crew'
 
 function meanAfter({ plan }: World, s: SourceIndex, step: number): number {
-  return plan.sources[s].repair.reduce((all, { law }, i) => (i > step ? all + mean(law) : all), 0)
+  return plan.sources[s].repair.reduce(
+    (all, { law: distribution }, i) => (i > step ? all + mean(distribution) : all),
+    0,
+  )
 }
 
 function repairLeft(world: World, s: SourceIndex): number {

@@ -1,4 +1,12 @@
-import { cdf, constant, type Law, mean, shifted, survival, survivalQuantile } from '../../../base/laws/index.js'
+import {
+  cdf,
+  constant,
+  type Distribution,
+  mean,
+  shifted,
+  survival,
+  survivalQuantile,
+} from '../../../base/distributions/index.js'
 import { groupBy, sum } from '../../../base/numerics/index.js'
 import { YEAR } from '../../../base/units/index.js'
 import { type Scenario, standbyOf, timeOnly } from '../../../scenario/index.js'
@@ -141,25 +149,31 @@ function unitsOf(plan: Plan, topEvent: ForcedEvent, gates: readonly Gate[], forc
 }
 
 /** All times from a fault until its nodes are back, without queues. */
-function stepsOf({ scenario }: Plan, { repair, crew, nodes, effect }: Source): Law[] {
+function stepsOf({ scenario }: Plan, { repair, crew, nodes, effect }: Source): Distribution[] {
   const response = crew === undefined ? undefined : scenario.crews![crew].response
   const boots = effect.kind === 'crash' || effect.kind === 'power'
   const boot = boots && nodes.length > 0 ? scenario.nodes[nodes[0]].boot : undefined
-  return [...repair.map(({ law }) => law), ...[response, boot].filter(law => law !== undefined)]
+  return [
+    ...repair.map(({ law: distribution }) => distribution),
+    ...[response, boot].filter(distribution => distribution !== undefined),
+  ]
 }
 
 /** The longest step keeps its distribution, and the others count with their means. */
-function lengthsOf(steps: readonly Law[]): Lengths {
-  const means = steps.map(law => Math.min(GRID.at(-1)!, mean(law)))
+function lengthsOf(steps: readonly Distribution[]): Lengths {
+  const means = steps.map(distribution => Math.min(GRID.at(-1)!, mean(distribution)))
   const longest = Math.max(...means)
-  const law = longest < 1 ? constant(1) : shifted(steps[means.indexOf(longest)], Math.max(0, sum(means) - longest))
+  const distribution =
+    longest < 1 ? constant(1) : shifted(steps[means.indexOf(longest)], Math.max(0, sum(means) - longest))
   let total = 0
-  const within = GRID.map((time, g) => (g === 0 ? 0 : (total += (time - GRID[g - 1]) * survival(law, GRID[g - 1]))))
+  const within = GRID.map((time, g) =>
+    g === 0 ? 0 : (total += (time - GRID[g - 1]) * survival(distribution, GRID[g - 1])),
+  )
   return { mean: total, within: within.map(part => part / total) }
 }
 
 /** New parts that wear out fail far less often in a trial than their mean life says. */
-function rateOf({ start, horizon }: Scenario, lifetime: Law): number {
+function rateOf({ start, horizon }: Scenario, lifetime: Distribution): number {
   const inTrial = cdf(lifetime, horizon)
   return start === 'new' && inTrial < 0.5 ? Math.max(inTrial / horizon, 1e-6 / mean(lifetime)) : 1 / mean(lifetime)
 }

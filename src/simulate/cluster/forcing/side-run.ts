@@ -3,7 +3,7 @@
  * top of these, at rates that the guide chooses. With a hazard h and a forced rate r, the likelihood ratio is
  * h / (h + r) for each fault, and grows at the rate r between faults.
  */
-import type { Law } from '../../../base/laws/index.js'
+import type { Distribution } from '../../../base/distributions/index.js'
 import { exp, log } from '../../../base/numerics/index.js'
 import { type Stream, sample } from '../../../base/random/index.js'
 import type { Bias, RepairTime } from '../world/bias.js'
@@ -58,11 +58,11 @@ export class SideRun implements Bias {
     path.world.bias = this
   }
 
-  time(law: Law, stream: Stream, s: SourceIndex, of: RepairTime): number {
+  time(distribution: Distribution, stream: Stream, s: SourceIndex, of: RepairTime): number {
     const { world, forcing, active } = this.#path
-    if (law.kind === 'constant' || !(forcing.classOf[s] >= 0)) return sample(law, stream)
+    if (distribution.kind === 'constant' || !(forcing.classOf[s] >= 0)) return sample(distribution, stream)
     const [pending, prolonged] = aroundDraw(world, forcing, active, { s, of })
-    const [time, ratio] = this.#guide.draw(law, stream, pending, prolonged, this.#failback)
+    const [time, ratio] = this.#guide.draw(distribution, stream, pending, prolonged, this.#failback)
     this.#reweigh(ratio)
     return time
   }

@@ -1,5 +1,5 @@
 /** Outages of the control plane. Pods serve on and kubelets restart containers, but no controller acts. */
-import { mean } from '../../../base/laws/index.js'
+import { mean } from '../../../base/distributions/index.js'
 import { isMachineUp } from '../fleet/nodes.js'
 import { servicesOn } from '../fleet/placement.js'
 import { blockingFaults } from '../services/component-service.js'

@@ -1,6 +1,6 @@
 /** Orders of operators to Kubernetes. */
 
-import type { Law } from '../../../base/laws/index.js'
+import type { Distribution } from '../../../base/distributions/index.js'
 import { protectedPods } from '../../../scenario/index.js'
 import { release, stop, traceNode } from '../supervisors/life.js'
 import type { World } from '../world/world.js'
@@ -78,7 +78,7 @@ export function changeSet(world: World, set: SetState, cause: number, change: Pa
 }
 
 /** Returns true when the node is back in service. */
-function continueDrain(world: World, drain: Drain, down: Law, cause: number): boolean {
+function continueDrain(world: World, drain: Drain, down: Distribution, cause: number): boolean {
   const { node, since } = drain
   if (drain.backAt < 0) {
     if (isControlPlaneDown(world)) return false

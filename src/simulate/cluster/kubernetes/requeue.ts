@@ -1,5 +1,5 @@
 /** When controllers reconcile next. Each reconciliation must requeue what it still waits for. */
-import type { Law } from '../../../base/laws/index.js'
+import type { Distribution } from '../../../base/distributions/index.js'
 import { sample } from '../../../base/random/index.js'
 import { hasCome, wake } from '../world/alarm.js'
 import type { NodeIndex } from '../world/indices.js'
@@ -49,5 +49,5 @@ export const tickFrom = (time: number, phase: number, period: number): number =>
   phase + Math.ceil((time - phase) / period) * period
 
 /** Draws the end of a wait that begins now. */
-export const drawWaitEnd = (world: World, law: Law, n: NodeIndex, purpose: string): number =>
-  world.now + Math.round(sample(law, world.streams.of('kubernetes', world.endpointName(n), purpose)))
+export const drawWaitEnd = (world: World, distribution: Distribution, n: NodeIndex, purpose: string): number =>
+  world.now + Math.round(sample(distribution, world.streams.of('kubernetes', world.endpointName(n), purpose)))

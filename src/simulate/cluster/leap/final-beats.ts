@@ -1,4 +1,4 @@
-import { survival } from '../../../base/laws/index.js'
+import { survival } from '../../../base/distributions/index.js'
 import type { LinkClass } from '../../../scenario/index.js'
 import { type BeatModel, learns, type SilenceCheck } from '../network/beat-model.js'
 

@@ -1,6 +1,6 @@
 import type { Listening } from '../../../algorithms/protocols/index.js'
 import { mayBeDown, type Quorum } from '../../../algorithms/quorum/index.js'
-import { quantile, survival } from '../../../base/laws/index.js'
+import { quantile, survival } from '../../../base/distributions/index.js'
 import { choose, pow } from '../../../base/numerics/index.js'
 import type { LinkClass } from '../../../scenario/index.js'
 

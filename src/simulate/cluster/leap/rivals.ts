@@ -3,7 +3,7 @@
  * other goes on serving until the link is repaired.
  */
 
-import { survival } from '../../../base/laws/index.js'
+import { survival } from '../../../base/distributions/index.js'
 import { nodesOf } from '../fleet/placement.js'
 import { isCut } from '../network/cuts.js'
 import { linksAmong } from '../network/links-among.js'
@@ -56,5 +56,7 @@ function areEpochsHarmless(world: World, group: LeapGroup): boolean {
   // A new epoch takes three messages and two writes. These must end long before the next heartbeat.
   const latencies = linksAmong(plan, group.nodes).map(({ latency }) => latency)
   const syncs = group.nodes.map(n => plan.scenario.nodes[n].disk.sync)
-  return [...latencies, ...syncs].every(law => survival(law, group.period / STEPS_IN_PERIOD) <= unlikely)
+  return [...latencies, ...syncs].every(
+    distribution => survival(distribution, group.period / STEPS_IN_PERIOD) <= unlikely,
+  )
 }

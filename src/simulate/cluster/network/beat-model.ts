@@ -5,7 +5,7 @@ import {
   type RunChain,
   runChain,
 } from '../../../algorithms/detectors/index.js'
-import { type Law, quantile, survival, survivalQuantile } from '../../../base/laws/index.js'
+import { type Distribution, quantile, survival, survivalQuantile } from '../../../base/distributions/index.js'
 import type { LinkClass } from '../../../scenario/index.js'
 
 /** How a process notices missing heartbeats. `least` is the shortest silence that a timer tolerates. */
@@ -152,7 +152,7 @@ function patienceFor(linkClass: LinkClass, silenceCheck: SilenceCheck, drift: nu
  * Maximum error in microseconds from rounding and from the order of events at the same microsecond. A detector accepts
  * an arrival at its deadline. A timer that was set earlier fires first.
  */
-function slackOf(silenceCheck: SilenceCheck, latency: Law, drift: number): number {
+function slackOf(silenceCheck: SilenceCheck, latency: Distribution, drift: number): number {
   if (silenceCheck.kind === 'timer' || drift > 0) return 3
   return quantile(latency, 0) === quantile(latency, 1) ? 0 : 1
 }
@@ -182,11 +182,11 @@ function spreadOf({ latency }: LinkClass, patience: number, period: number): num
 }
 
 /** Returns the delay of a late heartbeat that is not very late, from a uniform draw. */
-export function lateDelay(model: BeatModel, latency: Law, u: number): number {
+export function lateDelay(model: BeatModel, latency: Distribution, u: number): number {
   return survivalQuantile(latency, model.gone + u * (model.late - model.gone))
 }
 
 /** Returns the delay of a very late heartbeat, from a uniform draw. */
-export function veryLateDelay(model: BeatModel, latency: Law, u: number): number {
+export function veryLateDelay(model: BeatModel, latency: Distribution, u: number): number {
   return survivalQuantile(latency, u * model.gone)
 }

@@ -1,5 +1,5 @@
 import { firstPassage, nextBeat, runAfter } from '../../../algorithms/detectors/index.js'
-import type { Law } from '../../../base/laws/index.js'
+import type { Distribution } from '../../../base/distributions/index.js'
 import { type Stream, sample } from '../../../base/random/index.js'
 import { isLive } from '../fleet/nodes.js'
 import type { GroupIndex, NodeIndex } from '../world/indices.js'
@@ -71,7 +71,7 @@ export function isPlainBeat(world: World, g: GroupIndex, way: number, to: NodeIn
   return left.length === 0 && state.networkFaults.length === 0 && isFresh === isLive(world, to)
 }
 
-/** Records a heartbeat whose outcome depends on a fault instead of the link's law. It counts as missed. */
+/** Records a heartbeat whose outcome depends on a fault instead of the link's distribution. It counts as missed. */
 function markDisturbed(ahead: BeatsAhead, way: number, model: BeatModel | null): void {
   ahead.firstGoodAt[way] = -1
   if (model === null) return
@@ -79,7 +79,7 @@ function markDisturbed(ahead: BeatsAhead, way: number, model: BeatModel | null):
   ahead.left[way] = 0
 }
 
-/** Whether only the link's own law decides the outcome of a message sent now, and the receiver is running. */
+/** Whether only the link's own distribution decides the outcome of a message sent now, and the receiver is running. */
 export function isUndisturbed(world: World, from: NodeIndex, to: NodeIndex): boolean {
   return (to < 0 || isLive(world, to)) && (world.state.networkFaults.length === 0 || !isDisturbed(world, from, to))
 }
@@ -114,7 +114,7 @@ function delayOf(model: BeatModel, link: LinkState, stream: Stream, beat: number
   return stream.unit() < model.lost ? -1 : lateDelay(model, latency, stream.openUnit())
 }
 
-function goodDelay(model: BeatModel, latency: Law, stream: Stream): number {
+function goodDelay(model: BeatModel, latency: Distribution, stream: Stream): number {
   for (;;) {
     const delay = sample(latency, stream)
     if (delay <= model.patience) return delay

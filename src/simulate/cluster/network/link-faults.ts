@@ -1,4 +1,4 @@
-import type { Law } from '../../../base/laws/index.js'
+import type { Distribution } from '../../../base/distributions/index.js'
 import type { NodeIndex } from '../world/indices.js'
 
 /** The effect of a fault on the messages of some links. */
@@ -17,7 +17,7 @@ export interface LinkFault {
   readonly between: 'sides' | 'groups' | 'one-way' | 'both-ways'
   /** Share of the messages that are lost. The link is cut when it is 1. */
   readonly loss: number
-  readonly delay: Law | null
+  readonly delay: Distribution | null
 }
 
 export const SENDS = 1

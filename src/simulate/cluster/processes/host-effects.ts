@@ -1,5 +1,5 @@
 import type { Effects, HeldOutput, Plain, Write } from '../../../algorithms/protocols/index.js'
-import type { Law } from '../../../base/laws/index.js'
+import type { Distribution } from '../../../base/distributions/index.js'
 import { type Stream, sample } from '../../../base/random/index.js'
 import { monotonic, trueTime, wallClock } from '../fleet/clocks.js'
 import { nodesOf } from '../fleet/placement.js'
@@ -134,9 +134,9 @@ export class HostEffects implements Effects<Plain> {
       : transmit(world, service, node, there, MESSAGE, receiver, member, 0, message)
   }
 
-  after(name: string, law: Law): void {
+  after(name: string, distribution: Distribution): void {
     const timer = this.timer(name)
-    timer.value = sample(law, this.stream('timer', name))
+    timer.value = sample(distribution, this.stream('timer', name))
     timer.period = 0
     this.arm(timer)
   }
@@ -211,8 +211,8 @@ export class HostEffects implements Effects<Plain> {
     noteHandOver(this.world, this.process.service, what)
   }
 
-  draw(purpose: string, law: Law): number {
-    return sample(law, this.stream('draw', purpose))
+  draw(purpose: string, distribution: Distribution): number {
+    return sample(distribution, this.stream('draw', purpose))
   }
 
   readClock(): void {

@@ -1,5 +1,5 @@
 import { healthCheckNamed, type Options, policyNamed } from '../../../algorithms/balancers/index.js'
-import { mean } from '../../../base/laws/index.js'
+import { mean } from '../../../base/distributions/index.js'
 import {
   type BalancerUse,
   type CheckUse,

@@ -1,6 +1,6 @@
 import { type HealthCheck, healthCheckNamed } from '../../../algorithms/balancers/index.js'
 import type { Plain } from '../../../algorithms/protocols/index.js'
-import type { Law } from '../../../base/laws/index.js'
+import type { Distribution } from '../../../base/distributions/index.js'
 import { sample } from '../../../base/random/index.js'
 import type { CheckUse, Service } from '../../../scenario/index.js'
 import { observeHealth } from '../../tallies/index.js'
@@ -25,7 +25,7 @@ import { isClosed } from './closed-ports.js'
 interface HostedCheck {
   readonly check: HealthCheck<object, object>
   readonly config: object
-  readonly work: Law | undefined
+  readonly work: Distribution | undefined
   readonly connectOnly: boolean
 }
 

@@ -17,9 +17,12 @@ const maxRequests = 1_000_000
 /** Draws the service time of a new request and makes its first attempt. */
 export function begin(world: World, route: Route, r: RequestIndex, request: RequestState): void {
   const { serviceTime, classes } = route.workload
-  const law = classes?.[request.class]?.serviceTime ?? serviceTime
-  // `sample` also draws latencies, and its choice of the law would be mispredicted.
-  request.demand = law.kind === 'exponential' ? law.mean * route.demands.exponential() : sample(law, route.demands)
+  const distribution = classes?.[request.class]?.serviceTime ?? serviceTime
+  // `sample` also draws latencies, and its choice of the distribution would be mispredicted.
+  request.demand =
+    distribution.kind === 'exponential'
+      ? distribution.mean * route.demands.exponential()
+      : sample(distribution, route.demands)
   if (route.isReplicated) beginAccess(world, request)
   else if (route.host === null && !route.goesToLeader && route.service.members.length > 0) drawOrder(world, request)
   if (route.workload.hedge !== undefined) world.scheduleWithin(world.now + route.workload.hedge, HEDGE, r)

@@ -21,8 +21,9 @@ export function attemptWithoutNodes(world: World, route: Route, r: RequestIndex,
   const sets: ChargeSets | null = fault >= 0 ? [[{ cause: fault, phase: 'repair' }]] : up ? null : charges
   request.failure = sets && { kind: 'failed-call', workload: w, late: false, sets }
   const answer = sets === null ? OK : areDependenciesUp(world, service) ? ERROR : DEPENDENCY
-  const law = workload.classes?.[request.class]?.serviceTime ?? workload.serviceTime
-  const length = request.work >= 0 ? request.work : request.demand >= 0 ? request.demand : sample(law, route.demands)
+  const distribution = workload.classes?.[request.class]?.serviceTime ?? workload.serviceTime
+  const length =
+    request.work >= 0 ? request.work : request.demand >= 0 ? request.demand : sample(distribution, route.demands)
   request.demand = -1
   if (length <= world.plan.to - world.now)
     world.sim.schedule(wholeTime(world.now + length), ANSWERED, r, answer, request.serial)

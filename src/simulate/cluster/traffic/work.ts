@@ -100,8 +100,8 @@ function demandOf(world: World, s: ServiceIndex, member: MemberIndex, job: Job):
   if (task !== null && task.work >= 0) return missed + task.work
   if (demand >= 0 && !ofMembers?.[member]) return missed + demand
   const { serviceTime, classes } = world.plan.scenario.workloads[w]
-  const law = ofMembers?.[member] ?? classes?.[task?.class ?? -1]?.serviceTime ?? serviceTime
-  return missed + sample(law, world.tools.draws.service(w, node))
+  const distribution = ofMembers?.[member] ?? classes?.[task?.class ?? -1]?.serviceTime ?? serviceTime
+  return missed + sample(distribution, world.tools.draws.service(w, node))
 }
 
 /** Frees the slot of a job and starts the next one. */

@@ -1,5 +1,5 @@
 /** When warnings and false alarms begin and end. */
-import { exponential } from '../../../base/laws/index.js'
+import { exponential } from '../../../base/distributions/index.js'
 import { sample } from '../../../base/random/index.js'
 import { lifeLeft, speedOf } from '../faults/ageing.js'
 import { memberOn, servicesOn } from '../fleet/placement.js'

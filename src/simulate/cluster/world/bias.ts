@@ -1,5 +1,5 @@
 /** The draws that importance sampling may bias. A plain trial has no bias. */
-import type { Law } from '../../../base/laws/index.js'
+import type { Distribution } from '../../../base/distributions/index.js'
 import { type Stream, sample } from '../../../base/random/index.js'
 import type { SourceIndex } from './indices.js'
 
@@ -7,7 +7,7 @@ import type { SourceIndex } from './indices.js'
 export type RepairTime = number | 'response' | 'restock'
 
 export interface Bias {
-  time(law: Law, stream: Stream, source: SourceIndex, of: RepairTime): number
+  time(distribution: Distribution, stream: Stream, source: SourceIndex, of: RepairTime): number
   happens(chance: number, stream: Stream): boolean
 }
 
@@ -16,8 +16,13 @@ interface Biased {
   readonly bias: Bias | null
 }
 
-export const drawTime = ({ bias }: Biased, law: Law, stream: Stream, source: SourceIndex, of: RepairTime): number =>
-  bias === null ? sample(law, stream) : bias.time(law, stream, source, of)
+export const drawTime = (
+  { bias }: Biased,
+  distribution: Distribution,
+  stream: Stream,
+  source: SourceIndex,
+  of: RepairTime,
+): number => (bias === null ? sample(distribution, stream) : bias.time(distribution, stream, source, of))
 
 export const drawChance = ({ bias }: Biased, chance: number, stream: Stream): boolean =>
   bias === null ? stream.unit() < chance : bias.happens(chance, stream)

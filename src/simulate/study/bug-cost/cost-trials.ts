@@ -1,4 +1,4 @@
-import { mean } from '../../../base/laws/index.js'
+import { mean } from '../../../base/distributions/index.js'
 import type { TrialDowntime } from '../../../base/statistics/index.js'
 import { SECOND } from '../../../base/units/index.js'
 import type { UnknownCost } from '../../../results/index.js'

@@ -14,7 +14,7 @@ export function observed(protocol: ObservedProtocol, book: () => WriteBook): Obs
   const member = (): number => members.get(stepped)!
   const out: Effects<Plain> = {
     send: (to, message) => host.send(to, message),
-    after: (name, law) => host.after(name, law),
+    after: (name, distribution) => host.after(name, distribution),
     again: name => host.again(name),
     every: (name, period) => host.every(name, period),
     cancel: name => host.cancel(name),
@@ -23,7 +23,7 @@ export function observed(protocol: ObservedProtocol, book: () => WriteBook): Obs
       host.persist(token, writes, options)
     },
     note: (what, value) => host.note(what, value),
-    draw: (purpose, law) => host.draw(purpose, law),
+    draw: (purpose, distribution) => host.draw(purpose, distribution),
     readClock: () => host.readClock(),
     clock: () => host.clock(),
     wallClock: () => host.wallClock!(),

@@ -1,4 +1,4 @@
-import { mean } from '../../../base/laws/index.js'
+import { mean } from '../../../base/distributions/index.js'
 import { sum } from '../../../base/numerics/index.js'
 import type { Scenario } from '../../../scenario/index.js'
 import { type CostTrial, CostTrials, type Stopped } from './cost-trials.js'
@@ -71,6 +71,6 @@ function isLongEnough({ plan, sources }: CostTrials, horizon: number): boolean {
   return sources.every(source => {
     const { lifetime, repair } = plan.sources[source]
     const life = lifetime === null || lifetime.kind === 'exponential' ? 0 : mean(lifetime)
-    return horizon >= leastCycles * (life + sum(repair.map(({ law }) => mean(law))))
+    return horizon >= leastCycles * (life + sum(repair.map(({ law: distribution }) => mean(distribution))))
   })
 }

@@ -6,7 +6,7 @@
  * at least five times its share. The formula gives 7 / 36,507 = 0.019% to all of them.
  */
 
-import { mean } from '../../../base/laws/index.js'
+import { mean } from '../../../base/distributions/index.js'
 import type { CausingFault } from '../../../results/index.js'
 import { leaderStruck, natureOf, providerFaultId } from '../../../scenario/index.js'
 import {
@@ -86,7 +86,7 @@ export function findDisasters(plan: Plan, s: number): Disasters {
 
 /** The phases that the formula has. The steps that wait for a crew or a spare have no length of their own. */
 const phasesOfWork = ({ repair }: Source): string[] =>
-  repair.flatMap(({ phase, law }) => (mean(law) > 0 ? [phase] : []))
+  repair.flatMap(({ phase, law: distribution }) => (mean(distribution) > 0 ? [phase] : []))
 
 /** Returns whether service `s` is down for as long as a fault lasts, whatever its controllers do. */
 function fatalityTest(plan: Plan, s: number): (source: Source) => boolean {

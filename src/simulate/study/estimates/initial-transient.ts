@@ -1,4 +1,4 @@
-import { coefficientOfVariation, mean } from '../../../base/laws/index.js'
+import { coefficientOfVariation, mean } from '../../../base/distributions/index.js'
 import type { Plan } from '../../cluster/index.js'
 import { greatestAmongSources } from './needed-services.js'
 import type { InitialTransient } from './up-times.js'

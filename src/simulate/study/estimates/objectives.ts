@@ -1,4 +1,4 @@
-import { mean } from '../../../base/laws/index.js'
+import { mean } from '../../../base/distributions/index.js'
 import { promisesAvailability } from '../../../results/index.js'
 import { horizonOf, leadService, meanLearning, type Scenario } from '../../../scenario/index.js'
 import { neededBy } from '../../../solve/model/outage-kinds/index.js'

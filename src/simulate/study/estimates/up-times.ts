@@ -24,7 +24,7 @@ import { manyTrials } from './trials.js'
 
 /**
  * How up times of new parts differ from those in the long run. With one source of failures, every up time follows the
- * same law (`renewal`). With several, outages reach the long-run rate only at `from`, in microseconds after measuring
+ * same distribution (`renewal`). With several, outages reach the long-run rate only at `from`, in microseconds after measuring
  * begins (`settles`).
  */
 export type InitialTransient = { readonly kind: 'renewal' } | { readonly kind: 'settles'; readonly from: number }

@@ -1,5 +1,5 @@
 /** The first loss of data and the first outage by importance sampling. They count from all new, whatever the start. */
-import { mean } from '../../../base/laws/index.js'
+import { mean } from '../../../base/distributions/index.js'
 import { log1p, sum } from '../../../base/numerics/index.js'
 import { relativeHalfWidth } from '../../../base/statistics/index.js'
 import { YEAR, yearLength } from '../../../base/units/index.js'
@@ -58,7 +58,7 @@ function goalOf(plan: Plan, measure: Measure): Required<ForcedEvent> | string {
   if (period > 0) return { service, of: 'outages', first: { period, hasOvertime: false } }
   const { memory, sources } = plan.firstOutages.find(one => one.service === service)!
   if (memory !== null) return memory
-  const repairs = [...sources].map(s => sum(plan.sources[s].repair.map(({ law }) => mean(law))))
+  const repairs = [...sources].map(s => sum(plan.sources[s].repair.map(({ law: distribution }) => mean(distribution))))
   const waits = [...spares.map(({ restock }) => restock), ...crews.flatMap(({ response }) => response ?? [])]
   const repair = repairs.reduce((most, time) => Math.max(most, time), 0) + sum(waits.map(mean))
   if (REPAIRS.least * repair > LONGEST) return 'its repairs take years'

@@ -1,6 +1,12 @@
 /** The estimates of lost writes, the RPO, conflicts and stale reads. */
 
-import { equilibriumSurvival, type Law, mean, quantile, survivalQuantile } from '../../../base/laws/index.js'
+import {
+  type Distribution,
+  equilibriumSurvival,
+  mean,
+  quantile,
+  survivalQuantile,
+} from '../../../base/distributions/index.js'
 import { lowerBound, sum } from '../../../base/numerics/index.js'
 import { SECOND, yearLength } from '../../../base/units/index.js'
 import { type Estimate, isAbout } from '../../../results/index.js'
@@ -53,12 +59,14 @@ function mayMeetByChance(plan: Plan, s: number): boolean {
   const { services, nodes, restarts = [] } = plan.scenario
   const faults = sourcesOf(plan, s).filter(source => !strikesByChance(source))
   // A fault whose length has no limit can meet any later one, however rarely.
-  if (faults.some(({ repair }) => !repair.every(({ law }) => isBounded(law)))) return true
+  if (faults.some(({ repair }) => !repair.every(({ law: distribution }) => isBounded(distribution)))) return true
   const times = faults.flatMap(source => source.times).sort((a, b) => a - b)
   const { fallBack, cutOff } = replicationOf(services[s])
   const resync = standbyOf(services[s])?.resync
-  const endsAtAnother = (begins: readonly number[], steps: readonly (Law | undefined)[]): boolean => {
-    const [least, most] = [0, 1 - 1e-9].map(p => sum(steps.map(law => (law === undefined ? 0 : quantile(law, p)))))
+  const endsAtAnother = (begins: readonly number[], steps: readonly (Distribution | undefined)[]): boolean => {
+    const [least, most] = [0, 1 - 1e-9].map(p =>
+      sum(steps.map(distribution => (distribution === undefined ? 0 : quantile(distribution, p)))),
+    )
     return begins.some(at => times[lowerBound(times, at + Math.max(1, least))] < at + most)
   }
   const isRestartOpen = ({ service, times: [first], down }: Restart): boolean =>
@@ -66,14 +74,15 @@ function mayMeetByChance(plan: Plan, s: number): boolean {
   return (
     restarts.some(isRestartOpen) ||
     faults.some(({ times: own, repair, nodes: [n] }) => {
-      const steps = repair.map(({ law }) => law)
+      const steps = repair.map(({ law: distribution }) => distribution)
       const waits = [steps, [...steps, nodes[n]?.boot, resync], [fallBack], [cutOff]]
-      return waits.some(laws => endsAtAnother(own, laws))
+      return waits.some(distributions => endsAtAnother(own, distributions))
     })
   )
 }
 
-const isBounded = (law: Law): boolean => law.kind === 'constant' || quantile(law, 1) < Infinity
+const isBounded = (distribution: Distribution): boolean =>
+  distribution.kind === 'constant' || quantile(distribution, 1) < Infinity
 
 function sourcesOf({ scenario, sources }: Plan, s: number): Plan['sources'] {
   const holders = neededBy(scenario, s)
@@ -83,8 +92,10 @@ function sourcesOf({ scenario, sources }: Plan, s: number): Plan['sources'] {
 /** Whether a time that decides the size of a loss is random. A single trial does not show how it varies. */
 function hasRandomTimes(plan: Plan, s: number): boolean {
   const { lag, fallBack, cutOff } = replicationOf(plan.scenario.services[s])
-  const lengths = sourcesOf(plan, s).flatMap(({ repair }) => repair.map(({ law }) => law))
-  return [lag, fallBack, cutOff, ...lengths].some(law => law !== undefined && law.kind !== 'constant')
+  const lengths = sourcesOf(plan, s).flatMap(({ repair }) => repair.map(({ law: distribution }) => distribution))
+  return [lag, fallBack, cutOff, ...lengths].some(
+    distribution => distribution !== undefined && distribution.kind !== 'constant',
+  )
 }
 
 /** Why a metric of data is zero whatever fails; null if it need not be. */

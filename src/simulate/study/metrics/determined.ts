@@ -2,7 +2,7 @@
  * Proves from the scenario that a part is up and down at the same times in every trial, so that its figures are exact.
  * Whatever these rules do not cover counts as random.
  */
-import { mean } from '../../../base/laws/index.js'
+import { mean } from '../../../base/distributions/index.js'
 import {
   type ClusterNode,
   dependenciesOf,
@@ -52,7 +52,9 @@ export function isScheduled(
   { lifetime, times, repair, effect, probability, hits }: Source,
 ): boolean {
   if (probability !== undefined || hits !== undefined || repair.some(({ waits }) => waits !== undefined)) return false
-  const isFixed = times.every(time => time < scenario.horizon) && repair.every(({ law }) => law.kind === 'constant')
+  const isFixed =
+    times.every(time => time < scenario.horizon) &&
+    repair.every(({ law: distribution }) => distribution.kind === 'constant')
   return lifetime === null && isFixed && leaderStruck(effect) < 0 && !strikesProcess(effect.kind)
 }
 
@@ -197,7 +199,9 @@ function failingOfReplicas(plan: Plan, s: number): Failing {
   const asked = s === written && awaits === 'first' ? replicas.slice(0, needed) : replicas
   if (asked.filter(failing => failing === 'never').length >= needed) return 'never'
   const waits = [fallBack, cutOff, standbyOf(services[written])!.resync]
-  return waits.every(law => law === undefined || law.kind === 'constant') ? leastCertain(replicas) : 'random'
+  return waits.every(distribution => distribution === undefined || distribution.kind === 'constant')
+    ? leastCertain(replicas)
+    : 'random'
 }
 
 const ofServices = remembered<readonly Failing[]>()

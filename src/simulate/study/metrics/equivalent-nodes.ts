@@ -4,15 +4,15 @@ import { mayWait, shareHit } from '../../../scenario/index.js'
 import type { Plan } from '../../cluster/index.js'
 
 /**
- * A number for each node. Nodes with equal numbers have the same unavailability: they have the same boot law, and
- * equally many fault sources with the same laws and effects. A node for which that is not enough has a number of its own.
+ * A number for each node. Nodes with equal numbers have the same unavailability: they have the same boot distribution, and
+ * equally many fault sources with the same distributions and effects. A node for which that is not enough has a number of its own.
  */
 export function kindsOfNodes({ sources, scenario }: Plan): number[] {
   const marks = scenario.nodes.map(({ boot }) => [JSON.stringify(boot)])
   for (const source of sources) {
     const { nodes, link } = source
-    const law = lawsOf(source)
-    for (const n of nodes) marks[n].push(`${law} ${link?.sides[n + 1] ?? ''}`)
+    const distribution = distributionsOf(source)
+    for (const n of nodes) marks[n].push(`${distribution} ${link?.sides[n + 1] ?? ''}`)
   }
   for (const { nodes } of breaches(scenario, 'pooling')) for (const n of nodes) marks[n].push(`${n}`)
   return kindsOf(marks)
@@ -23,13 +23,14 @@ export function kindsOfDomains({ sources, scenario, domainsInside }: Plan): numb
   const marks: string[][] = scenario.domains.map(() => [])
   for (const source of sources) {
     if (!('domain' in source.effect)) continue
-    for (const d of domainsInside[source.effect.domain]) marks[d].push(mayWait(source) ? source.id : lawsOf(source))
+    for (const d of domainsInside[source.effect.domain])
+      marks[d].push(mayWait(source) ? source.id : distributionsOf(source))
   }
   return kindsOf(marks)
 }
 
 /** Equal for fault sources with the same distributions and the same kind of effect. */
-export const lawsOf = ({
+export const distributionsOf = ({
   lifetime,
   times,
   recurs,

@@ -1,4 +1,11 @@
-import { equilibriumSurvival, type Law, mean, survival, survivalQuantile, variance } from '../../../base/laws/index.js'
+import {
+  type Distribution,
+  equilibriumSurvival,
+  mean,
+  survival,
+  survivalQuantile,
+  variance,
+} from '../../../base/distributions/index.js'
 import { sum } from '../../../base/numerics/index.js'
 import { moments } from '../../../base/statistics/index.js'
 import { awaitsRepair } from '../../../base/units/index.js'
@@ -74,7 +81,7 @@ export function heavyTailOfPart({ plan, trials }: StudyTrials, part: MetricSubje
 
 /** The outages that waited for repairs of one kind. */
 interface Waits {
-  readonly steps: readonly Law[]
+  readonly steps: readonly Distribution[]
   count: number
   downtime: number
 }
@@ -134,7 +141,7 @@ function heaviestOf(waits: readonly [string, Waits][], squaresOfOthers: number, 
 interface HeavyRepair {
   /** Equal parts have the same one. */
   readonly label: string
-  readonly steps: readonly Law[]
+  readonly steps: readonly Distribution[]
 }
 
 /** The causes with downtime whose repairs vary widely. */
@@ -149,14 +156,17 @@ function heavyCauses(plan: Plan, summaries: readonly ServiceOrBatch[]): Map<numb
 }
 
 /** Whether the sum of these times varies too widely for an interval over trials. */
-export function isHeavyTailed(steps: readonly Law[]): boolean {
+export function isHeavyTailed(steps: readonly Distribution[]): boolean {
   const length = sum(steps.map(mean))
   return !(Number.isFinite(length) && sum(steps.map(variance)) <= heavySpread * length * length)
 }
 
 function heavyRepairOf({ scenario }: Plan, source: Plan['sources'][number]): HeavyRepair | null {
   const { repair, node, domain, id } = source
-  const steps = [...repair.map(({ law }) => law), ...(node >= 0 ? [scenario.nodes[node].boot] : [])]
+  const steps = [
+    ...repair.map(({ law: distribution }) => distribution),
+    ...(node >= 0 ? [scenario.nodes[node].boot] : []),
+  ]
   if (!isHeavyTailed(steps)) return null
   const owner = node >= 0 ? scenario.nodes[node].group : scenario.domains[domain]?.kind
   const label = owner === undefined ? `the lengths of ${id}` : `the repair times of ${owner} (${modeOf(source)})`
@@ -173,11 +183,11 @@ function heavyRepairOf({ scenario }: Plan, source: Plan['sources'][number]): Hea
 function tailOf({ steps, count, downtime }: Waits): Record<'unseen' | 'lacking' | 'squares', number> {
   const length = sum(steps.map(mean))
   if (!Number.isFinite(length)) return { unseen: Number.MAX_VALUE, lacking: Infinity, squares: 0 }
-  const law = steps.reduce((most, step) => (variance(step) > variance(most) ? step : most))
-  const rest = length - mean(law)
-  const longest = survivalQuantile(law, 1 / Math.max(2, count))
-  const beyond = mean(law) * equilibriumSurvival(law, longest)
-  const square = cappedSquare(law, longest) + rest * (2 * mean(law) + rest)
+  const distribution = steps.reduce((most, step) => (variance(step) > variance(most) ? step : most))
+  const rest = length - mean(distribution)
+  const longest = survivalQuantile(distribution, 1 / Math.max(2, count))
+  const beyond = mean(distribution) * equilibriumSurvival(distribution, longest)
+  const square = cappedSquare(distribution, longest) + rest * (2 * mean(distribution) + rest)
   const scale = downtime / length
   return {
     unseen: scale * beyond,
@@ -187,11 +197,11 @@ function tailOf({ steps, count, downtime }: Waits): Record<'unseen' | 'lacking' 
 }
 
 /** E[min(X, cap)²], by the midpoint rule on a geometric grid that reaches down to a millionth of `cap`. */
-function cappedSquare(law: Law, cap: number): number {
+function cappedSquare(distribution: Distribution, cap: number): number {
   let square = 0
   for (let [i, high] = [0, cap]; i < 62; i++, high *= 0.8) {
     const low = 0.8 * high
-    square += (high * high - low * low) * survival(law, (low + high) / 2)
+    square += (high * high - low * low) * survival(distribution, (low + high) / 2)
   }
   return square
 }

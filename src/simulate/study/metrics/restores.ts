@@ -1,5 +1,5 @@
 /** What restores from a backup lose, and how long they take. */
-import { mean } from '../../../base/laws/index.js'
+import { mean } from '../../../base/distributions/index.js'
 import { sum } from '../../../base/numerics/index.js'
 import { emptyHistogram, histogramQuantile, histogramTable } from '../../../base/statistics/index.js'
 import { SECOND, yearLength } from '../../../base/units/index.js'
@@ -81,7 +81,9 @@ function lostToRestores(study: StudyTrials, s: number, level: number): Estimate 
   const { value, low, high, method } = sumOfAmounts({ trials: evened(trials, writes), events: null, next }, level)
   // The restores may lack the rare damage that goes unnoticed for much longer than the rest.
   const restores = Math.max(1, sum(talliesOf(study, s).map(({ windows }) => windows.count)))
-  const unnoticed = delaysOfNotice(plan.scenario, s).map(law => meanExcess(law, longestDrawn(law, restores, level)))
+  const unnoticed = delaysOfNotice(plan.scenario, s).map(distribution =>
+    meanExcess(distribution, longestDrawn(distribution, restores, level)),
+  )
   const unseen = ((writeRateOf(backup) || 1) * restores * Math.max(0, ...unnoticed)) / SECOND
   return {
     value: value / years,

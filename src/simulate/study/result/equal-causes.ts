@@ -22,7 +22,7 @@ import { causeOfRequest, type Plan } from '../../cluster/index.js'
 import type { ServiceSummary, WorkloadSummary } from '../../tallies/index.js'
 import { manyTrials } from '../estimates/index.js'
 import { modeOf } from '../estimates/needed-services.js'
-import { lawsOf } from '../metrics/equivalent-nodes.js'
+import { distributionsOf } from '../metrics/equivalent-nodes.js'
 import { remembered } from '../unseen/index.js'
 
 type Source = Plan['sources'][number]
@@ -206,7 +206,7 @@ export const isOfPart = ({ node, domain }: Source): boolean => node >= 0 || doma
 export function kindOf({ scenario }: Plan, source: Source): string {
   const { node, domain, effect } = source
   const owner = node >= 0 ? `node ${scenario.nodes[node].group}` : `domain ${scenario.domains[domain].kind}`
-  return JSON.stringify([owner, modeOf(source), 'factor' in effect && effect.factor, lawsOf(source)])
+  return JSON.stringify([owner, modeOf(source), 'factor' in effect && effect.factor, distributionsOf(source)])
 }
 
 /** Whether the fault takes out one part, and that part is among the single points of failure. */

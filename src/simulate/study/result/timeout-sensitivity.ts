@@ -1,5 +1,5 @@
 import { loweredValueOf, mistakeRate, type Owner, type Silence } from '../../../algorithms/protocols/index.js'
-import { mean, quantile, survival, survivalQuantile } from '../../../base/laws/index.js'
+import { mean, quantile, survival, survivalQuantile } from '../../../base/distributions/index.js'
 import { pow } from '../../../base/numerics/index.js'
 import { yearLength } from '../../../base/units/index.js'
 import type { Halving, StepOwner } from '../../../results/index.js'
@@ -67,9 +67,11 @@ function falseFailovers(plan: Plan, s: number, silence: Silence, timeouts: reado
     const share = shareOnLeader(plan, s, source)
     if (share === 0) continue
     const { effect, lifetime, probability = 1, hits } = source
-    // The longest step of a repair keeps its law, and the others count with their means.
-    const [longest, ...others] = source.repair.map(({ law }) => law).sort((a, b) => mean(b) - mean(a))
-    const rest = others.reduce((sum, law) => sum + mean(law), 0)
+    // The longest step of a repair keeps its distribution, and the others count with their means.
+    const [longest, ...others] = source.repair
+      .map(({ law: distribution }) => distribution)
+      .sort((a, b) => mean(b) - mean(a))
+    const rest = others.reduce((sum, distribution) => sum + mean(distribution), 0)
     const lasts = mean(longest) + rest
     const strikes =
       lifetime === null

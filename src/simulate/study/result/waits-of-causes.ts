@@ -1,5 +1,5 @@
 /** Which part of the downtime of a fault is a failover, and which a wait for a person. Trials charge only faults and phases. */
-import { mean } from '../../../base/laws/index.js'
+import { mean } from '../../../base/distributions/index.js'
 import { groupBy, sum } from '../../../base/numerics/index.js'
 import type { ChargePhase } from '../../../base/units/index.js'
 import type { CauseShare } from '../../../results/index.js'

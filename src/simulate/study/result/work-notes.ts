@@ -1,5 +1,5 @@
 /** By default a member works on one request at a time, for a millisecond. Either may be all that a figure shows. */
-import { mean } from '../../../base/laws/index.js'
+import { mean } from '../../../base/distributions/index.js'
 import { MILLISECOND } from '../../../base/units/index.js'
 import { isAbout, type Note, needsRequests } from '../../../results/index.js'
 import { BUSY_SHARE, isProtocol, isStated, memberCountOf, offeredLoad, type Scenario } from '../../../scenario/index.js'

@@ -1,6 +1,6 @@
 /** Limits on the events of a trial. A scenario whose trials would exceed them is refused before it runs for long. */
 
-import { mean } from '../../../base/laws/index.js'
+import { mean } from '../../../base/distributions/index.js'
 import { grouped } from '../../../base/units/index.js'
 import { expectedEvents, type Plan, trialInSteps, trialWithPauses } from '../../cluster/index.js'
 import { KernelLimitError } from '../../kernel/index.js'
@@ -125,7 +125,8 @@ function failuresOf({ sources, scenario }: Plan, members: readonly number[]): nu
   const inside = new Set(members)
   return sources.reduce((sum, { lifetime, repair, nodes, probability = 1 }) => {
     if (lifetime === null || !nodes.some(n => inside.has(n))) return sum
-    const cycle = mean(lifetime) / probability + repair.reduce((length, { law }) => length + mean(law), 0)
+    const cycle =
+      mean(lifetime) / probability + repair.reduce((length, { law: distribution }) => length + mean(distribution), 0)
     return cycle > 0 && cycle < Infinity ? sum + scenario.horizon / cycle : sum
   }, 0)
 }

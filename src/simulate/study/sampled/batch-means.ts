@@ -5,7 +5,7 @@ import { type Moments, moments } from '../../../base/statistics/index.js'
 export const mostBatches = 64
 
 /**
- * Estimates a share from the batches of one run by the method of batch means (Law, Simulation Modeling and Analysis,
+ * Estimates a share from the batches of one run by the method of batch means (Distribution, Simulation Modeling and Analysis,
  * 2015, section 9.5.3). Batches grow until they are no longer correlated.
  */
 export class BatchMeans {

@@ -1,4 +1,4 @@
-import type { Law } from '../../../base/laws/index.js'
+import type { Distribution } from '../../../base/distributions/index.js'
 import type { ClusterNode, Fault, FaultEffect, Scenario, Service, Workload } from '../../../scenario/index.js'
 import { type MemberCondition, type Plan, readConfiguration, type ServiceConfiguration } from '../../cluster/index.js'
 
@@ -14,7 +14,7 @@ export interface Stage {
   readonly configuration: string
 }
 
-const never: Law = { kind: 'constant', value: 0 }
+const never: Distribution = { kind: 'constant', value: 0 }
 
 /**
  * Builds a scenario of one service without random faults. Scripted faults take it from configuration to configuration.
@@ -172,7 +172,7 @@ const memberFaults: { readonly [Part in keyof MemberCondition]: MemberFaultsOf<M
     sources.map(f => [`delay-out=${f}`, { kind: 'delay', ...outward(m), by: delayOf(f, plan) }]),
 }
 
-function delayOf(source: number, plan: Plan): Law {
+function delayOf(source: number, plan: Plan): Distribution {
   const { effect } = plan.sources[source]
   if (effect.kind !== 'delay') throw new Error(`source ${source} delays nothing`)
   return effect.by

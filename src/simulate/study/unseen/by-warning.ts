@@ -1,4 +1,4 @@
-import { exponential, mean } from '../../../base/laws/index.js'
+import { exponential, mean } from '../../../base/distributions/index.js'
 import { preventionOf, thinned } from '../../../scenario/index.js'
 import type { Plan } from '../../cluster/index.js'
 import type { FaultProcess } from './fault-process.js'

@@ -1,5 +1,5 @@
-import { coefficientOfVariation } from '../../../base/laws/index.js'
-import { longRepair, meanRepair } from '../../../base/laws/renewal/index.js'
+import { coefficientOfVariation } from '../../../base/distributions/index.js'
+import { longRepair, meanRepair } from '../../../base/distributions/renewal/index.js'
 import { groupBy, sum } from '../../../base/numerics/index.js'
 import { followsPrimary, mayWait, writtenIndex } from '../../../scenario/index.js'
 import {

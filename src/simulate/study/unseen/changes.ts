@@ -1,4 +1,4 @@
-import { mean } from '../../../base/laws/index.js'
+import { mean } from '../../../base/distributions/index.js'
 import { MINUTE, monthLength, yearLength } from '../../../base/units/index.js'
 import type { MetricName } from '../../../results/index.js'
 import {

@@ -7,7 +7,7 @@
  * more likely. The factors for that are a heuristic: the chance that a new member fails during a repair, over that of a
  * member of a random age.
  */
-import { cdf, mean } from '../../../base/laws/index.js'
+import { cdf, mean } from '../../../base/distributions/index.js'
 import { sum } from '../../../base/numerics/index.js'
 import type { Plan } from '../../cluster/index.js'
 import { type MissedCause, outageKindsOf } from './missed.js'
@@ -24,7 +24,10 @@ export function withDormancy(plan: Plan, causes: MissedCause[]): MissedCause[] {
     const own = dormancy.nodes[s].flatMap(n => nodeSources[n].map(source => sources[source]))
     const slowed = own.filter(({ aging, lifetime }) => aging === 'while-up' && lifetime !== null)
     if (speed === undefined || slowed.length === 0) return []
-    const repair = slowed.reduce((most, source) => Math.max(most, sum(source.repair.map(({ law }) => mean(law)))), 1)
+    const repair = slowed.reduce(
+      (most, source) => Math.max(most, sum(source.repair.map(({ law: distribution }) => mean(distribution)))),
+      1,
+    )
     // How much likelier a new member is to fail during a repair than one of a random age.
     const lives = new Set(slowed.map(({ lifetime }) => lifetime!))
     const ratios = [...lives].map(

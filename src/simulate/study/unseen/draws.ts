@@ -2,7 +2,7 @@
  * The random times behind a target, and how often a trial draws each. They are found by walking the scenario, so a new
  * key is among them without an entry here. The lists below name only what is known to be harmless.
  */
-import { constant, type Law, mixture } from '../../../base/laws/index.js'
+import { constant, type Distribution, mixture } from '../../../base/distributions/index.js'
 import { groupBy, sum } from '../../../base/numerics/index.js'
 import { SECOND } from '../../../base/units/index.js'
 import {
@@ -22,7 +22,7 @@ type Source = Plan['sources'][number]
 export interface RandomTime {
   /** Its key and whose it is. */
   readonly label: string
-  readonly law: Law
+  readonly law: Distribution
   /** `repair`: a step of a fault. `reaction`: it follows a fault or an operation. `request`: each request draws it. */
   readonly drawnFor: 'repair' | 'reaction' | 'request'
   readonly perTrial: number
@@ -44,26 +44,28 @@ const OF_MESSAGES = ['latency', 'by', 'lag', 'sync', 'timerSlack']
 const WAITS = ['boot', 'start', 'down', 'endpointLag', 'promotion', 'resync', 'restore', 'time', 'response', 'restock']
 
 /** A field that only this kind of distribution has, because other things have a `kind` too. */
-const FIELD_OF_LAW: { readonly [K in Law['kind']]: string } = {
+const FIELD_OF_DISTRIBUTION: { readonly [K in Distribution['kind']]: string } = {
   ...{ constant: 'value', uniform: 'low', exponential: 'mean', weibull: 'scale', lognormal: 'mu', gamma: 'scale' },
   ...{ pareto: 'minimum', mixture: 'parts', truncated: 'law', shifted: 'law', empirical: 'values' },
 }
 
-const isLaw = (value: object): value is Law => FIELD_OF_LAW[(value as Law).kind] in value
+const isDistribution = (value: object): value is Distribution =>
+  FIELD_OF_DISTRIBUTION[(value as Distribution).kind] in value
 
 /** The distributions in a part of a scenario that are not constant, each with the name of its field. */
-function lawsIn(value: unknown, field = ''): [field: string, law: Law][] {
+function distributionsIn(value: unknown, field = ''): [field: string, distribution: Distribution][] {
   if (typeof value !== 'object' || value === null || BETWEEN_FAULTS.includes(field)) return []
-  if (Array.isArray(value)) return typeof value[0] === 'number' ? [] : value.flatMap(item => lawsIn(item, field))
-  if (isLaw(value)) return value.kind === 'constant' ? [] : [[field, value]]
-  return Object.entries(value).flatMap(([key, inner]) => lawsIn(inner, key))
+  if (Array.isArray(value))
+    return typeof value[0] === 'number' ? [] : value.flatMap(item => distributionsIn(item, field))
+  if (isDistribution(value)) return value.kind === 'constant' ? [] : [[field, value]]
+  return Object.entries(value).flatMap(([key, inner]) => distributionsIn(inner, key))
 }
 
 /** The largest number in some settings, outside lists of numbers and distributions. Counts are far below microseconds. */
 function largestIn(value: unknown): number {
   if (typeof value === 'number') return value < Number.MAX_SAFE_INTEGER ? value : 0
   if (typeof value !== 'object' || value === null || (Array.isArray(value) && typeof value[0] === 'number')) return 0
-  if (isLaw(value) && value.kind !== 'constant') return 0
+  if (isDistribution(value) && value.kind !== 'constant') return 0
   return Object.values(value).reduce<number>((most, inner) => Math.max(most, largestIn(inner)), 0)
 }
 
@@ -77,22 +79,23 @@ export function longestTimerOf({ services, nodes, restarts = [], kubernetes }: S
   return largestIn([service, service.members.map(n => nodes[n].process), ofRestarts, ofPods])
 }
 
-const lawsOf = (part: unknown): Map<Law, string> => new Map(lawsIn(part).map(([field, law]) => [law, field]))
+const distributionsOf = (part: unknown): Map<Distribution, string> =>
+  new Map(distributionsIn(part).map(([field, distribution]) => [distribution, field]))
 
 /** The expected number of faults of a source in a trial. */
 function occurrencesOf({ scenario }: Plan, { lifetime, times, repair, begins, probability = 1 }: Source): number {
   if (lifetime === null) return probability * times.filter(time => time < scenario.horizon).length
-  const cycle = { life: lifetime, repair: repair.map(({ law }) => law), hours: begins?.hours }
+  const cycle = { life: lifetime, repair: repair.map(({ law: distribution }) => distribution), hours: begins?.hours }
   return probability * chanceOf(scenario, cycle, 'trials').rate * scenario.horizon
 }
 
 /** A chance is a time too: that of its consequence, or else none. */
-const withChance = (chance: number, law: Law): Law =>
+const withChance = (chance: number, distribution: Distribution): Distribution =>
   chance >= 1 || chance <= 0
-    ? law
+    ? distribution
     : mixture([
         { weight: 1 - chance, law: constant(0) },
-        { weight: chance, law },
+        { weight: chance, law: distribution },
       ])
 
 /** A service with its chances as times, and without what no request waits for. */
@@ -132,7 +135,7 @@ const labelOf = (field: string, owner: string): string =>
 
 /** Collects random times. The draws of equal nodes add up, because those share their distributions. */
 class RandomTimes {
-  readonly found = new Map<Law, RandomTime>()
+  readonly found = new Map<Distribution, RandomTime>()
 
   add(time: RandomTime): void {
     const known = this.found.get(time.law)
@@ -144,13 +147,20 @@ class RandomTimes {
 
   /** Adds those in one part of the scenario. A time that no list names is drawn `stops` times, and may harm either way. */
   addAll(owner: string, part: unknown, { stops, isAtMost, requests, members, concurrency }: Occasions): void {
-    for (const [law, field] of lawsOf(part)) {
+    for (const [distribution, field] of distributionsOf(part)) {
       const label = labelOf(field, owner)
       const holds = OF_WORK.includes(field) ? 1 / (members * concurrency) : 1 / members
       if (OF_WORK.includes(field) || OF_MESSAGES.includes(field))
-        this.add({ label, law, drawnFor: 'request', perTrial: requests, holds })
+        this.add({ label, law: distribution, drawnFor: 'request', perTrial: requests, holds })
       else
-        this.add({ label, law, drawnFor: 'reaction', perTrial: stops, isAtMost, mayBeTooShort: !WAITS.includes(field) })
+        this.add({
+          label,
+          law: distribution,
+          drawnFor: 'reaction',
+          perTrial: stops,
+          isAtMost,
+          mayBeTooShort: !WAITS.includes(field),
+        })
     }
   }
 }
@@ -185,12 +195,12 @@ export const randomTimesOf = (plan: Plan, asked: readonly number[]): readonly Ra
 
 function addOfFaults(times: RandomTimes, { nodes }: Scenario, { id, node, repair }: Source, perTrial: number): void {
   const owner = nodes[node]?.group ?? id
-  for (const law of lawsOf(repair).keys())
-    times.add({ label: `the repair time of ${owner}`, law, drawnFor: 'repair', perTrial })
+  for (const distribution of distributionsOf(repair).keys())
+    times.add({ label: `the repair time of ${owner}`, law: distribution, drawnFor: 'repair', perTrial })
   const mode = nodes[node]?.failures.find(({ name }) => id === `${nodes[node].id}/${name}`)
   // A failure that comes without its warning is a kind of fault of its own, which `causes` bounds.
-  for (const law of lawsOf(mode?.warning).keys())
-    times.add({ label: labelOf('lead', owner), law, drawnFor: 'reaction', perTrial, mayBeTooShort: true })
+  for (const distribution of distributionsOf(mode?.warning).keys())
+    times.add({ label: labelOf('lead', owner), law: distribution, drawnFor: 'reaction', perTrial, mayBeTooShort: true })
 }
 
 /** @param faults the sources that strike the service, each with its faults in a trial */

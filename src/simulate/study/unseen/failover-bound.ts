@@ -1,5 +1,5 @@
 import { traitsFor } from '../../../algorithms/protocols/index.js'
-import { type Law, mean, quantile } from '../../../base/laws/index.js'
+import { type Distribution, mean, quantile } from '../../../base/distributions/index.js'
 import { horizonOf, isProtocol, ownersOf } from '../../../scenario/index.js'
 import { neededBy } from '../../../solve/model/outage-kinds/index.js'
 import type { Plan } from '../../cluster/index.js'
@@ -57,7 +57,7 @@ function ownBound({ scenario, settle }: Plan, s: number): number {
 }
 
 /** The mean, or a high quantile where there is none. */
-function lengthOf(wait: number | Law): number {
+function lengthOf(wait: number | Distribution): number {
   if (typeof wait === 'number') return wait
   return Number.isFinite(mean(wait)) ? mean(wait) : quantile(wait, LONG_WAIT_QUANTILE)
 }

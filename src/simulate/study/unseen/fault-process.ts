@@ -1,4 +1,4 @@
-import type { RenewalCycle } from '../../../base/laws/renewal/index.js'
+import type { RenewalCycle } from '../../../base/distributions/renewal/index.js'
 import type { ShareAndRate } from '../../../solve/model/outage-kinds/index.js'
 import type { Plan } from '../../cluster/index.js'
 

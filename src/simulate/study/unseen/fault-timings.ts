@@ -1,5 +1,5 @@
-import { constant, exponential } from '../../../base/laws/index.js'
-import { failuresBy, meanRepair } from '../../../base/laws/renewal/index.js'
+import { constant, exponential } from '../../../base/distributions/index.js'
+import { failuresBy, meanRepair } from '../../../base/distributions/renewal/index.js'
 import { isUncertain, thinned } from '../../../scenario/index.js'
 import {
   chanceOf,
@@ -25,22 +25,29 @@ export function faultProcessesOf(plan: Plan): FaultProcess[] {
   return timings(plan, '', () => {
     const durations = new Map(scenario.faults.map(({ id, duration }) => [id, duration]))
     const numbers = new Map<object, string>()
-    const textOf = (law: object): string => {
-      if (!numbers.has(law)) numbers.set(law, JSON.stringify(law))
-      return numbers.get(law)!
+    const textOf = (distribution: object): string => {
+      if (!numbers.has(distribution)) numbers.set(distribution, JSON.stringify(distribution))
+      return numbers.get(distribution)!
     }
     const known = new Map<string, Pick<FaultProcess, 'trials' | 'longRun' | 'ended'>>()
     const withRates = sources.flatMap((source): FaultProcess[] => {
       const { lifetime, times, recurs, effect, node, domain, id } = source
-      const repair = source.repair.map(({ law }) => law)
+      const repair = source.repair.map(({ law: distribution }) => distribution)
       const length = (lifetime === null && durations.get(id)) || repair[0]
       const life =
         lifetime ?? (recurs ? lifeBeyondTrials({ times, recurs }, length, horizon) : lateLife(times, length, horizon))
       if (life === null) return []
       const cycle = { life: thinned(life, source.probability), repair, hours: source.begins?.hours }
       const owner = node >= 0 ? 'node' : domain >= 0 ? 'domain' : `fault ${id}`
-      const laws = [life, ...repair].map(textOf)
-      const kind = [owner, effect.kind, 'factor' in effect && effect.factor, source.crew, source.spares, ...laws].join()
+      const distributions = [life, ...repair].map(textOf)
+      const kind = [
+        owner,
+        effect.kind,
+        'factor' in effect && effect.factor,
+        source.crew,
+        source.spares,
+        ...distributions,
+      ].join()
       if (!known.has(kind)) {
         const trials = lifetime === null ? never : chanceOf(scenario, cycle, 'trials')
         const early = Math.max(0, horizon - meanRepair(cycle))
@@ -66,7 +73,7 @@ function atGivenTimes({ sources, scenario: { horizon } }: Plan): FaultProcess[] 
     const ended = (source.probability ?? 1) * source.times.filter(time => time < horizon).length
     if (ended === 0) return []
     const life = (isUncertain(source) ? exponential : constant)(horizon / ended)
-    const cycle = { life, repair: source.repair.map(({ law }) => law) }
+    const cycle = { life, repair: source.repair.map(({ law: distribution }) => distribution) }
     const trials = { rate: ended / horizon, share: Math.min(1, (ended * meanRepair(cycle)) / horizon) }
     return [{ source, cycle, trials, longRun: trials, ended, kind: `scheduled ${source.id}` }]
   })

@@ -1,5 +1,5 @@
 /** How delays, lost messages and slow disks lengthen the round trip of a write between a primary and a replica. */
-import { type Law, quantile, survival, survivalQuantile } from '../../../base/laws/index.js'
+import { type Distribution, quantile, survival, survivalQuantile } from '../../../base/distributions/index.js'
 import { log, pow } from '../../../base/numerics/index.js'
 import { SECOND } from '../../../base/units/index.js'
 import {
@@ -45,14 +45,15 @@ export interface Lateness {
  */
 export function latenessOf(scenario: Scenario, s: number, effect: Disturbance, limit: number): Lateness {
   if (limit === Infinity) return { chance: 0, isCertain: false }
-  const medianOf = (laws: readonly Law[]): number => laws.reduce((most, law) => Math.max(most, quantile(law, 0.5)), 0)
+  const medianOf = (distributions: readonly Distribution[]): number =>
+    distributions.reduce((most, distribution) => Math.max(most, quantile(distribution, 0.5)), 0)
   const syncs = nodesByMember(scenario.services, s).flatMap(nodes => nodes.map(n => scenario.nodes[n].disk.sync))
   const timeAfterLag = limit - medianOf([replicationOf(scenario.services[s]).lag])
   const timeAfterLatency = timeAfterLag - 2 * medianOf(linksOf(scenario).map(({ latency }) => latency))
   if (effect.kind === 'slow')
     return {
-      chance: Math.max(...syncs.map(law => survival(law, timeAfterLatency / effect.factor))),
-      isCertain: syncs.every(law => effect.factor * quantile(law, 0.5) > timeAfterLag),
+      chance: Math.max(...syncs.map(distribution => survival(distribution, timeAfterLatency / effect.factor))),
+      isCertain: syncs.every(distribution => effect.factor * quantile(distribution, 0.5) > timeAfterLag),
     }
   const ways = effect.both === true || effect.from.some(n => effect.to.includes(n)) ? 2 : 1
   const timePerWay = (timeAfterLatency - medianOf(syncs)) / ways

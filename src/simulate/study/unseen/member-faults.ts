@@ -1,5 +1,5 @@
-import { mean, variance } from '../../../base/laws/index.js'
-import { longRepair, type RenewalCycle } from '../../../base/laws/renewal/index.js'
+import { mean, variance } from '../../../base/distributions/index.js'
+import { longRepair, type RenewalCycle } from '../../../base/distributions/renewal/index.js'
 import { sum } from '../../../base/numerics/index.js'
 import {
   hasPrimary,

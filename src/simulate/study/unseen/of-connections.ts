@@ -3,7 +3,7 @@
  * until others end. So a fault matters for longer than it lasts, and a trial, which begins with none behind it, may
  * have too little of that time.
  */
-import { mean, survivalQuantile } from '../../../base/laws/index.js'
+import { mean, survivalQuantile } from '../../../base/distributions/index.js'
 import { expm1, groupBy } from '../../../base/numerics/index.js'
 import { SECOND } from '../../../base/units/index.js'
 import {
@@ -39,7 +39,7 @@ function failsAlikeAnywhere(scenario: Scenario, s: number): boolean {
   const { members, queue, errors = [], work, warmUp } = scenario.services[s]
   const isPatient = ({ timeout, deadline = timeout, serviceTime, classes = [] }: (typeof workloads)[number]): boolean =>
     [serviceTime, ...classes.flatMap(one => one.serviceTime ?? [])].every(
-      law => Math.min(timeout, deadline) >= LONG_TIMEOUT * mean(law),
+      distribution => Math.min(timeout, deadline) >= LONG_TIMEOUT * mean(distribution),
     )
   return (
     keepsUpWith(scenario, s, 1 / SPARE) &&

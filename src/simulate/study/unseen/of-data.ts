@@ -2,7 +2,7 @@
  * Upper bounds on the ways in which a service loses writes. The `share` of such a cause is the share of time whose
  * writes are lost, and `longest` is a long loss.
  */
-import { mean, quantile } from '../../../base/laws/index.js'
+import { mean, quantile } from '../../../base/distributions/index.js'
 import { sum } from '../../../base/numerics/index.js'
 import { SECOND } from '../../../base/units/index.js'
 import { keyClassesOf, keysWrittenByBoth, writesOverlap } from '../../../scenario/consistency/index.js'

@@ -1,4 +1,4 @@
-import { cdf, mean, quantile } from '../../../base/laws/index.js'
+import { cdf, mean, quantile } from '../../../base/distributions/index.js'
 import { horizonOf, messagesHit, natureOf } from '../../../scenario/index.js'
 import { type ConsequenceRule, type FaultImpact, throughout } from './consequence.js'
 import { outlasts, patienceOf, silencesOf, slackOf } from './silences.js'
@@ -46,7 +46,10 @@ export const returningNodes: ConsequenceRule = impact => {
   const longEnoughChance = outlasts(impact, slackOf(patienceOf(monitor)) - boot)
   const latestSuspicion = horizonOf(monitor) + monitor.heartbeat
   // A repair ends by a time only if each of its steps is shorter than that.
-  const shortEnoughChance = source.repair.reduce((chance, { law }) => chance * cdf(law, latestSuspicion), 1)
+  const shortEnoughChance = source.repair.reduce(
+    (chance, { law: distribution }) => chance * cdf(distribution, latestSuspicion),
+    1,
+  )
   const lateChance = Math.min(longEnoughChance, shortEnoughChance)
   const lateSuspicions = lateChance * struck.length * (members.length - struck.length)
   const mutualSuspicions = isPause ? longEnoughChance * struck.length * (struck.length - 1) : 0

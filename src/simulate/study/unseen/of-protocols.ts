@@ -12,7 +12,7 @@
  * Unless they state other figures, the examples have T = 1 s, S = 0.8 s and F = 20 s.
  */
 import { ADDRESS_OWNER, protocolFor } from '../../../algorithms/protocols/index.js'
-import { type Law, mean, quantile } from '../../../base/laws/index.js'
+import { type Distribution, mean, quantile } from '../../../base/distributions/index.js'
 import {
   hasLeader,
   isProtocol,
@@ -105,7 +105,7 @@ export const badLinks: ConsequenceRule = impact => {
 }
 
 /** Once such a length has passed some time, the rest of it is on average no longer than its mean. */
-const LIGHT_TAILED: readonly Law['kind'][] = ['constant', 'uniform', 'exponential']
+const LIGHT_TAILED: readonly Distribution['kind'][] = ['constant', 'uniform', 'exponential']
 
 /**
  * The share of a fault's time that belongs to occurrences which outlast `time`. With a light tail, these last at most
@@ -120,10 +120,16 @@ function shareOfLongOccurrences(impact: FaultImpact, chance: number, time: numbe
   const { length, source, effect } = impact
   if (!(length > 0)) return 0
   const ofLightTail = (chance * (length + time)) / length
-  const laws = source.repair.map(({ law }) => law).filter(law => mean(law) > 0)
+  const distributions = source.repair
+    .map(({ law: distribution }) => distribution)
+    .filter(distribution => mean(distribution) > 0)
   // Whether a delay causes a silence does not depend on the length of the fault.
-  if (effect.kind === 'delay' || laws.every(({ kind }) => LIGHT_TAILED.includes(kind))) return Math.min(1, ofLightTail)
-  const excess = laws.reduce((sum, law) => sum + meanExcess(law, time / laws.length), 0)
+  if (effect.kind === 'delay' || distributions.every(({ kind }) => LIGHT_TAILED.includes(kind)))
+    return Math.min(1, ofLightTail)
+  const excess = distributions.reduce(
+    (sum, distribution) => sum + meanExcess(distribution, time / distributions.length),
+    0,
+  )
   return Math.min(1, Math.max(ofLightTail, (excess + time * outlasts(impact, time)) / length))
 }
 

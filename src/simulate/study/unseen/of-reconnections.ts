@@ -2,7 +2,7 @@
  * Upper bounds on what follows when a primary restarts in place, and its replicas connect again only at intervals.
  * `solve/model/replication/reconnections.ts` has the derivation.
  */
-import { mean } from '../../../base/laws/index.js'
+import { mean } from '../../../base/distributions/index.js'
 import { sum } from '../../../base/numerics/index.js'
 import { controllersOf, reconnectIntervalOf, refusesStale, replicationOf } from '../../../scenario/index.js'
 import { chanceToKeepRole, timeWithoutReplicas } from '../../../solve/model/outage-kinds/index.js'

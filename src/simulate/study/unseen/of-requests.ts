@@ -1,4 +1,4 @@
-import { mean } from '../../../base/laws/index.js'
+import { mean } from '../../../base/distributions/index.js'
 import {
   isProtocol,
   leaderStruck,

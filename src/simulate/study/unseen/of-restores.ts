@@ -1,5 +1,5 @@
 /** Restores from a backup, which outlast the faults that cause them. */
-import { quantile } from '../../../base/laws/index.js'
+import { quantile } from '../../../base/distributions/index.js'
 import { log1p, pow, sum } from '../../../base/numerics/index.js'
 import { yearLength } from '../../../base/units/index.js'
 import type { SolvedDurability } from '../../../results/index.js'

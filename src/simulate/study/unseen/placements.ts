@@ -8,7 +8,7 @@
  * for scheduled ones. For example, one shard lives on one of the 1,770 pairs of 60 nodes, and a scheduled fault takes
  * two nodes down for half of a trial. Then q = 1 / 1,770, and the bound of 0.5 q = 0.028% counts until 17,700 trials.
  */
-import { mean } from '../../../base/laws/index.js'
+import { mean } from '../../../base/distributions/index.js'
 import { sum, sweep } from '../../../base/numerics/index.js'
 import { natureOf } from '../../../scenario/index.js'
 import { IndependentMembers } from '../../../solve/model/outage-kinds/index.js'
@@ -100,7 +100,7 @@ function scheduledLosses({ sources, scenario: { horizon, restarts = [], services
   }
   const due = sources.flatMap(({ times, repair, effect, link }, f) => {
     if (!['stop', 'pause'].includes(natureOf(effect.kind)) && link?.loss !== 1) return []
-    const length = sum(repair.map(({ law }) => mean(law)))
+    const length = sum(repair.map(({ law: distribution }) => mean(distribution)))
     return times.flatMap(at => (at < horizon ? [{ of: f, from: at, to: Math.min(horizon, at + length) }] : []))
   })
   for (const { active, length } of sweep(due))

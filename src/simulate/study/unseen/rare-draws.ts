@@ -1,13 +1,13 @@
 /** The part of a distribution that a limited number of draws may lack. */
 import {
   cdf,
+  type Distribution,
   equilibriumSurvival,
-  type Law,
   mean,
   quantile,
   survival,
   survivalQuantile,
-} from '../../../base/laws/index.js'
+} from '../../../base/distributions/index.js'
 import { expm1, log1p } from '../../../base/numerics/index.js'
 
 /**
@@ -20,24 +20,26 @@ export const missedShare = (draws: number, level: number): number => -expm1(log1
  * A length that the longest of the draws reaches, with the confidence `level`. For example, of 100 exponential draws
  * with a mean of 1 s, the longest reaches −ln 0.0295 = 3.52 s with 95% confidence.
  */
-export const longestDrawn = (law: Law, draws: number, level: number): number =>
-  survivalQuantile(law, missedShare(draws, level))
+export const longestDrawn = (distribution: Distribution, draws: number, level: number): number =>
+  survivalQuantile(distribution, missedShare(draws, level))
 
 /**
  * E[max(0, X − x)], which is the area under the survival function beyond x. For example, the exponential draws above
  * exceed 3.52 s by 0.0295 s on average. If no draw counts for more than `most`, it is at most P(X > x) × (most − x).
  */
-export function meanExcess(law: Law, x: number, most = Infinity): number {
-  const excess = Number.isFinite(mean(law)) ? mean(law) * equilibriumSurvival(law, x) : Infinity
-  return most === Infinity ? excess : Math.min(excess, survival(law, x) * Math.max(0, most - x))
+export function meanExcess(distribution: Distribution, x: number, most = Infinity): number {
+  const excess = Number.isFinite(mean(distribution))
+    ? mean(distribution) * equilibriumSurvival(distribution, x)
+    : Infinity
+  return most === Infinity ? excess : Math.min(excess, survival(distribution, x) * Math.max(0, most - x))
 }
 
 /**
  * The mean time by which a draw is shorter than the shortest that the draws reach, x.
  * It is E[max(0, x − X)] = x − E[X] + E[max(0, X − x)].
  */
-export function meanShortfall(law: Law, draws: number, level: number): number {
-  const shortest = quantile(law, missedShare(draws, level))
-  if (!Number.isFinite(mean(law))) return cdf(law, shortest) * shortest
-  return Math.max(0, shortest - mean(law) + meanExcess(law, shortest))
+export function meanShortfall(distribution: Distribution, draws: number, level: number): number {
+  const shortest = quantile(distribution, missedShare(draws, level))
+  if (!Number.isFinite(mean(distribution))) return cdf(distribution, shortest) * shortest
+  return Math.max(0, shortest - mean(distribution) + meanExcess(distribution, shortest))
 }

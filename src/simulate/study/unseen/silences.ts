@@ -1,6 +1,6 @@
 import { detectorFor } from '../../../algorithms/detectors/index.js'
 import { protocolFor } from '../../../algorithms/protocols/index.js'
-import { mean, survival } from '../../../base/laws/index.js'
+import { mean, survival } from '../../../base/distributions/index.js'
 import { pow } from '../../../base/numerics/index.js'
 import { isProtocol, type Monitor, type Service } from '../../../scenario/index.js'
 import type { FaultImpact } from './consequence.js'
@@ -50,7 +50,9 @@ export function maySuspectWrongly({ scenario }: FaultImpact['plan'], s: number):
     ...links.map(({ latency }) => latency),
     ...service.members.flatMap(n => scenario.nodes[n].timerSlack ?? []),
   ]
-  return delays.some(law => survival(law, slackOf(patience) / DELAYS_PER_HEARTBEAT) > NEGLIGIBLE_LATENESS)
+  return delays.some(
+    distribution => survival(distribution, slackOf(patience) / DELAYS_PER_HEARTBEAT) > NEGLIGIBLE_LATENESS,
+  )
 }
 
 /**
@@ -63,9 +65,9 @@ export function maySuspectWrongly({ scenario }: FaultImpact['plan'], s: number):
  * A repair that may wait for a crew or a spare can take any time, so its bound is 1.
  */
 export function outlasts({ source }: FaultImpact, time: number): number {
-  const steps = source.repair.filter(({ law }) => mean(law) > 0)
+  const steps = source.repair.filter(({ law: distribution }) => mean(distribution) > 0)
   if (time < 0 || source.repair.some(({ waits }) => waits !== undefined)) return 1
-  const unionBound = steps.reduce((sum, { law }) => sum + survival(law, time / steps.length), 0)
+  const unionBound = steps.reduce((sum, { law: distribution }) => sum + survival(distribution, time / steps.length), 0)
   return Math.min(1, unionBound)
 }
 

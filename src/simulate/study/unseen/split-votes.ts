@@ -4,8 +4,8 @@
  *
  * The other protocols try again after about one more timeout, so their intervals cover a split vote.
  */
-import { quantile } from '../../../base/laws/index.js'
-import { longRepair } from '../../../base/laws/renewal/index.js'
+import { quantile } from '../../../base/distributions/index.js'
+import { longRepair } from '../../../base/distributions/renewal/index.js'
 import { sum } from '../../../base/numerics/index.js'
 import { MILLISECOND, SECOND } from '../../../base/units/index.js'
 import { type BuiltInRedundancy, classOfDomains, type FaultEffect, natureOf } from '../../../scenario/index.js'

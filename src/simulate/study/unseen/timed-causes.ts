@@ -1,5 +1,5 @@
 /** The faults and operations that come at given times. Every trial has them, but perhaps not within the hours of a service. */
-import { coefficientOfVariation, type Law, mean } from '../../../base/laws/index.js'
+import { coefficientOfVariation, type Distribution, mean } from '../../../base/distributions/index.js'
 import { sum } from '../../../base/numerics/index.js'
 import { LONGEST_DURATION } from '../../../base/units/index.js'
 import { occurrencesOf, type Recurrence, timetablesOf } from '../../../scenario/index.js'
@@ -18,7 +18,7 @@ export interface TimedCause {
   /** The mean time for which one occurrence may disturb the service, with a failover. */
   readonly length: number
   /** The random times among its steps, and among what may follow it. */
-  readonly laws: readonly Law[]
+  readonly distributions: readonly Distribution[]
 }
 
 /** A lifetime with a smaller coefficient of variation keeps its place in the week. */
@@ -34,17 +34,17 @@ export function timedCauses(plan: Plan, s: number): TimedCause[] {
   const reactions = randomTimesOf(plan, [...new Set(used)]).flatMap(one =>
     one.drawnFor === 'reaction' ? [one.law] : [],
   )
-  const timing = (times: readonly number[], length: number, own: readonly Law[]) => ({
+  const timing = (times: readonly number[], length: number, own: readonly Distribution[]) => ({
     times: times.filter(time => time < horizon),
     length: Math.round(Math.min(horizon, length + failover)),
-    laws: [...own.filter(({ kind }) => kind !== 'constant'), ...reactions],
+    distributions: [...own.filter(({ kind }) => kind !== 'constant'), ...reactions],
   })
   const faults = sources.flatMap((source, cause): TimedCause[] => {
     const { id, label, lifetime, repair, crew } = source
     if (!source.services.some(one => used.includes(one))) return []
     if (withoutMaintenance && plan.plannedCauses.has(cause)) return []
     const response = crew === undefined ? undefined : crews[crew].response
-    const steps = [...repair.map(({ law }) => law), ...(response ? [response] : [])]
+    const steps = [...repair.map(({ law: distribution }) => distribution), ...(response ? [response] : [])]
     const repairTime = sum(steps.map(mean))
     const recurs = lifetime === null ? source.recurs : asRecurrence(plan, source, repairTime)
     if (lifetime !== null && recurs === undefined) return []

@@ -1,6 +1,6 @@
 /** Causes as the SLO of a service with `hours` meets them. Shares and rates are then those of the time within the hours. */
 
-import { mean, survival, survivalQuantile } from '../../../base/laws/index.js'
+import { mean, survival, survivalQuantile } from '../../../base/distributions/index.js'
 import { groupBy, sum } from '../../../base/numerics/index.js'
 import { closedTimes, type Hours, nextOpening, openShare, openTimeUntil, WEEK } from '../../../base/units/index.js'
 import { findCalendarCause } from '../../../scenario/index.js'
@@ -55,20 +55,20 @@ const overruns = remembered<readonly MissedCause[]>()
 function overrun(
   { scenario: { horizon } }: Plan,
   hours: Hours,
-  { label, times, length, laws }: TimedCause,
+  { label, times, length, distributions }: TimedCause,
 ): MissedCause[] {
   const counted = openTimeUntil(hours, horizon)
   let begun = 0
   let time = 0
   let longest = 0
   for (const [gap, equal] of groupBy(times, at => nextOpening(hours, at) - at)) {
-    for (const law of gap === 0 ? [] : laws) {
-      const limit = Math.max(0, Math.min(horizon, mean(law)) + (gap - length) / laws.length)
-      const chance = survival(law, limit)
+    for (const distribution of gap === 0 ? [] : distributions) {
+      const limit = Math.max(0, Math.min(horizon, mean(distribution)) + (gap - length) / distributions.length)
+      const chance = survival(distribution, limit)
       if (!(chance > NEGLIGIBLE)) continue
       begun += equal.length * chance
-      time += equal.length * meanExcess(law, limit, horizon)
-      longest = Math.max(longest, survivalQuantile(law, chance / 20) - limit)
+      time += equal.length * meanExcess(distribution, limit, horizon)
+      longest = Math.max(longest, survivalQuantile(distribution, chance / 20) - limit)
     }
   }
   if (begun === 0) return []

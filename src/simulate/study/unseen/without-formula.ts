@@ -9,8 +9,8 @@
  * The rule is a heuristic, because a fault could have consequences that outlast its recovery.
  * `unseen-bounds.long.test.ts` pins the figures that it gives.
  */
-import { constant, mean, quantile } from '../../../base/laws/index.js'
-import { longRepair } from '../../../base/laws/renewal/index.js'
+import { constant, mean, quantile } from '../../../base/distributions/index.js'
+import { longRepair } from '../../../base/distributions/renewal/index.js'
 import { groupBy } from '../../../base/numerics/index.js'
 import { breaches } from '../../../scenario/assumptions/index.js'
 import {
@@ -227,15 +227,17 @@ const withoutRepairs = (faults: EqualFaults): EqualFaults => ({
 function hasRandomRecovery({ services, nodes }: Scenario, s: number): boolean {
   const service = services[s]
   const standby = standbyOf(service)
-  const laws = [
+  const distributions = [
     ...service.members.map(n => nodes[n].boot),
     ...(standby === null ? [] : [standby.promotion, standby.resync, standby.clientsLearn ?? standby.promotion]),
   ]
-  return service.manual !== undefined || laws.some(({ kind }) => kind !== 'constant')
+  return service.manual !== undefined || distributions.some(({ kind }) => kind !== 'constant')
 }
 
 const isScripted = ({ source }: FaultProcess): boolean =>
-  source.lifetime === null && !isUncertain(source) && source.repair.every(({ law }) => law.kind === 'constant')
+  source.lifetime === null &&
+  !isUncertain(source) &&
+  source.repair.every(({ law: distribution }) => distribution.kind === 'constant')
 
 /** A weekly and a monthly window may first meet after the horizon. */
 function ofLateCoincidences(plan: Plan, longest: number): MissedCause[] {

@@ -1,5 +1,5 @@
 /** Doubts that come from where a trial ends. No number of trials closes them. */
-import { type Law, survivalQuantile } from '../../../base/laws/index.js'
+import { type Distribution, survivalQuantile } from '../../../base/distributions/index.js'
 import { sum } from '../../../base/numerics/index.js'
 import type { Estimate } from '../../../results/index.js'
 import { rateOf, type Scenario, serviceWithHours, timetablesOf } from '../../../scenario/index.js'
@@ -27,7 +27,8 @@ export function endOfTrialsDoubt(
   const s = subjectOf(plan.scenario, target).place
   const open = summariesOf(trials, s).filter(({ censored }) => censored > 0).length
   if (open === 0) return null
-  const longest = (law?: Law | null): number => (law ? survivalQuantile(law, 1 / Math.max(2, trialCount(trials))) : 0)
+  const longest = (distribution?: Distribution | null): number =>
+    distribution ? survivalQuantile(distribution, 1 / Math.max(2, trialCount(trials))) : 0
   const needed = neededBy(plan.scenario, s)
   const [latest] = plan.sources
     .filter(({ services, lifetime }) => lifetime === null && services.some(one => needed.includes(one)))

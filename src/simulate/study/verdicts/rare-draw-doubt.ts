@@ -3,7 +3,7 @@
  * trial draws it d times, and the study has seen it up to a length x. Everything may fail during the rest, which is the
  * share d × E[max(0, X − x)] / horizon of the time.
  */
-import { mean } from '../../../base/laws/index.js'
+import { mean } from '../../../base/distributions/index.js'
 import { log10, pow, sum } from '../../../base/numerics/index.js'
 import { type Estimate, INFINITE_LATENCY } from '../../../results/index.js'
 import {
@@ -70,7 +70,7 @@ interface Unseen {
 /** The intervals of downtime cover light tails, and `tailDoubt` covers repairs. */
 function ofTime(study: StudyTrials, s: number, level: number): Unseen[] {
   return randomTimesOf(study.plan, neededBy(study.plan.scenario, s))
-    .filter(({ drawnFor, law }) => drawnFor === 'reaction' && isHeavyTailed([law]))
+    .filter(({ drawnFor, law: distribution }) => drawnFor === 'reaction' && isHeavyTailed([distribution]))
     .map(time =>
       atWorstCount(study, time, draws =>
         meanExcess(time.law, longestDrawn(time.law, draws, level), study.plan.scenario.horizon),
@@ -94,19 +94,27 @@ function ofRequests(study: StudyTrials, w: number, level: number): Unseen[] {
   const failed = measured(study, { metric: 'request-availability', subject: workloads[w].id, quantile: 0, level })
   return randomTimesOf(plan, asked).map(time =>
     atWorstCount(study, time, draws => {
-      const { law, drawnFor, mayBeTooShort, holds = 1 } = time
+      const { law: distribution, drawnFor, mayBeTooShort, holds = 1 } = time
       if (drawnFor === 'request') {
         const simulated = Math.min(draws, sample?.simulated ?? traffic?.requests ?? Infinity)
-        return holds * meanExcess(law, Math.max(ORDINARY * mean(law), longestDrawn(law, simulated, level)), horizon)
+        return (
+          holds *
+          meanExcess(
+            distribution,
+            Math.max(ORDINARY * mean(distribution), longestDrawn(distribution, simulated, level)),
+            horizon,
+          )
+        )
       }
-      const longest = longestDrawn(law, draws, level)
-      const shortfall = mayBeTooShort ? meanShortfall(law, draws, level) : 0
-      const excess = meanExcess(law, longest, horizon)
+      const longest = longestDrawn(distribution, draws, level)
+      const shortfall = mayBeTooShort ? meanShortfall(distribution, draws, level) : 0
+      const excess = meanExcess(distribution, longest, horizon)
       if (!keepsUp || longest < settling) return shortfall + excess
       // The trials have seen this wait settle, so a longer one fails no higher share of requests. That share is at
       // most all failures over the time in such waits. With a light tail, the interval over trials covers the rest.
-      if (!isHeavyTailed([law])) return shortfall
-      const waiting = (draws / trialCount(study.trials)) * ((mean(law) - meanExcess(law, longest)) / horizon)
+      if (!isHeavyTailed([distribution])) return shortfall
+      const waiting =
+        (draws / trialCount(study.trials)) * ((mean(distribution) - meanExcess(distribution, longest)) / horizon)
       return shortfall + excess * (waiting > 0 ? Math.min(1, (failed?.high ?? 1) / waiting) : 1)
     }),
   )

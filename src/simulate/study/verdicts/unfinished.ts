@@ -1,4 +1,4 @@
-import { mean } from '../../../base/laws/index.js'
+import { mean } from '../../../base/distributions/index.js'
 import { sum } from '../../../base/numerics/index.js'
 import { inPercent, SECOND } from '../../../base/units/index.js'
 import { countsFailed, type Estimate } from '../../../results/index.js'

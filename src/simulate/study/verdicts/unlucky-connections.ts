@@ -2,7 +2,7 @@
  * Connections that fall unevenly by chance can overload a member for as long as they stay. So a million requests prove
  * no more than the few placements that the trials drew.
  */
-import { mean } from '../../../base/laws/index.js'
+import { mean } from '../../../base/distributions/index.js'
 import { binomialTail, normalQuantile, sum } from '../../../base/numerics/index.js'
 import type { Estimate } from '../../../results/index.js'
 import {

@@ -1,7 +1,7 @@
 import { checkServers, checkTraffic, UnstableQueueError } from './load.js'
 
 /**
- * Erlang's loss formula: the share of arrivals that find all servers busy and are lost (M/G/c/c, for any law of
+ * Erlang's loss formula: the share of arrivals that find all servers busy and are lost (M/G/c/c, for any distribution of
  * service). It uses the recursion B(n) = aB(n−1) / (n + aB(n−1)), which has no cancellation and takes one step for each
  * server. Erlang 1917; Jagerman, "Some properties of the Erlang loss function", Bell System Technical Journal 53
  * (1974).

@@ -1,4 +1,4 @@
-import { type Law, mean, variance } from '../../../base/laws/index.js'
+import { type Distribution, mean, variance } from '../../../base/distributions/index.js'
 import { checkTraffic, type Load, offeredTraffic, UnstableQueueError } from './load.js'
 
 /** The steady state of a single server. Times are in microseconds. */
@@ -34,8 +34,8 @@ export function singleServer(load: Load, variation: number): SingleServer {
   }
 }
 
-/** M/G/1 for service times of a law, in microseconds; otherwise like `singleServer`. */
-export function singleServerOf(arrivals: number, service: Law): SingleServer {
+/** M/G/1 for service times of a distribution, in microseconds; otherwise like `singleServer`. */
+export function singleServerOf(arrivals: number, service: Distribution): SingleServer {
   const load = { arrivals, service: mean(service) }
   return singleServer(load, variance(service) / (load.service * load.service))
 }

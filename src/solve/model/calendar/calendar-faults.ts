@@ -1,5 +1,5 @@
 /** Faults that follow the calendar, as renewal processes with the same rate and the same share of time. */
-import { constant, equilibriumCdf, mean, quantile } from '../../../base/laws/index.js'
+import { constant, equilibriumCdf, mean, quantile } from '../../../base/distributions/index.js'
 import { type Hours, longestClosed, nextOpening } from '../../../base/units/index.js'
 import { breaches } from '../../../scenario/assumptions/index.js'
 import {
@@ -51,9 +51,9 @@ export function asRenewal(fault: Fault, { start }: Pick<Scenario, 'start'>): Cal
     const error = shareRunningIntoNext(fault, when.recurs)
     return error > NEGLIGIBLE ? fault : { ...withRate(fault, rateOf(when.recurs), starts), error }
   }
-  const { law, hours, waits } = when
+  const { law: distribution, hours, waits } = when
   if (hours === undefined) return fault
-  if (!waits) return { ...fault, when: { kind: 'law', law }, starts: { hours } }
+  if (!waits) return { ...fault, when: { kind: 'law', law: distribution }, starts: { hours } }
   return waitingOf(fault, when, hours, start) ?? { ...fault, when: { kind: 'at', times: [] } }
 }
 
@@ -79,7 +79,7 @@ function shareRunningIntoNext({ duration, probability = 1 }: Fault, { first, eve
  */
 function waitingOf(
   fault: Fault,
-  { law }: Fault['when'] & { readonly kind: 'law' },
+  { law: distribution }: Fault['when'] & { readonly kind: 'law' },
   hours: Hours,
   start: Scenario['start'],
 ): CalendarFault | null {
@@ -87,14 +87,14 @@ function waitingOf(
   const busyAt = (p: number): number =>
     hits !== undefined || p <= 1 - probability ? 0 : quantile(duration, (p - (1 - probability)) / probability)
   const [short, long] = [UNUSUAL, 1 - UNUSUAL].map((p): Recurrence => {
-    const life = Math.max(1, Math.round(quantile(law, p)))
+    const life = Math.max(1, Math.round(quantile(distribution, p)))
     return { first: [nextOpening(hours, life)], every: life + Math.round(busyAt(p)), hours, waits: true }
   })
   if (!Number.isSafeInteger(long.every)) return null
   const [most, least] = [rateOf(short), rateOf(long)]
   if (most - least > 2 * NEGLIGIBLE * least) return null
   const isAligned = long.every <= longestClosed(hours) || (start === 'new' && short.every === long.every)
-  const delayed = law.kind === 'constant' ? probability : 1
+  const delayed = distribution.kind === 'constant' ? probability : 1
   const displaced = !isAligned ? 1 : short.every === long.every ? 0 : Math.min(1, delayed * meanPlaceOf(short))
   const error = Math.abs(most - least) / (most + least)
   return { ...withRate(fault, (most + least) / 2, { recurs: short, displaced }), error }

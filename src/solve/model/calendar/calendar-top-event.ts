@@ -180,7 +180,10 @@ function overlapsOf(model: Timed, asked: readonly number[]): CalendarOverlaps | 
   const slowBoots = new Set(components.flatMap(({ id, bootStage }) => (bootStage === 2 ? [id] : [])))
   const timed = own.flatMap(c => timedOf(model, components[c], slowBoots) ?? [])
   if (timed.length < own.length) return null
-  const key = JSON.stringify([timed, own.map(c => [components[c].cycle!.laws.repair, components[c].cycle!.factors])])
+  const key = JSON.stringify([
+    timed,
+    own.map(c => [components[c].cycle!.distributions.repair, components[c].cycle!.factors]),
+  ])
   const found = known.get(cache) ?? known.set(cache, new Map()).get(cache)!
   if (!found.has(key)) found.set(key, calendarStatesOf(timed))
   const states = found.get(key)!

@@ -1,4 +1,4 @@
-import { type Law, mean, representatives } from '../../../base/laws/index.js'
+import { type Distribution, mean, representatives } from '../../../base/distributions/index.js'
 import { expm1, log1p } from '../../../base/numerics/index.js'
 import type { ModeCycle } from './cycles.js'
 
@@ -32,11 +32,11 @@ export interface ExclusiveGroup {
 const VALUES = 64
 
 /**
- * A node runs if the last interruption ended longer ago than the boot takes. This time has the equilibrium law of each
+ * A node runs if the last interruption ended longer ago than the boot takes. This time has the equilibrium distribution of each
  * interruption's life, independent of the others (Cox, Renewal Theory, 1962, section 5.2). The boot time is the
  * same for all.
  */
-export function bootsOf(boot: Law, groups: readonly ExclusiveGroup[]): NodeBoots {
+export function bootsOf(boot: Distribution, groups: readonly ExclusiveGroup[]): NodeBoots {
   if (boot.kind === 'constant' && boot.value === 0) return noBoots(groups)
   const values = representatives(boot, VALUES)
   const overValues = (of: (boot: number, place: number) => number): number =>

@@ -1,4 +1,4 @@
-import { type Law, mean } from '../../../base/laws/index.js'
+import { type Distribution, mean } from '../../../base/distributions/index.js'
 import { domainStruck, natureOf, type Scenario } from '../../../scenario/index.js'
 import type { Layout } from '../structure/layout.js'
 import { type NodeShares, SharesCache } from '../structure/shares-cache.js'
@@ -160,7 +160,7 @@ function sameFor({ boots, sets }: NodeGroups, { nodes }: Scenario, n: number): N
 
 /** A node ages only while it runs, and not while it is down or boots. */
 function sharesOf(
-  boot: Law,
+  boot: Distribution,
   groups: readonly ModeGroup[],
   crashes: readonly Mode[],
   pauses: readonly Mode[],

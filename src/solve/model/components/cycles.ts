@@ -1,9 +1,9 @@
-import { equilibriumCdf, type Law, mean, survival, variance } from '../../../base/laws/index.js'
+import { type Distribution, equilibriumCdf, mean, survival, variance } from '../../../base/distributions/index.js'
 
 /** The lives and repairs of one failure mode. */
 export interface ModeCycle {
   /** The distributions in the file, without the factors of a change. */
-  readonly laws: { readonly life: Law; readonly repair: readonly Law[] }
+  readonly distributions: { readonly life: Distribution; readonly repair: readonly Distribution[] }
   readonly factors: { readonly up: number; readonly down: number }
   readonly meanUp: number
   /** Detection, diagnosis, repair and restoration, without the boot that follows. */
@@ -18,15 +18,19 @@ export interface ModeCycle {
   readonly repairWithin: (t: number) => number
 }
 
-/** The cycle for a law of lives and repairs that consist of steps. Both are multiplied by factors. */
-export function cycleOf(lifetime: Law, steps: readonly Law[], { up, down }: ModeCycle['factors']): ModeCycle {
+/** The cycle for a distribution of lives and repairs that consist of steps. Both are multiplied by factors. */
+export function cycleOf(
+  lifetime: Distribution,
+  steps: readonly Distribution[],
+  { up, down }: ModeCycle['factors'],
+): ModeCycle {
   const meanUp = mean(lifetime) * up
   const means = steps.map(mean)
   const repair = means.reduce((sum, length) => sum + length, 0)
   const longest = Math.max(0, ...means.filter((_, i) => steps[i].kind !== 'constant'))
   const random = steps.find((step, i) => step.kind !== 'constant' && means[i] === longest)
   return {
-    laws: { life: lifetime, repair: steps },
+    distributions: { life: lifetime, repair: steps },
     factors: { up, down },
     meanUp,
     meanRepair: repair * down,
@@ -52,7 +56,7 @@ export interface ModeShare {
 
 /**
  * The shares of the modes of one part that ages only while it is up, so that all lives stop together. From the number
- * of failures per unit of up time follows P(down of i) = r_i / (1 + sum r), with r = mean down / mean up, for any law
+ * of failures per unit of up time follows P(down of i) = r_i / (1 + sum r), with r = mean down / mean up, for any distribution
  * (Barlow & Proschan 1975, section 7.4: series systems with suspended animation). A single mode is a special case.
  *
  * @param downOf mean down time of each mode, including boots if the part does not age during them

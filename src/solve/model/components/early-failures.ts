@@ -1,5 +1,5 @@
 /** How much worse than in the long run parts can be that start new. */
-import { failuresBy } from '../../../base/laws/renewal/index.js'
+import { failuresBy } from '../../../base/distributions/renewal/index.js'
 import type { Scenario } from '../../../scenario/index.js'
 import { TOLERANCE } from '../assumptions.js'
 import type { Component } from './component.js'
@@ -24,9 +24,11 @@ export function earlyFactors({ start, horizon }: Scenario, components: readonly 
 }
 
 /** The failures within the horizon, divided by those of the long run. */
-function infantMortality({ laws, meanUp, meanRepair }: ModeCycle, horizon: number): number {
+function infantMortality({ distributions, meanUp, meanRepair }: ModeCycle, horizon: number): number {
   const length = meanUp + meanRepair
-  return laws.life.kind === 'exponential' || length === Infinity ? 1 : (failuresBy(laws, horizon) * length) / horizon
+  return distributions.life.kind === 'exponential' || length === Infinity
+    ? 1
+    : (failuresBy(distributions, horizon) * length) / horizon
 }
 
 /**

@@ -1,4 +1,4 @@
-import { type Law, mean } from '../../../base/laws/index.js'
+import { type Distribution, mean } from '../../../base/distributions/index.js'
 import {
   type FailureMode,
   natureOf,
@@ -80,9 +80,9 @@ export function faultModes(scenario: Scenario, layout: Layout, f: number, tuning
 }
 
 /** The period of a fault on the calendar counts from start to start, so its length does not change its rate. */
-export function cycleOfFault(fault: CalendarFault, law: Law, tuning: Tuning): ModeCycle {
+export function cycleOfFault(fault: CalendarFault, distribution: Distribution, tuning: Tuning): ModeCycle {
   const { id, probability, starts, duration } = fault
-  const life = thinned(law, probability)
+  const life = thinned(distribution, probability)
   const { up, down } = factors(tuning, id)
   const hasPeriod = starts !== undefined && 'recurs' in starts && !starts.recurs.waits
   const gained = hasPeriod && up !== down ? ((up - down) * mean(duration)) / mean(life) : 0
@@ -98,7 +98,7 @@ function modeOf(
   tuning: Tuning,
 ): Mode {
   const family = `${kind}: ${name}`
-  const steps: Law[] = [repair.detect, repair.diagnose, repair.repair, repair.restore]
+  const steps: Distribution[] = [repair.detect, repair.diagnose, repair.repair, repair.restore]
   const id = `${owner}/${name}`
   const cycle = tuning.cycles?.get(id) ?? cycleOf(lifetime, steps, factors(tuning, family))
   return { id, label: `${owner}: ${name}`, family, failure: name, part, cycle, effect, crew, spares }

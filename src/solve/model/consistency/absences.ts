@@ -1,6 +1,12 @@
 /** What failures and cuts add to stale reads and conflicts without a primary, to first order and with bounds. */
-import { certainly, type Discrete, discreteMean, discreteOf, discreteSum } from '../../../base/laws/discrete/index.js'
-import { type Law, mean } from '../../../base/laws/index.js'
+import {
+  certainly,
+  type Discrete,
+  discreteMean,
+  discreteOf,
+  discreteSum,
+} from '../../../base/distributions/discrete/index.js'
+import { type Distribution, mean } from '../../../base/distributions/index.js'
 import { expm1, groupBy, sum } from '../../../base/numerics/index.js'
 import { keysWrittenByBoth, sidesOf, writesOverlap } from '../../../scenario/consistency/index.js'
 import { onlyIsolates, replicationOf, type Service } from '../../../scenario/index.js'
@@ -29,19 +35,23 @@ export function absencesOf({ scenario, components }: Model, nodes: readonly numb
     const struck = component.probability > 0 && component.cycle !== undefined ? struckBy(component) : []
     return struck?.length === 0 ? [] : [{ component, struck }]
   })
-  const stepsOf = ({ component: { effect, cycle }, struck }: (typeof found)[number]): Law[] => {
+  const stepsOf = ({ component: { effect, cycle }, struck }: (typeof found)[number]): Distribution[] => {
     const boots = effect.kind === 'stop' && effect.pause !== true ? struck!.map(n => scenario.nodes[n].boot) : []
-    return [...cycle!.laws.repair, ...boots.sort((a, b) => mean(a) - mean(b)).slice(-1)]
+    return [...cycle!.distributions.repair, ...boots.sort((a, b) => mean(a) - mean(b)).slice(-1)]
   }
   // The domains of one family may differ in their times. A measured distribution is long, so each is read once.
-  const [texts, numbers] = [new Map<string, number>(), new Map<Law, number>()]
-  for (const law of new Set(found.flatMap(stepsOf))) {
-    const text = JSON.stringify(law)
+  const [texts, numbers] = [new Map<string, number>(), new Map<Distribution, number>()]
+  for (const distribution of new Set(found.flatMap(stepsOf))) {
+    const text = JSON.stringify(distribution)
     if (!texts.has(text)) texts.set(text, texts.size)
-    numbers.set(law, texts.get(text)!)
+    numbers.set(distribution, texts.get(text)!)
   }
   const kinds = groupBy(found, one =>
-    [one.component.family, one.struck?.length ?? one.component.id, ...stepsOf(one).map(law => numbers.get(law))].join(),
+    [
+      one.component.family,
+      one.struck?.length ?? one.component.id,
+      ...stepsOf(one).map(distribution => numbers.get(distribution)),
+    ].join(),
   )
   return [...kinds.values()].map(alike => {
     const [{ component, struck }] = alike

@@ -1,5 +1,5 @@
 /** Stale reads and conflicts while all members are up. */
-import { mean } from '../../../base/laws/index.js'
+import { mean } from '../../../base/distributions/index.js'
 import { byText, groupBy, sum } from '../../../base/numerics/index.js'
 import {
   type Coordinator,

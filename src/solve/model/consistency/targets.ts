@@ -1,5 +1,5 @@
 /** `stale-reads` and `conflicts`, and `lost-writes` without a primary. */
-import { discreteMean } from '../../../base/laws/discrete/index.js'
+import { discreteMean } from '../../../base/distributions/discrete/index.js'
 import { expm1, sum } from '../../../base/numerics/index.js'
 import { SECOND, yearLength } from '../../../base/units/index.js'
 import { countsWrites, isAbout } from '../../../results/index.js'

@@ -5,7 +5,7 @@
  * the failures since then suffice for an outage. The service can be down only if a repair of that age or older is still
  * open, and later failures do not prolong such a repair.
  */
-import { exponential, mean, survival, variance } from '../../../base/laws/index.js'
+import { exponential, mean, survival, variance } from '../../../base/distributions/index.js'
 import { sum } from '../../../base/numerics/index.js'
 import { meanWait } from '../../../base/units/index.js'
 import { responsesOf } from '../../../scenario/index.js'

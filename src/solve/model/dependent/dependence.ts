@@ -1,5 +1,5 @@
 /** The groups of a scenario, and what they change in its components. */
-import { exponential, type Law, mean, pareto } from '../../../base/laws/index.js'
+import { type Distribution, exponential, mean, pareto } from '../../../base/distributions/index.js'
 import { sum } from '../../../base/numerics/index.js'
 import type { Scenario } from '../../../scenario/index.js'
 import type { Component, Tuning } from '../components/component.js'
@@ -27,7 +27,8 @@ export function dependentComponents(
   const queued = queuedCrews(scenario, parts)
   const cycles = new Map<string, ModeCycle>()
   const added = new Map<string, Pick<Component, 'meanWait' | 'dependence'>>()
-  const responseOf = ({ crew }: PartMode): Law => (crew !== undefined && scenario.crews![crew].response) || NO_TIME
+  const responseOf = ({ crew }: PartMode): Distribution =>
+    (crew !== undefined && scenario.crews![crew].response) || NO_TIME
   const waiting = sharedCycles()
   for (const set of dependentSets(parts, queued)) {
     const [{ modes, member }] = set
@@ -92,19 +93,22 @@ function marginalsOf({ group, counts, up, failures }: SolvedGroup, of: number) {
 }
 
 /** Returns a function that gives a cycle a wait and longer lives. Equal modes get one cycle, and are computed once. */
-function sharedCycles(): (cycle: ModeCycle, response: Law, meanWait: number, slowedBy: number) => ModeCycle {
+function sharedCycles(): (cycle: ModeCycle, response: Distribution, meanWait: number, slowedBy: number) => ModeCycle {
   const known = new Map<string, ModeCycle>()
-  return ({ laws, factors }, response, meanWait, slowedBy) => {
-    const key = JSON.stringify([laws, factors, response, meanWait, slowedBy])
+  return ({ distributions, factors }, response, meanWait, slowedBy) => {
+    const key = JSON.stringify([distributions, factors, response, meanWait, slowedBy])
     if (!known.has(key)) {
       const isResponse = meanWait === mean(response) && factors.down === 1
       const wait = isResponse ? response : waitOf(meanWait / factors.down)
-      known.set(key, cycleOf(laws.life, [...laws.repair, wait], { ...factors, up: factors.up * slowedBy }))
+      known.set(
+        key,
+        cycleOf(distributions.life, [...distributions.repair, wait], { ...factors, up: factors.up * slowedBy }),
+      )
     }
     return known.get(key)!
   }
 }
 
 /** Behind a job without a finite mean, the wait has none either. */
-const waitOf = (length: number): Law =>
+const waitOf = (length: number): Distribution =>
   length === 0 ? NO_TIME : length === Infinity ? pareto({ minimum: 1, shape: 1 }) : exponential(length)

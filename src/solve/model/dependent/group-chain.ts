@@ -1,5 +1,5 @@
 /** The Markov chain of a group. Equal parts are lumped: a state has the open jobs, and not whose they are. */
-import { mean } from '../../../base/laws/index.js'
+import { mean } from '../../../base/distributions/index.js'
 import { sum } from '../../../base/numerics/index.js'
 import { meanWait, openShare } from '../../../base/units/index.js'
 import { chainFrom, type LabelledChain, type Move } from '../../markov/index.js'

@@ -1,5 +1,5 @@
 /** Parts that depend on each other, and the solution of their chain, as plain data. */
-import type { Law } from '../../../base/laws/index.js'
+import type { Distribution } from '../../../base/distributions/index.js'
 import type { Crew, RepairNeeds, SpareStock } from '../../../scenario/index.js'
 import type { ModeCycle } from '../components/cycles.js'
 
@@ -14,7 +14,7 @@ export interface Part {
   readonly of: { readonly kind: 'node' | 'domain' | 'fault'; readonly index: number }
   readonly modes: readonly PartMode[]
   /** It follows each repair, and the part does not age meanwhile. */
-  readonly boot: Law
+  readonly boot: Distribution
   /** The standby with dormancy whose member it is, and its place there. */
   readonly member?: { readonly standby: number; readonly place: number }
 }
@@ -24,16 +24,16 @@ export interface Kind {
   /** The index of the class. */
   readonly of: number
   readonly family: string
-  readonly life: Law
+  readonly life: Distribution
   /** Failures per microsecond of a part that is up and not dormant. */
   readonly rate: number
-  readonly detect: Law
+  readonly detect: Distribution
   /** The steps that a crew does, after its response. */
-  readonly work: readonly Law[]
+  readonly work: readonly Distribution[]
   /** A factor on `detect` and `work`. */
   readonly scale: number
-  readonly boot: Law
-  readonly response: Law
+  readonly boot: Distribution
+  readonly response: Distribution
   /** Indices into the crews and stocks of the group; null if it never queues for one. */
   readonly crew: number | null
   readonly stock: number | null

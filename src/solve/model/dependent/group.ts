@@ -1,6 +1,6 @@
 /** Parts that depend on each other through a crew, a stock of spares or dormancy. */
 
-import { mean } from '../../../base/laws/index.js'
+import { mean } from '../../../base/distributions/index.js'
 import { groupBy } from '../../../base/numerics/index.js'
 import type { Hours } from '../../../base/units/index.js'
 import { nodesByMember, type Scenario, writtenServices } from '../../../scenario/index.js'
@@ -80,10 +80,19 @@ export function groupOf(
   const ownCrews = [...queued].filter(c => modes.some(({ crew }) => crew === c))
   const ownStocks = [...new Set(modes.flatMap(mode => mode.spares ?? []))]
   const kindOf = ({ family, cycle, crew, spares }: PartMode, { boot }: Part, of: number): Kind => {
-    const steps = cycle.laws.repair
+    const steps = cycle.distributions.repair
     const [detect, ...work] = steps.length === 1 ? [NO_TIME, ...steps] : steps
     return {
-      ...{ of, family, life: cycle.laws.life, rate: 1 / cycle.meanUp, detect, work, scale: cycle.factors.down, boot },
+      ...{
+        of,
+        family,
+        life: cycle.distributions.life,
+        rate: 1 / cycle.meanUp,
+        detect,
+        work,
+        scale: cycle.factors.down,
+        boot,
+      },
       response: (crew !== undefined && crews[crew].response) || NO_TIME,
       crew: crew !== undefined && queued.has(crew) ? ownCrews.indexOf(crew) : null,
       stock: spares === undefined ? null : ownStocks.indexOf(spares),
@@ -112,7 +121,7 @@ export function groupOf(
 }
 
 const timesOf = ({ modes, boot }: Part): string =>
-  JSON.stringify([boot, modes.map(({ cycle, crew, spares }) => [cycle.laws, cycle.factors, crew, spares])])
+  JSON.stringify([boot, modes.map(({ cycle, crew, spares }) => [cycle.distributions, cycle.factors, crew, spares])])
 
 /** Whether it matters to another service which members of a standby are down. */
 function servesOthers({ services }: Scenario, standby: number): boolean {

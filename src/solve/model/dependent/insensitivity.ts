@@ -4,15 +4,16 @@
  * have any distribution (the BCMP theorem).
  */
 
-import { type Law, mean } from '../../../base/laws/index.js'
+import { type Distribution, mean } from '../../../base/distributions/index.js'
 import { sum } from '../../../base/numerics/index.js'
 import { withoutColon } from '../../../results/stored-text/index.js'
 import type { Group, Kind } from './group-data.js'
 import { MOST_STAGES, meanOf, stageCountOf, type Time, workOf } from './steps.js'
 
-const stagesIn = (times: readonly Time[]): number => sum(times.map(([law]) => stageCountOf(law) ?? Infinity))
+const stagesIn = (times: readonly Time[]): number =>
+  sum(times.map(([distribution]) => stageCountOf(distribution) ?? Infinity))
 
-export const isExponential = (law: Law): boolean => stageCountOf(law) === 1
+export const isExponential = (distribution: Distribution): boolean => stageCountOf(distribution) === 1
 
 /** Whether jobs become ready in the order of their failures. */
 export const keepOrder = (kinds: readonly Kind[]): boolean =>

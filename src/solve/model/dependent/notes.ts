@@ -1,5 +1,5 @@
 /** What a solution says about crews, spares and dormancy. */
-import { mean } from '../../../base/laws/index.js'
+import { mean } from '../../../base/distributions/index.js'
 import { groupBy, sum } from '../../../base/numerics/index.js'
 import { inPercent } from '../../../base/units/index.js'
 import type { Note, SolvedService } from '../../../results/index.js'

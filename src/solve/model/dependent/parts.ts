@@ -1,5 +1,5 @@
 /** A scenario as parts that have at most one failure at a time. */
-import { constant } from '../../../base/laws/index.js'
+import { constant } from '../../../base/distributions/index.js'
 import { nodesByMember, repairSteps, type Scenario } from '../../../scenario/index.js'
 import type { Tuning } from '../components/component.js'
 import { cycleOf } from '../components/cycles.js'

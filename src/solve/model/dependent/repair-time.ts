@@ -1,13 +1,13 @@
 /** Upper bounds on the time from a failure to the end of its repair, with all waits, for any distributions. */
 import {
   constant,
+  type Distribution,
   equilibriumSurvival,
-  type Law,
   type Masses,
   mean,
   survival,
   TimeGrid,
-} from '../../../base/laws/index.js'
+} from '../../../base/distributions/index.js'
 import { gammaP, lowerBound, sum, tailsOf } from '../../../base/numerics/index.js'
 import { closedTimes, type Hours, longestClosed, WEEK } from '../../../base/units/index.js'
 import type { Group, Kind } from './group-data.js'
@@ -29,7 +29,8 @@ const MOST_LOAD = 0.98
 const fromExcess = (excess: (t: number) => number): Masses =>
   grid.of((from, to) => (excess(from) - excess(to)) / (to - from))
 
-const excessOf = (law: Law, t: number): number => mean(law) && mean(law) * equilibriumSurvival(law, t)
+const excessOf = (distribution: Distribution, t: number): number =>
+  mean(distribution) && mean(distribution) * equilibriumSurvival(distribution, t)
 
 export interface RepairTimeOptions {
   /** The microseconds of 1 on the grid. */
@@ -48,12 +49,12 @@ export function repairTails(group: Group, { unit, rates, isAnyTime }: RepairTime
   const { kinds, sizes, crews, stocks } = group
   const timeOf = (times: readonly Time[]): Masses =>
     times.reduce(
-      (all, [law, scale]) =>
-        mean(law) === 0
+      (all, [distribution, scale]) =>
+        mean(distribution) === 0
           ? all
           : grid.plus(
               all,
-              fromExcess(t => (excessOf(law, (t * unit) / scale) * scale) / unit),
+              fromExcess(t => (excessOf(distribution, (t * unit) / scale) * scale) / unit),
             ),
       grid.zero,
     )

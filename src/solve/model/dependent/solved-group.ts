@@ -1,5 +1,5 @@
 /** The long run of a group: how many parts of each kind are down together. */
-import { mean } from '../../../base/laws/index.js'
+import { mean } from '../../../base/distributions/index.js'
 import { sum } from '../../../base/numerics/index.js'
 import { longestClosed } from '../../../base/units/index.js'
 import { AnalysisLimitError } from '../../bdd/index.js'

@@ -1,5 +1,5 @@
 /** The way of a failure through a repair, as exponential stages and queues. */
-import { type Law, mean, variance } from '../../../base/laws/index.js'
+import { type Distribution, mean, variance } from '../../../base/distributions/index.js'
 import { sum } from '../../../base/numerics/index.js'
 import type { Kind } from './group-data.js'
 
@@ -29,21 +29,29 @@ export const MOST_STAGES = 16
 const MOST_VARIATION = 50
 
 /** The number of exponential stages that a distribution consists of; null for other than Erlang distributions. */
-export function stageCountOf(law: Law): number | null {
-  if (mean(law) === 0) return 0
-  if (law.kind === 'exponential' || (law.kind === 'weibull' && law.shape === 1) || mean(law) === Infinity) return 1
-  return law.kind === 'gamma' && Number.isInteger(law.shape) && law.shape <= MOST_STAGES ? law.shape : null
+export function stageCountOf(distribution: Distribution): number | null {
+  if (mean(distribution) === 0) return 0
+  if (
+    distribution.kind === 'exponential' ||
+    (distribution.kind === 'weibull' && distribution.shape === 1) ||
+    mean(distribution) === Infinity
+  )
+    return 1
+  return distribution.kind === 'gamma' && Number.isInteger(distribution.shape) && distribution.shape <= MOST_STAGES
+    ? distribution.shape
+    : null
 }
 
 /** A distribution, a factor on it, and whether it is a wait. */
-export type Time = readonly [law: Law, scale: number, isWait?: boolean]
+export type Time = readonly [distribution: Distribution, scale: number, isWait?: boolean]
 
 export const workOf = ({ response, work, scale }: Kind): Time[] => [
   [response, 1, true],
-  ...work.map((law): Time => [law, scale]),
+  ...work.map((distribution): Time => [distribution, scale]),
 ]
 
-export const meanOf = (times: readonly Time[]): number => sum(times.map(([law, scale]) => scale * mean(law)))
+export const meanOf = (times: readonly Time[]): number =>
+  sum(times.map(([distribution, scale]) => scale * mean(distribution)))
 
 /** The mean time that a part is down if its repair does not queue. */
 export const ownTimeOf = (kind: Kind): number => meanOf([[kind.detect, kind.scale], ...workOf(kind), [kind.boot, 1]])
@@ -63,8 +71,8 @@ export function stepsOf(kind: Kind, detail: Detail): Step[] {
 
 /** Their own stages if they have at most `most`. Otherwise stages with their mean, and with their variance if `fits`. */
 function stagesOf(is: Step['is'], all: readonly Time[], most: number, fits: boolean): Step[] {
-  const times = all.filter(([law]) => mean(law) > 0)
-  const counts = times.map(([law]) => stageCountOf(law) ?? Infinity)
+  const times = all.filter(([distribution]) => mean(distribution) > 0)
+  const counts = times.map(([distribution]) => stageCountOf(distribution) ?? Infinity)
   if (!counts.includes(Infinity) && sum(counts) <= most) {
     return times.flatMap((time, i) =>
       new Array(counts[i]).fill({ is, rate: counts[i] / meanOf([time]), skips: 0, waiting: Number(time[2] === true) }),
@@ -75,7 +83,7 @@ function stagesOf(is: Step['is'], all: readonly Time[], most: number, fits: bool
     return { is, rate, skips, waiting: meanOf(times.filter(time => time[2])) / whole || 0 }
   }
   if (!fits || most === 1 || whole === Infinity) return [stage(1 / whole)]
-  const variation = sum(times.map(([law, scale]) => scale * scale * variance(law))) / (whole * whole)
+  const variation = sum(times.map(([distribution, scale]) => scale * scale * variance(distribution))) / (whole * whole)
   if (variation >= 1) {
     const wide = Math.min(variation, MOST_VARIATION)
     return [stage(2 / whole, 1 - 1 / (2 * wide)), stage(1 / (wide * whole))]

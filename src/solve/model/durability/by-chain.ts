@@ -1,5 +1,5 @@
 /** The first loss by a Markov chain, where all times are exponential or consist of exponential stages. */
-import { mean } from '../../../base/laws/index.js'
+import { mean } from '../../../base/distributions/index.js'
 import { type ClusterNode, fatalLosses } from '../../../scenario/index.js'
 import { AnalysisLimitError } from '../../bdd/index.js'
 import { absorptionOverTime, type Chain, chainFrom, meanTimeToAbsorption } from '../../markov/index.js'

@@ -2,7 +2,7 @@
  * The chance of a loss in a year, from the rate at which erasures begin one. That rate follows from the states of the
  * pools at each time. All beginnings give an upper bound, and those that no other follows at once a lower one.
  */
-import { type Law, survival } from '../../../base/laws/index.js'
+import { type Distribution, survival } from '../../../base/distributions/index.js'
 import { expm1, log1p, sum } from '../../../base/numerics/index.js'
 import { fatalLosses } from '../../../scenario/index.js'
 import type { Counts } from '../shocks/counts.js'
@@ -127,15 +127,22 @@ export function byFrequency(store: DataStore, pools: Pools, spend: Spend): LossC
   return { low, value, high, shardsLost: Math.min(value, -expm1(-total.mean)), rate, causes }
 }
 
-const isRandom = ({ kind }: Law): boolean => kind !== 'constant'
+const isRandom = ({ kind }: Distribution): boolean => kind !== 'constant'
 
 /** A year, a quarter of it, and so on. */
 const quarters = (year: number): number[] => [1, 2, 4, 16, 64, 256, 1024, 4096].map(part => year / part)
 
 /** At most the chance that the erasures of a loss last until a later given time. */
-function chanceToMeet(rebuilds: readonly Law[], given: readonly number[], time: number, fatal: number): number {
+function chanceToMeet(
+  rebuilds: readonly Distribution[],
+  given: readonly number[],
+  time: number,
+  fatal: number,
+): number {
   const next = given.find(at => at > time)
-  return next === undefined ? 0 : Math.min(1, fatal * Math.max(...rebuilds.map(law => survival(law, next - time))))
+  return next === undefined
+    ? 0
+    : Math.min(1, fatal * Math.max(...rebuilds.map(distribution => survival(distribution, next - time))))
 }
 
 interface Look {

@@ -1,5 +1,5 @@
 /** The failures and faults that erase the holders of a service's data, in the first year. */
-import { cdf, coefficientOfVariation, constant, type Law, mean } from '../../../base/laws/index.js'
+import { cdf, coefficientOfVariation, constant, type Distribution, mean } from '../../../base/distributions/index.js'
 import { longestClosed, yearLength } from '../../../base/units/index.js'
 import {
   type Crew,
@@ -20,7 +20,9 @@ import type { FailingPart } from '../components/component.js'
 import type { Model } from '../model.js'
 
 /** When erasures begin: after each up time, or at given times. A shock does not wait for its victims. */
-export type Onset = { readonly life: Law } | { readonly times: readonly number[]; readonly probability: number }
+export type Onset =
+  | { readonly life: Distribution }
+  | { readonly times: readonly number[]; readonly probability: number }
 
 export interface Erasure {
   /** The id and the family of its component. */
@@ -33,7 +35,7 @@ export interface Erasure {
   readonly members: readonly number[]
   readonly onset: Onset
   /** The steps of the rebuild that take time, with the response of a crew but without waits. */
-  readonly steps: readonly Law[]
+  readonly steps: readonly Distribution[]
   /** Of a shock: its victims among all the nodes that it names, and their number. */
   readonly shock?: { readonly hits: Victims; readonly named: number }
   /** Whether it also strikes a part that is down. */
@@ -41,7 +43,7 @@ export interface Erasure {
   /** Present if its rebuilds may queue for a crew that has no other work. */
   readonly crew?: Crew
   /** With a crew that is not always ready for it: steps of work that are at least as long as what that does. */
-  readonly atWorst?: readonly Law[]
+  readonly atWorst?: readonly Distribution[]
   /** Waits without a formula, as a plural noun. */
   readonly waits?: string
   /** Why `onset` is only an estimate, as a plural noun. */
@@ -111,7 +113,7 @@ export function storeOf({ written: scenario, layout }: Model, s: number): DataSt
 interface Written {
   readonly erasure: Erasure
   readonly needs: RepairNeeds & { readonly page?: PageWait }
-  readonly detect: Law
+  readonly detect: Distribution
 }
 
 function withWaits({ nodes, domains, faults, services, crews = [] }: Model['scenario'], all: Written[]): Erasure[] {
@@ -128,7 +130,7 @@ function withWaits({ nodes, domains, faults, services, crews = [] }: Model['scen
   return all.map(({ erasure, needs: { crew: c, spares, page }, detect }) => {
     const crew = c === undefined ? undefined : crews[c]
     const known = page === undefined ? erasure.steps : erasure.steps.slice(1)
-    const steps = [crew?.response ?? constant(0), ...known].filter(law => mean(law) > 0)
+    const steps = [crew?.response ?? constant(0), ...known].filter(distribution => mean(distribution) > 0)
     if (page !== undefined || spares !== undefined)
       return { ...erasure, steps, waits: page === undefined ? 'waits for spares' : 'waits for a page' }
     if (crew === undefined) return { ...erasure, steps }
@@ -143,13 +145,13 @@ export const waitsFor = ({ id }: { readonly id: string }): string => `waits for 
 /** Up times must be spread widely enough for a quadrature over the year. */
 const SMOOTH = { kinds: ['weibull', 'gamma', 'lognormal', 'uniform', 'pareto'], variation: 0.1, lives: 8 }
 
-function afterLives(life: Law, year: number): Pick<Erasure, 'onset' | 'rough'> {
-  const isSmooth = (law: Law): boolean =>
-    law.kind === 'mixture'
-      ? law.parts.every(part => part.law.kind === 'exponential' || isSmooth(part.law))
-      : SMOOTH.kinds.includes(law.kind) &&
-        !(coefficientOfVariation(law) < SMOOTH.variation) &&
-        mean(law) * SMOOTH.lives >= year
+function afterLives(life: Distribution, year: number): Pick<Erasure, 'onset' | 'rough'> {
+  const isSmooth = (distribution: Distribution): boolean =>
+    distribution.kind === 'mixture'
+      ? distribution.parts.every(part => part.law.kind === 'exponential' || isSmooth(part.law))
+      : SMOOTH.kinds.includes(distribution.kind) &&
+        !(coefficientOfVariation(distribution) < SMOOTH.variation) &&
+        mean(distribution) * SMOOTH.lives >= year
   if (life.kind === 'exponential' || cdf(life, year - 1) === 0 || isSmooth(life)) return { onset: { life } }
   return roughly(Math.min(mean(life), year / cdf(life, year)), 'up times that are not exponential')
 }
@@ -170,14 +172,19 @@ function onsetOf({ id, when, probability = 1, hits, duration }: Fault, year: num
     if (recurs === undefined) return regularly(year / times.length, () => times)
     return regularly(recurs.every / recurs.first.length, () => occurrencesOf(recurs, year))
   }
-  const { law, hours } = when
-  if (hours !== undefined) return roughly(mean(law) / probability, rough)
-  if (law.kind === 'exponential' || cdf(law, year - 1) === 0) return { onset: { life: thinned(law, probability) } }
-  if (law.kind === 'constant' && (hits !== undefined || (duration.kind === 'constant' && probability === 1))) {
-    const every = law.value + (hits === undefined ? mean(duration) : 0)
-    return regularly(every, () => Array.from({ length: Math.ceil(year / every) }, (_, i) => law.value + i * every))
+  const { law: distribution, hours } = when
+  if (hours !== undefined) return roughly(mean(distribution) / probability, rough)
+  if (distribution.kind === 'exponential' || cdf(distribution, year - 1) === 0)
+    return { onset: { life: thinned(distribution, probability) } }
+  if (distribution.kind === 'constant' && (hits !== undefined || (duration.kind === 'constant' && probability === 1))) {
+    const every = distribution.value + (hits === undefined ? mean(duration) : 0)
+    return regularly(every, () =>
+      Array.from({ length: Math.ceil(year / every) }, (_, i) => distribution.value + i * every),
+    )
   }
-  return hits === undefined && probability === 1 ? afterLives(law, year) : roughly(mean(law) / probability, rough)
+  return hits === undefined && probability === 1
+    ? afterLives(distribution, year)
+    : roughly(mean(distribution) / probability, rough)
 }
 
 /** The stores of the single copysets of a fixed placement. */

@@ -1,5 +1,5 @@
 /** A part that is down does not age, and a shock spares a crashed node. The formulas ignore both, which adds losses. */
-import { cdf, mean, survival, survivalQuantile } from '../../../base/laws/index.js'
+import { cdf, mean, survival, survivalQuantile } from '../../../base/distributions/index.js'
 import { sum } from '../../../base/numerics/index.js'
 import { natureOf, nodesStruck, shareHit } from '../../../scenario/index.js'
 import type { Model } from '../model.js'

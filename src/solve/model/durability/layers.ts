@@ -2,7 +2,7 @@
  * How many of some equal units an erasure keeps erased, over time. A unit counts as erased while any erasure that
  * struck it lasts, so the figures are at least the true ones: a part that is down does not fail again.
  */
-import { equilibriumCdf, type Law, mean, survival } from '../../../base/laws/index.js'
+import { type Distribution, equilibriumCdf, mean, survival } from '../../../base/distributions/index.js'
 import { expm1, sum } from '../../../base/numerics/index.js'
 import { addTo, amongRest, binomialCounts, type Counts, NEGLIGIBLE, trimmed, victimsLeft } from '../shocks/counts.js'
 import { unionOf } from '../shocks/victims-down.js'
@@ -12,7 +12,7 @@ import { lengthsOf, longestOf, pointsUntil, renewalsOf, totalOfSteps, valuesOf }
 /** The events of an erasure. */
 export interface Trigger {
   readonly erasure: Erasure
-  readonly rebuild: Law
+  readonly rebuild: Distribution
   /** The number of units that one event strikes, at random. */
   readonly struck: Counts
   /** Events per microsecond; 0 for those at given times. */
@@ -108,7 +108,7 @@ function amongUnits({ shock }: Erasure, units: number, left: number): Counts {
 }
 
 /** The shocks of a Poisson process that have victims left are a Poisson number. Their mean grows with the time. */
-function ofShocks(erasure: Erasure, rebuild: Law, units: number, spend: Spend): Layer['countsAt'] {
+function ofShocks(erasure: Erasure, rebuild: Distribution, units: number, spend: Spend): Layer['countsAt'] {
   const rate = 'life' in erasure.onset ? 1 / mean(erasure.onset.life) : 0
   const edges = lengthsOf(rebuild)
   const last = Math.max(...edges)

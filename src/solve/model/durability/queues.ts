@@ -1,5 +1,5 @@
 /** Equal nodes whose rebuilds wait for a crew, and the Markov chain of their number. */
-import { type Law, mean } from '../../../base/laws/index.js'
+import { type Distribution, mean } from '../../../base/distributions/index.js'
 import { expm1, pow, sum, tailsOf } from '../../../base/numerics/index.js'
 import type { Move } from '../../markov/index.js'
 import { addTo, amongRest, binomialCounts, type Counts, NEGLIGIBLE, poisson, trimmed } from '../shocks/counts.js'
@@ -89,7 +89,7 @@ function fromEmpty(moves: (erased: number) => Move<number>[], pace: number, spen
  * The long run of one person with any distribution of work. The numbers that rebuilds leave behind are a Markov chain,
  * and each number is left upwards as often as it is reached from above.
  */
-function oneAtATime(steps: readonly Law[], rate: number, units: number, spend: Spend): Counts {
+function oneAtATime(steps: readonly Distribution[], rate: number, units: number, spend: Spend): Counts {
   const lengths = steps.map(valuesOf)
   const during = (before: Counts, values: (typeof lengths)[number]): Counts => {
     const after: number[] = []

@@ -2,30 +2,30 @@
 import {
   cdf,
   constant,
+  type Distribution,
   empirical,
   equilibriumSurvival,
-  type Law,
   mean,
   representatives,
   shifted,
   survivalQuantile,
   variance,
-} from '../../../base/laws/index.js'
+} from '../../../base/distributions/index.js'
 import { sum } from '../../../base/numerics/index.js'
 import { LEVELS, QUADRATURE } from '../shocks/victims-down.js'
 
 const SLICES = 64
 
 /** The sum of some steps. With several random ones it has their mean, and nearly their distribution. */
-export function totalOfSteps(steps: readonly Law[]): Law {
-  const fixed = sum(steps.map(law => (law.kind === 'constant' ? law.value : 0)))
+export function totalOfSteps(steps: readonly Distribution[]): Distribution {
+  const fixed = sum(steps.map(distribution => (distribution.kind === 'constant' ? distribution.value : 0)))
   const random = steps.filter(({ kind }) => kind !== 'constant')
   if (random.length === 0) return constant(fixed)
-  const both = (a: Law, b: Law): Law => {
-    const [first, second] = [a, b].map(law => representatives(law, SLICES))
+  const both = (a: Distribution, b: Distribution): Distribution => {
+    const [first, second] = [a, b].map(distribution => representatives(distribution, SLICES))
     return empirical(first.flatMap(x => second.map(y => x + y)))
   }
-  return shifted(random.find(law => mean(law) === Infinity) ?? random.reduce(both), fixed)
+  return shifted(random.find(distribution => mean(distribution) === Infinity) ?? random.reduce(both), fixed)
 }
 
 export interface Point {
@@ -43,27 +43,27 @@ export function pointsUntil(end: number, edges: readonly number[]): Point[] {
 }
 
 /** The lengths that a distribution exceeds with these probabilities. */
-export const lengthsOf = (law: Law, levels: readonly number[] = LEVELS): number[] =>
-  levels.map(level => survivalQuantile(law, level))
+export const lengthsOf = (distribution: Distribution, levels: readonly number[] = LEVELS): number[] =>
+  levels.map(level => survivalQuantile(distribution, level))
 
 /** A quadrature for means over a distribution. */
-export const valuesOf = (law: Law): Point[] =>
-  law.kind === 'constant'
-    ? [{ at: law.value, weight: 1 }]
-    : pointsUntil(1, LEVELS).map(({ at, weight }) => ({ at: survivalQuantile(law, at), weight }))
+export const valuesOf = (distribution: Distribution): Point[] =>
+  distribution.kind === 'constant'
+    ? [{ at: distribution.value, weight: 1 }]
+    : pointsUntil(1, LEVELS).map(({ at, weight }) => ({ at: survivalQuantile(distribution, at), weight }))
 
 /** At least the mean time until all of so many rebuilds have ended, whatever their ages. */
-export function longestOf(law: Law, count: number): number {
-  const length = mean(law)
-  if (law.kind === 'constant' || length === Infinity) return length
-  const usual = survivalQuantile(law, 1 / Math.max(2, count))
+export function longestOf(distribution: Distribution, count: number): number {
+  const length = mean(distribution)
+  if (distribution.kind === 'constant' || length === Infinity) return length
+  const usual = survivalQuantile(distribution, 1 / Math.max(2, count))
   // A rebuild that is found under way is more likely a long one.
-  const bias = Math.max(1, (1 + variance(law) / (length * length)) / 2)
-  return bias * (usual + count * length * equilibriumSurvival(law, usual))
+  const bias = Math.max(1, (1 + variance(distribution) / (length * length)) / 2)
+  return bias * (usual + count * length * equilibriumSurvival(distribution, usual))
 }
 
 /** Returns the mean number of failures of a new part by a time within a year, if repairs take no time. */
-export function renewalsOf(life: Law, year: number): (time: number) => number {
+export function renewalsOf(life: Distribution, year: number): (time: number) => number {
   if (life.kind === 'exponential') return time => Math.max(0, time) / life.mean
   const step = year / SLICES
   const all = [0]

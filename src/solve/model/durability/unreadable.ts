@@ -3,7 +3,7 @@
  * rebuilt stripe by stripe, so a bad sector matters only when exactly n − k holders are erased. That rebuild reads the k
  * others, and fails with the chance 1 − (1 − u)^k.
  */
-import { coefficientOfVariation, mean } from '../../../base/laws/index.js'
+import { coefficientOfVariation, mean } from '../../../base/distributions/index.js'
 import { expm1, log1p, pow, sum } from '../../../base/numerics/index.js'
 import { absorptionOverTime, chainFrom, meanTimeToAbsorption } from '../../markov/index.js'
 import type { LossChance } from './by-frequency.js'
@@ -51,7 +51,7 @@ export function withUnreadable(
   const fails = anyOf(needs, unreadable[0])
   const array = { disks, spare: disks - needs, life: onset.life.mean, rebuild, fails }
   const isMarkov = steps.length === 1 && steps[0].kind === 'exponential'
-  const isLight = steps.every(law => coefficientOfVariation(law) <= 1)
+  const isLight = steps.every(distribution => coefficientOfVariation(distribution) <= 1)
   const each = isMarkov ? byChain(array, year) : byRate(array, year, isLight)
   const count = copysets?.length ?? 1
   // The rate leaves out the losses by erasures alone, which count unless the rebuild before them has failed already.

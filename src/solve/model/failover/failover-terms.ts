@@ -1,6 +1,6 @@
 import { detectorFor } from '../../../algorithms/detectors/index.js'
 import { type BuiltInKind, meanToFailedCheck } from '../../../algorithms/protocols/index.js'
-import { type Law, mean, quantile, survivalQuantile } from '../../../base/laws/index.js'
+import { type Distribution, mean, quantile, survivalQuantile } from '../../../base/distributions/index.js'
 import { pow } from '../../../base/numerics/index.js'
 import { SECOND } from '../../../base/units/index.js'
 import { type BuiltInRedundancy, type Monitor, meanLearning, type OwnRedundancy } from '../../../scenario/index.js'
@@ -93,7 +93,7 @@ function expiringLock(
 }
 
 /** A member waits for a timeout, and then needs a promise and an acceptance from a quorum. */
-function twoPhases(timeout: Law, heartbeat: number, { latency, sync, rivals }: Members): FailoverTerms {
+function twoPhases(timeout: Distribution, heartbeat: number, { latency, sync, rivals }: Members): FailoverTerms {
   if (spread(timeout) < 20 * latency) return 'timeouts are so close to each other that ballots collide'
   return [
     { what: 'the first timeout', mean: meanLeast(timeout, rivals) - heartbeat / 2 + latency },
@@ -111,11 +111,12 @@ function meanNotice({ heartbeat, detector }: Monitor, latency: number): number |
 const STEPS = 512
 
 /** E[minimum of k independent draws], by the midpoint rule over its quantiles. */
-function meanLeast(law: Law, k: number): number {
-  if (law.kind === 'constant') return law.value
+function meanLeast(distribution: Distribution, k: number): number {
+  if (distribution.kind === 'constant') return distribution.value
   let sum = 0
-  for (let i = 0; i < STEPS; i++) sum += survivalQuantile(law, pow(1 - (i + 0.5) / STEPS, 1 / k))
+  for (let i = 0; i < STEPS; i++) sum += survivalQuantile(distribution, pow(1 - (i + 0.5) / STEPS, 1 / k))
   return sum / STEPS
 }
 
-const spread = (law: Law): number => (law.kind === 'constant' ? 0 : quantile(law, 0.9) - quantile(law, 0.1))
+const spread = (distribution: Distribution): number =>
+  distribution.kind === 'constant' ? 0 : quantile(distribution, 0.9) - quantile(distribution, 0.1)

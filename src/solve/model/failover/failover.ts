@@ -1,5 +1,5 @@
 import { mistakeRate, protocolFor, type Silence } from '../../../algorithms/protocols/index.js'
-import { type Law, mean, quantile, survival } from '../../../base/laws/index.js'
+import { type Distribution, mean, quantile, survival } from '../../../base/distributions/index.js'
 import {
   classOfDomains,
   type FaultNature,
@@ -27,7 +27,7 @@ import { type Stall, stallsOfStrikes, withAwaitedReplicas } from '../replication
 import type { Layout } from '../structure/layout.js'
 import type { DelaysOf, ManualDowntime } from './delays.js'
 import { protocolTerms } from './failover-terms.js'
-import { type HandOverDowntime, handOverLaw, handOversOf, Warned } from './hand-overs.js'
+import { type HandOverDowntime, handOverDistribution, handOversOf, Warned } from './hand-overs.js'
 import { faultsOnLeader, faultsOnMembers, type LeaderFault } from './leader-faults.js'
 import { downtimeOf, type LeaderLosses, Leadership } from './leadership.js'
 import { type Succession, successionOf } from './succession.js'
@@ -131,7 +131,7 @@ export function failoverOf(
   const whole = factor * terms.reduce((sum, term) => sum + term.mean, 0)
   const rest = factor * prompt.slice(1).reduce((sum, term) => sum + term.mean, 0)
   const silence = silenceOf(service)
-  const handOver = handOverLaw(service, rest, factor)
+  const handOver = handOverDistribution(service, rest, factor)
   const written = writtenIndex(scenario, s)
   const rules = withAwaitedReplicas(successionOf(service), scenario.services[written])
   const succession = withHandOver(
@@ -318,7 +318,7 @@ function lateTimers({ nodes }: Scenario, { members }: Service): Terms {
   return late === 0 ? [] : [{ what: 'late timers', mean: late }]
 }
 
-const nothing: Law = { kind: 'constant', value: 0 }
+const nothing: Distribution = { kind: 'constant', value: 0 }
 
 function meanLatency(scenario: Scenario, layout: Layout, members: readonly number[]): number {
   const links = linksBetween(scenario, layout, members)

@@ -1,6 +1,6 @@
 /** Preventive failover: what warnings and false alarms do to the losses of a leader. */
 
-import { constant, type Law, mean, quantile, survival } from '../../../base/laws/index.js'
+import { constant, type Distribution, mean, quantile, survival } from '../../../base/distributions/index.js'
 import { exp, expm1, sum } from '../../../base/numerics/index.js'
 import { type FailureWarning, handOverOf, type Scenario, type Service, warningsOf } from '../../../scenario/index.js'
 import type { Component } from '../components/component.js'
@@ -23,7 +23,7 @@ export interface HandOverDowntime {
 }
 
 /** The time of a hand-over. A transfer of leadership skips the detection, and takes the `rest` of a failover. */
-export function handOverLaw(service: Service, rest: number, factor: number): Law {
+export function handOverDistribution(service: Service, rest: number, factor: number): Distribution {
   const [own, { redundancy }] = [handOverOf(service), service]
   if (own === null) return constant(rest)
   // Faster failovers have a faster promotion, which is also the default of a hand-over.
@@ -51,7 +51,7 @@ const warningOf = (scenario: Scenario, component: Component): FailureWarning | u
 const STEPS = 512
 
 /** The chance that a hand-over ends before the failure. */
-function chanceInTime(handOver: Law, lead: Law): number {
+function chanceInTime(handOver: Distribution, lead: Distribution): number {
   if (handOver.kind === 'constant') return survival(lead, handOver.value)
   if (lead.kind === 'constant') return 1 - survival(handOver, lead.value)
   let late = 0
@@ -87,7 +87,7 @@ export class Warned {
     scenario: Scenario,
     service: Service,
     { candidates, catchUp }: { readonly candidates: readonly number[]; readonly catchUp: number },
-    handOver: Law,
+    handOver: Distribution,
     faults: readonly LeaderFault[],
   ) {
     this.#scenario = scenario
@@ -162,7 +162,7 @@ export class Warned {
   }
 }
 
-function announced(fault: LeaderFault, warning: FailureWarning | undefined, handOver: Law): LeaderFault {
+function announced(fault: LeaderFault, warning: FailureWarning | undefined, handOver: Distribution): LeaderFault {
   if (warning === undefined) return fault
   const { share, lead } = warning
   const length = Math.min(mean(handOver), mean(lead))

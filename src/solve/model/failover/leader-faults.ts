@@ -1,5 +1,5 @@
 import { isQuorum } from '../../../algorithms/quorum/index.js'
-import { mean } from '../../../base/laws/index.js'
+import { mean } from '../../../base/distributions/index.js'
 import { firstQuorums, leaderStruck, natureOf, type Scenario, type Service, thinned } from '../../../scenario/index.js'
 import type { Component, Effect } from '../components/component.js'
 import { componentsNear } from '../components/components-by-node.js'

@@ -2,7 +2,7 @@
 import type { Scenario, Service } from '../../../scenario/index.js'
 import type { Component } from '../components/component.js'
 import { unknownLeader } from './failover.js'
-import { handOverLaw, Warned } from './hand-overs.js'
+import { handOverDistribution, Warned } from './hand-overs.js'
 import { faultsOnMembers } from './leader-faults.js'
 import { type LeaderLosses, Leadership } from './leadership.js'
 import { successionOf } from './succession.js'
@@ -38,7 +38,7 @@ export function ratesWithWarnings(
 ): Pick<LeaderLosses, 'rate' | 'warned' | 'alarms'> {
   const succession = successionOf(service)
   const strikes = faultsOnMembers(service, succession.candidates, components)
-  const warned = new Warned(scenario, service, succession, handOverLaw(service, 0, 1), strikes)
+  const warned = new Warned(scenario, service, succession, handOverDistribution(service, 0, 1), strikes)
   const leadership = new Leadership(succession, { notice: 0, rest: 0, period: 0 }, warned.faults)
   const all =
     isMoved || unknownLeader(succession, warned.faults) ? leadership.each : [leadership.over(scenario.horizon)]

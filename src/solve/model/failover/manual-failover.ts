@@ -8,7 +8,7 @@
  * same opening, the right side is the estimate.
  */
 
-import { type Law, mean } from '../../../base/laws/index.js'
+import { type Distribution, mean } from '../../../base/distributions/index.js'
 import { sum } from '../../../base/numerics/index.js'
 import { longestClosed } from '../../../base/units/index.js'
 import {
@@ -60,7 +60,7 @@ export function withManual(
   const arrived = manual.crew === undefined ? automatic.estimate : inOrder(personTimesOf(scenario, manual, 0)!)
   const { hours, onCall } = scenario.crews?.[manual.crew ?? -1] ?? {}
   const { faster, slower } = onCall ? responsesOf(onCall) : {}
-  const timesWith = (opening: Opening, response?: Law): readonly Delay[] =>
+  const timesWith = (opening: Opening, response?: Distribution): readonly Delay[] =>
     (hours ?? onCall) === undefined ? times : (personTimesOf(scenario, manual, factor, opening, response) ?? NEVER)
   const [quick, earliest] = [timesWith('random', faster), timesWith('now', faster)]
   const [slow, latest] = [timesWith('random', slower), timesWith('latest', slower)]

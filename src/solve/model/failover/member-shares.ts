@@ -1,5 +1,5 @@
 /** How far the partial outages of a service of services depend on what the fault tree assumes of its members. */
-import { mean } from '../../../base/laws/index.js'
+import { mean } from '../../../base/distributions/index.js'
 import { sum } from '../../../base/numerics/index.js'
 import { needsAll } from '../../../scenario/index.js'
 import type { Model } from '../model.js'

@@ -4,7 +4,7 @@
  * the structure function.
  */
 
-import { mean } from '../../../base/laws/index.js'
+import { mean } from '../../../base/distributions/index.js'
 import { exp, expm1, sum } from '../../../base/numerics/index.js'
 import { horizonOf, meanLearning, type NestedStandby } from '../../../scenario/index.js'
 import { type Component, failoverFactor } from '../components/component.js'

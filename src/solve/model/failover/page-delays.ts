@@ -1,5 +1,5 @@
 /** Repairs that wait for a page. Formulas take the delay of each failure alone, and bounds allow for any other. */
-import { constant, mean } from '../../../base/laws/index.js'
+import { constant, mean } from '../../../base/distributions/index.js'
 import { sum } from '../../../base/numerics/index.js'
 import { formatRounded } from '../../../base/units/index.js'
 import type { Note } from '../../../results/index.js'

@@ -1,6 +1,6 @@
 /** The time that a person needs for a failover, and how the time of the week ties it to a failure. */
 
-import { mean, quantile, representatives } from '../../../base/laws/index.js'
+import { mean, quantile, representatives } from '../../../base/distributions/index.js'
 import { groupBy, log, sum } from '../../../base/numerics/index.js'
 import { closedTimes, type Hours, longestClosed, meanWait, openShare, WEEK } from '../../../base/units/index.js'
 import { type Crew, type Fault, type ManualFailover, responsesOf, type Scenario } from '../../../scenario/index.js'
@@ -114,11 +114,11 @@ export function weeklyTiesOf(
 export function personTimeOf({ crews = [], faults }: Scenario, { time, crew = -1 }: ManualFailover, isNested: boolean) {
   const { hours, onCall, response: usual } = crews[crew] ?? {}
   const response = onCall === undefined ? usual : responsesOf(onCall).slower
-  const laws = response === undefined ? [time] : [time, response]
+  const distributions = response === undefined ? [time] : [time, response]
   const mayBeTimed = faults.some(fault => isTimed(fault) && (isNested || fault.effect.kind !== 'errors'))
   const longest = hours === undefined ? 0 : longestClosed(hours)
   return {
-    usual: sum(laws.map(mean)) + (hours === undefined || mayBeTimed ? longest : meanWait(hours)),
-    long: sum(laws.map(law => Math.max(mean(law), quantile(law, 0.99)))) + longest,
+    usual: sum(distributions.map(mean)) + (hours === undefined || mayBeTimed ? longest : meanWait(hours)),
+    long: sum(distributions.map(distribution => Math.max(mean(distribution), quantile(distribution, 0.99)))) + longest,
   }
 }

@@ -5,7 +5,7 @@
  */
 
 import type { BuiltInConfig, BuiltInKind } from '../../../algorithms/protocols/index.js'
-import { mean } from '../../../base/laws/index.js'
+import { mean } from '../../../base/distributions/index.js'
 import { isProtocol, writtenIndex } from '../../../scenario/index.js'
 import type { Model } from '../model.js'
 import { awaitingOf } from '../replication/awaited.js'

@@ -1,6 +1,6 @@
 import { ADDRESS_OWNER, type BuiltInKind, meanToFailedCheck, resumesLock } from '../../../algorithms/protocols/index.js'
 import { membersOf } from '../../../algorithms/quorum/index.js'
-import { mean } from '../../../base/laws/index.js'
+import { mean } from '../../../base/distributions/index.js'
 import {
   type BuiltInRedundancy,
   firstQuorums,

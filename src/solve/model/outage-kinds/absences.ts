@@ -1,5 +1,5 @@
 /** The machines that operations take away for a while. A failure in that time meets less redundancy. */
-import { constant, mean, shifted } from '../../../base/laws/index.js'
+import { constant, mean, shifted } from '../../../base/distributions/index.js'
 import { groupBy, sum } from '../../../base/numerics/index.js'
 import {
   type Fault,

@@ -1,6 +1,6 @@
 /** Faults at given times that happen by chance. A trial may not show them, as it may not show a random failure. */
 
-import { exponential, mean } from '../../../base/laws/index.js'
+import { exponential, mean } from '../../../base/distributions/index.js'
 import { sweep } from '../../../base/numerics/index.js'
 import { type Fault, isUncertain, type Scenario } from '../../../scenario/index.js'
 import type { Component, Effect } from '../components/component.js'
@@ -18,8 +18,8 @@ export function withRandomTimes(scenario: Scenario): Scenario {
     const count = probability * when.times.filter(time => time < horizon).length
     if (count === 0) return fault
     const between = horizon / count
-    const law = exponential(Math.max(between - mean(duration), (1 - probability) * between))
-    return { ...fault, when: { kind: 'law', law }, probability: 1 }
+    const distribution = exponential(Math.max(between - mean(duration), (1 - probability) * between))
+    return { ...fault, when: { kind: 'law', law: distribution }, probability: 1 }
   })
   return faults.every((fault, f) => fault === scenario.faults[f]) ? scenario : { ...scenario, faults }
 }

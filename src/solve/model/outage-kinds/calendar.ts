@@ -1,5 +1,5 @@
 /** What trials may lack of faults that follow the calendar. */
-import { constant, exponential, type Law, mean } from '../../../base/laws/index.js'
+import { constant, type Distribution, exponential, mean } from '../../../base/distributions/index.js'
 import { type Hours, openShare, openTimeUntil } from '../../../base/units/index.js'
 import { type Fault, rateOf, type Scenario, type Timetable } from '../../../scenario/index.js'
 import { asRenewal, type CalendarFault } from '../calendar/calendar-faults.js'
@@ -9,12 +9,16 @@ import { concentrationOf } from '../calendar/calendar-states.js'
 const SAME = 1e-3
 
 /** The life of a fault that supplies the occurrences which a trial lacks of the long run. Null if it lacks none. */
-function lifeFor(lacking: number, rate: number, duration: Law): Law | null {
+function lifeFor(lacking: number, rate: number, duration: Distribution): Distribution | null {
   return lacking > SAME * rate ? constant(Math.max(1, 1 / lacking - mean(duration))) : null
 }
 
 /** The same for recurring times. One that the horizon cuts off counts in part. */
-export function lifeBeyondTrials({ times, recurs }: Timetable, duration: Law, horizon: number): Law | null {
+export function lifeBeyondTrials(
+  { times, recurs }: Timetable,
+  duration: Distribution,
+  horizon: number,
+): Distribution | null {
   if (recurs === undefined) return null
   const length = mean(duration)
   const seen = times.reduce((sum, time) => sum + (time + length <= horizon ? 1 : (horizon - time) / length), 0)
@@ -27,10 +31,16 @@ export function lifeBeyondTrials({ times, recurs }: Timetable, duration: Law, ho
  */
 export function faultsBeyondTrials({ faults, horizon }: Scenario): Fault[] {
   return faults.flatMap(fault => {
-    const law = fault.when.kind === 'at' ? lifeBeyondTrials(fault.when, fault.duration, horizon) : null
-    return law === null
+    const distribution = fault.when.kind === 'at' ? lifeBeyondTrials(fault.when, fault.duration, horizon) : null
+    return distribution === null
       ? []
-      : [{ ...fault, id: fault.id + BEYOND_TRIALS, when: { kind: 'law', law: exponential(mean(law)) } as const }]
+      : [
+          {
+            ...fault,
+            id: fault.id + BEYOND_TRIALS,
+            when: { kind: 'law', law: exponential(mean(distribution)) } as const,
+          },
+        ]
   })
 }
 

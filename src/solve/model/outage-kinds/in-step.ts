@@ -1,5 +1,5 @@
-import { mean } from '../../../base/laws/index.js'
-import { meanRepair, type RenewalCycle } from '../../../base/laws/renewal/index.js'
+import { mean } from '../../../base/distributions/index.js'
+import { meanRepair, type RenewalCycle } from '../../../base/distributions/renewal/index.js'
 import { type Component, type Effect, errorsOf, isOfShock } from '../components/component.js'
 import type { Ageing } from './within-horizon.js'
 

@@ -1,5 +1,5 @@
 import { redisShardsOf } from '../../../algorithms/protocols/index.js'
-import { mean } from '../../../base/laws/index.js'
+import { mean } from '../../../base/distributions/index.js'
 import {
   handOverOf,
   hasSwitchovers,

@@ -1,5 +1,5 @@
 /** Kinds of outages of services with redundant services as members. Counting does not cover what those share. */
-import { mean, quantile } from '../../../base/laws/index.js'
+import { mean, quantile } from '../../../base/distributions/index.js'
 import { groupBy, sum } from '../../../base/numerics/index.js'
 import { horizonOf, meanLearning, type Scenario, type Service } from '../../../scenario/index.js'
 import { AnalysisLimitError } from '../../bdd/index.js'

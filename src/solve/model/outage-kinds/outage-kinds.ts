@@ -1,4 +1,4 @@
-import { longRepair } from '../../../base/laws/renewal/index.js'
+import { longRepair } from '../../../base/distributions/renewal/index.js'
 import {
   type Fault,
   hasLeader,

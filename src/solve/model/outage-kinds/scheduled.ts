@@ -1,4 +1,4 @@
-import { mean } from '../../../base/laws/index.js'
+import { mean } from '../../../base/distributions/index.js'
 import type { Scenario } from '../../../scenario/index.js'
 import type { Component } from '../components/component.js'
 import { faultEffect } from '../components/fault-effect.js'

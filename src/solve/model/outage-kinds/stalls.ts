@@ -1,5 +1,5 @@
 /** Outages in which enough members are up, and a primary waits for one that has left or is not ready. */
-import { constant, mean, quantile } from '../../../base/laws/index.js'
+import { constant, mean, quantile } from '../../../base/distributions/index.js'
 import { nodesByMember, type Replication, refusesStale, type Scenario, writtenIndex } from '../../../scenario/index.js'
 import { awaitingOf, resyncOf } from '../replication/awaited.js'
 import { type OutageKind, variantOf } from './outage-kind.js'

@@ -1,4 +1,4 @@
-import { constant, type Law, mean } from '../../../base/laws/index.js'
+import { constant, type Distribution, mean } from '../../../base/distributions/index.js'
 import { sum } from '../../../base/numerics/index.js'
 import {
   type ClusterNode,
@@ -39,11 +39,11 @@ export function uncontrolled(scenario: Scenario): Scenario {
   }
 }
 
-function withRestart(law: Law, kind: FaultEffect['kind'], node: ClusterNode): Law {
+function withRestart(distribution: Distribution, kind: FaultEffect['kind'], node: ClusterNode): Distribution {
   const own = node.process
-  if (own === undefined || !strikesProcess(kind) || natureOf(kind) !== 'stop') return law
-  const length = mean(law) + mean(own.start) + (own.supervisor?.delay ?? 0)
-  return Number.isFinite(length) ? constant(length) : law
+  if (own === undefined || !strikesProcess(kind) || natureOf(kind) !== 'stop') return distribution
+  const length = mean(distribution) + mean(own.start) + (own.supervisor?.delay ?? 0)
+  return Number.isFinite(length) ? constant(length) : distribution
 }
 
 function onFirstNodes(service: Service, nodes: readonly ClusterNode[]): Service {

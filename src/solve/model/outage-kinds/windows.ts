@@ -1,5 +1,5 @@
 /** Recurring windows that trials show one by one, but seldom or never together. */
-import { equilibriumSurvival, mean, survival } from '../../../base/laws/index.js'
+import { equilibriumSurvival, mean, survival } from '../../../base/distributions/index.js'
 import {
   type Fault,
   leastMultiple,

@@ -1,5 +1,5 @@
-import { constant, type Law, mean } from '../../../base/laws/index.js'
-import { downtimeBy, failuresBy, meanRepair, type RenewalCycle } from '../../../base/laws/renewal/index.js'
+import { constant, type Distribution, mean } from '../../../base/distributions/index.js'
+import { downtimeBy, failuresBy, meanRepair, type RenewalCycle } from '../../../base/distributions/renewal/index.js'
 import { type Hours, YEAR } from '../../../base/units/index.js'
 import { repairSteps, type Scenario, thinned } from '../../../scenario/index.js'
 import type { Component } from '../components/component.js'
@@ -67,7 +67,7 @@ export function isLostForGood(cycle: RenewalCycle, horizon: number): boolean {
  * Null if they reach all its times. A time also counts if trials end in the first half of the fault, unless the fault is
  * as long as a trial, and so is meant to stay.
  */
-export function lateLife(times: readonly number[], duration: Law, horizon: number): Law | null {
+export function lateLife(times: readonly number[], duration: Distribution, horizon: number): Distribution | null {
   const length = mean(duration)
   const late = times.filter(time => time >= horizon || (length < horizon && time + length / 2 > horizon))
   return late.length === 0 ? null : constant(Math.max(1, late[late.length - 1] / late.length))
@@ -77,21 +77,22 @@ export function lateLife(times: readonly number[], duration: Law, horizon: numbe
 export function withLateFaults(scenario: Scenario): Scenario {
   const late = scenario.faults.map(fault => {
     const { when } = fault
-    const law = when.kind === 'at' && !when.recurs ? lateLife(when.times, fault.duration, scenario.horizon) : null
-    return law === null ? fault : { ...fault, when: { kind: 'law', law } as const }
+    const distribution =
+      when.kind === 'at' && !when.recurs ? lateLife(when.times, fault.duration, scenario.horizon) : null
+    return distribution === null ? fault : { ...fault, when: { kind: 'law', law: distribution } as const }
   })
   const faults = [...late, ...faultsBeyondTrials(scenario)]
   return faults.every((fault, f) => fault === scenario.faults[f]) ? scenario : { ...scenario, faults }
 }
 
-/** Finds the laws of components. Equal parts share one object, so that it is evaluated once. */
+/** Finds the distributions of components. Equal parts share one object, so that it is evaluated once. */
 export function cyclesOf(
   { nodes, domains, faults }: Scenario,
   components: readonly Component[],
 ): (RenewalCycle | null)[] {
   const known = new Map<object, RenewalCycle>()
   const byText = new Map<string, RenewalCycle>()
-  const once = (owner: object, life: Law, repair: readonly Law[], hours?: Hours): RenewalCycle => {
+  const once = (owner: object, life: Distribution, repair: readonly Distribution[], hours?: Hours): RenewalCycle => {
     if (!known.has(owner)) {
       const cycle = { life, repair, ...(hours && { hours }) }
       const text = JSON.stringify(cycle)
@@ -114,7 +115,7 @@ export function cyclesOf(
   })
 }
 
-/** Components with their laws. */
+/** Components with their distributions. */
 export interface Ageing {
   readonly components: readonly Component[]
   readonly cycles: readonly (RenewalCycle | null)[]
@@ -150,7 +151,7 @@ export function segmentsOf(timing: Timing, ageing: Ageing, view: TimeView): Hori
   })
 }
 
-/** A component knows its boots and what stops its ageing. So its own figures change as those of its laws do. */
+/** A component knows its boots and what stops its ageing. So its own figures change as those of its distributions do. */
 function scaled({ components, cycles }: Ageing, chanceOfCycle: (cycle: RenewalCycle) => ShareAndRate): ShareAndRate[] {
   const known = new Map<RenewalCycle, ShareAndRate>()
   return components.map(({ probability, rate, again }, c) => {

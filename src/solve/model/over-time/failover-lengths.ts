@@ -1,5 +1,5 @@
 /** The failovers of a service and of what it needs, with the distributions of their lengths. */
-import { constant, type Law, mean, mixture, quantile, uniform } from '../../../base/laws/index.js'
+import { constant, type Distribution, mean, mixture, quantile, uniform } from '../../../base/distributions/index.js'
 import { handOverOf, horizonOf, type Scenario, type Service } from '../../../scenario/index.js'
 import { ASSUMED_FAILOVER_ERROR, type FailoverDowntime } from '../failover/failover.js'
 import { lengthOf } from '../failover/member-failovers.js'
@@ -45,9 +45,9 @@ export function failoverStreams(model: Model, services: readonly number[], withF
 function streamOf(
   service: number,
   rate: number,
-  steps: readonly Law[] | null,
+  steps: readonly Distribution[] | null,
   usual: number,
-  back: Law,
+  back: Distribution,
   estimate: FailoverDowntime,
 ): FailoverStream {
   if (steps === null) {
@@ -79,14 +79,14 @@ function streamOf(
 }
 
 /** Of a standby: the detection, the wait for a person, and the promotion. Null for other protocols. */
-function stepsOf({ standby, redundancy, manual }: Service, estimate: FailoverDowntime): Law[] | null {
+function stepsOf({ standby, redundancy, manual }: Service, estimate: FailoverDowntime): Distribution[] | null {
   const own = standby ?? (redundancy.kind === 'standby' ? { ...redundancy.config, monitor: redundancy.monitor } : null)
   if (own === null) return null
   const silence = horizonOf(own.monitor)
   const steps = [uniform(Math.max(0, silence - own.monitor.heartbeat), silence), own.promotion]
   if (own.clientsLearn !== undefined) steps.push(own.clientsLearn)
   if (manual === undefined) return steps
-  const wait: Law = {
+  const wait: Distribution = {
     kind: 'shifted',
     law: manual.time,
     by: Math.max(0, (estimate.manual?.length ?? 0) - mean(manual.time)),

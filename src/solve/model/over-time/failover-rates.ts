@@ -96,7 +96,7 @@ export function ratesOfFailovers(
       .map(c => components[c])
       .every(
         ({ cycle, rate, unavailability }) =>
-          unavailability < MOSTLY_UP && (rate === 0 || cycle?.laws.life.kind === 'exponential'),
+          unavailability < MOSTLY_UP && (rate === 0 || cycle?.distributions.life.kind === 'exponential'),
       )
     const chance = mayReach(scenario, stream, minLength)
     // An outage of the active member may end before it is detected, and a leader may only lose its clients.

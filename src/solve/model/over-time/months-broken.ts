@@ -1,6 +1,6 @@
 /** The chance that a month has more downtime than a target allows. */
 
-import { exponential, mean, quantile } from '../../../base/laws/index.js'
+import { exponential, mean, quantile } from '../../../base/distributions/index.js'
 import { groupBy, sum } from '../../../base/numerics/index.js'
 import { monthLength, YEAR } from '../../../base/units/index.js'
 import { periodBoundaries, writtenIndex } from '../../../scenario/index.js'
@@ -112,7 +112,7 @@ function knownOf(model: Model, s: number, u: BoundedEstimate): Known {
     !waitsForCrew(scenario, n) &&
     model
       .ask(structure.totalOutage(n))
-      .components.every(c => components[c].cycle?.laws.life.kind === 'exponential' || components[c].rate === 0)
+      .components.every(c => components[c].cycle?.distributions.life.kind === 'exponential' || components[c].rate === 0)
   const plain = {
     total: own.length === independent.length ? total : new OutageLengths(model, topEvent, own, singles),
     partial: partial.filter(one => one.isPlain),

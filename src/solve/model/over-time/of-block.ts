@@ -5,7 +5,7 @@
  * A block has up to three methods: its Markov chain, the frequency of its outages, and the first lives of its parts.
  * Where the chain is not exact, the highest lower bound and the lowest upper bound of all methods are used.
  */
-import { cdf, survival } from '../../../base/laws/index.js'
+import { cdf, survival } from '../../../base/distributions/index.js'
 import { exp, pow, sum } from '../../../base/numerics/index.js'
 import { type Component, isOfShock } from '../components/component.js'
 import type { CompiledTopEvent } from '../structure/top-event.js'
@@ -50,7 +50,7 @@ export function ofSingles(question: Question, own: readonly number[]): Answer {
     const component = model.components[c]
     const { cycle, meanDown, ageingShare } = component
     if (cycle === undefined) continue
-    const key = JSON.stringify([cycle.laws, meanDown, ageingShare, mayBeDormant(question, component)])
+    const key = JSON.stringify([cycle.distributions, meanDown, ageingShare, mayBeDormant(question, component)])
     byKind.set(key, { c, count: 1 + (byKind.get(key)?.count ?? 0) })
   }
   const kinds = [...byKind.values()]
@@ -76,7 +76,7 @@ export function ofSingles(question: Question, own: readonly number[]): Answer {
 function ofEqualSingles(question: Question, component: Component, count: number, longChance: number): Reliability {
   const { minLength } = question
   const { cycle, meanUp, meanDown, ageingShare } = component
-  const { life } = cycle!.laws
+  const { life } = cycle!.distributions
   const agesAtFullSpeed = !mayBeDormant(question, component)
   if (life.kind === 'exponential' || longChance === 0) {
     const rate = (count * longChance) / meanUp
@@ -111,7 +111,8 @@ export function ofBlock(question: Question, block: Block): Answer {
   const chainAnswer = chain === null ? null : chainWithMargins(question, block, chain, lengths, ignoresDormancy)
   if (chainAnswer?.because === null) return chainAnswer
   const isMemoryless = parts.every(
-    part => part.rate === 0 || isPlain(part) || (isOfShock(part) && part.cycle?.laws.life.kind === 'exponential'),
+    part =>
+      part.rate === 0 || isPlain(part) || (isOfShock(part) && part.cycle?.distributions.life.kind === 'exponential'),
   )
   // The other two methods know neither waits nor dormancy. Waits for a repair only add outages, so they void the lower
   // bound by frequency. Dormancy only removes outages, so it voids both upper bounds.
@@ -296,12 +297,14 @@ function byFirstLives({ model, topEvent, minLength }: Question, own: readonly nu
       const previous = own[i - 1]
       // Equal parts are neighbours, and copying their chances saves the work of computing them again.
       const isLikePrevious =
-        i > 0 && downtimes[i] === downtimes[i - 1] && cycle?.laws.life === components[previous].cycle?.laws.life
+        i > 0 &&
+        downtimes[i] === downtimes[i - 1] &&
+        cycle?.distributions.life === components[previous].cycle?.distributions.life
       if (isLikePrevious) {
         failureChances[c] = failureChances[previous]
         unrepairedChances[c] = unrepairedChances[previous]
       } else {
-        failureChances[c] = cycle === undefined ? 0 : cdf(cycle.laws.life, time)
+        failureChances[c] = cycle === undefined ? 0 : cdf(cycle.distributions.life, time)
         unrepairedChances[c] = failureChances[c] * downtimes[i].surelyReaches(time + minLength)
       }
     }

@@ -3,7 +3,7 @@
  * service down with a probability G(x), and −G′(x) is the rate of outages that last longer than x. That holds for any
  * distribution of repairs. It leaves out outages that a further failure prolongs.
  */
-import { constant, type Law, mean, variance } from '../../../base/laws/index.js'
+import { constant, type Distribution, mean, variance } from '../../../base/distributions/index.js'
 import { sum } from '../../../base/numerics/index.js'
 import { type Component, isOfShock } from '../components/component.js'
 import type { Model } from '../model.js'
@@ -20,7 +20,9 @@ export const isIndependent = (component: Component): boolean =>
 
 /** Whether its failures are a Poisson process while it is up, and its downtime is its own repair. */
 export const isPlain = (component: Component): boolean =>
-  component.cycle?.laws.life.kind === 'exponential' && isIndependent(component) && component.meanDown < Infinity
+  component.cycle?.distributions.life.kind === 'exponential' &&
+  isIndependent(component) &&
+  component.meanDown < Infinity
 
 /** What one evaluation of a top event costs, in nodes of its diagram. */
 export const workOf = (topEvent: CompiledTopEvent, { components }: Parts): number =>
@@ -38,11 +40,11 @@ export function downtimeOf(model: Parts, c: number): TotalLength {
   return known.get(key)!
 }
 
-function stepsOf({ scenario }: Parts, { cycle, meanDown, effect }: Component): Law[] {
+function stepsOf({ scenario }: Parts, { cycle, meanDown, effect }: Component): Distribution[] {
   if (cycle === undefined || meanDown === Infinity) return [constant(Math.min(meanDown, Number.MAX_VALUE))]
   const rest = meanDown - cycle.meanRepair
   const boot = effect.kind === 'stop' && effect.nodes.length > 0 ? scenario.nodes[effect.nodes[0]].boot : constant(0)
-  return [...cycle.laws.repair, Math.abs(rest - mean(boot)) < 1 ? boot : constant(Math.max(0, rest))]
+  return [...cycle.distributions.repair, Math.abs(rest - mean(boot)) < 1 ? boot : constant(Math.max(0, rest))]
 }
 
 export class OutageLengths {
@@ -117,7 +119,7 @@ export class OutageLengths {
 }
 
 /** The mean rest of a repair that is under way. */
-function restOf(steps: readonly Law[]): number {
+function restOf(steps: readonly Distribution[]): number {
   const length = sum(steps.map(mean))
   return length === 0 ? 0 : (length + sum(steps.map(variance)) / length) / 2
 }

@@ -1,4 +1,12 @@
-import { cdf, constant, equilibriumSurvival, type Law, mean, quantile, survival } from '../../../base/laws/index.js'
+import {
+  cdf,
+  constant,
+  type Distribution,
+  equilibriumSurvival,
+  mean,
+  quantile,
+  survival,
+} from '../../../base/distributions/index.js'
 import { sum } from '../../../base/numerics/index.js'
 
 /** Cells up to a single length, where several steps are random. */
@@ -11,10 +19,10 @@ export class TotalLength {
   readonly blur: number
   readonly #fixed: number
   /** The longest first, because that one is not rounded. */
-  readonly #random: readonly Law[]
+  readonly #random: readonly Distribution[]
   readonly #known = new Map<string, Float64Array>()
 
-  constructor(steps: readonly Law[]) {
+  constructor(steps: readonly Distribution[]) {
     this.mean = sum(steps.map(mean))
     this.#fixed = sum(steps.filter(({ kind }) => kind === 'constant').map(mean))
     const random = steps.filter(step => step.kind !== 'constant' && mean(step) > 0).sort((a, b) => mean(b) - mean(a))
@@ -61,10 +69,11 @@ export class TotalLength {
   }
 }
 
-const excessOf = (law: Law, x: number): number => (x <= 0 ? mean(law) - x : mean(law) * equilibriumSurvival(law, x))
+const excessOf = (distribution: Distribution, x: number): number =>
+  x <= 0 ? mean(distribution) - x : mean(distribution) * equilibriumSurvival(distribution, x)
 
 /** The step is rounded to a neighbouring multiple of the cell, with chances that keep its mean. */
-function withStep(before: Float64Array, step: Law, cell: number): Float64Array {
+function withStep(before: Float64Array, step: Distribution, cell: number): Float64Array {
   const own = Float64Array.from({ length: before.length + 1 }, (_, k) => excessOf(step, k * cell))
   const beyond = before.map((_, k) => Math.min(1, (own[k] - own[k + 1]) / cell))
   const chances = beyond.map((rest, k) => Math.max(0, (k === 0 ? 1 : beyond[k - 1]) - rest))

@@ -1,5 +1,5 @@
 /** What the writes of a service with a primary wait for. */
-import { mean } from '../../../base/laws/index.js'
+import { mean } from '../../../base/distributions/index.js'
 import { followsReplication, hasPrimary, type Replication, type Service, standbyOf } from '../../../scenario/index.js'
 
 /** The block of a service whose primary waits for replicas; otherwise null. */

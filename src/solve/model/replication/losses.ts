@@ -1,6 +1,12 @@
 /** The acknowledged writes that the failovers of a service with a primary lose. */
 
-import { equilibriumCdf, type Law, mean, quantile, survivalQuantile } from '../../../base/laws/index.js'
+import {
+  type Distribution,
+  equilibriumCdf,
+  mean,
+  quantile,
+  survivalQuantile,
+} from '../../../base/distributions/index.js'
 import { pow, sum } from '../../../base/numerics/index.js'
 import { SECOND, yearLength } from '../../../base/units/index.js'
 import { countsWrites, isAbout, NO_UPPER_BOUND, type SolvedService } from '../../../results/index.js'
@@ -149,7 +155,7 @@ function estimated(model: Model, s: number): Losses {
 const ROUNDING = 0.01
 
 /** At least the share of its lag for which a primary has led, if failovers come at this rate. Any `time` gives a bound. */
-function shareInTerm(lag: Law, rate: number): number {
+function shareInTerm(lag: Distribution, rate: number): number {
   const time = Math.sqrt(mean(lag) / rate)
   return Math.max(0, 1 - rate * time) * equilibriumCdf(lag, time)
 }
@@ -181,7 +187,7 @@ function promotionsOf(
 }
 
 /** A primary on the wrong side of a cut loses all that it takes meanwhile. */
-const ofCut = ({ unavailability, rate }: Component, failover: FailoverDowntime, lag: Law): number =>
+const ofCut = ({ unavailability, rate }: Component, failover: FailoverDowntime, lag: Distribution): number =>
   unavailability + rate * (ASSUMED_FAILOVER_ERROR * lengthOf(failover) + mean(lag))
 
 /** A standby that loses its primary promotes itself, and the primary steps down when the cut ends. */

@@ -1,6 +1,6 @@
 /** How often a member is promoted while the former leader is away, with bounds for any up and repair times. */
-import { discreteMean, discreteOf, kthSmallest } from '../../../base/laws/discrete/index.js'
-import { type Law, mean, survival } from '../../../base/laws/index.js'
+import { discreteMean, discreteOf, kthSmallest } from '../../../base/distributions/discrete/index.js'
+import { type Distribution, mean, survival } from '../../../base/distributions/index.js'
 import { sum } from '../../../base/numerics/index.js'
 import { replicationOf, type Scenario, type Service } from '../../../scenario/index.js'
 import type { LeaderFault } from '../failover/leader-faults.js'
@@ -27,10 +27,10 @@ interface Led {
 }
 
 /** The mean of the least of some independent draws. */
-export const meanOfLeast = (law: Law, count: number): number =>
-  count === 1 || law.kind === 'constant'
-    ? mean(law)
-    : discreteMean(kthSmallest(new Array(count).fill(discreteOf(law)), 1))
+export const meanOfLeast = (distribution: Distribution, count: number): number =>
+  count === 1 || distribution.kind === 'constant'
+    ? mean(distribution)
+    : discreteMean(kthSmallest(new Array(count).fill(discreteOf(distribution)), 1))
 
 /**
  * @param known the losses of the leader in the long run, then in the other cases that may hold
@@ -71,7 +71,7 @@ export function promotionsOf(
 
 /** A fault that strikes the current leader does not depend on the ages of members either. */
 export const isMemoryless = ({ component }: LeaderFault): boolean =>
-  (component?.cycle?.laws.life.kind ?? 'exponential') === 'exponential'
+  (component?.cycle?.distributions.life.kind ?? 'exponential') === 'exponential'
 
 /**
  * Two equal members take turns. The one that returns is new, and is the next leader to fail if the other fails before
@@ -80,7 +80,7 @@ export const isMemoryless = ({ component }: LeaderFault): boolean =>
 function factorOfTurns(first: readonly LeaderFault[], second: readonly LeaderFault[]): number | null {
   const [a, b] = [first, second].map(own => (own.length === 1 ? own[0].component : undefined))
   if (a?.cycle === undefined || a === b || JSON.stringify(a.cycle) !== JSON.stringify(b?.cycle)) return null
-  return (2 * meanOfLeast(a.cycle.laws.life, 2)) / mean(a.cycle.laws.life)
+  return (2 * meanOfLeast(a.cycle.distributions.life, 2)) / mean(a.cycle.distributions.life)
 }
 
 /** The chance that a fault lasts until a promotion begins. */
@@ -98,9 +98,12 @@ function noticedOf(led: Led, fault: LeaderFault): Noticed {
     sum((delaysOf?.(fault.component) ?? [{ chance: 1, time: 0 }]).map(one => one.chance * chanceAt(notice + one.time)))
   const usualAt = (time: number): number => chanceToOutlast(fault, time, period)
   if (steps === null) return { usual: over(usualAt), least: over(time => usualAt(time + slack)), most: 1 }
-  const fixed = sum(steps.map(({ law, factor }) => (law.kind === 'constant' ? factor * law.value : 0)))
-  const random = steps.filter(({ law }) => law.kind !== 'constant')
-  const longerThan = (time: number): number[] => random.map(({ law, factor }) => survival(law, time / factor))
+  const fixed = sum(
+    steps.map(({ law: distribution, factor }) => (distribution.kind === 'constant' ? factor * distribution.value : 0)),
+  )
+  const random = steps.filter(({ law: distribution }) => distribution.kind !== 'constant')
+  const longerThan = (time: number): number[] =>
+    random.map(({ law: distribution, factor }) => survival(distribution, time / factor))
   // A sum exceeds a time if one step does, and only if one exceeds its share of it.
   return {
     usual: over(usualAt),
@@ -115,13 +118,13 @@ function noticedOf(led: Led, fault: LeaderFault): Noticed {
 function stepsOf(
   { scenario: { nodes }, service }: Led,
   { component, members }: LeaderFault,
-): { law: Law; factor: number }[] | null {
+): { law: Distribution; factor: number }[] | null {
   if (component?.cycle === undefined || component.effect.kind !== 'stop') return null
   const { cycle, effect } = component
   const boots = new Set([...members!].map(m => nodes[service.members[m]].boot))
   if (boots.size > 1 || effect.pause === true) return null
   return [
-    ...cycle.laws.repair.map(law => ({ law, factor: cycle.factors.down })),
-    ...[...boots].map(law => ({ law, factor: 1 })),
+    ...cycle.distributions.repair.map(distribution => ({ law: distribution, factor: cycle.factors.down })),
+    ...[...boots].map(distribution => ({ law: distribution, factor: 1 })),
   ]
 }

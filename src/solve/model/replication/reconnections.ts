@@ -2,7 +2,7 @@
  * Upper bounds for a primary that stops and is back before it is replaced, where its replicas connect again only at
  * intervals. For up to one interval and a resync, no replica has its new writes.
  */
-import { cdf, type Law } from '../../../base/laws/index.js'
+import { cdf, type Distribution } from '../../../base/distributions/index.js'
 import { sum } from '../../../base/numerics/index.js'
 import { reconnectIntervalOf, type Service } from '../../../scenario/index.js'
 import type { Component } from '../components/component.js'
@@ -18,7 +18,7 @@ export const timeWithoutReplicas = (service: Service): number => reconnectInterv
  *
  * @param repair its steps; empty if the length of the stop is not known
  */
-export function chanceToKeepRole({ manual }: Service, repair: readonly Law[], failover: number): number {
+export function chanceToKeepRole({ manual }: Service, repair: readonly Distribution[], failover: number): number {
   const isQuick = Math.min(1, ...repair.map(step => cdf(step, failover)))
   return Math.min(1, (manual?.fails ?? 0) + isQuick)
 }
@@ -44,7 +44,7 @@ export function reconnectionsOf(service: Service, faults: readonly Component[], 
   if (reconnectIntervalOf(service) === 0) return { rate: 0, share: 0, struck: 0 }
   const stops = faults.filter(({ effect }) => effect.kind === 'stop' && effect.pause !== true)
   const chanceOf = ({ cycle }: Component): number =>
-    chanceToKeepRole(service, cycle?.laws.repair ?? [], failover / (cycle?.factors.down ?? 1))
+    chanceToKeepRole(service, cycle?.distributions.repair ?? [], failover / (cycle?.factors.down ?? 1))
   const rate = sum(stops.map(stop => stop.rate * chanceOf(stop)))
   const share = Math.min(1, rate * timeWithoutReplicas(service))
   return { rate, share, struck: share * sum(faults.map(fault => fault.rate)) }

@@ -2,7 +2,7 @@
  * The share of time whose writes are lost because a member takes over that was down or copying. It takes several
  * faults, but each loses hours in place of seconds.
  */
-import { mean } from '../../../base/laws/index.js'
+import { mean } from '../../../base/distributions/index.js'
 import { exp, sum } from '../../../base/numerics/index.js'
 import { mayErase, nodesByMember, replicationOf, type Scenario, type Service } from '../../../scenario/index.js'
 import type { Component } from '../components/component.js'

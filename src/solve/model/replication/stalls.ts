@@ -6,7 +6,7 @@
  * u = 0.001 of the time.
  */
 
-import { mean } from '../../../base/laws/index.js'
+import { mean } from '../../../base/distributions/index.js'
 import { expm1, sum } from '../../../base/numerics/index.js'
 import { type Replication, refusesStale, type Service, standbyOf, writtenIndex } from '../../../scenario/index.js'
 import type { Component } from '../components/component.js'

@@ -1,5 +1,5 @@
 /** What one fault at a time does to writes that wait for replicas. */
-import { type Law, quantile } from '../../../base/laws/index.js'
+import { type Distribution, quantile } from '../../../base/distributions/index.js'
 import { sum } from '../../../base/numerics/index.js'
 import { isPromotedFromOutside, refusesStale, type Service } from '../../../scenario/index.js'
 import type { LeaderFault } from '../failover/leader-faults.js'
@@ -34,8 +34,10 @@ const NONE: StallCost = { stall: 0, overlap: 0 }
 const POINTS = 16
 
 /** Values that stand for a distribution with equal weights. */
-const pointsOf = (law: Law): number[] =>
-  law.kind === 'constant' ? [law.value] : Array.from({ length: POINTS }, (_, i) => quantile(law, (i + 0.5) / POINTS))
+const pointsOf = (distribution: Distribution): number[] =>
+  distribution.kind === 'constant'
+    ? [distribution.value]
+    : Array.from({ length: POINTS }, (_, i) => quantile(distribution, (i + 0.5) / POINTS))
 
 /** Undefined if no replica is awaited. */
 export function stallsOfStrikes(service: Service): StallOf | undefined {
@@ -43,7 +45,9 @@ export function stallsOfStrikes(service: Service): StallOf | undefined {
   if (awaiting === null) return undefined
   const { copies, acks, awaits, fallBack, cutOff = fallBack } = awaiting
   const holders = Array.from({ length: copies }, (_, m) => m)
-  const [ofStops, ofCuts] = [fallBack, fallBack && cutOff].map(law => (law === undefined ? [] : pointsOf(law)))
+  const [ofStops, ofCuts] = [fallBack, fallBack && cutOff].map(distribution =>
+    distribution === undefined ? [] : pointsOf(distribution),
+  )
   return ({ kind, members, within, component }, leader, failover) => {
     const isStruck = (m: number): boolean => (members === null ? m === leader : members.has(m))
     if (!keepsWriting(service, isStruck)) {

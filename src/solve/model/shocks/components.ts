@@ -2,7 +2,7 @@
  * Shocks as components. Structure functions contain one for each victim. These depend on each other, so a top event
  * shows only one for the whole shock, which is down while any victim is.
  */
-import { mean } from '../../../base/laws/index.js'
+import { mean } from '../../../base/distributions/index.js'
 import { type Fault, natureOf, repairSteps, type Scenario, shareHit, thinned } from '../../../scenario/index.js'
 import type { Component, Tuning } from '../components/component.js'
 import { cycleOf } from '../components/cycles.js'
@@ -128,9 +128,13 @@ function isMarkov(
     isAlike &&
     first.failures.every(({ effect, aging }) => effect === 'crash' && aging === 'while-up') &&
     own.every(({ cycle, meanDown }) => {
-      const steps = cycle?.laws.repair.filter(law => mean(law) > 0) ?? []
-      const laws = [cycle?.laws.life, ...steps]
-      return laws.length === 2 && laws.every(law => law?.kind === 'exponential') && meanDown === duration.mean * factor
+      const steps = cycle?.distributions.repair.filter(distribution => mean(distribution) > 0) ?? []
+      const distributions = [cycle?.distributions.life, ...steps]
+      return (
+        distributions.length === 2 &&
+        distributions.every(distribution => distribution?.kind === 'exponential') &&
+        meanDown === duration.mean * factor
+      )
     })
   )
 }

@@ -1,5 +1,5 @@
 /** Distributions of a number of nodes, where all sets of one size are equally likely. The index is the number. */
-import { binomialLaw, exp, log, logGamma } from '../../../base/numerics/index.js'
+import { binomialDistribution, exp, log, logGamma } from '../../../base/numerics/index.js'
 import type { Victims } from '../../../scenario/index.js'
 
 export type Counts = readonly number[]
@@ -8,8 +8,8 @@ export type Counts = readonly number[]
 export const NEGLIGIBLE = 1e-40
 
 export function binomialCounts(n: number, p: number): Counts {
-  const law = binomialLaw(n, p)
-  return [...law.subarray(0, law.findLastIndex(chance => chance > NEGLIGIBLE) + 1)]
+  const distribution = binomialDistribution(n, p)
+  return [...distribution.subarray(0, distribution.findLastIndex(chance => chance > NEGLIGIBLE) + 1)]
 }
 
 export function poisson(mean: number): Counts {

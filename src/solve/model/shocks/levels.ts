@@ -1,5 +1,5 @@
 /** What a shock contributes to a question: weights on its levels. At level 0 no victim is down. */
-import { mean } from '../../../base/laws/index.js'
+import { mean } from '../../../base/distributions/index.js'
 import { expm1, log1p } from '../../../base/numerics/index.js'
 import { addTo, binomialCounts, type Counts, poisson, scaled, totalOf } from './counts.js'
 import type { Shock } from './shock.js'

@@ -1,5 +1,12 @@
 /** A fault with `hits`, and its times. */
-import { empirical, exponential, type Law, mean, shifted, variance } from '../../../base/laws/index.js'
+import {
+  type Distribution,
+  empirical,
+  exponential,
+  mean,
+  shifted,
+  variance,
+} from '../../../base/distributions/index.js'
 import { openShare } from '../../../base/units/index.js'
 import { type Fault, occurrencesOf, repairSteps, type Scenario, thinned } from '../../../scenario/index.js'
 import type { CalendarFault } from '../calendar/calendar-faults.js'
@@ -31,7 +38,7 @@ export const isSelfContained = ({ process, down, spread }: Shock): boolean =>
   process.duration.kind === 'constant' && process.gap !== null && down?.unknown === 0 && spread === 0
 
 /** The boots that follow a shock. */
-function bootsOf(scenario: Scenario, fault: Fault): Law[] {
+function bootsOf(scenario: Scenario, fault: Fault): Distribution[] {
   return fault.effect.kind === 'crash' ? nodesOfShock(scenario, fault).map(n => scenario.nodes[n].boot) : []
 }
 
@@ -47,13 +54,13 @@ export function processOf(scenario: Scenario, fault: CalendarFault, { up, down }
   const times = when.kind === 'at' ? when.times.filter(time => time < scenario.horizon) : []
   const rate = probability * (when.kind === 'at' ? times.length / scenario.horizon : 1 / mean(when.law))
   if (hits === undefined || nodes === 0 || rate === 0) return null
-  const law = gapOf(fault, times)
+  const distribution = gapOf(fault, times)
   return {
     hits: hits.kind === 'count' ? { ...hits, count: Math.min(nodes, hits.count) } : hits,
     nodes,
     duration: shifted(fault.duration, Math.min(LONGEST, meanOf(bootsOf(scenario, fault).map(mean))) / down),
     rate: (rate * down) / up,
-    gap: law === null ? null : { law: thinned(law, probability), factor: up / down },
+    gap: distribution === null ? null : { law: thinned(distribution, probability), factor: up / down },
   }
 }
 
@@ -62,7 +69,7 @@ const LONGEST = Number.MAX_SAFE_INTEGER
 const PERIODS = 1000
 
 /** The time from one occurrence to the next; null for a Poisson process. */
-function gapOf({ when, starts }: CalendarFault, within: readonly number[]): Law | null {
+function gapOf({ when, starts }: CalendarFault, within: readonly number[]): Distribution | null {
   const between = (times: readonly number[]): number[] => times.slice(1).map((time, i) => time - times[i])
   if (when.kind === 'at') return empirical([...between(within), LONGEST])
   if (starts !== undefined && 'recurs' in starts) {
@@ -79,8 +86,10 @@ function gapOf({ when, starts }: CalendarFault, within: readonly number[]): Law 
 export function spreadOf(scenario: Scenario, fault: Fault): number {
   const boots = bootsOf(scenario, fault)
   const boot = meanOf(boots.map(mean))
-  const ofBoots = meanOf(boots.map(law => variance(law) + (mean(law) - boot) * (mean(law) - boot)))
+  const ofBoots = meanOf(
+    boots.map(distribution => variance(distribution) + (mean(distribution) - boot) * (mean(distribution) - boot)),
+  )
   const random = repairSteps(fault).filter(({ kind }) => kind !== 'constant')
   const shorter = random.sort((a, b) => mean(b) - mean(a)).slice(1)
-  return Math.sqrt(shorter.reduce((sum, law) => sum + variance(law), ofBoots))
+  return Math.sqrt(shorter.reduce((sum, distribution) => sum + variance(distribution), ofBoots))
 }

@@ -1,5 +1,11 @@
 /** How many victims of a source of shocks are down at once, in the long run. */
-import { equilibriumSurvival, type Law, mean, survival, survivalQuantile } from '../../../base/laws/index.js'
+import {
+  type Distribution,
+  equilibriumSurvival,
+  mean,
+  survival,
+  survivalQuantile,
+} from '../../../base/distributions/index.js'
 import { exp, tailsOf } from '../../../base/numerics/index.js'
 import type { Victims } from '../../../scenario/index.js'
 import {
@@ -20,10 +26,10 @@ import {
 export interface ShockProcess {
   readonly hits: Victims
   readonly nodes: number
-  readonly duration: Law
+  readonly duration: Distribution
   readonly rate: number
   /** The time from one shock to the next, with the factor that converts it; null for a Poisson process. */
-  readonly gap: { readonly law: Law; readonly factor: number } | null
+  readonly gap: { readonly law: Distribution; readonly factor: number } | null
 }
 
 export interface VictimsDown {

@@ -2,7 +2,7 @@
  * Steps of a recovery that take no time only because the file does not state one. If a service waits for r of them in a
  * unit of time, and its target allows the unavailability a, then steps of a / r would use the whole error budget.
  */
-import { mean } from '../../../base/laws/index.js'
+import { mean } from '../../../base/distributions/index.js'
 import { sum } from '../../../base/numerics/index.js'
 import { isOpen, openTimeUntil } from '../../../base/units/index.js'
 import { type InstantStep, unavailabilityAllowedBy } from '../../../results/index.js'

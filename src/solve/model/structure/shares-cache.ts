@@ -1,4 +1,4 @@
-import type { Law } from '../../../base/laws/index.js'
+import type { Distribution } from '../../../base/distributions/index.js'
 import type { BootsAfter } from '../components/boots.js'
 import type { ModeShare } from '../components/cycles.js'
 import type { ModeGroup } from '../components/interruptions.js'
@@ -17,7 +17,12 @@ export interface NodeShares {
   readonly running: number
 }
 
-type Inputs = [boot: Law, interruptions: readonly ModeGroup[], crashes: readonly Mode[], pauses: readonly Mode[]]
+type Inputs = [
+  boot: Distribution,
+  interruptions: readonly ModeGroup[],
+  crashes: readonly Mode[],
+  pauses: readonly Mode[],
+]
 
 /** The shares of nodes by their distributions. They take most of the time of a model, and a change concerns few of them. */
 export class SharesCache {
@@ -25,7 +30,7 @@ export class SharesCache {
   readonly groups = new Map<string, SolvedGroup>()
   readonly #shares = new Map<string, NodeShares>()
   readonly #byText = new Map<string, number>()
-  readonly #byObject = new WeakMap<Law, number>()
+  readonly #byObject = new WeakMap<Distribution, number>()
 
   /** The number of results that were computed. */
   get size(): number {
@@ -48,20 +53,25 @@ export class SharesCache {
 
   #keyOf(modes: readonly Mode[]): string {
     const keys = modes.map(mode => {
-      const { laws, factors } = mode.cycle
-      return [isStop(mode), factors.up, factors.down, ...[laws.life, ...laws.repair].map(law => this.#numberOf(law))]
+      const { distributions, factors } = mode.cycle
+      return [
+        isStop(mode),
+        factors.up,
+        factors.down,
+        ...[distributions.life, ...distributions.repair].map(distribution => this.#numberOf(distribution)),
+      ]
     })
     return keys.join('/')
   }
 
   /** Equal distributions have the same number. */
-  #numberOf(law: Law): number {
-    const known = this.#byObject.get(law)
+  #numberOf(distribution: Distribution): number {
+    const known = this.#byObject.get(distribution)
     if (known !== undefined) return known
-    const text = JSON.stringify(law)
+    const text = JSON.stringify(distribution)
     const number = this.#byText.get(text) ?? this.#byText.size
     this.#byText.set(text, number)
-    this.#byObject.set(law, number)
+    this.#byObject.set(distribution, number)
     return number
   }
 }

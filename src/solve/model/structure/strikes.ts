@@ -1,5 +1,5 @@
 /** Everything in a scenario that takes members away, with a rough rate. It serves hints, and no verdict. */
-import { mean } from '../../../base/laws/index.js'
+import { mean } from '../../../base/distributions/index.js'
 import { groupBy } from '../../../base/numerics/index.js'
 import {
   type FailureMode,

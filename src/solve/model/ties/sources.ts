@@ -1,5 +1,5 @@
 /** The faults and failure modes whose absences may depend on each other. All others come and go independently. */
-import { type Law, mean, variance } from '../../../base/laws/index.js'
+import { type Distribution, mean, variance } from '../../../base/distributions/index.js'
 import { sum } from '../../../base/numerics/index.js'
 import {
   type FailureMode,
@@ -121,9 +121,9 @@ function hasAveragedLength(
   { nodes }: Scenario,
   kind: FaultEffect['kind'],
   struck: readonly number[],
-  steps: readonly Law[],
+  steps: readonly Distribution[],
 ): boolean {
-  const isRandom = (law: Law): boolean => variance(law) > 0
+  const isRandom = (distribution: Distribution): boolean => variance(distribution) > 0
   const isFollowedByBoot = kind === 'crash' || kind === 'power'
   const boots = isFollowedByBoot ? struck.map(n => nodes[n].boot) : []
   return boots.some(isRandom) || new Set(boots.map(mean)).size > 1 || steps.filter(isRandom).length > 1

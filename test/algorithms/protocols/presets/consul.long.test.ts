@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { failsAfter } from '../../../../src/algorithms/protocols/presets/lock/serf-health.js'
-import { mean, quantile } from '../../../../src/base/laws/index.js'
+import { mean, quantile } from '../../../../src/base/distributions/index.js'
 import { loadScenario } from '../../../../src/scenario/index.js'
 import { sized } from '../../../support/effort.js'
 import { downtimes, type Setup, scenarioOf, textOf } from '../support/presets.js'

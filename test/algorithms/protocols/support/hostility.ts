@@ -1,9 +1,14 @@
-import type { Law } from '../../../../src/base/laws/index.js'
+import type { Distribution } from '../../../../src/base/distributions/index.js'
 import type { Stream } from '../../../../src/base/random/index.js'
 import type { ProtocolNetwork } from './protocol-network.js'
 
 /** Latencies, disks, losses and doubles drawn from a stream. */
-export function hostileNetwork(stream: Stream): { latency: Law; sync: Law; loss: number; duplicate: number } {
+export function hostileNetwork(stream: Stream): {
+  latency: Distribution
+  sync: Distribution
+  loss: number
+  duplicate: number
+} {
   return {
     latency: [
       { kind: 'constant', value: 1000 } as const,

@@ -7,7 +7,7 @@ import type {
   Stored,
   Write,
 } from '../../../../src/algorithms/protocols/index.js'
-import type { Law } from '../../../../src/base/laws/index.js'
+import type { Distribution } from '../../../../src/base/distributions/index.js'
 import type { Stream } from '../../../../src/base/random/stream.js'
 import { emptyDisk, frozen, written } from '../../../support/protocol-process.js'
 import { SeedTree } from '../../../support/seed-tree.js'
@@ -17,16 +17,16 @@ import { DueQueue } from './due-queue.js'
 /** Read anew for every message and write, so that whoever holds the options may change the weather as a run goes. */
 export interface NetworkOptions<M> {
   readonly seed: string
-  readonly latency: Law
+  readonly latency: Distribution
   /** Time from a write to its sync. */
-  readonly sync: Law
+  readonly sync: Distribution
   readonly loss?: number
   readonly duplicate?: number
   /** Messages that take much longer than others, and come when what they speak of is long past. */
-  readonly late?: { readonly chance: number; readonly latency: Law }
+  readonly late?: { readonly chance: number; readonly latency: Distribution }
   /** Disks at the start, by process; empty unless given. */
   readonly disks?: readonly Stored[]
-  /** Answers the draw of a timer in place of its law, when it returns a number. */
+  /** Answers the draw of a timer in place of its distribution, when it returns a number. */
   readonly draws?: (node: number, name: string) => number | undefined
   /** Freezes all that is sent or written. */
   readonly freeze?: boolean
@@ -57,7 +57,7 @@ export interface Reply {
   readonly result: Plain
 }
 
-/** Sees every step after it happened, with what it asked; a law suite judges from here. */
+/** Sees every step after it happened, with what it asked; a distribution suite judges from here. */
 export interface Observer<S, M> {
   started?(node: number, state: S): void
   stepped?(node: number, state: S, input: Input<M>): void
@@ -256,7 +256,7 @@ export class ProtocolNetwork<C, S, M> {
   private effects(): Effects<M> {
     return {
       send: (to, message) => this.send(this.asking, to, message),
-      after: (name, law) => this.arm(this.asking, name, this.drawTimer(this.asking, name, law), 0),
+      after: (name, distribution) => this.arm(this.asking, name, this.drawTimer(this.asking, name, distribution), 0),
       again: name => {
         const timer = this.members[this.asking].timers.get(name)
         if (timer !== undefined) this.arm(this.asking, name, timer.value, 0)
@@ -286,7 +286,7 @@ export class ProtocolNetwork<C, S, M> {
       note: (what, value) => {
         for (const observer of this.observers) observer.noted?.(this.asking, what, value)
       },
-      draw: (_purpose, law) => Math.round(draw(law, this.stream)),
+      draw: (_purpose, distribution) => Math.round(draw(distribution, this.stream)),
       readClock: () => {
         const node = this.asking
         const life = this.members[node].life
@@ -304,8 +304,8 @@ export class ProtocolNetwork<C, S, M> {
     return this.options.drift?.[node] ?? 0
   }
 
-  private drawTimer(node: number, name: string, law: Law): number {
-    return this.options.draws?.(node, name) ?? Math.round(draw(law, this.stream))
+  private drawTimer(node: number, name: string, distribution: Distribution): number {
+    return this.options.draws?.(node, name) ?? Math.round(draw(distribution, this.stream))
   }
 
   private send(from: number, to: number, message: M): void {
@@ -324,8 +324,8 @@ export class ProtocolNetwork<C, S, M> {
     const { late, latency } = this.options
     const { lateLost } = this
     const isLate = late !== undefined && late.chance > 0 && this.stream.unit() < late.chance
-    const law = isLate ? late.latency : latency
-    this.at(this.now + Math.round(draw(law, this.stream)), () => {
+    const distribution = isLate ? late.latency : latency
+    this.at(this.now + Math.round(draw(distribution, this.stream)), () => {
       if (isLate && this.lateLost > lateLost) return
       if (!this.isCut(from, to)) this.tell(to, { kind: 'message', from, message })
     })
@@ -382,10 +382,10 @@ export class ProtocolNetwork<C, S, M> {
   }
 }
 
-/** The few laws that tests of protocols need. */
-function draw(law: Law, stream: Stream): number {
-  if (law.kind === 'constant') return law.value
-  if (law.kind === 'uniform') return law.low + (law.high - law.low) * stream.unit()
-  if (law.kind === 'exponential') return law.mean * stream.exponential()
-  throw new Error(`no draws of ${law.kind} here`)
+/** The few distributions that tests of protocols need. */
+function draw(distribution: Distribution, stream: Stream): number {
+  if (distribution.kind === 'constant') return distribution.value
+  if (distribution.kind === 'uniform') return distribution.low + (distribution.high - distribution.low) * stream.unit()
+  if (distribution.kind === 'exponential') return distribution.mean * stream.exponential()
+  throw new Error(`no draws of ${distribution.kind} here`)
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { raft } from '../../../../src/algorithms/protocols/index.js'
 import type { ZabState } from '../../../../src/algorithms/protocols/zab/state.js'
-import { constant } from '../../../../src/base/laws/index.js'
+import { constant } from '../../../../src/base/distributions/index.js'
 import { MINUTE } from '../../../../src/base/units/index.js'
 import { compileWithMessages, runTrial, startWorld } from '../../../../src/simulate/cluster/index.js'
 import { type Setup, scenarioOf } from '../../../algorithms/protocols/support/presets.js'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { constant, uniform } from '../../../../src/base/laws/index.js'
+import { constant, uniform } from '../../../../src/base/distributions/index.js'
 import { studentQuantile } from '../../../../src/base/numerics/index.js'
 import { SeedTree } from '../../../../src/base/random/index.js'
 import { compile } from '../../../../src/simulate/cluster/index.js'

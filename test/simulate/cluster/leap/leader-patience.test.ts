@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Listening } from '../../../../src/algorithms/protocols/index.js'
 import { count, majority, type Quorum } from '../../../../src/algorithms/quorum/index.js'
-import { constant } from '../../../../src/base/laws/index.js'
+import { constant } from '../../../../src/base/distributions/index.js'
 import { Stream } from '../../../../src/base/random/index.js'
 import { MILLISECOND as MS } from '../../../../src/base/units/index.js'
 import type { LinkClass } from '../../../../src/scenario/index.js'

@@ -1,4 +1,4 @@
-import type { Law } from '../../../../src/base/laws/index.js'
+import type { Distribution } from '../../../../src/base/distributions/index.js'
 import { HOUR, SECOND } from '../../../../src/base/units/index.js'
 import type { Call, Scenario, Service, Workload } from '../../../../src/scenario/index.js'
 import { constant, link, nodes, nothing, scenario, service } from '../../../support/scenarios.js'
@@ -6,7 +6,7 @@ import { constant, link, nodes, nothing, scenario, service } from '../../../supp
 /** A call as tests write it: to which service, and what is not plain about it and the requests it makes. */
 export interface CallSaid extends Partial<Omit<Call, 'workload'>> {
   readonly to: number
-  readonly work?: Law
+  readonly work?: Distribution
   readonly more?: Partial<Workload>
 }
 
@@ -16,7 +16,7 @@ export interface CallerSaid extends Partial<Service> {
   /** Stages of calls. */
   readonly asks?: readonly (readonly CallSaid[])[]
   readonly blocking?: boolean
-  readonly after?: Law
+  readonly after?: Distribution
 }
 
 /**
@@ -25,7 +25,12 @@ export interface CallerSaid extends Partial<Service> {
  */
 export function calling(
   services: readonly CallerSaid[],
-  { rate, work, more, workload }: { rate: number; work: Law; more?: Partial<Scenario>; workload?: Partial<Workload> },
+  {
+    rate,
+    work,
+    more,
+    workload,
+  }: { rate: number; work: Distribution; more?: Partial<Scenario>; workload?: Partial<Workload> },
 ): Scenario {
   const workloads: Workload[] = [
     { id: 'w', service: 0, rate, serviceTime: work, timeout: HOUR, retries: 0, ...workload },
@@ -40,9 +45,16 @@ export function calling(
     }
     if (asks === undefined) return service(`s${s}`, members, made)
     const stages = asks.map(stage =>
-      stage.map(({ to, work: law, more: own, ...call }): Call => {
+      stage.map(({ to, work: distribution, more: own, ...call }): Call => {
         const id = `s${s}/s${to}${workloads.some(w => w.id === `s${s}/s${to}`) ? `/${workloads.length}` : ''}`
-        workloads.push({ ...plain, id, caller: s, service: to, ...(law !== undefined && { serviceTime: law }), ...own })
+        workloads.push({
+          ...plain,
+          id,
+          caller: s,
+          service: to,
+          ...(distribution !== undefined && { serviceTime: distribution }),
+          ...own,
+        })
         const requests = call.each === true ? (services[to].size ?? 1) : (call.requests ?? 1)
         const rest = { share: 1, optional: false, ownKeys: requests > 1, each: false, needs: requests, ...call }
         return { ...rest, workload: workloads.length - 1, requests }

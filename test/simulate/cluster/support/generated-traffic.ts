@@ -1,4 +1,4 @@
-import type { Law } from '../../../../src/base/laws/index.js'
+import type { Distribution } from '../../../../src/base/distributions/index.js'
 import { SeedTree } from '../../../../src/base/random/index.js'
 import { MILLISECOND as MS } from '../../../../src/base/units/index.js'
 import type { BalancerUse, FaultEffect, Scenario, Workload } from '../../../../src/scenario/index.js'
@@ -16,10 +16,10 @@ export function generatedTraffic(seed: string): Scenario {
   const flip = (share: number): boolean => stream.unit() < share
   const oneOf = <T>(...all: T[]): T => all[stream.below(all.length)]
   const isWhole = flip(0.4)
-  const law = (low: number, high: number): Law => {
+  const distribution = (low: number, high: number): Distribution => {
     const mean = int(low, high) * MS
     if (isWhole || mean === 0) return constant(mean)
-    return oneOf<Law>(exponential(mean), { kind: 'lognormal', mu: Math.log(mean), sigma: 0.5 })
+    return oneOf<Distribution>(exponential(mean), { kind: 'lognormal', mu: Math.log(mean), sigma: 0.5 })
   }
   const size = int(1, 4)
   const servers = Array.from({ length: size }, (_, i) => ({ name: `s${i}:80`, weight: int(1, 2) }))
@@ -53,9 +53,9 @@ export function generatedTraffic(seed: string): Scenario {
     queue: int(0, 8),
     balancer: { config: policy(), monitor: null, ...(flip(0.3) && { connectTimeout: int(2, 9) * MS }) },
     ...(flip(0.3) && { whenFull: 'refuse' }),
-    ...(flip(0.15) && { cache: { entries: 3, miss: law(1, 3) } }),
+    ...(flip(0.15) && { cache: { entries: 3, miss: distribution(1, 3) } }),
     ...(flip(0.15) && { warmUp: { window: 100 * MS, factor: 3 } }),
-    ...(flip(0.15) && { work: servers.map(() => oneOf(null, law(1, 5))) }),
+    ...(flip(0.15) && { work: servers.map(() => oneOf(null, distribution(1, 5))) }),
   })
   const patience = (): Partial<Workload> => ({
     timeout: int(4, 25) * MS,
@@ -68,7 +68,7 @@ export function generatedTraffic(seed: string): Scenario {
     ...oneOf<Partial<Workload>>(
       {},
       { arrivals: { kind: 'regular' } },
-      { arrivals: { kind: 'clients', count: 3, think: law(2, 9) } },
+      { arrivals: { kind: 'clients', count: 3, think: distribution(2, 9) } },
       {
         arrivals: {
           kind: 'replay',
@@ -80,7 +80,7 @@ export function generatedTraffic(seed: string): Scenario {
       },
     ),
     ...(flip(0.3) && { keys: { kind: 'uniform', count: 6 } }),
-    ...(flip(0.2) && { classes: ['a', 'b'].map(id => ({ id, share: 0.5, serviceTime: law(1, 6) })) }),
+    ...(flip(0.2) && { classes: ['a', 'b'].map(id => ({ id, share: 0.5, serviceTime: distribution(1, 6) })) }),
   })
   const effect = (nodes: number[]): FaultEffect =>
     oneOf<FaultEffect>(
@@ -88,20 +88,28 @@ export function generatedTraffic(seed: string): Scenario {
       { kind: 'pause', nodes },
       { kind: 'slow', nodes, factor: 3 },
       { kind: 'partition', groups: [[-1], nodes] },
-      { kind: 'delay', from: nodes, to: [-1], by: law(1, 5) },
+      { kind: 'delay', from: nodes, to: [-1], by: distribution(1, 5) },
     )
   const risks = flip(0.3) && { loss: oneOf(0, 0.05), duplicate: oneOf(0, 0.1), reorder: oneOf(0, 0.1) }
   const calls = flip(0.3) && {
-    asks: [[{ to: 1, each: flip(0.3), work: law(1, 3), more: patience() }]],
+    asks: [[{ to: 1, each: flip(0.3), work: distribution(1, 3), more: patience() }]],
     blocking: flip(0.5),
-    ...(flip(0.5) && { after: law(1, 2) }),
+    ...(flip(0.5) && { after: distribution(1, 2) }),
   }
   const system = calling([{ ...service(), ...calls }, service()], {
     rate: oneOf(50, 500, 1000),
-    work: law(1, 6),
+    work: distribution(1, 6),
     workload: clients(),
   })
-  const second = { id: 'v', service: 0, rate: 100, serviceTime: law(1, 4), timeout: 0, retries: 0, ...clients() }
+  const second = {
+    id: 'v',
+    service: 0,
+    rate: 100,
+    serviceTime: distribution(1, 4),
+    timeout: 0,
+    retries: 0,
+    ...clients(),
+  }
   return {
     ...system,
     seed,
@@ -109,7 +117,7 @@ export function generatedTraffic(seed: string): Scenario {
     horizon: 400 * MS,
     nodes: system.nodes.map(node => ({ ...node, speed: oneOf(1, 1, 1, 0.5) })),
     workloads: [...system.workloads, second],
-    network: { classes: [link(law(0, 2), { overtaking: flip(0.3), ...risks })], between: 0, clients: 0 },
+    network: { classes: [link(distribution(0, 2), { overtaking: flip(0.3), ...risks })], between: 0, clients: 0 },
     faults: Array.from({ length: int(0, 3) }, (_, i) =>
       scheduled(`f${i}`, [int(0, 300) * MS], int(5, 80) * MS, effect([int(0, size)])),
     ),

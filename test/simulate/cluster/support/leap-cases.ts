@@ -1,6 +1,6 @@
 import type { DetectorConfig } from '../../../../src/algorithms/detectors/index.js'
 import { etcdWays } from '../../../../src/algorithms/protocols/index.js'
-import { type Law, lognormal, shifted, uniform } from '../../../../src/base/laws/index.js'
+import { type Distribution, lognormal, shifted, uniform } from '../../../../src/base/distributions/index.js'
 import { HOUR, MINUTE, MILLISECOND as MS, SECOND } from '../../../../src/base/units/index.js'
 import type { Fault, FaultEffect, LinkClass, Redundancy, Scenario } from '../../../../src/scenario/index.js'
 import {
@@ -48,7 +48,7 @@ export const detectors: { readonly [name: string]: DetectorConfig } = {
   'phi, window of 1000': phi({ window: 1000, minStdDev: 100 * MS, pause: 300 * MS }),
 }
 
-export const latencies: { readonly [name: string]: Law } = {
+export const latencies: { readonly [name: string]: Distribution } = {
   constant: constant(5 * MS),
   uniform: uniform(2 * MS, 30 * MS),
   lognormal: lognormal({ median: 5 * MS, p99: 30 * MS }),
@@ -138,10 +138,10 @@ export function watch(
   }
 }
 
-const lossy = (loss: number, latency: Law = latencies['uniform'], more: Partial<LinkClass> = {}) =>
+const lossy = (loss: number, latency: Distribution = latencies['uniform'], more: Partial<LinkClass> = {}) =>
   link(latency, { loss, ...more })
 
-const fault = (id: string, every: number, duration: Law, effect: FaultEffect): Fault => ({
+const fault = (id: string, every: number, duration: Distribution, effect: FaultEffect): Fault => ({
   id,
   when: { kind: 'law', law: exponential(every) },
   duration,

@@ -1,4 +1,4 @@
-import { uniform } from '../../../../src/base/laws/index.js'
+import { uniform } from '../../../../src/base/distributions/index.js'
 import { HOUR, MINUTE, MILLISECOND as MS, SECOND } from '../../../../src/base/units/index.js'
 import type { Service } from '../../../../src/scenario/index.js'
 import { constant, exponential, link, mode, nodes, service } from '../../../support/scenarios.js'

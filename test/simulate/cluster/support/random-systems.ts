@@ -1,5 +1,5 @@
 import type { DetectorConfig } from '../../../../src/algorithms/detectors/index.js'
-import { type Law, lognormal, uniform } from '../../../../src/base/laws/index.js'
+import { type Distribution, lognormal, uniform } from '../../../../src/base/distributions/index.js'
 import type { Stream } from '../../../../src/base/random/index.js'
 import { MINUTE, MILLISECOND as MS, SECOND } from '../../../../src/base/units/index.js'
 import type {
@@ -33,18 +33,22 @@ export function randomSystem(stream: Stream, { certain = false }: Choices = {}):
     const chosen = members.filter(() => chance(0.4))
     return chosen.length > 0 ? chosen : [stream.below(count)]
   }
-  const seconds = (low: number, high: number): Law => {
+  const seconds = (low: number, high: number): Distribution => {
     const length = between(low * SECOND, high * SECOND)
-    return pick<Law>(constant(length), exponential(length), uniform(0.5 * length, 1.5 * length))
+    return pick<Distribution>(constant(length), exponential(length), uniform(0.5 * length, 1.5 * length))
   }
 
   function linkClass(): LinkClass {
-    const latency = pick<Law>(constant(between(0, 30 * MS)), uniform(MS, between(2 * MS, 50 * MS)))
+    const latency = pick<Distribution>(constant(between(0, 30 * MS)), uniform(MS, between(2 * MS, 50 * MS)))
     if (certain) return link(latency, { overtaking: chance(0.5) })
     const loss = pick(0, 0, 0.001, 0.05, 0.3)
-    const law = pick<Law>(latency, exponential(between(MS, period / 3)), lognormal({ median: 10 * MS, p99: period }))
+    const distribution = pick<Distribution>(
+      latency,
+      exponential(between(MS, period / 3)),
+      lognormal({ median: 10 * MS, p99: period }),
+    )
     const [duplicate, reorder] = chance(0.1) ? [0.05, 0.05] : [0, 0]
-    return link(law, { loss, duplicate, reorder, overtaking: chance(0.5) })
+    return link(distribution, { loss, duplicate, reorder, overtaking: chance(0.5) })
   }
 
   function detector(): DetectorConfig {
@@ -59,7 +63,7 @@ export function randomSystem(stream: Stream, { certain = false }: Choices = {}):
 
   function redundancy(): Redundancy {
     const monitor = { heartbeat: period, detector: detector() }
-    const law = { promotion: seconds(0, 2), resync: seconds(0, 2) }
+    const distribution = { promotion: seconds(0, 2), resync: seconds(0, 2) }
     return pick<() => Redundancy>(
       () => {
         const low = pick(1.5, 2.2, 4) * period
@@ -83,7 +87,7 @@ export function randomSystem(stream: Stream, { certain = false }: Choices = {}):
       },
       () => ({
         kind: 'standby',
-        config: { members: count, heartbeat: period, ...law, failback: chance(0.3) },
+        config: { members: count, heartbeat: period, ...distribution, failback: chance(0.3) },
         monitor,
       }),
     )()
@@ -105,7 +109,7 @@ export function randomSystem(stream: Stream, { certain = false }: Choices = {}):
   function nodeOf(i: number): ClusterNode {
     const failures = [mode(seconds(60, 600), seconds(1, 30))]
     if (chance(0.2)) failures.push(mode(seconds(60, 300), seconds(0, 5), { name: 'gc', effect: 'pause' }))
-    const sync = pick<Law>(constant(0), uniform(0, 5 * MS))
+    const sync = pick<Distribution>(constant(0), uniform(0, 5 * MS))
     const stalls = chance(0.2) ? { stallEvery: seconds(60, 200), stall: seconds(0, 5) } : null
     return node(`n-${i + 1}`, {
       domain: i % 2,

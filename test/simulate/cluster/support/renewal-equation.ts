@@ -1,5 +1,5 @@
 /**
- * The unit that alternates between up and down, solved on a grid. Independent of the simulator and of its laws: distribution
+ * The unit that alternates between up and down, solved on a grid. Independent of the simulator and of its distributions: distribution
  * functions are given as plain functions.
  */
 export interface Alternating {

@@ -1,4 +1,4 @@
-import type { Law } from '../../../../src/base/laws/index.js'
+import type { Distribution } from '../../../../src/base/distributions/index.js'
 import { HOUR, SECOND } from '../../../../src/base/units/index.js'
 import type { BalancerUse, Scenario, Service } from '../../../../src/scenario/index.js'
 import { link, nodes, nothing, scenario, service } from '../../../support/scenarios.js'
@@ -7,7 +7,7 @@ import { link, nodes, nothing, scenario, service } from '../../../support/scenar
 export function station(
   what: {
     readonly rate: number
-    readonly serviceTime: Law
+    readonly serviceTime: Distribution
     readonly servers?: number
     readonly balancer?: BalancerUse
     readonly service?: Partial<Service>

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { constant, exponential, uniform } from '../../../../src/base/laws/index.js'
+import { constant, exponential, uniform } from '../../../../src/base/distributions/index.js'
 import { MILLISECOND, SECOND } from '../../../../src/base/units/index.js'
 import {
   constantService,
@@ -224,7 +224,7 @@ describe('M/G/1', () => {
   })
 
   // Pollaczek–Khinchine with E[S²] written out: λE[S²]/(2(1 − ρ)), where E[S²] of uniform(0, b) is b²/3.
-  it('of a uniform law', () => {
+  it('of a uniform distribution', () => {
     const b = 0.02
     close(singleServerOf(80, uniform(0, 20 * MILLISECOND)).meanWait / SECOND, (80 * ((b * b) / 3)) / (2 * (1 - 0.8)))
   })

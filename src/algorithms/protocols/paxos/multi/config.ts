@@ -1,4 +1,4 @@
-import { type Law, quantile } from '../../../../base/laws/index.js'
+import { type Distribution, quantile } from '../../../../base/distributions/index.js'
 import { apartQuorums, everyone, type PaxosQuorums, quorumsAmong } from '../quorums.js'
 
 /**
@@ -14,7 +14,7 @@ export interface MultiPaxosConfig {
    * A follower begins a ballot after a silence of this length. It is drawn again whenever the leader is heard or a
    * promise is given.
    */
-  readonly electionTimeout: Law
+  readonly electionTimeout: Distribution
   /** Period of a leader's heartbeats, and of a candidate's repeated requests to peers that have not answered. */
   readonly heartbeat: number
 

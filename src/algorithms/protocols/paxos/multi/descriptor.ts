@@ -1,5 +1,5 @@
 import { say, words } from '../../../../base/diagnostics/index.js'
-import { mean } from '../../../../base/laws/index.js'
+import { mean } from '../../../../base/distributions/index.js'
 import { formatDuration } from '../../../../base/units/index.js'
 import type { BuiltInProtocol, ConfigWarning, Group } from '../../built-in-protocol.js'
 import { electionTimer } from '../../failover.js'

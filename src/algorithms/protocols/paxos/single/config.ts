@@ -1,4 +1,4 @@
-import type { Law } from '../../../../base/laws/index.js'
+import type { Distribution } from '../../../../base/distributions/index.js'
 import { apartQuorums, everyone, type PaxosQuorums, quorumsAmong } from '../quorums.js'
 
 /**
@@ -11,7 +11,7 @@ export interface SinglePaxosConfig {
   /** Period at which a member that knows of no decision asks the others for it. */
   readonly heartbeat: number
   /** Drawn before a proposer without a quorum tries again, so that one of several proposers has enough time to win. */
-  readonly backoff: Law
+  readonly backoff: Distribution
   /** An attempt without a quorum is abandoned after this time, and repeated after a back-off. */
   readonly patience: number
   /** A majority in both phases unless given. */

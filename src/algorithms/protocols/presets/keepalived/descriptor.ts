@@ -1,5 +1,5 @@
 import { say, words } from '../../../../base/diagnostics/index.js'
-import { constant } from '../../../../base/laws/index.js'
+import { constant } from '../../../../base/distributions/index.js'
 import { MILLISECOND, SECOND } from '../../../../base/units/index.js'
 import type { BuiltInProtocol } from '../../built-in-protocol.js'
 import { type Silence, waitsFor } from '../../failover.js'

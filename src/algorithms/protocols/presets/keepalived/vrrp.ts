@@ -1,4 +1,4 @@
-import { constant, type Law } from '../../../../base/laws/index.js'
+import { constant, type Distribution } from '../../../../base/distributions/index.js'
 import { SECOND } from '../../../../base/units/index.js'
 import type { Effects, Input, Protocol, Status } from '../../contract.js'
 import { answer } from '../clients.js'
@@ -10,7 +10,7 @@ export interface VrrpConfig {
   readonly priorities: readonly number[]
   readonly preempt: boolean
   readonly preemptDelay: number
-  readonly clientsLearn: Law
+  readonly clientsLearn: Distribution
 }
 
 interface VrrpState {

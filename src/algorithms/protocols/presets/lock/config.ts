@@ -1,4 +1,4 @@
-import { constant, type Law, mean, quantile } from '../../../../base/laws/index.js'
+import { constant, type Distribution, mean, quantile } from '../../../../base/distributions/index.js'
 import { SECOND } from '../../../../base/units/index.js'
 import type { Quorum } from '../../../quorum/index.js'
 import type { Quiet } from '../../contract.js'
@@ -30,7 +30,7 @@ export interface LockRules {
   /** Time for which an expired lock cannot be acquired. */
   readonly lockDelay: number
   /** Time from a probe that the holder's agent does not answer until the lock expires; absent without this check. */
-  readonly serfHealth?: Law
+  readonly serfHealth?: Distribution
   /** Whether contenders replicate data, and compare their positions before they acquire the lock. */
   readonly replicates: boolean
   /** Whether a holder without a store continues while all other contenders answer. */
@@ -38,7 +38,7 @@ export interface LockRules {
   /** Whether a holder releases the lock when it is told to stop. */
   readonly releases: boolean
   /** Time until a member serves that finds its own lock after a restart. */
-  readonly recovery: Law
+  readonly recovery: Distribution
   /** Time after which a member in `recovery` hands over, if another one answers; null: never. */
   readonly startTimeout: number | null
 }
@@ -51,9 +51,9 @@ export interface LockConfig extends LockRules {
   /** The member that holders write to, or none. */
   readonly resource: readonly number[]
   readonly fencing: boolean
-  readonly promotion: Law
-  readonly demotion: Law
-  readonly clientsLearn: Law
+  readonly promotion: Distribution
+  readonly demotion: Distribution
+  readonly clientsLearn: Distribution
   /** The members that a holder needs at this moment, and in the long run. */
   readonly serves: Quorum
   readonly quorums: PhaseQuorums

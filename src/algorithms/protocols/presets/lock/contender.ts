@@ -1,4 +1,4 @@
-import { constant, uniform } from '../../../../base/laws/index.js'
+import { constant, uniform } from '../../../../base/distributions/index.js'
 import { SECOND } from '../../../../base/units/index.js'
 import {
   type Copy,

@@ -1,5 +1,5 @@
 import { words } from '../../../../base/diagnostics/index.js'
-import { constant } from '../../../../base/laws/index.js'
+import { constant } from '../../../../base/distributions/index.js'
 import { MILLISECOND, SECOND } from '../../../../base/units/index.js'
 import { moreThanHalf, type Quorum } from '../../../quorum/index.js'
 import type { ConfigWarning } from '../../built-in-protocol.js'

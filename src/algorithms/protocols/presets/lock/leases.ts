@@ -1,5 +1,5 @@
 import { words } from '../../../../base/diagnostics/index.js'
-import { quantile } from '../../../../base/laws/index.js'
+import { quantile } from '../../../../base/distributions/index.js'
 import { MILLISECOND, SECOND } from '../../../../base/units/index.js'
 import type { BuiltInProtocol, ConfigWarning } from '../../built-in-protocol.js'
 import type { Owners } from '../../failover.js'

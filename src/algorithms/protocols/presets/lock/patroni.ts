@@ -7,7 +7,7 @@ import { patroniLeast, patroniReleases } from '../releases.js'
 import { type LockConfig, silenceOf } from './config.js'
 import { lockConfig, lockDescriptor, lockOwners, lockSettings } from './descriptor.js'
 
-/** The three laws are work of PostgreSQL. Their defaults are the recorded times of an idle database, rounded. */
+/** The three distributions are work of PostgreSQL. Their defaults are the recorded times of an idle database, rounded. */
 const settings = {
   release: releaseSetting(patroniReleases),
   ttl: positiveIn(SECOND, '30s', 'time to live of the leader key'),

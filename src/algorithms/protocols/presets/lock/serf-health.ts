@@ -1,5 +1,5 @@
 /** Consul's check `serfHealth`: a session ends when the gossip of the agents declares its node failed. */
-import { constant, type Law, mixture } from '../../../../base/laws/index.js'
+import { constant, type Distribution, mixture } from '../../../../base/distributions/index.js'
 import { log10, pow } from '../../../../base/numerics/index.js'
 import { RETRANSMISSION } from '../tcp.js'
 import { type LockConfig, PROBE_INTERVAL } from './config.js'
@@ -14,7 +14,7 @@ const LONGEST_WAIT = 8
  * The time from the end of the interval in which a node is lost until it has failed. Each of the other agents probes
  * one member in an interval, in turn. The first probe of this node fails after an interval, and a suspicion follows.
  */
-export function failsAfter(agents: number): Law {
+export function failsAfter(agents: number): Distribution {
   const others = Math.max(1, agents - 1)
   const suspicion = SUSPICION_MULT * Math.max(1, log10(agents)) * PROBE_INTERVAL
   const unprobed = (intervals: number): number =>

@@ -1,4 +1,4 @@
-import { constant, uniform } from '../../../../base/laws/index.js'
+import { constant, uniform } from '../../../../base/distributions/index.js'
 import type { Input, Plain, Protocol, Reply, Stored } from '../../contract.js'
 import type { RaftConfig } from '../../raft/config.js'
 import type { RaftMessage } from '../../raft/messages.js'

@@ -1,4 +1,4 @@
-import type { Law } from '../../../../base/laws/index.js'
+import type { Distribution } from '../../../../base/distributions/index.js'
 import { SECOND } from '../../../../base/units/index.js'
 import type { RaftConfig } from '../../raft/config.js'
 
@@ -14,7 +14,7 @@ export interface MongoConfig extends RaftConfig {
   readonly patience: number
   readonly heartbeatTimeout: number
   readonly catchUpTimeout?: number
-  readonly promotion: Law
+  readonly promotion: Distribution
 }
 
 /** `replElectionTimeoutOffsetLimitFraction`: each election timer is longer by up to this share. */

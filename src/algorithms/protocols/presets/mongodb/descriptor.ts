@@ -1,5 +1,5 @@
 import { say, words } from '../../../../base/diagnostics/index.js'
-import { type Law, uniform } from '../../../../base/laws/index.js'
+import { type Distribution, uniform } from '../../../../base/distributions/index.js'
 import { MILLISECOND, SECOND } from '../../../../base/units/index.js'
 import { moreThanHalf } from '../../../quorum/index.js'
 import type { BuiltInProtocol, ConfigWarning } from '../../built-in-protocol.js'
@@ -51,7 +51,7 @@ const settings = {
  * A secondary of a busy set restarts its timer with each batch of writes. Only heartbeats are simulated, and the last one
  * is half an interval older on average.
  */
-const electionTimer = (patience: number, heartbeat: number): Law =>
+const electionTimer = (patience: number, heartbeat: number): Distribution =>
   uniform(patience + heartbeat / 2, patience * (1 + ELECTION_OFFSET) + heartbeat / 2)
 
 /** The manual's "Implicit Default Write Concern" and "Calculating Majority for Write Concern". */

@@ -2,7 +2,7 @@
  * A replica set of MongoDB. It elects as Raft with pre-votes does. The winner takes writes only after its catch-up, for
  * which every member must answer a heartbeat or fail to (`CatchupState` in mongodb/mongo, src/mongo/db/repl).
  */
-import { constant, shifted, uniform } from '../../../../base/laws/index.js'
+import { constant, shifted, uniform } from '../../../../base/distributions/index.js'
 import { SECOND } from '../../../../base/units/index.js'
 import type { Effects, Input, Plain, Protocol, Status } from '../../contract.js'
 import { plainMessage, type RaftMessage } from '../../raft/messages.js'

@@ -1,4 +1,4 @@
-import { uniform } from '../../../../base/laws/index.js'
+import { uniform } from '../../../../base/distributions/index.js'
 import { SECOND } from '../../../../base/units/index.js'
 import { ageOf, comparePositions, noteAge } from '../replication.js'
 import { gossip } from './gossip.js'

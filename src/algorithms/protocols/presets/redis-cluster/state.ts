@@ -1,4 +1,4 @@
-import { constant, type Law } from '../../../../base/laws/index.js'
+import { constant, type Distribution } from '../../../../base/distributions/index.js'
 import { SECOND } from '../../../../base/units/index.js'
 import type { Quorum } from '../../../quorum/index.js'
 import type { Effects, Stored } from '../../contract.js'
@@ -20,12 +20,12 @@ export interface ShardConfig {
   /** Whether all nodes refuse commands while the master of any shard has the flag FAIL. */
   readonly fullCoverage?: boolean
   /** Absent where a server serves as soon as it starts. */
-  readonly load?: Law
+  readonly load?: Distribution
   /** A majority of all masters, with the master of this shard. */
   readonly majority: number
   readonly timeout: number
   readonly validityFactor: number
-  readonly clientsLearn: Law
+  readonly clientsLearn: Distribution
   /** The members that a master needs at this moment, and in the long run. */
   readonly serves: Quorum
   readonly quorums: PhaseQuorums

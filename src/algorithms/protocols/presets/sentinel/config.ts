@@ -1,4 +1,4 @@
-import { constant, type Law } from '../../../../base/laws/index.js'
+import { constant, type Distribution } from '../../../../base/distributions/index.js'
 import { SECOND } from '../../../../base/units/index.js'
 import type { Quorum } from '../../../quorum/index.js'
 import type { Silence } from '../../failover.js'
@@ -21,10 +21,10 @@ export interface SentinelConfig {
   readonly priorities: readonly number[]
   readonly minReplicas: number
   readonly maxLag: number
-  readonly resync: Law
-  readonly clientsLearn: Law
+  readonly resync: Distribution
+  readonly clientsLearn: Distribution
   /** Absent where a server serves as soon as it starts. */
-  readonly load?: Law
+  readonly load?: Distribution
   /** The time after which a master that loads is suspected; absent if it never is. */
   readonly rebootDownAfter?: number
   /** Before Redis 7.0, which has `shutdown-timeout`, a master that is stopped does not wait for its replicas. */

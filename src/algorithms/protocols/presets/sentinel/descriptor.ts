@@ -1,5 +1,5 @@
 import { say, words } from '../../../../base/diagnostics/index.js'
-import { type Law, mean } from '../../../../base/laws/index.js'
+import { type Distribution, mean } from '../../../../base/distributions/index.js'
 import { MILLISECOND, SECOND } from '../../../../base/units/index.js'
 import { moreThanHalf } from '../../../quorum/index.js'
 import type { BuiltInProtocol, ConfigWarning } from '../../built-in-protocol.js'
@@ -108,7 +108,7 @@ function conflicts({ votes, quorum, sentinels, minReplicas, servers }: SentinelC
 }
 
 /** Clients wait for a master that loads until it is ready, or until it is replaced. */
-function ownerOfLoad(load: Law, rebootDownAfter = Infinity): Owner {
+function ownerOfLoad(load: Distribution, rebootDownAfter = Infinity): Owner {
   return rebootDownAfter < mean(load)
     ? { setting: 'master-reboot-down-after-period', value: rebootDownAfter }
     : waitsFor('load', load)

@@ -1,4 +1,4 @@
-import { uniform } from '../../../../base/laws/index.js'
+import { uniform } from '../../../../base/distributions/index.js'
 import { SECOND } from '../../../../base/units/index.js'
 import { sendSynced } from '../config-file.js'
 import { comparePositions } from '../replication.js'

@@ -1,4 +1,4 @@
-import { constant, empirical, uniform } from '../../../../base/laws/index.js'
+import { constant, empirical, uniform } from '../../../../base/distributions/index.js'
 import { DAY, MILLISECOND, SECOND } from '../../../../base/units/index.js'
 import type { Input, Protocol, Status } from '../../contract.js'
 import type { FailoverStep } from '../../failover.js'

@@ -1,5 +1,5 @@
 /** How long a master runs on after SIGTERM (`prepareForShutdown` and `isReadyToShutdown` in server.c). */
-import { uniform } from '../../../../base/laws/index.js'
+import { uniform } from '../../../../base/distributions/index.js'
 import { pow } from '../../../../base/numerics/index.js'
 import { MILLISECOND, SECOND } from '../../../../base/units/index.js'
 import { HELLO_PERIOD, type SentinelConfig } from './config.js'

@@ -1,4 +1,4 @@
-import { uniform } from '../../../../base/laws/index.js'
+import { uniform } from '../../../../base/distributions/index.js'
 import { SECOND } from '../../../../base/units/index.js'
 import { sendSynced } from '../config-file.js'
 import { RETRANSMISSION } from '../tcp.js'
@@ -52,7 +52,7 @@ export function advancePingPhase({ downAfter }: SentinelConfig, me: Sentinel, ou
   }
 }
 
-/** The width of a uniform law with about the variance of the wait for the next tick. */
+/** The width of a uniform distribution with about the variance of the wait for the next tick. */
 const TICK_SPREAD = 0.08 * SECOND
 
 /** Decides which servers are subjectively down. So is a master that has long said that it is a replica. */

@@ -1,5 +1,5 @@
 /** Acknowledged writes that only erased members had. */
-import { mean } from '../../../../base/laws/index.js'
+import { mean } from '../../../../base/distributions/index.js'
 import { sum } from '../../../../base/numerics/index.js'
 import { SECOND } from '../../../../base/units/index.js'
 import { writeRateOf } from '../../../../scenario/index.js'

@@ -1,4 +1,4 @@
-import { type Law, mean } from '../../../../base/laws/index.js'
+import { type Distribution, mean } from '../../../../base/distributions/index.js'
 import { memoryOf } from '../../../../scenario/index.js'
 import type { DomainIndex, SourceIndex } from '../../world/indices.js'
 import type { Plan } from '../../world/plan.js'
@@ -8,7 +8,7 @@ import type { Source } from '../source.js'
 export interface AgeingGroup {
   readonly members: readonly FaultCycle[]
   /** Boot time of the node after a fault that stops it. Null for a domain, and for a boot that takes no time. */
-  readonly boot: Law | null
+  readonly boot: Distribution | null
   /** The node that boots, or -1. */
   readonly node: number
   /** Fault sources of earlier groups that stop the ageing of this group while they are active. */
@@ -33,8 +33,8 @@ const MEMORY = 10
 /** Lifetime and repair of a fault source, with their means. */
 export interface FaultCycle {
   readonly source: number
-  readonly lifetime: Law
-  readonly steps: readonly Law[]
+  readonly lifetime: Distribution
+  readonly steps: readonly Distribution[]
   readonly meanLife: number
   /** The mean of each repair step, and of the boot after them if there is one, over all occurrences. */
   readonly means: readonly number[]
@@ -82,7 +82,10 @@ export function ageingGroupsOf(plan: Pick<Plan, 'scenario' | 'sources' | 'domain
 
 /** Whether lifetime and repair of a source have finite means. */
 function hasEquilibrium({ lifetime, repair }: Source): boolean {
-  return lifetime !== null && [lifetime, ...repair.map(step => step.law)].every(law => Number.isFinite(mean(law)))
+  return (
+    lifetime !== null &&
+    [lifetime, ...repair.map(step => step.law)].every(distribution => Number.isFinite(mean(distribution)))
+  )
 }
 
 const stops = ({ effect }: Source): boolean => effect.kind === 'crash' || effect.kind === 'power'
@@ -96,7 +99,7 @@ function withWindows(groups: readonly Draft[], sources: readonly Source[]): Agei
   const groupOf = new Map(groups.flatMap((group, g) => group.sources.map(s => [s, g] as const)))
   const members = groups.map(({ sources: own, boot }) => own.map(s => cycleOf(s, sources[s], boot)))
   const memories = sources.map(({ hits, repair }, s) =>
-    hits && groupOf.has(s) ? memoryOf(repair.map(({ law }) => law)) : 0,
+    hits && groupOf.has(s) ? memoryOf(repair.map(({ law: distribution }) => distribution)) : 0,
   )
   const windows = groups.map(({ sources: own, boot, interrupters, host }, g) => {
     if (interrupters.length === 0 && host < 0) return memories[own[0]]
@@ -127,12 +130,12 @@ function withWindows(groups: readonly Draft[], sources: readonly Source[]): Agei
 function cycleOf(
   source: SourceIndex,
   { id, lifetime, repair, hits, probability = 1 }: Source,
-  boot: Law | null,
+  boot: Distribution | null,
 ): FaultCycle {
   if (lifetime === null) throw new Error(`${id} has scheduled times and no lifetime`)
   // A shock takes no time for its source.
   const steps = hits === undefined ? repair.map(step => step.law) : []
-  const means = [...steps, ...(boot === null ? [] : [boot])].map(law => probability * mean(law))
+  const means = [...steps, ...(boot === null ? [] : [boot])].map(distribution => probability * mean(distribution))
   return {
     source,
     lifetime,

@@ -1,4 +1,4 @@
-import type { Law } from '../../../../base/laws/index.js'
+import type { Distribution } from '../../../../base/distributions/index.js'
 import type { Stream } from '../../../../base/random/index.js'
 import type { FaultCycle } from './ageing-groups.js'
 
@@ -33,6 +33,6 @@ export interface GroupMember extends FaultCycle {
 
 /** The boot time of a node, with the random stream for this part of its past. */
 export interface BootTimes {
-  readonly law: Law
+  readonly law: Distribution
   readonly stream: Stream
 }

@@ -1,4 +1,4 @@
-import { type Law, survival, survivalQuantile } from '../../../../base/laws/index.js'
+import { type Distribution, survival, survivalQuantile } from '../../../../base/distributions/index.js'
 import { type Stream, sample, sampleEquilibrium } from '../../../../base/random/index.js'
 import type { BootTimes, DownInterval, GroupMember, InitialState } from './initial-state.js'
 
@@ -6,9 +6,9 @@ import type { BootTimes, DownInterval, GroupMember, InitialState } from './initi
  * Draws the equilibrium of a group that ages without interruption from outside. Its members age only while none of them
  * is active. So a member is active with probability r / (1 + sum of all r), where r is its mean down time divided by
  * its mean lifetime. The probability of a repair step is proportional to its mean. The remaining time of a step or
- * lifetime follows the residual law (Cox, Renewal Theory, ch. 7).
+ * lifetime follows the residual distribution (Cox, Renewal Theory, ch. 7).
  */
-export function drawUninterrupted(members: readonly GroupMember[], boot: Law | null): InitialState {
+export function drawUninterrupted(members: readonly GroupMember[], boot: Distribution | null): InitialState {
   const initial: InitialState = { active: -1, step: 0, rest: 0, boot: 0, after: -1, left: [] }
   let found = false
   for (let m = 0; m < members.length; m++) {
@@ -80,9 +80,9 @@ function lengthOf({ steps, stream }: GroupMember, until: number): number {
 }
 
 /**
- * Draws the age of a step or lifetime in equilibrium when `rest` remains. Its total length follows the law, conditioned
+ * Draws the age of a step or lifetime in equilibrium when `rest` remains. Its total length follows the distribution, conditioned
  * on being longer than `rest`.
  */
-function age(law: Law, rest: number, stream: Stream): number {
-  return Math.max(0, survivalQuantile(law, stream.openUnit() * survival(law, rest)) - rest)
+function age(distribution: Distribution, rest: number, stream: Stream): number {
+  return Math.max(0, survivalQuantile(distribution, stream.openUnit() * survival(distribution, rest)) - rest)
 }

@@ -208,6 +208,8 @@ function isBetter(a: StandbyMember, b: StandbyMember): boolean {
 const timers = { promotion: 'timer:promote', resync: 'timer:resync' } as const
 
 function draw(plan: StandbyPlan, streams: Streams, m: MemberIndex, what: keyof typeof timers): number {
-  const law = plan[what]
-  return law.kind === 'constant' ? law.value : sample(law, streams.of('process', plan.id, plan.nodes[m], timers[what]))
+  const distribution = plan[what]
+  return distribution.kind === 'constant'
+    ? distribution.value
+    : sample(distribution, streams.of('process', plan.id, plan.nodes[m], timers[what]))
 }

@@ -1,4 +1,4 @@
-import type { Law } from '../../../../base/laws/index.js'
+import type { Distribution } from '../../../../base/distributions/index.js'
 
 declare module '../../world/plan.js' {
   interface Plan {
@@ -14,8 +14,8 @@ export interface StandbyPlan {
   readonly nodes: readonly string[]
   readonly heartbeat: number
   readonly timeout: number
-  readonly promotion: Law
-  readonly resync: Law
+  readonly promotion: Distribution
+  readonly resync: Distribution
   /** The mean time of a message, by sender and receiver, and of a write to disk, by member. */
   readonly latencies: readonly (readonly number[])[]
   readonly syncs: readonly number[]

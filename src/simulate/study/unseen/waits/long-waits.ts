@@ -10,7 +10,7 @@
  * 0.01 × 0.01 = 0.01% of the time. The result is an approximation that errs on the long side, and is not a proved
  * bound.
  */
-import { constant, exponential, PER_OCTAVE } from '../../../../base/laws/index.js'
+import { constant, exponential, PER_OCTAVE } from '../../../../base/distributions/index.js'
 import { sum, tailsOf } from '../../../../base/numerics/index.js'
 import { type RepairLoad, repairLoadsOf, type Scenario } from '../../../../scenario/index.js'
 import { isLostForGood, type OutageKind, OutageKinds } from '../../../../solve/model/outage-kinds/index.js'

@@ -1,5 +1,5 @@
 /** Scenarios with independent repairs, which formulas take in place of one with queues. */
-import { constant, type Law, mean, shifted } from '../../../../base/laws/index.js'
+import { constant, type Distribution, mean, shifted } from '../../../../base/distributions/index.js'
 import { expm1 } from '../../../../base/numerics/index.js'
 import {
   type FailureMode,
@@ -14,8 +14,12 @@ import { type HoldUp, leastWaitOf } from './wait-times.js'
 
 const none = constant(0)
 
-const later = (law: Law, by: number): Law =>
-  law.kind === 'constant' ? constant(law.value + by) : by === 0 ? law : shifted(law, by)
+const later = (distribution: Distribution, by: number): Distribution =>
+  distribution.kind === 'constant'
+    ? constant(distribution.value + by)
+    : by === 0
+      ? distribution
+      : shifted(distribution, by)
 
 /** A repair with its mean response, and a further wait. */
 function delayed(repair: Repair, { work: [response] }: RepairLoad, wait: number): Repair {
@@ -38,8 +42,10 @@ export function withHoldUp(scenario: Scenario, holdUps: readonly HoldUp[], time:
   const loads = holdUps.map(({ load }) => load)
   const lives = new Map(loads.map(({ fault, life }) => [fault, life]))
   const faults = scenario.faults.map((fault): Fault => {
-    const law = fault.when.kind === 'at' ? lives.get(fault) : undefined
-    return law === undefined ? fault : { ...fault, when: { kind: 'law', law }, probability: undefined }
+    const distribution = fault.when.kind === 'at' ? lives.get(fault) : undefined
+    return distribution === undefined
+      ? fault
+      : { ...fault, when: { kind: 'law', law: distribution }, probability: undefined }
   })
   return withRepairs({ ...scenario, faults }, loads, (repair, load) => {
     // A part is down if it has failed within the hold-up. This wait gives that probability to one that alternates.

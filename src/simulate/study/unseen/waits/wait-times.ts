@@ -8,15 +8,15 @@
 
 import {
   cdf,
+  type Distribution,
   equilibriumSurvival,
-  type Law,
   type Masses,
   mean,
   PER_OCTAVE,
   survival,
   TimeGrid,
-} from '../../../../base/laws/index.js'
-import { failuresBy } from '../../../../base/laws/renewal/index.js'
+} from '../../../../base/distributions/index.js'
+import { failuresBy } from '../../../../base/distributions/renewal/index.js'
 import { gammaP, sum, tailsOf } from '../../../../base/numerics/index.js'
 import { type Hours, longestClosed, meanWait, openShare, WEEK } from '../../../../base/units/index.js'
 import { type Crew, meanWorkOf, type RepairLoad, type Scenario, type SpareStock } from '../../../../scenario/index.js'
@@ -110,7 +110,8 @@ function paceOf({ hours, count }: Crew, load: RepairLoad): number {
   return (hours === undefined ? 1 : Math.min(1 / openShare(hours), 1 + longestClosed(hours) / meanWorkOf(load))) / count
 }
 
-const scaled = (law: Law, factor: number): Masses => WAITS.of(time => survival(law, time / factor))
+const scaled = (distribution: Distribution, factor: number): Masses =>
+  WAITS.of(time => survival(distribution, time / factor))
 
 /** Few shocks have more victims than this. */
 function manyVictimsOf({ fault, mostJobs }: RepairLoad): number {
@@ -129,18 +130,23 @@ const batchOf = (crew: Crew, load: RepairLoad): number => {
 }
 
 function blockingOf(crew: Crew, load: RepairLoad): Masses {
-  const steps = load.work.filter(law => mean(law) > 0).map(law => scaled(law, paceOf(crew, load)))
+  const steps = load.work
+    .filter(distribution => mean(distribution) > 0)
+    .map(distribution => scaled(distribution, paceOf(crew, load)))
   return steps.reduce(plus, exactly(batchOf(crew, load)))
 }
 
 /** What is left of the work of one failure at a random moment within it. */
 function residualOf(crew: Crew, load: RepairLoad): Masses {
   const pace = paceOf(crew, load)
-  const steps = load.work.filter(law => mean(law) > 0)
-  const rests = steps.map((law, i) => {
-    const rest = mean(law) < Infinity ? WAITS.of(time => equilibriumSurvival(law, time / pace)) : exactly(Infinity)
+  const steps = load.work.filter(distribution => mean(distribution) > 0)
+  const rests = steps.map((distribution, i) => {
+    const rest =
+      mean(distribution) < Infinity
+        ? WAITS.of(time => equilibriumSurvival(distribution, time / pace))
+        : exactly(Infinity)
     return [
-      Math.min(Number.MAX_SAFE_INTEGER, mean(law)),
+      Math.min(Number.MAX_SAFE_INTEGER, mean(distribution)),
       steps
         .slice(i + 1)
         .map(later => scaled(later, pace))

@@ -1,15 +1,15 @@
 import type { FaultBudget } from '../../../../../src/algorithms/protocols/index.js'
-import type { Law } from '../../../../../src/base/laws/index.js'
+import type { Distribution } from '../../../../../src/base/distributions/index.js'
 import type { Stream } from '../../../../../src/base/random/index.js'
 import type { Hostility } from './hostilities.js'
 
 /** What the network and the disks are like; a world changes it as a run goes. */
 export interface Weather {
-  latency: Law
-  sync: Law
+  latency: Distribution
+  sync: Distribution
   loss: number
   duplicate: number
-  late: { chance: number; latency: Law }
+  late: { chance: number; latency: Distribution }
 }
 
 /** True in two of three seeds: each seed goes without some kinds of fault altogether (swarm testing, Groce et al. 2012). */
@@ -17,7 +17,7 @@ export function allowed(stream: Stream): boolean {
   return stream.below(3) > 0
 }
 
-export function drawLatency(stream: Stream): Law {
+export function drawLatency(stream: Stream): Distribution {
   return [
     { kind: 'constant', value: 1000 } as const,
     { kind: 'uniform', low: 200, high: 8000 } as const,
@@ -26,7 +26,7 @@ export function drawLatency(stream: Stream): Law {
   ][stream.below(4)]
 }
 
-export function drawSync(stream: Stream): Law {
+export function drawSync(stream: Stream): Distribution {
   return [
     { kind: 'constant', value: 500 } as const,
     { kind: 'exponential', mean: 3000 } as const,

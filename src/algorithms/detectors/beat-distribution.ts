@@ -4,7 +4,7 @@
  */
 export type Beat = 0 | 1 | 2
 
-export interface BeatLaw {
+export interface BeatDistribution {
   /** The number of mild beats in a row that make a candidate; 1 to 64. */
   readonly needed: number
   /** The probabilities of a mild beat and of a very late one. */
@@ -13,7 +13,7 @@ export interface BeatLaw {
 }
 
 /** The probability of a good beat; exactly zero if the other two add up to one in floating point. */
-export function good({ mild, veryLate }: BeatLaw): number {
+export function good({ mild, veryLate }: BeatDistribution): number {
   return 1 - (mild + veryLate)
 }
 

@@ -1,9 +1,10 @@
 import { describe, expect, it } from 'vitest'
-import type { Law } from '../../../src/base/laws/index.js'
+import type { Distribution } from '../../../src/base/distributions/index.js'
 import {
   cdf,
   coefficientOfVariation,
   constant,
+  DistributionError,
   empirical,
   equilibriumCdf,
   equilibriumQuantile,
@@ -11,7 +12,6 @@ import {
   exponential,
   gamma,
   hyperexponential,
-  LawError,
   lognormal,
   mean,
   mixture,
@@ -24,9 +24,9 @@ import {
   uniform,
   variance,
   weibull,
-} from '../../../src/base/laws/index.js'
+} from '../../../src/base/distributions/index.js'
 
-describe('laws by the figures people have', () => {
+describe('distributions by the figures people have', () => {
   it('Weibull by shape and mean', () => {
     // Gamma(1 + 1/0.5) = 2.
     expect(weibull({ shape: 0.5, mean: 2000 })).toEqual({ kind: 'weibull', shape: 0.5, scale: 1000 })
@@ -35,15 +35,15 @@ describe('laws by the figures people have', () => {
   })
 
   it('lognormal by median and p99', () => {
-    const law = lognormal({ median: 250, p99: 2000 })
-    expect(quantile(law, 0.5)).toBeCloseTo(250, 10)
-    expect(quantile(law, 0.99)).toBeCloseTo(2000, 9)
+    const distribution = lognormal({ median: 250, p99: 2000 })
+    expect(quantile(distribution, 0.5)).toBeCloseTo(250, 10)
+    expect(quantile(distribution, 0.99)).toBeCloseTo(2000, 9)
   })
 
   it('lognormal by mean and coefficient of variation', () => {
-    const law = lognormal({ mean: 1e6, cv: 2.7 })
-    expect(mean(law) / 1e6).toBeCloseTo(1, 13)
-    expect(coefficientOfVariation(law)).toBeCloseTo(2.7, 13)
+    const distribution = lognormal({ mean: 1e6, cv: 2.7 })
+    expect(mean(distribution) / 1e6).toBeCloseTo(1, 13)
+    expect(coefficientOfVariation(distribution)).toBeCloseTo(2.7, 13)
   })
 
   it('gamma and Erlang by shape and mean', () => {
@@ -52,13 +52,13 @@ describe('laws by the figures people have', () => {
   })
 
   it('hyperexponential by weights and means', () => {
-    const law = hyperexponential([
+    const distribution = hyperexponential([
       { weight: 0.75, mean: 4 },
       { weight: 0.25, mean: 20 },
     ])
-    expect(mean(law)).toBe(8)
+    expect(mean(distribution)).toBe(8)
     // E[X^2] = 2 (0.75 * 16 + 0.25 * 400) = 224.
-    expect(variance(law)).toBe(224 - 64)
+    expect(variance(distribution)).toBe(224 - 64)
   })
 
   it('Pareto, whose mean and variance may not exist', () => {
@@ -72,19 +72,19 @@ describe('laws by the figures people have', () => {
     expect(variance(weibull({ shape: 1e-3, scale: 1 }))).toBe(Infinity)
   })
 
-  it('a uniform law of no width is a constant', () => {
+  it('a uniform distribution of no width is a constant', () => {
     expect(uniform(150, 150)).toEqual(constant(150))
   })
 
   it('weights written with few digits are made to sum to one', () => {
-    const law = mixture([1, 2, 3].map(value => ({ weight: 0.3333, law: constant(value) })))
-    expect(mean(law)).toBeCloseTo(2, 14)
-    expect(cdf(law, 3)).toBeCloseTo(1, 14)
+    const distribution = mixture([1, 2, 3].map(value => ({ weight: 0.3333, law: constant(value) })))
+    expect(mean(distribution)).toBeCloseTo(2, 14)
+    expect(cdf(distribution, 3)).toBeCloseTo(1, 14)
   })
 })
 
 describe('impossible parameters', () => {
-  const impossible: [string, string, () => Law][] = [
+  const impossible: [string, string, () => Distribution][] = [
     ['constant', 'value', () => constant(-1)],
     ['constant', 'value', () => constant(Number.NaN)],
     ['uniform', 'low', () => uniform(-1, 2)],
@@ -117,20 +117,20 @@ describe('impossible parameters', () => {
     ['empirical', 'values', () => empirical([])],
     ['empirical', 'values', () => empirical([1, -1])],
   ]
-  it.each(impossible)('%s is refused for its %s', (law, field, make) => {
-    expect(make).toThrow(LawError)
+  it.each(impossible)('%s is refused for its %s', (distribution, field, make) => {
+    expect(make).toThrow(DistributionError)
     expect(make).toThrow(RangeError)
-    expect(make).toThrow(expect.objectContaining({ law, field }))
+    expect(make).toThrow(expect.objectContaining({ law: distribution, field }))
   })
 
-  it('a probability outside [0, 1] has no quantile, a law without a mean no equilibrium', () => {
-    expect(() => quantile(exponential(1), 1.1)).toThrow(LawError)
-    expect(() => survivalQuantile(exponential(1), Number.NaN)).toThrow(LawError)
-    expect(() => equilibriumCdf(pareto({ minimum: 1, shape: 1 }), 3)).toThrow(LawError)
+  it('a probability outside [0, 1] has no quantile, a distribution without a mean no equilibrium', () => {
+    expect(() => quantile(exponential(1), 1.1)).toThrow(DistributionError)
+    expect(() => survivalQuantile(exponential(1), Number.NaN)).toThrow(DistributionError)
+    expect(() => equilibriumCdf(pareto({ minimum: 1, shape: 1 }), 3)).toThrow(DistributionError)
   })
 })
 
-describe('laws with atoms', () => {
+describe('distributions with atoms', () => {
   const dice = empirical([3, 1, 2, 6, 5, 4])
   const retry = mixture([
     { weight: 0.25, law: constant(10) },
@@ -154,22 +154,22 @@ describe('laws with atoms', () => {
 
   it('keep atoms that lie on the bounds of a truncation', () => {
     expect(truncated(dice, 2, 4)).toEqual(empirical([2, 3, 4]))
-    const law = truncated(retry, 10, 55)
+    const distribution = truncated(retry, 10, 55)
     // 0.25 at 10 and 0.75 * 0.45 over (10, 55].
-    expect(cdf(law, 10)).toBeCloseTo(0.25 / (0.25 + 0.3375), 14)
-    expect(mean(law)).toBeCloseTo((0.25 * 10 + 0.3375 * 32.5) / (0.25 + 0.3375), 12)
+    expect(cdf(distribution, 10)).toBeCloseTo(0.25 / (0.25 + 0.3375), 14)
+    expect(mean(distribution)).toBeCloseTo((0.25 * 10 + 0.3375 * 32.5) / (0.25 + 0.3375), 12)
   })
 
   it('keep them also in a truncation written as data', () => {
-    const law: Law = { kind: 'truncated', law: retry, low: 10, high: 55 }
+    const distribution: Distribution = { kind: 'truncated', law: retry, low: 10, high: 55 }
     const pushed = truncated(retry, 10, 55)
-    for (const x of [9, 10, 10.5, 40, 55, 60]) expect(cdf(law, x)).toBeCloseTo(cdf(pushed, x), 14)
-    for (const x of [9, 10, 10.5, 40, 55, 60]) expect(survival(law, x)).toBeCloseTo(survival(pushed, x), 14)
-    expect(mean(law)).toBeCloseTo(mean(pushed), 12)
-    expect(variance(law)).toBeCloseTo(variance(pushed), 10)
-    expect(quantile(law, 0.3)).toBe(10)
+    for (const x of [9, 10, 10.5, 40, 55, 60]) expect(cdf(distribution, x)).toBeCloseTo(cdf(pushed, x), 14)
+    for (const x of [9, 10, 10.5, 40, 55, 60]) expect(survival(distribution, x)).toBeCloseTo(survival(pushed, x), 14)
+    expect(mean(distribution)).toBeCloseTo(mean(pushed), 12)
+    expect(variance(distribution)).toBeCloseTo(variance(pushed), 10)
+    expect(quantile(distribution, 0.3)).toBe(10)
     for (const p of [0.1, 0.5, 0.99])
-      expect(equilibriumQuantile(law, p)).toBeCloseTo(equilibriumQuantile(pushed, p), 10)
+      expect(equilibriumQuantile(distribution, p)).toBeCloseTo(equilibriumQuantile(pushed, p), 10)
   })
 
   it('an equilibrium of a constant is uniform, of dice a staircase of areas', () => {

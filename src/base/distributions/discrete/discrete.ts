@@ -1,10 +1,10 @@
 /**
- * Distributions with finitely many values. Sums and order statistics of any laws can be computed with them. A constant
- * is exact. Other laws keep their mean, and their upper tail to a few per cent of its probability.
+ * Distributions with finitely many values. Sums and order statistics of any distributions can be computed with them. A constant
+ * is exact. Other distributions keep their mean, and their upper tail to a few per cent of its probability.
  */
 import { lowerBound } from '../../numerics/index.js'
-import { mean, survivalQuantile } from '../distribution.js'
-import type { Law } from '../law.js'
+import type { Distribution } from '../distribution.js'
+import { mean, survivalQuantile } from '../functions.js'
 import { momentAbove } from '../partial-moments.js'
 
 export interface Discrete {
@@ -23,23 +23,25 @@ function slicesOf(): number[] {
   return [...slices, 0]
 }
 
-/** Replaces each slice of a law by its mean. */
-export function discreteOf(law: Law): Discrete {
-  if (law.kind === 'constant') return certainly(law.value)
+/** Replaces each slice of a distribution by its mean. */
+export function discreteOf(distribution: Distribution): Discrete {
+  if (distribution.kind === 'constant') return certainly(distribution.value)
   const tails = slicesOf()
-  const isBounded = mean(law) < Infinity
-  const areas = tails.map(tail => (tail === 0 || !isBounded ? 0 : tail === 1 ? mean(law) : areaAbove(law, tail)))
+  const isBounded = mean(distribution) < Infinity
+  const areas = tails.map(tail =>
+    tail === 0 || !isBounded ? 0 : tail === 1 ? mean(distribution) : areaAbove(distribution, tail),
+  )
   const sliceMean = (i: number): number =>
     isBounded
       ? (areas[i] - areas[i + 1]) / (tails[i] - tails[i + 1])
-      : survivalQuantile(law, (tails[i] + tails[i + 1]) / 2)
+      : survivalQuantile(distribution, (tails[i] + tails[i + 1]) / 2)
   return fromWeights(tails.slice(1).map((next, i) => [sliceMean(i), tails[i] - next]))
 }
 
 /** The area under the quantile function over the highest share `tail`. */
-function areaAbove(law: Law, tail: number): number {
-  const x = survivalQuantile(law, tail)
-  return momentAbove(law, 1, x) + x * (tail - momentAbove(law, 0, x))
+function areaAbove(distribution: Distribution, tail: number): number {
+  const x = survivalQuantile(distribution, tail)
+  return momentAbove(distribution, 1, x) + x * (tail - momentAbove(distribution, 0, x))
 }
 
 type Weighted = readonly [value: number, weight: number]

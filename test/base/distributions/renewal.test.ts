@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { constant, exponential, lognormal, uniform, weibull } from '../../../src/base/laws/index.js'
-import { downtimeBy, failuresBy, type RenewalCycle } from '../../../src/base/laws/renewal/index.js'
+import { constant, exponential, lognormal, uniform, weibull } from '../../../src/base/distributions/index.js'
+import { downtimeBy, failuresBy, type RenewalCycle } from '../../../src/base/distributions/renewal/index.js'
 import { SeedTree, sample } from '../../../src/base/random/index.js'
 
 const HOUR = 3_600_000_000
@@ -51,7 +51,7 @@ describe('a part that starts new', () => {
     let [failures, down] = [0, 0]
     for (let i = 0; i < histories; i++) {
       for (let t = sample(cycle.life, stream); t < horizon; t += sample(cycle.life, stream)) {
-        const length = cycle.repair.reduce((sum, law) => sum + sample(law, stream), 0)
+        const length = cycle.repair.reduce((sum, distribution) => sum + sample(distribution, stream), 0)
         failures++
         down += Math.min(length, horizon - t)
         t += length

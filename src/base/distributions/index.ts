@@ -15,10 +15,10 @@ export {
   weibull,
 } from './constructors.js'
 export { describe } from './describe.js'
-export { cdf, coefficientOfVariation, mean, quantile, survival, survivalQuantile, variance } from './distribution.js'
+export type { Distribution } from './distribution.js'
+export { DistributionError } from './distribution-error.js'
 export { equilibriumCdf, equilibriumQuantile, equilibriumSurvival } from './equilibrium.js'
+export { cdf, coefficientOfVariation, mean, quantile, survival, survivalQuantile, variance } from './functions.js'
 export { hasDensity, hazard } from './hazard.js'
-export type { Law } from './law.js'
-export { LawError } from './law-error.js'
 export { representatives } from './representatives.js'
 export { type Masses, PER_OCTAVE, TimeGrid } from './time-grid.js'

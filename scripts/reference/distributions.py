@@ -1,8 +1,8 @@
-"""Reference values for test/base/laws, from mpmath's own functions and quadrature with 40 digits.
+"""Reference values for test/base/distributions, from mpmath's own functions and quadrature with 40 digits.
 
-    python3 scripts/reference/laws.py > test/base/laws/reference.json
+    python3 scripts/reference/distributions.py > test/base/distributions/reference.json
 
-Each law is given by its survival function alone. Mean and variance are areas under it (substituting x = e^t),
+Each distribution is given by its survival function alone. Mean and variance are areas under it (substituting x = e^t),
 residual life in equilibrium likewise, quantiles come from root finding.
 """
 
@@ -12,7 +12,7 @@ from mpmath import erfc, exp, findroot, gammainc, inf, log, mp, mpf, quad, sqrt
 
 mp.dps = 40
 
-LAWS = [
+DISTRIBUTIONS = [
     {"kind": "uniform", "low": 150000, "high": 300000},
     {"kind": "exponential", "mean": 60},
     {"kind": "weibull", "shape": 0.7, "scale": 1000},
@@ -44,55 +44,55 @@ LAWS = [
 ]
 
 
-def survival(law):
-    kind = law["kind"]
+def survival(distribution):
+    kind = distribution["kind"]
     if kind == "uniform":
-        low, high = mpf(law["low"]), mpf(law["high"])
+        low, high = mpf(distribution["low"]), mpf(distribution["high"])
         return lambda x: mpf(1) if x <= low else mpf(0) if x >= high else (high - x) / (high - low)
     if kind == "exponential":
-        return lambda x: exp(-x / mpf(law["mean"]))
+        return lambda x: exp(-x / mpf(distribution["mean"]))
     if kind == "weibull":
-        return lambda x: exp(-((x / mpf(law["scale"])) ** mpf(law["shape"])))
+        return lambda x: exp(-((x / mpf(distribution["scale"])) ** mpf(distribution["shape"])))
     if kind == "lognormal":
-        return lambda x: erfc((log(x) - mpf(law["mu"])) / mpf(law["sigma"]) / sqrt(2)) / 2 if x > 0 else mpf(1)
+        return lambda x: erfc((log(x) - mpf(distribution["mu"])) / mpf(distribution["sigma"]) / sqrt(2)) / 2 if x > 0 else mpf(1)
     if kind == "gamma":
-        return lambda x: gammainc(mpf(law["shape"]), x / mpf(law["scale"]), inf, regularized=True)
+        return lambda x: gammainc(mpf(distribution["shape"]), x / mpf(distribution["scale"]), inf, regularized=True)
     if kind == "pareto":
-        low = mpf(law["minimum"])
-        return lambda x: mpf(1) if x <= low else (low / x) ** mpf(law["shape"])
+        low = mpf(distribution["minimum"])
+        return lambda x: mpf(1) if x <= low else (low / x) ** mpf(distribution["shape"])
     if kind == "mixture":
-        parts = [(mpf(part["weight"]), survival(part["law"])) for part in law["parts"]]
+        parts = [(mpf(part["weight"]), survival(part["law"])) for part in distribution["parts"]]
         whole = sum(weight for weight, _ in parts)  # 0.9 + 0.1 is not one in binary
         return lambda x: sum(weight * of(x) for weight, of in parts) / whole
     if kind == "truncated":
-        of, low, high = survival(law["law"]), mpf(law["low"]), mpf(law["high"])
+        of, low, high = survival(distribution["law"]), mpf(distribution["low"]), mpf(distribution["high"])
         return lambda x: mpf(1) if x <= low else mpf(0) if x >= high else (of(x) - of(high)) / (of(low) - of(high))
     if kind == "shifted":
-        of, by = survival(law["law"]), mpf(law["by"])
+        of, by = survival(distribution["law"]), mpf(distribution["by"])
         return lambda x: mpf(1) if x <= by else of(x - by)
     raise ValueError(kind)
 
 
-def kinks(law):
+def kinks(distribution):
     """Where the survival function is not smooth, or changes its character."""
-    kind = law["kind"]
+    kind = distribution["kind"]
     if kind == "uniform":
-        return [law["low"], law["high"]]
+        return [distribution["low"], distribution["high"]]
     if kind == "truncated":
-        return [law["low"], law["high"]] + kinks(law["law"])
+        return [distribution["low"], distribution["high"]] + kinks(distribution["law"])
     if kind == "pareto":
-        return [law["minimum"]]
+        return [distribution["minimum"]]
     if kind == "shifted":
-        return [law["by"]]
+        return [distribution["by"]]
     return []
 
 
-def area(of, law, low, high, order=1):
+def area(of, distribution, low, high, order=1):
     """The integral of order * x^(order - 1) * survival over [low, high]."""
-    span = 300 if law["kind"] == "pareto" else 80
+    span = 300 if distribution["kind"] == "pareto" else 80
     bottom = -60 if low == 0 else log(mpf(low))
     top = mpf(span) if high == inf else log(mpf(high))
-    cuts = [bottom] + sorted(log(mpf(k)) for k in kinks(law) if k > 0 and bottom < log(mpf(k)) < top) + [top]
+    cuts = [bottom] + sorted(log(mpf(k)) for k in kinks(distribution) if k > 0 and bottom < log(mpf(k)) < top) + [top]
     total = mpf(0)
     for a, b in zip(cuts, cuts[1:]):
         steps = max(1, int((b - a) / 2))
@@ -103,8 +103,8 @@ def area(of, law, low, high, order=1):
     return total
 
 
-def upper_end(law):
-    return mpf(law["high"]) if law["kind"] in ("uniform", "truncated") else inf
+def upper_end(distribution):
+    return mpf(distribution["high"]) if distribution["kind"] in ("uniform", "truncated") else inf
 
 
 def root(of, target, end):
@@ -121,27 +121,27 @@ def root(of, target, end):
     return high
 
 
-def case(law):
-    of, end = survival(law), upper_end(law)
-    mean = area(of, law, 0, end)
-    variance = area(of, law, 0, end, 2) - mean**2
+def case(distribution):
+    of, end = survival(distribution), upper_end(distribution)
+    mean = area(of, distribution, 0, end)
+    variance = area(of, distribution, 0, end, 2) - mean**2
     lower = [root(of, 1 - mpf(p), end) for p in ("1e-9", "0.01", "0.5", "0.9")]
     upper = [root(of, mpf(q), end) for q in ("1e-3", "1e-6", "1e-12")]
     points = []
     for x in [float(x) for x in lower + upper]:
         exact = mpf(x)
-        below = area(of, law, 0, exact)
+        below = area(of, distribution, 0, exact)
         points.append(
             {
                 "x": x,
                 "cdf": float(1 - of(exact)),
                 "survival": float(of(exact)),
                 "equilibriumCdf": float(below / mean),
-                "equilibriumSurvival": float(area(of, law, exact, end) / mean) if exact < end else 0,
+                "equilibriumSurvival": float(area(of, distribution, exact, end) / mean) if exact < end else 0,
             }
         )
     return {
-        "law": law,
+        "law": distribution,
         "mean": float(mean),
         "variance": float(variance),
         "quantiles": [{"p": p, "x": float(x)} for p, x in zip([1e-9, 0.01, 0.5, 0.9], lower)],
@@ -150,4 +150,4 @@ def case(law):
     }
 
 
-print(json.dumps([case(law) for law in LAWS], indent=1))
+print(json.dumps([case(distribution) for distribution in DISTRIBUTIONS], indent=1))

@@ -1,13 +1,13 @@
 import { gammaP, normalCdf, sum } from '../../numerics/index.js'
-import { cdf, mean, quantile, variance } from '../distribution.js'
+import type { Distribution } from '../distribution.js'
 import { equilibriumCdf, equilibriumQuantile } from '../equilibrium.js'
-import type { Law } from '../law.js'
+import { cdf, mean, quantile, variance } from '../functions.js'
 
 /** Lives and repairs that follow each other, beginning with a life: an alternating renewal process. */
 export interface RenewalCycle {
-  readonly life: Law
+  readonly life: Distribution
   /** The successive steps of a repair. */
-  readonly repair: readonly Law[]
+  readonly repair: readonly Distribution[]
 }
 
 export const meanRepair = ({ repair }: RenewalCycle): number => repair.reduce((total, step) => total + mean(step), 0)
@@ -17,13 +17,13 @@ export const longRepair = ({ repair }: RenewalCycle): number => sum(repair.map(s
 
 /** After this many cycles the start changes their number by a thousandth or less. */
 const MANY = 1000
-/** Laws with a larger squared coefficient of variation, or an infinite one, are taken to have this one. */
+/** Distributions with a larger squared coefficient of variation, or an infinite one, are taken to have this one. */
 const MOST_SPREAD = 10
 const NEGLIGIBLE = 1e-9
 
 /**
- * Expected number of failures before `t`. The first has the law of the life. The time of each later one is taken to
- * have the gamma law of its mean and variance, which is exact for constant cycles and for exponential lives alone.
+ * Expected number of failures before `t`. The first has the distribution of the life. The time of each later one is taken to
+ * have the gamma distribution of its mean and variance, which is exact for constant cycles and for exponential lives alone.
  */
 export function failuresBy(cycle: RenewalCycle, t: number): number {
   if (t <= 0) return 0
@@ -45,12 +45,13 @@ export function failuresBy(cycle: RenewalCycle, t: number): number {
   return total
 }
 
-const spreadOf = (law: Law): number => Math.min(variance(law), MOST_SPREAD * mean(law) * mean(law))
+const spreadOf = (distribution: Distribution): number =>
+  Math.min(variance(distribution), MOST_SPREAD * mean(distribution) * mean(distribution))
 
-/** Gamma laws of a larger shape are nearly normal. */
+/** Gamma distributions of a larger shape are nearly normal. */
 const NORMAL = 400
 
-/** P(X <= t) for the gamma law of this mean and variance. */
+/** P(X <= t) for the gamma distribution of this mean and variance. */
 function below(t: number, average: number, spread: number): number {
   if (!(spread > 0)) return average <= t ? 1 : 0
   const shape = (average * average) / spread
@@ -74,7 +75,8 @@ export function downtimeBy(cycle: RenewalCycle, t: number): number {
   const failuresBefore = (ages: readonly number[]): number => sum(ages.map(u => failuresBy(cycle, t - u))) / POINTS
   if (!Number.isFinite(down)) return t * failuresBefore(middles.map(p => p * t))
   const longest = cycle.repair.reduce((a, b) => (mean(b) > mean(a) ? b : a))
-  const whole: Law = down > mean(longest) ? { kind: 'shifted', law: longest, by: down - mean(longest) } : longest
+  const whole: Distribution =
+    down > mean(longest) ? { kind: 'shifted', law: longest, by: down - mean(longest) } : longest
   const within = equilibriumCdf(whole, t)
   return Math.min(t, down * within * failuresBefore(middles.map(p => equilibriumQuantile(whole, p * within))))
 }

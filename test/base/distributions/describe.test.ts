@@ -12,13 +12,13 @@ import {
   truncated,
   uniform,
   weibull,
-} from '../../../src/base/laws/index.js'
+} from '../../../src/base/distributions/index.js'
 
 const MS = 1000
 const MINUTE = 60_000_000
 const DAY = 86_400_000_000
 
-suite('a law in one line', () => {
+suite('a distribution in one line', () => {
   it.each([
     [constant(5 * MS), 'constant 5ms'],
     [uniform(150 * MS, 300 * MS), 'uniform, 150ms to 300ms'],
@@ -38,7 +38,7 @@ suite('a law in one line', () => {
     [truncated(exponential(MINUTE), MS, Infinity), '(exponential, mean 1m), at least 1ms'],
     [shifted(exponential(MINUTE), 2 * MINUTE), '2m + (exponential, mean 1m)'],
     [empirical([1 * MS, 3 * MS]), 'empirical, 2 values, mean 2ms'],
-  ])('%o', (law, line) => {
-    expect(describe(law)).toBe(line)
+  ])('%o', (distribution, line) => {
+    expect(describe(distribution)).toBe(line)
   })
 })

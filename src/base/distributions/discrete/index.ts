@@ -1,4 +1,4 @@
-/** Laws as finitely many values, for sums and order statistics. */
+/** Distributions as finitely many values, for sums and order statistics. */
 export {
   allValuesOf,
   certainly,
