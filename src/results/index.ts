@@ -16,7 +16,7 @@ export type {
   UntriedFault,
 } from './check/check.js'
 export type { HistoryFailure, HistoryModel, HistoryOperation, HistoryResult } from './check/history.js'
-export type { Arrived, Happened, Happening, Lane, Moment, Sent, SpaceTime } from './check/space-time.js'
+export type { Arrived, Happened, Lane, Moment, PolicyEvent, Sent, SpaceTime } from './check/space-time.js'
 export { spaceTimeSchema, writeSpaceTime } from './check/space-time-schema.js'
 export type {
   ComparedAxis,

@@ -94,7 +94,7 @@ export interface LoadReport {
 }
 
 /** An event that the host reports to the policy. Times are µs of its clock, which never goes back. */
-export type Happening =
+export type PolicyEvent =
   /** The request of the last `pick` was sent. Reported before the next `pick`. */
   | { readonly kind: 'sent'; readonly server: number; readonly id: number; readonly now: number }
   /** An attempt ended. With `again` the request will ask for another server. */
@@ -140,7 +140,7 @@ export interface Policy<C, S> {
   init(config: C): S
   pick(config: C, state: S, request: Request, stream: Stream): Choice
   /** Returns the requests that leave a queue because of this event. */
-  tell(config: C, state: S, happening: Happening): readonly Release[]
+  tell(config: C, state: S, event: PolicyEvent): readonly Release[]
   /**
    * Whether a failed attempt is repeated; called before `ended` is reported. Absent if the product leaves retries to
    * others.
@@ -173,9 +173,9 @@ export interface Policy<C, S> {
 
 /** Whether service discovery has added a server. */
 export const isJoining = (
-  happening: Happening,
-): happening is Extract<Happening, { kind: 'up' | 'down' }> & { kind: 'up' } =>
-  happening.kind === 'up' && happening.membership === true
+  event: PolicyEvent,
+): event is Extract<PolicyEvent, { kind: 'up' | 'down' }> & { kind: 'up' } =>
+  event.kind === 'up' && event.membership === true
 
 /** No request leaves a queue. */
 export const noReleases: readonly Release[] = Object.freeze([])

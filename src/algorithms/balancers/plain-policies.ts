@@ -1,5 +1,5 @@
 import { type BalancerPolicy, type BalancerState, balancerFor } from './balancer-for.js'
-import type { Backend, Choice, Happening, Policy, ServerConfig } from './contract.js'
+import type { Backend, Choice, Policy, PolicyEvent, ServerConfig } from './contract.js'
 import { noReleases } from './contract.js'
 import { type DescribedPolicy, described } from './description.js'
 import type { GenericConfig } from './generic/generic-policy.js'
@@ -30,10 +30,10 @@ export function plainPolicy(name: BalancerPolicy): Policy<GenericConfig, PlainSt
       const server = balancer.pick(own, backends as readonly Backend[], key, stream)
       return { server, wait: false }
     },
-    tell(_config, { backends }, happening) {
-      if (happening.kind === 'sent') backends[happening.server].inFlight++
-      else if (happening.kind === 'ended') backends[happening.server].inFlight--
-      else operate(backends, happening)
+    tell(_config, { backends }, event) {
+      if (event.kind === 'sent') backends[event.server].inFlight++
+      else if (event.kind === 'ended') backends[event.server].inFlight--
+      else operate(backends, event)
       return noReleases
     },
   }
@@ -47,19 +47,19 @@ function backendOf({ weight }: ServerConfig): PlainBackend {
 /**
  * Applies the result of a health check or an operator's order. A plain rule only knows whether a server may be chosen.
  */
-function operate(backends: PlainBackend[], happening: Happening): void {
-  if (happening.kind === 'up' || happening.kind === 'down') {
-    const backend = backends[happening.server]
-    const up = happening.kind === 'up'
+function operate(backends: PlainBackend[], event: PolicyEvent): void {
+  if (event.kind === 'up' || event.kind === 'down') {
+    const backend = backends[event.server]
+    const up = event.kind === 'up'
     if (backend.standing === undefined) backend.eligible = up
     else setStanding(backend, { ...backend.standing, up })
-  } else if (happening.kind === 'drain' || happening.kind === 'maintenance' || happening.kind === 'ready') {
-    const backend = backends[happening.server]
-    setStanding(backend, { ...standingOf(backend), away: happening.kind !== 'ready' })
-  } else if (happening.kind === 'weight') {
-    const backend = backends[happening.server]
-    if (happening.weight > 0) backend.weight = happening.weight
-    setStanding(backend, { ...standingOf(backend), weightless: happening.weight === 0 })
+  } else if (event.kind === 'drain' || event.kind === 'maintenance' || event.kind === 'ready') {
+    const backend = backends[event.server]
+    setStanding(backend, { ...standingOf(backend), away: event.kind !== 'ready' })
+  } else if (event.kind === 'weight') {
+    const backend = backends[event.server]
+    if (event.weight > 0) backend.weight = event.weight
+    setStanding(backend, { ...standingOf(backend), weightless: event.weight === 0 })
   }
 }
 

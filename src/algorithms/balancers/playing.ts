@@ -177,13 +177,13 @@ export function playPicks<C extends { readonly servers: readonly ServerConfig[] 
     const failed = ending.outcome !== 'ok' || ending.status >= 400
     const told = failed ? policy.retry?.(config, state, { ...fields, now, tried: [...tried] }, ending) : undefined
     const { again, delay } = told ?? { again: false, delay: 0 }
-    const happening = { kind: 'ended', server, id, now, ending, again } as const
+    const event = { kind: 'ended', server, id, now, ending, again } as const
     if (!again) asked.delete(id)
     if (!again && ending.outcome === 'refused') {
       refused.add(id)
       picks.push({ at: now, id, server: -1, waits: false })
     }
-    settle(policy.tell(config, state, happening))
+    settle(policy.tell(config, state, event))
     if (!again) return
     if (delay > 0) later.push({ at: now + delay, id, refused: false })
     else ask(id)

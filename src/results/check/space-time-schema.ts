@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { scenarioSchema } from '../run/schema.js'
 import type { SameKeys } from '../schema-keys.js'
-import { happenings, type SpaceTime } from './space-time.js'
+import { events, type SpaceTime } from './space-time.js'
 
 const time = z.int()
 const lane = z.int().nonnegative()
@@ -30,7 +30,7 @@ const arrived = z.strictObject({
   why: z.enum(['down', 'cut']).nullable(),
 })
 
-const happened = z.strictObject({ kind: z.enum(happenings), at: time, lane: z.int().min(-1), text })
+const happened = z.strictObject({ kind: z.enum(events), at: time, lane: z.int().min(-1), text })
 
 const spaceTime = z.strictObject({
   format: z.literal('nines.space-time/1'),

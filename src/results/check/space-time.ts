@@ -89,7 +89,7 @@ export interface Arrived {
 /** Any other event: of a member, or with lane -1 of a fault, the service itself, a dependency or another node. */
 export interface Happened {
   /** Kind of event. */
-  readonly kind: Happening
+  readonly kind: PolicyEvent
   /** Time of the event. */
   readonly at: number
   /** Lane of the member, or -1. */
@@ -98,7 +98,7 @@ export interface Happened {
   readonly text: string
 }
 
-export const happenings = [
+export const events = [
   'timer',
   'status',
   'synced',
@@ -114,4 +114,4 @@ export const happenings = [
   'down',
   'up',
 ] as const
-export type Happening = (typeof happenings)[number]
+export type PolicyEvent = (typeof events)[number]

@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import type { Happening, Request } from '../../../src/algorithms/balancers/index.js'
+import type { PolicyEvent, Request } from '../../../src/algorithms/balancers/index.js'
 import type { Stream } from '../../../src/base/random/index.js'
 import type { Subject } from './policy-subjects.js'
 
@@ -63,8 +63,8 @@ export class Host {
     this.tell({ kind: 'ended', server, id, now: this.now, ending: ok, again: false })
   }
 
-  tell(happening: Happening): void {
-    const { length } = this.subject.policy.tell(this.config, this.state, Object.freeze(happening))
+  tell(event: PolicyEvent): void {
+    const { length } = this.subject.policy.tell(this.config, this.state, Object.freeze(event))
     if (length > 0) throw new Error(`${length} are set free, where nobody waits`)
   }
 

@@ -10,10 +10,10 @@ function broken(of: Subject, how: (policy: Subject['policy']) => Partial<Subject
   return { ...of, policy: { ...of.policy, ...how(of.policy) } }
 }
 
-/** It does not hear of such happenings. */
+/** It does not hear of such events. */
 const deafTo = (of: Subject, ...kinds: readonly string[]): Subject =>
   broken(of, ({ tell }) => ({
-    tell: (config, state, happening) => (kinds.includes(happening.kind) ? [] : tell(config, state, happening)),
+    tell: (config, state, event) => (kinds.includes(event.kind) ? [] : tell(config, state, event)),
   }))
 
 /** Which of all subjects to which an invariant applies come through it. */

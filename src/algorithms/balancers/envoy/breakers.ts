@@ -1,4 +1,4 @@
-import type { Choice, Happening, Release } from '../contract.js'
+import type { Choice, PolicyEvent, Release } from '../contract.js'
 import { noReleases, refused } from '../contract.js'
 import type { EnvoyBreakers } from './config.js'
 
@@ -39,19 +39,19 @@ export function wait(pools: Pools, host: number, id: number): void {
 }
 
 /** Records an event. A free connection takes the next request of its queue. */
-export function countConnections(breakers: EnvoyBreakers, pools: Pools, happening: Happening): readonly Release[] {
-  switch (happening.kind) {
+export function countConnections(breakers: EnvoyBreakers, pools: Pools, event: PolicyEvent): readonly Release[] {
+  switch (event.kind) {
     case 'sent':
-      take(pools, happening.server)
+      take(pools, event.server)
       return noReleases
     case 'gone':
       for (const queue of pools.waiting) {
-        const at = queue.indexOf(happening.id)
+        const at = queue.indexOf(event.id)
         if (at >= 0) queue.splice(at, 1)
       }
       return noReleases
     case 'ended': {
-      const { server, ending } = happening
+      const { server, ending } = event
       // A connection remains open after an answer, and is closed after a reset, a refusal or a timeout.
       if (ending.outcome === 'ok') pools.idle[server]++
       else pools.open[server]--
@@ -59,9 +59,9 @@ export function countConnections(breakers: EnvoyBreakers, pools: Pools, happenin
     }
     case 'down':
       // The idle connections to a removed host are closed, and no longer count towards the limit.
-      if (happening.membership === true) {
-        pools.open[happening.server] -= pools.idle[happening.server]
-        pools.idle[happening.server] = 0
+      if (event.membership === true) {
+        pools.open[event.server] -= pools.idle[event.server]
+        pools.idle[event.server] = 0
       }
       return noReleases
     default:

@@ -1,9 +1,9 @@
 import type { Stream } from '../../../base/random/index.js'
 import {
   type Choice,
-  type Happening,
   noReleases,
   type Policy,
+  type PolicyEvent,
   type Release,
   type Request,
   refused,
@@ -132,23 +132,23 @@ function tableOf(config: EnvoyConfig, state: EnvoyState, { name, hosts: candidat
   return known[name]
 }
 
-function tell(config: EnvoyConfig, state: EnvoyState, happening: Happening): readonly Release[] {
-  pass(config, state, happening.now)
+function tell(config: EnvoyConfig, state: EnvoyState, event: PolicyEvent): readonly Release[] {
+  pass(config, state, event.now)
   const { changes } = state.roster
-  note(state.roster, happening)
-  if ((happening.kind === 'up' || happening.kind === 'down') && happening.membership === true)
-    setMembership(state.outliers, happening.server, happening.kind === 'up')
-  if (happening.kind === 'up') {
-    state.upSince[happening.server] = happening.now
-    if (config.outliers?.unejectWhenHealthy ?? true) letIn(state.outliers, happening.server, happening.now)
+  note(state.roster, event)
+  if ((event.kind === 'up' || event.kind === 'down') && event.membership === true)
+    setMembership(state.outliers, event.server, event.kind === 'up')
+  if (event.kind === 'up') {
+    state.upSince[event.server] = event.now
+    if (config.outliers?.unejectWhenHealthy ?? true) letIn(state.outliers, event.server, event.now)
   }
-  if (happening.kind === 'ready') state.upSince[happening.server] = happening.now
-  if (happening.kind === 'ended' && config.outliers !== undefined) {
-    const { server, ending, now } = happening
+  if (event.kind === 'ready') state.upSince[event.server] = event.now
+  if (event.kind === 'ended' && config.outliers !== undefined) {
+    const { server, ending, now } = event
     if (recordEnding(config.outliers, state.outliers, server, ending, now)) state.roster.changes++
   }
-  if (state.roster.changes !== changes) state.changedAt = happening.now
-  return config.breakers === undefined ? noReleases : countConnections(config.breakers, state.pools, happening)
+  if (state.roster.changes !== changes) state.changedAt = event.now
+  return config.breakers === undefined ? noReleases : countConnections(config.breakers, state.pools, event)
 }
 
 function pass(config: EnvoyConfig, state: EnvoyState, now: number): void {

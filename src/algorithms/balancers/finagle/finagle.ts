@@ -1,5 +1,13 @@
 import type { Stream } from '../../../base/random/index.js'
-import { type Choice, type Happening, isJoining, noReleases, type Policy, type Request, refused } from '../contract.js'
+import {
+  type Choice,
+  isJoining,
+  noReleases,
+  type Policy,
+  type PolicyEvent,
+  type Request,
+  refused,
+} from '../contract.js'
 import { drawTwo } from '../generic/draws.js'
 import { currentMembers, newRoster, note, type Roster } from '../generic/roster.js'
 import { newCosts, observe, type PeakCosts, resetCost } from '../peak-costs.js'
@@ -54,9 +62,9 @@ export const finagle: Policy<FinagleConfig, FinagleState> = {
     beginProbe(state.accruals[server])
     return { server, wait: false }
   },
-  tell(config, state, happening) {
-    note(state.roster, happening)
-    recordEvent(config, state, happening)
+  tell(config, state, event) {
+    note(state.roster, event)
+    recordEvent(config, state, event)
     return noReleases
   },
 }
@@ -138,18 +146,18 @@ function loadOf(config: FinagleConfig, { roster, costs }: FinagleState, i: numbe
   return costs.cost[i] === 0 && pending !== 0 ? penalty + pending : costs.cost[i] * (pending + 1)
 }
 
-function recordEvent(config: FinagleConfig, state: FinagleState, happening: Happening): void {
+function recordEvent(config: FinagleConfig, state: FinagleState, event: PolicyEvent): void {
   const { aperture } = config
-  if (happening.kind === 'sent' || happening.kind === 'ended') {
-    const delta = happening.kind === 'sent' ? 1 : -1
-    if (aperture?.by === 'random') adjustLoad(aperture, state.aperture, delta, happening.now)
+  if (event.kind === 'sent' || event.kind === 'ended') {
+    const delta = event.kind === 'sent' ? 1 : -1
+    if (aperture?.by === 'random') adjustLoad(aperture, state.aperture, delta, event.now)
   }
-  if (isJoining(happening)) {
-    resetCost(state.costs, happening.server, 0)
-    state.accruals[happening.server] = newAccrual()
+  if (isJoining(event)) {
+    resetCost(state.costs, event.server, 0)
+    state.accruals[event.server] = newAccrual()
   }
-  if (happening.kind !== 'ended') return
-  const { server, ending, now } = happening
+  if (event.kind !== 'ended') return
+  const { server, ending, now } = event
   observe(state.costs, server, ending.latency, now, config.decay)
   if (config.accrual !== 'none') recordEnding(config, state.accruals[server], ending, now, state.luck[server])
 }

@@ -1,9 +1,9 @@
 import type { Stream } from '../../../base/random/index.js'
 import {
   type Choice,
-  type Happening,
   noReleases,
   type Policy,
+  type PolicyEvent,
   type Request,
   refused,
   type ServerConfig,
@@ -27,7 +27,7 @@ export interface PickRule<C, X> {
   /** Returns one of the candidates. There is at least one. */
   choose(context: PickContext<C, X>): number
   /** Receives every event, after the roster was updated. */
-  observe?(config: C, own: X, happening: Happening, roster: Roster): void
+  observe?(config: C, own: X, event: PolicyEvent, roster: Roster): void
 }
 
 export interface PickContext<C, X> {
@@ -55,9 +55,9 @@ export function genericPolicy<C extends GenericConfig, X>(rule: PickRule<C, X>):
       const candidates = fresh.length > 0 ? fresh : all
       return { server: rule.choose({ config, own, roster, candidates, request, stream }), wait: false }
     },
-    tell(config, { roster, own }, happening) {
-      note(roster, happening)
-      rule.observe?.(config, own, happening, roster)
+    tell(config, { roster, own }, event) {
+      note(roster, event)
+      rule.observe?.(config, own, event, roster)
       return noReleases
     },
   }

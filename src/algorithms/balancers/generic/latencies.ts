@@ -29,10 +29,10 @@ function latencyPolicy(name: string, peak: boolean) {
       const [a, b] = drawTwo(context.candidates, context.stream)
       return cost(context, b) < cost(context, a) ? b : a
     },
-    observe({ decay = defaultDecay }, own, happening) {
-      if (isJoining(happening)) own.mean[happening.server] = 0
-      if (happening.kind !== 'ended') return
-      moveAverage(own, happening.server, happening.ending.latency, happening.now, decay, peak)
+    observe({ decay = defaultDecay }, own, event) {
+      if (isJoining(event)) own.mean[event.server] = 0
+      if (event.kind !== 'ended') return
+      moveAverage(own, event.server, event.ending.latency, event.now, decay, peak)
     },
   })
 }

@@ -63,9 +63,9 @@ export const joinIdleQueue = genericPolicy<GenericConfig, { idle: number[] }>({
     own.idle = own.idle.filter(i => i !== chosen)
     return chosen
   },
-  observe(_config, own, happening, roster) {
-    if (happening.kind !== 'ended' || roster.inFlight[happening.server] > 0) return
-    if (!own.idle.includes(happening.server)) own.idle.push(happening.server)
+  observe(_config, own, event, roster) {
+    if (event.kind !== 'ended' || roster.inFlight[event.server] > 0) return
+    if (!own.idle.includes(event.server)) own.idle.push(event.server)
   },
 })
 

@@ -70,13 +70,12 @@ export const prequal: Policy<PrequalConfig, PrequalState> = {
     askProbes(config, state, request.now)
     return { server: best === null ? anyOf(candidates, request.tried, stream) : best.server, wait: false }
   },
-  tell(config, state, happening) {
+  tell(config, state, event) {
     const { roster, pool } = state
-    note(roster, happening)
-    const { now } = happening
-    if (happening.kind === 'load')
-      recordProbe(pool, happening.server, happening.report, now, reuse(config, roster), sizeOf(config))
-    else if (happening.kind === 'clock' && state.idleAt >= 0 && now >= state.idleAt) askProbes(config, state, now)
+    note(roster, event)
+    const { now } = event
+    if (event.kind === 'load') recordProbe(pool, event.server, event.report, now, reuse(config, roster), sizeOf(config))
+    else if (event.kind === 'clock' && state.idleAt >= 0 && now >= state.idleAt) askProbes(config, state, now)
     return noReleases
   },
   due: ({ idleAt }) => (idleAt < 0 ? Number.POSITIVE_INFINITY : idleAt),

@@ -23,12 +23,12 @@ export const reportedLoad = genericPolicy<ReportedLoadConfig, { readonly current
       const weight = roster.weight.map((base, i) => base * (own.worth[i] > 0 ? own.worth[i] : mean))
       return smoothest(own.current, weight, candidates)
     },
-    observe({ errorPenalty = 1 }, own, happening) {
-      if (isJoining(happening)) own.worth[happening.server] = 0
-      if (happening.kind !== 'load') return
-      const { rate, errors, utilization } = happening.report
+    observe({ errorPenalty = 1 }, own, event) {
+      if (isJoining(event)) own.worth[event.server] = 0
+      if (event.kind !== 'load') return
+      const { rate, errors, utilization } = event.report
       const load = rate > 0 ? utilization + (errors / rate) * errorPenalty : 0
-      own.worth[happening.server] = load > 0 ? rate / load : 0
+      own.worth[event.server] = load > 0 ? rate / load : 0
     },
   },
 )

@@ -1,4 +1,4 @@
-import type { Happening, ServerConfig } from '../contract.js'
+import type { PolicyEvent, ServerConfig } from '../contract.js'
 
 /** What every policy records about its servers. */
 export interface Roster {
@@ -24,29 +24,29 @@ export function newRoster(servers: readonly ServerConfig[]): Roster {
 }
 
 /** Records an event. */
-export function note(roster: Roster, happening: Happening): void {
-  switch (happening.kind) {
+export function note(roster: Roster, event: PolicyEvent): void {
+  switch (event.kind) {
     case 'sent':
-      roster.inFlight[happening.server]++
+      roster.inFlight[event.server]++
       return
     case 'ended':
-      roster.inFlight[happening.server]--
+      roster.inFlight[event.server]--
       return
     case 'up':
     case 'down':
-      roster.up[happening.server] = happening.kind === 'up'
-      if (happening.membership === true) {
+      roster.up[event.server] = event.kind === 'up'
+      if (event.membership === true) {
         roster.removed ??= roster.up.map(() => false)
-        roster.removed[happening.server] = happening.kind === 'down'
+        roster.removed[event.server] = event.kind === 'down'
       }
       break
     case 'drain':
     case 'maintenance':
     case 'ready':
-      roster.away[happening.server] = happening.kind !== 'ready'
+      roster.away[event.server] = event.kind !== 'ready'
       break
     case 'weight':
-      roster.weight[happening.server] = happening.weight
+      roster.weight[event.server] = event.weight
       break
     default:
       return

@@ -1,5 +1,5 @@
 import type { Stream } from '../../../base/random/index.js'
-import { type Choice, type Happening, noReleases, type Policy, type Request, refused } from '../contract.js'
+import { type Choice, noReleases, type Policy, type PolicyEvent, type Request, refused } from '../contract.js'
 import { currentMembers, isUsable, newRoster, note, usable } from '../generic/roster.js'
 import type { GrpcConfig } from './config.js'
 import { countCall, forgetAddress, grpcIntervalOf, newGrpcOutliers, passGrpcIntervals } from './outliers.js'
@@ -75,26 +75,26 @@ function choose(config: GrpcConfig, state: GrpcState, members: number[], request
   }
 }
 
-function tell(config: GrpcConfig, state: GrpcState, happening: Happening): typeof noReleases {
-  pass(config, state, happening.now)
-  note(state.roster, happening)
-  switch (happening.kind) {
+function tell(config: GrpcConfig, state: GrpcState, event: PolicyEvent): typeof noReleases {
+  pass(config, state, event.now)
+  note(state.roster, event)
+  switch (event.kind) {
     case 'load':
-      report(config, state, happening)
+      report(config, state, event)
       break
     case 'up':
       // A new connection begins a new blackout period (A58).
-      state.reportingSince[happening.server] = -1
-      if (happening.membership === true) {
-        state.reportedAt[happening.server] = -1
-        forgetAddress(state.outliers, happening.server)
+      state.reportingSince[event.server] = -1
+      if (event.membership === true) {
+        state.reportedAt[event.server] = -1
+        forgetAddress(state.outliers, event.server)
       }
       break
     case 'down':
       if (!isUsable(state.roster, state.connected)) state.connected = -1
       break
     case 'ended':
-      if (config.outliers !== undefined) countCall(state.outliers, happening.server, happening.ending)
+      if (config.outliers !== undefined) countCall(state.outliers, event.server, event.ending)
   }
   return noReleases
 }

@@ -1,4 +1,4 @@
-import type { Happening } from '../contract.js'
+import type { PolicyEvent } from '../contract.js'
 import type { GrpcConfig, GrpcPolicy } from './config.js'
 import type { GrpcState } from './state.js'
 import { nextStride, strideWeights } from './static-stride.js'
@@ -44,7 +44,7 @@ function weightOf(
 export function report(
   { policy }: GrpcConfig,
   state: GrpcState,
-  { server, report: reported, now }: Extract<Happening, { kind: 'load' }>,
+  { server, report: reported, now }: Extract<PolicyEvent, { kind: 'load' }>,
 ): void {
   if (policy.by !== 'weighted_round_robin' || reported.utilization <= 0 || reported.rate <= 0) return
   const penalty = reported.errors > 0 ? (reported.errors / reported.rate) * (policy.errorPenalty ?? 1) : 0

@@ -1,9 +1,9 @@
 import type { Stream } from '../../../base/random/index.js'
 import {
   type Choice,
-  type Happening,
   noReleases,
   type Policy,
+  type PolicyEvent,
   type Release,
   type Request,
   refused,
@@ -181,10 +181,10 @@ function bestOfDraws(
   return best !== -1 && state.servers[best].queue.length === 0 && hasRoom(config, state, best, now) ? best : -1
 }
 
-function tell(config: HaproxyConfig, state: HaproxyState, happening: Happening): readonly Release[] {
+function tell(config: HaproxyConfig, state: HaproxyState, event: PolicyEvent): readonly Release[] {
   const algorithm = algorithmOf(config)
-  const warmed = warmUp(algorithm, config, state, happening.now)
-  const released = react(algorithm, config, state, happening)
+  const warmed = warmUp(algorithm, config, state, event.now)
+  const released = react(algorithm, config, state, event)
   return warmed.length === 0 ? released : [...warmed, ...released]
 }
 
@@ -192,41 +192,41 @@ function react(
   algorithm: Algorithm,
   config: HaproxyConfig,
   state: HaproxyState,
-  happening: Happening,
+  event: PolicyEvent,
 ): readonly Release[] {
-  switch (happening.kind) {
+  switch (event.kind) {
     case 'sent': {
-      const open = state.open[happening.id]
+      const open = state.open[event.id]
       if (open.stay) {
         open.stay = false
         // Every connection updates the place of its server (`connect_server`), because its queue may have changed.
-        algorithm.reposition?.(config, state, happening.server)
-      } else takeSlot(algorithm, config, state, happening.server, open)
+        algorithm.reposition?.(config, state, event.server)
+      } else takeSlot(algorithm, config, state, event.server, open)
       return noReleases
     }
     case 'ended': {
-      const open = state.open[happening.id]
-      if (happening.again && open.stay) return noReleases
-      dropSlot(algorithm, config, state, happening.server, open)
+      const open = state.open[event.id]
+      if (event.again && open.stay) return noReleases
+      dropSlot(algorithm, config, state, event.server, open)
       // The request still counts as open while its slot is given to another one (`process_stream`, at SC_ST_DIS,
       // stream.c).
-      const released = fillSlots(algorithm, config, state, happening.server, happening.now)
-      if (!happening.again) close(state, happening.id)
+      const released = fillSlots(algorithm, config, state, event.server, event.now)
+      if (!event.again) close(state, event.id)
       return released
     }
     case 'gone': {
-      const open = state.open[happening.id]
-      leaveQueues(state, happening.id)
-      close(state, happening.id)
+      const open = state.open[event.id]
+      leaveQueues(state, event.id)
+      close(state, event.id)
       // A request that the full queue of a server refuses wakes the requests in that queue (`stream_free`, stream.c).
       if (open === undefined || open.server === -1) return noReleases
-      return fillSlots(algorithm, config, state, open.server, happening.now)
+      return fillSlots(algorithm, config, state, open.server, event.now)
     }
     case 'load':
     case 'clock':
       return noReleases
     default:
-      return changeServer(algorithm, config, state, happening)
+      return changeServer(algorithm, config, state, event)
   }
 }
 

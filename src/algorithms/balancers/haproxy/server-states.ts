@@ -1,11 +1,11 @@
-import type { Happening, Release } from '../contract.js'
+import type { PolicyEvent, Release } from '../contract.js'
 import { type Algorithm, applyWeight, setStatusDown } from './algorithm.js'
 import { type HaproxyConfig, weightScale } from './config.js'
 import { grabCommon, redistribute } from './queues.js'
 import { commonDivisor } from './server-map.js'
 import type { HaproxyState } from './state.js'
 
-type Change = Extract<Happening, { kind: 'up' | 'down' | 'drain' | 'maintenance' | 'ready' | 'weight' }>
+type Change = Extract<PolicyEvent, { kind: 'up' | 'down' | 'drain' | 'maintenance' | 'ready' | 'weight' }>
 
 /** Changes the state of a server, for a health check or an operator (`srv_update_status`, server.c). */
 export function changeServer(

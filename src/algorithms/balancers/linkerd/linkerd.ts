@@ -55,14 +55,14 @@ export const linkerd: Policy<LinkerdConfig, LinkerdState> = {
     letThrough(state.gates[server])
     return { server, wait: false }
   },
-  tell(config, state, happening) {
-    note(state.roster, happening)
-    if (isJoining(happening)) {
-      resetCost(state.own, happening.server, config.defaultLatency ?? DEFAULT_LATENCY)
-      state.gates[happening.server] = openGate()
+  tell(config, state, event) {
+    note(state.roster, event)
+    if (isJoining(event)) {
+      resetCost(state.own, event.server, config.defaultLatency ?? DEFAULT_LATENCY)
+      state.gates[event.server] = openGate()
     }
-    if (happening.kind === 'ended') {
-      const { server, ending, now } = happening
+    if (event.kind === 'ended') {
+      const { server, ending, now } = event
       observe(state.own, server, ending.latency, now, config.decay)
       if (config.breaker !== undefined) {
         recordResponse(config.breaker, state.gates[server], ending, now, state.luck[server])

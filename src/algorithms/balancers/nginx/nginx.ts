@@ -2,9 +2,9 @@ import type { Stream } from '../../../base/random/index.js'
 import {
   type Choice,
   type Ending,
-  type Happening,
   noReleases,
   type Policy,
+  type PolicyEvent,
   type Request,
   type Retry,
   refused,
@@ -70,32 +70,32 @@ function triesOf(config: NginxConfig, state: NginxState): number {
   return nextTries > 0 ? Math.min(all, nextTries) : all
 }
 
-function tell(config: NginxConfig, state: NginxState, happening: Happening): typeof noReleases {
-  switch (happening.kind) {
+function tell(config: NginxConfig, state: NginxState, event: PolicyEvent): typeof noReleases {
+  switch (event.kind) {
     case 'sent':
-      state.peers[happening.server].conns++
+      state.peers[event.server].conns++
       break
     case 'ended':
-      endAttempt(config, state, happening)
-      if (!happening.again) delete state.open[happening.id]
+      endAttempt(config, state, event)
+      if (!event.again) delete state.open[event.id]
       break
     case 'gone':
-      delete state.open[happening.id]
+      delete state.open[event.id]
       break
     case 'up':
     case 'down':
-      state.peers[happening.server].down = happening.kind === 'down'
-      if (happening.membership === true) setMembership(state, happening.server, happening.kind === 'up')
+      state.peers[event.server].down = event.kind === 'down'
+      if (event.membership === true) setMembership(state, event.server, event.kind === 'up')
       break
     case 'drain':
     case 'maintenance':
     case 'ready':
-      state.peers[happening.server].away = happening.kind !== 'ready'
+      state.peers[event.server].away = event.kind !== 'ready'
       break
     case 'weight': {
-      const peer = state.peers[happening.server]
-      peer.weight = happening.weight
-      peer.effectiveWeight = happening.weight
+      const peer = state.peers[event.server]
+      peer.weight = event.weight
+      peer.effectiveWeight = event.weight
       break
     }
   }
@@ -106,8 +106,8 @@ function tell(config: NginxConfig, state: NginxState, happening: Happening): typ
  * `ngx_http_upstream_free_round_robin_peer`. A failure reduces the effective weight. An answer clears the failures
  * only of a peer that was being checked: one that was chosen in a later second than its last failure.
  */
-function endAttempt(config: NginxConfig, state: NginxState, happening: Extract<Happening, { kind: 'ended' }>): void {
-  const { id, server: i, now, ending, again } = happening
+function endAttempt(config: NginxConfig, state: NginxState, event: Extract<PolicyEvent, { kind: 'ended' }>): void {
+  const { id, server: i, now, ending, again } = event
   const second = Math.floor(now / 1e6)
   const peer = state.peers[i]
   const { maxFails = 1 } = config.servers[i]

@@ -1,4 +1,4 @@
-import type { Happening, Release } from '../../../algorithms/balancers/index.js'
+import type { PolicyEvent, Release } from '../../../algorithms/balancers/index.js'
 import { countSent, countWait } from '../../tallies/index.js'
 import { transmit, transmitOn } from '../network/sending.js'
 import { CONNECT, REQUEST, RETRY } from '../world/events.js'
@@ -147,14 +147,14 @@ export function send(world: World, route: Route, r: RequestIndex, request: Reque
 }
 
 /** Notifies the balancing policy, and sends the requests that it releases, in its order. */
-export function notifyPolicy(world: World, host: PolicyHost, happening: Happening): void {
-  const releases = host.policy.tell(host.config, host.state, happening)
+export function notifyPolicy(world: World, host: PolicyHost, event: PolicyEvent): void {
+  const releases = host.policy.tell(host.config, host.state, event)
   for (let i = 0; i < releases.length; i++) sendReleased(world, host, releases[i])
   if (host.active) servePolicy(world, host)
 }
 
-export function notifyBalancer(world: World, s: ServiceIndex, happening: Happening): void {
-  notifyPolicy(world, hostOf(world, s), happening)
+export function notifyBalancer(world: World, s: ServiceIndex, event: PolicyEvent): void {
+  notifyPolicy(world, hostOf(world, s), event)
 }
 
 /** Notifies the balancer that a waiting or rejected request will not return. */

@@ -2,7 +2,7 @@
  * The connections that clients hold. To a balancing policy each is one long request: it is sent when the connection
  * opens, and ends when it closes. The attempts on a connection pass the policy by.
  */
-import type { Ending, Happening, Retry } from '../../../algorithms/balancers/index.js'
+import type { Ending, PolicyEvent, Retry } from '../../../algorithms/balancers/index.js'
 import { sample, sampleEquilibrium } from '../../../base/random/index.js'
 import { countBusiest } from '../../tallies/index.js'
 import { blockersOf, isLive } from '../fleet/nodes.js'
@@ -25,8 +25,8 @@ const ORDERLY: Ending = { outcome: 'ok', status: 200, latency: 0 }
 const AT_ONCE: Retry = { again: true, delay: 0 }
 
 /** A policy with a queue is refused beside connections, so none releases anything. */
-function tellPolicy(world: World, { host }: Route, happening: Happening): void {
-  host!.policy.tell(host!.config, host!.state, happening)
+function tellPolicy(world: World, { host }: Route, event: PolicyEvent): void {
+  host!.policy.tell(host!.config, host!.state, event)
   if (host!.active) servePolicy(world, host!)
 }
 

@@ -1,4 +1,4 @@
-import type { Happening, Lane, Moment } from '../../../results/index.js'
+import type { Lane, Moment, PolicyEvent } from '../../../results/index.js'
 import { isKind, isMessage, isNote, type WorldRecord } from '../../cluster/index.js'
 import type { TraceRecord } from '../../kernel/index.js'
 import { MessageMatcher } from './message-matcher.js'
@@ -74,7 +74,7 @@ export class MomentReader {
   }
 }
 
-const momentIn = (lane: number, at: number, { kind, text }: { kind: Happening; text: string }): Moment => ({
+const momentIn = (lane: number, at: number, { kind, text }: { kind: PolicyEvent; text: string }): Moment => ({
   kind,
   at,
   lane,

@@ -1,6 +1,6 @@
 import { traceTextsFor } from '../../../algorithms/protocols/index.js'
 import { inPercent } from '../../../base/units/index.js'
-import type { Happening, TraceLine } from '../../../results/index.js'
+import type { PolicyEvent, TraceLine } from '../../../results/index.js'
 import { isNote, type Plan, type RecordFields, type RecordKind } from '../../cluster/index.js'
 import type { TraceRecord } from '../../kernel/index.js'
 import { conflictsText, hintsText, lossText, replicaText, writesText } from './data-text.js'
@@ -12,9 +12,9 @@ interface RecordText<Fields> {
   /** In the trace of an outage, after the name of the record's source. */
   line?(fields: Fields): Text<TraceLine['kind']>
   /** In a sequence diagram, across all lanes. */
-  acrossLanes?(fields: Fields, source: string): Text<Happening>
+  acrossLanes?(fields: Fields, source: string): Text<PolicyEvent>
   /** In a sequence diagram, in the lane of the source. `round` is the protocol's word for a term. */
-  inLane?(fields: Fields, round: string): Text<Happening>
+  inLane?(fields: Fields, round: string): Text<PolicyEvent>
 }
 
 const REPAIR_STEPS: { readonly [step: string]: string | undefined } = {

@@ -107,10 +107,10 @@ export function layersOf(tree: FaultTree, components: readonly (Component | unde
   const layers = decisionsOf(order, components).map((decision): Layer => {
     const { events } = decision
     const numbers = new Map<number, number>()
-    const next = [-1, ...events.keys()].map(happening =>
+    const next = [-1, ...events.keys()].map(occurring =>
       Int32Array.from(functions, before => {
         const after = events.reduce(
-          (f, event, i) => (variableOf.has(event) ? manager.restrict(f, variableOf.get(event)!, i === happening) : f),
+          (f, event, i) => (variableOf.has(event) ? manager.restrict(f, variableOf.get(event)!, i === occurring) : f),
           before,
         )
         return numbers.get(after) ?? numbers.set(after, numbers.size).size - 1
