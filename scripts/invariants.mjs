@@ -40,7 +40,7 @@ const folder = resolve(process.env.INIT_CWD ?? '.', values.keep ?? join(ROOT, '.
 const bundle = join(ROOT, `.cache/invariants-${process.pid}.mjs`)
 process.chdir(ROOT)
 await bundleScript('scripts/invariants/examiner.ts', bundle)
-const { generate, INVARIANTS, NO_INTERNAL_ERROR, PATIENCE_SECONDS, textOf } = await import(pathToFileURL(bundle).href)
+const { generate, INVARIANTS, NO_INTERNAL_ERROR, MOST_SECONDS, textOf } = await import(pathToFileURL(bundle).href)
 
 let examiner = null
 
@@ -53,7 +53,7 @@ async function examineApart(number) {
   waiting.abort()
   if (answer?.findings) return answer
   examiner = null
-  if (signal === 'SIGTERM') return { tried: [], findings: [], isSlow: true, seconds: PATIENCE_SECONDS }
+  if (signal === 'SIGTERM') return { tried: [], findings: [], isSlow: true, seconds: MOST_SECONDS }
   const finding = `the process ended by itself (${signal ?? answer})`
   return { tried: [NO_INTERNAL_ERROR], findings: [{ invariant: NO_INTERNAL_ERROR, finding }], seconds: 0 }
 }
@@ -77,7 +77,7 @@ for (let number = first, skipped = 0; reports.length < count; number++) {
   const lines = report.findings.map(({ invariant, finding }) => `${invariant}: ${finding}`)
   for (const line of lines) console.log(`${name}: ${line}`)
   if (report.refusal) console.log(`${name} is not valid: ${report.refusal}`)
-  if (report.isSlow) console.log(`${name} was ended after ${PATIENCE_SECONDS} processor seconds`)
+  if (report.isSlow) console.log(`${name} was ended after ${MOST_SECONDS} processor seconds`)
   if (lines.length === 0 && !report.isSlow && values.only === undefined) continue
   mkdirSync(folder, { recursive: true })
   writeFileSync(

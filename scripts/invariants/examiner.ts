@@ -12,7 +12,7 @@ export { generate }
  * Those are ended, named and kept, because one of them could be an endless loop. The limit is processor time, so that a
  * busy machine does not end further scenarios.
  */
-export const PATIENCE_SECONDS = 25
+export const MOST_SECONDS = 25
 
 /** Runs in a thread of its own, because a slow scenario never returns to the event loop. */
 const WATCHDOG = `
@@ -21,7 +21,7 @@ const WATCHDOG = `
     clearInterval(timer)
     timer = setInterval(() => {
       const { user, system } = process.cpuUsage(before)
-      if (user + system > ${PATIENCE_SECONDS * 1e6}) process.kill(process.pid, 'SIGTERM')
+      if (user + system > ${MOST_SECONDS * 1e6}) process.kill(process.pid, 'SIGTERM')
     }, 500)
   })`
 

@@ -8,7 +8,7 @@ import { sized } from '../support/effort.js'
 import { commandOf, writeMeasuredPage } from '../support/measured-page.js'
 
 const schedules = sized(1000, 10_000)
-const patience = 20_000
+const MOST_SEEDS = 20_000
 /** Below full size, the search for this rare mutant starts at the first schedule that shows it. */
 const starts = sized<Record<string, number>>({ 'Raft: raft-fig8-old-term-commit': 17_454 }, {})
 const rows: string[] = []
@@ -28,7 +28,7 @@ function sweep(name: string, run: (seed: string) => { broken: string | null; wel
 function survival(name: string, bad: (seed: string) => string | null): void {
   let what: string | null = null
   let n = starts[name] ?? 0
-  while (what === null && n < patience) what = bad(`hunt/${n++}`)
+  while (what === null && n < MOST_SEEDS) what = bad(`hunt/${n++}`)
   rows.push(`| ${name} | ${n} | ${what ?? 'unnoticed'} |`)
   expect(what).not.toBeNull()
 }

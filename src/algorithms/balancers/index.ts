@@ -72,7 +72,7 @@ export type {
 export { haproxyConfig } from './haproxy/config-text.js'
 export { haproxy } from './haproxy/haproxy.js'
 export type { HaproxyState } from './haproxy/state.js'
-export type { CheckResult, HealthCheck, Patience, Verdict } from './health/contract.js'
+export type { CheckResult, CheckTimeouts, HealthCheck, Verdict } from './health/contract.js'
 export type { DescribedCheck } from './health/descriptor.js'
 export { healthCheckNamed, healthChecks } from './health/descriptor.js'
 export type { EnvoyCheckConfig, EnvoyCheckState } from './health/envoy-check.js'

@@ -75,9 +75,7 @@ export function prepare(target: Target, census?: TimerCensus): Prepared {
       seen.push(...found.waits)
       subject = withTimeScales(before, seen)
       isLast =
-        round === 3 ||
-        found.violation !== null ||
-        (subject.tick === before.tick && subject.patience === before.patience)
+        round === 3 || found.violation !== null || (subject.tick === before.tick && subject.timeout === before.timeout)
       const behaviour = isLast
         ? behaviourOf(before, found, own?.traits?.keepsLog)
         : { ...before.behaviour, pace: found.pace }
@@ -192,10 +190,10 @@ function withTimeScales(subject: Subject, seen: readonly number[]): Subject {
   const declared = traits.waits(config).map(wait => (typeof wait === 'number' ? wait : quantile(wait, 0.5)))
   const found = [listens, silence, ...declared, ...seen].filter(wait => wait >= 1 && wait < Infinity)
   const waits = found.length > 0 ? found : [SECOND]
-  const patience = Math.ceil([listens, silence].find(wait => waits.includes(wait)) ?? Math.max(...waits))
+  const timeout = Math.ceil([listens, silence].find(wait => waits.includes(wait)) ?? Math.max(...waits))
   let tick = 1
-  while (10 * tick <= Math.min(patience / 100, Math.max(patience / 10_000, Math.min(...waits) / 10))) tick *= 10
-  return { ...subject, patience, tick, waits: [...new Set(waits)], longestWait: Math.ceil(Math.max(...waits)) }
+  while (10 * tick <= Math.min(timeout / 100, Math.max(timeout / 10_000, Math.min(...waits) / 10))) tick *= 10
+  return { ...subject, timeout, tick, waits: [...new Set(waits)], longestWait: Math.ceil(Math.max(...waits)) }
 }
 
 function chooseFaults(

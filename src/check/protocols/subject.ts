@@ -35,7 +35,7 @@ export interface FaultFreeBehaviour {
   readonly help?: string
   /** By member: whether it applied a write. */
   readonly applies: readonly boolean[]
-  /** Steps within one `patience`. A protocol that polls often and waits long needs longer runs. */
+  /** Steps within one `timeout`. A protocol that polls often and waits long needs longer runs. */
   readonly pace: number
   /** The highest term, which is not 1 where terms contain the number of a member. */
   readonly term: number
@@ -69,7 +69,7 @@ export interface Subject {
   /** The order that opens a session; null for none. */
   readonly opensSession: Plain
   /** The silence after which members act. Faults last from a fraction of it to several times as long. */
-  readonly patience: number
+  readonly timeout: number
   /** The lengths of its timers and declared waits, and the longest of them. */
   readonly waits: readonly number[]
   readonly longestWait: number
@@ -133,7 +133,7 @@ export function plainSubject(
       term: 0,
     },
     opensSession: traits.opensCheckedSession ?? traits.opensSession,
-    patience: 1,
+    timeout: 1,
     waits: [1],
     longestWait: 1,
     tick: 1,

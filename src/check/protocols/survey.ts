@@ -41,20 +41,20 @@ function survey(subject: Subject, atStart: boolean, census?: TimerCensus, firstV
       () => liveness.ask('write'),
     )
   if (!atStart) {
-    write(30 * subject.patience)
+    write(30 * subject.timeout)
     // A group that starts slowly gets as long as one that recovers.
     if (subject.traits.hasLeader && !serves()) {
       write(RECOVERY * subject.longestWait, serves)
-      write(30 * subject.patience)
+      write(30 * subject.timeout)
     }
     liveness.run(
-      5 * subject.patience,
+      5 * subject.timeout,
       () => liveness.readFresh && !applies().includes(false),
       () => liveness.ask('read'),
     )
     for (const envelope of host.envelopes) host.describe(envelope)
   }
-  const pace = Math.ceil(host.steps.length * Math.min(1, subject.patience / (host.now + 1)))
+  const pace = Math.ceil(host.steps.length * Math.min(1, subject.timeout / (host.now + 1)))
   const term = Math.max(...host.members.map(({ status }) => status?.term ?? 0))
   const waits = host.members.flatMap(({ timers }) =>
     timers

@@ -97,10 +97,10 @@ function isStuck({ nodes }: Scenario, { sets, orders, maxPods }: Kubernetes, i: 
 
 function warnOfShortProbe(set: PodSet, start: Distribution, place: Place, warn: Warn): void {
   const { id, startup } = set
-  const patience = timeToStart(set)
+  const timeLimit = timeToStart(set)
   const slow = slowTime(start)
-  if (slow <= patience) return
-  const message = say`${id} may need ${formatDuration(slow)} to start, but its ${words(startup ? 'startup' : 'liveness')} probe can kill it after ${formatDuration(patience)}`
+  if (slow <= timeLimit) return
+  const message = say`${id} may need ${formatDuration(slow)} to start, but its ${words(startup ? 'startup' : 'liveness')} probe can kill it after ${formatDuration(timeLimit)}`
   warn('S325', place, message, [
     words(startup ? 'raise its `failure-threshold`' : 'add a `startup-probe`, or raise `initial-delay`'),
   ])

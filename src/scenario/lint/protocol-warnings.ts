@@ -54,14 +54,10 @@ function warnOfShortTimeout({ settings }: BuiltInBody, name: string, latency: Di
 }
 
 /** Warns of attempts that are abandoned within two round trips, the minimum time for a decision. */
-function warnOfShortAttempt(
-  { value: patience, place }: Located<number>,
-  latency: Distribution,
-  reading: Reading,
-): void {
+function warnOfShortAttempt({ value: timeout, place }: Located<number>, latency: Distribution, reading: Reading): void {
   const roundTrips = 4 * mean(latency)
-  if (patience > roundTrips) return
-  const message = say`an attempt is abandoned after ${formatDuration(patience)}, but needs two round trips, ${formatDuration(roundTrips)}`
+  if (timeout > roundTrips) return
+  const message = say`an attempt is abandoned after ${formatDuration(timeout)}, but needs two round trips, ${formatDuration(roundTrips)}`
   const help = [words('attempts are abandoned before they can succeed')]
   report(reading, 'S306', place, message, { help }, 'warning')
 }

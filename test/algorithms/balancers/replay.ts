@@ -51,9 +51,9 @@ interface Job {
 const loopback = [127, 0, 0, 1]
 /** Health as an operator says it. */
 const kinds: { readonly [what: string]: 'up' | 'down' } = { well: 'up', ill: 'down' }
-const letter = (server: number) => server.toString(36)
+const letter = (server: number) => server.function toString() { [native code] }(36)
 /** How long the recorder looks, at the least, whether an opened request has come to a server, in µs. */
-const patience = 60_000
+const timeLimit = 60_000
 /** How long it looks who moves when something is done. */
 const watch = 40_000
 
@@ -275,7 +275,7 @@ export function replay<C, S>(
       case 'open': {
         const job = begun({ fields: { key: (b as string | undefined) ?? null }, hold: true }, a as number)
         advance(now)
-        if (!job.over && job.server === -1) advance(now + patience)
+        if (!job.over && job.server === -1) advance(now + timeLimit)
         if (job.over) return '-'
         return job.server === -1 ? 'waits' : job.server
       }

@@ -29,7 +29,7 @@ describe('the reach of a search', () => {
     [60, true],
   ])('stretches one run in four to a wait of %d s, where detection takes under 4 s: %s', (seconds, stretched) => {
     const subject = subjectOf(group(`{ keepalived: { clients-learn: ${seconds}s } }`, 2))
-    const withoutWait = { ...subject, longestWait: subject.patience }
+    const withoutWait = { ...subject, longestWait: subject.timeout }
     const times = (of, n) =>
       execute(of, { seed: 'test', streams: [[0, n]], depth: 0 })
         .host.steps.slice(0, 30)

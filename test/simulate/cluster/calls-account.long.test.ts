@@ -36,8 +36,8 @@ function system(seed: string): Scenario {
     const to = int(s + 1, 3)
     const each = flip(0.3)
     const requests = each ? sizes[to] : int(1, 4)
-    const patience = { timeout: int(5, 60) * MS, retries: int(0, 2), ...(flip(0.3) && { deadline: int(10, 80) * MS }) }
-    const more = { ...patience, ...(flip() && { cancel: true as const }) }
+    const timeLimit = { timeout: int(5, 60) * MS, retries: int(0, 2), ...(flip(0.3) && { deadline: int(10, 80) * MS }) }
+    const more = { ...timeLimit, ...(flip() && { cancel: true as const }) }
     const often = { share: flip() ? 1 : 0.6, optional: flip(0.3) }
     return { to, each, requests, needs: int(1, requests), ...often, work: exponential(int(1, 8) * MS), more }
   }

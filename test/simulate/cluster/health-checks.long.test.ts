@@ -177,7 +177,7 @@ describe('checks that a balancer makes', () => {
     expect(distance).toBeLessThan(critical)
   })
 
-  it('pass on a slow node, unless an answer is work that takes longer than their patience', () => {
+  it('pass on a slow node, unless an answer is work that takes longer than their timeout', () => {
     const check = { name: 'kubernetes', config: {} }
     const slow = onFirst('slow', minute, 3 * minute, 30)
     expect(turnsOf(checked(check, 2, slow))).toEqual([])

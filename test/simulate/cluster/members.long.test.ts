@@ -34,12 +34,12 @@ function tallyOf(what: Scenario) {
 }
 
 describe('a request that is given up', () => {
-  const [arrivals, served, patience] = [0.15, 0.1, 60]
+  const [arrivals, served, timeLimit] = [0.15, 0.1, 60]
   const impatient = (cancel: boolean): number[] => {
     const workload = {
       rate: 150,
       serviceTime: exponential(10 * MS),
-      deadline: patience * MS,
+      deadline: timeLimit * MS,
       ...(cancel && { cancel }),
     }
     const busy = at({ queue: 100_000 }, workload as Partial<Workload>, { warmup: 5 * SECOND, horizon: 20 * SECOND })
@@ -50,7 +50,7 @@ describe('a request that is given up', () => {
     'leaves room where its member is told: the finite dam of M/M/1 (Cohen, The Single Server Queue, 1982, III.5)',
     () => {
       // Work never reaches beyond the patience; its distribution is that of the infinite queue, cut off there.
-      const [l, m, t] = [arrivals, served, patience]
+      const [l, m, t] = [arrivals, served, timeLimit]
       const idle = 1 / (1 + (l * (1 - Math.exp(-(m - l) * t))) / (m - l))
       const below = (x: number) => idle * l * Math.exp(-(m - l) * x) * (1 - Math.exp(-m * (t - x)))
       const parts = 10_000

@@ -137,7 +137,7 @@ ${faults}
   },
 )
 
-// Sentinel has no formula for its failovers, and ten times its patience is only 100 s.
+// Sentinel has no formula for its failovers, and ten times its timeout is only 100 s.
 it('an unseen failover is within the interval of a difference if clients need long to learn of it', async () => {
   const { json } = folder({
     'a.yaml': `version: 1

@@ -8,7 +8,7 @@ export interface CheckResult {
 }
 
 /** Time limits of a check, µs: for the connection, and from the beginning of the check for the answer. */
-export interface Patience {
+export interface CheckTimeouts {
   readonly connect: number
   readonly answer: number
 }
@@ -39,7 +39,7 @@ export interface HealthCheck<C, S> {
    * checks.
    */
   started?(config: C): number
-  patience(config: C): Patience
+  patience(config: C): CheckTimeouts
   /**
    * µs after which a check fails if its server accepts the connection and does not answer, for products where this
    * depends on the checks of other servers. `others` holds the times at which these begin next, or began if they are

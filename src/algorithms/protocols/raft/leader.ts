@@ -92,27 +92,27 @@ export function sizeOf(config: RaftConfig, kind: EntryKind, command: Plain): num
  */
 export function heartbeat(config: RaftConfig, state: RaftState, out: Out): void {
   if (state.role !== 'leader') return
-  const patience = checkQuorumRounds(config)
+  const mostSilentRounds = checkQuorumRounds(config)
   for (const peer of state.peers) {
     const progress = state.progress[peer]
-    if (progress.silent < patience) progress.silent += 1
+    if (progress.silent < mostSilentRounds) progress.silent += 1
   }
-  if (config.checkQuorum === true && !state.byHand && !hearsQuorum(state, patience)) {
+  if (config.checkQuorum === true && !state.byHand && !hearsQuorum(state, mostSilentRounds)) {
     out.note('stepped-down', 'no quorum')
     becomeFollower(config, state, out, state.currentTerm, -1)
     return
   }
-  for (const peer of state.peers) beat(config, state, out, peer, patience)
+  for (const peer of state.peers) beat(config, state, out, peer, mostSilentRounds)
   // After a change of members, a smaller quorum may be enough for reads that arrived before it.
   if (state.reads.length > 0) confirmReads(config, state, out)
 }
 
-function beat(config: RaftConfig, state: RaftState, out: Out, peer: number, patience: number): void {
+function beat(config: RaftConfig, state: RaftState, out: Out, peer: number, mostSilentRounds: number): void {
   const progress = state.progress[peer]
   if (!state.byHand && progress.state === 'snapshot') {
     // The snapshot or its answer may be lost, and no transport reports that.
     progress.waited += 1
-    if (progress.waited >= patience) {
+    if (progress.waited >= mostSilentRounds) {
       progress.pendingSnapshot = 0
       becomeProbe(progress)
     }
@@ -121,14 +121,17 @@ function beat(config: RaftConfig, state: RaftState, out: Out, peer: number, pati
 }
 
 /** A leader without answers from a quorum cannot commit, so its clients should ask another member (6.2). */
-function hearsQuorum(state: RaftState, patience: number): boolean {
+function hearsQuorum(state: RaftState, mostSilentRounds: number): boolean {
   const { voters, outgoing } = state.configuration
-  return hearsHalf(state, voters, patience) && (outgoing.length === 0 || hearsHalf(state, outgoing, patience))
+  return (
+    hearsHalf(state, voters, mostSilentRounds) &&
+    (outgoing.length === 0 || hearsHalf(state, outgoing, mostSilentRounds))
+  )
 }
 
-function hearsHalf({ self, progress }: RaftState, voters: readonly number[], patience: number): boolean {
+function hearsHalf({ self, progress }: RaftState, voters: readonly number[], mostSilentRounds: number): boolean {
   let heard = 0
-  for (const voter of voters) if (voter === self || progress[voter].silent < patience) heard += 1
+  for (const voter of voters) if (voter === self || progress[voter].silent < mostSilentRounds) heard += 1
   return 2 * heard > voters.length
 }
 

@@ -196,7 +196,12 @@ function budget(config: RaftConfig): FaultBudget {
 }
 
 function listening(config: RaftConfig): Listening {
-  const leaderPatience = config.checkQuorum === true ? checkQuorumRounds(config) * config.heartbeat : 0
+  const stepDownAfter = config.checkQuorum === true ? checkQuorumRounds(config) * config.heartbeat : 0
   const ignoresCandidates = isAlwaysSticky(config, config.preVote === true)
-  return { least: leastElectionTimeout(config), period: config.heartbeat, leaderPatience, ignoresCandidates }
+  return {
+    least: leastElectionTimeout(config),
+    period: config.heartbeat,
+    leaderPatience: stepDownAfter,
+    ignoresCandidates,
+  }
 }

@@ -41,8 +41,8 @@ export const zab: Protocol<ZabConfig, ZabState, ZabMessage> = {
   describe,
   budget: config => ({ down: mayBeDown(quorumOf(config)), keeps: 'disk', drift: null }),
   listening: config => {
-    const patience = config.syncLimit * config.tickTime
-    return { least: patience, period: pingPeriod(config), leaderPatience: patience, ignoresCandidates: true }
+    const timeout = config.syncLimit * config.tickTime
+    return { least: timeout, period: pingPeriod(config), leaderPatience: timeout, ignoresCandidates: true }
   },
   skips: 'elections',
   // Local reads are answered by every member that follows a leader, and are not a sign of a second one.

@@ -10,7 +10,7 @@ import type { Timeline } from './timeline.js'
 const MOST_RACES = 3
 /** The share of all kinds of steps that a race follows. */
 const SHARES = [0.1, 0.25, 0.6]
-/** The mean time for which a race then leaves that kind of step alone, in units of the members' patience. */
+/** The mean time for which a race then leaves that kind of step alone, in units of the members' timeout. */
 const RESTS = [0.1, 0.5, 2]
 /** The probability that it follows a step which it does not leave alone. */
 const CHANCES = [0.3, 0.7]
@@ -42,7 +42,7 @@ export class Aim {
     this.#rules = Array.from({ length: 1 + random.below(MOST_RACES) }, () => ({
       race: random.pick(races),
       share: random.pick(SHARES),
-      rest: host.subject.patience * random.pick(RESTS),
+      rest: host.subject.timeout * random.pick(RESTS),
       chance: random.pick(CHANCES),
     }))
   }

@@ -27,12 +27,12 @@ export class Clients {
 
   constructor(line: Timeline, swarm: Swarm, latency: number) {
     const { random, host } = line
-    const { patience, behaviour, opensSession, traits, properties, workload } = host.subject
+    const { timeout, behaviour, opensSession, traits, properties, workload } = host.subject
     this.#source = workload && new OperationSource(workload, random)
     this.#line = line
     this.#swarm = swarm
     this.#latency = latency
-    this.#gap = (patience * random.pick([0.1, 0.25, 0.5, 1.5])) / (decidesOnce(host.subject) ? 10 : 1)
+    this.#gap = (timeout * random.pick([0.1, 0.25, 0.5, 1.5])) / (decidesOnce(host.subject) ? 10 : 1)
     this.#reads =
       (behaviour.answersReads || (behaviour.isStore && workload === null && properties.has('linearizable'))) &&
       // Where nothing is applied, only reads can show a bug.

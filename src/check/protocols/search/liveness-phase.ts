@@ -171,7 +171,7 @@ export class LivenessPhase {
     const { judge, steps, subject } = this.#host
     if (judge.violation !== null) return false
     if (steps.length < this.#lastStep) return true
-    const stepsOfWait = subject.behaviour.pace * (subject.longestWait / subject.patience)
+    const stepsOfWait = subject.behaviour.pace * (subject.longestWait / subject.timeout)
     return Math.max(stepsOfWait, steps.length - this.#firstStep) < MOST_WAITING_STEPS && this.isCutShort
   }
 
@@ -179,7 +179,7 @@ export class LivenessPhase {
   get isCutShort(): boolean {
     const { steps, now, subject } = this.#host
     const elapsed = now - this.#began
-    const usual = subject.behaviour.pace * (elapsed / subject.patience)
+    const usual = subject.behaviour.pace * (elapsed / subject.timeout)
     const isCalm = steps.length - this.#firstStep <= STORM * usual
     return steps.length >= this.#lastStep && elapsed < LEAST_WAITS * subject.longestWait && isCalm
   }
@@ -188,8 +188,8 @@ export class LivenessPhase {
   run(length: number, isDone: () => boolean, poke: () => void): void {
     const host = this.#host
     const end = host.now + length
-    const { tick, patience } = host.subject
-    for (let wait = Math.max(8 * tick, patience / 8); host.now < end && this.#goesOn() && !isDone(); wait *= 1.1) {
+    const { tick, timeout } = host.subject
+    for (let wait = Math.max(8 * tick, timeout / 8); host.now < end && this.#goesOn() && !isDone(); wait *= 1.1) {
       poke()
       this.wait(wait)
     }

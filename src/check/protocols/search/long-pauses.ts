@@ -46,7 +46,7 @@ export class LongPauses {
     if (!random.chance((this.#chance ??= random.pick(CHANCES)))) return
     this.#isPlanned = true
     // At once, it separates a test of the clock from what follows. Later, it strikes the work that the test allowed.
-    this.#line.after(random.chance(0.5) ? 0 : random.exponential(host.subject.patience / 2), () => this.#pause())
+    this.#line.after(random.chance(0.5) ? 0 : random.exponential(host.subject.timeout / 2), () => this.#pause())
   }
 
   #pause(): void {
@@ -59,7 +59,7 @@ export class LongPauses {
       this.#swarm.count('pause')
       this.events |= PAUSED_LONG << which
       const [last, ...others] = random.shuffled(paused)
-      line.after(host.subject.patience * random.pick(LAGS), () => line.attempt(stepOf('resume', last)))
+      line.after(host.subject.timeout * random.pick(LAGS), () => line.attempt(stepOf('resume', last)))
       for (const m of others) line.attempt(stepOf('resume', m))
     }
     this.#isPlanned = false

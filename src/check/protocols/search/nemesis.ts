@@ -37,11 +37,11 @@ const FOCUS_MOMENTS: readonly Moment[] = [...moments, 'leads', 'changes']
 const MOST_TRIGGERED_KINDS = 2
 const MOST_TIMED_KINDS = 5
 
-/** The mean time between faults that come at random times, in units of the members' patience. */
+/** The mean time between faults that come at random times, in units of the members' timeout. */
 const MEAN_GAPS = [0.5, 1, 2, 4]
 /** The probability that such a fault is aimed at a leader. */
 const LEADER_CHANCE = 0.6
-/** The length of a fault in units of the members' patience, and the fraction by which it varies up and down. */
+/** The length of a fault in units of the members' timeout, and the fraction by which it varies up and down. */
 const LENGTHS = [0.3, 1.2, 2, 3, 6]
 const LENGTH_JITTER = 0.5
 export const LONGEST_FAULT = Math.max(...LENGTHS) * (1 + LENGTH_JITTER)
@@ -100,7 +100,7 @@ export class Nemesis {
       })
     }
     const regular = some(MOST_TIMED_KINDS)
-    const gap = host.subject.patience * random.pick(MEAN_GAPS)
+    const gap = host.subject.timeout * random.pick(MEAN_GAPS)
     const next = (): void => {
       const leaders = clients.leaders()
       random.pick(regular)(random.pick(leaders.length > 0 && random.chance(LEADER_CHANCE) ? leaders : this.#all))
@@ -186,10 +186,10 @@ export class Nemesis {
     return happened
   }
 
-  /** From a fraction of the members' patience to several times as long. */
+  /** From a fraction of the members' timeout to several times as long. */
   #drawLength(): number {
     const { random, host } = this.#line
-    return host.subject.patience * random.pick(LENGTHS) * random.between(1 - LENGTH_JITTER, 1 + LENGTH_JITTER)
+    return host.subject.timeout * random.pick(LENGTHS) * random.between(1 - LENGTH_JITTER, 1 + LENGTH_JITTER)
   }
 
   minority(): number {

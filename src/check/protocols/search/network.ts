@@ -5,7 +5,7 @@ import type { Timeline } from './timeline.js'
 
 // A list holds the values from which a run or a fault draws one, each with the same probability.
 
-/** The mean time of a message with `delay`, in units of the members' patience. */
+/** The mean time of a message with `delay`, in units of the members' timeout. */
 const LATENCIES = [0.01, 0.03, 0.03, 0.1, 0.2]
 /** The probabilities that a message is lost, that it arrives twice, and that it is very late. */
 const LOSS_CHANCES = [0.02, 0.1, 0.3]
@@ -48,10 +48,10 @@ export class Network {
 
   constructor(line: Timeline, swarm: Swarm) {
     const { random, host } = line
-    const { patience, tick, names } = host.subject
+    const { timeout, tick, names } = host.subject
     this.#line = line
     this.#swarm = swarm
-    this.latency = swarm.has('delay') ? Math.max(tick, patience * random.pick(LATENCIES)) : tick
+    this.latency = swarm.has('delay') ? Math.max(tick, timeout * random.pick(LATENCIES)) : tick
     this.#loss = swarm.has('loss') ? random.pick(LOSS_CHANCES) : 0
     this.#duplicate = swarm.has('duplicate') ? random.pick(DUPLICATE_CHANCES) : 0
     this.#late = swarm.has('delay') ? random.pick(LATE_CHANCES) : 0
@@ -65,7 +65,7 @@ export class Network {
       if (delay !== undefined) {
         this.#detained.delete(envelope)
         swarm.count('delay')
-        const added = delay ?? random.exponential(random.pick([8 * this.latency, patience, 10 * patience]))
+        const added = delay ?? random.exponential(random.pick([8 * this.latency, timeout, 10 * timeout]))
         line.after(added, () => line.offer(receiving(envelope)))
       } else if (this.#apart.length > 0 && this.#apart.includes(envelope.from) !== this.#apart.includes(envelope.to))
         this.#parked.push(envelope)
@@ -190,7 +190,7 @@ export class Network {
     let delay = this.latency > host.subject.tick ? 1 + random.exponential(this.latency) : line.moment()
     if (random.chance(this.#overtakes ? this.#late : this.#late / 8)) {
       this.#swarm.count('delay')
-      delay += random.exponential(1.5 * host.subject.patience)
+      delay += random.exponential(1.5 * host.subject.timeout)
     }
     if (!this.#overtakes) line.deliverInOrder(envelope, delay)
     else if (line.deliver(envelope, delay)) this.#swarm.count('reorder')

@@ -83,7 +83,7 @@ function awaitRounds(
   liveness: LivenessPhase,
   begin: (round: number) => () => readonly Lack[] | null,
 ): Lack[] {
-  const { patience, longestWait } = host.subject
+  const { timeout, longestWait } = host.subject
   const began = host.now
   let last: readonly Lack[] = []
   let tested = began
@@ -92,12 +92,12 @@ function awaitRounds(
   const hasTime = (): boolean =>
     host.now - began < usual || host.now - began < usual + (extra ??= liveness.runtimeWait())
   const further = liveness.furtherWaits()
-  let wait = patience
+  let wait = timeout
   let end: number | null = null
   const hasFurtherTime = (): boolean => {
     if (end !== null && host.now < end) return true
     const { done, value } = further.next()
-    if (!done) [end, wait] = [host.now + value, patience]
+    if (!done) [end, wait] = [host.now + value, timeout]
     return !done
   }
   liveness.renewSteps()

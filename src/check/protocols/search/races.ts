@@ -110,9 +110,9 @@ export class Races {
       const due = dueAfter(member, timer, timer.drawn) - host.now
       return Math.max(1, due + this.#network.latency * random.between(-2, 2))
     }
-    const { waits, patience } = host.subject
+    const { waits, timeout } = host.subject
     const [low, high] = random.pick(FRACTIONS)
-    return (random.chance(0.5) ? patience : random.pick(waits)) * random.between(low, high)
+    return (random.chance(0.5) ? timeout : random.pick(waits)) * random.between(low, high)
   }
 
   #requestSoon(m: number): void {
@@ -163,7 +163,7 @@ export class Races {
   #overtake({ member }: Moment): void {
     const line = this.#line
     const { random, host } = line
-    const { patience, traits } = host.subject
+    const { timeout, traits } = host.subject
     const [shared, ...others] = random.shuffled(host.members.keys()).filter(m => m !== member)
     const first = [member, ...others.splice(0, this.#nemesis.minority() - 1)]
     const second = others.slice(0, first.length)
@@ -177,7 +177,7 @@ export class Races {
     }
     const awaited = { from: shared, to: second, left: random.pick(AWAITED_ANSWERS), changeSides }
     this.#awaited = awaited
-    line.after(traits.hasLeader ? 2 * patience : 12 * this.#network.latency, changeSides)
+    line.after(traits.hasLeader ? 2 * timeout : 12 * this.#network.latency, changeSides)
   }
 
   sent({ from, to }: Envelope): void {
@@ -194,7 +194,7 @@ export class Races {
     if (mustRestart || (this.#allows('crash') && random.chance(RESTART_CHANCE))) this.#nemesis.crash([shared], 1)
     // A new leader takes a time-out, and an operation without one takes a few messages.
     const isLong = host.subject.traits.hasLeader && random.chance(0.6)
-    const length = isLong ? host.subject.patience * random.between(1, 3) : latency * random.between(3, 12)
+    const length = isLong ? host.subject.timeout * random.between(1, 3) : latency * random.between(3, 12)
     for (let count = random.below(3); count > 0; count--)
       line.after(2 + length * random.between(0, 0.5), () => this.#clients.request(random.pick([shared, ...returning])))
     line.after(length, () => this.#network.keepApart([]))

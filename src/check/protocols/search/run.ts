@@ -59,7 +59,7 @@ export interface Run extends Outcome {
 const STEPS = 1000
 const MOST_STEPS = 30_000
 
-/** With `slow-disk`: the mean times of a sync in units of the members' patience, and the probability that a disk is slow. */
+/** With `slow-disk`: the mean times of a sync in units of the members' timeout, and the probability that a disk is slow. */
 const SLOW_SYNCS = [0.02, 0.1, 0.3]
 const SLOW_DISK_CHANCE = 0.7
 
@@ -98,8 +98,8 @@ export function outcomesOf(subject: Subject, recipes: readonly Recipe[], mayStop
 /** One run with faults, and the liveness phase after it. */
 export function execute(given: Subject, recipe: Recipe): Run {
   // Some faults must outlast a wait that is far longer than the detection, such as a promotion.
-  const isSlow = given.longestWait > 10 * given.patience && recipe.streams[0][1] % 4 === 3
-  const subject = isSlow ? { ...given, patience: given.longestWait } : given
+  const isSlow = given.longestWait > 10 * given.timeout && recipe.streams[0][1] % 4 === 3
+  const subject = isSlow ? { ...given, timeout: given.longestWait } : given
   const seeds = new SeedTree(recipe.seed).branch('check')
   const streamOf = (part: number) => seeds.stream(String(recipe.streams[part][1]))
   const random = new RandomChoices(streamOf(0))
@@ -109,7 +109,7 @@ export function execute(given: Subject, recipe: Recipe): Run {
   const host = new Host(subject, swarm.drift, { draw: () => 0 }, monitor)
   const line = new Timeline(host, random)
   const size = host.members.length
-  const length = (subject.patience * random.pick([4, 8, 15, 30])) / (decidesOnce(subject) ? 10 : 1)
+  const length = (subject.timeout * random.pick([4, 8, 15, 30])) / (decidesOnce(subject) ? 10 : 1)
   const most = Math.max(size * STEPS, Math.min(MOST_STEPS, 6 * subject.behaviour.pace))
   const steps = recipe.steps ?? Math.ceil((most * (recipe.depth === 0 ? 1000 : random.pick([8, 32, 128, 512]))) / 1000)
   const priorities = recipe.depth === 0 ? null : new Priorities(random, size * size + size, steps, recipe.depth)
@@ -125,7 +125,7 @@ export function execute(given: Subject, recipe: Recipe): Run {
     // Long pauses do not count against the length of a run.
     const end =
       Math.max(host.now, late.length > 0 ? START_WINDOW : 0) +
-      (recipe.steps === undefined ? length : subject.patience * steps) -
+      (recipe.steps === undefined ? length : subject.timeout * steps) -
       line.skipped
     const until = (): number => end + line.skipped
     const passTime = (): boolean => line.advance(until())
@@ -165,7 +165,7 @@ function installScheduler(
   const nemesis = new Nemesis(line, swarm, network, clients, processes)
   const races = swarm.aims ? new Races(line, swarm, network, clients, nemesis) : null
   const aim = races && new Aim(line, races.allowed())
-  const slowest = swarm.has('slow-disk') ? subject.patience * random.pick(SLOW_SYNCS) : 0
+  const slowest = swarm.has('slow-disk') ? subject.timeout * random.pick(SLOW_SYNCS) : 0
   const disks = members.map(() => (random.chance(SLOW_DISK_CHANCE) ? slowest : 0))
   for (const mean of disks) if (mean > 0) swarm.count('slow-disk')
   // Timers of the shortest length make members compete, which random time-outs are meant to prevent.

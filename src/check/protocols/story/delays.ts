@@ -46,7 +46,7 @@ export function standstillAt({ subject, members }: Host, m: number, lastRan: num
     timer =>
       timer.since >= 0 &&
       !isRuntimeTimer(subject.protocol, timer.name) &&
-      at - latest(member, timer) > subject.patience / 2,
+      at - latest(member, timer) > subject.timeout / 2,
   )
   const length = at - Math.min(...late.map(idleFrom))
   return length > 0 ? { length, timers: late.map(({ name }) => name) } : null

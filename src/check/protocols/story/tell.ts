@@ -159,7 +159,7 @@ class Narrator {
     const { status: before, phase: phaseBefore } = member
     const [sent, unsynced, known] = [host.envelopes.length, [...member.storage.unsynced], this.#fields[m]]
     const waited = kind === 'sync' ? at - this.#written[m].shift()! : 0
-    const isSlow = waited > subject.patience / 2
+    const isSlow = waited > subject.timeout / 2
     const hostEvent = kind === 'sync' ? syncText(subject, unsynced[0]) : eventText(host, step)
     const arrival = envelope === null ? '' : arrivalText(host, envelope, at)
     const standstill =
@@ -239,7 +239,7 @@ class Narrator {
   /** While the same timers stay late, only a long wait for the member's next step is another pause. */
   #isUntold(m: number, { timers, length }: Standstill): boolean {
     const told = this.#lateTimers
-    return told.size < told.add(`${m} ${timers}`).size || length > this.#player.host.subject.patience / 2
+    return told.size < told.add(`${m} ${timers}`).size || length > this.#player.host.subject.timeout / 2
   }
 
   /** A process that still stands still when the story ends has no later row that could say so. Its last one does. */
@@ -249,7 +249,7 @@ class Narrator {
     if (host.runtime === undefined || !this.#played.story.lateTimers) return rows
     for (const [m, { status, paused }] of host.members.entries()) {
       const standstill = status === null || paused ? null : standstillAt(host, m, this.#lastRan[m] ?? 0, host.now)
-      if (standstill === null || standstill.length <= host.subject.patience / 2) continue
+      if (standstill === null || standstill.length <= host.subject.timeout / 2) continue
       const own = rows.findLastIndex(({ member, folded }) => member === m && !folded)
       const verb = own < 0 ? `${host.subject.names[m]} has stood still` : 'then stands still'
       const place = own < 0 ? rows.length - 1 : own
@@ -312,7 +312,7 @@ class Narrator {
     const told = this.#lateTimers
     if (!this.#played.story.lateTimers || subject.budget.drift === null) return []
     return members[m].timers
-      .filter(timer => timer.since >= 0 && at - latest(members[m], timer) > subject.patience / 2)
+      .filter(timer => timer.since >= 0 && at - latest(members[m], timer) > subject.timeout / 2)
       .filter(({ name, since }) => told.size < told.add(`${m} ${name} ${since}`).size)
       .map(timer => `timer \`${timer.name}\` is ${formatDuration(at - latest(members[m], timer))} late`)
   }

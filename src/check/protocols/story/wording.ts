@@ -114,7 +114,7 @@ export function arrivalText(host: Host, envelope: Envelope, at: number): string 
   const when =
     restarted !== undefined
       ? `, sent before ${subject.names[restarted]} restarted`
-      : age > subject.patience / 2 || sent < envelope.at
+      : age > subject.timeout / 2 || sent < envelope.at
         ? `, sent ${formatDuration(age)} before`
         : ''
   return (envelope.deliveries > 0 ? ' again' : '') + when

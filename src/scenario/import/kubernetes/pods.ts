@@ -36,7 +36,7 @@ const probeField = (probe: YamlField, name: string): YamlField | undefined =>
   textAt(probe, name) === '0' ? undefined : at(probe, name)
 
 /** In seconds: from the first failed probe to the verdict, and from the start of a container to the earliest verdict. */
-function patienceOf(probe: YamlField): { readonly running: number; readonly starting: number } {
+function timeLimitOf(probe: YamlField): { readonly running: number; readonly starting: number } {
   const [delay, period, , failures] = probeFields.map(([, name, form, usual]) =>
     read(probeField(probe, name), form, usual),
   )
@@ -74,7 +74,7 @@ export function podSettings(system: System, pod: YamlField): OutputEntry[] {
   )
   // The guess must not make a probe end every start.
   const first = startup ?? liveness
-  const start = first === undefined ? USUAL_START : Math.floor(patienceOf(first).starting / 2)
+  const start = first === undefined ? USUAL_START : Math.floor(timeLimitOf(first).starting / 2)
   return [
     start >= USUAL_START ? figures.start : guess('start', seconds.print(start), 'its probe allows twice this'),
     containerFailures,
@@ -96,7 +96,7 @@ const probeOf = (probe: YamlField): OutputEntry[] =>
 function strictest(system: System, containers: readonly YamlField[], key: string): YamlField | undefined {
   const probes = containers.flatMap(container => at(container, key) ?? [])
   for (const probe of probes) skipOthers(system, probe, probeFields.map(([, name]) => name).join(' '), known)
-  const [first, ...others] = probes.sort((a, b) => patienceOf(a).running - patienceOf(b).running)
+  const [first, ...others] = probes.sort((a, b) => timeLimitOf(a).running - timeLimitOf(b).running)
   for (const { place } of others) system.omit(place, `\`${key}\` of a further container; the strictest one is used`)
   return first
 }

@@ -27,7 +27,7 @@ import type { Watch } from '../watches/plan.js'
 import type { ServiceIndex, WorkloadIndex } from '../world/indices.js'
 import type { Plan } from '../world/plan.js'
 import { finalBeatsOf, finalBeatsOfLinks, usualFinalBeats } from './final-beats.js'
-import { expectedStepDowns } from './leader-patience.js'
+import { expectedStepDowns } from './step-downs.js'
 
 /**
  * Processes that exchange heartbeats and leap over quiet time together: the members of a service that runs a protocol,
@@ -118,7 +118,7 @@ function ofService(plan: Compiled, known: KnownReliabilities, s: ServiceIndex, s
   // Standing still would postpone the suspicions that are drawn ahead.
   const settles = skips === 'timers' && beating.treatment !== 'drawn' ? 4 * beating.period : undefined
   const group = { ...beating, skips, settles, notesChanges: skips === 'waits' || settles !== undefined }
-  return withLeaderPatience(plan, service, withRequests(plan, s, group))
+  return withStepDowns(plan, service, withRequests(plan, s, group))
 }
 
 function withStandstill(plan: Compiled, named: Named, { period, settles, silences }: Quiet): LeapGroup {
@@ -176,7 +176,7 @@ function alwaysSimulated(plan: Compiled, named: Named, isLed: boolean): LeapGrou
  * Accounts for a leader that steps down because replies are missing. This is either rare enough to ignore, or the group
  * is simulated.
  */
-function withLeaderPatience({ scenario, domainsOfNode }: Compiled, service: Service, group: LeapGroup): LeapGroup {
+function withStepDowns({ scenario, domainsOfNode }: Compiled, service: Service, group: LeapGroup): LeapGroup {
   const listening = listeningOf(service)
   const commit = firstQuorums(service)?.commit
   if (commit === undefined || listening === null || listening.leaderPatience === 0) return group

@@ -23,10 +23,10 @@ import { eachWay } from './ways.js'
 /** Number of consecutive checks, one heartbeat interval apart, that must find a group steady before it leaps. */
 const checksBeforeLeap = 3
 /**
- * For every `patience` checks in a row that fail, the time to the next check grows by one heartbeat interval, up to
+ * For every `checksPerStep` checks in a row that fail, the time to the next check grows by one heartbeat interval, up to
  * `longestWait` intervals.
  */
-const patience = 16
+const checksPerStep = 16
 const longestWait = 32
 /**
  * Checks and heartbeats both begin at a restart. If each heartbeat writes to the disk, as with `elect: newest`, every
@@ -81,8 +81,8 @@ function skipHeartbeats(world: World, g: GroupIndex, group: LeapGroup): number {
   const found = waits ? endOfWait(world, g, group) : steadyMembers(world, group)
   if (found === null) {
     state.steady = Math.min(0, state.steady) - 1
-    const wait = Math.max(1, Math.min(longestWait, Math.floor(-state.steady / patience)))
-    const shift = waits && state.steady % patience === 0 ? phaseShift : 0
+    const wait = Math.max(1, Math.min(longestWait, Math.floor(-state.steady / checksPerStep)))
+    const shift = waits && state.steady % checksPerStep === 0 ? phaseShift : 0
     return Math.max(world.now + (wait + shift) * group.period, endOfSilence(world, group))
   }
   state.steady = Math.max(0, state.steady) + 1

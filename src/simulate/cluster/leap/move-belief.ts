@@ -77,7 +77,7 @@ function delaysOf(world: World, group: LeapGroup, link: LinkState, from: number,
     if (beat === 1) return stream.unit() < model.lost ? -1 : lateDelay(model, latency, stream.openUnit())
     for (;;) {
       const delay = sample(latency, stream)
-      if (delay <= model.patience) return delay
+      if (delay <= model.delayLimit) return delay
     }
   }
 }

@@ -14,7 +14,7 @@ export type SilenceCheck =
   | { readonly kind: 'timer'; readonly least: number; readonly period: number }
 
 /**
- * The possible outcomes of a heartbeat on a class of links. A *good* heartbeat arrives within `patience`. A *mild* one
+ * The possible outcomes of a heartbeat on a class of links. A *good* heartbeat arrives within `delayLimit`. A *mild* one
  * is lost, or late by less than a period. A *very late* one is late by more than a period: on a link that keeps order,
  * it would delay good heartbeats behind it. The detector's chain gives the number of mild heartbeats in a row that makes
  * a suspicion possible.
@@ -23,7 +23,7 @@ export interface BeatModel {
   readonly chain: RunChain
   /** Number of heartbeats between the last one that a leap skips and the one at which suspicion becomes possible. */
   readonly margin: number
-  readonly patience: number
+  readonly delayLimit: number
   /**
    * Share of the mild heartbeats that are lost. The delays of the others have a survival probability between `gone` and
    * `late`.
@@ -76,15 +76,15 @@ function reliabilityOf(linkClass: LinkClass, silenceCheck: SilenceCheck, drift: 
   if (linkClass.duplicate > 0) return notComputable('its links duplicate messages')
   const choice = best(linkClass, silenceCheck, drift)
   if (choice === null) return notComputable(tooShort(silenceCheck, linkClass))
-  const { needed, patience } = choice
-  const { late, gone, mild, veryLate } = oddsOf(linkClass, patience, silenceCheck.period)
-  const spread = spreadOf(linkClass, patience, silenceCheck.period)
+  const { needed, delayLimit } = choice
+  const { late, gone, mild, veryLate } = oddsOf(linkClass, delayLimit, silenceCheck.period)
+  const spread = spreadOf(linkClass, delayLimit, silenceCheck.period)
   if (mild === 0 && veryLate === 0) return { why: '', rate: 0, model: null, spread }
   if (overtaking && learns(silenceCheck) && spread > silenceCheck.period)
     return notComputable('its heartbeats overtake each other')
   const chain = runChain(needed, mild, veryLate)
   const lost = mild > 0 ? loss / mild : 0
-  const model = { chain, margin: needed + 2, patience, lost, late, gone }
+  const model = { chain, margin: needed + 2, delayLimit, lost, late, gone }
   return { why: '', rate: candidateRate(chain), model, spread }
 }
 
@@ -102,50 +102,53 @@ function tooShort(silenceCheck: SilenceCheck, { latency }: LinkClass): string {
 }
 
 /**
- * Chooses the patience for good heartbeats, and the number of mild ones in a row, that minimise the probability of a
- * possible suspicion. Good heartbeats that were sent within T + Lmin - patience of each other leave no silence of
- * length T. So a suspicion needs at least floor((T + Lmin - patience) / period) mild heartbeats in a row. This holds
- * for any patience.
+ * Chooses the delay limit for good heartbeats, and the number of mild ones in a row, that minimise the probability of a
+ * possible suspicion. Good heartbeats that were sent within T + Lmin - delay limit of each other leave no silence of
+ * length T. So a suspicion needs at least floor((T + Lmin - delay limit) / period) mild heartbeats in a row. This holds
+ * for any delay limit.
  */
 function best(
   linkClass: LinkClass,
   silenceCheck: SilenceCheck,
   drift: number,
-): { needed: number; patience: number } | null {
+): { needed: number; delayLimit: number } | null {
   const { latency } = linkClass
   const least = quantile(latency, 0)
   const greatest = quantile(latency, 1)
   const slack = slackOf(silenceCheck, latency, drift)
   const slowest = silenceCheck.period / (1 - drift)
-  let found: { needed: number; patience: number } | null = null
+  let found: { needed: number; delayLimit: number } | null = null
   let lowest = Number.POSITIVE_INFINITY
   for (let needed = 1; needed <= maxInARow && lowest > unobservable; needed++) {
-    const patience = Math.min(greatest, patienceFor(linkClass, silenceCheck, drift, needed * slowest - least + slack))
-    if (!(patience >= least)) break
-    const { mild, veryLate } = oddsOf(linkClass, patience, silenceCheck.period)
+    const delayLimit = Math.min(
+      greatest,
+      delayLimitFor(linkClass, silenceCheck, drift, needed * slowest - least + slack),
+    )
+    if (!(delayLimit >= least)) break
+    const { mild, veryLate } = oddsOf(linkClass, delayLimit, silenceCheck.period)
     let run = 1 - mild
     for (let i = 0; i < needed; i++) run *= mild
     if (run + veryLate < lowest) {
       lowest = run + veryLate
-      found = { needed, patience }
+      found = { needed, delayLimit }
     }
   }
   return found
 }
 
-/** Returns the maximum patience that the tolerated silence leaves after `taken` is subtracted. */
-function patienceFor(linkClass: LinkClass, silenceCheck: SilenceCheck, drift: number, taken: number): number {
+/** Returns the maximum delay limit that the tolerated silence leaves after `taken` is subtracted. */
+function delayLimitFor(linkClass: LinkClass, silenceCheck: SilenceCheck, drift: number, taken: number): number {
   if (silenceCheck.kind === 'timer') return silenceCheck.least / (1 + drift) - taken
   const { detector, period } = silenceCheck
-  const silence = (patience: number): number => {
-    const spread = spreadOf(linkClass, Math.max(0, patience), period)
+  const silence = (delayLimit: number): number => {
+    const spread = spreadOf(linkClass, Math.max(0, delayLimit), period)
     return detectorFor(detector).leastSilence(detector, shortest(period, drift), spread) / (1 + drift)
   }
-  let patience = silence(0) - taken
+  let delayLimit = silence(0) - taken
   // The silence that an adaptive detector tolerates falls with the spread, by far less than 1 µs per µs. So this
   // iteration converges.
-  for (let i = 0; i < 20; i++) patience = Math.min(patience, silence(Math.max(0, patience)) - taken)
-  return patience - (silence(patience) === silence(0) ? 0 : 1)
+  for (let i = 0; i < 20; i++) delayLimit = Math.min(delayLimit, silence(Math.max(0, delayLimit)) - taken)
+  return delayLimit - (silence(delayLimit) === silence(0) ? 0 : 1)
 }
 
 /**
@@ -161,10 +164,10 @@ function slackOf(silenceCheck: SilenceCheck, latency: Distribution, drift: numbe
  * Returns the probabilities of mild and very late heartbeats, and the survival probabilities that bound the delays of
  * late ones.
  */
-function oddsOf(linkClass: LinkClass, patience: number, period: number) {
+function oddsOf(linkClass: LinkClass, delayLimit: number, period: number) {
   const { loss, latency } = linkClass
-  const late = survival(latency, patience)
-  const gone = survival(latency, patience + period)
+  const late = survival(latency, delayLimit)
+  const gone = survival(latency, delayLimit + period)
   return { late, gone, mild: loss + (1 - loss) * (late - gone), veryLate: (1 - loss) * gone }
 }
 
@@ -175,9 +178,9 @@ export const shortest = (period: number, drift: number): number => (period * (1 
  * Returns the maximum difference between the delays of two received heartbeats, with rounding. Very late heartbeats are
  * excluded.
  */
-function spreadOf({ latency }: LinkClass, patience: number, period: number): number {
+function spreadOf({ latency }: LinkClass, delayLimit: number, period: number): number {
   const least = quantile(latency, 0)
-  const most = Math.min(quantile(latency, 1), patience + period)
+  const most = Math.min(quantile(latency, 1), delayLimit + period)
   return most - least + 2
 }
 

@@ -117,7 +117,7 @@ function delayOf(model: BeatModel, link: LinkState, stream: Stream, beat: number
 function goodDelay(model: BeatModel, latency: Distribution, stream: Stream): number {
   for (;;) {
     const delay = sample(latency, stream)
-    if (delay <= model.patience) return delay
+    if (delay <= model.delayLimit) return delay
   }
 }
 

@@ -136,8 +136,8 @@ export function send(world: World, route: Route, r: RequestIndex, request: Reque
   request.sentAt = now
   request.connected = false
   const { serial, call } = request
-  const patience = route.service.balancer?.connectTimeout
-  if (patience !== undefined) request.connect = world.sim.schedule(now + patience, CONNECT, r, 0, serial)
+  const connectTimeout = route.service.balancer?.connectTimeout
+  if (connectTimeout !== undefined) request.connect = world.sim.schedule(now + connectTimeout, CONNECT, r, 0, serial)
   const task = route.hasTasks ? taskOf(route.workload, route.service, request) : null
   const at =
     call === null

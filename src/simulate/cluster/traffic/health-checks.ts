@@ -10,7 +10,7 @@ import { memberOn, nodeOf, servicesOn } from '../fleet/placement.js'
 import { isCut } from '../network/cuts.js'
 import { transmit } from '../network/sending.js'
 import { traceClientSend } from '../processes/tracing.js'
-import { ARRIVALS_FIRST, CHECK_ANSWER, CHECK_DUE, CHECK_PATIENCE, CHECK_WORKED, CHECKED } from '../world/events.js'
+import { ARRIVALS_FIRST, CHECK_ANSWER, CHECK_DUE, CHECK_TIMEOUT, CHECK_WORKED, CHECKED } from '../world/events.js'
 import type { MemberIndex, NodeIndex, ServiceIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
 import { setEligible } from './balancer-events.js'
@@ -121,7 +121,7 @@ function endOfSilence(world: World, s: ServiceIndex, { began, silentUntil }: Che
 }
 
 function awaitUntil(world: World, s: ServiceIndex, m: MemberIndex, state: CheckState, at: number): void {
-  state.handle = world.sim.schedule(at, CHECK_PATIENCE, s, m, state.serial, null, ARRIVALS_FIRST)
+  state.handle = world.sim.schedule(at, CHECK_TIMEOUT, s, m, state.serial, null, ARRIVALS_FIRST)
 }
 
 /**
@@ -180,7 +180,7 @@ export function onCheckAnswer(world: World, s: ServiceIndex, m: MemberIndex, sig
 }
 
 /** Handles the timeout of a check, for its connection or for its answer. */
-export function onCheckPatience(world: World, s: ServiceIndex, m: MemberIndex, serial: number): void {
+export function onCheckTimeout(world: World, s: ServiceIndex, m: MemberIndex, serial: number): void {
   const state = checkOf(world, s, m) as CheckState
   if (state.began < 0 || state.serial !== serial) return
   const { check, config } = hostedOf(world, s)

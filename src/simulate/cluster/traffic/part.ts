@@ -31,7 +31,7 @@ import {
   onCheckAnswer,
   onCheckDue,
   onChecked,
-  onCheckPatience,
+  onCheckTimeout,
   onCheckWorked,
   rescheduleChecks,
   startChecks,
@@ -98,7 +98,7 @@ export const traffic: Part = {
     [events.CHECKED]: (world, { target, a, b }) => onChecked(world, target, a, b),
     [events.CHECK_WORKED]: (world, { target, a, b, payload }) => onCheckWorked(world, target, a, b, payload as Plain),
     [events.CHECK_ANSWER]: (world, { target, a, b }) => onCheckAnswer(world, target, a, b),
-    [events.CHECK_PATIENCE]: (world, { target, a, b }) => onCheckPatience(world, target, a, b),
+    [events.CHECK_TIMEOUT]: (world, { target, a, b }) => onCheckTimeout(world, target, a, b),
   },
   hooks: {
     start(world) {

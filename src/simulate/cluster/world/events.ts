@@ -94,7 +94,7 @@ export const CHECK_WORKED = 42
 export const CHECK_ANSWER = 43
 
 /** A timeout of health check `b` of member `a` of service `target` expires. */
-export const CHECK_PATIENCE = 44
+export const CHECK_TIMEOUT = 44
 
 /** A load probe reaches member `a` of service `target`. */
 export const PROBED = 45

@@ -27,7 +27,7 @@ import { verdictOn } from '../verdicts/verdicts.js'
 /** The relative half-width that is aimed at unless a precision is requested: while that is cheap, and later. */
 const PRECISION = { cheap: 0.05, later: 0.1 }
 /** A requested precision may take this many times the work. */
-const PATIENCE = 10
+const WORK_FOR_PRECISION = 10
 /** Looking again and again gives a verdict more chances. So the sample stops for one only at this level. */
 export const STRICT = 0.998
 
@@ -46,7 +46,7 @@ export interface Effort {
 /** @param requested the requested relative half-width, or 0 */
 export const effortFor = (requested: number, trials = Infinity, isDeciding = true): Effort =>
   requested > 0
-    ? { precision: requested, mostWork: PATIENCE * MOST_WORK }
+    ? { precision: requested, mostWork: WORK_FOR_PRECISION * MOST_WORK }
     : {
         precision: PRECISION.cheap,
         mostWork: MOST_WORK * Math.min(1, trials / FULL_EFFORT[isDeciding ? 'deciding' : 'other']),

@@ -1,7 +1,7 @@
 import { cdf, mean, quantile } from '../../../base/distributions/index.js'
 import { horizonOf, messagesHit, natureOf } from '../../../scenario/index.js'
 import { type ConsequenceRule, type FaultImpact, throughout } from './consequence.js'
-import { outlasts, patienceOf, silencesOf, slackOf } from './silences.js'
+import { outlasts, silenceLimitOf, silencesOf, slackOf } from './silences.js'
 
 const groupOf = ({ plan, place }: FaultImpact) => plan.scenario.detectors[place]
 
@@ -19,7 +19,7 @@ function pairsHit(impact: FaultImpact): number {
 export const silentLinks: ConsequenceRule = impact => {
   const { effect } = impact
   const pairs = pairsHit(impact)
-  const silencesPerPair = pairs === 0 ? 0 : silencesOf(impact, patienceOf(groupOf(impact).monitor), 1)
+  const silencesPerPair = pairs === 0 ? 0 : silencesOf(impact, silenceLimitOf(groupOf(impact).monitor), 1)
   if (silencesPerPair === 0) return null
   // Heartbeats are lost one by one. A cut silences all pairs or none.
   const isByChance = (effect.kind === 'loss' && effect.loss < 1) || effect.kind === 'delay'
@@ -43,7 +43,7 @@ export const returningNodes: ConsequenceRule = impact => {
   if (struck.length === 0) return null
   const isPause = natureOf(effect.kind) === 'pause'
   const boot = isPause ? 0 : struck.reduce((most, n) => Math.max(most, mean(plan.scenario.nodes[n].boot)), 0)
-  const longEnoughChance = outlasts(impact, slackOf(patienceOf(monitor)) - boot)
+  const longEnoughChance = outlasts(impact, slackOf(silenceLimitOf(monitor)) - boot)
   const latestSuspicion = horizonOf(monitor) + monitor.heartbeat
   // A repair ends by a time only if each of its steps is shorter than that.
   const shortEnoughChance = source.repair.reduce(

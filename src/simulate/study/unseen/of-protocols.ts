@@ -27,7 +27,7 @@ import {
 import { type ConsequenceBound, type ConsequenceRule, type FaultImpact, throughout } from './consequence.js'
 import { failoverBound } from './failover-bound.js'
 import { meanExcess } from './rare-draws.js'
-import { outlasts, patienceOfMembers, silencesOf, slackOf } from './silences.js'
+import { outlasts, silenceLimitOfMembers, silencesOf, slackOf } from './silences.js'
 
 /** The number that stands for the clients as the sender or receiver of a message. */
 const CLIENTS = -1
@@ -68,7 +68,7 @@ function boundOfLeaderChanges(impact: FaultImpact, changes: number): Consequence
  * it settles stands for T. That is an assumption, and the result is then not a bound.
  */
 function mostLeaderChanges(impact: FaultImpact): number {
-  const shortestSilence = patienceOfMembers(serviceOf(impact))?.least ?? impact.plan.settle[impact.place]
+  const shortestSilence = silenceLimitOfMembers(serviceOf(impact))?.least ?? impact.plan.settle[impact.place]
   return 1 + (shortestSilence > 0 ? impact.length / shortestSilence : 0)
 }
 
@@ -89,10 +89,10 @@ const DIRECTIONS = 2
 export const badLinks: ConsequenceRule = impact => {
   const links = runsProtocol(impact) ? linksHit(impact) : 0
   if (links === 0) return null
-  const patience = patienceOfMembers(serviceOf(impact))
-  if (patience === null) return boundOfLeaderChanges(impact, mostLeaderChanges(impact))
+  const silenceLimit = silenceLimitOfMembers(serviceOf(impact))
+  if (silenceLimit === null) return boundOfLeaderChanges(impact, mostLeaderChanges(impact))
   const { effect, plan, place, length } = impact
-  const silences = links * silencesOf(impact, patience, DIRECTIONS)
+  const silences = links * silencesOf(impact, silenceLimit, DIRECTIONS)
   const chance = Math.min(1, silences)
   const isPartialLoss = effect.kind === 'loss' && effect.loss < 1
   const changes = isPartialLoss ? silences : chance * mostLeaderChanges(impact)
@@ -100,7 +100,7 @@ export const badLinks: ConsequenceRule = impact => {
   if (bound === null) return null
   const part = isPartialLoss
     ? (silences * failoverBound(plan, place)) / length
-    : shareOfLongOccurrences(impact, silences, slackOf(patience))
+    : shareOfLongOccurrences(impact, silences, slackOf(silenceLimit))
   return { ...bound, chance, part: Math.min(1, part) }
 }
 
@@ -172,8 +172,8 @@ export const messageLoss: ConsequenceRule = impact =>
  */
 export const stalledMembers: ConsequenceRule = impact => {
   if (!runsProtocol(impact) || !onMembers(impact)) return null
-  const patience = patienceOfMembers(serviceOf(impact))
-  const slack = patience === null ? 0 : slackOf(patience)
+  const silenceLimit = silenceLimitOfMembers(serviceOf(impact))
+  const slack = silenceLimit === null ? 0 : slackOf(silenceLimit)
   const chance = outlasts(impact, slack)
   const bound = boundOfLeaderChanges(impact, chance * mostLeaderChanges(impact))
   if (bound === null) return null
@@ -208,8 +208,8 @@ export const slowMembers: ConsequenceRule = impact => {
   const slowSyncOf = (n: number): number => quantile(plan.scenario.nodes[n].disk.sync, SLOW_SYNC_QUANTILE)
   const slowestSync = service.members.reduce((most, n) => Math.max(most, slowSyncOf(n)), 0)
   const electionTime = SYNCS_PER_ELECTION * slowestSync * effect.factor
-  const patience = patienceOfMembers(service)
-  const slack = patience === null ? plan.settle[place] / SLACKS_PER_SETTLING_TIME : slackOf(patience)
+  const silenceLimit = silenceLimitOfMembers(service)
+  const slack = silenceLimit === null ? plan.settle[place] / SLACKS_PER_SETTLING_TIME : slackOf(silenceLimit)
   return electionTime <= slack ? null : stalledMembers(impact)
 }
 

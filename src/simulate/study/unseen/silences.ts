@@ -14,16 +14,16 @@ export interface SilenceLimit {
   readonly least: number
 }
 
-export function patienceOf({ heartbeat, detector }: Monitor): SilenceLimit {
+export function silenceLimitOf({ heartbeat, detector }: Monitor): SilenceLimit {
   const { memory, silence } = detectorFor(detector)
   // The tolerance of an accrual detector depends on earlier heartbeats. It may act on the first one that is late.
   return { period: heartbeat, least: memory(detector) > 0 ? heartbeat : silence(detector, heartbeat) }
 }
 
 /** Null if the protocol does not declare its timers. */
-export function patienceOfMembers({ redundancy }: Service): SilenceLimit | null {
+export function silenceLimitOfMembers({ redundancy }: Service): SilenceLimit | null {
   if (!isProtocol(redundancy)) return null
-  if ('monitor' in redundancy) return patienceOf(redundancy.monitor)
+  if ('monitor' in redundancy) return silenceLimitOf(redundancy.monitor)
   const listening = protocolFor(redundancy)?.listening?.(redundancy.config)
   return listening === undefined || listening.period === 0 ? null : listening
 }
@@ -44,14 +44,14 @@ const DELAYS_PER_HEARTBEAT = 3
 export function maySuspectWrongly({ scenario }: FaultImpact['plan'], s: number): boolean {
   const service = scenario.services[s]
   const links = linksOf(scenario)
-  const patience = patienceOfMembers(service)
-  if (patience === null || slackOf(patience) === 0 || links.some(({ loss }) => loss > 0)) return true
+  const silenceLimit = silenceLimitOfMembers(service)
+  if (silenceLimit === null || slackOf(silenceLimit) === 0 || links.some(({ loss }) => loss > 0)) return true
   const delays = [
     ...links.map(({ latency }) => latency),
     ...service.members.flatMap(n => scenario.nodes[n].timerSlack ?? []),
   ]
   return delays.some(
-    distribution => survival(distribution, slackOf(patience) / DELAYS_PER_HEARTBEAT) > NEGLIGIBLE_LATENESS,
+    distribution => survival(distribution, slackOf(silenceLimit) / DELAYS_PER_HEARTBEAT) > NEGLIGIBLE_LATENESS,
   )
 }
 
@@ -89,10 +89,10 @@ export function outlasts({ source }: FaultImpact, time: number): number {
  *
  * @param ways 2 if a heartbeat needs its answer
  */
-export function silencesOf(impact: FaultImpact, patience: SilenceLimit, ways: 1 | 2): number {
+export function silencesOf(impact: FaultImpact, silenceLimit: SilenceLimit, ways: 1 | 2): number {
   const { effect, length } = impact
-  const slack = slackOf(patience)
-  const heartbeats = length / patience.period
+  const slack = slackOf(silenceLimit)
+  const heartbeats = length / silenceLimit.period
   if (effect.kind === 'delay') {
     const lateChance = Math.min(1, ways * survival(effect.by, slack / ways))
     // After the first heartbeat of a constant delay, the others follow at their usual intervals.
@@ -102,6 +102,6 @@ export function silencesOf(impact: FaultImpact, patience: SilenceLimit, ways: 1 
   if (effect.kind !== 'loss' || effect.loss === 1) return longFaultChance
   if (longFaultChance === 0) return 0
   const lossChance = 1 - pow(1 - effect.loss, ways)
-  const runLength = Math.max(1, Math.ceil(slack / patience.period))
+  const runLength = Math.max(1, Math.ceil(slack / silenceLimit.period))
   return pow(lossChance, runLength) * (longFaultChance + heartbeats * (1 - effect.loss))
 }

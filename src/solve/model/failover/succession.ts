@@ -88,9 +88,9 @@ function holderOfLock({
 }: BuiltInRedundancy<'patroni' | 'etcd-lock' | 'consul-lock' | 'kubernetes-lease'>): Rules {
   const { contenders, recovery, startTimeout, promotion, clientsLearn, ttl, period, lockDelay } = config
   const next = contenders.length > 2 ? 'unknown' : 'any'
-  const patience = (startTimeout ?? Infinity) + mean(promotion)
+  const timeLimit = (startTimeout ?? Infinity) + mean(promotion)
   if (resumesLock(config))
-    return { next, restart: { downtime: Math.min(mean(recovery), patience) + mean(clientsLearn), keepsLead: true } }
+    return { next, restart: { downtime: Math.min(mean(recovery), timeLimit) + mean(clientsLearn), keepsLead: true } }
   // A machine that returns before its agent has failed leaves the old session to its time to live.
   const [expiry, check] = [ttl - period / 2, meanToFailedCheck(config)]
   const downtime = expiry - check / 2 + lockDelay + mean(promotion) + mean(clientsLearn)

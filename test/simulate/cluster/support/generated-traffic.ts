@@ -57,14 +57,14 @@ export function generatedTraffic(seed: string): Scenario {
     ...(flip(0.15) && { warmUp: { window: 100 * MS, factor: 3 } }),
     ...(flip(0.15) && { work: servers.map(() => oneOf(null, distribution(1, 5))) }),
   })
-  const patience = (): Partial<Workload> => ({
+  const timeLimit = (): Partial<Workload> => ({
     timeout: int(4, 25) * MS,
     retries: int(0, 2),
     ...(flip(0.3) && { deadline: int(4, 40) * MS }),
     ...(flip(0.2) && { cancel: true }),
   })
   const clients = (): Partial<Workload> => ({
-    ...patience(),
+    ...timeLimit(),
     ...oneOf<Partial<Workload>>(
       {},
       { arrivals: { kind: 'regular' } },
@@ -92,7 +92,7 @@ export function generatedTraffic(seed: string): Scenario {
     )
   const risks = flip(0.3) && { loss: oneOf(0, 0.05), duplicate: oneOf(0, 0.1), reorder: oneOf(0, 0.1) }
   const calls = flip(0.3) && {
-    asks: [[{ to: 1, each: flip(0.3), work: distribution(1, 3), more: patience() }]],
+    asks: [[{ to: 1, each: flip(0.3), work: distribution(1, 3), more: timeLimit() }]],
     blocking: flip(0.5),
     ...(flip(0.5) && { after: distribution(1, 2) }),
   }

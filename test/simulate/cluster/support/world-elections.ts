@@ -56,7 +56,7 @@ function scenarioOf({ low, high, latency, sync = 0, slack = 0 }: ElectionRow, cr
  * Time without a leader in one trial, as in the paper's experiment: the leader crashes at a moment uniform within a
  * heartbeat interval, two of the four survivors lack its last entry. Infinity when there is none for `patience`.
  */
-export function worldLeaderlessTime(row: ElectionRow, trial: number, moments: Stream, patience = 60_000_000): number {
+export function worldLeaderlessTime(row: ElectionRow, trial: number, moments: Stream, timeLimit = 60_000_000): number {
   const crashAt = Math.round(settling * row.high + (moments.unit() * row.low) / 2)
   const plan: Plan = compile(scenarioOf(row, crashAt))
   let elected = Number.POSITIVE_INFINITY
@@ -66,7 +66,7 @@ export function worldLeaderlessTime(row: ElectionRow, trial: number, moments: St
   const world = startWorld(plan, 'world-elections', trial, trace)
   world.run(crashAt)
   lengthenTwo(world)
-  while (elected === Number.POSITIVE_INFINITY && world.now < crashAt + patience) world.run(world.now + row.high)
+  while (elected === Number.POSITIVE_INFINITY && world.now < crashAt + timeLimit) world.run(world.now + row.high)
   return elected - crashAt
 }
 

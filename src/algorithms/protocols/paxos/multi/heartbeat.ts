@@ -19,14 +19,14 @@ import type { MultiPaxosState, Out } from './state.js'
  */
 export function heartbeat(config: MultiPaxosConfig, state: MultiPaxosState, out: Out): void {
   if (state.role !== 'leader') return
-  const patience = checkQuorumRounds(config)
+  const mostSilentRounds = checkQuorumRounds(config)
   for (const member of peersOf(config, state)) {
     const peer = state.peers[member]
-    if (peer.silent < patience) peer.silent += 1
+    if (peer.silent < mostSilentRounds) peer.silent += 1
   }
   if (config.checkQuorum === true) {
     const { accept } = configurationOf(state, state.chosen + 1)
-    if (!isQuorum(accept, member => member === state.self || state.peers[member].silent < patience)) {
+    if (!isQuorum(accept, member => member === state.self || state.peers[member].silent < mostSilentRounds)) {
       out.note('stepped-down', 'no quorum')
       yieldTo(config, state, out, -1)
       return

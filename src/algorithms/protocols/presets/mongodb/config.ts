@@ -29,4 +29,4 @@ const RETRY = 2 * SECOND + NETWORK_BUFFER
  * The time for which a secondary goes on reading the oplog of a silent primary. A source may hold a query for half the
  * election timeout (`calculateAwaitDataTimeout` in oplog_fetcher.cpp).
  */
-export const fetchTimeout = ({ patience }: MongoConfig): number => patience / 2 + NETWORK_BUFFER + RETRY
+export const fetchTimeout = ({ patience: timeout }: MongoConfig): number => timeout / 2 + NETWORK_BUFFER + RETRY

@@ -51,8 +51,8 @@ const settings = {
  * A secondary of a busy set restarts its timer with each batch of writes. Only heartbeats are simulated, and the last one
  * is half an interval older on average.
  */
-const electionTimer = (patience: number, heartbeat: number): Distribution =>
-  uniform(patience + heartbeat / 2, patience * (1 + ELECTION_OFFSET) + heartbeat / 2)
+const electionTimer = (timeout: number, heartbeat: number): Distribution =>
+  uniform(timeout + heartbeat / 2, timeout * (1 + ELECTION_OFFSET) + heartbeat / 2)
 
 /** The manual's "Implicit Default Write Concern" and "Calculating Majority for Write Concern". */
 function acksOf({ w, release }: ValuesOf<typeof settings>, members: number, holders: number): number {
@@ -63,18 +63,18 @@ function acksOf({ w, release }: ValuesOf<typeof settings>, members: number, hold
 }
 
 function configure(parsed: ValuesOf<typeof settings>, members: number, holders: number): MongoConfig {
-  const { electionTimeoutMillis: patience, heartbeatIntervalMillis: heartbeat, catchUpTimeoutMillis, arbiters } = parsed
+  const { electionTimeoutMillis: timeout, heartbeatIntervalMillis: heartbeat, catchUpTimeoutMillis, arbiters } = parsed
   return {
     ...{ members, holders, acks: acksOf(parsed, members, holders) },
     ...(arbiters?.some(member => member < holders) && { hasArbiterWithData: true }),
-    ...{ heartbeat, patience, heartbeatTimeout: parsed.heartbeatTimeoutSecs, promotion: parsed.promotion },
-    ...{ electionTimeout: electionTimer(patience, heartbeat), preVote: true, checkQuorum: true },
+    ...{ heartbeat, patience: timeout, heartbeatTimeout: parsed.heartbeatTimeoutSecs, promotion: parsed.promotion },
+    ...{ electionTimeout: electionTimer(timeout, heartbeat), preVote: true, checkQuorum: true },
     ...(catchUpTimeoutMillis !== null && { catchUpTimeout: catchUpTimeoutMillis }),
   }
 }
 
 function conflicts(config: MongoConfig): ConfigWarning[] {
-  const { members, holders, acks, heartbeat, patience } = config
+  const { members, holders, acks, heartbeat, patience: timeout } = config
   if (config.hasArbiterWithData) {
     const help = [words('`on` has the members with data; name arbiters only in `arbiters`')]
     return [{ code: 'S260', at: 'arbiters', message: words('an arbiter is also named in `on`'), help }]
@@ -89,7 +89,7 @@ function conflicts(config: MongoConfig): ConfigWarning[] {
     const help = [words('lower `w`')]
     return [{ code: 'S260', at: 'w', message: say`a write waits for ${acks} members, but ${holders} hold data`, help }]
   }
-  if (heartbeat < patience) return []
+  if (heartbeat < timeout) return []
   const message = words('`electionTimeoutMillis` must be longer than `heartbeatIntervalMillis`')
   return [{ code: 'S260', at: 'electionTimeoutMillis', message, help: [words('the defaults are 10s and 2s')] }]
 }
@@ -112,13 +112,13 @@ export const mongodbDescriptor: BuiltInProtocol<MongoConfig, typeof settings> = 
   voters: firstVoters,
   configure,
   conflicts,
-  owners({ members, holders, patience, heartbeat }) {
+  owners({ members, holders, patience: timeout, heartbeat }) {
     const silence = (factor: number) => ({
-      timeout: electionTimer(factor * patience, heartbeat),
+      timeout: electionTimer(factor * timeout, heartbeat),
       period: heartbeat,
       watchers: holders - 1,
       together: Math.min(holders - 1, moreThanHalf(members)),
     })
-    return { detect: { setting: 'electionTimeoutMillis', value: patience, least: 2 * heartbeat, silence } }
+    return { detect: { setting: 'electionTimeoutMillis', value: timeout, least: 2 * heartbeat, silence } }
   },
 }

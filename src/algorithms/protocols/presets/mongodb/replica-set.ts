@@ -94,10 +94,10 @@ function stepArbiter(config: MongoConfig, state: MongoState, input: Input<RaftMe
  * interval. Each fails after `heartbeatTimeout`, and the next begins an interval later, or at an election.
  */
 function beginCatchUp(config: MongoConfig, state: MongoState, out: Out): void {
-  const { patience, heartbeat, heartbeatTimeout, catchUpTimeout = Infinity, acks } = config
+  const { patience: timeout, heartbeat, heartbeatTimeout, catchUpTimeout = Infinity, acks } = config
   const cycle = heartbeatTimeout + heartbeat
   // A member keeps no reading of its clock, so its silence is drawn again. The first of two timers has a third of the offset on average.
-  const silence = out.draw('silence', uniform(patience, patience * (1 + (2 / 3) * ELECTION_OFFSET)))
+  const silence = out.draw('silence', uniform(timeout, timeout * (1 + (2 / 3) * ELECTION_OFFSET)))
   const phase = out.draw('heartbeat-phase', uniform(0, state.lost < 0 ? cycle : heartbeat))
   const spent = (silence + cycle - phase) % cycle
   const rest = Math.min(catchUpTimeout, spent < heartbeatTimeout ? heartbeatTimeout - spent : heartbeatTimeout)

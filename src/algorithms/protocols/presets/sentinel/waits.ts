@@ -19,8 +19,8 @@ export function deadlinesOf(
       times.push(link.waitingSince! + downAfter, link.waitingSince! + Math.min(downAfter, REPL_TIMEOUT))
     if (link.rebootedAt !== null) times.push(link.rebootedAt + rebootDownAfter)
     if (link.wrongSince === null) continue
-    for (const patience of [downAfter + 2 * INFO_PERIOD, 4 * HELLO_PERIOD, failoverTimeout])
-      times.push(link.wrongSince + patience)
+    for (const timeout of [downAfter + 2 * INFO_PERIOD, 4 * HELLO_PERIOD, failoverTimeout])
+      times.push(link.wrongSince + timeout)
   }
   return times.map(time => time - now)
 }

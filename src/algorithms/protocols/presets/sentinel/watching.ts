@@ -85,7 +85,7 @@ export function onInfo({ failoverTimeout }: SentinelConfig, me: Sentinel, out: O
   if (link.wrongSince === null || now < me.tiltUntil || suspectsMaster(me) || links[master].info?.master !== master)
     return
   // A newer configuration could explain the report, so it gets time to arrive.
-  const patience = info.master === from ? 4 * HELLO_PERIOD : failoverTimeout
-  if (now - link.wrongSince > patience && me.failover?.chosen !== from)
+  const timeout = info.master === from ? 4 * HELLO_PERIOD : failoverTimeout
+  if (now - link.wrongSince > timeout && me.failover?.chosen !== from)
     sendSynced(me.file, out, from, { type: 'replicaof', master })
 }

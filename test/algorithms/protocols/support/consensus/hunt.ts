@@ -14,7 +14,7 @@ const seedsOf: Readonly<Record<Hostility, number>> = {
 }
 
 /** Seeds after which a mutant that may be missed is given up. */
-const patience = 200
+const MOST_SEEDS = 200
 
 const counted = ['steps', 'messages', 'crashes', 'commits', 'restores', 'writes', 'reads', 'terms'] as const
 
@@ -67,7 +67,7 @@ export function search(of: Case, mutant: number): Search {
   let breach: Outcome['breach'] = null
   let n = 0
   const seed = () => seedOf(hostility, 'hunt', n)
-  for (; breach === null && n < (hunted || patience); n++) breach = of.run(seed(), { mutant }).breach
+  for (; breach === null && n < (hunted || MOST_SEEDS); n++) breach = of.run(seed(), { mutant }).breach
   n -= 1
   const same = breach === null || unsafe ? null : of.run(seed(), { mutant, faithful: true }).breach
   const invariant = breach?.invariant ?? null

@@ -7,7 +7,7 @@ export interface Means<C, S, M> {
   readonly network: ProtocolNetwork<C, S, M>
   readonly stream: Stream
   /** Microseconds of silence that others tolerate. */
-  readonly patience: number
+  readonly timeout: number
   /** Who believes to lead, one of them if several do, else anyone. */
   leader(): number
   /** Crashes the process if the budget of faults allows it. */
@@ -30,7 +30,7 @@ export interface Plot {
 
 /** The deeds of a kind of hostility (`hostilities.ts`). */
 export function plotOf<C, S, M>(kind: Exclude<Hostility, 'anything'>, means: Means<C, S, M>): Plot {
-  const { network, stream, patience, later } = means
+  const { network, stream, timeout, later } = means
   const members = network.members.length
   const { swap, cutOff, bounce, relay, sides } = deedsOf(means)
   const heal = () => {
@@ -42,23 +42,23 @@ export function plotOf<C, S, M>(kind: Exclude<Hostility, 'anything'>, means: Mea
     case 'forgetting':
       return {
         deeds: [swap(true), swap(true), swap(true), swap(false), bounce, heal],
-        gap: patience * 2,
+        gap: timeout * 2,
         chances: { lead: 0.1 * stream.below(3), change: 0.1 * stream.below(4), write: 0.02 * stream.below(4) },
         orders: 0,
       }
     case 'staleness':
-      return { deeds: [cutOff, cutOff, cutOff, swap(false), heal], gap: patience * 3, chances: none, orders: 0 }
+      return { deeds: [cutOff, cutOff, cutOff, swap(false), heal], gap: timeout * 3, chances: none, orders: 0 }
     case 'changing':
       return {
         deeds: [swap(false), cutOff, sides, sides, bounce, heal],
-        gap: patience * (0.5 + stream.unit()),
+        gap: timeout * (0.5 + stream.unit()),
         chances: { ...none, lead: 0.1 * stream.below(3) },
         orders: 0.5,
       }
     case 'relapsing':
       return {
         deeds: [bounce, bounce, relay, relay, cutOff, swap(stream.below(2) === 0), heal],
-        gap: patience * (0.3 + stream.unit()),
+        gap: timeout * (0.3 + stream.unit()),
         chances: { lead: 0.2 * stream.below(3), change: 0.15 * stream.below(4), write: 0 },
         orders: 0.2,
       }
@@ -66,11 +66,11 @@ export function plotOf<C, S, M>(kind: Exclude<Hostility, 'anything'>, means: Mea
       const silent = () => {
         const one = stream.below(members)
         network.pause(one)
-        later(Math.round(patience * stream.unit()), () => network.resume(one))
+        later(Math.round(timeout * stream.unit()), () => network.resume(one))
       }
       return {
         deeds: [bounce, sides, silent, heal, heal],
-        gap: patience * [0.1, 0.3][stream.below(2)],
+        gap: timeout * [0.1, 0.3][stream.below(2)],
         chances: { lead: 0.2 * stream.below(3), change: 0.1 * stream.below(3), write: 0.02 * stream.below(4) },
         orders: 0,
       }
@@ -78,10 +78,10 @@ export function plotOf<C, S, M>(kind: Exclude<Hostility, 'anything'>, means: Mea
   }
 }
 
-function deedsOf<C, S, M>({ network, stream, patience, leader, crash, later, handOver }: Means<C, S, M>) {
+function deedsOf<C, S, M>({ network, stream, timeout, leader, crash, later, handOver }: Means<C, S, M>) {
   const { members } = network
   const all = members.map((_, node) => node)
-  const times = (least: number, most: number) => Math.round(patience * (least + (most - least) * stream.unit()))
+  const times = (least: number, most: number) => Math.round(timeout * (least + (most - least) * stream.unit()))
   const others = (those: readonly number[]) => all.filter(node => !those.includes(node))
   const mixed = () => {
     const order = [...all]
@@ -114,7 +114,7 @@ function deedsOf<C, S, M>({ network, stream, patience, leader, crash, later, han
     const first = times(0.1, 0.9)
     network.heal()
     network.partition(away, rest)
-    if (forget) for (const node of both) network.stall(node, network.now + 4 * patience)
+    if (forget) for (const node of both) network.stall(node, network.now + 4 * timeout)
     later(first, () => {
       network.heal()
       if (forget) for (const node of both) restarted(node)

@@ -19,7 +19,7 @@ export function keepsQuiet<C, S, M>(run: Run<C, S, M>, weather: Weather, alike: 
   const beats = group.map(node => beatsOf(run, node))
   const longest = Math.max(1000, ...beats.flat().map(({ period }) => period))
   weather.latency = { kind: 'constant', value: 1000 }
-  network.run(network.now + Math.max(4 * longest, 2 * run.drawn.patience))
+  network.run(network.now + Math.max(4 * longest, 2 * run.drawn.timeout))
   let writes = 0
   network.observers.push({
     persisted: node => {

@@ -54,7 +54,7 @@ export interface Drawn<C> {
    * The longest silence of a leader that the others bear, microseconds (about 20 to 60 ms): pauses, cuts and quiet times are
    * drawn shorter and longer than it.
    */
-  readonly patience: number
+  readonly timeout: number
   /** Microseconds after all faults end by which a fresh request has to be answered and everybody has to have converged. */
   readonly calm: number
   /** What a read that is answered promises: the register of linearizability, or only that one process never goes back. */

@@ -54,10 +54,10 @@ export function runTrial<C, S, M>(
   const stream = seeds.stream('schedule')
   const protocol = mutant?.protocol ?? subject.protocol
   const drawn = (mutant?.draw ?? subject.draw)(stream)
-  const { processes, patience, config } = drawn
+  const { processes, timeout, config } = drawn
   const budget = protocol.budget?.(config) ?? { down: 0, keeps: 'disk', drift: null }
   const hostility = hostilityOf(seed)
-  const weather = drawWeather(stream, patience, hostility)
+  const weather = drawWeather(stream, timeout, hostility)
   const drift = drawDrift(stream, processes, budget, hostility)
   const options = Object.assign(weather, {
     seed,
@@ -87,13 +87,13 @@ export function runTrial<C, S, M>(
   watching?.(network)
   const { detector } = drawn
   const detectors = detector === undefined ? null : watch(network, detector.timeout, detector.period)
-  const until = patience * (hostility === 'duels' ? drawDuels(stream, subject.leads !== false) : 15 + stream.below(45))
+  const until = timeout * (hostility === 'duels' ? drawDuels(stream, subject.leads !== false) : 15 + stream.below(45))
   const recovering = subject.recovering ?? (() => false)
   const world = new World(network, {
     stream,
     weather,
     budget,
-    patience,
+    timeout,
     until,
     recovering,
     watch: detectors,
@@ -148,7 +148,7 @@ export function runTrial<C, S, M>(
   }
 }
 
-/** How long a duel lasts, in patiences: who leads has to be found first, where somebody does. */
+/** How long a duel lasts, in timeouts: who leads has to be found first, where somebody does. */
 function drawDuels(stream: Stream, leads: boolean): number {
   return leads ? 4 + stream.below(12) : 1 + stream.below(3)
 }

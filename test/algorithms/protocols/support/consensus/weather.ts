@@ -34,9 +34,9 @@ export function drawSync(stream: Stream): Distribution {
   ][stream.below(3)]
 }
 
-/** @param patience after how long a silence others act, microseconds */
-export function drawWeather(stream: Stream, patience: number, hostility: Hostility): Weather {
-  const any = drawAnyWeather(stream, patience)
+/** @param timeout after how long a silence others act, microseconds */
+export function drawWeather(stream: Stream, timeout: number, hostility: Hostility): Weather {
+  const any = drawAnyWeather(stream, timeout)
   const seldom = { loss: any.loss / 4, duplicate: any.duplicate / 4, late: { ...any.late, chance: 0 } }
   const fast = { kind: 'constant', value: 1000 } as const
   switch (hostility) {
@@ -53,7 +53,7 @@ export function drawWeather(stream: Stream, patience: number, hostility: Hostili
     case 'changing':
       return { ...any, ...seldom }
     case 'relapsing': {
-      const late = { kind: 'uniform', low: 0, high: patience * (1 + stream.below(6)) } as const
+      const late = { kind: 'uniform', low: 0, high: timeout * (1 + stream.below(6)) } as const
       return { ...any, loss: any.loss / 4, late: { chance: 0.05 * (1 + stream.below(6)), latency: late } }
     }
     case 'duels':
@@ -62,14 +62,14 @@ export function drawWeather(stream: Stream, patience: number, hostility: Hostili
         sync: { kind: 'exponential', mean: 1000 },
         loss: 0.1 * stream.below(5),
         duplicate: 0.15 * stream.below(4),
-        late: { chance: 0.1 * stream.below(4), latency: { kind: 'uniform', low: 0, high: patience * 3 } },
+        late: { chance: 0.1 * stream.below(4), latency: { kind: 'uniform', low: 0, high: timeout * 3 } },
       }
     case 'anything':
       return any
   }
 }
 
-function drawAnyWeather(stream: Stream, patience: number): Weather {
+function drawAnyWeather(stream: Stream, timeout: number): Weather {
   return {
     latency: drawLatency(stream),
     sync: drawSync(stream),
@@ -77,7 +77,7 @@ function drawAnyWeather(stream: Stream, patience: number): Weather {
     duplicate: allowed(stream) ? stream.below(4) * 0.12 : 0,
     late: {
       chance: allowed(stream) ? 0.02 * (1 + stream.below(4)) : 0,
-      latency: { kind: 'uniform', low: 0, high: patience * (1 + stream.below(8)) },
+      latency: { kind: 'uniform', low: 0, high: timeout * (1 + stream.below(8)) },
     },
   }
 }

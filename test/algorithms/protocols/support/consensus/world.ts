@@ -12,7 +12,7 @@ export interface WorldOptions {
   readonly weather: Weather
   readonly budget: FaultBudget
   /** Microseconds of silence that others tolerate. */
-  readonly patience: number
+  readonly timeout: number
   /** No deed is done after this. */
   readonly until: number
   readonly recovering: (status: Status) => boolean
@@ -54,7 +54,7 @@ export class World<C, S, M> {
       this.chances = plot.chances
       this.orders = plot.orders
       this.kinds.push(plot.deeds)
-      network.at(options.patience * stream.below(4), () => this.go())
+      network.at(options.timeout * stream.below(4), () => this.go())
       return
     }
     this.orders = 0
@@ -80,16 +80,16 @@ export class World<C, S, M> {
       change: allowed(stream) ? 0.02 * (1 + stream.below(6)) : 0,
       write: allowed(stream) ? 0.01 * (1 + stream.below(4)) : 0,
     }
-    network.at(options.patience * stream.below(4), () => this.go())
+    network.at(options.timeout * stream.below(4), () => this.go())
   }
 
   private means(): Means<C, S, M> {
     const { network, options } = this
-    const { stream, patience } = options
+    const { stream, timeout } = options
     return {
       network,
       stream,
-      patience,
+      timeout,
       leader: () => {
         const leading = network.members.flatMap(({ up }, node) =>
           up && network.status(node).leader === node ? [node] : [],
@@ -144,7 +144,7 @@ export class World<C, S, M> {
   changed(node: number, before: Status, now: Status): void {
     const { lead, change } = this.chances
     if (now.leader === node && before.leader !== node) {
-      this.struck(node, lead, this.options.patience)
+      this.struck(node, lead, this.options.timeout)
       if (this.orders > 0 && this.options.stream.unit() < this.orders) this.changing(node)
     } else if (now.role !== before.role || now.term !== before.term) this.struck(node, change, 6000)
   }
@@ -160,7 +160,7 @@ export class World<C, S, M> {
         network.cut(node, other)
         network.cut(other, node)
       }
-      this.later(this.span() + options.patience, () => network.heal())
+      this.later(this.span() + options.timeout, () => network.heal())
     })
   }
 
@@ -201,10 +201,10 @@ export class World<C, S, M> {
     return leader ?? options.stream.below(network.members.length)
   }
 
-  /** From a fraction of the patience of others to several times it. */
+  /** From a fraction of the timeout of others to several times it. */
   private span(): number {
-    const { patience, stream } = this.options
-    return Math.round(patience * [0.2, 0.8, 1.2, 3, 6][stream.below(5)] * (0.5 + stream.unit()))
+    const { timeout, stream } = this.options
+    return Math.round(timeout * [0.2, 0.8, 1.2, 3, 6][stream.below(5)] * (0.5 + stream.unit()))
   }
 
   /** With nothing on disk only so many may be away, or back and not yet caught up, at any time. */

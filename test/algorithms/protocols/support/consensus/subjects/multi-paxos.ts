@@ -31,7 +31,7 @@ export function drawMultiPaxos(stream: Stream): Drawn<MultiPaxosConfig> {
     ...(quorums === undefined ? {} : { quorums }),
     ...(reads === 'lease' ? { driftBound: 0.05 } : {}),
   }
-  return { processes: members, config, patience: 20_000, calm: 3_000_000, reads: 'linearizable' }
+  return { processes: members, config, timeout: 20_000, calm: 3_000_000, reads: 'linearizable' }
 }
 
 /** New members with majorities, or a snapshot. */
@@ -62,7 +62,7 @@ function restless(stream: Stream): Drawn<MultiPaxosConfig> {
     batch: 4,
     backlog: 16,
   }
-  return { processes: members, config, patience: 16_000, calm: 5_000_000, reads: 'linearizable' }
+  return { processes: members, config, timeout: 16_000, calm: 5_000_000, reads: 'linearizable' }
 }
 
 const plain = { quorums: undefined, voters: undefined, snapshotEvery: 0 }

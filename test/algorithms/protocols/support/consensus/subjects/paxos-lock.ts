@@ -23,7 +23,7 @@ export const paxosLockSubject: Subject<PaxosLockConfig, PaxosLockState, PaxosLoc
         backoff: { kind: 'uniform', low: 0, high: 10_000 * (1 + stream.below(3)) },
         patience: 20_000,
       },
-      patience: 20_000,
+      timeout: 20_000,
       calm: 3_000_000,
       detector: { timeout: 20_000, period: 3000 },
     }

@@ -21,7 +21,7 @@ export function drawPlainRaft(stream: Stream): Drawn<RaftConfig> {
     window: 2 + stream.below(8),
     backlog: 16,
   }
-  return { config, processes: members, patience: 20_000, calm: 3_000_000, reads: 'linearizable' }
+  return { config, processes: members, timeout: 20_000, calm: 3_000_000, reads: 'linearizable' }
 }
 
 /**

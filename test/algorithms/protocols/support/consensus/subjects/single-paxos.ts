@@ -73,7 +73,7 @@ export const brokenSinglePaxos: readonly Mutant<SinglePaxosConfig, SinglePaxosSt
           patience: 5000,
           quorums: { prepare: count(all, 2), accept: count(all, 2) },
         },
-        patience: 20_000,
+        timeout: 20_000,
         calm: 3_000_000 + stream.below(1),
       }
     },
@@ -97,7 +97,7 @@ export const singlePaxosSubject: Subject<SinglePaxosConfig, SinglePaxosState, Si
         patience: 15_000,
         ...(quorums === undefined ? {} : { quorums }),
       },
-      patience: 20_000,
+      timeout: 20_000,
       calm: 3_000_000,
       reads: 'linearizable',
     }

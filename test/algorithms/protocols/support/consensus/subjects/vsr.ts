@@ -34,7 +34,7 @@ function draw(stream: Stream, keeps: 'nothing' | 'disk'): Drawn<VsrConfig> {
     ...(lease ? { driftBound: [0.001, 0.05, 0.2][stream.below(3)] } : {}),
     sessions: 1 + stream.below(8),
   }
-  return { config, processes: members, patience: 20_000, calm: 3_000_000, reads: 'linearizable' }
+  return { config, processes: members, timeout: 20_000, calm: 3_000_000, reads: 'linearizable' }
 }
 
 /**

@@ -11,7 +11,7 @@ import { type Drawn, late, type Subject, sought } from '../subject.js'
 
 const timeouts = [40_000, 80_000, 160_000]
 
-/** ZooKeeper's times, shrunk so that a follower's patience is some 20 to 40 ms. */
+/** ZooKeeper's times, shrunk so that a follower's timeout is some 20 to 40 ms. */
 export function drawZab(stream: Stream): Drawn<ZabConfig> {
   const voters = 3 + stream.below(3)
   const observers = stream.below(4) === 0 ? 1 : 0
@@ -40,7 +40,7 @@ export function drawZab(stream: Stream): Drawn<ZabConfig> {
   return {
     config,
     processes: config.members,
-    patience: syncLimit * tickTime,
+    timeout: syncLimit * tickTime,
     calm: 3_000_000,
     reads: 'local',
   }

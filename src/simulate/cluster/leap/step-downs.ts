@@ -14,31 +14,31 @@ export function expectedStepDowns(
   classes: readonly LinkClass[],
   members: number,
   quorum: Quorum,
-  { period, leaderPatience }: Listening,
+  { period, leaderPatience: stepDownAfter }: Listening,
   drift: number,
   rounds: number,
 ): number {
-  if (leaderPatience === 0 || members < 2) return 0
+  if (stepDownAfter === 0 || members < 2) return 0
   const silent = Math.min(members - 1, mayBeDown(quorum) + 1)
-  const patience = (leaderPatience * (1 - drift)) / (1 + drift)
-  const worst = classes.reduce((most, linkClass) => Math.max(most, missesAll(linkClass, period, patience)), 0)
+  const timeout = (stepDownAfter * (1 - drift)) / (1 + drift)
+  const worst = classes.reduce((most, linkClass) => Math.max(most, missesAll(linkClass, period, timeout)), 0)
   return rounds * Math.min(1, choose(members - 1, silent) * pow(worst, silent))
 }
 
-/** A message counts as late after one of these shares of the patience. The share with the lowest bound is used. */
+/** A message counts as late after one of these shares of the timeout. The share with the lowest bound is used. */
 const shares = [1 / 64, 1 / 32, 1 / 16, 1 / 8, 1 / 4, 3 / 8]
 
 /**
- * Returns an upper bound for the probability that no reply of one peer arrives within the patience, over links of one
+ * Returns an upper bound for the probability that no reply of one peer arrives within the timeout, over links of one
  * class.
  */
-function missesAll(linkClass: LinkClass, period: number, patience: number): number {
+function missesAll(linkClass: LinkClass, period: number, timeout: number): number {
   if (linkClass.reorder > 0 || linkClass.duplicate > 0) return 1
   const { latency, loss, overtaking } = linkClass
   const greatest = quantile(latency, 1)
-  const candidates = [...shares.map(share => share * patience), ...(Number.isFinite(greatest) ? [greatest] : [])]
+  const candidates = [...shares.map(share => share * timeout), ...(Number.isFinite(greatest) ? [greatest] : [])]
   return candidates.reduce((least, late) => {
-    const inRow = Math.floor((patience - 2 * late) / period) - 1
+    const inRow = Math.floor((timeout - 2 * late) / period) - 1
     if (inRow < 1) return least
     const tail = survival(latency, late)
     const heard = (1 - loss) * (1 - tail)

@@ -5,7 +5,7 @@ import { constant } from '../../../../src/base/distributions/index.js'
 import { Stream } from '../../../../src/base/random/index.js'
 import { MILLISECOND as MS } from '../../../../src/base/units/index.js'
 import type { LinkClass } from '../../../../src/scenario/index.js'
-import { expectedStepDowns } from '../../../../src/simulate/cluster/leap/leader-patience.js'
+import { expectedStepDowns } from '../../../../src/simulate/cluster/leap/step-downs.js'
 
 const link = (more: Partial<LinkClass> = {}): LinkClass => ({
   name: 'link',
@@ -20,7 +20,7 @@ const listening: Listening = { least: 500 * MS, period: 100 * MS, leaderPatience
 const of = (n: number): number[] => Array.from({ length: n }, (_, m) => m)
 
 /**
- * How often, in so many rounds, a leader comes to have heard from too few for its patience: every round each peer answers
+ * How often, in so many rounds, a leader comes to have heard from too few for its timeout: every round each peer answers
  * unless the heartbeat or its answer is lost. Messages take 20 ms there and back, so that answers are a period apart.
  */
 function stepDowns(peers: number, needed: number, loss: number, rounds: number): number {
@@ -59,7 +59,7 @@ describe('how often a leader that hears too few steps down in quiet time', () =>
     expect(told).toBeLessThan(counted * missed ** (-3 * (members - answers)))
   })
 
-  it('is never where messages are not lost and take a known time, and where nobody has patience', () => {
+  it('is never where messages are not lost and take a known time, and where no leader steps down', () => {
     const lossless = link({ loss: 0 })
     expect(expectedStepDowns([lossless], 3, majority(of(3)), listening, 0, 1e9)).toBe(0)
     expect(expectedStepDowns([link()], 3, majority(of(3)), { ...listening, leaderPatience: 0 }, 0, 1e9)).toBe(0)
