@@ -30,7 +30,7 @@ async function succeeds(step) {
   return code === 0
 }
 
-async function renew({ folder, steps }, stamp) {
+async function rebuild({ folder, steps }, stamp) {
   const file = `${folder}/.stamp`
   if (existsSync(file) && readFileSync(file, 'utf8') === stamp) return
   rmSync(folder, { recursive: true, force: true })
@@ -43,4 +43,4 @@ process.chdir(ROOT)
 const stamp = createHash('sha256')
   .update([ROOT, ...INPUTS.flatMap(versionsOf)].join('\n'))
   .digest('hex')
-await Promise.all(OUTPUTS.map(output => renew(output, stamp)))
+await Promise.all(OUTPUTS.map(output => rebuild(output, stamp)))

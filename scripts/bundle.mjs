@@ -16,7 +16,7 @@ const againstBuild = {
   transform: (code, id) => code.replaceAll('import.meta.url', JSON.stringify(pathToFileURL(id).href)),
 }
 
-/** Renews the build, and makes a file that Node can run from a script in TypeScript. */
+/** Rebuilds the package, and makes a file that Node can run from a script in TypeScript. */
 export async function bundleScript(input, file) {
   runNode('scripts/build.mjs', '--modules')
   const bundle = await rolldown({ input, platform: 'node', plugins: [againstBuild] })

@@ -21,7 +21,7 @@ const benchStep = (name, path, argument = '') => ({
   command: `npm run bench -- ${path.split('/')[1]} ${argument}`,
 })
 
-/** A step is a file of test/long, or a folder of other tests. So an interruption or a mended test costs only minutes. */
+/** A step is a file of test/long, or a folder of other tests. So an interruption or a fixed test costs only minutes. */
 const stepNameOf = test => /^test\/(long\/[^.]+|[^/]+\/[^/]+(?=\/)|[^/]+)/.exec(test)[1]
 
 const isOfRepository = test => test.startsWith('test/repository/')

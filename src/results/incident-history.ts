@@ -95,7 +95,7 @@ export interface IncidentHistory extends RecordedDowntime, TimeSpan {
   readonly largest: readonly RecordedIncident[]
 }
 
-/** What a model is drafted from or held to: the main figures of the JSON of `calc history`. */
+/** What a model is drafted from or validated against: the main figures of the JSON of `calc history`. */
 export interface OutageRecord extends Pick<IncidentHistory, 'known' | 'downtime' | 'outages' | 'shortestOutage'> {
   /** The file, as it was given. */
   readonly file: string

@@ -1,6 +1,6 @@
 /**
  * Relations between scenarios that every right answer obeys. `run` and `solve` share the meaning of the keys, so their
- * agreement cannot test it. Each is held to the relations by itself.
+ * agreement cannot test it. Each is validated against the relations by itself.
  */
 
 import { describe, expect, it } from 'vitest'

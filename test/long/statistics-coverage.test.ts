@@ -25,7 +25,7 @@ const CLUSTERED = 'a single short trial does not show how much clustered failure
 const HEAVY_TAIL = 'most samples lack the rare long outages, so the interval is too low'
 
 const page = coveragePage()
-afterAll(() => page.renew('interval-coverage'))
+afterAll(() => page.regenerate('interval-coverage'))
 
 describe('a repairable unit with 100 outages and more', () => {
   const rows: string[][] = []

@@ -37,7 +37,7 @@ that of failovers.`,
     ['system', 'number', 'with interval', 'covered', 'too high', 'too low'],
     rows,
   )
-  page.renew('interval-coverage')
+  page.regenerate('interval-coverage')
 })
 
 /** Ends that are the same number but for its last bits hold it: a constant repair has an interval without width. */

@@ -43,7 +43,7 @@ type Shown = CodePage & { readonly wrong: Example; readonly right: Example }
 
 const withExamples = pages.filter((page): page is Shown => page.wrong !== null)
 
-/** Pages of expressions are held to in test/solve/calculator/expression. */
+/** Pages of expressions are tested in test/solve/calculator/expression. */
 const examples = withExamples.filter(({ code }) => /^[FS]/.test(code))
 
 /** What the command line says of an example that has to be run or solved. */

@@ -6,13 +6,13 @@ import { fingerprintsOf, isTest, projectFiles } from '../../scripts/release/fing
 import { runStages } from '../../scripts/release/runner.mjs'
 import { stagesFor } from '../../scripts/release/steps.mjs'
 
-/** Steps that note their names in a file. `flaky` fails until the file `mended` exists. */
+/** Steps that note their names in a file. `flaky` fails until the file `fixed` exists. */
 function gate() {
   const folder = mkdtempSync(join(tmpdir(), 'nines-gate-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
   const step = (name: string, more = {}) => ({
     name,
-    command: `cd '${folder}'; echo ${name} >> ran; ${name === 'flaky' ? 'test -f mended' : 'true'}; true`,
+    command: `cd '${folder}'; echo ${name} >> ran; ${name === 'flaky' ? 'test -f fixed' : 'true'}; true`,
     ...more,
   })
   async function run(stages, changed = {}) {
@@ -21,15 +21,15 @@ function gate() {
     const failed = await runStages(stages, { folder, fingerprints, print() {} })
     return { failed, ran: readFileSync(join(folder, 'ran'), 'utf8').match(/\w+/g) }
   }
-  return { step, run, mend: () => writeFileSync(join(folder, 'mended'), '') }
+  return { step, run, fix: () => writeFileSync(join(folder, 'fixed'), '') }
 }
 
 describe('the gate of a release', () => {
   it('goes on after a failure, and later repeats only what has not passed with this code', async () => {
-    const { step, run, mend } = gate()
+    const { step, run, fix } = gate()
     const stages = [{ steps: [step('first'), step('flaky')] }, { steps: [step('last', { isAlwaysRun: true })] }]
     expect(await run(stages)).toEqual({ failed: ['flaky'], ran: ['first', 'flaky', 'last'] })
-    mend()
+    fix()
     expect(await run(stages)).toEqual({ failed: [], ran: ['flaky', 'last'] })
     expect(await run(stages, { first: 'b' })).toEqual({ failed: [], ran: ['first', 'last'] })
   })

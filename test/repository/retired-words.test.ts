@@ -14,8 +14,13 @@ const RETIRED = new Map(
     flaw: 'error',
     foresee: 'schedule',
     habit: 'behaviour',
+    happening: 'event',
     inquiry: 'input',
+    law: 'distribution',
+    mend: 'fix',
+    mended: 'corrected',
     parcel: 'batch',
+    patience: 'timeout',
     said: 'parsed or text',
     slip: 'misspelling',
     striker: 'interruption',
@@ -26,7 +31,7 @@ const RETIRED = new Map(
 )
 
 /** Fields of public types, results and trace records. They keep their names, but nothing else takes them. */
-const PUBLIC_FIELDS = ['said', 'slips', 'unreplaced']
+const PUBLIC_FIELDS = ['law', 'leaderPatience', 'patience', 'said', 'slips', 'unreplaced']
 
 /** A declaration of a field or a method, or a pattern that reads one. */
 const isField = (node: ts.Node): boolean =>

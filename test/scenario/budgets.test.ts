@@ -135,15 +135,15 @@ describe('clocks more wrong than a lease bears', () => {
     expect(codes({ protocol, drift })).toEqual(expected)
   })
 
-  it('mends the bound, and points at both', () => {
+  it('fixes the bound, and points at both', () => {
     const text = textOf({ protocol: '{ multi-paxos: { reads: lease, drift-bound: 200ppm } }', drift: '500ppm' })
     const [problem] = loadScenario(text, 'x').problems
     const cut = ({ start, end }: { start: number; end: number }) => text.slice(start, end)
     expect(problem.span === null ? '' : cut(problem.span)).toBe('500ppm')
     expect(cut(problem.secondary[0].span)).toBe('200ppm')
     const [{ span, replacement }] = problem.suggestion?.edits ?? []
-    const mended = text.slice(0, span.start) + replacement + text.slice(span.end)
-    expect(loadScenario(mended, 'x').problems).toEqual([])
+    const corrected = text.slice(0, span.start) + replacement + text.slice(span.end)
+    expect(loadScenario(corrected, 'x').problems).toEqual([])
   })
 })
 
@@ -181,7 +181,7 @@ describe('ways of Raft that have a price', () => {
     expect(codes({ protocol, operations })).toEqual(expected)
   })
 
-  it('offers the word that mends it where one stands', () => {
+  it('offers the word that fixes it where one stands', () => {
     const text = textOf({ protocol: '{ raft: { configuration-when: applied } }', operations: change })
     const [problem] = loadScenario(text, 'x').problems
     expect(problem.suggestion?.edits[0].replacement).toBe('appended')

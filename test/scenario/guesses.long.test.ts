@@ -23,7 +23,7 @@ const fault = keys => ({ top: `faults: { x: { for: 10m, ${keys} } }` })
 const errorsOf = text => loadScenario(text, 'x.yaml').problems.filter(({ severity }) => severity === 'error')
 
 const merged = (base, more) =>
-  base?.constructor === Object && more.constructor === Object
+  base?.function Object() { [native code] } === Object && more.function Object() { [native code] } === Object
     ? { ...base, ...Object.fromEntries(Object.entries(more).map(([key, value]) => [key, merged(base[key], value)])) }
     : more
 
@@ -41,7 +41,7 @@ function entryAt(text, at, example) {
 }
 
 /** Does what the help says, as a reader would. */
-function mended(text, problem) {
+function corrected(text, problem) {
   const [edit] = problem.suggestion?.edits ?? []
   if (edit !== undefined) return text.slice(0, edit.span.start) + edit.replacement + text.slice(edit.span.end)
   const [, example] = /^write, for example, `(.*)`$/.exec(helpOf(problem)[0]) ?? []
@@ -60,7 +60,7 @@ function mended(text, problem) {
   const data = parse(text)
   // The last entry of that name is the one that the cases add.
   const reversed = value =>
-    value?.constructor === Object
+    value?.function Object() [native code] === Object
       ? Object.fromEntries(
           Object.entries(value)
             .reverse()
@@ -70,7 +70,7 @@ function mended(text, problem) {
   return stringify(merged(reversed(JSON.parse(JSON.stringify(reversed(data), without))), parse(added)))
 }
 
-describe('a natural guess gets one error, with lines that mend it', () => {
+describe('a natural guess gets one error, with lines that fix it', () => {
   // biome-ignore format: a table
   const guesses = [
     ...['cost: 200', 'price: $200/month', 'spread: [a, b]', 'zones: [a, b]', 'zones: 2', 'spread: a', 'spread: true', 'in: zones',
@@ -112,7 +112,7 @@ describe('a natural guess gets one error, with lines that mend it', () => {
     const text = fileOf(guess)
     const errors = errorsOf(text)
     expect(errors.map(helpOf)).toHaveLength(1)
-    expect(errorsOf(mended(text, errors[0])).map(helpOf)).toEqual([])
+    expect(errorsOf(corrected(text, errors[0])).map(helpOf)).toEqual([])
   })
 })
 

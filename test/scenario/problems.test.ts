@@ -234,14 +234,14 @@ expect:
     expect(found.map(p => [p.code, messageOf(p)])).toContainEqual([code, message])
   })
 
-  it('carry edits that mend the file', () => {
+  it('carry edits that fix the file', () => {
     const text = `${head}nodes: { web: { mtfb: 60d, mttr: 1h30 } }`
     const edits = loadScenario(text, 'x').problems.flatMap(p => p.suggestion?.edits ?? [])
-    const mended = edits
+    const corrected = edits
       .sort((a, b) => b.span.start - a.span.start)
       .reduce((t, { span, replacement }) => t.slice(0, span.start) + replacement + t.slice(span.end), text)
-    expect(mended).toBe(`${head}nodes: { web: { mtbf: 60d, mttr: 1h30m } }`)
-    expect(loadScenario(mended, 'x').problems).toEqual([])
+    expect(corrected).toBe(`${head}nodes: { web: { mtbf: 60d, mttr: 1h30m } }`)
+    expect(loadScenario(corrected, 'x').problems).toEqual([])
   })
 
   it('look like this', () => {

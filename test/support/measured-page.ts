@@ -11,7 +11,7 @@ export interface MeasuredPage {
   table(title: string, text: string, head: readonly string[], rows: readonly (readonly string[])[]): void
   write(name: string): void
   /** Like `write`, but keeps the sections of the page that other tests made. */
-  renew(name: string): void
+  regenerate(name: string): void
 }
 
 /** The command that runs a long suite at full size, as Markdown. */
@@ -44,7 +44,7 @@ export function measuredPage(title: string, introduction: string): MeasuredPage 
     write(name) {
       writeMeasuredPage(name, [opening, ...sections].join('\n'))
     },
-    renew(name) {
+    regenerate(name) {
       const old = sectionsOf(name)
       const same = (a: string, b: string): boolean => a.split('\n', 1)[0] === b.split('\n', 1)[0]
       const added = sections.filter(section => !old.some(other => same(section, other)))

@@ -23,13 +23,13 @@ const MOST_DOUBLINGS = 52
  */
 export function absorptionPowers(distribution: BeatDistribution): AbsorptionPowers {
   let { step, absorbed } = oneBeat(distribution)
-  const powers = { step: [step], absorbed: [absorbed], alive: [mend(step, absorbed)] }
+  const powers = { step: [step], absorbed: [absorbed], alive: [renormalise(step, absorbed)] }
   for (let i = 0; i < MOST_DOUBLINGS && powers.alive[i].some(mass => mass > NEGLIGIBLE); i++) {
     absorbed = absorbed.map((within, r) => within + product(step, r, absorbed))
     step = squared(step, distribution.needed)
     powers.step.push(step)
     powers.absorbed.push(absorbed)
-    powers.alive.push(mend(step, absorbed))
+    powers.alive.push(renormalise(step, absorbed))
   }
   return powers
 }
@@ -72,7 +72,7 @@ function oneBeat(distribution: BeatDistribution): { step: Float64Array; absorbed
  * Scales the rows so that each adds up to one with its absorption, where the absorption is known more accurately.
  * Returns the sums of the rows.
  */
-function mend(step: Float64Array, absorbed: Float64Array): Float64Array {
+function renormalise(step: Float64Array, absorbed: Float64Array): Float64Array {
   const n = absorbed.length
   return absorbed.map((within, r) => {
     let mass = 0

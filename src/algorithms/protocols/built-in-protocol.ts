@@ -78,6 +78,6 @@ export interface ConfigWarning {
   readonly help?: readonly Phrase[]
   /** Other settings and orders that play a part. */
   readonly beside?: readonly { readonly setting?: string; readonly order?: string; readonly text: Phrase }[]
-  /** A word that mends it, and what the word does. */
+  /** A word that fixes it, and what the word does. */
   readonly instead?: { readonly word: string; readonly effect: Phrase }
 }

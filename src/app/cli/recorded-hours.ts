@@ -1,4 +1,4 @@
-/** A record and the service that `--against` holds it to must count the same hours. */
+/** A record and the service that `--against` compares it with must count the same hours. */
 import { hoursOf, parseHours } from '../../base/units/index.js'
 import { shellCommand } from '../../results/index.js'
 import type { Environment } from './environment.js'

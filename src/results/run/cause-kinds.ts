@@ -15,7 +15,7 @@ export interface ClassedCause extends Pick<CauseShare, 'id' | 'planned'>, Pick<E
   readonly label?: string
 }
 
-/** What would mend a cause, and the kind under which the JSON of a result counts it. */
+/** What would fix a cause, and the kind under which the JSON of a result counts it. */
 // biome-ignore format: a line each for services, nodes, and the rest
 const KIND_OF_TROUBLE = {
   failovers: 'failovers', rollouts: 'rollouts', releases: 'releases', providers: 'providers', incidents: 'incidents',

@@ -16,7 +16,7 @@ export interface CauseRow<Cause> {
   readonly downtime: number
 }
 
-/** One decision mends all causes of such a trouble, as readiness probes do for rollouts. */
+/** One decision fixes all causes of such a trouble, as readiness probes do for rollouts. */
 const OF_ONE_REMEDY: readonly Trouble[] = ['failovers', 'rollouts', 'drains', 'hangs', 'exits', 'pod-exits', 'releases']
 /** Other troubles need work for each part. They are added up only where a reader would face more causes than this. */
 const MOST_APART = 6

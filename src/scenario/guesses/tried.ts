@@ -25,14 +25,14 @@ export function withTriedSuggestions(
   const size = sources(editsOf(suggesting[0])[0].span.file)?.text.length ?? 1
   const alone = Math.min(MOST_TRIED_ALONE, Math.floor(CHARACTERS_READ / size))
   const groups = [...suggesting.slice(0, alone).map(problem => [problem]), suggesting.slice(alone)]
-  const failed = new Set(groups.filter(group => group.length > 0 && !mends(group)).flat())
+  const failed = new Set(groups.filter(group => group.length > 0 && !isFixedBy(group)).flat())
   return problems.map(problem => {
     if (!failed.has(problem)) return problem
     const help = problem.help.length > 0 ? problem.help : (problem.suggestion?.otherwise ?? [])
     return { ...problem, suggestion: null, help }
   })
 
-  function mends(group: readonly Problem[]): boolean {
+  function isFixedBy(group: readonly Problem[]): boolean {
     const texts = editedTexts(group.flatMap(editsOf), sources)
     // Edits move the places of later errors, so errors are compared by their words.
     const others = problems.filter(problem => !group.includes(problem)).map(messageOf)

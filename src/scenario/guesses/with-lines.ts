@@ -38,7 +38,7 @@ export function withLinesToWrite(root: MapTree, problems: readonly Problem[]): P
       const unknown = own.find(problem => problem.span?.start === keyPlace.start && isPlainUnknownKey(problem))
       const guessed = linesFor(written)
       const byRule = unknown === undefined || guessed !== null ? null : shortened(linesForUnknownKey(written))
-      // A similar key comes first, and the rule stands in for it if it does not mend the file.
+      // A similar key comes first, and the rule stands in for it if it does not fix the file.
       const lines = guessed ?? (unknown?.suggestion === null ? byRule : null)
       if (lines === null || isLong(lines)) {
         const improved = (problem: Problem): Problem => {

@@ -221,7 +221,7 @@ const MOST_SIMILAR = 4
 /** For a key whose value does not fit the key that it resembles most. */
 function similarKeys(key: string, meant: string, keys: readonly string[]): Phrase {
   const similar = [...new Set([meant, ...keys.filter(one => one.startsWith(key.slice(0, 4)))])].slice(0, MOST_SIMILAR)
-  return say`it resembles ${listing(similar, 'and')}, but a new name alone does not mend this entry`
+  return say`it resembles ${listing(similar, 'and')}, but a new name alone does not fix this entry`
 }
 
 const keyLists = new WeakSet<Phrase>()

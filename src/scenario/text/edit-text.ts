@@ -16,12 +16,12 @@ import { parseTree } from './parse.js'
 import { flowOf, printText } from './print-tree.js'
 import { isNull, type MapTree, type Path, type Tree } from './tree.js'
 
-/** Each pass parses the text, and mends one value. */
+/** Each pass parses the text, and fixes one value. */
 const MOST_PASSES = 1000
 
 /**
  * The text of a file with edits. Comments and layout stay. A changed anchor also changes its aliases, so the text is
- * mended until it reads as the edited tree does.
+ * fixed until it reads as the edited tree does.
  *
  * @throws Error if the text or a value is not YAML
  */
@@ -36,7 +36,7 @@ export function editedText(text: string, edits: readonly ScenarioEdit[]): string
   for (let pass = 0; pass < MOST_PASSES; pass++) {
     const path = firstDifference(treeIn(edited), wanted)
     if (path === null) return edited
-    edited = mended(edited, parseDocument(edited).contents as Node, wanted, path)
+    edited = corrected(edited, parseDocument(edited).contents as Node, wanted, path)
   }
   throw new Error('the change concerns too many places in the file')
 }
@@ -69,16 +69,16 @@ function firstDifference(actual: Tree | undefined, wanted: Tree | undefined): Pa
 type Entry = Pair<Scalar, Node | null>
 
 /** The text in which `node` has the value of `wanted` at a path. An alias on the way is written out. */
-function mended(text: string, node: Node, wanted: Tree, [key, ...inner]: Path): string {
+function corrected(text: string, node: Node, wanted: Tree, [key, ...inner]: Path): string {
   const part = key === undefined ? undefined : valueAt(wanted, [key])
-  if (isSeq<Node>(node) && part !== undefined) return mended(text, node.items[Number(key) - 1], part, inner)
+  if (isSeq<Node>(node) && part !== undefined) return corrected(text, node.items[Number(key) - 1], part, inner)
   if (isMap<Scalar, Node | null>(node) && key !== undefined && node.items.length > 0) {
     const entry = node.items.find(item => item.key.source === key)
     if (entry === undefined && part !== undefined) return withKey(text, node, `${printText(key)}: ${flowOf(part)}`)
     // A block without its last key would read as null, so it is replaced as a whole.
     const staysMap = node.flow === true || node.items.length > 1
     if (entry !== undefined && part === undefined && staysMap) return withoutKey(text, node, entry)
-    if (entry?.value && part !== undefined) return mended(text, entry.value, part, inner)
+    if (entry?.value && part !== undefined) return corrected(text, entry.value, part, inner)
   }
   // A block list may begin in the column of its key, where no other value may.
   const indent = isCollection(node) && !node.flow ? '  ' : ''

@@ -23,7 +23,7 @@ export function blamedMeasure(by: Measure, availability: Measure | null, scenari
 }
 
 /**
- * The largest first. None is left out, because a report adds up those that one change would mend.
+ * The largest first. None is left out, because a report adds up those that one change would fix.
  *
  * @param all with shares in any unit
  */

@@ -69,7 +69,7 @@ describe('hashes', () => {
     )
   })
 
-  // Worked by hand from their definitions; the recordings of HAProxy hold them to thousands of keys besides.
+  // Worked by hand from their definitions; the recordings of HAProxy also validate them against thousands of keys.
   it('sdbm and djb2', () => {
     expect(sdbm(bytesOf('ab'))).toBe(97 * 65599 + 98)
     expect(djb2(bytesOf('a'))).toBe(5381 * 33 + 97)

@@ -5,7 +5,7 @@ import { chiSquare, chiSquareCritical } from '../../support/chi-square.js'
 import { course, Host } from './policy-host.js'
 import type { Subject } from './policy-subjects.js'
 
-// The invariants that every policy is held to, with configurations by chance. Each throws where it is broken.
+// The invariants that every policy must keep, with configurations by chance. Each throws where it is broken.
 
 const luck = (name: string) => new SeedTree('policies').stream(name)
 

@@ -20,10 +20,10 @@ describe('a part that starts new', () => {
   })
 
   it.each([0.1, 1, 5, 100])('follows the two-state Markov chain for %d days', days => {
-    const [fail, mend, t] = [1 / (5 * DAY), 1 / DAY, days * DAY]
-    const both = fail + mend
+    const [fail, repair, t] = [1 / (5 * DAY), 1 / DAY, days * DAY]
+    const both = fail + repair
     const down = (fail / both) * (t - (1 - Math.exp(-both * t)) / both)
-    const cycle = { life: exponential(1 / fail), repair: [exponential(1 / mend)] }
+    const cycle = { life: exponential(1 / fail), repair: [exponential(1 / repair)] }
     expect(downtimeBy(cycle, t) / down).toBeCloseTo(1, 1)
     expect(failuresBy(cycle, t) / (fail * (t - down))).toBeCloseTo(1, 1)
   })

@@ -47,7 +47,7 @@ const littleEndian = (words: readonly number[]) => {
 }
 
 describe('the hash of names', () => {
-  it('is held to a reference that gives the verification value of SMHasher for MurmurHash3_x86_128', () => {
+  it('is validated against a reference that gives the verification value of SMHasher for MurmurHash3_x86_128', () => {
     // Hashes of the keys 0, 0 1, 0 1 2 … with seeds 256, 255, 254 …, hashed together.
     const hashes = Array.from({ length: 256 }, (_, n) =>
       reference(

@@ -111,8 +111,8 @@ describe('--balancers', () => {
 
   it('works with the workload that its refusal suggests', async () => {
     const [line] = /workload: .*/.exec((await nines('compare idle.yaml --balancers rr,p2c')).err)!
-    files['mended.yaml'] = files['idle.yaml'] + line
-    expect((await json('compare mended.yaml --balancers rr,p2c --trials 2')).variants).toHaveLength(2)
+    files['fixed.yaml'] = files['idle.yaml'] + line
+    expect((await json('compare fixed.yaml --balancers rr,p2c --trials 2')).variants).toHaveLength(2)
   })
 })
 

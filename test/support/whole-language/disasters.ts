@@ -1,5 +1,5 @@
 /**
- * A rare disaster beside a frequent small cause. A few trials see only the small one, and advice can mend it. So
+ * A rare disaster beside a frequent small cause. A few trials see only the small one, and advice can fix it. So
  * whatever is judged by trials alone promises too much.
  */
 import { crewKey } from './machines.js'

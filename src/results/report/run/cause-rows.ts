@@ -13,7 +13,7 @@ export interface ShownRow extends CauseGroup {
 const SHORT_LIST = 10
 
 /**
- * The causes of a service's downtime by what would mend them, the largest first.
+ * The causes of a service's downtime by what would fix them, the largest first.
  *
  * @param room the number of rows that the list may have
  */

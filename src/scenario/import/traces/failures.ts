@@ -208,7 +208,7 @@ const reachedBy = ({ calls }: TracedCall): TracedPart[] =>
 
 /**
  * The calls that failed for good. A success proves nothing if the same operation was also answered, because that answer
- * may have been the needed one. In another request a failure is mended only by a later answer, and never that of a
+ * may have been the needed one. In another request a failure is fixed only by a later answer, and never that of a
  * store, which also answers the rollback.
  */
 function lastFailures(calls: readonly TracedCall[], isSuccess: boolean): Set<TracedCall> {

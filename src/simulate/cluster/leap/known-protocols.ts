@@ -3,7 +3,7 @@ import type { World } from '../world/world.js'
 import type { LeapGroup } from './group.js'
 
 /**
- * The protocols that tests hold to full simulation under pauses, refused connections and cut links. A repeated heartbeat
+ * The protocols that tests validate against full simulation under pauses, refused connections and cut links. A repeated heartbeat
  * or refusal changes nothing in them. Other code may count these, so it is simulated under such faults.
  */
 const known: ReadonlySet<HostedService['redundancy']['kind']> = new Set([

@@ -22,7 +22,7 @@ type SentinelConfig = BuiltInRedundancy<'redis-sentinel'>['config']
 const TICK = { lengths: 10, mean: 72 * MILLISECOND, range: 48 * MILLISECOND }
 /** The quantile of a latency or a sync that stands for all of them. It is a heuristic. */
 const SLOW_QUANTILE = 0.99
-/** The chance below is of the first order, so it gets this margin. `split-votes.long.test.ts` holds it to simulated votes. */
+/** The chance below is of the first order, so it gets this margin. `split-votes.long.test.ts` validates it against simulated votes. */
 const MARGIN = 1.5
 /** A further attempt is desynchronised by a second, and is taken to split with at most this chance. */
 const MOST_REPEATS = 0.5

@@ -15,7 +15,7 @@ import type { DowntimeForecast, NoForecast } from '../../../results/index.js'
 export const DRIFT = 0.9
 /** The range leaves out a tenth of the years on each side. */
 const UPPER_QUANTILE = 0.9
-/** The forecast was not held to records that are shorter, or have fewer outages. */
+/** The forecast was not validated against records that are shorter, or have fewer outages. */
 const LEAST_YEARS = 180 / 365
 const LEAST_OUTAGES = 3
 

@@ -4,7 +4,7 @@ import { constant, exponential, link, mode, nodes, scenario, service } from '../
 import { meanOver, trialsOf } from '../../../support/trials.js'
 import { type PairRates, pairChain } from './pair-chain.js'
 
-/** Systems in which something happens once in weeks, held to mathematics. */
+/** Systems in which something happens once in weeks, validated against formulas. */
 
 const heartbeat = 5 * SECOND
 const timeout = 30 * SECOND

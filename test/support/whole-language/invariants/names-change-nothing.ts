@@ -77,9 +77,9 @@ function figuresOfResult(result, words: ReadonlyMap<string, string>) {
 
 function changedFigures(before, after, words: ReadonlyMap<string, string>): string[] {
   const old = figuresOfResult(before, words)
-  const renewed = figuresOfResult(after, words)
-  for (const path of new Set([...old.keys(), ...renewed.keys()])) {
-    const [was, is] = [old, renewed].map(figures => figures.get(path) ?? [])
+  const renamedFigures = figuresOfResult(after, words)
+  for (const path of new Set([...old.keys(), ...renamedFigures.keys()])) {
+    const [was, is] = [old, renamedFigures].map(figures => figures.get(path) ?? [])
     if (was.length !== is.length) return [`${path} has ${is.length} values, and had ${was.length}`]
     const [difference] = firstDifference({ [path]: was }, { [path]: is }, ROUNDING)
     if (difference !== undefined) return [difference]
