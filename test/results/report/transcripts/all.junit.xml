@@ -11,7 +11,8 @@
     <testcase classname="scenarios/web-shop.yaml" name="detection(beats) p99 &lt;= 5s" time="0">
       <error type="inconclusive" message="detection(beats) p99 &lt;= 5s: observed too little data; undecided: no crash was there to detect">detection(beats) p99 &lt;= 5s: observed too little data; undecided: no crash was there to detect</error>
     </testcase>
-    <system-out>seed: web-shop
+    <system-out>warning[R402]: repair times are heavy-tailed: intervals of this kind covered 89 % instead of 95 % in our own trials
+seed: web-shop
 fingerprint: 9f86d081884c7d65
 reproduce: nines run scenarios/web-shop.yaml --seed web-shop --trials 200</system-out>
   </testsuite>
@@ -31,7 +32,8 @@ reproduce: nines run pair.yaml --seed 0 --trials 200</system-out>
     <testcase classname="a file&apos;s &quot;name&quot;.yaml" name="detection(beats) p99 &lt;= 5s" time="0">
       <error type="inconclusive" message="detection(beats) p99 &lt;= 5s: observed too little data; undecided: no crash was there to detect">detection(beats) p99 &lt;= 5s: observed too little data; undecided: no crash was there to detect</error>
     </testcase>
-    <system-out>seed: se ed\x07
+    <system-out>warning[R402]: repair times are heavy-tailed: intervals of this kind covered 89 % instead of 95 % in our own trials
+seed: se ed\x07
 fingerprint: 9f86d081884c7d65
 reproduce: nines run &apos;a file&apos;\&apos;&apos;s &quot;name&quot;.yaml&apos; --seed $&apos;se ed\x07&apos; --trials 200</system-out>
   </testsuite>
