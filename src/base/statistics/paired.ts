@@ -18,7 +18,7 @@ export interface PairedComparison {
 
 /**
  * Compares two variants by trials with the same numbers. With common random numbers both experience the same faults, so
- * the interval is narrower than two separate ones would suggest (Distribution 2015, section 11.2).
+ * the interval is narrower than two separate ones would suggest (Law 2015, section 11.2).
  *
  * Variants may be equal in nearly every pair and differ in rare trials that did not occur. For example, repairs that
  * take twice as long double the downtime of most trials exactly, but not of a trial whose end cuts an outage off. The
