@@ -1,16 +1,17 @@
 /**
  * Every key of a scenario with the assumptions that it can break; null for none. A new key does not compile without an
- * entry.
+ * entry, however deep it lies. If only the simulation knows it, give it a rule that makes the other methods decline.
  */
 
-import type { ClusterNode, Domain, FailureMode, Fault, Operation, Repair, Scenario, Service } from '../scenario.js'
+import type { ClusterNode, FailureMode, Fault, Operation, Scenario, Service, Workload } from '../scenario.js'
 import type { ProcessSettings } from '../services/processes.js'
 import { type Breach, type Method, neededBy } from './assumptions.js'
+import * as inner from './inner-keys.js'
+import { type Entry, findersIn, harmless, type KeyTable } from './key-table.js'
 import { hiddenFailures, pagedRepairs, silentFailures } from './pagers.js'
 import { backups, unreadableBlocks } from './recovery.js'
 import {
   autoscalers,
-  type BreachFinder,
   changedVoters,
   controllerQuorums,
   crewsOnCall,
@@ -39,167 +40,155 @@ import { hoursBesideCalendar } from './service-hours.js'
 import { dormantMembers, manualFailovers } from './standby.js'
 import { heldConnections, placedOrHedged } from './workloads.js'
 
-type Rules<Key extends string> = { readonly [K in Key]: readonly BreachFinder[] | null }
-
-const ofProcess: Rules<keyof ProcessSettings> = {
+const ofProcess: KeyTable<ProcessSettings> = {
   start: [supervisors],
-  supervisor: [supervisors],
+  supervisor: {
+    $: [supervisors],
+    ...harmless('firstAtOnce', 'delay', 'factor', 'maxDelay', 'resetAfter', 'watchdog'),
+    startLimit: harmless('burst', 'interval'),
+  },
   shutdown: [gracefulStops],
   grace: [gracefulStops],
 }
 
-const ofRepair: Rules<keyof Repair> = { detect: null, diagnose: null, repair: null, restore: null }
+const ofPage = { $: [pagedRepairs, silentFailures, hiddenFailures], ...inner.ofPageWait }
 
-const ofFailureMode: Rules<keyof FailureMode> = {
-  name: null,
+const ofFailureMode: KeyTable<FailureMode> = {
+  ...harmless('name', 'erases', 'factor', 'aging'),
   lifetime: [periodicFailures],
-  repair: all(ofRepair),
+  repair: inner.ofRepair,
   effect: [hangsEndedEarly],
-  erases: null,
-  factor: null,
-  aging: null,
-  page: [pagedRepairs, silentFailures, hiddenFailures],
-  warning: [warnedMembers, earlyWarnings],
+  page: ofPage,
+  warning: { $: [warnedMembers, earlyWarnings], ...harmless('share', 'lead', 'falseEvery') },
   crew: [waitingRepairs],
   spares: [waitingRepairs],
 }
 
-const ofDomain: Rules<keyof Domain> = {
-  id: null,
-  kind: null,
-  parent: null,
-  failures: all(ofFailureMode),
-  linkClass: null,
-}
-
-const ofNode: Rules<keyof ClusterNode> = {
-  id: null,
-  group: null,
-  domain: null,
-  process: all(ofProcess),
-  failures: all(ofFailureMode),
-  disk: null,
-  clock: null,
-  boot: null,
-  speed: null,
-  timerSlack: null,
+const ofNode: KeyTable<ClusterNode> = {
+  ...harmless('id', 'group', 'domain', 'boot', 'speed', 'timerSlack'),
+  process: ofProcess,
+  failures: ofFailureMode,
+  disk: harmless('sync', 'stallEvery', 'stall'),
+  clock: harmless('drift'),
   unreadable: [unreadableBlocks],
-  pod: [movingPods],
+  pod: { $: [movingPods], ...harmless('home', 'vacant') },
 }
 
-/** The keys of each protocol have their table beside its formula, in `solve/model/failover/protocol-keys.ts`. */
-const ofService: Rules<keyof Service> = {
-  id: null,
-  members: null,
-  of: null,
-  standby: null,
+const ofService: KeyTable<Service> = {
+  ...harmless('id', 'members', 'of', 'needsMajority', 'concurrency', 'queue', 'whenFull', 'work', 'errors'),
+  ...harmless('stateful', 'forecastFactor', 'readsOf', 'readsFrom'),
+  standby: {
+    ...harmless('promotion', 'clientsLearn', 'resync', 'failback', 'stale', 'elect'),
+    monitor: inner.ofMonitor,
+  },
   dormancy: [dormantMembers],
-  manual: [manualFailovers],
-  redundancy: null,
-  needsMajority: null,
-  dependsOn: null,
-  balancer: null,
-  concurrency: null,
-  queue: null,
-  whenFull: null,
-  work: null,
-  errors: null,
-  cache: null,
-  warmUp: null,
-  calls: null,
-  pods: [movingPods],
-  replacement: [replacements],
-  sharding: [shards],
-  // The formulas of its keys, and what they leave out, are in `solve/model/replication`.
-  replication: [replicatedRequests, controllerQuorums],
-  provider: null,
-  stateful: null,
-  forecastFactor: null,
-  hours: [hoursBesideCalendar],
-  backup: [backups],
+  manual: { $: [manualFailovers], ...harmless('fails', 'time', 'crew') },
+  redundancy: { ...harmless('kind', 'needs', 'name', 'digest', 'config'), monitor: inner.ofMonitor },
+  dependsOn: harmless('service', 'kind', 'share'),
+  balancer: inner.ofBalancer,
+  cache: harmless('entries', 'miss'),
+  warmUp: harmless('window', 'factor'),
+  calls: {
+    ...harmless('blocking', 'after'),
+    stages: harmless('workload', 'requests', 'each', 'needs', 'share', 'optional', 'ownKeys'),
+  },
+  pods: { $: [movingPods], ...inner.ofPods },
+  replacement: { $: [replacements], ...harmless('after', 'remove') },
+  sharding: { $: [shards], ...inner.ofSharding },
+  replication: { $: [replicatedRequests, controllerQuorums], ...inner.ofReplication },
+  provider: harmless('unavailability', 'hasDefaultOutages'),
+  hours: { $: [hoursBesideCalendar], ...inner.ofHours },
+  backup: { $: [backups], ...inner.ofBackup },
   nearest: [placedOrHedged],
-  readsOf: null,
-  readsFrom: null,
-  storage: null,
+  storage: harmless('holders', 'rebuildFrom'),
 }
 
-const ofFault: Rules<keyof Fault> = {
-  id: null,
+const ofFault: KeyTable<Fault> = {
+  // `noticed` is refused without a backup, and changes only what restores lose.
+  ...harmless('id', 'planned', 'erases', 'noticed', 'duration'),
   probability: [uncertainFaults],
-  hits: [uncertainFaults, lastingShocks],
-  when: [scheduledFaults, periodicFaults, faultsWithHours],
-  planned: null,
-  erases: null,
-  // It is refused without a backup, and changes only what restores lose.
-  noticed: null,
-  page: [pagedRepairs, silentFailures, hiddenFailures],
+  hits: { $: [uncertainFaults, lastingShocks], ...harmless('kind', 'probability', 'count') },
+  when: {
+    $: [scheduledFaults, periodicFaults, faultsWithHours],
+    ...harmless('kind', 'law', 'waits'),
+    ...inner.ofTimetable,
+    hours: inner.ofHours,
+  },
+  page: ofPage,
   crew: [waitingRepairs],
-  duration: null,
-  repair: all(ofRepair),
-  effect: [strikesOnLeaders, hangsEndedEarly],
+  repair: inner.ofRepair,
+  effect: {
+    $: [strikesOnLeaders, hangsEndedEarly],
+    ...harmless('kind', 'nodes', 'leaderOf', 'after', 'domain', 'factor', 'groups', 'domains', 'from', 'to', 'both'),
+    ...harmless('loss', 'by', 'service', 'share', 'set'),
+  },
 }
 
-const ofOrder: Rules<Operation['order']['kind']> = {
+const ofOrderKinds: Record<Operation['order']['kind'], Entry> = {
   transfer: [transfers],
   members: [changedVoters],
-  snapshot: null,
-  propose: null,
-  drain: null,
-  maintenance: null,
-  ready: null,
-  weight: null,
+  ...harmless('snapshot', 'propose', 'drain', 'maintenance', 'ready', 'weight'),
 }
 
-const ofScenario: Rules<keyof Scenario> = {
-  kubernetes: [movingPods, autoscalers],
-  services: all(ofService),
-  nodes: all(ofNode),
-  domains: all(ofDomain),
-  faults: all(ofFault),
-  operations: all(ofOrder),
-  restarts: [rollingRestarts, hangsEndedEarly],
+const ofWorkload: KeyTable<Workload> = {
+  ...harmless('id', 'caller', 'forwards', 'forwarded', 'service', 'rate', 'serviceTime', 'timeout', 'retries'),
+  ...harmless('deadline', 'cancel'),
+  domain: [placedOrHedged],
+  hedge: [placedOrHedged],
+  connections: { $: [heldConnections], ...harmless('count', 'lifetime', 'deadAfter') },
+  backOff: harmless('delay', 'factor', 'max', 'jitter'),
+  retryBudget: harmless('share', 'burst'),
+  arrivals: inner.ofArrivals,
+  keys: inner.ofKeys,
+  classes: harmless('id', 'share', 'serviceTime'),
+  orders: harmless('reads', 'pause'),
+}
+
+const ofScenario: KeyTable<Scenario> = {
+  kubernetes: { $: [movingPods, autoscalers], ...inner.ofKubernetes },
+  services: ofService,
+  nodes: ofNode,
+  domains: { ...harmless('id', 'kind', 'parent', 'linkClass'), failures: ofFailureMode },
+  faults: ofFault,
+  operations: {
+    ...harmless('id', 'service'),
+    ...inner.ofTimetable,
+    order: {
+      ...harmless('to', 'members', 'value', 'by'),
+      kind: findersIn(ofOrderKinds),
+      weights: harmless('member', 'weight'),
+    },
+  },
+  restarts: {
+    $: [rollingRestarts, hangsEndedEarly],
+    ...harmless('id', 'service', 'members', 'atOnce', 'drain', 'preStop', 'endpointLag', 'down', 'pause'),
+    ...inner.ofTimetable,
+  },
   start: [periodicFaults, periodicFailures],
-  crews: [waitingRepairs, lastingQueues, crewsOnCall],
-  spares: [waitingRepairs, lastingQueues],
-  network: null,
-  detectors: null,
-  pagers: null,
-  workloads: [placedOrHedged, heldConnections],
-  traffic: null,
-  version: null,
-  name: null,
-  question: null,
-  description: null,
-  seed: null,
-  horizon: null,
-  warmup: null,
-  warmupWithoutLockDelay: null,
-  earlierWarmup: null,
-  trials: null,
-  defaultTrials: null,
-  placeholders: null,
-  statedSettings: null,
-  variant: null,
-  variants: null,
-  precision: null,
-  fidelity: null,
-  calendar: null,
-  startDate: null,
-  expectations: null,
-  differences: null,
-  compared: null,
-  costs: null,
-  uncertain: null,
-  certainty: null,
-  limits: null,
-  schedule: null,
+  crews: {
+    $: [waitingRepairs, lastingQueues, crewsOnCall],
+    ...harmless('id', 'count', 'response'),
+    hours: inner.ofHours,
+    onCall: { ...harmless('within', 'outside'), hours: inner.ofHours },
+  },
+  spares: { $: [waitingRepairs, lastingQueues], ...harmless('id', 'count', 'restock') },
+  network: inner.ofNetwork,
+  detectors: { ...harmless('id', 'members'), monitor: inner.ofMonitor },
+  pagers: inner.ofPager,
+  workloads: ofWorkload,
+  traffic: harmless('precision', 'floor', 'quiet', 'requests', 'byShare'),
+  expectations: { ...inner.ofTarget, span: null },
+  differences: { ...inner.ofTarget, variants: null },
+  compared: inner.ofMeasure,
+  costs: harmless('currency', 'nodes', 'transfers', 'other', 'perIncident', 'perOutageHour'),
+  limits: harmless('eventsPerTrial', 'outagesKept'),
+  schedule: inner.ofSchedule,
+  ...harmless('version', 'name', 'question', 'description', 'seed', 'horizon', 'trials', 'defaultTrials', 'precision'),
+  ...harmless('warmup', 'warmupWithoutLockDelay', 'earlierWarmup', 'placeholders', 'statedSettings', 'variant'),
+  ...harmless('variants', 'fidelity', 'calendar', 'startDate', 'uncertain', 'certainty'),
 }
 
-function all(rules: Rules<string>): BreachFinder[] {
-  return [...new Set(Object.values(rules).flatMap(some => some ?? []))]
-}
-
-const rules = all(ofScenario)
+const rules = findersIn(ofScenario)
 
 /** Everything in a scenario that breaks an assumption of a method. */
 export function breaches(scenario: Scenario, method: Method): Breach[] {
