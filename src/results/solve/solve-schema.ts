@@ -59,6 +59,7 @@ const change = z.strictObject({
   what: z.string(),
   instruction: z.string().optional(),
   names: z.array(z.string()).optional(),
+  lowersFailureRate: z.literal(true).optional(),
   unavailability: share,
   isEstimate: z.literal(true).optional(),
   wideBounds: z.strictObject({ low: share, high: share }).optional(),

@@ -290,6 +290,8 @@ export interface Change {
   readonly instruction?: string
   /** The words of the instruction that are names from the file. */
   readonly names?: readonly string[]
+  /** Present if it makes a failure happen less often, which few teams can do. */
+  readonly lowersFailureRate?: true
   /** Unavailability of the service after the change. */
   readonly unavailability: number
   /** Present if that depends on hours or distributions that the formulas only estimate. */

@@ -16,8 +16,6 @@ export const hasNoUpperEnd = (estimate: WithMethod | null): boolean =>
 /** Whether the metric of a comparison leaves maintenance out. */
 export const isOfUnplannedTime = (metric: { readonly text: string }): boolean => metric.text.endsWith(', unplanned)')
 
-export const lowersFailureRate = ({ what }: { readonly what: string }): boolean => what.endsWith(' half as often')
-
 /** What is left to say of a target that is marked as not solved. */
 export const remedyForUnsolved = (why: string): string => why.replace('there is no formula; ', '')
 

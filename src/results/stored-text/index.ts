@@ -16,7 +16,6 @@ export {
   hasNoUpperEnd,
   isExactEstimate,
   isOfUnplannedTime,
-  lowersFailureRate,
   readServiceKind,
   remedyForUnsolved,
 } from './figures.js'

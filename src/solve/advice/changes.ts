@@ -97,7 +97,7 @@ export function candidatesFor(solved: SolvedDesign, s: number): LazyChanges[] {
         mostGain: gainOf(family, HALF),
         reads: 0,
         changes: () =>
-          time === 'down' && endsWithPage(design, model.components[family[0]])
+          (time === 'down' ? endsWithPage : isPlanned)(design, model.components[family[0]])
             ? []
             : [
                 tuned(
@@ -150,6 +150,9 @@ function endsWithPage(design: TunedScenario, { family, cycle }: Component): bool
   const untilPage = untilPageOf(design, family)
   return untilPage > 0 && (cycle?.meanRepair ?? 0) < untilPage + 1
 }
+
+const isPlanned = ({ scenario }: TunedScenario, { part }: Component): boolean =>
+  part.kind === 'fault' && scenario.faults[part.index].planned === true
 
 function tuned(design: TunedScenario, components: readonly Component[], time: FailureTime): CandidateChange {
   const [{ family, part }] = components

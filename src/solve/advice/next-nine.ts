@@ -48,6 +48,7 @@ function describedChange(change: SolvedChange, s: number, hadOnlyRange: boolean)
     what,
     instruction: withFailovers(change, n => solvedFailoversPerYear(solved, n)),
     names,
+    ...(change.kind === 'up' && { lowersFailureRate: true }),
     unavailability: solved.unavailability,
     ...(isEstimate(solved.model, solved.topEvent) && { isEstimate: true }),
     ...((hadOnlyRange || leavesCausesOut(solved, s)) && { wideBounds: judgedBounds(solved, s) }),

@@ -1,5 +1,4 @@
 import type { Change, SolvedService } from '../../index.js'
-import { lowersFailureRate } from '../../stored-text/index.js'
 import type { Block } from '../document/blocks.js'
 import { assumedBy, CUT_SHORT, joined, MOST_ROWS, NOTABLE, sentences } from '../run/advice.js'
 import { instructionOf } from './facts.js'
@@ -15,7 +14,7 @@ export function changesBlock(service: SolvedService): Block {
   const { total, changesTruncated } = service
   const notable = distinctChanges(service).filter(({ unavailability }) => unavailability <= (1 - NOTABLE) * total)
   // Teams can seldom halve a failure rate, so such changes come last.
-  const isRarer = (change: Change): number => Number(lowersFailureRate(change))
+  const isRarer = (change: Change): number => Number(change.lowersFailureRate === true)
   const rows = notable
     .sort((a, b) => isRarer(a) - isRarer(b))
     .slice(0, MOST_ROWS)
