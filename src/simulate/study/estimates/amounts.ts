@@ -1,3 +1,12 @@
+/**
+ * The interval for a sum of events of very different sizes, by the gamma method (after Fay & Feuer 1997). With the sum
+ * y and its variance v, the lower end is a quantile of the gamma distribution with that mean and variance. The upper
+ * end allows for one more event of size w (`next`), and uses the mean y + w and the variance v + w².
+ *
+ * With few trials and known events, v is the sum of their squared sizes, as for a compound Poisson sum. If all events
+ * then have the size w, the result is Garwood's interval for their number, times w. Otherwise v is the number of trials
+ * times the variance between them, inflated because that variance is itself an estimate.
+ */
 import { inverseGammaP, normalQuantile, studentQuantile } from '../../../base/numerics/index.js'
 import { moments } from '../../../base/statistics/index.js'
 import type { Estimate } from '../../../results/index.js'
@@ -13,17 +22,14 @@ export interface Amounts {
   readonly next: number
 }
 
-/**
- * The sum of all trials. Its interval is that of a gamma distribution with the same mean and variance, and the upper end
- * allows for one more event (after Fay & Feuer 1997). For a few events of equal size it is Garwood's interval.
- */
+/** The sum over all trials, with its interval. */
 export function sumOfAmounts({ trials, events, next }: Amounts, level: number): Estimate {
   const { count, mean, variance: ofTrial } = moments(trials)!
   const value = count * mean
   const byEvents = events !== null && count < manyTrials
   const variance = byEvents
     ? events.reduce((sum, size) => sum + size * size, 0)
-    : count * ofTrial * uncertaintyOfVariance(count, level)
+    : count * ofTrial * studentInflation(count, level)
   // Without an event the bound is one-sided.
   const tail = value === 0 ? 1 - level : (1 - level) / 2
   return {
@@ -36,10 +42,13 @@ export function sumOfAmounts({ trials, events, next }: Amounts, level: number): 
   }
 }
 
-/** The factor by which Student's quantile widens a variance from this many trials. */
-function uncertaintyOfVariance(trials: number, level: number): number {
-  const stretch = trials < 2 ? 1 : studentQuantile((1 + level) / 2, trials - 1) / normalQuantile((1 + level) / 2)
-  return stretch * stretch
+/**
+ * (t / z)², with Student's quantile t and the normal quantile z. Multiplying a variance by it turns a normal interval
+ * into Student's.
+ */
+function studentInflation(trials: number, level: number): number {
+  const tOverZ = trials < 2 ? 1 : studentQuantile((1 + level) / 2, trials - 1) / normalQuantile((1 + level) / 2)
+  return tOverZ * tOverZ
 }
 
 /** Gamma distributions of a larger shape are normal for all purposes. */

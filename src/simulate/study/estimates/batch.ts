@@ -94,8 +94,9 @@ export const startsDown = (one: LedgerOrBatch): number => one.counted?.downAtSta
 const ROUNDING = 1e-11
 
 /**
- * The sums of batches as if all had the same size. The total and each deviation from the mean of a trial stay, so equal
- * trials give equal values. The figures of single trials stay as they are.
+ * The sums of batches as if all had the same size. Each becomes the mean sum of a batch, plus its deviation from the
+ * sum that is expected for its size. So the total stays, and equal trials give equal values: batches of 1 and 3 trials
+ * with the sums 2 and 6 both become 4. The figures of single trials stay as they are.
  */
 export function evened(all: readonly Summed[], sums: readonly number[]): readonly number[] {
   if (!areBatches(all)) return sums

@@ -74,7 +74,10 @@ export function lengthsIn(binned: BinnedLengths): Lengths[] {
   return [...binned.ended.flatMap(one => of(one, true)), ...binned.censored.flatMap(one => of(one, false))]
 }
 
-/** The same for a mean. The middle of a bucket may miss many equal lengths, so the sum is restored. */
+/**
+ * `lengthsIn`, scaled so that the lengths have their exact sum. Otherwise many equal lengths that lie off the middle of
+ * their bucket would bias a mean.
+ */
 function withExactSum(binned: BinnedLengths): Lengths[] {
   const lengths = lengthsIn(binned)
   const scale = sumIn(binned) / sum(lengths.map(({ length, count }) => length * count)) || 1
@@ -87,7 +90,7 @@ export function binnedMean(batches: readonly BinnedLengths[], level: number): Es
   return lengthMean({ all, parts: batches.map(batch => () => withExactSum(batch)) }, level)
 }
 
-/** `lengthQuantile` of batches. Its interval has the whole buckets of its ends. */
+/** `lengthQuantile` of batches. Each end of the interval is moved outwards to the edge of its bucket. */
 export function binnedQuantile(batches: readonly BinnedLengths[], p: number, level: number): Estimate | null {
   const all = pooledLengths(batches)
   const found = lengthQuantile({ all: lengthsIn(all), parts: batches.map(batch => () => lengthsIn(batch)) }, p, level)

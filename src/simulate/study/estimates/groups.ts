@@ -3,8 +3,9 @@ import { manyTrials } from './trials.js'
 const GROUPS = 20
 
 /**
- * With few trials, successive values are grouped, like the cycles of an unavailability. If a group would have fewer
- * than two values, the values count as independent.
+ * The groups of values that an interval treats as independent. With many trials these are the trials. With few, all
+ * values are cut, in order, into 20 groups of nearly equal size, as in the method of batch means. With fewer than 20
+ * values, each is a group of its own.
  */
 export function inGroups<T>(trials: readonly (readonly T[])[]): readonly (readonly T[])[] {
   if (trials.length >= manyTrials) return trials

@@ -3,7 +3,10 @@ import type { Plan } from '../../cluster/index.js'
 import { greatestAmongSources } from './needed-services.js'
 import type { InitialTransient } from './up-times.js'
 
-/** After two mean lives the ages of parts are mixed well enough. Parts with early failures take longer. */
+/**
+ * A rule of thumb for when the ages of new parts have mixed: the mean lifetime times max(2, c²), where c is its
+ * coefficient of variation. Exponential lifetimes have no memory, and need no such time.
+ */
 const settlingTime = greatestAmongSources(({ lifetime }) => {
   if (lifetime === null || lifetime.kind === 'exponential') return -Infinity
   const variation = coefficientOfVariation(lifetime)
@@ -18,5 +21,6 @@ export function initialTransientOf(plan: Plan, s: number): InitialTransient | nu
   if (plan.scenario.start === 'steady') return null
   const from = settlingTime(plan, s)
   if (from === -Infinity) return null
+  // The highest and the lowest index are equal if only one fault source reaches the service.
   return lastSource(plan, s) === -negatedFirstSource(plan, s) ? { kind: 'renewal' } : { kind: 'settles', from }
 }

@@ -1,3 +1,13 @@
+/**
+ * The mean and the quantiles of the length of an outage. For quantiles, an outage that the end of a trial cuts off is a
+ * right-censored value.
+ *
+ * The mean is the time in outages over their number, corrected for outages that are cut off. By renewal theory, an
+ * outage that is under way at a random moment has on average r = (1 + c²) / 2 mean lengths left, where c is the
+ * coefficient of variation of the lengths (the excess variable: Tijms 2003, section 2.1). So an outage that is open at
+ * the start of measuring counts as r outages, and one that is open at the end as 1 - r. For constant lengths both count
+ * as a half, and for exponential lengths as 1 and 0.
+ */
 import {
   bucketsOf,
   type Lengths,
@@ -60,25 +70,24 @@ export function outageLengths(
   return { mean: intervalOf(found, level), table: lengthTable([found.lengths], found.mean ?? 0) }
 }
 
-/**
- * Mean length of an outage: the time in outages divided by their number. An outage that was cut off by the end or the
- * start of measuring counts as a part, because only a part of it is downtime. The missing part is (1 + c²)/2 of a mean
- * length, with the coefficient of variation c: the mean of the excess variable of renewal theory (Tijms 2003, section
- * 2.1).
- */
+/** The mean length of an outage; null if too few ended. */
 export function meanOutage(summaries: readonly ServiceOrBatch[], level: number): Estimate | null {
   return intervalOf(meanOf(summaries), level)
 }
 
+/**
+ * A t interval on the log of the mean, with a jackknife variance over trials. With few trials the outages that ended
+ * count as independent: one of length x among n has the influence x / Σ x - 1 / n.
+ */
 function intervalOf({ mean, shares, lengths }: MeanLength, level: number): Estimate | null {
   if (mean === null) return null
   if (shares.length >= manyTrials) return ratioInterval(shares, level)
   const ended = lengths.filter(length => length.ended)
   const count = ended.reduce((sum, one) => sum + one.count, 0)
   if (count < 2) return null
-  const all = ended.reduce((sum, one) => sum + one.count * one.length, 0)
+  const totalLength = ended.reduce((sum, one) => sum + one.count * one.length, 0)
   const spread = spreadOf(
-    ended.map(({ length }) => length / all - 1 / count),
+    ended.map(({ length }) => length / totalLength - 1 / count),
     ended.map(one => one.count),
   )
   return logInterval(mean, spread, level, `t on the log of the mean, ${count} outages`)
@@ -94,23 +103,23 @@ interface MeanLength {
 
 function meanOf(summaries: readonly ServiceOrBatch[]): MeanLength {
   const lengths = lengthsOf(summaries)
-  const part = missingPart(lengths)
-  const shares = summaries.map(s => ({ numerator: timeInOutages(s), denominator: countOf(s, part) }))
+  const residual = meanResidual(lengths)
+  const shares = summaries.map(s => ({ numerator: timeInOutages(s), denominator: countOf(s, residual) }))
   const count = shares.reduce((sum, s) => sum + s.denominator, 0)
   const downtime = shares.reduce((sum, s) => sum + s.numerator, 0)
   return { mean: lengths.some(({ ended }) => ended) && count > 0 ? downtime / count : null, shares, lengths }
 }
 
-/** The number of outages. One that was cut off counts as its average observed share. */
-function countOf(summary: ServiceOrBatch, part: number): number {
-  return summary.outages - startsDown(summary) * (1 - part) - summary.censored * part
+/** The number of outages, where one that is open at the start counts as r (`residual`), and one at the end as 1 - r. */
+function countOf(summary: ServiceOrBatch, residual: number): number {
+  return summary.outages - startsDown(summary) * (1 - residual) - summary.censored * residual
 }
 
 /**
- * The average share of an outage that is missing when the end cuts it off: (1 + c²)/2 of the lengths that ended. With
- * too few of them it is 1, as for exponential lengths.
+ * r = (1 + c²) / 2, computed as E[x²] / (2 E[x]²) from the lengths x that ended. With too few of them it is 1, as for
+ * exponential lengths.
  */
-function missingPart(lengths: readonly Lengths[]): number {
+function meanResidual(lengths: readonly Lengths[]): number {
   const ended = lengths.filter(length => length.ended)
   const total = (pick: (one: Lengths) => number): number => ended.reduce((sum, one) => sum + one.count * pick(one), 0)
   const count = total(() => 1)

@@ -1,3 +1,8 @@
+/**
+ * Quantiles of the time from the start of an outage to its page. The interval lies between two order statistics, with
+ * ranks that allow for correlation within a trial, as in `quantiles.ts`. Outages without a page rank above all others,
+ * so a quantile or an end whose rank falls among them is infinite.
+ */
 import { sum } from '../../../base/numerics/index.js'
 import { bucketAround, countUpTo, histogramQuantile, quantileRanks } from '../../../base/statistics/index.js'
 import { type Estimate, INFINITE_LATENCY } from '../../../results/index.js'
@@ -6,8 +11,8 @@ import type { DetectionSummary } from '../../tallies/index.js'
 import { mergedHistogram } from './quantiles.js'
 
 /**
- * A quantile of the time until a page. An outage without a page has an infinite time. One that might still have paged
- * when its trial ended counts so for the upper end alone. Null if too little was seen.
+ * The p-quantile of the time until a page; null if too little was seen. An outage that might still have paged when its
+ * trial ended is left out of the estimate and the lower end, and counts as never paged for the upper end.
  */
 export function pageDelay(
   pager: Pager,
@@ -27,8 +32,10 @@ export function pageDelay(
 }
 
 /**
- * Regular faults meet the same times of scrapes and evaluations throughout a trial, and few trials then bound no high
- * quantile. Other such times would move each page only by so much, unless it was a close call.
+ * An upper end for when the ranks over trials give none. Regular faults meet scrapes and evaluations in the same phase
+ * throughout a trial, so a few trials cannot bound a high quantile. But another phase delays a page by at most
+ * `jitterOf(pager)`, unless the page was a close call. So if no page was missed or a close call, and the outages would
+ * bound the quantile as independent values, the bound is the longest delay plus that jitter.
  */
 function highByIncidents(pager: Pager, trials: readonly DetectionSummary[], p: number, level: number): number {
   const paged = mergedHistogram(trials.map(t => t.detection))

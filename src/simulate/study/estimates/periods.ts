@@ -1,3 +1,8 @@
+/**
+ * The share of calendar months or years that miss an objective, with a Clopper–Pearson interval. With many trials of
+ * several periods each, the interval uses an effective number of periods, because those of one trial may be correlated
+ * (Korn & Graubard 1998; see `clusteredProportion`).
+ */
 import { lowerBound } from '../../../base/numerics/index.js'
 import { clopperPearson, clusteredProportion, type Share } from '../../../base/statistics/index.js'
 import type { Estimate } from '../../../results/index.js'

@@ -1,3 +1,11 @@
+/**
+ * Quantiles of the values of all trials together, with distribution-free intervals. For histograms, the ends are two
+ * order statistics. Values of one trial may be correlated, so `quantileRanks` chooses the ranks for an effective sample
+ * size, which it derives from the influence of each trial.
+ *
+ * A trial with n values, k of them up to the quantile, has the influence (k - s n) / N. N is the number of values in
+ * all trials, and s the share of them up to the quantile.
+ */
 import {
   bucketAround,
   countUpTo,

@@ -1,3 +1,8 @@
+/**
+ * Estimates a number of events per year: the events of all trials over their measured years (the exposure). With many
+ * trials the interval is a jackknife over trials, on the log of that ratio. With few, it is Garwood's exact interval
+ * for a Poisson rate. Without an event it is the one-sided bound -ln(1 - level) / exposure.
+ */
 import { sum } from '../../../base/numerics/index.js'
 import { poissonRateBound, poissonRateInterval, ratioInterval } from '../../../base/statistics/index.js'
 import type { Estimate } from '../../../results/index.js'
@@ -23,7 +28,7 @@ export function perYear(
   measured: readonly number[],
   year: number,
   level: number,
-  together: Bursts = { expected: 0, size: 1 },
+  bursts: Bursts = { expected: 0, size: 1 },
 ): Estimate {
   const exposure = sum(measured) / year
   const total = sum(counts)
@@ -31,11 +36,17 @@ export function perYear(
     const high = poissonRateBound(0, exposure, level)
     return { value: 0, low: 0, high, level, method: 'exact Poisson bound, none seen' }
   }
-  if (counts.length < manyTrials) return poisson(total, exposure, level, together)
+  if (counts.length < manyTrials) return poisson(total, exposure, level, bursts)
   const shares = counts.map((count, t) => ({ numerator: count, denominator: measured[t] / year }))
-  return ratioInterval(shares, level) ?? poisson(total, exposure, level, together)
+  return ratioInterval(shares, level) ?? poisson(total, exposure, level, bursts)
 }
 
+/**
+ * Garwood's interval, allowing for bursts. The events that are expected in bursts, at most `total`, are counted as
+ * bursts of `size`, and the rest as single events. Each count gets its own interval, and the ends are added, those of
+ * the bursts times `size`. For example, 23 events of which 20 are expected in bursts of 10 count as 2 bursts and 3
+ * single events.
+ */
 function poisson(total: number, exposure: number, level: number, { expected, size }: Bursts): Estimate {
   const bursts = Math.round(Math.min(total, expected) / size)
   if (size <= 1 || bursts === 0) return poissonRateInterval(total, exposure, level)

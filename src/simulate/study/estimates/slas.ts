@@ -1,3 +1,8 @@
+/**
+ * Estimates for SLAs on requests: the share of months or years that miss an objective, and the share of bad minutes.
+ * Periods get a Clopper–Pearson interval at an effective sample size, because those of one trial are correlated. Bad
+ * minutes get the interval of an unavailability. A minute is bad if at least `errorShare` of its requests fail.
+ */
 import { log, sum } from '../../../base/numerics/index.js'
 import { clopperPearson, type Share, unavailabilityInterval } from '../../../base/statistics/index.js'
 import { MINUTE } from '../../../base/units/index.js'
@@ -71,8 +76,13 @@ export function missedPeriods(
 }
 
 /**
- * The share of broken periods; null if there is no period. Many trials show how their periods depend on each other.
- * With few, neighbours that agree count as fewer periods, as in a Markov chain of two states.
+ * The share q of periods that miss an objective; null if there is no period. With many trials, `periodsOf` allows for
+ * correlation from the variance between them.
+ *
+ * With few trials, the periods are modelled as a two-state Markov chain. If they were independent, E = 2 q (1 - q)
+ * times the number of neighbouring pairs would differ. If only S < E differ, the lag-one correlation is ρ = 1 - S / E,
+ * and n periods are worth n (1 - ρ) / (1 + ρ) = n S / (2 E - S) independent ones, but at least one for each trial. For
+ * example, 120 months with half of the expected switches are worth 40.
  */
 export function periodsMissed(
   trials: readonly WindowsOrBatch[],
@@ -84,18 +94,20 @@ export function periodsMissed(
   const { total, broken, share } = found
   const pairs = total - trials.length
   const [, , switches] = totalsBy(counter, trials)
-  const byChance = 2 * share.value * (1 - share.value) * pairs
-  if (switches >= byChance) return found
-  const independent = Math.max(trials.length, Math.floor((total * switches) / (2 * byChance - switches)))
-  const [few, many] = [Math.floor, Math.ceil].map(round => round((broken * independent) / total))
-  const [{ low }, { high }] = [few, many].map(hits => clopperPearson(hits, independent, level))
-  const method = `${share.method}, worth ${independent} independent ones`
+  const switchesIfIndependent = 2 * share.value * (1 - share.value) * pairs
+  if (switches >= switchesIfIndependent) return found
+  const effectiveSize = Math.max(trials.length, Math.floor((total * switches) / (2 * switchesIfIndependent - switches)))
+  const [hitsRoundedDown, hitsRoundedUp] = [Math.floor, Math.ceil].map(round => round((broken * effectiveSize) / total))
+  const [{ low }, { high }] = [hitsRoundedDown, hitsRoundedUp].map(hits => clopperPearson(hits, effectiveSize, level))
+  const method = `${share.method}, worth ${effectiveSize} independent ones`
   return { total, broken, share: { ...share, low: Math.min(low, share.low), high: Math.max(high, share.high), method } }
 }
 
 /**
- * The share of bad minutes. A stretch of them is one event, like an outage. Trials that agree by chance show no
- * variance, so the interval also allows for single minutes that did not occur.
+ * The share of bad minutes. A run of consecutive bad minutes counts as one outage. Trials that agree by chance show no
+ * variance, so the upper end allows for at least -ln α more bad minutes, with α = (1 - level) / 2: the Poisson bound
+ * for a count of zero. The lower end lies at least as far below the estimate as that bound lies above it, on the log
+ * scale.
  */
 export function badMinuteShare(trials: readonly ReturnType<typeof badMinutesOf>[], level: number): Estimate | null {
   const minutes = sum(trials.map(trial => trial.denominator))
@@ -103,7 +115,7 @@ export function badMinuteShare(trials: readonly ReturnType<typeof badMinutesOf>[
   if (trials.every(trial => trial.numerator === 0)) return clopperPearson(0, minutes, level)
   const downtimes = trials.map(one => ({ downtime: one.numerator, measured: one.denominator, outages: one.runs }))
   const seen = unavailabilityInterval({ trials: downtimes }, level)
-  const single = -log((1 - level) / 2) / minutes
-  const low = Math.min(seen.low, (seen.value * seen.value) / (seen.value + single))
-  return { ...seen, low, high: Math.min(1, Math.max(seen.high, seen.value + single)) }
+  const unseenShare = -log((1 - level) / 2) / minutes
+  const low = Math.min(seen.low, (seen.value * seen.value) / (seen.value + unseenShare))
+  return { ...seen, low, high: Math.min(1, Math.max(seen.high, seen.value + unseenShare)) }
 }

@@ -1,3 +1,15 @@
+/**
+ * Estimates the mean up time, and the mean time between the starts of outages, in the long run. A cycle is an up time
+ * and the outage after it. The method depends on the initial transient, which new parts that age cause:
+ *
+ * - Without one, the estimate is the total time over the number of outages, with a jackknife interval on the log of
+ *   that ratio. The jackknife is over trials or, with few trials, over groups of successive cycles.
+ * - With `settles`, it is the same ratio, but the time before `from` is discarded as a warm-up.
+ * - With `renewal`, all up times have one distribution. The estimate is their mean by `lengthMean`, which treats the
+ *   last time of each trial as right-censored.
+ *
+ * If a trial has dropped records of outages, the ratio over whole trials is used in every case.
+ */
 import {
   type Cycle,
   cyclesOf,
@@ -50,9 +62,9 @@ export function meanBetweenStarts(
   return perOutage(summaries, level, transient, wholeCycles)
 }
 
-/** Which times are divided by outages, and which of them were complete. */
+/** The kind of time that is averaged: `of` gives its length in a cycle, and `ended` is false if it is censored. */
 interface Times {
-  /** Where a batch has them. */
+  /** The field of `CountedInBatch` that has these times. */
   readonly binned: 'up' | 'cycles'
   readonly of: (cycle: Cycle) => number
   readonly ended: (cycle: Cycle, last: boolean) => boolean
@@ -164,7 +176,10 @@ function cyclesFrom(records: ServiceOrBatch['records'], measured: number, from: 
   return cyclesOf(later, Math.max(measured - from, last === undefined ? 0 : last.start + last.length))
 }
 
-/** No up time ended with an outage that was open at the start, nor with the end of measuring. */
+/**
+ * The total time of the cycles, and the number of up times that an outage ended. That leaves out an outage that was
+ * open at the start, and an up time that the end of measuring cut off.
+ */
 function shareOf(cycles: readonly Cycle[], times: Times): Share {
   let numerator = 0
   let denominator = 0

@@ -1,3 +1,17 @@
+/**
+ * Groups the causes of downtime or of failed requests that differ only by chance, so that a report can show them in one
+ * row. For example, the crashes of three identical replicas form one group, unless one replica clearly causes more
+ * downtime than the others.
+ *
+ * - `classesOf` finds the candidates: faults that the scenario defines alike.
+ * - `exchangeableGroups` splits each class where the amounts differ by more than chance. It is a permutation test with
+ *   Chernoff's bound and Bonferroni's correction, applied repeatedly (Scott & Knott 1974).
+ * - `scriptedAlike` groups faults at fixed times by their description, without a test.
+ *
+ * A cause is an index into `plan.sources`, or a higher number if it has no fault source, as for an operation. A sample
+ * is one observation that the test treats as independent: the amount of each cause in one trial, or in one stretch of
+ * its time.
+ */
 import { groupBy } from '../../../base/numerics/index.js'
 import { type Amounts, exchangeableGroups } from '../../../base/statistics/index.js'
 import type { CausingFault, EqualCauses } from '../../../results/index.js'
@@ -29,21 +43,21 @@ type Source = Plan['sources'][number]
 
 /** The causes of the downtime of service `s`, with equal ones together. */
 export function equalCausesOfDowntime(plan: Plan, s: number, summaries: readonly ServiceSummary[]): EqualCauses[] {
-  const isFew = summaries.length < manyTrials && summaries.every(t => t.records.length === t.outages)
+  const splitsTrials = summaries.length < manyTrials && summaries.every(t => t.records.length === t.outages)
   function* samples(): Generator<Amounts> {
     for (const summary of summaries) {
-      if (isFew) yield* byStretch(summary, Math.ceil(STRETCHES / summaries.length))
+      if (splitsTrials) yield* byStretch(summary, Math.ceil(STRETCHES / summaries.length))
       else if (summary.downtime > 0) yield summary.causes.map(({ cause, downtime }) => [cause, downtime])
     }
   }
   return equalCauses(plan, neededBy(plan.scenario, s), samples())
 }
 
-/** The same from independent samples of its downtime by cause. */
+/** Like `equalCausesOfDowntime`, from independent samples of the downtime by cause. */
 export const equalCausesOfSamples = (plan: Plan, s: number, samples: Iterable<Amounts>): EqualCauses[] =>
   equalCauses(plan, neededBy(plan.scenario, s), samples)
 
-/** The same for the failed requests of workload `w`. */
+/** The causes of the failed requests of workload `w`, with equal ones together. Each trial is a sample. */
 export function equalCausesOfRequests(plan: Plan, w: number, summaries: readonly WorkloadSummary[]): EqualCauses[] {
   const samples = summaries.map(({ charges = [] }): Amounts => charges.map(({ cause, count }) => [cause, count]))
   return equalCauses(plan, askedBy(plan.scenario, plan.scenario.workloads[w].service), samples)
@@ -52,6 +66,7 @@ export function equalCausesOfRequests(plan: Plan, w: number, summaries: readonly
 /** A few trials are too few samples for any test, so they are cut into about this many stretches of time. */
 const STRETCHES = 60
 
+/** Cuts a trial into `count` stretches of equal length. An outage counts wholly in the stretch in which it starts. */
 function byStretch({ records, measured }: ServiceSummary, count: number): Amounts[] {
   const stretches = Array.from({ length: count }, () => new Map<number, number>())
   for (const { start, charges } of records) {
@@ -61,44 +76,44 @@ function byStretch({ records, measured }: ServiceSummary, count: number): Amount
   return stretches.map(stretch => [...stretch])
 }
 
-/** So many samples show any difference that matters. More would only take time and memory. */
+/** The test uses at most this many samples. They show any difference that matters, and more cost time and memory. */
 const MOST_SAMPLES = 5000
 
 function equalCauses(plan: Plan, needed: readonly number[], samples: Iterable<Amounts>): EqualCauses[] {
   const { scenario, sources } = plan
   const occurred = new Set<number>()
-  const tested: Amounts[] = []
+  const testedSamples: Amounts[] = []
   for (const sample of samples) {
     for (const [cause] of sample) occurred.add(cause)
-    if (tested.length < MOST_SAMPLES) tested.push(sample)
+    if (testedSamples.length < MOST_SAMPLES) testedSamples.push(sample)
   }
   if (occurred.size === 0) return []
-  const points = singlePointsOfAny(scenario, needed)
+  const singlePoints = singlePointsOfAny(scenario, needed)
   const providers = soleProviders(scenario, needed[0])
   const hasOccurred = (causes: readonly number[]): boolean => causes.some(cause => occurred.has(cause))
-  const classes = classesOf(plan, needed, occurred, points).filter(hasOccurred)
-  const ofClass = samplesByClass(classes, tested)
+  const classes = classesOf(plan, needed, occurred, singlePoints).filter(hasOccurred)
+  const samplesOfClass = samplesByClass(classes, testedSamples)
   const scripts = scriptedAlike(plan, occurred)
   const scripted = new Set(scripts.flatMap(({ causes }) => causes))
   const groups = classes
-    .flatMap((causes, c) => exchangeableGroups(causes, ofClass[c]))
+    .flatMap((causes, c) => exchangeableGroups(causes, samplesOfClass[c]))
     .filter(([first]) => !scripted.has(first))
-  const others = [...occurred].filter(cause => cause >= sources.length).sort((a, b) => a - b)
+  const causesWithoutSource = [...occurred].filter(cause => cause >= sources.length).sort((a, b) => a - b)
   return [
     ...groups.filter(hasOccurred).map(causes => {
       const equal = causes.map(cause => sources[cause])
       return {
         ids: causes.flatMap(cause => (occurred.has(cause) ? [sources[cause].id] : [])),
-        singlePoint: providers.has(equal[0].id) || equal.some(source => strikesOneOf(plan, source, points)),
+        singlePoint: providers.has(equal[0].id) || equal.some(source => strikesOneOf(plan, source, singlePoints)),
         fault: isOfPart(equal[0]) ? failureOfParts(plan, equal) : namedFault(scenario, plan.nodesOfDomain, equal[0]),
       }
     }),
     ...scripts.map(({ causes, fault }) => ({
       ids: causes.map(cause => sources[cause].id),
-      singlePoint: causes.every(cause => strikesOneOf(plan, sources[cause], points)),
+      singlePoint: causes.every(cause => strikesOneOf(plan, sources[cause], singlePoints)),
       fault,
     })),
-    ...others.map(cause => {
+    ...causesWithoutSource.map(cause => {
       const { id } = causeOfRequest(plan, cause)
       const operation = operationOf(scenario, id)
       return { ids: [id], singlePoint: false, ...(operation && { operation }) }
@@ -122,7 +137,7 @@ function soleProviders({ services }: Plan['scenario'], s: number): Set<string> {
   return new Set([...reached].filter(one => services[one].provider).map(one => providerFaultId(services[one].id)))
 }
 
-/** Fewer faults keep their names. */
+/** Scripted faults share a row only if at least this many are alike. Fewer are listed by name. */
 const MANY_SCRIPTED = 4
 
 /** Faults at given times that have one effect on single nodes of one group, or on one leader. */
@@ -152,7 +167,12 @@ function scriptedAlike(plan: Plan, occurred: ReadonlySet<number>): { causes: num
     }))
 }
 
-/** The faults that concern these services, of the kinds that have occurred. Those that the scenario makes alike are together. */
+/**
+ * The classes of causes that may be equal, for the kinds of faults that occurred. The faults of a class have the same
+ * `kindOf`, and either all or none of them strike a single point of failure. A fault that did not occur is included if
+ * it reaches a needed service, because its amount of zero is evidence too. A fault that does not belong to a node or
+ * domain is a class of its own.
+ */
 function classesOf(
   plan: Plan,
   needed: readonly number[],
@@ -160,9 +180,9 @@ function classesOf(
   points: SinglePoints,
 ): number[][] {
   const { scenario, sources } = plan
-  // Pods move, so their first places do not tell the nodes apart.
+  // Pods move between nodes, so their initial placement must not make a node a single point of failure here.
   const hasNoPods = (s: number): boolean => scenario.services[s].pods === undefined
-  const fixed = needed.every(hasNoPods) ? points : singlePointsOfAny(scenario, needed, hasNoPods)
+  const pointsWithoutPods = needed.every(hasNoPods) ? points : singlePointsOfAny(scenario, needed, hasNoPods)
   const alike = alikeFaults(plan, '', () => {
     const keys = sources.map((source, cause) => (isOfPart(source) ? kindOf(plan, source) : cause))
     const groups = groupBy(sources.keys(), cause => keys[cause])
@@ -174,11 +194,12 @@ function classesOf(
     occurred.has(cause) || sources[cause].services.some(s => isNeeded[s] === 1)
   return [...new Set([...occurred].map(cause => alike[cause] ?? []))]
     .flatMap(causes => [
-      ...groupBy(causes.filter(concerns), cause => strikesOneOf(plan, sources[cause], fixed)).values(),
+      ...groupBy(causes.filter(concerns), cause => strikesOneOf(plan, sources[cause], pointsWithoutPods)).values(),
     ])
     .sort(([a], [b]) => a - b)
 }
 
+/** For each cause, all causes of its kind. Cached, because it depends only on the plan. */
 const alikeFaults = remembered<readonly (readonly number[])[]>()
 
 /** For each class, its amounts in the samples that have any. */
@@ -202,7 +223,10 @@ function samplesByClass(classes: readonly (readonly number[])[], samples: readon
 
 export const isOfPart = ({ node, domain }: Source): boolean => node >= 0 || domain >= 0
 
-/** Equal for the same failure mode, with the same distributions, in one group of nodes or one kind of domains. */
+/**
+ * A key that is equal for the same failure mode, with the same distributions, in one group of nodes or one kind of
+ * domain.
+ */
 export function kindOf({ scenario }: Plan, source: Source): string {
   const { node, domain, effect } = source
   const owner = node >= 0 ? `node ${scenario.nodes[node].group}` : `domain ${scenario.domains[domain].kind}`

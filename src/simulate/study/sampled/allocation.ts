@@ -1,3 +1,11 @@
+/**
+ * Decides how often to simulate each class of changes, by Neyman allocation with unequal costs (Neyman 1934; Cochran,
+ * Sampling Techniques, 1977, section 5.5).
+ *
+ * A class has N changes in all trials and n simulations. One simulation costs c requests, and its excess failures have
+ * the standard deviation σ. The estimate of all excess failures then has the variance Σ (N σ)² / n. The cheapest way to
+ * bring that down to a target V is n = (N σ / √c) Σ (N σ √c) / V, with the sum over all classes.
+ */
 import { sum } from '../../../base/numerics/index.js'
 import type { TransientClass } from './classes.js'
 import type { ServiceTraffic } from './measures-of-traffic.js'
@@ -61,7 +69,9 @@ export class SampledClass {
   }
 
   /**
-   * The mean excess, and the variance of a single one. The variance is at least that of counts with one more failure.
+   * The mean and the sample variance of the excess failures of one simulation. A few simulations can agree by chance,
+   * so the variance is at least (failures + 1) / n: that of a Poisson count, had the n simulations seen one more
+   * failure.
    */
   moments(part: number): { readonly mean: number; readonly variance: number } {
     const values = this.excess(part)
@@ -80,24 +90,23 @@ export class SampledClass {
 
 const SECOND = 1e6
 
-/** Number of first simulations of a class. A variance needs two. */
+/** The number of pilot simulations, which give the first estimate of σ. A variance needs at least two. */
 export const pilots = ({ count }: TransientClass): number => (count >= 3 ? 3 : 2)
 /**
- * Maximum number of simulations. For a change that occurred once in all trials, the variance between trials dominates
- * its own.
+ * The maximum number of simulations of a class. It is low for a rare change, because the variance between trials then
+ * dominates that of the simulations.
  */
 const mostOf = ({ count }: TransientClass): number => Math.min(512, 8 + 4 * count)
 
-/** The required precision of the sum over all classes: the variance of all failures together, by part. */
+/** The target V for one workload. `part` is its index among the workloads that call the service. */
 export interface PrecisionTarget {
   readonly part: number
   readonly variance: number
 }
 
 /**
- * The number of simulations for each class. For a given variance of the sum, the cheapest numbers are proportional to N
- * σ / √cost (Neyman 1934; Cochran, Sampling Techniques, 1977, section 5.5). They at most double at a time, because a
- * few simulations say little about σ. Empty if the precision is reached.
+ * The new number of simulations for each class that needs more. A number at most doubles in one call, because a few
+ * simulations say little about σ. Empty if all targets are met, or if the classes that need more are at their maximum.
  */
 export function allocate(
   classes: readonly SampledClass[],
@@ -105,13 +114,13 @@ export function allocate(
 ): Map<SampledClass, number> {
   const wanted = new Map<SampledClass, number>()
   for (const { part, variance: target } of targets) {
-    const spreads = classes.map(c => c.of.count * Math.sqrt(c.moments(part).variance))
-    const variance = sum(classes.map((c, i) => (spreads[i] * spreads[i]) / c.outcomes.length))
+    const weightedDeviations = classes.map(c => c.of.count * Math.sqrt(c.moments(part).variance))
+    const variance = sum(classes.map((c, i) => (weightedDeviations[i] * weightedDeviations[i]) / c.outcomes.length))
     if (variance <= target) continue
-    const roots = classes.map(c => Math.sqrt(c.cost))
-    const scale = sum(spreads.map((spread, i) => spread * roots[i])) / target
+    const costRoots = classes.map(c => Math.sqrt(c.cost))
+    const scale = sum(weightedDeviations.map((deviation, i) => deviation * costRoots[i])) / target
     for (const [i, c] of classes.entries()) {
-      const ideal = Math.ceil((spreads[i] / roots[i]) * scale)
+      const ideal = Math.ceil((weightedDeviations[i] / costRoots[i]) * scale)
       const n = Math.min(ideal, 2 * c.outcomes.length, mostOf(c.of))
       if (n > Math.max(c.outcomes.length, wanted.get(c) ?? 0)) wanted.set(c, n)
     }

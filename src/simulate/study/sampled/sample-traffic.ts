@@ -133,7 +133,11 @@ async function extend(
   }
 }
 
-/** Changes may contribute half of the requested half-width, or of the smallest relevant one. */
+/**
+ * The variance that changes may add to the failures of each workload. The requested half-width is `precision` times the
+ * expected failures of all trials, or `floor` times their requests if that is more. Changes may use half of it, and a
+ * 95 % half-width h corresponds to the variance (h / 1.96)².
+ */
 function targetsOf(
   { scenario }: BaseScenario,
   service: ServiceTraffic,
@@ -150,7 +154,7 @@ function targetsOf(
     for (const c of classes) failed += c.of.count * c.moments(part).mean
     let requests = 0
     service.load.walk(0, scenario.horizon, (rates, from, to) => (requests += (rates[part] * (to - from)) / 1e6))
-    const half = Math.max(precision * failed, floor * requests * settled.length) / 2
-    return { part, variance: (half / 1.96) * (half / 1.96) }
+    const halfWidth = Math.max(precision * failed, floor * requests * settled.length) / 2
+    return { part, variance: (halfWidth / 1.96) * (halfWidth / 1.96) }
   })
 }

@@ -1,3 +1,8 @@
+/**
+ * Measures the steady state of one service in one configuration under a constant load. After a warm-up, the share of
+ * failed requests and its variance are estimated by batch means (`batch-means.ts`). The run stops when the 95 %
+ * half-width is small enough and neighbouring batches show no correlation, or at its limit of requests.
+ */
 import { emptyHistogram, type Histogram, mergeHistogram } from '../../../base/statistics/index.js'
 import type { SampledTraffic, Scenario, Workload } from '../../../scenario/index.js'
 import { compile, LoadProfile, type Rates, startWorld, timingOf, type World } from '../../cluster/index.js'
@@ -48,7 +53,7 @@ export interface PartMeasure {
   readonly share: number
   readonly variance: number
   readonly dof: number
-  /** Variance of failures in a batch divided by that of independent requests; at least 1. */
+  /** The design effect: the variance of the share over p (1 - p) / n, that of n independent requests. At least 1. */
   readonly dispersion: number
   /** Requests under way: mean and standard deviation. */
   readonly open: number
@@ -71,11 +76,11 @@ export function measureSettled(base: BaseScenario, seed: string, task: SettledTa
   const { scenario } = base
   const { most = sampling(scenario).requests } = task
   const timing = timingOf(scenario, s)
-  const all = rates.reduce((sum, rate) => sum + rate, 0)
-  const some = Math.ceil((leastInBatch / all) * SECOND)
-  const batch = Math.max(Math.ceil(timing.quiet / 16), some)
-  const from = timing.detect + Math.max(timing.traffic, some)
-  const horizon = from + batch * (mostBatches + Math.ceil((most * SECOND) / (all * batch)))
+  const totalRate = rates.reduce((sum, rate) => sum + rate, 0)
+  const timeForLeastBatch = Math.ceil((leastInBatch / totalRate) * SECOND)
+  const batch = Math.max(Math.ceil(timing.quiet / 16), timeForLeastBatch)
+  const from = timing.detect + Math.max(timing.traffic, timeForLeastBatch)
+  const horizon = from + batch * (mostBatches + Math.ceil((most * SECOND) / (totalRate * batch)))
   const workloads = new LoadProfile(scenario, s).workloads.map((w, i) =>
     stationary(scenario.workloads[w], rates[i], timing.detect),
   )
@@ -196,14 +201,14 @@ class Counts {
   part(): PartMeasure {
     const { share, variance, dof, requests } = this.batches.share()
     const open = this.#count > 0 ? this.#open / this.#count : 0
-    const plain = (share * (1 - share)) / Math.max(1, requests)
+    const binomialVariance = (share * (1 - share)) / Math.max(1, requests)
     return {
       summary: this.#blend.summary(this.#requests),
       sections: this.#sections,
       share,
       variance,
       dof,
-      dispersion: plain > 0 ? Math.max(1, variance / plain) : 1,
+      dispersion: binomialVariance > 0 ? Math.max(1, variance / binomialVariance) : 1,
       open,
       openDeviation: this.#count > 1 ? Math.sqrt(Math.max(0, this.#openSquares / this.#count - open * open)) : 0,
     }

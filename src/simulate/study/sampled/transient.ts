@@ -111,7 +111,7 @@ export function simulateTransient(base: BaseScenario, seed: string, task: Transi
   return { ...outcome, stuck: !outcome.back && looks >= enoughLooks && length < owned, hadPanic: hasPanicked(world) }
 }
 
-/** Number of successive deviations that cannot be chance. Each alone is beyond three standard deviations. */
+/** After this many checks in a row have found the service not back to normal, chance is ruled out as the reason. */
 const enoughLooks = 4
 
 /** A world with the counts of each part of its time. */
@@ -146,7 +146,10 @@ class TransientRun {
   }
 
   /**
-   * Whether the last part was normal: within three standard deviations for failures, and four for requests under way.
+   * Whether the service behaved in the last stretch as it does when settled. With the settled share p and design effect
+   * d, n requests have n p failures on average, with the variance n p (1 - p) d. The failures must lie within three
+   * standard deviations of that mean, and the requests under way at most four above theirs. The added 1 and 3 leave
+   * room for small counts, whose measured variance may be zero.
    */
   back(now: number): boolean {
     const usual = this.#usualAt(now)
@@ -155,8 +158,8 @@ class TransientRun {
     return this.#world.state.workloads.every(({ open }, w) => {
       const { share, dispersion, open: mean, openDeviation } = usual.parts[w]
       const { requests, failed } = last.parts[w]
-      const spread = Math.sqrt(requests * share * (1 - share) * dispersion + 1)
-      return Math.abs(failed - requests * share) <= 3 * spread && open <= mean + 4 * openDeviation + 3
+      const failureDeviation = Math.sqrt(requests * share * (1 - share) * dispersion + 1)
+      return Math.abs(failed - requests * share) <= 3 * failureDeviation && open <= mean + 4 * openDeviation + 3
     })
   }
 

@@ -1,3 +1,15 @@
+/**
+ * Scales the sample of requests up to the trials, as a stratified estimate. The failed requests are Σ W p + Σ N x:
+ *
+ * - The first sum is over settled configurations, each under one load. p is the measured share of requests that fail,
+ *   and W the expected number of requests in the time spent there.
+ * - The second sum is over classes of changes. N is the number of changes in a class, and x the mean number of failures
+ *   in its simulations.
+ *
+ * The simulation of a change runs on into the settled time after it. That time is subtracted from W, so that it does
+ * not count twice. In this file, `place` is an index into `sample.services`, and `part` an index into the workloads
+ * that call that service.
+ */
 import { sum } from '../../../base/numerics/index.js'
 import type { Histogram } from '../../../base/statistics/index.js'
 import type { TrialSummary, WorkloadSummary } from '../../tallies/index.js'
@@ -20,9 +32,11 @@ export interface SampleSpread {
   readonly failedSettled: number
   readonly failedChanges: number
   /**
-   * The largest weight of a failure in configurations and classes without observed failures. With k parts whose counts
-   * are zero, the sum of their means is less than -ln α with confidence 1 - α, because all counts are zero with
-   * probability exp(-sum). So these parts contribute at most -ln α times the largest weight.
+   * The largest weight among the configurations and classes in which no simulated request failed. A weight is the
+   * number of failures in the trials that one simulated failure would stand for.
+   *
+   * Poisson counts whose means add up to m are all zero with probability exp(-m), so m < -ln α with confidence 1 - α.
+   * Together these configurations and classes therefore hide at most -ln α times the largest weight.
    */
   readonly unseen: number
 }
@@ -38,11 +52,11 @@ export function weighTrials(
     const workloads: WorkloadSummary[] = [...trial.workloads]
     for (const [place, service] of sample.services.entries()) {
       const times = timesLeft(sample, settledMeans, trial.trial, sample.settled[t][place], place)
-      const own = sample.classes.filter(c => c.traffic === service && c.of.counts.has(trial.trial))
+      const classes = sample.classes.filter(c => c.traffic === service && c.of.counts.has(trial.trial))
       for (const [part, w] of service.load.workloads.entries()) {
         const blend = new WeightedTally()
         for (const [measure, time] of times) blend.add(measure.parts[part].summary, weightOf(measure, part, time))
-        for (const c of own) {
+        for (const c of classes) {
           const weight = (c.of.counts.get(trial.trial) ?? 0) / c.outcomes.length
           for (const outcome of c.outcomes) blend.add(outcome.parts[part], weight)
         }
@@ -60,7 +74,7 @@ function requestsIn(load: TrafficSample['services'][number]['load'], part: numbe
   return requests
 }
 
-/** The factor by which counts are multiplied to represent `time`. */
+/** The number of requests in `time` that one simulated request stands for. */
 function weightOf(measure: SettledMeasure, part: number, time: number): number {
   const { requests } = measure.parts[part].summary
   return requests > 0 ? (measure.rates[part] * time) / SECOND / requests : 0
@@ -112,12 +126,12 @@ function settledTimes(sample: TrafficSample, place: number): Map<SettledMeasure,
  */
 export function latencySections(sample: TrafficSample, place: number, part: number): Histogram[] {
   const left = settledTimes(sample, place)
-  const own = sample.classes.filter(c => c.traffic === sample.services[place])
+  const classes = sample.classes.filter(c => c.traffic === sample.services[place])
   return Array.from({ length: sections }, (_, s) => {
     const weighted = new WeightedHistogram()
     for (const [measure, time] of left)
       weighted.add(measure.parts[part].sections[s], weightOf(measure, part, time) * sections)
-    for (const { of, outcomes } of own) {
+    for (const { of, outcomes } of classes) {
       // With few simulations all sections share them.
       const some = outcomes.length < sections ? outcomes : outcomes.filter((_, i) => i % sections === s)
       for (const outcome of some) weighted.add(outcome.parts[part].latency, of.count / some.length)
@@ -127,12 +141,14 @@ export function latencySections(sample: TrafficSample, place: number, part: numb
 }
 
 /**
- * The delta method. All failures are a sum of W p over settled configurations and of N x over classes of changes. Their
- * estimates come from independent streams, so the variance is the sum of W² Var p and N² Var x.
+ * The variance that the sample adds to the failures of all trials: Σ W² Var p + Σ N² s² / n. The terms add up because
+ * their simulations use independent random streams. Var p comes from batch means. s² is the variance of the excess
+ * failures among the n simulations of a class (`SampledClass.moments`). It is that of the excess, because the settled
+ * time in a simulation is subtracted from W.
  */
 export function spreadOfSample(sample: TrafficSample, place: number, part: number): SampleSpread {
   const service = sample.services[place]
-  const own = sample.classes.filter(c => c.traffic === service)
+  const classes = sample.classes.filter(c => c.traffic === service)
   const left = settledTimes(sample, place)
   const terms: { readonly variance: number; readonly dof: number }[] = []
   let failedSettled = 0
@@ -146,7 +162,7 @@ export function spreadOfSample(sample: TrafficSample, place: number, part: numbe
   }
   const settled = sum(terms.map(term => term.variance))
   let failedChanges = 0
-  for (const c of own) {
+  for (const c of classes) {
     const { variance } = c.moments(part)
     const n = c.outcomes.length
     const failed = sum(c.outcomes.map(outcome => outcome.parts[part].failed))
@@ -154,9 +170,9 @@ export function spreadOfSample(sample: TrafficSample, place: number, part: numbe
     if (failed > 0) terms.push({ variance: (c.of.count * c.of.count * variance) / n, dof: Math.max(1, n - 1) })
     else unseen = Math.max(unseen, c.of.count / n)
   }
-  const all = sum(terms.map(term => term.variance))
-  // The degrees of freedom of a sum of variances, after Welch and Satterthwaite.
-  const rests = sum(terms.map(term => (term.variance * term.variance) / Math.max(1, term.dof)))
-  const dof = rests > 0 ? (all * all) / rests : 1
-  return { settled, changes: all - settled, dof, failedSettled, failedChanges, unseen }
+  const totalVariance = sum(terms.map(term => term.variance))
+  // Welch–Satterthwaite: a sum of variances v with ν degrees of freedom each has (Σ v)² / Σ (v² / ν) of them.
+  const welchDenominator = sum(terms.map(term => (term.variance * term.variance) / Math.max(1, term.dof)))
+  const dof = welchDenominator > 0 ? (totalVariance * totalVariance) / welchDenominator : 1
+  return { settled, changes: totalVariance - settled, dof, failedSettled, failedChanges, unseen }
 }

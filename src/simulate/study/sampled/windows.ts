@@ -1,4 +1,8 @@
-/** Results of trials whose requests arrived in windows. Each trial has drawn its own, so the trials are independent. */
+/**
+ * Results of trials whose requests were simulated only in windows of time. Each trial draws its own windows, so the
+ * trials are independent, and the variance between them already contains the sampling error. This file adds what that
+ * variance cannot show: the sampling error of a single trial, and a Poisson bound on failures that no window saw.
+ */
 import { log, sum } from '../../../base/numerics/index.js'
 import { logInterval } from '../../../base/statistics/index.js'
 import { grouped } from '../../../base/units/index.js'
@@ -10,15 +14,21 @@ import type { SampleSummary, TrialSummary, WorkloadSummary } from '../../tallies
 const ROUGH = 4
 
 /**
- * Failed requests that the samples may have missed in all trials together: the Poisson bound for no failure, at the
- * largest weight, and the outages without any simulated request.
+ * An upper bound on the failed requests that the windows of all trials together have missed. A Poisson count of zero
+ * has a mean below -ln α, with α = (1 - level) / 2, which gives 3.7 at 95 %. Each of these failures stands for the
+ * largest weight of a simulated request in a trial, averaged over the trials. Requests in kinds of outages for which no
+ * request was simulated all count as failed.
  */
 export function unseenFailures(samples: readonly SampleSummary[], level: number): number {
   const weight = sum(samples.map(sample => sample.weight)) / samples.length
   return -log((1 - level) / 2) * weight + sum(samples.map(({ unknown }) => unknown))
 }
 
-/** The variance between trials contains that of their windows. A single trial needs the variance that it reports. */
+/**
+ * Widens `seen`, the interval of the failed share, by the failures that no window saw. For a single trial it also
+ * covers the t interval on the log scale from the variance that the trial reports: Var ln F ≈ Var F / F² for F failures
+ * (delta method).
+ */
 export function withErrorOfWindows(
   seen: Estimate,
   counts: readonly Pick<WorkloadSummary, 'requests' | 'failed'>[],
@@ -26,16 +36,16 @@ export function withErrorOfWindows(
 ): Estimate {
   const { value, level } = seen
   const failed = sum(counts.map(count => count.failed))
-  const own =
+  const withinTrial =
     samples.length === 1 && failed > 0
       ? logInterval(value, { variance: samples[0].variance / (failed * failed), dof: ROUGH }, level, '')
       : seen
-  const beyond = unseenFailures(samples, level) / sum(counts.map(count => count.requests))
+  const unseenShare = unseenFailures(samples, level) / sum(counts.map(count => count.requests))
   const method = `sampled, ${sum(samples.map(sample => sample.simulated))} requests simulated: ${seen.method}; a Poisson bound for failures that no window saw`
   return {
     ...seen,
-    low: Math.min(seen.low, own.low),
-    high: Math.min(1, Math.max(seen.high, own.high) + beyond),
+    low: Math.min(seen.low, withinTrial.low),
+    high: Math.min(1, Math.max(seen.high, withinTrial.high) + unseenShare),
     method,
   }
 }

@@ -1,4 +1,14 @@
-/** From the share of requests that fail in a settled configuration to the chance that a minute is bad. */
+/**
+ * Computes the chance of a bad minute from the share p of requests that fail in a settled configuration. A minute is
+ * bad if it has requests and at least the share e (`errorShare`) of them fail.
+ *
+ * - With n requests at equal intervals, the failures are binomial. The chance of at least k = ⌈e n⌉ is the regularised
+ *   incomplete beta function I(p; k, n - k + 1). A fractional mean mixes the two nearest values of n.
+ * - With Poisson arrivals of mean m, the failed requests F and the answered requests A are independent Poisson counts
+ *   with the means m p and m (1 - p). The chance is the sum of P(F = f) P(A ≤ f / e - f) over f ≥ 1.
+ *
+ * If failures come in bursts, a minute counts as fewer independent requests: m divided by the design effect (`burst`).
+ */
 import {
   betaI,
   exp,
@@ -51,23 +61,25 @@ export function chanceOfBadMinute({ mean, isRegular }: MinuteLoad, p: number, er
   if (p === 0 || mean === 0) return 0
   const limit = errorShare * ROUNDING
   if (isRegular) {
-    const tail = (n: number): number => {
-      const least = Math.ceil(limit * n)
-      return n === 0 ? 0 : p === 1 ? 1 : betaI(least, n - least + 1, p)
+    const binomialTail = (n: number): number => {
+      const fewestFailures = Math.ceil(limit * n)
+      return n === 0 ? 0 : p === 1 ? 1 : betaI(fewestFailures, n - fewestFailures + 1, p)
     }
-    const few = Math.floor(mean)
-    return (few + 1 - mean) * tail(few) + (mean - few) * tail(few + 1)
+    const floorOfMean = Math.floor(mean)
+    return (floorOfMean + 1 - mean) * binomialTail(floorOfMean) + (mean - floorOfMean) * binomialTail(floorOfMean + 1)
   }
   if (p === 1) return 1 - exp(-mean)
-  // Failed and answered requests are independent Poisson counts.
+  // The minute is bad if F (1 - e) - A e ≥ 0. That difference has the mean m (p - e) and the standard deviation
+  // `deviation`, so the answer is 0 or 1 if its mean is far from zero.
   const [failing, answered] = [mean * p, mean * (1 - p)]
   const deviation = Math.sqrt(failing * (1 - limit) * (1 - limit) + answered * limit * limit)
   if (Math.abs(mean * (p - limit)) > REACH * (deviation + REACH)) return p > limit ? 1 : 0
   const reach = REACH * (Math.sqrt(failing) + 3)
   let chance = 0
   for (let failed = Math.max(1, Math.ceil(failing - reach)); failed <= failing + reach; failed++) {
-    const exactly = exp(failed * log(failing) - failing - logGamma(failed + 1))
-    chance += exactly * gammaQ(Math.floor(failed / limit) - failed + 1, answered)
+    const poissonMass = exp(failed * log(failing) - failing - logGamma(failed + 1))
+    // For a Poisson count A, P(A ≤ k) is the regularised upper incomplete gamma function Q(k + 1, mean of A).
+    chance += poissonMass * gammaQ(Math.floor(failed / limit) - failed + 1, answered)
   }
   return Math.min(1, chance)
 }
@@ -75,6 +87,7 @@ export function chanceOfBadMinute({ mean, isRegular }: MinuteLoad, p: number, er
 /** Independence is given up only on strong evidence, because the bounds without it are wide. */
 const EVIDENCE = 0.999
 
+/** The share, or one end of its interval: the wider of the Clopper–Pearson end and the t end from batch means. */
 function shareAt({ requests, failed, share, variance, dof }: SettledShare, end: End, level: number): number {
   if (end === 'value') return share
   if (requests === 0) return end === 'low' ? 0 : 1
@@ -85,16 +98,24 @@ function shareAt({ requests, failed, share, variance, dof }: SettledShare, end: 
     : Math.min(1, Math.max(exact.high, share + half))
 }
 
-/** How much more batches vary than independent failures do; 1 unless a chi-square test shows that they do. */
+/**
+ * The design effect: the variance of the share over p (1 - p) / n, that of n independent requests. It is 1 unless a
+ * one-sided chi-square test rejects independence. Twice the gamma quantile of shape dof / 2 is the chi-square quantile.
+ */
 function burstOf({ failed, requests, share, variance, dof }: SettledShare): number {
-  const independent = (Math.min(failed, requests - failed) + 1) / (requests * requests)
-  const isBursty = variance > (independent * 2 * inverseGammaP(dof / 2, EVIDENCE)) / dof && share > 0 && share < 1
+  const independentVariance = (Math.min(failed, requests - failed) + 1) / (requests * requests)
+  const isBursty =
+    variance > (independentVariance * 2 * inverseGammaP(dof / 2, EVIDENCE)) / dof && share > 0 && share < 1
   return isBursty ? (variance * requests) / (share * (1 - share)) : 1
 }
 
 /**
- * Independent failures make the chance of a bad minute a binomial tail. Bursts count as fewer requests, and since their
- * sizes are unknown, the ends are Cantelli's bounds. The minutes that were simulated overrule what contradicts them.
+ * The chance of a bad minute for each of `errorShares`, as an estimate or as one end of its interval.
+ *
+ * The sizes of bursts are unknown, so with bursts the ends are widened to Cantelli's inequality: a share with the
+ * variance v exceeds its mean by d or more with a chance of at most v / (v + d²), and the same holds below the mean.
+ * That widening stops at the Clopper–Pearson interval of the bad minutes that were simulated. If those minutes
+ * contradict the computed chance at the level `EVIDENCE`, their share and interval replace it.
  */
 export function chancesOf(
   part: SettledShare,
@@ -108,16 +129,17 @@ export function chancesOf(
   const bursts = { ...load, mean: Math.max(Math.min(1, load.mean), load.mean / burst) }
   const bad = errorShares.map((errorShare, k) => {
     const { all = 0, bad: counts = [] } = part.minutes ?? {}
-    const seen = (at: number) => (all === 0 ? { value: 0, low: 0, high: 1 } : clopperPearson(counts[k], all, at))
-    const [expected, possible] = [chanceOfBadMinute(bursts, part.share, errorShare), seen(EVIDENCE)]
-    if (expected < possible.low || expected > possible.high) return end === 'value' ? possible.value : seen(level)[end]
+    const observedAt = (at: number) => (all === 0 ? { value: 0, low: 0, high: 1 } : clopperPearson(counts[k], all, at))
+    const [expected, possible] = [chanceOfBadMinute(bursts, part.share, errorShare), observedAt(EVIDENCE)]
+    if (expected < possible.low || expected > possible.high)
+      return end === 'value' ? possible.value : observedAt(level)[end]
     const chance = chanceOfBadMinute(bursts, share, errorShare)
     if (burst === 1 || end === 'value') return chance
     const variance = (share * (1 - share)) / bursts.mean
-    const beyond = variance / (variance + (share - errorShare) * (share - errorShare))
+    const cantelliBound = variance / (variance + (share - errorShare) * (share - errorShare))
     return end === 'high'
-      ? Math.max(chance, Math.min(seen(level).high, share < errorShare ? beyond : 1))
-      : Math.min(chance, Math.max(seen(level).low, share > errorShare ? 1 - beyond : 0))
+      ? Math.max(chance, Math.min(observedAt(level).high, share < errorShare ? cantelliBound : 1))
+      : Math.min(chance, Math.max(observedAt(level).low, share > errorShare ? 1 - cantelliBound : 0))
   })
   return { share, burst, bad }
 }
@@ -125,7 +147,9 @@ export function chancesOf(
 /** From this mean on a binomial count is taken as normal. */
 const NORMAL = 100
 
-/** The quantile `u` of a binomial count. So a higher `p` never draws fewer. */
+/**
+ * The `u`-quantile of a binomial count. Drawing by inversion means that, for one `u`, a higher `p` never draws fewer.
+ */
 export function binomialAt(n: number, p: number, u: number): number {
   if (p > 0.5) return n - binomialAt(n, 1 - p, 1 - u)
   if (n === 0 || p === 0) return 0
@@ -138,7 +162,7 @@ export function binomialAt(n: number, p: number, u: number): number {
   return count
 }
 
-/** A binomial count of this many draws is a Poisson count. */
+/** With this many draws, a binomial count is practically a Poisson count of the same mean. */
 const COUNTLESS = Number.MAX_SAFE_INTEGER
 
 /** The quantile `u` of the number of requests. */

@@ -62,7 +62,10 @@ export class DrawnTrial {
     this.#settled = tally.counts.total.map(() => new Map())
   }
 
-  /** Continues in a settled configuration until a time. It always takes four draws, so that later ones keep their use. */
+  /**
+   * Continues in a settled configuration until a time. It always takes four random numbers, so that later numbers serve
+   * the same purpose in every variant of the trial (common random numbers).
+   */
   settle(conditions: Conditions, until: number): void {
     const to = Math.max(this.at, Math.min(until, this.#horizon))
     this.#drawPart(conditions, Math.min(to, Math.ceil(this.at / MINUTE) * MINUTE))
@@ -149,6 +152,8 @@ export class DrawnTrial {
     for (const [k, one] of counts.minutes.entries()) {
       const count = binomialAt(whole, bad[k], u)
       one.bad[w] += count
+      // A bad minute starts a new run if the minute before it was good, which has the chance 1 - bad[k]. Where the
+      // share itself reaches the threshold, `#addMinutes` has already counted the run.
       if (share < one.errorShare) one.runs += Math.ceil(count * (1 - bad[k]))
     }
   }

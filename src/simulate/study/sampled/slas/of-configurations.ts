@@ -14,7 +14,7 @@ const SIMULATIONS = 512
 /** They may take this multiple of the requests of one configuration. */
 const BUDGET = 2
 
-/** The simulations that each class needs: in proportion to its changes, and at most one of each. */
+/** The simulations that each class needs, in proportion to its number of changes, and at most one for each change. */
 export function simulationsForMonths(
   { scenario, plan }: BaseScenario,
   all: readonly SampledClass[],

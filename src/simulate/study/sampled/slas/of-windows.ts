@@ -46,7 +46,11 @@ export function sampleOfWindows(plan: Plan, trials: readonly TrialSummary[], w: 
   }
 }
 
-/** Windows are the batches. Without a request the share is unknown, and guessed from whether a service is down. */
+/**
+ * The failed share p of one stratum over all trials, as a ratio estimate with a jackknife variance over windows. A
+ * window with f failures among n requests has the influence (f - p n) / N, where N counts the requests of all windows.
+ * Without any request, the share is taken as 1 during an outage and 0 otherwise.
+ */
 function pooledShare(strata: SampledPath['strata']): SettledShare {
   const records = strata.flatMap(({ steady }) => steady ?? [])
   const [totals, failures] = [records.flatMap(one => one.total), records.flatMap(one => one.failed)]

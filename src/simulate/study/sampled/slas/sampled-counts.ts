@@ -1,3 +1,16 @@
+/**
+ * Draws the monthly requests and bad minutes of each trial from the sample of traffic, and widens the intervals of
+ * figures that are computed from them. On each side of an estimate, these errors are treated as independent, and
+ * combined as the root of the sum of their squares:
+ *
+ * - The error between trials, which is the given interval.
+ * - The error of the settled shares: how far the figure moves when all of them are at that end of their intervals.
+ * - The error of the simulated changes, by the bootstrap: Student's t times the root mean square of how far the figure
+ *   moves when their records are resampled.
+ * - On the upper side only, harmful changes that no simulation showed. A Poisson count of zero has a mean below -ln α,
+ *   with α = (1 - level) / 2. That is multiplied by the largest number of unsimulated changes per record in any pool,
+ *   and by the effect of one such change.
+ */
 import { log, studentQuantile, sum } from '../../../../base/numerics/index.js'
 import { SeedTree, type Stream } from '../../../../base/random/index.js'
 import type { Estimate } from '../../../../results/index.js'
@@ -58,40 +71,45 @@ export class SampledCounts {
   }
 
   /**
-   * Adds the error of the sample to the interval of a figure, which must grow with the failures. Settled shares move to
-   * the ends of their intervals all at once. The records of changes are resampled (bootstrap).
+   * Adds the error of the sample to `seen`, the interval of a figure between trials. The figure must grow with the
+   * failures.
    *
-   * @param ofOne what one change adds to the figure if it does harm, although none of its simulations did
+   * @param ofOne what one harmful change adds to the figure
    */
   widened(seen: Estimate, figure: (all: readonly WindowCounts[]) => number, ofOne: number): Estimate {
     const { value, level } = seen
     const [low, high] = (['low', 'high'] as const).map(end => figure(this.#draw(end, level, 0)))
-    const others = this.#sample.pools.reduce(
+    const unsimulatedPerRecord = this.#sample.pools.reduce(
       (most, { changes, records }) => Math.max(most, changes / records.length - 1),
       0,
     )
-    const moves = Array.from(
-      { length: others > 0 ? RESAMPLES : 0 },
+    const bootstrapDeviations = Array.from(
+      { length: unsimulatedPerRecord > 0 ? RESAMPLES : 0 },
       (_, r) => figure(this.#draw('value', 0, r + 1)) - value,
     )
-    const ofChanges = studentQuantile((1 + level) / 2, RESAMPLES) * Math.sqrt(sum(moves.map(x => x * x)) / RESAMPLES)
-    const unseen = -log((1 - level) / 2) * others * ofOne
-    const together = (...errors: number[]): number => Math.sqrt(sum(errors.map(x => (x > 0 ? x * x : 0))))
+    const bootstrapHalfWidth =
+      studentQuantile((1 + level) / 2, RESAMPLES) * Math.sqrt(sum(bootstrapDeviations.map(x => x * x)) / RESAMPLES)
+    const unseen = -log((1 - level) / 2) * unsimulatedPerRecord * ofOne
+    const rootSumOfSquares = (...errors: number[]): number => Math.sqrt(sum(errors.map(x => (x > 0 ? x * x : 0))))
     return {
       ...seen,
-      low: Math.max(0, value - together(value - seen.low, value - low, ofChanges)),
-      high: Math.min(1, value + together(seen.high - value, high - value, ofChanges, unseen)),
+      low: Math.max(0, value - rootSumOfSquares(value - seen.low, value - low, bootstrapHalfWidth)),
+      high: Math.min(1, value + rootSumOfSquares(seen.high - value, high - value, bootstrapHalfWidth, unseen)),
       method: `${seen.method}; drawn from sampled requests, with the error of their sample`,
     }
   }
 
-  /** All versions share their random draws, so that they differ only by the sample. */
+  /**
+   * The counts of all trials, with the settled shares at `end`. A `resample` of 0 uses the original records. All
+   * variants use the same random numbers for a trial, so that they differ only by the sample.
+   */
   #draw(end: End, level: number, resample: number): WindowCounts[] {
     const key = `${end} ${level} ${resample}`
     if (!this.#drawn.has(key)) {
       const conditionsOf = this.#conditions(end, level)
       const stream = this.#stream('resample', resample)
-      // One draw fewer gives the mean of a resample the variance of the sample's.
+      // The plain bootstrap understates the variance of a mean by (n - 1) / n. Drawing n - 1 of the n records corrects
+      // that.
       const resampled = (all: readonly ChangeRecord[]): readonly ChangeRecord[] =>
         resample === 0 || all.length < 2 ? all : all.slice(1).map(() => all[stream.below(all.length)])
       const donors = new Map(this.#sample.pools.map(pool => [pool, resampled(pool.records)]))
