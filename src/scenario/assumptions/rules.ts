@@ -161,7 +161,10 @@ export const changedVoters: BreachFinder = {
   find: scenario => orders(scenario, 'members').map(found => ({ ...found, reason: `${found.of} changes the voters` })),
 }
 
-/** Every fault asks for them. */
+/**
+ * The nodes inside each domain. Cached, because rules need them once for each fault, and finding them takes a pass over
+ * all nodes.
+ */
 const knownNodes = new WeakMap<Scenario, number[][]>()
 
 function nodesOfDomains(scenario: Scenario): number[][] {

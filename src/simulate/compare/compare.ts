@@ -1,3 +1,10 @@
+/**
+ * Runs a comparison: a fixed number of trials, or batches of trials with a look after each, until the question is
+ * settled. `ranking.ts` has the rules of selection.
+ *
+ * If all trials of a variant use the same sample of requests, the spread between trials lacks the error of that sample.
+ * `samplingError` gives it as a half-width, which is added to the interval of each difference.
+ */
 import { sum } from '../../base/numerics/index.js'
 import { FIRST_LOOK, nextLook } from '../../base/statistics/decisions/index.js'
 import {
@@ -84,7 +91,11 @@ export async function compare(design: ComparisonDesign, execution: CompareExecut
   }
 }
 
-/** A quantile of all requests is a higher one of the answers. How much higher is as uncertain as the failed share. */
+/**
+ * The interval of a quantile of all requests, from intervals of the answered ones. If a share f of the requests fails,
+ * the quantile p of all is the quantile p / (1 - f) of the answers. For example, with 0.5% failed, p99 is about p99.5
+ * of the answers. The ends of the interval use the ends of the interval of f.
+ */
 function amongAll(latency: Measure, seen: (measure: Measure) => Estimate | null): Estimate | null {
   const failed = seen(failuresOf(latency.subject))
   if (failed === null) return null
@@ -96,12 +107,13 @@ function amongAll(latency: Measure, seen: (measure: Measure) => Estimate | null)
   return value === null ? low : { ...value, low: (low ?? value).low, high: (high ?? value).high }
 }
 
-/** A mean is the mean of its quantiles, which these stand for. */
+/** A mean is the integral of the quantile function. The midpoint rule approximates it by these 20 quantiles. */
 const QUANTILES = Array.from({ length: 20 }, (_, i) => (i + 0.5) / 20)
 
 const halfWidthOf = (found: Estimate | null): number =>
   found === null ? 0 : Math.max(found.high - found.value, found.value - found.low)
 
+/** The half-width that sampling adds to a measure. For the mean latency it is the mean half-width of its quantiles. */
 function samplingError(measure: Measure, seen: (measure: Measure) => Estimate | null): number {
   if (countsFailed(measure.metric)) return halfWidthOf(amongAll(measure, seen))
   if (!isAbout(measure.metric, 'latency')) return halfWidthOf(seen(measure))
@@ -111,9 +123,9 @@ function samplingError(measure: Measure, seen: (measure: Measure) => Estimate | 
 /** Whether the figure of a variant is rough, and `most` trials would change that. */
 function needsPrecision({ runs, by }: ComparisonDesign, v: number, most: number): boolean {
   const evidence = runs[v].evidence(by)
-  const excess = roughnessOf(evidence)
-  // The width of an interval falls with the root of the trials.
-  return excess > 1 && evidence.trials * excess * excess <= most
+  const roughness = roughnessOf(evidence)
+  // The width of an interval falls with the square root of the trials, so the trials must grow by `roughness` squared.
+  return roughness > 1 && evidence.trials * roughness * roughness <= most
 }
 
 class ComparisonRunner {
@@ -187,8 +199,9 @@ class ComparisonRunner {
   }
 
   /**
-   * The other variants with an open target or a rough figure that further trials would settle. No option changes how many
-   * they hope for, so that `--max-trials` can repeat a comparison that the clock has ended.
+   * The variants outside `asked` that have an undecided target or a rough figure, which further trials would settle.
+   * The number of trials that they may expect depends on no option, so that `--max-trials` can repeat a comparison that
+   * the clock has ended.
    */
   async #unfinished(design: ComparisonDesign, asked: readonly number[], affordable: number): Promise<number[]> {
     const found: number[] = []

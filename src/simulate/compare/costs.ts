@@ -1,3 +1,9 @@
+/**
+ * The monthly cost of each variant: its running cost plus the cost of its outages.
+ *
+ * The price of a service is the cost of a whole month of downtime, so outages cost price · unavailability. A variant is
+ * `unbeaten` if it is on the Pareto front: no other is as cheap to run and as good in the metric, and better in either.
+ */
 import { type Estimate, isAbout, type VariantCost } from '../../results/index.js'
 import { countedYear, type Measure } from '../../scenario/index.js'
 import { outagePrices } from '../../solve/model/index.js'
@@ -17,7 +23,11 @@ function onlyPriceOf({ runs, by, availability }: ComparisonDesign): number | nul
 /** Running costs that differ by less than this share count as equal. */
 const SAME_COST = 0.01
 
-/** The downtime that costs as much as the smallest step between running costs; null if prices do not say. */
+/**
+ * The difference in the metric whose outages cost as much as the smallest step between the running costs of variants:
+ * step / price as an unavailability, times a year for `downtime`. Null for other metrics, without a price, or if two
+ * variants cost about the same.
+ */
 export function breakEvenOf({ runs, by: { metric, subject } }: ComparisonDesign): number | null {
   const [{ scenario }] = runs
   const priced = outagePrices(scenario).find(({ s }) => scenario.services[s].id === subject)
@@ -42,10 +52,10 @@ export function costsOf(
   if (runs[0].cost === null) return runs.map(() => null)
   const running = runs.map(({ cost }) => cost!.running)
   const metric = estimatesOf(isAbout(by.metric, 'cost') ? availability : by)
-  const beats = (a: number, b: number): boolean => {
-    const dearer = running[a] - running[b]
-    const worse = rules.sign * ((metric[a]?.value ?? Number.NaN) - (metric[b]?.value ?? Number.NaN))
-    return dearer <= 0 && worse <= 0 && dearer + worse < 0
+  const dominates = (a: number, b: number): boolean => {
+    const extraCost = running[a] - running[b]
+    const worseBy = rules.sign * ((metric[a]?.value ?? Number.NaN) - (metric[b]?.value ?? Number.NaN))
+    return extraCost <= 0 && worseBy <= 0 && extraCost + worseBy < 0
   }
   const price = onlyPriceOf(design)
   const measure = price === null ? TOTAL_COST : availability!
@@ -62,7 +72,7 @@ export function costsOf(
   return estimatesOf(measure).map((estimate, v) => ({
     ...runs[v].cost!,
     total: estimate && inMoney(estimate.value, running[v]),
-    unbeaten: !runs.some((_, rival) => beats(rival, v)),
+    unbeaten: !runs.some((_, rival) => dominates(rival, v)),
     ...(reference !== null && reference !== v && differenceOf(v, reference)),
   }))
 }

@@ -1,3 +1,14 @@
+/**
+ * Turns the files and options of a comparison into a checked plan: the variants, the question, the metrics to observe,
+ * and the rules for stopping. It simulates nothing.
+ *
+ * It computes two thresholds for `ranking.ts`, both in the unit of the deciding metric. Availability is measured as
+ * unavailability, the share of time that is down.
+ *
+ * - `matters` is the indifference zone: the smallest difference that the selection must get right (`--matters`).
+ * - `negligible` takes its place in a sequential comparison without that option. It is `NEGLIGIBLE_SHARE` of the
+ *   smallest error budget. For example, a target of 99.9% allows an unavailability of 0.001, and 1% of that is 0.00001.
+ */
 import { FIRST_LOOK } from '../../base/statistics/decisions/index.js'
 import { type Parsed, parseDuration } from '../../base/units/index.js'
 import {
@@ -47,27 +58,30 @@ import { type Variant, variantNamed, variantsOf } from './variants.js'
 /** A comparison that has been checked and is ready to run. What formulas can answer is answered. */
 export interface ComparisonDesign {
   readonly input: ComparisonInput
+  /** Whether trials replace formulas although `--trials`, which implies that, is not given. */
   readonly simulate: boolean
   readonly question: CompareResult['question']
   readonly runs: readonly VariantRun[]
   readonly axes: readonly ComparedAxis[]
   readonly seed: string
+  /** The metric that decides the comparison. */
   readonly by: Measure
   /** The failed requests, if they may decide instead of `by`; otherwise null. */
   readonly otherwise: Measure | null
   /** Availability of the main service; null unless all variants have that service. */
   readonly availability: Measure | null
-  /** The lost writes of the service whose data stands beside each variant; null without `replication`. */
+  /** The lost writes that are shown beside each variant; null if no service has `replication` or `backup`. */
   readonly lostWrites: Measure | null
   /** The measure whose causes are shown; null for curves, and for metrics without causes. */
   readonly blamed: Measure | null
-  /** The figures that stand beside a metric of requests; null for other metrics. */
+  /** The failed requests, latencies and imbalance that are shown beside a metric of requests; otherwise null. */
   readonly requests: RequestMeasures | null
+  /** The targets on differences, from the files and from `--expect`. */
   readonly checks: readonly Check[]
   readonly rules: Rules
   /** Index of the reference that the user chose, or null. */
   readonly reference: number | null
-  /** The target in the unit of the metric, or null. */
+  /** The value of `--target` in the unit of the metric, or null. */
   readonly target: number | null
   /** The number of trials if it is fixed, or null. */
   readonly trials: number | null
@@ -77,7 +91,7 @@ export interface ComparisonDesign {
   readonly notes: readonly Note[]
 }
 
-/** Trials that are read or written. */
+/** The baseline that the comparison reads or writes, and whether its trials are written as rows. */
 interface Stored {
   readonly against?: { readonly file: string; readonly baseline: Baseline }
   /** The file that will be written. */
@@ -88,49 +102,55 @@ interface Stored {
 
 /** @throws CannotCompare */
 export function designOf(input: ComparisonInput, stored: Stored = {}): ComparisonDesign {
-  const { variants: written, axes } = variantsOf(input)
-  const [{ scenario: first }] = written
-  const question = questionOf(input.request, written.length, axes, stored)
-  const scenarios = written.map(({ scenario }) => scenario)
+  const { variants: writtenVariants, axes } = variantsOf(input)
+  const [{ scenario: firstScenario }] = writtenVariants
+  const question = questionOf(input.request, writtenVariants.length, axes, stored)
+  const scenarios = writtenVariants.map(({ scenario }) => scenario)
   // A baseline has only the metrics that were asked for, so later variants must not change the choice.
-  const isStored = (stored.against ?? stored.save) !== undefined
-  const choice = decidingMeasure(input, scenarios, isStored && !input.request.balancers ? 'never' : 'balancers')
-  const [by, otherwise] = [choice.by, isStored ? null : choice.otherwise]
-  const { checks, notes } = checksOf(input, written, stored.against !== undefined)
-  const asked = [by, ...checks.map(({ expectation }) => expectation)]
-  const subjects = asked.map(({ subject }) => subject)
-  const variants = written.map(variant => ({ ...variant, scenario: withReads(variant.scenario, subjects) }))
-  for (const { name, scenario } of variants) for (const measure of asked) requireMeasure(name, scenario, measure)
-  const sampling = samplingNote(input, variants, asked)
+  const usesBaseline = (stored.against ?? stored.save) !== undefined
+  const choice = decidingMeasure(input, scenarios, usesBaseline && !input.request.balancers ? 'never' : 'balancers')
+  const [by, otherwise] = [choice.by, usesBaseline ? null : choice.otherwise]
+  const { checks, notes } = checksOf(input, writtenVariants, stored.against !== undefined)
+  const askedMeasures = [by, ...checks.map(({ expectation }) => expectation)]
+  const subjects = askedMeasures.map(({ subject }) => subject)
+  const variants = writtenVariants.map(variant => ({ ...variant, scenario: withReads(variant.scenario, subjects) }))
+  for (const { name, scenario } of variants)
+    for (const measure of askedMeasures) requireMeasure(name, scenario, measure)
+  const noteOnSampling = samplingNote(input, variants, askedMeasures)
+  // Output with a row for each trial forces simulation where formulas would do, except for a curve.
   const request = { ...input.request, ...(stored.rows && question !== 'curve' && { simulate: true }) }
-  const isCommon = (measure: Measure): boolean => variants.every(v => whyUnmeasured(v.scenario, measure) === null)
-  const main = request.service ?? mainService(scenarios, by)
-  const availability = main !== undefined && isCommon(availabilityOf(main)) ? availabilityOf(main) : null
-  const holder = dataServiceOf(scenarios, main)
-  const lostWrites = holder === null ? null : lostWritesOf(holder)
-  const further = [
+  const isInAllVariants = (measure: Measure): boolean =>
+    variants.every(v => whyUnmeasured(v.scenario, measure) === null)
+  const mainId = request.service ?? mainService(scenarios, by)
+  const availability = mainId !== undefined && isInAllVariants(availabilityOf(mainId)) ? availabilityOf(mainId) : null
+  const dataServiceId = dataServiceOf(scenarios, mainId)
+  const lostWrites = dataServiceId === null ? null : lostWritesOf(dataServiceId)
+  // The report or a saved baseline also has these measures, but only those that every variant can measure.
+  const extraMeasures = [
     TOTAL_COST,
-    ...failuresBeside(by, first),
+    ...failuresBeside(by, firstScenario),
     ...(availability === null ? [] : [availability]),
-    ...(stored.save ? measuresToSave(first, request) : []),
+    ...(stored.save ? measuresToSave(firstScenario, request) : []),
   ]
-  const measures = [...asked, ...further.filter(isCommon)]
+  const measures = [...askedMeasures, ...extraMeasures.filter(isInAllVariants)]
   const requests = question === 'curve' ? null : requestMeasuresOf(scenarios, by, request.service)
-  const blamed = question === 'curve' ? null : blamedMeasure(by, availability, first)
+  const blamed = question === 'curve' ? null : blamedMeasure(by, availability, firstScenario)
   const runs = variants.map(variant => {
-    const own = lostWrites !== null && whyUnmeasured(variant.scenario, lostWrites) === null ? [lostWrites] : []
-    const sampled = sampling === null ? variant : withSampling(variant)
-    return variantRunOf(sampled, [...measures, ...own], Object.values(requests ?? {}), blamed, request)
+    // Unlike the other measures, lost writes are observed in each variant that has them, even if others do not.
+    const ownMeasures = lostWrites !== null && whyUnmeasured(variant.scenario, lostWrites) === null ? [lostWrites] : []
+    const sampled = noteOnSampling === null ? variant : withSampling(variant)
+    return variantRunOf(sampled, [...measures, ...ownMeasures], Object.values(requests ?? {}), blamed, request)
   })
-  const old = stored.against?.baseline
+  const baseline = stored.against?.baseline
   const trials = request.trials ?? fixedTrials(question, runs, stored, request)
-  const seed = request.seed ?? old?.seed ?? first.seed
+  // Trials are paired with those of a baseline only if they have its seed.
+  const seed = request.seed ?? baseline?.seed ?? firstScenario.seed
   const rules = {
     sign: traitsOf(by.metric).higherIsBetter ? -1 : 1,
-    matters: request.matters === undefined ? null : readMatters(request.matters, by, first),
+    matters: request.matters === undefined ? null : readMatters(request.matters, by, firstScenario),
     negligible: request.matters === undefined && trials === null ? NEGLIGIBLE_SHARE * errorBudgetOf(by, scenarios) : 0,
     sequential: trials === null,
-    enough: first.trials,
+    enough: firstScenario.trials,
   }
   return {
     ...{
@@ -156,32 +176,35 @@ export function designOf(input: ComparisonInput, stored: Stored = {}): Compariso
       request.target === undefined
         ? null
         : accepted('--target', by, readThreshold(metricNamed(by.metric), request.target)),
-    earlier: stored.against === undefined ? null : earlierVariants(stored.against, runs, asked, seed),
+    earlier: stored.against === undefined ? null : earlierVariants(stored.against, runs, askedMeasures, seed),
     notes: [
       ...choice.notes,
       ...notes,
       ...costNotes(variants, question),
-      ...(sampling ? [sampling] : []),
+      ...(noteOnSampling ? [noteOnSampling] : []),
       ...(needsRequests(by) ? notesOnKeys(variants, by) : []),
     ],
   }
 }
 
-/** The smallest error budget that a variant has for an availability or a downtime, in its unit; 0 if there is none. */
+/**
+ * The smallest error budget among the targets of all variants on the subject of `by`; 0 if there is none. It has the
+ * unit of `by`: a share of time for `availability`, and a duration per year for `downtime`.
+ */
 function errorBudgetOf(by: Measure, scenarios: readonly Scenario[]): number {
   if (by.metric !== 'availability' && by.metric !== 'downtime') return 0
   const budgets = scenarios.flatMap(scenario => {
     const year = yearCountedBy(scenario, by)
-    const own = scenario.expectations.filter(
+    const targets = scenario.expectations.filter(
       ({ subject, unplanned }) => subject === by.subject && unplanned === by.unplanned,
     )
-    const allowed = own.flatMap(target => unavailabilityAllowedBy(target, year) ?? [])
-    return allowed.map(share => (by.metric === 'downtime' ? share * year : share))
+    const allowedShares = targets.flatMap(target => unavailabilityAllowedBy(target, year) ?? [])
+    return allowedShares.map(share => (by.metric === 'downtime' ? share * year : share))
   })
   return budgets.length === 0 ? 0 : Math.min(...budgets)
 }
 
-/** The service that the metric concerns, or else the first that an expectation names, or else the outermost. */
+/** The service that the metric concerns, or else the first that a target names, or else one that nothing depends on. */
 function mainService(scenarios: readonly Scenario[], by: Measure): string | undefined {
   const [{ services, workloads, expectations }] = scenarios
   const holder = isAboutData(by) ? dataSubjectOf(scenarios[0], by) : null
@@ -193,6 +216,10 @@ function mainService(scenarios: readonly Scenario[], by: Measure): string | unde
   return named?.subject ?? topServices(scenarios)[0]
 }
 
+/**
+ * What the comparison answers: the cheapest variant that meets `--target`, the change against a baseline, a curve over
+ * one or two axes if any has a range of numbers, or else a ranking.
+ */
 function questionOf(
   { target, reference }: CompareRequest,
   variants: number,
@@ -227,6 +254,11 @@ function measuresToSave(
   return [...usual, ...expectations, ...differences].filter(measure => !(timeOnly && needsRequests(measure)))
 }
 
+/**
+ * The number of trials where `--trials` is absent; null if the comparison stops by what the trials show. Curves,
+ * baselines and sampled traffic take a fixed number. Against a baseline it is the number of the baseline, so that each
+ * trial has a partner. `--max-trials` limits it.
+ */
 function fixedTrials(
   question: ComparisonDesign['question'],
   runs: readonly VariantRun[],
@@ -239,22 +271,33 @@ function fixedTrials(
   return Math.min(maxTrials, against?.baseline.trials ?? Math.max(FIRST_LOOK, runs[0].scenario.trials))
 }
 
+/**
+ * The value of an option that must have the unit of the metric.
+ *
+ * @throws CannotCompare if it could not be read
+ */
 function accepted(option: string, by: Measure, parsed: Parsed<number>): number {
   if (parsed.ok) return parsed.value
   const example = parsed.suggestion ?? metricNamed(by.metric).example.split(' ').at(-1)
   throw new CannotCompare(`${option} must fit \`${textOf(by)}\`: ${parsed.reason}`, `write a value such as ${example}`)
 }
 
-/** A difference of availability may also be written as downtime: `2m`, `2m/month` or `1h/year`. */
+/**
+ * The value of `--matters` in the unit of the metric.
+ *
+ * For `availability` and `downtime` it may be a duration per period: `2m`, `2m/month` or `1h/year`. The default period
+ * is a month for availability and a year for downtime. The duration divided by the period is an unavailability, and
+ * that times a year is a downtime. So `2m/month` is about 0.000046 for availability, and 24 minutes for downtime.
+ */
 function readMatters(text: string, by: Measure, scenario: Scenario): number {
   const s = serviceWithHours(scenario, by)
   const [, amount, period] = /^(.*?)(?:\s*(?:\/|a |per )\s*(month|year|y))?$/s.exec(text)!
   const downtime = parseDuration(amount)
-  const yearly = period === undefined ? by.metric === 'downtime' : period !== 'month'
-  const unit = by.metric === 'downtime' ? countedYear(scenario, s) : 1
+  const isPerYear = period === undefined ? by.metric === 'downtime' : period !== 'month'
+  const metricPerUnavailability = by.metric === 'downtime' ? countedYear(scenario, s) : 1
   const value =
     downtime.ok && (by.metric === 'availability' || by.metric === 'downtime')
-      ? downtime.value * (unit / (yearly ? countedYear : countedMonth)(scenario, s))
+      ? downtime.value * (metricPerUnavailability / (isPerYear ? countedYear : countedMonth)(scenario, s))
       : accepted('--matters', by, readAmount(metricNamed(by.metric), text))
   if (value > 0) return value
   throw new CannotCompare('--matters must be above zero', 'leave it out to look for any difference')

@@ -1,4 +1,8 @@
-/** The evidence of `run` for the metrics of a comparison, some of which no target can have. */
+/**
+ * The doubts of `run`, which are reasons to distrust an interval, for the metrics of a comparison. No target can have
+ * some of these metrics, so their doubts are derived: those of a cost from each priced availability, times its price,
+ * and those of a latency from its failed requests.
+ */
 import {
   countsFailed,
   type Estimate,
@@ -24,7 +28,8 @@ export const isAsInRun = (measure: Measure): boolean =>
 export function doubtsOf(study: StudyTrials, measure: Measure): DoubtAmounts | null {
   if (isAbout(measure.metric, 'cost')) return ofCost(study)
   if (!isLatency(measure)) return doubtAmountsOn(study, measure)
-  // A latency counts failed requests as infinitely slow. `LatencyEvidence` takes the effects on those to its quantile.
+  // A latency counts failed requests as infinitely slow, so a limit on their share leaves it unbounded in the same
+  // direction. `LatencyEvidence` converts the effects of rare outages on that share to effects on its quantile.
   const limits = doubtAmountsOn(study, failuresOf(measure.subject))?.limits ?? []
   const isOfMaximum = countsFailed(measure.metric) && measure.quantile === 1
   return {
@@ -56,7 +61,11 @@ export interface VariantDoubt extends VerdictDoubt {
   readonly variant: string
 }
 
-/** The bounds of a metric of one variant, or of the first minus the second, with each further limit of the model. */
+/**
+ * Widens the interval of one variant, or of the first minus the second, by one limit of the model after another. Each
+ * entry has the interval with its own limit and all earlier ones. The second variant is subtracted, so what may raise
+ * its value lowers the lower end, and the reverse.
+ */
 export function limitsOn(measure: Measure, sides: readonly ComparedSide[], { low, high }: Estimate): VariantDoubt[] {
   return sides.flatMap(({ name, evidence }, i) => {
     const limits = evidence(measure).exact === null ? (evidence(measure).doubts?.limits ?? []) : []

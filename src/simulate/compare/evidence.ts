@@ -1,3 +1,15 @@
+/**
+ * The estimate of one metric of one variant, and the confidence interval of the difference between two variants.
+ *
+ * Each estimate is linearised: its error is nearly the sum of one term for each trial, the influence of that trial.
+ * Trials with the same number share their random draws (common random numbers), so the influences of two variants are
+ * subtracted trial by trial. With d[i] for these n differences, the infinitesimal jackknife gives
+ *
+ *   variance = n / (n - 1) · Σ d[i]² + grain²
+ *
+ * The grain is what one more event, such as an outage, would add to a value. The interval is Student's. `intervalOf`
+ * widens it for skewness, for the resolution (the error that further trials do not reduce) and for rare outages.
+ */
 import { normalQuantile, sum } from '../../base/numerics/index.js'
 import {
   FIRST_LOOK,
@@ -18,13 +30,15 @@ export interface ForcedEvidence extends ForcedValue {
   readonly interval?: (level: number) => Estimate | null
 }
 
+/** Up to this number each trial has its own observation. Later trials may be summed in batches. */
 const SINGLE_TRIALS = 4096
 
 const NO_DOUBTS: DoubtAmounts = { effects: [], limits: [] }
 
 /**
- * Whether a batch ends with this trial. Their size doubles with the trials, and every look ends one. So all variants
- * have the same batches, which pair like trials.
+ * Whether a batch ends with this trial. A batch has one trial up to trial 4096, two up to 8192, four up to 16384, and
+ * so on. A batch also ends at each look, which is an interim check of the comparison. The ends depend only on the
+ * number of the trial, so all variants have the same batches, and these can be paired like single trials.
  */
 function endsBatch(trial: number): boolean {
   let [size, look] = [1, 0]
@@ -33,7 +47,7 @@ function endsBatch(trial: number): boolean {
   return trial % size === 0 || trial === look
 }
 
-/** One metric of one variant: what each trial says, for pairing, and what `run` makes of those trials. */
+/** One metric of one variant: the observation of each trial, for pairing, and the interval and doubts of `run`. */
 export class Evidence {
   /** The value by formula, or null. */
   readonly exact: number | null
@@ -47,7 +61,7 @@ export class Evidence {
   interval: ((level: number) => Estimate | null) | null = null
   /** Half-width for the error of sampled traffic, which all trials share. */
   error = 0
-  /** Null unless the trials have too few events. */
+  /** The estimate by importance sampling (side runs); null unless the trials have too few events. */
   forced: ForcedEvidence | null = null
   /** For each observation from number `SINGLE_TRIALS` on, its last trial. Empty unless they are added up. */
   readonly #ends: number[] = []
@@ -85,6 +99,7 @@ export class Evidence {
     return this.#doubts.found
   }
 
+  /** The rare faults and other doubts that the trials may lack, each with its effect on the metric. */
   get kinds(): readonly DoubtEffect[] {
     return this.doubts?.effects ?? []
   }
@@ -121,30 +136,42 @@ export interface PairedDifference extends Spread {
   readonly forced?: boolean
   /** Whether the variants were equal in every trial. */
   readonly equal: boolean
+  /** The error that further trials do not reduce, such as the width of the buckets of a histogram. */
   readonly resolution: number
   /** What the trials lack, with its effects on the difference. */
   readonly kinds: readonly DoubtEffect[]
+  /** The variance without pairing, divided by that with it; null if unpaired, or if pairing leaves no variance. */
   readonly pairing: number | null
 }
 
-/** The standard error of side runs rests on at least this many trials. */
+/**
+ * The degrees of freedom where side runs give all the variance. Their standard error rests on at least so many trials.
+ */
 const FORCED_DOF = 40
 
 /** Formulas that add the same terms in another order differ by less than this share. */
 const ROUNDING = 1e-12
 
-/** Null if too little was seen. If a variant has both trials and a formula or side runs, the sharper of the two is used. */
+/**
+ * The metric of `a` minus that of `b`; null if too little was seen.
+ *
+ * If a variant has a formula or side runs as well as trials, there are two estimates: one from paired trials, and one
+ * in which the formula or the side runs replace the trials. The one with the narrower 95% interval is used.
+ */
 export function differenceBetween(a: Evidence, b: Evidence): PairedDifference | null {
   if (a.exact !== null && b.exact !== null) return exactDifference(a.exact, b.exact)
   const paired = differenceAfter(a, b, Math.min(a.trials, b.trials), true)
   if (paired?.equal && a.digest === b.digest) return exactDifference(paired.size, paired.size)
   if (a.needsTrials && b.needsTrials) return paired
-  const mixed = differenceAfter(a, b, a.needsTrials ? a.trials : b.needsTrials ? b.trials : FIRST_LOOK, false)
-  if (mixed === null || paired === null) return mixed ?? paired
-  const [ofPairs, other] = [paired, mixed].map(difference => intervalOf(difference, 0.95))
-  // Equal rare outages cancel in pairs by their formulas, which side runs may show to be too rough.
-  const isRefuted = mixed.forced === true && areApart(ofPairs, other)
-  return ofPairs.high - ofPairs.low < other.high - other.low && !isRefuted ? paired : mixed
+  const unpaired = differenceAfter(a, b, a.needsTrials ? a.trials : b.needsTrials ? b.trials : FIRST_LOOK, false)
+  if (unpaired === null || paired === null) return unpaired ?? paired
+  const [pairedInterval, unpairedInterval] = [paired, unpaired].map(difference => intervalOf(difference, 0.95))
+  // Rare outages that both variants have cancel in the paired estimate by the effects that formulas give them. If side
+  // runs give a disjoint interval, those effects were too rough, and the side runs are used.
+  const isRefuted = unpaired.forced === true && areApart(pairedInterval, unpairedInterval)
+  return pairedInterval.high - pairedInterval.low < unpairedInterval.high - unpairedInterval.low && !isRefuted
+    ? paired
+    : unpaired
 }
 
 function exactDifference(a: number, b: number): PairedDifference {
@@ -166,26 +193,26 @@ export function differenceAfter(a: Evidence, b: Evidence, trials: number, paired
   const length = Math.max(x.influences.length, y.influences.length) || Math.min(trials, SINGLE_TRIALS)
   const influences = Array.from({ length }, (_, i) => (x.influences[i] ?? 0) - (y.influences[i] ?? 0))
   const { variance, dof } = spreadOf(influences)
-  const apart = paired ? spreadOf(x.influences).variance + spreadOf(y.influences).variance : 0
+  const unpairedVariance = paired ? spreadOf(x.influences).variance + spreadOf(y.influences).variance : 0
   // Variants may differ only in trials that have not occurred yet. So the variance allows for one more event.
   const grain = Math.max(x.grain, y.grain)
   // The side runs of two variants share their draws at most in part, so they count as independent.
-  const forced = paired
+  const sideRunVariance = paired
     ? 0
     : sum([a, b].map(({ forced }) => (forced ? forced.standardError * forced.standardError : 0)))
   return {
     value: x.value - y.value,
     size: Math.max(x.value, y.value),
-    variance: variance + grain * grain + forced,
-    dof: variance === 0 && forced > 0 ? FORCED_DOF : dof,
+    variance: variance + grain * grain + sideRunVariance,
+    dof: variance === 0 && sideRunVariance > 0 ? FORCED_DOF : dof,
     skew: variance === 0 ? 0 : sum(influences.map(z => z * z * z)) / variance,
     trials,
     paired,
-    ...(forced > 0 && { forced: true }),
-    equal: x.value === y.value && variance + forced === 0,
+    ...(sideRunVariance > 0 && { forced: true }),
+    equal: x.value === y.value && variance + sideRunVariance === 0,
     resolution: x.resolution + y.resolution,
     kinds: netEffects(x.kinds, y.kinds),
-    pairing: paired && variance > ROUNDING * apart ? apart / variance : null,
+    pairing: paired && variance > ROUNDING * unpairedVariance ? unpairedVariance / variance : null,
   }
 }
 
@@ -202,22 +229,26 @@ const mayCancel = (a: DoubtEffect, b: DoubtEffect): boolean =>
   a.cutOff === b.cutOff &&
   Math.abs(a.perTrial - b.perTrial) <= SAME_RATE * a.perTrial
 
+/**
+ * The effects on `a` minus those on `b`. Each effect on `a` is merged with the one on `b` that cancels most of it, if
+ * any may. For example, effects of 5 on `a` and 3 on `b` at the same rate leave one effect of 2.
+ */
 function netEffects(a: readonly DoubtEffect[], b: readonly DoubtEffect[]): DoubtEffect[] {
-  const rest = b.map(kind => ({ ...kind, effect: -kind.effect }))
-  const own = a.map(kind => {
-    const left = ({ effect }: DoubtEffect): number => Math.abs(kind.effect + effect)
-    const [closest] = rest.filter(other => mayCancel(kind, other)).sort((x, y) => left(x) - left(y))
+  const unmatchedOfB = b.map(kind => ({ ...kind, effect: -kind.effect }))
+  const netOfA = a.map(kind => {
+    const remainder = ({ effect }: DoubtEffect): number => Math.abs(kind.effect + effect)
+    const [closest] = unmatchedOfB.filter(other => mayCancel(kind, other)).sort((x, y) => remainder(x) - remainder(y))
     if (closest === undefined) return kind
-    rest.splice(rest.indexOf(closest), 1)
+    unmatchedOfB.splice(unmatchedOfB.indexOf(closest), 1)
     return {
       ...(Math.abs(kind.effect) >= Math.abs(closest.effect) ? kind : closest),
       effect: kind.effect + closest.effect,
     }
   })
-  return [...own, ...rest]
+  return [...netOfA, ...unmatchedOfB]
 }
 
-/** The number of trials in which a kind of outage is not rare. */
+/** The number of trials in which a kind of outage is expected `enoughOutages` times, so that it is no longer rare. */
 export const trialsToSee = ({ perTrial, cutOff }: DoubtEffect): number =>
   cutOff === true ? Number.MAX_SAFE_INTEGER : Math.ceil(enoughOutages / perTrial)
 
@@ -233,25 +264,45 @@ export function largestUnseen(all: readonly Evidence[]): DoubtEffect | null {
   return unseen.sort((a, b) => Math.abs(b.effect) - Math.abs(a.effect))[0] ?? null
 }
 
-/** The interval of a difference. Outages that are too rare for the trials widen it by their effect. */
+/**
+ * The confidence interval of a difference.
+ *
+ * Trials with too little downtime also show too little variance. So, as in a score interval, the end on the skewed side
+ * uses the variance that would hold if that end were the truth. At a distance r from the estimate, the variance is
+ * larger by skew · r. With h for Student's half-width and z for the normal quantile, r solves
+ *
+ *   r² = h² + z² · skew · r,  so  r = shift + √(h² + shift²),  where shift = z² · skew / 2.
+ *
+ * The other end stays at h. Both ends then move out by the resolution. Last, each kind of outage that is too rare for
+ * the trials moves one end by its effect: the lower end if that is negative, and otherwise the upper end.
+ */
 export function intervalOf(difference: PairedDifference, level: number): Estimate {
   const { value, trials } = difference
   if (trials === 0) return { value, low: value, high: value, level, method: 'exact' }
   const [half, z] = [halfWidth(difference, level), normalQuantile((1 + level) / 2)]
-  // Trials with too little downtime also show too little variance. The far end uses the variance that it implies.
-  const [down, up] = [-difference.skew, difference.skew].map(skew => {
+  const [reachDown, reachUp] = [-difference.skew, difference.skew].map(skew => {
     const shift = (z * z * Math.max(0, skew)) / 2
     return shift + Math.sqrt(half * half + shift * shift) + difference.resolution
   })
-  const rare = difference.kinds.filter(kind => trialsToSee(kind) > trials).map(({ effect }) => effect)
-  const [below, above] = [sum(rare.filter(effect => effect < 0)), sum(rare.filter(effect => effect > 0))]
+  const rareEffects = difference.kinds.filter(kind => trialsToSee(kind) > trials).map(({ effect }) => effect)
+  const [rareBelow, rareAbove] = [
+    sum(rareEffects.filter(effect => effect < 0)),
+    sum(rareEffects.filter(effect => effect > 0)),
+  ]
   const method = difference.forced
     ? 'importance sampling'
     : `${difference.paired ? 'paired ' : ''}jackknife, ${trials} trials`
   const bounded = (end: number): number => Math.max(-INFINITE_LATENCY, Math.min(INFINITE_LATENCY, end))
-  return { value, low: bounded(value - down + below), high: bounded(value + up + above), level, method }
+  return {
+    value,
+    low: bounded(value - reachDown + rareBelow),
+    high: bounded(value + reachUp + rareAbove),
+    level,
+    method,
+  }
 }
 
+/** An exact 0. The difference to it is the metric itself, so one variant can use the code for two. */
 const ZERO = new Evidence(() => null, 0, '')
 
 /** The interval of the metric itself; null if too little was seen. */

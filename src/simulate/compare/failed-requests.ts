@@ -1,3 +1,13 @@
+/**
+ * Confidence intervals for a latency quantile in which failed requests count as infinitely slow.
+ *
+ * If more than 1 - p of the requests fail, the quantile p is infinite: p99 is so if over 1% fail. Near that point the
+ * linearised interval of `evidence.ts` does not hold, so an interval is also computed from ranks (Woodruff's method).
+ * With Q for the quantile function of all requests, s for the share of them that are slower than Q(p) or failed, and
+ * [low, high] for the interval of s, it is
+ *
+ *   [Q(p + low - s), Q(p + high - s)]
+ */
 import { sum } from '../../base/numerics/index.js'
 import { pooledRatio } from '../../base/statistics/decisions/index.js'
 import { relativeHalfWidth } from '../../base/statistics/index.js'
@@ -41,7 +51,10 @@ export class LatencyEvidence extends Evidence {
     return { value, low: widened(low, -1), high: unbounded ? INFINITE_LATENCY : widened(high, 1), level, method }
   }
 
-  /** How far the quantile rises if this further share of the requests fails; `INFINITE_LATENCY` if it reaches them. */
+  /**
+   * How far the quantile p rises if a further share f of the requests fails, whatever their latency; `INFINITE_LATENCY`
+   * if it reaches the failed ones. Only 1 - f of the requests below any latency remain, so Q(p) becomes Q(p / (1 - f)).
+   */
   riseBy(share: number): number {
     const value = this.after(this.trials)?.value
     if (value === undefined || this.#quantile === 1 || value === INFINITE_LATENCY) return 0
@@ -55,7 +68,7 @@ export class LatencyEvidence extends Evidence {
     return this.failures.kinds.filter(kind => trialsToSee(kind) > this.trials)
   }
 
-  /** How far they might raise the quantile. */
+  /** How far the rare outages together might raise the quantile. */
   get rareRise(): number {
     return this.riseBy(sum(this.rareOutages.map(({ effect }) => effect)))
   }
@@ -89,7 +102,10 @@ export function boundsOf(evidence: Evidence, level: number): Estimate | null {
   return found && evidence instanceof LatencyEvidence ? { ...found, high: found.high + evidence.rareRise } : found
 }
 
-/** The half-width of an interval from trials, as a multiple of what is still worth printing; 0 if that does not apply. */
+/**
+ * The relative half-width of the 95% interval, divided by `ROUGH`. So a figure is rough if this is above 1. It is 0 if
+ * the figure comes from a formula or side runs, or has no finite interval.
+ */
 export function roughnessOf(evidence: Evidence): number {
   const estimate = evidence.needsTrials ? boundsOf(evidence, 0.95) : null
   return estimate === null || estimate.high === INFINITE_LATENCY ? 0 : relativeHalfWidth(estimate) / ROUGH
@@ -111,11 +127,17 @@ export interface OpenDifference {
   readonly unseen: DoubtEffect | null
 }
 
-/** Null if both latencies are finite, and for other metrics. The trials are not paired. */
+/**
+ * The difference of two latencies of which at least one has no finite upper bound; otherwise null.
+ *
+ * The trials are not paired. Each latency gets an interval with half the risk of error (Bonferroni), and the difference
+ * runs from `a.low - b.high` to `a.high - b.low`.
+ */
 export function openDifference(a: Evidence, b: Evidence, level: number): OpenDifference | null {
   if (!(a instanceof LatencyEvidence && b instanceof LatencyEvidence)) return null
   const [x, y] = [a, b].map(side => side.byRanks((1 + level) / 2))
   if (x === null || y === null || Math.max(x.high, y.high) < INFINITE_LATENCY) return null
+  // Computes p - q, where `INFINITE_LATENCY` stands for infinity. `ifBoth` is the result if both are infinite.
   const minus = (p: number, q: number, ifBoth: number): number =>
     p < INFINITE_LATENCY ? (q < INFINITE_LATENCY ? p - q : -q) : q < INFINITE_LATENCY ? p : ifBoth
   const estimate = {

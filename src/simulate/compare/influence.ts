@@ -1,3 +1,11 @@
+/**
+ * Global sensitivity analysis (`--what-matters`): the share of the variance of a metric that each uncertain input
+ * causes, as first-order and total Sobol indices.
+ *
+ * The sample has the pick-and-freeze design. For k inputs, a row has k + 2 scenarios: two independent random points a
+ * and b, and for each input the point a with only that input taken from b. Each simulated scenario is evaluated twice,
+ * with separate halves of its trials, so that `sobolIndices` can tell the noise of trials from the effect of inputs.
+ */
 import type { Problem } from '../../base/diagnostics/index.js'
 import { SeedTree } from '../../base/random/index.js'
 import { sobolIndices, type TrialObservation } from '../../base/statistics/decisions/index.js'
@@ -132,6 +140,8 @@ async function influenceOn(
     ...{ version, name: scenario.name, seed, by: described(by, scenario), points, trials: found.trials, mean },
     ...(scenario.placeholders && { placeholders: scenario.placeholders }),
     fromInputs: Math.sqrt(variance),
+    // `noise` is the variance of an evaluation with `found.trials / 2` trials. A variance is inversely proportional to
+    // the trials, so this is the standard error of a run with the trials of the file.
     fromTrials: Math.sqrt((noise * found.trials) / 2 / scenario.trials),
     studyTrials: scenario.trials,
     ...(swings && { centre: swings.centre }),
@@ -189,6 +199,7 @@ function sampleOf(
   const scenarioAt = (point: number): Scenario => {
     const [row, column] = [Math.floor(point / width), point % width]
     const changes = inputs.flatMap(({ name, at }, i) => {
+      // Column 0 is the point a, column 1 is b, and column i + 2 is a with input i from b.
       const side = column === 1 || column === i + 2 ? 'b' : 'a'
       return at(seeds.stream(name, `${row}`, side).unit())
     })
@@ -245,10 +256,12 @@ async function simulateAll(
     )
   const batches = new BatchRunner(scenarios, { ...execution, seed })
   try {
-    const half = Math.ceil((request.trials ?? EVENTS_OF_EVALUATION / (batches.eventsPerTrial(0) + eventsOfPiece)) / 2)
+    const trialsPerHalf = Math.ceil(
+      (request.trials ?? EVENTS_OF_EVALUATION / (batches.eventsPerTrial(0) + eventsOfPiece)) / 2,
+    )
     function* ranges() {
       for (let variant = 0; variant < count && !execution.stop?.requested; variant++)
-        yield { variant, first: Math.floor(variant / width) * 2 * half + 1, count: 2 * half }
+        yield { variant, first: Math.floor(variant / width) * 2 * trialsPerHalf + 1, count: 2 * trialsPerHalf }
     }
     const values: [number, number][] = []
     const estimator = estimatorOf(by)
@@ -260,12 +273,12 @@ async function simulateAll(
       infinite = true
       return estimator(capped(trials, by.quantile))
     }
-    await batches.run(ranges(), count * 2 * half, (point, trials) => {
+    await batches.run(ranges(), count * 2 * trialsPerHalf, (point, trials) => {
       const observations = trials.map(observerOf(batches.plans.of(point).plan, by))
-      const [x, y] = [observations.slice(0, half), observations.slice(half)].map(finite)
+      const [x, y] = [observations.slice(0, trialsPerHalf), observations.slice(trialsPerHalf)].map(finite)
       if (x === null || y === null)
         throw new CannotCompare(
-          `${2 * half} trials show too little for \`${textOf(by)}\``,
+          `${2 * trialsPerHalf} trials show too little for \`${textOf(by)}\``,
           'raise --trials or the horizon',
         )
       values[point] = [x.value, y.value]
@@ -273,14 +286,14 @@ async function simulateAll(
     })
     if (values.length < count) return null
     const main = largestCauseOf(batches.plans.of(0).plan, by)
-    const rare = main !== null && (main.cutOff || isRare(main, (count / width) * 2 * half))
+    const rare = main !== null && (main.cutOff || isRare(main, (count / width) * 2 * trialsPerHalf))
     const message = `outages by "${main?.label}" are too rare for these trials; use a longer horizon or more trials; --trials sets their number`
     const notes: Note[] = rare ? [{ code: 'R432', severity: 'warning', message }] : []
     if (infinite) {
       const message = `so many requests fail at some points that ${textOf(by)} is infinite, and the slowest answer stands for it; --by can name request-availability`
       notes.push({ code: 'R438', severity: 'warning', message })
     }
-    return { values, trials: 2 * half, notes }
+    return { values, trials: 2 * trialsPerHalf, notes }
   } finally {
     await batches.close()
   }

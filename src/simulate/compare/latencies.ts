@@ -1,9 +1,14 @@
+/**
+ * Quantiles of latency over all requests. In a comparison a failed request is slower than any answered one, so a
+ * quantile may be infinite.
+ *
+ * The observation of a trial lists latencies with their counts, and ends with the failed requests. For example, `[10,
+ * 95, 20, 3, INFINITE_LATENCY, 2]` has 95 answers of latency 10, three of latency 20, and two failures.
+ */
 import { sum } from '../../base/numerics/index.js'
 import type { Linearised, TrialObservation } from '../../base/statistics/decisions/index.js'
 import { INFINITE_LATENCY, traitsOf } from '../../results/index.js'
 import type { Measure, Scenario } from '../../scenario/index.js'
-
-/** In a comparison a failed request is slower than any answered one. So a latency may be infinite. */
 
 /** An incident without a page counts like a failed request. */
 export const isPageDelay = ({ pagers = [] }: Scenario, { metric, subject }: Measure): boolean =>
@@ -31,12 +36,16 @@ export function pooled(trials: readonly TrialObservation[]): [number, number][] 
   return [...counts].filter(([, count]) => count > 0).sort(([a], [b]) => a - b)
 }
 
+/** The smallest latency at which the cumulative count reaches the share `p` of all requests, without interpolation. */
 export function quantileOf(sorted: readonly [number, number][], p: number): number {
   let left = p * sum(sorted.map(([, count]) => count))
   return (sorted.find(([, count]) => (left -= count) <= 0) ?? sorted[sorted.length - 1])[0]
 }
 
-/** The trials with every failed request as slow as the slowest answer. Their quantile function has a finite slope. */
+/**
+ * The trials with every failed request as slow as the slowest answer, so that the quantile function has a finite slope,
+ * which the linearised interval needs. For the maximum (quantile 1), the count of failed requests becomes 0 instead.
+ */
 export function capped(trials: readonly TrialObservation[], quantile: number): TrialObservation[] {
   if (quantile === 1) return trials.map(trial => trial.with(-1, 0))
   const slowest = pooled(trials).findLast(([value]) => value < INFINITE_LATENCY)?.[0] ?? 0

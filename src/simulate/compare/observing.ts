@@ -1,3 +1,13 @@
+/**
+ * For each metric, an observer reduces a trial to a few numbers, and an estimator turns those of all trials into a
+ * value with the influence of each trial. `evidence.ts` computes intervals from these. Most observations have one of
+ * two forms:
+ *
+ * - `[numerator, denominator, events]` for a ratio of sums (`pooledRatio`). For example, unavailability is `[downtime,
+ *   measured time, outages]`. The events give the effect of one more event, and are left out if the numerator counts
+ *   them.
+ * - `[value, count, value, count, …]` for a quantile of the values of all trials (`pooledQuantile`).
+ */
 import { log, sum } from '../../base/numerics/index.js'
 import {
   type Linearised,
@@ -69,6 +79,7 @@ const ofData =
   trial =>
     observe(trial.services[place].replication!)
 
+/** The outages that began during the trial. */
 const begun = ({ outages, downAtStart }: ServiceSummary): number => outages - (downAtStart ? 1 : 0)
 const eachOnce = (values: readonly number[]): TrialObservation => values.flatMap(value => [value, 1])
 const buckets = (histogram: Histogram): TrialObservation =>
@@ -125,6 +136,7 @@ const observers: {
     shardDowntime && outages,
   ]),
   durability: ({ plan, place }) => lossObserver(plan, place),
+  // The busy time of the busiest member, divided by the mean of all members: n · maximum / sum.
   imbalance: ofService(({ attempts }) => {
     const busy = attempts?.members.map(member => member.busy) ?? []
     return [busy.length * busy.reduce((a, b) => Math.max(a, b), 0), sum(busy)]
@@ -182,7 +194,10 @@ function meanLatency({ scenario }: Plan, { subject }: Measure): Observer {
   }
 }
 
-/** The maximum of a study grows with its trials and has no interval. That of a trial has a mean. */
+/**
+ * Reduces a list of values and counts to its largest value, as a ratio with the denominator 1. The estimate is then the
+ * mean of the maxima of trials. The maximum of a whole study would grow with its trials, and has no interval.
+ */
 function maximumOf(values: TrialObservation): TrialObservation {
   const most = values.reduce((a, b, i) => (i % 2 === 0 ? Math.max(a, b) : a), 0)
   return [most, 1, Math.min(1, most)]
@@ -196,6 +211,7 @@ function downShare({ kind, place }: Subject): Observer {
   }
 }
 
+/** Observes `[periods with more downtime than the objective allows, all periods]`. */
 function brokenShare({ plan, place }: Subject, period: 'months' | 'years'): Observer {
   const objective = objectiveOf(plan.scenario, place) ?? 1
   const ends = plan[period].map(boundary => countedUntil(plan.scenario.services[place], boundary))
@@ -244,6 +260,10 @@ export function estimatorOf({ metric, quantile }: Measure): Estimator {
   return countsFailed(metric) ? countingFailed(estimator, quantile) : estimator
 }
 
+/**
+ * Converts an unavailability u to nines, -log10(u), by the delta method: errors are multiplied by the derivative, which
+ * is -1 / (u · ln 10). Null for u = 0.
+ */
 function inNines({ value, influences, grain }: Linearised): Linearised | null {
   if (value === 0) return null
   const slope = 1 / (value * log(10))

@@ -1,3 +1,13 @@
+/**
+ * Tests of one variant against another, and the sequential selection of the best variant.
+ *
+ * A test finds a difference if its confidence interval excludes 0. All intervals must hold together, so the risk of
+ * error is divided equally among them (Bonferroni's correction), and among the looks, which are the interim checks of a
+ * sequential comparison (alpha spending).
+ *
+ * A variant is dropped when its mean difference to the leader crosses a boundary: that of Kim and Nelson if the user
+ * gives the smallest difference that matters (the indifference zone), and otherwise that of Fan, Hong and Nelson.
+ */
 import {
   FIRST_LOOK,
   halfWidth,
@@ -25,7 +35,7 @@ export interface Rules {
   readonly sign: number
   /** The smallest difference that matters, or null. */
   readonly matters: number | null
-  /** Without that: a difference that is too small to matter beside the error budget; 0 without a budget. */
+  /** A difference that is too small to matter beside the error budget; 0 with `matters`, fixed trials or no budget. */
   readonly negligible: number
   /** Whether the number of trials depends on what they show. */
   readonly sequential: boolean
@@ -33,7 +43,10 @@ export interface Rules {
   readonly enough: number
 }
 
-/** The level of one of several intervals that must hold together, at every look of a sequential study. */
+/**
+ * The confidence level of one of several intervals that must hold together, at every look of a sequential study. For
+ * example, the first look may use 1/6 of the risk. So for 95% overall, each of three intervals has 1 - 0.05 / 6 / 3.
+ */
 export function levelOfOne(level: number, intervals: number, trials: number, { sequential }: Rules): number {
   return 1 - ((1 - level) * (sequential ? shareOfError(trials) : 1)) / intervals
 }
@@ -52,7 +65,10 @@ export interface PairwiseTest {
   readonly isBelowBudget?: true
 }
 
-/** Without a smallest difference that matters, rare outages are held against this share of the metric, or a larger difference. */
+/**
+ * Without `--matters`, the share of the metric that is assumed to matter. It decides which rare outages must be seen,
+ * and limits the difference that counts as negligible beside the error budget.
+ */
 const ASSUMED_TO_MATTER = 0.05
 /** Without a smallest difference that matters, trials end when any difference must be below this share of the metric. */
 const NEGLIGIBLE = 0.001
@@ -68,49 +84,53 @@ export function pairwiseTest(
   const seen = differenceBetween(a, b)
   if (seen === null) return null
   const difference = seen.trials === 0 ? seen : { ...seen, kinds: [...seen.kinds, ...outagesBehind(a, b)] }
-  // Where only one has a formula, or with side runs, the sharper of two intervals was chosen.
-  const own = levelOfOne(
+  // If only one variant has a formula, or if either has side runs, `differenceBetween` chose the narrower of two
+  // intervals. Both must hold, so they count as two.
+  const adjustedLevel = levelOfOne(
     level,
     (a.exact === null) === (b.exact === null) && (a.forced ?? b.forced) === null ? intervals : 2 * intervals,
     difference.trials,
     rules,
   )
-  const open = difference.trials === 0 ? null : openDifference(a, b, own)
-  if (open !== null) {
-    const { low, high } = open.estimate
+  const unbounded = difference.trials === 0 ? null : openDifference(a, b, adjustedLevel)
+  if (unbounded !== null) {
+    const { low, high } = unbounded.estimate
     const finding = low > 0 ? 'worse' : high < 0 ? 'better' : 'unknown'
-    const estimate = { ...open.estimate, level }
+    const estimate = { ...unbounded.estimate, level }
     return {
       difference: { ...difference, pairing: null },
       estimate,
       finding,
-      unseen: finding === 'unknown' ? open.unseen : null,
-      settled: finding !== 'unknown' || open.hopeless,
+      unseen: finding === 'unknown' ? unbounded.unseen : null,
+      settled: finding !== 'unknown' || unbounded.hopeless,
     }
   }
-  const estimate = { ...intervalOf(difference, own), level }
-  const noise = halfWidth(difference, own)
-  const found = estimate.low > 0 || estimate.high < 0
-  // The interval has the most that these can do. So they cannot undo a finding. Between variants that were equal in
-  // every trial they matter only if they exceed one event.
+  const estimate = { ...intervalOf(difference, adjustedLevel), level }
+  const samplingHalfWidth = halfWidth(difference, adjustedLevel)
+  const excludesZero = estimate.low > 0 || estimate.high < 0
+  // The interval already includes the largest effect of such a doubt, so the doubt cannot undo a difference that was
+  // found. Without `--matters`, it is also ignored between variants that were equal in every trial, if its effect is
+  // below the half-width, which then stands for one more event.
   const isCovered = ({ atMost, cutOff, effect }: DoubtEffect): boolean =>
     (atMost === true || cutOff === true) &&
-    (found || (rules.matters === null && difference.equal && Math.abs(effect) < noise))
-  // A doubt that shrinks with the trials as chance does is part of a tie, unless it alone hides a difference.
+    (excludesZero || (rules.matters === null && difference.equal && Math.abs(effect) < samplingHalfWidth))
+  // A doubt other than a fault, such as a heavy tail, shrinks with more trials as the sampling error does. It does not
+  // keep the test open while the difference is within the sampling error anyway.
   const isLikeNoise = ({ why, cutOff }: DoubtEffect): boolean =>
-    why !== undefined && !cutOff && Math.abs(difference.value) <= noise
+    why !== undefined && !cutOff && Math.abs(difference.value) <= samplingHalfWidth
   const rarest = rarestAbove(
     { ...difference, kinds: difference.kinds.filter(kind => !isCovered(kind) && !isLikeNoise(kind)) },
-    rules.matters ?? Math.max(Math.abs(difference.value) - noise, ASSUMED_TO_MATTER * difference.size),
+    rules.matters ?? Math.max(Math.abs(difference.value) - samplingHalfWidth, ASSUMED_TO_MATTER * difference.size),
   )
   const unseen = rarest !== null && trialsToSee(rarest) > difference.trials ? rarest : null
-  const small = isWithin(estimate, rules.matters ?? NEGLIGIBLE * difference.size)
-  const tied =
+  const isTooSmallToMatter = isWithin(estimate, rules.matters ?? NEGLIGIBLE * difference.size)
+  // Further trials cannot help once the sampling error is below the error that they do not reduce.
+  const isTie =
     difference.equal && difference.trials > 0
       ? difference.trials >= rules.enough
-      : small || noise < difference.resolution
-  const finding = !found ? 'none' : rules.sign * difference.value > 0 ? 'worse' : 'better'
-  const test = { difference, estimate, finding, unseen, settled: unseen === null && (found || tied) } as const
+      : isTooSmallToMatter || samplingHalfWidth < difference.resolution
+  const finding = !excludesZero ? 'none' : rules.sign * difference.value > 0 ? 'worse' : 'better'
+  const test = { difference, estimate, finding, unseen, settled: unseen === null && (excludesZero || isTie) } as const
   const isBelowBudget = !test.settled && unseen === null && !difference.equal && isNegligible(test, rules)
   return isBelowBudget ? { ...test, settled: true, isBelowBudget } : test
 }
@@ -145,27 +165,35 @@ export function leaderOf(all: readonly Evidence[], { sign }: Rules): number {
 
 /** Whether the selection of the best needs no further trials of a variant. */
 export function isDropped(variant: Evidence, leader: Evidence, variants: number, rules: Rules): boolean {
-  const found = pairwiseTest(variant, leader, pairsAmong(variants), rules)
-  if (found === null || found.unseen !== null) return false
-  const { difference, settled, finding } = found
+  const test = pairwiseTest(variant, leader, pairsAmong(variants), rules)
+  if (test === null || test.unseen !== null) return false
+  const { difference, settled, finding } = test
   const { trials, paired } = difference
   if (trials === 0) return true
-  if (Math.max(-found.estimate.low, found.estimate.high) === INFINITE_LATENCY) return settled
+  if (Math.max(-test.estimate.low, test.estimate.high) === INFINITE_LATENCY) return settled
   // Side runs do not grow from look to look, so their interval decides.
   if (difference.forced)
-    return finding === 'worse' || (rules.matters !== null && isWithin(found.estimate, rules.matters))
+    return finding === 'worse' || (rules.matters !== null && isWithin(test.estimate, rules.matters))
+  // How much worse than the leader the variant is. The boundaries take the variance of the difference in one trial,
+  // which is `trials` times that of its mean.
   const behind = rules.sign * difference.value
   const race = { variants, error: 1 - LEVEL, trials, variance: trials * difference.variance }
   const { matters } = rules
   if (matters === null)
     return (
       settled &&
-      (finding === 'none' || !rules.sequential || isNegligible(found, rules) || behind >= zoneFreeMargin(race))
+      (finding === 'none' || !rules.sequential || isNegligible(test, rules) || behind >= zoneFreeMargin(race))
     )
   if (!rules.sequential && settled) return true
   const rarest = rarestAbove(difference, matters)
-  const stage = Math.min(trials, Math.max(FIRST_LOOK, rarest === null ? 0 : trialsToSee(rarest)))
-  // The procedure assumes normal differences. Downtime has heavier tails, which a first stage tends to miss.
-  const variance = Math.max(race.variance, stage * (differenceAfter(variant, leader, stage, paired)?.variance ?? 0))
-  return behind >= kimNelsonMargin({ ...race, variance }, matters, Math.min(stage - 1, difference.dof))
+  // Kim and Nelson estimate the variance from a first stage. Here that stage lasts until the rarest outage that matters
+  // is no longer rare, or else takes all trials so far.
+  const firstStage = Math.min(trials, Math.max(FIRST_LOOK, rarest === null ? 0 : trialsToSee(rarest)))
+  // The procedure assumes normal differences. Downtime has heavier tails, which a first stage tends to miss. So the
+  // variance of all trials is used if it is larger.
+  const variance = Math.max(
+    race.variance,
+    firstStage * (differenceAfter(variant, leader, firstStage, paired)?.variance ?? 0),
+  )
+  return behind >= kimNelsonMargin({ ...race, variance }, matters, Math.min(firstStage - 1, difference.dof))
 }

@@ -156,29 +156,35 @@ function estimatorFor(design: ComparisonDesign, leader: number): Estimator {
 const MOST_MOVED = 0.8
 
 /**
- * A variant that was dropped early shares the luck of its few trials with the leader. Its value is therefore that of the
- * leader plus their difference, so that a table adds up. It stays inside the interval that gave the variant its verdicts.
+ * The figure of each variant. In a ranking, a variant that was dropped early has few trials, and the leader had the
+ * same luck in those trials. So the leader serves as a control variate with the coefficient 1:
+ *
+ *   value = leader's value from all its evidence + (variant - leader, by `differenceBetween`)
+ *
+ * The table then adds up. The value stays inside the variant's own interval, which gave the variant its verdicts.
  */
 function estimatesOf({ runs, question }: ComparisonDesign, measure: Measure, leader: number): Estimates {
   const all = runs.map(run => (isMeasured(run, measure) ? run.evidence(measure) : null))
   const lead = all[leader]
-  const base = question === 'ranking' && lead !== null ? boundsOf(lead, LEVEL) : null
+  const leaderEstimate = question === 'ranking' && lead !== null ? boundsOf(lead, LEVEL) : null
   return all.map(evidence => {
     const own = evidence && boundsOf(evidence, LEVEL)
     if (
       own === null ||
-      base === null ||
+      leaderEstimate === null ||
       !evidence!.needsTrials ||
       (evidence!.trials === lead!.trials && lead!.needsTrials)
     )
       return own
-    const difference = Math.max(own.high, base.high) < INFINITE_LATENCY ? differenceBetween(evidence!, lead!) : null
+    const difference =
+      Math.max(own.high, leaderEstimate.high) < INFINITE_LATENCY ? differenceBetween(evidence!, lead!) : null
     if (difference === null) return own
-    const moved = base.value + difference.value - own.value
+    const adjustment = leaderEstimate.value + difference.value - own.value
     return {
       ...own,
       value:
-        own.value + Math.min(MOST_MOVED * (own.high - own.value), Math.max(MOST_MOVED * (own.low - own.value), moved)),
+        own.value +
+        Math.min(MOST_MOVED * (own.high - own.value), Math.max(MOST_MOVED * (own.low - own.value), adjustment)),
     }
   })
 }

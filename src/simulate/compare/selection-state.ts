@@ -1,3 +1,10 @@
+/**
+ * What the trials so far say about the question of a comparison, and which variants need more of them.
+ *
+ * `ranking.ts` has the tests. This file chooses among how many intervals they divide the risk of error (Bonferroni):
+ * all pairs of variants for a ranking or a curve, one for each variant against a baseline or `--target`, and for a
+ * target on a difference, the differences to which it applies.
+ */
 import { decide, type ExpectationResult, INFINITE_LATENCY, type Verdict } from '../../results/index.js'
 import type { Measure } from '../../scenario/index.js'
 import type { DoubtEffect } from '../study/index.js'
@@ -97,13 +104,17 @@ interface LimitedTest extends PairwiseTest {
   readonly limit?: VariantDoubt
 }
 
-/** A limit of the model flatters a variant. That changes nothing for one that is found worse even so. */
+/**
+ * Makes the finding `unknown` if the interval contains 0 once the limits of the model have widened it. A variant that
+ * is found worse although a limit flatters it therefore stays worse.
+ */
 function withLimits(by: Measure, sides: readonly ComparedSide[], test: PairwiseTest | null): LimitedTest | null {
   if (test === null || test.difference.trials === 0) return test
   const limit = limitsOn(by, sides, test.estimate).find(({ low, high }) => low <= 0 && high >= 0)
   return limit === undefined ? test : { ...test, finding: 'unknown', limit }
 }
 
+/** The verdicts of the targets on differences, and the variants whose further trials could still decide one. */
 function judged(
   { checks, runs, rules }: ComparisonDesign,
   referenceOf: (v: number) => ComparedSide,

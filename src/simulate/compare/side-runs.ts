@@ -23,9 +23,15 @@ import type { Tally } from './tally.js'
 
 /** Side runs do not wait for the end of the trials if these would need more than this many. */
 const MANY_TRIALS = 1000
-/** The shares of a metric from which rare events make trials useless, and from which they matter. */
+/**
+ * Shares of a metric that are due to events too rare for the trials. Above `MOST`, further trials are useless, and side
+ * runs start at once. Above `SOME`, they start only where the trials leave something open.
+ */
 const [MOST, SOME] = [0.5, 0.1]
-/** The relative half-widths for many variants, and for those that the usual one leaves open. */
+/**
+ * The relative half-widths that side runs aim at: `COARSE` if so many variants share the work that each gets the least
+ * part, and `FINE` for a second attempt where the first has left the question open.
+ */
 const [COARSE, FINE] = [0.1, 0.01]
 /** So many variants get the work of a run each. More share that work, down to a least part. */
 const FULL_WORK = 4
@@ -81,6 +87,7 @@ export class SideRuns {
     await this.addEarly()
     await this.#add(this.#rare(this.#open(), SOME))
     const { runs, question } = this.#design
+    // More side runs reduce only their standard error. That is useless if the faults that they lack outweigh it.
     const mayNarrow = ({ v, measure }: Wanted): boolean => {
       const { forced } = runs[v].evidence(measure)
       return forced !== null && sum(forced.kinds.map(({ effect }) => Math.abs(effect))) < 2 * forced.standardError
@@ -124,7 +131,11 @@ export class SideRuns {
     return this.#asked([...runs.keys()].filter(isOpen))
   }
 
-  /** @param trials by default those that the variant has */
+  /**
+   * Those without a formula or an attempt at side runs, in which rare events cause more than `share` of the metric.
+   *
+   * @param trials the number of trials for which events count as rare; by default those that the variant has
+   */
   #rare(all: readonly Wanted[], share: number, trials?: number): Wanted[] {
     const { request } = this.#design.input
     // So few trials ask for a quick look.

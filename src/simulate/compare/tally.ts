@@ -7,7 +7,10 @@ import type { Evidence } from './evidence.js'
 import { isRatioOfSums, type Observer, observerOf } from './observing.js'
 import type { VariantRun } from './variant-run.js'
 
-/** So many variants get the memory and the side runs of a run each. More add their trials up earlier, and to fewer batches. */
+/**
+ * Up to this many variants each get as much memory and as many side runs as a run. With more variants, each keeps fewer
+ * single trials and fewer batches.
+ */
 export const FEW_VARIANTS = 8
 const OF_MANY = { single: 64, batches: 32 }
 
@@ -69,7 +72,10 @@ export class Tally {
     }
   }
 
-  /** The trials of a variant differ by their windows, but show nothing of failures that no window saw. */
+  /**
+   * Where requests are simulated only in windows of time, the spread between trials includes the error of the windows,
+   * but not failures that no window saw. A bound on these, as a share of all requests, becomes the `error`.
+   */
   #addSamples({ workloads }: TrialSummary): void {
     for (const [w, evidence] of this.#failures) {
       const { sample, requests } = workloads[w]

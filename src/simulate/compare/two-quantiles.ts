@@ -1,6 +1,9 @@
 /**
- * Metrics that are the worse of two quantiles. An observation lists lengths with their counts, and those of the second
- * kind have negative counts.
+ * Metrics that are the larger of two quantiles, because they have two kinds of values.
+ *
+ * An observation lists lengths with their counts, and a negative count marks the second kind. For example, `[30, 2, 5,
+ * -1]` has two lengths of 30 of the first kind, and one of 5 of the second. For `data-loss` the kinds are the windows
+ * that restores and failovers lose. For `failover` they are completed failovers, and waits that a repair ended.
  */
 import { type Linearised, pooledQuantile, type TrialObservation } from '../../base/statistics/decisions/index.js'
 
@@ -25,7 +28,7 @@ export function worseQuantile(trials: readonly TrialObservation[], p: number): L
   return isHarmless ? ofRestores : null
 }
 
-/** As in a run, the waits that a repair ended count where they make the quantile of failovers larger. */
+/** The quantile of completed failovers, or that of both kinds together if it is larger, as in a run. */
 export function failoverQuantile(trials: readonly TrialObservation[], p: number): Linearised | null {
   const ended = pooledQuantile(ofSign(trials, 1), p)
   if (ended === null || !trials.some(trial => trial.some(value => value < 0))) return ended

@@ -34,7 +34,7 @@ faults: ${faults}
 const trials = [1, 2, 3, 4, 5, 6]
 
 describe('a leader that can commit, where no other could be elected', () => {
-  costly('serves on, and one that is lost is missed until enough are back; clients see the same', () => {
+  costly('the service stays up when three of six crash, but is down until they return if one was the leader', () => {
     const runs = trials.map(trial => run('{ half: { at: 1m, for: 2m, crash: [m-4, m-5, m-6] } }', trial))
     expect(new Set(runs.map(({ leader }) => leader >= 3)).size).toBe(2)
     for (const { leader, downtime, failed } of runs) {

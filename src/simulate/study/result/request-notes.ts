@@ -1,4 +1,14 @@
-/** Keys that a file lacks, where the lack shapes the figures of its requests. */
+/**
+ * Warnings about settings that shape the figures of requests: a balancer without a health check (R530), and `keys` that
+ * nothing uses (R531).
+ *
+ * R530 rests on a rough estimate of the share of attempts that go to dead members. It selects a warning, and changes no
+ * figure or verdict:
+ *
+ *   wasted share = min(share of time in which an average member is down but another is up, share of attempts that fail)
+ *
+ * `shareSentToDead` explains the two terms, and `uncheckedServices` says from which share on the warning is given.
+ */
 
 import { isAbout, type Note, needsRequests } from '../../../results/index.js'
 import {
@@ -16,12 +26,12 @@ import { aroundTheClock } from '../../tallies/index.js'
 import { talliesOf } from '../metrics/traffic.js'
 import { type StudyTrials, total } from '../run/study-trials.js'
 
-/** A cause of this share of the failed requests decides their number. */
+/** Dead members decide the number of failed requests if they explain at least this share of them. */
 const MOST_OF_FAILURES = 0.5
-/** For a metric without a quantile, such as the imbalance: fewer wasted attempts hardly move it. */
+/** A smaller share of wasted attempts hardly moves a metric without a quantile, such as the imbalance. */
 export const NOTICEABLE = 0.01
 
-/** The services that the requests of a measure reach. Its subject is a workload or a service. */
+/** The indices of the services that the requests of a workload, or to a service, reach directly or through calls. */
 export function servicesReached({ services, workloads }: Scenario, subject: string): Set<number> {
   const first = workloads.filter(({ id, service }) => id === subject || services[service].id === subject)
   const reached = new Set(first.map(({ service }) => service))
@@ -30,7 +40,12 @@ export function servicesReached({ services, workloads }: Scenario, subject: stri
 }
 
 /**
- * The ids of the services whose dead members decide a measure, because no health check takes them out.
+ * The ids of the services whose dead members decide a measure, because no health check takes them out. The share of
+ * wasted attempts must reach a threshold that depends on the measure:
+ *
+ * - For a quantile p of latency it is 1 - p, since so many requests fill the tail. For p99 that is 1%.
+ * - For the mean latency and the imbalance it is `NOTICEABLE`.
+ * - For other measures it is `MOST_OF_FAILURES` times the share of requests that fail.
  *
  * @param scenario with its balancers, which the plan of sampled traffic lacks
  */
@@ -40,50 +55,72 @@ export function uncheckedServices(
   measure: Pick<Measure, 'metric' | 'subject' | 'quantile'>,
 ): string[] {
   const w = scenario.workloads.findIndex(({ id }) => id === measure.subject)
-  const loads = study.trials.flatMap(({ workloads }) => workloads[w] ?? [])
-  const failed = total(loads, one => one.failed) / total(loads, one => one.requests) || 0
-  const decides = (wasted: number): boolean => {
-    if (isAbout(measure.metric, 'balance')) return wasted >= NOTICEABLE
-    if (isAbout(measure.metric, 'latency')) return wasted >= (measure.quantile > 0 ? 1 - measure.quantile : NOTICEABLE)
-    return failed > 0 && wasted >= MOST_OF_FAILURES * failed
+  const workloadTallies = study.trials.flatMap(({ workloads }) => workloads[w] ?? [])
+  const failedShare = total(workloadTallies, one => one.failed) / total(workloadTallies, one => one.requests) || 0
+  const decides = (wastedShare: number): boolean => {
+    if (isAbout(measure.metric, 'balance')) return wastedShare >= NOTICEABLE
+    if (isAbout(measure.metric, 'latency'))
+      return wastedShare >= (measure.quantile > 0 ? 1 - measure.quantile : NOTICEABLE)
+    return failedShare > 0 && wastedShare >= MOST_OF_FAILURES * failedShare
   }
   return [...servicesReached(scenario, measure.subject)].flatMap(s => {
-    const wasted = shareSentToDead(study, scenario, s, failed)
-    return wasted > 0 && decides(wasted) ? [scenario.services[s].id] : []
+    const wastedShare = shareSentToDead(study, scenario, s, failedShare)
+    return wastedShare > 0 && decides(wastedShare) ? [scenario.services[s].id] : []
   })
 }
 
 /**
- * Roughly the share of attempts that a health check would have saved. It is neither above the share of members that are
- * down while another is up, nor above the share of attempts that fail, since a policy may avoid a dead member by itself.
+ * Roughly the share of attempts to service `s` that a health check would have saved. It is the smaller of two shares.
  *
- * @param failed the share of requests that fail, for sampled traffic, which counts no attempts
+ * The first is what a balancer wastes if it spreads attempts evenly: the mean downtime of a member, divided by the
+ * measured time. If one member is enough, or if the service has a protocol, the downtime of the service is subtracted
+ * first, because a health check saves nothing then. For example, of two members each is down 3% of the time, and both
+ * together 1%. If either is enough, the share is 2%.
+ *
+ * The second is the share of attempts that failed, since a policy may avoid a dead member by itself.
+ *
+ * @param failedShare the share of requests that fail. It replaces the second share for sampled traffic, which counts no
+ *   attempts.
  */
-function shareSentToDead({ trials, plan }: StudyTrials, { services }: Scenario, s: number, failed: number): number {
+function shareSentToDead(
+  { trials, plan }: StudyTrials,
+  { services }: Scenario,
+  s: number,
+  failedShare: number,
+): number {
   const { members, pods, redundancy } = services[s]
   const balancer = balancerInUse(services[s])
-  // Kubernetes takes dead pods out of the endpoints.
+  // Nothing is saved without a balancer, with a check already, or with a single member. Pods need no check, because
+  // Kubernetes takes dead ones out of the endpoints.
   if (balancer === null || (balancer.monitor ?? balancer.check ?? pods) !== undefined || members.length < 2) return 0
-  const isNoticed = ({ effect, services: struck }: Plan['sources'][number]): boolean =>
+  // Some policies avoid a member whose port is closed. That replaces a check, unless a fault leaves a member of this
+  // service without any answer, as a pause or a partition does.
+  const leavesNoSilentMember = ({ effect, services: struck }: Plan['sources'][number]): boolean =>
     !struck.includes(s) || !silencesMember(effect.kind)
-  if (seesClosedPorts(services[s]) && plan.sources.every(isNoticed)) return 0
-  const measured = total(trials, one => one.measured)
-  const down = total(trials, one => total(members, n => one.nodes[n].downtime)) / members.length
+  if (seesClosedPorts(services[s]) && plan.sources.every(leavesNoSilentMember)) return 0
+  const measuredTime = total(trials, one => one.measured)
+  const meanMemberDowntime = total(trials, one => total(members, n => one.nodes[n].downtime)) / members.length
   const needsOne = isProtocol(redundancy) || redundancy.needs === 1
-  const allDown = needsOne ? total(trials, one => aroundTheClock(one.services[s]).downtime) : 0
-  const attempts = talliesOf(trials, s).flatMap(tally => tally.members)
-  const sent = total(attempts, one => one.sent)
-  return Math.min((down - allDown) / measured, sent === 0 ? failed : total(attempts, one => one.failed) / sent)
+  const serviceDowntime = needsOne ? total(trials, one => aroundTheClock(one.services[s]).downtime) : 0
+  const memberTallies = talliesOf(trials, s).flatMap(tally => tally.members)
+  const attemptsSent = total(memberTallies, one => one.sent)
+  return Math.min(
+    (meanMemberDowntime - serviceDowntime) / measuredTime,
+    attemptsSent === 0 ? failedShare : total(memberTallies, one => one.failed) / attemptsSent,
+  )
 }
 
-/** @param where the variants that it concerns, or an empty text */
+/** @param where text such as ` in round-robin` that names the variants concerned, or an empty text */
 export const uncheckedNote = ({ services, workloads }: Scenario, id: string, where: string): Note => ({
   code: 'R530',
   severity: 'warning',
   message: `${id} has no health check${where}, so its dead members keep getting requests${workloads.some(({ service, retries }) => retries > 0 && services[service].id === id) ? ', retries too' : ''}, and that decides these figures; give its \`balancer\` a \`health-check\``,
 })
 
-/** For a run. Without targets it reports the failed requests of each workload. */
+/**
+ * R530 and R531 for a run. R530 considers the targets that need requests. A file without any target is checked by the
+ * failed requests of each workload of clients.
+ */
 export function requestNotes(study: StudyTrials, scenario: Scenario): Note[] {
   const { expectations, workloads, services } = scenario
   const clients = workloads.filter(({ caller }) => caller === undefined)
@@ -96,7 +133,7 @@ export function requestNotes(study: StudyTrials, scenario: Scenario): Note[] {
   // Another variant of the file may use the keys.
   if ((scenario.variants ?? scenario.variant) !== undefined) return notes
   const keyed = workloads.find(({ keys }) => keys !== undefined)
-  // A balancer of connections hashes their clients.
+  // If the workload has `connections`, the balancer that it reaches first hashes the clients, and not the keys.
   const isHashed = (service: Service, s: number): boolean =>
     hashesKeys(service) && (s !== keyed?.service || keyed.connections === undefined)
   if (keyed === undefined || services.some((service, s) => isHashed(service, s) || keepsKeys(service))) return notes
