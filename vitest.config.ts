@@ -82,7 +82,11 @@ export default defineConfig(({ mode }) => {
       passWithNoTests: true,
       testTimeout: timeout,
       hookTimeout: timeout,
-      setupFiles: ['test/support/checked-snapshots.ts', 'test/support/seeded-properties.ts'],
+      setupFiles: [
+        'test/support/checked-snapshots.ts',
+        'test/support/seeded-properties.ts',
+        'test/support/valid-edits.ts',
+      ],
       sequence: { sequencer: LongestFirst },
       // By default, vitest leaves one of two cores idle.
       maxWorkers: Math.max(2, availableParallelism() - 1),

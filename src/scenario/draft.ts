@@ -1,4 +1,4 @@
-import { hasErrors } from '../base/diagnostics/index.js'
+import type { Problem } from '../base/diagnostics/index.js'
 import type { ScenarioEdit } from '../results/index.js'
 import {
   type FailureTime,
@@ -14,6 +14,7 @@ import { productKeyOf } from './language/product-keys.js'
 import type { Root } from './language/root.js'
 import type { ServiceEntry } from './language/services.js'
 import { pagersIn } from './language/watchers.js'
+import { isRefused } from './refused-edits.js'
 import { withImpliedReplication } from './resolve/data-targets.js'
 import { numbered } from './resolve/domains.js'
 import { resolve } from './resolve/resolve.js'
@@ -30,8 +31,8 @@ interface EditedFile {
   readonly edits: readonly ScenarioEdit[]
 }
 
-/** Reads the tree of a whole file; null if it has errors. */
-type ReadTree = (tree: MapTree) => { readonly parsed: Root; readonly scenario: Scenario } | null
+/** Reads the tree of a whole file, and adds its problems to the list. */
+type ReadTree = (tree: MapTree, problems: Problem[]) => { readonly parsed: Root; readonly scenario: Scenario }
 
 export interface ShardKeys {
   readonly replicas?: number
@@ -71,8 +72,9 @@ export class Draft {
   /** The whole scenario, read from the edited file; null if that would be refused. It is slower than `scenario`. */
   reread(): ReadDraft | null {
     if (this.#scenario !== null) return { draft: this, scenario: this.#scenario }
-    const made = this.#read(this.#tree())
-    if (made === null) return null
+    const problems: Problem[] = []
+    const made = this.#read(this.#tree(), problems)
+    if (isRefused(this.edits, problems)) return null
     const draft = new Draft(made.parsed, this.#file, this.#read)
     draft.#scenario = made.scenario
     return { draft, scenario: made.scenario }
@@ -137,7 +139,7 @@ export class Draft {
     }
     const services = withImpliedReplication(this.#root, reading).map(withoutRequests)
     const scenario = resolve({ ...root, services }, reading)
-    return hasErrors(reading.problems) ? null : scenario
+    return isRefused(this.edits, reading.problems) ? null : scenario
   }
 
   /** The groups of nodes on which a service runs, each once. */

@@ -132,11 +132,7 @@ function loadUntried(text: string, file: string, options: LoadOptions): LoadedSc
 /** Its values are written out, so an edit changes one use of a `$name` and leaves the others. */
 function draftOf(parsed: Root, written: MapTree, readFile: ReadFile): Draft {
   const tree = withValuesWrittenOut(written, [])
-  return new Draft(parsed, { tree, edits: [] }, edited => {
-    const problems: Problem[] = []
-    const made = readTree(edited, readFile, problems)
-    return hasErrors(problems) ? null : made
-  })
+  return new Draft(parsed, { tree, edits: [] }, (edited, problems) => readTree(edited, readFile, problems))
 }
 
 /** Replaces values of the file by those of the options, which are checked in the same way. */

@@ -1,3 +1,4 @@
+import { invalidEdits } from '../refused-edits.js'
 import { adviceOfRunApplies, adviceOfSolveApplies } from './invariants/advice-applies.js'
 import { adviceHolds } from './invariants/advice-holds.js'
 import { boundsHold } from './invariants/bounds-hold.js'
@@ -86,5 +87,6 @@ export async function examine(file, options = {}) {
       noteError(error)
     }
   }
+  report.findings.push(...invalidEdits().map(finding => ({ invariant: NO_INTERNAL_ERROR, finding })))
   return report
 }

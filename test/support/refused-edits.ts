@@ -1,0 +1,17 @@
+import { messageOf } from '../../src/base/diagnostics/index.js'
+import { watchRefusedEdits } from '../../src/scenario/refused-edits.js'
+
+/** The errors by which a right edit may be refused, because the system has no room for the change. */
+const LIMITS = {}
+
+const found: string[] = []
+
+watchRefusedEdits((edits, errors) => {
+  const wrong = errors.find(({ code }) => !(code in LIMITS))
+  const written = edits.map(({ path, value }) => `${path.join('.')}: ${value}`).join(', ')
+  if (wrong !== undefined)
+    found.push(`advice wrote { ${written} }, which is refused: ${wrong.code} ${messageOf(wrong)}`)
+})
+
+/** The edits of advice since the last call that made an invalid file. */
+export const invalidEdits = (): string[] => [...new Set(found.splice(0))]
