@@ -1,3 +1,7 @@
+/**
+ * Splits a shock, which is a fault with `hits`, into one fault for each size. This is thinning: the shocks with k or
+ * more victims keep the share P(V ≥ k) of the rate, where V is the random number of victims.
+ */
 import { tailsOf } from '../../../base/numerics/index.js'
 import { thinned } from '../../../scenario/index.js'
 import { type ShareAndRate, victimsLeft } from '../../../solve/model/outage-kinds/index.js'

@@ -1,11 +1,16 @@
+/**
+ * Adds the faults that a `warning` implies. If the share a of the failures is announced, the others have 1 − a times
+ * the rate and the share of time (thinning). A false alarm once in the time E, with the mean lead L, has the rate 1 / E
+ * and takes L / E of the time.
+ */
 import { exponential, mean } from '../../../base/distributions/index.js'
 import { preventionOf, thinned } from '../../../scenario/index.js'
 import type { Plan } from '../../cluster/index.js'
 import type { FaultProcess } from './fault-process.js'
 
 /**
- * Announced failures that trials show say nothing of the others, so those are a fault of their own. So are the false
- * alarms of a member that is drained, which fail requests at most as a failure of the same length does.
+ * Trials that show announced failures say nothing about unannounced ones, so those are a fault of their own. So are the
+ * false alarms of a member that is drained, which fail requests at most as a failure of the same length does.
  */
 export function byWarning({ warnings, sources, scenario }: Plan): (timed: FaultProcess) => FaultProcess[] {
   const ofSources = new Map([...warnings].map(([s, warning]) => [sources[s], warning]))
@@ -17,13 +22,13 @@ export function byWarning({ warnings, sources, scenario }: Plan): (timed: FaultP
     const { share, lead, falseEvery } = warning
     const all = [timed]
     if (share > 0 && share < 1) {
-      const rest = (of: FaultProcess['trials']): FaultProcess['trials'] => ({
+      const unannounced = (of: FaultProcess['trials']): FaultProcess['trials'] => ({
         rate: (1 - share) * of.rate,
         share: (1 - share) * of.share,
       })
       all.push({
         ...{ source, cycle: { ...cycle, life: thinned(cycle.life, 1 - share) }, kind: `${kind} unannounced ${share}` },
-        ...{ trials: rest(timed.trials), longRun: rest(timed.longRun), ended: (1 - share) * ended },
+        ...{ trials: unannounced(timed.trials), longRun: unannounced(timed.longRun), ended: (1 - share) * ended },
         label: `${source.label} without a warning`,
       })
     }

@@ -1,3 +1,8 @@
+/**
+ * Lists the causes that trials may lack, each with its rate λ and its share u of the time. Outages by formula take
+ * those from their cut sets. For other faults, `consequences.ts` bounds what one occurrence does, and `causeOf`
+ * multiplies that by the rate of the fault. Causes may overlap in time, so the sum of their shares is a union bound.
+ */
 import { coefficientOfVariation } from '../../../base/distributions/index.js'
 import { longRepair, meanRepair } from '../../../base/distributions/renewal/index.js'
 import { groupBy, sum } from '../../../base/numerics/index.js'
@@ -50,7 +55,7 @@ const ofFormulas = (plan: Plan, choose: Choice): MissedCause[] => [
   ...ofLongWaits(plan, choose),
 ]
 
-/** Those of a node or domain need one fault each, so their long waits need no further formulas. */
+/** The outages of a node or domain. Each needs only one fault, so its long waits need no further formulas. */
 function ofPart(plan: Plan, choose: Choice): MissedCause[] {
   const kinds = hasQueues(plan) ? choose(longRunKindsOf(plan)) : []
   const waits = kinds.flatMap(({ parts: [part], label, rate }) => ofWaitingPart(plan, part, label, rate))
@@ -71,15 +76,15 @@ const commonTermsOf = (plan: Plan) =>
     longestFailover: plan.scenario.services.reduce((most, _, s) => Math.max(most, failoverBound(plan, s)), 0),
   }))
 
-/** Many services have the kinds of one that they need. */
+/** Cached, because every service repeats the kinds of outages of the services that it needs. */
 const missedOfKinds =
   remembered<Map<OutageKind, { readonly inTrials?: OutageKind | undefined; readonly missed: MissedCause[] }>>()
 
 function ofIndependentParts(plan: Plan, choose: Choice): MissedCause[] {
   const { horizon } = plan.scenario
   const { differs, longestFailover } = commonTermsOf(plan)
-  const short = choose(outageKindsOf(plan))
-  const long = differs ? choose(longRunKindsOf(plan)) : short
+  const trialKinds = choose(outageKindsOf(plan))
+  const longRunKinds = differs ? choose(longRunKindsOf(plan)) : trialKinds
   const chance = (kind: OutageKind | undefined): ShareAndRate =>
     kind === undefined
       ? never
@@ -95,7 +100,7 @@ function ofIndependentParts(plan: Plan, choose: Choice): MissedCause[] {
   }
   const known = missedOfKinds(plan, '', () => new Map())
   const found: MissedCause[] = []
-  for (const [inTrials, kind] of paired(short, long)) {
+  for (const [inTrials, kind] of paired(trialKinds, longRunKinds)) {
     let one = known.get(kind)
     if (one === undefined || one.inTrials !== inTrials) {
       one = { inTrials, missed: missedOfPair(inTrials, kind) }
@@ -106,16 +111,16 @@ function ofIndependentParts(plan: Plan, choose: Choice): MissedCause[] {
   return found
 }
 
-/** Each kind of the long run after that of the trials with its key. Then the other kinds of trials, twice. */
+/** Pairs each long-run kind with the trials' kind of the same key, and each remaining kind of trials with itself. */
 function paired(
-  short: readonly OutageKind[],
-  long: readonly OutageKind[],
+  trialKinds: readonly OutageKind[],
+  longRunKinds: readonly OutageKind[],
 ): (readonly [OutageKind | undefined, OutageKind])[] {
-  if (short === long) return short.map(kind => [kind, kind])
-  const byKey = groupBy([...short].reverse(), ({ key }) => key)
-  const pairs = long.map(kind => [byKey.get(kind.key)?.pop(), kind] as const)
+  if (trialKinds === longRunKinds) return trialKinds.map(kind => [kind, kind])
+  const byKey = groupBy([...trialKinds].reverse(), ({ key }) => key)
+  const pairs = longRunKinds.map(kind => [byKey.get(kind.key)?.pop(), kind] as const)
   const matched = new Set(pairs.map(([inTrials]) => inTrials))
-  return [...pairs, ...short.flatMap(kind => (matched.has(kind) ? [] : [[kind, kind] as const]))]
+  return [...pairs, ...trialKinds.flatMap(kind => (matched.has(kind) ? [] : [[kind, kind] as const]))]
 }
 
 /** A heuristic: a fault whose lives have at most this coefficient of variation is in every trial or in none. */
@@ -131,9 +136,9 @@ function faultsWith(
   const timed = faultProcessesOf(plan)
   const found = new Map<number, { readonly at: number; readonly bound: ConsequenceBound }[]>()
   for (const [at, place] of places.entries()) {
-    for (const [first, done] of consequencesAt(plan, consequence, place)) {
+    for (const [first, bound] of consequencesAt(plan, consequence, place)) {
       if (!found.has(first)) found.set(first, [])
-      found.get(first)!.push({ at, bound: done })
+      found.get(first)!.push({ at, bound })
     }
   }
   const groups = new Map<
@@ -160,9 +165,9 @@ const impactOf = (plan: Plan, { source, cycle }: FaultProcess, place: number): F
 
 /** Indices into `faultProcessesOf`. */
 interface EqualFaults {
-  /** Faults with equal consequences, by the first of them. */
+  /** The groups of faults with equal consequences. The key of each group is its first fault. */
   readonly alike: ReadonlyMap<number, readonly number[]>
-  /** For each service, those first ones that reach it. */
+  /** For each service, the keys of the groups that reach it. */
   readonly onService: readonly (readonly number[])[]
 }
 
@@ -199,8 +204,8 @@ function consequencesAt(plan: Plan, consequence: keyof Consequences, place: numb
     consequence !== 'suspicions' && consequence !== 'detection' && plan.scenario.services[place].of === undefined
   known[place] = (isOnNodes ? onService[place] : [...alike.keys()]).flatMap(first => {
     const timed = faultProcessesOf(plan)[first]
-    const done = consequences[timed.source.effect.kind][consequence]?.(impactOf(plan, timed, place)) ?? null
-    return done === null ? [] : [[first, done] as const]
+    const bound = consequences[timed.source.effect.kind][consequence]?.(impactOf(plan, timed, place)) ?? null
+    return bound === null ? [] : [[first, bound] as const]
   })
   return known[place]
 }
@@ -279,7 +284,7 @@ function overlaps({ scenario }: Plan, groups: readonly FaultGroup[]): MissedCaus
   // fault is, and single faults have their own bound. So the overlaps begin two above the mean.
   const least = Math.floor(sum(chances.map(({ chance, count }) => chance.share * count))) + 2
   const causes: MissedCause[] = []
-  // Each number includes all higher ones, so the list may end with one that always counts as missed.
+  // "k or more" includes all higher numbers, so the list can end at a k that is rare in any affordable run.
   for (let count = least, begun = Infinity; count <= least + 1 || begun > ALWAYS_RARE; count++) {
     const trials = atLeast(count, chances)
     begun = trials.rate * scenario.horizon

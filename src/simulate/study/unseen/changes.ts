@@ -1,3 +1,8 @@
+/**
+ * Says for each metric which causes can change it, and by how much. A cause has the rate λ and takes the share u of the
+ * time. It adds u to an unavailability, for example, and u times a year to the downtime of a year. Bad minutes and
+ * broken periods also use Markov's inequality. `metric-range.ts` applies these amounts to the interval of the trials.
+ */
 import { mean } from '../../../base/distributions/index.js'
 import { MINUTE, monthLength, yearLength } from '../../../base/units/index.js'
 import type { MetricName } from '../../../results/index.js'
@@ -45,7 +50,7 @@ export interface Sum {
   readonly counts?: 'events' | 'periods'
 }
 
-/** Its events change the mean length of outages, or of times up. */
+/** The events of the cause change the mean length of an outage, or the mean time between outages. */
 export interface Mean {
   readonly kind: 'mean'
   readonly of: 'outage' | 'up'
@@ -157,7 +162,10 @@ const answeredLate = (cause: MissedCause, target: TargetMetric): number =>
 
 const offeredRate = ({ scenario, place }: TargetMetric): number => scenario.workloads[place].rate
 
-/** In the time of a fault a member may be busy throughout, or do the work of all. */
+/**
+ * A bound on the change of `imbalance`. During a fault, a member may do the work of all n, or keep all its c slots
+ * busy where the whole load fills b. So a cause of share u changes it by at most n × min(1, u × max(1, c / b)).
+ */
 function unbalancing(cause: MissedCause, { scenario, place }: TargetMetric): number {
   const { members, concurrency } = scenario.services[place]
   const workloads = scenario.workloads.filter(({ service }) => service === place)

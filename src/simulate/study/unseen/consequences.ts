@@ -1,3 +1,8 @@
+/**
+ * The table of what each kind of fault can do. Each entry is a rule that bounds the effect of one occurrence, as a
+ * `ConsequenceBound`. Most rules and their derivations are in `of-protocols.ts`, `of-requests.ts` and
+ * `of-detectors.ts`.
+ */
 import { protocolFor } from '../../../algorithms/protocols/index.js'
 import { type FaultEffect, isProtocol } from '../../../scenario/index.js'
 import { type ConsequenceRule, type FaultImpact, throughout } from './consequence.js'
@@ -46,7 +51,7 @@ const ifWritesToDisk =
 const awaitsReplicas = ({ plan, place }: FaultImpact): boolean =>
   (plan.scenario.services[place].replication?.acks ?? 1) > 1
 
-/** Such a leader stops serving with its disk, however short the stall is. */
+/** Whether the leader stops serving as soon as its disk stalls, however short the stall is. */
 const seesStalls = ({ plan, place }: FaultImpact): boolean =>
   protocolFor(plan.scenario.services[place].redundancy)?.seesStalls === true
 

@@ -20,7 +20,7 @@ import { remembered } from './missed.js'
 type Source = Plan['sources'][number]
 
 export interface RandomTime {
-  /** Its key and whose it is. */
+  /** Its key in the scenario, and the name of the part that has that key. */
   readonly label: string
   readonly law: Distribution
   /** `repair`: a step of a fault. `reaction`: it follows a fault or an operation. `request`: each request draws it. */
@@ -89,7 +89,7 @@ function occurrencesOf({ scenario }: Plan, { lifetime, times, repair, begins, pr
   return probability * chanceOf(scenario, cycle, 'trials').rate * scenario.horizon
 }
 
-/** A chance is a time too: that of its consequence, or else none. */
+/** Expresses a chance as a random time: the length of its consequence with that chance, and otherwise zero. */
 const withChance = (chance: number, distribution: Distribution): Distribution =>
   chance >= 1 || chance <= 0
     ? distribution
@@ -98,7 +98,7 @@ const withChance = (chance: number, distribution: Distribution): Distribution =>
         { weight: chance, law: distribution },
       ])
 
-/** A service with its chances as times, and without what no request waits for. */
+/** The settings of a service, with each chance as a random time. Of a backup, only the restore delays requests. */
 function timesOfService({ manual, backup, ...rest }: Service): object {
   return {
     ...rest,
@@ -211,7 +211,7 @@ function addOfService(times: RandomTimes, scenario: Scenario, s: number, faults:
   const asking = workloads.filter(workload => workload.service === s)
   const oneOfEachGroup = (among: readonly number[]) => [...new Map(among.map(n => [nodes[n].group, nodes[n]])).values()]
   const groups = oneOfEachGroup(service.members)
-  const any: Occasions = {
+  const anyStop: Occasions = {
     stops: sum([...faults.values(), ...operations.map(({ stops }) => stops)]),
     isAtMost: true,
     requests: (sum(asking.map(({ rate }) => rate)) * horizon) / SECOND,
@@ -220,21 +220,22 @@ function addOfService(times: RandomTimes, scenario: Scenario, s: number, faults:
     concurrency: service.concurrency,
   }
   // Where only operations stop equal members, each stop draws the times of a process once.
-  const each: Occasions = { ...any, isAtMost: faults.size > 0 || groups.length > 1 }
-  for (const node of groups) times.addAll(node.group, timesOfNode(node), each)
-  for (const { of, stops } of operations) times.addAll(of.id, of, { ...any, stops, isAtMost: false })
-  for (const { id, effect } of faults.keys()) times.addAll(id, effect, any)
-  for (const workload of asking) times.addAll(workload.id, workload, any)
-  times.addAll(service.id, timesOfService(service), any)
-  times.addAll('the network', network, any)
+  const processStop: Occasions = { ...anyStop, isAtMost: faults.size > 0 || groups.length > 1 }
+  for (const node of groups) times.addAll(node.group, timesOfNode(node), processStop)
+  for (const { of, stops } of operations) times.addAll(of.id, of, { ...anyStop, stops, isAtMost: false })
+  for (const { id, effect } of faults.keys()) times.addAll(id, effect, anyStop)
+  for (const workload of asking) times.addAll(workload.id, workload, anyStop)
+  times.addAll(service.id, timesOfService(service), anyStop)
+  times.addAll('the network', network, anyStop)
   const awaited = [...faults.keys(), service.manual ?? {}] as RepairNeeds[]
-  for (const c of new Set(awaited.flatMap(({ crew }) => crew ?? []))) times.addAll(crews![c].id, crews![c], any)
-  for (const k of new Set(awaited.flatMap(needs => needs.spares ?? []))) times.addAll(spares![k].id, spares![k], any)
+  for (const c of new Set(awaited.flatMap(({ crew }) => crew ?? []))) times.addAll(crews![c].id, crews![c], anyStop)
+  for (const k of new Set(awaited.flatMap(needs => needs.spares ?? [])))
+    times.addAll(spares![k].id, spares![k], anyStop)
   if (service.pods === undefined) return
   const { sets, orders, endpointLag, podGc, ...others } = kubernetes!
   const set = sets[service.pods.set]
-  times.addAll('kubernetes', { endpointLag }, each)
+  times.addAll('kubernetes', { endpointLag }, processStop)
   const deletesNodes = others.deleteLostNode !== null || orders.some(({ order }) => order.kind === 'delete-node')
-  times.addAll('kubernetes', { ...others, set, ...(deletesNodes && { podGc }) }, any)
-  for (const { group, boot } of oneOfEachGroup(set.hosts)) times.addAll(group, { boot }, any)
+  times.addAll('kubernetes', { ...others, set, ...(deletesNodes && { podGc }) }, anyStop)
+  for (const { group, boot } of oneOfEachGroup(set.hosts)) times.addAll(group, { boot }, anyStop)
 }

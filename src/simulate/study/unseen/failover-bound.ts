@@ -1,3 +1,7 @@
+/**
+ * The downtime F that the other bounds assume for one change of leader whose length no formula gives. It is a heuristic
+ * that adds up the timeouts and waits of the protocol with a margin.
+ */
 import { traitsFor } from '../../../algorithms/protocols/index.js'
 import { type Distribution, mean, quantile } from '../../../base/distributions/index.js'
 import { horizonOf, isProtocol, ownersOf } from '../../../scenario/index.js'

@@ -1,3 +1,8 @@
+/**
+ * The rate and the share of time of each fault, in trials and in the long run. A random fault is an alternating renewal
+ * process: with the mean life m and the mean repair r, the long run has the rate 1 / (m + r) and the share r / (m + r).
+ * Trials that start with new parts can have other figures, which `chanceOf` computes.
+ */
 import { constant, exponential } from '../../../base/distributions/index.js'
 import { failuresBy, meanRepair } from '../../../base/distributions/renewal/index.js'
 import { isUncertain, thinned } from '../../../scenario/index.js'
@@ -24,10 +29,10 @@ export function faultProcessesOf(plan: Plan): FaultProcess[] {
   const { horizon, start } = scenario
   return timings(plan, '', () => {
     const durations = new Map(scenario.faults.map(({ id, duration }) => [id, duration]))
-    const numbers = new Map<object, string>()
+    const texts = new Map<object, string>()
     const textOf = (distribution: object): string => {
-      if (!numbers.has(distribution)) numbers.set(distribution, JSON.stringify(distribution))
-      return numbers.get(distribution)!
+      if (!texts.has(distribution)) texts.set(distribution, JSON.stringify(distribution))
+      return texts.get(distribution)!
     }
     const known = new Map<string, Pick<FaultProcess, 'trials' | 'longRun' | 'ended'>>()
     const withRates = sources.flatMap((source): FaultProcess[] => {
@@ -50,9 +55,15 @@ export function faultProcessesOf(plan: Plan): FaultProcess[] {
       ].join()
       if (!known.has(kind)) {
         const trials = lifetime === null ? never : chanceOf(scenario, cycle, 'trials')
-        const early = Math.max(0, horizon - meanRepair(cycle))
-        const open = shareOfHoursIn(horizon, cycle.hours)
-        const ended = lifetime === null ? 0 : start === 'new' ? open * failuresBy(cycle, early) : trials.rate * early
+        // A fault of the mean length ends within the trial only if it begins by this time.
+        const latestStart = Math.max(0, horizon - meanRepair(cycle))
+        const openShare = shareOfHoursIn(horizon, cycle.hours)
+        const ended =
+          lifetime === null
+            ? 0
+            : start === 'new'
+              ? openShare * failuresBy(cycle, latestStart)
+              : trials.rate * latestStart
         known.set(kind, { trials, longRun: chanceOf(scenario, cycle, 'long run'), ended })
       }
       return [{ source, cycle, kind, ...known.get(kind)! }]

@@ -5,7 +5,8 @@
  * rank.
  *
  * For example, a trial may have 2 outages of 1 h. A run of 1,000 trials may then have 2,000 of them, but what it shows
- * is trusted from ten on. The ranks double, so it is taken to lack 10 to 20 outages, or 10 h to 20 h, and not 2,000 h.
+ * is trusted from ten on. Only the ranks that end below ten are rare, and the ranks double. So the run is taken to lack
+ * 5 to 10 outages, or 5 h to 10 h, and not 2,000 h.
  */
 import type { Scenario } from '../../../scenario/index.js'
 import { enoughOutages, type MissedCause, missedOf, type OutageCause } from './missed.js'
@@ -21,7 +22,7 @@ export interface Occurrences extends Omit<OutageCause, 'trials' | 'longRun' | 'b
   readonly inTrials: number
 }
 
-/** Ranks are counted in a trial. The first cause has those that a billion trials would hardly show. */
+/** A rank ends at a mean number of occasions in one trial. The first ends at ten in a billion trials. */
 const FIRST_RANK = enoughOutages / 1e9
 
 interface Rank {
@@ -36,7 +37,7 @@ interface Rank {
 }
 
 export function largestFirst(all: readonly Occurrences[], { horizon, start }: Scenario): MissedCause[] {
-  // A trial that starts in the steady state may also begin within one.
+  // A trial that starts in the steady state may also begin during an occurrence.
   const countOf = ({ occasions, inTrials, share }: Occurrences): number =>
     occasions * inTrials * horizon + (start === 'steady' ? share : 0)
   const sizeOf = ({ share, occasions }: Occurrences): number => Math.min(Number.MAX_VALUE, share / occasions)

@@ -1,4 +1,7 @@
-/** How delays, lost messages and slow disks lengthen the round trip of a write between a primary and a replica. */
+/**
+ * How delays, lost messages and slow disks lengthen the round trip of a write between a primary and a replica. The
+ * chances are union bounds, over the ways of the round trip in `latenessOf` and over the writes in `addedLagOf`.
+ */
 import { type Distribution, quantile, survival, survivalQuantile } from '../../../base/distributions/index.js'
 import { log, pow } from '../../../base/numerics/index.js'
 import { SECOND } from '../../../base/units/index.js'
@@ -72,8 +75,9 @@ const NEGLIGIBLE_LAG_CHANCE = 1e-6
 
 /**
  * Upper bounds for what a replica lacks at a moment, beyond its lag and the least of a delay: the chance that it is
- * anything, its mean, and a long value. A late write holds up those behind it. It is still unsent in its k-th wait with
- * the chance lossᵏ, and any write of that much time may be the one.
+ * anything, its mean, and a long value. A late write holds up those behind it. Under a loss, a write reaches its k-th
+ * wait for a retransmission with the chance lossᵏ. So the chance that some write is in that wait is at most lossᵏ times
+ * the number of writes in a time as long as the wait.
  */
 export function addedLagOf(
   replication: Replication,
@@ -86,9 +90,9 @@ export function addedLagOf(
     return { chance: spread > 0 ? 1 : 0, mean: Math.min(length, spread), longest: Math.min(length, spread) }
   }
   const found = { chance: Math.min(1, writesIn(replication, RETRANSMISSION) * effect.loss), mean: 0, longest: 0 }
-  for (let share = effect.loss; found.longest < length; share *= effect.loss) {
+  for (let lostChance = effect.loss; found.longest < length; lostChance *= effect.loss) {
     const wait = Math.min(found.longest + RETRANSMISSION, length - found.longest)
-    const chance = Math.min(1, writesIn(replication, wait) * share)
+    const chance = Math.min(1, writesIn(replication, wait) * lostChance)
     if (chance < NEGLIGIBLE_LAG_CHANCE) break
     found.mean += chance * wait
     found.longest += wait

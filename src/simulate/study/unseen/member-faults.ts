@@ -1,3 +1,8 @@
+/**
+ * Lists the faults and operations that keep the members of a service from copying writes, with the rates, shares and
+ * lengths that the bounds on lost and late writes need. The `age` of a fault is the backward recurrence time of renewal
+ * theory (`ageOf`).
+ */
 import { mean, variance } from '../../../base/distributions/index.js'
 import { longRepair, type RenewalCycle } from '../../../base/distributions/renewal/index.js'
 import { sum } from '../../../base/numerics/index.js'
@@ -24,7 +29,7 @@ import { operationsTaking } from './operations.js'
 export interface MemberFault {
   readonly label: string
   readonly count: number
-  /** Of each of them. */
+  /** The rate and share of one of the `count` faults. */
   readonly trials: ShareAndRate
   readonly longRun: ShareAndRate
   /** The mean time since it began, at a moment within it. */
@@ -39,8 +44,9 @@ export interface MemberFault {
   readonly cycle?: RenewalCycle
   /** Absent unless it only makes answers late. */
   readonly disturbance?: Disturbance
-  /** Whether it comes at given times, and whether it is certain to. */
+  /** Whether it comes at given times. */
   readonly hasTimes: boolean
+  /** Whether it is also certain to come at each of those times. */
   readonly isScheduled: boolean
 }
 
@@ -54,7 +60,7 @@ export const memberFaultsOf = (plan: Plan, s: number): readonly MemberFault[] =>
     ...(plan.scenario.services[s].of ?? []).flatMap(member => ofService(plan, member)),
   ])
 
-/** Of services, these are the faults of the links between them. */
+/** The faults of the members. If the members are services, only faults of the links between them are listed here. */
 function ofSources(plan: Plan, s: number): MemberFault[] {
   const members = nodesByMember(plan.scenario.services, s)
   const own = new Set(plan.scenario.services[s].of === undefined ? [s] : neededBy(plan.scenario, s))

@@ -1,3 +1,9 @@
+/**
+ * Widens the interval that trials gave for a metric by the worst effect of the causes that they lack. A sum grows by a
+ * union bound (`ofSum`), a mean is recomputed as a ratio (`ofMean`), and a quantile is read at shifted ranks
+ * (`ofValues`). A cause has the rate λ and takes the share u of the time. Its growth g is the part of it that the
+ * horizon cuts off, divided by the part that trials have.
+ */
 import { sum } from '../../../base/numerics/index.js'
 import { YEAR } from '../../../base/units/index.js'
 import type { Mean, Sum, UnseenFaults, Values } from './changes.js'
@@ -24,7 +30,7 @@ export interface SeenMetric extends MetricRange {
  * The range of a metric with causes that the trials lack.
  *
  * A cause that the horizon cuts off in part has a second bound if trials show the rest of it often enough. At worst it
- * is behind everything that they measured, and that grows as the cause does. The tighter bound counts.
+ * caused everything that they measured, and the measured figure then grows as the cause does. The tighter bound counts.
  *
  * For example, trials show a downtime of at most 0.01%. They have a fault for 1% of the time, and the long run has it
  * for 2%, so its growth is 1. By its share the downtime is at most 1.01%, but by its growth at most 0.02%.

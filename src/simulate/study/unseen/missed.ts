@@ -1,3 +1,8 @@
+/**
+ * The form in which every bound of this folder is given: a cause with a rate and a share of time. Trials can lack a
+ * cause in two ways. It is rare if a run expects fewer than ten occurrences, and it is cut off as far as the long run
+ * has more of it than a trial. `missedOf` splits a cause into these two parts.
+ */
 import { OutageKinds, type ShareAndRate } from '../../../solve/model/outage-kinds/index.js'
 import type { Plan } from '../../cluster/index.js'
 import { withLeastWaits } from './waits/stand-in.js'

@@ -1,9 +1,13 @@
+/**
+ * Bounds the requests that fail because the links of their clients do. Every request may fail while such a fault lasts,
+ * so the bound has the rate and the share of time of the fault itself.
+ */
 import { longRepair } from '../../../base/distributions/renewal/index.js'
 import type { Plan } from '../../cluster/index.js'
 import { faultProcessesOf } from './fault-timings.js'
 import { type MissedCause, missedOf } from './missed.js'
 
-/** Faults of the links of clients that have a domain. They need touch no node, and may fail every request. */
+/** The causes for workload `w`, if its clients are in a domain. Such a fault need not touch any node. */
 export function ofPlacedClients(plan: Plan, w: number): MissedCause[] {
   const { workloads, horizon } = plan.scenario
   const { domain } = workloads[w]

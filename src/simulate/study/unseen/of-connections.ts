@@ -1,7 +1,9 @@
 /**
- * Connections remember faults. Those of a lost machine each fail an attempt later, and a member that returns gets none
- * until others end. So a fault matters for longer than it lasts, and a trial, which begins with none behind it, may
- * have too little of that time.
+ * Bounds the effect that faults have on long-lived connections. Each connection to a lost machine fails an attempt when
+ * it is next used, and a member that returns gets no connections until others end. So a fault matters for a further
+ * time A, its memory. A trial begins without earlier faults, and may have too little of that time.
+ *
+ * Faults are taken as a Poisson process of rate λ, so 1 − e^(−λA) of the long run lies within A after a fault.
  */
 import { mean, survivalQuantile } from '../../../base/distributions/index.js'
 import { expm1, groupBy } from '../../../base/numerics/index.js'
@@ -37,7 +39,12 @@ const [SPARE, LONG_QUEUE, LONG_TIMEOUT] = [2, 30, 40]
 function failsAlikeAnywhere(scenario: Scenario, s: number): boolean {
   const { nodes, workloads, network } = scenario
   const { members, queue, errors = [], work, warmUp } = scenario.services[s]
-  const isPatient = ({ timeout, deadline = timeout, serviceTime, classes = [] }: (typeof workloads)[number]): boolean =>
+  const hasLongTimeouts = ({
+    timeout,
+    deadline = timeout,
+    serviceTime,
+    classes = [],
+  }: (typeof workloads)[number]): boolean =>
     [serviceTime, ...classes.flatMap(one => one.serviceTime ?? [])].every(
       distribution => Math.min(timeout, deadline) >= LONG_TIMEOUT * mean(distribution),
     )
@@ -47,7 +54,7 @@ function failsAlikeAnywhere(scenario: Scenario, s: number): boolean {
     (work ?? warmUp ?? network.links) === undefined &&
     errors.every(share => share === errors[0]) &&
     members.every(n => nodes[n].speed >= 1) &&
-    workloads.every(one => one.service !== s || isPatient(one))
+    workloads.every(one => one.service !== s || hasLongTimeouts(one))
   )
 }
 
@@ -95,12 +102,13 @@ function disturbancesOn(plan: Plan, s: number): Disturbance[] {
  */
 function afterDisturbance({ horizon }: Scenario, disturbance: Disturbance, memory: number): MissedCause[] {
   const { label, count, inTrials: rate, inLongRun, isCertain } = disturbance
-  const rising = Math.min(memory, horizon)
-  const ofRandomTimes =
+  const risingTime = Math.min(memory, horizon)
+  const meanShareInTrial =
     rate === 0
       ? 0
-      : (rising * (1 - startUpShare(1 / rate, rising)) - (horizon - rising) * expm1(-rate * rising)) / horizon
-  const trials = { rate, share: inLongRun === null ? Math.min(1, rate * rising) : Math.max(0, ofRandomTimes) }
+      : (risingTime * (1 - startUpShare(1 / rate, risingTime)) - (horizon - risingTime) * expm1(-rate * risingTime)) /
+        horizon
+  const trials = { rate, share: inLongRun === null ? Math.min(1, rate * risingTime) : Math.max(0, meanShareInTrial) }
   const begun = isCertain ? enoughOutages : rate * horizon
   const showsAll = memory <= horizon || (rate / count) * horizon >= FAULTS_TO_MIX
   return missedOf({

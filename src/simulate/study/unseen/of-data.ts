@@ -1,6 +1,9 @@
 /**
  * Upper bounds on the ways in which a service loses writes. The `share` of such a cause is the share of time whose
  * writes are lost, and `longest` is a long loss.
+ *
+ * Most bounds are a rate of losses times the window of writes that each loses (`boundOf`). That is a union bound,
+ * because windows may overlap. In the comments, λ is the rate of a fault and u is its share of the time.
  */
 import { mean, quantile } from '../../../base/distributions/index.js'
 import { sum } from '../../../base/numerics/index.js'
@@ -240,7 +243,7 @@ function ofClockSteps(plan: Plan, s: number): MissedCause[] {
     .flatMap(timed => boundOf(plan, timed.source.label, view => timed[view].rate, size))
 }
 
-/** More faults at once are far rarer. */
+/** The most further faults that are counted during a first one. More at once are far rarer. */
 const MOST_FURTHER = 4
 const FURTHER = ['', 'another fault', 'two more faults', 'three more faults', 'four more faults']
 

@@ -1,3 +1,8 @@
+/**
+ * Bounds on what one occurrence of a fault does to a group of failure detectors: the false suspicions that it causes,
+ * and the time for which it changes the detection of crashes. False suspicions are summed over the ordered pairs of
+ * members, and the chance of any is at most their mean number (Markov's inequality).
+ */
 import { cdf, mean, quantile } from '../../../base/distributions/index.js'
 import { horizonOf, messagesHit, natureOf } from '../../../scenario/index.js'
 import { type ConsequenceRule, type FaultImpact, throughout } from './consequence.js'

@@ -1,6 +1,9 @@
 /**
  * Upper bounds on what follows when a primary restarts in place, and its replicas connect again only at intervals.
- * `solve/model/replication/reconnections.ts` has the derivation.
+ *
+ * Members stop at the rate λ, and a stopped primary is back before it is replaced with at most the chance p. It is then
+ * without replicas for the time w. So restarts have the rate λ p, and a further fault of rate μ meets one at the rate
+ * λ p w μ. `solve/model/replication/reconnections.ts` has the derivation.
  */
 import { mean } from '../../../base/distributions/index.js'
 import { sum } from '../../../base/numerics/index.js'
@@ -40,7 +43,7 @@ function causeOf(plan: Plan, label: string, rateIn: (view: View) => number, leng
   return missedOf({ ...unknownEffect, label, ...figures })
 }
 
-/** A further fault before the replicas have connected, with the length that `lengthOf` gives it. */
+/** The faults that strike before the replicas have reconnected. `lengthOf` gives the time that each affects. */
 function ofFurtherFaults(plan: Plan, s: number, lengthOf: (further: MemberFault) => number): MissedCause[] {
   const window = timeWithoutReplicas(plan.scenario.services[s])
   const restarts = restartsOf(plan, s)

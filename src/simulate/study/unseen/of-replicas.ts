@@ -1,6 +1,9 @@
 /**
  * Upper bounds on what replicas that answer late, or still copy, do to the writes of a service. Trials show a replica
  * that is always too late. They leave out one that is late by chance, so no number of them replaces these bounds.
+ *
+ * The bounds on lateness start from the chance c that one write is late (`latenessOf`). By the union bound, one of m
+ * writes is late with at most the chance m c. A fault has the rate λ and takes the share u of the time.
  */
 
 import { sum } from '../../../base/numerics/index.js'
@@ -95,7 +98,10 @@ function isAlwaysLate({ scenario }: Plan, s: number, { disturbance }: MemberFaul
   return latenessOf(scenario, s, disturbance, forClients ? Math.min(fallBack, timeout) : fallBack).isCertain
 }
 
-/** Formulas know members that stop, and cuts between nodes. They do not know the others, alone or with further faults. */
+/**
+ * Formulas know members that stop, and cuts between nodes. They do not know stalled disks, cuts between member
+ * services, or replicas that are always late. With any of those, the general rule of `ofCombinations` applies.
+ */
 function ofSilentReplicas(plan: Plan, s: number): MissedCause[] {
   const isOfServices = plan.scenario.services[s].of !== undefined
   const isUnknown = (fault: MemberFault): boolean =>

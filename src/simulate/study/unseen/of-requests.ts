@@ -1,3 +1,7 @@
+/**
+ * Bounds on what one occurrence of a fault does to the requests of a service. They take the worst case: every request
+ * may fail while the fault affects a member, and for a time after it that `aftermath` adds up.
+ */
 import { mean } from '../../../base/distributions/index.js'
 import {
   isProtocol,
@@ -101,7 +105,7 @@ function aftermath({ plan, place, effect }: FaultImpact, { members, concurrency,
 
 const knownSets = new WeakMap<readonly number[], ReadonlySet<number>>()
 
-/** The failure of a zone has hundreds of nodes, and is held against every service. */
+/** Cached, because the failure of a zone can have hundreds of nodes and is checked for every service. */
 function nodesAsSet(nodes: readonly number[]): ReadonlySet<number> {
   if (!knownSets.has(nodes)) knownSets.set(nodes, new Set(nodes))
   return knownSets.get(nodes)!

@@ -1,4 +1,7 @@
-/** Restores from a backup, which outlast the faults that cause them. */
+/**
+ * Bounds the downtime and the lost writes of restores from a backup, which outlast the faults that cause them. Losses
+ * of the data are taken as a Poisson process of rate λ, and restores of length r then take at most λ r of the time.
+ */
 import { quantile } from '../../../base/distributions/index.js'
 import { log1p, pow, sum } from '../../../base/numerics/index.js'
 import { yearLength } from '../../../base/units/index.js'
@@ -52,12 +55,12 @@ export function restoresOf(
   )
   const rateBeyondTrials = sum(erasers.map(({ trials, longRun }) => (trials.rate > 0 ? 0 : longRun.rate)))
   const length = of === 'downtime' ? meanRestoreOf(backup) : mostMeanRpoOf(plan.scenario, s)
-  const chanceAt = (rate: number) => ({ rate, share: Math.min(1, rate * length) })
+  const figuresAt = (rate: number) => ({ rate, share: Math.min(1, rate * length) })
   const begun = rateOf(low) * horizon
   return missedOf({
     ...{ label: `a restore of ${id}`, events: 1, exact: false, parts: [], assumed: 0, begun, ended: begun },
-    trials: chanceAt(rateOf(high)),
-    longRun: chanceAt(rateOf(high) * pow(growth, fatalLosses(store.sharding)) + rateBeyondTrials),
+    trials: figuresAt(rateOf(high)),
+    longRun: figuresAt(rateOf(high) * pow(growth, fatalLosses(store.sharding)) + rateBeyondTrials),
     longest:
       of === 'downtime'
         ? quantile(backup.restore, LONG_RESTORE_QUANTILE) * copiesTried(backup, LONG_RESTORE_QUANTILE)

@@ -1,3 +1,8 @@
+/**
+ * Bounds for operations, such as rolling restarts. A recurring one that no trial reaches may take all of the time. One
+ * that stops machines counts as a fault: at the rate λ, with n batches that last L in all, it has the rate n λ and
+ * takes λ L of the time.
+ */
 import { sum } from '../../../base/numerics/index.js'
 import { hasLeader, rateOf, type Scenario } from '../../../scenario/index.js'
 import { absencesOf, machineOf, type ShareAndRate } from '../../../solve/model/outage-kinds/index.js'
@@ -47,12 +52,12 @@ export function operationsTaking(scenario: Scenario, among: readonly number[]): 
   return absencesOf(scenario).flatMap(({ id, times, recurs, batches }): OperationAsFault[] => {
     const struck = batches.map(({ nodes }) => nodes.filter(n => machines.has(n)).length)
     const lengths = batches.filter((_, i) => struck[i] > 0).map(({ length }) => length)
-    const at = (rate: number): ShareAndRate => ({
+    const figuresAt = (rate: number): ShareAndRate => ({
       rate: rate * lengths.length,
       share: Math.min(1, rate * sum(lengths)),
     })
-    const trials = at(times.filter(time => time < scenario.horizon).length / scenario.horizon)
-    const longRun = recurs === undefined ? trials : at(rateOf(recurs))
+    const trials = figuresAt(times.filter(time => time < scenario.horizon).length / scenario.horizon)
+    const longRun = recurs === undefined ? trials : figuresAt(rateOf(recurs))
     if (longRun.rate === 0) return []
     return [{ label: id, count: 1, trials, longRun, longest: Math.max(...lengths), members: Math.max(...struck) }]
   })

@@ -1,3 +1,7 @@
+/**
+ * Bounds the requests that fail in rare peaks of traffic. A phase that takes the share s of the time and lasts m on
+ * average begins at the rate s / m. It has s times its arrival rate over the mean arrival rate of all requests.
+ */
 import { sum } from '../../../base/numerics/index.js'
 import type { Scenario } from '../../../scenario/index.js'
 import { type MissedCause, missedOf } from './missed.js'
@@ -17,7 +21,7 @@ export function peaksOn({ workloads, horizon }: Scenario, services: readonly num
     return arrivals.phases.flatMap((phase, p) => {
       if (phase.rate <= meanRate) return []
       const timeShare = (phase.share ?? phase.mean) / totalWeight
-      // It has more than its share of the requests. A trial begins in it with its share of time.
+      // `share` counts requests, not time. A trial begins within the phase with the chance `timeShare`.
       const trials = { rate: timeShare / phase.mean, share: (timeShare * phase.rate) / meanRate }
       const figures = {
         trials,

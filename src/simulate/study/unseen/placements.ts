@@ -48,10 +48,13 @@ export function withPlacements(plan: Plan, services: readonly number[], causes: 
   return [...limited, ...all.flatMap(vulnerableShare => ofSchedule(plan, losses, vulnerableShare))]
 }
 
-/** Of faults that strike several nodes, so many stand for all. */
+/** Only this many of the faults that strike several nodes are evaluated, and their mean stands for the others. */
 const SAMPLE = 10
 
-/** The share of placements in which some faults can take a shard down, with as few of the large ones as possible. */
+/**
+ * The share of placements in which some faults can take a shard down. It is summed over the faults of several nodes,
+ * each taken together with all faults of single nodes. If that gives no positive share, all faults are taken at once.
+ */
 function shareFor(struck: readonly (readonly number[])[], vulnerableShare: VulnerableShare): number {
   const single = struck.filter(nodes => nodes.length === 1).flat()
   const shared = struck.filter(nodes => nodes.length > 1)
@@ -77,11 +80,11 @@ function ofSchedule(
   if (rare.length === 0) return []
   const inTrial = (of: 'count' | 'time'): number => sum(rare.map(loss => loss.share * loss[of])) / horizon
   const trials = { rate: inTrial('count'), share: Math.min(1, inTrial('time')) }
-  // A trial counts by the part of the longest loss's time that it is down for.
-  const seen =
+  // A trial counts as one occasion if it is down for as long as the longest loss, and as a fraction if for less.
+  const occasions =
     sum(rare.map(({ share, time }) => share * time)) / rare.reduce((most, { time }) => Math.max(most, time), 0)
   const longest = rare.reduce((most, { time, count }) => Math.max(most, time / count), 0)
-  const figures = { trials, longRun: trials, begun: Math.min(1, seen), ended: 0, longest, assumed: 0 }
+  const figures = { trials, longRun: trials, begun: Math.min(1, occasions), ended: 0, longest, assumed: 0 }
   return missedOf({
     label: 'scheduled faults on the replicas of one shard',
     events: 1,

@@ -1,4 +1,8 @@
-/** The part of a distribution that a limited number of draws may lack. */
+/**
+ * Bounds the part of a distribution that n independent draws may lack. The rule of three gives the largest chance t
+ * that they may all have missed. The length x that a draw X exceeds with that chance then leaves the mean excess
+ * E[max(0, X − x)] unseen, which is also known as the stop-loss transform.
+ */
 import {
   cdf,
   type Distribution,

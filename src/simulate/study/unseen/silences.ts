@@ -1,3 +1,8 @@
+/**
+ * Bounds how often a fault silences the heartbeats on a link for so long that their receiver acts. The slack S is the
+ * shortest such silence less one period of the heartbeats. The results are union bounds, over the steps of a repair in
+ * `outlasts` and over the heartbeats during the fault in `silencesOf`.
+ */
 import { detectorFor } from '../../../algorithms/detectors/index.js'
 import { protocolFor } from '../../../algorithms/protocols/index.js'
 import { mean, survival } from '../../../base/distributions/index.js'

@@ -2,6 +2,10 @@
  * Split votes of Redis Sentinel. A sentinel that has voted starts no election for twice the `failover-timeout`, so one
  * failover in a hundred can have most of the downtime. Trials with fifty failovers may then show none of it.
  *
+ * With λ as the rate at which the master is lost and p as the chance of a split (`chanceOfSplit`), splits have the rate
+ * λ p. Attempts repeat geometrically, so each split costs the pause divided by 1 − min(p, 0.5), but no more than the
+ * time until the old master returns.
+ *
  * The other protocols try again after about one more timeout, so their intervals cover a split vote.
  */
 import { quantile } from '../../../base/distributions/index.js'
@@ -22,12 +26,15 @@ type SentinelConfig = BuiltInRedundancy<'redis-sentinel'>['config']
 const TICK = { lengths: 10, mean: 72 * MILLISECOND, range: 48 * MILLISECOND }
 /** The quantile of a latency or a sync that stands for all of them. It is a heuristic. */
 const SLOW_QUANTILE = 0.99
-/** The chance below is of the first order, so it gets this margin. `split-votes.long.test.ts` validates it against simulated votes. */
+/**
+ * `chanceOfSplit` is a first-order approximation, so it gets this margin. `split-votes.long.test.ts` validates it
+ * against simulated votes.
+ */
 const MARGIN = 1.5
 /** A further attempt is desynchronised by a second, and is taken to split with at most this chance. */
 const MOST_REPEATS = 0.5
 
-/** What a request for a vote meets between two sentinels, on the worst link and under all faults of links at once. */
+/** The delay and the chance of loss of a request for a vote, on the worst link and under all link faults at once. */
 function worstLink({ scenario }: Plan, s: number, config: SentinelConfig): { time: number; loss: number } {
   const { nodes, network, faults, services, kubernetes } = scenario
   const { members, pods } = services[s]
@@ -81,7 +88,7 @@ const REFUSING: readonly FaultEffect['kind'][] = ['kill-process', 'stop-process'
 const mayRemove = (effect: FaultEffect): boolean =>
   ['stop', 'pause', 'cut'].includes(natureOf(effect.kind)) || (effect.kind === 'loss' && effect.loss === 1)
 
-/** The faults and operations that trials have on the server with the most. Only one server is the master at a time. */
+/** The faults and operations of the server that trials lose most often. Only one server is the master at a time. */
 function masterLosses(plan: Plan, s: number, { servers }: SentinelConfig): MasterLoss[] {
   const { scenario, withoutMaintenance, plannedCauses, sources } = plan
   const { members, pods } = scenario.services[s]
@@ -105,7 +112,7 @@ function masterLosses(plan: Plan, s: number, { servers }: SentinelConfig): Maste
 
 /**
  * What split votes add to the failovers of a service. They lengthen outages and add none. Their chance is only a bound,
- * so `largestFirst` says how many trials can lack.
+ * so `largestFirst` says how many of them the trials can lack.
  *
  * @param restart the time from the end of a fault until the old master serves again, which ends the wait too
  */

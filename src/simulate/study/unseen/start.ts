@@ -1,4 +1,7 @@
-/** Trials begin with equal replicas, also with `start: steady`. */
+/**
+ * The start-up bias of a trial. Trials begin with equal replicas and fresh connections, also with `start: steady`, so
+ * they have less than the long run of any state that builds up over time.
+ */
 import { expm1 } from '../../../base/numerics/index.js'
 
 /**

@@ -1,4 +1,8 @@
-/** The faults and operations that come at given times. Every trial has them, but perhaps not within the hours of a service. */
+/**
+ * Lists the faults and operations that come at given times. Every trial has them, but perhaps not within the hours of a
+ * service. The length of each is the sum of the means of its steps and of one failover, and `within-hours.ts` bounds
+ * how far it can overrun that length.
+ */
 import { coefficientOfVariation, type Distribution, mean } from '../../../base/distributions/index.js'
 import { sum } from '../../../base/numerics/index.js'
 import { LONGEST_DURATION } from '../../../base/units/index.js'
@@ -12,7 +16,7 @@ export interface TimedCause {
   readonly label: string
   /** The id of its cause. */
   readonly cause: string
-  /** Those in a trial. */
+  /** The times at which it begins in a trial. */
   readonly times: readonly number[]
   readonly recurs: Recurrence | undefined
   /** The mean time for which one occurrence may disturb the service, with a failover. */
@@ -24,13 +28,13 @@ export interface TimedCause {
 /** A lifetime with a smaller coefficient of variation keeps its place in the week. */
 const PERIODIC = 0.05
 
-/** Those that can reach service `s` or its dependencies. */
+/** The timed causes that can reach service `s` or its dependencies. */
 export function timedCauses(plan: Plan, s: number): TimedCause[] {
   const { scenario, sources, withoutMaintenance } = plan
   const { services, nodes, horizon, restarts = [], crews = [] } = scenario
   const used = [s, ...services[s].dependsOn.map(({ service }) => service)].flatMap(one => neededBy(scenario, one))
-  const byHand = (one: number): number => (services[one].manual ? mean(services[one].manual.time) : 0)
-  const failover = used.reduce((most, one) => Math.max(most, failoverBound(plan, one) + byHand(one)), 1)
+  const manualTimeOf = (one: number): number => (services[one].manual ? mean(services[one].manual.time) : 0)
+  const failover = used.reduce((most, one) => Math.max(most, failoverBound(plan, one) + manualTimeOf(one)), 1)
   const reactions = randomTimesOf(plan, [...new Set(used)]).flatMap(one =>
     one.drawnFor === 'reaction' ? [one.law] : [],
   )
@@ -61,15 +65,15 @@ export function timedCauses(plan: Plan, s: number): TimedCause[] {
     const between = restart === undefined ? 0 : restart.preStop + restart.pause
     const round = sum((batches.get(id) ?? []).map(({ length }) => length + between))
     const resync = restart === undefined ? 0 : resyncOf(services[restart.service])
-    // The reactions have the `down` of one batch.
-    const further =
+    // `reactions` already has the `down` of the first batch.
+    const laterDowns =
       restart === undefined
         ? []
         : batches
             .get(id)!
             .slice(1)
             .map(() => restart.down)
-    return [{ label: id, cause: `operations/${id}`, recurs, ...timing(times, round + resync, further) }]
+    return [{ label: id, cause: `operations/${id}`, recurs, ...timing(times, round + resync, laterDowns) }]
   })
   return [...faults, ...operations]
 }

@@ -1,4 +1,8 @@
-/** Causes as the SLO of a service with `hours` meets them. Shares and rates are then those of the time within the hours. */
+/**
+ * Converts causes for a service whose SLO counts only its `hours`. Shares and rates are then those of the time within
+ * the hours, which are the share σ of all time. At worst a cause falls wholly within them, which divides its figures by
+ * σ. Scheduled work outside the hours adds a union bound on the time by which it overruns into them.
+ */
 
 import { mean, survival, survivalQuantile } from '../../../base/distributions/index.js'
 import { groupBy, sum } from '../../../base/numerics/index.js'
@@ -34,8 +38,8 @@ export function withinHours(plan: Plan, s: number, causes: readonly MissedCause[
     const { share, rate } = cause
     // Other causes have only an upper bound for their length.
     const length = (cause.exact || cause.waits) && rate > 0 ? share / rate : 0
-    const reaching = sum(closedTimes(hours).map(closed => Math.min(closed, length))) / WEEK
-    const perTrial = cause.perTrial * Math.min(1, open + reaching)
+    const reachingShare = sum(closedTimes(hours).map(closed => Math.min(closed, length))) / WEEK
+    const perTrial = cause.perTrial * Math.min(1, open + reachingShare)
     return hasUnevenHours(plan, s)
       ? { ...cause, perTrial, share: Math.min(1, share / open), rate: rate / open, exact: false }
       : { ...cause, perTrial, rate: Math.min(rate / open, rate + (share / (cause.failing ?? 1)) * openingRate) }
@@ -57,9 +61,9 @@ function overrun(
   hours: Hours,
   { label, times, length, distributions }: TimedCause,
 ): MissedCause[] {
-  const counted = openTimeUntil(hours, horizon)
+  const openTime = openTimeUntil(hours, horizon)
   let begun = 0
-  let time = 0
+  let overrunTime = 0
   let longest = 0
   for (const [gap, equal] of groupBy(times, at => nextOpening(hours, at) - at)) {
     for (const distribution of gap === 0 ? [] : distributions) {
@@ -67,12 +71,12 @@ function overrun(
       const chance = survival(distribution, limit)
       if (!(chance > NEGLIGIBLE)) continue
       begun += equal.length * chance
-      time += equal.length * meanExcess(distribution, limit, horizon)
+      overrunTime += equal.length * meanExcess(distribution, limit, horizon)
       longest = Math.max(longest, survivalQuantile(distribution, chance / 20) - limit)
     }
   }
   if (begun === 0) return []
-  const trials = { rate: begun / counted, share: Math.min(1, time / counted) }
+  const trials = { rate: begun / openTime, share: Math.min(1, overrunTime / openTime) }
   return missedOf({
     ...unknownEffect,
     label: `an overrun of ${label}`,
@@ -84,5 +88,5 @@ function overrun(
   })
 }
 
-/** A smaller chance of an overrun is dropped. Each day for a million years would have none. */
+/** A smaller chance of an overrun is dropped. A daily patch would hardly have one in a million years. */
 const NEGLIGIBLE = 1e-12

@@ -123,7 +123,10 @@ function asOutages({ scenario }: Plan, faults: EqualFaults, recovery: number): M
 
 const controlledNodes = remembered<ReadonlySet<number>>()
 
-/** Under Kubernetes, a supervisor, a replacement or a pager. The formulas have what the horizon cuts off. */
+/**
+ * The faults of nodes under Kubernetes, a supervisor, a replacement or a pager, as outages. Only the part in trials
+ * counts here, because the formulas have what the horizon cuts off.
+ */
 function ofControlledNodes(plan: Plan, places: readonly number[]): MissedCause[] {
   const nodes = controlledNodes(plan, '', () => new Set(breaches(plan.scenario, 'rare-outages').flatMap(b => b.nodes)))
   if (nodes.size === 0) return []

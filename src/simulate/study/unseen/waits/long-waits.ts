@@ -25,7 +25,7 @@ const NEGLIGIBLE = 1e-14
 /** Each level costs one evaluation of the formulas. Fewer levels give a higher bound. */
 const mostLevels = (nodes: number): number => (nodes <= 200 ? 24 : nodes <= 5000 ? 12 : 6)
 
-/** A load with the probability of a hold-up beyond each level, after that of any hold-up. */
+/** A load with its tail: `beyond[0]` is the chance of any hold-up, and `beyond[i + 1]` of one beyond level i. */
 interface LoadTail extends HoldUp {
   readonly beyond: readonly number[]
 }
@@ -146,13 +146,13 @@ const labelOf = (label: string): string => `a long wait after ${label}`
 export function ofLongWaits(plan: Plan, choose: (kinds: OutageKinds) => readonly OutageKind[]): MissedCause[] {
   if (!hasQueues(plan)) return []
   const byKey = (kinds: OutageKinds) => new Map(choose(kinds).map(kind => [kind.key, kind]))
-  const short = byKey(outageKindsOf(plan))
-  const long = byKey(knownWithoutQueues(plan, '', () => inOperation(plan, withLeastWaits(plan.scenario))))
+  const inTrialsByKey = byKey(outageKindsOf(plan))
+  const withoutWaitsByKey = byKey(knownWithoutQueues(plan, '', () => inOperation(plan, withLeastWaits(plan.scenario))))
   const all = levelsOf(plan).waits.flatMap((wait, level) => {
     const { kinds, loadsOfPart } = levelOf(plan, wait)
     const waitingKinds = choose(kinds).flatMap(kind => {
       const loads = kind.parts.flatMap(part => [...(loadsOfPart.get(part) ?? [])])
-      const longest = Math.min(kind.longest, wait + (long.get(kind.key)?.longest ?? kind.longest))
+      const longest = Math.min(kind.longest, wait + (withoutWaitsByKey.get(kind.key)?.longest ?? kind.longest))
       const rate = Math.max(kind.rate, kind.unavailability / longest)
       return loads.length === 0 ? [] : [{ kind: { ...kind, longest, rate }, loads }]
     })
@@ -160,14 +160,14 @@ export function ofLongWaits(plan: Plan, choose: (kinds: OutageKinds) => readonly
     return waitingKinds.map(({ kind, loads }): Occurrences => {
       const { label, key, longest, failing } = kind
       const chance = chanceOfLevel(loads, level)
-      const kindWithoutWaits = long.get(key)
+      const kindWithoutWaits = withoutWaitsByKey.get(key)
       // New parts fail less often than those in operation, or with early failures more often.
-      const newPartFactor = kindWithoutWaits?.rate ? (short.get(key)?.rate ?? 0) / kindWithoutWaits.rate : 1
+      const newPartFactor = kindWithoutWaits?.rate ? (inTrialsByKey.get(key)?.rate ?? 0) / kindWithoutWaits.rate : 1
       const weight = chance * Math.max(1, newPartFactor)
       const occasions = weight * kind.rate * Math.min(1, 1 / (outages * wait * persistenceOf(loads)))
       return {
         ...{ label: labelOf(label), events: 1, longest, exact: false, assumed: 0, occasions },
-        parts: short.get(key)?.parts ?? [],
+        parts: inTrialsByKey.get(key)?.parts ?? [],
         waits: true,
         ...(failing !== undefined && { failing }),
         share: weight * (kind.unavailability - (kindWithoutWaits?.unavailability ?? 0)),
@@ -176,7 +176,7 @@ export function ofLongWaits(plan: Plan, choose: (kinds: OutageKinds) => readonly
       }
     })
   })
-  const failovers = [...long.values()].flatMap(({ crew, label, rate }) =>
+  const failovers = [...withoutWaitsByKey.values()].flatMap(({ crew, label, rate }) =>
     crew === undefined ? [] : ofWaitingFault(plan, failoverId(crew), label, rate),
   )
   return [...largestFirst(all, plan.scenario), ...failovers]

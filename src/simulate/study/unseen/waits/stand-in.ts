@@ -1,4 +1,9 @@
-/** Scenarios with independent repairs, which formulas take in place of one with queues. */
+/**
+ * Builds scenarios with independent repairs, which formulas take in place of one with queues. Each repair is lengthened
+ * by a fixed wait. Within a hold-up t, a part with the mean life m fails with the chance 1 − e^(−t / m). A part that
+ * alternates between life and a wait w is down for w / (m + w) of the time, and these are equal for w = m (e^(t / m) −
+ * 1).
+ */
 import { constant, type Distribution, mean, shifted } from '../../../../base/distributions/index.js'
 import { expm1 } from '../../../../base/numerics/index.js'
 import {
@@ -36,7 +41,7 @@ export function withLeastWaits(scenario: Scenario): Scenario {
 /** Beyond so many mean lives, a part has failed for all purposes. */
 const MOST_LIVES = 5
 
-/** Every repair is held up by the same time. Faults on schedule become random ones, so that they have kinds of outages. */
+/** Every repair is held up by the same time. Scheduled faults become random, so that they have kinds of outages. */
 export function withHoldUp(scenario: Scenario, holdUps: readonly HoldUp[], time: number): Scenario {
   const withWork = new Set(holdUps.flatMap(({ load, includesWork }) => (includesWork ? [load] : [])))
   const loads = holdUps.map(({ load }) => load)
@@ -48,7 +53,7 @@ export function withHoldUp(scenario: Scenario, holdUps: readonly HoldUp[], time:
       : { ...fault, when: { kind: 'law', law: distribution }, probability: undefined }
   })
   return withRepairs({ ...scenario, faults }, loads, (repair, load) => {
-    // A part is down if it has failed within the hold-up. This wait gives that probability to one that alternates.
+    // A part is down if it has failed within the hold-up. The top of this file derives the wait with that effect.
     const life = mean(load.life)
     const wait =
       load.mostJobs > 1 || life === Infinity ? time : Math.max(time, life * expm1(Math.min(MOST_LIVES, time / life)))

@@ -81,7 +81,7 @@ function lateResponseOf({ work: [response], life }: RepairLoad): Masses {
   })
 }
 
-/** Of all parts of a load, in the trials or in the long run, whichever is higher. */
+/** The rate of failures of all parts of a load, in the trials or in the long run, whichever is higher. */
 function failureRateOf(scenario: Scenario, load: RepairLoad): number {
   const repair = load.mostJobs > 1 ? [] : [load.detect, ...load.work]
   return load.ids.length * chanceOf(scenario, { life: load.life, repair }, 'long run').rate
@@ -113,7 +113,7 @@ function paceOf({ hours, count }: Crew, load: RepairLoad): number {
 const scaled = (distribution: Distribution, factor: number): Masses =>
   WAITS.of(time => survival(distribution, time / factor))
 
-/** Few shocks have more victims than this. */
+/** A number of victims that at most one in a million shocks with any victim exceed; 1 for other faults. */
 function manyVictimsOf({ fault, mostJobs }: RepairLoad): number {
   if (fault?.hits === undefined) return 1
   const tails = tailsOf(victimsLeft(fault.hits, mostJobs))
@@ -170,26 +170,26 @@ function queueOf(
   rateOf: (load: RepairLoad) => number,
 ): { readonly wait: Masses; readonly persistence: number } | null {
   const loads = all.filter(load => meanWorkOf(load) > 0)
-  const most = sum(all.map(({ ids, mostJobs }) => ids.length * mostJobs))
-  if (most <= crew.count) return null
+  const mostOpenJobs = sum(all.map(({ ids, mostJobs }) => ids.length * mostJobs))
+  if (mostOpenJobs <= crew.count) return null
   const shares = loads.map(load => {
     const work = Math.min(Number.MAX_SAFE_INTEGER, meanWorkOf(load)) * paceOf(crew, load)
     return Math.min(load.ids.length * load.mostJobs, rateOf(load) * load.jobs * work)
   })
-  const load = sum(shares)
-  if (load === 0) return { wait: WAITS.zero, persistence: 1 }
+  const utilisation = sum(shares)
+  if (utilisation === 0) return { wait: WAITS.zero, persistence: 1 }
   const residuals = loads.map(one => residualOf(crew, one))
   // Single failures seldom occupy all of several people, as Erlang's C says. A shock does so at once.
-  const allBusy = load < 1 ? Math.min(1, gammaP(crew.count, load * crew.count) / (1 - load)) : 1
-  const blocking = shares.map((share, i) => (loads[i].mostJobs > 1 ? share : (share * allBusy) / load))
+  const allBusy = utilisation < 1 ? Math.min(1, gammaP(crew.count, utilisation * crew.count) / (1 - utilisation)) : 1
+  const blocking = shares.map((share, i) => (loads[i].mostJobs > 1 ? share : (share * allBusy) / utilisation))
   const first = WAITS.oneOf([
     [Math.max(0, 1 - sum(blocking)), WAITS.zero],
     ...blocking.map((share, i) => [share, residuals[i]] as const),
   ])
   let further = WAITS.zero
   // The binary digits of a geometric number are independent. A residual is at least half a job on average.
-  let [jobs, odds] = [WAITS.oneOf(shares.map((share, i) => [share, residuals[i]])), load]
-  for (let count = 1; count < 2 * (most - 1) && odds > 1e-20; count *= 2) {
+  let [jobs, odds] = [WAITS.oneOf(shares.map((share, i) => [share, residuals[i]])), utilisation]
+  for (let count = 1; count < 2 * (mostOpenJobs - 1) && odds > 1e-20; count *= 2) {
     further = plus(
       further,
       WAITS.oneOf([
@@ -203,7 +203,7 @@ function queueOf(
   const busy = first.map((mass, i) => (i === 0 ? 0 : mass))
   const wait = plus(busy, further)
   wait[0] += first[0]
-  return { wait, persistence: 1 / Math.max(1 / most, Math.abs(1 - load)) }
+  return { wait, persistence: 1 / Math.max(1 / mostOpenJobs, Math.abs(1 - utilisation)) }
 }
 
 /**
