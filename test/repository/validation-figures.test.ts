@@ -121,19 +121,14 @@ const validation = read('docs/validation.md')
 const wordsOf = (page: string): string => page.replaceAll('**', '').replace(/\[([^\]]*)\]\([^)]*\)/g, '$1')
 
 describe('the validation', () => {
-  it.each(Object.keys(FIGURES))('has the figures of the tables of %s', page => {
-    expect(FIGURES[page]().filter(words => !wordsOf(validation).includes(words))).toEqual([])
+  it.each(Object.keys(FIGURES))('has the figures of the tables of %s, on one of its two pages', page => {
+    const pages = [validation, measuredText('claims')].map(wordsOf)
+    expect(FIGURES[page]().filter(words => pages.filter(text => text.includes(words)).length !== 1)).toEqual([])
   })
 
   it('quotes no table that is not checked here', () => {
     const linked = [...validation.matchAll(/reports\/measured\/([\w-]+)\.md/g)].map(([, page]) => page)
     expect(linked.filter(page => !(page in FIGURES) && !WITHOUT_FIGURE.includes(page))).toEqual([])
-  })
-
-  it('agrees with the full table of claims', () => {
-    const claims = measuredText('claims')
-    const repeated = Object.keys(FIGURES).filter(page => claims.includes(`(${page}.md`))
-    expect(repeated.flatMap(page => FIGURES[page]()).filter(words => !wordsOf(claims).includes(words))).toEqual([])
   })
 
   it('has the size of the study of counterexamples in the full table', () => {
