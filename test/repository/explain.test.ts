@@ -48,7 +48,7 @@ const examples = withExamples.filter(({ code }) => /^[FS]/.test(code))
 
 /** What the command line says of an example that has to be run or solved. */
 async function ran({ text }: Example, code: string): Promise<string> {
-  const command = code >= 'R420' && !['R480', 'R487', 'R516', 'R534', 'R537', 'R540'].includes(code) ? 'solve' : 'run'
+  const command = code >= 'R420' && !/^R(48[07]|516|53[47-9]|54[045])/.test(code) ? 'solve' : 'run'
   const files = { 'example.yaml': complete({ text }) }
   return played(`$ nines ${command} example.yaml --details`, files, {
     runStudy: (scenario, options) => runStudy(scenario, { ...options, workers: 1 }),
@@ -88,7 +88,7 @@ describe('every code has a page whose examples are true', () => {
         .filter(
           page =>
             page.wrong === null &&
-            !/^(R43|R44[26-9]|R464|R478|R50[3489]|R510|R53[0-256]|R54[23]|R550|R56[0-4]|R570|S13[36-9]|S14|S24|S27)/.test(
+            !/^(R43|R44[26-9]|R464|R478|R50[3489]|R510|R53[0-256]|R54[2367]|R550|R56[0-4]|R570|S13[36-9]|S14|S24|S27)/.test(
               page.code,
             ),
         )

@@ -7,7 +7,7 @@ import { ROOT } from '../support/sources.js'
 const findings: Readonly<Record<string, readonly RegExp[]>> = {
   'start/tutorial.md': [/one restore every .*RPO.*RTO/, /would help .* lb /, /^PASS .*\nwrote shop.html/m],
   'model/nodes.md': [/caused by: rack-1 fails/, /2 of 3 meet 99.9%/],
-  'model/services.md': [/^PASS +A shop/m, /✓ availability\(checkout\)/, /✓ outage-length\(shipping/],
+  'model/services.md': [/^PASS +A shop/m, /✓ availability\(checkout\)/, /✓ downtime\(shipping/],
   'model/failover.md': [/^PASS +A cold standby/m, /caused by: hand-over after a false/],
   'model/providers.md': [/^FAIL .*availability\(site\) 99.927/m],
   'model/releases.md': [/caused by: release /, /caused by: rolling restart deploy/, /caused by: some of 5 nodes/],

@@ -33,7 +33,7 @@ const ALLOWED: Readonly<Record<string, string>> = {
 const COUNTED: Readonly<Record<string, readonly [most: number, reason: string]>> = {
   'algorithms/alerts/': [6, 'PromQL; and one message gets the name of its rule'],
   'algorithms/protocols/presets/': [3, 'the messages that a timeline hides as routine'],
-  'app/cli/': [42, 'arguments, files, the manual, HTTP and the errors of Node'],
+  'app/cli/': [43, 'arguments, files, the manual, HTTP and the errors of Node'],
   'app/studio/': [9, 'the keys of the edited file; and two texts are shortened'],
   'base/diagnostics/': [8, 'JSON, the examples of codes, and the words that users look up'],
   'check/': [5, 'the names of models, and the errors and stacks of Node'],

@@ -36,6 +36,7 @@ const PUBLIC_FIELDS = ['law', 'leaderPatience', 'patience', 'said', 'slips', 'un
 /** A declaration of a field or a method, or a pattern that reads one. */
 const isField = (node: ts.Node): boolean =>
   ts.isTypeElement(node) ||
+  ts.isPropertyDeclaration(node) ||
   ts.isObjectLiteralElement(node) ||
   (ts.isBindingElement(node) && ts.isObjectBindingPattern(node.parent) && node.propertyName === undefined)
 

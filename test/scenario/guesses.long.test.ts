@@ -23,7 +23,7 @@ const fault = keys => ({ top: `faults: { x: { for: 10m, ${keys} } }` })
 const errorsOf = text => loadScenario(text, 'x.yaml').problems.filter(({ severity }) => severity === 'error')
 
 const merged = (base, more) =>
-  base?.function Object() { [native code] } === Object && more.function Object() { [native code] } === Object
+  base?.constructor === Object && more.constructor === Object
     ? { ...base, ...Object.fromEntries(Object.entries(more).map(([key, value]) => [key, merged(base[key], value)])) }
     : more
 
@@ -60,7 +60,7 @@ function corrected(text, problem) {
   const data = parse(text)
   // The last entry of that name is the one that the cases add.
   const reversed = value =>
-    value?.function Object() [native code] === Object
+    value?.constructor === Object
       ? Object.fromEntries(
           Object.entries(value)
             .reverse()

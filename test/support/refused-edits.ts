@@ -2,7 +2,11 @@ import { messageOf } from '../../src/base/diagnostics/index.js'
 import { watchRefusedEdits } from '../../src/scenario/refused-edits.js'
 
 /** The errors by which a right edit may be refused, because the system has no room for the change. */
-const LIMITS = {}
+const LIMITS = {
+  S207: 'the service has the most members that its protocol allows',
+  S237: 'nothing would be left that can take the service down',
+  S251: 'the further pod finds no room',
+}
 
 const found: string[] = []
 

@@ -2,6 +2,7 @@ import type { Interval as Estimate, QuantileTable } from '../../base/statistics/
 import type { Advice, LossAdvice } from '../solve/advice.js'
 import type { Tolerance } from '../tolerance.js'
 import type { FailoverShare, KindShare } from './cause-shares.js'
+import type { DetectionResult } from './detection.js'
 import type { DurabilityResult } from './durability.js'
 import type { FailoverData, FailoverSteps, PresetResult, WarningCounts } from './failover.js'
 import type { ForcingResult } from './forcing.js'
@@ -9,13 +10,12 @@ import type { InstantStep } from './instant-step.js'
 import type { UNPLANNED_FIELDS } from './maintenance.js'
 import type { Note } from './note.js'
 import type { OperationResult } from './operations.js'
-import type { PagingResult } from './paging.js'
 import type { PhaseTimes } from './phase-times.js'
 import type { RangeShare } from './range-share.js'
 import type { RecordCheck } from './record.js'
 import type { ServiceHoursCounted } from './service-hours.js'
 
-export type { Estimate, Note, QuantileTable }
+export type { DetectionResult, Estimate, Note, QuantileTable }
 
 import type { AsWritten, Unit } from '../comparison.js'
 import type { TraceLine } from '../trace/trace-line.js'
@@ -338,23 +338,6 @@ export interface ComponentResult {
   readonly unavailability: Estimate
   /** Number of failures over all trials. */
   readonly failures: number
-}
-
-export interface DetectionResult {
-  /** Id in the file. */
-  readonly id: string
-  /** Time from a crash to its suspicion. */
-  readonly detection: QuantileTable | null
-  /** Crashes that ended before they were suspected. */
-  readonly undetected: number
-  /** Suspicions of nodes that were up. */
-  readonly falseSuspicions: number
-  /** Time in which observers suspected nodes that were up, summed over pairs and trials. */
-  readonly falseSuspicionTime: number
-  /** Number of pairs of an observer and a node that it watches. */
-  readonly pairs: number
-  /** Only of alert rules. Above, a crash is then an incident, a suspicion a page, and a false one a page in vain. */
-  readonly paging?: PagingResult
 }
 
 export interface ExpectationResult {

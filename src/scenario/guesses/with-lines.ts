@@ -54,14 +54,14 @@ export function withLinesToWrite(root: MapTree, problems: readonly Problem[]): P
       }
       // The map may lack the very key that the lines have.
       const supplied: readonly string[] = lines.instead?.match(/^[\w-]+(?=:)/) ?? lines.add?.match(/[\w-]+(?=:)/g) ?? []
-      const isMended = (problem: Problem): boolean =>
+      const isFixed = (problem: Problem): boolean =>
         own.includes(problem) ||
         (problem.span?.start === parent.place.start && quotedBy(problem).some(name => supplied.includes(name))) ||
         // An entry in the wrong place leaves its name undefined for those that use it.
         ((lines.add !== undefined || lines.isOnlyNote === true) &&
           problem.code === 'S201' &&
           quotedBy(problem).at(-1) === key)
-      found = [...found.filter(problem => !isMended(problem)), withLines(own[0], lines, place, written)]
+      found = [...found.filter(problem => !isFixed(problem)), withLines(own[0], lines, place, written)]
     }
   }
   visit(root, [])

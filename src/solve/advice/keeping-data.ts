@@ -71,7 +71,9 @@ function copyingOptions(service: Service, draft: Draft): Option[] {
   const ofProduct = productSettingsOf(service, draft)
   if (ofProduct !== null) return ofProduct.map(setting => ({ draft, ...setting }))
   const { id, of } = service
-  const { copies, acks, minAcks, fallBack } = replicationOf(service)
+  const { copies, acks, minAcks, fallBack, batches } = replicationOf(service)
+  // No write can wait for a snapshot.
+  const canWait = batches === undefined
   const set = (key: string, value: string | null): ScenarioEdit => ({
     path: ['services', id, 'replication', key],
     value,
@@ -86,16 +88,18 @@ function copyingOptions(service: Service, draft: Draft): Option[] {
         instruction: 'Promote no stale member (stale: refuse)',
         edits: [{ path: ['services', id, 'standby', 'stale'], value: 'refuse' }],
       },
-    2 * acks <= copies && {
-      instruction: `Wait for replicas (acks: ${safe})`,
-      edits: [set('acks', safe), ...noFallBack],
-    },
+    canWait &&
+      2 * acks <= copies && {
+        instruction: `Wait for replicas (acks: ${safe})`,
+        edits: [set('acks', safe), ...noFallBack],
+      },
     2 * acks > copies &&
       2 * minAcks <= copies &&
       (copies === 2
         ? { instruction: 'Remove the fall-back', edits: noFallBack }
         : { instruction: `Limit the fall-back (min-acks: ${safe})`, edits: [set('min-acks', safe)] }),
-    copies === 2 &&
+    canWait &&
+      copies === 2 &&
       isStandby &&
       group !== undefined &&
       others.length === 0 && {

@@ -1,7 +1,7 @@
 import { exp, expm1, log, log10, pow, sum } from '../../base/numerics/index.js'
 import { DEVIATES } from './deviates.js'
 import type { NumericOperation } from './operation.js'
-import { fullyTested, testedAndMended, testedAndRepaired, within } from './periodic-test.js'
+import { fullyTested, testedAndRepaired, testedAndRepairedAtOnce, within } from './periodic-test.js'
 import { arcCosine, arcSine, arcTangent, cosine, sine, tangent } from './trigonometry.js'
 
 const MANY = Number.POSITIVE_INFINITY
@@ -99,7 +99,7 @@ function periodicTestFault(args: readonly number[]): string | null {
 }
 
 function periodicTest(args: readonly number[]): number {
-  if (args.length === 4) return testedAndMended(args[0], args[1], args[2], args[3])
+  if (args.length === 4) return testedAndRepairedAtOnce(args[0], args[1], args[2], args[3])
   if (args.length === 5) return testedAndRepaired(args[0], args[1], args[2], args[3], args[4])
   const [rate, rateInTest, repair, every, first, failedByTest, testLength, available, detection, badRestart, time] =
     args

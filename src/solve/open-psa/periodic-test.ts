@@ -10,7 +10,7 @@ export function within(rate: number, time: number): number {
  *
  * @param every time between tests; @param first time of the first test. All times have the same unit.
  */
-export function testedAndMended(rate: number, every: number, first: number, time: number): number {
+export function testedAndRepairedAtOnce(rate: number, every: number, first: number, time: number): number {
   if (time <= first) return within(rate, time)
   const since = time - first
   const rest = since - Math.floor(since / every) * every

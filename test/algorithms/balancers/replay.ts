@@ -51,7 +51,7 @@ interface Job {
 const loopback = [127, 0, 0, 1]
 /** Health as an operator says it. */
 const kinds: { readonly [what: string]: 'up' | 'down' } = { well: 'up', ill: 'down' }
-const letter = (server: number) => server.function toString() { [native code] }(36)
+const letter = (server: number) => server.toString(36)
 /** How long the recorder looks, at the least, whether an opened request has come to a server, in µs. */
 const timeLimit = 60_000
 /** How long it looks who moves when something is done. */

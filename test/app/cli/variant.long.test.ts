@@ -124,6 +124,8 @@ it('a run with few outages shows the causes of its formula', async () => {
   const [rare] = (await jsonOf('run rare.yaml')).services
   expect(rare.formulaCauses).toEqual((await jsonOf('solve rare.yaml')).services[0].causes)
   expect(rare.causes).toEqual([])
-  expect((await outcomeOf('run rare.yaml')).out).toMatch(/from the formula\n.* +caused by +a db node crashes +100%/s)
-  expect((await outcomeOf('run orders.yaml')).out).not.toMatch(/from the formula/)
+  expect((await outcomeOf('run rare.yaml --details')).out).toMatch(
+    /from the formula\n.* +caused by +a db node crashes +100%/s,
+  )
+  expect((await outcomeOf('run orders.yaml --details')).out).not.toMatch(/come from the formula/)
 })

@@ -102,7 +102,7 @@ const GOLDEN: readonly (readonly [name: string, count: number, f: Sample, hash: 
   ['tailsOf', 500, (u, v) => tailsOf([u, v, u * 1e-16]), 'dd9dee1f'],
   ['choose', 500, (u, v) => [choose(Math.floor(u * 200), Math.floor(v * 100))], 'a082faf5'],
   ['binomial', 500, (u, v) => [binomial(Math.floor(u * 2000), Math.floor(v * 50), v)], 'bae7338a'],
-  ['binomialLaw', 500, (u, v) => [...binomialDistribution(Math.floor(u * 50), v)], '89e04711'],
+  ['binomialDistribution', 500, (u, v) => [...binomialDistribution(Math.floor(u * 50), v)], '89e04711'],
   ['binomialTail', 500, (u, v) => [binomialTail(Math.floor(u * 200), Math.floor(v * 100), u * v)], '84375a7d'],
 ]
 

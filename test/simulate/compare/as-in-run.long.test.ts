@@ -99,7 +99,7 @@ describe('trials with an occurrence too many', () => {
     const { json } = folder({ 'a.yaml': weekly('{ weekly: {}, daily: { restart.every: 1d, restart.for: 140s } }') })
     const { best, code, notes } = await json('compare a.yaml --trials 30')
     expect([best, code]).toEqual([null, 3])
-    expect(notes[0].message).toContain('a trial has more of restart than the long run')
+    expect(notes.map(({ message }) => message).join()).toContain('a trial has more of restart than the long run')
   })
 
   it('cancel where both variants have them', async () => {

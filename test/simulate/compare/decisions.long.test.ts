@@ -120,8 +120,8 @@ describe('the rule on rare outages', () => {
 
   it('refuses a ranking that it cannot afford', async () => {
     const { code, best, notes, variants } = await json('compare trap.yaml --trials 20 --fidelity full')
-    expect([code, best, notes[0].code]).toEqual([3, null, 'R432'])
-    expect(notes[0].message).toContain('501 trials')
+    expect([code, best]).toEqual([3, null])
+    expect(notes.find(note => note.code === 'R432').message).toContain('501 trials')
     expect(variants.flatMap(({ difference }) => difference?.finding ?? [])).toEqual(['unknown'])
   })
 

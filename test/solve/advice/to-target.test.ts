@@ -7,6 +7,7 @@ import { Model } from '../../../src/solve/model/index.js'
 import { solveScenario } from '../../../src/solve/result/index.js'
 import { CHECKOUT } from '../../support/checkout.js'
 import { sized } from '../../support/effort.js'
+import { invalidEdits } from '../../support/refused-edits.js'
 import { randomFile } from '../model/random-files.js'
 import { down, load, servicesOf } from './taking-advice.js'
 
@@ -87,6 +88,7 @@ describe('the steps to a target', () => {
     const body = 'nodes: { n: { mtbf: 100d, mttr: 25m } }\nservices: { s: { on: n } }'
     const named = file(body, 'availability(s) >= 99.99%", "availability(n) >= 99%')
     expect(stepsOf(named)).toEqual(['Repair n in 12m 30s instead of 25m ✓'])
+    expect(invalidEdits().join()).toContain('S201')
   })
 
   it('get no mark while the bounds for failovers miss the target', () => {

@@ -27,7 +27,7 @@ const ENOUGH = 12
  * The passing run that is nearest to a failing one. Every step of a shortened story is needed, so nearly every change
  * makes it pass. Only changes that name a remedy are tried, those that say most first.
  *
- * @param wasPunctual whether a run is known that fails with punctual timers, so that these are no remedy
+ * @param wasPunctual whether a run is known that fails with punctual timers, so that punctual timers do not help
  */
 export function nearestPassing(
   subject: Subject,

@@ -220,7 +220,7 @@ function lastFailures(calls: readonly TracedCall[], isSuccess: boolean): Set<Tra
     const own = lastAnswers.get(to) ?? new Map<string, number>()
     lastAnswers.set(to, own.set(operation, Math.max(end, own.get(operation) ?? end)))
   }
-  const isMended = ({ to, operation, start }: TracedCall): boolean => {
+  const succeedsOnRetry = ({ to, operation, start }: TracedCall): boolean => {
     const own = lastAnswers.get(to) ?? new Map<string, number>()
     // An operation that is not known may be any.
     const ends =
@@ -229,5 +229,5 @@ function lastFailures(calls: readonly TracedCall[], isSuccess: boolean): Set<Tra
     // Without times the comparison is false, and an answer is taken to be a retry.
     return (to.kind === 'service' || to.kind === 'host') && ends.some(end => !(end <= start))
   }
-  return new Set(failed.filter(call => !isMended(call)))
+  return new Set(failed.filter(call => !succeedsOnRetry(call)))
 }

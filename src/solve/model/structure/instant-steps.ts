@@ -88,11 +88,14 @@ function ownWaits(scenario: Scenario): Wait[][] {
     const struck = new Set(strike.nodes)
     const isLost = (n: number): boolean => struck.has(n) || struck.has(nodes[n].pod?.home ?? n)
     const down = servicesDown(isLost, strike.service)
-    const returnOfMembers = (n: number): Step | undefined =>
-      [
+    const returnOfMembers = (n: number): Step | undefined => {
+      const steps = [
         ...placed[n].filter(isLost).map(node => returnOf(scenario, node, strike)),
         ...(services[n].of ?? []).filter(member => down.get(member)).map(returnOfMembers),
-      ].reduce((first, step) => first && step)
+      ]
+      // A member service has no steps if it is down only with a dependency, or by a fault of the service itself.
+      return steps.includes(undefined) ? undefined : steps.at(-1)
+    }
     for (const [n, { id, of, sharding }] of services.entries()) {
       const members = of?.map(member => down.get(member)) ?? placed[n].map(isLost)
       const lost = members.filter(Boolean).length
