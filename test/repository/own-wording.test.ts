@@ -37,9 +37,9 @@ const COUNTED: Readonly<Record<string, readonly [most: number, reason: string]>>
   'app/studio/': [9, 'the keys of the edited file; and two texts are shortened'],
   'base/diagnostics/': [8, 'JSON, the examples of codes, and the words that users look up'],
   'check/': [5, 'the names of models, and the errors and stacks of Node'],
-  'scenario/': [15, 'keys, targets and the labels of Prometheus'],
+  'scenario/': [16, 'keys, targets and the labels of Prometheus'],
   'simulate/cluster/': [3, 'the names of options'],
-  'simulate/compare/': [7, 'arguments and paths'],
+  'simulate/compare/': [12, 'arguments, and the paths of keys'],
   'solve/model/causing-fault.ts': [1, "the user's name for a fault tells a release"],
   'solve/model/preset-limits.ts': [1, 'the ids of presets'],
   // These still reword a text of ours. No figure and no verdict depends on them.

@@ -3,7 +3,9 @@ import { watchRefusedEdits } from '../../src/scenario/refused-edits.js'
 
 /** The errors by which a right edit may be refused, because the system has no room for the change. */
 const LIMITS = {
+  S177: 'a further node would hold no rows, because the store has no shards',
   S207: 'the service has the most members that its protocol allows',
+  S231: 'the nodes are in too few zones to spread the replicas',
   S237: 'nothing would be left that can take the service down',
   S251: 'the further pod finds no room',
 }
