@@ -37,7 +37,11 @@ const requiredSaxes = {
  * fifty small ones. A module joins its group if at least `minShareCount` entries and commands use it.
  */
 const GROUPS = [
-  ['basics', /src.base.(units|diagnostics|numerics).|src.results.(version|metrics|run.maintenance)|seedrandom/, 4],
+  [
+    'basics',
+    /src.base.(units|diagnostics|numerics).|src.results.(version|metrics|run.(maintenance|scenario-warnings))|seedrandom/,
+    4,
+  ],
   ['distributions', /src.base.(distributions|options|random)./, 8],
   // A group takes along all that its modules import, so the last one would hold these. Only JSON needs them.
   ['result-schemas', /node_modules.zod|src.results.*(schema|stored|later-fields)/, 1],

@@ -49,7 +49,6 @@ describe('the answer of a run', () => {
     const places = [
       /^FAIL {2}Checkout/,
       /✗ availability\(checkout\) >= 99\.99% +99\.96\d*% \(exact formula\)/,
-      /the simulation gives 99\.96\d*% \(95% CI /,
       /a month, 3\.\d times the error budget of 4m 19s/,
       /caused by +cache crashes .* single point of failure/,
       /would help +Add a second cache node, if cache holds no data/,
@@ -60,6 +59,7 @@ describe('the answer of a run', () => {
     expect(places[0]).toBe(0)
     expect(places).toEqual(places.toSorted((a, b) => a - b))
     expect(places.at(-1)).toBe(lines.length - 1)
+    expect((await nines('run missed.yaml --details')).out).toMatch(/the simulation gives 99\.96\d*% \(95% CI /)
   })
 
   costly.each(pinnedNames)('fits one screen for %s', name => {
