@@ -145,7 +145,7 @@ const onlyDegrades = ({ effect }: Fault): boolean => ['slow', 'loss', 'delay'].i
 const isForBalancer = ({ order }: Operation): boolean =>
   ['drain', 'maintenance', 'ready', 'weight'].includes(order.kind)
 
-/** The chosen faults that may strike these nodes. */
+/** The chosen faults that may strike these nodes, with all their settings but their names. */
 function faultsOf({ faults, nodes }: Scenario, among: readonly number[], isChosen: (fault: Fault) => boolean): unknown {
   const isAmong = new Set(among)
   const ids = (list: readonly number[]): string[] => list.filter(n => isAmong.has(n)).map(n => nodes[n].id)
@@ -153,12 +153,11 @@ function faultsOf({ faults, nodes }: Scenario, among: readonly number[], isChose
     !('nodes' in effect) || effect.nodes.length === 0 || effect.nodes.some(n => isAmong.has(n))
   return faults
     .filter(fault => mayStrike(fault) && isChosen(fault))
-    .flatMap(({ when, effect, ...fault }): unknown[] => {
-      const duration = [fault.repair ?? fault.duration, fault.planned, fault.crew, fault.erases]
-      if ('from' in effect) return [[when, duration, { ...effect, from: ids(effect.from), to: ids(effect.to) }]]
-      if ('groups' in effect) return [[when, duration, effect.groups.map(ids)]]
-      if (!('nodes' in effect) || effect.nodes.length === 0) return [[when, duration, effect]]
-      return [[when, duration, { ...effect, nodes: ids(effect.nodes) }]]
+    .map(({ id: _, effect, ...settings }): unknown => {
+      if ('from' in effect) return [settings, { ...effect, from: ids(effect.from), to: ids(effect.to) }]
+      if ('groups' in effect) return [settings, { ...effect, groups: effect.groups.map(ids) }]
+      if (!('nodes' in effect) || effect.nodes.length === 0) return [settings, effect]
+      return [settings, { ...effect, nodes: ids(effect.nodes) }]
     })
 }
 

@@ -42,6 +42,7 @@ export function doubtsOf(study: StudyTrials, measure: Measure): DoubtAmounts | n
   }
 }
 
+/** The amounts of an availability are shares of time down, so a cost moves in the same direction as they do. */
 function ofCost(study: StudyTrials): DoubtAmounts {
   const { scenario } = study.plan
   const priced = outagePrices(scenario).map(({ s, price }) => ({

@@ -118,6 +118,8 @@ export function pairwiseTest(
   // keep the test open while the difference is within the sampling error anyway.
   const isLikeNoise = ({ why, cutOff }: DoubtEffect): boolean =>
     why !== undefined && !cutOff && Math.abs(difference.value) <= samplingHalfWidth
+  // Without `--matters`, a rare outage matters if it could undo the finding, which is the distance of the interval from
+  // zero. Where the interval includes zero, a share of the figure stands in.
   const rarest = rarestAbove(
     { ...difference, kinds: difference.kinds.filter(kind => !isCovered(kind) && !isLikeNoise(kind)) },
     rules.matters ?? Math.max(Math.abs(difference.value) - samplingHalfWidth, ASSUMED_TO_MATTER * difference.size),
