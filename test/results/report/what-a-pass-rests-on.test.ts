@@ -66,7 +66,7 @@ nodes: { n: {} }\nservices: { s: { on: n } }\n${FIVE_NINES}`
   it.each([
     ['solve', pair('stateful: true'), 'a failover of s takes no time; over 26s would'],
     ['run', pair('standby: { detector: { timeout: 10s } }'), 's states no `promotion`, so it takes 0s; over 17s'],
-    ['solve -q', pair('stateful: true, needs: majority').replace('count: 2', 'count: 3'), 'an election in s takes no'],
+    ['solve -q', pair('stateful: true, needs: majority').replace('count: 2', 'count: 3'), 'any election in s takes no'],
     ['solve', powered(''), 'n states no `boot`, so it takes 0s; over 22s would'],
     ['run', pods('strategy: recreate, pre-stop: 2s'), 'p states no `start`, so it takes 0s; over 4s would'],
     ['run --format junit', restarted(''), 'n states no `start`'],

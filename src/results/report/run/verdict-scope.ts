@@ -125,7 +125,8 @@ function shortestBreakEven(targets: readonly UptimeTarget[]): ScopeLine[] | null
 function assumedText({ step, of }: InstantStep): string {
   const names = firstOf(of, NAME_COLUMNS / 2)
   if (step === 'takeover') return `a failover of ${names} takes no time`
-  if (step === 'election') return `an election in ${names} takes no time`
+  // The file does not say whether a quorum has a leader. That of Cassandra has none.
+  if (step === 'election') return `any election in ${names} takes no time`
   return `${names} ${of.length === 1 ? 'states' : 'state'} no \`${step}\`, so it takes 0s`
 }
 
