@@ -175,7 +175,14 @@ export class Draft {
     const nodes = this.#root.nodes.map(entry =>
       entry.name === group ? { ...entry, value: { ...entry.value, count: { value: count, place } } } : entry,
     )
-    const larger = this.#with({ nodes }, [{ path: ['nodes', group, 'count'], value: `${count}` }])
+    let larger = this.#with({ nodes }, [{ path: ['nodes', group, 'count'], value: `${count}` }])
+    // `needs: 2 of 3` would be wrong with a fourth member.
+    for (const { name, value } of this.#root.services) {
+      const needs = value.needs?.value
+      const grows = name === service || value.on?.some(one => one.value === group)
+      if (grows && value.shards === null && needs?.kind === 'number' && needs.of !== null)
+        larger = larger.withNeeds(name, needs.least)
+    }
     const on = this.#service(service).value.on ?? []
     if (on.some(({ value }) => value === group)) return larger
     const all = [...on, ...[...numbered(group, count)].slice(-more).map(value => ({ value, place }))]

@@ -106,6 +106,8 @@ function secondProvider({ services }: Scenario, p: number): Setting[] {
   const { id } = services[p]
   const names = [`${id}-1`, `${id}-2`]
   const hasSecond = services.some(other => other.of?.includes(p) && !needsAll(other))
+  // A backup and its erasures belong to one store, and cannot pass to a pair.
+  if (services[p].backup !== undefined) return []
   // Services for reads follow the written ones, so further services would change their numbers.
   if (hasSecond || services.some(other => names.includes(other.id) || other.readsOf !== undefined)) return []
   return [
