@@ -18,6 +18,9 @@ export class DistributionError extends RangeError {
   }
 }
 
+// The class keeps its released name, which programs may compare with that of an error.
+Object.defineProperty(DistributionError, 'name', { value: 'LawError' })
+
 /** @throws {DistributionError} unless `value` is finite and above zero. */
 export function requirePositive(distribution: string, field: string, value: number): void {
   if (!(value > 0 && value < Infinity))
