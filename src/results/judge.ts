@@ -17,7 +17,14 @@ export interface MetricBounds {
 
 /** Something that an interval does not allow for, with the bounds that allow for it and for all doubts before it. */
 export interface VerdictDoubt extends MetricBounds {
-  readonly kind: 'rare-fault' | 'heavy-tail' | 'horizon' | 'unfinished-requests' | 'preset-limit' | 'retry-storm'
+  readonly kind:
+    | 'rare-fault'
+    | 'heavy-tail'
+    | 'horizon'
+    | 'unfinished-requests'
+    | 'preset-limit'
+    | 'retry-storm'
+    | 'collapse'
   /** One sentence for the reader. No decision depends on its words. */
   readonly why: string
 }

@@ -92,7 +92,7 @@ export interface SystemService {
 export interface SystemLink {
   /** Index into `services`. */
   readonly to: number
-  readonly kind: 'hard' | 'partial' | 'soft' | 'call' | 'optional call' | 'member'
+  readonly kind: 'hard' | 'partial' | 'soft' | 'call' | 'optional call' | 'fallback' | 'member'
   /** Of a `partial` dependency: the share of the requests that need it. */
   readonly share?: number
 }

@@ -202,7 +202,17 @@ export { DRAFT_OPENING, looksLikeDraft, PLACEHOLDER_MARK, placeholdersIn } from 
 export { printText } from './text/print-tree.js'
 export { ratesByZone, zoneOfDomain, zoneOfNode } from './traffic/client-zones.js'
 export { type ConnectedWorkload, chanceInPlacement, connectedTo } from './traffic/connections.js'
-export { hashesKeys, keepsKeys } from './traffic/key-use.js'
+export {
+  callChainsOf,
+  calledBy,
+  isCacheAside,
+  keySourcesOf,
+  type LoadShift,
+  loadShiftsNear,
+  loadShiftsOf,
+  overloadedBy,
+} from './traffic/fallbacks.js'
+export { copiesCache, hashesKeys, keepsKeys } from './traffic/key-use.js'
 export type * from './traffic/requests.js'
 export {
   BUSY_SHARE,

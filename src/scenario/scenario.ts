@@ -9,7 +9,15 @@ import type { Kubernetes } from './services/kubernetes.js'
 import type { ProcessFailure, ProcessSettings, Restart } from './services/processes.js'
 import type { Monitor, Service } from './services/services.js'
 import type { Costs } from './targets/costs.js'
-import type { Arrivals, BackOff, HeldConnections, Keys, RequestClass, RetryBudget } from './traffic/requests.js'
+import type {
+  Arrivals,
+  BackOff,
+  CircuitBreaker,
+  HeldConnections,
+  Keys,
+  RequestClass,
+  RetryBudget,
+} from './traffic/requests.js'
 
 export type * from './faults/faults.js'
 export type * from './services/services.js'
@@ -241,6 +249,9 @@ export interface Workload {
   /** Absent if a retry follows at once. */
   readonly backOff?: BackOff
   readonly retryBudget?: RetryBudget
+  readonly breaker?: CircuitBreaker
+  /** True for a call with a fallback, and for the workloads that forward its attempts. */
+  readonly hasFallback?: true
   /** Absent for Poisson arrivals at `rate`. */
   readonly arrivals?: Arrivals
   /** Keys of requests; absent for random ones of 32 bits. */

@@ -21,7 +21,7 @@ it.each([
   [{ service: 'promotion: 1m' }, 'services: { shop: { standby: { promotion: 1m } } }'],
   [{ service: 'timeout: 1s' }, 'workload: { browse: { timeout: 1s } }'],
   [{ node: 'workers: 8' }, 'the `concurrency` and `queue` of a service'],
-  [{ service: 'rate-limit: 5/s' }, 'not modelled: circuit breakers and rate limits'],
+  [{ service: 'rate-limit: 5/s' }, 'not modelled: rate limits'],
   [{ service: 'protocol: galera' }, 'Write `needs: majority`'],
   [{ provider: 'latency: 300ms' }, 'a provider has no nodes'],
   [{ service: 'flibber: 1' }, '`nines explain services.shop` lists the keys'],

@@ -168,7 +168,7 @@ export const meaningPages: readonly CodePage[] = [
   page(
     'S224',
     'a call that is not supported',
-    'Members of a service with a replicated log work only on that log, and cannot call other services. A caller of such a service looks for its leader like any client, so `each` is not supported.',
+    'Members of a service with a replicated log work only on that log, and cannot call other services. A caller of such a service looks for its leader like any client, so `each` is not supported. A `fallback` has no `share` of its own, and a `circuit-breaker` needs `failures` above 0%.',
     `${three}\nservices:\n  store: { on: db, protocol: { raft: {} } }\n  shop: { on: db, calls: [{ to: store, each: true }] }`,
     `${three}\nservices:\n  store: { on: db, protocol: { raft: {} } }\n  shop: { on: db, calls: [{ to: store, reads: 90% }] }`,
   ),

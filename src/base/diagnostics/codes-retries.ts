@@ -6,6 +6,7 @@ const users = (keys: string, shop = 'on: web') =>
 const calling = (keys: string, rest: string): string =>
   `nodes: { web: { mtbf: 60d, mttr: 5m }, db: { mtbf: 60d, mttr: 5m } }\nservices:\n  shop: { on: web, ${keys} }\n  stock: { on: db }\n${rest}`
 const TARGET = 'expect: [availability(shop) >= 99.9%]'
+const FALLING_BACK = 'calls: [{ to: stock, timeout: 200ms, fallback: spare }]'
 const WORKLOAD = 'workload: { users: { to: shop, arrivals: 5/s } }'
 
 /** Errors in the retries of workloads and calls. */
@@ -44,20 +45,32 @@ export const retryWarningPages: readonly CodePage[] = [
   warningPage(
     'S347',
     'a needed call that a target on time ignores',
-    '`calls` decide which requests fail, and `depends-on` decides when a service is down. Targets such as `availability`, `downtime` and `outages` know only the second, so they can be met while every request fails. Write both keys. If only some requests make the call, `depends-on` overstates the downtime: put the target on `request-availability` instead.',
+    '`calls` decide which requests fail, and `depends-on` decides when a service is down. Targets such as `availability`, `downtime` and `outages` know only the second, so they can be met while every request fails. Write both keys. If only some requests make the call, `depends-on` overstates the downtime: put the target on `request-availability` instead. A call with a `fallback` needs one of its services, which a service with `of` expresses. It also gets this warning if the whole load would keep over 90% of the slots of the fallback busy.',
     calling('calls: [stock]', TARGET),
     calling('calls: [stock], depends-on: stock', TARGET),
   ),
   warningPage(
     'S348',
-    'an optional or retried call that outlasts its caller',
-    'A member that is down or cut off does not answer. Only the timeout of the call ends the wait for it, and starts a retry. If a workload or a call further up has given up by then, the request has failed in spite of `optional` and `retries`. They still help against errors that come at once. All timeouts are 1 s by default, so set shorter ones further down. An optional call must end in time with all its retries.',
+    'a call that outlasts its caller',
+    'A member that is down or cut off does not answer. Only the timeout of the call ends the wait for it, and starts a retry. If a workload or a call further up has given up by then, the request has failed in spite of `optional`, `fallback` and `retries`. They still help against errors that come at once. All timeouts are 1 s by default, so set shorter ones further down. An optional call must end in time with all its retries.',
     calling('calls: [{ to: stock, optional: true }]', WORKLOAD),
     calling('calls: [{ to: stock, optional: true, timeout: 200ms }]', WORKLOAD),
+  ),
+  warningPage(
+    'S349',
+    'a fallback that is always taken, or never',
+    'Without `keys`, every request has a key of its own, so none hits a cache. And a service whose hard dependency is down fails its requests before it makes any call, so the fallback of a call to that dependency does not help.',
+    calling(`${FALLING_BACK}, depends-on: stock`, `  spare: { on: web }\n${WORKLOAD}`),
+    calling(FALLING_BACK, `  spare: { on: web }\n${WORKLOAD}`),
   ),
 ]
 
 export const retryNotePages: readonly CodePage[] = [
+  warningPage(
+    'R450',
+    'failures that had not ended',
+    'Requests still failed because of a fault when trials ended. A lost cache can keep its database overloaded for ever, so the share of failed requests may grow with the `horizon`. No target passes on such a figure unless it would also hold with a longer one. Use a longer horizon to see whether the system recovers.',
+  ),
   notePage(
     'R460',
     'errors of members are not downtime',

@@ -266,6 +266,7 @@ const workload = {
     .optional(),
   charges: z.array(z.strictObject({ id: z.string(), label: z.string(), requests: count })).optional(),
   retries: z.strictObject({ made: count, denied: count.optional() }).optional(),
+  unrecovered: z.strictObject({ trials: count, failing: number }).optional(),
   worstTrial: count.optional(),
   slas: z.array(sla).optional(),
   equalCauses: equalCausesSchema.optional(),
@@ -330,7 +331,16 @@ const runResult = z.strictObject({
   detectors: z.array(detector),
   workloads: z.array(z.strictObject(workload)),
   sampled: sampledTrafficSchema.optional(),
-  calls: z.array(z.strictObject({ ...workload, caller: z.string(), cancelled: count })).optional(),
+  calls: z
+    .array(
+      z.strictObject({
+        ...workload,
+        caller: z.string(),
+        cancelled: count,
+        breaker: z.strictObject({ opened: count, rejected: count }).optional(),
+      }),
+    )
+    .optional(),
   crews: z.array(crewSchema).optional(),
   spares: z.array(sparesSchema).optional(),
   operations: z.array(operationSchema).optional(),

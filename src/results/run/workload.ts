@@ -37,6 +37,11 @@ export interface WorkloadResult {
    * retries against errors of members or a service of services.
    */
   readonly retries?: { readonly made: number; readonly denied?: number }
+  /**
+   * The trials that ended while requests still failed because of a fault, and the share that has failed since those
+   * failures began. Absent if the system recovers, or has no fallback, circuit breaker or cache with calls.
+   */
+  readonly unrecovered?: { readonly trials: number; readonly failing: number }
   /** The trial with the most failed requests. Absent if none failed, and in results of earlier versions. */
   readonly worstTrial?: number
   /** Its months by failed requests, then by each threshold of bad minutes. Absent unless a target counts them. */
@@ -49,6 +54,8 @@ export interface CallResult extends WorkloadResult {
   readonly caller: string
   /** Requests that the caller cancelled before their outcome. `requests` does not contain them. */
   readonly cancelled: number
+  /** With a `circuit-breaker`: how often those of all members opened in all trials, and the attempts that they rejected. */
+  readonly breaker?: { readonly opened: number; readonly rejected: number }
 }
 
 export interface ClassResult {

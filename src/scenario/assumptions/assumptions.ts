@@ -73,6 +73,8 @@ export const neededBy = {
   'plain-clients': ['sampled-traffic'],
   /** The balancer picks a member for each request, so where one goes does not depend on faults that are over. */
   'no-connections': ['sampled-traffic'],
+  /** Whether a call is made does not depend on earlier calls. */
+  'no-breakers': ['sampled-traffic'],
   /** Requests change the state of no node. */
   'passive-traffic': ['time-only', 'forcing'],
 } as const satisfies Record<string, readonly Method[]>

@@ -38,7 +38,7 @@ import {
 } from './rules.js'
 import { hoursBesideCalendar } from './service-hours.js'
 import { dormantMembers, manualFailovers } from './standby.js'
-import { heldConnections, placedOrHedged } from './workloads.js'
+import { circuitBreakers, heldConnections, placedOrHedged } from './workloads.js'
 
 const ofProcess: KeyTable<ProcessSettings> = {
   start: [supervisors],
@@ -90,7 +90,7 @@ const ofService: KeyTable<Service> = {
   warmUp: harmless('window', 'factor'),
   calls: {
     ...harmless('blocking', 'after'),
-    stages: harmless('workload', 'requests', 'each', 'needs', 'share', 'optional', 'ownKeys'),
+    stages: harmless('workload', 'requests', 'each', 'needs', 'share', 'optional', 'ownKeys', 'isFallback'),
   },
   pods: { $: [movingPods], ...inner.ofPods },
   replacement: { $: [replacements], ...harmless('after', 'remove') },
@@ -132,7 +132,12 @@ const ofOrderKinds: Record<Operation['order']['kind'], Entry> = {
 
 const ofWorkload: KeyTable<Workload> = {
   ...harmless('id', 'caller', 'forwards', 'forwarded', 'service', 'rate', 'serviceTime', 'timeout', 'retries'),
-  ...harmless('deadline', 'cancel'),
+  ...harmless('deadline', 'cancel', 'hasFallback'),
+  breaker: {
+    $: [circuitBreakers],
+    ...harmless('failures', 'minimum', 'openFor', 'probes'),
+    window: harmless('kind', 'size'),
+  },
   domain: [placedOrHedged],
   hedge: [placedOrHedged],
   connections: { $: [heldConnections], ...harmless('count', 'lifetime', 'deadAfter') },

@@ -25,3 +25,15 @@ export const heldConnections: BreachFinder = {
           ],
     ),
 }
+
+export const circuitBreakers: BreachFinder = {
+  breaks: 'no-breakers',
+  find: ({ workloads, services }) =>
+    workloads
+      .filter(({ breaker }) => breaker !== undefined)
+      .map(({ id, service }) => ({
+        reason: 'its `circuit-breaker` depends on earlier requests',
+        of: id,
+        nodes: services[service].members,
+      })),
+}

@@ -5,6 +5,7 @@ import { type Reference, reference } from '../shape/reference.js'
 import { atMostOne } from '../shape/rule.js'
 import { choice, count, duration, flag, positiveDuration, share } from '../shape/scalar.js'
 import { located, named, type Shape } from '../shape/shape.js'
+import { circuitBreaker } from './circuit-breaker.js'
 import { keys } from './keys.js'
 import { needs } from './needs.js'
 import { hedgeKey, needsRetries, retryFields } from './retries.js'
@@ -43,6 +44,11 @@ const fields = {
   ),
   ...retryFields,
   hedge: hedgeKey,
+  'circuit-breaker': maybe(
+    circuitBreaker,
+    'each calling member rejects the call for a while when too many of its attempts have failed; `{}` takes the defaults',
+    { misspellings: ['breaker'] },
+  ),
   reads: maybe(
     located(share),
     'for a service with `replication` or a replicated log: the share of requests that read; 0% by default',
@@ -53,10 +59,27 @@ const fields = {
   ),
 }
 
-const whole = named('call', () =>
-  object(fields, [atMostOne(['count', 'each']), atMostOne(['each', 'hedge']), needsRetries]),
+export interface CallEntry extends FieldsOf<typeof fields> {
+  readonly fallback: CallEntry | null
+}
+
+const fallback: Shape<CallEntry> = named('fallback', () => call)
+
+const whole: Shape<CallEntry> = named('call', () =>
+  object(
+    {
+      ...fields,
+      fallback: maybe(
+        fallback,
+        'a call that is made if this one has failed after its retries, or has missed a `cache`',
+        {
+          misspellings: ['on-failure', 'on-error', 'on-miss', 'otherwise'],
+        },
+      ),
+    },
+    [atMostOne(['count', 'each', 'fallback']), atMostOne(['each', 'hedge']), needsRetries],
+  ),
 )
-export type CallEntry = FieldsOf<typeof fields>
 
 const plain = (to: Reference): CallEntry => ({ ...whole.fallback(), to })
 
@@ -65,9 +88,17 @@ const call = byForm<CallEntry>([
   { when: isMapTree, shape: whole },
 ])
 
+/** A call and its fallbacks. Each follows its call in the stage, so that whatever walks the calls finds it. */
+function chainOf(first: CallEntry): CallEntry[] {
+  const chain = [first]
+  for (const entry of chain) if (entry.fallback !== null) chain.push(entry.fallback)
+  const optional = chain.some(entry => entry.optional)
+  return chain.map(entry => (entry.optional === optional ? entry : { ...entry, optional }))
+}
+
 const stage: Shape<readonly CallEntry[]> = byForm<readonly CallEntry[]>([
-  { when: isListTree, shape: listOf(call, 1) },
-  { when: () => true, shape: refine(call, one => [one]) },
+  { when: isListTree, shape: refine(listOf(call, 1), all => all.flatMap(chainOf)) },
+  { when: () => true, shape: refine(call, chainOf) },
 ])
 
 /** Successive stages. The calls of a stage are made at once. */

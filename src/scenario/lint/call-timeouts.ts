@@ -1,4 +1,4 @@
-/** `optional` and `retries` act on a silent member only when the call times out. The request must still be awaited then. */
+/** `optional`, `fallback` and `retries` act on a silent member only when the call times out. The request must still be awaited then. */
 import { type Phrase, say, words } from '../../base/diagnostics/index.js'
 import { quantile } from '../../base/distributions/index.js'
 import { groupBy } from '../../base/numerics/index.js'
@@ -22,8 +22,12 @@ export function warnOfCallTimeouts(root: Root, scenario: Scenario, warn: Warn): 
     const limit = calls === undefined ? null : limitOf(s)
     if (limit === null) continue
     const entries = root.services[s].value.calls!.value.flat()
-    for (const [i, { workload: w, optional, share }] of calls!.stages.flat().entries()) {
-      const found = share === 0 ? null : problemOf(scenario.workloads[w], optional, entries[i].to.value, limit)
+    // The longest time that the earlier calls of a chain take.
+    let spent = 0
+    for (const [i, { workload: w, optional, share, isFallback }] of calls!.stages.flat().entries()) {
+      spent = isFallback ? spent + longestRequest(scenario.workloads[w - 1]) : 0
+      if (share === 0 || (isFallback && spent >= timeLeft(limit))) continue
+      const found = problemOf(scenario.workloads[w], optional, entries[i].to.value, limit, spent)
       if (found !== null) warn('S348', entries[i].to.place, found.message, [found.help])
     }
   }
@@ -34,18 +38,22 @@ function problemOf(
   isOptional: boolean,
   callee: string,
   limit: CallerLimit,
+  spent: number,
 ): { readonly message: Phrase; readonly help: Phrase } | null {
-  const { timeout, deadline = Infinity, retries, backOff } = call
+  const { timeout, deadline = Infinity, retries, backOff, hasFallback = false } = call
+  const mustEnd = isOptional || hasFallback
   const left = timeLeft(limit)
   const firstWait = backOff === undefined ? 0 : backOff.delay * (1 - backOff.jitter)
-  const needed = isOptional ? longestRequest(call) : Math.min(deadline, timeout + firstWait)
-  if ((!isOptional && retries === 0) || needed < left) return null
+  const needed = mustEnd ? spent + longestRequest(call) : Math.min(deadline, timeout + firstWait)
+  if ((!mustEnd && retries === 0) || needed < left) return null
   const work = needed < limit.timeout ? `, of which work takes ${formatDuration(Math.round(limit.work))}` : ''
   const caller = say`${limit.id} waits only ${formatDuration(limit.timeout)}${words(work)}`
   const raise = say`or let ${limit.id} wait longer`
-  return isOptional
+  return mustEnd
     ? {
-        message: say`the optional call to ${callee} waits ${formatDuration(needed)} for a silent member, but ${caller}`,
+        message: hasFallback
+          ? say`the call to ${callee} falls back from a silent member after ${formatDuration(needed)}, but ${caller}`
+          : say`the optional call to ${callee} waits ${formatDuration(needed)} for a silent member, but ${caller}`,
         help: say`such requests fail: give the call a shorter ${retries > 0 ? 'deadline' : 'timeout'}, ${raise}`,
       }
     : {

@@ -30,6 +30,7 @@ import { warnOfControllers } from './controller-warnings.js'
 import { warnOfCrews } from './crew-warnings.js'
 import { warnOfDurability } from './durability-warnings.js'
 import { warnOfIdleWarnings } from './failure-warnings.js'
+import { warnOfFallbacks } from './fallback-warnings.js'
 import { warnOfFlatteringParts } from './flattering-parts.js'
 import { impatientChecks } from './impatient-checks.js'
 import { warnOfProtocols } from './protocol-warnings.js'
@@ -71,6 +72,7 @@ export function warnOfImplausible(root: Root, scenario: Scenario, reading: Readi
   warnOfDurability(root, scenario, warn)
   warnOfRetries(root, scenario, warn)
   warnOfUncountedCalls(root, scenario, warn)
+  warnOfFallbacks(root, scenario, warn)
   warnOfCallTimeouts(root, scenario, warn)
   warnOfIdleWarnings(root, scenario, warn)
   warnOfStandbys(root, scenario, warn)

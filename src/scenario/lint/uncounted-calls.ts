@@ -1,5 +1,6 @@
 /** Targets on time ignore `calls`. So they pass while every request fails, unless `depends-on` names the same services. */
-import { say } from '../../base/diagnostics/index.js'
+
+import { listing, type Phrase, say } from '../../base/diagnostics/index.js'
 import { printRatio } from '../../base/units/index.js'
 import { isAbout, isOfWorkload } from '../../results/index.js'
 import type { Root } from '../language/root.js'
@@ -7,6 +8,7 @@ import type { Measure, Scenario, Service } from '../scenario.js'
 import { dependenciesFirst, dependenciesOf, servicesNeeded } from '../services/nesting.js'
 import { readIdOf } from '../services/reads.js'
 import { shapeOf } from '../services/service-shape.js'
+import { callChainsOf, loadShiftsOf, mayMiss, overloadedBy } from '../traffic/fallbacks.js'
 import type { Warn } from './warn.js'
 
 export function warnOfUncountedCalls(root: Root, scenario: Scenario, warn: Warn): void {
@@ -15,26 +17,74 @@ export function warnOfUncountedCalls(root: Root, scenario: Scenario, warn: Warn)
   const subjects = new Set([...expectations, ...differences].filter(isOnTime).map(writtenSubjectOf))
   const targeted = [...services.keys()].filter(s => subjects.has(services[s].id))
   const order = dependenciesFirst(services)
-  const known = new Map<number, ReadonlyMap<number, number>>()
-  for (const [s, { id, calls }] of services.entries()) {
+  const known = new Map<string, ReadonlyMap<number, number>>()
+  /** The subject of a target that relies on `s`, and counts as up while these services are down. */
+  const subjectUpWithout = (s: number, failed: readonly number[]): string | undefined => {
+    const key = failed.join()
+    if (!known.has(key)) known.set(key, servicesUpWithout(services, downWith(services, order, failed), targeted))
+    return services[known.get(key)!.get(s) ?? -1]?.id
+  }
+  for (const [s, service] of services.entries()) {
     const entries = root.services[s].value.calls?.value.flat() ?? []
-    const told = new Set<number>()
-    for (const [i, call] of (calls?.stages.flat() ?? []).entries()) {
-      const callee = workloads[call.workload].service
-      if (call.optional || call.needs === 0 || call.share === 0 || told.has(callee)) continue
-      if (!known.has(callee))
-        known.set(callee, servicesUpWithout(services, downWith(services, order, callee), targeted))
-      const subject = known.get(callee)!.get(s)
-      if (subject === undefined) continue
-      told.add(callee)
-      const { value: name, place } = entries[i].to
-      const message = say`${id} needs its call to ${name}, but targets count ${services[subject].id} as up while ${name} is down`
-      warn('S347', place, message, [
-        say`make ${name} a hard dependency of ${id}: ${`depends-on: ${call.share < 1 ? `{ ${name}: ${printRatio(call.share)} }` : name}`}`,
-        say`or mark the call ${'optional'}, or put the target on the ${'request-availability'} of a workload`,
-      ])
+    const calls = service.calls?.stages.flat() ?? []
+    const told = new Set<string>()
+    for (const chain of callChainsOf(service)) {
+      const [first] = chain
+      const callees = chain.map(call => workloads[call.workload].service)
+      if (first.optional || first.needs === 0 || first.share === 0 || told.has(callees.join())) continue
+      told.add(callees.join())
+      const { place } = entries[calls.indexOf(first)].to
+      // A cache does not replace the service behind it, which its misses need.
+      const needed = [...new Set(callees.filter((_, i) => !mayMiss(scenario, chain[i].workload)))]
+      const subject = subjectUpWithout(s, needed)
+      if (subject !== undefined)
+        warn(
+          'S347',
+          place,
+          ...missingDependency(
+            service.id,
+            needed.map(n => services[n].id),
+            subject,
+            first.share,
+          ),
+        )
+      for (const shift of loadShiftsOf(scenario)) {
+        if (shift.caller !== s || !callees.includes(shift.from) || !callees.includes(shift.to)) continue
+        const unaware = subjectUpWithout(s, [shift.from])
+        const overloaded = unaware === undefined ? null : overloadedBy(scenario, shift)
+        if (unaware === undefined || overloaded === null) continue
+        const message = say`${overloaded.id} may not carry the load without ${services[shift.from].id}, but targets count ${unaware} as up then`
+        warn('S347', place, message, [say`give ${overloaded.id} more ${'concurrency'}, ${ON_REQUESTS}`])
+        break
+      }
     }
   }
+}
+
+const ON_REQUESTS = say`or put the target on the ${'request-availability'} of a workload`
+
+function missingDependency(
+  caller: string,
+  needed: readonly string[],
+  subject: string,
+  share: number,
+): [message: Phrase, help: Phrase[]] {
+  const dependsOn = (name: string): string => `depends-on: ${share < 1 ? `{ ${name}: ${printRatio(share)} }` : name}`
+  const otherwise = say`or mark the call ${'optional'}, ${ON_REQUESTS}`
+  const [name] = needed
+  if (needed.length === 1)
+    return [
+      say`${caller} needs its call to ${name}, but targets count ${subject} as up while ${name} is down`,
+      [say`make ${name} a hard dependency of ${caller}: ${dependsOn(name)}`, otherwise],
+    ]
+  const either = needed.join('-or-')
+  return [
+    say`${caller} needs ${listing(needed, 'or')}, but targets count ${subject} as up while none of them is`,
+    [
+      say`add the service ${`${either}: { of: [${needed.join(', ')}], needs: any }`}, and give ${caller} ${dependsOn(either)}`,
+      otherwise,
+    ],
+  ]
 }
 
 const isOnTime = (target: Measure): boolean =>
@@ -42,9 +92,9 @@ const isOnTime = (target: Measure): boolean =>
 
 const writtenSubjectOf = ({ subject }: Measure): string => readIdOf(subject) ?? subject
 
-/** The services that count as down, or partly down, whenever `failed` is. In `order` each comes after those that it uses. */
-function downWith(services: readonly Service[], order: readonly number[], failed: number): Set<number> {
-  const down = new Set([failed])
+/** The services that count as down, or partly down, whenever all of `failed` are. In `order` each comes after those that it uses. */
+function downWith(services: readonly Service[], order: readonly number[], failed: readonly number[]): Set<number> {
+  const down = new Set(failed)
   for (const s of order) {
     const shape = shapeOf(services[s])
     const lacksMembers = 'of' in shape && shape.of.filter(member => !down.has(member)).length < shape.needs

@@ -52,7 +52,7 @@ export function resolveCalls(
       return service
     }
     const stages = parsed.value.map(stage =>
-      stage.flatMap((entry): Call[] => {
+      stage.flatMap((entry, i): Call[] => {
         const to = names.services.get(entry.to.value)
         if (to === undefined) {
           reportUnknownService(reading, names, entry.to)
@@ -62,7 +62,7 @@ export function resolveCalls(
         workloads.push({
           ...workloadOf(entry, numbered(`${service.id}/${entry.to.value}`, ids), s, to, services, reading),
         })
-        return [{ ...call, workload: workloads.length - 1 }]
+        return [{ ...call, ...asFallback(stage, i, reading), workload: workloads.length - 1 }]
       }),
     )
     const calls: Calls = {
@@ -136,6 +136,18 @@ function callOf(entry: CallEntry, callee: Service, { id }: Service, reading: Rea
   return { requests, each, needs: least, share, optional, ownKeys: many !== null || entry.keys !== null }
 }
 
+/** The fields that call `i` of a stage has if it is a fallback. */
+function asFallback(stage: readonly CallEntry[], i: number, reading: Reading): Partial<Call> {
+  let first = i
+  while (stage[first - 1]?.fallback) first--
+  if (first === i) return {}
+  if (stage[i].share < 1)
+    report(reading, 'S224', stage[i].to.place, say`a fallback has no ${'share'}, because every failure leads to it`, {
+      help: [say`move ${'share'} to the first call; for misses, give ${stage[first].to.value} a ${'cache'}`],
+    })
+  return { isFallback: true, share: stage[first].share }
+}
+
 function workloadOf(
   entry: CallEntry,
   id: string,
@@ -149,6 +161,8 @@ function workloadOf(
     ...{ id, caller, service, rate: 0, serviceTime: entry.service, timeout, retries },
     ...retryingOf(entry),
     ...(entry.hedge !== null && { hedge: entry.hedge.value }),
+    ...(entry['circuit-breaker'] !== null && { breaker: entry['circuit-breaker'] }),
+    ...(entry.fallback !== null && { hasFallback: true as const }),
     ...(keys !== null && { keys }),
     ...(deadline !== null && { deadline: deadline.value }),
     ...(cancel && { cancel: true as const }),
@@ -207,7 +221,7 @@ function checkSizes(
   }
 }
 
-/** Sets the rates of calls from those of the calling requests, if none of those fails. */
+/** Sets the rates of calls from those of the calling requests, if none of those fails. A fallback gets the whole rate of its call. */
 function withRates(
   services: readonly Service[],
   workloads: readonly Workload[],

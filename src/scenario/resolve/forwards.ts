@@ -40,12 +40,13 @@ export function withForwards(services: readonly Service[], written: readonly Wor
     if (service?.of === undefined) continue
     const forwards = receiversOf(service).map((member, m) => {
       const to = services[member]
-      const { serviceTime, timeout, classes, cancel, domain } = from
+      const { serviceTime, timeout, classes, cancel, domain, hasFallback } = from
       const onward: Workload = {
         ...{ id: numbered(`${from.id}/${to.id}`, ids), caller: from.service, service: member, forwarded: true },
         ...{ rate: from.rate * shareOfReceiver(service, m), serviceTime, timeout, retries: 0 },
         ...(classes !== undefined && { classes }),
         ...(domain !== undefined && { domain }),
+        ...(hasFallback && { hasFallback }),
         ...(cancel !== undefined && { cancel }),
         ...(orders !== undefined && (keepsData(to) || to.of !== undefined) && { orders }),
       }

@@ -25,4 +25,9 @@ export interface Call {
   readonly optional: boolean
   /** Whether its requests have their own keys, instead of the key of the request that makes the call. */
   readonly ownKeys: boolean
+  /**
+   * True if it is made only when the call before it in the stage has failed or missed. It has the `share` and the
+   * `optional` of that call, and the next workload after it.
+   */
+  readonly isFallback?: true
 }

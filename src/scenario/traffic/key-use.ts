@@ -1,4 +1,6 @@
 import type { Service } from '../scenario.js'
+import { keepsLog } from '../services/keeps-log.js'
+import { followsReplication } from '../services/replication.js'
 import { isProtocol } from '../services/service-shape.js'
 
 const BY_KEY = ['hash', 'hash-modulo', 'ring', 'ketama', 'rendezvous', 'jump', 'maglev', 'bounded-loads']
@@ -23,3 +25,7 @@ export function hashesKeys({ balancer }: Service): boolean {
 /** Whether the members of a service may keep something for a key. */
 export const keepsKeys = ({ cache, sharding, replication, redundancy }: Service): boolean =>
   (cache ?? sharding ?? replication) !== undefined || isProtocol(redundancy)
+
+/** Whether a key that a fetch stores reaches all members. With shards, each member keeps only those that it missed. */
+export const copiesCache = (service: Service): boolean =>
+  service.cache !== undefined && service.sharding === undefined && (followsReplication(service) || keepsLog(service))

@@ -79,6 +79,17 @@ export interface RetryBudget {
   readonly burst: number
 }
 
+export interface CircuitBreaker {
+  /** The share of failed attempts at which it opens. */
+  readonly failures: number
+  /** The last so many attempts, or microseconds. */
+  readonly window: { readonly kind: 'attempts' | 'time'; readonly size: number }
+  /** The fewest attempts in the window with which it opens. */
+  readonly minimum: number
+  readonly openFor: number
+  readonly probes: number
+}
+
 /** The connections that the clients of a workload hold. The balancer picks a member for each, and not for each request. */
 export interface HeldConnections {
   readonly count: number

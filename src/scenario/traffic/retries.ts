@@ -29,9 +29,11 @@ export function refillTime({ retryBudget, rate }: Workload): number {
   return retryBudget === undefined ? 0 : (SECOND * retryBudget.burst) / (retryBudget.share * rate)
 }
 
-/** The warm-up after which as many requests leave their back-off as enter it. */
+/** The warm-up after which as many requests leave their back-off as enter it, and as many breakers close as open. */
 export function backOffWarmup(workloads: readonly Workload[], horizon: number): number {
-  const lengths = workloads.map(workload => (workload.backOff === undefined ? 0 : longestRequest(workload)))
+  const lengths = workloads.map(
+    workload => (workload.backOff === undefined ? 0 : longestRequest(workload)) + (workload.breaker?.openFor ?? 0),
+  )
   return Math.ceil(
     Math.min(
       HOUR,
@@ -111,7 +113,11 @@ function canKeepStorm(scenario: Scenario, s: number, pressureOf: (workload: Work
 export const BUSY_SHARE = 0.9
 
 /** The mean work of a request at member `m` of its service. */
-function workOf({ services, nodes }: Scenario, { service, serviceTime, classes = [] }: Workload, m: number): number {
+export function workOf(
+  { services, nodes }: Scenario,
+  { service, serviceTime, classes = [] }: Workload,
+  m: number,
+): number {
   const { work, members } = services[service]
   const own = work?.[m] ?? null
   const isPlain = own !== null || classes.length === 0

@@ -63,7 +63,7 @@ export function unsampled(scenario: Scenario): { readonly of: string; readonly w
   }
   // Other breaches only call for windows, but a window too begins without the past.
   for (const { assumption, of, reason } of breaches(scenario, 'sampled-traffic'))
-    if (assumption === 'no-connections') refused.push({ of, why: reason })
+    if (assumption === 'no-connections' || assumption === 'no-breakers') refused.push({ of, why: reason })
   for (const { of } of breaches(scenario, 'time-only')) refused.push({ of, why: 'its autoscaler needs every request' })
   for (const { text, metric } of expectations)
     if (isAbout(metric, 'balance')) refused.push({ of: text, why: 'a sample has no figures of single members' })

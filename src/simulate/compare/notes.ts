@@ -91,7 +91,11 @@ const WITHOUT_SHARES: Note = {
   message: 'with `certainty`, a comparison decides no target on availability or downtime; `nines run --variant` does',
 }
 
-const CODES: Partial<Record<VariantDoubt['kind'], string>> = { 'unfinished-requests': 'R438', 'retry-storm': 'R448' }
+const CODES: Partial<Record<VariantDoubt['kind'], string>> = {
+  'unfinished-requests': 'R438',
+  'retry-storm': 'R448',
+  collapse: 'R450',
+}
 
 /** One warning for each kind of limit, with the reason of its first variant. */
 function onLimits({ limits }: SelectionState): Note[] {

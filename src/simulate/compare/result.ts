@@ -22,6 +22,7 @@ import { described, failuresBeside, isLatency, protocolOptions, textOf } from '.
 import { notesOf, probeNotesOf } from './notes.js'
 import { noteOtherWorkloads } from './other-workloads.js'
 import { LEVEL } from './ranking.js'
+import { noteUnrecovered } from './recovery-notes.js'
 import { requestFiguresOf } from './request-figures.js'
 import { type SelectionState, selectionStateOf } from './selection-state.js'
 import type { Tally } from './tally.js'
@@ -94,6 +95,7 @@ export function resultOf(
       ...scenarioWarnings(design.input.problems),
       ...notesOf(design, selection, best, blindNames),
       ...probeNotesOf(runs, tallies),
+      ...noteUnrecovered(design, tallies),
       ...noteOtherWorkloads(design, tallies),
       ...decidingNotesOf(design, tallies),
       ...tieNotes(design, selection, estimates),

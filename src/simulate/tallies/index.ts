@@ -29,6 +29,7 @@ export type { DetectionTally, PairCondition, PairTally } from './detection.js'
 export { closePair, observePair, openDetection, openPair } from './detection.js'
 export type { DurabilityTally, RestoreTally } from './durability.js'
 export type { Exposure } from './exposure.js'
+export { extendFailureRun } from './failure-runs.js'
 export {
   closeFirstOutage,
   type FirstOutageCounts,

@@ -1,5 +1,6 @@
 import { emptyHistogram, type Histogram, record } from '../../base/statistics/index.js'
 import { type ChargeSets, chargeOfKey } from './charge.js'
+import type { FailureRuns } from './failure-runs.js'
 import { splitDowntime } from './split.js'
 
 /** Requests of one workload by outcome, as plain data. */
@@ -19,6 +20,18 @@ export interface RequestTally extends ClassTally {
   hedged?: number
   /** Absent without a back-off, a retry budget, or retries against errors of members. */
   retrying?: RetryTally
+  breaker?: BreakerTally
+  /** Absent unless the scenario has a fallback, a circuit breaker or a cache with calls. */
+  runs?: FailureRuns
+}
+
+/** The circuit breakers of all members that make a call. */
+export interface BreakerTally {
+  /** How often they opened, also after failed probes, and the attempts that they rejected. */
+  opened: number
+  rejected: number
+  /** The attempts and openings that are charged to no fault. */
+  readonly withoutFault: { attempts: number; failed: number; opened: number }
 }
 
 export interface RetryTally {

@@ -1,6 +1,7 @@
 import { downtimeOfKey } from './charge.js'
 import type { ComponentLedger } from './component-ledger.js'
 import type { DetectionTally } from './detection.js'
+import { summariseRecovery } from './failure-runs.js'
 import type { OutageRecord, ServiceLedger, Writable } from './ledger.js'
 import { closeMinutes, isMinuteTally, type SlotTally } from './minutes.js'
 import type { RequestTally } from './requests.js'
@@ -86,6 +87,8 @@ export function summariseRequests(tally: RequestTally, slots?: SlotTally): Workl
     ...(tally.cancelled !== undefined && { cancelled: tally.cancelled }),
     ...(slots !== undefined && isMinuteTally(slots) && { byWindow: closeMinutes(slots) }),
     ...(tally.retrying !== undefined && { retrying: tally.retrying }),
+    ...(tally.breaker !== undefined && { breaker: tally.breaker }),
+    ...(tally.runs !== undefined && { recovery: summariseRecovery(tally.runs, tally.answered + tally.failed) }),
   }
 }
 

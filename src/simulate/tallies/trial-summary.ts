@@ -4,6 +4,7 @@ import type { BalancerTally } from './balancing.js'
 import type { SampledPath } from './change-record.js'
 import type { DurabilityTally } from './durability.js'
 import type { Exposure } from './exposure.js'
+import type { RecoverySummary } from './failure-runs.js'
 import type { FirstOutageCounts } from './first-outage.js'
 import type { HealthTally } from './health.js'
 import type { OutageRecord } from './ledger.js'
@@ -11,7 +12,7 @@ import type { WindowCounts } from './minutes.js'
 import type { OrderTally } from './orders.js'
 import type { PagingTally } from './paging.js'
 import type { ReplicationTally } from './replication.js'
-import type { ClassTally, RetryTally } from './requests.js'
+import type { BreakerTally, ClassTally, RetryTally } from './requests.js'
 
 /**
  * The report of one trial: plain, JSON-safe data that crosses threads and processes. `services`, `nodes`, `domains`,
@@ -224,6 +225,8 @@ export interface WorkloadSummary {
   /** Copies that `hedge` has sent; absent if there were none. */
   readonly hedged?: number
   readonly retrying?: RetryTally
+  readonly breaker?: BreakerTally
+  readonly recovery?: RecoverySummary
   /** Requests by the month and minute in which they began; absent unless a target counts them. */
   readonly byWindow?: WindowCounts
   /** Present if requests were simulated only in windows. The counts above are then weighted, and rounded. */

@@ -41,8 +41,8 @@ expect: [request-availability(users) >= 90%]`
 })
 
 it('a fallback is not passed off as a soft dependency', async () => {
-  const text = 'nodes: { n: {} }\nservices: { a: { on: n }, b: { on: n, calls: [{ to: a, fallback: db }] } }'
-  expect(await answer(text, 'validate x.yaml')).toMatch(/moves no load.*explain cache-aside/)
+  const text = 'nodes: { n: {} }\nservices: { a: { on: n }, b: { on: n, calls: [a], fallback: a } }'
+  expect(await answer(text, 'validate x.yaml')).toMatch(/`fallback`.*call/)
 })
 
 costly('a counterexample for quorum reads says that Cassandra waits for its repairs', async () => {

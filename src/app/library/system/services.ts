@@ -157,7 +157,7 @@ function balancerOf(service: Service): string | undefined {
   return typeof own === 'string' ? `${use.name} ${own}` : use.name
 }
 
-/** One link for each service. A hard dependency says more than a call, and a call more than a soft dependency. */
+/** One link for each service. A hard dependency says more than a call, and a call more than a soft dependency. A fallback is shown even where it is a dependency too. */
 function linksOf({ workloads }: Scenario, { dependsOn, calls, of = [] }: Service): SystemLink[] {
   const links = new Map<number, SystemLink>(
     dependsOn.map(({ service: to, kind, share }) => [
@@ -165,9 +165,10 @@ function linksOf({ workloads }: Scenario, { dependsOn, calls, of = [] }: Service
       share === undefined ? { to, kind } : { to, kind: 'partial', share },
     ]),
   )
-  for (const { workload, optional } of calls?.stages.flat() ?? []) {
+  for (const { workload, optional, isFallback } of calls?.stages.flat() ?? []) {
     const to = workloads[workload].service
-    if (!['hard', 'partial', 'call'].includes(links.get(to)?.kind ?? ''))
+    if (isFallback && links.get(to)?.kind !== 'call') links.set(to, { to, kind: 'fallback' })
+    else if (!['hard', 'partial', 'call'].includes(links.get(to)?.kind ?? ''))
       links.set(to, { to, kind: optional ? 'optional call' : 'call' })
   }
   const others = [...links.values()]

@@ -10,6 +10,7 @@ import { percent } from '../format/percent-text.js'
 import { countedPeriod } from '../format/service-hours.js'
 import { shardsText } from '../format/shards.js'
 import { subjectOf } from '../run/answer.js'
+import { breakerLines } from '../run/breaker-facts.js'
 import { isReplicated } from '../run/data-facts.js'
 import { downtimeIn } from '../run/facts.js'
 import { retryLines } from '../run/retry-facts.js'
@@ -152,7 +153,13 @@ export function remarksOfRun(subjects: RunSubjects): string[] | undefined {
   const isOfCopies = isAboutData(target) && service !== undefined && isReplicated(service)
   if (isOfCopies || isAbout(target?.metric, 'durability')) return undefined
   const scope = linesWithSubjects(scopeOfRun(result), target)
-  if (isAboutRequests) return [...slaLines(workloads[0], target, result), ...retryLines(workloads[0], result), ...scope]
+  if (isAboutRequests)
+    return [
+      ...slaLines(workloads[0], target, result),
+      ...retryLines(workloads[0], result),
+      ...breakerLines(workloads[0], result),
+      ...scope,
+    ]
   if (service === undefined) return undefined
   return [
     ...(target === undefined ? [] : firstOutageLines(target)),

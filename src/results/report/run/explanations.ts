@@ -23,6 +23,7 @@ import { countedPeriod, shareCounted } from '../format/service-hours.js'
 import { shardsText } from '../format/shards.js'
 import { adviceBlock, adviceRows, MOST_ROWS, shortensWaits } from './advice.js'
 import { inMetricOf } from './advice-figure.js'
+import { breakerLines } from './breaker-facts.js'
 import { causeRanking, requestCauseRanking } from './cause-rankings.js'
 import { connectionFacts, hasConnections, isOnPods, UNEVEN_CONNECTIONS } from './connection-facts.js'
 import { downtimeIn, dualFact, longestFact, periodOf } from './facts.js'
@@ -249,7 +250,8 @@ const ALL_EJECTED = {
 
 export function explainWorkload(workload: WorkloadResult, { result, target }: Explained): Explanation {
   const { requests, failed, errors, latency } = workload
-  if (requests === 0 || (failed === 0 && target?.verdict === 'pass')) return { lines: [], blocks: [] }
+  if (requests === 0 || (failed === 0 && target?.verdict === 'pass'))
+    return { lines: breakerLines(workload, result), blocks: [] }
   const kinds = errors.filter(({ count }) => count > 0).sort((a, b) => b.count - a.count)
   const how = kinds.slice(0, 2).map(({ kind, count }) => `${kind} ${percent(count, failed)}`)
   const lost = `${grouped(failed)} of ${counted(requests, 'request')} failed${failed > 0 ? `: ${how.join(', ')}` : ''}`
@@ -267,6 +269,7 @@ export function explainWorkload(workload: WorkloadResult, { result, target }: Ex
       ...ofSla,
       lost,
       ...retryLines(workload, result),
+      ...breakerLines(workload, result),
       ...(latency === null || ofSla.length > 0
         ? []
         : [`latency p50 ${duration(latency.p50)}, p99 ${duration(latency.p99)}`]),

@@ -9,6 +9,7 @@ import { percent } from '../format/percent-text.js'
 import { hoursLines } from '../format/service-hours.js'
 import { kindText } from '../format/service-kind.js'
 import { answerOf, riskLines } from './answer.js'
+import { breakerFacts } from './breaker-facts.js'
 import { causeRanking, requestCauseRanking } from './cause-rankings.js'
 import { downtimeOfOutage } from './causes.js'
 import { dataLines, isReplicated, lossRanking, replicationFacts } from './data-facts.js'
@@ -117,7 +118,7 @@ function sectionsOf(result: RunResult, format: ReportFormat): Section[] {
       title: 'calls',
       name: call.id,
       aside: `calls of ${call.caller} to ${call.service}`,
-      blocks: requestBlocks(call, callFacts(call)),
+      blocks: requestBlocks(call, [...callFacts(call), ...breakerFacts(call, result)]),
     })),
     { title: 'traffic', aside: 'sampled, and weighted by time', blocks: [factsBlock(sampledFacts(result))] },
   ]

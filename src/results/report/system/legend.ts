@@ -26,6 +26,7 @@ const LINKS: Partial<Record<Line['kind'], string>> = {
   replication: 'replication',
   call: 'calls',
   'optional call': 'optional call',
+  fallback: 'fallback',
 }
 
 const MOST_ELSEWHERE = 3

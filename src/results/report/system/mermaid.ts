@@ -20,6 +20,7 @@ const ARROWS = {
   soft: '-. soft .->',
   call: '-- calls -->',
   'optional call': '-. optional call .->',
+  fallback: '-. fallback .->',
 }
 
 const arrowOf = ({ kind, share = 1 }: SystemLink): string =>

@@ -33,7 +33,12 @@ export const person = ({ x, y }: Point, colour: Palette): Markup =>
 
 const HEAD = 6.5
 
-const DASHES: Partial<Record<Line['kind'], string>> = { soft: '4 3', 'optional call': '4 3', partial: '9 2 1.5 2' }
+const DASHES: Partial<Record<Line['kind'], string>> = {
+  soft: '4 3',
+  'optional call': '4 3',
+  fallback: '1.5 3',
+  partial: '9 2 1.5 2',
+}
 
 export function lineOf({ kind, points: given, radius, isPale }: Line, colour: Palette): Content {
   const points = given.filter((point, i) => i === 0 || distance(point, given[i - 1]) > 0.01)

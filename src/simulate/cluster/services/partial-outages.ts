@@ -1,6 +1,13 @@
 /** What may fail some requests of a service that is up: faults with `errors`, and dependencies that only some need. */
 
-import { alwaysNeeded, dependenciesOf, needsAll, partialDependencies, type Service } from '../../../scenario/index.js'
+import {
+  alwaysNeeded,
+  type Call,
+  dependenciesOf,
+  needsAll,
+  partialDependencies,
+  type Service,
+} from '../../../scenario/index.js'
 import { type ChargeSets, conjunction } from '../../tallies/index.js'
 import { hasFault } from '../faults/state.js'
 import type { ServiceIndex, SourceIndex } from '../world/indices.js'
@@ -106,9 +113,16 @@ export function pathsOfRequests(world: ConditionWorld, s: ServiceIndex, member?:
   const { calls, cache, of = [] } = service
   if (up && partial?.failing === undefined) return faultFree
   if (up && calls === undefined && of.length === 0) return pathsOf(world, s)
-  const always = (cache === undefined && calls?.stages.flat().filter(call => !call.optional && call.share === 1)) || []
-  const visited = member === undefined ? always.map(call => workloads[call.workload].service) : [member]
-  const needed = [...alwaysNeeded(service), ...(needsAll(service) ? of : [])]
+  const required = calls?.stages.flat().filter(call => !call.optional) ?? []
+  const calleeOf = ({ workload }: Call): ServiceIndex => workloads[workload].service
+  const isInChain = (call: Call): boolean => call.isFallback ?? workloads[call.workload].hasFallback ?? false
+  const always = cache === undefined ? required.filter(call => call.share === 1 && !isInChain(call)) : []
+  const visited = member === undefined ? always.map(calleeOf) : [member]
+  // A dependency on any of several services states the same as a call that falls back from one to the next.
+  const alternatives = required.filter(isInChain).map(calleeOf)
+  const isChain = (other: ServiceIndex): boolean =>
+    services[other].of?.every(one => alternatives.includes(one)) === true && !needsAll(services[other])
+  const needed = [...alwaysNeeded(service).filter(other => !isChain(other)), ...(needsAll(service) ? of : [])]
   const isMetLater = (fault: SourceIndex): boolean =>
     visited.some(other => pathsOf(world, other).every(({ faults }) => faults.includes(fault)))
   const paths = pathsFrom(
@@ -117,10 +131,9 @@ export function pathsOfRequests(world: ConditionWorld, s: ServiceIndex, member?:
     needed.filter(other => !visited.includes(other)),
   )
   // A call that is made at least as often stands for such a dependency. With both, requests would need it twice.
-  const required = calls?.stages.flat().filter(call => !call.optional) ?? []
   const uncalled = partialDependencies(service).filter(
     ({ service: other, share }) =>
-      !required.some(call => workloads[call.workload].service === other && call.share >= share),
+      !required.some(call => calleeOf(call) === other && call.share >= share && !isInChain(call)),
   )
   return throughBranches(world, paths, s, uncalled).map(path => keeping(path, fault => !isMetLater(fault)))
 }

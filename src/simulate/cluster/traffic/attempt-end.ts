@@ -24,6 +24,7 @@ import {
 } from './answers.js'
 import { attempt, leave, notifyBalancer, notifyPolicy, stopConnecting } from './attempts.js'
 import { reportLoad } from './balancer-events.js'
+import { tellBreaker } from './call-breakers.js'
 import { backOff, claimRetry } from './client-retries.js'
 import { scheduleNextRequest } from './closed-loop.js'
 import { closeConnection, connectionUnder, endOnConnection, leaveConnection } from './connections.js'
@@ -287,6 +288,7 @@ function decideNext(world: World, request: RequestState, error: string, balancer
 }
 
 function proceed(world: World, r: RequestIndex, request: RequestState, next: NextStep, error: string): void {
+  if (next.kind !== 'balancer-repeats') tellBreaker(world, request, error)
   if (next.kind === 'over') return finish(world, r, request, error)
   if (next.wait !== undefined) return backOff(world, r, request, next.wait, error)
   if (next.kind === 'client-retries') world.state.workloads[request.workload].retried++

@@ -4,6 +4,7 @@ import { transmit, transmitOn } from '../network/sending.js'
 import { CONNECT, REQUEST, RETRY } from '../world/events.js'
 import type { MemberIndex, RequestIndex, ServiceIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
+import { askBreaker, tellBreaker } from './call-breakers.js'
 import { nextAble } from './choosing.js'
 import { backOff, claimRetry } from './client-retries.js'
 import { takeConnection } from './connections.js'
@@ -31,6 +32,10 @@ declare module '../world/part.js' {
 /** @param isRepeated whether the balancer makes the attempt, and not the client */
 export function attempt(world: World, route: Route, r: RequestIndex, request: RequestState, isRepeated = false): void {
   request.serial = ++world.state.attempts
+  if (route.workload.breaker !== undefined && !isRepeated && !askBreaker(world, request)) {
+    if (request.id !== 0) leave(world, route.s, request)
+    return failAtOnce(world, route, r, request, 'circuit-open')
+  }
   if (route.host === null) {
     if (route.workload.forwards !== undefined) return world.hooks.forward?.(world, route, r, request)
     if (route.service.members.length === 0) return attemptWithoutNodes(world, route, r, request)
@@ -98,14 +103,20 @@ function balance(world: World, route: Route, host: PolicyHost, r: RequestIndex, 
   send(world, route, r, request, server)
 }
 
-function refuse(world: World, { s, pool, workload }: Route, r: RequestIndex, request: RequestState): void {
+function refuse(world: World, route: Route, r: RequestIndex, request: RequestState): void {
+  const { s, pool } = route
   stopTimer(world, request)
   leave(world, s, request)
   if (pool.attempts !== null && counts(world, request)) pool.attempts.refused++
-  // A retry at once would find no member either.
+  tellBreaker(world, request, 'no-backend')
+  failAtOnce(world, route, r, request, 'no-backend')
+}
+
+/** Ends an attempt that was not sent. A retry without a back-off would fail in the same way. */
+function failAtOnce(world: World, { workload }: Route, r: RequestIndex, request: RequestState, error: string): void {
   const wait = workload.backOff === undefined ? -1 : claimRetry(world, request)
-  if (wait < 0) finish(world, r, request, 'no-backend')
-  else backOff(world, r, request, wait, 'no-backend')
+  if (wait < 0) finish(world, r, request, error)
+  else backOff(world, r, request, wait, error)
 }
 
 /** Handles a request that the balancer releases from waiting. It is sent, or routed again. */

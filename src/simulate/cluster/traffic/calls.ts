@@ -8,10 +8,12 @@ import type { MemberIndex, NodeIndex, ServiceIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
 import { CALL_FAILED, CALL_LATE, EXPIRED, OK } from './answers.js'
 import { drop } from './attempt-end.js'
-import { noteLostAnswer } from './charging.js'
+import { storeKey } from './cache-keys.js'
+import { resetBreakers } from './call-breakers.js'
+import { causesOfMiss, causesOfOverload, noteLostAnswer, noteShiftedLoad } from './charging.js'
 import { seedOfCall } from './errors.js'
 import { eachMember } from './fan-out.js'
-import { callingsOf } from './joins.js'
+import { callingsOf, failCall } from './joins.js'
 import { drawKey } from './keys.js'
 import { callerAt } from './place.js'
 import { beginRound } from './replicated/rounds.js'
@@ -51,18 +53,11 @@ function beginNextStage(world: World, c: number, calling: Calling): void {
   const deadline = calling.job.task?.context?.deadline ?? -1
   while (++calling.stage < stages.length) {
     if (deadline >= 0 && world.now >= deadline) return end(world, c, calling, EXPIRED)
-    const made = stages[calling.stage].filter(call => isMade(world, call))
+    const made = stages[calling.stage].filter(call => !call.isFallback && isMade(world, call))
     if (made.length === 0) continue
     calling.serial = ++callingsOf(world).last
     calling.joins = made.map(joinOf)
-    for (const [join, call] of made.entries())
-      makeCall(world, calling, call, {
-        calling: c,
-        serial: calling.serial,
-        join,
-        node: nodeOf(world, calling.service, calling.member),
-        pinned: -1,
-      })
+    for (const [join, call] of made.entries()) makeCall(world, c, call, join)
     return
   }
   end(world, c, calling, OK)
@@ -75,9 +70,13 @@ const joinOf = ({ workload, needs, requests, optional }: Call): Join => {
   return { workload, needed: needs, open: requests, optional, over: false, requests: [] }
 }
 
-function makeCall(world: World, { job, joins }: Calling, call: Call, of: CallOf): void {
+function makeCall(world: World, c: number, call: Call, j: number): void {
+  const { job, joins, serial, service, member } = callingsOf(world).all[c]
+  const of: CallOf = { calling: c, serial, join: j, node: nodeOf(world, service, member), pinned: -1 }
+  const join = joins[j]
   const { key = 0, deadline = -1 } = job.task?.context ?? {}
-  const join = joins[of.join]
+  if (job.held === false) noteShiftedLoad(world, call.workload, causesOfMiss(world, service, of.node))
+  if (join.chain !== undefined) noteShiftedLoad(world, call.workload, join.chain.sets)
   const members = call.each ? eachMember(world, call) : null
   if (members !== null) {
     join.open = members.length
@@ -87,7 +86,7 @@ function makeCall(world: World, { job, joins }: Calling, call: Call, of: CallOf)
   const caller = world.state.requests[job.request]
   const from = caller.serial === job.serial ? caller.seed : undefined
   for (let i = 0; i < count; i++) {
-    const own = call.ownKeys ? drawKey(world, call.workload) : key
+    const own = call.ownKeys ? drawKey(world, call.workload) : (join.chain?.key ?? key)
     const seed = from === undefined ? undefined : seedOfCall(world, from, call.workload, i)
     join.requests.push(
       beginCall(world, call.workload, own, deadline, members === null ? of : { ...of, pinned: members[i] }, seed),
@@ -102,10 +101,31 @@ export function onJoined(world: World, c: number, serial: number): void {
   const node = nodeOf(world, calling.service, calling.member)
   if (isPaused(world, node)) return defer(world, node, { kind: JOINED, target: c, a: 0, b: serial, payload: null })
   calling.woken = false
+  for (let j = 0; j < calling.joins.length; j++) fallBack(world, c, calling, j)
   const { failure } = calling
   for (const join of calling.joins) if (join.over || failure !== null) cancelRequests(world, calling, join)
   if (failure !== null) end(world, c, calling, failure.late ? CALL_LATE : CALL_FAILED)
   else if (calling.joins.every(({ over }) => over)) beginNextStage(world, c, calling)
+}
+
+/** Makes the fallback of a call that has failed or missed. It does not wait for the other calls of the stage. */
+function fallBack(world: World, c: number, calling: Calling, j: number): void {
+  // A fallback that is rejected ends at once, and the next one is then due.
+  for (let join = calling.joins[j]; join.chain?.isDue && calling.failure === null; join = calling.joins[j]) {
+    const chain = (join.chain = { ...join.chain, isDue: false })
+    const deadline = calling.job.task?.context?.deadline ?? -1
+    if (deadline >= 0 && world.now >= deadline)
+      return failCall(
+        calling,
+        join,
+        true,
+        chain.sets.length > 0 ? chain.sets : causesOfOverload(world, calling.service),
+      )
+    const stage = world.plan.scenario.services[calling.service].calls!.stages[calling.stage]
+    const fallback = stage.find(({ workload }) => workload === join.workload + 1)!
+    calling.joins[j] = { ...joinOf(fallback), chain }
+    makeCall(world, c, fallback, j)
+  }
 }
 
 /** Cancels the open requests of a call. Members that support cancellation stop their work. Other members continue. */
@@ -113,7 +133,9 @@ function cancelRequests(world: World, { serial }: Calling, { workload, requests 
   if (world.plan.scenario.workloads[workload].cancel === true) {
     for (const r of requests) {
       const request = world.state.requests[r]
-      if (request.serial > 0 && request.call?.serial === serial) drop(world, r, request, true)
+      // The entry may belong to a later request of the same stage by now, such as a fallback.
+      if (request.serial > 0 && request.workload === workload && request.call?.serial === serial)
+        drop(world, r, request, true)
     }
   }
   requests.length = 0
@@ -126,6 +148,8 @@ function end(world: World, c: number, calling: Calling, what: number): void {
   const target = targetAt(world, job.where)
   const { backend } = target
   close(world, c, calling)
+  if (what === OK && job.held === false && !calling.isIncomplete)
+    storeKey(world, { service: s, member: calling.member, key: job.task!.key! }, target.node)
   const held = calls?.blocking === true ? backend.working.findIndex(one => holdsSlot(one, job.serial)) : -1
   if (what === OK && calls?.after !== undefined) {
     const called = { ...job, called: true } as const
@@ -183,4 +207,5 @@ export function loseCalls(world: World, node: NodeIndex): void {
   for (const queued of [true, false])
     for (const [r, request] of requests.entries())
       if (request.serial > 0 && request.call?.node === node && request.queued === queued) drop(world, r, request, false)
+  resetBreakers(world, node)
 }

@@ -1,11 +1,18 @@
-import { followsReplication, isAlwaysNeeded, longestBackOff } from '../../../scenario/index.js'
-import { ascending, type Charge, type ChargeSets, chargeRequest, minimalSets } from '../../tallies/index.js'
+import { followsReplication, isAlwaysNeeded, loadShiftsNear, longestBackOff } from '../../../scenario/index.js'
+import {
+  ascending,
+  type Charge,
+  type ChargeSets,
+  chargeRequest,
+  extendFailureRun,
+  minimalSets,
+} from '../../tallies/index.js'
 import { blockersOf } from '../fleet/nodes.js'
 import { nodeOf, nodesOf } from '../fleet/placement.js'
 import { linkFault } from '../network/cuts.js'
 import { affects } from '../network/link-faults.js'
 import { falseSuspicion } from '../services/charges.js'
-import type { MemberIndex, NodeIndex, RequestIndex, ServiceIndex } from '../world/indices.js'
+import type { MemberIndex, NodeIndex, RequestIndex, ServiceIndex, WorkloadIndex } from '../world/indices.js'
 import type { Cause, Plan } from '../world/plan.js'
 import type { World } from '../world/world.js'
 import { childOf } from './forwarded.js'
@@ -64,13 +71,52 @@ export function causeOfRequest(plan: Plan, cause: number): Cause {
 export function chargeFailure(world: World, request: RequestState, error: string): void {
   const tally = tallyOf(world, request)
   if (tally.charges === null) return
-  chargeRequest(tally, setsOf(world, request, error))
+  const sets = setsOf(world, request, error)
+  chargeRequest(tally, sets)
+  if (tally.runs !== undefined && isOfFault(world.plan, sets))
+    extendFailureRun(tally.runs, world.now, tally.answered + tally.failed - 1)
+}
+
+/** Whether a fault or an operation is among these causes, and not only load or ordinary errors. */
+export const isOfFault = (plan: Plan, sets: ChargeSets): boolean =>
+  sets.some(set => set.some(({ cause }) => cause < plan.causes.length))
+
+/** The causes of a request that needed two failures. Both are necessary, so they share the charge. */
+export function jointCauses(first: ChargeSets, second: ChargeSets): ChargeSets {
+  if (first.length === 0 || second.length === 0) return first.length === 0 ? second : first
+  return sharedBy(ascending([...first, ...second].flat().map(({ cause }) => cause)))
+}
+
+/** The faults because of which the cache of service `s` may lack a key: a member has lost its keys, or is away. */
+export function causesOfMiss(world: World, s: ServiceIndex, caller: NodeIndex): ChargeSets {
+  const causes = world.state.pools[s].keyLoss?.causes ?? faultsOfMembers(world, s, caller)
+  return causes.length === 0 ? [] : sharedBy(causes)
+}
+
+/** Records that a request of call `w` is made because of these causes, so that they answer for the overload that follows. */
+export function noteShiftedLoad(world: World, w: WorkloadIndex, sets: ChargeSets): void {
+  const { service, timeout } = world.plan.scenario.workloads[w]
+  if (isOfFault(world.plan, sets))
+    world.state.pools[service].shiftedLoad = { sets, until: world.now + aftermath * timeout }
+}
+
+const shiftTargets = new WeakMap<Plan, (readonly ServiceIndex[])[]>()
+
+/** The causes of an overload of service `s`: the faults that have shifted load to it or to what it calls, or else the load. */
+export function causesOfOverload({ plan, state, now }: World, s: ServiceIndex): ChargeSets {
+  if (!shiftTargets.has(plan)) shiftTargets.set(plan, [])
+  for (const to of (shiftTargets.get(plan)![s] ??= loadShiftsNear(plan.scenario, s).map(shift => shift.to))) {
+    const { shiftedLoad } = state.pools[to]
+    if (shiftedLoad !== undefined && now <= shiftedLoad.until) return shiftedLoad.sets
+  }
+  return sharedBy([overload(plan)])
 }
 
 /** A fault is taken to influence requests for this many client timeouts after its end, and for their back-off. */
 const aftermath = 10
 
 export function setsOf(world: World, request: RequestState, error: string): ChargeSets {
+  if (error === 'circuit-open' && request.failure !== null) return request.failure.sets
   const { service: s } = world.plan.scenario.workloads[request.workload]
   const service = world.plan.scenario.services[s]
   const state = world.state.services[s]
@@ -126,8 +172,9 @@ export function setsOf(world: World, request: RequestState, error: string): Char
   if (error === 'no-backend' && state.partial?.failing !== undefined) return [state.partial.failing]
   if (error === 'no-backend')
     return sharedBy([service.errors === undefined ? falseSuspicion(world.plan) : ownErrors(world.plan, s)])
-  if (!withoutAnswer.has(error)) return sharedBy([overload(world.plan)])
-  return sharedBy([request.lost || lostCopy(request) ? messageLoss(world.plan) : slowestStep(world, request)])
+  if (!withoutAnswer.has(error)) return causesOfOverload(world, s)
+  const cause = request.lost || lostCopy(request) ? messageLoss(world.plan) : slowestStep(world, request)
+  return cause === overload(world.plan) ? causesOfOverload(world, s) : sharedBy([cause])
 }
 
 /** Returns the cause number of what took the most time of the last attempt: a queue, its own work or the network. */

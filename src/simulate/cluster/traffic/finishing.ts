@@ -1,6 +1,7 @@
 import { countAnswered, countFailed, noteRequestEnded, type RequestTally } from '../../tallies/index.js'
 import type { RequestIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
+import { tellBreaker, withdrawFromBreaker } from './call-breakers.js'
 import { chargeFailure } from './charging.js'
 import { scheduleNextRequest } from './closed-loop.js'
 import { isForwarded } from './forwarded.js'
@@ -25,6 +26,7 @@ export const hasTwin = ({ twin = -1 }: RequestState): boolean => twin >= 0
  */
 export function finish(world: World, r: RequestIndex, request: RequestState, error: string): void {
   if (hasTwin(request)) return world.hooks.twinEnded?.(world, r, request, error)
+  tellBreaker(world, request, error)
   if (counts(world, request)) {
     const tally = tallyOf(world, request)
     countRetries(world, tally, request)
@@ -44,6 +46,7 @@ export function finish(world: World, r: RequestIndex, request: RequestState, err
 export function close(world: World, r: RequestIndex, request: RequestState, failed: boolean | null = null): void {
   const workload = world.state.workloads[request.workload]
   workload.open--
+  if (workload.breakers !== undefined) withdrawFromBreaker(world, request)
   if (request.isCopy === true) request.isCopy = false
   else if (workload.slots !== undefined) noteRequestEnded(workload.slots, request.started, failed)
   if (request.session !== null) freeSession(workload, request)

@@ -1,5 +1,14 @@
 import type { Plain } from '../../../algorithms/protocols/index.js'
-import { errorSharesOf, measuresRetries, type Service, type Workload } from '../../../scenario/index.js'
+import { SECOND } from '../../../base/units/index.js'
+import {
+  errorSharesOf,
+  loadShiftsOf,
+  longestRequest,
+  measuresRetries,
+  type Scenario,
+  type Service,
+  type Workload,
+} from '../../../scenario/index.js'
 import {
   CHANGE_SLOT,
   openBalancer,
@@ -52,12 +61,29 @@ function firstMember(): MemberState {
   return { eligible: true, inFlight: 0, working: [], waiting: [], meter: newMeter(), upSince: -1 }
 }
 
-export function firstTally(workload: Workload, { scenario }: Plan): RequestTally {
+export function firstTally(workload: Workload, { scenario, to }: Plan): RequestTally {
   const tally = openRequests(workload.classes?.length ?? 0, true)
   if (measuresRetries(workload, scenario.services[workload.service]))
     tally.retrying = { retries: 0, denied: 0, openBefore: 0, openAfter: 0 }
+  if (workload.breaker !== undefined)
+    tally.breaker = { opened: 0, rejected: 0, withoutFault: { attempts: 0, failed: 0, opened: 0 } }
+  if (mayKeepFailing(scenario))
+    tally.runs = { quiet: quietTime(workload, scenario), until: to, longestEnded: 0, latest: null }
   return tally
 }
+
+/** Sampled requests have gaps, in which any run of failures would end. */
+const mayKeepFailing = (scenario: Scenario): boolean =>
+  scenario.traffic === undefined &&
+  (loadShiftsOf(scenario).length > 0 || scenario.workloads.some(({ breaker }) => breaker !== undefined))
+
+/**
+ * The time without a failure after which a workload has recovered. This is a heuristic. After a breaker has closed, a
+ * queue takes about one timeout to fill and a request another to fail. A slow workload needs the time for 100 requests.
+ * It is at most a tenth of a trial, so that short trials can show a recovery.
+ */
+const quietTime = (workload: Workload, { horizon }: Scenario): number =>
+  Math.min(horizon / 10, Math.max(2 * longestRequest(workload), (100 * SECOND) / workload.rate))
 
 /** Sampled requests are few, so their times are kept. */
 const firstSlots = (plan: Plan, errorShares: readonly number[]): SlotTally =>
@@ -84,6 +110,7 @@ export function firstWorkload(workload: Workload, w: number, plan: Plan): Worklo
     sessions: [],
     dormant: [],
     dormantAfter,
+    ...(workload.breaker !== undefined && { breakers: {} }),
     ...(connections !== undefined && { connections: firstConnections(connections, w) }),
     ...(errorShares !== null && plan.exposed.length === 0 && { slots: firstSlots(plan, errorShares) }),
   }

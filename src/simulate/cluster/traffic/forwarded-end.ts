@@ -16,6 +16,7 @@ import type { RequestState } from './state.js'
 export function noteForwardedOver(world: World, child: RequestState, error: string): void {
   const request = world.state.requests[child.parent!]
   const { service: s } = world.plan.scenario.workloads[request.workload]
+  if (child.miss || request.miss) request.miss = child.miss ?? null
   const own = error === '' ? errorOfService(world, s) : ''
   const { up, charges } = world.state.services[s]
   const { service: member } = world.plan.scenario.workloads[child.workload]

@@ -2,11 +2,13 @@
  * Hedged requests. The copy is a request of its own with one attempt, which goes to its member past the balancer. Only
  * the original is counted. It ends with the first good answer, or with its own error once both have failed.
  */
+
 import { isPaused } from '../fleet/nodes.js'
 import type { RequestIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
 import { endAttemptOf } from './attempt-end.js'
 import { send } from './attempts.js'
+import { isBreakerClosed } from './call-breakers.js'
 import { nextAble } from './choosing.js'
 import { close, counts, finish, hasTwin } from './finishing.js'
 import { childOf } from './forwarded.js'
@@ -23,6 +25,7 @@ export function onHedge(world: World, r: RequestIndex): void {
   const route = routeOf(world, request.workload)
   // The entry may belong to a later request by now.
   if (request.serial === 0 || hasTwin(request) || request.started + (route.workload.hedge ?? -1) !== world.now) return
+  if (route.workload.breaker !== undefined && !isBreakerClosed(world, request)) return
   const caller = callerOf(world, request)
   const member = caller >= 0 && isPaused(world, caller) ? -1 : otherMember(world, route, request)
   if (member < 0) return
@@ -72,6 +75,7 @@ export function endTwin(world: World, r: RequestIndex, request: RequestState, er
     close(world, t, twin)
     return finish(world, r, request, '')
   }
+  if (error === '' && (request.miss || twin.miss)) twin.miss = request.miss ?? null
   close(world, r, request)
   if (error === '' || twin.awaitsCopy) finish(world, t, twin, error === '' ? '' : twin.why)
 }

@@ -1,7 +1,9 @@
+import type { ChargeSets } from '../../tallies/index.js'
 import { JOINED } from '../world/events.js'
 import type { World } from '../world/world.js'
-import { setsOf } from './charging.js'
-import type { CallFailure, Callings, CallOf, RequestState } from './state.js'
+import { storeKey } from './cache-keys.js'
+import { causesOfMiss, jointCauses, setsOf } from './charging.js'
+import type { CallFailure, Calling, Callings, CallOf, Join, RequestState } from './state.js'
 
 /** The end of requests that belong to a call between services. */
 
@@ -21,17 +23,23 @@ export function noteCallOver(world: World, request: RequestState, of: CallOf, er
   const failed = join.needed > join.open
   if (join.needed > 0 && !failed) return
   join.over = true
-  if (failed && !join.optional && calling.failure === null) {
-    const { workload } = join
-    calling.failure = {
-      kind: 'failed-call',
-      workload,
-      late: isLate(request, error),
-      sets: setsOf(world, request, error),
-    }
-  }
+  const miss = failed ? null : (request.miss ?? null)
+  const { sets: earlier = [], misses = [] } = join.chain ?? {}
+  if (world.plan.scenario.workloads[join.workload].hasFallback && (failed || miss !== null)) {
+    const own = miss === null ? setsOf(world, request, error) : causesOfMiss(world, miss.service, of.node)
+    const sets = jointCauses(earlier, own)
+    join.chain = { isDue: true, key: request.key, sets, misses: miss === null ? misses : [...misses, miss] }
+  } else if (failed)
+    failCall(calling, join, isLate(request, error), jointCauses(earlier, setsOf(world, request, error)))
+  else for (const missed of misses) storeKey(world, missed, of.node)
   if (!calling.woken) world.sim.schedule(world.now, JOINED, of.calling, 0, of.serial)
   calling.woken = true
+}
+
+/** Records that a call has failed with all its fallbacks. The first such call fails its job, unless it is optional. */
+export function failCall(calling: Calling, { workload, optional }: Join, late: boolean, sets: ChargeSets): void {
+  if (optional) calling.isIncomplete = true
+  else calling.failure ??= { kind: 'failed-call', workload, late, sets }
 }
 
 /** Whether a gateway would answer this error with status 504 instead of 502. */

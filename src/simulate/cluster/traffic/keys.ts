@@ -8,6 +8,15 @@ import type { World } from '../world/world.js'
 export function drawKey(world: World, w: WorkloadIndex): number {
   const { keys } = world.plan.scenario.workloads[w]
   const stream = world.tools.draws.keys(w)
+  return keys?.kind === 'sessions' ? ofVisitor(world, w, keys, stream) : drawIndependentKey(keys, stream)
+}
+
+/** The number of keys from which `drawIndependentKey` draws. */
+export const numberOfKeys = (keys: Keys | undefined): number =>
+  keys === undefined ? 2 ** 32 : keys.kind === 'sessions' ? keys.active : keys.count
+
+/** Draws a key that depends on no earlier request. With sessions, it is that of one of the first visitors. */
+export function drawIndependentKey(keys: Keys | undefined, stream: Stream): number {
   if (keys === undefined) return stream.uint32()
   switch (keys.kind) {
     case 'uniform':
@@ -18,7 +27,7 @@ export function drawKey(world: World, w: WorkloadIndex): number {
       // The hot keys are the first ones.
       return stream.unit() < keys.share ? stream.below(keys.hot) : keys.hot + stream.below(keys.count - keys.hot)
     case 'sessions':
-      return ofVisitor(world, w, keys, stream)
+      return stream.below(keys.active)
   }
 }
 

@@ -34,6 +34,14 @@ export function lookUp(cache: MemberCache, key: number | string, entries: number
   return known >= 0
 }
 
+/** Like `lookUp`, but a missing key stays missing. */
+export const touch = (cache: MemberCache, key: number | string, entries: number): boolean =>
+  cache.slots[nameOf(key)] !== undefined && lookUp(cache, key, entries)
+
+export function copyOfCache({ slots, names, older, newer, oldest, newest }: MemberCache): MemberCache {
+  return { slots: { ...slots }, names: [...names], older: [...older], newer: [...newer], oldest, newest }
+}
+
 export function isHeldByAny(members: readonly { readonly cache?: MemberCache }[], key: number | string): boolean {
   const name = nameOf(key)
   return members.some(({ cache }) => cache?.slots[name] !== undefined)

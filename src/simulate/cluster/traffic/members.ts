@@ -11,6 +11,7 @@ import type { NodeIndex, RequestIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
 import { CLOSED, DEPENDENCY, ERROR, FULL, OK, REFUSED, RESET, SHARD } from './answers.js'
 import { noteConnected, stopConnecting } from './attempts.js'
+import { loseKeys } from './cache-keys.js'
 import { cancelCalls, loseCalls, startCalls } from './calls.js'
 import { noteLostAnswer } from './charging.js'
 import { isClosed } from './closed-ports.js'
@@ -21,7 +22,6 @@ import { noteHealth } from './health-checks.js'
 import { noteEnd, noteError } from './load-meter.js'
 import { handOver, recordArrival } from './log-clients.js'
 import type { Order } from './log-orders.js'
-import { emptyCache } from './member-cache.js'
 import { callerAt, memberAt, workloadAt } from './place.js'
 import { beginRound } from './replicated/rounds.js'
 import { refusalOf } from './roles.js'
@@ -207,7 +207,7 @@ export function loseRequests(world: World, node: NodeIndex): void {
     // Setting a length is a slow call in V8, and most crashes find no request.
     if (backend.working.length > 0) backend.working.length = 0
     if (backend.waiting.length > 0) backend.waiting.length = 0
-    if (backend.cache !== undefined) backend.cache = emptyCache()
+    if (backend.cache !== undefined) loseKeys(world, s, member)
   }
   if (world.state.callings !== undefined) loseCalls(world, node)
 }

@@ -17,6 +17,7 @@ import {
   onTimeout,
 } from './attempt-end.js'
 import { countAbsence, noteListening, onBalancerClock, setEligible } from './balancer-events.js'
+import { copyKeys } from './cache-keys.js'
 import { onJoined } from './calls.js'
 import { noteOpenRequests } from './client-retries.js'
 import { resetRequests } from './closed-ports.js'
@@ -47,6 +48,7 @@ import { closeCounts, countLostWriteRange } from './replicated/counts.js'
 import { noteChange, replicatedEvents, settleRounds } from './replicated/events.js'
 import { beginRoundOfServices } from './replicated/rounds.js'
 import { firstStores } from './replicated/state.js'
+import { warmCaches } from './warm-caches.js'
 
 /** Requests: clients, balancers, the work of members, and calls between services. */
 export const traffic: Part = {
@@ -104,6 +106,7 @@ export const traffic: Part = {
     start(world) {
       startBalancers(world)
       startChecks(world)
+      warmCaches(world)
       if (world.plan.scenario.traffic === undefined) startWorkloads(world)
     },
     measure(world) {
@@ -121,6 +124,7 @@ export const traffic: Part = {
     nodeStopped: loseRequests,
     nodeStarted(world, n) {
       beginWarmUp(world, n)
+      copyKeys(world, n)
       rescheduleChecks(world, n)
     },
     servingChanged: noteServing,

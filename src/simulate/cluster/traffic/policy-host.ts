@@ -197,7 +197,7 @@ class Ask implements Request {
   }
 }
 
-const askOf = (world: World, request: Routed): Request => new Ask(world, request)
+export const askOf = (world: World, request: Routed): Request => new Ask(world, request)
 
 /** Returns an address in 10.0.0.0/8. A key above 24 bits sets the first byte too. */
 function addressOf(key: number | string): readonly number[] {

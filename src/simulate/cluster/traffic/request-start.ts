@@ -80,6 +80,7 @@ export function openEntry(world: World, route: Route): RequestIndex {
   request.queued = request.connected = request.lost = request.reads = request.indeterminate = false
   request.session = request.call = request.failure = null
   request.why = ''
+  if (request.miss !== undefined) request.miss = null
   if (world.plan.errorSources.length > 0) request.seed = world.tools.draws.seeds(route.w).uint32() | 0
   // Setting the length would free the storage of the array.
   while (request.tried.length > 0) request.tried.pop()

@@ -1,5 +1,6 @@
 import type { Plain, Session } from '../../../algorithms/protocols/index.js'
 import type { BalancerTally, ByProbe, ChargeSets, RequestTally, SlotTally } from '../../tallies/index.js'
+import type { BreakerState } from './breaker.js'
 import type { HealthState } from './check-state.js'
 import type { ConnectionTable } from './connection-state.js'
 import type { Order } from './log-orders.js'
@@ -34,6 +35,10 @@ export interface PoolState {
   asks: number
   /** Absent until a probe that shared a queue would have failed. */
   probeWaits?: ByProbe
+  /** The causes that emptied a cache last, until the members hold as many keys as before. */
+  keyLoss?: { readonly causes: readonly number[]; readonly heldBefore: number }
+  /** The faults that last sent this service a request in place of another service or a cache, and until when they explain its load. */
+  shiftedLoad?: { readonly sets: ChargeSets; readonly until: number }
 }
 
 /** State that the host of a policy keeps. */
@@ -120,9 +125,11 @@ export interface Calling {
   woken: boolean
   /** The call that made the job fail, or null. */
   failure: CallFailure | null
+  /** Set when an optional call has failed, so that the answer is not cached. */
+  isIncomplete?: true
 }
 
-/** The requests of one call. */
+/** The requests of one call, or of the fallback that has taken its place. */
 export interface Join {
   /** Workload of the requests. */
   readonly workload: number
@@ -133,6 +140,29 @@ export interface Join {
   /** Whether the call has succeeded or failed. */
   over: boolean
   readonly requests: number[]
+  /** Absent until a call has ended that has a fallback. */
+  chain?: CallChain
+}
+
+/** What a call and its fallbacks have met so far. */
+export interface CallChain {
+  /** Whether the next fallback has yet to be made. */
+  readonly isDue: boolean
+  readonly key: number | string
+  /** The causes of its failures and misses. */
+  readonly sets: ChargeSets
+  readonly misses: readonly CacheMiss[]
+}
+
+export interface CacheMiss {
+  readonly service: number
+  readonly member: number
+  readonly key: number | string
+}
+
+export interface CallBreaker extends BreakerState {
+  /** The causes of the last failure that it counted. */
+  causes: ChargeSets
 }
 
 /** A failed call: its workload, whether it timed out, and the causes that it is charged to. */
@@ -183,6 +213,8 @@ export interface WorkloadState {
   spent?: number
   /** Absent if the balancer picks a member for each request. */
   readonly connections?: ConnectionTable
+  /** With a `circuit-breaker`: that of each node which has made the call since it started. */
+  readonly breakers?: { [node: number]: CallBreaker }
 }
 
 /** A request. The object is used again for a later request with the same index. */
@@ -254,6 +286,10 @@ export interface RequestState {
   /** With `connections`: the index of the connection of its last attempt, and the `lostBy` of that connection. */
   connection?: number
   lostBy?: number
+  /** With a `circuit-breaker`: the period of the breaker that awaits the outcome of this attempt, or -1. */
+  admittedIn?: number
+  /** With a `fallback`: the miss of its last attempt, or null. */
+  miss?: CacheMiss | null
   /** Decides which faults with `errors` hit the request. Absent without such faults. */
   seed?: number
   /** For the last answer that was an error: the fault with `errors` behind it, or -1 for the member's own. */

@@ -1,4 +1,5 @@
 import { sample } from '../../../base/random/index.js'
+import { isCacheAside } from '../../../scenario/index.js'
 import { countLookUp } from '../../tallies/index.js'
 import { slowness } from '../faults/slowness.js'
 import { nodeOf } from '../fleet/placement.js'
@@ -10,7 +11,7 @@ import type { World } from '../world/world.js'
 import { EXPIRED, isOfKernel } from './answers.js'
 import { noteLostAnswer } from './charging.js'
 import { noteEnd, noteStart, reportOf } from './load-meter.js'
-import { emptyCache, isHeldByAny, lookUp } from './member-cache.js'
+import { emptyCache, isHeldByAny, lookUp, touch } from './member-cache.js'
 import { callerAt, memberAt, workloadAt } from './place.js'
 import { noteWait } from './probe-waits.js'
 import { type RouteTarget, targetAt } from './routes.js'
@@ -33,6 +34,7 @@ export function accept(world: World, target: RouteTarget, job: Job): void {
 /** Starts a job, unless its deadline has passed. */
 function work(world: World, target: RouteTarget, job: Job): void {
   if (job.task !== null && !takeTask(world, target, job, job.task)) return
+  if (job.order !== null) noteKey(world, target.route.s, target.backend, job)
   scheduleEnd(world, target, job)
   job.began = world.now
   const request = world.state.requests[job.request]
@@ -54,12 +56,20 @@ function takeTask(world: World, { route, backend }: RouteTarget, job: Job, { dea
   return !isLate
 }
 
-/** Looks up the key of a job in the member's cache, which then contains it. */
+/** Looks up the key of a job in the member's cache. A missing key is stored at once, unless a call must fetch it. */
 function noteKey(world: World, s: ServiceIndex, backend: MemberState, job: Job): void {
-  const { cache } = world.plan.scenario.services[s]
-  const key = job.task?.key
-  if (cache === undefined || key === undefined || job.called === true) return
-  job.held = lookUp((backend.cache ??= emptyCache()), key, cache.entries)
+  const service = world.plan.scenario.services[s]
+  const { cache } = service
+  if (cache === undefined || job.called === true) return
+  const isAside = isCacheAside(world.plan.scenario.workloads[workloadAt(job.where)], service)
+  const request = world.state.requests[job.request]
+  const awaitsKey = isAside && (job.order === null ? request.serial : request.ask) === job.serial
+  // A message to a log carries no key.
+  const key = awaitsKey ? request.key : job.task?.key
+  if (key === undefined) return
+  const find = isAside || service.calls !== undefined ? touch : lookUp
+  job.held = find((backend.cache ??= emptyCache()), key, cache.entries)
+  if (awaitsKey) request.miss = job.held ? null : { service: s, member: memberAt(job.where), key }
   const { attempts, members } = world.state.pools[s]
   if (attempts === null || world.now < world.plan.from) return
   const isMoved =

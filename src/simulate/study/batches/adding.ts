@@ -265,6 +265,12 @@ const workload = fields<WorkloadOrBatch>({
   charges: keyed(one => one.cause, fields({ cause: first, count: plus })),
   cancelled: plus,
   hedged: plus,
+  breaker: fields({
+    opened: plus,
+    rejected: plus,
+    withoutFault: fields({ attempts: plus, failed: plus, opened: plus }),
+  }),
+  recovery: fields({ longestEnded: most, longestOpen: most, open: plus, requests: plus, failed: plus }),
   retrying: fields({ retries: plus, denied: plus, openBefore: plus, openAfter: plus }),
   byWindow: windows,
   worst: greatest((more, than) => more.failed > than.failed),

@@ -30,6 +30,7 @@ import { firstEventNotes, forcingNotes } from './forcing-result.js'
 import { unrepairedNotes } from './paging-result.js'
 import { panicNotes } from './panic-notes.js'
 import { probeNotes } from './probe-notes.js'
+import { recoveryNotes } from './recovery-notes.js'
 import { requestNotes } from './request-notes.js'
 import { unansweredNotes } from './unanswered-notes.js'
 import { unseenNotes } from './unseen-notes.js'
@@ -55,6 +56,7 @@ export function notesOf(
   const { scenario } = study.plan
   return [
     ...unansweredNotes(study, judged),
+    ...recoveryNotes(study),
     ...unrepairedNotes(study),
     ...heavyTails(study),
     ...scenario.services.flatMap((service, s) => serviceNotes(study, service, s)),

@@ -8,6 +8,7 @@ import { trialCount } from '../estimates/batch.js'
 import * as estimates from '../estimates/index.js'
 import { failedShare, goodput, imbalanceOfWork, requestUnavailability, talliesOf } from '../metrics/traffic.js'
 import { type StudyTrials, total } from '../run/study-trials.js'
+import { unrecoveredOf } from '../verdicts/overload-doubts.js'
 import { equalCausesOfRequests } from './equal-causes.js'
 import { slasOf } from './sla-results.js'
 
@@ -28,6 +29,7 @@ export function workloadResult(study: StudyTrials, w: number, level: number): Wo
   for (const s of summaries) for (const { kind, count } of s.errors) errors.set(kind, (errors.get(kind) ?? 0) + count)
   const closely = summaries.some(({ charges }) => charges !== undefined)
   const equalCauses = equalCausesOfRequests(study.plan, w, summaries)
+  const unrecovered = unrecoveredOf(study, w)
   const worst = summaries
     .map((one, t) => one.worst ?? { trial: study.trials[t].trial, failed: one.failed })
     .reduce((most, one) => (one.failed > most.failed ? one : most))
@@ -46,6 +48,7 @@ export function workloadResult(study: StudyTrials, w: number, level: number): Wo
     ...(closely && { charges: chargesOf(study, summaries) }),
     ...(hedge !== undefined && study.plan.sampling === null && { hedged: total(summaries, s => s.hedged ?? 0) }),
     ...retriesOf(scenario.workloads[w], summaries),
+    ...(unrecovered !== null && { unrecovered }),
     ...(worst.failed > 0 && { worstTrial: worst.trial }),
     ...(equalCauses.length > 0 && { equalCauses }),
     ...slasOf(study, { subject: id, ofWorkload: true }, level),
@@ -63,7 +66,9 @@ export function callResult(study: StudyTrials, w: number, level: number): CallRe
   const { services, workloads } = study.plan.scenario
   const caller = services[workloads[w].caller ?? 0].id
   const cancelled = total(study.trials, ({ workloads: all }) => all[w].cancelled ?? 0)
-  return { ...workloadResult(study, w, level), caller, cancelled }
+  const tallies = study.trials.flatMap(({ workloads: all }) => all[w].breaker ?? [])
+  const breaker = { opened: total(tallies, one => one.opened), rejected: total(tallies, one => one.rejected) }
+  return { ...workloadResult(study, w, level), caller, cancelled, ...(tallies.length > 0 && { breaker }) }
 }
 
 function classResult(study: StudyTrials, w: number, c: number, level: number): ClassResult {

@@ -3,10 +3,12 @@
  * time. It adds u to an unavailability, for example, and u times a year to the downtime of a year. Bad minutes and
  * broken periods also use Markov's inequality. `metric-range.ts` applies these amounts to the interval of the trials.
  */
+
 import { mean } from '../../../base/distributions/index.js'
 import { MINUTE, monthLength, yearLength } from '../../../base/units/index.js'
 import type { MetricName } from '../../../results/index.js'
 import {
+  calledBy,
   countedShare,
   hasPrimary,
   longestRequest,
@@ -26,7 +28,7 @@ import { ofPlacedClients } from './of-clients.js'
 import { ofConnections } from './of-connections.js'
 import { failoverLossesBesideBackup, lossesOf, staleReadsOf, writesAffectedBy } from './of-data.js'
 import { outagesOf } from './of-replicas.js'
-import { calledBy, TIMEOUTS } from './of-requests.js'
+import { TIMEOUTS } from './of-requests.js'
 import { restoresOf } from './of-restores.js'
 
 /** A metric with its subject. */

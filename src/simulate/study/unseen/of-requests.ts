@@ -9,8 +9,6 @@ import {
   longestBackOff,
   messagesHit,
   natureOf,
-  receiversOf,
-  type Scenario,
   type Service,
   type Workload,
 } from '../../../scenario/index.js'
@@ -18,16 +16,6 @@ import { timeWithoutReplicas } from '../../../solve/model/outage-kinds/index.js'
 import { type ConsequenceRule, type FaultImpact, throughout } from './consequence.js'
 import { failoverBound } from './failover-bound.js'
 import { onMembers } from './of-protocols.js'
-
-/** A service, and all that its requests call, also by optional calls. */
-export function calledBy({ services, workloads }: Scenario, s: number): number[] {
-  const found = new Set([s])
-  for (const caller of found) {
-    for (const call of services[caller].calls?.stages.flat() ?? []) found.add(workloads[call.workload].service)
-    for (const member of receiversOf(services[caller])) found.add(member)
-  }
-  return [...found]
-}
 
 /** Whether the requests of a workload go to service `s`, also through services of services. */
 const reaches = (all: readonly Workload[], { service, forwards = [] }: Workload, s: number): boolean =>

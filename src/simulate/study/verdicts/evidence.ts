@@ -11,6 +11,7 @@ import { withoutMaintenanceFor } from '../run/unplanned.js'
 import { isRare, largestOf, type MissedCause, unseenFaultsOf } from '../unseen/index.js'
 import { endOfTrialsDoubt, extraOccurrencesDoubt } from './horizon-doubts.js'
 import { hoursDoubt } from './hours-doubt.js'
+import { chanceOpeningDoubt, collapseDoubt } from './overload-doubts.js'
 import { rareDrawDoubt } from './rare-draw-doubt.js'
 import { retryStormDoubt } from './retry-storm.js'
 import type { AskedMetric, RunDoubt } from './run-doubt.js'
@@ -26,17 +27,19 @@ export interface RunEvidence extends VerdictEvidence<RunDoubt> {
 /** Widens the bounds so far by one doubt; null if the study has no such doubt. */
 type DoubtFinder = (study: StudyTrials, target: AskedMetric, before: Estimate) => RunDoubt | null
 
-/** Every doubt about a run. More trials close the first four. */
+/** Every doubt about a run. More trials close the first five. */
 const DOUBTS: readonly DoubtFinder[] = [
   rareFaults,
   alsoForGoodput(tailDoubt),
   alsoForGoodput(rareDrawDoubt),
+  alsoForGoodput(chanceOpeningDoubt),
   luckyBalanceDoubt,
   faultsCutOff,
   endOfTrialsDoubt,
   alsoForGoodput(extraOccurrencesDoubt),
   hoursDoubt,
   unfinishedDoubt,
+  alsoForGoodput(collapseDoubt),
   ofScenario(presetDoubt),
   ofScenario(retryStormDoubt),
 ]

@@ -84,7 +84,9 @@ function judged(study: StudyTrials, target: Expectation, byFormula: FormulaEvide
     ...((decision.by === 'formula' || byFormula.isContradicted) && { formula: byFormula.formula!.value }),
   }
   const found = { result, open: doubt?.cause ?? null }
-  return isForced || decision.by === 'formula' || doubt?.kind === 'preset-limit' || doubt?.kind === 'retry-storm'
+  return isForced ||
+    decision.by === 'formula' ||
+    ['preset-limit', 'retry-storm', 'collapse'].includes(doubt?.kind ?? '')
     ? found
     : withReasonOfMetric(study, target, found)
 }

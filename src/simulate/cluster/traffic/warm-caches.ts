@@ -1,0 +1,91 @@
+/**
+ * A cache before a fallback begins as earlier requests would have left it, because an empty one can collapse without any
+ * fault. It holds the most recent different keys. Requests are independent, so those can be drawn backwards in time.
+ */
+import { sum } from '../../../base/numerics/index.js'
+import type { Stream } from '../../../base/random/index.js'
+import {
+  balancerInUse,
+  copiesCache,
+  hashesKeys,
+  hasLeader,
+  isCacheAside,
+  keySourcesOf,
+  type Workload,
+} from '../../../scenario/index.js'
+import type { MemberIndex, ServiceIndex, WorkloadIndex } from '../world/indices.js'
+import type { World } from '../world/world.js'
+import { drawIndependentKey, numberOfKeys } from './keys.js'
+import { emptyCache, lookUp } from './member-cache.js'
+import { askOf, hostOf } from './policy-host.js'
+
+/** Limits the work where the last keys are very rare, or where the hash gives a member hardly any. */
+const DRAWS_PER_ENTRY = 10
+
+export function warmCaches(world: World): void {
+  const { services, workloads } = world.plan.scenario
+  const readers = [...workloads.keys()].filter(w => isCacheAside(workloads[w], services[workloads[w].service]))
+  for (const s of new Set(readers.map(w => workloads[w].service)))
+    warmCache(
+      world,
+      s,
+      readers.filter(w => workloads[w].service === s && workloads[w].rate > 0),
+    )
+}
+
+function warmCache(world: World, s: ServiceIndex, readers: readonly WorkloadIndex[]): void {
+  const { scenario } = world.plan
+  const service = scenario.services[s]
+  const { entries } = service.cache!
+  const running = [...service.members.keys()].filter(m => world.state.nodes[service.members[m]].running)
+  if (readers.length === 0 || running.length === 0) return
+  const stream = world.streams.unkept('service', service.id, 'warm')
+  const sources = [...new Set(readers.flatMap(w => keySourcesOf(scenario, w)))].map(w => scenario.workloads[w])
+  const isDivided = !copiesCache(service) && balancerInUse(service) !== null && hashesKeys(service)
+  // Members that do not divide the keys all get the first list.
+  const listOf = isDivided ? memberByKey(world, s, readers[0], stream) : (): number => 0
+  const lists = service.members.map((): number[] => [])
+  let room = entries * (isDivided ? running.length : 1)
+  for (const key of recentKeys(sources, stream, DRAWS_PER_ENTRY * room)) {
+    const list = lists[listOf(key)]
+    if (list === undefined || list.length === entries) continue
+    list.push(key)
+    if (--room === 0) break
+  }
+  // A standby that gets neither requests nor copies has no keys.
+  for (const m of hasLeader(service) && !copiesCache(service) ? running.slice(0, 1) : running) {
+    const cache = (world.state.pools[s].members[m].cache = emptyCache())
+    for (const key of lists[isDivided ? m : 0].toReversed()) lookUp(cache, key, entries)
+  }
+}
+
+/** Different keys, the most recent first. Those that no draw gave follow by their numbers, which is by their frequency. */
+function* recentKeys(sources: readonly Workload[], stream: Stream, draws: number): Generator<number> {
+  const count = Math.max(...sources.map(({ keys }) => numberOfKeys(keys)))
+  const totalRate = sum(sources.map(({ rate }) => rate))
+  const seen = new Set<number>()
+  for (let i = 0; i < draws && seen.size < count; i++) {
+    let left = stream.unit() * totalRate
+    const { keys } = sources.find(({ rate }) => (left -= rate) < 0) ?? sources[0]
+    const key = drawIndependentKey(keys, stream)
+    if (seen.has(key)) continue
+    seen.add(key)
+    yield key
+  }
+  for (let key = 0; key < Math.min(count, draws); key++) if (!seen.has(key)) yield key
+}
+
+/** Asks a new instance of the policy, so that the one of the trial keeps its state. */
+function memberByKey(
+  world: World,
+  s: ServiceIndex,
+  workload: WorkloadIndex,
+  stream: Stream,
+): (key: number) => MemberIndex {
+  const { policy, config } = hostOf(world, s)
+  const { nodes, services } = world.plan.scenario
+  const state = policy.init(config)
+  for (const [server, n] of services[s].members.entries())
+    if (nodes[n].pod?.vacant) policy.tell(config, state, { kind: 'down', server, now: 0, membership: true })
+  return key => policy.pick(config, state, askOf(world, { id: 1, tried: [], key, workload, call: null }), stream).server
+}

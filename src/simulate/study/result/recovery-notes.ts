@@ -1,0 +1,25 @@
+import { inPercent } from '../../../base/units/index.js'
+import type { Note } from '../../../results/index.js'
+import { trialCount } from '../estimates/batch.js'
+import type { StudyTrials } from '../run/study-trials.js'
+import { unrecoveredOf } from '../verdicts/overload-doubts.js'
+
+/** The workload of clients that fails most when trials end; null if all recover. */
+export function unrecoveredWorkload(study: StudyTrials): { id: string; trials: number; failing: number } | null {
+  const [worst] = study.plan.scenario.workloads
+    .flatMap(({ id, caller }, w) => {
+      const unrecovered = caller === undefined ? unrecoveredOf(study, w) : null
+      return unrecovered === null ? [] : [{ id, ...unrecovered }]
+    })
+    .sort((a, b) => b.failing - a.failing)
+  return worst ?? null
+}
+
+export function recoveryNotes(study: StudyTrials): Note[] {
+  const worst = unrecoveredWorkload(study)
+  if (worst === null) return []
+  const all = trialCount(study.trials)
+  const where = worst.trials === all ? '' : ` in ${worst.trials} of ${all} trials`
+  const message = `the failures of ${worst.id} never ended${where}: ${inPercent(worst.failing, 2)}% of its requests failed from their start until the horizon, so the figures depend on the horizon`
+  return [{ code: 'R450', severity: 'warning', message }]
+}
