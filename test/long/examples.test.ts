@@ -25,6 +25,7 @@ const ANSWERS = {
   'active-standby': 'after-10s',
   autoscaling: 'scales-from-eight',
   balancers: 'least-connections',
+  'cache-collapse': 'larger-database',
   'careful-rollout': 'probe-and-pre-stop',
   'cassandra-ring': '12-in-fixed-groups',
   'cheapest-way': 'spare-and-standby',

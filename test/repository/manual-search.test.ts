@@ -21,7 +21,7 @@ it.each([
   ['maximum connection age', 'model/balancers.md'],
   ['witness', 'limits.md'],
   ['N+1', 'model/services.md'],
-  ['circuit breaker', 'limits.md'],
+  ['circuit breaker', 'model/fallbacks.md'],
 ])('`nines explain %s` leads to %s', (word, page) => {
   expect(explain(word)).toMatchObject({ status: 0, stdout: expect.stringContaining(join(ROOT, 'docs', page)) })
 })

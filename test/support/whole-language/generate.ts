@@ -1,5 +1,6 @@
 import { diceOf } from './dice.js'
 import { addDisaster } from './disasters.js'
+import { addFallbacks } from './fallbacks.js'
 import { addFaults } from './faults.js'
 import { addCrew, addDomains, addNetwork } from './machines.js'
 import { addOperations } from './operations.js'
@@ -51,6 +52,7 @@ export function generate(seed: string, number: number) {
   const withOwnDice = { ...system, dice: own, time: timesOf(own, SCALES[scale]) }
   addSwitchovers(withOwnDice)
   addServiceHours(withOwnDice)
+  addFallbacks(withOwnDice)
   return system.file
 }
 
