@@ -115,6 +115,11 @@ export class ResultsPane {
     const began = performance.now()
     const progress = (text: string): void => this.#part('progress').replaceChildren(text)
     try {
+      // The diagram needs no simulation, so it fills the pane until there is a first result.
+      if (output.querySelector('article') === null) {
+        output.innerHTML = await this.#simulator.ask('diagram', carried)
+        output.classList.remove('stale')
+      }
       const { markup, headlines } = await (mode === 'compare'
         ? this.#compare(carried, progress)
         : this.#simulator.ask(mode, carried, progress))

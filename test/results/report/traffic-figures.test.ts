@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { emptyHistogram, record } from '../../../src/base/statistics/index.js'
 import type { TrafficOverTime, TrafficSeries } from '../../../src/results/index.js'
 import { type Content, html } from '../../../src/results/report/drawing/markup.js'
-import { trafficFigures } from '../../../src/results/report/html/traffic.js'
+import { loadFigures, outcomeFigures } from '../../../src/results/report/html/traffic.js'
 import { requestFigures } from '../../../src/results/report/html/traffic-summary.js'
 import { loadScenario } from '../../../src/scenario/index.js'
 import { ComparisonInput, compare, designOf, trafficOfComparison } from '../../../src/simulate/compare/index.js'
@@ -34,6 +34,8 @@ const traffic = (...all: TrafficSeries[]): TrafficOverTime => ({
   ...{ trial: 2, worstFor: all[0]?.name, extent: 'trial', from: 0, to: 4e6, interval: 1e6 },
   ...{ series: all, omitted: 0 },
 })
+
+const trafficFigures = traffic => [outcomeFigures(traffic), loadFigures(traffic)]
 
 describe('the charts of traffic', () => {
   const two = traffic(series('blind', 110, 240, 50), series('aware', 0, 150, 5))

@@ -9,7 +9,7 @@ import {
 } from '../../../results/index.js'
 import { articleOf, type EmbeddedScenario, type PageEntry, studyOf } from '../../../results/report/html/index.js'
 import { availabilityInterval, counted } from '../../../results/report/index.js'
-import { systemPreview, systemThumbnail } from '../../../results/report/system/index.js'
+import { systemFigure, systemPreview, systemThumbnail } from '../../../results/report/system/index.js'
 import { editedText, helpAt, valuesInText } from '../../../scenario/index.js'
 import {
   type CompareRequest,
@@ -90,6 +90,7 @@ export const jobs = {
   form: systemFrom,
   settings: namedSettingsOf,
   picture: (carried: EmbeddedScenario): string => systemPreview(systemOf(read(carried).scenario)).text,
+  diagram: (carried: EmbeddedScenario): string => systemFigure(systemOf(read(carried).scenario)).text,
   thumbnail: (carried: EmbeddedScenario): string => systemThumbnail(systemOf(read(carried).scenario)).text,
   edit: ({ text, edits }: { readonly text: string; readonly edits: readonly ScenarioEdit[] }): string =>
     editedText(text, edits),

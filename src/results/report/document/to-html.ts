@@ -42,6 +42,8 @@ export interface HtmlExtras {
   readonly remarks?: readonly string[]
   /** Stand below the tiles. */
   readonly figures?: Content
+  /** Follows the warnings, and has the whole width. */
+  readonly opening?: Content
   /** The picture of the system. */
   readonly system?: Content
   /** The sections beside the picture. With it and the headline they fill one screen, and one sheet of paper. */
@@ -101,6 +103,7 @@ export function toHtml(report: Report, extras: HtmlExtras = {}): Content {
       all.filter(note => !late.includes(note)),
       false,
     ),
+    extras.opening ?? null,
     isFolded
       ? [
           html`<div class="overview-page"><div>${overview}</div>${system}</div>`,

@@ -19,7 +19,7 @@ import { designCards, type VariantSystems } from './compare-designs.js'
 import { sentenceContent, variantCells } from './compare-elements.js'
 import { serverFigure } from './compare-servers.js'
 import { tilesOfComparison } from './compare-tiles.js'
-import { trafficFigures } from './traffic.js'
+import { loadFigures, outcomeFigures } from './traffic.js'
 
 /** With more variants the table stands only behind the charts. */
 const MOST_LISTED = 12
@@ -73,13 +73,13 @@ export function compareSections(
         html`All bars have one scale, and so have the colours of the pictures, where a redder part is worse. A purple ring marks a part that differs from ${named(review.shown[0].name)}.`,
       ),
     )
-  const ranking = section(
-    result.variants[0].cost === null ? 'All variants' : 'What it costs',
-    servers !== null && variants,
-    charts.slice(0, 1),
-  )
+  const ranking = section(result.variants[0].cost === null ? 'All variants' : 'What it costs', charts.slice(0, 1))
+  const overTime = section('Errors and latency over time', outcomeFigures(traffic))
   // The pictures of systems that differ in their balancer look the same, so what each server gets takes their place.
-  const overview = servers === null ? [designs, ranking] : [section('Load and latency by server', servers), ranking]
+  const overview =
+    servers === null
+      ? [overTime, designs, ranking]
+      : [ranking, overTime, section('Load and latency by server', servers)]
   return toHtml(
     { ...report, headline: { ...report.headline, how: briefMethod(result) } },
     {
@@ -90,13 +90,14 @@ export function compareSections(
           aside(html`The picture shows the variant ${named(featured.name)}.`),
           systemFigure(system),
         ],
-      figures: [recommendation !== null && whyParagraph(result, recommendation), servers === null && variants],
+      figures: [recommendation !== null && whyParagraph(result, recommendation), variants],
       overview: review === null ? section('The variants', charts.slice(0, 1)) : overview,
       charts: [
         servers !== null && designs,
+        review === null && overTime,
         section('More charts', grid(charts.slice(1))),
         section('Where the time goes', isListed && waits !== null && table(variantCells(result, waits))),
-        section('Traffic', trafficFigures(traffic)),
+        section('Traffic', loadFigures(traffic)),
         section(
           'How sure that is',
           [...intervalLines(result), ...boundsOf(result)].map(line => aside(line)),

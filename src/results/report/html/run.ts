@@ -28,6 +28,7 @@ import { detectorTable, sideBySide } from './run-services.js'
 import { type RunSubjects, subjectsOf } from './run-subjects.js'
 import { remarksOfRun, tilesOfRun } from './run-tiles.js'
 import { timelineFigures } from './timeline-figure.js'
+import { outcomeFigures } from './traffic.js'
 import { memberFigures } from './traffic-members.js'
 import { requestFigures, requestOverview } from './traffic-summary.js'
 
@@ -42,6 +43,7 @@ export function runSections(result: RunResult, entry: PageExtras = {}): Content 
   const watching = timelineFigures(timelines, result, listed)
   const durability = durabilitySection(durabilitySections(result.services, 'html'))
   const isAboutLoss = isAbout(subjects.targets[0]?.metric, 'durability')
+  const overTime = section('Errors and latency over time', outcomeFigures(traffic))
   const overview = [
     isAboutLoss && durability,
     isAboutRequests && section('What users get', requestOverview(subjects)),
@@ -100,9 +102,10 @@ export function runSections(result: RunResult, entry: PageExtras = {}): Content 
       tiles: tilesOfRun(subjects),
       remarks: remarksOfRun(subjects),
       figures: [riskNotes(subjects), rangeNotes(result.expectations), recordFigures(result)],
+      opening: isAboutRequests && overTime,
       system: system !== undefined && systemFigure(system, services[0] && sharesOf(services[0], result)),
       overview,
-      links: watching.links,
+      links: [watching.links, !isAboutRequests && overTime],
       charts,
       appendix: folded('The scenario', code(result.text)),
     },

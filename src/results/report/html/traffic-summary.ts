@@ -12,7 +12,7 @@ import { attemptsPerRequest } from '../run/retry-facts.js'
 import { imbalanceOf } from '../run/traffic-facts.js'
 import { barScaleOf, causeBar } from './cause-bar.js'
 import { type RunSubjects, wordsOf } from './run-subjects.js'
-import { trafficFigures } from './traffic.js'
+import { loadFigures } from './traffic.js'
 import { extremes } from './traffic-words.js'
 
 const MOST_CAUSES = 6
@@ -40,7 +40,8 @@ export function requestOverview({ workloads, targets }: RunSubjects): Content {
     causeBar(
       [`requests of ${id} fail because`, 'share of all requests'],
       causes,
-      barScaleOf([unavailability.value], budget),
+      // Without a budget the width stands for all requests. Otherwise a single failure would fill it.
+      barScaleOf([budget === null ? 1 : unavailability.value], budget),
     ),
     (workloads.length > 1 || causes.length === 0) &&
       table({ titles: ['workload', 'failed', 'p50', 'p99'], rows: figures }),
@@ -52,7 +53,7 @@ export function requestFigures(result: RunResult, traffic: TrafficOverTime | und
   const all = [...result.workloads, ...(result.calls ?? [])].filter(({ requests }) => requests > 0)
   if (all.length === 0) return null
   const [, worst] = extremes(all, ({ unavailability }) => unavailability.value)
-  return [summaryFigure(result, all), causeChart(worst), trafficFigures(traffic)]
+  return [summaryFigure(result, all), causeChart(worst), loadFigures(traffic)]
 }
 
 function summaryFigure(result: RunResult, all: readonly WorkloadResult[]): Content {

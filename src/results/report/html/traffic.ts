@@ -22,23 +22,30 @@ import {
   withName,
 } from './traffic-words.js'
 
-/** Errors, latency and load over one time axis, then the distribution of latency. Series stand side by side. */
-export function trafficFigures(traffic: TrafficOverTime | undefined): Content {
+/** Errors and latency over one time axis. Series stand side by side. */
+export function outcomeFigures(traffic: TrafficOverTime | undefined): Content {
   if (traffic === undefined) return null
   if (traffic.series.length === 0)
     return aside(`There are no charts over time: a short replay of trial ${traffic.trial} reaches no request.`)
   const constant = constantLatencyOf(traffic)
   return [
+    errorFigure(traffic),
+    constant === null && latencyFigure(traffic),
     aside([
       sourceText(traffic),
       constant !== null && ` Every successful request takes about ${duration(constant, 2)}.`,
     ]),
-    errorFigure(traffic),
+  ]
+}
+
+/** What explains those outcomes: attempts and load over the same time, then the distribution of latency. */
+export function loadFigures(traffic: TrafficOverTime | undefined): Content {
+  if (traffic === undefined || traffic.series.length === 0) return null
+  return [
     attemptsFigure(traffic),
-    constant === null && latencyFigure(traffic),
     loadFigure(traffic),
     faultTable(traffic),
-    constant === null && percentileFigure(traffic),
+    constantLatencyOf(traffic) === null && percentileFigure(traffic),
   ]
 }
 
