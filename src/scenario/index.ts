@@ -206,6 +206,7 @@ export {
   callChainsOf,
   calledBy,
   isCacheAside,
+  isInChain,
   keySourcesOf,
   type LoadShift,
   loadShiftsNear,

@@ -34,6 +34,16 @@ describe.skipIf(chromiumPath === undefined)('a newcomer in Chromium', () => {
     expect(await named(page, 'editor').boundingBox()).toEqual(before)
   })
 
+  costly('sees the diagram while the first run goes on', async () => {
+    const system =
+      'nodes: { web: {} }\nservices: { shop: { on: web } }\nworkload: { users: { to: shop, arrivals: 50/s } }'
+    writeFileSync(path('slow.yaml'), `version: 1\nname: Slow\nhorizon: 1h\ntrials: 1000\n${system}\n`)
+    const page = await open(await studio('slow.yaml'))
+    await named(page, 'output').locator('figure.system').waitFor()
+    expect(await named(page, 'output').locator('article').count()).toBe(0)
+    await click(page, 'Stop')
+  })
+
   costly('edits in two places, and chooses where they conflict', async () => {
     const textWith = name =>
       `version: 1\nname: ${name}\nhorizon: 1y\ntrials: 5\nnodes: { web: { mtbf: 9d, mttr: 1h } }\nservices: { shop: { on: web } }\n`

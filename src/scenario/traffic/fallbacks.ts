@@ -29,6 +29,10 @@ export function callChainsOf({ calls }: Service): Call[][] {
   return chains
 }
 
+/** Whether a call has a fallback, or is one. */
+export const isInChain = ({ workloads }: Scenario, { workload, isFallback }: Call): boolean =>
+  isFallback === true || workloads[workload].hasFallback === true
+
 /** Whether a miss leads to the fallback of these requests, whose answer then fills the cache. */
 export const isCacheAside = ({ hasFallback }: Workload, { cache, calls }: Service): boolean =>
   hasFallback === true && cache !== undefined && calls === undefined

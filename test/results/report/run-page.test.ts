@@ -223,6 +223,11 @@ workload: { users: { to: shop, arrivals: { poisson: 10/s }, service: 20ms, timeo
     /users gets \d+% of its requests.*p99 .*users fail because \| share of all requests \| 1 web-1 slows down/s,
   )
   expect(textOf(markup)).not.toMatch(/at least [\d.]+%/)
+  expect(firstScreen).toMatch(/Errors reach.*p99 (reaches|stays).*users fail because/s)
+  // One of two servers is slow for at least half of the time, and the width of the bar stands for all requests.
+  const width = Number(/class="cause-bar".*?class="heat-\d"[^>]*width="([\d.]+)%"/s.exec(markup)[1])
+  expect(width).toBeGreaterThan(20)
+  expect(width).toBeLessThan(50)
 })
 
 it.each([

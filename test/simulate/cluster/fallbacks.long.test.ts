@@ -87,6 +87,7 @@ describe('a cache before a fallback', () => {
   ])('charges a collapse to the crash if %s', async (_, keys) => {
     const { users, result } = await figuresOf(cached({ top: 'horizon: 50s\ntrials: 1', ...keys }))
     expect(causesOf(users)).toEqual(['lost'])
+    expect(users.equalCauses).toMatchObject([{ singlePoint: false }])
     expect(result.notes.find(({ code }) => code === 'R450').message).toContain('never ended')
   })
 

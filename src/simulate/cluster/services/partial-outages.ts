@@ -4,6 +4,7 @@ import {
   alwaysNeeded,
   type Call,
   dependenciesOf,
+  isInChain,
   needsAll,
   partialDependencies,
   type Service,
@@ -115,11 +116,11 @@ export function pathsOfRequests(world: ConditionWorld, s: ServiceIndex, member?:
   if (up && calls === undefined && of.length === 0) return pathsOf(world, s)
   const required = calls?.stages.flat().filter(call => !call.optional) ?? []
   const calleeOf = ({ workload }: Call): ServiceIndex => workloads[workload].service
-  const isInChain = (call: Call): boolean => call.isFallback ?? workloads[call.workload].hasFallback ?? false
-  const always = cache === undefined ? required.filter(call => call.share === 1 && !isInChain(call)) : []
+  const unchained = required.filter(call => !isInChain(world.plan.scenario, call))
+  const always = cache === undefined ? unchained.filter(call => call.share === 1) : []
   const visited = member === undefined ? always.map(calleeOf) : [member]
   // A dependency on any of several services states the same as a call that falls back from one to the next.
-  const alternatives = required.filter(isInChain).map(calleeOf)
+  const alternatives = required.filter(call => !unchained.includes(call)).map(calleeOf)
   const isChain = (other: ServiceIndex): boolean =>
     services[other].of?.every(one => alternatives.includes(one)) === true && !needsAll(services[other])
   const needed = [...alwaysNeeded(service).filter(other => !isChain(other)), ...(needsAll(service) ? of : [])]
@@ -132,8 +133,7 @@ export function pathsOfRequests(world: ConditionWorld, s: ServiceIndex, member?:
   )
   // A call that is made at least as often stands for such a dependency. With both, requests would need it twice.
   const uncalled = partialDependencies(service).filter(
-    ({ service: other, share }) =>
-      !required.some(call => calleeOf(call) === other && call.share >= share && !isInChain(call)),
+    ({ service: other, share }) => !unchained.some(call => calleeOf(call) === other && call.share >= share),
   )
   return throughBranches(world, paths, s, uncalled).map(path => keeping(path, fault => !isMetLater(fault)))
 }

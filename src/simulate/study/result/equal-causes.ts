@@ -18,6 +18,7 @@ import type { CausingFault, EqualCauses } from '../../../results/index.js'
 import {
   alwaysNeeded,
   domainStruck,
+  isInChain,
   leaderStruck,
   natureOf,
   nodesStruck,
@@ -60,7 +61,11 @@ export const equalCausesOfSamples = (plan: Plan, s: number, samples: Iterable<Am
 /** The causes of the failed requests of workload `w`, with equal ones together. Each trial is a sample. */
 export function equalCausesOfRequests(plan: Plan, w: number, summaries: readonly WorkloadSummary[]): EqualCauses[] {
   const samples = summaries.map(({ charges = [] }): Amounts => charges.map(({ cause, count }) => [cause, count]))
-  return equalCauses(plan, askedBy(plan.scenario, plan.scenario.workloads[w].service), samples)
+  const { scenario } = plan
+  const { service } = scenario.workloads[w]
+  // Neither a call nor its fallback is a single point of failure.
+  const alone = askedBy(scenario, service, call => !isInChain(scenario, call))
+  return equalCauses(plan, askedBy(scenario, service), samples, alone)
 }
 
 /** A few trials are too few samples for any test, so they are cut into about this many stretches of time. */
@@ -79,7 +84,8 @@ function byStretch({ records, measured }: ServiceSummary, count: number): Amount
 /** The test uses at most this many samples. They show any difference that matters, and more cost time and memory. */
 const MOST_SAMPLES = 5000
 
-function equalCauses(plan: Plan, needed: readonly number[], samples: Iterable<Amounts>): EqualCauses[] {
+/** @param alone those of `needed` that no fallback can replace */
+function equalCauses(plan: Plan, needed: readonly number[], samples: Iterable<Amounts>, alone = needed): EqualCauses[] {
   const { scenario, sources } = plan
   const occurred = new Set<number>()
   const testedSamples: Amounts[] = []
@@ -88,7 +94,7 @@ function equalCauses(plan: Plan, needed: readonly number[], samples: Iterable<Am
     if (testedSamples.length < MOST_SAMPLES) testedSamples.push(sample)
   }
   if (occurred.size === 0) return []
-  const singlePoints = singlePointsOfAny(scenario, needed)
+  const singlePoints = singlePointsOfAny(scenario, alone)
   const providers = soleProviders(scenario, needed[0])
   const hasOccurred = (causes: readonly number[]): boolean => causes.some(cause => occurred.has(cause))
   const classes = classesOf(plan, needed, occurred, singlePoints).filter(hasOccurred)

@@ -1,4 +1,11 @@
-import { alwaysNeeded, hasPartialDependency, needsAll, type Scenario, servicesNeeded } from '../../../scenario/index.js'
+import {
+  alwaysNeeded,
+  type Call,
+  hasPartialDependency,
+  needsAll,
+  type Scenario,
+  servicesNeeded,
+} from '../../../scenario/index.js'
 
 type Services = Pick<Scenario, 'services' | 'workloads'>
 
@@ -37,11 +44,17 @@ function directlyNeeded(services: Scenario['services']): readonly (readonly numb
   return known.get(services)!
 }
 
-/** The same as `neededBy`, with all services that its requests need. */
-export function askedBy({ services, workloads }: Services, s: number): number[] {
+/** The same as `neededBy`, with all services that its requests need by the calls that `counts` accepts. */
+export function askedBy(
+  { services, workloads }: Services,
+  s: number,
+  counts: (call: Call) => boolean = () => true,
+): number[] {
   return closure(s, n => {
     const calls = services[n].calls?.stages.flat() ?? []
-    const asked = calls.filter(call => !call.optional && call.needs > 0).map(call => workloads[call.workload].service)
+    const asked = calls
+      .filter(call => !call.optional && call.needs > 0 && counts(call))
+      .map(call => workloads[call.workload].service)
     return [...servicesNeeded(services[n]), ...asked]
   })
 }
