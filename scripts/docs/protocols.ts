@@ -3,13 +3,11 @@ import {
   downtimeByFault,
   latencies,
   latencyTable,
-  measuredTable,
   type ProtocolPage,
   ran,
-  table,
   type Wait,
 } from '../../test/support/protocol-pages.js'
-import { withBlocks, withBlocksOfKind } from './blocks.js'
+import { withBlocks } from './blocks.js'
 
 const wait = (workload: string, asked: Wait['asked'], clients: number, members: number, syncs: number): Wait => ({
   workload,
@@ -71,18 +69,8 @@ async function silence(): Promise<string> {
   return downtimeByFault(await ran('zab-silence'), faults, 8)
 }
 
-/** A measured table without its numbers of failovers, which the full report has. */
-function measured(name: string): string {
-  const [head, , ...rows] = measuredTable(name)
-    .replace('by count', 'formula')
-    .split('\n')
-    .map(line => line.slice(2, -2).split(' | '))
-  const shown = (cells: string[]): string[] => cells.filter((_, i) => head[i] !== 'failovers')
-  return table(shown(head), rows.map(shown))
-}
-
 export async function protocolPage(page: string, protocol: ProtocolPage): Promise<string> {
-  const text = await withBlocks(await withBlocksOfKind(page, 'measured', measured), {
+  const text = await withBlocks(page, {
     latency: () => latency(protocol),
     ...(protocol === 'zab' && { silence }),
   })

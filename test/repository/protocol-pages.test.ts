@@ -10,7 +10,7 @@ describe.each(['raft', 'paxos', 'zab', 'vsr'] as const)('docs/protocols/%s.md', 
   })
 
   it('gives the failovers that were measured', async () => {
-    // A part of the scenario whose failovers the page shows.
+    // A part of the scenario whose failovers the page links to.
     const run = await ran(`${page}-failover`, 10 * MINUTE)
     const measured = measuredMeans(run, page)
     for (const { service, count, mean } of failovers(run)) {

@@ -133,7 +133,7 @@ export function lossCells(run: Ran): string[][] {
 export type ProtocolPage = 'raft' | 'paxos' | 'zab' | 'vsr'
 
 /** The table that a long test measured for `docs/protocols/<name>.yaml`. */
-export function measuredTable(name: string): string {
+function measuredTable(name: string): string {
   const sections = readPage('../reports/measured/protocol-failovers.md').split('\n## ')
   const section = sections.find(text => text.startsWith(`${name}\n`))
   if (section === undefined) throw new Error(`reports/measured/protocol-failovers.md has no section ${name}`)
