@@ -124,6 +124,21 @@ describe('the downtime of a pair', () => {
   })
 })
 
+describe('Redis Sentinel, which declares no timers,', () => {
+  const settings = { nodes: 'count: 3', service: 'protocol: { redis-sentinel: { load: 1s } }' }
+  const plan = planOf(settings.nodes, settings.service)
+
+  it('changes its leader at the start of a loss, and once in each settling time', () => {
+    const seconds = (3 * plan.settle[0]) / SECOND
+    const loss = 'loss: { probability: 1%, between: [n-1, n-2] }'
+    expect(boundOf('downtime', loss, { ...settings, seconds })).toEqual(figures({ events: 1 + 3 }))
+  })
+
+  it('is down for one failover after a hang, because it loads its data', () => {
+    expect(boundOf('downtime', 'hang-process: n-1', settings)).toEqual(figures({ after: failoverBound(plan, 0) }))
+  })
+})
+
 it('a node of keepalived that preempts shares the address for one latency', () => {
   const service = 'protocol: { keepalived: { priority: { n-1: 150 } } }'
   const rest = 'network: { default: { latency: { constant: 300ms } } }'

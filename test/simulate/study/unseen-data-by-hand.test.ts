@@ -21,6 +21,7 @@ import {
   STANDBY,
   steadyPlanOf,
   totalOf,
+  wholePlanOf,
 } from './support/by-hand.js'
 
 const rate = ONCE_IN_1000_HOURS
@@ -139,5 +140,39 @@ it.each([
   const erasures = 1 / (3650 * DAY)
   expect(restoresOf(plan, faultProcessesOf(plan), 0, of)).toEqual([
     figures({ rate: erasures, share: erasures * length, longest: length, perTrial: 1 / 10 }, 0.01),
+  ])
+})
+
+it('a restart that takes each member for 2 h has a mean age of 1 h', () => {
+  const plan = planOf('count: 2', ASYNCHRONOUS, 'operations: { o: { at: 1d, service: s, restart: { down: 2h } } }')
+  expect(memberFaultsOf(plan, 0)).toEqual([figures({ age: HOUR, longest: 2 * HOUR }, 0.01)])
+})
+
+it('an exponential outage of a member service has its mean as its age', () => {
+  const plan = wholePlanOf(`start: steady\nnodes: { n: { mtbf: 999h, mttr: 1h }, m: {} }
+services: { s: { of: [a, b], ${ASYNCHRONOUS} }, a: { on: n }, b: { on: m } }`)
+  expect(memberFaultsOf(plan, 0)).toEqual([figures({ age: HOUR }, 0.01)])
+})
+
+it('three asynchronous members lose the writes since a fault if both others fail meanwhile', () => {
+  const found = lossesOf(planOf(`count: 3, ${DOWN_HOUR_IN_1000}`, ASYNCHRONOUS), 0)
+  // One of three is behind for 0.003 of the time. Either other fails while the last is down, for 0.001 of the time.
+  expect(labelled(found, 'two more')[0].share).toEqual(about(0.003 * 2 * rate * 0.001 * 30 * MINUTE, 0.01))
+})
+
+it('a member without a primary serves stale reads until all keys are written again', () => {
+  const load = 'workload: { u: { to: s, arrivals: 2/s, reads: 50%, keys: { uniform: 7200 } } }'
+  // The fault takes 1 h, and 7,200 keys at one write a second take 2 h more.
+  expect(staleReadsOf(planOf(FAILING_PAIR, 'replication: { acks: 1, lag: 0s }', load), 0)[0]).toEqual(
+    figures({ share: 2 * rate * 3 * HOUR, longest: 3 * HOUR }, 0.01),
+  )
+})
+
+it('an erasure that no trial reaches costs a restore for each backup that is tried', () => {
+  const rest = 'horizon: 1d\nfaults: { f: { every: 1000h, for: 1s, erase: n } }'
+  const plan = planOf('', 'backup: { every: 1d, restore: 4h, fails: 50% }', rest)
+  // Two backups are tried on average. Ten fail in a row in less than one case of 1,000.
+  expect(restoresOf(plan, faultProcessesOf(plan), 0, 'downtime')).toEqual([
+    figures({ rate, share: rate * 2 * 4 * HOUR, longest: 10 * 4 * HOUR }, 0.01),
   ])
 })

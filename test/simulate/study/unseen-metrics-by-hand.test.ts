@@ -139,6 +139,36 @@ describe('the range of a metric', () => {
   })
 
   it.each([
+    // The interval up to 1.2 already allows for 0.2 of the 0.5 single events.
+    [
+      'a count gains single events once',
+      { ...sumOfShares, counts: 'events' },
+      { counted: true, high: 1.2 },
+      { exact: true, share: 0.5 },
+      1 + 0.5,
+    ],
+    // Four outages in 100 trials count as one, so they are as frequent as the unseen ones of length 9.
+    [
+      'a mean of four outages keeps a quarter of them',
+      { kind: 'mean', of: 'outage' },
+      { events: () => 0.04 },
+      { rate: 0.01, share: 0.09 },
+      (1 + 9) / 2,
+    ],
+    // Only the part above the ideal triples.
+    [
+      'a sum grows from its ideal',
+      { ...sumOfShares, ideal: () => 0.75 },
+      {},
+      { ...growing, share: 9 },
+      0.75 + 3 * 0.25,
+    ],
+  ])('%s', (_, form, seen, cause, high) => {
+    const unseen = { form, target: { scenario: { horizon: 1 } } }
+    expect(rangeWith(unseen, [causeWith(cause)], { ...seenAt(1), ...seen }).high).toEqual(about(high))
+  })
+
+  it.each([
     [9000, 7],
     [11000, 1],
   ])('a maximum of 1 with an outage of 7 once in %i years rises to %i', (years, high) => {

@@ -12,6 +12,7 @@ import { about, DOWN_HOUR_IN_1000, ONCE_IN_1000_HOURS, planOf, steadyPlanOf, tot
 const roundedUp = (value: number) => about(1.095 * value, 0.09)
 
 const holdUpsIn = ({ scenario }) => holdUpsOf(scenario, repairLoadsOf(scenario))
+const meanHoldUpIn = plan => holdUpsIn(plan)[0].masses.reduce((sum, mass, i) => sum + mass * WAITS.times[i], 0)
 const repairTimeIn = scenario => mean(scenario.nodes[0].failures[0].repair.repair)
 const DAY_CREW = 'crews: { ops: { hours: 06:00-18:00 } }'
 const WITHOUT_SPARES = `${DOWN_HOUR_IN_1000}, spares: { count: 0, restock: { constant: 10h } }`
@@ -36,8 +37,7 @@ describe('the mean hold-up of a repair', () => {
       ((1 - Math.exp(-0.5)) / 0.5) * 2 * 0.5 + 1,
     ],
   ])('%s', (_, nodes, crews, hours) => {
-    const [{ masses }] = holdUpsIn(steadyPlanOf(`${nodes}, crew: ops`, '', crews))
-    expect(masses.reduce((sum, mass, i) => sum + mass * WAITS.times[i], 0) / HOUR).toEqual(roundedUp(hours))
+    expect(meanHoldUpIn(steadyPlanOf(`${nodes}, crew: ops`, '', crews)) / HOUR).toEqual(roundedUp(hours))
   })
 })
 
@@ -93,4 +93,27 @@ describe('a node that always waits 10 h for a spare', () => {
       ) / totalOf(found, 'share')
     expect(cutOffShare).toEqual(roundedUp(10 / (10 + 10)))
   })
+})
+
+it('a manual failover waits for the hours of its crew', () => {
+  const plan = planOf(`count: 2, ${DOWN_HOUR_IN_1000}`, 'standby: { manual: 1m, crew: ops }', DAY_CREW)
+  const found = ofLongWaits(plan, kinds => kinds.of(0))
+  // The primary fails once in 1,000 h, and waits 12 h / 4 on average. Levels are √2 apart, which adds up to 41%.
+  expect(totalOf(found, 'share')).toEqual(about((1.205 * 3) / 1000, 0.17))
+})
+
+it('faults within one hold-up of 10 h are one occasion to see it', () => {
+  const plan = steadyPlanOf(WITHOUT_SPARES, '')
+  const found = ofWaitingFault(plan, plan.sources[0].id, 'f', 1 / HOUR)
+  expect(1 / totalOf(found, 'rate')).toEqual(roundedUp(10 * HOUR))
+})
+
+it.each([
+  // It may come just as the crew leaves.
+  ['at a given time is held up for all closed hours', 'at: 1d', DAY_CREW, 12],
+  // Two people share five jobs of 1 h.
+  ['with five victims is held up for the work on all', 'mtbf: 10y, hits: 100%', 'crews: { ops: { count: 2 } }', 5 / 2],
+])('a fault %s', (_, timing, crews, hours) => {
+  const plan = planOf('count: 5', '', `${crews}\nfaults: { f: { ${timing}, for: 1h, crash: n, crew: ops } }`)
+  expect(meanHoldUpIn(plan) / HOUR).toEqual(roundedUp(hours))
 })

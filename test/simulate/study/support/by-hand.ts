@@ -13,9 +13,11 @@ export const HOUR_IN_1000 = 'mtbf: 999h, for: { constant: 1h }'
 export const DOWN_HOUR_IN_1000 = 'mtbf: 999h, mttr: { constant: 1h }'
 export const ONCE_IN_1000_HOURS = 1 / (1000 * HOUR)
 
+export const wholePlanOf = (text: string) => compile(scenarioOf(`calendar: plain\n${text}`))
+
 /** The service s on the nodes n. Trials last a year of 365 days unless `rest` has a horizon. */
 export const planOf = (nodes: string, service: string, rest = '') =>
-  compile(scenarioOf(`calendar: plain\nnodes: { n: { ${nodes} } }\nservices: { s: { on: n, ${service} } }\n${rest}`))
+  wholePlanOf(`nodes: { n: { ${nodes} } }\nservices: { s: { on: n, ${service} } }\n${rest}`)
 
 /** The same from a steady start, where trials have each fault as often as the long run does. */
 export const steadyPlanOf = (nodes: string, service: string, rest = '') =>
