@@ -3,10 +3,11 @@ import type { ComponentSummary } from '../../tallies/index.js'
 import { componentUnavailability } from './unavailability.js'
 
 /**
- * The unavailability of several parts, with intervals that hold for all of them at once. A report names the worst part,
+ * The unavailability of several parts, with lower ends that hold for all of them at once. A report names the worst part,
  * and chance makes one of several equal parts the worst in every study. Parts of the same kind have the same true
  * value, which the observations of all of them bound. Each interval extends from there to the observed value of the
- * part. The error of the lower ends is divided among different kinds (Bonferroni).
+ * part. The error of the lower ends is divided among different kinds (Bonferroni). The upper ends hold only one at
+ * a time, because choosing the worst part favours estimates that are too high. No verdict uses these intervals.
  *
  * @param partsOf all parts in a trial
  * @param kinds equal numbers for similar parts

@@ -77,21 +77,26 @@ function binOf({ edges, atBudget }: MonthBins, amount: number, isOver: boolean):
   return isOver ? Math.max(bin, atBudget + 1) : Math.min(bin, atBudget)
 }
 
+/**
+ * Months by their downtime, scaled to a month of the usual length so that one edge is the error budget of all. For
+ * example, 31 min in 31 days count as 30 min in 30 days. Maintenance that is left out shortens the month.
+ */
 export function monthsByDowntime(plan: Plan, s: number, objective: number | null): MonthCounter<LedgerOrBatch> {
   const months = plan.months.map(boundary => countedUntil(plan.scenario.services[s], boundary))
   const scale = { ...timeScale(plan), whole: countedMonth(plan.scenario, s) }
   const bins = binsOf(objective, scale)
-  const places = plan.months.map(boundary => lowerBound(plan.windows, boundary))
+  const firstWindows = plan.months.map(boundary => lowerBound(plan.windows, boundary))
   const add = (counts: number[], { windows, excluded }: LedgerOrBatch): void => {
-    for (let m = 0; m + 1 < places.length; m++) {
+    for (let m = 0; m + 1 < firstWindows.length; m++) {
       let downtime = 0
-      for (let w = places[m]; w < places[m + 1]; w++) downtime += windows[w]
+      for (let w = firstWindows[m]; w < firstWindows[m + 1]; w++) downtime += windows[w]
       if (downtime === 0) {
         counts[0]++
         continue
       }
       let planned = 0
-      if (excluded !== undefined) for (let w = places[m]; w < places[m + 1]; w++) planned += excluded.windows[w]
+      if (excluded !== undefined)
+        for (let w = firstWindows[m]; w < firstWindows[m + 1]; w++) planned += excluded.windows[w]
       const length = Math.max(1, months[m + 1] - months[m] - planned)
       counts[binOf(bins, downtime * (scale.whole / length), objective !== null && downtime > objective * length)]++
     }
@@ -113,7 +118,7 @@ export function monthsByShare(plan: Plan, objective: number | null, errorShare?:
   return { ...bins, key: `months ${errorShare}`, size: bins.edges.length, add }
 }
 
-/** Adds up that share for each month of the calendar. */
+/** Adds up the share of failed requests or bad minutes for each month of the calendar. */
 export function shareOfEachMonth(plan: Plan, errorShare?: number): TrialCounter<WindowsOrBatch> {
   const monthsOf = sharesByPeriod(plan, 'months', errorShare)
   const add = (sums: number[], one: WindowsOrBatch): void => {

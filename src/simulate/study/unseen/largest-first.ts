@@ -6,7 +6,8 @@
  *
  * For example, a trial may have 2 outages of 1 h. A run of 1,000 trials may then have 2,000 of them, but what it shows
  * is trusted from ten on. Only the ranks that end below ten are rare, and the ranks double. So the run is taken to lack
- * 5 to 10 outages, or 5 h to 10 h, and not 2,000 h.
+ * 5 to 10 outages, or 5 h to 10 h, and not 2,000 h. Five are enough for a 95% interval: a run that expects five
+ * outages has none with the chance e⁻⁵ = 0.7%, and the upper end may be too low in 2.5% of the runs.
  */
 import type { Scenario } from '../../../scenario/index.js'
 import { enoughOutages, type MissedCause, missedOf, type OutageCause } from './missed.js'

@@ -2,9 +2,15 @@
  * The general rule for faults whose effect no formula knows: each counts as an outage that lasts as long as the fault,
  * a restart and a failover.
  *
- * Where one fault decides what happens, that holds until trials have seen ten of its kind. Where an outage may need
- * several faults, ten harmless ones prove little: any part of them may meet the others. Trials then lack at most about
- * ten outages of each kind of fault, so the bound falls with the length of the run.
+ * `asOutages` has the arithmetic, which is a union bound. Services are given by their indices, `s` or `places`. The
+ * rule has three uses:
+ *
+ * - `ofControlledNodes`: one fault decides what a controller does. All faults of a kind count until trials have seen ten.
+ * - `ofCombinations`: an outage may need several faults, so ten harmless ones prove little. But a run lacks at most 5 to
+ *   10 outages by chance (`largestFirst`). Each may take two faults, so 10 to 20 faults of each kind count in any run.
+ * - `ofTiedAbsences`: the same, where members fail together and stay away for longer than their faults.
+ *
+ * For example, 1,000 trials of a year may lack 10 to 20 faults of 1 h, which adds 36 to 72 s of downtime a year.
  *
  * The rule is a heuristic, because a fault could have consequences that outlast its recovery.
  * `unseen-bounds.long.test.ts` pins the figures that it gives.
@@ -51,6 +57,7 @@ export function withoutFormula(plan: Plan, places: readonly number[]): MissedCau
 export const ofSplitVotes = (plan: Plan, s: number): MissedCause[] =>
   plan.scenario.services[s].redundancy.kind === 'redis-sentinel' ? splitVotes(plan, s, recoveryOf(plan, [s])) : []
 
+/** Whether faults can take the service down together although formulas find enough members up. */
 const mayFailByCombination = (plan: Plan, s: number): boolean =>
   mayLackSuccessor(plan.scenario.services[s]) ||
   controllersOfKafka(plan.scenario, s).length > 0 ||
@@ -70,7 +77,10 @@ function controllersOfKafka(scenario: Scenario, s: number): number[] {
 const podSetsOf = ({ kubernetes, services }: Scenario, s: number): PodSet[] =>
   kubernetes?.sets.filter(({ slots }) => slots.some(n => services[s].members.includes(n))) ?? []
 
-/** The formulas put each pod on its first node. They know no control plane, no zone that binds it, and no container. */
+/**
+ * Whether a lost pod may stay away for a reason that formulas lack: the control plane is down, no allowed zone has room,
+ * its probe kills it, or a fault strikes the pod itself. Formulas know only the faults of the first node of each pod.
+ */
 const mayStayPending = ({ scenario, sources }: Plan, set: PodSet): boolean =>
   scenario.kubernetes!.controlPlane !== undefined ||
   constraintsOf(set).some(({ over }) => over !== 'node') ||
@@ -95,6 +105,7 @@ function recoveryOf(plan: Plan, places: readonly number[]): number {
   }, 0)
 }
 
+/** `count` faults of one kind. The other figures are those of one of them. */
 type EqualFaults = Pick<OutageCause, 'label' | 'trials' | 'longRun' | 'ended' | 'longest'> & { readonly count: number }
 
 const byKind = (plan: Plan, faults: readonly FaultProcess[]): (FaultProcess & EqualFaults)[] =>
@@ -159,31 +170,36 @@ export function ofCombinations(plan: Plan, places: readonly number[]): MissedCau
     ...controlPlane,
   ])
   const recovery = recoveryOf(plan, involvedServices)
-  const all = [
+  const outages = [
     ...faults.flatMap(kind =>
       asOutages(plan, kind, recovery + mean(crews?.[kind.source.crew ?? -1]?.response ?? constant(0))),
     ),
     ...operations.flatMap(kind => asOutages(plan, { ...kind, ended: kind.trials.rate * horizon }, recovery)),
   ]
   return [
-    ...whenTheyMeet(plan, involvedServices, faults, all),
-    ...ofLateCoincidences(plan, Math.max(0, ...all.map(({ longest }) => longest))),
+    ...whenTheyMeet(plan, involvedServices, faults, outages),
+    ...ofLateCoincidences(plan, Math.max(0, ...outages.map(({ longest }) => longest))),
   ]
 }
 
-/** What trials may lack of `all`, the outages that stand for these faults of `involvedServices`. */
+/**
+ * What trials may lack if these faults must meet for an outage. It has three parts: the pairs that a run lacks by chance,
+ * all that the horizon cuts off, and long waits for a crew or a spare.
+ *
+ * @param outages the faults and operations, each counted by `asOutages`
+ */
 function whenTheyMeet(
   plan: Plan,
   involvedServices: readonly number[],
   faults: readonly (FaultProcess & EqualFaults)[],
-  all: readonly MissedCause[],
+  outages: readonly MissedCause[],
 ): MissedCause[] {
   const { scenario } = plan
   // A script of certain faults has its combinations in every trial.
   const isScript = faults.every(isScripted) && !involvedServices.some(s => hasRandomRecovery(scenario, s))
   return [
-    ...(isScript ? [] : inPairs(scenario, all)),
-    ...all.filter(({ cutOff }) => cutOff),
+    ...(isScript ? [] : inPairs(scenario, outages)),
+    ...outages.filter(({ cutOff }) => cutOff),
     ...faults.flatMap(({ source, label, count, longRun }) =>
       ofWaitingFault(plan, source.id, label, count * longRun.rate),
     ),
@@ -191,8 +207,8 @@ function whenTheyMeet(
 }
 
 /** One outage may take two faults of a kind, so there are half as many occasions to see one as there are faults. */
-const inPairs = (scenario: Scenario, all: readonly MissedCause[]): MissedCause[] =>
-  all
+const inPairs = (scenario: Scenario, outages: readonly MissedCause[]): MissedCause[] =>
+  outages
     .filter(({ cutOff }) => !cutOff)
     .flatMap(cause => largestFirst([{ ...cause, occasions: cause.rate / 2, inTrials: 1 }], scenario))
 
@@ -211,12 +227,12 @@ function ofTiedAbsences(plan: Plan, s: number): MissedCause[] {
   const resync = Math.max(...involvedServices.map(n => resyncOf(scenario.services[n])))
   const recovery = recoveryOf(plan, involvedServices) + resync
   // Formulas have the overlaps of the faults themselves. If only failovers are added, each victim adds at most one.
-  const all = faults.flatMap(kind =>
+  const outages = faults.flatMap(kind =>
     tied.onlyFailovers
       ? asOutages(plan, withoutRepairs(kind), kind.source.nodes.length * recovery)
       : asOutages(plan, kind, recovery),
   )
-  return whenTheyMeet(plan, involvedServices, faults, all)
+  return whenTheyMeet(plan, involvedServices, faults, outages)
 }
 
 const withoutRepairs = (faults: EqualFaults): EqualFaults => ({
@@ -242,7 +258,7 @@ const isScripted = ({ source }: FaultProcess): boolean =>
   !isUncertain(source) &&
   source.repair.every(({ law: distribution }) => distribution.kind === 'constant')
 
-/** A weekly and a monthly window may first meet after the horizon. */
+/** A weekly and a monthly window may first meet after the horizon. Each meeting counts as the `longest` outage. */
 function ofLateCoincidences(plan: Plan, longest: number): MissedCause[] {
   return longRunKindsOf(plan).lateCoincidences.flatMap(({ label, rate }) => {
     const longRun = { rate, share: Math.min(1, rate * longest) }

@@ -2,8 +2,16 @@
  * What trials may lack of the downtime that queues, closed hours and empty stocks add. The general rule does not cover
  * it: a failure may be common, and its long wait rare.
  *
- * Given the hold-up w, repairs count as independent, so the formulas give the unavailability U(w) of each kind of
- * outage. Waits then add the sum of P(w) (U(w) − U(0)) over a series of levels w, to which each hold-up is rounded up.
+ * A load is a set of equal failures that wait for the same crew or stock. Its hold-up is the random time for which its
+ * repairs stand still, and `wait-times.ts` gives that distribution. Each hold-up is rounded up to one of a few levels w.
+ * By the law of total probability:
+ *
+ *     added share = Σ P(w) × (U(w) − U₀)
+ *
+ *     P(w)  the chance of level w (`chanceOfLevel`)
+ *     U(w)  the unavailability of a kind of outage by formula, with independent repairs that all wait w (`levelOf`)
+ *     U₀    the same with only the mean response and closed hours, which the other bounds already count
+ *
  * The outages within one hold-up are one occasion to see it, and `largestFirst` keeps those that trials may lack.
  *
  * For example, a node fails once in 100 days, and 1% of its repairs are held up for a day. That level adds about
@@ -34,6 +42,7 @@ interface Levels {
   /** Ascending. A hold-up counts as the next of them. */
   readonly waits: readonly number[]
   readonly loads: readonly LoadTail[]
+  /** The load of each fault, by its id. */
   readonly ofCause: ReadonlyMap<string, LoadTail>
 }
 
@@ -55,6 +64,7 @@ function failoverLoadsOf(plan: Plan): RepairLoad[] {
     const life = exponential(Math.min(FOREVER, 1 / rate))
     return [{ ...job, crew, ids: [`failover of ${id}`], life, work: [crews[crew].response ?? none, time] }]
   })
+  // This load never fails and has no work, so its hold-up is only the wait that the other loads cause.
   const waits = [...new Set(ofServices.map(({ crew }) => crew!))].map(crew => ({
     ...{ ...job, crew, ids: [failoverId(crew)] },
     ...{ life: exponential(FOREVER), work: [none], mostJobs: 0 },
@@ -70,6 +80,7 @@ const FIRST_LEVEL_TAIL = 0.7
 
 const knownLevels = remembered<Levels>()
 
+/** Levels are points of the logarithmic grid `WAITS`, evenly spaced and at least a factor of √2 apart. */
 const levelsOf = (plan: Plan): Levels =>
   knownLevels(plan, '', () => {
     const { scenario } = plan
@@ -77,11 +88,14 @@ const levelsOf = (plan: Plan): Levels =>
     // For each point, the probability of a longer wait.
     const tails = holdUps.map(({ masses }) => [...tailsOf(masses).slice(1), 0])
     const waitingTails = tails.filter(tail => tail[0] > NEGLIGIBLE)
-    const low = Math.min(...waitingTails.map(tail => tail.findIndex(chance => chance < FIRST_LEVEL_TAIL * tail[0])))
-    const high = Math.max(...waitingTails.map(tail => tail.findIndex(chance => chance <= NEGLIGIBLE)))
-    const step = Math.max(PER_OCTAVE / 2, Math.ceil((high - low) / mostLevels(scenario.nodes.length)))
+    const firstPoint = Math.min(
+      ...waitingTails.map(tail => tail.findIndex(chance => chance < FIRST_LEVEL_TAIL * tail[0])),
+    )
+    const lastPoint = Math.max(...waitingTails.map(tail => tail.findIndex(chance => chance <= NEGLIGIBLE)))
+    const step = Math.max(PER_OCTAVE / 2, Math.ceil((lastPoint - firstPoint) / mostLevels(scenario.nodes.length)))
+    // Counting down makes the longest hold-up a level. Point 0 has the time zero.
     const points: number[] = []
-    for (let at = high; at >= 1 && (at >= low || points.length === 0); at -= step) points.unshift(at)
+    for (let at = lastPoint; at >= 1 && (at >= firstPoint || points.length === 0); at -= step) points.unshift(at)
     const loads = holdUps.map((one, i) => ({ ...one, beyond: [0, ...points].map(at => tails[i][at]) }))
     const ofCause = new Map(loads.flatMap(one => one.load.ids.map(id => [id, one] as const)))
     return { waits: points.map(at => WAITS.times[at]), loads, ofCause }
@@ -124,7 +138,10 @@ function loadsOfParts(plan: Plan, kinds: OutageKinds): Level['loadsOfPart'] {
 
 export const hasQueues = ({ scenario }: Plan): boolean => scenario.crews !== undefined || scenario.spares !== undefined
 
-/** The probability of a level where any of these loads may be the one that holds up. */
+/**
+ * P(w), as the chance to exceed the level before less the chance to exceed this one. Of several loads the highest chance
+ * counts, as if their hold-ups came together.
+ */
 function chanceOfLevel(loads: readonly LoadTail[], level: number): number {
   const beyond = (at: number): number => loads.reduce((most, load) => Math.max(most, load.beyond[at]), 0)
   return Math.max(0, beyond(level) - beyond(level + 1))
@@ -132,7 +149,10 @@ function chanceOfLevel(loads: readonly LoadTail[], level: number): number {
 
 const persistenceOf = (loads: readonly LoadTail[]): number => Math.max(...loads.map(({ persistence }) => persistence))
 
-/** A trial that starts with empty queues lacks the hold-ups that would have begun before it. */
+/**
+ * A trial that starts with empty queues lacks the hold-ups that would have begun before it. If one takes the time B to
+ * build up, those that reach a trial of length T begin within T + B, and the trial has the share T / (T + B) of them.
+ */
 function shareInTrials(plan: Plan, loads: readonly LoadTail[], wait: number): number {
   const { start, horizon } = plan.scenario
   if (start === 'steady' || isMission(plan)) return 1
@@ -142,7 +162,7 @@ function shareInTrials(plan: Plan, loads: readonly LoadTail[], wait: number): nu
 
 const labelOf = (label: string): string => `a long wait after ${label}`
 
-/** What long waits add to some kinds of outages. */
+/** The sum at the top of this file for the chosen kinds of outages, and the waits of their manual failovers. */
 export function ofLongWaits(plan: Plan, choose: (kinds: OutageKinds) => readonly OutageKind[]): MissedCause[] {
   if (!hasQueues(plan)) return []
   const byKey = (kinds: OutageKinds) => new Map(choose(kinds).map(kind => [kind.key, kind]))
@@ -152,25 +172,30 @@ export function ofLongWaits(plan: Plan, choose: (kinds: OutageKinds) => readonly
     const { kinds, loadsOfPart } = levelOf(plan, wait)
     const waitingKinds = choose(kinds).flatMap(kind => {
       const loads = kind.parts.flatMap(part => [...(loadsOfPart.get(part) ?? [])])
+      // `withHoldUp` may lengthen a repair by more than the hold-up. Such an outage is cut to its real length, and its
+      // rate is raised so that it keeps its share of the time.
       const longest = Math.min(kind.longest, wait + (withoutWaitsByKey.get(kind.key)?.longest ?? kind.longest))
       const rate = Math.max(kind.rate, kind.unavailability / longest)
       return loads.length === 0 ? [] : [{ kind: { ...kind, longest, rate }, loads }]
     })
-    const outages = sum(waitingKinds.map(({ kind }) => kind.rate))
+    const rateOfAllKinds = sum(waitingKinds.map(({ kind }) => kind.rate))
     return waitingKinds.map(({ kind, loads }): Occurrences => {
       const { label, key, longest, failing } = kind
       const chance = chanceOfLevel(loads, level)
       const kindWithoutWaits = withoutWaitsByKey.get(key)
-      // New parts fail less often than those in operation, or with early failures more often.
+      // New parts fail less often than those in operation, or with early failures more often. Trials have this
+      // factor times the long run: a factor above 1 goes into `weight`, and one below 1 into `inTrials`.
       const newPartFactor = kindWithoutWaits?.rate ? (inTrialsByKey.get(key)?.rate ?? 0) / kindWithoutWaits.rate : 1
       const weight = chance * Math.max(1, newPartFactor)
-      const occasions = weight * kind.rate * Math.min(1, 1 / (outages * wait * persistenceOf(loads)))
+      const outagesPerHoldUp = rateOfAllKinds * wait * persistenceOf(loads)
+      const occasions = weight * kind.rate * Math.min(1, 1 / outagesPerHoldUp)
       return {
         ...{ label: labelOf(label), events: 1, longest, exact: false, assumed: 0, occasions },
         parts: inTrialsByKey.get(key)?.parts ?? [],
         waits: true,
         ...(failing !== undefined && { failing }),
         share: weight * (kind.unavailability - (kindWithoutWaits?.unavailability ?? 0)),
+        // A wait may lengthen outages and add none. Each occasion still counts as one.
         rate: Math.max(occasions, weight * (kind.rate - (kindWithoutWaits?.rate ?? 0))),
         inTrials: Math.min(1, newPartFactor) * shareInTrials(plan, loads, wait),
       }
@@ -182,7 +207,7 @@ export function ofLongWaits(plan: Plan, choose: (kinds: OutageKinds) => readonly
   return [...largestFirst(all, plan.scenario), ...failovers]
 }
 
-/** The same for a cause that lasts as long as one fault of rate λ. A hold-up of w then takes λ w of the time. */
+/** What long waits add to a cause that lasts as long as one fault of rate λ. Here U(w) − U₀ is at most λ w. */
 export function ofWaitingFault(plan: Plan, id: string, label: string, rate: number): MissedCause[] {
   const load = levelsOf(plan).ofCause.get(id)
   return load === undefined ? [] : ofLoad(plan, load, rate).map(cause => ({ ...cause, label: labelOf(label) }))
@@ -190,7 +215,7 @@ export function ofWaitingFault(plan: Plan, id: string, label: string, rate: numb
 
 const knownParts = remembered<ReadonlyMap<number, ReadonlySet<LoadTail>>>()
 
-/** The same for a kind of part of `longRunKindsOf`. */
+/** `ofWaitingFault` for each load of a kind of part of `longRunKindsOf`. */
 export function ofWaitingPart(plan: Plan, part: number, label: string, rate: number): MissedCause[] {
   const loads = knownParts(plan, '', () => loadsOfParts(plan, longRunKindsOf(plan))).get(part) ?? []
   return [...loads].flatMap(({ load }) => ofWaitingFault(plan, load.ids[0], label, rate))
@@ -202,6 +227,7 @@ const ofLoad = (plan: Plan, load: LoadTail, rate: number): readonly MissedCause[
   knownLoads(plan, `${load.load.ids[0]} ${rate}`, () => {
     const all = levelsOf(plan).waits.map((wait, level): Occurrences => {
       const chance = chanceOfLevel([load], level)
+      // The faults within one hold-up are one occasion.
       const occasions = chance * Math.min(rate, 1 / (wait * load.persistence))
       return {
         ...{ label: '', events: 1, longest: wait, exact: false, parts: [], assumed: 0, occasions },

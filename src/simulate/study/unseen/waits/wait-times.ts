@@ -77,7 +77,10 @@ function lateResponseOf({ work: [response], life }: RepairLoad): Masses {
   if (usual === 0 || usual === Infinity) return WAITS.zero
   return WAITS.of(time => {
     const late = survival(response, usual + time)
-    return late && late + (late * time + usual * equilibriumSurvival(response, usual + time)) / mean(life)
+    if (late === 0) return 0
+    // For the excess X over the mean, E[X; X > t] = t × P(X > t) + E[max(0, X − t)].
+    const timeInLateResponses = late * time + usual * equilibriumSurvival(response, usual + time)
+    return late + timeInLateResponses / mean(life)
   })
 }
 
@@ -97,6 +100,7 @@ export const leastWaitOf = ({ crews = [] }: Scenario, load: RepairLoad): number 
   return hours !== undefined && ignoresCalendar(load) ? meanWait(hours) : 0
 }
 
+/** A failure waits longer than t if it comes in a closed period, and more than t before its end. */
 function waitForOpening(hours: Hours | undefined, load: RepairLoad): Masses {
   if (hours === undefined) return WAITS.zero
   if (!ignoresCalendar(load)) return exactly(longestClosed(hours))
@@ -187,7 +191,8 @@ function queueOf(
     ...blocking.map((share, i) => [share, residuals[i]] as const),
   ])
   let further = WAITS.zero
-  // The binary digits of a geometric number are independent. A residual is at least half a job on average.
+  // With the utilisation ρ, the binary digits of the geometric number are independent, and the digit worth `count` has
+  // the odds ρ^count. A residual is at least half a job on average, so twice the other open jobs is enough.
   let [jobs, odds] = [WAITS.oneOf(shares.map((share, i) => [share, residuals[i]])), utilisation]
   for (let count = 1; count < 2 * (mostOpenJobs - 1) && odds > 1e-20; count *= 2) {
     further = plus(
@@ -227,10 +232,13 @@ function waitForSpare(
   )
   const rate = usual + count * Math.max(0, ...early)
   return WAITS.of(time => {
+    // Of the earlier orders, rate × `late` are on average still open after `time`. `own` is that chance for its own.
     const late = delivery * equilibriumSurvival(restock, time)
     const own = survival(restock, time)
     if (own === 0 && late === 0) return 0
+    // Later orders have been delivered for the time ∫ P(restock ≤ u) du = time − delivery + late.
     const overtaking = (usual * (1 - 1 / parts) * Math.max(0, time - delivery + late)) / 2
+    // The regularised gamma function is the tail of a Poisson count.
     const atLeast = (orders: number): number => (orders <= 0 ? 1 : late === 0 ? 0 : gammaP(orders, rate * late))
     return sum(
       poisson(Math.min(overtaking, 2 * parts)).map(
