@@ -3,9 +3,9 @@
  * process: with the mean life m and the mean repair r, the long run has the rate 1 / (m + r) and the share r / (m + r).
  * Trials that start with new parts can have other figures, which `chanceOf` computes.
  */
-import { constant, exponential } from '../../../base/distributions/index.js'
+import { constant, type Distribution, exponential } from '../../../base/distributions/index.js'
 import { failuresBy, meanRepair } from '../../../base/distributions/renewal/index.js'
-import { isUncertain, thinned } from '../../../scenario/index.js'
+import { isUncertain, responsesOf, type Scenario, thinned } from '../../../scenario/index.js'
 import {
   chanceOf,
   lateLife,
@@ -20,6 +20,18 @@ import type { FaultProcess } from './fault-process.js'
 import { remembered } from './missed.js'
 
 export const never: ShareAndRate = { rate: 0, share: 0 }
+
+/**
+ * The steps of a repair, with the response of its crew: of a crew on call, the slower one. The bound on long waits counts
+ * only the time by which a response exceeds its mean, so the response itself must be among these steps.
+ */
+export function repairWithResponse({ crews }: Scenario, { repair, crew }: FaultProcess['source']): Distribution[] {
+  return repair.map(({ law: distribution, waits }) => {
+    if (waits !== 'crew') return distribution
+    const { onCall, response = distribution } = crews![crew!]
+    return onCall === undefined ? response : responsesOf(onCall).slower
+  })
+}
 
 const timings = remembered<FaultProcess[]>()
 
@@ -37,7 +49,7 @@ export function faultProcessesOf(plan: Plan): FaultProcess[] {
     const known = new Map<string, Pick<FaultProcess, 'trials' | 'longRun' | 'ended'>>()
     const withRates = sources.flatMap((source): FaultProcess[] => {
       const { lifetime, times, recurs, effect, node, domain, id } = source
-      const repair = source.repair.map(({ law: distribution }) => distribution)
+      const repair = repairWithResponse(scenario, source)
       const length = (lifetime === null && durations.get(id)) || repair[0]
       const life =
         lifetime ?? (recurs ? lifeBeyondTrials({ times, recurs }, length, horizon) : lateLife(times, length, horizon))
@@ -79,12 +91,13 @@ export const scheduledFaultsOf = (plan: Plan): FaultProcess[] =>
   atGivenTimes(plan).filter(({ source }) => !isUncertain(source))
 
 /** n times in a trial, each with the probability p, count as the rate n p / horizon. */
-function atGivenTimes({ sources, scenario: { horizon } }: Plan): FaultProcess[] {
+function atGivenTimes({ sources, scenario }: Plan): FaultProcess[] {
+  const { horizon } = scenario
   return sources.flatMap((source): FaultProcess[] => {
     const ended = (source.probability ?? 1) * source.times.filter(time => time < horizon).length
     if (ended === 0) return []
     const life = (isUncertain(source) ? exponential : constant)(horizon / ended)
-    const cycle = { life, repair: source.repair.map(({ law: distribution }) => distribution) }
+    const cycle = { life, repair: repairWithResponse(scenario, source) }
     const trials = { rate: ended / horizon, share: Math.min(1, (ended * meanRepair(cycle)) / horizon) }
     return [{ source, cycle, trials, longRun: trials, ended, kind: `scheduled ${source.id}` }]
   })

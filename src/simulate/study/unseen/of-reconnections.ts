@@ -25,8 +25,10 @@ interface Restarts {
 function restartsOf(plan: Plan, s: number): Restarts[] {
   const service = plan.scenario.services[s]
   if (reconnectIntervalOf(service) === 0) return []
-  // A supervisor may start a process again long before the fault's own repair.
-  const hasKnownLengths = controllersOf(plan.scenario).length === 0
+  // A supervisor may start a process again long before the fault's own repair, and a crew on call may respond
+  // sooner than the fault's cycle says.
+  const hasKnownLengths =
+    controllersOf(plan.scenario).length === 0 && !plan.scenario.crews?.some(({ onCall }) => onCall !== undefined)
   const stops = memberFaultsOf(plan, s).filter(({ nature }) => nature === 'stop' || nature === 'erase')
   return stops.map(fault => {
     const chance = chanceToKeepRole(service, (hasKnownLengths && fault.cycle?.repair) || [], failoverBound(plan, s))

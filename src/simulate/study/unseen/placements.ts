@@ -13,6 +13,7 @@ import { sum, sweep } from '../../../base/numerics/index.js'
 import { natureOf } from '../../../scenario/index.js'
 import { IndependentMembers } from '../../../solve/model/outage-kinds/index.js'
 import type { Plan } from '../../cluster/index.js'
+import { repairWithResponse } from './fault-timings.js'
 import { type MissedCause, missedOf, outageKindsOf } from './missed.js'
 
 /** The share of placements in which a shard is down without some nodes. */
@@ -94,16 +95,17 @@ function ofSchedule(
   })
 }
 
-function scheduledLosses({ sources, scenario: { horizon, restarts = [], services } }: Plan): ScheduledLoss[] {
+function scheduledLosses({ sources, scenario }: Plan): ScheduledLoss[] {
+  const { horizon, restarts = [], services } = scenario
   const losses = new Map<string, ScheduledLoss>()
   const add = (key: string, nodes: () => readonly number[], count: number, time: number): void => {
     if (!losses.has(key)) losses.set(key, { nodes: nodes(), count: 0, time: 0 })
     losses.get(key)!.count += count
     losses.get(key)!.time += time
   }
-  const due = sources.flatMap(({ times, repair, effect, link }, f) => {
+  const due = sources.flatMap(({ times, effect, link }, f) => {
     if (!['stop', 'pause'].includes(natureOf(effect.kind)) && link?.loss !== 1) return []
-    const length = sum(repair.map(({ law: distribution }) => mean(distribution)))
+    const length = sum(repairWithResponse(scenario, sources[f]).map(mean))
     return times.flatMap(at => (at < horizon ? [{ of: f, from: at, to: Math.min(horizon, at + length) }] : []))
   })
   for (const { active, length } of sweep(due))

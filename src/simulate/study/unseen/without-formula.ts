@@ -15,7 +15,7 @@
  * The rule is a heuristic, because a fault could have consequences that outlast its recovery.
  * `unseen-bounds.long.test.ts` pins the figures that it gives.
  */
-import { constant, mean, quantile } from '../../../base/distributions/index.js'
+import { mean, quantile } from '../../../base/distributions/index.js'
 import { longRepair } from '../../../base/distributions/renewal/index.js'
 import { groupBy } from '../../../base/numerics/index.js'
 import { breaches } from '../../../scenario/assumptions/index.js'
@@ -152,7 +152,7 @@ function ofControlledNodes(plan: Plan, places: readonly number[]): MissedCause[]
 export function ofCombinations(plan: Plan, places: readonly number[]): MissedCause[] {
   if (places.length === 0) return []
   const { scenario } = plan
-  const { services, kubernetes, crews, horizon } = scenario
+  const { services, kubernetes, horizon } = scenario
   const involvedServices = places.flatMap(s => [
     ...(services[s].of === undefined ? [s] : neededBy(scenario, s)),
     ...controllersOfKafka(scenario, s),
@@ -171,9 +171,7 @@ export function ofCombinations(plan: Plan, places: readonly number[]): MissedCau
   ])
   const recovery = recoveryOf(plan, involvedServices)
   const outages = [
-    ...faults.flatMap(kind =>
-      asOutages(plan, kind, recovery + mean(crews?.[kind.source.crew ?? -1]?.response ?? constant(0))),
-    ),
+    ...faults.flatMap(kind => asOutages(plan, kind, recovery)),
     ...operations.flatMap(kind => asOutages(plan, { ...kind, ended: kind.trials.rate * horizon }, recovery)),
   ]
   return [
