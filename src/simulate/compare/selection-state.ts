@@ -3,7 +3,7 @@
  *
  * `ranking.ts` has the tests. This file chooses among how many intervals they divide the risk of error (Bonferroni):
  * all pairs of variants for a ranking or a curve, one for each variant against a baseline or `--target`, and for a
- * target on a difference, the differences to which it applies.
+ * target on a difference, the differences to which it may apply.
  */
 import { decide, type ExpectationResult, INFINITE_LATENCY, type Verdict } from '../../results/index.js'
 import type { Measure } from '../../scenario/index.js'
@@ -116,15 +116,19 @@ function withLimits(by: Measure, sides: readonly ComparedSide[], test: PairwiseT
 
 /** The verdicts of the targets on differences, and the variants whose further trials could still decide one. */
 function judged(
-  { checks, runs, rules }: ComparisonDesign,
+  { checks, runs, rules, earlier, reference }: ComparisonDesign,
   referenceOf: (v: number) => ComparedSide,
 ): Pick<SelectionState, 'expectations' | 'unjudged' | 'limits'> {
   const all = checks.flatMap(({ expectation, named }) => {
     const chosen = named.length > 0 ? [named[0]] : [...runs.keys()].filter(v => referenceOf(v) !== runs[v])
+    // If the trials choose the reference, it could have been any variant, so all those differences count.
+    const isAgainstLeader = named.length < 2 && earlier === null && reference === null
+    const possiblePairs = named.length === 0 ? pairsAmong(runs.length) : Math.max(1, runs.length - 1)
+    const intervals = isAgainstLeader ? possiblePairs : chosen.length
     return chosen.map(v => {
       const sides = [runs[v], named.length > 1 ? runs[named[1]] : referenceOf(v)]
       const [a, b] = sides.map(side => side.evidence(expectation))
-      const found = pairwiseTest(a, b, chosen.length, rules, expectation.level)
+      const found = pairwiseTest(a, b, intervals, rules, expectation.level)
       // Whatever failed in the baseline made it slower than it seems, so only the upper end holds.
       const isPartial = found !== null && b instanceof LatencyEvidence && !b.complete
       const known = isPartial ? { ...found, estimate: { ...found.estimate, low: -INFINITE_LATENCY } } : found
