@@ -35,6 +35,12 @@ describe('a missing health check', () => {
     expect(await notesOf(text, 'run')).toEqual(named)
   })
 
+  it('is named although a dependency is down for a while', async () => {
+    // The dead member fails a quarter of the requests for 8 s, and the dependency all of them for 1.2 s.
+    const faults = dies.replace('{ dies', '{ out: { at: 0s, for: 1200ms, errors: { service: db, share: 100% } }, dies')
+    expect(await notesOf(shop(', depends-on: db }, db: {', '', faults), 'run')).toEqual(named)
+  })
+
   it('is named behind a call', async () => {
     const front = shop(' }, front: { on: edge, calls: [{ to: shop, timeout: 50ms }]', '', dies)
     const text = front.replace('nodes: {', 'nodes: { edge: {},').replace('users: { to: shop', 'users: { to: front')
@@ -57,6 +63,12 @@ describe('keys without a cache', () => {
     expect(await notesOf(shop('', keys), BALANCERS)).toEqual([expect.stringMatching(/^R531 shop has no `cache`/)])
     expect(await notesOf(shop('', keys, variants), 'compare')).toHaveLength(1)
     expect(await notesOf(shop('', keys), 'run')).toEqual([expect.stringMatching(/^R531 the `keys` of users/)])
+  })
+
+  it('are named for a second workload, whose connections are hashed in their place', async () => {
+    const second = `${keys} }, pool: { to: shop, arrivals: 1/s, connections: { count: 2 }${keys}`
+    const notes = await notesOf(shop(', balancer: hash', second), 'run')
+    expect(notes).toContainEqual(expect.stringMatching(/^R531 the `keys` of pool/))
   })
 
   it('are not named beside a cache', async () => {

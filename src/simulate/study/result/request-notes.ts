@@ -18,7 +18,6 @@ import {
   keepsKeys,
   type Measure,
   type Scenario,
-  type Service,
   silencesMember,
 } from '../../../scenario/index.js'
 import { type Plan, seesClosedPorts } from '../../cluster/index.js'
@@ -75,7 +74,8 @@ export function uncheckedServices(
  * The first is what a balancer wastes if it spreads attempts evenly: the mean downtime of a member, divided by the
  * measured time. If one member is enough, or if the service has a protocol, the downtime of the service is subtracted
  * first, because a health check saves nothing then. For example, of two members each is down 3% of the time, and both
- * together 1%. If either is enough, the share is 2%.
+ * together 1%. If either is enough, the share is 2%. Downtime by a fault that strikes no member, as that of a
+ * dependency, is independent of theirs. So it is not subtracted, but removes its share of the wasted attempts.
  *
  * The second is the share of attempts that failed, since a policy may avoid a dead member by itself.
  *
@@ -101,11 +101,15 @@ function shareSentToDead(
   const measuredTime = total(trials, one => one.measured)
   const meanMemberDowntime = total(trials, one => total(members, n => one.nodes[n].downtime)) / members.length
   const needsOne = isProtocol(redundancy) || redundancy.needs === 1
-  const serviceDowntime = needsOne ? total(trials, one => aroundTheClock(one.services[s]).downtime) : 0
+  const sparesMembers = (cause: number): boolean => plan.sources[cause]?.nodes.every(n => !members.includes(n)) ?? false
+  const otherDowntime = total(trials, one =>
+    total(one.services[s].causes, ({ cause, downtime }) => (sparesMembers(cause) ? downtime : 0)),
+  )
+  const ownDowntime = needsOne ? total(trials, one => aroundTheClock(one.services[s]).downtime) - otherDowntime : 0
   const memberTallies = talliesOf(trials, s).flatMap(tally => tally.members)
   const attemptsSent = total(memberTallies, one => one.sent)
   return Math.min(
-    (meanMemberDowntime - serviceDowntime) / measuredTime,
+    ((meanMemberDowntime - ownDowntime) / measuredTime) * (1 - otherDowntime / measuredTime),
     attemptsSent === 0 ? failedShare : total(memberTallies, one => one.failed) / attemptsSent,
   )
 }
@@ -132,11 +136,13 @@ export function requestNotes(study: StudyTrials, scenario: Scenario): Note[] {
   const notes = unchecked === undefined ? [] : [uncheckedNote(scenario, unchecked, '')]
   // Another variant of the file may use the keys.
   if ((scenario.variants ?? scenario.variant) !== undefined) return notes
-  const keyed = workloads.find(({ keys }) => keys !== undefined)
-  // If the workload has `connections`, the balancer that it reaches first hashes the clients, and not the keys.
-  const isHashed = (service: Service, s: number): boolean =>
-    hashesKeys(service) && (s !== keyed?.service || keyed.connections === undefined)
-  if (keyed === undefined || services.some((service, s) => isHashed(service, s) || keepsKeys(service))) return notes
+  // If a workload has `connections`, the balancer that it reaches first hashes the clients, and not the keys.
+  const areKeysUsed = ({ service: first, connections }: Scenario['workloads'][number]): boolean =>
+    services.some(
+      (service, s) => keepsKeys(service) || (hashesKeys(service) && (s !== first || connections === undefined)),
+    )
+  const keyed = workloads.find(workload => workload.keys !== undefined && !areKeysUsed(workload))
+  if (keyed === undefined) return notes
   const message = `the \`keys\` of ${keyed.id} have no effect: no service has a \`cache\`, and no balancer hashes them`
   return [...notes, { code: 'R531', severity: 'warning', message }]
 }
