@@ -160,6 +160,8 @@ function tuned(design: TunedScenario, components: readonly Component[], time: Fa
   const lengths = components.flatMap(({ cycle, meanWait = 0 }) =>
     cycle ? [cycle.meanRepair - meanWait - untilPageOf(design, family)] : [],
   )
+  const fault = part.kind === 'fault' ? design.scenario.faults[part.index] : undefined
+  const isRolledBack = fault?.effect.kind === 'errors' && isRelease(design.scenario, fault.id)
   const { families } = design.tuning
   const before = Object.hasOwn(families, family) ? families[family] : { up: 1, down: 1 }
   const factor = time === 'up' ? 2 : 0.5
@@ -167,7 +169,7 @@ function tuned(design: TunedScenario, components: readonly Component[], time: Fa
   return {
     kind: time,
     what: `${withoutColon(family)} ${time === 'up' ? 'half as often' : 'repaired in half the time'}`,
-    instruction: time === 'up' ? failingLess(failure) : repairingFaster(failure, lengths),
+    instruction: time === 'up' ? failingLess(failure) : repairingFaster(failure, lengths, isRolledBack),
     names: namesIn(failure),
     design: { ...design, tuning: { ...design.tuning, families: { ...families, [family]: after } } },
   }

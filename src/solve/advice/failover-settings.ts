@@ -6,7 +6,7 @@ import { formatRounded, MINUTE, printDuration, SECOND } from '../../base/units/i
 import type { ScenarioEdit } from '../../results/index.js'
 import { type Draft, type Monitor, ownersOf, type Scenario, type Service, standbyOf } from '../../scenario/index.js'
 import { neededBy } from '../model/outage-kinds/index.js'
-import { halved } from './instructions.js'
+import { cuttingFailover, halved } from './instructions.js'
 import type { Setting } from './settings.js'
 
 /** A setting is lowered if its step has this share of a failover. */
@@ -44,7 +44,7 @@ export function fasterFailover(service: Service): Setting[] {
   return [
     {
       ...{ kind: 'failover', what: `${id}: a shorter failover`, names: [id] },
-      instruction: `Cut the failover of ${id} (${keys.join(', ')})`,
+      instruction: cuttingFailover(id, keys),
       together: { name: id, plurals: ['services'], instruction: parts => `Halve the failover time of ${parts}` },
       edits: draft => lowered.flatMap(({ owner, value }) => lowering(draft, service, owner, value)),
     },

@@ -64,7 +64,7 @@ export function failureSettings(failure: Failure, isRelease: boolean, boot: numb
     ...named,
     kind: isRelease ? 'rollback' : of === 'fault' ? 'delay' : 'down',
     what: `${what} repaired in half the time`,
-    instruction: isRelease ? `Roll ${family} back ${halved(lengths[0])}` : repairingFaster(failure, lengths),
+    instruction: repairingFaster(failure, lengths, isRelease),
     together: {
       ...part,
       instruction: (parts, withFigures) =>

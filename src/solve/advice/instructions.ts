@@ -33,7 +33,10 @@ export function partsText(names: readonly string[], plural: string): string {
 /** The names that `partsText` prints. */
 export const namedAmong = (names: readonly string[]): string[] => names.slice(0, MOST_NAMED)
 
-export const halved = (length: number): string => `in ${formatRounded(length / 2)} instead of ${formatRounded(length)}`
+const shortened = (length: number, factor: number): string =>
+  `${formatRounded(length * factor)} instead of ${formatRounded(length)}`
+
+export const halved = (length: number): string => `in ${shortened(length, 0.5)}`
 
 /** A fault of the file, or a family of failures of nodes or domains, such as `zone: power`. */
 export interface FailureName {
@@ -55,9 +58,10 @@ export function namesIn(failure: FailureName): string[] {
 }
 
 /** @param lengths the mean repair of each part, without its waits */
-export function repairingFaster(failure: FailureName, lengths: readonly number[]): string {
+export function repairingFaster(failure: FailureName, lengths: readonly number[], isRelease: boolean): string {
   const means = new Set(lengths.filter(Number.isFinite).map(Math.round))
   const when = means.size === 1 ? halved([...means][0]) : 'in half the time'
+  if (isRelease) return `Roll ${failure.family} back ${when}`
   if (failure.of === 'fault') return `Recover from ${failure.family} ${when}`
   const [owner, name] = partsOf(failure)
   if (failure.of === 'domain') return `Restore ${domainText(owner, name)} ${when}`
@@ -87,6 +91,10 @@ export function withFailovers(
   return `${instruction}, which brings ${rounded(count)} ${rounded(count) === 1 ? 'failover' : 'failovers'} a year`
 }
 
+/** @param figures the new settings, such as `promotion 30s`, or the new lengths */
+export const cuttingFailover = (service: string, figures: readonly string[]): string =>
+  `Cut the failover of ${service} (${figures.join(', ')})`
+
+/** This change scales the whole failover in the model, so it has lengths and no settings. */
 export const failingOverFaster = (service: string, length: number, factor: number, manual = 0): string =>
-  `Cut the failover of ${service} from ${formatRounded(length)} to ${formatRounded(length * factor)}` +
-  (manual === 0 ? '' : `, and a manual one from ${formatRounded(manual)} to ${formatRounded(manual / 2)}`)
+  cuttingFailover(service, [shortened(length, factor), ...(manual === 0 ? [] : [`manual ${shortened(manual, 0.5)}`])])

@@ -27,8 +27,14 @@ it.each([
 })
 
 it('a manual failover is named only where there is one', () => {
-  expect(failingOverFaster('db', 20e6, 0.5)).toBe('Cut the failover of db from 20s to 10s')
-  expect(failingOverFaster('db', 20e6, 0.5, 600e6)).toMatch(/, and a manual one from 10m to 5m$/)
+  expect(failingOverFaster('db', 20e6, 0.5)).toBe('Cut the failover of db (10s instead of 20s)')
+  expect(failingOverFaster('db', 20e6, 0.5, 600e6)).toMatch(/, manual 5m instead of 10m\)$/)
+})
+
+it('a service without a target is told to roll a release back, like one that misses its target', () => {
+  const release = 'faults: { release: { mtbf: 7d, for: 1h, errors: { service: s, share: 50% } } }'
+  const [{ changes }] = servicesOf(load(fileOf(`services: { s: {} }\n${release}`)))
+  expect(changes.map(({ instruction }) => instruction)).toContain('Roll release back in 30m instead of 1h')
 })
 
 it.each([false, true])('Patroni with synchronous_mode: %s is told to wait only if it does not', waits => {
