@@ -30,6 +30,7 @@ export const paxosLock: Protocol<PaxosLockConfig, PaxosLockState, PaxosLockMessa
   status,
   // Heartbeats in quiet time repeat what all members know and change nothing.
   advance() {},
+  skips: 'elections',
   describe,
 }
 

@@ -1,5 +1,7 @@
 /** Members without a quorum hold elections until the next repair, and none succeeds. Most of those are skipped. */
 import { MOST_WAITING_REPLIES } from '../../../algorithms/protocols/index.js'
+import { nodesOf } from '../fleet/placement.js'
+import { isCut } from '../network/cuts.js'
 import { statusesOf } from '../services/protocol-service.js'
 import { inQuorum, withoutRecovering } from '../services/service-quorum.js'
 import { hasBit, viewOf } from '../services/views.js'
@@ -60,6 +62,7 @@ export function skipElections(world: World, g: GroupIndex, group: LeapGroup, str
   if (now < from) return Math.max(soon, Math.min(from, boundary))
   const isBusy = hasOpenRequests(world, group.index) || processes.some(({ unsynced }) => unsynced.length > 0)
   if (isBusy || isDisturbed(world, group) || needsLongerBacklog(world, group)) return soon
+  if (awaitsSuspicion(world, group, stranded)) return soon
   // A member that wakes to very many requests for votes drops the answers to the newest, and must be asked again.
   if (hasBacklogUpTo(world, group, MOST_WAITING_REPLIES, m => hasBit(stranded, m)))
     return Math.max(soon, Math.min(now + step, boundary))
@@ -67,4 +70,13 @@ export function skipElections(world: World, g: GroupIndex, group: LeapGroup, str
   if (steps > 0) standStill(world, g, stranded, steps * step)
   state.stranded = 0
   return Math.max(soon, Math.min(later, boundary))
+}
+
+/** Whether the failure detector of a stranded member still trusts a peer that it cannot hear. */
+function awaitsSuspicion(world: World, group: LeapGroup, stranded: number): boolean {
+  const nodes = nodesOf(world, group.index)
+  const hears = (m: number, other: number): boolean => hasBit(stranded, other) && !isCut(world, nodes[other], nodes[m])
+  return processesOf(world, group).some(
+    ({ peers }, m) => hasBit(stranded, m) && peers?.some(({ handle }, other) => handle >= 0 && !hears(m, other)),
+  )
 }

@@ -1,16 +1,18 @@
 import { nodesOf } from '../fleet/placement.js'
+import { monitorOf } from '../processes/peers.js'
 import type { TimerState } from '../processes/state.js'
 import { isElectable } from '../services/protocol-service.js'
 import { configOf, protocolOf } from '../services/protocols.js'
 import { hasBit, viewOf } from '../services/views.js'
 import { hasOpenRequests } from '../traffic/log-clients.js'
-import { MESSAGE, REFUSAL, TIMER } from '../world/events.js'
+import { MESSAGE, PEER_CHECK, REFUSAL, TIMER } from '../world/events.js'
 import type { GroupIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
 import { nextBoundary } from './boundary.js'
 import { usualFinalBeats } from './final-beats.js'
 import type { LeapGroup } from './group.js'
 import { moveLastArrivals } from './move.js'
+import { moveBelief } from './move-belief.js'
 import { needsLongerBacklog, runsPaused } from './pauses.js'
 import { processesOf } from './processes.js'
 import { isDisturbed } from './steady-members.js'
@@ -71,8 +73,8 @@ function endOfWaits(world: World, group: LeapGroup, settles: number): number {
 }
 
 /**
- * Moves the messages of the members in the mask by the same time, and their timers except those that they wait for. No
- * other live member may have a link to them.
+ * Moves the messages of the members in the mask by the same time, their failure detectors for each other, and their
+ * timers except those that they wait for. No other live member may have a link to them.
  */
 export function standStill(world: World, g: GroupIndex, mask: number, by: number): void {
   const group = world.plan.groups[g]
@@ -83,13 +85,15 @@ export function standStill(world: World, g: GroupIndex, mask: number, by: number
   const nodes = nodesOf(world, group.index)
   const shifts = nodes.map((_, m) => (hasBit(mask, m) ? by : 0))
   const processes = processesOf(world, group)
+  const monitor = monitorOf(world, group.index)
   world.sim.shiftTargets(first, first + nodes.length - 1, (kind, target, a) => {
     const m = target - first
     if (kind === TIMER) return isWait(world, processes[m].timers[a], settles) ? 0 : shifts[m]
+    if (kind === PEER_CHECK) return hasBit(mask, a) ? shifts[m] : 0
     return kind === MESSAGE ? shifts[a] : kind === REFUSAL ? shifts[m] : 0
   })
   for (const [m, node] of nodes.entries()) {
-    const { state, timers } = processes[m]
+    const { state, timers, peers } = processes[m]
     if (state === null || !hasBit(mask, m)) continue
     const local = by * (1 + world.state.nodes[node].drift)
     if (group.settles !== undefined) protocolOf(service).advance(configOf(service), state, '', local / group.period)
@@ -99,6 +103,10 @@ export function standStill(world: World, g: GroupIndex, mask: number, by: number
       timer.armedAt += by
       if (timer.due >= 0) timer.due += by
     }
+    if (peers === null || monitor === null) continue
+    for (const [other, { handle, detector }] of peers.entries())
+      if (handle >= 0 && hasBit(mask, other))
+        moveBelief(world, group, monitor, detector, other, node, by, Math.floor(by / group.period))
   }
   moveLastArrivals(world, group, { by: shifts })
   world.hooks.skipped?.(world, group, world.now + by)

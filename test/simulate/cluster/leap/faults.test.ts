@@ -106,3 +106,21 @@ it('other code than the built-in protocols gets every message that waits for it'
   )
   expect(other).toBeGreaterThan(10 * builtIn)
 })
+
+describe.each(['timeout: 500ms', 'timeout: 30s', 'phi: {}'])('a Paxos lock without a quorum, with %s', detector => {
+  it.each([
+    'crash: [db-1, db-2, db-3]',
+    'crash: [db-3, db-4, db-5]',
+    'partition: [[db-1, db-2], [db-3, db-4], [db-5]]',
+  ])('skips its proposals, and suspects the same members as without skipping: %s', fault => {
+    const protocol = `{ paxos: { detector: { ${detector} } } }`
+    const scenario = scenarioOf({ protocol, count: 5, faults: [`at: 5s, for: 9m, ${fault}`] })
+    const [leap, full] = (['leap', 'full'] as const).map(fidelity => {
+      const world = startWorld(compileWithMessages({ ...scenario, fidelity }), 'faults', 1)
+      world.run(world.plan.from + 4 * MINUTE)
+      return { events: world.sim.dispatched, suspected: world.state.processes.map(({ state }) => state?.suspected) }
+    })
+    expect(leap.suspected).toEqual(full.suspected)
+    expect(leap.events).toBeLessThan(full.events / 3)
+  })
+})

@@ -43,7 +43,7 @@ const cuts = ['cut link', 'other cut link', 'one-way cut']
 
 /** The faults under which members may go on changing their roles, or trying to. Nothing need be skipped then. */
 const busy: { readonly [protocol: string]: readonly string[] } = {
-  paxos: ['paused majority', 'cut link', 'one-way cut'],
+  paxos: ['cut link', 'one-way cut'],
   raft: ['one-way cut'],
   'multi-paxos': cuts,
   'multi-paxos with leases': cuts,
