@@ -6,7 +6,7 @@
  * `samplingError` gives it as a half-width, which is added to the interval of each difference.
  */
 import { sum } from '../../base/numerics/index.js'
-import { FIRST_LOOK, nextLook } from '../../base/statistics/decisions/index.js'
+import { nextLook } from '../../base/statistics/decisions/index.js'
 import {
   type CompareResult,
   countsFailed,
@@ -17,13 +17,13 @@ import {
   type TrialRow,
 } from '../../results/index.js'
 import { type Measure, needsCounting } from '../../scenario/index.js'
-import { BatchRunner, eventsOfPiece, measured, needsSecondPass, rowsOf } from '../study/index.js'
+import { BatchRunner, measured, needsSecondPass, rowsOf } from '../study/index.js'
 import type { TrialSummary } from '../tallies/index.js'
 import type { ComparisonDesign } from './design.js'
-import { trialsToSee } from './evidence.js'
 import { roughnessOf } from './failed-requests.js'
 import { failuresOf, latencyOf } from './measures.js'
 import { LEVEL, levelOfOne } from './ranking.js'
+import { affordableTrials, isBeyondReach, MOST_TRIALS } from './reach.js'
 import type { Execution } from './request.js'
 import { measureImbalance } from './request-figures.js'
 import { type ComparisonEnd, resultOf } from './result.js'
@@ -39,17 +39,6 @@ export interface CompareExecution extends Execution {
   readonly onRows?: (variant: number, rows: readonly TrialRow[]) => void
   /** Whether the result stores the events of each variant's worst outage. */
   readonly timelines?: boolean
-}
-
-/** By default the trials of a variant end after this much work, which takes some seconds. */
-const EVENTS_OF_VARIANT = 25_000_000
-/** Quantiles, requests and baselines keep the observations of all trials in memory. */
-const MOST_TRIALS = 1_000_000
-
-/** The default maximum of trials for a variant. It rests on events, so that it is the same on every machine. */
-export function affordableTrials({ rules }: ComparisonDesign, eventsPerTrial: number): number {
-  const trials = Number((EVENTS_OF_VARIANT / (eventsPerTrial + eventsOfPiece)).toPrecision(1))
-  return Math.min(MOST_TRIALS, Math.max(FIRST_LOOK, rules.enough, trials))
 }
 
 /** The variants that need trials from the start. */
@@ -181,10 +170,8 @@ class ComparisonRunner {
       await this.sideRuns.addEarly()
       const deciding = withDecidingMetric(design)
       const selection = selectionStateOf(deciding)
-      const { unjudged, unseen, leader } = selection
-      // With a smallest difference, the outages that must be seen do not depend on the trials.
-      isHopeless =
-        maxTrials === null && design.rules.matters !== null && unseen !== null && trialsToSee(unseen) > affordable
+      const { unjudged, leader } = selection
+      isHopeless = maxTrials === null && isBeyondReach(deciding, selection, affordable)
       const isOver = unjudged.length === 0 && (isHopeless || restsOnSideRuns(deciding, selection.wanted))
       const asked = isOver ? [] : [...selection.wanted, ...unjudged]
       const unfinished = await this.#unfinished(deciding, asked, affordable)

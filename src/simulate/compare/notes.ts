@@ -27,12 +27,12 @@ import { largestUnseen, trialsToSee } from './evidence.js'
 import { boundsOf, isInfinite, LatencyEvidence } from './failed-requests.js'
 import { failuresBeside, failuresOf, textOf } from './measures.js'
 import { LEVEL, pairwiseTest } from './ranking.js'
+import { MOST_TRIALS } from './reach.js'
 import { restsOnSideRuns, type SelectionState } from './selection-state.js'
 import type { Tally } from './tally.js'
 import { type ComparedSide, isMeasured, type VariantRun } from './variant-run.js'
 
-/** More trials than this would take months. */
-const BEYOND_REACH = 1e9
+const OTHER_METRIC = '--by compares another metric'
 
 const note = (code: string, message: string): Note => ({ code, severity: 'note', message })
 const warning = (code: string, message: string): Note => ({ code, severity: 'warning', message })
@@ -141,13 +141,16 @@ function* onTrials(
       'R415',
       `"${unseen.label}" could decide, and the horizon cuts it off; use a longer horizon, or \`start: steady\` if it repeats`,
     )
-  } else if (unseen !== null && trialsToSee(unseen) > BEYOND_REACH) {
-    yield warning('R432', `"${unseen.label}" could decide, and is too rare for any practical number of trials`)
+  } else if (unseen !== null && trialsToSee(unseen) > MOST_TRIALS) {
+    yield warning(
+      'R432',
+      `"${unseen.label}" could decide, and is too rare for any practical number of trials; ${OTHER_METRIC}`,
+    )
   } else if (unseen !== null) {
     const need = `ten of them need ${trialsToSee(unseen)} trials`
     yield warning(
       'R432',
-      `${unseen.atMost === true ? 'the fault' : 'outages by'} "${unseen.label}" could decide, and ${need}; use a longer horizon or more trials; ${more} sets their number`,
+      `${unseen.atMost === true ? 'the fault' : 'outages by'} "${unseen.label}" could decide, and ${need}; use a longer horizon or more trials; ${more} sets their number, and ${OTHER_METRIC}`,
     )
   } else if (blind.length > 0) {
     yield warning(

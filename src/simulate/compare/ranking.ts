@@ -61,6 +61,8 @@ export interface PairwiseTest {
   readonly unseen: DoubtEffect | null
   /** Whether further trials would not change what is reported. */
   readonly settled: boolean
+  /** Whether it would be settled as a tie, were it not for `unseen`. */
+  readonly isTie?: boolean
   /** Present if it is settled only because any difference is too small beside the error budget. */
   readonly isBelowBudget?: true
 }
@@ -132,7 +134,14 @@ export function pairwiseTest(
       ? difference.trials >= rules.enough
       : isTooSmallToMatter || samplingHalfWidth < difference.resolution
   const finding = !excludesZero ? 'none' : rules.sign * difference.value > 0 ? 'worse' : 'better'
-  const test = { difference, estimate, finding, unseen, settled: unseen === null && (excludesZero || isTie) } as const
+  const test = {
+    difference,
+    estimate,
+    finding,
+    unseen,
+    isTie,
+    settled: unseen === null && (excludesZero || isTie),
+  } as const
   const isBelowBudget = !test.settled && unseen === null && !difference.equal && isNegligible(test, rules)
   return isBelowBudget ? { ...test, settled: true, isBelowBudget } : test
 }
