@@ -79,7 +79,8 @@ const EXAMPLES = `Examples:
   $ nines solve shop.yaml            solve it by formula, and list improvements
   $ nines compare shop.yaml --vary nodes.db.count=3,5
                                      which variant is better, and by how much
-  $ nines check raft-three-or-five   search for faults that break its protocol
+  $ nines check raft-three-or-five --time 10s
+                                     search for faults that break its protocol
   $ nines trace shop.yaml --trial 17 --outage worst
                                      the timeline of one outage
   $ nines studio shop.yaml           edit, run and watch it in a browser
