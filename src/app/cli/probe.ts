@@ -17,7 +17,7 @@ const LONG_FIRST = 2
 /**
  * Estimates the seconds that a study will take on this machine. Some of its trials, or parts of them, run on one worker
  * and are timed. The measurement grows up to half a million events, until it takes long enough. Null when no events are
- * expected.
+ * expected. Importance sampling and a sample of requests after the trials are left out, as the forecast's notes say.
  */
 export async function secondsFor(
   scenario: Scenario,
@@ -33,6 +33,7 @@ export async function secondsFor(
     const trials = whole ? Math.min(forecast.trials, affordable, PROBE_TRIALS) : STRETCHES
     const began = now()
     let simulated = began
+    const stop = { requested: false }
     const result = await experiments.runStudy(
       whole ? { ...scenario, precision: 0 } : stretchOf(scenario, events / forecast.eventsPerTrial / STRETCHES),
       {
@@ -40,8 +41,10 @@ export async function secondsFor(
         trials,
         precision: undefined,
         workers: 1,
-        onProgress: () => {
+        stop,
+        onProgress: ({ done }) => {
           simulated = now()
+          stop.requested = done === trials
         },
       },
     )

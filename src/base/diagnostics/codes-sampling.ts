@@ -6,4 +6,9 @@ export const samplingPages: readonly CodePage[] = [
     'sampled traffic would be much faster',
     'The forecast has more than a billion events, and every request is simulated. With `--traffic sampled`, or `traffic: sampled` in the file, requests are simulated around faults and in a sample of the other time. The confidence intervals include the error of the sample. Figures about single members are not available then.',
   ),
+  notePage(
+    'R465',
+    'the forecast leaves out the sample of requests',
+    'The trials run without requests, and a sample of requests is simulated after them. Its size depends on how many of them fail, so it is not known in advance. It usually takes seconds to minutes. The time and the events in the forecast are those of the trials alone.',
+  ),
 ]

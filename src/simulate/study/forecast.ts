@@ -80,9 +80,16 @@ export function forecast(written: Scenario, options: ForecastOptions): Forecast 
       ...(busy.isSlow(trials, eventsPerTrial) ? busy.notes() : []),
       ...(leftOut.byItself ? leftOutNote(leftOut) : []),
       ...samplingNotes(scenario, eventsPerTrial * trials),
+      ...(plan.exposed.length > 0 ? [WITHOUT_SAMPLE] : []),
       ...sideRunNotes(plan, trials),
     ],
   }
+}
+
+const WITHOUT_SAMPLE: Note = {
+  code: 'R465',
+  severity: 'note',
+  message: 'the forecast leaves out the sample of requests, which follows the trials and may take much longer',
 }
 
 /** So many events take some minutes. */

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
 import { secondsFor } from '../../../src/app/cli/probe.js'
-import type { Scenario } from '../../../src/scenario/index.js'
+import { loadScenario, type Scenario } from '../../../src/scenario/index.js'
+import * as study from '../../../src/simulate/study/index.js'
 import { webShop } from '../../results/report/fixtures.js'
 
 type Forecast = Parameters<typeof secondsFor>[1]
@@ -60,4 +61,22 @@ it('the time of a study is known from few events where each takes long', async (
   )
   expect(seconds).toBeCloseTo(1600, 6)
   expect(simulated).toBeLessThan(4000)
+})
+
+it.each([
+  ['R465', 'traffic: sampled\nworkload: { users: { to: shop, arrivals: 5/s } }'],
+  ['R510', 'expect: [availability(shop) >= 99.9999999%]'],
+])('the work that %s announces is not done for a forecast', async (code, rest) => {
+  const system = 'nodes: { web: { count: 3, mtbf: 1y, mttr: 1h } }\nservices: { shop: { on: web } }'
+  const scenario = loadScenario(`version: 1\nname: shop\nhorizon: 1y\n${system}\n${rest}`, 'x.yaml').scenario!
+  const options = { workers: 1, file: 'x.yaml', trialsOnly: true }
+  const forecast = study.forecast(scenario, options)
+  expect(forecast.notes.map(note => note.code)).toContain(code)
+  const runStudy: Experiments['runStudy'] = async (...args) => {
+    const result = await study.runStudy(...args)
+    expect(result.sampled).toBeUndefined()
+    expect(result.notes.map(note => note.code)).not.toContain('R503')
+    return result
+  }
+  expect(await secondsFor(scenario, forecast, options, { ...study, runStudy }, () => 0)).toBe(0)
 })

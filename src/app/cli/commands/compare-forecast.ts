@@ -6,19 +6,26 @@ import { affordableTrials, type ComparisonDesign, unsolved } from '../../../simu
 import type { Environment } from '../environment.js'
 import { secondsFor } from '../probe.js'
 
+/** The work that a measured time leaves out, by the code of the note that announces it. */
+const LEFT_OUT: Readonly<Record<string, string>> = {
+  R465: 'sampled traffic: the time leaves out the sample of requests, which may take much longer\n',
+  R510: 'rare outages: importance sampling may add some seconds for each variant\n',
+}
+
 /** Measures a scenario on this machine: the events of a trial, and a function for the time of so many trials. */
 export async function paceOf(
   scenario: Scenario,
   workers: number,
   environment: Environment,
-): Promise<{ readonly events: number; readonly hasSideRuns: boolean; timeOf(trials: number): string }> {
+): Promise<{ readonly events: number; readonly leftOut: string; timeOf(trials: number): string }> {
   const experiments = await environment.experiments()
   const options = { workers, file: '', precision: 0, trials: 1000 }
   const forecast = await experiments.forecast(scenario, options)
   const each = ((await secondsFor(scenario, forecast, options, experiments, environment.now)) ?? 0) / options.trials
   const timeOf = (trials: number): string =>
     `about ${formatDuration(SECOND * Math.ceil(Number((each * trials).toPrecision(2))) || SECOND)}`
-  return { events: forecast.eventsPerTrial, hasSideRuns: forecast.notes.some(({ code }) => code === 'R510'), timeOf }
+  const leftOut = forecast.notes.map(({ code }) => LEFT_OUT[code] ?? '').join('')
+  return { events: forecast.eventsPerTrial, leftOut, timeOf }
 }
 
 /** The text of `--dry-run`. The first simulated variant stands for all. */
@@ -27,10 +34,9 @@ export async function forecastOf(design: ComparisonDesign, workers: number, envi
   const open = unsolved(design)
   const head = `${counted(runs.length, 'variant')}: ${runs.length - open.length} by formula, ${open.length} to simulate\n`
   if (open.length === 0) return head
-  const { events, hasSideRuns, timeOf } = await paceOf(runs[open[0]].simulated, workers, environment)
+  const { events, leftOut, timeOf } = await paceOf(runs[open[0]].simulated, workers, environment)
   const line = (each: number): string => `${counted(each, 'trial')} each, ${timeOf(each * open.length)}\n`
-  const more = hasSideRuns ? 'rare outages: importance sampling may add some seconds for each variant\n' : ''
-  if (trials !== null) return head + line(trials) + more
+  if (trials !== null) return head + line(trials) + leftOut
   const most = input.request.maxTrials ?? affordableTrials(design, events)
-  return `${head}if they differ clearly: ${line(Math.min(most, FIRST_LOOK))}if all stay close: ${line(most)}${more}`
+  return `${head}if they differ clearly: ${line(Math.min(most, FIRST_LOOK))}if all stay close: ${line(most)}${leftOut}`
 }

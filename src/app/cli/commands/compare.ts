@@ -74,9 +74,9 @@ export async function compareLoaded(
     const exit = usageError(environment, error.message, error.help)
     if (error.variants === null) throw exit
     const { trials = files[0].scenario.trials } = options
-    const { timeOf } = await paceOf(files[0].scenario, workersOf(environment, options.workers), environment)
+    const { timeOf, leftOut } = await paceOf(files[0].scenario, workersOf(environment, options.workers), environment)
     environment.stderr.write(
-      `  = note: ${counted(trials, 'trial')} of each would take ${timeOf(trials * error.variants)}\n`,
+      `  = note: ${counted(trials, 'trial')} of each would take ${timeOf(trials * error.variants)}${leftOut === '' ? '' : ' or more'}\n`,
     )
     throw exit
   }
