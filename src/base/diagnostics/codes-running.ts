@@ -99,7 +99,7 @@ export const runningPages: readonly CodePage[] = [
   warningPage(
     'R412',
     'requests were sampled less precisely than requested',
-    'The limit `requests` was reached before the share of failed requests in a state, or after a change, had the requested precision. The interval shows the precision that was reached. If a simulation was cut short, its last part was extrapolated, and the interval does not cover the error of that. Raise `traffic: { sampled: { requests: … } }`, or request a lower precision with `precision` or `floor`.',
+    'The limit `requests`, or the fixed limit of simulations for one kind of change, was reached before the share of failed requests in a state, or after a change, had the requested precision. The interval shows the precision that was reached. If a simulation was cut short, its last part was extrapolated, and the interval does not cover the error of that. Raise `traffic: { sampled: { requests: … } }`, or request a lower precision with `precision` or `floor`.',
     sampled('{ sampled: { requests: 10000, floor: 0.001% } }'),
     sampled('sampled'),
   ),

@@ -14,7 +14,7 @@ import {
 } from '../../../src/simulate/study/sampled/index.js'
 import { walk } from '../../../src/simulate/study/sampled/paths.js'
 import { staged } from '../../../src/simulate/study/sampled/staged.js'
-import { canonicalPath, kindsOfMembers } from '../../../src/simulate/study/sampled/symmetry.js'
+import { canonicalPath } from '../../../src/simulate/study/sampled/symmetry.js'
 import { costly } from '../../support/costly.js'
 import { mmck } from '../support/queues.js'
 
@@ -148,19 +148,16 @@ describe('sampled traffic', () => {
     expect(Math.abs(share - loss)).toBeLessThan(3 * 1.96 * Math.sqrt(variance) + 0.002)
   })
 
-  it('takes members that lots are drawn among for one another, and no others', () => {
-    expect(kindsOfMembers(compressed, 0)).toEqual([0, 0, 0])
-    const [shop] = compressed.services
-    const inTurn = { ...shop, balancer: { ...shop.balancer!, config: { policy: 'round-robin' as const } } }
-    expect(kindsOfMembers({ ...compressed, services: [inTurn] }, 0)).toEqual([0, 1, 2])
+  it('sorts the histories of equal members, and no others', () => {
+    const equal = { kinds: [0, 0, 0] }
     const path = ['up up up |', 'up down up |', 'down down up |']
-    expect(canonicalPath(path, [0, 0, 0])).toEqual(['up up up |', 'down up up |', 'down down up |'])
+    expect(canonicalPath(path, equal)).toEqual(['up up up |', 'down up up |', 'down down up |'])
     // Who came back is another matter than who went.
     const back = ['down up up |', 'down down up |', 'up down up |']
     const same = ['up up down |', 'up down down |', 'up down up |']
-    expect(canonicalPath(back, [0, 0, 0])).toEqual(canonicalPath(same, [0, 0, 0]))
-    expect(canonicalPath(back, [0, 0, 0])).not.toEqual(canonicalPath([...path.slice(1), path[1]], [0, 0, 0]))
-    expect(canonicalPath(path, [0, 1, 2])).toEqual(path)
+    expect(canonicalPath(back, equal)).toEqual(canonicalPath(same, equal))
+    expect(canonicalPath(back, equal)).not.toEqual(canonicalPath([...path.slice(1), path[1]], equal))
+    expect(canonicalPath(path, { kinds: [0, 1, 2] })).toEqual(path)
   })
 })
 

@@ -2,7 +2,7 @@ import { SeedTree, type Stream } from '../../../base/random/index.js'
 import { bandKey, type LoadProfile, type Plan } from '../../cluster/index.js'
 import type { Occurrence } from './paths.js'
 import { countedWorkloads } from './slas/sampled-counts.js'
-import { canonicalPath } from './symmetry.js'
+import { canonicalPath, type MemberSymmetry } from './symmetry.js'
 
 /** Changes that differ only in their times: they have the same configurations and begin under the same load. */
 export interface TransientClass {
@@ -38,11 +38,11 @@ export class Classes {
     this.#seeds = new SeedTree(seed)
   }
 
-  add(service: number, kinds: readonly number[], load: LoadProfile, occurrence: Occurrence): void {
+  add(service: number, symmetry: MemberSymmetry, load: LoadProfile, occurrence: Occurrence): void {
     const written = occurrence.configurations.join('>')
     let configurations = this.#known.get(`${service}:${written}`)
     if (configurations === undefined) {
-      configurations = canonicalPath(occurrence.configurations, kinds)
+      configurations = canonicalPath(occurrence.configurations, symmetry)
       this.#known.set(`${service}:${written}`, configurations)
     }
     const band = bandKey(load.at(occurrence.start).rates)

@@ -2,7 +2,7 @@ import { bandKey, LoadProfile, type Rates, type StateTiming, timingOf } from '..
 import type { Exposure, TrialSummary } from '../../tallies/index.js'
 import type { SettledMeasure, SettledTask } from './settled.js'
 import type { BaseScenario } from './staged.js'
-import { canonicalPath, kindsOfMembers } from './symmetry.js'
+import { canonicalPath, type MemberSymmetry, symmetryOfMembers } from './symmetry.js'
 
 /** A configuration with less than this share of the time is rare, and an error in its figures counts as little. */
 const RARE = 0.01
@@ -13,7 +13,7 @@ const FEW_REQUESTS = 25_000
 export class ServiceTraffic {
   readonly service: number
   readonly load: LoadProfile
-  readonly kinds: readonly number[]
+  readonly symmetry: MemberSymmetry
   readonly timing: StateTiming
   readonly measures = new Map<string, SettledMeasure>()
   /** All loads by key. */
@@ -28,7 +28,7 @@ export class ServiceTraffic {
     this.service = service
     this.#isByShare = scenario.traffic?.byShare === true
     this.load = new LoadProfile(scenario, service)
-    this.kinds = kindsOfMembers(scenario, service)
+    this.symmetry = symmetryOfMembers(scenario, service)
     this.timing = timingOf(scenario, service)
     this.load.walk(0, scenario.horizon, rates => this.bands.set(bandKey(rates), rates))
   }
@@ -37,7 +37,7 @@ export class ServiceTraffic {
   canonical(configuration: string): string {
     let found = this.#canonical.get(configuration)
     if (found === undefined) {
-      found = canonicalPath([configuration], this.kinds)[0]
+      found = canonicalPath([configuration], this.symmetry)[0]
       this.#canonical.set(configuration, found)
     }
     return found
@@ -78,9 +78,17 @@ export class ServiceTraffic {
       for (const exposure of exposures) if (exposure.service === this.service) this.#want(exposure, horizon, wanted)
     const tasks = [...wanted].flatMap(([configuration, bands]) =>
       [...bands].map((band): SettledTask => {
-        const isRare = this.#isByShare && this.#times.get(configuration)! < RARE * horizon * trials.length
+        const timeShare = this.#times.get(configuration)! / (horizon * trials.length)
+        const isRare = this.#isByShare && timeShare < RARE
         const rates = this.bands.get(band) ?? []
-        return { kind: 'settled', service: this.service, configuration, rates, ...(isRare && { most: FEW_REQUESTS }) }
+        return {
+          kind: 'settled',
+          service: this.service,
+          configuration,
+          rates,
+          timeShare,
+          ...(isRare && { most: FEW_REQUESTS }),
+        }
       }),
     )
     // There are no requests if all rates are zero.

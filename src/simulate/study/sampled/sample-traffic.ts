@@ -1,6 +1,6 @@
 import { sum } from '../../../base/numerics/index.js'
 import type { TrialSummary } from '../../tallies/index.js'
-import { allocate, type PrecisionTarget, pilots, SampledClass } from './allocation.js'
+import { allocate, meetsTarget, type PrecisionTarget, pilots, SampledClass } from './allocation.js'
 import { Classes } from './classes.js'
 import { ServiceTraffic } from './measures-of-traffic.js'
 import { walk } from './paths.js'
@@ -49,11 +49,23 @@ export async function sampleTraffic(
     const found = new Classes(plan, seed)
     const settled = trials.map(trial => services.map(service => timesOf(trial, service, scenario.horizon, found)))
     const classes = found.sorted().map(of => new SampledClass(of, services.find(one => one.service === of.service)!))
-    await extend(new Map(classes.map(c => [c, pilots(c.of)])), work, done)
+    const byService = (): { own: SampledClass[]; targets: PrecisionTarget[] }[] =>
+      services.map((service, place) => {
+        const own = classes.filter(c => c.traffic === service)
+        return { own, targets: targetsOf(base, service, own, settled, place) }
+      })
+    const wantedBy = (rule: typeof allocate): Map<SampledClass, number> =>
+      new Map(byService().flatMap(({ own, targets }) => [...rule(own, targets)]))
+    await extend(new Map(classes.map(c => [c, 1])), work, done)
+    await extend(wantedBy(pilots), work, done)
     if (round < mostRounds && markUnsettled(classes)) continue
-    const fine = await refine(base, { services, classes, settled }, (wanted: ReadonlyMap<SampledClass, number>) =>
-      extend(wanted, work, done),
-    )
+    for (let step = 0; step < mostRounds; step++) {
+      const wanted = wantedBy(allocate)
+      const spent = sum(classes.map(c => c.cost * c.outcomes.length))
+      if (wanted.size === 0 || spent > budget * sampling(scenario).requests) break
+      await extend(wanted, work, done)
+    }
+    const fine = byService().every(({ own, targets }) => targets.every(target => meetsTarget(own, target)))
     await extend(simulationsForMonths(base, classes), work, done)
     const measured = services.flatMap(({ measures }) => [...measures.values()].map(measure => measure.simulated))
     const simulated = sum([...measured, ...[...done.values()].map(outcome => outcome.simulated)])
@@ -70,28 +82,6 @@ function markUnsettled(classes: readonly SampledClass[]): boolean {
   return classes.some(({ traffic }, i) => traffic.trusted < before[i])
 }
 
-/**
- * Adds simulations where they help the most, until changes have the requested precision. Returns whether they reach it.
- */
-async function refine(
-  base: BaseScenario,
-  { services, classes, settled }: Pick<TrafficSample, 'services' | 'classes' | 'settled'>,
-  more: (wanted: ReadonlyMap<SampledClass, number>) => Promise<void>,
-): Promise<boolean> {
-  for (let round = 0; round < mostRounds; round++) {
-    const wanted = new Map<SampledClass, number>()
-    for (const [place, service] of services.entries()) {
-      const own = classes.filter(c => c.traffic === service)
-      for (const [c, n] of allocate(own, targetsOf(base, service, own, settled, place))) wanted.set(c, n)
-    }
-    if (wanted.size === 0) return true
-    const spent = sum(classes.map(c => c.cost * c.outcomes.length))
-    if (spent > budget * sampling(base.scenario).requests) return false
-    await more(wanted)
-  }
-  return false
-}
-
 function timesOf(
   trial: TrialSummary,
   service: ServiceTraffic,
@@ -101,7 +91,7 @@ function timesOf(
   const exposure = trial.exposures?.find(one => one.service === service.service)
   const times = new Map<SettledMeasure, number>()
   if (exposure === undefined) return times
-  const { load, kinds, timing } = service
+  const { load, symmetry, timing } = service
   const { occurrences, settled } = walk(trial.trial, exposure, {
     load,
     horizon,
@@ -109,7 +99,7 @@ function timesOf(
     settles: (configuration, band) => service.settles(configuration, band),
     alwaysSettles: configuration => service.alwaysSettles(configuration),
   })
-  for (const occurrence of occurrences) classes.add(service.service, kinds, load, occurrence)
+  for (const occurrence of occurrences) classes.add(service.service, symmetry, load, occurrence)
   for (const { configuration, band, time } of settled) {
     const measure = service.measureOf(configuration, band)
     if (measure !== undefined) times.set(measure, (times.get(measure) ?? 0) + time)
@@ -155,6 +145,6 @@ function targetsOf(
     let requests = 0
     service.load.walk(0, scenario.horizon, (rates, from, to) => (requests += (rates[part] * (to - from)) / 1e6))
     const halfWidth = Math.max(precision * failed, floor * requests * settled.length) / 2
-    return { part, variance: (halfWidth / 1.96) * (halfWidth / 1.96) }
+    return { part, failed, variance: (halfWidth / 1.96) * (halfWidth / 1.96) }
   })
 }

@@ -112,7 +112,7 @@ function transientResult(c: SampledClass, label: Labels): SampledTransient {
 }
 
 /** `2 of web down, db down`: the parts that are not in their normal state. Interchangeable members are counted. */
-function labelOf({ services, nodes }: Scenario, { service: s, kinds }: ServiceTraffic): Labels {
+function labelOf({ services, nodes }: Scenario, { service: s, symmetry: { kinds } }: ServiceTraffic): Labels {
   const { members, dependsOn } = services[s]
   const needed = dependsOn.filter(d => d.kind === 'hard').map(d => services[d.service].id)
   const alone = kinds.map(kind => kinds.filter(other => other === kind).length === 1)

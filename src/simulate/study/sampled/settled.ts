@@ -21,6 +21,8 @@ export interface SettledTask {
   readonly service: number
   readonly configuration: string
   readonly rates: Rates
+  /** The configuration's share of the time of all trials; by default 1. */
+  readonly timeShare?: number
   /** A lower limit of requests than that of the scenario, for a rare configuration. */
   readonly most?: number
 }
@@ -65,6 +67,8 @@ export interface PartMeasure {
 const SECOND = 1e6
 /** Initial number of requests in a batch. */
 const leastInBatch = 250
+/** A run lasts this many times as long as requests affect later ones, so that its two halves can show a trend. */
+const MEMORIES_IN_RUN = 4
 
 /**
  * Measures a settled configuration as a pure function of scenario, seed, configuration and load. The run starts without
@@ -74,11 +78,19 @@ const leastInBatch = 250
 export function measureSettled(base: BaseScenario, seed: string, task: SettledTask): SettledMeasure {
   const { service: s, configuration, rates } = task
   const { scenario } = base
-  const { most = sampling(scenario).requests } = task
+  const { most = sampling(scenario).requests, timeShare = 1 } = task
+  // Independent errors h in configurations with the shares w of the time add up to √(Σ w² h²). With h = floor / √w
+  // that is floor √(Σ w), which is at most the floor.
+  const wanted = { ...sampling(scenario), floor: sampling(scenario).floor / Math.sqrt(timeShare) }
   const timing = timingOf(scenario, s)
   const totalRate = rates.reduce((sum, rate) => sum + rate, 0)
   const timeForLeastBatch = Math.ceil((leastInBatch / totalRate) * SECOND)
-  const batch = Math.max(Math.ceil(timing.quiet / 16), timeForLeastBatch)
+  // A full queue can fail a health check, so the run spans the detections of a quiet time at least once.
+  const shortestRun = Math.max(
+    timing.quiet,
+    MEMORIES_IN_RUN * (scenario.traffic?.quiet ?? timing.quiet - timing.detect),
+  )
+  const batch = Math.max(Math.ceil(shortestRun / mostBatches), timeForLeastBatch)
   const from = timing.detect + Math.max(timing.traffic, timeForLeastBatch)
   const horizon = from + batch * (mostBatches + Math.ceil((most * SECOND) / (totalRate * batch)))
   const workloads = new LoadProfile(scenario, s).workloads.map((w, i) =>
@@ -99,7 +111,7 @@ export function measureSettled(base: BaseScenario, seed: string, task: SettledTa
       // The precision is tested rarely, each time after twice as many batches. Frequent tests would stop when the
       // variance is small by chance.
       if (b === next) {
-        precise = run.isPrecise(sampling(scenario))
+        precise = run.isPrecise(wanted)
         next *= 2
       }
     }

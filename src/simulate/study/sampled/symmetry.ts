@@ -1,15 +1,38 @@
-import { policyNamed } from '../../../algorithms/balancers/index.js'
+import { policies } from '../../../algorithms/balancers/index.js'
 import type { Scenario } from '../../../scenario/index.js'
 
+/** The exchanges of members that do not change what happens to requests. */
+export interface MemberSymmetry {
+  /** Equal members have the same number. */
+  readonly kinds: readonly number[]
+  /** Whether the members may only be rotated, so that each keeps its neighbours. */
+  readonly onlyRotations: boolean
+}
+
+/** Plain policies under which members of equal weight take turns, in a cycle that has no first member. */
+const IN_TURN: readonly string[] = ['round-robin', 'least-connections']
+
 /**
- * Interchangeable members of a service have the same number. Policies that use names or places do not describe their
- * servers as interchangeable; every member has a number of its own then.
+ * Only built-in policies that are known to ignore names and places have any symmetry. The order of turns matters once
+ * a request has several attempts: a retry may go to the next member, so two dead neighbours fail more requests than two
+ * dead members with a live one between them.
  */
-export function kindsOfMembers({ services, nodes }: Scenario, s: number): number[] {
+export function symmetryOfMembers(scenario: Scenario, s: number): MemberSymmetry {
+  const { balancer, members, nearest } = scenario.services[s]
+  const config = balancer?.config ?? { policy: 'round-robin' }
+  const name = 'policy' in config ? config.policy : config.name
+  const isRandom = policies.some(({ description }) => description.name === name && description.interchangeable)
+  const takesTurns = 'policy' in config && IN_TURN.includes(name) && new Set(config.weights).size <= 1 && !nearest
+  const repeats = scenario.workloads.some(one => one.service === s && (one.retries > 0 || one.hedge !== undefined))
+  return {
+    kinds: isRandom || takesTurns ? kindsOfMembers(scenario, s) : [...members.keys()],
+    onlyRotations: takesTurns && repeats,
+  }
+}
+
+function kindsOfMembers({ services, nodes }: Scenario, s: number): number[] {
   const { balancer, members, work, errors } = services[s]
   const config = balancer?.config ?? null
-  const policy = config === null ? null : policyNamed('policy' in config ? config.policy : config.name)
-  if (config !== null && policy?.description.interchangeable !== true) return [...members.keys()]
   const told = config === null ? [] : 'policy' in config ? weighing(config.weights) : config.config.servers
   const kinds = new Map<string, number>()
   return members.map((n, m) => {
@@ -40,13 +63,23 @@ export function inOneOrder(stories: readonly (readonly string[])[], kinds: reado
   return ordered
 }
 
+/** Of the rotations that put each history on a member of its own kind, the first in alphabetical order. */
+function firstRotation(stories: readonly (readonly string[])[], kinds: readonly number[]): (readonly string[])[] {
+  const rotated = <T>(all: readonly T[], by: number): T[] => [...all.slice(by), ...all.slice(0, by)]
+  const texts = stories.map(story => story.join('>'))
+  const first = [...kinds.keys()]
+    .filter(by => rotated(kinds, by).every((kind, m) => kind === kinds[m]))
+    .reduce((best, by) => (rotated(texts, by).join(' ') < rotated(texts, best).join(' ') ? by : best), 0)
+  return rotated(stories, first)
+}
+
 /** The words of all members at each step of a history, and the dependencies, as texts of configurations. */
-export function canonicalPath(configurations: readonly string[], kinds: readonly number[]): string[] {
+export function canonicalPath(configurations: readonly string[], { kinds, onlyRotations }: MemberSymmetry): string[] {
   const split = configurations.map(text => {
     const bar = text.lastIndexOf(' |')
     return { words: text.slice(0, bar).split(' '), rest: text.slice(bar) }
   })
   const stories = kinds.map((_, m) => split.map(({ words }) => words[m]))
-  const ordered = inOneOrder(stories, kinds)
+  const ordered = onlyRotations ? firstRotation(stories, kinds) : inOneOrder(stories, kinds)
   return split.map(({ rest }, i) => ordered.map(story => story[i]).join(' ') + rest)
 }

@@ -63,8 +63,8 @@ export interface TransientOutcome {
 
 /**
  * Simulates what follows a change. The run begins in the settled configuration before it, and makes the changes at
- * their times. It ends when the behaviour has been normal for the last configuration for a quiet length. If that never
- * happens, the whole time is simulated.
+ * their times. It ends when the behaviour is normal for the last configuration, after the balancer must have detected
+ * it. If that never happens, the whole time is simulated.
  */
 export function simulateTransient(base: BaseScenario, seed: string, task: TransientTask): TransientOutcome {
   const { service: s, start, owned, length } = task
@@ -85,23 +85,25 @@ export function simulateTransient(base: BaseScenario, seed: string, task: Transi
   recordChange(scenario, world, before)
   const watch = new TransientRun(world, task, load)
   const most = sampling(scenario).requests
-  let at = Math.min(owned, length + timing.quiet)
+  // The quiet time holds two detections, but the last change needs only one.
+  const span = scenario.traffic?.quiet ?? Math.ceil(timing.quiet - timing.detect / 2)
+  let at = Math.min(owned, length + span)
   let cut = false
   let looks = 0
   try {
     watch.begin(before)
     // In steps, so that the limit is checked.
-    for (let step = timing.quiet; step < at - timing.quiet / 2 && !cut; step += timing.quiet) {
+    for (let step = span; step < at - span / 2 && !cut; step += span) {
       watch.run(before + step)
       cut = watch.simulated >= most
     }
     while (!cut) {
-      watch.run(before + at - Math.min(at, timing.quiet / 2))
+      watch.run(before + at - Math.min(at, span / 2))
       watch.run(before + at)
       looks++
       if (at >= owned || watch.back(start + at)) break
       cut = watch.simulated >= most
-      if (!cut) at = Math.min(owned, at + timing.quiet)
+      if (!cut) at = Math.min(owned, at + span)
     }
   } catch (error) {
     if (!(error instanceof KernelLimitError)) throw error
