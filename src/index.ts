@@ -5,6 +5,7 @@ export {
   compareFiles,
   type FileRun,
   loadFile,
+  loadPolicy,
   type RunFileOptions,
   renderResults,
   renderSolved,

@@ -25,6 +25,7 @@ export interface VerdictDoubt extends MetricBounds {
     | 'preset-limit'
     | 'retry-storm'
     | 'collapse'
+    | 'policy-memory'
   /** One sentence for the reader. No decision depends on its words. */
   readonly why: string
 }

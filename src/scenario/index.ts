@@ -108,6 +108,7 @@ export {
   servicesNeeded,
   servicesUsed,
 } from './services/nesting.js'
+export { findOwnPolicy, moduleOptions, policiesNeeded, policyOptions } from './services/own-modules.js'
 export { type FaultCoverage, presetFaults } from './services/preset-faults.js'
 export {
   type ProcessSettings,

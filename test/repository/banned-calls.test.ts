@@ -31,6 +31,9 @@ const EXCEPTIONS: Readonly<Record<string, string>> = {
   'src/check/protocols/worker-pool.ts setImmediate': 'lets an interrupt in between two chunks of runs',
   'src/simulate/study/run/trials.ts setImmediate': 'lets an interrupt in between two trials; no result depends on when',
   'src/app/testing/assert-targets.ts process': 'prints the warnings about a scenario into the output of a test',
+  'src/algorithms/balancers/own/guard.ts Math.random': 'is disabled while the policy of a user runs',
+  'src/algorithms/balancers/own/guard.ts Date': 'is disabled while the policy of a user runs',
+  'src/algorithms/balancers/own/guard.ts performance': 'is disabled while the policy of a user runs',
   'src/app/testing/adapters/ticks.ts Math.random': 'is replaced by draws of the host during a step, and never called',
 }
 

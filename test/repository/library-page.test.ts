@@ -12,6 +12,8 @@ describe('docs/reference/library.md', () => {
     expect(snippets.length).toBeGreaterThan(6)
     const { dir, remove } = project({
       'shop.yaml': templateFor('shop.yaml'),
+      'own-policy.yaml': read('own-policy/own-policy.yaml'),
+      'faster-of-two.ts': read('own-policy/faster-of-two.ts'),
       'lease.yaml': read('own-protocol/lease.yaml'),
       'majority-lease.mjs': read('own-protocol/majority-lease.mjs'),
     })

@@ -164,7 +164,7 @@ function fileOf(path: string): { file: string; text: string } | { reason: string
 
 /** The package as it is installed at `/nines`. */
 const packaged = Object.fromEntries(
-  ['scenarios', 'scenarios/check', 'docs/own-protocol'].flatMap(folder =>
+  ['scenarios', 'scenarios/check', 'docs/own-policy', 'docs/own-protocol'].flatMap(folder =>
     readdirSync(join(ROOT, folder))
       .filter(name => name.includes('.'))
       .map(name => [`/nines/${folder}/${name}`, read(`${folder}/${name}`)]),

@@ -3,6 +3,7 @@ import type { EnvoyConfig } from './envoy/config.js'
 import type { HaproxyConfig } from './haproxy/config.js'
 import { mostAtOnce } from './haproxy/limits.js'
 import type { NginxConfig } from './nginx/config.js'
+import { adoptedPolicies } from './policies.js'
 
 /** These choose by turn, by chance, by a hash or by a count. A new policy is refused until it is listed. */
 // biome-ignore format: a name on each line would fill a page
@@ -21,6 +22,8 @@ export interface ConnectionObstacle {
 /** Null if the policy can balance connections. */
 export function obstacleToConnections(name: string, config: object): ConnectionObstacle | null {
   if (name === 'grpc') return { kind: 'picks-each-call', option: null }
+  const own = adoptedPolicies.get(name)
+  if (own !== undefined) return own.readsAnswers ? { kind: 'reads-answers', option: null } : null
   if (!WITHOUT_ANSWERS.includes(name)) return { kind: 'reads-answers', option: null }
   if (name === 'haproxy') {
     const limited = (config as HaproxyConfig).servers.find(server => mostAtOnce(server) > 0)

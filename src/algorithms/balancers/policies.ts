@@ -19,6 +19,7 @@ import { describedHaproxy } from './haproxy/descriptor.js'
 import { describedKetama } from './ketama/ketama.js'
 import { describedLinkerd } from './linkerd/descriptor.js'
 import { describedNginx } from './nginx/descriptor.js'
+import type { PolicySource } from './own/contract.js'
 import { describedHash, describedLeastConnections, describedRandom, describedRoundRobin } from './plain-policies.js'
 
 /** All policies, textbook ones first. */
@@ -53,7 +54,21 @@ export const policies: readonly DescribedPolicy[] = [
   describedLinkerd,
 ]
 
+/** This policy depends on where the client is, which only the simulated world knows. */
+export const NEAREST = 'nearest'
+
+/** A policy from a user's module. */
+export interface AdoptedPolicy extends DescribedPolicy {
+  readonly source: PolicySource
+  /** Whether it can remember earlier requests and faults. For how long is not known. */
+  readonly hasState: boolean
+  readonly readsAnswers: boolean
+}
+
+/** By name. `adoptPolicy` adds them before a scenario is read, and again in each worker thread. */
+export const adoptedPolicies = new Map<string, AdoptedPolicy>()
+
 /** The policy of that name, or null. */
 export function policyNamed(name: string): DescribedPolicy | null {
-  return policies.find(({ description }) => description.name === name) ?? null
+  return policies.find(({ description }) => description.name === name) ?? adoptedPolicies.get(name) ?? null
 }

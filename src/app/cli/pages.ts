@@ -12,6 +12,7 @@ import {
   studyOf,
 } from '../../results/report/html/index.js'
 import type { Answer } from '../../results/report/index.js'
+import { moduleOptions } from '../../scenario/index.js'
 import type { ComparedFile } from '../../simulate/compare/index.js'
 import { systemOf } from '../library/system/index.js'
 import type { Environment } from './environment.js'
@@ -28,15 +29,15 @@ export async function assetsOf(withSimulator: boolean): Promise<Assets> {
 export const renderCalculation = async (answer: Answer): Promise<string> =>
   calculationPage(answer, await assetsOf(false))
 
-/** The scenario for the simulator in a page. A user's protocol is a Node module, which a page cannot load. */
+/** The scenario for the simulator in a page. A user's protocol or policy is a Node module, which a page cannot load. */
 export function carriedOf(
   { file, scenario, original }: ComparedFile,
   light: boolean | undefined,
   environment: Environment,
 ): EmbeddedScenario | undefined {
   if (light) return undefined
-  if (scenario.services.some(({ redundancy }) => redundancy.kind === 'own')) {
-    environment.stderr.write('note: the page has no simulator, because it cannot load a protocol module\n')
+  if (moduleOptions([scenario]).length > 0) {
+    environment.stderr.write('note: the page has no simulator, because it cannot load a module of your own\n')
     return undefined
   }
   // An export of incidents may have columns that the readers of a report should not see.

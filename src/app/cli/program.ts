@@ -51,9 +51,9 @@ export async function main(args: readonly string[], environment: Environment): P
     if (error instanceof CommanderError) return error.exitCode === 0 ? EXIT.ok : EXIT.usage
     const limit = limitIn(error)
     if (limit !== null) return limitReached(environment, limit).code
-    const modules: readonly string[] = program.opts().protocol
+    const modules: readonly string[] = [...program.opts().protocol, ...program.opts().policy]
     if (modules.length > 0) {
-      const { moduleError } = await import('./own-protocols.js')
+      const { moduleError } = await import('./own-modules.js')
       const exit = moduleError(environment, modules, error)
       if (exit !== null) return exit.code
     }
@@ -101,6 +101,7 @@ function commandLine(args: readonly string[], environment: Environment, report: 
       new Option('--color <when>', 'colours in text output').choices(['auto', 'always', 'never']).default('auto'),
     )
     .option('--protocol <file>', 'a module with a protocol of your own; may be given several times', listed, [])
+    .option('--policy <file>', 'a module with a balancing policy of your own; may be given several times', listed, [])
     .addHelpText('before', EXAMPLES)
     .addHelpText('after', EXIT_CODES)
     .showHelpAfterError('(add --help for what is understood)')
@@ -115,12 +116,14 @@ function commandLine(args: readonly string[], environment: Environment, report: 
   const color = (): ColorChoice => program.opts().color
   program.hook('preAction', async (_, command) => {
     settleOutputs(command, environment)
+    const policies: readonly string[] = program.opts().policy
+    if (policies.length > 0) await (await import('./own-modules.js')).adoptPolicies(environment, policies)
     // `nines check` also takes modules as its files.
     const named = command.name() === 'check' ? command.args.filter(file => /\.[cm]?[jt]s$/i.test(file)) : []
     const modules: readonly string[] = [...new Set([...program.opts().protocol, ...named])]
     if (modules.length === 0) return
     program.setOptionValue('protocol', modules)
-    const { adoptProtocols } = await import('./own-protocols.js')
+    const { adoptProtocols } = await import('./own-modules.js')
     await adoptProtocols(environment, modules, command.name() === 'check')
   })
   addRun(program, environment, report, color)

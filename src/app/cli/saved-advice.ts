@@ -2,7 +2,7 @@
 import { dirname, relative, sep } from 'node:path'
 import { escapeControls, operand, shellCommand } from '../../base/diagnostics/index.js'
 import { type Advice, type AdvisedChange, AS_IT_IS, type LossAdvice } from '../../results/index.js'
-import { mostBytes } from '../../scenario/index.js'
+import { moduleOptions, mostBytes } from '../../scenario/index.js'
 import {
   areSameFiles,
   type ChangedFile,
@@ -59,7 +59,7 @@ export async function withSavedAdvice<Result extends { readonly services: readon
   await environment.files.write(path, text).catch(error => {
     throw fileError(environment, 'write', path, error)
   })
-  const command = shellCommand(['nines', 'compare', operand(path)])
+  const command = shellCommand(['nines', 'compare', operand(path), ...moduleOptions([file.scenario])])
   environment.stderr.write(`note: the advice is saved as ${pieces.length + 1} variants: ${escapeControls(command)}\n`)
   const saved = <T extends { readonly advice?: Advice }>(part: T): T =>
     part.advice === undefined ? part : { ...part, advice: { ...part.advice, savedAs: path } }

@@ -6,8 +6,8 @@ import type { Environment } from './environment.js'
 export interface ShippedScenario {
   readonly name: string
   readonly path: string
-  /** Whether it needs a protocol module that lies beside it. Such a scenario runs only from a copy. */
-  readonly ownProtocol: boolean
+  /** Whether it needs a module that lies beside it. Such a scenario runs only from a copy. */
+  readonly needsModule: boolean
 }
 
 const SCENARIO = /\.ya?ml$/
@@ -26,14 +26,15 @@ export const shippedNamed = (all: readonly ShippedScenario[], name: string): Shi
 /** All shipped scenarios, by name. */
 export async function shippedScenarios(environment: Environment): Promise<ShippedScenario[]> {
   const folders = [
-    { folder: join(environment.home, 'scenarios'), ownProtocol: false },
-    { folder: join(environment.home, 'scenarios', 'check'), ownProtocol: false },
-    { folder: join(environment.home, 'docs', 'own-protocol'), ownProtocol: true },
+    { folder: join(environment.home, 'scenarios'), needsModule: false },
+    { folder: join(environment.home, 'scenarios', 'check'), needsModule: false },
+    { folder: join(environment.home, 'docs', 'own-protocol'), needsModule: true },
+    { folder: join(environment.home, 'docs', 'own-policy'), needsModule: true },
   ]
   const found = await Promise.all(
-    folders.map(async ({ folder, ownProtocol }) => {
+    folders.map(async ({ folder, needsModule }) => {
       const files = (await listed(environment, folder)).filter(file => SCENARIO.test(file))
-      return files.map(file => ({ name: file.replace(SCENARIO, ''), path: join(folder, file), ownProtocol }))
+      return files.map(file => ({ name: file.replace(SCENARIO, ''), path: join(folder, file), needsModule }))
     }),
   )
   return found.flat().sort((a, b) => (a.name < b.name ? -1 : 1))
@@ -52,8 +53,8 @@ export async function inPlaceOf(environment: Environment, file: string): Promise
   if (own !== undefined) return { help: meant(join(dirname(file), own)) }
   const shipped = await shippedScenarios(environment)
   const named = shippedNamed(shipped, file)
-  if (named !== undefined && !named.ownProtocol) return { at: named.path }
-  if (named !== undefined) return { help: `it needs a protocol module: \`nines init --from ${file}\` writes both` }
+  if (named !== undefined && !named.needsModule) return { at: named.path }
+  if (named !== undefined) return { help: `it needs a module: \`nines init --from ${file}\` writes both` }
   const bare = (file.split(/[/\\]/).at(-1) as string).replace(SCENARIO, '')
   if (shippedNamed(shipped, bare)) return { help: `the scenario that comes with nines is \`${bare}\`` }
   const near = suggest(join(file), [

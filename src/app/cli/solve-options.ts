@@ -26,7 +26,11 @@ export function cutSetsAsked({ cutSets, maxOrder }: SolveCommandOptions): CutSet
   return cutSets === undefined ? null : { most: cutSets, maxOrder: maxOrder ?? null }
 }
 
-export function commandOf(files: readonly string[], options: SolveCommandOptions): string {
+export function commandOf(
+  files: readonly string[],
+  options: SolveCommandOptions,
+  modules: readonly string[] = [],
+): string {
   const { variant, cutSets, maxOrder, primeImplicants, top, trials, seed, missionTime, independent } = options
   const flags = [
     ...(variant === undefined ? [] : ['--variant', variant]),
@@ -38,5 +42,5 @@ export function commandOf(files: readonly string[], options: SolveCommandOptions
     ...(missionTime === undefined ? [] : ['--mission-time', `${missionTime}`]),
     ...(independent === true ? ['--independent'] : []),
   ]
-  return shellCommand(['nines', 'solve', ...files.map(operand), ...flags])
+  return shellCommand(['nines', 'solve', ...files.map(operand), ...modules, ...flags])
 }

@@ -11,7 +11,7 @@ export async function start(): Promise<void> {
   process.on('exit', given => {
     if (code === null && given === EXIT.ok) {
       stderr.write('error: the process was ended before it had a result\n')
-      stderr.write('  = help: a module of --protocol must not call `process.exit`\n')
+      stderr.write('  = help: a module of --protocol or --policy must not call `process.exit`\n')
       process.exitCode = EXIT.usage
     } else if (isOutputLost() && given !== EXIT.internal && given !== EXIT.interrupted) process.exitCode = EXIT.usage
   })

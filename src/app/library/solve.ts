@@ -1,6 +1,6 @@
 import { operand, plain, shellCommand } from '../../base/diagnostics/index.js'
 import { type SolveResult, variantOption } from '../../results/index.js'
-import type { LoadedScenario } from '../../scenario/index.js'
+import { type LoadedScenario, moduleOptions } from '../../scenario/index.js'
 import { solveScenario } from '../../solve/result/index.js'
 import { checkOptions, type OptionRule, wholeFrom } from './check-options.js'
 
@@ -43,6 +43,13 @@ export function solve(loaded: Solvable, options: SolveOptions = {}): SolveResult
     original,
     problems,
     cutSets: cutSets === undefined ? null : { most: cutSets, maxOrder: maxOrder ?? null },
-    reproduce: shellCommand(['nines', 'solve', operand(file), ...variantOption(scenario), ...flags]),
+    reproduce: shellCommand([
+      'nines',
+      'solve',
+      operand(file),
+      ...variantOption(scenario),
+      ...moduleOptions([scenario]),
+      ...flags,
+    ]),
   })
 }

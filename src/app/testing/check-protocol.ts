@@ -157,7 +157,7 @@ export function checkProtocol<C, S, M>(
     if (result.counterexample === null) throw new CheckFailure(result)
     const story = options.story ?? join(mkdtempSync(join(tmpdir(), 'nines-')), `${own.name}.story.yaml`)
     writeFileSync(story, result.counterexample.scenario)
-    throw new CheckFailure({ ...result, ...storyCommands(result, story, {}, [own.file]) })
+    throw new CheckFailure({ ...result, ...storyCommands(result, story, { scenario: of.scenario }, [own.file]) })
   } catch (error) {
     if (!(error instanceof CheckError)) throw error
     // A test runner prints only the message.

@@ -1,4 +1,5 @@
 export { forgetHalfLoaded, loadingModules } from './half-loaded.js'
 export { importModule } from './import-module.js'
+export { MOST_MODULE_BYTES, readModuleFiles } from './module-files.js'
 export { packageRoot } from './package-root.js'
 export { fileFor, isTypeScript, transformed } from './typescript.js'

@@ -1,5 +1,6 @@
 import { operand, shellCommand } from '../../base/diagnostics/index.js'
 import { type CheckResult, variantOption } from '../../results/index.js'
+import { policyOptions } from '../../scenario/index.js'
 import type { CheckOptions } from './check.js'
 import type { Target } from './prepare.js'
 
@@ -7,13 +8,18 @@ const option = (name: string, value: string | number | undefined): string[] =>
   value === undefined ? [] : [`--${name}`, String(value)]
 
 /** The command that plays a story. `modules` are the files of users' protocols. */
-function replayCommand(file: string, { mutant }: Pick<Target, 'mutant'>, modules: readonly string[]): string {
+function replayCommand(
+  file: string,
+  { scenario, mutant }: Pick<Target, 'scenario' | 'mutant'>,
+  modules: readonly string[],
+): string {
   return shellCommand([
     'nines',
     'check',
     operand(file),
     ...option('mutant', mutant),
     ...modules.filter(module => module !== file).flatMap(module => option('protocol', module)),
+    ...policyOptions([scenario]),
   ])
 }
 
@@ -21,7 +27,7 @@ function replayCommand(file: string, { mutant }: Pick<Target, 'mutant'>, modules
 export function storyCommands(
   { counterexample }: CheckResult,
   file: string,
-  of: Pick<Target, 'mutant'>,
+  of: Pick<Target, 'scenario' | 'mutant'>,
   modules: readonly string[],
 ): Pick<CheckResult, 'replay' | 'shorten'> {
   const replay = replayCommand(file, of, modules)
@@ -32,7 +38,7 @@ export function storyCommands(
 export function propertyCommand(file: string, { scenario, service }: Target, property: string): string {
   const { services } = scenario
   const which = option('service', services.length > 1 ? services[service].id : undefined)
-  return `${replayCommand(file, {}, [])} ${shellCommand([...variantOption(scenario), ...which, '--properties', property])}`
+  return `${replayCommand(file, { scenario }, [])} ${shellCommand([...variantOption(scenario), ...which, '--properties', property])}`
 }
 
 /** The command that repeats a search. It has the number of runs or states in place of a time limit. */

@@ -146,6 +146,7 @@ const solveResult = z.strictObject({
     calendar: z.string(),
     ...headingFields,
     placeholders: z.number().optional(),
+    options: z.array(z.string()).optional(),
   }),
   verdict,
   expectations: z.array(expectation),

@@ -31,7 +31,8 @@ export interface SolveResult {
     | 'variants'
     | 'forCheck'
     | 'withoutReleases'
-  >
+  > &
+    Partial<Pick<ScenarioSummary, 'options'>>
   /**
    * The worst verdict of the targets that formulas can check; `unknown` if there are targets and none can be checked.
    */

@@ -1,16 +1,20 @@
 import {
+  adoptedPolicies,
   balancerPolicies,
   canonicalPolicy,
+  type DescribedPolicy,
+  NEAREST,
   type PlainDescription,
   policies,
   policyAliases,
 } from '../../algorithms/balancers/index.js'
+import { words } from '../../base/diagnostics/index.js'
 import { byForm, isMapTree, isScalarTree, mapOf, type Named, refine } from '../shape/collection.js'
 import { type KeyFields, maybe, object, preset } from '../shape/object.js'
 import { readingAside } from '../shape/reading.js'
 import { choice, count, text } from '../shape/scalar.js'
-import type { Shape } from '../shape/shape.js'
-import { tagged } from '../shape/tagged.js'
+import { type Shape, saying } from '../shape/shape.js'
+import { type TaggedCase, tagged } from '../shape/tagged.js'
 import { type Tree, treeOf } from '../text/tree.js'
 import { fieldsOf, valuesOf } from './policy-options.js'
 
@@ -51,34 +55,35 @@ function bodyOf({ name, options, server }: PlainDescription): Shape<PolicyBody> 
   }))
 }
 
-/** This policy depends on where the client is, which only the simulated world knows. */
-export const NEAREST = 'nearest'
+type PolicyCases = Readonly<Record<string, TaggedCase<PolicyBody>>>
 
-const described = Object.fromEntries([
-  ...policies.map(
-    ({ description }) => [description.name, { shape: bodyOf(description), about: description.about }] as const,
-  ),
-  [
-    NEAREST,
-    {
-      shape: refine(object({}), (): PolicyBody => ({ name: NEAREST, options: {}, servers: [] })),
-      about: 'the healthy member with the lowest mean latency from the client; equal ones take turns',
-    },
-  ] as const,
-])
+const casesFor = (all: readonly DescribedPolicy[]): PolicyCases =>
+  Object.fromEntries(
+    all.map(({ description }) => [description.name, { shape: bodyOf(description), about: description.about }]),
+  )
+
+const described: PolicyCases = {
+  ...casesFor(policies),
+  [NEAREST]: {
+    shape: refine(object({}), (): PolicyBody => ({ name: NEAREST, options: {}, servers: [] })),
+    about: 'the healthy member with the lowest mean latency from the client; equal ones take turns',
+  },
+}
 const names = new Set<string>([...balancerPolicies, ...Object.keys(described)])
 
-/** Messages list the policies' own names and the best-known alias, and a misspelt alias gets a suggestion too. */
-const word: Shape<PolicyBody> = refine(choice([...names], ['power-of-two', ...policyAliases.keys()]), (chosen, tree) =>
-  described[canonicalPolicy(chosen)].shape.read(treeOf({}, tree.place), readingAside()),
-)
-
-const withOptions = tagged('policy', described)
-
-const byOwnName = byForm<PolicyBody>([
-  { when: isScalarTree, shape: word },
-  { when: isMapTree, shape: withOptions },
-])
+/** Built at each use, because users' policies are loaded after this module. */
+function byOwnName(): Shape<PolicyBody> {
+  const cases = { ...described, ...casesFor([...adoptedPolicies.values()]) }
+  // Messages list the policies' own names and the best-known alias, and a misspelt alias gets a suggestion too.
+  const name = choice([...names, ...adoptedPolicies.keys()], ['power-of-two', ...policyAliases.keys()])
+  const word = refine(name, (chosen, tree) =>
+    cases[canonicalPolicy(chosen)].shape.read(treeOf({}, tree.place), readingAside()),
+  )
+  return byForm<PolicyBody>([
+    { when: isScalarTree, shape: word },
+    { when: isMapTree, shape: tagged('policy', cases) },
+  ])
+}
 
 function withOwnName(tree: Tree): Tree {
   if (tree.kind === 'scalar') return { ...tree, text: canonicalPolicy(tree.text) }
@@ -88,20 +93,34 @@ function withOwnName(tree: Tree): Tree {
 
 /** `least-connections`, or `{ haproxy: { balance: leastconn } }`. An alias is read as the policy's own name. */
 export const policy: Shape<PolicyBody> = {
-  ...byOwnName,
-  read: (tree, reading) => byOwnName.read(withOwnName(tree), reading),
-  complete: tree => byOwnName.complete(withOwnName(tree)),
+  ...byOwnName(),
+  read(tree, reading) {
+    const first = reading.problems.length
+    const body = byOwnName().read(withOwnName(tree), reading)
+    const problem = reading.problems.at(first)
+    const place = tree.kind === 'map' ? tree.entries.at(0)?.keyPlace : tree.place
+    if (problem !== undefined && ['S101', 'S108'].includes(problem.code) && problem.span?.start === place?.start) {
+      const help = words('for a policy of your own, load its module with `--policy FILE` or `loadPolicy`')
+      reading.problems[first] = { ...problem, help: [...problem.help, help] }
+    }
+    return body
+  },
+  complete: tree => byOwnName().complete(withOwnName(tree)),
   schema(schemas) {
-    const map = withOptions.schema(schemas)
+    const map = tagged('policy', described).schema(schemas)
     // As patterns, aliases are valid without a second entry in the reference and in an editor's list of keys.
     const patterns = [...new Set(policyAliases.values())].map(name => {
       const aliases = [...policyAliases.keys()].filter(alias => canonicalPolicy(alias) === name)
       return [`^(${aliases.join('|')})$`, described[name].shape.schema(schemas)]
     })
+    // An editor cannot know which modules will be loaded. Their policies have the settings of `random`.
+    const ownName = `^(?!(${[...names, ...policyAliases.keys()].join('|')})$)[a-z][a-z0-9-]*$`
+    patterns.push([ownName, described['random'].shape.schema(schemas)])
     return {
       anyOf: [
         { enum: [...names, ...policyAliases.keys()] },
         { ...map, patternProperties: Object.fromEntries(patterns) },
+        { type: 'string', pattern: ownName, ...saying('the name of a policy') },
       ],
     }
   },

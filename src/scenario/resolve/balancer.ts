@@ -1,6 +1,6 @@
-import { balancerPolicies, policyNamed } from '../../algorithms/balancers/index.js'
+import { adoptedPolicies, balancerPolicies, NEAREST, policyNamed } from '../../algorithms/balancers/index.js'
 import { say } from '../../base/diagnostics/index.js'
-import { NEAREST, type PolicyBody } from '../language/policies.js'
+import type { PolicyBody } from '../language/policies.js'
 import type { ServiceEntry } from '../language/services.js'
 import type { BalancerUse, ClusterNode, Domain } from '../scenario.js'
 import type { Named } from '../shape/collection.js'
@@ -50,6 +50,12 @@ function useOf(
   reading: Reading,
 ): BalancerUse['config'] {
   const told = settingsByNode(servers, new Set(members), machines, reading)
+  const own = adoptedPolicies.get(name)
+  if (own !== undefined) {
+    const named = members.map(n => ({ name: machines.nodes[n].id, weight: told.get(n)?.weight ?? 1 }))
+    // With the digest, the stored trials of other code do not fit this scenario.
+    return { name, config: { digest: own.source.digest, servers: named } }
+  }
   const zoned = Object.hasOwn(policyNamed(name)?.description.server ?? {}, 'zone')
   const all = members.map(n => {
     const { id } = machines.nodes[n]

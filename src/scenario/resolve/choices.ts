@@ -1,6 +1,6 @@
+import { NEAREST } from '../../algorithms/balancers/index.js'
 import { say, words } from '../../base/diagnostics/index.js'
 import { preventionOf } from '../faults/warnings.js'
-import { NEAREST } from '../language/policies.js'
 import type { Root } from '../language/root.js'
 import type { Scenario, Service } from '../scenario.js'
 import { keepsData, keepsLog } from '../services/keeps-log.js'

@@ -1,4 +1,4 @@
-import { type ConnectionObstacle, obstacleToConnections } from '../../algorithms/balancers/index.js'
+import { adoptedPolicies, type ConnectionObstacle, obstacleToConnections } from '../../algorithms/balancers/index.js'
 import { say, words } from '../../base/diagnostics/index.js'
 import type { Root } from '../language/root.js'
 import type { Scenario, Service } from '../scenario.js'
@@ -40,7 +40,10 @@ export function checkConnections(root: Root, { services, workloads }: Scenario, 
     const message = say`${option ?? name} in the balancer of ${service.id} ${words(REASONS[kind])}`
     const other = option === null ? words('use `round-robin`, `least-connections` or `random`') : say`remove ${option}`
     report(reading, 'S268', connections.place, message, {
-      help: [other, words('or remove `connections`, if this balancer picks a member for each request')],
+      help: [
+        adoptedPolicies.has(name) ? words('remove `ended` from its module') : other,
+        words('or remove `connections`, if this balancer picks a member for each request'),
+      ],
     })
   }
 }

@@ -1,7 +1,7 @@
+import { NEAREST } from '../../algorithms/balancers/index.js'
 import { say, words } from '../../base/diagnostics/index.js'
 import type { Distribution } from '../../base/distributions/index.js'
 import { leastOf, type NeededMembers } from '../language/needs.js'
-import { NEAREST } from '../language/policies.js'
 import type { ServiceEntry } from '../language/services.js'
 import type { Redundancy, Service } from '../scenario.js'
 import { keepsLog } from '../services/keeps-log.js'

@@ -5,6 +5,7 @@ import { breaches, touches } from '../assumptions/index.js'
 import { processFaultsOn } from '../faults/fault-kinds.js'
 import type { SampledTraffic, Scenario, Workload } from '../scenario.js'
 import { hasPartialDependency } from '../services/nesting.js'
+import { findOwnPolicy } from '../services/own-modules.js'
 import { isProtocol } from '../services/service-shape.js'
 import { sharesForMinutes, unsampledSlas } from '../targets/slas.js'
 import { whyRetriesUnsampled } from './retries.js'
@@ -58,6 +59,8 @@ export function unsampled(scenario: Scenario): { readonly of: string; readonly w
       refused.push({ of: id, why: 'its visitors make several requests, so it depends on earlier ones' })
     const ofRetries = whyRetriesUnsampled(scenario, workload)
     if (ofRetries !== null) refused.push({ of: id, why: ofRetries })
+    if (findOwnPolicy(service)?.hasState)
+      refused.push({ of: id, why: `the policy of ${service.id} has a state, which depends on earlier requests` })
     if (service.cache !== undefined)
       refused.push({ of: id, why: `members of ${service.id} have a cache, which depends on earlier requests` })
   }

@@ -18,7 +18,7 @@ import {
   traitsOf,
   version,
 } from '../../results/index.js'
-import type { Measure, Scenario } from '../../scenario/index.js'
+import { type Measure, moduleOptions, type Scenario } from '../../scenario/index.js'
 import {
   isNeededFor,
   readVariant,
@@ -32,7 +32,7 @@ import { BatchRunner, eventsOfPiece, isRare, largestOf, turn, unseenFaultsOf } f
 import { readVaried, within } from './axes.js'
 import { decidingMeasure } from './default-metric.js'
 import { capped } from './latencies.js'
-import { availabilityOf, described, protocolOptions, requireMeasure, textOf, toSimulate } from './measures.js'
+import { availabilityOf, described, requireMeasure, textOf, toSimulate } from './measures.js'
 import { estimatorOf, observerOf } from './observing.js'
 import { LEVEL } from './ranking.js'
 import { CannotCompare, type ComparisonInput, type Execution } from './request.js'
@@ -151,7 +151,7 @@ async function influenceOn(
       .sort((a, b) => b.total.value - a.total.value),
     notes: found.notes,
     text: original.text,
-    reproduce: input.command({ seed }, [...options, ...protocolOptions([scenario])]),
+    reproduce: input.command({ seed }, [...options, ...moduleOptions([scenario])]),
   }
 }
 

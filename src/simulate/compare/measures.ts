@@ -112,8 +112,3 @@ export function toSimulate(given: Scenario, measures: readonly Measure[], reques
   const { traffic: _, ...rest } = scenario
   return timeOnly({ ...rest, expectations: scenario.expectations.filter(e => !needsRequests(e)) })
 }
-
-/** The options that load the user's protocols of these scenarios. */
-export function protocolOptions(scenarios: readonly Scenario[]): readonly string[] {
-  return vary({ ...scenarios[0], services: scenarios.flatMap(({ services }) => services) }, {}).options
-}

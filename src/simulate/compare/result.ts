@@ -9,7 +9,7 @@ import {
   withShare,
   worst,
 } from '../../results/index.js'
-import type { Measure } from '../../scenario/index.js'
+import { type Measure, moduleOptions } from '../../scenario/index.js'
 import { differingKeys } from '../../scenario/variants/index.js'
 import type { StudyTrials } from '../study/index.js'
 import { conclude, type Estimates } from './conclusion.js'
@@ -18,7 +18,7 @@ import { decidingNotesOf } from './deciding-notes.js'
 import type { ComparisonDesign } from './design.js'
 import { differenceBetween } from './evidence.js'
 import { boundsOf } from './failed-requests.js'
-import { described, failuresBeside, isLatency, protocolOptions, textOf } from './measures.js'
+import { described, failuresBeside, isLatency, textOf } from './measures.js'
 import { notesOf, probeNotesOf } from './notes.js'
 import { noteOtherWorkloads } from './other-workloads.js'
 import { LEVEL } from './ranking.js'
@@ -196,6 +196,6 @@ function commandOf({ input, seed, simulate, runs, stored }: ComparisonDesign, { 
   return input.command({ seed, simulate, ...limit }, [
     ...(stored.against === undefined ? [] : ['--baseline', stored.against.file]),
     ...(stored.save === undefined ? [] : ['--save-baseline', stored.save]),
-    ...protocolOptions(runs.map(({ scenario }) => scenario)),
+    ...moduleOptions([...runs, ...input.files].map(({ scenario }) => scenario)),
   ])
 }

@@ -21,6 +21,7 @@ import {
   headingOf,
   hoursField,
   kindOf,
+  moduleOptions,
   notesOnProtocols,
   notesOnProviders,
   plannedCauses,
@@ -129,6 +130,7 @@ export function solveScenario(
     return lossAdvice === undefined ? service : { ...service, lossAdvice }
   })
   const { name, question, description, calendar, placeholders } = scenario
+  const options = moduleOptions([scenario])
   return {
     format: 'nines.solve/1',
     version,
@@ -141,6 +143,7 @@ export function solveScenario(
       digest: scenarioDigest(scenario),
       calendar,
       ...(placeholders && { placeholders }),
+      ...(options.length > 0 && { options }),
     },
     verdict: overall(expectations),
     expectations,

@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import { realFiles } from '../../../src/app/cli/files.js'
-import { readModuleFiles } from '../../../src/app/cli/module-files.js'
 import { main } from '../../../src/app/cli/program.js'
+import { readModuleFiles } from '../../../src/base/modules/index.js'
 import { fake, nines } from './fake-environment.js'
 
 const compose = (service: string): string => `services:\n  ${service}:\n    image: shop/${service}\n`
@@ -129,7 +129,7 @@ describe('on a real disk', () => {
 
   it('the files that a module names are inputs, and so are those that its code names', async () => {
     const files = realFiles()
-    readModuleFiles({ ...fake().environment, files }, at('p.mjs'), 1000)
+    readModuleFiles(at('p.mjs'), path => files.readNow(path, 1000))
     for (const name of ['lib/log.ts', 'server.cjs', 'limits.json'])
       await expect(files.check(at(name))).rejects.toMatchObject({ code: 'EINPUT' })
     await expect(files.check(at('other.json'))).resolves.toBeUndefined()

@@ -57,7 +57,7 @@ describe('a scenario that comes with nines', () => {
     ['in/shpo.yaml', { 'in/shop.yaml': mine }, 'did you mean in/shop.yaml?'],
     ['web-shpo', {}, 'did you mean web-shop?'],
     ['scenarios/web-shop.yaml', {}, 'the scenario that comes with nines is `web-shop`'],
-    ['lease', {}, 'it needs a protocol module: `nines init --from lease` writes both'],
+    ['lease', {}, 'it needs a module: `nines init --from lease` writes both'],
   ])('%s is not one, and the message says what is', async (file, files, help) => {
     const on = withPackage({ files })
     expect(await nines(`run ${file}`, on)).toBe(2)

@@ -19,7 +19,7 @@ export async function completion(shell: Shell, program: Command, environment: En
   const shipped = await questionsOfShipped(environment)
   const chosen = (all: readonly ShippedQuestion[]) => all.map(({ name, question }) => ({ word: name, about: question }))
   const places = placesOf(program, {
-    scenarios: chosen(shipped.filter(({ ownProtocol }) => !ownProtocol)),
+    scenarios: chosen(shipped.filter(({ needsModule }) => !needsModule)),
     copies: chosen(shipped),
     codes: pages.map(({ code, title }) => ({ word: code, about: title })),
   })

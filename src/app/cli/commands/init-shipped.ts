@@ -12,16 +12,16 @@ const COLUMNS = 80
 export interface ShippedQuestion {
   readonly name: string
   readonly question: string
-  /** Whether the scenario needs a protocol module. */
-  readonly ownProtocol: boolean
+  /** Whether the scenario needs a module. */
+  readonly needsModule: boolean
 }
 
 /** The question that each shipped scenario answers. */
 export async function questionsOfShipped(environment: Environment): Promise<ShippedQuestion[]> {
-  return (await shippedScenarios(environment)).map(({ name, path, ownProtocol }) => ({
+  return (await shippedScenarios(environment)).map(({ name, path, needsModule }) => ({
     name,
     question: questionIn(textOf(environment, path)),
-    ownProtocol,
+    needsModule,
   }))
 }
 
@@ -39,7 +39,7 @@ export async function groupsOfShipped(environment: Environment): Promise<[title:
     section.split('\n')[0].trim(),
     [...section.matchAll(/^\| \[([\w-]+)\]/gm)].flatMap(([, name]) => shippedNamed(all, name) ?? []),
   ])
-  groups.push(['Protocols of your own', all.filter(({ ownProtocol }) => ownProtocol)])
+  groups.push(['Protocols and policies of your own', all.filter(({ needsModule }) => needsModule)])
   return groups.filter(([, members]) => members.length > 0)
 }
 
@@ -73,7 +73,7 @@ export interface CopiedScenario {
   /** Printed on standard error once the scenario is written. */
   readonly summary?: string
   readonly scenario: FileToWrite
-  /** The files that the scenario refers to: CSV files, scenarios that it extends, protocol modules. */
+  /** The files that the scenario refers to: CSV files, scenarios that it extends, modules. */
   readonly beside: readonly FileToWrite[]
   /** The paths of those files that must be named by `--protocol`. */
   readonly modules: readonly string[]
@@ -100,12 +100,18 @@ export async function copyOfShipped(environment: Environment, name: string, file
     [...textOf(environment, join(dirname(found.path), entry)).matchAll(/ from '\.\/(.*?)'/g)].map(([, name]) => name),
   )
   const declarations = modules.flatMap(module => (module.endsWith('.mjs') ? module.replace(/mjs$/, 'd.mts') : []))
-  const beside = [...filesOf(environment, found, text), ...modules, ...declarations, ...entries, ...imported].map(
-    path => ({
-      path: join(dirname(file), path),
-      text: textOf(environment, join(dirname(found.path), path)),
-    }),
-  )
+  const policies = firstCommandOf(text).flags.filter((_, i, flags) => flags[i - 1] === '--policy')
+  const beside = [
+    ...filesOf(environment, found, text),
+    ...modules,
+    ...policies,
+    ...declarations,
+    ...entries,
+    ...imported,
+  ].map(path => ({
+    path: join(dirname(file), path),
+    text: textOf(environment, join(dirname(found.path), path)),
+  }))
   return {
     scenario: { path: file, text },
     beside,
@@ -129,10 +135,10 @@ function filesOf(environment: Environment, { path }: ShippedScenario, text: stri
 /** A scenario names its own protocol by name alone. The module of that name lies beside the scenario. */
 async function modulesOf(
   environment: Environment,
-  { ownProtocol, path }: ShippedScenario,
+  { needsModule, path }: ShippedScenario,
   text: string,
 ): Promise<string[]> {
-  if (!ownProtocol) return []
+  if (!needsModule) return []
   const files = await environment.files.list(dirname(path))
   const names = new Set([...text.matchAll(/\bown:\s*\{?\s*name: ([\w-]+)/g)].map(([, name]) => name))
   return [...names].map(name => (files.includes(`${name}.ts`) ? `${name}.ts` : `${name}.mjs`))

@@ -1,3 +1,4 @@
+import { dirname, join } from 'node:path'
 import { escapeControls, operand, shellCommand } from '../../../base/diagnostics/index.js'
 import type { ColorChoice } from '../appearance.js'
 import type { Environment } from '../environment.js'
@@ -58,7 +59,8 @@ export async function init(names: readonly string[], options: InitOptions, envir
   for (const copy of files) await write(environment, copy)
   const { command, flags } = firstCommandOf(text)
   const protocols = modules.flatMap(module => ['--protocol', operand(module)])
-  const next = ['nines', command, operand(path), ...protocols, ...flags]
+  const words = flags.map((word, i) => (flags[i - 1] === '--policy' ? operand(join(dirname(path), word)) : word))
+  const next = ['nines', command, operand(path), ...protocols, ...words]
   environment.stderr.write(summary)
   environment.stderr.write(
     `wrote ${files.map(copy => escapeControls(copy.path)).join(', ')}; next: ${shellCommand(next)}\n`,

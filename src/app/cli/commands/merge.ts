@@ -65,7 +65,7 @@ function storeOf(known: KnownTrials, version: string, environment: Environment):
       const summary = known.get(digest, trial, scenario)
       if (summary !== undefined || isWarned) return summary
       if (version === environment.version) {
-        const help = 'name the --protocol modules that the shards had'
+        const help = 'name the --protocol and --policy modules that the shards had, unchanged'
         throw usageError(environment, 'the trials in the parts do not fit their scenario', help)
       }
       isWarned = true

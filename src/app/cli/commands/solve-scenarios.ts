@@ -1,5 +1,6 @@
 import { exitCode, type SolveResult, worst } from '../../../results/index.js'
 import { renderSolutions } from '../../../results/report/index.js'
+import { moduleOptions } from '../../../scenario/index.js'
 import { solveScenario } from '../../../solve/result/index.js'
 import type { Environment } from '../environment.js'
 import { usageError } from '../failure.js'
@@ -43,7 +44,7 @@ export async function solveScenarios(
       cutSets,
       searches,
       details,
-      reproduce: commandOf([file], options),
+      reproduce: commandOf([file], options, moduleOptions([scenario])),
     }),
     text: original.text,
   }))

@@ -26,6 +26,7 @@ interface StudioOptions {
   readonly open: boolean
   readonly color: ColorChoice
   readonly protocol: readonly string[]
+  readonly policy: readonly string[]
 }
 
 /** Serves the studio until Ctrl-C. Without a file it opens with the gallery. */
@@ -34,10 +35,10 @@ export async function studio(
   options: StudioOptions,
   environment: Environment,
 ): Promise<number> {
-  if (options.protocol.length > 0)
+  if (options.protocol.length + options.policy.length > 0)
     throw usageError(
       environment,
-      'the studio cannot load a protocol module',
+      'the studio cannot load a module of your own',
       '`nines run --format html` draws such a scenario',
     )
   const shipped = await shippedScenarios(environment)
@@ -91,10 +92,10 @@ async function readNamed(file: string, { color }: StudioOptions, environment: En
 /** The shipped scenarios that a page can run. */
 async function readExamples(environment: Environment): Promise<ShippedExample[]> {
   return (await groupsOfShipped(environment)).flatMap(([group, members]) =>
-    members.flatMap(({ name, path, ownProtocol }) => {
+    members.flatMap(({ name, path, needsModule }) => {
       const text = textOf(environment, path)
       const { command, flags } = firstCommandOf(text)
-      if (ownProtocol || command === 'check') return []
+      if (needsModule || command === 'check') return []
       const scenario = embeddedScenarioOf({ file: name, at: path }, text, environment.files.readNow)
       return { scenario, group, question: questionIn(text), flags }
     }),

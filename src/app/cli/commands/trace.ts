@@ -1,7 +1,7 @@
 import { escapeControls, operand, shellCommand, suggest } from '../../../base/diagnostics/index.js'
 import { tracedService, variantOption } from '../../../results/index.js'
 import { counted, renderStory } from '../../../results/report/index.js'
-import { realEnd, timetablesOf } from '../../../scenario/index.js'
+import { moduleOptions, realEnd, timetablesOf } from '../../../scenario/index.js'
 import type { Environment } from '../environment.js'
 import { execute } from '../executing.js'
 import { usageError } from '../failure.js'
@@ -85,7 +85,13 @@ async function traceWorst(
   const longest = result.services.find(({ id }) => id === service)?.outages.longest
   if (service === null || !longest) {
     const none = service === null ? 'no service has an outage' : `\`${service}\` has no outage`
-    const command = shellCommand(['nines', 'trace', operand(file), ...variantOption(scenario)])
+    const command = shellCommand([
+      'nines',
+      'trace',
+      operand(file),
+      ...variantOption(scenario),
+      ...moduleOptions([scenario]),
+    ])
     const help = `a trial without one can be shown too: ${command} --trial 1`
     throw usageError(environment, `${none} in ${counted(result.trials.done, 'trial')}`, help)
   }

@@ -178,6 +178,7 @@ export function adviceBlock(
   details = false,
   measured = advice.before,
   inMetric?: InMetric,
+  modules: readonly string[] = [],
 ): Block {
   const { before, target, why } = advice
   const rows = adviceRows(advice, format === 'text' && !details ? MOST_ROWS : Infinity)
@@ -186,7 +187,8 @@ export function adviceBlock(
   if (rows.length === 0 || before === null)
     return factsBlock([...facts, { label: TITLE, value: `no advice: ${why || 'no single change gains much'}` }])
   const remark = adviceRemark(advice, rows, measured)
-  const review = advice.savedAs === undefined ? [] : [shellCommand(['nines', 'compare', operand(advice.savedAs)])]
+  const review =
+    advice.savedAs === undefined ? [] : [shellCommand(['nines', 'compare', operand(advice.savedAs), ...modules])]
   if (format === 'text') {
     const next = review.map(value => ({ label: 'to compare', value }))
     return factsBlock([...facts, ...sentenceFacts(rows, before, remark, target, inMetric), ...next])

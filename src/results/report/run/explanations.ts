@@ -16,7 +16,7 @@ import { type Block, type ExpectationRow, factsBlock, type ReportFormat } from '
 import { COLUMNS } from '../document/page.js'
 import { phasesText, TIME_SPENT } from '../format/durations.js'
 import { factor } from '../format/expectation.js'
-import { compareCommand } from '../format/heading.js'
+import { compareCommand, moduleWords } from '../format/heading.js'
 import { counted, duration, durationValue, grouped } from '../format/numbers.js'
 import { percent } from '../format/percent-text.js'
 import { countedPeriod, shareCounted } from '../format/service-hours.js'
@@ -116,6 +116,7 @@ export function explainService(service: ServiceResult, context: Explained): Expl
           details,
           service.unavailability.value,
           inMetricOf(target, periodOf(result).year * shareCounted(service)),
+          moduleWords(result.scenario),
         ),
       target?.verdict === 'fail' &&
         (advice === undefined || adviceRows(advice).length === 0 || ignoresWaits(service, advice)) &&

@@ -14,6 +14,7 @@ import {
 import { type Blocks, type Brief, type ExpectationRow, factsBlock, type ReportFormat } from '../document/blocks.js'
 import { COLUMNS } from '../document/page.js'
 import { factor } from '../format/expectation.js'
+import { moduleWords } from '../format/heading.js'
 import { counted, duration } from '../format/numbers.js'
 import { percent } from '../format/percent-text.js'
 import { countedPeriod, countedYearIn } from '../format/service-hours.js'
@@ -281,7 +282,14 @@ function explanationOf(
       // The section of the service has all changes. Their figures would mislead where causes are left out.
       advice === undefined
         ? !details && leftOut.length === 0 && changesBlock(service)
-        : adviceBlock(advice, format, details, advice.before, inMetricOf(target, countedYearIn(result, service.id))),
+        : adviceBlock(
+            advice,
+            format,
+            details,
+            advice.before,
+            inMetricOf(target, countedYearIn(result, service.id)),
+            moduleWords(result.scenario),
+          ),
       leftOut.length > 0 && factsBlock([{ label: 'left out', value: omitted }]),
     ],
   }

@@ -13,6 +13,7 @@
 import { isAbout, type Note, needsRequests } from '../../../results/index.js'
 import {
   balancerInUse,
+  findOwnPolicy,
   hashesKeys,
   isProtocol,
   keepsKeys,
@@ -139,7 +140,9 @@ export function requestNotes(study: StudyTrials, scenario: Scenario): Note[] {
   // If a workload has `connections`, the balancer that it reaches first hashes the clients, and not the keys.
   const areKeysUsed = ({ service: first, connections }: Scenario['workloads'][number]): boolean =>
     services.some(
-      (service, s) => keepsKeys(service) || (hashesKeys(service) && (s !== first || connections === undefined)),
+      (service, s) =>
+        keepsKeys(service) ||
+        ((hashesKeys(service) || findOwnPolicy(service) !== null) && (s !== first || connections === undefined)),
     )
   const keyed = workloads.find(workload => workload.keys !== undefined && !areKeysUsed(workload))
   if (keyed === undefined) return notes

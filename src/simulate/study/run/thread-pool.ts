@@ -1,9 +1,8 @@
 import type { Tinypool } from 'tinypool'
+import { PolicyError } from '../../../algorithms/balancers/index.js'
 import { ownProtocol } from '../../../algorithms/protocols/index.js'
-import type { Scenario } from '../../../scenario/index.js'
+import { policiesNeeded, type Scenario } from '../../../scenario/index.js'
 import { KernelLimitError } from '../../kernel/index.js'
-import type { TrialRange } from './plans.js'
-import type { PassResult } from './tasks.js'
 import type { TrialRunner } from './trials.js'
 import type { StudyWorkerData, WorkerReply } from './worker.js'
 
@@ -33,9 +32,10 @@ export interface ThreadPool extends TrialRunner {
  */
 export function startPool(scenarios: readonly Scenario[], workers: number): ThreadPool {
   const started = start(scenarios, workers)
-  async function ask<T>(range: TrialRange | readonly TrialRange[], name: string): Promise<T> {
-    const answer = (await (await started).run(range, { name })) as WorkerReply<T>
+  async function ask<T>(task: object, name: string): Promise<T> {
+    const answer = (await (await started).run(task, { name })) as WorkerReply<T>
     if ('limit' in answer) throw new KernelLimitError(answer.limit, answer.message, answer.fields)
+    if ('help' in answer) throw new PolicyError(answer.message, answer.help)
     return answer.made
   }
   return {
@@ -46,8 +46,7 @@ export function startPool(scenarios: readonly Scenario[], workers: number): Thre
     run: range => ask(range, 'default'),
     sum: range => ask(range, 'sum'),
     share: ranges => ask(ranges, 'share'),
-    sample: async (variant, seed, task) =>
-      (await (await started).run([variant, seed, task], { name: 'sample' })) as PassResult<typeof task>,
+    sample: (variant, seed, task) => ask([variant, seed, task], 'sample'),
     close: async () => (await started).destroy(),
   }
 }
@@ -60,6 +59,10 @@ async function start(scenarios: readonly Scenario[], workers: number): Promise<T
     minThreads: workers,
     maxThreads: workers,
     concurrentTasksPerWorker: 2,
-    workerData: { scenarios, modules: modulesOf(scenarios) } satisfies StudyWorkerData,
+    workerData: {
+      scenarios,
+      modules: modulesOf(scenarios),
+      policies: policiesNeeded(scenarios).map(({ source }) => source),
+    } satisfies StudyWorkerData,
   })
 }

@@ -1,6 +1,12 @@
-import { ownProtocol } from '../../../algorithms/protocols/index.js'
-import { operand, variantOption } from '../../../results/index.js'
-import { hasTooManyRequests, type Scenario, sampledTraffic, timeOnly, unsampled } from '../../../scenario/index.js'
+import { variantOption } from '../../../results/index.js'
+import {
+  hasTooManyRequests,
+  moduleOptions,
+  type Scenario,
+  sampledTraffic,
+  timeOnly,
+  unsampled,
+} from '../../../scenario/index.js'
 
 /** Options that are not in the scenario and change the simulation. */
 export interface Variation {
@@ -28,12 +34,6 @@ export interface VariedScenario {
   }
 }
 
-/** The modules of the scenario's own protocols. */
-function modulesOf({ services }: Scenario): string[] {
-  const names = services.flatMap(({ redundancy }) => (redundancy.kind === 'own' ? [redundancy.name] : []))
-  return [...new Set(names)].flatMap(name => ['--protocol', operand(ownProtocol(name)?.file ?? name)])
-}
-
 /**
  * Applies the options to the scenario.
  *
@@ -57,7 +57,7 @@ export function vary(scenario: Scenario, asked: Variation): VariedScenario {
     scenario: quiet ? timeOnly(varied) : varied,
     options: [
       ...variantOption(scenario),
-      ...modulesOf(scenario),
+      ...moduleOptions([scenario]),
       ...(other ? ['--fidelity', fidelity] : []),
       ...(traffic !== mode || (isTooLong && !quiet) ? ['--traffic', traffic] : []),
       ...(asked.timeOnly ? ['--time-only'] : []),

@@ -1,4 +1,5 @@
 import { workerData } from 'node:worker_threads'
+import { adoptPolicy, PolicyError, type PolicySource } from '../../../algorithms/balancers/index.js'
 import { adoptProtocol, readOwnProtocol } from '../../../algorithms/protocols/index.js'
 import { importModule } from '../../../base/modules/index.js'
 import type { Scenario } from '../../../scenario/index.js'
@@ -14,9 +15,10 @@ import { openSum, type RangeToSum, type SummedRange } from './trials.js'
 export interface StudyWorkerData {
   readonly scenarios: readonly Scenario[]
   readonly modules: readonly { readonly url: string; readonly file: string; readonly digest: string }[]
+  readonly policies: readonly PolicySource[]
 }
 
-const { scenarios, modules } = (workerData as [unknown, StudyWorkerData])[1]
+const { scenarios, modules, policies } = (workerData as [unknown, StudyWorkerData])[1]
 
 async function loadModules(): Promise<void> {
   for (const source of modules) {
@@ -24,6 +26,7 @@ async function loadModules(): Promise<void> {
     if (typeof own === 'string') throw new Error(`${source.file}: ${own}`)
     adoptProtocol(own)
   }
+  for (const source of policies) await adoptPolicy(source, importModule)
 }
 
 // Node 20 aborts the whole process if a thread is ended just as a module with a top-level `await` begins. A run that
@@ -36,12 +39,14 @@ const plans = new Plans(scenarios)
 /** The answer of a worker. An error would lose its class between threads, so its data is sent. */
 export type WorkerReply<T> =
   | { readonly made: T }
+  | Pick<PolicyError, 'message' | 'help'>
   | { readonly limit: KernelLimit; readonly message: string; readonly fields: Record<string, number | string> }
 
 function replyOf<T>(make: () => T): WorkerReply<T> {
   try {
     return { made: make() }
   } catch (error) {
+    if (error instanceof PolicyError) return { message: error.message, help: error.help }
     if (!(error instanceof KernelLimitError)) throw error
     return { limit: error.limit, message: error.message, fields: { ...error.fields } }
   }
@@ -89,8 +94,8 @@ export async function ready(): Promise<void> {
 
 /** Runs a task of sampled traffic or of side runs. */
 export async function sample<T extends PassTask>([variant, seed, task]: readonly [number, string, T]): Promise<
-  PassResult<T>
+  WorkerReply<PassResult<T>>
 > {
   await loaded
-  return runTask(plans.of(variant), seed, task)
+  return replyOf(() => runTask(plans.of(variant), seed, task))
 }

@@ -12,6 +12,7 @@ import { isRare, largestOf, type MissedCause, unseenFaultsOf } from '../unseen/i
 import { endOfTrialsDoubt, extraOccurrencesDoubt } from './horizon-doubts.js'
 import { hoursDoubt } from './hours-doubt.js'
 import { chanceOpeningDoubt, collapseDoubt } from './overload-doubts.js'
+import { policyMemoryDoubt } from './policy-memory.js'
 import { rareDrawDoubt } from './rare-draw-doubt.js'
 import { retryStormDoubt } from './retry-storm.js'
 import type { AskedMetric, RunDoubt } from './run-doubt.js'
@@ -42,6 +43,7 @@ const DOUBTS: readonly DoubtFinder[] = [
   alsoForGoodput(collapseDoubt),
   ofScenario(presetDoubt),
   ofScenario(retryStormDoubt),
+  policyMemoryDoubt,
 ]
 
 export function evidenceOn(study: StudyTrials, target: AskedMetric): RunEvidence {

@@ -10,6 +10,7 @@ import {
   type ConnectedWorkload,
   chanceInPlacement,
   connectedTo,
+  findOwnPolicy,
   hashesKeys,
   peakFactor,
 } from '../../../scenario/index.js'
@@ -23,8 +24,9 @@ import type { AskedMetric, RunDoubt } from './run-doubt.js'
 /** The placements that the trials have drawn: one for each lifetime, and the first one unless it is even. */
 function placementsDrawn({ plan: { scenario }, trials }: StudyTrials, workload: ConnectedWorkload): number {
   const { lifetime } = workload.connections
-  // A hash sends the next connection of a client to the same member.
-  const staysPut = lifetime === undefined || hashesKeys(scenario.services[workload.service])
+  const service = scenario.services[workload.service]
+  // A hash sends the next connection of a client to the same member, and a user's policy may do so.
+  const staysPut = lifetime === undefined || hashesKeys(service) || findOwnPolicy(service) !== null
   const lifetimes = staysPut ? 0 : Math.floor(scenario.horizon / Math.max(1, mean(lifetime)))
   return trialCount(trials) * (lifetimes + Number(chanceInPlacement(scenario, workload) === 'at-once'))
 }
@@ -80,6 +82,8 @@ function chanceOfOverload({ plan, trials }: StudyTrials, { service: s, connectio
     const share = Math.min(1, ((total(own, ({ sent }) => sent) / attempts) * measured) / present)
     const utilization = (peak * busy) / (present * concurrency)
     const most = Math.floor((connections.count * share * BUSY_SHARE) / utilization)
+    // A user's policy need not place each connection by itself, so any overload that is possible counts.
+    if (findOwnPolicy(scenario.services[s]) !== null) return Number(most < connections.count)
     return binomialTail(connections.count, most + 1, share)
   })
   return Math.min(1, sum(chances))

@@ -1,15 +1,16 @@
 import { createHash } from 'node:crypto'
 import { resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
+import { adoptPolicy, PolicyError } from '../../algorithms/balancers/index.js'
 import { adoptProtocol, readOwnProtocol } from '../../algorithms/protocols/index.js'
+import { MOST_MODULE_BYTES, readModuleFiles } from '../../base/modules/index.js'
 import { wrongDefault } from '../../scenario/index.js'
+import { readPolicySource } from '../library/files/index.js'
 import type { Environment } from './environment.js'
 import { usageError } from './failure.js'
 import { readBytes } from './input.js'
 import type { CliExit } from './io.js'
-import { readModuleFiles } from './module-files.js'
 
-const MOST_BYTES = 16 * 1024 * 1024
 const HELP = 'docs/protocols/own.md describes what a module must export'
 
 /**
@@ -26,8 +27,8 @@ export async function adoptProtocols(
   const checking = checks ? await import('../../check/protocols/index.js') : null
   checking?.watchThisThread()
   for (const file of files) {
-    const bytes = await readBytes(environment, file, MOST_BYTES)
-    readModuleFiles(environment, file, MOST_BYTES)
+    const bytes = await readBytes(environment, file, MOST_MODULE_BYTES)
+    readModuleFiles(file, path => environment.files.readNow(path, MOST_MODULE_BYTES))
     const url = pathToFileURL(resolve(file)).href
     const source = { file, url, digest: createHash('sha256').update(bytes).digest('hex') }
     const loading = (): ReturnType<typeof load> => load(environment, file, url)
@@ -46,6 +47,15 @@ export async function adoptProtocols(
       )
     }
     adoptProtocol(own)
+  }
+}
+
+/** Loads the modules named by `--policy`. */
+export async function adoptPolicies(environment: Environment, files: readonly string[]): Promise<void> {
+  for (const file of files) {
+    // A file that cannot be read gets the same error as any other input.
+    await readBytes(environment, file, MOST_MODULE_BYTES)
+    await adoptPolicy(readPolicySource(file, environment.files.readNow), environment.module)
   }
 }
 
@@ -71,7 +81,14 @@ async function load(
  */
 export function moduleError(environment: Environment, files: readonly string[], error: unknown): CliExit | null {
   if (!(error instanceof Error)) return null
+  if (error instanceof PolicyError) return usageError(environment, error.message, error.help)
   const { name, message, stack = '' } = error
+  if (name === 'DataCloneError')
+    return usageError(
+      environment,
+      `${files.join(' or ')}: the state cannot be copied: ${message}`,
+      'keep only data in it',
+    )
   for (const file of files) {
     const [, rest] = stack.split(`${pathToFileURL(resolve(file)).href}:`, 2)
     const place = /^\d+:\d+/.exec(rest ?? '')
