@@ -10,7 +10,15 @@ import { once } from 'node:events'
 import { existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { MODULES, ROOT } from './run-node.mjs'
 
-const INPUTS = ['src', 'package.json', 'package-lock.json', 'tsconfig.json', 'scripts/build.mjs', 'scripts/build']
+const INPUTS = [
+  'src',
+  'package.json',
+  'package-lock.json',
+  'tsconfig.json',
+  'scenario.schema.json',
+  'scripts/build.mjs',
+  'scripts/build',
+]
 
 /** Each folder, with the files of scripts/build that write it. They all run at once. */
 const OUTPUTS = [

@@ -10,6 +10,7 @@ export {
   renderResults,
   renderSolved,
   runFile,
+  type ScenarioInput,
   type SolveOptions,
   solve,
 } from './app/library/index.js'

@@ -7,6 +7,7 @@ import { posix } from 'node:path'
 import { parseSync } from 'rolldown/utils'
 import { compile } from '../run-node.mjs'
 import { ENTRIES } from './entries.mjs'
+import { declareScenarioInput } from './scenario-input.mjs'
 
 const ALL = '.cache/declarations'
 
@@ -80,6 +81,8 @@ function keptTextOf({ text, statements, kept }) {
 rmSync(ALL, { recursive: true, force: true })
 // The bundlers run meanwhile, and each further thread of the compiler repeats work.
 compile('src', '--noEmit', 'false', '--noCheck', '--singleThreaded', '--outDir', ALL)
+const schema = JSON.parse(readFileSync('scenario.schema.json', 'utf8'))
+writeFileSync(`${ALL}/app/library/files/scenario-input.d.ts`, declareScenarioInput(schema))
 for (const entry of ENTRIES) keep(moduleAt(`${entry}.d.ts`), ANY_NAME)
 for (const module of modules.values()) {
   mkdirSync(posix.dirname(`dist/${module.path}`), { recursive: true })

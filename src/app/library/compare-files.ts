@@ -10,7 +10,7 @@ import {
   designOf,
 } from '../../simulate/compare/index.js'
 import { checkOptions, flag, type OptionRule, oneOf, text, wholeFrom } from './check-options.js'
-import { loadFile } from './files/index.js'
+import { labelInputs, loadInput, type ScenarioInput } from './files/index.js'
 
 export interface CompareFilesOptions extends CompareRequest {
   /** Number of threads; by default one for each processor. The result does not depend on it. */
@@ -34,20 +34,20 @@ const rules = {
 } satisfies Record<keyof CompareFilesOptions, OptionRule>
 
 /**
- * Compares the variants of scenario files, like `nines compare --format json`.
+ * Compares the variants of scenario files or objects, like `nines compare --format json`.
  *
  * @throws TypeError for an unknown option or an invalid value
  * @throws Error that names the problems of the files, or the reason why they cannot be compared
  */
 export async function compareFiles(
-  paths: readonly string[],
+  paths: readonly (string | ScenarioInput)[],
   options: CompareFilesOptions = {},
 ): Promise<CompareResult> {
   checkOptions(options, rules)
-  if (!Array.isArray(paths) || paths.length === 0) throw new TypeError('`paths` must be a list of files')
+  if (!Array.isArray(paths) || paths.length === 0) throw new TypeError('`paths` must be a list of files or objects')
   const files: ComparedFile[] = []
-  for (const file of paths) {
-    const { scenario, original, problems, sources } = await loadFile(file)
+  for (const [i, file] of labelInputs(paths).entries()) {
+    const { scenario, original, problems, sources } = await loadInput(paths[i], file)
     if (scenario === null || original === undefined) throw new CannotCompare(renderConcise(problems).trimEnd())
     files.push({ file, scenario, original, problems, sources })
   }

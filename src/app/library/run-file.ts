@@ -5,7 +5,7 @@ import type { LoadedScenario } from '../../scenario/index.js'
 import { type Downtimes, runStudy, type StudyOptions } from '../../simulate/study/index.js'
 import { withAdvice } from './advice/index.js'
 import { callback, checkOptions, flag, type OptionRule, oneOf, text, wholeFrom } from './check-options.js'
-import { loadFile } from './files/index.js'
+import { labelInputs, loadInput, type ScenarioInput } from './files/index.js'
 import { atMiddle, withRanges } from './ranges/index.js'
 
 export interface RunFileOptions
@@ -50,17 +50,18 @@ const rules = {
 } satisfies Record<keyof RunFileOptions, OptionRule>
 
 /**
- * Reads a scenario file and runs its study.
+ * Reads a scenario from a file or an object, and runs its study.
  *
  * @throws TypeError for an unknown option or an invalid value
  * @throws the error of the operating system when the file cannot be read, the reason of an aborted signal, and the
  * errors of `runStudy`
  */
-export async function runFile(path: string, options: RunFileOptions = {}): Promise<FileRun> {
+export async function runFile(input: string | ScenarioInput, options: RunFileOptions = {}): Promise<FileRun> {
   checkOptions(options, rules)
   const { variant, strict, signal, stop = { requested: false }, workers = availableParallelism(), ...rest } = options
   signal?.throwIfAborted()
-  const { scenario, problems, sources, original, draft } = await loadFile(path, { variant })
+  const [file] = labelInputs([input])
+  const { scenario, problems, sources, original, draft } = await loadInput(input, file, variant)
   if (strict && problems.length > 0) return { result: null, downtimes: {}, problems: asErrors(problems), sources }
   if (scenario === null) return { result: null, downtimes: {}, problems, sources }
   const abort = (): void => {
@@ -77,7 +78,7 @@ export async function runFile(path: string, options: RunFileOptions = {}): Promi
       ...rest,
       stop,
       workers,
-      file: path,
+      file,
       text: original?.text,
       onDowntimes,
     })

@@ -1,7 +1,7 @@
 /** An SLO as a test of one line. */
 import { renderText } from '../../base/diagnostics/index.js'
 import type { RunResult } from '../../results/index.js'
-import type { RunFileOptions } from '../library/index.js'
+import type { RunFileOptions, ScenarioInput } from '../library/index.js'
 
 /** A target is missed or undecided, or the file has none. The message is the report. */
 export class TargetFailure extends Error {
@@ -26,10 +26,10 @@ export class TargetFailure extends Error {
  * @throws TargetFailure with the report
  * @throws Error with the diagnostics of a wrong file, and the errors of `runFile`
  */
-export async function assertTargets(path: string, options: RunFileOptions = {}): Promise<RunResult> {
+export async function assertTargets(input: string | ScenarioInput, options: RunFileOptions = {}): Promise<RunResult> {
   // Tests of protocols import this entry too, and need no simulator.
   const { renderResults, runFile } = await import('../library/index.js')
-  const { result, problems, sources } = await runFile(path, options)
+  const { result, problems, sources } = await runFile(input, options)
   if (result === null) throw new Error(`\n${renderText(problems, { sources })}`)
   if (result.verdict !== 'pass' || result.expectations.length === 0)
     throw new TargetFailure(renderResults(result), result)

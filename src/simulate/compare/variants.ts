@@ -69,7 +69,8 @@ function startsOf(
   file: ComparedFile,
   { files, request }: ComparisonInput,
 ): (Patch & { readonly file: ComparedFile })[] {
-  const stem = ({ file: path }: ComparedFile): string => path.replace(/^.*[/\\]|\.(ya?ml|json)$/gi, '')
+  // The library labels an object as `<NAME>`.
+  const stem = ({ file: path }: ComparedFile): string => path.replace(/^.*[/\\]|\.(ya?ml|json)$|^<|>$/gi, '')
   const own = files.some(other => other !== file && stem(other) === stem(file)) ? file.file : stem(file)
   // `--balancers` asks its own question of the file, as `nines run` does.
   const patches = request.balancers === undefined ? patchesOf(file.original) : []

@@ -41,8 +41,8 @@ export interface StudyOptions extends Variation {
   readonly trialsOnly?: boolean
   /** Number of threads. The result does not depend on it. */
   readonly workers: number
-  /** The file as given on the command line, for the command that reproduces the result. */
-  readonly file: string
+  /** The file as given on the command line, for the command that reproduces the result. Default: `<scenario>`. */
+  readonly file?: string
   /** The text of the file. The result then stores it, and the events of the worst outage, whose trial runs again. */
   readonly text?: string
   /** Trials that need not run again. */
@@ -96,6 +96,7 @@ const batch = 20
  */
 export async function runStudy(written: Scenario, options: StudyOptions): Promise<RunResult> {
   const { scenario, ...variation } = vary(written, options)
+  const { file = '<scenario>' } = options
   const stop = options.stop ?? { requested: false }
   const seed = options.seed ?? scenario.seed
   const precision = options.precision ?? scenario.precision
@@ -112,7 +113,7 @@ export async function runStudy(written: Scenario, options: StudyOptions): Promis
   const rows: TrialRow[] = []
   const wantsRows = (options.onRows ?? options.onTrialRows) !== undefined
   const report = (trial: TrialSummary): void => {
-    const own = rowsOf(options.file, plan, trial)
+    const own = rowsOf(file, plan, trial)
     options.onTrialRows?.(own)
     if (options.onRows !== undefined) rows.push(...own)
   }
@@ -159,7 +160,7 @@ export async function runStudy(written: Scenario, options: StudyOptions): Promis
       asked,
       ...ending,
       ...later,
-      file: options.file,
+      file,
       precision,
       trialsOnly,
       ...variation,
