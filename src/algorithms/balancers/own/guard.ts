@@ -35,7 +35,7 @@ export function moduleFailure({ file, url }: PolicySource, what: string, thrown:
   return new PolicyError(`${file}${place}: ${what}: ${String(message)}`)
 }
 
-const COPIED_CLASSES = /^(Object|Map|Set|(Int|Uint|Float)\d+Array|Array)$/
+const COPIED_CLASSES = ['Object', 'Array', 'Map', 'Set']
 
 /** Names a part of a value that `structuredClone` would refuse, or copy without its methods; null if it has none. */
 export function findUncopyable(root: unknown): string | null {
@@ -43,9 +43,9 @@ export function findUncopyable(root: unknown): string | null {
   // The loop also visits the values that it adds.
   for (const value of found) {
     if (typeof value === 'function' || typeof value === 'symbol') return `a ${typeof value}`
-    if (typeof value !== 'object' || value === null) continue
+    if (typeof value !== 'object' || value === null || ArrayBuffer.isView(value)) continue
     const name: string = Object.getPrototypeOf(value)?.constructor?.name ?? 'Object'
-    if (!COPIED_CLASSES.test(name)) return `an instance of \`${name}\``
+    if (!COPIED_CLASSES.includes(name)) return `an instance of \`${name}\``
     for (const part of value instanceof Map || value instanceof Set ? value : Object.values(value)) found.add(part)
   }
   return null
