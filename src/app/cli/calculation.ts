@@ -1,4 +1,12 @@
-import { isAllowance, isNines, parseAllowance, parseMeanDuration, parseNines } from '../../base/units/index.js'
+import {
+  isAllowance,
+  isFailureRate,
+  isNines,
+  parseAllowance,
+  parseFailureRate,
+  parseMeanDuration,
+  parseNines,
+} from '../../base/units/index.js'
 import { type Calculation, renderCalcJson, renderCalcMarkdown, renderCalcText } from '../../results/report/index.js'
 import {
   type Cycle,
@@ -66,8 +74,8 @@ type Answer = Pick<Calculation, 'cycle' | 'unavailability'>
 
 /** Any two of promise, mean up time and mean outage determine the third. A promise alone is enough. */
 function withCycle(promised: number | null, options: CalcOptions, io: CliIo): Answer {
-  const meanUp =
-    options.mtbf === undefined ? null : readOr(parseMeanDuration, { before: ' --mtbf', text: options.mtbf }, io)
+  const parseUpTime = isFailureRate(options.mtbf ?? '') ? parseFailureRate : parseMeanDuration
+  const meanUp = options.mtbf === undefined ? null : readOr(parseUpTime, { before: ' --mtbf', text: options.mtbf }, io)
   const meanDown =
     options.mttr === undefined ? null : readOr(parseMeanDuration, { before: ' --mttr', text: options.mttr }, io)
   if (meanUp === 0) {

@@ -30,13 +30,12 @@ export function matters({ needs }: Mutant, { scenario, service }: ServiceIn): bo
   return needs === undefined || ('config' in checked && needs.met(checked.config))
 }
 
-const MOST_SUGGESTED = 5
-
 function hintForMutant(of: ServiceIn, typed: string): string {
   const ids = mutantsFor(of).map(({ id }) => id)
   const misspelt = suggest(typed, ids)
   const near = ids.filter(id => id === misspelt || id.includes(typed.toLowerCase()))
-  if (near.length === 0 || near.length > MOST_SUGGESTED) return '--mutants lists them'
+  if (ids.length === 0) return 'it has none; leave out --mutant'
+  if (near.length === 0) return `its mutants are ${ids.map(id => `\`${id}\``).join(', ')}`
   return `did you mean ${near.map(id => `\`${id}\``).join(' or ')}?`
 }
 

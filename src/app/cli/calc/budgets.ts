@@ -11,7 +11,7 @@ import {
 } from '../../../solve/calculator/budgets/index.js'
 import { usageError } from '../failure.js'
 import type { CliIo } from '../io.js'
-import { readBudget, readDuration, readNumber, readRate, readShare, refuse } from './reading.js'
+import { type CalcArgument, readBudget, readDuration, readNumber, readRate, readShare, refuse } from './reading.js'
 
 export interface BudgetOptions {
   readonly spent?: string
@@ -32,16 +32,24 @@ export function calcBudget(promise: string, options: BudgetOptions, io: CliIo): 
   if (elapsed > window) {
     refuse('longer than the window of the budget', { before: ' budget --elapsed', text: options.elapsed ?? '' }, io)
   }
-  const { failing, ...counts } = failingShare(options, elapsed, io)
+  const { failing, ...counts } = failingShare(options, elapsed, allowed * window, io)
   const soFar = standing({ allowed, window }, elapsed, failing)
   const burn = options.burn === undefined ? null : readBurn('budget', options.burn, allowed, io)
   const fromNow = burn === null ? null : { burn, lasts: exhaustion(window, burn, soFar.spent) }
   return budgetAnswer({ allowed, window, elapsed, ...counts, ...soFar, fromNow })
 }
 
+/** A downtime, or a percentage of the budget. That may be above 100, which `readShare` would refuse. */
+function readSpent(written: CalcArgument, budget: number, io: CliIo): number {
+  const { text } = written
+  if (text.endsWith('%')) return (readNumber({ ...written, text: text.slice(0, -1).trim() }, io) / 100) * budget
+  return /^0[a-z]*$/.test(text) ? 0 : readDuration(written, io)
+}
+
 function failingShare(
   options: BudgetOptions,
   elapsed: number,
+  budget: number,
   io: CliIo,
 ): { failing: number; counted: boolean; requests?: number } {
   const ways = [options.spent, options.errors, options.failed].filter(way => way !== undefined)
@@ -51,7 +59,7 @@ function failingShare(
   }
   if (options.spent !== undefined) {
     const written = { before: ' budget --spent', text: options.spent }
-    const spent = /^0[a-z]*$/.test(options.spent) ? 0 : readDuration(written, io)
+    const spent = readSpent(written, budget, io)
     if (spent > elapsed) refuse('the downtime is longer than the elapsed time', written, io)
     return { failing: spent / elapsed, counted: false }
   }

@@ -102,7 +102,7 @@ export function addForms(calc: Command, environment: Environment, color: () => C
       '99.9% --failed 120 --requests 1000000 --window 28d',
     ])
       .argument('<target>', 'the target: 99.9%, 3 nines, 8.76h/y')
-      .option('--spent <duration>', 'downtime so far')
+      .option('--spent <duration>', 'downtime so far, or its share of the budget, e.g. 60%')
       .option('--errors <share>', 'share of requests that failed so far')
       .option('--failed <n>', 'requests that failed so far, with --requests')
       .option('--requests <n>', 'requests so far')

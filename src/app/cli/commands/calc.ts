@@ -46,7 +46,7 @@ export function calcCommand(environment: Environment, color: () => ColorChoice):
       '[target]',
       'an availability (99.95%, 0.9995, 4 nines), a downtime (4.38h/y, 5m/month) or an expression in quotes',
     )
-    .option('--mtbf <duration>', 'mean up time between outages, e.g. 60d')
+    .option('--mtbf <duration>', 'mean up time between outages, e.g. 60d, or a rate, e.g. 1%/y')
     .option('--mttr <duration>', 'mean outage, detection included, e.g. 10m')
     .option('--failures <n>', 'number of failures that were seen, also 0: gives the MTBF')
     .option('--in <duration>', 'up time in which they were seen, summed over all units')

@@ -3,9 +3,11 @@ import {
   type Calendar,
   fromIso,
   isAllowance,
+  isFailureRate,
   isNines,
   type Parsed,
   parseAllowance,
+  parseFailureRate,
   parseMeanDuration,
   parseNines,
   parseRatio,
@@ -66,7 +68,7 @@ export function readShare(reader: Reader): number {
 }
 
 /** Reads a duration in microseconds; null for `?`. */
-export function readDuration(reader: Reader): number | null {
+export function readDuration(reader: Reader, mayBeRate = false): number | null {
   if (reader.peek().kind === '?') {
     reader.next()
     return null
@@ -74,21 +76,26 @@ export function readDuration(reader: Reader): number | null {
   const { text: next } = reader.peek()
   if (!/^[\d.+-]/.test(next) && fromIso(next) === next) throw reader.unexpected('a duration such as `10m`')
   const { start, text } = gather(reader)
-  return accepted(reader, start, text, parseMeanDuration(text))
+  return accepted(
+    reader,
+    start,
+    text,
+    mayBeRate && isFailureRate(text) ? parseFailureRate(text) : parseMeanDuration(text),
+  )
 }
 
 /** Reads `mtbf 60d mttr 10m`, in either order. */
 export function readCycle(reader: Reader): PartValue {
   const first = reader.next()
-  const value = readDuration(reader)
   const other = first.text.toLowerCase() === 'mtbf' ? 'mttr' : 'mtbf'
+  const value = readDuration(reader, other === 'mttr')
   if (!reader.at(other)) {
     throw reader.unexpected(`\`${other}\``, null, [
       words(`a part that fails and is repaired needs both, as in \`mtbf 60d mttr 10m\``),
     ])
   }
   const second = reader.next()
-  const rest = readDuration(reader)
+  const rest = readDuration(reader, other === 'mtbf')
   const [meanUp, meanDown] = other === 'mttr' ? [value, rest] : [rest, value]
   if (meanUp === 0) {
     throw reader.refuse('E103', other === 'mttr' ? first : second, words('the mean up time must be above zero'))
