@@ -298,7 +298,7 @@ function byName<T extends { readonly name: string }>(entries: readonly T[]): Rea
 /** Removes the settings that concern requests, because they do not affect whether a service is up. */
 const withoutRequests = (entry: ServiceEntry): ServiceEntry => ({
   ...entry,
-  value: { ...entry.value, balancer: null, calls: null, 'service-time': [], errors: null },
+  value: { ...entry.value, balancer: null, calls: null, 'service-time': { byName: [] }, errors: null },
 })
 
 const levels = ['regions', 'zones', 'racks', 'domains'] as const

@@ -20,6 +20,7 @@ import { standby } from './protocols.js'
 import { providerFields, providerRule } from './providers.js'
 import { replication } from './replication.js'
 import { errorShares } from './retries.js'
+import { serviceTime } from './service-time.js'
 import { shardingFields, shardingRules } from './sharding.js'
 import { presetDecides, protocol, withStore } from './stores.js'
 
@@ -188,9 +189,9 @@ const service = object(
       'what a member does with a request beyond its queue: answers with an error, or refuses the connection',
     ),
     'service-time': preset(
-      mapOf('distribution', time),
+      serviceTime,
       {},
-      'the work of a request by node or group, instead of the workload setting',
+      'the work of a request, for all members or by node or group, instead of the workload setting',
     ),
     errors: maybe(
       located(errorShares),

@@ -6,6 +6,7 @@ import type { ServiceEntry } from '../language/services.js'
 import type { Redundancy, Service } from '../scenario.js'
 import { keepsLog } from '../services/keeps-log.js'
 import type { Kubernetes } from '../services/kubernetes.js'
+import { time } from '../shape/distribution.js'
 import { type Reading, report } from '../shape/reading.js'
 import type { Place } from '../text/tree.js'
 import { backupFieldOf } from './backups.js'
@@ -70,9 +71,7 @@ export function resolveServices(
       concurrency: value.concurrency,
       queue: value.queue,
       ...(value['when-full'] === 'refuse' && { whenFull: 'refuse' as const }),
-      ...(value['service-time'].length > 0 && {
-        work: workOf(value['service-time'], members ?? [], machines, reading),
-      }),
+      ...resolveWork(entry, members ?? [], machines, reading),
       ...errorsOf(value.errors, members ?? [], machines, reading),
       ...providerFieldsOf(value),
       ...(value.stateful !== null && { stateful: value.stateful }),
@@ -167,14 +166,27 @@ function redundancyOf(
   return { kind: 'k-of-n', needs: leastOf(needs.value, n) }
 }
 
-function workOf(
-  entries: ServiceEntry['value']['service-time'],
+function resolveWork(
+  { name, namePlace, value }: ServiceEntry,
   members: readonly number[],
   machines: Machines,
   reading: Reading,
-): (Distribution | null)[] {
-  const told = settingsByNode(entries, new Set(members), machines, reading)
-  return members.map(n => told.get(n) ?? null)
+): Pick<Service, 'work'> {
+  const forAll = (distribution: Distribution): Pick<Service, 'work'> => {
+    if (value.on === null)
+      report(reading, 'S216', namePlace, say`${name} has no nodes, so it has no ${'service-time'}`, {
+        help: [say`write the time as ${'service'} in the workload or the call that reaches it`],
+      })
+    return { work: members.map(() => distribution) }
+  }
+  const written = value['service-time']
+  if ('forAll' in written) return forAll(written.forAll)
+  const { byName, ambiguous } = written
+  if (ambiguous !== undefined && !machines.names.groups.has(byName[0].name))
+    return forAll(time.read(ambiguous, reading))
+  if (byName.length === 0) return {}
+  const told = settingsByNode(byName, new Set(members), machines, reading)
+  return { work: members.map(n => told.get(n) ?? null) }
 }
 
 function reportTooManyMembers(name: string, members: number, place: Place, reading: Reading): void {
