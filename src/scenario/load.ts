@@ -2,6 +2,7 @@ import { hasErrors, makeSource, type Problem, type SourceText, sortProblems } fr
 import { Draft } from './draft.js'
 import { withoutErrorsOfPlaceholders, withoutErrorsUnderGuessedKeys } from './guesses/own-errors.js'
 import { type ErrorsWith, withTriedSuggestions } from './guesses/tried.js'
+import { makeLineTrial } from './guesses/tried-lines.js'
 import { withLinesToWrite } from './guesses/with-lines.js'
 import { isDifference } from './language/expectations.js'
 import { type Root, root } from './language/root.js'
@@ -74,7 +75,7 @@ export function loadScenario(text: string, file: string, options: LoadOptions = 
       const found = options.readFile?.(path, from) ?? { reason: NO_FILES }
       return 'text' in found ? { ...found, text: texts.get(found.file) ?? found.text } : found
     }
-    const { problems } = loadUntried(texts.get(file) ?? text, file, { ...options, readFile })
+    const { problems } = loadUntried(texts.get(file) ?? text, file, { ...options, readFile }, false)
     return problems.filter(({ severity }) => severity === 'error')
   }
   return { ...loaded, problems: withTriedSuggestions(loaded.problems, loaded.sources, errorsWith) }
@@ -82,7 +83,7 @@ export function loadScenario(text: string, file: string, options: LoadOptions = 
 
 const NO_FILES = 'no other files can be read here'
 
-function loadUntried(text: string, file: string, options: LoadOptions): LoadedScenario {
+function loadUntried(text: string, file: string, options: LoadOptions, triesLines = true): LoadedScenario {
   const problems: Problem[] = []
   const source = makeSource(file, text)
   const sources = new Map([[file, source]])
@@ -104,9 +105,17 @@ function loadUntried(text: string, file: string, options: LoadOptions): LoadedSc
   const marked = asked === null ? [] : placeholdersLeftIn(withoutUnusedValues(asked), sources.values())
   const placeholders = marked.length
   if (made !== null && placeholders > 0 && !hasErrors(problems)) problems.push(...loneEntry(made.parsed, made.scenario))
+  const readAgain = (edited: MapTree): Problem[] => {
+    const found: Problem[] = []
+    if (triesLines) readTree(edited, readTable, found)
+    return found
+  }
   const helped =
     asked !== null && hasErrors(problems)
-      ? withoutErrorsUnderGuessedKeys(asked, withLinesToWrite(asked, problems))
+      ? withoutErrorsUnderGuessedKeys(
+          asked,
+          withLinesToWrite(asked, problems, makeLineTrial(problems, readAgain, text.length)),
+        )
       : problems
   const other = hasErrors(problems) ? otherFormat(source) : null
   const found = {

@@ -1,9 +1,11 @@
 import { describe, expect, it } from 'vitest'
 import { parse, parseDocument, stringify, visit } from 'yaml'
-import { helpOf } from '../../src/base/diagnostics/index.js'
+import { helpOf, messageOf } from '../../src/base/diagnostics/index.js'
 import { DAY, HOUR } from '../../src/base/units/index.js'
 import { loadScenario } from '../../src/scenario/index.js'
+import { keyUses } from '../../src/scenario/key-help.js'
 
+const REQUESTS = 'workload: { users: { to: shop, arrivals: 1/h } }'
 const HEAD = 'version: 1\nname: x\n'
 const ZONES = 'zones: { a: { mtbf: 1y, mttr: 2h }, b: { mtbf: 1y, mttr: 2h } }'
 
@@ -20,7 +22,8 @@ ${top}
 `
 const onPods = keys => ({ node: 'spread: zones', top: `kubernetes: { deployments: { api: { on: web, ${keys} } } }` })
 const fault = keys => ({ top: `faults: { x: { for: 10m, ${keys} } }` })
-const errorsOf = text => loadScenario(text, 'x.yaml').problems.filter(({ severity }) => severity === 'error')
+const problemsOf = text => loadScenario(text, 'x.yaml').problems
+const errorsOf = text => problemsOf(text).filter(({ severity }) => severity === 'error')
 
 const merged = (base, more) =>
   base?.constructor === Object && more.constructor === Object
@@ -70,6 +73,14 @@ function corrected(text, problem) {
   return stringify(merged(reversed(JSON.parse(JSON.stringify(reversed(data), without))), parse(added)))
 }
 
+/** These warn of the design that the guess asks for, such as a quorum of two or a crew without work, however it is written. */
+const OF_DESIGN = /whose majority is|nothing waits for the crew|while they are dormant|none needs the nodes/
+
+const problemsAfter = (text, error) =>
+  problemsOf(corrected(text, error))
+    .map(messageOf)
+    .filter(message => !OF_DESIGN.test(message))
+
 describe('a natural guess gets one error, with lines that fix it', () => {
   // biome-ignore format: a table
   const guesses = [
@@ -78,8 +89,12 @@ describe('a natural guess gets one error, with lines that fix it', () => {
     ...['replication: asynchronous', 'replication: sync', 'standby: true', 'standby: cold', 'standby: 1m', 'failover: manual',
       'mode: active-active', 'type: active-passive', 'count: 3', 'cost: 100', 'slo: 99.95%', 'in: a', 'spread: zones',
       'rto: 1h', 'primary: web-1', 'needs: [db]', 'needs: db', 'optional: [db]',
-      'depends-on: [{ db: optional }]', 'depends-on: { db: required }', 'balancer: true', 'dependencies: [db]',
-      'load-balancer: round-robin'].map(service => ({ service })),
+      'depends-on: [{ db: optional }]', 'depends-on: { db: required }', 'dependencies: [db]'].map(service => ({ service })),
+    ...['balancer: true', 'load-balancer: round-robin', 'health-check: 10s', 'health-check: { interval: 5s, path: /up }',
+      'health-check: envoy', 'balancer: { health-check: { interval: 30s } }', 'balancer: { retries: 2 }', 'pool: 10',
+      'balancer: { health-check: { interval: 5s, timeout: 2s, failures: 3 } }', 'weights: { web-1: 2 }', 'latency: 15ms',
+      'service-time: { p50: 20ms, p99: 200ms }', 'service-time: { p99: 1s }'].map(service => ({ service, top: REQUESTS })),
+    ...['weight: 3', 'cpu: 4'].map(node => ({ node, top: REQUESTS })),
     ...['regions: { eu: { zones: [x, y] } }', 'regions: { eu: { zones: 3 } }', 'regions: [eu, us]',
       'providers: { stripe: { availability: 99.9% } }', 'slo: 99.9%', 'expect: 99.9%', 'expect: { shop: 99.9% }',
       'expect: [availability >= 99.9%]', 'expect: [shop >= 99.9%]', 'expect: [uptime(shop) >= 99.9%]',
@@ -112,7 +127,17 @@ describe('a natural guess gets one error, with lines that fix it', () => {
     const text = fileOf(guess)
     const errors = errorsOf(text)
     expect(errors.map(helpOf)).toHaveLength(1)
-    expect(errorsOf(corrected(text, errors[0])).map(helpOf)).toEqual([])
+    expect(problemsAfter(text, errors[0])).toEqual([])
+  })
+
+  it.each(['node', 'service'])('every key of the language, written on a %s, gets working lines or none', place => {
+    const keys = [...new Set(keyUses().map(({ path }) => path.split('.').at(-1)))]
+    for (const entry of keys.flatMap(key => [`${key}: 3`, `${key}: 5s`])) {
+      const text = fileOf({ [place]: entry, top: REQUESTS })
+      const [error, ...others] = errorsOf(text)
+      const [help = ''] = error?.code === 'S101' && others.length === 0 ? helpOf(error) : []
+      if (/, and add /.test(help)) expect(problemsAfter(text, error), entry).toEqual([])
+    }
   })
 })
 

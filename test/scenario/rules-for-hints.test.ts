@@ -18,8 +18,17 @@ const errorsOf = (text, options?) => loadScenario(text, 'x.yaml', options).probl
 
 it.each([
   [{ node: 'concurrency: 4' }, 'services: { shop: { concurrency: 4 } }'],
-  [{ service: 'promotion: 1m' }, 'services: { shop: { standby: { promotion: 1m } } }'],
+  [{ service: 'promotion: 1m' }, 'belongs under `standby`'],
+  [{ node: 'count: 2', service: 'promotion: 1m' }, 'services: { shop: { standby: { promotion: 1m } } }'],
   [{ service: 'timeout: 1s' }, 'workload: { browse: { timeout: 1s } }'],
+  [{ service: 'pool: 10' }, '`concurrency: 10`'],
+  [{ node: 'cpu: 4' }, 'services: { shop: { concurrency: 4 } }'],
+  [{ node: 'weight: 3', service: 'balancer: random' }, '{ random: { servers: { web: { weight: 3 } } } }'],
+  [{ service: 'balancer: { pool: 10 }' }, 'lists the keys'],
+  [{ service: 'balancer: { health-check: { count: 3 } }' }, 'the allowed keys are'],
+  [{ service: 'latency: { p50: 5ms, p95: 40ms }' }, 'service-time: { lognormal: { median: 5ms, p99: 95ms } }'],
+  [target('p99(shop) < 1s'), '`latency(browse, p99)`'],
+  [target('error-rate(shop) < 1%'), '`request-availability(browse) >= '],
   [{ node: 'workers: 8' }, 'the `concurrency` and `queue` of a service'],
   [{ service: 'rate-limit: 5/s' }, 'not modelled: rate limits'],
   [{ service: 'protocol: galera' }, 'Write `needs: majority`'],

@@ -51,14 +51,25 @@ export const ofScalar =
 /** The service that a line is most likely about: the last one, on which the others cannot yet depend. */
 export const mainService = (root: MapTree): string => printText(keysOf(sectionOf(root, 'services')).at(-1) ?? 'shop')
 
-/** The first service on a group of nodes or on a Deployment, or a new one. Returns it with one more entry. */
-export function serviceOn({ root, owner }: Written, entry: string): string {
+/** A service on the group of nodes or the Deployment that has the entry, if possible one with a workload. */
+export function findServiceOn({ root, owner }: Written): string | undefined {
   const services = sectionOf(root, 'services')
   const isOn = (name: string): boolean => {
     const on = sectionOf(sectionOf(services!, name)!, 'on')
-    return on !== undefined && flowOf(on) === owner
+    return on !== undefined && (on.kind === 'list' ? on.items : [on]).map(flowOf).includes(owner)
   }
-  const name = keysOf(services).find(isOn)
+  const found = keysOf(services).filter(isOn)
+  const workloads = sectionOf(root, 'workload')
+  const asked = keysOf(workloads)
+    .flatMap(name => sectionOf(sectionOf(workloads!, name)!, 'to') ?? [])
+    .map(flowOf)
+  return found.find(name => asked.includes(name)) ?? found.at(0)
+}
+
+/** That service, or a new one, with one more entry. */
+export function serviceOn(written: Written, entry: string): string {
+  const { owner } = written
+  const name = findServiceOn(written)
   return `services: { ${name === undefined ? `${owner}: { on: ${owner}, ` : `${printText(name)}: { `}${entry} } }`
 }
 

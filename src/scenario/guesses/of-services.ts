@@ -94,13 +94,6 @@ export const ofServices: readonly Guess[] = [
     ({ text }) =>
       text.includes(',') ? { instead: `depends-on: [${text.split(/ *, */).map(printText).join(', ')}]` } : null,
   ],
-  [
-    /^services \S+ health-?checks?$/,
-    ({ owner, text }) => ({
-      add: `services: { ${owner}: { balancer: { health-check: { heartbeat: ${durationOr(text, '5s')} } } } }`,
-      note: 'health checks act on the requests of a `workload`',
-    }),
-  ],
   [/^services \S+ replication$/, ofScalar(replicationFor)],
   [
     /^services \S+ (mode|type|redundancy|ha)$/,

@@ -11,6 +11,9 @@ type Edit = { readonly span: Span; readonly replacement: string }
 const CHARACTERS_READ = 500_000
 const MOST_TRIED_ALONE = 20
 
+export const affordableReadings = (characters: number): number =>
+  Math.min(MOST_TRIED_ALONE, Math.floor(CHARACTERS_READ / characters))
+
 const editsOf = ({ severity, suggestion }: Problem): readonly Edit[] =>
   severity === 'error' ? (suggestion?.edits ?? []) : []
 
@@ -23,7 +26,7 @@ export function withTriedSuggestions(
   const suggesting = problems.filter(problem => editsOf(problem).length > 0)
   if (suggesting.length === 0) return [...problems]
   const size = sources(editsOf(suggesting[0])[0].span.file)?.text.length ?? 1
-  const alone = Math.min(MOST_TRIED_ALONE, Math.floor(CHARACTERS_READ / size))
+  const alone = affordableReadings(size)
   const groups = [...suggesting.slice(0, alone).map(problem => [problem]), suggesting.slice(alone)]
   const failed = new Set(groups.filter(group => group.length > 0 && !isFixedBy(group)).flat())
   return problems.map(problem => {

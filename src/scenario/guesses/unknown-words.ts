@@ -1,9 +1,11 @@
 /** The rules for an unknown key or word that no table of guesses has. */
+
 import { type Problem, topicHint, words } from '../../base/diagnostics/index.js'
 import { helpAt } from '../key-help.js'
 import { isKeyList } from '../shape/object.js'
 import { keysOf, type Lines, type Written } from './guess.js'
 import { linesForOtherPlace } from './other-place.js'
+import type { LineTrial } from './tried-lines.js'
 
 /** A longer list does not help. */
 const MOST_LISTED = 8
@@ -12,10 +14,10 @@ const MOST_LISTED = 8
 export const isPlainUnknownKey = ({ code, help, suggestion }: Problem): boolean =>
   code === 'S101' && (suggestion?.otherwise ?? help).some(isKeyList)
 
-export function linesForUnknownKey(written: Written): Lines | null {
+export function linesForUnknownKey(written: Written, tryLines: LineTrial): Lines | null {
   const { path, parent, key } = written
   const hint = topicHint(key)
-  const lines = linesForOtherPlace(written, hint === null)
+  const lines = linesForOtherPlace(written, tryLines)
   const keys = keysOf(parent)
   const isProvider =
     path.length === 3 && path[0] === 'services' && keys.includes('availability') && !keys.includes('on')

@@ -1,25 +1,27 @@
 /** Adds the lines to write to the errors of a natural guess. The shapes cannot, because they see only their own value. */
-import { type Phrase, type Problem, say, words } from '../../base/diagnostics/index.js'
-import { isKeyList } from '../shape/object.js'
+
+import { hasErrors, type Phrase, type Problem, say, words } from '../../base/diagnostics/index.js'
 import { flowOf, printText } from '../text/print-tree.js'
 import { type MapTree, type Place, spanOf, type Tree } from '../text/tree.js'
 import { keysOf, type Lines, sectionOf, type Written } from './guess.js'
 import { ofMachines } from './of-machines.js'
 import { ofPlans } from './of-plans.js'
+import { ofRequests } from './of-requests.js'
 import { ofServices } from './of-services.js'
 import { ofTimes } from './of-times.js'
 import { withKindsOfNames } from './other-kind.js'
 import { isIn } from './own-errors.js'
+import type { LineTrial } from './tried-lines.js'
 import { isPlainUnknownKey, linesForUnknownKey, withMeaningOfWord, withWayToKeys } from './unknown-words.js'
 
-const GUESSES = [...ofMachines, ...ofServices, ...ofPlans, ...ofTimes]
+const GUESSES = [...ofRequests, ...ofMachines, ...ofServices, ...ofPlans, ...ofTimes]
 
 /** No guess is deeper. */
 const MOST_DEPTH = 6
 const LONGEST_LINE = 400
 
 /** All errors within such an entry become one. */
-export function withLinesToWrite(root: MapTree, problems: readonly Problem[]): Problem[] {
+export function withLinesToWrite(root: MapTree, problems: readonly Problem[], tryLines: LineTrial): Problem[] {
   let found = withKindsOfNames(root, problems)
   const visit = (parent: Tree, above: readonly string[]): void => {
     if (parent.kind === 'scalar' || above.length === MOST_DEPTH) return
@@ -36,16 +38,15 @@ export function withLinesToWrite(root: MapTree, problems: readonly Problem[]): P
       const owner = printText(above.at(-1) ?? '')
       const written = { root, path, parent, tree, key, text, owner, value: flowOf(tree), isUnread }
       const unknown = own.find(problem => problem.span?.start === keyPlace.start && isPlainUnknownKey(problem))
-      const guessed = linesFor(written)
-      const byRule = unknown === undefined || guessed !== null ? null : shortened(linesForUnknownKey(written))
+      const guessed = linesFor(written, tryLines)
+      const byRule = unknown === undefined || guessed !== null ? null : shortened(linesForUnknownKey(written, tryLines))
       // A similar key comes first, and the rule stands in for it if it does not fix the file.
       const lines = guessed ?? (unknown?.suggestion === null ? byRule : null)
       if (lines === null || isLong(lines)) {
         const improved = (problem: Problem): Problem => {
           if (problem !== unknown) return own.includes(problem) ? withMeaningOfWord(problem, written) : problem
           if (byRule === null || problem.suggestion === null) return withWayToKeys(problem, written)
-          const similar = problem.suggestion.otherwise!.filter(help => !isKeyList(help))
-          const otherwise = [...similar, ...withLines(problem, byRule, place, written).help]
+          const otherwise = withLines(problem, byRule, place, written).help
           return { ...problem, suggestion: { ...problem.suggestion, otherwise } }
         }
         found = found.map(improved)
@@ -73,12 +74,13 @@ const isLong = ({ instead, add }: Lines): boolean => (instead ?? add ?? '').leng
 const shortened = (lines: Lines | null): Lines | null =>
   lines !== null && isLong(lines) ? { note: lines.note!, isOnlyNote: true } : lines
 
-function linesFor(written: Written): Lines | null {
+function linesFor(written: Written, tryLines: LineTrial): Lines | null {
   const path = written.path.join(' ')
-  return GUESSES.reduce<Lines | null>(
-    (lines, [pattern, of]) => lines ?? (pattern.test(path) ? of(written) : null),
-    null,
-  )
+  for (const [pattern, guess] of GUESSES) {
+    const lines = pattern.test(path) ? guess(written) : null
+    if (lines !== null && !hasErrors(tryLines(lines, written))) return lines
+  }
+  return null
 }
 
 /** The words of a user are shortened in messages, but these must be copied whole. */

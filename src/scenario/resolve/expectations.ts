@@ -9,7 +9,7 @@ import {
   printRatio,
   type Refusal,
 } from '../../base/units/index.js'
-import { isAboutData, isAboutFirstOutage, type SubjectKind } from '../../results/index.js'
+import { isAboutData, isAboutFirstOutage } from '../../results/index.js'
 import { differenceParts, type ExpectationLine, measureParts, partsOf } from '../language/expectations.js'
 import type { DifferenceExpectation, Expectation, Measure, Scenario, Service } from '../scenario.js'
 import { readIdOf, subjectText } from '../services/reads.js'
@@ -24,26 +24,12 @@ import { hasObjective } from '../targets/slas.js'
 import { partOf, type ScalarTree, spanOf } from '../text/tree.js'
 import { checkDataTarget } from './data-targets.js'
 import { type Line, lineOf, type Piece, reportPiece } from './expectation-line.js'
-import { metricOf } from './metric-name.js'
+import { exampleAbout, metricOf } from './metric-name.js'
 import { readsMeasureOf, reportNoReads } from './read-targets.js'
 import { reportHoursInTarget } from './service-hours.js'
+import { fittingSubject, SUBJECT_KINDS, type Subjects } from './subjects.js'
 
 /** Ids of all possible subjects of expectations. */
-type Subjects = { readonly [K in SubjectKind]: ReadonlySet<string> }
-
-type Parts = readonly { readonly id: string }[]
-
-export function subjectsOf(parts: Record<`${SubjectKind}s`, Parts> & { readonly pagers?: Parts }): Subjects {
-  const ids = (kind: SubjectKind): Set<string> => new Set(parts[`${kind}s`].map(({ id }) => id))
-  return {
-    service: ids('service'),
-    node: ids('node'),
-    domain: ids('domain'),
-    workload: ids('workload'),
-    detector: new Set([...ids('detector'), ...(parts.pagers ?? []).map(({ id }) => id)]),
-  }
-}
-
 const mostExpectations = 1000
 
 export function resolveExpectations(
@@ -159,7 +145,7 @@ export function resolveDifference(
 /** Resolves a text that has the form of a metric with its subject. */
 export function resolveMeasure(tree: ScalarTree, subjects: Subjects, reading: Reading): Measure | null {
   const line = lineOf(tree, measureParts(tree.text), reading)
-  const metric = metricOf(line)
+  const metric = metricOf(line, subjects)
   return metric === null ? null : measureOf(line, metric, subjects, false)
 }
 
@@ -174,7 +160,7 @@ function plainMeasureOf(line: Line, metric: Metric, subjects: Subjects, broken: 
   const ofWorkload = subject !== null && namesWorkload(metric, subject, subjects) && { ofWorkload: true as const }
   const extra = metric.name === 'reliability' ? null : line.piece('length')
   if (extra !== null) {
-    const help = [say`write ${metric.example}`]
+    const help = [say`write ${exampleAbout(metric, line.piece('subject')?.text)}`]
     return reportPiece(line, 'S209', extra, say`${metric.name} does not support a third argument`, null, help)
   }
   if (isAboutFirstOutage({ metric: metric.name }) && !isAboutMaintenance(line)) {
@@ -267,7 +253,7 @@ function boundOf(
   broken: boolean,
   read: typeof readThreshold,
 ): Omit<Expectation, 'name' | 'span'> | null {
-  const metric = metricOf(line)
+  const metric = metricOf(line, subjects)
   if (metric === null) return null
   const measure = measureOf(line, metric, subjects, broken)
   const threshold = thresholdOf(line, metric, read)
@@ -281,10 +267,10 @@ function subjectOf(line: Line, metric: Metric, subjects: Subjects, broken: boole
   const piece = line.piece('subject')!
   if (broken || metric.subjects.some(kind => subjects[kind].has(piece.text))) return piece.text
   const kinds = metric.subjects.join(' or ')
-  const elsewhere = (Object.keys(subjects) as SubjectKind[]).find(kind => subjects[kind].has(piece.text))
+  const elsewhere = SUBJECT_KINDS.find(kind => subjects[kind].has(piece.text))
   if (elsewhere !== undefined) {
     const message = say`${metric.name} needs a ${words(kinds)}, but ${piece.text} is a ${words(elsewhere)}`
-    return reportPiece(line, 'S209', piece, message, null)
+    return reportPiece(line, 'S209', piece, message, fittingSubject(subjects, metric, piece.text))
   }
   const known = metric.subjects.flatMap(kind => [...subjects[kind]])
   const few = known.length > 0 && known.length <= 8 ? [say`known names: ${listing(known, 'and')}`] : []
@@ -313,7 +299,7 @@ function quantileOf(line: Line, metric: Metric): number | null {
           null,
         )
   }
-  const form = [say`write ${metric.example}`]
+  const form = [say`write ${exampleAbout(metric, line.piece('subject')?.text)}`]
   if (piece === null)
     return reportPiece(line, 'S209', line.piece('metric')!, say`${metric.name} needs a quantile`, null, form)
   if (piece.text === 'max') return 1
@@ -337,7 +323,12 @@ function thresholdOf(line: Line, metric: Metric, read: typeof readThreshold): nu
     place: partOf(line.tree, piece.at, piece.text.length),
     offset: line.tree.offset === null ? null : 0,
   }
-  reportRefusal({ ...shifted, at: parsed.at ?? 0 }, part, `a value such as in \`${metric.example}\``, line.reading)
+  reportRefusal(
+    { ...shifted, at: parsed.at ?? 0 },
+    part,
+    `a value such as in \`${exampleAbout(metric, line.piece('subject')?.text)}\``,
+    line.reading,
+  )
   return null
 }
 

@@ -191,7 +191,7 @@ const weibull = object(
 
 const lognormal = object(
   {
-    median: maybe(distributionDuration, 'the median'),
+    median: maybe(distributionDuration, 'the median', { misspellings: ['p50'] }),
     p99: maybe(distributionDuration, 'the 99th percentile'),
     mean: maybe(distributionDuration, 'the mean'),
     cv: maybe(positiveNumber(), 'standard deviation divided by mean'),

@@ -1,4 +1,4 @@
-import { listing, type Phrase, say, suggest } from '../../base/diagnostics/index.js'
+import { type Phrase, say, suggest } from '../../base/diagnostics/index.js'
 import { parseHours } from '../../base/units/index.js'
 import { flowOf } from '../text/print-tree.js'
 import { addSpellings } from '../text/spellings.js'
@@ -210,18 +210,10 @@ function reportUnknownKey(entry: MapEntry, meant: string | null, fields: KeyFiel
         : {
             text,
             edits: [{ span: spanOf(entry.keyPlace), replacement: meant }],
-            otherwise: [similarKeys(entry.key, meant, keys), keyList(keys)],
+            otherwise: [keyList(keys)],
           },
     help: meant === null ? [...(taken === null ? [] : [say`did you mean ${taken}?`]), keyList(keys)] : [],
   })
-}
-
-const MOST_SIMILAR = 4
-
-/** For a key whose value does not fit the key that it resembles most. */
-function similarKeys(key: string, meant: string, keys: readonly string[]): Phrase {
-  const similar = [...new Set([meant, ...keys.filter(one => one.startsWith(key.slice(0, 4)))])].slice(0, MOST_SIMILAR)
-  return say`it resembles ${listing(similar, 'and')}, but a new name alone does not fix this entry`
 }
 
 const keyLists = new WeakSet<Phrase>()
