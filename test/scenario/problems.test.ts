@@ -167,12 +167,14 @@ expect:
     expect(about('availability(s) >= 99.95% at 120%')).toEqual([
       '8:34 S107 a confidence level must be from 50% to below 100%, not `120%`',
     ])
-    expect(about('latency(s, p99) <= 1s')).toEqual(['8:13 S209 `latency` needs a workload, but `s` is a service'])
+    expect(about('latency(s, p99) <= 1s')).toEqual([
+      '8:13 S209 `latency` needs a workload, but `s` is a service (did you mean `u`?)',
+    ])
     expect(about('latency(u) <= 1s')).toEqual([
-      '8:5 S209 `latency` needs a quantile (write `latency(shoppers, p99) <= 250ms`)',
+      '8:5 S209 `latency` needs a quantile (write `latency(u, p99) <= 250ms`)',
     ])
     expect(about('latency(u, 99th) <= 1s')).toEqual([
-      '8:16 S209 `99th` is not a quantile (write `latency(shoppers, p99) <= 250ms`)',
+      '8:16 S209 `99th` is not a quantile (write `latency(u, p99) <= 250ms`)',
     ])
     expect(about('outages(s, p99) <= 3')).toEqual([
       '8:16 S209 `outages` does not support `p99`, because it is a single number',
