@@ -226,6 +226,7 @@ export {
   offeredLoad,
   peakFactor,
   refillTime,
+  slowestWork,
   stormOf,
   waitBefore,
 } from './traffic/retries.js'

@@ -29,7 +29,6 @@ import { readsMeasureOf, reportNoReads } from './read-targets.js'
 import { reportHoursInTarget } from './service-hours.js'
 import { fittingSubject, SUBJECT_KINDS, type Subjects } from './subjects.js'
 
-/** Ids of all possible subjects of expectations. */
 const mostExpectations = 1000
 
 export function resolveExpectations(

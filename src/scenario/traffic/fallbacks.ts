@@ -7,7 +7,7 @@ import type { Scenario, Service, Workload } from '../scenario.js'
 import type { Call } from '../services/calls.js'
 import { hasLeader } from '../services/keeps-log.js'
 import { receiversOf } from '../services/nesting.js'
-import { BUSY_SHARE, peakFactor, workOf } from './retries.js'
+import { BUSY_SHARE, peakFactor, slowestWork } from './retries.js'
 
 /** A service, and all that its requests call, also by optional calls and fallbacks. */
 export function calledBy({ services, workloads }: Scenario, s: number): number[] {
@@ -113,11 +113,10 @@ export function overloadedBy(scenario: Scenario, { to, caller }: LoadShift): Ser
  */
 function timeAt(scenario: Scenario, workload: Workload, until: 'slot' | 'answer'): number {
   const { services, workloads } = scenario
-  const { members, cache, calls } = services[workload.service]
+  const { cache, calls } = services[workload.service]
   const timeOfCall = (w: number): number => timeAt(scenario, workloads[w], 'answer')
   if (workload.forwards !== undefined) return Math.max(...workload.forwards.map(timeOfCall))
-  if (members.length === 0) return mean(workload.serviceTime)
-  const work = members.reduce((most, _, m) => Math.max(most, workOf(scenario, workload, m)), 0)
+  const work = slowestWork(scenario, workload)
   const furtherWork = (cache ? mean(cache.miss) : 0) + (calls?.after ? mean(calls.after) : 0)
   const awaited = calls && (calls.blocking || until === 'answer') ? calls.stages.flat() : []
   return work + furtherWork + sum(awaited.map(call => call.share * timeOfCall(call.workload)))

@@ -113,16 +113,19 @@ function canKeepStorm(scenario: Scenario, s: number, pressureOf: (workload: Work
 export const BUSY_SHARE = 0.9
 
 /** The mean work of a request at member `m` of its service. */
-export function workOf(
-  { services, nodes }: Scenario,
-  { service, serviceTime, classes = [] }: Workload,
-  m: number,
-): number {
+function workOf({ services, nodes }: Scenario, { service, serviceTime, classes = [] }: Workload, m: number): number {
   const { work, members } = services[service]
   const own = work?.[m] ?? null
   const isPlain = own !== null || classes.length === 0
   const times = isPlain ? [mean(own ?? serviceTime)] : classes.map(c => c.share * mean(c.serviceTime ?? serviceTime))
   return sum(times) / nodes[members[m]].speed
+}
+
+/** The same at the slowest member. */
+export function slowestWork(scenario: Scenario, workload: Workload): number {
+  const { members } = scenario.services[workload.service]
+  if (members.length === 0) return mean(workload.serviceTime)
+  return members.reduce((most, _, m) => Math.max(most, workOf(scenario, workload, m)), 0)
 }
 
 /**

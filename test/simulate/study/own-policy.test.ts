@@ -3,6 +3,7 @@ import { adoptedPolicies, adoptPolicy } from '../../../src/algorithms/balancers/
 import { helpOf } from '../../../src/base/diagnostics/index.js'
 import { loadScenario } from '../../../src/scenario/index.js'
 import { runStudy } from '../../../src/simulate/study/index.js'
+import { cached, figuresOf } from '../../support/overload.js'
 
 afterEach(() => adoptedPolicies.clear())
 
@@ -87,4 +88,15 @@ it.each([
 
 it.each(['mine', '{ policy: { mine: {} } }'])('`balancer: %s` asks for its module', balancer => {
   expect(load({ balancer }).problems.flatMap(helpOf).join()).toContain('--policy FILE')
+})
+
+it.each([
+  ['its own third of the keys', (members, { key }) => members[Number(key) % 3], 0],
+  ['any third of the keys', (members, { random }) => members[Math.floor(3 * random())], 2 / 3],
+])('each member of a cache begins with %s', async (_, pick, missed) => {
+  await adopt({ pick })
+  const keys = { memory: 'count: 3', users: 'arrivals: 200/s, keys: 300', db: 'concurrency: 40', faults: '' }
+  const redis = 'on: memory, balancer: mine, cache: { entries: 100 }'
+  const { callsTo, requests } = await figuresOf(cached({ ...keys, redis, top: 'horizon: 3s\ntrials: 1' }))
+  expect(callsTo('db') / requests).toBeCloseTo(missed, 1)
 })

@@ -1,6 +1,8 @@
 // The terms of bounds that only some scenarios have. Each expected value is derived by hand.
+
 import { describe, expect, it } from 'vitest'
 import { DAY, HOUR, MINUTE, SECOND, WEEK } from '../../../src/base/units/index.js'
+import { timingOf } from '../../../src/simulate/cluster/index.js'
 import { causes } from '../../../src/simulate/study/unseen/causes.js'
 import { withDormancy } from '../../../src/simulate/study/unseen/dormancy.js'
 import { outageKindsOf } from '../../../src/simulate/study/unseen/missed.js'
@@ -133,4 +135,19 @@ it('a split vote on a slow and lossy link ends when the old master returns', () 
   // Once in 1,000 min the master is away for 1 min and restarts for 2, which is less than the pause of 6 min.
   const found = splitVotes(plan, 0, 2 * MINUTE)
   expect([totalOf(found, 'share'), found[0].longest]).toEqual([about((chance * 3) / 1000), 3 * MINUTE])
+})
+
+it('a queue takes as long to drain whether the service or its workload states the work', () => {
+  const [ofService, ofWorkload] = [
+    ['service-time: 2s', ''],
+    ['', 'service: 2s'],
+  ].map(([service, load]) => {
+    const plan = steadyPlanOf(
+      `count: 2, ${DOWN_HOUR_IN_1000}`,
+      service,
+      `workload: { u: { to: s, arrivals: 1/m, ${load} } }`,
+    )
+    return [causes.requests(plan, 0)[0].share, timingOf(plan.scenario, 0)]
+  })
+  expect(ofService).toEqual(ofWorkload)
 })

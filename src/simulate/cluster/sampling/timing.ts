@@ -43,10 +43,12 @@ export function timingOf(scenario: Scenario, s: number): StateTiming {
 const greatest = (values: readonly number[]): number => values.reduce((most, value) => Math.max(most, value), 0)
 
 /** Time to work off a full queue. */
-function queueOf({ queue, concurrency }: Service, callers: readonly Workload[]): number {
+function queueOf({ queue, concurrency, work: ofMembers = [] }: Service, callers: readonly Workload[]): number {
   const work = greatest(
     callers.map(({ serviceTime, classes = [] }) =>
-      greatest([serviceTime, ...classes.flatMap(c => (c.serviceTime === null ? [] : [c.serviceTime]))].map(mean)),
+      greatest(
+        [serviceTime, ...classes.flatMap(c => c.serviceTime ?? []), ...ofMembers.flatMap(own => own ?? [])].map(mean),
+      ),
     ),
   )
   return Number.isFinite(work) ? (work * (queue + concurrency)) / concurrency : 0

@@ -7,6 +7,7 @@ import type { Stream } from '../../../base/random/index.js'
 import {
   balancerInUse,
   copiesCache,
+  findOwnPolicy,
   hashesKeys,
   hasLeader,
   isCacheAside,
@@ -41,9 +42,11 @@ function warmCache(world: World, s: ServiceIndex, readers: readonly WorkloadInde
   if (readers.length === 0 || running.length === 0) return
   const stream = world.streams.unkept('service', service.id, 'warm')
   const sources = [...new Set(readers.flatMap(w => keySourcesOf(scenario, w)))].map(w => scenario.workloads[w])
-  const isDivided = !copiesCache(service) && balancerInUse(service) !== null && hashesKeys(service)
+  const memberOf =
+    copiesCache(service) || balancerInUse(service) === null ? null : memberByKey(world, s, readers[0], stream)
+  const isDivided = memberOf !== null && (findOwnPolicy(service) === null ? hashesKeys(service) : followsKeys(memberOf))
   // Members that do not divide the keys all get the first list.
-  const listOf = isDivided ? memberByKey(world, s, readers[0], stream) : (): number => 0
+  const listOf = isDivided ? memberOf : (): number => 0
   const lists = service.members.map((): number[] => [])
   let room = entries * (isDivided ? running.length : 1)
   for (const key of recentKeys(sources, stream, DRAWS_PER_ENTRY * room)) {
@@ -73,6 +76,14 @@ function* recentKeys(sources: readonly Workload[], stream: Stream, draws: number
     yield key
   }
   for (let key = 0; key < Math.min(count, draws); key++) if (!seen.has(key)) yield key
+}
+
+const TRIED_KEYS = 64
+
+/** A user's policy is taken to hash if it gives each key the same member twice, and not one member to all. */
+function followsKeys(memberOf: (key: number) => MemberIndex): boolean {
+  const pairs = Array.from({ length: TRIED_KEYS }, (_, key) => [memberOf(key), memberOf(key)])
+  return pairs.every(([first, second]) => first === second) && new Set(pairs.flat()).size > 1
 }
 
 /** Asks a new instance of the policy, so that the one of the trial keeps its state. */

@@ -4,7 +4,6 @@
  * broken periods also use Markov's inequality. `metric-range.ts` applies these amounts to the interval of the trials.
  */
 
-import { mean } from '../../../base/distributions/index.js'
 import { MINUTE, monthLength, yearLength } from '../../../base/units/index.js'
 import type { MetricName } from '../../../results/index.js'
 import {
@@ -14,7 +13,9 @@ import {
   longestRequest,
   type Measure,
   objectivesOf,
+  offeredLoad,
   pagerAt,
+  peakFactor,
   type Scenario,
   serviceWithHours,
 } from '../../../scenario/index.js'
@@ -170,8 +171,7 @@ const offeredRate = ({ scenario, place }: TargetMetric): number => scenario.work
  */
 function unbalancing(cause: MissedCause, { scenario, place }: TargetMetric): number {
   const { members, concurrency } = scenario.services[place]
-  const workloads = scenario.workloads.filter(({ service }) => service === place)
-  const busySlots = workloads.reduce((sum, { rate, serviceTime }) => sum + (rate * mean(serviceTime)) / 1e6, 0)
+  const busySlots = offeredLoad(scenario, place) / peakFactor(scenario)
   return members.length * Math.min(1, cause.share * Math.max(1, busySlots > 0 ? concurrency / busySlots : 1))
 }
 

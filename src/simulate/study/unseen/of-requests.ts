@@ -10,6 +10,7 @@ import {
   messagesHit,
   natureOf,
   type Service,
+  slowestWork,
   type Workload,
 } from '../../../scenario/index.js'
 import { timeWithoutReplicas } from '../../../solve/model/outage-kinds/index.js'
@@ -76,7 +77,9 @@ function aftermath({ plan, place, effect }: FaultImpact, { members, concurrency,
   const longestOf = (lengths: readonly number[]): number => lengths.reduce((a, b) => Math.max(a, b), 0)
   const ownWorkloads = workloads.filter(w => w.service === place)
   const drainTime = longestOf(
-    ownWorkloads.map(w => TIMEOUTS * w.timeout + longestBackOff(w) + (queue / concurrency) * mean(w.serviceTime)),
+    ownWorkloads.map(
+      w => TIMEOUTS * w.timeout + longestBackOff(w) + (queue / concurrency) * slowestWork(plan.scenario, w),
+    ),
   )
   if (natureOf(effect.kind) !== 'stop') return drainTime + failoverBound(plan, place)
   const { redundancy, replication } = plan.scenario.services[place]

@@ -28,12 +28,8 @@ export function policyMemoryDoubt(
   const involved = new Set(called.flatMap(s => neededBy(scenario, s)))
   const faults = faultProcessesOf(plan).filter(({ source }) => source.services.some(s => involved.has(s)))
   const rare = [...groupBy(faults, fault => fault.kind).values()].find(equal => {
-    const [
-      {
-        source,
-        trials: { rate },
-      },
-    ] = equal
+    const { source } = equal[0]
+    const { rate } = equal[0].trials
     const isCertain = source.lifetime === null && rate > 0 && (source.probability ?? 1) === 1
     return !isCertain && equal.length * rate * scenario.horizon * trialCount(trials) < enoughOutages
   })
