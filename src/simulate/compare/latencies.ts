@@ -38,8 +38,10 @@ export function pooled(trials: readonly TrialObservation[]): [number, number][] 
 
 /** The smallest latency at which the cumulative count reaches the share `p` of all requests, without interpolation. */
 export function quantileOf(sorted: readonly [number, number][], p: number): number {
-  let left = p * sum(sorted.map(([, count]) => count))
-  return (sorted.find(([, count]) => (left -= count) <= 0) ?? sorted[sorted.length - 1])[0]
+  const all = sum(sorted.map(([, count]) => count))
+  let reached = 0
+  // A product would miss an exact boundary: 0.55 × 100 is rounded to above 55.
+  return (sorted.find(([, count]) => (reached += count) / all >= p) ?? sorted[sorted.length - 1])[0]
 }
 
 /**

@@ -1,7 +1,7 @@
 import { emptyHistogram } from '../../../base/statistics/index.js'
 import { type RequestTally, summariseRequests, WeightedTally, type WorkloadSummary } from '../../tallies/index.js'
 
-/** Resets a tally and returns its previous content. */
+/** Resets the outcomes, latencies and causes of a tally, and returns its previous content. */
 export function takeTally(tally: RequestTally): WorkloadSummary {
   const { charges: _, ...taken } = summariseRequests(structuredClone(tally))
   for (const one of [tally, ...tally.classes]) {

@@ -181,13 +181,16 @@ function ofEach(plan: Plan, fault: MemberFault, most: number, after = 0): Missed
 function ofSingleFaults(plan: Plan, s: number): MissedCause[] {
   const { acks, minAcks, lag, preset } = replicationOf(plan.scenario.services[s])
   const faults = memberFaultsOf(plan, s)
-  // MySQL waits for no replica as soon as it has too few.
+  // MySQL waits for no replica as soon as it has too few. With two copies that leaves none to take over, but with
+  // more, one that lags may be left.
   const waitsForReplica = acks === 2 || (acks > 2 && preset !== 'mysql')
   const meanLag = waitsForReplica ? 0 : Math.min(FOREVER, mean(lag))
   const longLag = waitsForReplica ? 0 : quantile(lag, LONG_QUANTILE)
   const lags = causes
     .failovers(plan, s)
     .map(cause => ({ ...cause, share: cause.rate * meanLag, longest: longLag, exact: false }))
+  // An erasure of one member is among the failovers. One of several may take every copy of a write. As a heuristic, it
+  // is given the writes of its own length.
   const erasures = faults.filter(({ nature, members }) => nature === 'erase' && members >= Math.max(2, minAcks))
   const cuts = minAcks > 1 ? [] : faults.filter(({ nature }) => nature === 'cut')
   return [
@@ -217,6 +220,7 @@ function withoutPrimary(plan: Plan, s: number): MissedCause[] {
   const { acks, copies, lag, load } = replication
   const faults = memberFaultsOf(plan, s)
   const mayBothSidesWrite = 2 * acks <= copies
+  // Where only one side writes, its writes can conflict only with those that were still on their way, for one lag.
   const separations = [
     ...faults.flatMap(fault =>
       ofEach(plan, fault, mayBothSidesWrite && fault.nature !== 'stop' ? Infinity : mean(lag)),
@@ -265,6 +269,7 @@ function ofOverlaps(plan: Plan, s: number): MissedCause[] {
   const unnoticedTime = fallBack === undefined ? 0 : quantile(fallBack, LONG_QUANTILE)
   const longestWindow = skipsStaleMembers && !mayErase(plan, s) && !mayFallSilent(plan, s) ? unnoticedTime : Infinity
   if (longestWindow === 0) return []
+  // The members that must all be away before one without the writes takes over.
   const needed = minAcks > 1 ? minAcks : copies
   const resync = resyncOf(service)
   const isWide = ({ members, nature }: MemberFault): boolean => members > 1 || nature === 'cut'
@@ -281,6 +286,8 @@ function ofOverlaps(plan: Plan, s: number): MissedCause[] {
       const rateIn = (view: View): number => shareBehind(view) * Math.max(0, atLeast(count, groups(view)).rate)
       return boundOf(plan, `${first.label} with ${label}`, rateIn, size)
     }
+    // A cut may part any number of members, and so may one wide fault among the further ones. The terms for "at least k"
+    // overlap, but each has its own rate, so the higher ones still count when trials have seen the lower ones.
     const leastFurther = first.nature === 'cut' ? 1 : Math.min(MOST_FURTHER, Math.max(1, needed - first.members))
     const counts = FURTHER.map((_, count) => count).filter(
       count => count === leastFurther || (count > leastFurther && count < copies),

@@ -139,6 +139,7 @@ function ofLateReplicas(plan: Plan, s: number): MissedCause[] {
     const furtherFaultsNeeded = spareOf(plan, s) + 1 - fault.members
     const alwaysMatters = furtherFaultsNeeded <= 0 || (fault.isScheduled && others.some(other => other.isScheduled))
     const groups = others.map(({ longRun, count }) => ({ chance: longRun, count }))
+    // One further fault may strike several members, so any one counts, even of the same kind. That errs upwards.
     const exposedShare = alwaysMatters ? 1 : atLeast(1, groups).share
     const share = Math.min(1, fault.count * fault.longRun.share * lateShare * exposedShare)
     const wait = Math.min(fallBack, timeout, fault.longest)
@@ -210,6 +211,8 @@ function ofFirstCopies(plan: Plan, s: number, awaitsCopies: boolean): MissedCaus
       chance: { rate, share: Math.min(1, share + rate * time) },
     }))
   const mostMembersPerFault = Math.max(1, ...faults.map(({ members }) => members))
+  // The members that may be away while writes go on. A fall-back gives up `acks - minAcks` more, and if writes await no
+  // copy, all may be away. Where stale members are refused, one in its resync and the primary are taken to be too many.
   const spare = isNeeded ? spareOf(plan, s) + acks - minAcks : copies
   const fatalAbsences = 1 + (refusesStale(services[s]) ? Math.min(1, spare) : spare)
   const fatalFaults = Math.ceil(fatalAbsences / mostMembersPerFault)

@@ -73,6 +73,7 @@ export function chanceOfBadMinute({ mean, isRegular }: MinuteLoad, p: number, er
   // `deviation`, so the answer is 0 or 1 if its mean is far from zero.
   const [failing, answered] = [mean * p, mean * (1 - p)]
   const deviation = Math.sqrt(failing * (1 - limit) * (1 - limit) + answered * limit * limit)
+  // A Poisson count with a small mean has a longer tail than a normal one, so this reach and the next add a margin.
   if (Math.abs(mean * (p - limit)) > REACH * (deviation + REACH)) return p > limit ? 1 : 0
   const reach = REACH * (Math.sqrt(failing) + 3)
   let chance = 0
@@ -103,6 +104,7 @@ function shareAt({ requests, failed, share, variance, dof }: SettledShare, end: 
  * one-sided chi-square test rejects independence. Twice the gamma quantile of shape dof / 2 is the chi-square quantile.
  */
 function burstOf({ failed, requests, share, variance, dof }: SettledShare): number {
+  // This is up to twice p (1 - p) / n, and never zero, so the test errs towards independence.
   const independentVariance = (Math.min(failed, requests - failed) + 1) / (requests * requests)
   const isBursty =
     variance > (independentVariance * 2 * inverseGammaP(dof / 2, EVIDENCE)) / dof && share > 0 && share < 1
@@ -148,7 +150,8 @@ export function chancesOf(
 const NORMAL = 100
 
 /**
- * The `u`-quantile of a binomial count. Drawing by inversion means that, for one `u`, a higher `p` never draws fewer.
+ * The `u`-quantile of a binomial count. Drawing by inversion means that, for one `u`, a higher `p` draws no fewer,
+ * except by a count or two where the normal approximation takes over.
  */
 export function binomialAt(n: number, p: number, u: number): number {
   if (p > 0.5) return n - binomialAt(n, 1 - p, 1 - u)

@@ -109,7 +109,10 @@ function waitForOpening(hours: Hours | undefined, load: RepairLoad): Masses {
   return WAITS.of(time => sum(closed.map(length => Math.max(0, length - time))) / WEEK)
 }
 
-/** The factor from the work of a job to the time by which it delays the queue: closed hours, and the other people. */
+/**
+ * The factor from the work of a job to the time by which it delays the queue. Closed hours stretch all work by the inverse
+ * of the open share, but each job is taken to meet at most one closed period. The people share the work.
+ */
 function paceOf({ hours, count }: Crew, load: RepairLoad): number {
   return (hours === undefined ? 1 : Math.min(1 / openShare(hours), 1 + longestClosed(hours) / meanWorkOf(load))) / count
 }
@@ -165,8 +168,9 @@ function residualOf(crew: Crew, load: RepairLoad): Masses {
 }
 
 /**
- * The wait for a free person, after Pollaczek and Khinchine: a geometric number of residual jobs, here at most as many
- * as can be open. Null if everything that can fail has a person of its own.
+ * The wait for a free person, after Pollaczek and Khinchine: a geometric number of residual jobs, cut off where they
+ * exceed the work that can be open.
+ * Null if everything that can fail has a person of its own.
  */
 function queueOf(
   crew: Crew,
@@ -183,7 +187,9 @@ function queueOf(
   const utilisation = sum(shares)
   if (utilisation === 0) return { wait: WAITS.zero, persistence: 1 }
   const residuals = loads.map(one => residualOf(crew, one))
-  // Single failures seldom occupy all of several people, as Erlang's C says. A shock does so at once.
+  // Single failures seldom occupy all of several people, as Erlang's C says. A shock does so at once. For c people
+  // and a Poisson count N of mean c ρ, C = x / (P(N < c) + x) with x = P(N = c) / (1 − ρ). Its denominator is at least 1,
+  // so C ≤ P(N ≥ c) / (1 − ρ).
   const allBusy = utilisation < 1 ? Math.min(1, gammaP(crew.count, utilisation * crew.count) / (1 - utilisation)) : 1
   const blocking = shares.map((share, i) => (loads[i].mostJobs > 1 ? share : (share * allBusy) / utilisation))
   const first = WAITS.oneOf([
@@ -208,13 +214,14 @@ function queueOf(
   const busy = first.map((mass, i) => (i === 0 ? 0 : mass))
   const wait = plus(busy, further)
   wait[0] += first[0]
+  // A backlog shrinks at the rate 1 − ρ, so it lasts 1 / (1 − ρ) times its work. Near ρ = 1 the open jobs cap that.
   return { wait, persistence: 1 / Math.max(1 / mostOpenJobs, Math.abs(1 - utilisation)) }
 }
 
 /**
  * A repair still waits if more of the orders up to its own are open than there are spares, less the later orders that
  * have overtaken them. The numbers of both are Poisson. Only half of the later orders count, because parts that wait
- * order nothing.
+ * order nothing. That share and the cap on their mean are heuristics, and fewer later orders only lengthen the wait.
  */
 function waitForSpare(
   { count, restock }: SpareStock,
@@ -226,7 +233,8 @@ function waitForSpare(
   if (delivery === 0) return WAITS.zero
   const usual = sum(loads.map(rateOf))
   const parts = Math.max(...loads.map(({ ids }) => ids.length))
-  // A part with early failures may use up the stock by itself.
+  // A part with early failures may use up the stock by itself. `early` is the excess of a new part's rate during one
+  // delivery over its usual rate, and each of the `count` spares is new when it is fitted.
   const early = loads.map(
     ({ life }) => Math.max(cdf(life, delivery), failuresBy({ life, repair: [] }, delivery)) / delivery - 1 / mean(life),
   )
