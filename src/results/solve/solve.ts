@@ -18,21 +18,7 @@ export interface SolveResult {
   /** Version of nines. */
   readonly version: string
   /** The solved scenario. */
-  readonly scenario: Pick<
-    ScenarioSummary,
-    | 'name'
-    | 'question'
-    | 'description'
-    | 'file'
-    | 'digest'
-    | 'calendar'
-    | 'placeholders'
-    | 'variant'
-    | 'variants'
-    | 'forCheck'
-    | 'withoutReleases'
-  > &
-    Partial<Pick<ScenarioSummary, 'options'>>
+  readonly scenario: SolvedScenario
   /**
    * The worst verdict of the targets that formulas can check; `unknown` if there are targets and none can be checked.
    */
@@ -316,4 +302,23 @@ export interface NextNine {
   readonly reached: boolean
   /** The changes in order. */
   readonly steps: readonly Change[]
+}
+
+interface SolvedScenario
+  extends Pick<
+    ScenarioSummary,
+    | 'name'
+    | 'question'
+    | 'description'
+    | 'file'
+    | 'digest'
+    | 'calendar'
+    | 'placeholders'
+    | 'variant'
+    | 'variants'
+    | 'forCheck'
+    | 'withoutReleases'
+  > {
+  /** The options that load the user's modules; absent without any. */
+  readonly options?: readonly string[]
 }

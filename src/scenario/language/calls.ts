@@ -63,7 +63,7 @@ export interface CallEntry extends FieldsOf<typeof fields> {
   readonly fallback: CallEntry | null
 }
 
-const fallback: Shape<CallEntry> = named('fallback', () => call)
+const fallback: Shape<CallEntry> = named('name-or-call', () => call)
 
 const whole: Shape<CallEntry> = named('call', () =>
   object(
