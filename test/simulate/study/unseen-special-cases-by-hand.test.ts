@@ -7,6 +7,7 @@ import { causes } from '../../../src/simulate/study/unseen/causes.js'
 import { withDormancy } from '../../../src/simulate/study/unseen/dormancy.js'
 import { outageKindsOf } from '../../../src/simulate/study/unseen/missed.js'
 import { ofConnections } from '../../../src/simulate/study/unseen/of-connections.js'
+import { withPlacements } from '../../../src/simulate/study/unseen/placements.js'
 import { maySuspectWrongly } from '../../../src/simulate/study/unseen/silences.js'
 import { splitVotes } from '../../../src/simulate/study/unseen/split-votes.js'
 import { timedCauses } from '../../../src/simulate/study/unseen/timed-causes.js'
@@ -150,4 +151,14 @@ it('a queue takes as long to drain whether the service or its workload states th
     return [causes.requests(plan, 0)[0].share, timingOf(plan.scenario, 0)]
   })
   expect(ofService).toEqual(ofWorkload)
+})
+
+it.each([
+  ['scheduled', day => `at: ${day}d`],
+  ['random', () => 'mtbf: 10d'],
+])('three %s faults on the same two of ten nodes find one placement in 45 vulnerable', (_, when) => {
+  const faults = [1, 2, 3].map(day => `{ ${when(day)}, for: 1h, crash: [n-1, n-2] }`)
+  const plan = planOf('count: 10', 'shards: 1, replicas: 2, needs: any', `faults: [${faults}]`)
+  const parts = plan.sources.map(({ id }) => outageKindsOf(plan).partKind(id))
+  expect(withPlacements(plan, [0], [causeWith({ parts, perTrial: 9 })]).at(-1).perTrial).toEqual(about(1 / 45))
 })

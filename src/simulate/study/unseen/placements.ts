@@ -40,6 +40,7 @@ export function withPlacements(plan: Plan, services: readonly number[], causes: 
   const partOf = plan.sources.map(({ id }) => kinds.partKind(id) ?? -1)
   const limited = causes.map(cause => {
     const struck = plan.sources.flatMap(({ nodes }, f) => (cause.parts.includes(partOf[f]) ? [nodes] : []))
+    // Of several sharded services, the one that is vulnerable least often needs the most trials.
     const rare = all
       .map(vulnerableShare => shareFor(struck, vulnerableShare))
       .filter(share => share > 0 && share < NEARLY_ALL)
@@ -55,19 +56,25 @@ const SAMPLE = 10
 /**
  * The share of placements in which some faults can take a shard down. It is summed over the faults of several nodes,
  * each taken together with all faults of single nodes. If that gives no positive share, all faults are taken at once.
+ *
+ * A share that is too high would trust too few trials. So equal sets of nodes count once, and the share for all nodes at
+ * once caps the sum. Sets that overlap in part may still count a placement twice.
  */
 function shareFor(struck: readonly (readonly number[])[], vulnerableShare: VulnerableShare): number {
   const single = struck.filter(nodes => nodes.length === 1).flat()
-  const shared = struck.filter(nodes => nodes.length > 1)
+  const shared = [...new Map(struck.filter(nodes => nodes.length > 1).map(nodes => [keyOfSet(nodes), nodes])).values()]
   const sample = shared.slice(0, SAMPLE).map(nodes => vulnerableShare([...single, ...nodes]))
-  return (sum(sample) * shared.length) / sample.length || vulnerableShare(struck.flat())
+  return Math.min((sum(sample) * shared.length) / sample.length || 1, vulnerableShare(struck.flat()))
 }
+
+const keyOfSet = (nodes: readonly number[]): string => [...new Set(nodes)].sort((a, b) => a - b).join()
 
 /** Nodes that are down together by the schedule, how often in a trial, and for how long in all. */
 interface ScheduledLoss {
   readonly nodes: readonly number[]
   count: number
   time: number
+  longest: number
 }
 
 function ofSchedule(
@@ -84,7 +91,7 @@ function ofSchedule(
   // A trial counts as one occasion if it is down for as long as the longest loss, and as a fraction if for less.
   const occasions =
     sum(rare.map(({ share, time }) => share * time)) / rare.reduce((most, { time }) => Math.max(most, time), 0)
-  const longest = rare.reduce((most, { time, count }) => Math.max(most, time / count), 0)
+  const longest = rare.reduce((most, loss) => Math.max(most, loss.longest), 0)
   const figures = { trials, longRun: trials, begun: Math.min(1, occasions), ended: 0, longest, assumed: 0 }
   return missedOf({
     label: 'scheduled faults on the replicas of one shard',
@@ -98,8 +105,11 @@ function ofSchedule(
 function scheduledLosses({ sources, scenario }: Plan): ScheduledLoss[] {
   const { horizon, restarts = [], services } = scenario
   const losses = new Map<string, ScheduledLoss>()
-  const add = (key: string, nodes: () => readonly number[], count: number, time: number): void => {
-    if (!losses.has(key)) losses.set(key, { nodes: nodes(), count: 0, time: 0 })
+  const add = (nodes: readonly number[], count: number, time: number): void => {
+    // Losses of the same nodes find the same placements vulnerable, whichever faults cause them.
+    const key = keyOfSet(nodes)
+    if (!losses.has(key)) losses.set(key, { nodes, count: 0, time: 0, longest: 0 })
+    if (count > 0) losses.get(key)!.longest = Math.max(losses.get(key)!.longest, time / count)
     losses.get(key)!.count += count
     losses.get(key)!.time += time
   }
@@ -109,11 +119,15 @@ function scheduledLosses({ sources, scenario }: Plan): ScheduledLoss[] {
     return times.flatMap(at => (at < horizon ? [{ of: f, from: at, to: Math.min(horizon, at + length) }] : []))
   })
   for (const { active, length } of sweep(due))
-    add(active.join(), () => active.flatMap(f => sources[f].nodes), 1, length)
-  for (const { id, service, members, atOnce, down, times } of restarts) {
+    add(
+      active.flatMap(f => sources[f].nodes),
+      1,
+      length,
+    )
+  for (const { service, members, atOnce, down, times } of restarts) {
     for (let first = 0; first < members.length; first += atOnce) {
       const nodes = members.slice(first, first + atOnce).map(m => services[service].members[m])
-      add(`${id} ${first}`, () => nodes, times.length, times.length * mean(down))
+      add(nodes, times.length, times.length * mean(down))
     }
   }
   return [...losses.values()].filter(({ time }) => time > 0)
