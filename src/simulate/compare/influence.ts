@@ -43,7 +43,7 @@ const MOST_NAMED = 3
 const FACTOR = 2
 const POINTS = { solved: 300, simulated: 100 }
 const FEWEST_POINTS = 20
-/** The ends of the ranges are simulated once for this many points, which adds at most a fifth to the work. */
+/** The ends of the ranges are simulated once for this many points, which adds about a fifth to the work. */
 const POINTS_FOR_REPEAT = 10
 /** All simulated scenarios are in memory at once. */
 const MOST_SIMULATED = 20_000
@@ -166,6 +166,10 @@ async function valuesOf(evaluation: Promise<Evaluated | 'no-formula' | null>): P
   }
 }
 
+/**
+ * The ranges of `--vary` and of the file. With a factor, or without any range, failure rates and times are scaled too. A
+ * range of `--vary` replaces every other whose path contains its key as whole steps, as `nodes.db.mttr` does `db.mttr`.
+ */
 function inputsOf(input: ComparisonInput, factor: number | undefined): UncertainInput[] {
   const { tree } = input.files[0].original
   const typed = readVaried(input).map((together): UncertainInput => {
@@ -285,6 +289,7 @@ async function simulateAll(
       execution.onProgress?.(() => `${values.length} of ${count} scenarios simulated`)
     })
     if (values.length < count) return null
+    // Only a warning depends on this, so the first point stands for all.
     const main = largestCauseOf(batches.plans.of(0).plan, by)
     const rare = main !== null && (main.cutOff || isRare(main, (count / width) * 2 * trialsPerHalf))
     const message = `outages by "${main?.label}" are too rare for these trials; use a longer horizon or more trials; --trials sets their number`
@@ -299,7 +304,7 @@ async function simulateAll(
   }
 }
 
-/** Null for a quantile or a latency, which single outages hardly move. */
+/** Null for a quantile or a latency, which single outages hardly move. The dearest outages stand for a cost. */
 function largestCauseOf(plan: Plan, by: Measure) {
   const [priced] = isAbout(by.metric, 'cost') ? outagePrices(plan.scenario).sort((a, b) => b.price - a.price) : []
   const measure = priced === undefined ? by : availabilityOf(plan.scenario.services[priced.s].id)

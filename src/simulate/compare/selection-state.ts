@@ -84,6 +84,8 @@ export function selectionStateOf(design: ComparisonDesign): SelectionState {
     ...checked.limits,
   ]
   if (question !== 'ranking') return question === 'curve' ? common : { ...common, limits: limitsOf(tests) }
+  // A variant stays open, with its partner, while it may still beat the leader or its test against the reference is
+  // unsettled. It is reported as tied if it was not found worse than the leader, even where no more trials are wanted.
   const rivals = [...all.keys()].filter(v => v !== leader && !isDropped(all[v], all[leader], all.length, rules))
   const unsettled = reference === null ? [] : [...all.keys()].filter(v => v !== reference && !tests[v]?.settled)
   const open = [...rivals.flatMap(v => [v, leader]), ...unsettled.flatMap(v => [v, reference ?? v])]
@@ -167,10 +169,12 @@ function againstTarget(design: ComparisonDesign): Pick<SelectionState, 'meets' |
   const decisions = runs.map(run => {
     const interval = boundsOf(run.evidence(by), levelOfOne(LEVEL, runs.length, run.evidence(by).trials, rules))
     const doubts = interval === null ? [] : limitsOn(by, [run], interval)
+    // The target is in the unit of the interval already, and a count is compared without any conversion.
     return decide({ unit: 'count', op: rules.sign > 0 ? '<=' : '>=', threshold: target! }, { interval, doubts })
   })
   const meets = decisions.map(({ verdict }) => verdict)
   const least = Math.min(...meets.flatMap((verdict, v) => (verdict === 'pass' ? [priceOf(design, v)] : [])))
+  // Without costs the price is the number of nodes, which many variants share, so those all get a verdict.
   const mayWin = (v: number): boolean => priceOf(design, v) < least || (priceOf(design, v) === least && !runs[v].cost)
   const open = [...meets.keys()].filter(v => meets[v] === 'unknown' && mayWin(v))
   const limits = decisions.flatMap(decision => (decision.by === 'doubt' ? [decision.doubt] : []))

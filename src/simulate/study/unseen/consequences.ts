@@ -38,6 +38,7 @@ export interface Consequences {
   readonly detection: ConsequenceRule | null
 }
 
+/** The worst case for a fault that reaches a member: its whole length, and a failover after it. */
 const ifOnMembers: ConsequenceRule = impact =>
   onMembers(impact) ? { ...throughout, after: failoverBound(impact.plan, impact.place) } : null
 
@@ -64,6 +65,8 @@ const nothing: Consequences = {
   detection: null,
 }
 
+// A fault of a node can fail its requests and delay its votes. Formulas have the downtime of stops and pauses, so those
+// add none here. A slow node takes longer for its work, but sends its heartbeats on time.
 const onNodes: Consequences = { ...nothing, requests: requestsHit, decisions: ifOnMembers }
 const stop: Consequences = {
   ...onNodes,

@@ -111,7 +111,7 @@ interface FaultGroup {
   readonly sources: Source[]
 }
 
-/** The union bound for the consequences of one fault in two places. */
+/** The union bound for the consequences of one fault in two places. The optional fields hold for one place alone, so the sum has none. */
 function sumOfBounds(a: ConsequenceBound, b: ConsequenceBound): ConsequenceBound {
   const chance = Math.min(1, a.chance + b.chance)
   const part = Math.min(1, a.part + b.part)
@@ -182,6 +182,7 @@ export function overlaps({ scenario }: Plan, groups: readonly FaultGroup[]): Mis
   for (let count = least, begun = Infinity; count <= least + 1 || begun > ALWAYS_RARE; count++) {
     const trials = atLeast(count, chances)
     begun = trials.rate * scenario.horizon
+    // This is the mean length, and so no bound: a third of exponential overlaps last longer.
     const longest = trials.rate > 0 ? trials.share / trials.rate : 0
     const label = `${['two', 'three'][count - 2] ?? count} faults at once`
     const figures = { trials, longRun: trials, begun, ended: 0, longest }
@@ -190,6 +191,7 @@ export function overlaps({ scenario }: Plan, groups: readonly FaultGroup[]): Mis
   return causes
 }
 
+/** The cause of each group, and its long waits. A wait prolongs the fault, so only the `part` of it has the consequence. */
 export const missedOfGroups = (plan: Plan, groups: readonly FaultGroup[]): MissedCause[] =>
   groups.flatMap(group => {
     const cause = causeOf(plan, group)

@@ -1,6 +1,7 @@
 /**
  * Bounds on what one occurrence of a fault does to the requests of a service. They take the worst case: every request
- * may fail while the fault affects a member, and for a time after it that `aftermath` adds up.
+ * may fail while the fault affects a member, and for a time after it that `aftermath` adds up. Node -1 stands for
+ * the clients.
  */
 import { mean } from '../../../base/distributions/index.js'
 import {
@@ -22,7 +23,7 @@ import { onMembers } from './of-protocols.js'
 const reaches = (all: readonly Workload[], { service, forwards = [] }: Workload, s: number): boolean =>
   service === s || forwards.some(w => reaches(all, all[w], s))
 
-/** Whether a fault affects the messages between the member services that a write waits for. */
+/** Whether a fault affects the messages between the member services that a write waits for. The first node of each stands for its place. */
 function delaysCopies({ plan, effect, place }: FaultImpact): boolean {
   const hits = messagesHit(effect, plan.nodesOfDomain)
   const nodes = plan.replicaNodes![place].flatMap(ofMember => ofMember.slice(0, 1))
@@ -36,6 +37,7 @@ function membersHit(impact: FaultImpact): number {
   const { members, redundancy, pods, replication, of } = services[place]
   if (of !== undefined && replication !== undefined) return Number(delaysCopies(impact))
   if (!onMembers(impact)) return 0
+  // Pods move, so any of them may be on the struck machine.
   if (pods !== undefined) return members.length
   const hits = messagesHit(effect, plan.nodesOfDomain)
   const struck = new Set(source.nodes)
@@ -102,7 +104,10 @@ function nodesAsSet(nodes: readonly number[]): ReadonlySet<number> {
   return knownSets.get(nodes)!
 }
 
-/** Whether the fault alone is an outage of the service, which the formulas count. */
+/**
+ * Whether the fault alone is certainly an outage of the service, which the formulas count. False is the safe answer,
+ * since the fault then keeps its own bound. So it is given where the victims vary, and while a protocol has any survivor.
+ */
 export function takesDown({ plan, effect, source, place }: FaultImpact): boolean {
   const { members, redundancy, pods, sharding } = plan.scenario.services[place]
   if (effect.kind === 'errors') return effect.service === place

@@ -38,8 +38,10 @@ export function withinHours(plan: Plan, s: number, causes: readonly MissedCause[
     const { share, rate } = cause
     // Other causes have only an upper bound for their length.
     const length = (cause.exact || cause.waits) && rate > 0 ? share / rate : 0
+    // An outage reaches the hours if it begins less than its length before the end of a closed period.
     const reachingShare = sum(closedTimes(hours).map(closed => Math.min(closed, length))) / WEEK
     const perTrial = cause.perTrial * Math.min(1, open + reachingShare)
+    // A partial outage is under way at an opening for its time on the clock, which is its share over `failing`.
     return hasUnevenHours(plan, s)
       ? { ...cause, perTrial, share: Math.min(1, share / open), rate: rate / open, exact: false }
       : { ...cause, perTrial, rate: Math.min(rate / open, rate + (share / (cause.failing ?? 1)) * openingRate) }
@@ -72,6 +74,7 @@ function overrun(
       if (!(chance > NEGLIGIBLE)) continue
       begun += equal.length * chance
       overrunTime += equal.length * meanExcess(distribution, limit, horizon)
+      // One overrun in twenty is longer.
       longest = Math.max(longest, survivalQuantile(distribution, chance / 20) - limit)
     }
   }
