@@ -209,6 +209,7 @@ const REFERENCES: { readonly [ref: string]: string } = {
   'positive-duration': 'duration',
   'signed-duration': 'duration with a sign',
   share: 'share',
+  'name-or-call': 'name of a service, or a call',
   rate: 'rate',
   'rate-or-none': 'rate, or `0/s`',
   'failure-rate': 'rate such as `2/y`',

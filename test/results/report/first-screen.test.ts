@@ -131,10 +131,10 @@ workload: { users: { to: shop, arrivals: 20/s, service: 10ms, timeout: 1s } }
   it('counts only what a variant uses', () =>
     expect(one).toContain('2 services on 1 node, and 1 more service that shop does not use'))
 
-  it('opens with the servers if the balancers differ', async () => {
+  it('opens with the ranking and then the servers if the balancers differ', async () => {
     const balancers = await pageOf('b.yaml --balancers round-robin,least-connections --trials 3')
     const [first] = balancers.split('<details class="part">')
-    expect(/<h2>(.*?)</.exec(first)[1]).toBe('Load and latency by server')
+    expect(first).toMatch(/<table.*<h2>All variants<.*<h2>Load and latency by server</s)
     expect(first).not.toContain('system-picture')
     const [, fast, slow] = /round-robin.*?server.*?fast 50% ([\d.]+)ms slow 50% ([\d.]+)ms/.exec(wordsIn(first))
     expect(Number(slow)).toBeGreaterThan(4 * Number(fast))

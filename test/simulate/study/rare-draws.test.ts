@@ -136,7 +136,7 @@ it('every key that takes a share is either no chance, or has a bound', () => {
     // Each request or message draws it for itself.
     /errors|loss|duplicate|reorder|jitter|hot\.share|reads|calls[.*]*share|depends-on|classes/,
     // A setting, or another way to write a rate.
-    /availability|autoscaler|precision|certainty|floor|retry-budget|dormancy/,
+    /availability|autoscaler|precision|certainty|floor|retry-budget|circuit-breaker|dormancy/,
     // The faults that happen, the losses and the failures without a warning count as outages until trials have seen them.
     /^faults\.\*\.probability|unreadable|warning\.share/,
     // The tests below.
