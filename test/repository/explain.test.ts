@@ -88,7 +88,7 @@ describe('every code has a page whose examples are true', () => {
         .filter(
           page =>
             page.wrong === null &&
-            !/^(R43|R44[26-9]|R450|R46[45]|R478|R50[3489]|R510|R53[0-256]|R54[2367]|R550|R56[0-4]|R570|S13[36-9]|S14|S24|S27)/.test(
+            !/^(R43|R44[26-9]|R45[01]|R46[45]|R478|R50[3489]|R510|R53[0-256]|R54[2367]|R550|R56[0-4]|R570|S13[36-9]|S14|S24|S27)/.test(
               page.code,
             ),
         )

@@ -71,6 +71,11 @@ export const retryNotePages: readonly CodePage[] = [
     'failures that had not ended',
     'Requests still failed because of a fault when trials ended. A lost cache can keep its database overloaded for ever, so the share of failed requests may grow with the `horizon`. No target passes on such a figure unless it would also hold with a longer one. Use a longer horizon to see whether the system recovers.',
   ),
+  warningPage(
+    'R451',
+    'requests meet a limit of the model',
+    'Real systems often differ from the model in three ways. A bad request fails on every member, while the `errors` of a service are independent. Envoy limits its parallel retries. And a server may fail its health checks on purpose before it stops. The file cannot tell whether yours does, so the verdict stays as it is.',
+  ),
   notePage(
     'R460',
     'errors of members are not downtime',

@@ -62,6 +62,7 @@ const ROWS: readonly (readonly [names: string, write: string, title: string, pag
   ['response time, service time, latency, tail latency', '`service-time` of a service or `service` of a workload for the work, `latency` of the `network` for messages, and the target `latency`', 'Requests', 'model/requests.md#path-of-a-request', 'balancers', 'latency'],
   ['throughput, requests per second, traffic, load', '`arrivals` of a `workload`, and the target `goodput`', 'Requests', 'model/requests.md#arrivals', 'balancers', 'goodput'],
   ['error rate, success rate, failed requests', 'the target `request-availability`', 'Metrics', 'model/slos.md#metrics', 'retry-storm', 'request-availability'],
+  ['poison request, query of death, bad URL', 'a fault with `errors`, which fails the retries of a request too', 'Releases', 'model/releases.md#a-table-of-risks', ''],
   ['exponential backoff, jitter', '`back-off` of a workload or a call', 'Back-off', 'model/calls.md#back-off', 'retry-storm'],
   ['network partition, netsplit, packet loss', 'a fault with `partition` or `loss`', 'The network', 'model/faults.md#the-network', 'raft-broken-links'],
   ['correlated failures, common mode, common cause, beta factor', 'the domains that parts share, or a fault with `hits`', 'Common causes', 'model/releases.md#common-causes', 'rack-power'],

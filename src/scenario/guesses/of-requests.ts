@@ -93,6 +93,11 @@ export const ofRequests: readonly Guess[] = [
   ],
   [/./, fitPercentiles],
   [
+    /^services \S+ cache (ttl|expir\w*|max-age|lock|coalesc\w*|hit-rat\w*)$/,
+    () => ({ note: 'keys do not expire, and each miss makes its own call; see `nines explain cache expiry`' }),
+  ],
+  [/ circuit-breaker$/, ({ text }) => (text === 'true' ? { instead: 'circuit-breaker: {}' } : null)],
+  [
     /^nodes \S+ weight$/,
     written => {
       const service = findServiceOn(written)

@@ -2,6 +2,7 @@ import { adoptedPolicies, type ConnectionObstacle, obstacleToConnections } from 
 import { say, words } from '../../base/diagnostics/index.js'
 import type { Root } from '../language/root.js'
 import type { Scenario, Service } from '../scenario.js'
+import { standbyOf } from '../services/standby.js'
 import { type Reading, report } from '../shape/reading.js'
 import { namedPolicy } from '../traffic/connections.js'
 import { whyNoChoice } from './choices.js'
@@ -26,7 +27,9 @@ export function checkConnections(root: Root, { services, workloads }: Scenario, 
     const why = whyNoBalancer(service)
     if (why !== null) {
       const message = say`${'connections'} needs a balancer that picks a member, and ${service.id} ${words(why)}`
-      report(reading, 'S267', connections.place, message, { help: [words('remove `connections`')] })
+      const ofPools =
+        standbyOf(service) === null ? '' : '; if yours stay on the old primary, add their lifetime to `clients-learn`'
+      report(reading, 'S267', connections.place, message, { help: [words(`remove \`connections\`${ofPools}`)] })
       continue
     }
     if (hedge !== null)

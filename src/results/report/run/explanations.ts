@@ -260,8 +260,10 @@ export function explainWorkload(workload: WorkloadResult, { result, target }: Ex
   const ranking = requestCauseRanking(workload, MOST_CAUSES)
   const ofSla = slaLines(workload, target, result)
   const isUneven = (imbalanceOf(service) ?? 1) >= UNEVEN
-  // A dead member makes the load uneven too, but no policy helps a balancer that has no member to choose.
-  const mayGainByPolicy = isAbout(target?.metric, 'latency') || kinds[0]?.kind !== 'no-backend'
+  // A dead member makes the load uneven too, but no policy helps a balancer that has no member to choose. A closed
+  // port is a matter of detection, and a primary gets all requests under any policy.
+  const mayGainByPolicy =
+    !service?.failover && (isAbout(target?.metric, 'latency') || !['no-backend', 'refused'].includes(kinds[0]?.kind))
   const balancers = ['--balancers', 'round-robin,least-connections,power-of-two']
   const only = result.services.length > 1 ? ['--service', workload.service] : []
   const command = compareCommand(result.scenario, [...balancers, ...only])

@@ -6,6 +6,7 @@
  * members that are struck. For example, one of three members that hangs for 20 s in 45 s gets 15% of the requests.
  * Retries may save them too, so this errs towards a warning.
  */
+
 import { sum } from '../../../base/numerics/index.js'
 import { isAbout, isOfWorkload, type Note } from '../../../results/index.js'
 import {
@@ -22,6 +23,7 @@ import { type Plan, seesClosedPorts, timingOf } from '../../cluster/index.js'
 import { measured } from '../metrics/metric-values.js'
 import type { StudyTrials } from '../run/study-trials.js'
 import { faultProcessesOf, operationsTaking, scheduledFaultsOf } from '../unseen/index.js'
+import { limitNotes } from './limit-notes.js'
 import { NOTICEABLE, servicesReached } from './request-notes.js'
 
 /** A default that a workload meets at its service. */
@@ -108,7 +110,7 @@ function mayDecide(study: StudyTrials, target: Expectation, share: number): bool
 }
 
 /**
- * One warning for each key.
+ * One warning for each key, and those about limits that have no key.
  *
  * @param scenario with its balancers, which the plan of sampled traffic lacks
  */
@@ -132,5 +134,6 @@ export function defaultNotes(study: StudyTrials, scenario: Scenario): Note[] {
           messages.set(key, `${assumption}, and that can decide ${target.text}; ${remedy}`)
     }
   }
-  return [...messages.values()].map(message => ({ code: 'R538', severity: 'warning', message }))
+  const notes = [...messages.values()].map((message): Note => ({ code: 'R538', severity: 'warning', message }))
+  return [...notes, ...limitNotes(study, scenario)]
 }
