@@ -105,7 +105,16 @@ costly(
 
 costly('is built when it is installed from a git URL', () => {
   const [repository, user] = ['repository', 'user'].map(name => join(elsewhere, name))
-  for (const path of ['src', 'scripts', 'package.json', 'package-lock.json', 'tsconfig.json', '.gitignore', '.npmrc'])
+  for (const path of [
+    'src',
+    'scripts',
+    'package.json',
+    'package-lock.json',
+    'tsconfig.json',
+    'scenario.schema.json',
+    '.gitignore',
+    '.npmrc',
+  ])
     cpSync(join(root, path), join(repository, path), { recursive: true })
   const author = ['-c', 'user.name=test', '-c', 'user.email=test@example.com']
   for (const args of [['init'], ['add', '.'], [...author, 'commit', '--no-gpg-sign', '-qm', 'All']])

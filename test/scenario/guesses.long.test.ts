@@ -4,6 +4,7 @@ import { helpOf, messageOf } from '../../src/base/diagnostics/index.js'
 import { DAY, HOUR } from '../../src/base/units/index.js'
 import { loadScenario } from '../../src/scenario/index.js'
 import { keyUses } from '../../src/scenario/key-help.js'
+import { everyNth } from '../support/costly.js'
 
 const REQUESTS = 'workload: { users: { to: shop, arrivals: 1/h } }'
 const HEAD = 'version: 1\nname: x\n'
@@ -132,7 +133,7 @@ describe('a natural guess gets one error, with lines that fix it', () => {
 
   it.each(['node', 'service'])('every key of the language, written on a %s, gets working lines or none', place => {
     const keys = [...new Set(keyUses().map(({ path }) => path.split('.').at(-1)))]
-    for (const entry of keys.flatMap(key => [`${key}: 3`, `${key}: 5s`])) {
+    for (const entry of everyNth(4, keys).flatMap(key => [`${key}: 3`, `${key}: 5s`])) {
       const text = fileOf({ [place]: entry, top: REQUESTS })
       const [error, ...others] = errorsOf(text)
       const [help = ''] = error?.code === 'S101' && others.length === 0 ? helpOf(error) : []

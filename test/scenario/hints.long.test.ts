@@ -19,7 +19,7 @@ describe('a mistake is one error, and one click never writes a guess', () => {
     [{ node: 'mtbf: 50000, mttr: 1h' }, null, /`h`/],
     [{ node: 'mtbf: 60d, mttr: 1h, boot: 0' }, '0s', /`0s`/],
     [{ node: 'mtfb: 60d, mttr: 1h' }, 'mtbf', /`mtbf`/],
-    [{ node: 'mtfb: 60, mttr: 1h' }, null, /lists the keys/],
+    [{ node: 'mtfb: 60, mttr: 1h' }, null, /`mtbf` takes/],
     [{ service: 'protocol: { raft: { heartbeat: 150 } }' }, null, /`ms`/],
     [{ service: 'replica: { lag: 1s }, standby: {}' }, null, /lists the keys/],
     [{ service: 'standby: true' }, null, /for example, `standby: \{ promotion: 30s \}`/],

@@ -96,7 +96,10 @@ export const ofRequests: readonly Guess[] = [
     /^services \S+ cache (ttl|expir\w*|max-age|lock|coalesc\w*|hit-rat\w*)$/,
     () => ({ note: 'keys do not expire, and each miss makes its own call; see `nines explain cache expiry`' }),
   ],
-  [/ circuit-breaker$/, ({ text }) => (text === 'true' ? { instead: 'circuit-breaker: {}' } : null)],
+  [
+    /^services \S+ calls (\S+ )*circuit-breaker$/,
+    ({ text }) => (text === 'true' ? { instead: 'circuit-breaker: {}' } : null),
+  ],
   [
     /^nodes \S+ weight$/,
     written => {

@@ -1,4 +1,4 @@
-import { type Phrase, say, suggest } from '../../base/diagnostics/index.js'
+import { type Phrase, say, suggest, words } from '../../base/diagnostics/index.js'
 import { parseHours } from '../../base/units/index.js'
 import { flowOf } from '../text/print-tree.js'
 import { addSpellings } from '../text/spellings.js'
@@ -210,11 +210,18 @@ function reportUnknownKey(entry: MapEntry, meant: string | null, fields: KeyFiel
         : {
             text,
             edits: [{ span: spanOf(entry.keyPlace), replacement: meant }],
-            otherwise: [keyList(keys)],
+            otherwise: [
+              ...(hasSameLetters(entry.key, meant) ? [say`${meant} takes ${words(fields[meant].shape.expected)}`] : []),
+              keyList(keys),
+            ],
           },
     help: meant === null ? [...(taken === null ? [] : [say`did you mean ${taken}?`]), keyList(keys)] : [],
   })
 }
+
+/** Swapped or doubled letters leave no doubt about the key, even if its value is wrong too. */
+const hasSameLetters = (a: string, b: string): boolean =>
+  [...a, ...b].every(letter => a.includes(letter) && b.includes(letter))
 
 const keyLists = new WeakSet<Phrase>()
 

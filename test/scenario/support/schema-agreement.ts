@@ -85,6 +85,8 @@ const values: readonly Json[] = [...texts, ...others]
 
 /** Errors that JSON Schema has no words for. References come later, when the names of a file are resolved. */
 const beyondSchema: { readonly [kind: string]: RegExp } = {
+  'which modules with policies are loaded':
+    /^S101 unknown policy |^S108 unknown word .* in (`policy` of )?`balancer` of service/,
   // A pattern tells digits and units, not what they amount to.
   'the size of a quantity in a text':
     /^S(105|106|203) (longer than|more than 2|a duration must be a whole number of microseconds|a size must be a whole number of bytes|the (rate|drift) is too large|a share cannot be above|a drift must be from|an availability must be above|a failure rate must be above|failures must be from|this must be from|month \d|there is no month \d)/,

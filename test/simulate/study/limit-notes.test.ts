@@ -6,7 +6,7 @@ const CHECKED = 'balancer: { health-check: haproxy }'
 const restart = keys => `operations: { deploy: { at: 1s, service: s, restart: { down: 1s, ${keys} } } }`
 
 it.each([
-  [`errors: 10%, ${NGINX}`, '', '', /drawn anew/],
+  [`errors: 10%, ${NGINX}`, '', '', /are independent/],
   [`errors: { web-1: 10% }, ${NGINX}`, '', '', null],
   // Four retries a second keep one under way if each takes 250 ms.
   ['errors: 20%, balancer: envoy', 'retries: 1, service: 260ms', '', /max_retries/],

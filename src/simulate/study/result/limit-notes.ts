@@ -9,10 +9,10 @@ type LimitFinder = (study: StudyTrials, scenario: Scenario, workload: Workload) 
 
 const repeatedErrors: LimitFinder = ({ trials }, { services }, { service: s }) => {
   const { id, errors = [] } = services[s]
-  // Errors of only some members are no property of the request.
+  // If only some members have errors, the requests do not cause them.
   const isOnAll = errors.length > 1 && errors.every(share => share > 0)
   if (!isOnAll || talliesOf(trials, s).every(({ repeated }) => repeated === 0)) return null
-  return `the \`errors\` of ${id} are drawn anew for each attempt, so its balancer's retries hide them; for requests that fail on every member, write a fault with \`errors\``
+  return `the \`errors\` of ${id} are independent for each attempt, so its balancer's retries hide them; for requests that fail on every member, write a fault with \`errors\``
 }
 
 /**
