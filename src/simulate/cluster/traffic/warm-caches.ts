@@ -67,7 +67,9 @@ function* recentKeys(sources: readonly Workload[], stream: Stream, draws: number
   const count = Math.max(...sources.map(({ keys }) => numberOfKeys(keys)))
   const totalRate = sum(sources.map(({ rate }) => rate))
   const seen = new Set<number>()
-  for (let i = 0; i < draws && seen.size < count; i++) {
+  // Equally frequent keys are interchangeable, so any order of them is as likely as a drawn one.
+  const areAllEqual = sources.every(({ keys }) => keys?.kind === 'uniform' && keys.count === count)
+  for (let i = 0; !areAllEqual && i < draws && seen.size < count; i++) {
     let left = stream.unit() * totalRate
     const { keys } = sources.find(({ rate }) => (left -= rate) < 0) ?? sources[0]
     const key = drawIndependentKey(keys, stream)
