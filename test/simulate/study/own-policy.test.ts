@@ -12,9 +12,9 @@ const adopt = parts =>
     policy: { name: 'mine', pick: members => members[0], ...parts },
   }))
 
-const load = ({ node = '', on = 'web', balancer = 'mine', workload = '', top = '' } = {}) =>
+const load = ({ node = '', on = 'web', balancer = 'mine', workload = '', top = '', horizon = '30s' } = {}) =>
   loadScenario(
-    `version: 1\nname: x\nhorizon: 30s\ntrials: 3\nnodes: { web: { count: 3, ${node} } }
+    `version: 1\nname: x\nhorizon: ${horizon}\ntrials: 3\nnodes: { web: { count: 3, ${node} } }
 services: { shop: { on: ${on}, concurrency: 9, balancer: ${balancer} } }
 workload: { users: { to: shop, arrivals: 10/s, ${workload} } }\n${top}`,
     'x.yaml',
@@ -68,6 +68,18 @@ it('a state rules out sampled traffic, and a pass beside a fault that no trial h
     'pass',
   )
   await expect(run(stateful, keys, { traffic: 'sampled' })).rejects.toThrow('has a state')
+})
+
+it('many short trials do not pass a policy that bans members for good', async () => {
+  const banning = {
+    init: () => new Set(),
+    pick: (members, { state }) => members.find(({ name }) => !state.has(name)) ?? members[0],
+    ended: ({ name }, { state, ok }) => ok || state.add(name),
+  }
+  const keys = { node: 'mtbf: 100s, mttr: 10s', top: 'expect: [request-availability(users) >= 95%]' }
+  expect((await run(banning, keys, { trials: 40 })).expectations[0].why).toContain('may remember it')
+  // Once all are banned, the first member gets every request, and it is down for 9% of the time.
+  expect((await run(banning, { ...keys, horizon: '1h' }, { trials: 8 })).verdict).toBe('fail')
 })
 
 let turn = 0
