@@ -218,11 +218,12 @@ class ComparisonRunner {
   }
 
   #count(v: number, trials: readonly TrialSummary[]): void {
-    const { runs, stored } = this.#design
+    const { runs, stored, rules } = this.#design
     const { plan } = this.batches.plans.of(v)
     // A baseline has single trials.
     const adds = stored.save === undefined && stored.against === undefined
-    const tally = this.tallies.get(v) ?? new Tally(runs[v], plan, runs.length, adds)
+    const levelAfter = (count: number): number => levelOfOne(LEVEL, runs.length, count, rules)
+    const tally = this.tallies.get(v) ?? new Tally(runs[v], plan, runs.length, adds, levelAfter)
     this.tallies.set(v, tally)
     for (const trial of trials) tally.add(trial, next => this.#execution.onRows?.(v, rowsOf(runs[v].name, plan, next)))
   }

@@ -19,6 +19,7 @@ export class Tally {
   /** The trials with their sampled requests, once those are known. */
   weighted: StudyTrials | null = null
   readonly #plan: Plan
+  readonly #levelAfter: (trials: number) => number
   readonly #trials: TrialBatches
   readonly #observers: readonly (readonly [evidence: Evidence, observe: Observer, adds: boolean])[]
   /** The evidence of the failed share, by workload. */
@@ -26,9 +27,19 @@ export class Tally {
   readonly #samples: { readonly samples: SampleSummary[]; requests: number }[] = []
   readonly #early = new Map<number, TrialSummary>()
 
-  /** @param adds whether observations are added up to batches where the metric allows it */
-  constructor({ measures, evidence }: VariantRun, plan: Plan, variants: number, adds: boolean) {
+  /**
+   * @param adds whether observations are added up to batches where the metric allows it
+   * @param levelAfter the confidence level of one variant's interval after a number of trials
+   */
+  constructor(
+    { measures, evidence }: VariantRun,
+    plan: Plan,
+    variants: number,
+    adds: boolean,
+    levelAfter: (trials: number) => number,
+  ) {
     this.#plan = plan
+    this.#levelAfter = levelAfter
     this.#trials =
       variants > FEW_VARIANTS ? new TrialBatches(plan, OF_MANY.single, OF_MANY.batches) : new TrialBatches(plan)
     this.#observers = measures.map(measure => [
@@ -76,13 +87,13 @@ export class Tally {
    * Where requests are simulated only in windows of time, the spread between trials includes the error of the windows,
    * but not failures that no window saw. A bound on these, as a share of all requests, becomes the `error`.
    */
-  #addSamples({ workloads }: TrialSummary): void {
+  #addSamples({ workloads, trial }: TrialSummary): void {
     for (const [w, evidence] of this.#failures) {
       const { sample, requests } = workloads[w]
       const seen = (this.#samples[w] ??= { samples: [], requests: 0 })
       if (sample !== undefined) seen.samples.push(sample)
       seen.requests += requests
-      if (seen.requests > 0) evidence.error = unseenFailures(seen.samples, 0.95) / seen.requests
+      if (seen.requests > 0) evidence.error = unseenFailures(seen.samples, this.#levelAfter(trial)) / seen.requests
     }
   }
 }

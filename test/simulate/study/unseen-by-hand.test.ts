@@ -212,3 +212,16 @@ it('an operation that no trial reaches may last until its next turn', () => {
   const [{ longest }] = lateOperations(planOf('count: 2', 'standby: {}', patch), [0], 'downtime')
   expect(longest / HOUR).toBeCloseTo(7 * 24, 6)
 })
+
+it.each([
+  ['at random', () => 'mtbf: 1y'],
+  ['by a schedule', i => `at: ${i + 1}d`],
+])('faults %s whose nodes overlap count no placement twice', (_, when) => {
+  // Each takes five of ten nodes, of which four are common. So 6 + 3 × 4 of the 45 pairs are vulnerable, 10 to each.
+  const faults = [5, 6, 7].map((n, i) => `f${i}: { ${when(i)}, for: 1h, crash: [n-1, n-2, n-3, n-4, n-${n}] }`)
+  const plan = planOf('count: 10', 'shards: 1, replicas: 2', `faults: { ${faults} }`)
+  const parts = plan.sources.map(({ id }) => outageKindsOf(plan).partKind(id))
+  const { perTrial } = withPlacements(plan, [0], [{ parts, perTrial: 5 }]).at(-1)
+  expect(perTrial).toBeLessThanOrEqual(18 / 45)
+  expect(perTrial).toBeCloseTo(10 / 45, 9)
+})

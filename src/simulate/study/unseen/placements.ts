@@ -9,7 +9,7 @@
  * two nodes down for half of a trial. Then q = 1 / 1,770, and the bound of 0.5 q = 0.028% counts until 17,700 trials.
  */
 import { mean } from '../../../base/distributions/index.js'
-import { sum, sweep } from '../../../base/numerics/index.js'
+import { groupBy, sum, sweep } from '../../../base/numerics/index.js'
 import { natureOf } from '../../../scenario/index.js'
 import { IndependentMembers } from '../../../solve/model/outage-kinds/index.js'
 import type { Plan } from '../../cluster/index.js'
@@ -57,14 +57,27 @@ const SAMPLE = 10
  * The share of placements in which some faults can take a shard down. It is summed over the faults of several nodes,
  * each taken together with all faults of single nodes. If that gives no positive share, all faults are taken at once.
  *
- * A share that is too high would trust too few trials. So equal sets of nodes count once, and the share for all nodes at
- * once caps the sum. Sets that overlap in part may still count a placement twice.
+ * A share that is too high would trust too few trials. So equal sets of nodes count once, sets that overlap are
+ * discounted, and the share for all nodes at once caps the sum.
  */
 function shareFor(struck: readonly (readonly number[])[], vulnerableShare: VulnerableShare): number {
   const single = struck.filter(nodes => nodes.length === 1).flat()
   const shared = [...new Map(struck.filter(nodes => nodes.length > 1).map(nodes => [keyOfSet(nodes), nodes])).values()]
   const sample = shared.slice(0, SAMPLE).map(nodes => vulnerableShare([...single, ...nodes]))
-  return Math.min((sum(sample) * shared.length) / sample.length || 1, vulnerableShare(struck.flat()))
+  const ofAll = Math.max(...sample, (sum(sample) * shared.length) / sample.length / depthOf(shared))
+  return Math.min(ofAll || 1, vulnerableShare(struck.flat()))
+}
+
+/**
+ * The most sets that contain one node. At most so many contain all replicas of a shard, so a sum over the sets counts its
+ * placement no more often. For a shard that a part of its replicas takes down, this is a heuristic.
+ */
+function depthOf(sets: readonly (readonly number[])[]): number {
+  const ofNodes = groupBy(
+    sets.flatMap(nodes => [...new Set(nodes)]),
+    node => node,
+  )
+  return [...ofNodes.values()].reduce((most, { length }) => Math.max(most, length), 1)
 }
 
 const keyOfSet = (nodes: readonly number[]): string => [...new Set(nodes)].sort((a, b) => a - b).join()
@@ -89,8 +102,10 @@ function ofSchedule(
   const inTrial = (of: 'count' | 'time'): number => sum(rare.map(loss => loss.share * loss[of])) / horizon
   const trials = { rate: inTrial('count'), share: Math.min(1, inTrial('time')) }
   // A trial counts as one occasion if it is down for as long as the longest loss, and as a fraction if for less.
-  const occasions =
-    sum(rare.map(({ share, time }) => share * time)) / rare.reduce((most, { time }) => Math.max(most, time), 0)
+  const mostTime = rare.reduce((most, { time }) => Math.max(most, time), 0)
+  const ofEach = rare.map(({ share, time }) => (share * time) / mostTime)
+  const ofAll = sum(ofEach) / depthOf(rare.map(({ nodes }) => nodes))
+  const occasions = ofEach.reduce((most, one) => Math.max(most, one), ofAll)
   const longest = rare.reduce((most, loss) => Math.max(most, loss.longest), 0)
   const figures = { trials, longRun: trials, begun: Math.min(1, occasions), ended: 0, longest, assumed: 0 }
   return missedOf({
