@@ -14,6 +14,8 @@ it.each([
   ['postgres', 'systems/postgresql.md'],
   ['redis', 'systems/redis.md'],
   ['backup', 'model/durability.md'],
+  ['backup server', 'model/balancers.md'],
+  ['ttl', 'limits.md'],
   ['raid', 'model/durability.md'],
   ['hedge', 'model/calls.md'],
   ['gRPC', 'model/balancers.md'],

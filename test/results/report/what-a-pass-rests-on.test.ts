@@ -167,3 +167,19 @@ services: { s: { on: n } }\nvariants: { one: {}, two: { nodes.n.in: [a, b] } }`
     expect(await said('compare', placed('{ mtbf: 100y, mttr: 1m }'))).not.toContain('R546')
   })
 })
+
+it.each([
+  ['faults: [{ at: 5s, for: 10s, pause: web-1 }]', true],
+  ['', false],
+])('a pass without a failed request shows their latency if some had to wait: %s', async (faults, isShown) => {
+  const report = await said(
+    'run --trials 3',
+    `horizon: 1m\nnodes: { web: { count: 2 } }\nservices: { s: { on: web, balancer: round-robin } }
+workload: { u: { to: s, arrivals: 10/s, timeout: 30s } }\n${faults}\nexpect: [request-availability(u) >= 90%]`,
+  )
+  expect([/PASS/.test(report), /requests failed/.test(report), /latency p50/.test(report)]).toEqual([
+    true,
+    false,
+    isShown,
+  ])
+})

@@ -21,3 +21,15 @@ it('the same trials pass in one data centre', async () => {
   const { expectations } = await runText(sentinels('2ms', 'downtime(cache) <= 7s'), { trials: 40, seed: '19' })
   expect(expectations[0].verdict).toBe('pass')
 })
+
+it('a split vote is named where retries have hidden every failover so far', async () => {
+  const text = `horizon: 60s
+nodes: { redis: { count: 3 } }
+services: { cache: { on: redis, protocol: { redis-sentinel: { down-after: 1s } } } }
+workload: { users: { to: cache, arrivals: 5/s, retries: 5, back-off: 1s } }
+faults: { f: { at: 10s, for: 50s, kill-process: redis-1 } }
+expect: ["request-availability(users) >= 99.9%"]`
+  const { expectations, workloads } = await runText(text, { trials: 3 })
+  expect(workloads[0].failed).toBe(0)
+  expect(expectations[0]).toMatchObject({ verdict: 'unknown', why: expect.stringContaining('a split vote') })
+})

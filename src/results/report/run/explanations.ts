@@ -1,4 +1,4 @@
-import { awaitsRepair, CHARGE_PHASES, printAvailability } from '../../../base/units/index.js'
+import { awaitsRepair, CHARGE_PHASES, printAvailability, SECOND } from '../../../base/units/index.js'
 import {
   type Advice,
   demandsGood,
@@ -57,6 +57,8 @@ const MINOR_PHASE = 0.05
 const FEW_TO_RANK = 30
 /** Another balancer has little to gain unless the busiest member works this many times the mean. */
 const UNEVEN = 1.1
+/** Exponential times have a p99 of 6.6 times their median, so this ratio points to another cause. */
+const SLOW_TAIL = 10
 
 export function explainService(service: ServiceResult, context: Explained): Explanation {
   const { result, target, format, details } = context
@@ -251,8 +253,13 @@ const ALL_EJECTED = {
 
 export function explainWorkload(workload: WorkloadResult, { result, target }: Explained): Explanation {
   const { requests, failed, errors, latency } = workload
-  if (requests === 0 || (failed === 0 && target?.verdict === 'pass'))
-    return { lines: breakerLines(workload, result), blocks: [] }
+  const ofLatency = latency === null ? [] : [`latency p50 ${duration(latency.p50)}, p99 ${duration(latency.p99)}`]
+  if (requests === 0 || (failed === 0 && target?.verdict === 'pass')) {
+    // Retries and long timeouts turn failures into waits, which a bare tick would hide.
+    const hasSlowTail = latency !== null && latency.p99 >= Math.max(SECOND, SLOW_TAIL * latency.p50)
+    const isShown = hasSlowTail && !isAbout(target?.metric, 'latency')
+    return { lines: [...breakerLines(workload, result), ...(isShown ? ofLatency : [])], blocks: [] }
+  }
   const kinds = errors.filter(({ count }) => count > 0).sort((a, b) => b.count - a.count)
   const how = kinds.slice(0, 2).map(({ kind, count }) => `${kind} ${percent(count, failed)}`)
   const lost = `${grouped(failed)} of ${counted(requests, 'request')} failed${failed > 0 ? `: ${how.join(', ')}` : ''}`
@@ -273,9 +280,7 @@ export function explainWorkload(workload: WorkloadResult, { result, target }: Ex
       lost,
       ...retryLines(workload, result),
       ...breakerLines(workload, result),
-      ...(latency === null || ofSla.length > 0
-        ? []
-        : [`latency p50 ${duration(latency.p50)}, p99 ${duration(latency.p99)}`]),
+      ...(ofSla.length > 0 ? [] : ofLatency),
     ],
     blocks: [
       // Without a balancer a request fails when its service is down.

@@ -111,6 +111,9 @@ function mainDoubt(
   if (interval === null) return undefined
   // Where nothing else happened, readers would not suspect that a fault which is due so often is missing.
   if (interval.value === 0 && hasUncertainFaults(plan.scenario) && doubts[0].cause !== undefined) return doubts[0]
+  // A narrower interval would not decide, so these faults are why so many more trials are needed.
+  if (interval.value === 0 && doubts[0].cause !== undefined && doubts[0].high - interval.high > threshold)
+    return doubts[0]
   const { value, low, high } = doubts.findLast(isClosedByTrials)!
   return doubts.find(one => value + one.low - low < threshold && threshold < value + one.high - high)
 }
