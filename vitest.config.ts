@@ -87,6 +87,8 @@ export default defineConfig(({ mode }) => {
         'test/support/seeded-properties.ts',
         'test/support/valid-edits.ts',
       ],
+      // Concurrent tests mostly wait for a watchdog, so all of them can wait at once.
+      maxConcurrency: 12,
       sequence: { sequencer: LongestFirst },
       // By default, vitest leaves one of two cores idle.
       maxWorkers: Math.max(2, availableParallelism() - 1),

@@ -6,6 +6,7 @@ import { editedText } from '../../src/scenario/index.js'
 import { runStudy } from '../../src/simulate/study/index.js'
 import { load } from '../solve/advice/taking-advice.js'
 import { costly } from '../support/costly.js'
+import { sized } from '../support/effort.js'
 
 const file = (body, target) => `version: 1\nname: x\nhorizon: 1y\n${body}\nexpect: ["${target}"]\n`
 const runText = (text, trials = 50) => runStudy(load(text).scenario, { workers: 1, file: 'x.yaml', trials })
@@ -70,7 +71,7 @@ describe('advice by trials', () => {
     expect(steps[0].instruction).toMatch(first)
     expect(steps.length).toBeLessThanOrEqual(3)
     for (const { instruction, edits, unavailability, meets } of new Set([steps[0], steps.at(-1)])) {
-      const { services, verdict } = await runText(`${editedText(text, edits)}seed: other\n`, 200)
+      const { services, verdict } = await runText(`${editedText(text, edits)}seed: other\n`, sized(100, 200))
       const { value, low, high } = services.at(-1).unavailability
       expect(unavailability, instruction).toBeLessThanOrEqual(0.95 * before)
       expect(Math.abs(unavailability - value), instruction).toBeLessThan(Math.max(0.05 * before, high - low))

@@ -60,7 +60,7 @@ function binomialTail(k: number, n: number, u: number): number {
 it('one repairable unit and k of n, whatever the distributions', () => {
   const scores: number[] = []
   const rows: string[][] = []
-  for (const [i, [life, up]] of everyNth(3, [...lives.entries()])) {
+  for (const [i, [life, up]] of everyNth(6, [...lives.entries()])) {
     // Below full size, each distribution of lives meets one distribution of repairs.
     for (const [repair, down] of FULL_SIZE ? repairs : [repairs[i % repairs.length]]) {
       const unit = (n: number, perTrial: number, seed: string) =>

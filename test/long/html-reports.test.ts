@@ -31,6 +31,8 @@ const SIMULATED = [
 ]
 
 // `-u` writes them again.
+const costlyWith = program => (installed(program) ? costly : it.skip)
+
 costly.each(['web-shop', 'balancers'])('the committed page of %s is current', async name => {
   await expect(
     node(
@@ -153,7 +155,7 @@ describe.skipIf(chromiumPath === undefined)('in a browser', () => {
     }
   })
 
-  it.skipIf(!installed('pdftotext'))('a PDF is one sheet, and has what the reader has unfolded', async () => {
+  costlyWith('pdftotext')('a PDF is one sheet, and has what the reader has unfolded', async () => {
     nines('run raft-three-or-five -o raft.html')
     const page = await open('raft.html', { colorScheme: 'dark' })
     const printed = async () => {
@@ -169,7 +171,7 @@ describe.skipIf(chromiumPath === undefined)('in a browser', () => {
     expect(whole).not.toMatch(/Step back|Replay the same|Edit the scenario/)
   })
 
-  it.skipIf(!installed('firefox-esr'))('Firefox draws a report and gets the same fingerprint', async () => {
+  costlyWith('firefox-esr')('Firefox draws a report and gets the same fingerprint', async () => {
     // Playwright cannot drive Debian's Firefox. A script before the policy reports through the console instead.
     const spy = `<script>onerror = error => dump('seen: ' + error + '\\n'); onsecuritypolicyviolation = event => onerror(event.violatedDirective)
       addEventListener('load', () => { for (const fold of document.querySelectorAll('details')) fold.open = true })

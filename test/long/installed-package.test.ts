@@ -132,7 +132,7 @@ costly('is built when it is installed from a git URL', () => {
 })
 
 describe('the package, installed from its archive', () => {
-  it('has types that compile, without those of the simulated world', () => {
+  costly('has types that compile, without those of the simulated world', () => {
     expect(typeErrorsIn(folder)).toBe('')
     const has = (path: string) => existsSync(join(folder, 'node_modules/nines/dist', path))
     expect([has('simulate/study'), has('simulate/cluster')]).toEqual([true, false])

@@ -81,7 +81,7 @@ costly('sampled requests to a provider without nodes fail by its downtime, whate
 
 it('a rare fault of a provider that no trial saw leaves the verdicts on requests open', async () => {
   const targets = 'expect: [request-availability(users) >= 99.9%, "good-minutes(users, 5%) >= 99.9%"]'
-  const keys = `horizon: 1d\ntrials: 5\nstart: steady\ntraffic: sampled\n${targets}`
+  const keys = `horizon: 1d\ntrials: 5\nstart: steady\ntraffic: { sampled: { floor: 0.01% } }\n${targets}`
   const { scenario } = loaded(provider(keys, risk('a', 'mtbf: 1y, for: 2d', 'east', '50%')))
   const { workloads, expectations } = await runStudy(scenario, { workers: 1, file: 'x.yaml' })
   expect([workloads[0].failed, ...expectations.map(({ verdict }) => verdict)]).toEqual([0, 'unknown', 'unknown'])

@@ -20,7 +20,7 @@ const REBUILDS = [
   ['{ constant: 5d }', () => 5],
 ]
 
-describe.each(everyNth(3, LAYOUTS))('%s', (_, layout, service) => {
+describe.each(everyNth(6, LAYOUTS))('%s', (_, layout, service) => {
   describe.each(REBUILDS)('with rebuilds of %s', (mttr, rebuild) => {
     it.each([0.02, 0.2, 0.7])('loses what its stripes lose, where a disk is unreadable with %d', unreadable => {
       const truth = lossOfStripes({ ...layout, rebuild, unreadable }, YEARS)

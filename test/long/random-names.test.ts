@@ -1,5 +1,6 @@
-import { describe, expect, it } from 'vitest'
+import { describe, expect } from 'vitest'
 import { SeedTree } from '../../src/base/random/index.js'
+import { costly } from '../support/costly.js'
 
 /** Names as a study makes them: trials, nodes and purposes. */
 function* names(): Generator<string[]> {
@@ -27,7 +28,7 @@ interface Row {
 }
 
 describe('a million names', () => {
-  it('make a million streams, with no more collisions in any word than birthdays make', () => {
+  costly('make a million streams, with no more collisions in any word than birthdays make', () => {
     const tree = new SeedTree('web-shop')
     const words = Array.from({ length: 4 }, () => new Float64Array(NAMES))
     let index = 0

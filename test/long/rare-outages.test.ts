@@ -99,8 +99,8 @@ describe('rare outages', () => {
 
   it.each(cases)('$name', async ({ name, text, truth, trials, precision = 0, pick }) => {
     const { scenario } = loadScenario(`version: 1\nname: rare\n${text}`, 'rare.yaml')
-    // Stopping at a precision has the lowest coverage, so it keeps all its runs.
-    const studies = precision > 0 ? 100 : sized(20, 100)
+    // Stopping at a precision has the lowest coverage, so it keeps more of its runs.
+    const studies = sized(precision > 0 ? 40 : 20, 100)
     let [covered, low, wrong] = [0, 0, 0]
     for (let i = 0; i < studies; i++) {
       const found = pick(

@@ -1,5 +1,5 @@
 import { readFileSync, writeFileSync } from 'node:fs'
-import { describe, expect, it } from 'vitest'
+import { describe, expect } from 'vitest'
 import { barriersIn, browsing, chromiumPath, named, textOf, unfold } from '../app/studio/support/browser.js'
 import { costly } from '../support/costly.js'
 import { pinnedText } from '../support/pinned.js'
@@ -36,15 +36,19 @@ describe.skipIf(chromiumPath === undefined)('in a browser', () => {
     180_000,
   )
 
-  it('a switch shows routine messages, and the address keeps it', async () => {
-    writeFileSync(path('sentinel.yaml'), pinnedText('sentinel-stale-replica'))
-    nines('trace sentinel.yaml --trial 1 --light -o sentinel.html')
-    const page = await open('sentinel.html')
-    const [, all] = /^\d+ of (\d+)$/.exec(await textOf(page, 'found'))
-    await page.getByLabel('Show routine messages').check()
-    await expect.poll(() => page.url(), { timeout: 10_000 }).toMatch(/#timeline&.*&routine$/)
-    await page.reload()
-    expect([await named(page, 'routine').isChecked(), await textOf(page, 'found')]).toEqual([true, all])
-    expect(await barriersIn(page)).toEqual([])
-  }, 60_000)
+  costly(
+    'a switch shows routine messages, and the address keeps it',
+    async () => {
+      writeFileSync(path('sentinel.yaml'), pinnedText('sentinel-stale-replica'))
+      nines('trace sentinel.yaml --trial 1 --light -o sentinel.html')
+      const page = await open('sentinel.html')
+      const [, all] = /^\d+ of (\d+)$/.exec(await textOf(page, 'found'))
+      await page.getByLabel('Show routine messages').check()
+      await expect.poll(() => page.url(), { timeout: 10_000 }).toMatch(/#timeline&.*&routine$/)
+      await page.reload()
+      expect([await named(page, 'routine').isChecked(), await textOf(page, 'found')]).toEqual([true, all])
+      expect(await barriersIn(page)).toEqual([])
+    },
+    60_000,
+  )
 })

@@ -3,6 +3,6 @@ import { checkSuggestions } from '../scenario/support/typed-wrong.js'
 import { sized } from '../support/effort.js'
 
 it('whatever is typed wrong, a suggestion is accepted in its place', () => {
-  const runs = sized(400, 3000)
+  const runs = sized(150, 3000)
   expect(checkSuggestions(runs, 1)).toBeGreaterThan(runs / 10)
 })

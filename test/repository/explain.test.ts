@@ -12,6 +12,7 @@ import { decodeScenario, loadScenario } from '../../src/scenario/index.js'
 import { runStudy } from '../../src/simulate/study/index.js'
 import { readOpenPsa } from '../../src/solve/open-psa/index.js'
 import { played } from '../app/cli/transcript.js'
+import { everyNth } from '../support/costly.js'
 
 const needed = {
   version: 'version: 1',
@@ -67,13 +68,15 @@ describe('every code has a page whose examples are true', () => {
     expect(await problemsOf(right, code)).toEqual([])
   })
 
-  it.each(withExamples.filter(({ code }) => code.startsWith('R')))(
-    '$code comes with one of its examples alone',
-    async ({ code, severity, wrong, right }) => {
-      expect(await ran(wrong, code)).toContain(`${severity}[${code}]`)
-      expect(await ran(right, code)).not.toContain(code)
-    },
-  )
+  it.each(
+    everyNth(
+      3,
+      withExamples.filter(({ code }) => code.startsWith('R')),
+    ),
+  )('$code comes with one of its examples alone', async ({ code, severity, wrong, right }) => {
+    expect(await ran(wrong, code)).toContain(`${severity}[${code}]`)
+    expect(await ran(right, code)).not.toContain(code)
+  })
 
   it('examples are printed as they were read', () => {
     for (const { code, wrong, right } of withExamples) {

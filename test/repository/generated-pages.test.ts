@@ -18,7 +18,8 @@ const all = [
 
 /** These pages run commands or simulations, and take turns. */
 const isCostly = (path: string): boolean =>
-  /```console/.test(readFileSync(join(ROOT, path), 'utf8')) || /^docs\/(protocols|systems|method)\//.test(path)
+  /```console/.test(readFileSync(join(ROOT, path), 'utf8')) ||
+  /^docs\/(protocols\/|systems\/|method\/|limits)/.test(path)
 const pages = ['README.md', ...all.filter(path => !isCostly(path)), ...everyNth(24, all.filter(isCostly))]
 
 it('generated pages are what `npm run docs` writes', () => {

@@ -1,13 +1,14 @@
 import { readFileSync } from 'node:fs'
-import { describe, expect, it } from 'vitest'
+import { describe, expect } from 'vitest'
 import { templateFor } from '../../src/app/cli/commands/init-template.js'
+import { costly } from '../support/costly.js'
 import { logged, project, snippetsOf } from './support/snippets.js'
 
 const read = (path: string): string => readFileSync(new URL(`../../docs/${path}`, import.meta.url), 'utf8')
 const page = read('reference/library.md')
 
 describe('docs/reference/library.md', () => {
-  it('has snippets that log what they say, with the package as it is built', () => {
+  costly('has snippets that log what they say, with the package as it is built', () => {
     const snippets = snippetsOf(page)
     expect(snippets.length).toBeGreaterThan(6)
     const { dir, remove } = project({

@@ -1,10 +1,15 @@
-import { spawnSync } from 'node:child_process'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
+import { realFiles } from '../../src/app/cli/files.js'
+import { main } from '../../src/app/cli/program.js'
+import { fake } from '../app/cli/fake-environment.js'
 import { ROOT } from '../support/sources.js'
 
-const explain = (word: string) =>
-  spawnSync(process.execPath, [join(ROOT, 'dist/cli/main.js'), 'explain', word], { encoding: 'utf8' })
+async function explain(word: string) {
+  const { environment, out } = fake()
+  const status = await main(['explain', word], { ...environment, home: ROOT, files: realFiles() })
+  return { status, stdout: out() }
+}
 
 it.each([
   ['sla', 'model/providers.md'],
@@ -24,10 +29,10 @@ it.each([
   ['witness', 'limits.md'],
   ['N+1', 'model/services.md'],
   ['circuit breaker', 'model/fallbacks.md'],
-])('`nines explain %s` leads to %s', (word, page) => {
-  expect(explain(word)).toMatchObject({ status: 0, stdout: expect.stringContaining(join(ROOT, 'docs', page)) })
+])('`nines explain %s` leads to %s', async (word, page) => {
+  expect(await explain(word)).toMatchObject({ status: 0, stdout: expect.stringContaining(join(ROOT, 'docs', page)) })
 })
 
-it.each(['horizn', '(.*[', '\\-é"'])('`nines explain %s` finds nothing', word => {
-  expect(explain(word).status).toBe(2)
+it.each(['horizn', '(.*[', '\\-é"'])('`nines explain %s` finds nothing', async word => {
+  expect((await explain(word)).status).toBe(2)
 })

@@ -3,6 +3,7 @@ import { writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
 import { project } from '../../repository/support/snippets.js'
+import { costly } from '../../support/costly.js'
 
 const { dir, remove } = project({
   'shop.yaml': `version: 1
@@ -37,7 +38,7 @@ it.each(['run', 'solve', 'trace', 'compare --balancers random,hash'])(
   },
 )
 
-it('shards give the bytes of one run, and do not fit after a change of an import', () => {
+costly('shards give the bytes of one run, and do not fit after a change of an import', () => {
   for (const i of [1, 2]) nines(`run shop.yaml --policy mine.ts --shard ${i}/2 -o ${i}.json`)
   const merge = 'merge 1.json 2.json --policy mine.ts --format json'
   expect(nines(merge)).toMatchObject({

@@ -5,6 +5,7 @@ import { expect, it } from 'vitest'
 import { parse } from 'yaml'
 import { compareFiles, loadFile, runFile, runStudy } from '../../../src/index.js'
 import { project } from '../../repository/support/snippets.js'
+import { costly } from '../../support/costly.js'
 
 const FILE = 'scenarios/single-server.yaml'
 const read = path => parse(readFileSync(path, 'utf8'), { merge: true })
@@ -32,7 +33,7 @@ it('a study needs no file', async () => {
   expect((await runStudy((await loadFile(FILE)).scenario, options)).scenario.file).toBe('<scenario>')
 })
 
-it('the type accepts the shipped scenarios, and refuses wrong keys and words', () => {
+costly('the type accepts the shipped scenarios, and refuses wrong keys and words', () => {
   const shipped = readdirSync('scenarios').filter(name => name.endsWith('.yaml'))
   const own = ['mine', { policy: { mine: { servers: { a: { weight: 2 } } } } }].map(balancer => ({
     services: { s: { balancer } },

@@ -13,6 +13,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { costly } from '../../support/costly.js'
+import { sized } from '../../support/effort.js'
 
 const root = join(import.meta.dirname, '../../..')
 
@@ -23,6 +24,13 @@ for (const name of ['bind', 'bind6', 'listen', 'connect', 'connect6']) TCP.proto
 for (const name of ['bind', 'bind6', 'connect', 'send', 'send6']) UDP.prototype[name] = refuse
 require('node:dns').lookup = refuse`
 
+/** Most of the time of a failing check goes into shortening its counterexample. This presses Ctrl-C when that begins. */
+const NO_SHORTENING = `const write = process.stderr.write.bind(process.stderr)
+process.stderr.write = (text, ...rest) => {
+  if (/The run has \\d+ steps/.test(text)) process.kill(process.pid, 'SIGINT')
+  return write(text, ...rest)
+}`
+
 function project(files = {}) {
   const cwd = mkdtempSync(join(tmpdir(), 'nines-programs-'))
   onTestFinished(() => rmSync(cwd, { recursive: true }))
@@ -32,7 +40,7 @@ function project(files = {}) {
     mkdirSync(dirname(join(cwd, name)), { recursive: true })
     writeFileSync(join(cwd, name), text)
   }
-  for (const [name, text] of Object.entries({ ...files, 'guard.cjs': NO_SOCKETS })) write(name, text)
+  for (const [name, text] of Object.entries({ 'guard.cjs': NO_SOCKETS, ...files })) write(name, text)
   const nines = line =>
     spawnSync(process.execPath, ['-r', './guard.cjs', join(root, 'dist/cli/main.js'), ...line.split(' ')], {
       cwd,
@@ -59,6 +67,9 @@ function checked(member, { binding = "leaders: 'several'", exported = '', flags 
 const PEERS = 'export const traits = { hasLeader: false, keepsLog: false }\n'
 const SOUND = `${PEERS}export const invariants = { sound: members => all(members, one => !one.wrong) }`
 
+const UNSHORTENED = { exported: SOUND, files: { 'guard.cjs': `${NO_SOCKETS}\n${NO_SHORTENING}` } }
+const verdictOf = member => checked(member, UNSHORTENED).verdict
+
 describe('the example with HTTP and a file', () => {
   costly('fails, is saved at once, replays, and passes once it is repaired as the manual says', () => {
     const { cwd, nines, read, write } = project()
@@ -77,7 +88,7 @@ describe('the example with HTTP and a file', () => {
       'tickets-service.ts',
       source.replace('{ existsSync,', '{ closeSync, existsSync, fsyncSync, openSync, renameSync,'),
     )
-    expect(nines('check tickets.yaml --protocol tickets.ts --runs 400 --workers 2').status).toBe(0)
+    expect(nines(`check tickets.yaml --protocol tickets.ts --runs ${sized(100, 400)} --workers 2`).status).toBe(0)
     expect(existsSync(join(cwd, 'last-ticket'))).toBe(false)
     expect(readdirSync(cwd).filter(name => name.includes('story'))).toHaveLength(1)
   })
@@ -124,7 +135,7 @@ describe('under all faults', () => {
         setInterval(() => { fs.appendFileSync('log', 'entry', ${options}); host.send((host.self + 1) % 3, -length()) }, 100)
         return member
       }`
-    expect(checked(member, { exported: SOUND }).verdict).toBe(verdict)
+    expect(verdictOf(member)).toBe(verdict)
   })
 
   it.each([
@@ -139,7 +150,7 @@ describe('under all faults', () => {
         setInterval(async () => { ${replace} }, 100)
         return { wrong: fs.readFileSync('a', 'utf8') !== 'entry' }
       }`
-    expect(checked(member, { exported: SOUND }).verdict).toBe(verdict)
+    expect(verdictOf(member)).toBe(verdict)
   })
 
   it.each([3, 300])('a crash can lose all of %i writes that are not synced', count => {
@@ -150,7 +161,7 @@ describe('under all faults', () => {
         for (let i = 0; i < ${count}; i++) fs.appendFileSync('log', 'entry')
         fs.fsyncSync(fs.openSync('.'))
       }`
-    expect(checked(member, { exported: SOUND }).verdict).toBe('fail')
+    expect(verdictOf(member)).toBe('fail')
   })
 
   it('a crash can lose all of 300 new names that are not synced', () => {
@@ -161,7 +172,7 @@ describe('under all faults', () => {
         for (let i = 0; i < 300; i++) fs.mkdirSync(String(i))
         setTimeout(() => host.persist([{ kind: 'put', key: 'done', value: true }]), 50)
       }`
-    expect(checked(member, { exported: SOUND }).verdict).toBe('fail')
+    expect(verdictOf(member)).toBe('fail')
   })
 
   it.each([
@@ -175,7 +186,7 @@ describe('under all faults', () => {
         ${calls}
         return { wrong: (await fs.readFile('log', 'utf8')) !== 'ab' }
       }`
-    expect(checked(member, { exported: SOUND }).verdict).toBe(verdict)
+    expect(verdictOf(member)).toBe(verdict)
   })
 
   it('a message can arrive while the thread pool computes', () => {
@@ -189,7 +200,7 @@ describe('under all faults', () => {
         setInterval(() => host.send(0, 1), 100)
         return member
       }`
-    expect(checked(member, { exported: SOUND }).verdict).toBe('fail')
+    expect(verdictOf(member)).toBe('fail')
   })
 
   it('a write that is not synced can be torn', () => {
@@ -200,9 +211,7 @@ describe('under all faults', () => {
         setInterval(() => fs.appendFileSync('log', 'entry'), 100)
         return { wrong: fs.statSync('log').size % 5 !== 0 }
       }`
-    expect(JSON.stringify(checked(member, { exported: SOUND }).counterexample.story)).toContain(
-      'in `log`: it was not synced',
-    )
+    expect(JSON.stringify(checked(member, UNSHORTENED).counterexample.story)).toContain('in `log`: it was not synced')
   })
 })
 
@@ -249,7 +258,7 @@ describe('no tick and no count without a chance to fail', () => {
       setInterval(() => { member.wrong ||= Date.now() < member.last; member.last = Date.now() }, 100)
       return member
     }`
-    const how = { exported: SOUND, flags: '--runs 60 --faults clock-step' }
+    const how = { ...UNSHORTENED, flags: '--runs 60 --faults clock-step' }
     expect(checked(reading, how).verdict).toBe('fail')
     expect(checked(TICKING, how)).toMatchObject({ verdict: 'unknown', explored: { faults: { 'clock-step': 0 } } })
   })

@@ -76,10 +76,10 @@ it('many short trials do not pass a policy that bans members for good', async ()
     pick: (members, { state }) => members.find(({ name }) => !state.has(name)) ?? members[0],
     ended: ({ name }, { state, ok }) => ok || state.add(name),
   }
-  const keys = { node: 'mtbf: 100s, mttr: 10s', top: 'expect: [request-availability(users) >= 95%]' }
+  const keys = { node: 'mtbf: 30s, mttr: 3s', horizon: '10s', top: 'expect: [request-availability(users) >= 95%]' }
   expect((await run(banning, keys, { trials: 40 })).expectations[0].why).toContain('may remember it')
   // Once all are banned, the first member gets every request, and it is down for 9% of the time.
-  expect((await run(banning, { ...keys, horizon: '1h' }, { trials: 8 })).verdict).toBe('fail')
+  expect((await run(banning, { ...keys, horizon: '10m' }, { trials: 8 })).verdict).toBe('fail')
 })
 
 let turn = 0

@@ -6,7 +6,7 @@ import { written } from '../../support/stories.js'
 const shop = (queue, retries) => `nodes: { web: {} }
 services: { shop: { on: web, queue: ${queue} } }
 workload: { users: { to: shop, arrivals: 47/s, service: { exponential: 10ms }, timeout: 200ms, retries: ${retries} } }
-traffic: sampled`
+traffic: { sampled: { precision: 30%, floor: 0.1% } }`
 
 // If every request is simulated, a storm begins within hours at 47 a second, and never ends.
 it.each([

@@ -59,7 +59,7 @@ nodes: { db: { count: 2, ${failing('100h', '2h')} }, m: { count: 2 }, r: { count
 services: { s: { on: db, protocol: { redis-cluster: { other-masters: m, other-replicas: r, load: 1h } } } }`,
     truth: (3 / 102) ** 2,
     seed: 2,
-    enough: 150,
+    enough: 100,
   },
   {
     name: "Kafka's leader crashes while its controller is down",

@@ -3,7 +3,7 @@ import { check, finish } from '../../../../src/check/protocols/index.js'
 import { loadScenario, printResolved } from '../../../../src/scenario/index.js'
 import { compile, restoreWorld, runTrial, startWorld, summarise } from '../../../../src/simulate/cluster/index.js'
 import { caseOf } from '../../../support/checking.js'
-import { everyNth } from '../../../support/costly.js'
+import { costly, everyNth } from '../../../support/costly.js'
 import { sized } from '../../../support/effort.js'
 import { ksTwoSample } from '../../../support/ks.js'
 import { everyPreset, scenarioOf, textOf, trialsOf } from '../support/presets.js'
@@ -48,7 +48,7 @@ describe.each(everyNth(2, everyPreset))('%s', (name, protocol) => {
     expect(Math.abs(workloads[0].failed - expected)).toBeLessThan(4 * Math.sqrt(expected) + 5)
   })
 
-  it('has the same failovers with and without the leap', { timeout: LONG }, () => {
+  costly('has the same failovers with and without the leap', { timeout: LONG }, () => {
     const faults = ['every: 2m..4m, crash-leader: s, for: 1m']
     const [leapt, full] = ['leap', 'full'].map(fidelity =>
       trialsOf({ protocol, horizon: '1h', faults, rest: `fidelity: ${fidelity}` }, sized(2, 5)),
