@@ -1,7 +1,9 @@
 /** Members without a quorum hold elections until the next repair, and none succeeds. Most of those are skipped. */
+
 import { MOST_WAITING_REPLIES } from '../../../algorithms/protocols/index.js'
 import { nodesOf } from '../fleet/placement.js'
 import { isCut } from '../network/cuts.js'
+import { noteSkippedProposals } from '../services/decisions.js'
 import { statusesOf } from '../services/protocol-service.js'
 import { inQuorum, withoutRecovering } from '../services/service-quorum.js'
 import { hasBit, viewOf } from '../services/views.js'
@@ -67,7 +69,10 @@ export function skipElections(world: World, g: GroupIndex, group: LeapGroup, str
   if (hasBacklogUpTo(world, group, MOST_WAITING_REPLIES, m => hasBit(stranded, m)))
     return Math.max(soon, Math.min(now + step, boundary))
   const steps = Math.floor((Math.min(boundary, world.tools.leapsUntil) - now) / step)
-  if (steps > 0) standStill(world, g, stranded, steps * step)
+  if (steps > 0) {
+    standStill(world, g, stranded, steps * step)
+    noteSkippedProposals(world, group.index, steps * step)
+  }
   state.stranded = 0
   return Math.max(soon, Math.min(later, boundary))
 }

@@ -59,6 +59,13 @@ export function noteDecision(world: World, s: ServiceIndex, what: string, value:
   }
 }
 
+/** Proposals go on during skipped time, so it must not count as a pause that ends their measurement. */
+export function noteSkippedProposals(world: World, s: ServiceIndex, time: number): void {
+  const state = world.state.services[s]
+  if (state.proposals.epoch > state.decidedEpoch)
+    state.proposals = { ...state.proposals, last: state.proposals.last + time }
+}
+
 /**
  * Keeps a limited number of the first measurements of a trial. Each is an unbiased draw, so leaving out later ones does
  * not bias a quantile.

@@ -124,3 +124,18 @@ describe.each(['timeout: 500ms', 'timeout: 30s', 'phi: {}'])('a Paxos lock witho
     expect(leap.events).toBeLessThan(full.events / 3)
   })
 })
+
+it.each(['crash: [db-1, db-2, db-3]', 'pause: [db-1, db-2, db-3]', 'partition: [[db-1], [db-2, db-3], [db-4, db-5]]'])(
+  'the time to decide includes the proposals that were skipped: %s',
+  fault => {
+    const trials = both({
+      protocol: 'paxos',
+      count: 5,
+      horizon: '3m',
+      faults: ['at: 5s, for: 1h, crash-leader: s', `at: 5010ms, for: 2m, ${fault}`],
+    })
+    const [leap, full] = trials.map(({ services }) => Math.max(0, ...services[0].decisions) / MINUTE)
+    expect(full).toBeCloseTo(2, 1)
+    expect(leap).toBeCloseTo(2, 1)
+  },
+)
