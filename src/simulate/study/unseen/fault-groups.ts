@@ -182,8 +182,8 @@ export function overlaps({ scenario }: Plan, groups: readonly FaultGroup[]): Mis
   for (let count = least, begun = Infinity; count <= least + 1 || begun > ALWAYS_RARE; count++) {
     const trials = atLeast(count, chances)
     begun = trials.rate * scenario.horizon
-    // By Markov's inequality, at most 5% of the overlaps last twenty times their mean length.
-    const longest = trials.rate > 0 ? (20 * trials.share) / trials.rate : 0
+    // The mean length is enough, because metrics of requests only multiply it by the rate.
+    const longest = trials.rate > 0 ? trials.share / trials.rate : 0
     const label = `${['two', 'three'][count - 2] ?? count} faults at once`
     const figures = { trials, longRun: trials, begun, ended: 0, longest }
     causes.push(...missedOf({ label, events: 1, exact: false, parts: [], assumed: 0, ...figures }))
