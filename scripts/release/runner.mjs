@@ -4,7 +4,8 @@ import { once } from 'node:events'
 import { closeSync, existsSync, mkdirSync, openSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 
-const minutes = seconds => `${Math.floor(seconds / 60)}m ${String(Math.round(seconds) % 60).padStart(2, '0')}s`
+const minutes = seconds =>
+  `${Math.floor(Math.round(seconds) / 60)}m ${String(Math.round(seconds) % 60).padStart(2, '0')}s`
 
 /** The fingerprint and the seconds of each step that has passed. A pass with other code counts for nothing. */
 export function passedSteps(folder, fingerprints) {
