@@ -1,11 +1,14 @@
 /** Each doubt by itself, on trials that are written by hand or are not random. The expected figures are sums by hand. */
+
 import { describe, expect, it } from 'vitest'
 import { HOUR, MINUTE } from '../../../src/base/units/index.js'
+import { INFINITE_LATENCY } from '../../../src/results/index.js'
 import { loadScenario } from '../../../src/scenario/index.js'
 import { compile, runTrial } from '../../../src/simulate/cluster/index.js'
 import { levelAt } from '../../../src/simulate/study/verdicts/continuation.js'
 import { firstTrialsOf, workOfEvent } from '../../../src/simulate/study/verdicts/first-trials.js'
 import { endOfTrialsDoubt, extraOccurrencesDoubt } from '../../../src/simulate/study/verdicts/horizon-doubts.js'
+import { widenedByShare } from '../../../src/simulate/study/verdicts/rare-draw-doubt.js'
 import { retryStormDoubt } from '../../../src/simulate/study/verdicts/retry-storm.js'
 import { scaledBounds } from '../../../src/simulate/study/verdicts/scaled-bounds.js'
 import { unfinishedDoubt } from '../../../src/simulate/study/verdicts/unfinished.js'
@@ -162,4 +165,19 @@ it.each([
 ])('a run with {%s} whose trial has %i events may end after %i trials', (trials, events, first) => {
   const plan = planOf(`horizon: 1y\n${trials}\nnodes: { a: { mtbf: 1d, mttr: 1h } }\nservices: { s: { on: a } }`)
   expect([workOfEvent(plan.scenario), firstTrialsOf(plan, events)]).toEqual([1, first])
+})
+
+it('a target that counts planned windows allows for the fifth Monday in thirty days', () => {
+  const plan = planOf(
+    `${SERVER}\nhorizon: 30d\nfaults: { f: { at: Mon 03:00, every: 1w, for: 15m, crash: a, planned: true } }`,
+  )
+  const study = { plan, trials: [runTrial(plan, '0', 1)] }
+  const doubt = extraOccurrencesDoubt(study, { metric: 'outages', subject: 's' }, { value: 5, low: 5, high: 5 })
+  expect(doubt.low).toBeCloseTo(30 / 7, 6)
+})
+
+it('a rare draw takes the upper end from a percentile of latency, but not from the largest that was seen', () => {
+  const highAt = quantile =>
+    widenedByShare({}, { metric: 'latency', quantile }, { value: 5, low: 5, high: 5 }, 0.02).high
+  expect([highAt(0.99), highAt(1)]).toEqual([INFINITE_LATENCY, 5])
 })

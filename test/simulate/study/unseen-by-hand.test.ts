@@ -225,3 +225,10 @@ it.each([
   expect(perTrial).toBeLessThanOrEqual(18 / 45)
   expect(perTrial).toBeCloseTo(10 / 45, 9)
 })
+
+it.each(['n-1', 'n-2', 'n-3'])('split votes follow the server that fails most often, which is %s', node => {
+  const sentinel = 'protocol: { redis-sentinel: { down-after: 1s } }'
+  const rest = `start: steady\nnetwork: { default: { latency: 30ms } }\nfaults: { f: { mtbf: 999h, for: 1h, crash: ${node} } }`
+  const rate = splitVotes(planOf('count: 3', sentinel, rest), 0, 0).reduce((sum, cause) => sum + cause.rate, 0)
+  expect(rate * 1000 * HOUR).toBeCloseTo(3 * 0.031 * 1.5, 3)
+})

@@ -259,3 +259,14 @@ it.each([
     expect(chanceOfSplit(plan, 0, config, isRefused)).toEqual(about(1.5 * 3 * (2 / period) * (1 / 10 + (2 * 2) / 48)))
   },
 )
+
+it('a crash loop whose starts never serve is the one outage that formulas count', () => {
+  const nodes = 'count: 2, process: { supervisor: systemd }'
+  expect(boundOf('downtime', 'crash-loop: n-1, after: 0s', { nodes })).toBeNull()
+})
+
+it('whether a delay silences a member does not depend on the tail of its length', () => {
+  const fault = 'delay: { by: { exponential: 100ms }, between: [n-1, n-2] }'
+  const { part } = boundOf('downtime', fault, { length: 'lognormal: { mean: 60s, cv: 3 }' })
+  expect(part).toEqual(about(boundOf('downtime', fault).part))
+})

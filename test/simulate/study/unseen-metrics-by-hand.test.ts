@@ -212,6 +212,11 @@ describe('an unseen cause of 10 s in each 100 days', () => {
     expect(form.adds(cause, target)).toEqual(about(amount))
   })
 
+  it('touches two more minutes with each of its outages', () => {
+    const { form, target } = changeOf('"good-minutes(u, 1%) >= 99%"')
+    expect(form.adds({ ...cause, events: 3 }, target)).toEqual(about(rate * (10 * SECOND + 3 * 2 * MINUTE)))
+  })
+
   it('loses the writes of its time', () => {
     const { form, target } = changeOf('lost-writes(s) <= 1', `${STANDBY}, replication: { lag: 1s, writes: 5/s }`, '')
     // 3.65 times a year, 10 s of 5 writes a second.

@@ -117,3 +117,17 @@ it.each([
   const plan = planOf('count: 5', '', `${crews}\nfaults: { f: { ${timing}, for: 1h, crash: n, crew: ops } }`)
   expect(meanHoldUpIn(plan) / HOUR).toEqual(roundedUp(hours))
 })
+
+it('a repair without a stock can take the delivery of a later order', () => {
+  const nodes = 'count: 2, mtbf: 99h, mttr: { constant: 1h }, spares: { count: 0, restock: { exponential: 10h } }'
+  const [{ masses }] = holdUpsIn(steadyPlanOf(nodes, ''))
+  const at = WAITS.times.findIndex(time => time >= 30 * HOUR)
+  const hours = WAITS.times[at] / HOUR
+  // Its own order is open with this chance, and a Poisson number of earlier ones, of 2 in 100 h.
+  const own = Math.exp(-hours / 10)
+  const earlier = 1 - Math.exp(-0.02 * 10 * own)
+  // The other node orders once in 100 h, and half of its deliveries count. Each makes up for one open order.
+  const later = (0.01 * (hours - 10 + 10 * own)) / 2
+  const stillWaits = Math.exp(-later) * (own + (1 - own) * earlier + later * own * earlier)
+  expect(masses.slice(at + 1).reduce((sum, mass) => sum + mass)).toEqual(about(stillWaits, 0.01))
+})

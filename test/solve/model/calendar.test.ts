@@ -56,6 +56,14 @@ it('removes maintenance from the downtime and from the period', () => {
   expect(unplanned!.causes!.find(({ ids }) => ids[0] === 'b')!.share).toBeGreaterThan(0.8)
 })
 
+it('has no formula for the broken months without maintenance', () => {
+  const { expectations } = solved(`nodes: { n: { mtbf: 60d, mttr: 30m } }
+services: { s: { on: n } }
+faults: { f: { mtbf: 30d, for: 1h, crash: n, planned: true } }
+expect: ["availability(s, unplanned) >= 99.9%", "months-broken(s, unplanned) <= 30%"]`)
+  expect(expectations.map(({ verdict }) => verdict)).toEqual(['pass', 'not-solved'])
+})
+
 it('names a fault whose waits leave its rate uncertain', () => {
   const { leftOut } = pairOf(2, 'every: 1h..9h, hours: Mon-Fri, for: 1m', 'mtbf: 99h, for: 1h')
   expect(leftOut).toEqual(['a: it strikes on schedule'])
