@@ -16,7 +16,9 @@ import { costly } from '../../support/costly.js'
 import { loadPinned } from '../../support/pinned.js'
 
 /** The whole output stands in a file that is read in review; `UPDATE=1 npx vitest run test/results/report` writes it anew. */
-function expectTranscript(name: string, actual: string): void {
+function expectTranscript(name: string, output: string): void {
+  // These tests take turns, so a transcript with an old version would fail only some commits later.
+  const actual = output.replace(/nines \d+\.\d+\.\d+/g, 'nines VERSION')
   const file = new URL(`./transcripts/${name}`, import.meta.url)
   if (process.env.UPDATE === '1') writeFileSync(file, actual)
   expect(existsSync(file), `${name} is missing: run with UPDATE=1`).toBe(true)
