@@ -11,7 +11,7 @@ import type { AskedMetric, RunDoubt } from './run-doubt.js'
 /**
  * The bounds on unseen faults assume that requests recover soon after each. A user's policy with a state may never
  * recover, for example if it bans a member for good. Such effects add up, and each trial begins with a new state. So
- * each single trial must have a random fault many times, and more trials are no substitute for longer ones.
+ * each single trial must have a random fault many times, and more trials do not help.
  */
 export function policyMemoryDoubt({ plan }: StudyTrials, target: AskedMetric, before: Estimate): RunDoubt | null {
   const { scenario } = plan
