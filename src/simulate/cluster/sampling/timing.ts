@@ -19,6 +19,8 @@ export interface StateTiming {
   readonly traffic: number
   /** Time without a change after which a configuration counts as settled. */
   readonly quiet: number
+  /** The least time for which the last of several changes is simulated. */
+  readonly afterChange: number
 }
 
 /** Allowance for round trips and other short times. */
@@ -37,7 +39,10 @@ export function timingOf(scenario: Scenario, s: number): StateTiming {
   const memory = balancer === null ? 0 : (balancer.connectTimeout ?? 0) + memoryOf(balancer)
   const traffic = Math.ceil(attempts + queueOf(service, callers) + memory + slack)
   const quiet = scenario.traffic?.quiet ?? Math.ceil(2 * detect + traffic + (warmUp?.window ?? 0))
-  return { detect: Math.ceil(2 * detect), traffic, quiet }
+  // One detection is enough for an active check, whose duration has a bound. That of a heartbeat detector is only typical.
+  const spare = balancer?.check === undefined ? 0 : checkDuration(balancer.check)
+  const afterChange = scenario.traffic?.quiet ?? Math.ceil(quiet - spare)
+  return { detect: Math.ceil(2 * detect), traffic, quiet, afterChange }
 }
 
 const greatest = (values: readonly number[]): number => values.reduce((most, value) => Math.max(most, value), 0)
@@ -59,7 +64,10 @@ function detectionTime({ monitor, check }: BalancerUse): number {
   return beats + (check === undefined ? 0 : checkDuration(check))
 }
 
-/** The maximum duration of an active check: the sum of its times, multiplied by the number of checks in a row. */
+/**
+ * The longest time until an active check changes its verdict. Each of the checks in a row may wait for the sum of all
+ * intervals, and then for its timeout. The timeout need not be among the options: HAProxy's is `inter` by default.
+ */
 function checkDuration({ name, config }: CheckUse): number {
   const described = healthCheckNamed(name)
   if (described === null) return 0
@@ -68,7 +76,9 @@ function checkDuration({ name, config }: CheckUse): number {
     const value = config[of]
     return 'unit' in option && option.unit === '1' && typeof value === 'number' ? value : 1
   })
-  return timesIn(options, config) * greatest(counts)
+  const { timeout: _, ...intervals } = options
+  const spread = Number(config['spread'] ?? 0) / 100
+  return (timesIn(intervals, config) * (1 + spread) + described.check.patience(config).answer) * greatest(counts)
 }
 
 /** The sum of all times in the configuration of a policy, except maxima. Some of them are lengths of its memory. */

@@ -85,8 +85,7 @@ export function simulateTransient(base: BaseScenario, seed: string, task: Transi
   recordChange(scenario, world, before)
   const watch = new TransientRun(world, task, load)
   const most = sampling(scenario).requests
-  // The quiet time holds two detections, but the last change needs only one.
-  const span = scenario.traffic?.quiet ?? Math.ceil(timing.quiet - timing.detect / 2)
+  const span = timing.afterChange
   let at = Math.min(owned, length + span)
   let cut = false
   let looks = 0
