@@ -30,9 +30,9 @@ const SIMULATED = [
   ...['active-standby', 'synchronous-or-not', 'cassandra-ring', 'one-technician-or-two', 'false-alarms'],
 ]
 
-// `-u` writes them again.
 const costlyWith = program => (installed(program) ? costly : it.skip)
 
+// `-u` writes them again.
 costly.each(['web-shop', 'balancers'])('the committed page of %s is current', async name => {
   await expect(
     node(

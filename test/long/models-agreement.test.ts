@@ -3,7 +3,7 @@ import { YEAR } from '../../src/base/units/index.js'
 import { randomCluster } from '../solve/advice/random-designs.js'
 import { agreements, type Case } from '../solve/model/agreement.js'
 import { combinations, compared } from '../solve/model/random-agreement.js'
-import { costly, everyNth } from '../support/costly.js'
+import { everyNth } from '../support/costly.js'
 import { commandOf, measuredPage } from '../support/measured-page.js'
 
 const DAY = 86_400e6
@@ -92,8 +92,7 @@ const DESIGNS = 200
 const TRIALS = 40
 const HORIZON = 1e12
 
-// test/solve/model/random-agreement.test.ts compares some of these designs in every run.
-costly('agrees with simulation in random scenarios, or says by how much it may be off', () => {
+it('agrees with simulation in random scenarios, or says by how much it may be off', () => {
   const found = Array.from({ length: DESIGNS }, (_, i) => {
     const design = randomCluster(i + 1)
     return { design, comparisons: compared(design, TRIALS, HORIZON, `random/${i + 1}`) }

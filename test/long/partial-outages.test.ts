@@ -85,6 +85,8 @@ it('a rare fault of a provider that no trial saw leaves the verdicts on requests
   const { scenario } = loaded(provider(keys, risk('a', 'mtbf: 1y, for: 2d', 'east', '50%')))
   const { workloads, expectations } = await runStudy(scenario, { workers: 1, file: 'x.yaml' })
   expect([workloads[0].failed, ...expectations.map(({ verdict }) => verdict)]).toEqual([0, 'unknown', 'unknown'])
+  const brief = loaded(provider(keys, risk('a', 'mtbf: 1y, for: 2m', 'east', '50%'))).scenario
+  expect((await runStudy(brief, { workers: 1 })).expectations.map(({ verdict }) => verdict)).toEqual(['pass', 'pass'])
 })
 
 it('requests to a provider continue from a snapshot', () => {

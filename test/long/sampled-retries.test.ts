@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { loadScenario } from '../../src/scenario/index.js'
 import { runStudy } from '../../src/simulate/study/index.js'
-import { everyNth } from '../support/costly.js'
 import { sized } from '../support/effort.js'
 
 const textOf = (service: string, users: string, more: string) => `
@@ -20,19 +19,17 @@ async function failedShare(text: string) {
 
 // Both runs have the same faults, so they differ by less than their intervals suggest.
 describe('sampled traffic gives the failed share of all requests', () => {
-  it.each(
-    everyNth(4, [
-      ['errors of one member', 'errors: { web-2: 30% }, balancer: { policy: random }', 'retries: 1', ''],
-      ['a back-off', 'balancer: { policy: random }', 'retries: 2, back-off: { delay: 2s, jitter: equal }', ''],
-      ['a budget', 'errors: 5%', 'retries: 2, back-off: 100ms, retry-budget: { share: 10%, burst: 30 }', ''],
-      [
-        'calls',
-        'calls: [{ to: pay, timeout: 50ms, retries: 2, back-off: 20ms, retry-budget: 20% }]',
-        'retries: 1, back-off: 1s',
-        'pay: { on: web, concurrency: 10, errors: 15% }',
-      ],
-    ]),
-  )('with %s', { timeout: 120_000 }, async (_, service, users, more) => {
+  it.each([
+    ['errors of one member', 'errors: { web-2: 30% }, balancer: { policy: random }', 'retries: 1', ''],
+    ['a back-off', 'balancer: { policy: random }', 'retries: 2, back-off: { delay: 2s, jitter: equal }', ''],
+    ['a budget', 'errors: 5%', 'retries: 2, back-off: 100ms, retry-budget: { share: 10%, burst: 30 }', ''],
+    [
+      'calls',
+      'calls: [{ to: pay, timeout: 50ms, retries: 2, back-off: 20ms, retry-budget: 20% }]',
+      'retries: 1, back-off: 1s',
+      'pay: { on: web, concurrency: 10, errors: 15% }',
+    ],
+  ])('with %s', { timeout: 120_000 }, async (_, service, users, more) => {
     const text = textOf(service, users, more)
     const full = await failedShare(text)
     const sampled = await failedShare(`${text}\ntraffic: { sampled: { precision: 5%, floor: 0.01% } }`)
