@@ -232,6 +232,7 @@ export {
 } from './traffic/retries.js'
 export {
   cycleOfPhases,
+  ejectsOutliers,
   needsWindows,
   sampledTraffic,
   samplesConfigurations,

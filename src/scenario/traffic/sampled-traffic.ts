@@ -1,9 +1,10 @@
+import { detectorFor } from '../../algorithms/detectors/index.js'
 import { sum } from '../../base/numerics/index.js'
 import { MINUTE } from '../../base/units/index.js'
 import { isAbout, withMetric } from '../../results/index.js'
 import { breaches, touches } from '../assumptions/index.js'
 import { processFaultsOn } from '../faults/fault-kinds.js'
-import type { SampledTraffic, Scenario, Workload } from '../scenario.js'
+import type { SampledTraffic, Scenario, Service, Workload } from '../scenario.js'
 import { hasPartialDependency } from '../services/nesting.js'
 import { findOwnPolicy } from '../services/own-modules.js'
 import { isProtocol } from '../services/service-shape.js'
@@ -73,6 +74,15 @@ export function unsampled(scenario: Scenario): { readonly of: string; readonly w
   return [...refused, ...unsampledSlas(scenario)]
 }
 
+/** Whether the policy has outlier detection, which ejects a member for longer each time that it fails. */
+export const ejectsOutliers = ({ balancer }: Service): boolean =>
+  balancer !== null && !('policy' in balancer.config) && Boolean(balancer.config.config['outliers'])
+
+function learnsFromHeartbeats({ balancer }: Service): boolean {
+  const detector = balancer?.monitor?.detector
+  return detector !== undefined && detectorFor(detector).memory(detector) > 0
+}
+
 /**
  * Whether the fate of a request depends on more than the configuration of its service: which members run, and which
  * dependencies are up. Requests must then be sampled within the trials.
@@ -88,6 +98,8 @@ export function needsWindows(scenario: Scenario): boolean {
       isProtocol(service.redundancy) ||
       calls !== undefined ||
       members.length === 0 ||
+      ejectsOutliers(service) ||
+      learnsFromHeartbeats(service) ||
       faults.some(({ effect }) => effect.kind === 'errors') ||
       services.some(hasPartialDependency) ||
       // Any restart would be repeated in each simulation of a configuration.

@@ -79,7 +79,9 @@ it('many short trials do not pass a policy that bans members for good', async ()
   const keys = { node: 'mtbf: 30s, mttr: 3s', horizon: '10s', top: 'expect: [request-availability(users) >= 95%]' }
   expect((await run(banning, keys, { trials: 40 })).expectations[0].why).toContain('may remember it')
   // Once all are banned, the first member gets every request, and it is down for 9% of the time.
-  expect((await run(banning, { ...keys, horizon: '10m' }, { trials: 8 })).verdict).toBe('fail')
+  const { verdict, notes } = await run(banning, { ...keys, horizon: '10m' }, { trials: 8 })
+  expect(verdict).toBe('fail')
+  expect(notes.find(({ code }) => code === 'R451').message).toContain('a new state')
 })
 
 let turn = 0

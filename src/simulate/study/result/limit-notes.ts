@@ -1,7 +1,14 @@
 /** Warnings where a run's requests meet something that real proxies or servers often do otherwise, and no key states it. */
 import { SECOND } from '../../../base/units/index.js'
 import type { Note } from '../../../results/index.js'
-import { balancerInUse, type Scenario, slowestWork, type Workload } from '../../../scenario/index.js'
+import {
+  balancerInUse,
+  ejectsOutliers,
+  findOwnPolicy,
+  type Scenario,
+  slowestWork,
+  type Workload,
+} from '../../../scenario/index.js'
 import { talliesOf } from '../metrics/traffic.js'
 import { type StudyTrials, total } from '../run/study-trials.js'
 
@@ -37,10 +44,21 @@ const checksDuringStop: LimitFinder = (_, { services, restarts = [] }, { service
   return `members of ${id} pass their health checks during the \`pre-stop\` of ${restart.id}; if yours fail them on purpose, write \`drain: true\`, and the time until detection as \`endpoint-lag\``
 }
 
+const forgottenEjections: LimitFinder = ({ trials }, { services, traffic }, { service: s }) => {
+  if (traffic === undefined || !ejectsOutliers(services[s])) return null
+  if (trials.every(({ workloads }) => workloads.every(({ failed }) => failed === 0))) return null
+  return `a sample forgets how often the members of ${services[s].id} were ejected, so too many requests may fail in a long fault; check with \`--traffic full\` and a shorter horizon`
+}
+
+const forgottenState: LimitFinder = ({ plan }, { services }, { service: s }) => {
+  if (!findOwnPolicy(services[s])?.hasState || plan.sources.every(({ lifetime }) => lifetime === null)) return null
+  return `each trial gives the policy of ${services[s].id} a new state, so harm that takes longer than the horizon to build up is not seen`
+}
+
 /** One warning for each limit. The scenario has its balancers, which the plan of sampled traffic lacks. */
 export function limitNotes(study: StudyTrials, scenario: Scenario): Note[] {
   const balanced = scenario.workloads.filter(({ service }) => balancerInUse(scenario.services[service]) !== null)
-  return [repeatedErrors, parallelRetries, checksDuringStop]
+  return [repeatedErrors, parallelRetries, checksDuringStop, forgottenEjections, forgottenState]
     .flatMap(find => balanced.flatMap(workload => find(study, scenario, workload) ?? []).slice(0, 1))
     .map(message => ({ code: 'R451', severity: 'warning', message }))
 }

@@ -1,0 +1,49 @@
+import { expect, it } from 'vitest'
+import { timingOf } from '../../../src/simulate/cluster/index.js'
+import { scenarioOf } from '../../support/durability.js'
+import { runText } from './support/run-text.js'
+
+const system = (balancer, { horizon = '4h', failures = 'mtbf: 10m, mttr: { constant: 5m }', rate = 2 } = {}) => `
+horizon: ${horizon}
+nodes: { frail: { ${failures} }, web: { count: 2 } }
+services: { shop: { on: [frail, web], balancer: { ${balancer} } } }
+workload: { users: { to: shop, arrivals: ${rate}/s } }
+traffic: { sampled: { requests: 20000, precision: 10%, floor: 0.1% } }`
+
+// A member falls silent just after a check, and the last request to it times out a second after the detection.
+it.each([
+  ['haproxy', 3 * (2 + 2)],
+  ['{ haproxy: { timeout: 200ms } }', 3 * (2 + 2)],
+  ['{ haproxy: { spread: 50% } }', 3 * (3 + 2)],
+  ['{ haproxy: { fastinter: 500ms, fall: 2 } }', 2 + 2 + 0.5 + 2],
+  ['{ envoy: { interval: 5s, jitter: 2s, timeout: 3s, unhealthy-threshold: 4 } }', 4 * (5 + 2 + 3)],
+  ['kubernetes', 3 * 10 + 1],
+  ['aws-alb', 2 * 30 + 5],
+])('a change is simulated beyond the slowest detection of %s, which takes %d s', (check, seconds) => {
+  const { afterChange } = timingOf(scenarioOf(system(`health-check: ${check}`)), 0)
+  expect(afterChange / 1e6).toBeGreaterThan(seconds + 1)
+})
+
+/** Both runs have the same faults. At these low rates a dead member fails too few requests to prolong a simulation. */
+async function againstFull(text) {
+  const full = await runText(text, { trials: 2, traffic: 'full' })
+  const { workloads, notes } = await runText(text, { trials: 2 })
+  return { ratio: workloads[0].failed / full.workloads[0].failed, codes: notes.map(({ code }) => code) }
+}
+
+it('a sample has all failures until HAProxy marks a member down', async () => {
+  const { ratio } = await againstFull(system('health-check: haproxy'))
+  expect(Math.abs(ratio - 1)).toBeLessThan(0.2)
+})
+
+it('a detector in a sample has learnt from the earlier heartbeats', async () => {
+  const check = 'health-check: { heartbeat: 10s, detector: { phi: { threshold: 8 } } }'
+  const { ratio } = await againstFull(system(check, { horizon: '1d', failures: 'mtbf: 1h, mttr: 5m', rate: 1 }))
+  expect(Math.abs(ratio - 1)).toBeLessThan(0.5)
+})
+
+it('a sample errs upwards where ejections grow longer, and says so', async () => {
+  const { ratio, codes } = await againstFull(system('policy: { envoy: { outliers: { max-ejected: 100% } } }'))
+  expect(ratio).toBeGreaterThan(0.9)
+  expect(codes).toContain('R451')
+})
