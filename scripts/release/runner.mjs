@@ -1,7 +1,7 @@
 // Runs the steps of the gate, and remembers which have passed.
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { closeSync, existsSync, mkdirSync, openSync, readFileSync, writeFileSync } from 'node:fs'
+import { closeSync, existsSync, mkdirSync, openSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 
 const minutes = seconds =>
@@ -42,7 +42,9 @@ export async function runStages(stages, { folder, fingerprints, env = process.en
     const taken = (performance.now() - start) / 1000
     if (hasPassed) passed[step.name] = { fingerprint: fingerprints[step.name], seconds: taken }
     else failed.push(step.name)
-    writeFileSync(join(folder, 'steps.json'), JSON.stringify(passed))
+    // An interruption must not leave half a file.
+    writeFileSync(join(folder, 'steps.new'), JSON.stringify(passed))
+    renameSync(join(folder, 'steps.new'), join(folder, 'steps.json'))
     const outcome = hasPassed ? `passed in ${minutes(taken)}` : `FAILED after ${minutes(taken)}; see ${logFile}`
     print(`[${++ended}/${total}] ${step.name} ${outcome}`)
   }
