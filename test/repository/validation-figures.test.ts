@@ -139,7 +139,7 @@ describe('the validation', () => {
 
   it('agrees with the README on presets', () => {
     const [, fresh, near] = /the (\d+) of them .* (\d+) medians/.exec(FIGURES['presets']().at(-1))
-    expect(read('README.md')).toContain(`${fresh} recordings that were not used to fit them. In ${near},`)
+    expect(read('README.md')).toContain(`within 5% in ${near} of ${fresh} recordings`)
   })
 })
 
