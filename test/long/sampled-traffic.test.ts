@@ -38,6 +38,8 @@ const checked = 'health-check: { heartbeat: 500ms, detector: { timeout: 1500ms }
 const compressed = [
   {
     name: 'crashes, checks, retries, two loads',
+    // With the same faults, the failures of one full simulation have a standard deviation of 6%.
+    repeats: 8,
     text: `
 name: crashes
 horizon: 1h
@@ -107,7 +109,7 @@ describe('sampled traffic and every request', () => {
 
   describe.each(chosen(compressed, ['a slow node that passes its checks, in turn']))(
     '$name',
-    ({ name, text, miss }) => {
+    ({ name, text, miss, repeats = 1 }) => {
       let sampled: RunResult, every: RunResult, z: number, error: number
 
       beforeAll(async () => {
@@ -116,7 +118,12 @@ describe('sampled traffic and every request', () => {
         every = await study(full(scenario))
         const [a, b] = [sampled.workloads[0].unavailability, every.workloads[0].unavailability]
         z = Math.log(a.value / b.value) / Math.hypot(deviation(a), deviation(b))
-        error = Math.abs(a.value / b.value - 1)
+        let total = b.value
+        // A workload with another name draws other requests, and the faults stay the same.
+        for (let i = 1; i < repeats; i++)
+          total += (await study(full(scenarioOf(text.replace('users', `users-${i}`))))).workloads[0].unavailability
+            .value
+        error = Math.abs(a.value / (total / repeats) - 1)
         const { simulated, represented } = sampled.sampled!
         rows.push([name, share(a), share(b), z.toFixed(2), count(simulated), count(represented)])
       })
@@ -139,7 +146,8 @@ describe('sampled traffic and every request', () => {
     page.table(
       'Against every request',
       `Failed share of requests with its 95% interval (value / low / high). \`z\` is the difference on a logarithmic scale, and must be within ±3.29. Both
-sides have the same faults, so \`z\` is smaller than for two independent runs. Compare the values themselves to see how close they are.`,
+sides have the same faults, so \`z\` is smaller than for two independent runs. Compare the values themselves to see how close they are.
+In the first row, the simulation of every request itself varies by 6% with other requests.`,
       ['scenario', 'sampled', 'every request', 'z', 'simulated', 'for'],
       rows,
     )
