@@ -5,7 +5,7 @@ import { byForm, isMapTree, isScalarTree, refine } from '../shape/collection.js'
 import { time } from '../shape/distribution.js'
 import { type KeyFields, maybe, object } from '../shape/object.js'
 import { readingAside, report } from '../shape/reading.js'
-import { atMostOne, needs } from '../shape/rule.js'
+import { atMostOne, type KeyRule, needs } from '../shape/rule.js'
 import { choice, flag } from '../shape/scalar.js'
 import type { Shape } from '../shape/shape.js'
 import { entryOf, type Tree, treeOf } from '../text/tree.js'
@@ -49,11 +49,22 @@ const ofProducts: KeyFields = {
   ),
 }
 
+const workNeedsProcess: KeyRule = {
+  check(present, _tree, reading) {
+    const [connectOnly, work] = [present.get('connect-only'), present.get('work')]
+    if (connectOnly === undefined || work === undefined || !flag.read(connectOnly.value, readingAside())) return
+    const message = say`a check with ${'connect-only'} does not reach the process, so it has no ${'work'}`
+    report(reading, 'S110', work.keyPlace, message, { help: [words('remove one of the two')] })
+  },
+  schema: { not: { anyOf: [{ required: ['connect-only', 'work'], properties: { 'connect-only': { const: true } } }] } },
+}
+
 const whole = object({ ...watchFields, ...ofProducts } as KeyFields, [
   atMostOne([...names, 'heartbeat']),
   ...names.map(name => atMostOne([name, 'detector'])),
   needs('work', names),
   needs('connect-only', names),
+  workNeedsProcess,
 ])
 
 const bodyOf = (read: ReturnType<typeof whole.read>): HealthCheckBody => {
@@ -68,13 +79,7 @@ const bodyOf = (read: ReturnType<typeof whole.read>): HealthCheckBody => {
   }
 }
 
-const long: Shape<HealthCheckBody> = refine(whole, bodyOf, (read, tree, reading) => {
-  if (read['connect-only'] !== true || read.work === null) return
-  const message = say`a check with ${'connect-only'} does not reach the process, so it has no ${'work'}`
-  report(reading, 'S110', entryOf(tree, 'work')?.keyPlace ?? tree.place, message, {
-    help: [words('remove one of the two')],
-  })
-})
+const long: Shape<HealthCheckBody> = refine(whole, bodyOf)
 
 const ofHeartbeats = object(watchFields)
 const ofProduct = object(ofProducts)
