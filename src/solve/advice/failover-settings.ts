@@ -64,7 +64,9 @@ function lowering(draft: Draft, service: Service, owner: Owner, value: number): 
   }
   // A time that the file states keeps its distribution, and so does the default range of an election timeout.
   const range = owner.silence?.(factor)?.timeout
-  const time = range?.kind === 'uniform' ? `${asWritten(range.low)}..${asWritten(range.high)}` : asWritten(value)
+  // Where a product adds a random time to a single setting, the range has another mean than the setting.
+  const isRange = range?.kind === 'uniform' && Math.abs(mean(range) - value) <= 1
+  const time = isRange ? `${asWritten(range.low)}..${asWritten(range.high)}` : asWritten(value)
   const edit = set(owner.setting, owner.isCount ? `${value}` : time)
   const others = Object.entries(owner.along?.(value) ?? {}).map(([key, other]) => set(key, asWritten(other)))
   return [...(draft.scaling([edit.path], factor) ?? [edit]), ...others]
