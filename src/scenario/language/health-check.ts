@@ -56,7 +56,16 @@ const workNeedsProcess: KeyRule = {
     const message = say`a check with ${'connect-only'} does not reach the process, so it has no ${'work'}`
     report(reading, 'S110', work.keyPlace, message, { help: [words('remove one of the two')] })
   },
-  schema: { not: { anyOf: [{ required: ['connect-only', 'work'], properties: { 'connect-only': { const: true } } }] } },
+  schema: {
+    not: {
+      anyOf: [
+        {
+          required: ['connect-only', 'work'],
+          properties: { 'connect-only': { const: true, description: 'with `true`, a check has no `work`' } },
+        },
+      ],
+    },
+  },
 }
 
 const whole = object({ ...watchFields, ...ofProducts } as KeyFields, [
