@@ -14,6 +14,8 @@ import { type OutageKind, variantOf } from './outage-kind.js'
 
 /** Every run needs these kinds, so it compiles no larger diagram. */
 const MOST_NODES = 50_000
+/** The cases of shards are summed anew for each component in each state of the shocks. This much takes about a second. */
+const MOST_WORK_OF_CASES = 50_000
 
 /** The event that one of some services is down; null if its diagram grows too large. */
 export function anyDown(
@@ -34,7 +36,9 @@ export function anyDown(
     services.map(s => (measure === 'any' ? structure.totalOutage(s) : structure.shardsDown(s, measure))),
   )
   try {
-    return new CompiledTopEvent(structure, components, top, { maxNodes: MOST_NODES })
+    const event = new CompiledTopEvent(structure, components, top, { maxNodes: MOST_NODES })
+    const work = event.work * event.components.length * (event.shocks?.states ?? 0)
+    return event.hasCasesOfShards && work > MOST_WORK_OF_CASES ? null : event
   } catch (error) {
     if (error instanceof AnalysisLimitError) return null
     throw error

@@ -95,6 +95,11 @@ export class ShardedTree {
     return this.#rest.nodes + this.#tree.events.length * Math.min(1 + this.#shared.length, FEWEST_CASES)
   }
 
+  /** Whether the shards share events with the rest, so that each probability is a sum over cases. */
+  get hasCases(): boolean {
+    return this.#shared.length > 0
+  }
+
   chance(probabilities: Float64Array): BoundedChance {
     if (this.#last?.probabilities.every((p, event) => p === probabilities[event]) !== true)
       this.#last = { probabilities, chance: this.#computed(probabilities, MOST_WORK.figure) }

@@ -152,6 +152,11 @@ export class CompiledTopEvent {
     return this.#solved instanceof ShardedTree
   }
 
+  /** Whether it has shards that share failures with other services. */
+  get hasCasesOfShards(): boolean {
+    return this.#solved instanceof ShardedTree && this.#solved.hasCases
+  }
+
   /** Equal for components that may be exchanged, where that saves work. In the order of `components`. */
   get classes(): readonly number[] {
     if (!(this.#solved instanceof ShardedTree) || this.shocks !== null) return this.components
