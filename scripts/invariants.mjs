@@ -91,7 +91,7 @@ rmSync(bundle)
 const howMany = condition => reports.filter(condition).length
 const row = (invariant, ...cells) =>
   console.log(invariant.padEnd(38) + cells.map(cell => `${cell}`.padStart(15)).join(''))
-row('\nlaw', 'tried on', 'with findings')
+row('\ninvariant', 'tried on', 'with findings')
 for (const invariant of Object.keys(INVARIANTS)) {
   const tried = howMany(report => report.tried.includes(invariant))
   const broken = howMany(report => report.findings.some(finding => finding.invariant === invariant))

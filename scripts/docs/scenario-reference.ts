@@ -184,8 +184,11 @@ function ruleSentences(rules: readonly JsonSchema[]): string[] {
   const needing = new Map<string, string[]>()
   for (const rule of rules) {
     if (rule.oneOf !== undefined) lines.push(`Write exactly one of ${listed(keysOf(rule.oneOf))}.`)
-    const pairs = ((rule.not as JsonSchema | undefined)?.anyOf ?? []) as { required: string[] }[]
-    const apart = [...new Set(pairs.flatMap(({ required }) => required))]
+    const pairs = ((rule.not as JsonSchema | undefined)?.anyOf ?? []) as { required: string[]; properties?: Schemas }[]
+    const written = pairs.flatMap(({ required, properties = {} }) =>
+      required.map(key => (key in properties ? `${key}: ${properties[key].const}` : key)),
+    )
+    const apart = [...new Set(written)]
     if (apart.length > 2) lines.push(`Write at most one of ${listed(apart)}.`)
     else if (apart.length > 0) lines.push(`${apart.map(name).join(' and ')} exclude each other.`)
     for (const [key, others] of Object.entries((rule.dependencies ?? {}) as Schemas)) {
