@@ -232,7 +232,8 @@ export {
 } from './traffic/retries.js'
 export {
   cycleOfPhases,
-  ejectsOutliers,
+  growthOfEjections,
+  hasLongMemory,
   needsWindows,
   sampledTraffic,
   samplesConfigurations,

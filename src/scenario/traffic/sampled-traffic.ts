@@ -1,6 +1,6 @@
 import { detectorFor } from '../../algorithms/detectors/index.js'
 import { sum } from '../../base/numerics/index.js'
-import { MINUTE } from '../../base/units/index.js'
+import { MINUTE, SECOND } from '../../base/units/index.js'
 import { isAbout, withMetric } from '../../results/index.js'
 import { breaches, touches } from '../assumptions/index.js'
 import { processFaultsOn } from '../faults/fault-kinds.js'
@@ -74,14 +74,27 @@ export function unsampled(scenario: Scenario): { readonly of: string; readonly w
   return [...refused, ...unsampledSlas(scenario)]
 }
 
-/** Whether the policy has outlier detection, which ejects a member for longer each time that it fails. */
-export const ejectsOutliers = ({ balancer }: Service): boolean =>
-  balancer !== null && !('policy' in balancer.config) && Boolean(balancer.config.config['outliers'])
+type Ejections = { readonly baseEjection?: number; readonly maxEjection?: number } | undefined
+
+const ejectionsOf = ({ balancer }: Service): Ejections =>
+  balancer === null || 'policy' in balancer.config ? undefined : (balancer.config.config['outliers'] as Ejections)
+
+/** The longest ejection of an outlier over the first; 1 without outlier detection. Envoy and gRPC have equal defaults. */
+export function growthOfEjections(service: Service): number {
+  const ejections = ejectionsOf(service)
+  if (!ejections) return 1
+  const { baseEjection = 30 * SECOND, maxEjection = 300 * SECOND } = ejections
+  return baseEjection === 0 ? 1 : Math.max(1, maxEjection / baseEjection)
+}
 
 function learnsFromHeartbeats({ balancer }: Service): boolean {
   const detector = balancer?.monitor?.detector
   return detector !== undefined && detectorFor(detector).memory(detector) > 0
 }
+
+/** Whether the balancer of a service judges its members by a long past. */
+export const hasLongMemory = (service: Service): boolean =>
+  Boolean(ejectionsOf(service)) || learnsFromHeartbeats(service)
 
 /**
  * Whether the fate of a request depends on more than the configuration of its service: which members run, and which
@@ -90,6 +103,7 @@ function learnsFromHeartbeats({ balancer }: Service): boolean {
 export function needsWindows(scenario: Scenario): boolean {
   const { workloads, services, operations = [], faults } = scenario
   const broken = breaches(scenario, 'sampled-traffic')
+  const hasRarePhase = workloads.some(workload => cycleOfPhases(workload) > LONGEST_CYCLE)
   return workloads.some(({ service: s }) => {
     const service = services[s]
     if (service === undefined) return false
@@ -98,8 +112,8 @@ export function needsWindows(scenario: Scenario): boolean {
       isProtocol(service.redundancy) ||
       calls !== undefined ||
       members.length === 0 ||
-      ejectsOutliers(service) ||
-      learnsFromHeartbeats(service) ||
+      // Windows could miss a rare phase. Configurations still give an estimate, which decides no target.
+      (hasLongMemory(service) && !hasRarePhase) ||
       faults.some(({ effect }) => effect.kind === 'errors') ||
       services.some(hasPartialDependency) ||
       // Any restart would be repeated in each simulation of a configuration.

@@ -1,4 +1,4 @@
-import { plannedCauses, type Scenario, samplesConfigurations } from '../../scenario/index.js'
+import { hasLongMemory, plannedCauses, type Scenario, samplesConfigurations } from '../../scenario/index.js'
 import { runInScenarioOf } from './crews/run-in.js'
 import { parts } from './parts.js'
 import { processesOf } from './processes/plan.js'
@@ -33,7 +33,8 @@ function planOf(written: Scenario, runIn?: Plan): Plan {
   const firstCause: { [part: string]: number } = {}
   const firstChannel: { [part: string]: number } = {}
   const { warmup, horizon } = scenario
-  const base = { scenario, from: warmup, to: warmup + horizon, causes, firstCause, channels, firstChannel }
+  const forgetful = written.traffic ? written.services.flatMap((one, s) => (hasLongMemory(one) ? [s] : [])) : []
+  const base = { scenario, forgetful, from: warmup, to: warmup + horizon, causes, firstCause, channels, firstChannel }
   const plan = base as unknown as Plan
   for (const part of parts.list) {
     Object.assign(plan, part.plan?.(plan))

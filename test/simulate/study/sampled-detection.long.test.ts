@@ -42,8 +42,32 @@ it('a detector in a sample has learnt from the earlier heartbeats', async () => 
   expect(Math.abs(ratio - 1)).toBeLessThan(0.5)
 })
 
-it('a sample errs upwards where ejections grow longer, and says so', async () => {
+it('a sample has the first ejections, and says that it forgets them', async () => {
   const { ratio, codes } = await againstFull(system('policy: { envoy: { outliers: { max-ejected: 100% } } }'))
   expect(ratio).toBeGreaterThan(0.9)
   expect(codes).toContain('R451')
+})
+
+async function verdictsOf(text, shares) {
+  const targets = shares.map(share => `request-availability(users) >= ${share}`).join(', ')
+  const { expectations } = await runText(`${text}\nexpect: [${targets}]`, { trials: 6 })
+  return expectations.map(({ verdict, why }) => (/balancer of shop remembers/.test(why) ? 'forgotten' : verdict))
+}
+
+// About 1% of these requests fail.
+it.each([
+  ['', ['pass', 'forgotten', 'forgotten', 'fail']],
+  [', max-ejection: 30s', ['pass', 'pass', 'fail', 'fail']],
+])('a verdict on a sample allows for the longest ejection%s', async (limit, verdicts) => {
+  const text = system(`policy: { envoy: { outliers: { max-ejected: 100%${limit} } } }`)
+  expect(await verdictsOf(text, ['50%', '93%', '99.6%', '99.99%'])).toEqual(verdicts)
+})
+
+it.each([
+  'policy: { envoy: { outliers: {} } }',
+  'policy: { grpc: { outliers: { failure-percentage: true } } }',
+  'health-check: { heartbeat: 10s, detector: { phi: { threshold: 8 } } }',
+])('a sample with rare bursts and %s runs, and decides nothing', async balancer => {
+  const text = system(balancer).replace('2/s', '{ mmpp: [{ rate: 1/s, for: 30m }, { rate: 3/s, for: 1m }] }')
+  expect(await verdictsOf(text, ['50%', '99.999%'])).toEqual(['forgotten', 'forgotten'])
 })

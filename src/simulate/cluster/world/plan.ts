@@ -6,6 +6,8 @@ import type { Scenario } from '../../../scenario/index.js'
  */
 export interface Plan {
   readonly scenario: Scenario
+  /** The services whose balancers remember more than a sample of requests contains. Empty if all are simulated. */
+  readonly forgetful: readonly number[]
   /** Absolute times at which measuring begins and ends. */
   readonly from: number
   readonly to: number

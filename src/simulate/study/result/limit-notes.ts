@@ -3,8 +3,8 @@ import { SECOND } from '../../../base/units/index.js'
 import type { Note } from '../../../results/index.js'
 import {
   balancerInUse,
-  ejectsOutliers,
   findOwnPolicy,
+  growthOfEjections,
   type Scenario,
   slowestWork,
   type Workload,
@@ -45,9 +45,9 @@ const checksDuringStop: LimitFinder = (_, { services, restarts = [] }, { service
 }
 
 const forgottenEjections: LimitFinder = ({ trials }, { services, traffic }, { service: s }) => {
-  if (traffic === undefined || !ejectsOutliers(services[s])) return null
+  if (traffic === undefined || growthOfEjections(services[s]) === 1) return null
   if (trials.every(({ workloads }) => workloads.every(({ failed }) => failed === 0))) return null
-  return `a sample forgets how often the members of ${services[s].id} were ejected, so too many requests may fail in a long fault; check with \`--traffic full\` and a shorter horizon`
+  return `a sample forgets how often the members of ${services[s].id} were ejected, so its figures for long faults are rough; check with \`--traffic full\` and a shorter horizon`
 }
 
 const forgottenState: LimitFinder = ({ plan }, { services }, { service: s }) => {

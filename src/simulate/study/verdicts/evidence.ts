@@ -16,6 +16,7 @@ import { policyMemoryDoubt } from './policy-memory.js'
 import { rareDrawDoubt } from './rare-draw-doubt.js'
 import { retryStormDoubt } from './retry-storm.js'
 import type { AskedMetric, RunDoubt } from './run-doubt.js'
+import { sampleMemoryDoubt } from './sample-memory.js'
 import { tailDoubt } from './tail-doubts.js'
 import { unfinishedDoubt } from './unfinished.js'
 import { luckyBalanceDoubt } from './unlucky-connections.js'
@@ -44,6 +45,7 @@ const DOUBTS: readonly DoubtFinder[] = [
   ofScenario(presetDoubt),
   ofScenario(retryStormDoubt),
   policyMemoryDoubt,
+  alsoForGoodput(sampleMemoryDoubt),
 ]
 
 export function evidenceOn(study: StudyTrials, target: AskedMetric): RunEvidence {
