@@ -74,7 +74,7 @@ export const retryNotePages: readonly CodePage[] = [
   warningPage(
     'R451',
     'requests meet a limit of the model',
-    'Real systems often differ from the model in four ways. A bad request fails on every member, while the `errors` of a service are independent. Envoy limits its parallel retries. A server may fail its health checks on purpose before it stops. And a balancer may remember failures for longer than a trial or a sample lasts. The file cannot tell whether yours does, so the verdict stays as it is. Only a sampled share of failures gets a wider bound for ejections that grow longer.',
+    'Real systems often differ from the model in four ways. A bad request fails on every member, while the `errors` of a service are independent. Envoy limits its parallel retries. A server may fail its health checks on purpose before it stops. And a balancer may remember failures for longer than a trial or a sample lasts. The file cannot tell whether yours does, so the verdict stays as it is. Only sampled traffic gets wider bounds, for ejections that grow longer.',
   ),
   notePage(
     'R460',

@@ -48,9 +48,9 @@ it('a sample has the first ejections, and says that it forgets them', async () =
   expect(codes).toContain('R451')
 })
 
-async function verdictsOf(text, shares) {
-  const targets = shares.map(share => `request-availability(users) >= ${share}`).join(', ')
-  const { expectations } = await runText(`${text}\nexpect: [${targets}]`, { trials: 6 })
+async function verdictsOf(text, thresholds, metric = 'request-availability(users) >=') {
+  const targets = JSON.stringify(thresholds.map(threshold => `${metric} ${threshold}`))
+  const { expectations } = await runText(`${text}\nexpect: ${targets}`, { trials: 6 })
   return expectations.map(({ verdict, why }) => (/balancer of shop remembers/.test(why) ? 'forgotten' : verdict))
 }
 
@@ -61,6 +61,26 @@ it.each([
 ])('a verdict on a sample allows for the longest ejection%s', async (limit, verdicts) => {
   const text = system(`policy: { envoy: { outliers: { max-ejected: 100%${limit} } } }`)
   expect(await verdictsOf(text, ['50%', '93%', '99.6%', '99.99%'])).toEqual(verdicts)
+})
+
+it.each([
+  ['goodput(users) >=', [1, 1.85, 3], ['pass', 'forgotten', 'fail']],
+  // No minute of the sample is that bad.
+  ['good-minutes(users, 60%) >=', ['50%'], ['forgotten']],
+])('a verdict on %s allows for the longest ejection', async (metric, thresholds, verdicts) => {
+  const text = system('policy: { envoy: { outliers: { max-ejected: 100% } } }')
+  expect(await verdictsOf(text, thresholds, metric)).toEqual(verdicts)
+})
+
+// About 1% of these requests wait a second for their retry.
+it.each([
+  ['p50', 'pass'],
+  ['p95', 'forgotten'],
+  ['p99.5', 'forgotten'],
+  ['p99.99', 'fail'],
+])('a latency at %s allows for the longest ejection although retries hide the failures', async (quantile, verdict) => {
+  const text = system('policy: { envoy: { outliers: { max-ejected: 100% } } }').replace('2/s', '2/s, retries: 9')
+  expect(await verdictsOf(text, ['500ms'], `latency(users, ${quantile}) <=`)).toEqual([verdict])
 })
 
 it.each([

@@ -14,7 +14,7 @@ import { type OutageKind, variantOf } from './outage-kind.js'
 
 /** Every run needs these kinds, so it compiles no larger diagram. */
 const MOST_NODES = 50_000
-/** The cases of shards are summed again for each component in each state of the shocks. This much takes about a second. */
+/** The cases of shards are summed again for each component in each state of the shocks. This limits that work. */
 const MOST_WORK_OF_CASES = 50_000
 
 /** The event that one of some services is down; null if its diagram grows too large. */
