@@ -7,6 +7,7 @@ import { faultsOnMembers } from '../failover/leader-faults.js'
 import { successionOf } from '../failover/succession.js'
 import { omissionsOf } from '../left-out.js'
 import type { Model } from '../model.js'
+import { failoverCauses, failsOver, hasConstantRate } from './failover-causes.js'
 import { type FailoverStream, failoverStreams, waitsForCrew } from './failover-lengths.js'
 import { downtimeOf, singlesOf } from './outage-lengths.js'
 
@@ -42,11 +43,22 @@ export function rateOfOtherFailovers(model: Model, s: number, minLength: number)
     sum(omitted.map(one => ((one.kind === 'false-suspicion') === isUsual ? one.most : 0)))
   const [usual, others] = [shareOf(true) + model.memberFailovers(s).most, shareOf(false)]
   const led = model.needed(s).flatMap(n => (hasLeader(scenario.services[n]) ? [scenario.services[n]] : []))
-  const upsets = sum(components.map(one => (led.some(service => mayDepose(one, service)) ? 1 / one.meanUp : 0)))
+  const deposing = components.filter(one => led.some(service => mayDepose(one, service)))
+  const upsets = sum(deposing.map(one => 1 / one.meanUp))
   const chance = Math.max(0, ...streams.map(stream => mayReach(scenario, stream, minLength)))
+  if (chance > 0 && ![...deposing, ...causesInMembers(model, s)].every(hasConstantRate)) return Infinity
   return (
     (chance && chance * ((usual && usual / shortest) + upsets)) + (others && others / Math.max(minLength, shortest))
   )
+}
+
+/** The causes of those failovers of redundant members that can be outages. */
+function causesInMembers(model: Model, s: number): Component[] {
+  if (model.memberFailovers(s).most === 0) return []
+  return model
+    .needed(s)
+    .filter(n => failsOver(model.scenario.services[n]) && !model.inSeries(s).includes(n))
+    .flatMap(n => failoverCauses(model, n).map(c => model.components[c]))
 }
 
 /** A member that was cut off may depose the leader, and a leader that is cut off only from its peers is replaced. */
@@ -90,14 +102,9 @@ export function ratesOfFailovers(
   for (const stream of failoverStreams(model, model.inSeries(s), false)) {
     const { service, usual, least, most, estimate } = stream
     const { manual, standby } = scenario.services[service]
-    const own = model.ask(structure.ownDown(service)).components
+    const own = [...new Set([...model.ask(structure.ownDown(service)).components, ...failoverCauses(model, service)])]
     // The rate of the long run holds from the start only without ageing.
-    const isSteady = own
-      .map(c => components[c])
-      .every(
-        ({ cycle, rate, unavailability }) =>
-          unavailability < MOSTLY_UP && (rate === 0 || cycle?.distributions.life.kind === 'exponential'),
-      )
+    const isSteady = own.every(c => components[c].unavailability < MOSTLY_UP && hasConstantRate(components[c]))
     const chance = mayReach(scenario, stream, minLength)
     // An outage of the active member may end before it is detected, and a leader may only lose its clients.
     const hasOthers = estimate.cutOff > 0 || (standby !== undefined && minLength <= horizonOf(standby.monitor))

@@ -11,6 +11,7 @@ import { omissionsOf } from '../left-out.js'
 import type { Model } from '../model.js'
 import { Structure } from '../structure/structure.js'
 import { blocksOf } from './blocks.js'
+import { failsOver, isExposedTo } from './failover-causes.js'
 import { failoverStreams } from './failover-lengths.js'
 import { mayLackSuccessor, rateOfOtherFailovers, ratesOfFailovers } from './failover-rates.js'
 import { type Answer, ofBlock, ofSingles } from './of-block.js'
@@ -62,15 +63,13 @@ export function firstOutageOf(model: Model, s: number, asked: OutagesAsked): Fir
 }
 
 export const hasFailovers = (model: Model, s: number): boolean =>
-  model.needed(s).some(n => hasLeader(model.scenario.services[n]) || model.scenario.services[n].standby !== undefined)
+  model.needed(s).some(n => failsOver(model.scenario.services[n]))
 
 const FAILOVERS = 'failovers'
 
 function answerTo(model: Model, s: number, asked: OutagesAsked): Answer {
   const omitted = omissionsOf(model, s).filter(({ isOfFailovers }) => !isOfFailovers)
-  const isLacking =
-    omitted.length > 0 ||
-    model.ask(model.structure.serviceDown(s)).components.some(c => model.calendar.has(model.components[c].id))
+  const isLacking = omitted.length > 0 || isExposedTo(model, s, model.calendar)
   const answer = withFailovers(model, s, asked)
   return isLacking ? together([answer, { reliability: atRates(Infinity, 0, 0), because: 'omitted events' }]) : answer
 }

@@ -7,10 +7,12 @@ import { periodBoundaries, writtenIndex } from '../../../scenario/index.js'
 import { type BoundedEstimate, exactly, serviceBounds } from '../bounds.js'
 import { errorsOf } from '../components/component.js'
 import { ASSUMED_FAILOVER_ERROR } from '../failover/failover.js'
+import { omissionsOf } from '../left-out.js'
 import type { Model } from '../model.js'
 import { componentImportances } from '../structure/importance.js'
 import type { CompiledTopEvent } from '../structure/top-event.js'
 import { chanceAbove, chancesUpTo, type OutageCounts } from './downtime-in-period.js'
+import { failoverCauses, hasConstantRate, isExposedTo } from './failover-causes.js'
 import { type FailoverStream, failoverStreams, type Stream, waitsForCrew } from './failover-lengths.js'
 import { downtimeOf, isIndependent, isPlain, OutageLengths, singlesOf, workOf } from './outage-lengths.js'
 import { TotalLength } from './total-length.js'
@@ -53,8 +55,7 @@ const SHORTEST = 1000
  */
 export function monthsBroken(model: Model, s: number, allowed: number, work: number): BoundedEstimate | string {
   const topEvent = model.ask(model.structure.serviceDown(s))
-  if (topEvent.components.some(c => model.periodic.has(model.components[c].id)))
-    return 'it depends on the times of periodic faults; use `nines run`'
+  if (isExposedTo(model, s, model.periodic)) return 'it depends on the times of periodic faults; use `nines run`'
   const lengths = lengthsOf(model)
   const share = work / lengths.length
   const cells = Math.floor(Math.min(CELLS.most, Math.sqrt(share), share / workOf(topEvent, model)))
@@ -110,9 +111,9 @@ function knownOf(model: Model, s: number, u: BoundedEstimate): Known {
   const failovers = failoverStreams(model, series, true)
   const isRegular = (n: number): boolean =>
     !waitsForCrew(scenario, n) &&
-    model
-      .ask(structure.totalOutage(n))
-      .components.every(c => components[c].cycle?.distributions.life.kind === 'exponential' || components[c].rate === 0)
+    [...model.ask(structure.totalOutage(n)).components, ...failoverCauses(model, n)].every(c =>
+      hasConstantRate(components[c]),
+    )
   const plain = {
     total: own.length === independent.length ? total : new OutageLengths(model, topEvent, own, singles),
     partial: partial.filter(one => one.isPlain),
@@ -134,7 +135,9 @@ function knownOf(model: Model, s: number, u: BoundedEstimate): Known {
     ASSUMED_FAILOVER_ERROR * model.failoverShare(s) -
     ASSUMED_FAILOVER_ERROR * after * total.rate
   const isSmall = margin < 0.1 * u.observed
-  const uncounted = ASSUMED_FAILOVER_ERROR * unknown + (isSmall ? 0 : margin)
+  // Omitted failovers are short, so even a small share of the downtime can be most of the outages.
+  const omitted = sum(omissionsOf(model, s).map(({ isOfFailovers, most }) => (isOfFailovers ? most : 0)))
+  const uncounted = ASSUMED_FAILOVER_ERROR * unknown + (isSmall ? Math.min(omitted, Math.max(0, margin)) : margin)
   const overlaps =
     plain.total.share * (1 - (plain.total.ofLargest / rest.rate || 0)) +
     2 * sum(partial.map(one => one.rate * one.length.mean))
