@@ -2,6 +2,7 @@
 import { byText } from '../../../base/numerics/index.js'
 import { hasLeader, mayLead, processFaultsOn, servicesNeeded } from '../../../scenario/index.js'
 import type { Source } from '../faults/source.js'
+import { affects, type LinkFault } from '../network/link-faults.js'
 import type { ServiceIndex, SourceIndex } from '../world/indices.js'
 import type { Plan } from '../world/plan.js'
 
@@ -65,7 +66,18 @@ function leadersOf({ scenario: { services } }: Plan, s: ServiceIndex): Leader[] 
   })
 }
 
-/** Equal for leaders that fail equally often, and together with as many others. */
+/** The fields of an effect that only say where it strikes. */
+const PLACES = new Set(['nodes', 'groups', 'from', 'to', 'domain', 'domains', 'service'])
+
+/** A fault of links lists the nodes of all its sides. They differ in how many members they lose, and in the clients. */
+function linksLost(link: LinkFault, node: number, members: ReadonlySet<number>): string {
+  const peers = [...members].filter(n => n !== node)
+  const sent = peers.filter(n => affects(link, node, n)).length
+  const received = peers.filter(n => affects(link, n, node)).length
+  return `${sent} ${received} ${affects(link, node, -1)} ${affects(link, -1, node)}`
+}
+
+/** Equal for leaders that fail equally often, in the same way, and together with as many others. */
 function failuresOf(
   { scenario }: Plan,
   leader: Leader,
@@ -74,13 +86,13 @@ function failuresOf(
 ): string {
   const inside = new Set(leader.nodes)
   const members = new Set(needed.flatMap(s => scenario.services[s].members))
-  const texts = all.flatMap(({ lifetime, repair, effect, hits, nodes, services }) => {
+  const texts = all.flatMap(({ lifetime, repair, effect, probability, hits, nodes, services, link }) => {
     const struck = nodes.filter(n => inside.has(n)).length
     if (struck === 0 && !services.some(s => leader.services.includes(s))) return []
-    const share = 'share' in effect && effect.share
-    return [
-      JSON.stringify([lifetime, repair, effect.kind, share, hits, struck, nodes.filter(n => members.has(n)).length]),
-    ]
+    const how = Object.entries(effect).filter(([key]) => !PLACES.has(key))
+    const links = link && leader.nodes.map(n => linksLost(link, n, members)).sort(byText)
+    const together = nodes.filter(n => members.has(n)).length
+    return [JSON.stringify([lifetime, repair, how, probability, hits, struck, together, links])]
   })
   return texts.sort(byText).join()
 }
