@@ -71,6 +71,7 @@ export { ownersOf, presetOf, productOf } from './services/failover-owners.js'
 export { faultsWithCoverage, unvalidatedFaults } from './services/faults-of-presets.js'
 export {
   balancerInUse,
+  failsOver,
   hasLeader,
   keepsLog,
   leaderAnswersAlone,

@@ -23,6 +23,9 @@ export function hasLeader({ redundancy }: Pick<Service, 'redundancy'>): boolean 
   return traitsFor(redundancy)?.hasLeader === true
 }
 
+/** Whether one of its nodes or member services takes over from another. */
+export const failsOver = (service: Service): boolean => hasLeader(service) || service.standby !== undefined
+
 /**
  * Whether the leader of a service answers all its requests by itself, as the primary of a standby or the holder of a lock
  * does. Such a service keeps its `balancer`, so that the orders and targets which name it stay valid, but does not ask it.

@@ -1,5 +1,6 @@
 // Only some members fail here, so the service never lacks members. Its outages are the failovers alone.
 import { expect, it } from 'vitest'
+import { compile } from '../../../src/simulate/cluster/index.js'
 import { runStudy } from '../../../src/simulate/study/index.js'
 import { HOUR, scenarioWith, solved } from '../../support/first-outage.js'
 
@@ -57,3 +58,47 @@ it.each([
   const { expectations } = await runStudy(scenarioWith(text, 'first-outage(db) >= 7d'), { workers: 1, trials: 100 })
   expect(Math.abs(expectations[0].observed.value / (24 * HOUR) - 5)).toBeLessThan(1.5)
 })
+
+const CRASHES = 'mtbf: 10d, mttr: { constant: 1m }'
+const SLOW = 'standby: { detector: { timeout: 5m }, promotion: 30m }'
+const NESTED = `x: { on: a }, y: { on: b }, db: { of: [x, y], ${SLOW} }`
+
+// In each system the first crash of `a` is the first outage, so its mean is 10 days. Later leaders do much better.
+it.each([
+  [
+    'its node boots slowly',
+    `nodes: { a: { ${CRASHES}, boot: { constant: 2d } }, b: { ${CRASHES} } }
+services: { ${NESTED} }`,
+  ],
+  [
+    'it needs more of its nodes',
+    `nodes: { a: { count: 2, mtbf: 20d, mttr: { constant: 1h } }, b: { count: 2, mtbf: 20d, mttr: { constant: 1h } } }
+services: { x: { on: a, needs: 2 }, y: { on: b, needs: 1 }, db: { of: [x, y], ${SLOW} } }`,
+  ],
+  [
+    'it shares its node with another leader',
+    `nodes: { n: { count: 3, mtbf: 10d, mttr: { constant: 1h } } }
+services: { x: { on: [n-1, n-2], ${SLOW} }, y: { on: [n-1, n-3], ${SLOW} }, db: { of: [x, y] } }`,
+  ],
+])('a run takes no later leader for the first one if %s', async (_, text) => {
+  const scenario = scenarioWith(`horizon: 200d\n${text}`, 'first-outage(db, 10m) >= 13d')
+  const [{ verdict, observed }] = (await runStudy(scenario, { workers: 1, trials: 150 })).expectations
+  expect(verdict).not.toBe('pass')
+  expect(Math.abs(observed.value / (24 * HOUR) - 10)).toBeLessThan(2.5)
+})
+
+const memory = text => compile(scenarioWith(`horizon: 1y\n${text}`, 'first-outage(db) >= 1d')).firstOutages[0].memory
+const pair = (more, services) => `nodes: { a: { ${CRASHES}${more} }, b: { ${CRASHES} } }\nservices: { ${services} }`
+const three = services => `nodes: { box: { count: 3, ${CRASHES} } }\nservices: { ${services} }`
+
+it.each([pair('', NESTED), three(PLAIN), three(RAFT), three('db: { on: box, protocol: multi-paxos }')])(
+  'equal leaders leave a system without memory: %s',
+  text => expect(memory(text)).toBeNull(),
+)
+
+it.each([
+  `${pair(', crew: ops', NESTED)}\ncrews: { ops: { count: 1 } }`,
+  pair(', disk: { sync: 1s }', `db: { on: [a, b], ${STANDBY} }`),
+  three(`web: { on: box-1 }, db: { on: box, ${STANDBY}, depends-on: [web] }`),
+  three(`cache: { on: box, ${STANDBY} }, db: { on: box, protocol: raft, depends-on: [cache] }`),
+])('it matters who leads in %s', text => expect(memory(text)).toMatch(/which member of \w+ leads/))

@@ -2,8 +2,8 @@ import { mean } from '../../../base/distributions/index.js'
 import { sum } from '../../../base/numerics/index.js'
 import { yearLength } from '../../../base/units/index.js'
 import {
+  failsOver,
   firstOutageMeasures,
-  hasLeader,
   longestOf,
   type Measure,
   periodAsked,
@@ -78,7 +78,7 @@ export function firstOutagesOf(plan: Plan): FirstOutagePlan[] {
       0,
     )
     const wanted = MARGIN.repairs * (repair + sum(spares.map(({ restock }) => mean(restock)))) + 2 * settling
-    const hasFailovers = needed.some(s => hasLeader(services[s]) || services[s].standby !== undefined)
+    const hasFailovers = needed.some(s => failsOver(services[s]))
     return [
       {
         service,

@@ -6,7 +6,7 @@
 import { byText, pow, sum } from '../../../base/numerics/index.js'
 import { formatDuration, formatRounded } from '../../../base/units/index.js'
 import { isAbout, type Note } from '../../../results/index.js'
-import { countedYear, type Expectation, hasLeader, type Scenario, standbyOf } from '../../../scenario/index.js'
+import { countedYear, type Expectation, failsOver, type Scenario, standbyOf } from '../../../scenario/index.js'
 import { AnalysisLimitError, componentImportances, Model, rateOfStops } from '../../../solve/model/index.js'
 import { inSeries, neededBy } from '../../../solve/model/outage-kinds/index.js'
 import type { Plan } from '../../cluster/index.js'
@@ -56,7 +56,7 @@ export function firstLeaderNotes(study: StudyTrials, subjects: readonly string[]
 /** Whether a service keeps its leader until that fails, and its members have different faults. */
 function hasUnlikeMembers({ scenario, sources }: Plan, s: number): boolean {
   const service = scenario.services[s]
-  if ((service.standby === undefined && !hasLeader(service)) || standbyOf(service)?.failback === true) return false
+  if (!failsOver(service) || standbyOf(service)?.failback === true) return false
   const faultsOfMembers =
     service.of?.map(member => {
       const needed = neededBy(scenario, member)

@@ -2,11 +2,9 @@
  * The components that can cause a failover. A top event does not list them all: if enough members never fail, it lacks
  * the failures of the others, although each of those may be the leader's.
  */
-import { hasLeader, type Service } from '../../../scenario/index.js'
+import { failsOver } from '../../../scenario/index.js'
 import type { Component } from '../components/component.js'
 import type { Model } from '../model.js'
-
-export const failsOver = (service: Service): boolean => hasLeader(service) || service.standby !== undefined
 
 /** Whether its rate of the long run holds at all times. */
 export const hasConstantRate = ({ rate, cycle }: Component): boolean =>

@@ -1,13 +1,13 @@
 /** How often failovers are outages of some length. Rates are per microsecond. */
 import { exp, sum } from '../../../base/numerics/index.js'
-import { hasLeader, horizonOf, type Scenario, type Service } from '../../../scenario/index.js'
+import { failsOver, hasLeader, horizonOf, type Scenario, type Service } from '../../../scenario/index.js'
 import type { Component } from '../components/component.js'
 import { ASSUMED_FAILOVER_ERROR } from '../failover/failover.js'
 import { faultsOnMembers } from '../failover/leader-faults.js'
 import { successionOf } from '../failover/succession.js'
 import { omissionsOf } from '../left-out.js'
 import type { Model } from '../model.js'
-import { failoverCauses, failsOver, hasConstantRate } from './failover-causes.js'
+import { failoverCauses, hasConstantRate } from './failover-causes.js'
 import { type FailoverStream, failoverStreams, waitsForCrew } from './failover-lengths.js'
 import { downtimeOf, singlesOf } from './outage-lengths.js'
 

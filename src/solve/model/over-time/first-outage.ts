@@ -1,6 +1,6 @@
 /** The time from all up and new to the first outage of a service. */
 
-import { dependenciesOf, hasLeader, needsAll, nodesByMember, preventionOf } from '../../../scenario/index.js'
+import { dependenciesOf, failsOver, hasLeader, needsAll, nodesByMember, preventionOf } from '../../../scenario/index.js'
 import { AnalysisLimitError } from '../../bdd/index.js'
 import { type BoundedEstimate, exactly } from '../bounds.js'
 import { isOfShock } from '../components/component.js'
@@ -11,7 +11,7 @@ import { omissionsOf } from '../left-out.js'
 import type { Model } from '../model.js'
 import { Structure } from '../structure/structure.js'
 import { blocksOf } from './blocks.js'
-import { failsOver, isExposedTo } from './failover-causes.js'
+import { isExposedTo } from './failover-causes.js'
 import { failoverStreams } from './failover-lengths.js'
 import { mayLackSuccessor, rateOfOtherFailovers, ratesOfFailovers } from './failover-rates.js'
 import { type Answer, ofBlock, ofSingles } from './of-block.js'
