@@ -90,14 +90,23 @@ services: { x: { on: [n-1, n-2], ${SLOW} }, y: { on: [n-1, n-3], ${SLOW} }, db: 
 const memory = text => compile(scenarioWith(`horizon: 1y\n${text}`, 'first-outage(db) >= 1d')).firstOutages[0].memory
 const pair = (more, services) => `nodes: { a: { ${CRASHES}${more} }, b: { ${CRASHES} } }\nservices: { ${services} }`
 const three = services => `nodes: { box: { count: 3, ${CRASHES} } }\nservices: { ${services} }`
+const fiveInZones = link => `zones: { a: {}, b: {}, c: {} }
+network: { between-zones: { ${link} } }
+nodes: { box: { count: 5, spread: zones, ${CRASHES} } }
+services: { ${RAFT} }`
 
-it.each([pair('', NESTED), three(PLAIN), three(RAFT), three('db: { on: box, protocol: multi-paxos }')])(
-  'equal leaders leave a system without memory: %s',
-  text => expect(memory(text)).toBeNull(),
-)
+it.each([
+  fiveInZones('latency: 2ms'),
+  pair('', NESTED),
+  three(PLAIN),
+  three(RAFT),
+  three('db: { on: box, protocol: multi-paxos }'),
+])('equal leaders leave a system without memory: %s', text => expect(memory(text)).toBeNull())
 
 it.each([
   `${pair(', crew: ops', NESTED)}\ncrews: { ops: { count: 1 } }`,
+  fiveInZones('latency: 2ms, loss: 20%'),
+  fiveInZones('latency: 200ms'),
   pair(', disk: { sync: 1s }', `db: { on: [a, b], ${STANDBY} }`),
   three(`web: { on: box-1 }, db: { on: box, ${STANDBY}, depends-on: [web] }`),
   three(`cache: { on: box, ${STANDBY} }, db: { on: box, protocol: raft, depends-on: [cache] }`),

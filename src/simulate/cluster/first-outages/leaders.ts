@@ -3,7 +3,7 @@
  * settings are, apart from those listed here, so a new setting tells them apart by itself.
  */
 import { byText } from '../../../base/numerics/index.js'
-import { hasLeader, mayLead, servicesNeeded, standbyOf, warningsOf } from '../../../scenario/index.js'
+import { hasLeader, longestOf, mayLead, servicesNeeded, standbyOf, warningsOf } from '../../../scenario/index.js'
 import type { Source } from '../faults/source.js'
 import { affects, type LinkFault } from '../network/link-faults.js'
 import { classBetween } from '../network/links.js'
@@ -95,7 +95,7 @@ function areEqual(
       [work?.[leader.member], errors?.[leader.member], replication && leader.member < replication.copies],
       leader.nodes.map(n => [settingsOf('node', nodes[n]), warningsOf(nodes[n])]),
       structureOf(plan, leader),
-      linksOf(plan, leader, peers),
+      linksOf(plan, s, leader, peers),
       inAnyOrder(sources.filter(source => strikes(source, leader)).map(source => harmOf(source, leader, groups))),
     ]),
   )
@@ -125,11 +125,18 @@ function structureOf({ scenario }: Plan, { services }: Leader): unknown[] {
   })
 }
 
-function linksOf(plan: Plan, leader: Leader, peers: ReadonlySet<NodeIndex>): string[] {
+/** A link without loss cannot cost a member the lead if it needs less than this share of `Plan.settle`, which is ten timeouts. */
+const FAST_LINK = 0.002
+
+function linksOf(plan: Plan, s: ServiceIndex, leader: Leader, peers: ReadonlySet<NodeIndex>): string[] {
   const counts = plan.scenario.network.classes.map(() => 0)
   for (const from of leader.nodes) for (const to of peers) if (from !== to) counts[classBetween(plan, from, to)]++
   return inAnyOrder(
-    plan.scenario.network.classes.flatMap((link, c) => (counts[c] > 0 ? [[counts[c], settingsOf('link', link)]] : [])),
+    plan.scenario.network.classes.flatMap((link, c) =>
+      counts[c] > 0 && (link.loss > 0 || longestOf(link.latency) > FAST_LINK * plan.settle[s])
+        ? [[counts[c], settingsOf('link', link)]]
+        : [],
+    ),
   )
 }
 
