@@ -44,6 +44,19 @@ describe('a replayed trial', () => {
     expect(replayed).toEqual(simulated)
   })
 
+  it.each([
+    ['restart', 'needs: 1', 'deploy: { at: 3h, every: 1d, service: other, restart: { down: 1m } }'],
+    ['replacement', 'protocol: { raft: { members: [box-1, box-2, box-3] } }, replacement: { after: 5m }', ''],
+  ])('is not changed by the %s of another subsystem', (_, settings, operation) => {
+    const text = `horizon: 5d
+nodes: { db: { count: 2, mtbf: 2d, mttr: 1h }, box: { count: 4, mtbf: 2d, mttr: 1h } }
+services: { db: { on: db, standby: { promotion: 1m } }, other: { on: box, ${settings} } }
+operations: { patch: { at: 9h, every: 2d, service: db, restart: { down: 5m } }, ${operation} }
+`
+    const { replayed, simulated } = replayedAndSimulated(scenarioOf(text), 1)
+    expect(replayed).toEqual(simulated)
+  })
+
   it('acknowledges no writes while a dependency of the database is down', () => {
     const text = SYSTEM.replace('db: { on: db,', 'db: { on: db, depends-on: [east],')
     const { replayed, simulated } = replayedAndSimulated(scenarioOf(text), 1)

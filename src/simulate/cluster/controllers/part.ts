@@ -46,25 +46,44 @@ export const controllers: Part = {
       if (isSwitching(world, s)) wake(world, world.state.control)
     },
     findLeadMoves: findSwitchovers,
-    findBoundaries({ state: { control, restarts, replacements }, now, plan }, { kind, index, nodes }, at) {
-      const own = [...restarts.keys()].filter(r => mayReach(plan, r, nodes))
-      if (control.handle >= 0 && own.length + replacements.length > 0) at.push(control.at)
+    findBoundaries({ state: { control, restarts, replacements, services }, now, plan }, { kind, index, nodes }, at) {
+      const own = [...restarts.keys()].filter(r => isOnAny(plan, plan.scenario.restarts![r].service, nodes))
+      const replacing = replacements.filter(({ service }) => isOnAny(plan, service, nodes))
+      const awaited: number[] = []
+      // A later alarm may be for another service, which must not change the history of this one.
+      if (control.handle >= 0 && control.at <= now && own.length + replacing.length > 0) at.push(control.at)
       for (const r of own) {
         const restart = plan.scenario.restarts![r]
+        for (const time of timesOfRestart(plan, restart, restarts[r])) awaited.push(time)
         if (mayGoOnAtAnyTime(restart, restarts[r], now, kind === 'service' && index === restart.service)) at.push(now)
       }
+      for (const one of replacing)
+        if (services[one.service].ownUp) for (const time of timesOfReplacement(plan, one)) awaited.push(time)
+      for (const time of awaited) if (time > now && time <= plan.to) at.push(Math.ceil(time))
       // A replacement may wait for an election, which a watch does not see.
       if (
         kind === 'watch' &&
-        replacements.some(({ change, lostAt }) => change !== null || lostAt.some(since => since >= 0))
+        replacing.some(({ change, lostAt }) => change !== null || lostAt.some(since => since >= 0))
       )
         at.push(now)
     },
   },
 }
 
+/** The times for which `continueRestart` sets the alarm, unless they have passed. */
+function timesOfRestart({ from }: Plan, { times }: Restart, { turns, waiting, next }: RestartState): number[] {
+  const isIdle = turns.length + waiting.length === 0
+  return isIdle ? [from + (times[next] ?? Infinity)] : turns.flatMap(({ until, drainAt }) => [until, drainAt])
+}
+
+/** The same for `continueReplacing`. */
+function timesOfReplacement({ scenario }: Plan, { service, change, lostAt }: ReplacementState): number[] {
+  const { after } = scenario.services[service].replacement!
+  return change === null ? lostAt.filter(since => since >= 0).map(since => since + after) : [change.askAt]
+}
+
 /**
- * Whether the next step of a restart has no known time. Otherwise the alarm has it.
+ * Whether the next step of a restart has no known time.
  *
  * @param isOwn whether the group is the restarted service. A switchover waits for changes of that group, which no leap skips.
  */
@@ -74,9 +93,9 @@ function mayGoOnAtAnyTime({ atOnce }: Restart, { turns, waiting }: RestartState,
   return turns.some(({ stage, until }) => (stage === 'switching' ? !isOwn : until <= now))
 }
 
-/** Whether rolling restart `r` may affect these nodes. */
-function mayReach({ scenario }: Plan, r: number, nodes: readonly number[]): boolean {
-  const { members } = scenario.services[scenario.restarts![r].service]
+/** Whether service `s` has a member on one of these nodes. */
+function isOnAny({ scenario }: Plan, s: number, nodes: readonly number[]): boolean {
+  const { members } = scenario.services[s]
   return nodes.some(n => members.includes(n))
 }
 
