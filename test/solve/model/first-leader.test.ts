@@ -111,3 +111,22 @@ it.each([
   three(`web: { on: box-1 }, db: { on: box, ${STANDBY}, depends-on: [web] }`),
   three(`cache: { on: box, ${STANDBY} }, db: { on: box, protocol: raft, depends-on: [cache] }`),
 ])('it matters who leads in %s', text => expect(memory(text)).toMatch(/which member of \w+ leads/))
+
+const twoPairs = (first, second) => `nodes: { n: { count: 4, mtbf: 100d, mttr: { constant: 1h } } }
+services: { x: { on: [n-1, n-2], ${SLOW} }, y: { on: [n-3, n-4], ${SLOW} }, db: { of: [x, y] } }
+faults: { f: { mtbf: 10d, for: 1h, ${first} }, g: { mtbf: 10d, for: 1h, ${second} } }`
+
+it('partitions tie two leaders, which are cut off together only if they are on the same side', () =>
+  expect(memory(twoPairs('partition: [[n-1, n-3]]', 'partition: [[n-2, n-4]]'))).toMatch(/which member of x leads/))
+
+it('a fault that crashes all members ties no leaders', () =>
+  expect(memory(twoPairs('crash: n', 'crash: n'))).toBeNull())
+
+it.each([
+  [', boot: { constant: 2d }', true],
+  ['', false],
+])('a run says whether the first leader decides the downtime, with "%s"', async (more, warns) => {
+  const scenario = scenarioWith(`horizon: 10d\n${pair(more, NESTED)}`, 'downtime(db) <= 2h')
+  const { notes } = await runStudy(scenario, { workers: 1, trials: 100 })
+  expect(notes.some(({ code }) => code === 'R532')).toBe(warns)
+})

@@ -41,7 +41,7 @@ export function serviceWhoseLeaderMatters(
     leaders.get(outer)!.some(({ services }) => services.includes(s))
   // Two services fail over together or one by one, depending on whether their leaders share a fault.
   for (const source of withChoice.length > 1 ? sources : []) {
-    const split = withChoice.filter(s => strikesOnlySome(source, leaders.get(s)!))
+    const split = withChoice.filter(s => mayStrikeUnevenly(source, leaders.get(s)!))
     const tied = split.find(a => split.some(b => a !== b && !isInside(a, b) && !isInside(b, a)))
     if (tied !== undefined) return tied
   }
@@ -49,6 +49,12 @@ export function serviceWhoseLeaderMatters(
     const around = needed.filter(other => !isInside(other, s))
     return !areEqual(plan, s, leaders.get(s)!, around, sources)
   })
+}
+
+/** Whether a service keeps its leader until that fails, and the members that may lead differ. */
+export function hasUnlikeLeaders(plan: Plan, s: ServiceIndex): boolean {
+  const leaders = leadersOf(plan, s)
+  return leaders.length > 1 && !areEqual(plan, s, leaders, [], plan.sources)
 }
 
 /** None if the first member always takes the lead back. */
@@ -70,9 +76,10 @@ function leadersOf({ scenario: { services } }: Plan, s: ServiceIndex): Leader[] 
 const strikes = ({ nodes, services }: Source, leader: Leader): boolean =>
   leader.services.length > 0 ? services.some(s => leader.services.includes(s)) : nodes.includes(leader.nodes[0])
 
-function strikesOnlySome(source: Source, leaders: readonly Leader[]): boolean {
+/** A fault of links lists the nodes of all its sides, although it may cost only one side the lead. */
+function mayStrikeUnevenly(source: Source, leaders: readonly Leader[]): boolean {
   const struck = leaders.filter(leader => strikes(source, leader)).length
-  return struck > 0 && (struck < leaders.length || source.hits !== undefined)
+  return struck > 0 && (struck < leaders.length || source.hits !== undefined || source.link !== null)
 }
 
 const inAnyOrder = (items: readonly unknown[]): string[] => items.map(item => JSON.stringify(item)).sort(byText)

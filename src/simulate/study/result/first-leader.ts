@@ -3,13 +3,13 @@
  * trial then differs from the long run, however many trials there are. The formulas of `solve` say by how much.
  */
 
-import { byText, pow, sum } from '../../../base/numerics/index.js'
+import { pow, sum } from '../../../base/numerics/index.js'
 import { formatDuration, formatRounded } from '../../../base/units/index.js'
 import { isAbout, type Note } from '../../../results/index.js'
 import { countedYear, type Expectation, failsOver, type Scenario, standbyOf } from '../../../scenario/index.js'
 import { AnalysisLimitError, componentImportances, Model, rateOfStops } from '../../../solve/model/index.js'
 import { inSeries, neededBy } from '../../../solve/model/outage-kinds/index.js'
-import type { Plan } from '../../cluster/index.js'
+import { hasUnlikeLeaders } from '../../cluster/index.js'
 import { unavailability } from '../metrics/unavailability.js'
 import type { StudyTrials } from '../run/study-trials.js'
 import { hasUnevenHours } from '../unseen/index.js'
@@ -32,7 +32,7 @@ export function firstLeaderNotes(study: StudyTrials, subjects: readonly string[]
   if ((crews ?? spares) !== undefined && nodes.length > MOST_WAITING_NODES) return []
   // A fault that happens once may move the lead, and the formulas do not know it.
   if (faults.some(({ when }) => when.kind === 'at' && when.recurs === undefined)) return []
-  const uneven = new Set([...services.keys()].filter(s => hasUnlikeMembers(study.plan, s)))
+  const uneven = new Set([...services.keys()].filter(s => failsOver(services[s]) && hasUnlikeLeaders(study.plan, s)))
   if (uneven.size === 0) return []
   let model: Model | undefined
   try {
@@ -51,24 +51,6 @@ export function firstLeaderNotes(study: StudyTrials, subjects: readonly string[]
     if (!(error instanceof AnalysisLimitError)) throw error
   }
   return []
-}
-
-/** Whether a service keeps its leader until that fails, and its members have different faults. */
-function hasUnlikeMembers({ scenario, sources }: Plan, s: number): boolean {
-  const service = scenario.services[s]
-  if (!failsOver(service) || standbyOf(service)?.failback === true) return false
-  const faultsOfMembers =
-    service.of?.map(member => {
-      const needed = neededBy(scenario, member)
-      return sources.filter(source => source.services.some(one => needed.includes(one)))
-    }) ?? service.members.map(n => sources.filter(source => source.nodes.includes(n)))
-  const descriptions = faultsOfMembers.map((faults, m) => {
-    const own = faults.map(({ lifetime, times, repair, effect }) =>
-      JSON.stringify([lifetime, times.length, repair, 'share' in effect ? effect.share : effect.kind]),
-    )
-    return JSON.stringify([own.sort(byText), scenario.services[service.of?.[m] ?? -1]?.redundancy])
-  })
-  return new Set(descriptions).size > 1
 }
 
 function noteOn(study: StudyTrials, model: Model, s: number, standbys: readonly number[]): Note | null {
