@@ -21,7 +21,7 @@ const otherKinds: readonly (readonly [magic: readonly number[], kind: OtherKind,
 
 /**
  * Decodes the bytes of a file. UTF-16 is recognised by its byte-order mark or by the zeros in its first character (YAML
- * 1.2.3, section 5.2). A file that is not UTF-8 either is read as Windows-1252, which the result names. A byte-order
+ * 1.2.2, section 5.2). A file that is not UTF-8 either is read as Windows-1252, which the result names. A byte-order
  * mark is dropped.
  */
 export function decodeText(bytes: Uint8Array): DecodedText {
