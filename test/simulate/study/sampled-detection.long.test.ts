@@ -72,6 +72,14 @@ it.each([
   expect(await verdictsOf(text, thresholds, metric)).toEqual(verdicts)
 })
 
+it('a target on months stays open although no month of the sample is broken', async () => {
+  const policy = 'policy: { envoy: { outliers: { max-ejected: 100% } } }'
+  const text = system(policy, { horizon: '31d', failures: 'mtbf: 2d, mttr: { constant: 5m }' })
+  const targets = 'expect: [request-availability(users) >= 99%, months-broken(users) <= 90%]'
+  const { verdict, observed, why } = (await runText(`${text}\n${targets}`, { trials: 2 })).expectations[1]
+  expect([verdict, observed.value, why]).toEqual(['unknown', 0, expect.stringContaining('balancer of shop remembers')])
+})
+
 // About 1% of these requests wait a second for their retry.
 it.each([
   ['p50', 'pass'],

@@ -90,6 +90,7 @@ services: { x: { on: [n-1, n-2], ${SLOW} }, y: { on: [n-1, n-3], ${SLOW} }, db: 
 const memory = text => compile(scenarioWith(`horizon: 1y\n${text}`, 'first-outage(db) >= 1d')).firstOutages[0].memory
 const pair = (more, services) => `nodes: { a: { ${CRASHES}${more} }, b: { ${CRASHES} } }\nservices: { ${services} }`
 const three = services => `nodes: { box: { count: 3, ${CRASHES} } }\nservices: { ${services} }`
+const under = protocol => three(`db: { on: box, protocol: { ${protocol} } }`)
 const fiveInZones = link => `zones: { a: {}, b: {}, c: {} }
 network: { between-zones: { ${link} } }
 nodes: { box: { count: 5, spread: zones, ${CRASHES} } }
@@ -101,12 +102,19 @@ it.each([
   three(PLAIN),
   three(RAFT),
   three('db: { on: box, protocol: multi-paxos }'),
+  under('zab: { weights: { box: 2 } }'),
+  under('keepalived: { priority: { box: 150 } }'),
 ])('equal leaders leave a system without memory: %s', text => expect(memory(text)).toBeNull())
 
 it.each([
   `${pair(', crew: ops', NESTED)}\ncrews: { ops: { count: 1 } }`,
   fiveInZones('latency: 2ms, loss: 20%'),
   fiveInZones('latency: 200ms'),
+  under('zab: { weights: { box-1: 2 } }'),
+  under('multi-paxos: { quorums: { weights: { box-1: 3 } } }'),
+  under('keepalived: { priority: { box-1: 150 }, nopreempt: true }'),
+  under('redis-sentinel: { replica-priority: { box-2: 1 } }'),
+  under('raft: { prefer: box-1 }'),
   pair(', disk: { sync: 1s }', `db: { on: [a, b], ${STANDBY} }`),
   three(`web: { on: box-1 }, db: { on: box, ${STANDBY}, depends-on: [web] }`),
   three(`cache: { on: box, ${STANDBY} }, db: { on: box, protocol: raft, depends-on: [cache] }`),
