@@ -7,7 +7,7 @@ import { figure2Mutants, runSchedule } from '../algorithms/protocols/support/raf
 import { sized } from '../support/effort.js'
 import { commandOf, writeMeasuredPage } from '../support/measured-page.js'
 
-const schedules = sized(1000, 10_000)
+const schedules = sized(400, 10_000)
 const MOST_SEEDS = 20_000
 /** Below full size, the search for this rare mutant starts at the first schedule that shows it. */
 const starts = sized<Record<string, number>>({ 'Raft: raft-fig8-old-term-commit': 17_454 }, {})

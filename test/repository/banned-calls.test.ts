@@ -45,7 +45,7 @@ describe('below cli', () => {
     )
     const used = new Set<string>()
     const breaches: string[] = []
-    for (const { path, line, what } of breachesIn(new Map(sources.map(file => [file.path, file.text])))) {
+    for (const { path, line, what } of breachesIn(new Map(sources.map(file => [file.path, file.tree])))) {
       const key = `${path} ${what}`
       if (key in EXCEPTIONS) used.add(key)
       else breaches.push(`${path}:${line} ${what}`)
@@ -56,7 +56,8 @@ describe('below cli', () => {
 })
 
 describe('the rule itself', () => {
-  const found = (text: string) => breachesIn(new Map([['x.ts', text]])).map(({ what }) => what)
+  const treeOf = (text: string) => ts.createSourceFile('x.ts', text, ts.ScriptTarget.Latest, true)
+  const found = (text: string) => breachesIn(new Map([['x.ts', treeOf(text)]])).map(({ what }) => what)
 
   it.each([
     ['Math.log(2)', 'Math.log'],
@@ -106,10 +107,7 @@ interface Breach {
 }
 
 /** Binds names within each file only: a name without a declaration there is a global. */
-function breachesIn(texts: ReadonlyMap<string, string>): Breach[] {
-  const trees = new Map(
-    [...texts].map(([path, text]) => [path, ts.createSourceFile(path, text, ts.ScriptTarget.Latest, true)]),
-  )
+function breachesIn(trees: ReadonlyMap<string, ts.SourceFile>): Breach[] {
   const options: ts.CompilerOptions = { noLib: true, noResolve: true, types: [], target: ts.ScriptTarget.Latest }
   const host: ts.CompilerHost = {
     ...ts.createCompilerHost(options),

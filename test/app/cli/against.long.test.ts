@@ -44,8 +44,8 @@ expect: [downtime(shop) <= 8h]
   'worse-than-middle.json': record(8, 14, { known: 8760 * HOUR }),
   'causes.csv': 'Start,End,Cause\n2025-01-02 10:00,2025-01-02 13:00,release\n2025-12-30 10:00,2025-12-30 11:00,disk\n',
   'paused.json': record(6, 3, { from: '2025-01-01T00:00:00Z', to: '2025-05-01T00:00:00Z' }),
-  'patched.yaml': `${oneServer('15d')}\nfaults: { patch: { every: 1d, for: 1h, crash: web, planned: true } }`,
-  'unplanned.json': record(6, 3, { serviceTime: { plannedRows: 90 } }),
+  'patched.yaml': `${oneServer('15d')}\nfaults: { patch: { every: 1w, for: 7h, crash: web, planned: true } }`,
+  'unplanned.json': record(6, 3, { serviceTime: { plannedRows: 13 } }),
   'empty.csv': 'Start,End\n',
 }
 const output = async options =>

@@ -1,9 +1,15 @@
 import { describe, expect, it } from 'vitest'
 import { SeedTree } from '../../../src/base/random/index.js'
+import { loadScenario } from '../../../src/scenario/index.js'
+import { runStudy } from '../../../src/simulate/study/index.js'
 import { folder, server } from '../../support/comparing.js'
 import { everyNth } from '../../support/costly.js'
 import { sized } from '../../support/effort.js'
 import { changed, generatedSystem } from '../../support/whole-systems.js'
+
+/** The command would also search for advice, which takes longer than the trials and changes no verdict. */
+const run = (text: string, trials: number, variant?: string) =>
+  runStudy(loadScenario(text, 'a.yaml', { variant }).scenario!, { trials, workers: 1 })
 
 /** The verdicts of `compare` beside those of `run` for each variant, with as many trials. */
 async function verdictsOf(text: string, options: string) {
@@ -11,7 +17,7 @@ async function verdictsOf(text: string, options: string) {
   const { variants } = await json(`compare a.yaml ${options}`)
   const pairs: { text: string; compared: string; run: string }[] = []
   for (const { name, trials, targets } of variants) {
-    const { expectations } = await json(`run a.yaml --variant ${name} --trials ${trials || 20}`)
+    const { expectations } = await run(text, trials || 20, name)
     pairs.push(...targets.map(({ text, verdict }, t) => ({ text, compared: verdict, run: expectations[t].verdict })))
   }
   return pairs
@@ -21,10 +27,7 @@ async function verdictsOf(text: string, options: string) {
 async function fileOf(seed: number): Promise<string> {
   const stream = new SeedTree(`targets ${seed}`).stream()
   const system = { version: 1, name: 'Generated', ...generatedSystem(seed) }
-  const { json } = folder({ 'a.yaml': changed(system) })
-  const [{ unavailability, outages }] = (await json('run a.yaml --trials 10')).services.filter(
-    ({ id }) => id === 'shop',
-  )
+  const { unavailability, outages } = (await run(changed(system), 10)).services.find(({ id }) => id === 'shop')!
   const near = (value: number) => value * (0.4 + 1.6 * stream.unit())
   return changed(system, copy => {
     copy.variants = { slow: { 'nodes.web.mttr': '2d' }, base: {} }
