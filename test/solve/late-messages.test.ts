@@ -65,6 +65,13 @@ describe('slow and lossy links between replicas', () => {
     expect(addedBy(textFor(protocol, fault, link))).toBeCloseTo(share, 10)
   })
 
+  it('lower the goodput by that share', () => {
+    const text = textFor(QUORUM, loss('10%'), '', 'goodput(users) >= 1')
+    const scenario = loaded(`${text}\nworkload: { users: { to: s, arrivals: 10/s } }`).scenario!
+    const { low, high } = presetDoubt(scenario, scenario.expectations[0], { low: 10, high: 10 })!
+    expect([low, high]).toEqual([expect.closeTo(10 * (1 - 3 * 5 * 1e-4), 9), 10])
+  })
+
   it('open a metric that is no share, unless they are slight', () => {
     expect(addedBy(textFor(QUORUM, loss('1%'), '', 'outages(s) <= 1'))).toBe(0)
     expect(addedBy(textFor(QUORUM, loss('5%'), '', 'outages(s) <= 1'))).toBeGreaterThan(1)

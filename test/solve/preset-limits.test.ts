@@ -51,4 +51,12 @@ describe('a limit of a preset', () => {
   ])('of %s with %j and %j gives %j', (protocol, faults, rest, bounds) => {
     expect(doubtOf(textOf(protocol, faults, target, rest))).toEqual(bounds && expect.objectContaining(bounds))
   })
+
+  it.each([
+    [2, 0.04],
+    [3, undefined],
+  ])('of Patroni doubles the downtime only for two members that fail at random: %i', (count, high) => {
+    const text = textOf('patroni: {}', [], target, users).replace('count: 3', `count: ${count}, mtbf: 30d, mttr: 1h`)
+    expect(doubtOf(text)?.high).toBe(high)
+  })
 })

@@ -45,6 +45,10 @@ describe('requests to a standby', () => {
     expect(figuresOf(system(STANDBY, crash('db-2'), 'shop', shop(', each: true'))).failed).toSatisfy(between(119, 121))
   })
 
+  it('fail for as long as the first primary is down if a call asks each member, although another one leads', () => {
+    expect(figuresOf(system(STANDBY, crash('db-1'), 'shop', shop(', each: true'))).failed).toSatisfy(between(119, 121))
+  })
+
   it.each(['drain: db-1', 'weight: { db-1: 0 }'])('ignore the order %s, with a warning', order => {
     expect(codesOf(system(STANDBY, operation(order)))).toContain('S358')
     expect(figuresOf(system(STANDBY, operation(order))).failed).toBe(0)

@@ -47,6 +47,14 @@ describe('the bound on an unseen fault', () => {
       0,
       true,
     ],
+    // 100 requests a second hold a slot for the query of 100 ms, and as long again after it.
+    [
+      'the caller has too few slots for its work after the call',
+      { db: 'concurrency: 40', web: 'concurrency: 16, after-calls: 100ms' },
+      0,
+      true,
+    ],
+    ['the caller has slots for the call alone', { db: 'concurrency: 40', web: 'concurrency: 16' }, 0, false],
     ['the database carries the load', { db: 'concurrency: 12' }, 0, false],
   ])('of a cache may be all time: %s', (_, keys, service, isUnending) => {
     const found = causesIn(cached({ top, faults: `f: { ${HOUR_IN_1000}, crash: memory }`, ...keys }), service)

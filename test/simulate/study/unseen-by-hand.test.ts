@@ -196,6 +196,15 @@ it('a cut that hides a member of shards from all others and the clients is left 
   expect(unevenCut(impactOf('count: 3', 'shards: 3, replicas: 2, replication: { acks: 2 }', cut))).toBeNull()
 })
 
+it.each([
+  ['protocol: raft', 2],
+  ['replication: { acks: 2, lag: 1s }', 2],
+  ['needs: any', undefined],
+])('a cut between two members fails requests only if members talk to each other: %s', (service, members) => {
+  const load = 'workload: { u: { to: s, arrivals: 1/s } }'
+  expect(requestsHit(impactOf('count: 3', service, 'partition: [n-1, n-2]', load))?.members).toBe(members)
+})
+
 it('a slow host may have every pod of a service', () => {
   const plan = compile(
     scenarioOf(`nodes: { n: { count: 3 } }

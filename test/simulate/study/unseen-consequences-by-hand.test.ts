@@ -260,6 +260,15 @@ it.each([
   },
 )
 
+it('a single sentinel has no rival for the votes', () => {
+  const plan = planOf('count: 2', 'protocol: { redis-sentinel: { sentinels: n-1, quorum: 1 } }')
+  expect(chanceOfSplit(plan, 0, plan.scenario.services[0].redundancy.config, false)).toBe(0)
+})
+
+it('a partial loss that ends within the slack silences nobody', () => {
+  expect(boundOf('downtime', 'loss: { probability: 50%, between: [n-1, n-2] }', { seconds: S / 2 })).toBeNull()
+})
+
 it('a crash loop whose starts never serve is the one outage that formulas count', () => {
   const nodes = 'count: 2, process: { supervisor: systemd }'
   expect(boundOf('downtime', 'crash-loop: n-1, after: 0s', { nodes })).toBeNull()

@@ -125,6 +125,16 @@ describe('a source of MySQL that restarts in place', () => {
     expect(stallsBeforeReconnection(plan, 0)).toEqual([figures({ rate: restarts, share: restarts * 10 * SECOND })])
   })
 
+  it('leaves scheduled restarts to the trials, unless they come after the horizon', () => {
+    const stalls = (at: string) =>
+      stallsBeforeReconnection(
+        planOf('count: 2', mysql, `faults: { f: { at: ${at}, every: 1000h, for: 1m, crash: n-1 } }`),
+        0,
+      )
+    expect(stalls('1h')).toEqual([])
+    expect(totalOf(stalls('2y'), 'share')).toEqual(about(rate * 10 * SECOND, 0.01))
+  })
+
   it('loses the writes of the minute before its replicas reconnect, if a member fails in it', () => {
     const losses = restarts * MINUTE * 2 * rate
     expect(lossesBeforeReconnection(plan, 0)).toEqual([figures({ rate: losses, share: losses * MINUTE })])

@@ -1,6 +1,6 @@
 // How causes are split and ranked, and how far they move a metric. Each expected value is derived by hand.
 import { describe, expect, it } from 'vitest'
-import { exponential, uniform } from '../../../src/base/distributions/index.js'
+import { exponential, pareto, uniform } from '../../../src/base/distributions/index.js'
 import { DAY, HOUR, MINUTE, SECOND } from '../../../src/base/units/index.js'
 import { unseenFaultsOf } from '../../../src/simulate/study/unseen/changes.js'
 import { largestFirst } from '../../../src/simulate/study/unseen/largest-first.js'
@@ -25,6 +25,8 @@ it.each([
   ['an exponential draw exceeds 3 means by e⁻³ means', () => meanExcess(exponential(2), 6), 2 * Math.exp(-3)],
   // The same chance, times the room of 7 − 6.
   ['a draw with a cap exceeds by at most the room below it', () => meanExcess(exponential(2), 6, 7), Math.exp(-3)],
+  // A Pareto draw of shape 1 has no mean. It exceeds 4 with the chance 1/4, and the room is 12 − 4.
+  ['so does a draw without a mean', () => meanExcess(pareto({ minimum: 1, shape: 1 }), 4, 12), 2],
   // The area of a triangle with both sides t.
   ['a uniform draw falls short by t² / 2', () => meanShortfall(uniform(0, 1), 100, 0.95), missed ** 2 / 2],
   // The mean of e⁻ᵗ from 0 to 2.

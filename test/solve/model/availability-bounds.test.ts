@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { HOUR, YEAR } from '../../../src/base/units/index.js'
-import { bareTargetOf, boundsOf, expectEnds, targetOf } from './bounded.js'
+import { bareTargetOf, boundsOf, expectEnds, expectTruth, targetOf } from './bounded.js'
 
 /**
  * By the renewal theorem a new part fails t / mean + (cv² − 1) / 2 times. With cv² = 2 that is 10.5 times in ten mean
@@ -17,6 +17,14 @@ describe('the bounds of a service', () => {
 services: { db: { on: db, standby: { promotion: 20s, failback: true } } }
 faults: { f: { mtbf: 999900s, for: 100s, crash: db-1 } }`)
     expectEnds(found, [44.5e-6 / 2, 44.5e-6 * 2], 3)
+  })
+
+  it('are half and twice the time in which a member fails over while the other one is down', () => {
+    // The same failovers, of which a hundredth meet an outage of the other member.
+    const found = boundsOf(`nodes: { db: { count: 2 }, away: { mtbf: 99h, mttr: 1h } }
+services: { site: { of: [db, other] }, db: { on: db, standby: { promotion: 20s, failback: true } }, other: { on: away } }
+faults: { f: { mtbf: 999900s, for: 100s, crash: db-1 } }`)
+    expectEnds(found, [44.5e-8 / 2, 44.5e-8 * 2], 3)
   })
 
   it('allow twice for a hand-over within a member, and again for a failback', () => {
@@ -88,6 +96,16 @@ describe('a target', () => {
   ])('%s has the bounds of the unavailability in its own unit', (target, ...ends) =>
     expectEnds(targetOf(young, target), ends, 3),
   )
+
+  // An outage ends with the errors or with the node, so after 1 / (1/1 h + 1/9 h) = 0.9 h, which is 54 minutes.
+  it('on the mean outage allows for errors of a member that is down', () => {
+    const text = `nodes: { m: { mtbf: 9h, mttr: 1h }, n: {} }
+services: { s: { of: [a, b] }, a: { on: m }, b: { on: n } }
+faults: { f: { mtbf: 9h, for: 1h, errors: { service: a, share: 50% } } }`
+    const found = targetOf(text, 'mean-outage(s) >= 54.5m')
+    expectTruth(found, 0.9 * HOUR, false)
+    expect(found.verdict).toBe('unknown')
+  })
 
   it('on being degraded has the bounds of the soft dependency', () => {
     const text = `nodes: { m: {}, n: { ${YOUNG} } }
