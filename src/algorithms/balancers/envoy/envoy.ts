@@ -148,7 +148,11 @@ function tell(config: EnvoyConfig, state: EnvoyState, event: PolicyEvent): reado
     if (recordEnding(config.outliers, state.outliers, server, ending, now)) state.roster.changes++
   }
   if (state.roster.changes !== changes) state.changedAt = event.now
-  return config.breakers === undefined ? noReleases : countConnections(config.breakers, state.pools, event)
+  if (config.breakers === undefined) return noReleases
+  const released = countConnections(config.breakers, state.pools, event)
+  // A request that leaves a queue counts as sent, and the host does not report that.
+  for (const { id, server } of released) note(state.roster, { kind: 'sent', server, id, now: event.now })
+  return released
 }
 
 function pass(config: EnvoyConfig, state: EnvoyState, now: number): void {

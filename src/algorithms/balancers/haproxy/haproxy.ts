@@ -216,6 +216,8 @@ function react(
     }
     case 'gone': {
       const open = state.open[event.id]
+      // A request that waits for a retry at the same server has kept its place there.
+      if (open?.stay) dropSlot(algorithm, config, state, open.server, open)
       leaveQueues(state, event.id)
       close(state, event.id)
       // A request that the full queue of a server refuses wakes the requests in that queue (`stream_free`, stream.c).
