@@ -148,7 +148,8 @@ function isFailure(ending: Ending, again: boolean): boolean {
 function retry(config: NginxConfig, state: NginxState, request: Request, ending: Ending): Retry {
   const { nextOn = ['error', 'timeout'], idempotent = true } = config
   const reason = ending.outcome === 'ok' ? ending.status : ending.outcome === 'timeout' ? 'timeout' : 'error'
-  const wasSent = ending.outcome !== 'refused'
+  // A timeout without a status is one of the connection.
+  const wasSent = ending.outcome === 'timeout' ? ending.status !== 0 : ending.outcome !== 'refused'
   const open = state.open[request.id]
   // The failed attempt is not counted yet. With only one server there is no other to try.
   const left = isSingle(state) || open === undefined ? 0 : open.tries - 1

@@ -1,6 +1,6 @@
 import { milliseconds } from '../../../algorithms/balancers/config-files/index.js'
 import { MINUTE } from '../../../base/units/index.js'
-import { entry, type OutputEntry } from '../entry.js'
+import { entry, guess, type OutputEntry } from '../entry.js'
 import type { ImportedPool } from '../system.js'
 import { count, taken, takenIfSet, time } from '../values.js'
 import { around, inStream, type NginxStatement } from './statements.js'
@@ -37,10 +37,11 @@ export function addressesOf(pass: NginxStatement, tables: readonly NginxStatemen
   return addresses.map(address => address.replace(/\$\{?(request_uri|uri|is_args|\d)\b.*/, ''))
 }
 
-/** Retries and time-outs that apply at a directive. A file without an `http` block inherits from `http`. */
+/** Retries and time-outs that apply at a directive that passes to this many servers. A file without an `http` block inherits from `http`. */
 export function rulesAt(
   statement: NginxStatement,
   http: readonly NginxStatement[],
+  servers = 1,
 ): Pick<ImportedPool, 'policy' | 'balancer' | 'timeout'> {
   const protocol = isPass(statement.key) ? statement.key.replace('_pass', '') : 'proxy'
   const blocks = around(statement)
@@ -48,11 +49,18 @@ export function rulesAt(
   if (!isStream && !blocks.some(({ key }) => key === 'http')) blocks.push(...http)
   const visible = blocks.flatMap(({ inner }) => inner)
   const setting = (name: string): NginxStatement | undefined => visible.find(({ key }) => key === `${protocol}_${name}`)
+  const next = setting('next_upstream')
+  const retries = retriesOf(next, setting('next_upstream_tries'))
+  const hasRetries = !retries.some(({ key, value }) => key === 'next-tries' && value === '1')
+  const dependsOnMethod = !isStream && hasRetries && servers > 1 && !next?.rest.includes('non_idempotent')
   return {
     policy: [
-      ...retriesOf(setting('next_upstream'), setting('next_upstream_tries')),
+      ...retries,
       ...takenIfSet('next-timeout', setting('next_upstream_timeout'), duration, 0),
       ...(isStream ? [entry('idempotent', false, undefined, 'a stream is not sent again')] : []),
+      ...(dependsOnMethod
+        ? [guess('idempotent', 'true', 'false for POST and PATCH, which nginx does not send again')]
+        : []),
     ],
     balancer: [taken('connect-timeout', setting('connect_timeout'), duration, MINUTE)].filter(
       ({ value }) => value !== '0s',

@@ -41,14 +41,14 @@ export async function readNginx(system: System, sources: readonly SourceText[], 
     }
     const main = passes.find(({ parent }) => parent?.text === '/') ?? passes[0] ?? upstream
     const signature = (pass: NginxStatement): string =>
-      Object.values(rulesAt(pass, http))
+      Object.values(rulesAt(pass, http, servers.length))
         .flat()
         .map(({ key, value }) => `${key} ${value}`)
         .join()
     for (const pass of passes.filter(one => signature(one) !== signature(main))) {
       system.omit(pass.place, `this location has other retries or timeouts for \`${name}\``)
     }
-    const rules = rulesAt(main, http)
+    const rules = rulesAt(main, http, servers.length)
     const balancer = [...rules.balancer, ...checkOf(upstream, passes, http)]
     system.pools.push({ product: 'nginx', name, place, servers, ...rules, balancer, policy: [method, ...rules.policy] })
   }
