@@ -115,6 +115,8 @@ function linesOfTraces({ spans, usedSpans, routes, dependencies, decided, questi
 }
 
 function readError(environment: Environment, file: string, error: NodeJS.ErrnoException): Error {
+  // The reader has refused the file, and has said why.
+  if (error instanceof CliExit) return error
   if (error.code?.startsWith('Z_')) {
     const why = error.code === 'Z_BUF_ERROR' ? 'is cut off' : 'is damaged'
     return usageError(environment, `the gzip file \`${file}\` ${why}`, 'export or download it again')
