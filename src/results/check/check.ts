@@ -54,7 +54,7 @@ export interface CheckResult {
 export interface CheckedProperty {
   /** As `--properties` names it. */
   readonly name: string
-  /** `holds` is about the runs that were made. */
+  /** `holds` means that no run so far broke it. A search ends at its first counterexample, so other properties may be broken too. */
   readonly outcome: 'holds' | 'broken' | 'skipped'
   /** What it requires, or why it was skipped. */
   readonly text: string

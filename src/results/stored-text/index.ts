@@ -25,7 +25,6 @@ export {
   isAnswer,
   isDefaultRole,
   isEffect,
-  isEventualCondition,
   isHttpRequest,
   isHttpResponse,
   quotedIn,

@@ -1,8 +1,5 @@
 /** The steps of counterexamples. Saved schedules find their messages by these texts too. */
 
-export const isEventualCondition = ({ text }: { readonly text: string }): boolean =>
-  text.startsWith('an eventual condition')
-
 const EFFECTS = {
   sync: /^syncs /,
   call: /^(completes|goes on with) /,

@@ -1,6 +1,5 @@
 import { displayWidth } from '../../../base/diagnostics/index.js'
 import type { CheckedProperty, CheckResult, Counterexample, MutantsResult } from '../../index.js'
-import { isEventualCondition } from '../../stored-text/index.js'
 import type { Fact } from '../document/blocks.js'
 import { addHeadline } from '../document/headline.js'
 import { COLUMNS, LABEL, Page, type TextOptions } from '../document/page.js'
@@ -156,14 +155,8 @@ export function counterexampleFacts(found: Counterexample, isMarked = true): Fac
 
 export function exploredFacts(result: CheckResult): Fact[] {
   const facts: Fact[] = []
-  const { counterexample, strategy, properties, reproduction } = result
-  const { faults, scope, symmetric = 0, lastNew } = result.explored
-  // What is judged only after the faults may never have been judged in the failing run.
-  const holding = properties
-    .filter(({ outcome, name }) => outcome === 'holds' && name !== 'progress' && name !== 'convergence')
-    .filter(property => !isEventualCondition(property))
-    .map(({ name }) => name)
-  if (counterexample !== null && holding.length > 0) facts.push({ label: 'still holding', value: holding.join(', ') })
+  const { counterexample, strategy, reproduction } = result
+  const { faults, scope, symmetric = 0 } = result.explored
   const reached = (result.sometimes ?? []).flatMap(one => (one.reached ? [one.name] : []))
   if (reached.length > 0) facts.push({ label: 'reached', value: reached.join(', ') })
   if (strategy !== 'replay') facts.push({ label: 'explored', value: extentOf(result) })
@@ -179,8 +172,6 @@ export function exploredFacts(result: CheckResult): Fact[] {
   if (symmetric > 1) facts.push({ label: 'symmetry', value: `${symmetric} members are interchangeable` })
   const isSearched = strategy === 'replay' ? (reproduction?.ordinaryRuns ?? 0) > 0 : strategy !== 'exhaustive'
   if (counterexample !== null || !isSearched) return facts
-  if (lastNew > 0 && strategy !== 'replay')
-    facts.push({ label: '', value: `run ${grouped(lastNew)} was the last to reach a new state` })
   facts.push({
     label: 'faults',
     value:
