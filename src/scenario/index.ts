@@ -202,11 +202,14 @@ export { type Decoded, decodeScenario, mostBytes } from './text/decode.js'
 export { editedText } from './text/edit-text.js'
 export { DRAFT_OPENING, looksLikeDraft, PLACEHOLDER_MARK, placeholdersIn } from './text/placeholders.js'
 export { printText } from './text/print-tree.js'
+export { checkDuration, detectionTime, exclusionTime, policyMemory } from './traffic/balancer-times.js'
 export { ratesByZone, zoneOfDomain, zoneOfNode } from './traffic/client-zones.js'
 export { type ConnectedWorkload, chanceInPlacement, connectedTo } from './traffic/connections.js'
 export {
   callChainsOf,
   calledBy,
+  callsOfMisses,
+  highestUtilization,
   isCacheAside,
   isInChain,
   keySourcesOf,
@@ -214,9 +217,12 @@ export {
   loadShiftsNear,
   loadShiftsOf,
   overloadedBy,
+  servingSlots,
+  timeAt,
 } from './traffic/fallbacks.js'
 export { copiesCache, hashesKeys, keepsKeys } from './traffic/key-use.js'
 export type * from './traffic/requests.js'
+export { DEFAULT_QUEUE } from './traffic/requests.js'
 export {
   BUSY_SHARE,
   keepsUpWith,

@@ -44,6 +44,12 @@ export function mayMiss(scenario: Scenario, w: number): boolean {
   return isCacheAside(workload, scenario.services[service]) || forwards.some(next => mayMiss(scenario, next))
 }
 
+/** The last calls of those chains of fallbacks that have a cache before them. */
+export const callsOfMisses = (scenario: Scenario, service: Service): Call[] =>
+  callChainsOf(service)
+    .filter(chain => chain.some(({ workload }) => mayMiss(scenario, workload)))
+    .flatMap(chain => chain.slice(-1))
+
 /** Load moves from one service to another when the first fails, or when its cache lacks keys. */
 export interface LoadShift {
   readonly from: number
@@ -86,32 +92,36 @@ export function loadShiftsNear(scenario: Scenario, s: number): LoadShift[] {
   return loadShiftsOf(scenario).filter(({ to }) => calledBy(scenario, to).some(loaded => used.has(loaded)))
 }
 
+/** The first service that is too small for the whole load of a shift, or null. It may be the caller, whose slots wait for the slower service. */
+export function overloadedBy(scenario: Scenario, { to, caller }: LoadShift): Service | null {
+  const overloaded = [...calledBy(scenario, to), caller].find(s => highestUtilization(scenario, s) > BUSY_SHARE)
+  return overloaded === undefined ? null : scenario.services[overloaded]
+}
+
 /**
- * The first service that is too small for the whole load of a shift, or null. It may be the caller, whose slots wait
- * for the slower service. The rate of a call already counts every request as a miss, and as a failure before a fallback.
+ * The share of its slots that service `s` needs at the peak, if all members are as slow as the slowest and no cache has a key.
+ * The rate of a call already counts every request as a miss, and as a failure before a fallback.
  *
  * By Little's law, requests occupy their rate times their time in a slot. For example, 100 queries a second of 100 ms
  * each need 10 slots.
  */
-export function overloadedBy(scenario: Scenario, { to, caller }: LoadShift): Service | null {
+export function highestUtilization(scenario: Scenario, s: number): number {
   const { services, workloads } = scenario
+  if (services[s].members.length === 0) return 0
   const peak = peakFactor(scenario)
-  const isTooSmall = (s: number): boolean => {
-    const { members, pods, concurrency } = services[s]
-    const asking = workloads.filter(({ service }) => service === s).map(one => asReceived(one, services, workloads))
-    const needed = sum(asking.map(one => one.rate * peak * timeAt(scenario, one, 'slot'))) / SECOND
-    const serving = hasLeader(services[s]) ? 1 : (pods?.replicas ?? members.length)
-    return members.length > 0 && needed > BUSY_SHARE * serving * concurrency
-  }
-  const overloaded = [...calledBy(scenario, to), caller].find(isTooSmall)
-  return overloaded === undefined ? null : services[overloaded]
+  const asking = workloads.filter(({ service }) => service === s).map(one => asReceived(one, services, workloads))
+  const needed = sum(asking.map(one => one.rate * peak * timeAt(scenario, one, 'slot'))) / SECOND
+  return needed / servingSlots(services[s])
 }
+
+export const servingSlots = (service: Service): number =>
+  service.concurrency * (hasLeader(service) ? 1 : (service.pods?.replicas ?? service.members.length))
 
 /**
  * The mean time for which a miss holds a slot of the slowest member, or until its answer, if it waits in no queue. Calls
  * that are made at once count as if they followed each other.
  */
-function timeAt(scenario: Scenario, workload: Workload, until: 'slot' | 'answer'): number {
+export function timeAt(scenario: Scenario, workload: Workload, until: 'slot' | 'answer'): number {
   const { services, workloads } = scenario
   const { cache, calls } = services[workload.service]
   const timeOfCall = (w: number): number => timeAt(scenario, workloads[w], 'answer')

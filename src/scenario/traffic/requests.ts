@@ -98,3 +98,6 @@ export interface HeldConnections {
   /** The silence of its member after which a client closes a connection. Absent, it is `timeout`: any timeout closes it. */
   readonly deadAfter?: Distribution | 'never' | 'timeout'
 }
+
+/** The most requests that wait at a member, unless its service states a `queue`. */
+export const DEFAULT_QUEUE = 100

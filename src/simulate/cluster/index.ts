@@ -31,9 +31,9 @@ export { type StateTiming, timingOf } from './sampling/timing.js'
 export { failuresOverTime } from './sampling/weights.js'
 export { failingShare } from './services/partial-outages.js'
 export type { HostedService } from './services/protocols.js'
-export { causeOfRequest } from './traffic/charging.js'
 export { type MemberCondition, readConfiguration, type ServiceConfiguration } from './traffic/configuration.js'
 export { policyOf, seesClosedPorts } from './traffic/policy-of.js'
+export { causeOfRequest } from './traffic/request-causes.js'
 export {
   endMeasuring,
   restoreWorld,

@@ -143,6 +143,7 @@ export function summarise(world: World): TrialSummary {
       const { attempts, health } = plan.sampling === null ? state.pools[s] : { attempts: null, health: undefined }
       const { shards, maintenance, failoversCutShort } = state.services[s]
       const first = state.firstOutages?.[plan.firstOutages.findIndex(({ service }) => service === s)]
+      const { overflows } = state.pools[s]
       const { ejections, panics = 0 } = state.pools[s].balancing
       const { probeWaits } = state.pools[s]
       const scaling = state.kube?.sets[plan.scenario.services[s].pods?.set ?? -1]?.scaling
@@ -163,6 +164,7 @@ export function summarise(world: World): TrialSummary {
         ...(attempts !== null && { attempts }),
         ...(attempts !== null && ejections !== undefined && { ejections }),
         ...(panics > 0 && { panics }),
+        ...(overflows !== undefined && { overflows }),
         ...(probeWaits !== undefined && { probeWaits }),
         ...(scaling !== undefined && { scaling }),
         ...(health !== undefined && { health: health.tally }),

@@ -119,6 +119,8 @@ export interface ServiceSummary extends LedgerSummary {
   readonly ejections?: number
   /** The choices that its balancer made in panic; absent without any. */
   readonly panics?: number
+  /** Attempts that found the queue of a member full; absent without any. */
+  readonly overflows?: number
   /** Absent without an autoscaler. */
   readonly scaling?: ScalingTally
   /** The longest wait in a queue, for each probe that such waits would have made fail; absent without any. */

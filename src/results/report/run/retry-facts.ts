@@ -34,10 +34,17 @@ export function retryLines(workload: WorkloadResult, result: RunResult): string[
   return [`${attempts} attempts per request${denied > 0 ? `; the budget denied ${retriesText(denied)}` : ''}`]
 }
 
-/** Whether retries without a budget add much to an overload that fails most of the failed requests. */
+/** Members that are this busy on average have no room for half as many attempts again. */
+const BUSY = 2 / 3
+
+/** Whether retries without a budget add much to an overload. */
 export function isRetryStorm(workload: WorkloadResult, result: RunResult): boolean {
-  const { requests, charges = [], retries } = workload
-  return charges[0]?.id === 'load' && retries?.denied === undefined && (retriesOf(workload, result) ?? 0) > requests / 2
+  const { requests, charges = [], retries, errors } = workload
+  // An overload that a fault has begun is charged to that fault.
+  const members = result.services.find(({ id }) => id === workload.service)?.traffic?.members ?? []
+  const isBusy = members.length > 0 && members.every(({ utilization }) => utilization > BUSY)
+  const isOverloaded = charges[0]?.id === 'load' || isBusy || errors.some(({ kind }) => kind === 'queue-full')
+  return isOverloaded && retries?.denied === undefined && (retriesOf(workload, result) ?? 0) > requests / 2
 }
 
 const retriesText = (count: number): string => (count === 1 ? '1 retry' : `${grouped(count)} retries`)

@@ -3,6 +3,7 @@
 import {
   alwaysNeeded,
   type Call,
+  callsOfMisses,
   dependenciesOf,
   isInChain,
   needsAll,
@@ -132,8 +133,9 @@ export function pathsOfRequests(world: ConditionWorld, s: ServiceIndex, member?:
     needed.filter(other => !visited.includes(other)),
   )
   // A call that is made at least as often stands for such a dependency. With both, requests would need it twice.
+  const standIns = [...unchained, ...callsOfMisses(world.plan.scenario, service).filter(call => !call.optional)]
   const uncalled = partialDependencies(service).filter(
-    ({ service: other, share }) => !unchained.some(call => calleeOf(call) === other && call.share >= share),
+    ({ service: other, share }) => !standIns.some(call => calleeOf(call) === other && call.share >= share),
   )
   return throughBranches(world, paths, s, uncalled).map(path => keeping(path, fault => !isMetLater(fault)))
 }

@@ -1,11 +1,12 @@
 import type { LoadReport } from '../../../algorithms/balancers/index.js'
 import { isLive } from '../fleet/nodes.js'
-import { memberOn, servicesOn } from '../fleet/placement.js'
+import { memberOn, nodeOf, servicesOn } from '../fleet/placement.js'
 import { isCut } from '../network/cuts.js'
 import type { MemberIndex, NodeIndex, ServiceIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
 import { notifyBalancer } from './attempts.js'
 import { isClosed } from './closed-ports.js'
+import { faultsAffecting } from './member-faults.js'
 import { hostOf } from './policy-host.js'
 
 /** Notifications to balancers about health, load and time. */
@@ -15,6 +16,7 @@ export function setEligible(world: World, s: ServiceIndex, member: MemberIndex, 
   const { members } = world.state.pools[s]
   if (members[member].eligible === eligible) return
   members[member].eligible = eligible
+  if (!eligible) members[member].ejectedBy = faultsAffecting(world, nodeOf(world, s, member), -1)
   notifyBalancer(world, s, { kind: eligible ? 'up' : 'down', server: member, now: world.now })
 }
 

@@ -2,7 +2,8 @@
 import type { NodeIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
 import { admit, closedBreaker, recordAttempt } from './breaker.js'
-import { isOfFault, setsOf } from './charging.js'
+import { explainFailure } from './charging.js'
+import { isOfFault } from './request-causes.js'
 import type { CallBreaker, RequestState } from './state.js'
 
 function breakerOf({ state }: World, { workload, call }: RequestState): CallBreaker {
@@ -40,7 +41,7 @@ export function tellBreaker(world: World, request: RequestState, error: string):
   if (breaker === null) return
   const { plan, state, now } = world
   const hasFailed = error !== ''
-  if (hasFailed) breaker.causes = setsOf(world, request, error)
+  if (hasFailed) breaker.causes = explainFailure(world, request, error)
   const opens = recordAttempt(breaker, plan.scenario.workloads[request.workload].breaker!, now, hasFailed)
   if (now < plan.from) return
   const tally = state.workloads[request.workload].tally.breaker!

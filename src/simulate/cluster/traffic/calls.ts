@@ -10,7 +10,7 @@ import { CALL_FAILED, CALL_LATE, EXPIRED, OK } from './answers.js'
 import { drop } from './attempt-end.js'
 import { storeKey } from './cache-keys.js'
 import { resetBreakers } from './call-breakers.js'
-import { causesOfMiss, causesOfOverload, noteLostAnswer, noteShiftedLoad } from './charging.js'
+import { causesOfMiss, noteLostAnswer } from './charging.js'
 import { seedOfCall } from './errors.js'
 import { eachMember } from './fan-out.js'
 import { callingsOf, failCall } from './joins.js'
@@ -20,6 +20,7 @@ import { beginRound } from './replicated/rounds.js'
 import { beginCall } from './request-start.js'
 import { targetAt } from './routes.js'
 import type { CallFailure, Calling, CallOf, Job, Join } from './state.js'
+import { explainOverload, noteShiftedLoad } from './symptoms.js'
 import { accept, answer, free, scheduleEnd } from './work.js'
 
 /**
@@ -115,12 +116,7 @@ function fallBack(world: World, c: number, calling: Calling, j: number): void {
     const chain = (join.chain = { ...join.chain, isDue: false })
     const deadline = calling.job.task?.context?.deadline ?? -1
     if (deadline >= 0 && world.now >= deadline)
-      return failCall(
-        calling,
-        join,
-        true,
-        chain.sets.length > 0 ? chain.sets : causesOfOverload(world, calling.service),
-      )
+      return failCall(calling, join, true, chain.sets.length > 0 ? chain.sets : explainOverload(world, calling.service))
     const stage = world.plan.scenario.services[calling.service].calls!.stages[calling.stage]
     const fallback = stage.find(({ workload }) => workload === join.workload + 1)!
     calling.joins[j] = { ...joinOf(fallback), chain }

@@ -3,7 +3,7 @@ import type { ChargeSets } from '../../tallies/index.js'
 import { FORWARDED } from '../world/events.js'
 import type { ServiceIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
-import { setsOf } from './charging.js'
+import { explainFailure } from './charging.js'
 import { areDependenciesUp } from './dependencies.js'
 import { faultThatHits } from './errors.js'
 import { isLate } from './joins.js'
@@ -24,7 +24,7 @@ export function noteForwardedOver(world: World, child: RequestState, error: stri
   request.why = fault < 0 ? error || own : 'error'
   if (request.why !== '') {
     const sets: ChargeSets =
-      fault >= 0 ? [[{ cause: fault, phase: 'repair' }]] : up ? setsOf(world, child, error) : charges
+      fault >= 0 ? [[{ cause: fault, phase: 'repair' }]] : up ? explainFailure(world, child, error) : charges
     request.failure = { kind: 'failed-call', workload: child.workload, late: isLate(child, error), sets }
   }
   const waits = request.why === '' && world.plan.scenario.services[s].replication !== undefined

@@ -2,8 +2,9 @@ import type { ChargeSets } from '../../tallies/index.js'
 import { JOINED } from '../world/events.js'
 import type { World } from '../world/world.js'
 import { storeKey } from './cache-keys.js'
-import { causesOfMiss, jointCauses, setsOf } from './charging.js'
+import { causesOfMiss, explainFailure, jointCauses } from './charging.js'
 import type { CallFailure, Calling, Callings, CallOf, Join, RequestState } from './state.js'
+import { noteHeldWorker } from './symptoms.js'
 
 /** The end of requests that belong to a call between services. */
 
@@ -25,12 +26,13 @@ export function noteCallOver(world: World, request: RequestState, of: CallOf, er
   join.over = true
   const miss = failed ? null : (request.miss ?? null)
   const { sets: earlier = [], misses = [] } = join.chain ?? {}
+  const ofFailure = failed ? explainFailure(world, request, error) : []
+  if (failed && isLate(request, error)) noteHeldWorker(world, calling.service, join.workload, ofFailure)
   if (world.plan.scenario.workloads[join.workload].hasFallback && (failed || miss !== null)) {
-    const own = miss === null ? setsOf(world, request, error) : causesOfMiss(world, miss.service, of.node)
+    const own = miss === null ? ofFailure : causesOfMiss(world, miss.service, of.node)
     const sets = jointCauses(earlier, own)
     join.chain = { isDue: true, key: request.key, sets, misses: miss === null ? misses : [...misses, miss] }
-  } else if (failed)
-    failCall(calling, join, isLate(request, error), jointCauses(earlier, setsOf(world, request, error)))
+  } else if (failed) failCall(calling, join, isLate(request, error), jointCauses(earlier, ofFailure))
   else for (const missed of misses) storeKey(world, missed, of.node)
   if (!calling.woken) world.sim.schedule(world.now, JOINED, of.calling, 0, of.serial)
   calling.woken = true

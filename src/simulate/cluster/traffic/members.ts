@@ -125,6 +125,7 @@ function reject(
   { target: r, a: where, b: serial }: EventView,
   order: Order | null,
 ): void {
+  if (world.now >= world.plan.from) route.pool.overflows = (route.pool.overflows ?? 0) + 1
   const refuses = route.service.whenFull === 'refuse'
   if (!refuses && order === null) noteConnected(world, r, serial)
   answer(world, where, r, serial, refuses ? REFUSED : FULL)

@@ -40,6 +40,7 @@ import {
 import { endTwin, onHedge } from './hedging.js'
 import { noteBusy } from './load-meter.js'
 import { answerClient, onAsk } from './log-clients.js'
+import { noteStopCauses } from './member-faults.js'
 import { beginWarmUp, loseRequests, noteServing, onCancel, onRequest, onServed } from './members.js'
 import { channelsOf, trafficOf } from './plan.js'
 import { countPolicyReactions, startBalancers } from './policy-host.js'
@@ -130,10 +131,14 @@ export const traffic: Part = {
     servingChanged: noteServing,
     nodeChanged(world, n) {
       noteChange(world)
+      noteStopCauses(world, n)
       endConnectionsOn(world, n)
       noteListening(world, n)
     },
-    machineChanged: noteListening,
+    machineChanged(world, n) {
+      noteStopCauses(world, n)
+      noteListening(world, n)
+    },
     faultApplied(world, source) {
       noteChange(world)
       if (world.plan.sources[source].link === null) return

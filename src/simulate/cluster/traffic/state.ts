@@ -37,8 +37,22 @@ export interface PoolState {
   probeWaits?: ByProbe
   /** The causes that emptied a cache last, until the members hold as many keys as before. */
   keyLoss?: { readonly causes: readonly number[]; readonly heldBefore: number }
-  /** The faults that last sent this service a request in place of another service or a cache, and until when they explain its load. */
-  shiftedLoad?: { readonly sets: ChargeSets; readonly until: number }
+  /** The faults that last sent this service a request in place of another service or a cache. */
+  shiftedLoad?: LastingCauses
+  /** The faults that last made one of its workers wait for the timeout of a call. */
+  heldWorkers?: LastingCauses
+  /** The faults that last failed one of its requests. */
+  aftermath?: LastingCauses
+  /** How often each symptom, such as overload, has occurred without a fault that explains it. */
+  symptoms?: { [cause: number]: number }
+  /** Measured attempts that found the queue of a member full. Absent until there is one. */
+  overflows?: number
+}
+
+/** Causes that explain failures until a time. */
+export interface LastingCauses {
+  readonly sets: ChargeSets
+  readonly until: number
 }
 
 /** State that the host of a policy keeps. */
@@ -67,6 +81,10 @@ export interface MemberState {
   readonly meter: LoadMeter
   /** Start of the warm-up, or -1. */
   upSince: number
+  /** With a warm-up: the causes of its last stop. */
+  stoppedBy?: readonly number[]
+  /** The faults that acted on it when health checks last marked it as down. */
+  ejectedBy?: readonly number[]
   /** The cache, if the service has one. */
   cache?: MemberCache
   /**

@@ -1,5 +1,5 @@
 /**
- * A cache before a fallback begins as earlier requests would have left it, because an empty one can collapse without any
+ * A cache begins as earlier requests would have left it, because an empty one can collapse without any
  * fault. It holds the most recent different keys. Requests are independent, so those can be drawn backwards in time.
  */
 import { sum } from '../../../base/numerics/index.js'
@@ -10,7 +10,6 @@ import {
   findOwnPolicy,
   hashesKeys,
   hasLeader,
-  isCacheAside,
   keySourcesOf,
   type Workload,
 } from '../../../scenario/index.js'
@@ -25,7 +24,7 @@ const DRAWS_PER_ENTRY = 10
 
 export function warmCaches(world: World): void {
   const { services, workloads } = world.plan.scenario
-  const readers = [...workloads.keys()].filter(w => isCacheAside(workloads[w], services[workloads[w].service]))
+  const readers = [...workloads.keys()].filter(w => services[workloads[w].service].cache !== undefined)
   for (const s of new Set(readers.map(w => workloads[w].service)))
     warmCache(
       world,
@@ -39,9 +38,10 @@ function warmCache(world: World, s: ServiceIndex, readers: readonly WorkloadInde
   const service = scenario.services[s]
   const { entries } = service.cache!
   const running = [...service.members.keys()].filter(m => world.state.nodes[service.members[m]].running)
-  if (readers.length === 0 || running.length === 0) return
-  const stream = world.streams.unkept('service', service.id, 'warm')
   const sources = [...new Set(readers.flatMap(w => keySourcesOf(scenario, w)))].map(w => scenario.workloads[w])
+  // Without `keys` no key recurs, or they come from a file.
+  if (running.length === 0 || sources.every(({ keys }) => keys === undefined)) return
+  const stream = world.streams.unkept('service', service.id, 'warm')
   const memberOf =
     copiesCache(service) || balancerInUse(service) === null ? null : memberByKey(world, s, readers[0], stream)
   const isDivided = memberOf !== null && (findOwnPolicy(service) === null ? hashesKeys(service) : followsKeys(memberOf))
@@ -55,11 +55,29 @@ function warmCache(world: World, s: ServiceIndex, readers: readonly WorkloadInde
     list.push(key)
     if (--room === 0) break
   }
+  const unknown = shareOfNewVisitors(
+    sources,
+    isDivided || hasLeader(service) || copiesCache(service) ? 1 : running.length,
+  )
   // A standby that gets neither requests nor copies has no keys.
   for (const m of hasLeader(service) && !copiesCache(service) ? running.slice(0, 1) : running) {
     const cache = (world.state.pools[s].members[m].cache = emptyCache())
-    for (const key of lists[isDivided ? m : 0].toReversed()) lookUp(cache, key, entries)
+    for (const key of lists[isDivided ? m : 0].toReversed())
+      if (unknown === 0 || stream.unit() >= unknown) lookUp(cache, key, entries)
   }
+}
+
+/**
+ * The share of the active visitors that one of n caches has not seen yet. A visitor leaves after a request with the chance p,
+ * so it has made k requests with the chance p (1 − p)ᵏ. They all went to other caches with the chance (1 − 1/n)ᵏ. The sum over k is
+ *
+ *     p / (1 − (1 − p) (1 − 1/n))
+ *
+ * For example, with 10 requests for each visitor, one cache lacks 10% of them, and each of four lacks 31%.
+ */
+function shareOfNewVisitors(sources: readonly Workload[], caches: number): number {
+  const p = Math.max(...sources.map(({ keys }) => (keys?.kind === 'sessions' ? 1 / keys.requests : 0)))
+  return p / (1 - (1 - p) * (1 - 1 / caches))
 }
 
 /** Different keys, the most recent first. Those that no draw gave follow by their numbers, which is by their frequency. */

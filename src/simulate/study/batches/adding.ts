@@ -178,6 +178,7 @@ const service = withLedger<ServiceOrBatch>({
   failoversCutShort: null,
   ejections: plus,
   panics: plus,
+  overflows: plus,
   probeWaits: fields({ readiness: most, liveness: most }),
   scaling: fields({ up: plus, down: plus, fewest: (sum, more) => Math.min(sum ?? more, more), most }),
   failoverData: fields({ staleWrites: plus, fencedWrites: plus, stalePromotions: plus, lost: plus }),
