@@ -14,6 +14,7 @@ import {
   type ShareAndRate,
 } from '../../../solve/model/outage-kinds/index.js'
 import type { Plan } from '../../cluster/index.js'
+import type { FaultImpact } from './consequence.js'
 import type { Consequences } from './consequences.js'
 import { withDormancy } from './dormancy.js'
 import { failoverBound } from './failover-bound.js'
@@ -22,6 +23,7 @@ import { faultProcessesOf, never } from './fault-timings.js'
 import { longRunKindsOf, type MissedCause, missedOf, outageKindsOf, remembered } from './missed.js'
 import { ofConnections } from './of-connections.js'
 import { withFallbacks } from './of-fallbacks.js'
+import { ofRecoveries } from './of-recoveries.js'
 import { takesDown } from './of-requests.js'
 import { restoresOf } from './of-restores.js'
 import { lateOperations } from './operations.js'
@@ -133,7 +135,13 @@ const servicesBehind = ({ scenario }: Plan, s: number): number[] =>
 function ofRequests(plan: Plan, s: number): MissedCause[] {
   const [asked, called] = [askedBy(plan.scenario, s), calledBy(plan.scenario, s)]
   const series = inSeries(plan.scenario, asked)
-  const groups = faultsWith(plan, 'requests', called, impact => series.includes(impact.place) && takesDown(impact))
+  const isOutage = (impact: FaultImpact): boolean => series.includes(impact.place) && takesDown(impact)
+  const groups = faultsWith(plan, 'requests', called, isOutage)
+  // Formulas have the outage itself, but not the queues and retries that follow it.
+  const afterOutages = called
+    .flatMap(place => faultsWith(plan, 'requests', [place], impact => !isOutage(impact)))
+    .filter(({ bound }) => bound.after > 0)
+    .map(group => ({ ...group, bound: { ...group.bound, part: 0, longest: group.bound.after } }))
   const uncalled = asked.filter(other => !called.includes(other))
   return [
     ...withPlacements(
@@ -144,7 +152,7 @@ function ofRequests(plan: Plan, s: number): MissedCause[] {
         ofFormulas(plan, kinds => kinds.ofRequests(s)),
       ),
     ),
-    ...missedOfGroups(plan, [...groups, ...faultsWith(plan, 'downtime', uncalled)]),
+    ...missedOfGroups(plan, [...groups, ...afterOutages, ...faultsWith(plan, 'downtime', uncalled)]),
     ...overlaps(plan, groups),
     ...lateOperations(plan, asked, 'requests'),
     ...withoutFormula(plan, asked),
@@ -198,7 +206,10 @@ export const causes = {
       ),
     ),
   ]),
-  requests: listed('requests', (plan, s) => withFallbacks(plan, s, one => ofRequests(plan, one))),
+  requests: listed('requests', (plan, s) => [
+    ...withFallbacks(plan, s, one => ofRequests(plan, one)),
+    ...ofRecoveries(plan, s),
+  ]),
   twoLeaders: ofConsequence('twoLeaders'),
   decisions: ofConsequence('decisions'),
   suspicions: ofConsequence('suspicions'),

@@ -28,6 +28,7 @@ import { FOREVER, type MissedCause } from './missed.js'
 import { ofPlacedClients } from './of-clients.js'
 import { ofConnections } from './of-connections.js'
 import { failoverLossesBesideBackup, lossesOf, staleReadsOf, writesAffectedBy } from './of-data.js'
+import { areMissesAnswered, ofRefills } from './of-recoveries.js'
 import { outagesOf } from './of-replicas.js'
 import { TIMEOUTS } from './of-requests.js'
 import { restoresOf } from './of-restores.js'
@@ -83,6 +84,7 @@ const ofAny: Change['causes'] = (plan, subject) =>
 const ofWorkload: Change['causes'] = (plan, { place }) => [
   ...causes.requests(plan, plan.scenario.workloads[place].service),
   ...ofPlacedClients(plan, place),
+  ...(areMissesAnswered(plan.scenario, place) ? [] : ofRefills(plan, place)),
 ]
 
 /** Latency and imbalance also change with uneven connections that fail no request. */
@@ -91,6 +93,7 @@ const ofLoad = (plan: Plan, s: number): MissedCause[] =>
 
 const ofLatency: Change['causes'] = (plan, subject) => [
   ...ofWorkload(plan, subject),
+  ...(areMissesAnswered(plan.scenario, subject.place) ? ofRefills(plan, subject.place) : []),
   ...ofLoad(plan, plan.scenario.workloads[subject.place].service),
 ]
 

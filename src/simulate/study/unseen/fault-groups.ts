@@ -49,7 +49,7 @@ export function faultsWith(
   return [...groups.values()].map(({ all, ...group }) => ({ ...group, sources: all.flat().map(i => timed[i].source) }))
 }
 
-const impactOf = (plan: Plan, { source, cycle }: FaultProcess, place: number): FaultImpact => ({
+export const impactOf = (plan: Plan, { source, cycle }: FaultProcess, place: number): FaultImpact => ({
   plan,
   effect: source.effect,
   source,
@@ -105,7 +105,7 @@ function consequencesAt(plan: Plan, consequence: keyof Consequences, place: numb
 }
 
 /** Equal faults with equal consequences. */
-interface FaultGroup {
+export interface FaultGroup {
   readonly timed: FaultProcess
   readonly bound: ConsequenceBound
   readonly sources: Source[]

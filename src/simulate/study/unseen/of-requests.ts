@@ -3,7 +3,6 @@
  * may fail while the fault affects a member, and for a time after it that `aftermath` adds up. Node -1 stands for
  * the clients.
  */
-import { mean } from '../../../base/distributions/index.js'
 import {
   isProtocol,
   leaderStruck,
@@ -14,7 +13,6 @@ import {
   slowestWork,
   type Workload,
 } from '../../../scenario/index.js'
-import { timeWithoutReplicas } from '../../../solve/model/outage-kinds/index.js'
 import { type ConsequenceRule, type FaultImpact, throughout } from './consequence.js'
 import { failoverBound } from './failover-bound.js'
 import { onMembers } from './of-protocols.js'
@@ -71,29 +69,14 @@ export const TIMEOUTS = 10
  *
  *     10 timeouts + the longest back-off + the time to work off a full queue + one failover
  *
- * After a stop, the start of the slowest member, its resync and its warm-up are added. For example, a timeout of 1 s,
- * no retries, and a queue of 100 before 10 slots of 50 ms give 10.5 s. A boot of 60 s makes that 70.5 s.
+ * For example, a timeout of 1 s, no retries, and a queue of 100 before 10 slots of 50 ms give 10.5 s.
+ * `of-recoveries.ts` has the time until a member serves in full again.
  */
-function aftermath({ plan, place, effect }: FaultImpact, { members, concurrency, queue, warmUp }: Service): number {
-  const { nodes, workloads } = plan.scenario
-  const longestOf = (lengths: readonly number[]): number => lengths.reduce((a, b) => Math.max(a, b), 0)
-  const ownWorkloads = workloads.filter(w => w.service === place)
-  const drainTime = longestOf(
-    ownWorkloads.map(
-      w => TIMEOUTS * w.timeout + longestBackOff(w) + (queue / concurrency) * slowestWork(plan.scenario, w),
-    ),
-  )
-  if (natureOf(effect.kind) !== 'stop') return drainTime + failoverBound(plan, place)
-  const { redundancy, replication } = plan.scenario.services[place]
-  // Writes may stall until a replica that is back has caught up.
-  const resyncTime =
-    replication !== undefined && redundancy.kind === 'standby' ? timeWithoutReplicas(plan.scenario.services[place]) : 0
-  const startTimes = members.map(n => {
-    const { boot, process } = nodes[n]
-    const delay = effect.kind === 'crash-loop' ? process?.supervisor?.maxDelay : process?.supervisor?.delay
-    return mean(boot) + (process === undefined ? 0 : mean(process.start)) + (delay ?? 0)
-  })
-  return drainTime + failoverBound(plan, place) + longestOf(startTimes) + resyncTime + (warmUp?.window ?? 0)
+function aftermath({ plan, place }: FaultImpact, { concurrency, queue }: Service): number {
+  const drainTimes = plan.scenario.workloads
+    .filter(w => w.service === place)
+    .map(w => TIMEOUTS * w.timeout + longestBackOff(w) + (queue / concurrency) * slowestWork(plan.scenario, w))
+  return Math.max(0, ...drainTimes) + failoverBound(plan, place)
 }
 
 const knownSets = new WeakMap<readonly number[], ReadonlySet<number>>()
