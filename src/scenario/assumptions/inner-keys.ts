@@ -51,6 +51,7 @@ export const ofReplication: KeyTable<Service['replication']> = {
     'hints',
   ),
   ...harmless('preset', 'cutOff', 'maxLag', 'byDefault', 'eligibleBelow', 'controllers', 'spread'),
+  writers: { domains: null, callers: null },
   batches: harmless('every', 'lag'),
   load: ofDataLoad,
 }

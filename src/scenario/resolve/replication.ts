@@ -197,10 +197,27 @@ export function withLoads(services: readonly Service[], workloads: readonly Work
     const isStated = backup !== undefined && backup.load.length > 0 && (replication === undefined || load.length === 0)
     return {
       ...service,
-      ...(replication && { replication: { ...replication, ...spreadOf(service), load } }),
+      ...(replication && {
+        replication: { ...replication, ...spreadOf(service), ...findWriters(services, workloads, s), load },
+      }),
       ...(backup && !isStated && { backup: { ...backup, load } }),
     }
   })
+}
+
+function findWriters(
+  services: readonly Service[],
+  workloads: readonly Workload[],
+  s: number,
+): Pick<Replication, 'writers'> {
+  const writesHere = (workload: Workload): boolean =>
+    workload.service === s
+      ? loadOf(asReceived(workload, services, workloads)).reads < 1
+      : (workload.forwards ?? []).some(w => writesHere(workloads[w]))
+  const writing = workloads.filter(workload => !workload.forwarded && writesHere(workload))
+  const domains = writing.flatMap(({ domain }) => domain ?? [])
+  const callers = writing.flatMap(({ caller }) => (caller === undefined ? [] : services[caller].id))
+  return domains.length + callers.length === 0 ? {} : { writers: { domains, callers } }
 }
 
 function spreadOf(service: Service): Pick<Replication, 'spread'> {

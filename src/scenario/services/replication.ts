@@ -22,6 +22,8 @@ export interface Replication {
   readonly lag: Distribution
   /** The file states neither `lag` nor `every`. Trials take the lag as zero, so only verdicts depend on this. */
   readonly lacksLag?: true
+  /** The writers within the cluster: the domains of placed clients, and the ids of calling services. They stay as `load` does. */
+  readonly writers?: { readonly domains: readonly number[]; readonly callers: readonly string[] }
   /** Present if writes leave together at each multiple of `every`. `lag` above then includes the wait for that. */
   readonly batches?: { readonly every: number; readonly lag: Distribution }
   /** A number: so many members, chosen at random. `replicas`: any one but the primary. */

@@ -24,6 +24,7 @@ import {
   type Model,
   serviceBounds,
   whyLagIsNeeded,
+  whyWritersAreCutOff,
 } from '../model/index.js'
 import { halved } from './instructions.js'
 import { productSettingsOf } from './product-settings.js'
@@ -131,11 +132,13 @@ export function adviceOnLosses(model: Model, s: number, draft: Draft | null): Lo
         const after = read && model.changed(read.scenario, model.tuning)
         const time = after && figuresOfLosses(after, s).losses?.time
         if (!read || !after || !time || (before !== null && time.value > 0.9 * before && time.high !== 0)) return []
-        const lacksLag = whyLagIsNeeded(read.scenario, { metric: 'lost-writes', subject: service.id }) !== null
+        const mayLoseMore =
+          whyLagIsNeeded(read.scenario, { metric: 'lost-writes', subject: service.id }) !== null ||
+          whyWritersAreCutOff(read.scenario, s) !== null
         const meets = targets.every(target => {
           const found = lossFor(after, s, target)
           const high = typeof found === 'string' ? null : (found?.high ?? null)
-          return isProven({ ...target, unit: 'count' }, high) && !lacksLag && !hasUnmodelledFault(read.scenario, s)
+          return isProven({ ...target, unit: 'count' }, high) && !mayLoseMore && !hasUnmodelledFault(read.scenario, s)
         })
         const isBound = downIn(after) === null
         const unavailability = isBound ? serviceBounds(after, s).high : after.total(s)
@@ -145,7 +148,7 @@ export function adviceOnLosses(model: Model, s: number, draft: Draft | null): Lo
         return [
           {
             instruction,
-            remaining: lacksLag && remaining === 0 ? null : remaining,
+            remaining: mayLoseMore && remaining === 0 ? null : remaining,
             meets,
             unavailability,
             ...(isBound && { isBound }),

@@ -30,6 +30,7 @@ export {
   WORK_OF_START,
 } from './range-shares.js'
 export { resyncOf } from './replication/awaited.js'
+export { whyWritersAreCutOff } from './replication/cut-off-writers.js'
 export { figuresOfLosses, lossFor } from './replication/losses.js'
 export { overcountOf } from './replication/uncounted.js'
 export { whyLagIsNeeded } from './replication/unstated-lag.js'

@@ -16,6 +16,7 @@ import {
   type Service,
   whyFailoversKeepWrites,
 } from '../../../scenario/index.js'
+import { whyWritersAreCutOff } from './cut-off-writers.js'
 
 /** Why the protocol may give another figure than the model of data, and on which side. */
 export interface UnseenByData {
@@ -31,6 +32,8 @@ export function unseenByData(scenario: Scenario, measure: Pick<Measure, 'metric'
   const ofWrites = followsReplication(service) ? null : whyWritesAreUnseen(service)
   const found: UnseenByData[] = ofReads === null ? [] : [{ why: ofReads, product: 'worse' }]
   if (ofWrites !== null) found.push({ why: ofWrites, product: 'worse' }, { why: ofWrites, product: 'better' })
+  const ofCuts = isAbout(measure.metric, 'lost-data') ? whyWritersAreCutOff(scenario, s!) : null
+  if (ofCuts !== null) found.push({ why: ofCuts, product: 'worse' })
   return found
 }
 
