@@ -7,6 +7,7 @@ export const instantSteps = z
       step: z.enum(['promotion', 'start', 'boot', 'takeover', 'election']),
       of: z.array(z.string()),
       wholeBudget: z.number(),
+      isRough: z.literal(true).optional(),
     }),
   )
   .optional()

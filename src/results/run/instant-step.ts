@@ -8,4 +8,6 @@ export interface InstantStep {
   readonly of: readonly string[]
   /** The length at which these steps alone would use the whole error budget, roughly. In microseconds. */
   readonly wholeBudget: number
+  /** Present if it is not known how many faults strike the active member, so that the length may be several times off. */
+  readonly isRough?: true
 }

@@ -118,7 +118,7 @@ function shortestBreakEven(targets: readonly UptimeTarget[]): ScopeLine[] | null
     .sort((a, b) => a.limit - b.limit)
   if (first === undefined) return null
   const limit = duration(Number(first.limit.toPrecision(2)))
-  const text = `${assumedText(first.step)}; over ${limit} ${first.isBound ? 'could' : 'would'} miss the target`
+  const text = `${assumedText(first.step)}; over ${limit} ${first.isBound || first.step.isRough ? 'could' : 'would'} miss the target`
   return [{ target: first.target, text, short: text }]
 }
 

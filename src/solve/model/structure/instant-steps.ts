@@ -10,6 +10,7 @@ import {
   hasBareMembers,
   isStated,
   memberCountOf,
+  nodesByMember,
   ownersOf,
   type Scenario,
   type Service,
@@ -26,12 +27,19 @@ type Step = Pick<InstantStep, 'step'> & { readonly of: string }
 interface Wait extends Step {
   readonly strike: Strike
   readonly chance: number
+  /** Present if the chance is a guess, because nothing says how often the struck member is the active one. */
+  readonly isRough?: true
 }
 
 /** With more strikes times members, the search would take longer than the answer is worth. */
 const MOST_WORK = 5_000_000
 
-export function instantStepFields(scenario: Scenario, s: number): { instantSteps?: InstantStep[] } {
+/** @param countedRate the failovers of a service in a microsecond, or null if trials have not counted enough of them */
+export function instantStepFields(
+  scenario: Scenario,
+  s: number,
+  countedRate: (s: number) => number | null = () => null,
+): { instantSteps?: InstantStep[] } {
   const { id, hours } = scenario.services[s]
   const instantSteps = scenario.expectations.flatMap(target => {
     const allowed = target.subject === id ? unavailabilityAllowedBy(target, yearCountedBy(scenario, target)) : null
@@ -43,20 +51,23 @@ export function instantStepFields(scenario: Scenario, s: number): { instantSteps
       const times = when.filter(time => time < scenario.horizon && (hours === undefined || isOpen(hours, time)))
       return (times.length / counted) * count * chance
     }
-    const waits = waitsFor(scenario, s).filter(wait => rateOf(wait) > 0)
+    // Trials count failovers at all hours, and also those of maintenance.
+    const countsAll = hours === undefined && !target.unplanned
+    const waits = waitsFor(scenario, s, countsAll ? countedRate : () => null).filter(wait => rateOf(wait) > 0)
     return [...new Set(waits.map(({ step }) => step))].map((step): InstantStep => {
       const own = waits.filter(wait => wait.step === step).sort((a, b) => rateOf(b) - rateOf(a))
       // The parts that one strike takes down return at the same time.
       const apart = step === 'boot' || step === 'start' ? [...new Map(own.map(one => [one.strike, one])).values()] : own
       const of = [...new Set(own.map(wait => wait.of))]
-      return { target: target.text, step, of, wholeBudget: Math.round(allowed / sum(apart.map(rateOf))) }
+      const wholeBudget = Math.round(allowed / sum(apart.map(rateOf)))
+      return { target: target.text, step, of, wholeBudget, ...(own.some(wait => wait.isRough) && { isRough: true }) }
     })
   })
   return instantSteps.length === 0 ? {} : { instantSteps }
 }
 
 /** The waits of a service, and of all that it needs without a spare. A dependency counts by its share of the requests. */
-function waitsFor(scenario: Scenario, s: number): Wait[] {
+function waitsFor(scenario: Scenario, s: number, countedRate: (s: number) => number | null): Wait[] {
   const weights = new Map([[s, 1]])
   for (const [n, weight] of weights) {
     const { of = [], dependsOn } = scenario.services[n]
@@ -65,7 +76,49 @@ function waitsFor(scenario: Scenario, s: number): Wait[] {
       if (kind === 'hard') weights.set(service, Math.max(weights.get(service) ?? 0, weight * share))
   }
   const own = ownWaits(scenario)
-  return [...weights].flatMap(([n, weight]) => own[n].map(wait => ({ ...wait, chance: wait.chance * weight })))
+  return [...weights].flatMap(([n, weight]) =>
+    withFailovers(scenario, n, own[n], countedRate).map(wait => ({ ...wait, chance: wait.chance * weight })),
+  )
+}
+
+/**
+ * Members are active equally often only if they are alike and fail at random. Patches in turn may strike the primary every
+ * time, and an unreliable standby is seldom the primary. So promotions are those that trials have counted, or else one for each strike.
+ */
+function withFailovers(
+  scenario: Scenario,
+  s: number,
+  waits: readonly Wait[],
+  countedRate: (s: number) => number | null,
+): readonly Wait[] {
+  const service = scenario.services[s]
+  const step = takeoverOf(scenario, service)
+  if (step === null || service.sharding !== undefined) return waits
+  const others = waits.filter(wait => wait.step !== step)
+  const when = step === 'promotion' ? countedRate(s) : null
+  if (when !== null)
+    return [...others, { step, of: service.id, chance: 1, strike: { nodes: [], returns: 'stated', when, count: 1 } }]
+  const failovers = waits.filter(wait => wait.step === step)
+  if (areStruckAlike(scenario, s, failovers)) return waits
+  return [
+    ...others,
+    ...failovers.map((wait): Wait => ({ ...wait, isRough: true, ...(step === 'promotion' && { chance: 1 }) })),
+  ]
+}
+
+/** Rates that differ by less than this factor change no digit of a rough time. */
+const ALIKE = 1.01
+
+function areStruckAlike({ services, nodes }: Scenario, s: number, failovers: readonly Wait[]): boolean {
+  const strikes = failovers.map(({ strike }) => strike)
+  if (strikes.some(({ when }) => typeof when !== 'number')) return false
+  const rates = nodesByMember(services, s).map((own, m) => {
+    const places = new Set(own.flatMap(n => [n, nodes[n].pod?.home ?? n]))
+    const member = services[s].of?.[m] ?? -1
+    const hitting = strikes.filter(strike => strike.service === member || strike.nodes.some(n => places.has(n)))
+    return sum(hitting.map(({ when, count }) => Number(when) * count))
+  })
+  return rates.every(rate => rate <= ALIKE * rates[0] && rates[0] <= ALIKE * rate)
 }
 
 const known = new WeakMap<Scenario, Wait[][]>()
