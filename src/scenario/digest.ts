@@ -24,10 +24,11 @@ export function scenarioDigest(scenario: Scenario): string {
   const expectations = rest.expectations.map(({ span: _span, ...expectation }) => expectation)
   const services = rest.services.map(service => ({
     ...service,
-    replication: service.replication && { ...service.replication, lacksLag: undefined },
+    replication: service.replication && { ...service.replication, lacksLag: undefined, writers: undefined },
   }))
   const restarts = rest.restarts?.map(restart => ({ ...restart, drain: restart.drain === false ? false : undefined }))
-  const digest = sha256(new TextEncoder().encode(canonical({ ...rest, services, expectations, restarts })))
+  const costs = rest.costs && { ...rest.costs, isOfMainService: undefined }
+  const digest = sha256(new TextEncoder().encode(canonical({ ...rest, services, expectations, restarts, costs })))
   return Array.from(digest, byte => byte.toString(16).padStart(2, '0')).join('')
 }
 

@@ -6,6 +6,7 @@ import { patroniDefaults } from './language/patroni.js'
 import { defaultPause } from './resolve/workload.js'
 import type { Scenario, Service, Workload } from './scenario.js'
 import type { PodSet } from './services/kubernetes.js'
+import { readIdOf } from './services/reads.js'
 
 /**
  * Parts and files of `--resume` name a scenario by its digest, and the latter do not contain it. So a release that
@@ -13,6 +14,7 @@ import type { PodSet } from './services/kubernetes.js'
  * absent unless the file has its key needs none. `test/released/stored.test.ts` fails where one is missing.
  */
 const UNDO: readonly ((scenario: Scenario) => Scenario)[] = [
+  withEarlierMainService,
   withoutMajorities,
   withRulesOfTargets,
   withBackupsOnCopies,
@@ -27,6 +29,21 @@ export function digestsOfReleases(scenario: Scenario): string[] {
   for (const undo of UNDO) forms.push(undo(forms[forms.length - 1]))
   const digests = new Map([...new Set(forms)].map(form => [form, scenarioDigest(form)]))
   return forms.map(form => digests.get(form)!)
+}
+
+/** Until version 1.2.3 a bare `per-outage-hour` went to the first service that a target names, or else by the order of the file. */
+function withEarlierMainService(scenario: Scenario): Scenario {
+  const { costs, services, expectations } = scenario
+  if (!costs?.isOfMainService) return scenario
+  const members = new Set(services.flatMap(({ of = [] }) => of))
+  const named = expectations.map(({ subject }) => services.findIndex(({ id }) => id === (readIdOf(subject) ?? subject)))
+  const composed = services.findIndex(({ of }, s) => of !== undefined && !members.has(s))
+  const lead = [...named, composed].find(s => s >= 0) ?? 0
+  const price = Math.max(...costs.perOutageHour)
+  return {
+    ...scenario,
+    costs: { ...costs, perOutageHour: costs.perOutageHour.map((_, s) => (s === lead ? price : 0)) },
+  }
 }
 
 /** Until version 1.1.1 `needs: majority` was only a number. */

@@ -1,7 +1,7 @@
 /** `nines run --against`: reads a record of outages before the run, and holds the result against it afterwards. */
 import { formatDuration, formatRounded, SECOND } from '../../base/units/index.js'
 import { type Note, type OutageRecord, operand, type RunResult, shellCommand } from '../../results/index.js'
-import { leadService, type Scenario } from '../../scenario/index.js'
+import { leadService } from '../../scenario/index.js'
 import { UnfitPeriodError, withRecord } from '../library/record/index.js'
 import type { ColorChoice } from './appearance.js'
 import type { HistoryOptions } from './calc/history.js'
@@ -28,7 +28,7 @@ export async function recordJudgeOf(
   options: AgainstOptions,
   environment: Environment,
 ): Promise<RecordJudge> {
-  const service = options.service ?? recordedService(loaded.scenario)
+  const service = options.service ?? loaded.scenario.services.at(leadService(loaded.scenario))?.id
   if (service === undefined)
     throw usageError(environment, `${loaded.file} has no service`, '--against needs the service whose outages it lists')
   // A plain list is counted within the hours of the service.
@@ -62,13 +62,3 @@ const unknownTimeNote = ({ file, known, unknown }: OutageRecord, service: string
   message: `${file} has no data for ${formatRounded(unknown)}, so only its other ${formatRounded(known)} are compared with the model`,
   services: [service],
 })
-
-/** The service of the first target that has one, or else the one that a report leads with. */
-function recordedService(scenario: Scenario): string | undefined {
-  const { services, workloads, expectations } = scenario
-  const targeted = expectations.flatMap(({ subject }) => {
-    const workload = workloads.find(({ id }) => id === subject)
-    return services.find(({ id }) => id === subject) ?? (workload === undefined ? [] : services[workload.service])
-  })
-  return (targeted.at(0) ?? services[leadService(scenario)])?.id
-}

@@ -28,8 +28,9 @@ async function working(status: HTMLElement, job: () => Promise<void>): Promise<v
 
 /** The labels of the causes in a result of `run`, for a service or else for that of the first target. */
 export function causesIn(article: HTMLElement, service?: string): string[] {
-  const { services = [], expectations } = dataIn<Partial<RunResult>>(article, 'result') ?? {}
-  const wanted = service ?? expectations?.[0]?.subject ?? services[0]?.id
+  const { services = [], workloads = [], expectations } = dataIn<Partial<RunResult>>(article, 'result') ?? {}
+  const subject = expectations?.[0]?.subject
+  const wanted = service ?? workloads.find(({ id }) => id === subject)?.service ?? subject ?? services[0]?.id
   return services.find(({ id }) => id === wanted)?.causes?.map(({ label }) => label) ?? []
 }
 

@@ -185,7 +185,7 @@ const ofScenario: KeyTable<Scenario> = {
   expectations: { ...inner.ofTarget, span: null },
   differences: { ...inner.ofTarget, variants: null },
   compared: inner.ofMeasure,
-  costs: harmless('currency', 'nodes', 'transfers', 'other', 'perIncident', 'perOutageHour'),
+  costs: harmless('currency', 'nodes', 'transfers', 'other', 'perIncident', 'perOutageHour', 'isOfMainService'),
   limits: harmless('eventsPerTrial', 'outagesKept'),
   schedule: inner.ofSchedule,
   ...harmless('version', 'name', 'question', 'description', 'seed', 'horizon', 'trials', 'defaultTrials', 'precision'),

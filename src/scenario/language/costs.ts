@@ -42,7 +42,7 @@ export const costs = object(
     'per-outage-hour': preset(
       prices,
       0,
-      'price of an hour of downtime: by service, or one number for the first service in `expect`',
+      'price of an hour of downtime: by service, or one number for the main service, which is that of the first target or of its workload',
       { misspellings: ['outage', 'outage-hour', 'downtime'] },
     ),
     'per-incident': preset(

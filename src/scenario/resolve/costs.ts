@@ -1,7 +1,7 @@
 import { listing, say, words } from '../../base/diagnostics/index.js'
 import type { CostsEntry } from '../language/costs.js'
 import type { Scenario } from '../scenario.js'
-import { leadService } from '../services/lead-service.js'
+import { mainServiceCandidates } from '../services/lead-service.js'
 import { type Reading, report } from '../shape/reading.js'
 import type { Costs } from '../targets/costs.js'
 import { membersOf, type NameIndex, reportUnknownName, reportUnknownService } from './context.js'
@@ -16,6 +16,7 @@ export function resolveCosts(entry: CostsEntry, scenario: Scenario, names: NameI
   const groups = new Map([...names.groups].map(([name, members]) => [name, members.length]))
   const sets = new Map(scenario.kubernetes?.sets.map(({ id, replicas }) => [id, replicas]))
   const ofPods = entry['per-pod-month'] === null ? 0 : costOfParts(entry['per-pod-month'], 'set of pods', sets, reading)
+  const { value: price } = entry['per-outage-hour']
   return {
     currency: entry.currency,
     nodes: costOfParts(entry['per-node-month'], 'group of nodes', groups, reading) + ofPods,
@@ -23,6 +24,7 @@ export function resolveCosts(entry: CostsEntry, scenario: Scenario, names: NameI
     other: entry['per-month'],
     perIncident: entry['per-incident'],
     perOutageHour: outagePrices(entry['per-outage-hour'], scenario, names, reading),
+    ...(typeof price === 'number' && price > 0 && { isOfMainService: true }),
   }
 }
 
@@ -46,12 +48,24 @@ function costOfParts(
 }
 
 function outagePrices(
-  { value }: CostsEntry['per-outage-hour'],
+  { value, place }: CostsEntry['per-outage-hour'],
   scenario: Scenario,
   names: NameIndex,
   reading: Reading,
 ): number[] {
-  const lead = leadService(scenario)
+  const [lead, ...rivals] = mainServiceCandidates(scenario)
+  if (typeof value === 'number' && value > 0 && rivals.length > 0) {
+    const { id } = scenario.services[lead]
+    const help = [say`name each service whose outages cost money, as in ${`per-outage-hour: { ${id}: ${value} }`}`]
+    report(
+      reading,
+      'S361',
+      place,
+      say`this prices the outages of ${id} alone, only because it comes first`,
+      { help },
+      'warning',
+    )
+  }
   if (typeof value === 'number') return scenario.services.map((_, s) => (s === lead ? value : 0))
   for (const { name, namePlace } of value)
     if (!names.services.has(name)) reportUnknownService(reading, names, { value: name, place: namePlace })

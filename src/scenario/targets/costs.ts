@@ -10,4 +10,6 @@ export interface Costs {
   readonly perIncident: number
   /** Price of an hour of downtime, for each service. */
   readonly perOutageHour: readonly number[]
+  /** Present if the file gives that price without naming a service. */
+  readonly isOfMainService?: true
 }

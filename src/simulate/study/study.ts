@@ -1,5 +1,5 @@
 import { looksOf, relativeHalfWidth, type TrialDowntime } from '../../base/statistics/index.js'
-import type { Estimate, Note, RunResult, TrialRow } from '../../results/index.js'
+import { type Estimate, type Note, needsRequests, type RunResult, type TrialRow } from '../../results/index.js'
 import { leadService, type Scenario } from '../../scenario/index.js'
 import { keepingHistory, type Plan } from '../cluster/index.js'
 import type { TrialSummary } from '../tallies/index.js'
@@ -130,7 +130,12 @@ export async function runStudy(written: Scenario, options: StudyOptions): Promis
     ...((wantsRows || options.store !== undefined) && { onTrial }),
     onRange: done =>
       options.onProgress?.(
-        progressOf(plan, run.trials, { done, asked: most, precision: aim, isContinued: most > asked }),
+        progressOf(plan, scenario.expectations, run.trials, {
+          done,
+          asked: most,
+          precision: aim,
+          isContinued: most > asked,
+        }),
       ),
   })
   try {
@@ -232,6 +237,7 @@ async function continueTrials(run: TrialSequence, first: StudyTrials, { counts, 
 /** Progress is never part of a result. */
 function progressOf(
   plan: Plan,
+  asked: Scenario['expectations'],
   trials: TrialBatches,
   counts: Pick<Progress, 'done' | 'asked' | 'precision' | 'isContinued'>,
 ): Progress {
@@ -240,6 +246,8 @@ function progressOf(
     ...counts,
     simulated: counts.done * scenario.horizon,
     get unavailability() {
+      // A service may be up while most of its requests fail.
+      if (asked.length > 0 && asked.every(needsRequests)) return null
       const services = counts.precision > 0 ? watchedServices(scenario) : [leadService(scenario)].filter(s => s >= 0)
       if (services.length === 0 || trials.count === 0) return null
       const study = { plan, trials: trials.all }

@@ -1,6 +1,6 @@
 import { formatRate, grouped, printRatio } from '../../../base/units/index.js'
 import type { SystemFailure, SystemPod, SystemView } from '../../../results/index.js'
-import { machinesOf, readIdOf, type Scenario, writtenServices } from '../../../scenario/index.js'
+import { leadService, machinesOf, type Scenario, writtenServices } from '../../../scenario/index.js'
 import { domainFailures, faultOf, nodeFailures } from './failures.js'
 import { queuesOf } from './queues.js'
 import { retriesOf } from './retries.js'
@@ -23,11 +23,9 @@ export function systemOf(scenario: Scenario): SystemView {
       pods[slot.pod!.home].push({ id: slot.id, group: set.id, profile: profileOf(nodeFailures(slot)) })
   const services = writtenServices(scenario).map((_, s) => serviceOf(scenario, s))
   const roles = rolesOf(scenario)
-  const needed = new Set(services.flatMap(({ links }) => links.map(({ to }) => to)))
-  const subject = services.find(({ id }) => id === firstWithTarget(scenario)) ?? services.find((_, s) => !needed.has(s))
   return {
     name: scenario.name,
-    subject: subject?.id ?? '',
+    subject: services[leadService(scenario)]?.id ?? '',
     domains: scenario.domains.map(domain => {
       const { id, kind, parent } = domain
       return { id, kind, parent, profile: profileOf(domainFailures(domain)) }
@@ -51,10 +49,5 @@ export function systemOf(scenario: Scenario): SystemView {
     profiles,
   }
 }
-
-const firstWithTarget = ({ expectations, services }: Scenario): string | undefined =>
-  expectations
-    .map(({ subject }) => readIdOf(subject) ?? subject)
-    .find(subject => services.some(({ id }) => id === subject))
 
 const fingerprintOf = (values: readonly number[]): string => `${values.length} ${values.reduce((a, b) => a + b, 0)}`

@@ -49,8 +49,14 @@ export function subjectsOf(given: RunResult, system: SystemView | undefined): Ru
     workloads: given.workloads.map(one => asJudged(one, targets, 'request-availability')),
   }
   const targeted = targets.flatMap(target => subjectOf(target, result) ?? [])
+  // A target on requests is about their service too.
+  const getsRequests = (service: ServiceResult, one: ServiceResult | WorkloadResult): boolean =>
+    'service' in one && one.service === service.id
+  const ranked = targeted.flatMap(one => [one, ...result.services.filter(service => getsRequests(service, one))])
+  if (ranked.length === 0 && result.workloads.length > 0)
+    ranked.push(...result.services.filter(({ id }) => id === system?.subject))
   const place = (one: ServiceResult | WorkloadResult): number =>
-    targeted.includes(one) ? targeted.indexOf(one) : targeted.length
+    ranked.includes(one) ? ranked.indexOf(one) : ranked.length
   const needed = new Set(system?.services.flatMap(({ links }) => links.map(({ to }) => system.services[to].id)))
   const isNeeded = ({ id, readsOf }: ServiceResult): boolean => needed.has(id) || readsOf !== undefined
   const mostDownFirst = (a: ServiceResult | WorkloadResult, b: ServiceResult | WorkloadResult): number =>
