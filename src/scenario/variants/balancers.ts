@@ -1,4 +1,5 @@
 import { canonicalPolicy, policyNamed } from '../../algorithms/balancers/index.js'
+import { valueAt } from '../text/edit-tree.js'
 import { entryOf, type MapEntry, type MapTree, type Tree, treeWith } from '../text/tree.js'
 
 /** The settings of a server that every policy has. */
@@ -11,11 +12,19 @@ export function policyChange(file: MapTree, service: string, policy: Tree): MapE
   return { key: path.join('.'), keyPlace: policy.place, value: withSettings(policy, written) }
 }
 
+/** The name of a service's policy as a file spells it; null if it names none. */
+export function policyWritten(file: MapTree, service: string): string | null {
+  const balancer = valueAt(file, ['services', service, 'balancer'])
+  const policy = valueAt(file, ['services', service, 'balancer', 'policy']) ?? balancer
+  if (policy?.kind === 'map') return policy.entries.at(0)?.key ?? null
+  return policy?.kind === 'scalar' ? policy.text : null
+}
+
 /** The file's own policy keeps all its options. */
 function withSettings(policy: Tree, written: Tree | undefined): Tree {
   if (policy.kind !== 'scalar' || written?.kind !== 'map') return policy
   const [name, { key, value }] = [canonicalPolicy(policy.text), written.entries[0]]
-  if (name === canonicalPolicy(key)) return written
+  if (name === canonicalPolicy(key)) return treeWith(policy.text, value)
   const servers = entryOf(value, 'servers')?.value
   if (servers?.kind !== 'map' || policyNamed(name) === null) return policy
   const common = (told: Tree): Tree =>

@@ -1,8 +1,8 @@
 import { canonicalPolicy } from '../../algorithms/balancers/index.js'
 import { suggest } from '../../base/diagnostics/index.js'
-import type { ComparedAxis } from '../../results/index.js'
-import type { Scenario } from '../../scenario/index.js'
-import { type Patch, policyChange, readList } from '../../scenario/variants/index.js'
+import type { ComparedAxis, Note } from '../../results/index.js'
+import type { Scenario, Service } from '../../scenario/index.js'
+import { type MapTree, type Patch, policyChange, policyWritten, readList } from '../../scenario/variants/index.js'
 import { CannotCompare, type ComparisonInput } from './request.js'
 
 /** The policies of `--balancers`, each under the name that was typed; none without that option. */
@@ -18,13 +18,48 @@ export function balancerAxes(input: ComparisonInput): (ComparedAxis & { readonly
     throw new CannotCompare('--balancers needs two or more policies', 'write --balancers round-robin,least-connections')
   for (const label of labels) {
     const first = labels.find(other => canonicalPolicy(other) === canonicalPolicy(label))
-    if (first !== label) throw new CannotCompare(`\`${first}\` and \`${label}\` are the same policy`, 'leave one out')
+    if (first === label) continue
+    const ofWeights = `; both follow the weights of the file, so compare two variants, of which one has ${weightsLine(files[0].scenario, service)}`
+    const help = `leave one out${labels.includes(WEIGHTED) && canonicalPolicy(label) === 'round-robin' ? ofWeights : ''}`
+    throw new CannotCompare(`\`${first}\` and \`${label}\` are the same policy`, help)
   }
   const patches = values.map(({ text, tree }) => ({
     name: text,
     changes: [policyChange(files[0].original.tree, service, tree)],
   }))
   return [{ name: patches[0].changes[0].key, labels, numbers: null, unit: '', patches }]
+}
+
+const WEIGHTED = 'weighted-round-robin'
+
+/** An example of weights, in which the fastest group of a service gets requests in proportion to its speed. */
+function weightsLine({ services, nodes }: Scenario, id: string): string {
+  const members = services.find(service => service.id === id)!.members.map(n => nodes[n])
+  const [fastest, ...others] = members.sort((a, b) => b.speed - a.speed)
+  const weight = Math.max(2, Math.round(fastest.speed / (others.at(-1) ?? fastest).speed))
+  const name = others.some(({ group }) => group !== fastest.group) ? fastest.group : fastest.id
+  return `\`balancer: { policy: { round-robin: { servers: { ${name}: { weight: ${weight} } } } } }\``
+}
+
+function hasEqualWeights({ balancer }: Service): boolean {
+  if (balancer === null) return false
+  const { config } = balancer
+  return new Set('policy' in config ? config.weights : config.config.servers.map(({ weight }) => weight)).size <= 1
+}
+
+/** Without weights, a variant that asks for weighted round robin has the figures of the plain one under another name. */
+export function noteMissingWeights(
+  variants: readonly { readonly tree: MapTree; readonly scenario: Scenario }[],
+): Note[] {
+  for (const { tree, scenario } of variants) {
+    const lacking = scenario.services.find(
+      service => policyWritten(tree, service.id) === WEIGHTED && hasEqualWeights(service),
+    )
+    if (lacking === undefined) continue
+    const message = `${WEIGHTED} is plain round robin here, because the members of ${lacking.id} have equal weights; write yours as in ${weightsLine(scenario, lacking.id)}`
+    return [{ code: 'R552', severity: 'warning', message }]
+  }
+  return []
 }
 
 /**

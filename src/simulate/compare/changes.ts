@@ -116,16 +116,54 @@ function ownSystemOf(scenario: Scenario, service: Service): unknown {
   // A service that only counts its members is up however slow they and their links are.
   const onlyCounts = !isProtocol(redundancy) && pods === undefined
   return [
-    [service.id, redundancy, service.replacement, pods && kubernetes, onlyCounts || network],
+    [
+      service.id,
+      redundancy,
+      service.replacement,
+      pods && kubernetes && withoutDraining(kubernetes),
+      onlyCounts || network,
+    ],
     [service.of?.map(s => scenario.services[s].id), service.standby, service.sharding, service.replication],
     [dormanciesOn(scenario, members), service.dormancy, service.manual, scenario.crews?.[service.manual?.crew ?? -1]],
     machines.map(n => ({ ...nodes[n], ...(onlyCounts && { speed: 1 }), domain: around(nodes[n].domain) })),
     faultsOf(scenario, machines, fault => !(onlyCounts && onlyDegrades(fault)) && !isOfOther(fault)),
     own(scenario.pagers ?? []).map(({ config, offsets }) => [config, offsets]),
     queuesOf(scenario, machines, service),
-    own(restarts).map(restart => ({ ...restart, service: 0 })),
+    own(restarts).map(restart => ({ ...restart, service: 0, drain: 0, preStop: 0, endpointLag: 0 })),
     own(scenario.operations ?? []).flatMap(one => (isForBalancer(one) ? [] : [[one.times, one.order]])),
   ]
+}
+
+/** These settings decide what happens to the requests of a pod that ends. */
+const withoutDraining = (kubernetes: NonNullable<Scenario['kubernetes']>): unknown => ({
+  ...kubernetes,
+  endpointLag: 0,
+  sets: kubernetes.sets.map(set => ({ ...set, preStop: 0 })),
+})
+
+/** Whether only faults that slow it down can reach a service and all that it needs, so that its availability is 100%. */
+export function isNeverDown(scenario: Scenario, id: string): boolean {
+  const { nodes, domains, services, restarts = [], operations = [], kubernetes } = scenario
+  const neverFails = (d: number): boolean =>
+    d < 0 || (domains[d].failures.length === 0 && neverFails(domains[d].parent))
+  const orders = [...restarts, ...operations.filter(one => !isForBalancer(one))]
+  return reached(scenario, readIdOf(id) ?? id, needed).every(service => {
+    const { redundancy, members, pods, replication } = service
+    const machines = [...members, ...machinesBehind(scenario, pods?.set ?? -1)]
+    // A protocol or a probe may take a slow member for dead.
+    const onlyCounts = !isProtocol(redundancy) && pods === undefined && replication === undefined
+    const isHarmless = ({ effect }: Fault): boolean =>
+      (onlyCounts && effect.kind === 'slow') || (effect.kind === 'errors' && services[effect.service] !== service)
+    return (
+      (onlyCounts || scenario.network.classes.every(({ loss }) => loss === 0)) &&
+      machines.every(
+        n => nodes[n].failures.every(({ effect }) => onlyCounts && effect === 'slow') && neverFails(nodes[n].domain),
+      ) &&
+      faultsOf(scenario, machines, fault => !isHarmless(fault)).length === 0 &&
+      orders.every(order => services[order.service] !== service) &&
+      (pods === undefined || kubernetes?.orders.length === 0)
+    )
+  })
 }
 
 /** Where its repairs wait, a service depends on the crews and spares, and on everything else that waits for them. */
@@ -146,7 +184,11 @@ const isForBalancer = ({ order }: Operation): boolean =>
   ['drain', 'maintenance', 'ready', 'weight'].includes(order.kind)
 
 /** The chosen faults that may strike these nodes, with all their settings but their names. */
-function faultsOf({ faults, nodes }: Scenario, among: readonly number[], isChosen: (fault: Fault) => boolean): unknown {
+function faultsOf(
+  { faults, nodes }: Scenario,
+  among: readonly number[],
+  isChosen: (fault: Fault) => boolean,
+): unknown[] {
   const isAmong = new Set(among)
   const ids = (list: readonly number[]): string[] => list.filter(n => isAmong.has(n)).map(n => nodes[n].id)
   const mayStrike = ({ effect }: Fault): boolean =>
@@ -170,8 +212,8 @@ export const pathOf = (scenario: Scenario, { service }: Workload): Service[] =>
   reached(scenario, scenario.services[service].id, called)
 
 /** The policy, its options and the health checks of a service. */
-export function balancerOf({ balancer }: Service): unknown {
-  return balancer && { ...balancer, config: policyOf(balancer.config) }
+export function balancerOf({ balancer, nearest }: Service): unknown {
+  return balancer && { ...balancer, nearest, config: policyOf(balancer.config) }
 }
 
 export function policyOf(config: BalancerUse['config']): unknown {
@@ -182,12 +224,17 @@ export function policyOf(config: BalancerUse['config']): unknown {
 
 /** The other settings of a service that only requests show: queues, speeds, calls, time-outs, retries, the load. */
 export function requestSettings(scenario: Scenario, service: Service): unknown {
-  const { services, workloads, nodes, operations = [], network } = scenario
+  const { services, workloads, nodes, domains, operations = [], restarts = [], kubernetes, network } = scenario
   const { concurrency, queue, whenFull, cache, warmUp, calls, work, errors = [], members } = service
   const stages = calls?.stages.map(stage => stage.map(call => ({ ...call, workload: workloads[call.workload].id })))
   return [
     [concurrency, queue, whenFull, cache, warmUp, { ...calls, stages }, work, members.map(n => nodes[n].speed)],
     service.needsMajority,
+    members.map(n => domains[nodes[nodes[n].pod?.home ?? n].domain]?.id),
+    service.pods && [kubernetes?.endpointLag, kubernetes?.sets[service.pods.set]],
+    restarts
+      .filter(one => services[one.service] === service)
+      .map(one => [one.drain !== false, one.preStop, one.endpointLag]),
     distinct(errors),
     [network.classes, faultsOf(scenario, members, onlyDegrades)],
     workloads

@@ -21,6 +21,7 @@ import { BatchRunner, measured, needsSecondPass, rowsOf } from '../study/index.j
 import type { TrialSummary } from '../tallies/index.js'
 import type { ComparisonDesign } from './design.js'
 import { roughnessOf } from './failed-requests.js'
+import { noteHiddenDifferences } from './hidden-differences.js'
 import { failuresOf, latencyOf } from './measures.js'
 import { LEVEL, levelOfOne } from './ranking.js'
 import { affordableTrials, isBeyondReach, MOST_TRIALS } from './reach.js'
@@ -69,12 +70,14 @@ export async function compare(design: ComparisonDesign, execution: CompareExecut
     for (const v of design.runs.keys()) targets.push((await run.targets.of(v)).results)
     const studies = design.runs.map((_, v) => run.sideRuns.studyOf(v, design.blamed))
     const stopped = run.sideRuns.isInterrupted || run.targets.isInterrupted ? 'interrupted' : ending.stopped
-    return resultOf(
+    const result = resultOf(
       finished,
       { tallies: run.tallies, studies, targets },
       { ...ending, stopped },
       execution.timelines === true,
     )
+    const hidden = await noteHiddenDifferences(finished, result, run.tallies, execution)
+    return { ...result, notes: [...hidden, ...result.notes] }
   } finally {
     await run.batches.close()
   }

@@ -10,7 +10,7 @@ import {
   type Service,
 } from '../../scenario/index.js'
 import {
-  concurrencyNotes,
+  capacityNotes,
   defaultNotes,
   firstLeaderNotes,
   panicNotes,
@@ -97,7 +97,7 @@ function onDefaults(runs: readonly VariantRun[], by: Measure, tallies: ReadonlyM
   for (const [v, { name, simulated }] of runs.entries()) {
     const study = tallies.get(v)?.study
     if (study === undefined || study.trials.length === 0) continue
-    const notes = [...concurrencyNotes(study, simulated, [by.subject]), ...defaultNotes(study, simulated)]
+    const notes = [...capacityNotes(study, simulated, [by.subject]), ...defaultNotes(study, simulated)]
     if (notes.length > 0) return notes.map(note => ({ ...note, message: `in ${name}, ${note.message}` }))
   }
   return []

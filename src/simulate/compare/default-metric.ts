@@ -1,12 +1,13 @@
 import { suggest } from '../../base/diagnostics/index.js'
 import { isAbout, isOfWorkload, type Note } from '../../results/index.js'
-import { type Measure, type Scenario, type Workload, writtenServices } from '../../scenario/index.js'
+import { leadService, type Measure, type Scenario, type Workload, writtenServices } from '../../scenario/index.js'
 import { metricNamed, readAmount, readMeasure } from '../../scenario/variants/index.js'
 import { balancedService } from './balancer-axis.js'
 import {
   balancerOf,
   differ,
   hasService,
+  isNeverDown,
   pathOf,
   reached,
   requestSettings,
@@ -72,7 +73,9 @@ export function decidingMeasure(
   if (byRequests === 'never' || request.timeOnly || isAbout(usual.metric, 'balance')) return plain
   const system = (scenario: Scenario): string =>
     JSON.stringify(promised === undefined ? systemOf(scenario, usual.subject) : systemOfAll(scenario, ids))
-  const alike = groupsOf(scenarios, system)
+  const isAlwaysUp =
+    isAbout(usual.metric, 'uptime') && scenarios.every(scenario => isNeverDown(scenario, usual.subject))
+  const alike = isAlwaysUp ? [[...scenarios]] : groupsOf(scenarios, system)
   if (byRequests === 'nothing-else' && alike.length > 1) return plain
   const workloads = affectedWorkloads(scenarios, alike, service)
   const isCall = first.workloads.some(({ id, caller }) => id === usual.subject && caller !== undefined)
@@ -103,20 +106,23 @@ function outermost(scenario: Scenario, [first, ...rest]: readonly Measure[]): Me
   return rest.reduce((chosen, next) => (isAbove(next, chosen) ? next : chosen), first)
 }
 
-/** The services that nothing depends on. First are those that the variants change, then those that use most others. */
+/** The services that nothing depends on. First are those that the variants change, then the one with the main workload, then those that use most others. */
 export function topServices(scenarios: readonly Scenario[]): string[] {
   const ids = writtenServices(scenarios[0]).map(({ id }) => id)
   const common = ids.filter(id => scenarios.every(scenario => hasService(scenario, id)))
   const below = new Set(scenarios.flatMap(scenario => usedByAny(scenario, common)))
   const top = common.filter(id => !below.has(id))
   if (top.length < 2) return top.length === 1 ? top : [...common, ...ids].slice(0, 1)
+  const [first] = scenarios
+  const main = first.workloads.length > 0 ? first.services[leadService(first)].id : null
   return top
     .map(id => ({
       id,
       changed: Number(differ(scenarios, scenario => systemOf(scenario, id, used))),
+      isMain: Number(id === main),
       size: reached(scenarios[0], id, used).length,
     }))
-    .sort((a, b) => b.changed - a.changed || b.size - a.size)
+    .sort((a, b) => b.changed - a.changed || b.isMain - a.isMain || b.size - a.size)
     .map(({ id }) => id)
 }
 

@@ -27,6 +27,7 @@ import {
   countedMonth,
   countedYear,
   dataSubjectOf,
+  leadService,
   type Measure,
   readIdOf,
   type Scenario,
@@ -35,6 +36,7 @@ import {
   yearCountedBy,
 } from '../../scenario/index.js'
 import { metricNamed, readAmount, readThreshold, whyUnmeasured } from '../../scenario/variants/index.js'
+import { noteMissingWeights } from './balancer-axis.js'
 import { notesOnKeys, samplingNote, withSampling } from './balancer-traffic.js'
 import { earlierVariants } from './baseline.js'
 import { blamedMeasure } from './causes.js'
@@ -182,7 +184,7 @@ export function designOf(input: ComparisonInput, stored: Stored = {}): Compariso
       ...notes,
       ...costNotes(variants, question),
       ...(noteOnSampling ? [noteOnSampling] : []),
-      ...(needsRequests(by) ? notesOnKeys(variants, by) : []),
+      ...(needsRequests(by) ? [...notesOnKeys(variants, by), ...noteMissingWeights(variants)] : []),
     ],
   }
 }
@@ -204,7 +206,7 @@ function errorBudgetOf(by: Measure, scenarios: readonly Scenario[]): number {
   return budgets.length === 0 ? 0 : Math.min(...budgets)
 }
 
-/** The service that the metric concerns, or else the first that a target names, or else one that nothing depends on. */
+/** The service that the metric concerns, or else that of the targets or workloads, or else one that nothing depends on. */
 function mainService(scenarios: readonly Scenario[], by: Measure): string | undefined {
   const [{ services, workloads, expectations }] = scenarios
   const holder = isAboutData(by) ? dataSubjectOf(scenarios[0], by) : null
@@ -212,8 +214,9 @@ function mainService(scenarios: readonly Scenario[], by: Measure): string | unde
   const load = isOfWorkload(by) ? workloads.find(({ id }) => id === by.subject) : undefined
   if (load !== undefined) return services[load.service].id
   if (readIdOf(by.subject) !== null) return by.subject
-  const named = [by, ...expectations].find(({ subject }) => services.some(({ id }) => id === subject))
-  return named?.subject ?? topServices(scenarios)[0]
+  if (services.some(({ id }) => id === by.subject)) return by.subject
+  const isNamed = workloads.length > 0 || expectations.some(({ subject }) => services.some(({ id }) => id === subject))
+  return isNamed ? services[leadService(scenarios[0])].id : topServices(scenarios)[0]
 }
 
 /**

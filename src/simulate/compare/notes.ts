@@ -241,7 +241,9 @@ function* onDowntime(design: ComparisonDesign, selection: SelectionState, best: 
       'R437',
       'cost has no price for requests that fail while a service is up; --by can name a metric of a workload',
     )
-  if (countsDowntime(by) || isPriced) return
+  // A longer `pre-stop` saves requests, and may lengthen an outage. The user has not chosen between the two.
+  const isChosenByDefault = needsRequests(by) && design.notes.some(({ code }) => code === 'R439')
+  if ((countsDowntime(by) && !isChosenByDefault) || isPriced) return
   const wins = (v: number): boolean =>
     question === 'target' ? selection.meets[v] === 'fail' : !selection.tied.includes(v)
   const pairs = runs.flatMap((variant, v): [ComparedSide, ComparedSide][] => {

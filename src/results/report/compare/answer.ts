@@ -41,9 +41,11 @@ export function shownVerdict(result: CompareResult): Verdict | null {
   return expectations.length === 0 || fallsShort ? null : verdict
 }
 
-/** The answer in one line, with the warning that a winner is down longer. */
+/** The answer in one line, with the warnings that a winner is down longer, or that a tie hides a difference. */
 export function quietAnswer(result: CompareResult): string {
-  const warnings = notesBeside(result).flatMap(({ code, message }) => (code === 'R442' ? [message] : []))
+  const warnings = notesBeside(result).flatMap(({ code, message }) =>
+    ['R442', 'R548', 'R551'].includes(code) ? [message] : [],
+  )
   return [plainOf(answerOf(result)), ...warnings].join('; ')
 }
 
@@ -107,6 +109,9 @@ function figureOf(result: CompareResult, variant: ComparedVariant, isFirst = tru
     const { text, years } = lossPeriodOf(result)
     return [amountText(knownValue(data.lostWrites) * years) + (isFirst ? ` writes lost ${text}` : ''), ...against]
   }
+  // A wide bound of the winner would look worse than the figure of the loser.
+  if (by.metric === 'availability' && estimate?.value === 0 && estimate.high > 0 && (!isFirst || against.length > 0))
+    return isFirst ? sentence`${nameIn(by.text)} with no outage seen${against}` : ['no outage seen']
   const value = isRough(estimate) ? estimateText(estimate, by) : pointText(estimate, by)
   if (!isFirst) return [value]
   const currency = isAbout(by.metric, 'cost') && cost?.currency ? ` ${cost.currency}` : ''
@@ -163,11 +168,13 @@ function rankingOf(result: CompareResult): Answer {
       figures: sentence`${figureOf(result, laggardsOf(result)[0])} for ${nameIn(laggards[0])}, against ${figureOf(result, variants[0], false)} for ${nameIn(best)}`,
       hasTarget: true,
     }
-  if (tied.length > 0) return { finding: sentence`no difference found between ${namesIn([best, ...tied])}`, figures }
+  const but = result.notes.some(({ code }) => code === 'R548') ? ' by this metric, but their requests differ' : ''
+  if (tied.length > 0)
+    return { finding: sentence`no difference found between ${namesIn([best, ...tied])}${but}`, figures }
   const lead = leadOf(result)
   if (lead?.negligible) {
     const pair = sentence`${variants.length > 2 ? 'the two best, ' : ''}${namesIn([best, lead.next.name])}`
-    return { finding: sentence`negligible difference between ${pair}`, figures }
+    return { finding: sentence`negligible difference between ${pair}${but}`, figures }
   }
   // The best by one metric may miss a target on another.
   const misses = bestMissesTarget(result)
