@@ -34,6 +34,10 @@ const erased = (backup: string): string => `nodes: { vm: { failures: { disk: { m
 services: { erp: { on: vm${backup} } }
 expect: [availability(erp) >= 99.9%]`
 
+const priced = (price: string): string => `nodes: { web: { mtbf: 30d, mttr: 1h }, worker: { mtbf: 30d, mttr: 1h } }
+services: { jobs: { on: worker }, shop: { on: web } }
+costs: { per-node-month: 100, per-outage-hour: ${price} }`
+
 const ANSWERED = 'request-availability(users) >= 99%'
 const QUICK = 'latency(users, p99) <= 100ms'
 
@@ -69,6 +73,47 @@ export const defaultPages: readonly CodePage[] = [
     'R547',
     'latencies are compared without the time between regions',
     'The requests cross between regions, and no class of `network` covers that link, so it takes 0.5 ms. Real regions are tens of milliseconds apart. Write `network: { between-regions: { latency: 40ms } }`, with your time for one way.',
+  ),
+  warningPage(
+    'R548',
+    'variants tie, and their requests differ',
+    'The deciding metric shows no difference that matters, but the failed requests or a latency of a workload clearly differ. For example, a service with too few members is up all the time, and overloaded. The message has the `--by` that ranks the variants by that metric.',
+  ),
+  warningPage(
+    'R549',
+    'the default queue has filled',
+    'Without `queue`, 100 requests may wait at each member, and further ones are rejected. That happened here, so the length can decide the result. A short queue sheds load, and can end a retry storm that a long one keeps up. Write the backlog of your server as `queue`. Stating `queue: 100` ends the warning too.',
+    served(', concurrency: 1', ', service: 20ms', ANSWERED),
+    served(', concurrency: 1, queue: 1000', ', service: 20ms', ANSWERED),
+  ),
+  warningPage(
+    'R551',
+    'variants tie, and their requests were not compared',
+    'The deciding metric needs no requests, and shows no difference that matters. A comparison then looks at the requests too, but here that would take long. They can differ while the service is up, so compare them with `--by`. A long horizon also needs `--traffic sampled`.',
+  ),
+  warningPage(
+    'R552',
+    'weighted round robin without weights',
+    'The policy takes its weights from `servers`, and not from the `speed` of the nodes. With equal weights it is plain round robin. Write the weights in the file, and `--balancers` keeps them for every policy.',
+  ),
+  warningPage(
+    'S352',
+    'requests ignore shards',
+    'Without `replication`, `shards` only says when a key is unavailable. The balancer still sends a request to any member. So every cache must hold all keys, and a hot key overloads nobody. With `balancer: consistent-hashing`, each key goes to one member.',
+    served(', shards: 8, replicas: 1', ', keys: 1000', ANSWERED),
+    served(', shards: 8, replicas: 1, balancer: consistent-hashing', ', keys: 1000', ANSWERED),
+  ),
+  warningPage(
+    'S353',
+    'a cache begins empty',
+    'A cache begins with the keys that earlier requests would have left in it. Those are not known where the keys come from a file of arrivals. So the first requests all miss, which can overload a system that has no fault. Write a `warmup` in which the cache fills. Stating `warmup: 0s` ends the warning too.',
+  ),
+  warningPage(
+    'S361',
+    'a price of outages without a service',
+    'One number for `per-outage-hour` prices the outages of the main service. This file has no target or workload that names one, and several services that nothing depends on. So their order decides. Write the price by service.',
+    priced('1000'),
+    priced('{ shop: 1000 }'),
   ),
   warningPage(
     'S397',

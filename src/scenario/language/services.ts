@@ -8,6 +8,7 @@ import { atMostOne, needs as goesWith } from '../shape/rule.js'
 import { choice, count, flag, numberBetween, positiveDuration } from '../shape/scalar.js'
 import { located, type Shape } from '../shape/shape.js'
 import { entryOf, inLongForm, type Tree, treeOf, withEntry } from '../text/tree.js'
+import { DEFAULT_QUEUE } from '../traffic/requests.js'
 import { backup } from './backups.js'
 import { hours } from './calendar.js'
 import { calling, calls } from './calls.js'
@@ -182,7 +183,7 @@ const service = object(
       misspellings: ['load-balancer', 'lb'],
     }),
     concurrency: preset(count(1, 1_000_000), 1, 'number of requests that a member handles at once'),
-    queue: preset(count(0, 1_000_000), 100, 'maximum number of requests that wait at a member'),
+    queue: preset(count(0, 1_000_000), DEFAULT_QUEUE, 'maximum number of requests that wait at a member'),
     'when-full': preset(
       choice(['error', 'refuse']),
       'error',

@@ -33,6 +33,7 @@ import { warnOfIdleWarnings } from './failure-warnings.js'
 import { warnOfFallbacks } from './fallback-warnings.js'
 import { warnOfFlatteringParts } from './flattering-parts.js'
 import { impatientChecks } from './impatient-checks.js'
+import { warnOfKeys } from './key-warnings.js'
 import { warnOfProtocols } from './protocol-warnings.js'
 import { warnOfReplication } from './replication-warnings.js'
 import { warnOfRetries } from './retry-warnings.js'
@@ -73,6 +74,7 @@ export function warnOfImplausible(root: Root, scenario: Scenario, reading: Readi
   warnOfRetries(root, scenario, warn)
   warnOfUncountedCalls(root, scenario, warn)
   warnOfFallbacks(root, scenario, warn)
+  warnOfKeys(root, scenario, warn)
   warnOfCallTimeouts(root, scenario, warn)
   warnOfIdleWarnings(root, scenario, warn)
   warnOfStandbys(root, scenario, warn)

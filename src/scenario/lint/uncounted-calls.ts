@@ -46,6 +46,7 @@ export function warnOfUncountedCalls(root: Root, scenario: Scenario, warn: Warn)
             needed.map(n => services[n].id),
             subject,
             first.share,
+            service.cache !== undefined || chain.some(call => mayMiss(scenario, call.workload)),
           ),
         )
       for (const shift of loadShiftsOf(scenario)) {
@@ -68,8 +69,13 @@ function missingDependency(
   needed: readonly string[],
   subject: string,
   share: number,
+  followsCache: boolean,
 ): [message: Phrase, help: Phrase[]] {
-  const dependsOn = (name: string): string => `depends-on: ${share < 1 ? `{ ${name}: ${printRatio(share)} }` : name}`
+  // A whole dependency would fail the hits of the cache too.
+  const dependsOn = (name: string): Phrase =>
+    followsCache
+      ? say`${`depends-on: { ${name}: 10% }`}, with your share of cache misses`
+      : say`${`depends-on: ${share < 1 ? `{ ${name}: ${printRatio(share)} }` : name}`}`
   const otherwise = say`or mark the call ${'optional'}, ${ON_REQUESTS}`
   const [name] = needed
   if (needed.length === 1)

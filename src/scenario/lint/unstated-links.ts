@@ -27,7 +27,10 @@ export function warnOfUnstatedLinks(root: Root, scenario: Scenario, warn: Warn):
     )
     break
   }
-  const asked = new Set(targets.flatMap(({ subject }) => workloadsBehind(scenario, subject)))
+  // A file for a comparison often has no target on requests.
+  const asked = new Set(
+    targets.length === 0 ? scenario.workloads : targets.flatMap(({ subject }) => workloadsBehind(scenario, subject)),
+  )
   for (const [s, { name, namePlace }] of root.services.entries()) {
     if (scenario.services[s].nearest !== true || domainsOf(scenario, s).length < 2) continue
     const from = [...asked].filter(({ service }) => service === s).flatMap(one => originsOf(scenario, one))

@@ -6,6 +6,7 @@ import { productKeyOf } from '../language/product-keys.js'
 import type { Scenario, Service } from '../scenario.js'
 import { valueAt } from '../text/edit-tree.js'
 import { entryOf, type MapTree, type Path } from '../text/tree.js'
+import { DEFAULT_QUEUE } from '../traffic/requests.js'
 import { hasDefaultValue, ownersOf } from './failover-owners.js'
 
 const POD_SETS = ['deployments', 'replica-sets', 'stateful-sets']
@@ -49,11 +50,14 @@ function statedZeros(root: MapTree, { nodes, services, restarts = [] }: Scenario
   return [...ofGroups, ...ofRestarts, ...ofStandbys]
 }
 
-/** Keys of requests at their defaults of one request at a time and one millisecond. */
+/** Keys of requests at their defaults of one request at a time, a queue of 100 and one millisecond. */
 const statedOfRequests = (root: MapTree, { services, workloads }: Scenario): string[] => [
   ...services
     .filter(({ id, concurrency }) => concurrency === 1 && valueAt(root, ['services', id, 'concurrency']) !== undefined)
     .map(service => nameOf(service, 'concurrency')),
+  ...services
+    .filter(({ id, queue }) => queue === DEFAULT_QUEUE && valueAt(root, ['services', id, 'queue']) !== undefined)
+    .map(service => nameOf(service, 'queue')),
   ...workloads
     .filter(({ id, serviceTime }) => mean(serviceTime) === MILLISECOND && valueAt(root, ['workload', id, 'service']))
     .map(({ id }) => `${id} service`),
@@ -63,7 +67,7 @@ const statedOfRequests = (root: MapTree, { services, workloads }: Scenario): str
 export const isStated = (
   { statedSettings = [] }: Scenario,
   part: string,
-  setting: 'boot' | 'start' | 'promotion' | 'concurrency' | 'service',
+  setting: 'boot' | 'start' | 'promotion' | 'concurrency' | 'queue' | 'service',
 ): boolean => statedSettings.includes(`${part} ${setting}`)
 
 function statedOwners(root: MapTree, { services }: Scenario): string[] {

@@ -1,3 +1,4 @@
+import { sum } from '../../../base/numerics/index.js'
 import { awaitsRepair, CHARGE_PHASES, printAvailability, SECOND } from '../../../base/units/index.js'
 import {
   type Advice,
@@ -251,6 +252,21 @@ const ALL_EJECTED = {
     'The balancer had no member to choose, though the service was up. If errors or timeouts take members out, allow more of them, as with max-fails: 0 in nginx',
 } as const
 
+/** Whether attempts fail mostly at members that do less work than the others. A slow member does more. */
+function failsAtDeadMember(service: ServiceResult | undefined): boolean {
+  const members = service?.traffic?.members ?? []
+  const meanUtilization = sum(members.map(({ utilization }) => utilization)) / members.length
+  const idle = members.filter(({ utilization }) => utilization < meanUtilization)
+  return sum(idle.map(({ failed }) => failed)) > sum(members.map(({ failed }) => failed)) / 2
+}
+
+const DEAD_MEMBER = {
+  kind: 'remedy',
+  label: 'would help',
+  value:
+    'Attempts fail at a member that does not serve. Send them to another one with `retries`, or take it out sooner with a faster `health-check`',
+} as const
+
 export function explainWorkload(workload: WorkloadResult, { result, target }: Explained): Explanation {
   const { requests, failed, errors, latency } = workload
   const ofLatency = latency === null ? [] : [`latency p50 ${duration(latency.p50)}, p99 ${duration(latency.p99)}`]
@@ -269,8 +285,16 @@ export function explainWorkload(workload: WorkloadResult, { result, target }: Ex
   const isUneven = (imbalanceOf(service) ?? 1) >= UNEVEN
   // A dead member makes the load uneven too, but no policy helps a balancer that has no member to choose. A closed
   // port is a matter of detection, and a primary gets all requests under any policy.
+  const hasDeadMember =
+    isUneven &&
+    !service?.failover &&
+    ['timeout', 'connect-timeout', 'refused'].includes(kinds[0]?.kind) &&
+    !isAbout(target?.metric, 'latency') &&
+    failsAtDeadMember(service)
   const mayGainByPolicy =
-    !service?.failover && (isAbout(target?.metric, 'latency') || !['no-backend', 'refused'].includes(kinds[0]?.kind))
+    !hasDeadMember &&
+    !service?.failover &&
+    (isAbout(target?.metric, 'latency') || !['no-backend', 'refused'].includes(kinds[0]?.kind))
   const balancers = ['--balancers', 'round-robin,least-connections,power-of-two']
   const only = result.services.length > 1 ? ['--service', workload.service] : []
   const command = compareCommand(result.scenario, [...balancers, ...only])
@@ -294,6 +318,11 @@ export function explainWorkload(workload: WorkloadResult, { result, target }: Ex
           { kind: 'remedy', label: 'would help', value: 'Retries add to the overload; limit them: retry-budget: 10%' },
         ]),
       target?.verdict === 'fail' && ejectsAll(workload, service) && factsBlock([ALL_EJECTED]),
+      target?.verdict === 'fail' &&
+        hasDeadMember &&
+        !hasConnections(service) &&
+        !isOnPods(service) &&
+        factsBlock([DEAD_MEMBER]),
       isUneven && hasConnections(service) && connectionBlock(service!, target?.verdict === 'fail'),
       // Pods that come for a peak work more than the mean under any policy.
       target?.verdict === 'fail' &&

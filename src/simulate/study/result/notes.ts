@@ -34,7 +34,7 @@ import { recoveryNotes } from './recovery-notes.js'
 import { requestNotes } from './request-notes.js'
 import { unansweredNotes } from './unanswered-notes.js'
 import { unseenNotes } from './unseen-notes.js'
-import { askedSubjects, concurrencyNotes, serviceTimeNotes } from './work-notes.js'
+import { askedSubjects, capacityNotes, serviceTimeNotes } from './work-notes.js'
 
 /** With fewer outages an interval is wide, and its own width uncertain. */
 const fewOutages = 30
@@ -71,7 +71,7 @@ export function notesOf(
     ...firstLeaderNotes(study, subjectsOfUptime(scenario)),
     ...panicNotes(study),
     ...requestNotes(study, written),
-    ...concurrencyNotes(study, written, askedSubjects(written)),
+    ...capacityNotes(study, written, askedSubjects(written)),
     ...serviceTimeNotes(written, judged),
     ...defaultNotes(study, written),
     ...levelNote(scenario, level),

@@ -1,16 +1,53 @@
-/** By default a member works on one request at a time, for a millisecond. Either may be all that a figure shows. */
+/** By default a member works on one request at a time, for a millisecond, and lets 100 wait. Each of these may be all that a figure shows. */
 import { mean } from '../../../base/distributions/index.js'
 import { MILLISECOND } from '../../../base/units/index.js'
 import { isAbout, type Note, needsRequests } from '../../../results/index.js'
-import { BUSY_SHARE, isProtocol, isStated, memberCountOf, offeredLoad, type Scenario } from '../../../scenario/index.js'
+import {
+  BUSY_SHARE,
+  DEFAULT_QUEUE,
+  isProtocol,
+  isStated,
+  memberCountOf,
+  offeredLoad,
+  type Scenario,
+} from '../../../scenario/index.js'
 import { talliesOf } from '../metrics/traffic.js'
 import { type StudyTrials, total } from '../run/study-trials.js'
 import type { JudgedExpectation } from '../verdicts/reasons.js'
 import { servicesReached } from './request-notes.js'
 
+/** An overload by the default `concurrency` fills any queue, so the queue is named only without that. */
+export function capacityNotes(study: StudyTrials, scenario: Scenario, subjects: readonly string[]): Note[] {
+  const reached = [...new Set(subjects.flatMap(subject => [...servicesReached(scenario, subject)]))]
+  const notes = concurrencyNotes(study, scenario, reached)
+  return notes.length > 0 ? notes : queueNotes(study, scenario, reached)
+}
+
+/** A short queue sheds load, and so can end a retry storm. A long one can outlast a short overload. */
+function queueNotes({ trials }: StudyTrials, scenario: Scenario, reached: readonly number[]): Note[] {
+  const { services, workloads } = scenario
+  // A sample of the traffic has only the outcomes of requests.
+  const hasFilled = (s: number): boolean =>
+    trials.some(
+      trial =>
+        trial.services[s].overflows !== undefined ||
+        trial.workloads.some(
+          ({ errors }, w) => workloads[w].service === s && errors.some(({ kind }) => kind === 'queue-full'),
+        ),
+    )
+  const [first, ...others] = reached
+    .filter(s => services[s].members.length > 0 && services[s].queue === DEFAULT_QUEUE)
+    .filter(s => !isStated(scenario, services[s].id, 'queue') && hasFilled(s))
+  if (first === undefined) return []
+  const also =
+    others.length === 0 ? '' : `, as did that of ${services[others[0]].id}${others.length > 1 ? ' and others' : ''}`
+  const message = `${services[first].id} states no \`queue\`, and its default of ${DEFAULT_QUEUE} requests filled${also}; another length can change these figures, so write yours`
+  return [{ code: 'R549', severity: 'warning', message }]
+}
+
 /** The first service that the default `concurrency` overloads, among those that the requests in question reach. */
-export function concurrencyNotes({ trials }: StudyTrials, scenario: Scenario, subjects: readonly string[]): Note[] {
-  for (const s of new Set(subjects.flatMap(subject => [...servicesReached(scenario, subject)]))) {
+function concurrencyNotes({ trials }: StudyTrials, scenario: Scenario, reached: readonly number[]): Note[] {
+  for (const s of reached) {
     const service = scenario.services[s]
     const { id, concurrency, members, redundancy, pods } = service
     // An autoscaler adds the capacity that is missing at first.
