@@ -12,7 +12,9 @@ import {
   unrelatedServiceChangesNothing,
 } from './invariants/names-change-nothing.js'
 import { noInternalError } from './invariants/no-internal-error.js'
+import { nothingLeaks } from './invariants/nothing-leaks.js'
 import { protectionDoesNoHarm, requestsAgreeWithTime, settingsAct, systemRecovers } from './invariants/one-fault.js'
+import { orderDoesNotMatter } from './invariants/order-does-not-matter.js'
 import {
   outputOfCompareIsReadable,
   outputOfRunIsReadable,
@@ -20,6 +22,7 @@ import {
 } from './invariants/outputs-are-readable.js'
 import { replayIsExact } from './invariants/replay-is-exact.js'
 import { targetsChangeNothing } from './invariants/targets-change-nothing.js'
+import { causeIsCause, compareAgreesWithRun, horizonDoesNotDecide } from './invariants/under-load.js'
 import { errorsOf, isCap, subjectOf } from './subject.js'
 
 export const NO_INTERNAL_ERROR = 'no internal error'
@@ -43,6 +46,11 @@ export const INVARIANTS = {
   'protection does no harm': protectionDoesNoHarm,
   'the system recovers': systemRecovers,
   'settings act': settingsAct,
+  'nothing leaks': nothingLeaks,
+  'a cause is a cause': causeIsCause,
+  'the horizon does not decide': horizonDoesNotDecide,
+  'order does not matter': orderDoesNotMatter,
+  'compare agrees with run': compareAgreesWithRun,
   'our words as names change no solve': ownWordsChangeNoSolution,
   'our words as names change no run': ownWordsChangeNoRun,
   'output of solve is readable': outputOfSolveIsReadable,

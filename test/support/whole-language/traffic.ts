@@ -56,7 +56,7 @@ function policy(system, on: string) {
   }
 }
 
-function balancer(system, on: string) {
+export function balancer(system, on: string) {
   const { dice, podSets } = system
   const product = dice.pick('haproxy', 'envoy', 'kubernetes', 'aws-alb')
   const check = dice.pick(
