@@ -1,6 +1,7 @@
 // Bundles the library, the command and the workers into dist. They share their code, which lies in dist/chunks.
 // Hundreds of modules would take several times longer to load than a few files do.
 import { chmodSync, writeFileSync } from 'node:fs'
+import { relative, sep } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { rolldown } from 'rolldown'
 import { ENTRIES } from './entries.mjs'
@@ -16,9 +17,12 @@ const INSTEAD = {
   'node:child_process': 'export default {}',
 }
 
+/** The path is relative, so that the names of the folders above the clone do not count. */
+const isInPackage = file => relative('.', file).split(sep).includes('node_modules')
+
 const leaner = {
   name: 'leaner',
-  resolveId: (id, from) => (id in INSTEAD && !from?.includes('/src/') ? `\0instead:${id}` : null),
+  resolveId: (id, from) => (id in INSTEAD && isInPackage(from) ? `\0instead:${id}` : null),
   load: id => (id.startsWith('\0instead:') ? INSTEAD[id.slice('\0instead:'.length)] : null),
 }
 

@@ -1,7 +1,7 @@
 // Bundles what `callbackProtocol` loads at its first use: the simulated modules of Node, and the TypeScript compiler.
 import { writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
-import { resolve } from 'node:path'
+import { join, resolve } from 'node:path'
 import { rolldown } from 'rolldown'
 import { licencesOf } from './licences.mjs'
 
@@ -14,8 +14,8 @@ const INSTEAD = {
   stream: installed('readable-stream/lib/stream'),
   'node:events': installed('events/'),
   events: installed('events/'),
-  'process/': `${FOLDER}/process.ts`,
-  'abort-controller': `${FOLDER}/abort.ts`,
+  'process/': join(FOLDER, 'process.ts'),
+  'abort-controller': join(FOLDER, 'abort.ts'),
   'string_decoder/': { id: 'node:string_decoder', external: true },
 }
 
@@ -27,7 +27,7 @@ async function write(input, name, plugins) {
 }
 
 const outputs = await Promise.all([
-  write(`${FOLDER}/main.ts`, 'simulated-node', [{ name: 'instead', resolveId: id => INSTEAD[id] }]),
+  write(join(FOLDER, 'main.ts'), 'simulated-node', [{ name: 'instead', resolveId: id => INSTEAD[id] }]),
   write('sucrase', 'sucrase', []),
 ])
 writeFileSync(
