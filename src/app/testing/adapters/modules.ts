@@ -1,8 +1,9 @@
 import { builtinModules, isBuiltin } from 'node:module'
-import { basename, dirname, extname } from 'node:path'
+import { basename, extname, posix } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { isTypeScript } from '../../../base/modules/index.js'
 import { allowLoading } from '../../../check/protocols/index.js'
+import { toSimulatedPath } from '../simulated-node/host-paths.js'
 import { type Compiled, compile } from './compile.js'
 import { setUpError, uncaughtError } from './errors.js'
 import type { EventLoop } from './event-loop.js'
@@ -109,7 +110,8 @@ export class Modules {
   }
 
   #register(file: string, evaluated: Evaluated): Module {
-    const module = { exports: new this.#loop.inside.realm.Object(), id: file, filename: file, paths: [], children: [] }
+    const filename = toSimulatedPath(file)
+    const module = { exports: new this.#loop.inside.realm.Object(), id: filename, filename, paths: [], children: [] }
     evaluated.set(file, module)
     return module
   }
@@ -119,13 +121,14 @@ export class Modules {
     allowLoading()
     const module = evaluated.get(file)!
     const require = this.#requirer(file, evaluated)
+    const filename = toSimulatedPath(file)
     const meta = {
       get url() {
-        return pathToFileURL(file).href
+        return toSimulatedUrl(file)
       },
-      filename: file,
-      dirname: dirname(file),
-      resolve: (name: string) => pathToFileURL(resolveFile(name, file, true)).href,
+      filename,
+      dirname: posix.dirname(filename),
+      resolve: (name: string) => toSimulatedUrl(resolveFile(this.#onHost(name), file, true)),
     }
     const imports = (name: string): unknown => this.#import(name, file, evaluated)
     const begin = (name: string, chain = importers): unknown => {
@@ -138,7 +141,7 @@ export class Modules {
     this.#loop.loading.push(file)
     try {
       const importer = Object.assign(imports, { begin, later })
-      return body.call(exports, exports, require, module, file, meta.dirname, importer, exports, meta)
+      return body.call(exports, exports, require, module, filename, meta.dirname, importer, exports, meta)
     } finally {
       this.#loop.loading.pop()
     }
@@ -149,7 +152,7 @@ export class Modules {
       const file = this.#fileOf(name, from, false)
       return file === null ? this.#provided(name, evaluated) : this.#load(file, evaluated)
     }
-    const resolve = (name: string): string => this.#fileOf(name, from, false) ?? name
+    const resolve = (name: string): string => toSimulatedPath(this.#fileOf(name, from, false) ?? name)
     return Object.assign(require, { resolve, cache: {} })
   }
 
@@ -179,18 +182,22 @@ export class Modules {
     if (!this.#resolved.has(key))
       this.#resolved.set(
         key,
-        asSetUp(() => resolveFile(name, from, isImport)),
+        asSetUp(() => resolveFile(this.#onHost(name), from, isImport)),
       )
     const file = this.#resolved.get(key)!
     return extname(file) === '.node' ? this.#loop.lacks(`the addon \`${name}\` of ${basename(from)}`) : file
   }
 
+  /** Translates an absolute path or a URL of the program. Other names of modules stay. */
+  #onHost(name: string): string {
+    const path = name.startsWith('file:') ? fileURLToPath(name, { windows: false }) : name
+    return path.startsWith('/') ? this.#files.locateModule(path) : path
+  }
+
   #provided(name: string, evaluated: Evaluated): unknown {
     if (this.#replaced.has(bare(name))) return this.#replaced.get(bare(name))
     if (bare(name) !== 'module') return this.#loop.inside.builtin(bare(name))
-    const fileOf = (place: string | URL): string =>
-      String(place).startsWith('file:') ? fileURLToPath(place) : String(place)
-    const createRequire = (place: string | URL): unknown => this.#requirer(fileOf(place), evaluated)
+    const createRequire = (place: string | URL): unknown => this.#requirer(this.#onHost(String(place)), evaluated)
     return this.#loop.inside.absent('module', { isBuiltin, builtinModules, createRequire })
   }
 }
@@ -203,5 +210,7 @@ function asSetUp<T>(work: () => T): T {
     throw setUpError(error as Error)
   }
 }
+
+const toSimulatedUrl = (file: string): string => pathToFileURL(toSimulatedPath(file), { windows: false }).href
 
 const bare = (name: string): string => name.replace(/^node:/, '')

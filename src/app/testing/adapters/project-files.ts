@@ -1,19 +1,22 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs'
-import { dirname, join, sep } from 'node:path'
+import { dirname, posix } from 'node:path'
+import { fileFor } from '../../../base/modules/index.js'
 import { byText } from '../../../base/numerics/index.js'
+import { toHostPath, toSimulatedPath } from '../simulated-node/host-paths.js'
 import type { RealFiles } from '../simulated-node/system.js'
 import { packageOf } from './resolve.js'
 
 const WORKING_FOLDER = '/app'
 
-const projectOf = (file: string): string => packageOf(file)?.folder ?? dirname(file)
+const projectOf = (file: string): string => posix.resolve(toSimulatedPath(packageOf(file)?.folder ?? dirname(file)))
 
 const foldersAbove = (path: string): string[] =>
-  dirname(path) === path ? [] : [dirname(path), ...foldersAbove(dirname(path))]
+  posix.dirname(path) === path ? [] : [posix.dirname(path), ...foldersAbove(posix.dirname(path))]
 
 /**
  * The real files with which every simulated disk begins: those of the packages whose code is loaded. The working folder
  * shows the package of the entry. Each file is read once, so that all runs see the same, and none is ever written.
+ * A `file` is named as on the host, and a `path` as the program sees it.
  */
 export class ProjectFiles implements RealFiles {
   readonly #project: string
@@ -31,7 +34,7 @@ export class ProjectFiles implements RealFiles {
 
   addPackageOf(file: string): void {
     this.#packages.add(projectOf(file))
-    for (const folder of foldersAbove(file)) this.#folders.add(folder)
+    for (const folder of foldersAbove(toSimulatedPath(file))) this.#folders.add(folder)
   }
 
   kindOf(path: string): 'file' | 'folder' | undefined {
@@ -57,10 +60,16 @@ export class ProjectFiles implements RealFiles {
     return this.#listings.get(real)!
   }
 
+  /** Where the host has the module at an absolute path. It may belong to a package that is not yet loaded. */
+  locateModule(path: string): string {
+    const file = toHostPath(path)
+    return fileFor(file) === undefined ? (this.#realPathOf(path) ?? file) : file
+  }
+
   #realPathOf(path: string): string | null {
-    if ([path, ...foldersAbove(path)].some(folder => this.#packages.has(folder))) return path
-    const isInWorkingFolder = path === WORKING_FOLDER || path.startsWith(WORKING_FOLDER + sep)
-    return isInWorkingFolder ? join(this.#project, path.slice(WORKING_FOLDER.length)) : null
+    if ([path, ...foldersAbove(path)].some(folder => this.#packages.has(folder))) return toHostPath(path)
+    const isInWorkingFolder = path === WORKING_FOLDER || path.startsWith(`${WORKING_FOLDER}/`)
+    return isInWorkingFolder ? toHostPath(posix.join(this.#project, path.slice(WORKING_FOLDER.length))) : null
   }
 }
 

@@ -1,7 +1,6 @@
 import { existsSync, readFileSync, realpathSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { dirname, isAbsolute, join, resolve } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { exports as exportsOf, imports as importsOf, type Package } from 'resolve.exports'
 import { fileFor } from '../../../base/modules/index.js'
 
@@ -30,7 +29,6 @@ function fileOrFolder(path: string): string | undefined {
 }
 
 function find(specifier: string, from: string, isImport: boolean): string | undefined {
-  if (specifier.startsWith('file:')) return fileFor(fileURLToPath(specifier))
   if (specifier.startsWith('.') || isAbsolute(specifier)) return fileOrFolder(resolve(dirname(from), specifier))
   const own = packageOf(from)
   const conditions = { require: !isImport }

@@ -1,13 +1,17 @@
 import { Buffer } from 'node:buffer'
 import { posix } from 'node:path'
 import stream, { type Readable } from 'node:stream'
+import url from 'node:url'
 import util from 'node:util'
 import { addressOf, dns, dnsPromises } from './addresses.js'
 import { asyncHooks } from './async-hooks.js'
 import { crypto } from './crypto.js'
 import { dgram } from './dgram.js'
 import { events } from './events.js'
+import { constants } from './file-calls.js'
+import { absolute } from './file-paths.js'
 import { fs, fsPromises } from './fs.js'
+import { toSimulatedPath } from './host-paths.js'
 import { http, https, tls, withGlobalAgent } from './http.js'
 import { perfHooks, v8 } from './measuring.js'
 import { net } from './net.js'
@@ -40,13 +44,26 @@ const callbackify = (original: (...values: unknown[]) => Promise<unknown>): Work
   }
 
 function path(): object {
-  const resolve = (...parts: string[]): string => posix.resolve(HOME, ...parts)
+  const resolve = (...parts: string[]): string => posix.resolve(HOME, ...parts.map(part => toSimulatedPath(part)))
   const simulated = {
     ...posix,
     resolve,
+    dirname: (file: string) => posix.dirname(toSimulatedPath(file)),
     relative: (from: string, to: string) => posix.relative(resolve(from), resolve(to)),
   }
   return Object.assign(simulated, { posix: simulated })
+}
+
+/** Node's own functions would use the paths and the working folder of the host. */
+function urls(): object {
+  return {
+    ...url,
+    fileURLToPath: (file: string | URL, { windows = false } = {}) => url.fileURLToPath(file, { windows }),
+    pathToFileURL(file: string, { windows = false } = {}) {
+      const ending = file.endsWith('/') ? '/' : ''
+      return url.pathToFileURL(windows ? file : absolute(file) + ending, { windows })
+    },
+  }
 }
 
 const MEMORY_BYTES = 2 ** 32
@@ -104,14 +121,15 @@ function streams(): object {
   return lacking(stream, 'stream', 'duplexPair')
 }
 
-const REAL =
-  'assert assert/strict buffer constants diagnostics_channel punycode querystring string_decoder url util/types'
+const REAL = 'assert assert/strict buffer diagnostics_channel punycode querystring string_decoder util/types'
 
 const SIMULATED: Readonly<Record<string, () => object>> = {
   ...Object.fromEntries(REAL.split(' ').map(name => [name, () => loop.real(name)])),
   async_hooks: asyncHooks,
   cluster: () => absent('cluster', { isPrimary: true, isMaster: true, isWorker: false }),
   console: () => console,
+  // The flags of `open` have other numbers on macOS and Windows.
+  constants: () => ({ ...loop.real('constants'), ...constants }),
   crypto,
   dgram,
   dns,
@@ -136,6 +154,7 @@ const SIMULATED: Readonly<Record<string, () => object>> = {
   'timers/promises': () => timerPromises,
   tls,
   tty: () => absent('tty', { isatty: () => false }),
+  url: urls,
   util: () => ({
     ...util,
     promisify: Object.assign(promisify, { custom: util.promisify.custom }),

@@ -1,6 +1,7 @@
 import type { Buffer } from 'node:buffer'
 import { posix } from 'node:path'
 import { disk, type FileId, FOLDER } from './disk.js'
+import { toSimulatedPath } from './host-paths.js'
 import { HOME } from './process.js'
 import { coded } from './system.js'
 
@@ -20,8 +21,9 @@ export function fail(code: keyof typeof REASONS, syscall: string, path?: Path): 
   throw coded(code, `${code}: ${REASONS[code]}, ${syscall}${path === undefined ? '' : ` '${path}'`}`, { syscall, path })
 }
 
+/** The binding runs on the host, and may hand one of its paths to the program. */
 export const absolute = (path: Path): string =>
-  posix.resolve(HOME, path instanceof URL ? decodeURIComponent(path.pathname) : path.toString())
+  posix.resolve(HOME, path instanceof URL ? decodeURIComponent(path.pathname) : toSimulatedPath(path.toString()))
 
 /** The absolute path, in a folder that exists. */
 export function placed(path: Path, syscall: string): string {
@@ -39,4 +41,5 @@ export const below = (folder: string): string[] =>
     .flatMap(entry => [entry, ...below(entry)])
 
 /** A path in a counterexample. An absolute one depends on the place of the project, and is long. */
-export const shownPath = (path: Path | number): string => `\`${String(path).replace(/^(file:)?\/.*\//, '')}\``
+export const shownPath = (path: Path | number): string =>
+  `\`${toSimulatedPath(String(path)).replace(/^(file:)?\/.*\//, '')}\``
