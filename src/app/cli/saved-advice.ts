@@ -1,6 +1,7 @@
 /** `--save-advice` writes the advice for a scenario as variants, which `nines compare` runs. */
-import { dirname, relative, sep } from 'node:path'
+import { dirname, relative } from 'node:path'
 import { escapeControls, operand, shellCommand } from '../../base/diagnostics/index.js'
+import { withSlashes } from '../../base/modules/index.js'
 import { type Advice, type AdvisedChange, AS_IT_IS, type LossAdvice } from '../../results/index.js'
 import { moduleOptions, mostBytes } from '../../scenario/index.js'
 import {
@@ -98,7 +99,7 @@ function textOf(
   const source = original.tree.place.source.file
   // With --variant, the tree that ran is not that of the file.
   const base = scenarioIn(read(source, mostBytes), source, read).original ?? original
-  const extended = relative(dirname(path), source).replaceAll(sep, '/')
+  const extended = withSlashes(relative(dirname(path), source))
   const lines = [MARK, `extends: ${printText(extended)}`, ...variantLines(base.tree, original.tree, files)]
   const text = `${lines.join('\n')}\n`
   // Inherited variants of the same names, and dots in names, could give a variant another meaning.

@@ -1,3 +1,4 @@
+import { expandPatterns } from './file-patterns.js'
 import { EXIT } from './io.js'
 import { machine } from './machine.js'
 import { main } from './program.js'
@@ -21,7 +22,9 @@ export async function start(): Promise<void> {
     hasModules = true
     return environment.module(url)
   }
-  code = await main(process.argv.slice(2), { ...environment, module })
+  const typed = process.argv.slice(2)
+  const args = process.platform === 'win32' ? await expandPatterns(environment.files, typed) : typed
+  code = await main(args, { ...environment, module })
   process.exitCode = code
   if (hasModules) await leave(code)
 }

@@ -2,6 +2,7 @@ import { basename, dirname } from 'node:path'
 import type { Environment } from '../../../src/app/cli/environment.js'
 import type { Experiments, StudyOptions } from '../../../src/app/cli/experiments.js'
 import { main } from '../../../src/app/cli/program.js'
+import { withSlashes } from '../../../src/base/modules/index.js'
 import type { OutageStory, RunResult, SpaceTime } from '../../../src/results/index.js'
 import { webShop } from '../../results/report/fixtures.js'
 
@@ -84,7 +85,7 @@ export function fake(options: FakeOptions = {}): Fake {
   }
   const read = (path: string): string => {
     refuse(path)
-    const text = files.get(path)
+    const text = files.get(withSlashes(path))
     if (text === undefined) throw noSuchFile
     return text
   }
@@ -112,7 +113,8 @@ export function fake(options: FakeOptions = {}): Fake {
       append: (path, text) => void files.set(path, (files.get(path) ?? '') + text),
       check: async path => refuse(path),
       exists: async path => files.has(path),
-      list: async folder => [...files.keys()].filter(path => dirname(path) === folder).map(path => basename(path)),
+      list: async folder =>
+        [...files.keys()].filter(path => dirname(path) === withSlashes(folder)).map(path => basename(path)),
       async open(path) {
         refuse(path)
         files.set(path, '')

@@ -8,6 +8,7 @@ import {
   type SourceText,
   wrap,
 } from '../../../base/diagnostics/index.js'
+import { withSlashes } from '../../../base/modules/index.js'
 import { counted, grouped } from '../../../results/report/index.js'
 import {
   type FindFiles,
@@ -21,6 +22,7 @@ import {
 import type { ColorChoice } from '../appearance.js'
 import type { Environment } from '../environment.js'
 import { fileError, usageError } from '../failure.js'
+import { matchingNames } from '../file-patterns.js'
 import { collect } from '../files.js'
 import { nameOf, showProblems } from '../input.js'
 import { CliExit, EXIT } from '../io.js'
@@ -45,7 +47,7 @@ export async function imported(
   const progress = progressOn(environment, '')
   const importAll = async (): Promise<Imported | Problem> => {
     for (const file of new Set(files)) {
-      const name = normalize(nameOf(file))
+      const name = withSlashes(normalize(nameOf(file)))
       const onProgress = (spans: number): void => progress.say(() => `${counted(spans, 'span')} read`)
       try {
         const input = await openInput(environment.files.stream(file))
@@ -154,16 +156,9 @@ function sourceOf(environment: Environment, file: string, bytes: Uint8Array): So
 function finder(environment: Environment): FindFiles {
   return async (path, from, isOptional) => {
     const whole = isAbsolute(path) ? path : join(dirname(from), path)
-    const pattern = new RegExp(
-      `^(?!\\.)${basename(whole)
-        .replace(/[^\w*]/g, '\\$&')
-        .replace(/\*+/g, '.*')}$`,
-    )
     try {
-      const names = path.includes('*')
-        ? (await environment.files.list(dirname(whole))).filter(name => pattern.test(name))
-        : [basename(whole)]
-      const files = names.sort().map(name => join(dirname(whole), name))
+      const names = path.includes('*') ? await matchingNames(environment.files, whole) : [basename(whole)]
+      const files = names.map(name => withSlashes(join(dirname(whole), name)))
       return files.flatMap(file => {
         const bytes = environment.files.readNow(file, MOST_BYTES)
         return isOptional && !decodeText(bytes).ok ? [] : sourceOf(environment, file, bytes)

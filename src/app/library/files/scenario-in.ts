@@ -1,5 +1,6 @@
 import { dirname, isAbsolute, join } from 'node:path'
 import { decodeText, reasonOf, STDIN } from '../../../base/diagnostics/index.js'
+import { withSlashes } from '../../../base/modules/index.js'
 import { decodeScenario, type LoadedScenario, loadScenario, type ReadFile } from '../../../scenario/index.js'
 
 /** Maximum size of a file beside a scenario, which may contain many measured values. */
@@ -18,7 +19,7 @@ export function scenarioIn(bytes: Uint8Array, from: string, read: ReadBytes, var
 
 /** A file that a scenario names, relative to the file that names it. */
 export function readBeside(path: string, from: string, read: ReadBytes): ReturnType<ReadFile> {
-  const file = isAbsolute(path) || from === STDIN ? path : join(dirname(from), path)
+  const file = isAbsolute(path) || from === STDIN ? path : withSlashes(join(dirname(from), path))
   try {
     const decoded = decodeText(read(file, MOST_BESIDE))
     if (!decoded.ok) return { reason: `it ${decoded.why}` }

@@ -2,7 +2,7 @@ import { dirname, join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import type { Status, Write } from '../../../algorithms/protocols/index.js'
 import { type Distribution, mean } from '../../../base/distributions/index.js'
-import { packageRoot } from '../../../base/modules/index.js'
+import { packageRoot, withSlashes } from '../../../base/modules/index.js'
 import { CheckError } from '../check-error.js'
 
 /** A value of a protocol in a message to its author. */
@@ -88,12 +88,14 @@ const CALLERS_OF_GUARD = /^ +at evalmachine.*(\n +at (?!async ).*)*/gm
 export function placeIn(stack: string, { file, url }: { readonly file: string; readonly url: string }): string | null {
   const own = packageRoot()
   const calls = [
-    ...stack.replace(CALLERS_OF_GUARD, '').matchAll(/^\s+at (?:.*? \()?((?:file:|\/|[A-Z]:\\).*?):(\d+:\d+)\)?$/gm),
+    ...stack
+      .replace(CALLERS_OF_GUARD, '')
+      .matchAll(/^\s+at (?:.*? \()?((?:file:|\/|[A-Za-z]:\\|\\\\).*?):(\d+:\d+)\)?$/gm),
   ]
     .map(([, path, line]) => ({ path: path.startsWith('file:') ? fileURLToPath(path) : path, line }))
     .filter(({ path }) => !/^(dist|src|\.cache)[\\/]/.test(relative(own, path)))
   const call = calls.find(({ path }) => !path.includes('node_modules')) ?? calls[0]
   if (call === undefined) return null
   const path = url === '' ? call.path : join(dirname(file), relative(dirname(fileURLToPath(url)), call.path))
-  return `${url !== '' && call.path === fileURLToPath(url) ? file : path}:${call.line}`
+  return `${url !== '' && call.path === fileURLToPath(url) ? file : withSlashes(path)}:${call.line}`
 }
