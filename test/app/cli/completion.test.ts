@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { needShell } from '../../support/abilities.js'
 import { fake, nines } from './fake-environment.js'
 
 /** Words of a command line up to the one that is completed, and some of what must be offered. */
@@ -40,8 +41,6 @@ beforeAll(async () => {
 
 afterAll(() => rmSync(dir, { recursive: true, force: true }))
 
-const installed = (shell: string): boolean => spawnSync(shell, ['-c', 'exit 0']).status === 0
-
 /** What a shell offers for each line: one call for all, with a line of `==` before each answer. */
 function offeredBy(shell: string, program: string, args: readonly string[]): string[][] {
   const run = spawnSync(shell, ['-c', program, ...args], { cwd: dir, encoding: 'utf8' })
@@ -73,13 +72,18 @@ describe('nines completion', () => {
     }
   })
 
+  it('names the shipped scenarios', () => {
+    for (const script of Object.values(scripts)) expect(script).toContain('pair')
+  })
+
   it('takes the shells it knows', async () => {
     const on = fake()
     expect(await nines('completion tcsh', on)).toBe(2)
     expect(on.err()).toContain('Allowed choices are bash, zsh, fish')
   })
 
-  it.skipIf(!installed('bash'))('completes in bash', () => {
+  it('completes in bash', context => {
+    needShell(context, 'bash')
     const program = `source bash.script
 for line in "$@"; do
   read -ra COMP_WORDS <<< "$line"
@@ -92,7 +96,8 @@ done`
     holds(offeredBy('bash', program, ['bash', ...lines]))
   })
 
-  it.skipIf(!installed('zsh'))('completes in zsh', () => {
+  it('completes in zsh', context => {
+    needShell(context, 'zsh')
     // The functions of the completion system that the script calls, which answer a terminal alone.
     const program = `compdef() { :; }
 _describe() { local each; for each in \${(P)2}; do each=\${each%%:*}; [[ $each == $words[CURRENT]* ]] && print -r -- $each; done; }
@@ -109,7 +114,8 @@ exit 0`
     holds(offeredBy('zsh', program, ['zsh', ...lines]))
   })
 
-  it.skipIf(!installed('fish'))('completes in fish', () => {
+  it('completes in fish', context => {
+    needShell(context, 'fish')
     const program = `source fish.script; for line in $argv; echo ==; complete -C $line | string split -f 1 \\t; end`
     const unquoted = offeredBy('fish', program, lines).map(words => words.map(word => word.replaceAll('\\', '')))
     holds(unquoted)

@@ -5,6 +5,7 @@ import { afterAll, describe, expect, it } from 'vitest'
 import { realFiles } from '../../../src/app/cli/files.js'
 import { main } from '../../../src/app/cli/program.js'
 import { readModuleFiles } from '../../../src/base/modules/index.js'
+import { hasSymbolicLinks, needSymbolicLinks } from '../../support/abilities.js'
 import { fake, nines } from './fake-environment.js'
 
 const compose = (service: string): string => `services:\n  ${service}:\n    image: shop/${service}\n`
@@ -105,13 +106,15 @@ describe('on a real disk', () => {
   }
   mkdirSync(at('lib'))
   for (const [name, text] of Object.entries(texts)) writeFileSync(at(name), text)
-  symlinkSync('base.yaml', at('link.txt'))
   linkSync(at('outages.csv'), at('hard.txt'))
-  symlinkSync('new.txt', at('dangling.txt'))
-  symlinkSync('.', at('here'))
+  if (hasSymbolicLinks) {
+    symlinkSync('base.yaml', at('link.txt'))
+    symlinkSync('new.txt', at('dangling.txt'))
+    symlinkSync('.', at('here'))
+  }
   afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
-  it.each([
+  it.for([
     ['run @shop.yaml -o @link.txt', 'this command reads it'],
     ['run @shop.yaml --trace @here/r.csv', 'this command reads it'],
     ['run @shop.yaml --resume @base.yaml', '--resume did not write it'],
@@ -119,7 +122,8 @@ describe('on a real disk', () => {
     ['print @shop.yaml -o @base.yaml', 'this command reads it'],
     ['calc history @outages.csv -o @hard.txt', 'this command reads it'],
     ['run @shop.yaml --trace @here/new.txt -o @dangling.txt', 'name the same file'],
-  ])('`%s` leaves every input as it is', async (line, reason) => {
+  ])('`%s` leaves every input as it is', async ([line, reason], context) => {
+    if (/@(link|here)/.test(line)) needSymbolicLinks(context)
     const on = fake()
     const args = line.split(' ').map(word => (word.startsWith('@') ? at(word.slice(1)) : word))
     expect(await main(args, { ...on.environment, files: realFiles() })).toBe(2)

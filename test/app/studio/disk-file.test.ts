@@ -1,6 +1,7 @@
 import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
-import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { DiskFile } from '../../../src/app/studio/disk-file.js'
+import { needFetch } from '../../support/abilities.js'
 import { serving } from './support/serving.js'
 
 /** An editor that is tied to a served file. Its requests carry their origin, as those of a browser do. */
@@ -20,6 +21,8 @@ async function editing() {
 }
 
 describe('the editor and its file', () => {
+  beforeEach(needFetch)
+
   it('follow a save by renaming, also after the file was gone for a moment', async () => {
     const { path, disk, both } = await editing()
     renameSync(path, `${path}~`)

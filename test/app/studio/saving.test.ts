@@ -14,6 +14,7 @@ import {
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { mostBytes } from '../../../src/scenario/index.js'
+import { needSymbolicLinks } from '../../support/abilities.js'
 import { serving } from './support/serving.js'
 
 const contentOf = path => readFileSync(path, 'utf8')
@@ -22,9 +23,9 @@ describe('a save', () => {
   it('replaces the file by renaming, keeps its mode, and leaves no other file', async () => {
     const { folder, path, save } = await serving()
     chmodSync(path, 0o640)
-    const { ino } = statSync(path)
+    const { ino, mode } = statSync(path)
     expect(await save('name: twö\n')).toBe(200)
-    expect([contentOf(path), statSync(path).mode & 0o777]).toEqual(['name: twö\n', 0o640])
+    expect([contentOf(path), statSync(path).mode]).toEqual(['name: twö\n', mode])
     expect(statSync(path).ino).not.toBe(ino)
     expect(readdirSync(folder).sort()).toEqual(['shipped.yaml', 'shop.yaml'])
   })
@@ -36,7 +37,8 @@ describe('a save', () => {
     expect(contentOf(path)).toBe('\ufeffa: 1\r\nb: 3\r\n')
   })
 
-  it('writes through a symbolic link', async () => {
+  it('writes through a symbolic link', async context => {
+    needSymbolicLinks(context)
     const { folder, path, save } = await serving()
     renameSync(path, join(folder, 'real.yaml'))
     symlinkSync('real.yaml', path)
@@ -44,7 +46,8 @@ describe('a save', () => {
     expect([lstatSync(path).isSymbolicLink(), contentOf(join(folder, 'real.yaml'))]).toEqual([true, 'name: two\n'])
   })
 
-  it.each([symlinkSync, linkSync])('never reaches a shipped file through a link', async link => {
+  it.for([symlinkSync, linkSync])('never reaches a shipped file through a link', async (link, context) => {
+    if (link === symlinkSync) needSymbolicLinks(context)
     const { path, shipped, file, save } = await serving()
     rmSync(path)
     link(shipped, path)
@@ -69,12 +72,13 @@ describe('a save', () => {
   it('brings back a deleted file as it was, once the deletion is known', async () => {
     const { path, read, put, save } = await serving('a: 1\r\n')
     chmodSync(path, 0o600)
+    const { mode } = statSync(path)
     const { version } = await read()
     rmSync(path)
     expect((await put({ base: version, text: 'a: 2\n' })).status).toBe(409)
     expect(await read()).toMatchObject({ scenario: null, problem: `${path} was deleted or moved.` })
     expect(await save('a: 2\n')).toBe(200)
-    expect([contentOf(path), statSync(path).mode & 0o777]).toEqual(['a: 2\r\n', 0o600])
+    expect([contentOf(path), statSync(path).mode]).toEqual(['a: 2\r\n', mode])
   })
 
   it('leaves a read-only file alone', async () => {
