@@ -1,4 +1,4 @@
-import { appendFileSync, fstatSync, type Stats, statSync } from 'node:fs'
+import { appendFileSync, type BigIntStats, fstatSync, type Stats, statSync } from 'node:fs'
 import { access, constants, open, readdir, stat } from 'node:fs/promises'
 import { basename, dirname, resolve } from 'node:path'
 import { readWhole } from '../library/files/index.js'
@@ -8,13 +8,16 @@ import { temporaryTexts } from './set-aside.js'
 
 const CHUNK = 64 * 1024
 
-/** Device and inode numbers, so that links and other spellings of a path count as the same file. */
-const identity = ({ dev, ino }: Stats): string => `${dev}:${ino}`
+/**
+ * Device and inode numbers, so that links and other spellings of a path count as the same file. Those of Windows use
+ * all 64 bits, so two files could be rounded to one `number`.
+ */
+const identity = ({ dev, ino }: BigIntStats): string => `${dev}:${ino}`
 
 /** A text that is equal for all paths of one file, even if that file does not exist yet. */
 export function identityOf(path: string): string {
   try {
-    const stats = statSync(path)
+    const stats = statSync(path, { bigint: true })
     // Standard output and standard error may be one terminal, and neither replaces the other.
     return stats.isFile() ? identity(stats) : resolve(path)
   } catch {
@@ -26,7 +29,7 @@ export function identityOf(path: string): string {
 /** The files of the real machine. A file that was read is overwritten only by `rewrite`. */
 export function realFiles(): Files {
   const inputs = new Set<string>()
-  const remember = (stats: Stats): void => {
+  const remember = (stats: BigIntStats): void => {
     if (stats.isFile()) inputs.add(identity(stats))
   }
   /** Stats of a file that may be written; null if it does not exist yet. */
@@ -35,19 +38,18 @@ export function realFiles(): Files {
       if (error.code === 'ENOENT') return null
       throw error
     })
-    if (found !== null && inputs.has(identity(found))) throw Object.assign(new Error(path), { code: 'EINPUT' })
+    if (found !== null && inputs.has(identityOf(path))) throw Object.assign(new Error(path), { code: 'EINPUT' })
     return found
   }
   async function* stream(path: string): AsyncIterable<Uint8Array> {
-    if (path === '-') remember(fstatSync(0))
+    remember(path === '-' ? fstatSync(0, { bigint: true }) : statSync(path, { bigint: true }))
     const file = path === '-' ? null : await open(path, 'r')
-    if (file !== null) remember(await file.stat())
     yield* file === null ? process.stdin : file.createReadStream({ highWaterMark: CHUNK })
   }
   return {
     stream,
     read: (path, limit) => collect(stream(path), limit),
-    readNow: (path, limit) => readWhole(path, limit, remember),
+    readNow: (path, limit) => readWhole(path, limit, () => remember(statSync(path, { bigint: true }))),
     peek: (path, limit) => readWhole(path, limit),
     async write(path, text) {
       finish(openReplacement(path, await target(path)), text)

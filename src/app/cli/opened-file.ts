@@ -5,7 +5,7 @@ import type { DiskState, SaveRequest } from '../../results/report/html/index.js'
 import { decodeScenario, mostBytes } from '../../scenario/index.js'
 import { readWhole } from '../library/files/index.js'
 import { embeddedScenarioOf } from './embed-scenario.js'
-import { finish } from './files.js'
+import { finish, identityOf } from './files.js'
 import { openReplacement } from './replace-file.js'
 
 /** The file after a save, the newer file that prevented it, or the reason why it failed. */
@@ -48,9 +48,7 @@ export class OpenedFile {
 
   /** Whether the path leads to a regular file that is not shipped, under any name. */
   isUsersFile(): boolean {
-    const found = statsOf(this.#path)
-    const isSame = (other: Stats | null): boolean => other?.dev === found?.dev && other?.ino === found?.ino
-    return found?.isFile() === true && !this.#shipped.map(statsOf).some(isSame)
+    return statsOf(this.#path)?.isFile() === true && !this.#shipped.map(identityOf).includes(identityOf(this.#path))
   }
 
   read(): DiskState {

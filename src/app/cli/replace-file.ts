@@ -3,6 +3,7 @@ import {
   fchmodSync,
   fchownSync,
   openSync,
+  readFileSync,
   readlinkSync,
   realpathSync,
   renameSync,
@@ -10,6 +11,7 @@ import {
   type Stats,
   writeFileSync,
 } from 'node:fs'
+import { constants } from 'node:os'
 import { dirname, join, resolve } from 'node:path'
 import type { Writer } from './environment.js'
 
@@ -47,12 +49,10 @@ export function openReplacement(path: string, found: Stats | null): Writer {
           // Some file systems report only here that the data could not be stored.
           closeSync(file)
         }
-        renameSync(partial, target)
-      } catch (error) {
-        rmSync(partial, { force: true })
-        throw error
+        putInPlace(partial, target)
       } finally {
         release()
+        rmSync(partial, { force: true })
       }
     },
     abandon() {
@@ -60,6 +60,16 @@ export function openReplacement(path: string, found: Stats | null): Writer {
       closeSync(file)
       rmSync(partial, { force: true })
     },
+  }
+}
+
+/** Windows renames nothing over a file that a program has open, such as a viewer, but it may let it be written. */
+function putInPlace(partial: string, target: string): void {
+  try {
+    renameSync(partial, target)
+  } catch (error) {
+    if (!['EPERM', 'EBUSY'].includes((error as NodeJS.ErrnoException).code ?? '')) throw error
+    writeFileSync(target, readFileSync(partial))
   }
 }
 
@@ -107,6 +117,8 @@ function removedAtExit(partial: string): () => void {
   const end = (signal: NodeJS.Signals): void => {
     remove()
     release()
+    // Windows cannot send a signal. It would end the process with 1, the code of a missed target.
+    if (process.platform === 'win32') process.exit(128 + constants.signals[signal])
     process.kill(process.pid, signal)
   }
   const release = (): void => {

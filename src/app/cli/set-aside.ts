@@ -1,4 +1,4 @@
-import { mkdtempSync, openSync, readSync, rmSync, writeSync } from 'node:fs'
+import { openSync, readSync, rmSync, writeSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 
@@ -28,12 +28,10 @@ const reader = (file: number, start: number, length: number) => (): string => {
   return bytes.toString('utf8', 0, readSync(file, bytes, 0, length, start))
 }
 
-/** Without a name the file is gone however the process ends. */
+/** Without a name the file is gone however the process ends. Windows could not remove a folder around it. */
 function namelessFile(): number {
-  const folder = mkdtempSync(join(tmpdir(), 'nines-'))
-  try {
-    return openSync(join(folder, 'rows'), 'w+')
-  } finally {
-    rmSync(folder, { recursive: true, force: true })
-  }
+  const path = join(tmpdir(), `nines-${crypto.randomUUID()}`)
+  const file = openSync(path, 'wx+', 0o600)
+  rmSync(path)
+  return file
 }

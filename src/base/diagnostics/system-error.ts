@@ -2,6 +2,7 @@ const REASONS: Readonly<Record<string, string>> = {
   ENOENT: 'no such file or directory',
   EACCES: 'permission denied',
   EPERM: 'operation not permitted',
+  EBUSY: 'another program is using it',
   EISDIR: 'it is a directory',
   EINVAL: 'not a regular file',
   EFBIG: 'the file is too large',

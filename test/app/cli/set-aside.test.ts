@@ -9,7 +9,7 @@ it('gives back each text that was set aside, in any order', () => {
 })
 
 it('keeps the texts where no temporary file can be made', () => {
-  vi.stubEnv('TMPDIR', '/no/such/folder')
+  for (const name of ['TMPDIR', 'TEMP']) vi.stubEnv(name, '/no/such/folder')
   const readers = texts.map(temporaryTexts())
   vi.unstubAllEnvs()
   expect(readers.map(read => read())).toEqual(texts)

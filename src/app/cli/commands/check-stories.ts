@@ -20,8 +20,7 @@ export async function saveStory(
     '',
   )
   const isTaken = async (path: string): Promise<boolean> =>
-    (await environment.files.exists(path)) &&
-    new TextDecoder().decode(await environment.files.read(path, mostBytes)) !== text
+    (await environment.files.exists(path)) && new TextDecoder().decode(environment.files.peek(path, mostBytes)) !== text
   let path = named ?? `${stem}.story.yaml`
   try {
     if (named !== undefined && isFirst) await environment.files.write(path, text)
