@@ -15,7 +15,10 @@ export function balancerAxes(input: ComparisonInput): (ComparedAxis & { readonly
   const values = input.read(`--balancers ${request.balancers}`, readList)
   const labels = values.map(({ text }) => text)
   if (labels.length < 2)
-    throw new CannotCompare('--balancers needs two or more policies', 'write --balancers round-robin,least-connections')
+    throw new CannotCompare(
+      '--balancers needs two or more policies',
+      'write --balancers "round-robin,least-connections"',
+    )
   for (const label of labels) {
     const first = labels.find(other => canonicalPolicy(other) === canonicalPolicy(label))
     if (first === label) continue

@@ -234,7 +234,7 @@ function questionOf(
   if (target !== undefined) return 'target'
   if (against !== undefined || (save !== undefined && variants === 1)) return 'baseline'
   if (variants === 1) {
-    const help = 'give a second file, or --vary nodes.db.count=3,5, or write `variants:` in the file'
+    const help = 'give a second file, or --vary "nodes.db.count=3,5", or write `variants:` in the file'
     throw new CannotCompare('there is only one variant', help)
   }
   if (axes.every(({ numbers }) => numbers === null)) return 'ranking'
