@@ -1,5 +1,5 @@
 # With a balancing policy of your own.
-#   nines compare own-policy --policy faster-of-two.ts --balancers round-robin,power-of-two,faster-of-two
+#   nines compare own-policy --policy faster-of-two.ts --balancers "round-robin,power-of-two,faster-of-two"
 version: 1
 name: A policy of your own
 question: Does your own balancing policy avoid a slow server as well as the built-in ones?

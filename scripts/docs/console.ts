@@ -5,6 +5,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { splitWords } from '../../test/support/command-lines.js'
 
 const NINES = fileURLToPath(new URL('../../dist/cli/main.js', import.meta.url))
 const REFUSED = '  # refused\n'
@@ -28,7 +29,7 @@ export function withConsoleOutput(page: string, savePicture: (name: string, svg:
         writeFileSync(path, language === 'diff' ? patched(readFileSync(path, 'utf8'), body) : body)
       }
       if (language !== 'console') return whole
-      const commands = body.match(/^\$ (?:.*\\\n)*.*\n/gm) ?? []
+      const commands = body.match(/^\$ .*\n/gm) ?? []
       return `\`\`\`console\n${commands.map(command => command + outputOf(command, folder)).join('\n')}\`\`\``
     })
     for (const name of readdirSync(folder))
@@ -53,12 +54,7 @@ function patched(text: string, diff: string): string {
 function outputOf(command: string, folder: string): string {
   // Without this mark a broken example could pass for one that shows an error.
   const isRefused = command.endsWith(REFUSED)
-  const words = [
-    ...command
-      .replace(REFUSED, '')
-      .replaceAll('\\\n', '')
-      .matchAll(/'([^']*)'|(\S+)/g),
-  ].map(([, quoted, plain]) => quoted ?? plain)
+  const words = splitWords(command.replace(REFUSED, ''))
   const [program, ...args] = words.slice(words[1] === 'npx' ? 2 : 1)
   assert.equal(program, 'nines', command)
   const env = { LANG: 'C.UTF-8', NO_COLOR: '1' }

@@ -8,6 +8,7 @@ import { messageOf } from '../../src/base/diagnostics/index.js'
 import { loadScenario } from '../../src/scenario/index.js'
 import * as experiments from '../../src/simulate/study/index.js'
 import { fake } from '../app/cli/fake-environment.js'
+import { splitWords } from '../support/command-lines.js'
 import { everyNth } from '../support/costly.js'
 import { ROOT } from '../support/sources.js'
 import { FORMATS, request, server } from '../support/traces.js'
@@ -175,7 +176,6 @@ const packaged = Object.fromEntries(
 function commandsOf(text: string): string[] {
   const typed = blocks(text, 'sh')
     .join('')
-    .replaceAll('\\\n', '')
     .split('\n')
     .map(line => line.replace(/\s+#.*$/, '').trim())
   const shown = blocks(text, 'text').flatMap(block => [...block.matchAll(/^\$ (.+)$/gm)].map(([, line]) => line))
@@ -193,7 +193,7 @@ const scripts = Object.keys(JSON.parse(read('package.json')).scripts)
 
 /** Empty where the program takes the command; else what is wrong. */
 async function understood(command: string): Promise<string> {
-  const words = [...command.matchAll(/'([^']*)'|(\S+)/g)].map(([, quoted, plain]) => quoted ?? plain)
+  const words = splitWords(command)
   const typed = words.filter(word => !/^[A-Z_]+=/.test(word))
   const [program, ...rest] = typed[0] === 'npx' ? typed.slice(typed[1] === '--no-install' ? 2 : 1) : typed
   if (program === 'npm') {

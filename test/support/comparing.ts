@@ -5,6 +5,7 @@ import { Evidence } from '../../src/simulate/compare/evidence.js'
 import { isDropped, leaderOf } from '../../src/simulate/compare/ranking.js'
 import * as experiments from '../../src/simulate/study/index.js'
 import { type FakeOptions, fake } from '../app/cli/fake-environment.js'
+import { splitWords } from './command-lines.js'
 
 /** One server, whose unavailability is mttr / (mtbf + mttr). */
 export const server = (more = '', node = 'mtbf: 30d, mttr: 1h') => `version: 1
@@ -23,12 +24,12 @@ export const trap = server(
   'mtbf: 50y, mttr: { constant: 24h }',
 )
 
-/** A folder in memory with the real simulator. Each call is a command line, where single quotes keep blanks. */
+/** A folder in memory with the real simulator. Each call is a command line, where quotes keep blanks. */
 export function folder(given: Record<string, string>) {
   const files = { ...given }
   const nines = async (line: string, options: FakeOptions = {}, during = (_: ReturnType<typeof fake>) => {}) => {
     const on = fake({ ...options, files, experiments })
-    const words = [...line.matchAll(/'([^']*)'|(\S+)/g)].map(([, quoted, plain]) => quoted ?? plain)
+    const words = splitWords(line)
     during(on)
     const code = await main(words, { ...on.environment, cpus: 1 })
     Object.assign(files, Object.fromEntries(on.files))

@@ -1,5 +1,5 @@
 /** Command lines that other programs accept, and for which commander has no suggestion. */
-import { operand } from '../../base/diagnostics/index.js'
+import { operand, shellCommand } from '../../base/diagnostics/index.js'
 
 const FORMATS: Readonly<Record<string, string>> = {
   json: '--format json',
@@ -17,6 +17,6 @@ export function withMeant(message: string, args: readonly string[]): string {
   const meant =
     refused.startsWith('--') && Object.hasOwn(FORMATS, format)
       ? FORMATS[format]
-      : refused === args[0] && /\.(ya?ml|json)$/i.test(refused) && `nines run ${operand(refused)}`
+      : refused === args[0] && /\.(ya?ml|json)$/i.test(refused) && shellCommand(['nines', 'run', operand(refused)])
   return meant ? `${message.split('\n')[0]}\n(Did you mean ${meant}?)\n` : message
 }

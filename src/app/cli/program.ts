@@ -77,7 +77,7 @@ const EXAMPLES = `Examples:
   $ nines run shop.yaml              simulate it and check its targets
   $ nines run shop.yaml --dry-run    forecast run time and precision
   $ nines solve shop.yaml            solve it by formula, and list improvements
-  $ nines compare shop.yaml --vary nodes.db.count=3,5
+  $ nines compare shop.yaml --vary "nodes.db.count=3,5"
                                      which variant is better, and by how much
   $ nines check raft-three-or-five --time 10s
                                      search for faults that break its protocol

@@ -1,6 +1,7 @@
 /**
- * The words as one line for a POSIX shell. Words of plain characters stay as they are, and others get single quotes.
- * Control characters use the `$'…'` form of bash and zsh, so that the line can be printed safely.
+ * The words as one line for bash, zsh and PowerShell. It is the same on every system, because results contain it.
+ * Double quotes come first, because cmd knows no others. Only bash and zsh read the last two forms: an apostrophe
+ * within single quotes, and `$'…'` for control characters, with which the line can be printed safely.
  */
 export function shellCommand(words: readonly string[]): string {
   return words.map(quote).join(' ')
@@ -11,17 +12,24 @@ export function operand(file: string): string {
   return file.length > 1 && file.startsWith('-') ? `./${file}` : file
 }
 
-const PLAIN = /^[\w@%+=:,./-]+$/
+/** The help for a value that may have been typed as a list; empty for any other value. */
+export function helpOnQuotes(value: string): string[] {
+  const mayBeList = /\S \S/.test(value) && !value.includes(',')
+  return mayBeList ? ['a list needs double quotes in PowerShell, which turns its commas into spaces'] : []
+}
+
+/** PowerShell makes a list at a comma, expands `@a`, and splits `-a.b`. zsh expands `=a`. */
+const PLAIN = /^(?![@=]|-[a-z_].*[.:])[\w@%+=:./-]+$/i
+/** PowerShell takes typographic quotes for plain ones. */
+const SPECIAL_IN_DOUBLE_QUOTES = /["“”„$`!]|\\\\|\\$/
 // biome-ignore lint/suspicious/noControlCharactersInRegex: these are what must not reach a terminal
 const UNSAFE = /[\u0000-\u001f\u007f-\u009f\u200e\u200f\u2028-\u202e\u2066-\u2069]/g
 
 function quote(word: string): string {
   if (PLAIN.test(word)) return word
-  UNSAFE.lastIndex = 0
-  if (!UNSAFE.test(word)) return `'${word.replaceAll("'", "'\\''")}'`
-  const escaped = word.replace(/[\\']/g, '\\$&').replace(UNSAFE, c => {
-    const code = c.charCodeAt(0)
-    return code < 128 ? `\\x${code.toString(16).padStart(2, '0')}` : `\\u${code.toString(16).padStart(4, '0')}`
-  })
-  return `$'${escaped}'`
+  if (word.search(UNSAFE) >= 0) return `$'${word.replace(/[\\']/g, '\\$&').replace(UNSAFE, escapeBytes)}'`
+  return SPECIAL_IN_DOUBLE_QUOTES.test(word) ? `'${word.replaceAll("'", "'\\''")}'` : `"${word}"`
 }
+
+/** The bytes of UTF-8, because bash reads `\u202e` neither on macOS nor without a locale. */
+const escapeBytes = (character: string): string => encodeURIComponent(character).toLowerCase().replaceAll('%', '\\x')

@@ -1,6 +1,6 @@
 /** Problems in input files: their codes and places, and how they are printed. */
 export { explain, pages, renderPage } from './codes.js'
-export { operand, shellCommand } from './command.js'
+export { helpOnQuotes, operand, shellCommand } from './command.js'
 export { decodeText } from './decode-text.js'
 export { displayWidth } from './display-width.js'
 export { escapeControls } from './escape.js'

@@ -1,9 +1,9 @@
 import type { CsvTable } from '../csv/index.js'
-import { listing, type Phrase, say, suggest, words } from '../diagnostics/index.js'
+import { helpOnQuotes, listing, type Phrase, say, suggest, words } from '../diagnostics/index.js'
 import { fitsPattern, tallyOf } from './cells.js'
 import { rankOf } from './column-names.js'
 import type { RowFilter, RowMatch } from './incident-list.js'
-import { addNote, cellAt, columnNamed, counted, type Reading, refuse } from './reading.js'
+import { addNote, cellAt, columnNamed, counted, optionFor, type Reading, refuse } from './reading.js'
 import { findTotals } from './totals.js'
 
 function keepRows(table: CsvTable, keeps: (row: number) => boolean): CsvTable {
@@ -55,7 +55,11 @@ export function checkValues(
     const meant = suggest(value, others.slice(0, 1000))
     if (meant !== null && isMisspelling(value.trim().toLowerCase(), meant.toLowerCase()))
       refuse('S143', say`no row of ${table.file} has ${value} in ${name}`, say`did you mean ${meant}?`)
-    addNote(reading, say`No row has ${value} in ${name}, which ${option} names. It has ${valuesIn(table, columns[0])}.`)
+    const help = helpOnQuotes(values.join()).flatMap(text => words(`; ${text}`))
+    addNote(
+      reading,
+      say`No row has ${value} in ${name}, which ${option} names${help}. It has ${valuesIn(table, columns[0])}.`,
+    )
   }
 }
 
@@ -95,7 +99,8 @@ function applyFilter(reading: Reading, table: CsvTable, filter: RowFilter): CsvT
   const flag = keep ? '--only' : '--except'
   const option = `${flag} ${column}=${values.join(',')}`
   if (rest.rows.length === 0 && table.rows.length > 0) {
-    refuse('S143', say`${option} leaves no row of ${table.file}`, say`${column} has ${valuesIn(table, first)}`)
+    const help = helpOnQuotes(values.join()).map(words)
+    refuse('S143', say`${option} leaves no row of ${table.file}`, say`${column} has ${valuesIn(table, first)}`, ...help)
   }
   checkFilter(reading, filter, flag)
   addNote(reading, say`${option} keeps ${words(`${rest.rows.length}`)} of ${counted(table.rows.length, 'row')}.`)
@@ -136,7 +141,7 @@ export function selectRows(reading: Reading): CsvTable {
   const dropped = counted(table.rows.length - rest.rows.length, 'row')
   addNote(
     reading,
-    say`Left out: ${dropped} whose ${header[type]} is ${listing(others.slice(0, 8), 'or')}. ${`--only '${header[type]}=*'`} counts all.`,
+    say`Left out: ${dropped} whose ${header[type]} is ${listing(others.slice(0, 8), 'or')}. ${optionFor('--only', `${header[type]}=*`)} counts all.`,
   )
   return rest
 }

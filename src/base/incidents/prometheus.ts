@@ -62,10 +62,11 @@ export function readSamples(reading: Reading): ReadRows {
       say`${'--by'} does not apply to the series of ${file}`,
       say`group them in the query: ${`min by (${options.by}) (up)`}`,
     )
+  // PowerShell turns the commas of a list without quotes into spaces, which no number has.
+  const down = options.down?.flatMap(values => values.split(' '))
   const stateOf = (value: string): State => {
     if (value === 'NaN') return 'unknown'
-    if (options.down !== undefined)
-      return options.down.some(one => one === value || fitsWildcard(value, one)) ? 'down' : 'up'
+    if (down !== undefined) return down.some(one => one === value || fitsWildcard(value, one)) ? 'down' : 'up'
     if (value === '1' || value === '0') return value === '1' ? 'up' : 'down'
     return refuse(
       'S142',

@@ -1,5 +1,5 @@
 import type { CsvTable } from '../csv/index.js'
-import { listing, say, words } from '../diagnostics/index.js'
+import { helpOnQuotes, listing, say, words } from '../diagnostics/index.js'
 import { requireCertainColumns } from './certain-columns.js'
 import { type Columns, columnsOf, ranked } from './columns.js'
 import { emptyList, NO_LABELS } from './empty-list.js'
@@ -120,7 +120,8 @@ function refuseColumns(reading: Reading, { start, all }: Columns): never {
   if (options.down !== undefined) {
     const states = ranked(all, 'state').map(({ name, index }) => say`${name} has ${valuesIn(table, index)}`)
     const help = say`if the file has no outage, name the column with ${'--state-column'}`
-    refuse('S137', say`no column of ${file} has the state ${listing(options.down, 'or')}`, ...states, help)
+    const onQuotes = helpOnQuotes(options.down.join()).map(words)
+    refuse('S137', say`no column of ${file} has the state ${listing(options.down, 'or')}`, ...states, help, ...onQuotes)
   }
   const bits = all.find(({ sample }) => sample.length > 0 && sample.every(text => text === '0' || text === '1'))
   if (bits !== undefined) {

@@ -1,5 +1,5 @@
 import { type CsvRefusal, type CsvTable, findColumn } from '../csv/index.js'
-import { type Phrase, plain, problem, say, words } from '../diagnostics/index.js'
+import { type Phrase, plain, problem, say, shellCommand, words } from '../diagnostics/index.js'
 import type { IncidentList, IncidentOptions } from './incident-list.js'
 import type { Refusal, Remedy } from './remedy.js'
 
@@ -80,8 +80,7 @@ export function tableOf(
 export const addNote = ({ notes }: Pick<Reading, 'notes'>, note: Phrase): void => void notes.push(plain(note))
 
 /** An option with its value, as a shell takes it. */
-export const optionFor = (flag: string, value: string): string =>
-  `${flag} ${/^[\w+,.=-]+$/.test(value) ? value : `'${value.replaceAll("'", String.raw`'\''`)}'`}`
+export const optionFor = (flag: string, value: string): string => shellCommand([flag, value])
 
 /** `1 row`, `2 rows` */
 export const counted = (count: number, noun: string): Phrase => words(`${count} ${noun}${count === 1 ? '' : 's'}`)

@@ -37,7 +37,7 @@ function refuse(problems: Problem[], place: Place, message: Phrase, help = ''): 
 function readVaried(place: Place, problems: Problem[]): VariedPath | null {
   const [keyPlace, next] = split(place, /=/y)
   if (next === undefined || textAt(keyPlace) === '')
-    return refuse(problems, place, words('expected a path, `=` and values'), 'write `nodes.db.count=3,5`')
+    return refuse(problems, place, words('expected a path, `=` and values'), 'write `"nodes.db.count=3,5"`')
   const places = split({ ...place, start: next.start }, /,/y)
   const values = readValues(places, problems)
   if (values === null) return null
@@ -54,7 +54,9 @@ function readVaried(place: Place, problems: Problem[]): VariedPath | null {
 /** Reads an option with a list of values, such as `--balancers random,ring`. Null after a report. */
 export function readList(source: SourceText, problems: Problem[]): VariedPath['values'] | null {
   const whole: Place = { source, start: source.text.indexOf(' ') + 1, end: source.text.length, byDefault: false }
-  return readValues(split(whole, /,/y), problems)
+  // PowerShell turns the commas of a list without quotes into spaces.
+  const separator = source.text.includes(',') ? /,/y : /\b +\b/y
+  return readValues(split(whole, separator), problems)
 }
 
 function readValues(places: readonly Place[], problems: Problem[]): VariedPath['values'] | null {

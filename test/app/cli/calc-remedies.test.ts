@@ -19,10 +19,10 @@ const log = (...states: readonly string[]) => [
 
 it('suggests every state that means down, and not to skip its rows', async () => {
   const known = await refusal('history', log('up', 'down', 'up', 'broken', 'up'))
-  expect(known).toContain('--down down,broken` gives 2 incidents, 1h 30m of downtime')
+  expect(known).toContain('--down "down,broken"` gives 2 incidents, 1h 30m of downtime')
   expect(known).not.toContain('--skip-invalid')
   const unknown = await refusal('history', log('green', 'red', 'green', 'amber', 'green'), '--state-column', 'state')
-  expect(unknown).toContain('--down red,amber` gives 2 incidents, 1h 30m of downtime')
+  expect(unknown).toContain('--down "red,amber"` gives 2 incidents, 1h 30m of downtime')
 })
 
 it('prints a long option in full', async () => {

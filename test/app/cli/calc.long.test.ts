@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { main } from '../../../src/app/cli/program.js'
+import { isCommandLine } from '../../support/command-lines.js'
 import { costly } from '../../support/costly.js'
 import { fake } from './fake-environment.js'
 import { transcript } from './transcript.js'
@@ -24,7 +25,7 @@ describe('nines calc', () => {
   // But for the one message of commander's that repeats the choices.
   it.each(['calc', 'calc-forms'])('stays within 80 columns: %s', async name => {
     const { actual } = await transcript(name, files)
-    const output = actual.split('\n').filter(line => !/^([$#]|! error: option)/.test(line))
+    const output = actual.split('\n').filter(line => !/^([$#]|! error: option)/.test(line) && !isCommandLine(line))
     expect(output.filter(line => line.replace(/^! /, '').length > 80)).toEqual([])
   })
 

@@ -7,7 +7,7 @@ import { type Fake, type FakeOptions, fake, nines } from './fake-environment.js'
 
 /** The package as it is installed at `/nines`. */
 const packaged = Object.fromEntries(
-  ['scenarios', 'scenarios/check', 'docs/own-protocol'].flatMap(folder => {
+  ['scenarios', 'scenarios/check', 'docs/own-protocol', 'docs/own-policy'].flatMap(folder => {
     const at = new URL(`../../../${folder}/`, import.meta.url)
     return readdirSync(at)
       .filter(name => name.includes('.'))
@@ -100,6 +100,10 @@ describe('nines init --from', () => {
     ['single-server', 'solve single-server.yaml'],
     ['cheapest-way', 'compare cheapest-way.yaml'],
     ['lock', 'check lock.yaml --protocol lock-server.mjs'],
+    [
+      'own-policy',
+      'compare own-policy.yaml --policy faster-of-two.ts --balancers "round-robin,power-of-two,faster-of-two"',
+    ],
     ['mutants', 'check mutants.yaml --mutants --service single-paxos --runs 300'],
   ])('names the command that answers the question of %s', async (name, next) => {
     const on = withPackage()

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { displayWidth } from '../../../src/base/diagnostics/index.js'
 import { traceOutage, traceWindow } from '../../../src/simulate/study/index.js'
+import { isCommandLine } from '../../support/command-lines.js'
 import { fake, nines } from './fake-environment.js'
 import { transcript } from './transcript.js'
 
@@ -44,7 +45,8 @@ describe('nines trace --from --to', () => {
     for (const env of [{}, { LANG: 'C' }] as Record<string, string>[]) {
       const on = fake({ files, experiments, env })
       expect(await nines(`trace ${name}.yaml --from 19s --to 24s`, on)).toBe(0)
-      for (const line of on.out().split('\n')) expect(displayWidth(line), line).toBeLessThanOrEqual(80)
+      const lines = on.out().split('\n')
+      expect(lines.filter(line => displayWidth(line) > 80 && !isCommandLine(line))).toEqual([])
       // biome-ignore lint/suspicious/noControlCharactersInRegex: all of ASCII
       if ('LANG' in env) expect(on.out()).toMatch(/^[\u0000-\u007f]*$/)
     }

@@ -2,6 +2,8 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import type { Experiments } from '../../../src/app/cli/experiments.js'
 import { main } from '../../../src/app/cli/program.js'
+import { withSlashes } from '../../../src/base/modules/index.js'
+import { splitWords } from '../../support/command-lines.js'
 import { fake } from './fake-environment.js'
 
 /**
@@ -33,12 +35,8 @@ export async function played(
   experiments: Partial<Experiments> = {},
 ): Promise<string> {
   const machine = fake({ files, experiments })
-  const code = await main(words(line.slice('$ nines '.length)), machine.environment)
+  const code = await main(splitWords(line.slice('$ nines '.length)), machine.environment)
   const errors = machine.err().replace(/^(?=.)/gm, '! ')
-  return `${line}\n${machine.out()}${errors}${code === 0 ? '' : `[exit ${code}]\n`}`
-}
-
-/** Words of a command line, those in single quotes whole. */
-function words(line: string): string[] {
-  return [...line.matchAll(/'([^']*)'|(\S+)/g)].map(([, quoted, plain]) => quoted ?? plain)
+  const out = machine.out().replace(/^Manual: .*/m, withSlashes)
+  return `${line}\n${out}${errors}${code === 0 ? '' : `[exit ${code}]\n`}`
 }

@@ -67,7 +67,7 @@ describe('--variant', () => {
     'check stores.yaml --variant fast --runs 2',
   ])('is in every command that `%s` prints', async line => {
     const { out } = await outcomeOf(line)
-    const commands = out.replace(/\\\n/g, '').match(/nines \w+ \w+\.yaml.*/g) ?? []
+    const commands = out.match(/nines \w+ \w+\.yaml.*/g) ?? []
     expect(commands.length).toBeGreaterThan(0)
     for (const command of commands) expect(command).toMatch(/--variant (pair|fast)/)
   })

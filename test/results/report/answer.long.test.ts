@@ -102,7 +102,7 @@ describe('the answer of a run', () => {
   })
 
   costly('suggests a comparison of balancers that works', async () => {
-    const [, command] = /nines (compare .*)/.exec((await nines('run slow.yaml')).out.replace(/\\\n/g, ''))!
+    const [, command] = /nines (compare .*)/.exec((await nines('run slow.yaml')).out)!
     expect(await nines(`${command} --dry-run`)).toMatchObject({ code: 0, err: '' })
   })
 

@@ -57,5 +57,5 @@ describe('the line on what was skipped', () => {
 it('commands that lead on have the options that change what is simulated', () => {
   const options = ['--fidelity', 'full', '--time-only']
   const varied = { ...webShop, scenario: { ...webShop.scenario, options } }
-  expect(renderText(varied).replace(/ \\\n +/g, ' ')).toContain('--seed web-shop --fidelity full --time-only\n')
+  expect(renderText(varied)).toContain('--seed web-shop --fidelity full --time-only\n')
 })

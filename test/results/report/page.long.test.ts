@@ -4,6 +4,7 @@ import { displayWidth } from '../../../src/base/diagnostics/index.js'
 import { YEAR } from '../../../src/base/units/index.js'
 import type { Estimate, RunResult, TrafficResult } from '../../../src/results/index.js'
 import { renderJunit, renderMarkdown, renderText } from '../../../src/results/report/index.js'
+import { isCommandLine } from '../../support/command-lines.js'
 import { costly } from '../../support/costly.js'
 import { webShop } from './fixtures.js'
 
@@ -85,11 +86,6 @@ function trafficOf(id: string): TrafficResult {
     imbalance: { attempts: 1.5, work: 1.09, interval: range },
     members: [member, { ...member, latency: null }],
   }
-}
-
-/** Commands are broken between words only; a file name longer than a line stays whole so that it can be copied. */
-function isCommandLine(line: string): boolean {
-  return /^ {17} ?\S/.test(line) || line.includes('nines trace')
 }
 
 describe('text output', () => {

@@ -55,7 +55,7 @@ describe('--balancers', () => {
     const { latency } = (await json('run best.yaml --trials 8')).workloads[0]
     expect(requests.p50.value / latency.p50).toBeCloseTo(1, 1)
     expect(requests.p99.value).toBeGreaterThan(latency.p90)
-    expect(reproduce).toContain('--balancers rr,p2c')
+    expect(reproduce).toContain('--balancers "rr,p2c"')
   })
 
   it('keeps health checks and weights, and the options of the policy in the file', async () => {

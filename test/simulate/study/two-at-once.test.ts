@@ -30,7 +30,7 @@ it('fails when two members serve, and leads to the moment', async () => {
   expect(Math.abs(result.expectations[0].observed.value / SECOND - 51)).toBeLessThan(1.1)
   expect(parseResult(JSON.stringify(result))).toMatchObject({ ok: true })
   const { out } = await nines('run split.yaml')
-  const traced = await nines(/nines (trace .*--from.*)/.exec(out.replace(/\\\n/g, ''))![1])
+  const traced = await nines(/nines (trace .*--from.*)/.exec(out)![1])
   expect(traced).toMatchObject({ code: 0, out: expect.stringContaining('primary') })
 })
 

@@ -91,7 +91,7 @@ export function incidentOptionsOf({ form, flags, environment: io }: IncidentComm
   const rowsOf = (flag: string, texts: readonly string[] = []): RowMatch[] =>
     texts.map(text => {
       const at = text.indexOf('=')
-      const example = flag === 'planned' ? 'Type=maintenance' : 'impact=major,critical'
+      const example = flag === 'planned' ? 'Type=maintenance' : '"impact=major,critical"'
       if (at < 1) wrong(flag, text, `this must be a column and its values, such as ${example}`)
       return { column: text.slice(0, at), values: text.slice(at + 1).split(',') }
     })

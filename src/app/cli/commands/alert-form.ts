@@ -8,7 +8,7 @@ export const ALERT_EXAMPLES = [
   '99.9%',
   '99.9% --window 28d --burn 10',
   '99.9% --errors 5% --requests 10/h',
-  `99.9% --format prometheus --total requests_total \\\n      --failed 'requests_total{code=~"5.."}' > alerts.yaml`,
+  `99.9% --format prometheus --total requests_total --failed 'requests_total{code=~"5.."}' > alerts.yaml`,
   'slo.yaml --format prometheus',
 ]
 

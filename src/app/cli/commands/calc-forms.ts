@@ -123,7 +123,7 @@ export function addForms(calc: Command, environment: Environment, color: () => C
       form('history', 'monthly availability and MTTR from your incidents', [
         'incidents.csv --target 99.9%',
         'incidents.csv --from 2025-01-01 --to 2026-01-01',
-        'incidents.csv --only impact=major,critical',
+        'incidents.csv --only "impact=major,critical"',
         "incidents.csv --hours 'Mon-Fri 08:00-18:00'",
         'incidents.csv --planned Type=maintenance',
         'up.json --zone Europe/Berlin',
@@ -153,7 +153,7 @@ export function addForms(calc: Command, environment: Environment, color: () => C
   answers(
     form('credit', 'the credit that a provider owes for a missed SLA', [
       '99.5% --tiers compute.yaml',
-      '6h50m/month --tiers compute.yaml \\\n      --calendar gregorian --start 2017-02-01',
+      '6h50m/month --tiers compute.yaml --calendar gregorian --start 2017-02-01',
     ])
       .argument('<availability>', 'the measured availability: 99.5%, or a downtime, 3h/month')
       .requiredOption('--tiers <file>', 'YAML with name, per (month) and tiers: [{ below: 99.9%, credit: 10% }, …]')
@@ -202,7 +202,7 @@ export function addForms(calc: Command, environment: Environment, color: () => C
   answers(
     form('detector', 'detection time against false suspicions on a link', [
       '--latency 1ms..40ms --loss 1% --heartbeat 1s',
-      "--latency '{ exponential: 20ms }' --loss 1% \\\n      --within 2s --mistakes 1/month",
+      "--latency '{ exponential: 20ms }' --loss 1% --within 2s --mistakes 1/month",
     ])
       .requiredOption('--latency <law>', 'one way, as in a scenario: 5ms, 1ms..40ms or a distribution in braces')
       .requiredOption('--loss <share>', 'share of heartbeats that are lost')

@@ -24,12 +24,15 @@ function names(text: string, before: readonly string[] = []): string[] {
   return [...before, ...found]
 }
 
+/** PowerShell turns the commas of a list without quotes into spaces. Only the names of properties may have spaces. */
+const singleWords = (text: string, before?: readonly string[]): string[] => names(text.replace(/\b +\b/g, ','), before)
+
 function scope(text: string, before: Partial<Scope> = {}): Partial<Scope> {
-  const bounds = names(text).map(part => {
+  const bounds = singleWords(text).map(part => {
     const [, name = '', value] = /^(\w+) *= *(\d+)$/.exec(part.toLowerCase()) ?? []
     if (!Object.hasOwn(largest, name))
       throw new InvalidArgumentError(
-        `Write for example crashes=1,depth=12. The bounds are ${Object.keys(largest).join(', ')}.`,
+        `Write for example "crashes=1,depth=12". The bounds are ${Object.keys(largest).join(', ')}.`,
       )
     if (Number(value) > largest[name as keyof Scope])
       throw new InvalidArgumentError(`The maximum of ${name} is ${largest[name as keyof Scope]}.`)
@@ -65,12 +68,16 @@ export function addCheck(program: Command, environment: Environment, report: (co
     .option('--seed <text>', 'any text; the same seed and runs give the same result')
     .option(
       '--faults <names>',
-      'such as crash,partition, or none (default: all within the budget of the protocol)',
-      names,
+      'such as "crash,partition", or none (default: all within the budget of the protocol)',
+      singleWords,
     )
-    .option('--properties <names>', 'such as one-leader,durability (default: all that apply)', names)
+    .option('--properties <names>', 'such as "one-leader,durability" (default: all that apply)', names)
     .option('--depth <n>', 'pct: number of orderings that a bug needs (default: 1 to 5 in turn)', positiveInteger(100))
-    .option('--scope <bounds>', 'exhaustive: such as crashes=1,writes=2,reads=1,terms=2,depth=12,states=1000000', scope)
+    .option(
+      '--scope <bounds>',
+      'exhaustive: such as "crashes=1,writes=2,reads=1,terms=2,depth=12,states=1000000"',
+      scope,
+    )
     .option('--no-symmetry', 'exhaustive: tell apart states that differ only by the numbers of members')
     .option('--story <file>', 'where to write the counterexample (default: NAME.story.yaml in this folder)')
     .option('--no-cost', 'do not simulate what a bug costs in a year')

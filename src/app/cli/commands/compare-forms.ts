@@ -21,8 +21,8 @@ type Report = (code: number) => void
 
 const EXAMPLES = `Examples:
   $ nines compare two-zones-or-three         the variants of a file
-  $ nines compare shop.yaml --balancers round-robin,least-connections,power-of-two
-  $ nines compare shop.yaml --vary nodes.db.count=3,5 --by 'downtime(shop)'
+  $ nines compare shop.yaml --balancers "round-robin,least-connections,power-of-two"
+  $ nines compare shop.yaml --vary "nodes.db.count=3,5" --by "downtime(shop)"
   $ nines compare shop.yaml --vary nodes.web.mttr=5m..2h -o curve.csv
   $ nines compare shop.yaml --vary nodes.db.count=3..7 --target 99.95%
   $ nines compare shop.yaml --what-matters
@@ -45,10 +45,10 @@ export function addCompare(program: Command, environment: Environment, report: R
       'Runs variants of a scenario with the same faults and requests. Reports which meet the target, which is better, by how much, and at what cost.',
     )
     .argument('<file...>', 'scenario files; each is a variant, or has `variants`')
-    .option('--balancers <policies>', 'such as round-robin,least-connections,power-of-two,consistent-hashing')
+    .option('--balancers <policies>', 'such as "round-robin,least-connections,power-of-two,consistent-hashing"')
     .option(
       '--vary <path=values>',
-      'values such as 3,5, or a range such as 5m..2h for a curve; several multiply',
+      'values as in "nodes.db.count=3,5", or a range such as 5m..2h for a curve; several multiply',
       listed,
     )
     .option('--with <path=values>', 'values that change together with those of the --vary before it', together)

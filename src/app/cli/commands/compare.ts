@@ -1,4 +1,4 @@
-import { asErrors, escapeControls } from '../../../base/diagnostics/index.js'
+import { asErrors, escapeControls, helpOnQuotes } from '../../../base/diagnostics/index.js'
 import { type CompareResult, exitCode, type SystemView } from '../../../results/index.js'
 import {
   counted,
@@ -51,6 +51,7 @@ export async function compareLoaded(
   environment: Environment,
   parts?: TrialStore,
 ): Promise<number> {
+  noteSpacedValues(options, environment)
   const input = new ComparisonInput(files, options)
   let shown = input.problems.length
   const show = (): void => {
@@ -79,6 +80,16 @@ export async function compareLoaded(
       `  = note: ${counted(trials, 'trial')} of each would take ${timeOf(trials * error.variants)}${leftOut === '' ? '' : ' or more'}\n`,
     )
     throw exit
+  }
+}
+
+/** `1h 30m` is one duration, so a list of `--vary` that has lost its commas can be neither split nor refused. */
+function noteSpacedValues({ vary = [] }: CompareOptions, { stderr }: Environment): void {
+  for (const axis of vary.flatMap(text => text.split(' with '))) {
+    const value = axis.slice(axis.indexOf('=') + 1)
+    const [help] = helpOnQuotes(value)
+    if (help === undefined || /[{[]|\.\./.test(value)) continue
+    stderr.write(`note: \`${escapeControls(axis)}\` has only one value\n  = help: ${help}\n`)
   }
 }
 

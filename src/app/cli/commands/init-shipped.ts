@@ -58,7 +58,7 @@ export async function listOfShipped(environment: Environment): Promise<string> {
 /** The command that answers the question of a shipped scenario. Its opening comment names it, unless it is the usual one. */
 export function firstCommandOf(text: string): { readonly command: string; readonly flags: readonly string[] } {
   const [, command, flags] = /^# {3}nines (\w+) [\w-]+((?: \S+)*)$/m.exec(text) ?? []
-  if (command !== undefined) return { command, flags: flags.split(' ').slice(1) }
+  if (command !== undefined) return { command, flags: flags.replaceAll('"', '').split(' ').slice(1) }
   if (/^# With .*for `nines check`/m.test(text)) return { command: 'check', flags: [] }
   return { command: /^variants:/m.test(text) ? 'compare' : 'run', flags: [] }
 }

@@ -1,4 +1,4 @@
-import { decodeText, escapeControls, messageOf } from '../../../base/diagnostics/index.js'
+import { decodeText, escapeControls, messageOf, shellCommand } from '../../../base/diagnostics/index.js'
 import { chosenVariant, type RunResult, type SystemView } from '../../../results/index.js'
 import { articleOf, type PageResult } from '../../../results/report/html/index.js'
 import { loadScenario, type Scenario, scenarioDigest, withVariantName } from '../../../scenario/index.js'
@@ -73,7 +73,7 @@ async function resultsIn(file: string, environment: Environment): Promise<PageRe
   const { text } = decoded
   if (text.trim() === '') throw refuse('it is empty')
   if (/^(version|extends):/m.test(text) && !/^\s*</.test(text))
-    throw refuse('it is a scenario', `\`nines run ${file} -o report.html\` runs and draws it`)
+    throw refuse('it is a scenario', `\`nines run ${shellCommand([file])} -o report.html\` runs and draws it`)
   const documents = (/^\s*</.test(text) ? [...text.matchAll(IN_PAGE)].map(([, json]) => json) : [text]).flatMap(
     json => {
       try {

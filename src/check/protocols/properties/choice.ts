@@ -1,3 +1,4 @@
+import { helpOnQuotes } from '../../../base/diagnostics/index.js'
 import { CheckError } from '../check-error.js'
 import { shown } from '../host/contract.js'
 import { CONTRACT, STATE_INVARIANT, UNCAUGHT_EXCEPTION } from '../host/step.js'
@@ -78,7 +79,10 @@ export function chooseProperties(
       'leave it out of --properties',
     )
   if (unknown !== undefined)
-    throw new CheckError(`there is no property \`${unknown}\``, `use some of ${all.join(', ')}`)
+    throw new CheckError(
+      `there is no property \`${unknown}\``,
+      [`use some of ${all.join(', ')}`, ...helpOnQuotes(unknown)].join('; '),
+    )
   const stray = Object.entries(traits.unclaimed ?? {}).find(
     ([name, reason]) => !knownProperties(subject).has(name) || typeof reason !== 'string' || reason === '',
   )

@@ -1,6 +1,6 @@
 import { displayWidth } from '../../../base/diagnostics/index.js'
 import { forTerminal } from '../format/escape.js'
-import { padEnd, wrap, wrapCommand } from '../format/width.js'
+import { padEnd, wrap } from '../format/width.js'
 import { type Glyphs, unicode } from './glyphs.js'
 import { type Paint, plain } from './paint.js'
 
@@ -21,7 +21,7 @@ export interface TextOptions {
 type Style = (text: string) => string
 const asIs: Style = text => text
 
-/** Lines of text within 80 columns. Widths are measured without colour codes. */
+/** Lines of text within 80 columns, except for commands. Widths are measured without colour codes. */
 export class Page {
   readonly paint: Paint
   readonly glyphs: Glyphs
@@ -67,20 +67,12 @@ export class Page {
     })
   }
 
-  /** Adds a command to copy, under a field's value or with a label. */
+  /** Adds a command to copy, under a field's value or with a label. No sign continues a line in all shells. */
   addCommand(label: string, command: string): void {
-    // One line is easier to copy than two, so a long command begins further left.
-    const width = displayWidth(this.safe(command))
-    if (label === '' && width > COLUMNS - LABEL - 5 && width <= COLUMNS - 6) {
-      this.addText(command, width <= COLUMNS - LABEL - 3 ? LABEL + 3 : 6, this.paint.accent)
-      return
-    }
+    const text = this.safe(command)
     const head = `  ${padEnd(label, LABEL)} `
-    const room = COLUMNS - displayWidth(head)
-    const lines = wrapCommand(this.safe(command), room)
-    lines.forEach((line, i) => {
-      this.addLine((i === 0 ? this.paint.faint(head) : ' '.repeat(displayWidth(head))) + this.paint.accent(line))
-    })
+    const beginsFurtherLeft = label === '' && displayWidth(head + text) > COLUMNS
+    this.addLine((beginsFurtherLeft ? ' '.repeat(6) : this.paint.faint(head)) + this.paint.accent(text))
   }
 
   /** Makes text from a file safe for a terminal, and replaces characters that the terminal cannot show. */

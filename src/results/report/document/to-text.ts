@@ -65,9 +65,10 @@ function addBlock(page: Page, block: Block): void {
 
 export function addFacts(page: Page, facts: readonly Fact[]): void {
   for (const { label, value, aside, command } of facts) {
-    page.addField(label, value)
+    const isOnlyCommand = value === '' && command !== undefined
+    if (!isOnlyCommand) page.addField(label, value)
     if (aside !== undefined) page.addField('', aside, page.paint.faint)
-    if (command !== undefined) page.addCommand('', command)
+    if (command !== undefined) page.addCommand(isOnlyCommand ? label : '', command)
   }
 }
 

@@ -66,33 +66,3 @@ function breakWord(word: string, columns: number): string[] {
   }
   return pieces
 }
-
-/**
- * Breaks a shell command into lines that end with a backslash, so that it can be copied. It is broken only between
- * words, and not between an option and its value. A word longer than the line stays whole.
- */
-export function wrapCommand(command: string, columns: number): string[] {
-  const lines: string[] = []
-  let line = ''
-  for (const unit of shellUnits(command)) {
-    const joined = line === '' ? unit : `${line} ${unit}`
-    if (line !== '' && displayWidth(joined) > columns - 2) {
-      lines.push(`${line} \\`)
-      line = unit
-    } else line = joined
-  }
-  return [...lines, line]
-}
-
-/** The words of a command. Spaces within quotes do not separate words, and an option keeps its value. */
-function shellUnits(command: string): string[] {
-  const words = command.match(/(?:\$'(?:\\.|[^'\\])*'|'[^']*'|\\.|[^\s'\\])+/gu) ?? []
-  const units: string[] = []
-  for (const word of words) {
-    const before = units[units.length - 1]
-    if (before?.startsWith('--') && !before.includes(' ') && !word.startsWith('--'))
-      units[units.length - 1] += ` ${word}`
-    else units.push(word)
-  }
-  return units
-}

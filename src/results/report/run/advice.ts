@@ -190,7 +190,7 @@ export function adviceBlock(
   const review =
     advice.savedAs === undefined ? [] : [shellCommand(['nines', 'compare', operand(advice.savedAs), ...modules])]
   if (format === 'text') {
-    const next = review.map(value => ({ label: 'to compare', value }))
+    const next = review.map(command => ({ label: 'to compare', value: '', command }))
     return factsBlock([...facts, ...sentenceFacts(rows, before, remark, target, inMetric), ...next])
   }
   return {

@@ -55,7 +55,7 @@ function valuesOf({ table, incidents }: HistoryFacts['list'], column: number): S
   return values
 }
 
-const onlyOption = (name: string): string => `--only ${/\s/.test(name) ? `'${name}=…'` : `${name}=…`}`
+const onlyOption = (name: string): string => `--only ${/\s/.test(name) ? `"${name}=…"` : `${name}=…`}`
 
 function partsNote({ list }: HistoryFacts): Phrase | false {
   const { kind, table, partColumn } = list
