@@ -3,7 +3,7 @@
 //   node scripts/tool.mjs NAME [ARGUMENT…]
 import { spawnSync } from 'node:child_process'
 import { statSync } from 'node:fs'
-import { join } from 'node:path'
+import { join, relative } from 'node:path'
 import { ROOT } from './run-node.mjs'
 
 const TOOLS = join(ROOT, '.ci/tools')
@@ -17,4 +17,5 @@ const changedAt = path => statSync(join(TOOLS, path), { throwIfNoEntry: false })
 
 const [name, ...args] = process.argv.slice(2)
 if (changedAt('node_modules/.package-lock.json') < changedAt('package-lock.json')) run('npm', ['ci'], TOOLS)
-run(join(TOOLS, 'node_modules/.bin', name), args, ROOT)
+// The shell of Windows would split an absolute path at the spaces in the names of its folders.
+run(relative(ROOT, join(TOOLS, 'node_modules/.bin', name)), args, ROOT)

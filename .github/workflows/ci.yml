@@ -28,3 +28,18 @@ jobs:
       - name: Trust the checkout, which belongs to the user outside the container
         run: git config --global --add safe.directory '*'
       - run: bash .ci/run
+
+  readme:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [windows-2025, macos-15]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 20.20.2
+      - run: npm ci && npx nines run web-shop
+      - run: npm ci && npm test

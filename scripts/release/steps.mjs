@@ -71,6 +71,7 @@ export const stagesFor = tests => [
     steps: [
       { name: 'golden', command: 'scripts/golden-versions.sh --all' },
       { name: 'newest-lts', command: 'scripts/test-newest-lts.sh', entries: tests.filter(isQuick) },
+      { name: 'windows', command: 'scripts/test-windows.sh', entries: tests.filter(isQuick) },
       ...['threads', 'compare', 'pages', 'examples'].map(name => benchStep(`speed-of-${name}`, `commands/${name}`)),
     ],
   },
