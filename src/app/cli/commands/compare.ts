@@ -1,4 +1,4 @@
-import { asErrors, escapeControls, helpOnQuotes } from '../../../base/diagnostics/index.js'
+import { asErrors, escapeControls, helpOnQuotes, makeSource } from '../../../base/diagnostics/index.js'
 import { type CompareResult, exitCode, type SystemView } from '../../../results/index.js'
 import {
   counted,
@@ -9,6 +9,7 @@ import {
   renderInfluenceMarkdown,
   renderInfluenceText,
 } from '../../../results/report/index.js'
+import { readAxis, VARY } from '../../../scenario/variants/index.js'
 import {
   baselineOf,
   CannotCompare,
@@ -85,11 +86,12 @@ export async function compareLoaded(
 
 /** `1h 30m` is one duration, so a list of `--vary` that has lost its commas can be neither split nor refused. */
 function noteSpacedValues({ vary = [] }: CompareOptions, { stderr }: Environment): void {
-  for (const axis of vary.flatMap(text => text.split(' with '))) {
-    const value = axis.slice(axis.indexOf('=') + 1)
-    const [help] = helpOnQuotes(value)
-    if (help === undefined || /[{[]|\.\./.test(value)) continue
-    stderr.write(`note: \`${escapeControls(axis)}\` has only one value\n  = help: ${help}\n`)
+  const paths = vary.flatMap(text => readAxis(makeSource('', VARY + text), []) ?? [])
+  for (const { key, values, range } of paths) {
+    const [{ text, tree }] = values
+    if (values.length > 1 || range !== null || tree.kind !== 'scalar') continue
+    for (const help of helpOnQuotes(text))
+      stderr.write(`note: \`${escapeControls(`${key}=${text}`)}\` has only one value\n  = help: ${help}\n`)
   }
 }
 
