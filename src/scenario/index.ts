@@ -217,7 +217,6 @@ export {
   loadShiftsNear,
   loadShiftsOf,
   overloadedBy,
-  servingSlots,
   timeAt,
 } from './traffic/fallbacks.js'
 export { copiesCache, hashesKeys, keepsKeys } from './traffic/key-use.js'
@@ -247,4 +246,5 @@ export {
   samplesWindows,
   unsampled,
 } from './traffic/sampled-traffic.js'
+export { servingSlots, usableSlots } from './traffic/slots.js'
 export { hasTooManyRequests, requestExpectations, timeOnly, withoutNeedlessRequests } from './traffic/time-only.js'

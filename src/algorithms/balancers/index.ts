@@ -95,4 +95,5 @@ export { type OwnPolicy, PolicyError, type PolicyMember, type PolicySource } fro
 export type { Played, PlayedPick } from './playing.js'
 export { playPicks } from './playing.js'
 export { type AdoptedPolicy, adoptedPolicies, NEAREST, policies, policyNamed } from './policies.js'
+export { findRequestLimit, type RequestLimit } from './request-limits.js'
 export { type RunTimeWeights, runTimeWeights } from './run-time-weights.js'

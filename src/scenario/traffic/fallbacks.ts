@@ -5,9 +5,9 @@ import { SECOND } from '../../base/units/index.js'
 import { asReceived } from '../resolve/routing.js'
 import type { Scenario, Service, Workload } from '../scenario.js'
 import type { Call } from '../services/calls.js'
-import { hasLeader } from '../services/keeps-log.js'
 import { receiversOf } from '../services/nesting.js'
 import { BUSY_SHARE, peakFactor, slowestWork } from './retries.js'
+import { servingSlots } from './slots.js'
 
 /** A service, and all that its requests call, also by optional calls and fallbacks. */
 export function calledBy({ services, workloads }: Scenario, s: number): number[] {
@@ -113,9 +113,6 @@ export function highestUtilization(scenario: Scenario, s: number): number {
   const needed = sum(asking.map(one => one.rate * peak * timeAt(scenario, one, 'slot'))) / SECOND
   return needed / servingSlots(services[s])
 }
-
-export const servingSlots = (service: Service): number =>
-  service.concurrency * (hasLeader(service) ? 1 : (service.pods?.replicas ?? service.members.length))
 
 /**
  * The mean time for which a miss holds a slot of the slowest member, or until its answer, if it waits in no queue. Calls

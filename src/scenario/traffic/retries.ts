@@ -3,6 +3,7 @@ import { sum } from '../../base/numerics/index.js'
 import { HOUR, MINUTE, SECOND } from '../../base/units/index.js'
 import type { Scenario, Service, Workload } from '../scenario.js'
 import type { BackOff } from './requests.js'
+import { longestQueue, usableSlots } from './slots.js'
 
 /** The wait before a retry without its jitter. The first retry has the number 0. */
 export function waitBefore({ delay, factor, max = Number.MAX_SAFE_INTEGER }: BackOff, retry: number): number {
@@ -99,8 +100,11 @@ interface Pressure {
  * then keep the queue full. Chance alone can start it. Both conditions have a margin, because work varies.
  */
 function canKeepStorm(scenario: Scenario, s: number, pressureOf: (workload: Workload) => Pressure): boolean {
-  const { members, concurrency, queue, pods } = scenario.services[s]
-  const asking = scenario.workloads.filter(({ service }) => service === s).map(one => ({ ...one, ...pressureOf(one) }))
+  const service = scenario.services[s]
+  const { members, pods } = service
+  const concurrency = usableSlots(service)
+  const queue = longestQueue(service)
+  const asking = scenario.workloads.filter(one => one.service === s).map(one => ({ ...one, ...pressureOf(one) }))
   const serving = members.slice(0, pods?.replicas)
   return serving.some((_, m) => {
     const slots = sum(asking.map(one => (one.rate * one.factor * workOf(scenario, one, m)) / SECOND))
@@ -137,14 +141,16 @@ export const keepsUpWith = (scenario: Scenario, s: number, remaining: number): b
 
 /** The members, in fractions, from which `keepsUpWith` holds: 0 without requests, and Infinity where it is not known. */
 export function membersForLoad(scenario: Scenario, s: number): number {
-  const { members, concurrency, calls, cache } = scenario.services[s]
+  const { members, calls, cache } = scenario.services[s]
   const asking = scenario.workloads.filter(({ service }) => service === s)
   if (asking.length === 0) return 0
   if (calls?.blocking || calls?.after || cache || asking.some(({ arrivals }) => arrivals?.kind === 'replay'))
     return Infinity
   const peak = peakFactor(scenario)
   const slotsAt = (m: number): number => sum(asking.map(one => (one.rate * peak * workOf(scenario, one, m)) / SECOND))
-  return members.reduce((most, _, m) => Math.max(most, slotsAt(m)), 0) / (BUSY_SHARE * concurrency)
+  return (
+    members.reduce((most, _, m) => Math.max(most, slotsAt(m)), 0) / (BUSY_SHARE * usableSlots(scenario.services[s]))
+  )
 }
 
 /** The mean number of requests that service `s` would work on at the peak, at its fastest member's speed. */

@@ -18,6 +18,7 @@ import {
   type Scenario,
   servingSlots,
   timeAt,
+  usableSlots,
 } from '../../../scenario/index.js'
 import { askedBy, timeWithoutReplicas } from '../../../solve/model/outage-kinds/index.js'
 import type { Plan } from '../../cluster/index.js'
@@ -159,7 +160,7 @@ function overloadByMisses(scenario: Scenario, s: number): number {
   const keys = Math.min(service.cache.entries, countKeys(scenario, s))
   const missTime = Math.max(...scenario.workloads.map(w => (w.service === s ? timeAt(scenario, w, 'slot') : 0)))
   const spareShare = 1 - offeredLoad(scenario, s) / servingSlots(service)
-  return spareShare > 0 ? (keys * missTime) / (service.concurrency * spareShare) : FOREVER
+  return spareShare > 0 ? (keys * missTime) / (usableSlots(service) * spareShare) : FOREVER
 }
 
 /**
