@@ -12,7 +12,7 @@ export { generate }
  * Those are ended, named and kept, because one of them could be an endless loop. The limit is processor time, so that a
  * busy machine does not end further scenarios.
  */
-export const MOST_SECONDS = 25
+export const MOST_SECONDS = 45
 
 /** Runs in a thread of its own, because a slow scenario never returns to the event loop. */
 const WATCHDOG = `

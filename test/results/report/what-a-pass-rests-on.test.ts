@@ -63,9 +63,10 @@ nodes: { n: { count: 2, in: a${keys} } }\nservices: { s: { on: n } }\n${FIVE_NIN
 nodes: { n: {} }\nservices: { s: { on: n } }\n${FIVE_NINES}`
 
   // The budget is 315 s a year. The active one of two nodes fails 12.2 times, a zone 10 times for 10 s each.
+  // A node that is back before it is missed needs no promotion, so a run counts a few less.
   it.each([
     ['solve', pair('stateful: true'), 'a failover of s takes no time; over 26s would'],
-    ['run', pair('standby: { detector: { timeout: 10s } }'), 's states no `promotion`, so it takes 0s; over 17s'],
+    ['run', pair('standby: { detector: { timeout: 10s } }'), 's states no `promotion`, so it takes 0s; over 18s'],
     ['solve -q', pair('stateful: true, needs: majority').replace('count: 2', 'count: 3'), 'any election in s takes no'],
     ['solve', powered(''), 'n states no `boot`, so it takes 0s; over 22s would'],
     ['run', pods('strategy: recreate, pre-stop: 2s'), 'p states no `start`, so it takes 0s; over 4s would'],

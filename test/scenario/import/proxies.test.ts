@@ -109,6 +109,7 @@ describe('nginx', () => {
     expect(said.services.App.balancer).toEqual({
       policy: {
         nginx: {
+          idempotent: true,
           method: 'least-conn',
           'next-on': ['error', 502],
           servers: {

@@ -75,7 +75,7 @@ faults: { dead: { at: 10s, for: 10s, crash: [db] } }`,
   expect([workloads[0].failed, workloads[0].errors]).toEqual(expected)
 })
 
-it('requests that fail in the queue of a past fault are charged to it for ten time-outs', () => {
+it('requests that fail in the queue of a past fault are charged to it for as long as that lasts', () => {
   // Twenty requests a second; a member does 22 of them in time, and 7 while it is slow. The queue then lasts for a minute.
   const { workloads } = run(
     `
@@ -86,9 +86,6 @@ faults: { slow: { at: 10s, for: 10s, slow: [n], factor: 3 } }`,
     { times: Array.from({ length: 600 }, (_, i) => 50 * MS * i) },
   )
   const [{ failed, charges = [] }] = workloads
-  const counts = charges.map(({ count }) => count)
-  expect(counts).toHaveLength(2)
-  // The last one to be charged to the fault fails at 21 s, and so came at 20.9 s: number 419 of 600.
-  expect(counts[1]).toBe(600 - 419)
-  expect(counts[0]).toBe(failed - counts[1])
+  // All requests from 10 s on fail, and none would without the fault.
+  expect([failed, charges]).toEqual([400, [expect.objectContaining({ cause: 0, count: 400 })]])
 })

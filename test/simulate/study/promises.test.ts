@@ -68,6 +68,6 @@ workload: { users: { to: c, arrivals: 1/s } }
 expect: ${JSON.stringify(expectations)}`
     return watchedServices(loadScenario(text, 'x.yaml').scenario!)
   }
-  expect(watched()).toEqual([0])
+  expect(watched()).toEqual([2])
   expect(watched('availability(b) >= 99%', 'latency(users, p99) <= 1s', 'nines(b) >= 2')).toEqual([1, 2])
 })

@@ -57,14 +57,14 @@ it('rare maintenance counts, unless the target leaves it out', () => {
   expect(labelsOf(causes.outages({ ...plan, withoutMaintenance: true }, 0))).not.toContain('rewiring')
 })
 
-it.each([
-  ['slow: n, factor: 10', 10.5],
-  ['crash: n', 70.5],
-])('after %s, requests may fail for ten timeouts, a full queue and any boot', (effect, seconds) => {
-  const load = 'workload: { u: { to: s, arrivals: 1/s, service: 50ms, timeout: 1s } }'
-  const { after } = requestsHit(impactOf('boot: 60s', 'concurrency: 10, queue: 100', effect, load))
-  expect(after / SECOND).toBeCloseTo(seconds, 6)
-})
+it.each(['slow: n, factor: 10', 'crash: n'])(
+  'after %s, requests may fail for ten timeouts and a full queue',
+  effect => {
+    const load = 'workload: { u: { to: s, arrivals: 1/s, service: 50ms, timeout: 1s } }'
+    const { after } = requestsHit(impactOf('boot: 60s', 'concurrency: 10, queue: 100', effect, load))
+    expect(after / SECOND).toBeCloseTo(10.5, 6)
+  },
+)
 
 it('a loss on two links starts twice the elections that it starts on one', () => {
   const elections = between =>

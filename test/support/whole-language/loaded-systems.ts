@@ -10,7 +10,7 @@ import { balancer, connectionKeys } from './traffic.js'
 export const FAULT_AT = 10
 
 /** Limits that this load reaches, so that requests wait at the balancer. */
-const LIMITED_POLICIES = [
+export const LIMITED_POLICIES = [
   { haproxy: { servers: { web: { maxconn: 3 } } } },
   { haproxy: { balance: 'leastconn', servers: { web: { maxconn: 2, maxqueue: 20 } } } },
   { nginx: { servers: { web: { 'max-conns': 20 } } } },

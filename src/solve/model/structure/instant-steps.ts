@@ -111,7 +111,7 @@ const ALIKE = 1.01
 
 function areStruckAlike({ services, nodes }: Scenario, s: number, failovers: readonly Wait[]): boolean {
   const strikes = failovers.map(({ strike }) => strike)
-  if (strikes.some(({ when }) => typeof when !== 'number')) return false
+  if (strikes.some(({ when, mayKeepPhase }) => typeof when !== 'number' || mayKeepPhase)) return false
   const rates = nodesByMember(services, s).map((own, m) => {
     const places = new Set(own.flatMap(n => [n, nodes[n].pod?.home ?? n]))
     const member = services[s].of?.[m] ?? -1

@@ -27,6 +27,8 @@ export interface Strike {
   /** The mean number of strikes like this one in each occurrence. */
   readonly count: number
   readonly planned?: true
+  /** Present for a fault whose times are not known to be random, such as one that formulas have turned from a weekly date into a rate. */
+  readonly mayKeepPhase?: true
 }
 
 type Target = Pick<Strike, 'nodes' | 'service' | 'count'>
@@ -78,8 +80,10 @@ function ofFault(scenario: Scenario, { effect, when, duration, hits, planned, pr
     // Each member counts as the active one by its share, so a fault on the leader strikes every member.
     return leaderStruck(effect) < 0 ? [{ nodes, count: 1 }] : singly(nodes)
   }
+  const isRandom = when.kind === 'law' && when.law.kind === 'exponential' && when.hours === undefined
   return targets().map(target => ({
     ...target,
+    ...(!isRandom && { mayKeepPhase: true }),
     count: target.count * probability,
     when: when.kind === 'at' ? when.times : 1 / (mean(when.law) + mean(duration)),
     returns: returnAfter(effect.kind),

@@ -55,9 +55,15 @@ function leaksOf({ product }, file, seconds: number): string[] {
   let until = world.plan.from + seconds * SECOND
   world.run(until)
   const schedule = world.sim.schedule.bind(world.sim)
-  world.sim.schedule = (at, kind, ...rest) => (kind === ARRIVAL ? -1 : schedule(at, kind, ...rest))
+  // An arrival that is already scheduled would look for the next one after the end of time. So each workload stops after that.
+  const ended = new Set()
+  world.sim.schedule = (at, kind, target, ...rest) => {
+    if (kind !== ARRIVAL) return schedule(at, kind, target, ...rest)
+    ended.add(target)
+    return -1
+  }
   do {
-    for (const [w, { caller }] of scenario.workloads.entries()) if (caller === undefined) stopArrivals(world, w)
+    for (const w of ended) stopArrivals(world, w)
     until += 10 * SECOND
     world.run(until)
   } while (leftOver(world).length > 0 && until < world.plan.to)
@@ -72,6 +78,10 @@ const ENDINGS = {
 }
 
 export function nothingLeaks(subject, { scripted } = drawLoadedSystem(subject.file.name)): string[] {
-  const loaded = leaksOf(subject, { ...scripted, faults: { ...scripted.faults, ...ENDINGS } }, 90)
+  const { users } = scripted.workload
+  // These clients leave while a proxy waits to retry their request, or has it in a queue.
+  const impatient = { to: users.to, arrivals: '2/s', service: users.service, timeout: '400ms' }
+  const workload = { ...scripted.workload, impatient }
+  const loaded = leaksOf(subject, { ...scripted, workload, faults: { ...scripted.faults, ...ENDINGS } }, 90)
   return subject.file.workload ? [...loaded, ...leaksOf(subject, subject.file, 300)] : loaded
 }

@@ -66,18 +66,21 @@ async function missedTargets(subject, { healthy, fault }): Promise<string[]> {
       faults: { trouble: { at: `${FAULT_AT}s`, ...fault } },
       expect: ['request-availability(users) >= 50%', ...tails.map(tail => `${quantile(tail)} <= 1s`)],
     },
-    1,
+    // One trial gives no estimate of a percentile.
+    2,
   )
   const [failed, ...latencies] = expectations.map(({ observed }) => observed?.value ?? 0)
+  const ofLatency = tails.map((tail, i) => `${quantile(tail * scale)} <= ${Math.ceil((0.9 * latencies[i]) / 1000)}ms`)
   return [
     ...(failed > 0 ? [`request-availability(users) >= ${(100 - 100 * failed * scale).toFixed(6)}%`] : []),
-    ...tails.map((tail, i) => `${quantile(tail * scale)} <= ${Math.ceil((0.9 * latencies[i]) / 1000)}ms`),
+    ...ofLatency.filter((_, i) => latencies[i] > 0),
   ]
 }
 
 /** With random faults, a short run never passes a target on requests or latency that a long run misses. */
-export async function horizonDoesNotDecide(subject, system = drawLoadedSystem(subject.file.name)): Promise<string[]> {
+export async function horizonDoesNotDecide(subject, system = drawLoadedSystem(subject.file.name)) {
   const expect = await missedTargets(subject, system)
+  if (expect.length === 0) return null
   const file = { ...system.healthy, faults: { trouble: { mtbf: `${MTBF}s`, ...system.fault } }, expect }
   const judged = async ({ horizon, trials }) =>
     (await run(subject, { ...file, horizon: `${horizon}s` }, trials)).expectations

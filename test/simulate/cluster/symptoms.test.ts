@@ -1,0 +1,44 @@
+// The cause of a failure is what it would not have happened without.
+import { describe, expect, it } from 'vitest'
+import { blamedIn, runOf } from '../../support/request-runs.js'
+
+describe('a queue that fills while workers wait for a dead database', () => {
+  const shop = (callee, work = '20ms') => `horizon: 1m\ntrials: 1
+nodes: { web: {}, middle: {}, store: {} }
+services:
+  shop: { on: web, concurrency: 4, queue: 10, calls: [{ to: ${callee}, timeout: 3s }] }
+  api: { on: middle, concurrency: 4, queue: 10, calls: [{ to: db, timeout: 2s }] }
+  db: { on: store, concurrency: 10 }
+workload: { users: { to: shop, arrivals: 20/s, service: ${work}, timeout: 5s } }
+faults: { dead: { at: 20s, for: 20s, crash: store } }`
+
+  it.each(['db', 'api'])('is charged to that fault, if the shop calls %s', async callee => {
+    const result = await runOf(shop(callee))
+    expect(result.workloads[0].errors.map(({ kind }) => kind)).toContain('queue-full')
+    expect(blamedIn(result)).toEqual(['dead'])
+  })
+
+  it('leaves the overload of a shop that is too small anyway', async () => {
+    expect(blamedIn(await runOf(shop('db', '400ms')))).toContain('load')
+  })
+})
+
+describe('failed requests of a consensus group', () => {
+  const group = (fault, work = '1ms') => `horizon: 30s\ntrials: 6
+nodes: { db: { count: 5 } }
+services: { store: { on: db, protocol: raft } }
+workload: { users: { to: store, arrivals: 5/s, service: ${work} } }
+faults: { ${fault && `trouble: { at: 5s, for: 20s, ${fault} }`} }`
+
+  it.each([
+    'partition: [[db-1, db-2, db-3], [db-4, db-5]]',
+    'disk-stall: db',
+    'loss: { between: [[db-1, db-2, db-3], [db-4, db-5]], probability: 90% }',
+  ])('are charged to the %s', async fault => {
+    expect(blamedIn(await runOf(group(fault)))).toEqual(['trouble'])
+  })
+
+  it('are charged to load if the leader has twice the work that it can do', async () => {
+    expect(blamedIn(await runOf(group('', '400ms')))).toEqual(['load'])
+  })
+})
