@@ -14,6 +14,7 @@ describe.each([
   ['0.23.0', '0.23.0/'],
   ['1.0.0', '1.0.0/'],
   ['1.1.1', '1.1.1/'],
+  ['1.2.3', '1.2.3/'],
 ])('the interface of version %s', (_, at) => {
   it('exports of the package are there', () => {
     const now = new Set(exportsIn(readFileSync(new URL('../repository/public-exports.txt', import.meta.url), 'utf8')))

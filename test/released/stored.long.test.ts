@@ -27,7 +27,7 @@ describe('files of version 0.23.0', () => {
   })
 })
 
-describe.each(['1.0.0', '1.1.1'])('files of version %s', version => {
+describe.each(['1.0.0', '1.1.1', '1.2.3'])('files of version %s', version => {
   const files = filesOf(version)
   const simulatedBy = [{ version, trials: 2 }]
 
