@@ -56,14 +56,12 @@ function leaksOf({ product }, file, seconds: number): string[] {
   world.run(until)
   const schedule = world.sim.schedule.bind(world.sim)
   // An arrival that is already scheduled would look for the next one after the end of time. So each workload stops after that.
-  const ended = new Set()
   world.sim.schedule = (at, kind, target, ...rest) => {
     if (kind !== ARRIVAL) return schedule(at, kind, target, ...rest)
-    ended.add(target)
+    stopArrivals(world, target)
     return -1
   }
   do {
-    for (const w of ended) stopArrivals(world, w)
     until += 10 * SECOND
     world.run(until)
   } while (leftOver(world).length > 0 && until < world.plan.to)
