@@ -65,6 +65,7 @@ Written by \`npm run bench -- check-mutants\` on ${cpus()[0].model}, Node ${proc
 
 **${found.length} of ${scores.length} mutants are found.** The median of all takes ${typical} runs and ${median(scores.map(({ seconds }) => seconds)).toFixed(1)} s. The median counterexample has ${median(found.map(({ steps = 0 }) => steps))} steps.
 The faults of the search were developed on these mutants, so other bugs may be harder to find.
+A miss holds for these services only: \`raft-single-server-2015\` is found in four members with the default settings.
 
 ## Correct protocols
 

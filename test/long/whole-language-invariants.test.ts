@@ -119,11 +119,71 @@ const BREACHES = [
   ['output of compare is readable', comparing(renaming(`${undefined}`)), /compare as text has .*undefined/],
 ]
 
+/** Two servers, of which one is away for 20 s. In place of the drawn shop under load. */
+function smallShop() {
+  const healthy = {
+    version: 1,
+    name: 'A small shop',
+    horizon: '1m',
+    nodes: { spare: {}, web: { count: 2 } },
+    services: { other: { on: 'spare' }, shop: { on: 'web', balancer: { policy: 'round-robin' } } },
+    workload: { users: { to: 'shop', arrivals: '2/s', service: '40ms', timeout: '1s' } },
+  }
+  const fault = { for: { constant: '20s' }, crash: 'web-1' }
+  return { healthy, fault, scripted: { ...healthy, faults: { trouble: { at: '10s', ...fault } } } }
+}
+
+const leaking = {
+  startWorld(...args) {
+    const world = NINES.startWorld(...args)
+    world.state.pools[1].members[0].inFlight++
+    return world
+  },
+}
+const blamingLoad = withTrials(({ workloads }) => {
+  for (const charge of workloads[0].charges ?? []) charge.cause++
+})
+const passingShortRuns = running(({ expectations }, { horizon }) => {
+  for (const target of horizon < 60e6 ? expectations : []) target.verdict = 'pass'
+})
+const byFirstService = running(({ expectations }, { services }) => {
+  expectations[0].verdict = services[0].id === 'shop' ? 'pass' : 'fail'
+})
+const tying = comparing(result => {
+  const tied = result.variants.slice(1).map(({ name }) => name)
+  Object.assign(result, {
+    tied,
+    best: result.variants[0].name,
+    notes: [],
+    expectations: [],
+    variants: result.variants.map(v => ({ ...v, expectations: [] })),
+  })
+})
+
+describe('the invariants under load', () => {
+  const withoutFault = { faults: {} }
+
+  it.each([
+    ['nothing leaks', leaking, /shop.members.0.inFlight is 1/],
+    ['a cause is a cause', blamingLoad, /it charges \d+ to /],
+    ['the horizon does not decide', passingShortRuns, /only the short run passes request-availability/],
+    ['order does not matter', byFirstService, /the verdict on .* turns/],
+    ['compare agrees with run', tying, /runs differ in request-availability.*no difference/],
+  ])('find a planted breach, and none without it: %s', async (invariant, faulty, finding) => {
+    const findingsWith = product => INVARIANTS[invariant](subjectOf(FILE, { product }), smallShop(), withoutFault)
+    expect((await findingsWith({ ...NINES, ...faulty })).join()).toMatch(finding)
+    expect(await findingsWith(NINES)).toEqual([])
+  })
+})
+
 describe('the invariants of generated scenarios', () => {
+  /** The invariants under load draw a system of their own, which takes seconds. */
+  const invariants = '^(?!nothing leaks|a cause|the horizon|order|compare agrees)'
   const subjectWith = faulty => subjectOf(FILE, { product: { ...NINES, ...faulty } })
 
   it('are all tried on a plain file, and find nothing', async () => {
-    expect(await examine(FILE)).toEqual({ refusal: '', isCapped: false, tried: Object.keys(INVARIANTS), findings: [] })
+    const tried = Object.keys(INVARIANTS).filter(name => new RegExp(invariants).test(name))
+    expect(await examine(FILE, { invariants })).toEqual({ refusal: '', isCapped: false, tried, findings: [] })
   })
 
   costly.each(BREACHES)('find planted breach %#: %s', async (invariant, faulty, finding) => {
@@ -144,7 +204,7 @@ describe('the invariants of generated scenarios', () => {
 
   it('report an internal error once', async () => {
     const product = { ...NINES, ...running(result => result.missing.field) }
-    const { findings } = await examine(FILE, { product })
+    const { findings } = await examine(FILE, { product, invariants })
     expect(findings).toEqual([{ invariant: NO_INTERNAL_ERROR, finding: expect.stringContaining('TypeError') }])
   })
 
@@ -156,7 +216,7 @@ describe('the invariants of generated scenarios', () => {
   })
 
   it('count a scenario with too many events as capped', async () => {
-    const { isCapped, findings } = await examine({ ...FILE, horizon: '200y' }, { withSearches: false })
+    const { isCapped, findings } = await examine({ ...FILE, horizon: '200y' }, { withSearches: false, invariants })
     expect({ isCapped, findings }).toEqual({ isCapped: true, findings: [] })
   })
 })

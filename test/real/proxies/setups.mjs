@@ -137,7 +137,7 @@ export const SETUPS = {
     real: {},
     attempts: 3,
     skip: ['drained'],
-    balancer: '{ policy: { nginx: { next-on: [error], servers: { web: { max-fails: 0 } } } } }',
+    balancer: '{ policy: { nginx: { next-on: [error], idempotent: false, servers: { web: { max-fails: 0 } } } } }',
     clients: IMPATIENT,
   },
   'grpc-pick-first': { channel: {}, skip: ['drained'], balancer: '{ policy: grpc }', clients: 'timeout: 1s' },
