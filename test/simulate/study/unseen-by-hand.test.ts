@@ -60,9 +60,9 @@ it('rare maintenance counts, unless the target leaves it out', () => {
 it.each(['slow: n, factor: 10', 'crash: n'])(
   'after %s, requests may fail for ten timeouts and a full queue',
   effect => {
-    const load = 'workload: { u: { to: s, arrivals: 1/s, service: 50ms, timeout: 1s } }'
+    const load = 'workload: { u: { to: s, arrivals: 100/s, service: 50ms, timeout: 1s } }'
     const { after } = requestsHit(impactOf('boot: 60s', 'concurrency: 10, queue: 100', effect, load))
-    expect(after / SECOND).toBeCloseTo(10.5, 6)
+    expect(after / SECOND).toBeCloseTo(11, 6)
   },
 )
 

@@ -115,12 +115,12 @@ describe('the general rule', () => {
 
 describe('failed requests', () => {
   const LOAD = 'workload: { u: { to: s, arrivals: 1/s, service: 1s, timeout: 30s } }'
-  const QUEUE = 'concurrency: 1, queue: 60'
+  const QUEUE = 'concurrency: 1, queue: 40'
   const slowNodes = 'count: 3, failures: { f: { mtbf: 99h, mttr: { constant: 1h }, effect: slow, factor: 10 } }'
 
   it('of three slow nodes take the time of each fault and its aftermath', () => {
     const [single] = causes.requests(steadyPlanOf(slowNodes, QUEUE, LOAD), 0)
-    // Each is slow for 1 h in 100 h. Ten timeouts and a queue of 60 s follow, which is 0.1 h.
+    // Each is slow for 1 h in 100 h. Ten timeouts and a queue of 40 s in two thirds of the slot follow, which is 0.1 h.
     expect(single).toEqual(figures({ rate: 3 / (100 * HOUR), share: (3 * 1.1) / 100, longest: 1.1 * HOUR }))
   })
 

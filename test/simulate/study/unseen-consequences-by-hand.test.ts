@@ -153,8 +153,8 @@ it('a crash of a member fails requests until the queue and the failover are over
   const service = `${STANDBY.replace('0s', '0s, resync: 40s')}, replication: { lag: 1s }, concurrency: 1, queue: 400`
   const rest = 'workload: { u: { to: s, arrivals: 1/s, service: 50ms, timeout: 1s } }'
   const { after } = boundOf('requests', 'crash: n-1', { nodes: 'count: 2, boot: 60s', service, rest })
-  // Ten timeouts, 400 requests of 50 ms, and the failover. `unseen-recoveries` tests the boot and the resync.
-  expect(after).toEqual(about((10 + 400 * 0.05 + F) * SECOND))
+  // Ten timeouts, 400 requests of 50 ms in the 95% of the slot that are free, and the failover. `unseen-recoveries` tests the boot and the resync.
+  expect(after).toEqual(about((10 + (400 * 0.05) / 0.95 + F) * SECOND))
 })
 
 describe('three detectors', () => {

@@ -79,6 +79,19 @@ workload: { users: { to: shop, ${load} } }\nexpect: ['${target}']`
     )
 
   it.each([
+    [10_000, 'unknown'],
+    [5, 'pass'],
+  ])('with retries and a queue of %i is %s, because only a long queue keeps up a storm', async (queue, verdict) => {
+    const text = fileWith(
+      'web: { failures: { hiccup: { mtbf: 30d, mttr: { constant: 10s }, effect: slow, factor: 5 } } }',
+      `shop: { on: web, concurrency: 1, queue: ${queue} }`,
+      'arrivals: { regular: 25/s }, service: 20ms, timeout: 1s, retries: 2',
+      'request-availability(users) >= 99%',
+    )
+    expect(await verdictOf(text)).toBe(verdict)
+  })
+
+  it.each([
     ['health checks', checked, 3],
     ['a warm-up', warming, 2],
     ['the refill of a cache', refilling, 0.7],

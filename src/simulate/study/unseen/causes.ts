@@ -23,7 +23,7 @@ import { faultProcessesOf, never } from './fault-timings.js'
 import { longRunKindsOf, type MissedCause, missedOf, outageKindsOf, remembered } from './missed.js'
 import { ofConnections } from './of-connections.js'
 import { withFallbacks } from './of-fallbacks.js'
-import { ofRecoveries } from './of-recoveries.js'
+import { ofRecoveries, ofStorms } from './of-recoveries.js'
 import { takesDown } from './of-requests.js'
 import { restoresOf } from './of-restores.js'
 import { lateOperations } from './operations.js'
@@ -209,6 +209,7 @@ export const causes = {
   requests: listed('requests', (plan, s) => [
     ...withFallbacks(plan, s, one => ofRequests(plan, one)),
     ...ofRecoveries(plan, s),
+    ...ofStorms(plan, s),
   ]),
   twoLeaders: ofConsequence('twoLeaders'),
   decisions: ofConsequence('decisions'),

@@ -82,8 +82,8 @@ function prolonged(cause: MissedCause, time: number): MissedCause {
   return { ...rest, share, longest: Math.min(FOREVER, cause.longest + time), exact: false }
 }
 
-/** Nothing bounds the collapse after a fault of the cache itself, until trials have shown that it ends. */
-const unending = (cause: MissedCause): MissedCause => ({ ...prolonged(cause, FOREVER), share: 1 })
+/** Nothing bounds a collapse, such as that after a fault of the cache itself, until trials have shown that it ends. */
+export const unending = (cause: MissedCause): MissedCause => ({ ...prolonged(cause, FOREVER), share: 1 })
 
 /** A kind of fault or outage that makes a call fail. */
 interface CallFault extends ShareAndRate {

@@ -17,15 +17,17 @@ import {
   offeredLoad,
   type Scenario,
   servingSlots,
+  stormOf,
   timeAt,
   usableSlots,
 } from '../../../scenario/index.js'
 import { askedBy, timeWithoutReplicas } from '../../../solve/model/outage-kinds/index.js'
 import type { Plan } from '../../cluster/index.js'
 import type { FaultImpact } from './consequence.js'
-import { type FaultGroup, faultsWith, impactOf } from './fault-groups.js'
+import { type FaultGroup, faultsWith, impactOf, missedOfGroups } from './fault-groups.js'
 import { labelOfEqual } from './fault-process.js'
 import { FOREVER, type MissedCause, missedOf, unknownEffect } from './missed.js'
+import { unending } from './of-fallbacks.js'
 import { takesDown } from './of-requests.js'
 
 /** After each fault, this `part` of the requests may be affected for the time `length`. */
@@ -135,6 +137,17 @@ export function ofRecoveries(plan: Plan, s: number): MissedCause[] {
     const length = exclusion + (called.includes(impact.place) ? returnTime(impact) : 0)
     return { length: Math.min(FOREVER, length), part: 1 }
   })
+}
+
+/** Any fault may fill a queue. If retries can then keep it full, service `s` never recovers. */
+export function ofStorms(plan: Plan, s: number): MissedCause[] {
+  const { scenario } = plan
+  const called = calledBy(scenario, s)
+  const hasRetries = scenario.workloads.some(({ service, retries }) => retries > 0 && called.includes(service))
+  // A sample has a doubt of its own for that, which holds without any fault.
+  if (!hasRetries || scenario.traffic !== undefined || stormOf(scenario, s) === undefined) return []
+  const reached = [...new Set([...called, ...askedBy(scenario, s)])]
+  return missedOfGroups(plan, faultsWith(plan, 'requests', reached)).map(unending)
 }
 
 /** The number of different keys that can recur among the requests to service `s`. */

@@ -4,6 +4,8 @@
  * the clients.
  */
 import {
+  BUSY_SHARE,
+  highestUtilization,
   isProtocol,
   leaderStruck,
   longestBackOff,
@@ -11,6 +13,7 @@ import {
   natureOf,
   type Service,
   slowestWork,
+  usableSlots,
   type Workload,
 } from '../../../scenario/index.js'
 import { type ConsequenceRule, type FaultImpact, throughout } from './consequence.js'
@@ -60,7 +63,7 @@ export const optionalErrors: ConsequenceRule = impact => (onMembers(impact) ? th
 
 /**
  * Failed requests are charged to a fault for this many timeouts after its end. As a bound on how long they go on
- * failing, it is a heuristic: a margin without derivation, which a retry storm can exceed.
+ * failing, it is a heuristic: a margin without derivation. `ofStorms` allows for retries that never let a queue empty.
  */
 export const TIMEOUTS = 10
 
@@ -69,13 +72,17 @@ export const TIMEOUTS = 10
  *
  *     10 timeouts + the longest back-off + the time to work off a full queue + one failover
  *
- * For example, a timeout of 1 s, no retries, and a queue of 100 before 10 slots of 50 ms give 10.5 s.
+ * New requests go on arriving, so at the utilization ρ only the share 1 − ρ of the slots works off the queue. For example, a timeout
+ * of 1 s, no retries, and a queue of 100 before 10 slots of 50 ms that are half busy give 11 s. ρ takes every request for
+ * a miss of its caches, so it can exceed 1 in a service that keeps up. It counts for at most `BUSY_SHARE`.
  * `of-recoveries.ts` has the time until a member serves in full again.
  */
-function aftermath({ plan, place }: FaultImpact, { concurrency, queue }: Service): number {
-  const drainTimes = plan.scenario.workloads
+function aftermath({ plan, place }: FaultImpact, service: Service): number {
+  const { scenario } = plan
+  const spareSlots = usableSlots(service) * (1 - Math.min(BUSY_SHARE, highestUtilization(scenario, place)))
+  const drainTimes = scenario.workloads
     .filter(w => w.service === place)
-    .map(w => TIMEOUTS * w.timeout + longestBackOff(w) + (queue / concurrency) * slowestWork(plan.scenario, w))
+    .map(w => TIMEOUTS * w.timeout + longestBackOff(w) + (service.queue / spareSlots) * slowestWork(scenario, w))
   return Math.max(0, ...drainTimes) + failoverBound(plan, place)
 }
 
