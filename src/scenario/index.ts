@@ -221,6 +221,7 @@ export {
 } from './traffic/fallbacks.js'
 export { copiesCache, hashesKeys, keepsKeys } from './traffic/key-use.js'
 export type * from './traffic/requests.js'
+export { sendsAgain, stormOf } from './traffic/storms.js'
 export { DEFAULT_QUEUE } from './traffic/requests.js'
 export {
   BUSY_SHARE,
@@ -233,7 +234,6 @@ export {
   peakFactor,
   refillTime,
   slowestWork,
-  stormOf,
   waitBefore,
 } from './traffic/retries.js'
 export {

@@ -22,3 +22,16 @@ it.each([
   expect(keepsUpWith(scenario, 0, 1)).toBe(utilization < 0.5)
   expect(stormOf(scenario, 0) !== undefined).toBe(mayStorm)
 })
+
+it.each([
+  ['no second attempt', 'service: 100ms', '', false],
+  ['a hedge', 'service: 100ms, hedge: 200ms', '', true],
+  ['retries', 'service: 100ms, retries: 1', '', true],
+  ['retries and a blocking call', 'retries: 1', 'calls: [{ to: db, service: 100ms }]', true],
+  ['retries and a call that holds no slot', 'retries: 1', 'calls: [{ to: db, service: 100ms }], calling: asynchronous', false],
+])('a service that is 60%% busy, with %s', (_, ofUsers, ofShop, mayStorm) => {
+  const scenario = scenarioOf(`nodes: { web: {}, store: {} }
+services: { shop: { on: web, concurrency: 5, ${ofShop} }, db: { on: store, concurrency: 100 } }
+workload: { users: { to: shop, arrivals: 30/s, timeout: 2s, ${ofUsers} } }`)
+  expect(stormOf(scenario, 0)?.id).toBe(mayStorm ? 'shop' : undefined)
+})

@@ -1,9 +1,9 @@
 import { mean } from '../../base/distributions/index.js'
 import { sum } from '../../base/numerics/index.js'
-import { HOUR, MINUTE, SECOND } from '../../base/units/index.js'
+import { HOUR, SECOND } from '../../base/units/index.js'
 import type { Scenario, Service, Workload } from '../scenario.js'
 import type { BackOff } from './requests.js'
-import { longestQueue, usableSlots } from './slots.js'
+import { usableSlots } from './slots.js'
 
 /** The wait before a retry without its jitter. The first retry has the number 0. */
 export function waitBefore({ delay, factor, max = Number.MAX_SAFE_INTEGER }: BackOff, retry: number): number {
@@ -44,80 +44,15 @@ export function backOffWarmup(workloads: readonly Workload[], horizon: number): 
   )
 }
 
-/** Each simulation of a sample must outlast the waits, and the memory of the budget. */
-const LONGEST_SAMPLED = 10 * MINUTE
-
-/** Why the retries of a workload cannot be sampled; null if they can. */
-export function whyRetriesUnsampled(scenario: Scenario, workload: Workload): string | null {
-  const service = scenario.services[workload.service]
-  if (!measuresRetries(workload, service)) return null
-  if (longestBackOff(workload) > LONGEST_SAMPLED) return 'its back-off may last more than 10 minutes'
-  if (refillTime(workload) > LONGEST_SAMPLED) return 'its retry budget takes more than 10 minutes to fill'
-  const overloaded = stormOf(scenario, workload.service)
-  return overloaded === undefined
-    ? null
-    : `retries can keep ${overloaded.id} overloaded, and a sample may miss the start of such a retry storm`
-}
-
 /** Whether the results of a workload count its retries. */
 export const measuresRetries = ({ retries, backOff, retryBudget }: Workload, { errors, of }: Service): boolean =>
   backOff !== undefined || retryBudget !== undefined || (retries > 0 && (errors ?? of) !== undefined)
-
-/** The first service that can stay in a retry storm, among this one and all that its requests reach. */
-export function stormOf(scenario: Scenario, first: number): Service | undefined {
-  const { services, workloads } = scenario
-  const reached = new Set([first])
-  for (const s of reached) for (const { caller, service } of workloads) if (caller === s) reached.add(service)
-  const known = new Map<number, Pressure>()
-  const ofCaller = (s: number): Pressure => {
-    if (!known.has(s)) {
-      // Calls in a circle are an error, and must not recur here.
-      known.set(s, { factor: 1, timeout: Infinity })
-      for (const { factor, timeout } of workloads.filter(({ service }) => service === s).map(pressureOf))
-        known.set(s, {
-          factor: Math.max(factor, known.get(s)!.factor),
-          timeout: Math.min(timeout, known.get(s)!.timeout),
-        })
-    }
-    return known.get(s)!
-  }
-  const pressureOf = (workload: Workload): Pressure => {
-    const { caller, rate, timeout } = workload
-    const above = caller === undefined ? { factor: peakRate(workload) / rate, timeout } : ofCaller(caller)
-    return { factor: above.factor * mostAttempts(workload), timeout: Math.min(timeout, above.timeout) }
-  }
-  return services[[...reached].find(s => canKeepStorm(scenario, s, pressureOf)) ?? -1]
-}
-
-/** The most by which peaks and the retries of all levels multiply the rate of a workload, and the shortest timeout. */
-interface Pressure {
-  readonly factor: number
-  readonly timeout: number
-}
-
-/**
- * A storm keeps itself up if a full queue makes attempts time out, so that their work is wasted, and if their retries
- * then keep the queue full. Chance alone can start it. Both conditions have a margin, because work varies.
- */
-function canKeepStorm(scenario: Scenario, s: number, pressureOf: (workload: Workload) => Pressure): boolean {
-  const service = scenario.services[s]
-  const { members, pods } = service
-  const concurrency = usableSlots(service)
-  const queue = longestQueue(service)
-  const asking = scenario.workloads.filter(one => one.service === s).map(one => ({ ...one, ...pressureOf(one) }))
-  const serving = members.slice(0, pods?.replicas)
-  return serving.some((_, m) => {
-    const slots = sum(asking.map(one => (one.rate * one.factor * workOf(scenario, one, m)) / SECOND))
-    const timesOut = asking.some(one => (1 + queue / concurrency) * workOf(scenario, one, m) > one.timeout / 2)
-    return timesOut && slots > BUSY_SHARE * serving.length * concurrency
-  })
-}
 
 /** Above this utilisation, a queue can grow for a long time. */
 export const BUSY_SHARE = 0.9
 
 /** The mean work of a request at member `m` of its service. */
-function workOf({ services, nodes }: Scenario, { service, serviceTime, classes = [] }: Workload, m: number): number {
+export function workOf({ services, nodes }: Scenario, { service, serviceTime, classes = [] }: Workload, m: number): number {
   const { work, members } = services[service]
   const own = work?.[m] ?? null
   const isPlain = own !== null || classes.length === 0
@@ -165,9 +100,7 @@ export function offeredLoad(scenario: Scenario, s: number): number {
 export const peakFactor = ({ workloads }: Scenario): number =>
   Math.max(1, ...workloads.map(workload => peakRate(workload) / workload.rate || 1))
 
-const mostAttempts = ({ retries, retryBudget }: Workload): number => 1 + (retryBudget?.share ?? retries)
-
-function peakRate({ rate, arrivals }: Workload): number {
+export function peakRate({ rate, arrivals }: Workload): number {
   if (arrivals?.kind === 'phases') return arrivals.phases.reduce((most, phase) => Math.max(most, phase.rate), rate)
   if (arrivals?.kind !== 'profile') return rate
   return arrivals.pieces.reduce((most, piece) => Math.max(most, piece.rate, piece.end), rate)

@@ -9,7 +9,7 @@ import { hasPartialDependency } from '../services/nesting.js'
 import { findOwnPolicy } from '../services/own-modules.js'
 import { isProtocol } from '../services/service-shape.js'
 import { sharesForMinutes, unsampledSlas } from '../targets/slas.js'
-import { whyRetriesUnsampled } from './retries.js'
+import { whyRetriesUnsampled } from './storms.js'
 
 /** Default settings. */
 export const usualSampling = { precision: 0.05, floor: null, quiet: null, requests: 1_000_000 } as const

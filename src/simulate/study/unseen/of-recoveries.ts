@@ -16,6 +16,7 @@ import {
   natureOf,
   offeredLoad,
   type Scenario,
+  sendsAgain,
   servingSlots,
   stormOf,
   timeAt,
@@ -143,7 +144,7 @@ export function ofRecoveries(plan: Plan, s: number): MissedCause[] {
 export function ofStorms(plan: Plan, s: number): MissedCause[] {
   const { scenario } = plan
   const called = calledBy(scenario, s)
-  const hasRetries = scenario.workloads.some(({ service, retries }) => retries > 0 && called.includes(service))
+  const hasRetries = scenario.workloads.some(one => sendsAgain(one) && called.includes(one.service))
   // A sample has a doubt of its own for that, which holds without any fault.
   if (!hasRetries || scenario.traffic !== undefined || stormOf(scenario, s) === undefined) return []
   const reached = [...new Set([...called, ...askedBy(scenario, s)])]

@@ -1,5 +1,5 @@
 import { isOfWorkload, largestValueOf, type MetricBounds, traitsOf, type VerdictDoubt } from '../../../results/index.js'
-import { type Measure, type Scenario, stormOf } from '../../../scenario/index.js'
+import { type Measure, type Scenario, sendsAgain, stormOf } from '../../../scenario/index.js'
 
 /**
  * Chance alone can start a retry storm, once in millions of requests, and it may never end. A sample of the traffic
@@ -7,7 +7,7 @@ import { type Measure, type Scenario, stormOf } from '../../../scenario/index.js
  */
 function unsampledStorm(scenario: Scenario, measure: Measure): string | null {
   const { traffic, workloads } = scenario
-  if (traffic === undefined || !isOfWorkload(measure) || workloads.every(({ retries }) => retries === 0)) return null
+  if (traffic === undefined || !isOfWorkload(measure) || !workloads.some(sendsAgain)) return null
   const workload = workloads.find(({ id }) => id === measure.subject)
   const overloaded = workload && stormOf(scenario, workload.service)
   if (overloaded === undefined) return null

@@ -1,0 +1,85 @@
+/** Retry storms: overloads that retries or hedged requests keep up after their cause has ended. */
+import { sum } from '../../base/numerics/index.js'
+import { MINUTE, SECOND } from '../../base/units/index.js'
+import type { Scenario, Service, Workload } from '../scenario.js'
+import { timeAt } from './fallbacks.js'
+import { BUSY_SHARE, longestBackOff, measuresRetries, peakRate, refillTime, slowestWork, workOf } from './retries.js'
+import { longestQueue, usableSlots } from './slots.js'
+
+/** Whether a request may have more than one attempt. */
+export const sendsAgain = ({ retries, hedge }: Workload): boolean => retries > 0 || hedge !== undefined
+
+const mostAttempts = ({ retries, retryBudget, hedge }: Workload): number =>
+  1 + (retryBudget?.share ?? retries) + (hedge === undefined ? 0 : 1)
+
+/** The first service that can stay in a retry storm, among this one and all that its requests reach. */
+export function stormOf(scenario: Scenario, first: number): Service | undefined {
+  const { services, workloads } = scenario
+  const reached = new Set([first])
+  for (const s of reached) for (const { caller, service } of workloads) if (caller === s) reached.add(service)
+  const known = new Map<number, Pressure>()
+  const ofCaller = (s: number): Pressure => {
+    if (!known.has(s)) {
+      // Calls in a circle are an error, and must not recur here.
+      known.set(s, { factor: 1, timeout: Infinity })
+      for (const { factor, timeout } of workloads.filter(({ service }) => service === s).map(pressureOf))
+        known.set(s, {
+          factor: Math.max(factor, known.get(s)!.factor),
+          timeout: Math.min(timeout, known.get(s)!.timeout),
+        })
+    }
+    return known.get(s)!
+  }
+  const pressureOf = (workload: Workload): Pressure => {
+    const { caller, rate, timeout } = workload
+    const above = caller === undefined ? { factor: peakRate(workload) / rate, timeout } : ofCaller(caller)
+    return { factor: above.factor * mostAttempts(workload), timeout: Math.min(timeout, workload.hedge ?? Infinity, above.timeout) }
+  }
+  return services[[...reached].find(s => canKeepStorm(scenario, s, pressureOf)) ?? -1]
+}
+
+/** The most by which peaks and the retries of all levels multiply the rate of a workload, and the shortest time after which one is sent again. */
+interface Pressure {
+  readonly factor: number
+  readonly timeout: number
+}
+
+/**
+ * A storm keeps itself up if a full queue makes attempts time out, so that their work is wasted, and if their retries
+ * then keep the queue full. Chance alone can start it. Both conditions have a margin, because work varies.
+ */
+function canKeepStorm(scenario: Scenario, s: number, pressureOf: (workload: Workload) => Pressure): boolean {
+  const service = scenario.services[s]
+  const { members, pods } = service
+  const concurrency = usableSlots(service)
+  const queue = longestQueue(service)
+  const asking = scenario.workloads.filter(one => one.service === s).map(one => ({ ...one, ...pressureOf(one) }))
+  const serving = members.slice(0, pods?.replicas)
+  return serving.some((_, m) => {
+    const slots = sum(asking.map(one => (one.rate * one.factor * timeInSlot(scenario, one, m)) / SECOND))
+    const timesOut = asking.some(one => (1 + queue / concurrency) * timeInSlot(scenario, one, m) > one.timeout / 2)
+    return timesOut && slots > BUSY_SHARE * serving.length * concurrency
+  })
+}
+
+/** The mean time for which a request holds a slot of member `m`. A blocking call holds it too. */
+function timeInSlot(scenario: Scenario, workload: Workload, m: number): number {
+  const work = workOf(scenario, workload, m)
+  if (!scenario.services[workload.service].calls?.blocking) return work
+  return work + timeAt(scenario, workload, 'slot') - slowestWork(scenario, workload)
+}
+
+/** Each simulation of a sample must outlast the waits, and the memory of the budget. */
+const LONGEST_SAMPLED = 10 * MINUTE
+
+/** Why the retries of a workload cannot be sampled; null if they can. */
+export function whyRetriesUnsampled(scenario: Scenario, workload: Workload): string | null {
+  const service = scenario.services[workload.service]
+  if (!measuresRetries(workload, service)) return null
+  if (longestBackOff(workload) > LONGEST_SAMPLED) return 'its back-off may last more than 10 minutes'
+  if (refillTime(workload) > LONGEST_SAMPLED) return 'its retry budget takes more than 10 minutes to fill'
+  const overloaded = stormOf(scenario, workload.service)
+  return overloaded === undefined
+    ? null
+    : `retries can keep ${overloaded.id} overloaded, and a sample may miss the start of such a retry storm`
+}
