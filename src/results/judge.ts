@@ -26,6 +26,7 @@ export interface VerdictDoubt extends MetricBounds {
     | 'retry-storm'
     | 'collapse'
     | 'policy-memory'
+    | 'unknown-key'
   /** One sentence for the reader. No decision depends on its words. */
   readonly why: string
 }

@@ -1,6 +1,6 @@
 /** Reads a scenario file and resolves it to plain data, which the solver, the simulator and the checker share. */
 export { touches } from './assumptions/assumptions.js'
-export { breaches, controllersOf, scalesWithLoad } from './assumptions/keys.js'
+export { breaches, controllersOf, scalesWithLoad, simulatedOnlyKeys } from './assumptions/keys.js'
 export { findCalendarCause } from './assumptions/service-hours.js'
 export { scenarioDigest } from './digest.js'
 export type { Draft, ReadDraft, ShardKeys } from './draft.js'
@@ -220,8 +220,8 @@ export {
   timeAt,
 } from './traffic/fallbacks.js'
 export { copiesCache, hashesKeys, keepsKeys } from './traffic/key-use.js'
+export { policyTraits } from './traffic/policy-traits.js'
 export type * from './traffic/requests.js'
-export { sendsAgain, stormOf } from './traffic/storms.js'
 export { DEFAULT_QUEUE } from './traffic/requests.js'
 export {
   BUSY_SHARE,
@@ -247,4 +247,5 @@ export {
   unsampled,
 } from './traffic/sampled-traffic.js'
 export { servingSlots, usableSlots } from './traffic/slots.js'
+export { sendsAgain, stormOf } from './traffic/storms.js'
 export { hasTooManyRequests, requestExpectations, timeOnly, withoutNeedlessRequests } from './traffic/time-only.js'

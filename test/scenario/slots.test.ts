@@ -28,7 +28,12 @@ it.each([
   ['a hedge', 'service: 100ms, hedge: 200ms', '', true],
   ['retries', 'service: 100ms, retries: 1', '', true],
   ['retries and a blocking call', 'retries: 1', 'calls: [{ to: db, service: 100ms }]', true],
-  ['retries and a call that holds no slot', 'retries: 1', 'calls: [{ to: db, service: 100ms }], calling: asynchronous', false],
+  [
+    'retries and a call that holds no slot',
+    'retries: 1',
+    'calls: [{ to: db, service: 100ms }], calling: asynchronous',
+    false,
+  ],
 ])('a service that is 60%% busy, with %s', (_, ofUsers, ofShop, mayStorm) => {
   const scenario = scenarioOf(`nodes: { web: {}, store: {} }
 services: { shop: { on: web, concurrency: 5, ${ofShop} }, db: { on: store, concurrency: 100 } }

@@ -1,5 +1,6 @@
 import type { Fields, Options } from '../../base/options/index.js'
 import type { Policy } from './contract.js'
+import type { PolicyTraits } from './traits.js'
 
 /**
  * The options of a policy or a health check, as plain data. The scenario language, its schema and its reference are
@@ -12,10 +13,7 @@ export interface Description<C> {
   readonly about: string
   /** The origin of its rules: the file of a product, a paper, a proposal. */
   readonly source: string
-  /**
-   * Whether servers with equal options are interchangeable for the policy, because it chooses at random, or by
-   * requests in flight and then at random. Absent where names, places or turns matter.
-   */
+  /** Present if servers with equal options are interchangeable for the policy. It follows from the trait `symmetry`. */
   readonly interchangeable?: true
   readonly options: Fields<Omit<C, 'servers'>>
   /** The options of each server in addition to name and weight; null if servers have no options. */
@@ -38,14 +36,25 @@ export interface DescribedPolicy {
   readonly policy: Policy<object, object>
 }
 
-/** Adds a description to a policy, under the policy's name. */
+/** A policy that scenarios can name. */
+export interface KnownPolicy extends DescribedPolicy {
+  readonly traitsOf: (config: object) => PolicyTraits
+}
+
+/** The traits of a product depend on its configuration. */
+type TraitsOf<C> = PolicyTraits | ((config: C) => PolicyTraits)
+
+/** Adds a description and traits to a policy, under the policy's name. */
 export function described<C extends object, S>(
   policy: Policy<C, S>,
-  description: Omit<Description<C>, 'name'>,
-): DescribedPolicy {
+  { traits, ...description }: Omit<Description<C>, 'name' | 'interchangeable'> & { readonly traits: TraitsOf<C> },
+): KnownPolicy {
+  const isInterchangeable = typeof traits !== 'function' && traits.symmetry === 'any'
+  const whole = { name: policy.name, ...description, ...(isInterchangeable && { interchangeable: true }) }
   // A configuration that is made from the description fits the policy.
   return {
     policy: policy as unknown as Policy<object, object>,
-    description: { name: policy.name, ...description } as unknown as PlainDescription,
+    description: whole as unknown as PlainDescription,
+    traitsOf: config => (typeof traits === 'function' ? traits(config as C) : traits),
   }
 }

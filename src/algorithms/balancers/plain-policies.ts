@@ -1,8 +1,9 @@
 import { type BalancerPolicy, type BalancerState, balancerFor } from './balancer-for.js'
 import type { Backend, Choice, Policy, PolicyEvent, ServerConfig } from './contract.js'
 import { noReleases } from './contract.js'
-import { type DescribedPolicy, described } from './description.js'
+import { described } from './description.js'
 import type { GenericConfig } from './generic/generic-policy.js'
+import { BLIND, BY_KEY, BY_OPEN_REQUESTS } from './traits.js'
 
 export interface PlainState {
   readonly own: BalancerState
@@ -80,24 +81,32 @@ function numberOf(key: string | null): number {
   return hash >>> 0
 }
 
-const plain = (name: BalancerPolicy, about: string, source: string): DescribedPolicy =>
-  described(plainPolicy(name), { about, source, options: {}, server: {} })
+const WITHOUT_OPTIONS = { options: {}, server: {} }
 
-export const describedRoundRobin = plain('round-robin', 'round robin by weight', 'nginx 52327e062')
+export const describedRoundRobin = described(plainPolicy('round-robin'), {
+  about: 'round robin by weight',
+  source: 'nginx 52327e062',
+  traits: { ...BLIND, placement: 'in-turn', symmetry: 'rotations' },
+  ...WITHOUT_OPTIONS,
+})
+
 export const describedRandom = described(plainPolicy('random'), {
   about: 'a random server, by weight',
   source: 'textbook',
-  interchangeable: true,
-  options: {},
-  server: {},
+  traits: { ...BLIND, symmetry: 'any' },
+  ...WITHOUT_OPTIONS,
 })
-export const describedLeastConnections = plain(
-  'least-connections',
-  'the fewest requests in flight for the weight; equal servers take turns',
-  'textbook',
-)
-export const describedHash = plain(
-  'hash',
-  'rendezvous hashing of the request’s key, by weight; a key moves only when its server leaves',
-  'Thaler and Ravishankar 1998',
-)
+
+export const describedLeastConnections = described(plainPolicy('least-connections'), {
+  about: 'the fewest requests in flight for the weight; equal servers take turns',
+  source: 'textbook',
+  traits: { ...BY_OPEN_REQUESTS, placement: 'fewest', symmetry: 'rotations' },
+  ...WITHOUT_OPTIONS,
+})
+
+export const describedHash = described(plainPolicy('hash'), {
+  about: 'rendezvous hashing of the request’s key, by weight; a key moves only when its server leaves',
+  source: 'Thaler and Ravishankar 1998',
+  traits: BY_KEY,
+  ...WITHOUT_OPTIONS,
+})

@@ -1,4 +1,4 @@
-import type { DescribedPolicy } from './description.js'
+import type { KnownPolicy } from './description.js'
 import { describedEnvoy } from './envoy/descriptor.js'
 import { describedFinagle } from './finagle/descriptor.js'
 import { describedWeightedRandom } from './generic/draws.js'
@@ -21,9 +21,10 @@ import { describedLinkerd } from './linkerd/descriptor.js'
 import { describedNginx } from './nginx/descriptor.js'
 import type { PolicySource } from './own/contract.js'
 import { describedHash, describedLeastConnections, describedRandom, describedRoundRobin } from './plain-policies.js'
+import type { RunTimeWeights } from './traits.js'
 
 /** All policies, textbook ones first. */
-export const policies: readonly DescribedPolicy[] = [
+export const policies: readonly KnownPolicy[] = [
   describedRoundRobin,
   describedSmoothWeighted,
   describedRandom,
@@ -58,17 +59,20 @@ export const policies: readonly DescribedPolicy[] = [
 export const NEAREST = 'nearest'
 
 /** A policy from a user's module. */
-export interface AdoptedPolicy extends DescribedPolicy {
+export interface AdoptedPolicy extends KnownPolicy {
   readonly source: PolicySource
   /** Whether it can remember earlier requests and faults. For how long is not known. */
   readonly hasState: boolean
-  readonly readsAnswers: boolean
 }
 
 /** By name. `adoptPolicy` adds them before a scenario is read, and again in each worker thread. */
 export const adoptedPolicies = new Map<string, AdoptedPolicy>()
 
 /** The policy of that name, or null. */
-export function policyNamed(name: string): DescribedPolicy | null {
+export function policyNamed(name: string): KnownPolicy | null {
   return policies.find(({ description }) => description.name === name) ?? adoptedPolicies.get(name) ?? null
 }
+
+/** What a weight that is set at run time does, for the name of a policy and its configuration. */
+export const runTimeWeights = (name: string, config: object): RunTimeWeights =>
+  policyNamed(name)?.traitsOf(config).runTimeWeights ?? 'taken'

@@ -1,5 +1,5 @@
 import { asErrors, plain } from '../../base/diagnostics/index.js'
-import { type LoadedScenario, mostBytes, requestExpectations, scalesWithLoad, unsampled } from '../../scenario/index.js'
+import { breaches, type LoadedScenario, mostBytes, requestExpectations, unsampled } from '../../scenario/index.js'
 import type { ComparedFile } from '../../simulate/compare/index.js'
 import { scenarioIn } from '../library/files/index.js'
 import type { ColorChoice } from './appearance.js'
@@ -83,8 +83,9 @@ export function withoutRefused(loaded: readonly (RunnableFile | UnusableFile)[])
 
 /** Ends the command for a scenario with expectations about requests, which `--time-only` leaves out. */
 export function refuseRequests({ file, scenario }: RunnableFile, environment: Environment): void {
-  if (scalesWithLoad(scenario))
-    throw usageError(environment, `${file} has an autoscaler, which needs requests`, 'leave out --time-only')
+  const [breach] = breaches(scenario, 'time-only')
+  if (breach !== undefined)
+    throw usageError(environment, `${file} needs its requests, because ${breach.reason}`, 'leave out --time-only')
   const asked = requestExpectations(scenario).map(({ text }) => `\`${text}\``)
   if (asked.length === 0) return
   const help = '--time-only simulates no requests; leave it out, or remove that target'

@@ -1,22 +1,27 @@
 /** The ways to an answer that rest on assumptions. Simulating every event from a new start rests on none. */
-export type Method =
+const METHODS = [
   /** Fault trees. They refuse a scenario with a breach, because their figure would not even be a bound. */
-  | 'fault-tree'
+  'fault-tree',
   /** The same, with all causes of downtime. With a breach, their figure is a bound. */
-  | 'complete-fault-tree'
+  'complete-fault-tree',
   /** The bound on outages that are too rare to be seen. With a breach it is rough. */
-  | 'rare-outages'
-  | 'steady-start'
+  'rare-outages',
+  'steady-start',
   /** One interval for all nodes with equal failures. */
-  | 'pooling'
-  /** Sampling by configurations. With a breach, requests are sampled in windows. */
-  | 'sampled-traffic'
-  | 'time-only'
+  'pooling',
+  /** Sampling by configurations. With a breach, requests are sampled in windows if `sampled-traffic.ts` lists it, and otherwise not at all. */
+  'sampled-traffic',
+  'time-only',
   /** Importance sampling. With a breach, side runs would not know what to force, and do not run. */
-  | 'forcing'
+  'forcing',
+] as const
+
+export type Method = (typeof METHODS)[number]
 
 /** Each assumption with the methods that need it. */
 export const neededBy = {
+  /** The scenario has no key that only the simulation knows. Every method needs this. */
+  'known-keys': METHODS,
   /** Members stay on their nodes. */
   'fixed-members': ['fault-tree', 'rare-outages', 'steady-start', 'pooling', 'sampled-traffic', 'forcing'],
   /** A member is down for the length of its own fault, whatever happens to others. */

@@ -15,7 +15,9 @@ export type Entry = readonly BreachFinder[] | null
 export type KeyTable<T> =
   IsPlain<ObjectsIn<T>> extends true
     ? Entry
-    : { readonly $?: Entry } & { readonly [K in KeysIn<ObjectsIn<T>>]: KeyTable<ValueAt<ObjectsIn<T>, K>> }
+    : { readonly $?: Entry } & {
+        readonly [K in KeysIn<ObjectsIn<T>>]: KeyTable<ValueAt<ObjectsIn<T>, K>> | SimulatedOnly
+      }
 
 /** The types of objects in a value, through lists and unions. Distributions and places in a file count as values. */
 type ObjectsIn<T> = T extends readonly (infer Item)[]
@@ -45,12 +47,20 @@ type IsPlain<T> = [T] extends [never]
 
 type Expression = Pager['config']['rules'][number]['expression']
 
-/** Entries for keys that break no assumption beyond those of the keys around them. */
-export const harmless = <K extends string>(...keys: readonly K[]): Record<K, null> =>
+/**
+ * The entry for a key that only the simulation knows. Wherever a scenario has a value for it, formulas, sampling and all shortcuts
+ * decline, and no bound on unseen faults is trusted. So the resolved scenario must leave it out where the file does.
+ */
+export const simulatedOnly = 'simulated only'
+type SimulatedOnly = typeof simulatedOnly
+
+/** Entries for keys that every method implements, or that break no assumption beyond those of the keys around them. */
+export const knownToAll = <K extends string>(...keys: readonly K[]): Record<K, null> =>
   Object.fromEntries(keys.map(key => [key, null])) as Record<K, null>
 
 /** All finders in a table, each once, in the order of their first entries. */
-export function findersIn(table: object | null): BreachFinder[] {
+export function findersIn(table: object | SimulatedOnly | null): BreachFinder[] {
+  if (table === simulatedOnly) return []
   if (table === null || Array.isArray(table)) return table ?? []
   return [...new Set(Object.values(table).flatMap(findersIn))]
 }

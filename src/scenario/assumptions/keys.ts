@@ -1,17 +1,18 @@
 /**
  * Every key of a scenario with the assumptions that it can break; null for none. A new key does not compile without an
- * entry, however deep it lies. If only the simulation knows it, give it a rule that makes the other methods decline.
+ * entry, however deep it lies. If only the simulation knows it, its entry is `simulatedOnly`.
  */
 
 import type { ClusterNode, FailureMode, Fault, Operation, Scenario, Service, Workload } from '../scenario.js'
 import type { ProcessSettings } from '../services/processes.js'
 import { type Breach, type Method, neededBy } from './assumptions.js'
 import * as inner from './inner-keys.js'
-import { type Entry, findersIn, harmless, type KeyTable } from './key-table.js'
+import { type Entry, findersIn, type KeyTable, knownToAll } from './key-table.js'
 import { hiddenFailures, pagedRepairs, silentFailures } from './pagers.js'
 import { backups, unreadableBlocks } from './recovery.js'
 import {
   autoscalers,
+  type BreachFinder,
   changedVoters,
   controllerQuorums,
   crewsOnCall,
@@ -37,6 +38,7 @@ import {
   warnedMembers,
 } from './rules.js'
 import { hoursBesideCalendar } from './service-hours.js'
+import { findSimulatedOnly, markedPaths } from './simulated-only.js'
 import { dormantMembers, manualFailovers } from './standby.js'
 import { circuitBreakers, heldConnections, placedOrHedged } from './workloads.js'
 
@@ -44,8 +46,8 @@ const ofProcess: KeyTable<ProcessSettings> = {
   start: [supervisors],
   supervisor: {
     $: [supervisors],
-    ...harmless('firstAtOnce', 'delay', 'factor', 'maxDelay', 'resetAfter', 'watchdog'),
-    startLimit: harmless('burst', 'interval'),
+    ...knownToAll('firstAtOnce', 'delay', 'factor', 'maxDelay', 'resetAfter', 'watchdog'),
+    startLimit: knownToAll('burst', 'interval'),
   },
   shutdown: [gracefulStops],
   grace: [gracefulStops],
@@ -54,63 +56,63 @@ const ofProcess: KeyTable<ProcessSettings> = {
 const ofPage = { $: [pagedRepairs, silentFailures, hiddenFailures], ...inner.ofPageWait }
 
 const ofFailureMode: KeyTable<FailureMode> = {
-  ...harmless('name', 'erases', 'factor', 'aging'),
+  ...knownToAll('name', 'erases', 'factor', 'aging'),
   lifetime: [periodicFailures],
   repair: inner.ofRepair,
   effect: [hangsEndedEarly],
   page: ofPage,
-  warning: { $: [warnedMembers, earlyWarnings], ...harmless('share', 'lead', 'falseEvery') },
+  warning: { $: [warnedMembers, earlyWarnings], ...knownToAll('share', 'lead', 'falseEvery') },
   crew: [waitingRepairs],
   spares: [waitingRepairs],
 }
 
 const ofNode: KeyTable<ClusterNode> = {
-  ...harmless('id', 'group', 'domain', 'boot', 'speed', 'timerSlack'),
+  ...knownToAll('id', 'group', 'domain', 'boot', 'speed', 'timerSlack'),
   process: ofProcess,
   failures: ofFailureMode,
-  disk: harmless('sync', 'stallEvery', 'stall'),
-  clock: harmless('drift'),
+  disk: knownToAll('sync', 'stallEvery', 'stall'),
+  clock: knownToAll('drift'),
   unreadable: [unreadableBlocks],
-  pod: { $: [movingPods], ...harmless('home', 'vacant') },
+  pod: { $: [movingPods], ...knownToAll('home', 'vacant') },
 }
 
 const ofService: KeyTable<Service> = {
-  ...harmless('id', 'members', 'of', 'needsMajority', 'concurrency', 'queue', 'whenFull', 'work', 'errors'),
-  ...harmless('stateful', 'forecastFactor', 'readsOf', 'readsFrom'),
+  ...knownToAll('id', 'members', 'of', 'needsMajority', 'concurrency', 'queue', 'whenFull', 'work', 'errors'),
+  ...knownToAll('stateful', 'forecastFactor', 'readsOf', 'readsFrom'),
   standby: {
-    ...harmless('promotion', 'clientsLearn', 'resync', 'failback', 'stale', 'elect'),
+    ...knownToAll('promotion', 'clientsLearn', 'resync', 'failback', 'stale', 'elect'),
     monitor: inner.ofMonitor,
   },
   dormancy: [dormantMembers],
-  manual: { $: [manualFailovers], ...harmless('fails', 'time', 'crew') },
-  redundancy: { ...harmless('kind', 'needs', 'name', 'digest', 'config'), monitor: inner.ofMonitor },
-  dependsOn: harmless('service', 'kind', 'share'),
+  manual: { $: [manualFailovers], ...knownToAll('fails', 'time', 'crew') },
+  redundancy: { ...knownToAll('kind', 'needs', 'name', 'digest', 'config'), monitor: inner.ofMonitor },
+  dependsOn: knownToAll('service', 'kind', 'share'),
   balancer: inner.ofBalancer,
-  cache: harmless('entries', 'miss'),
-  warmUp: harmless('window', 'factor'),
+  cache: knownToAll('entries', 'miss'),
+  warmUp: knownToAll('window', 'factor'),
   calls: {
-    ...harmless('blocking', 'after'),
-    stages: harmless('workload', 'requests', 'each', 'needs', 'share', 'optional', 'ownKeys', 'isFallback'),
+    ...knownToAll('blocking', 'after'),
+    stages: knownToAll('workload', 'requests', 'each', 'needs', 'share', 'optional', 'ownKeys', 'isFallback'),
   },
   pods: { $: [movingPods], ...inner.ofPods },
-  replacement: { $: [replacements], ...harmless('after', 'remove') },
+  replacement: { $: [replacements], ...knownToAll('after', 'remove') },
   sharding: { $: [shards], ...inner.ofSharding },
   replication: { $: [replicatedRequests, controllerQuorums], ...inner.ofReplication },
-  provider: harmless('unavailability', 'hasDefaultOutages'),
+  provider: knownToAll('unavailability', 'hasDefaultOutages'),
   hours: { $: [hoursBesideCalendar], ...inner.ofHours },
   backup: { $: [backups], ...inner.ofBackup },
   nearest: [placedOrHedged],
-  storage: harmless('holders', 'rebuildFrom'),
+  storage: knownToAll('holders', 'rebuildFrom'),
 }
 
 const ofFault: KeyTable<Fault> = {
   // `noticed` is refused without a backup, and changes only what restores lose.
-  ...harmless('id', 'planned', 'erases', 'noticed', 'duration'),
+  ...knownToAll('id', 'planned', 'erases', 'noticed', 'duration'),
   probability: [uncertainFaults],
-  hits: { $: [uncertainFaults, lastingShocks], ...harmless('kind', 'probability', 'count') },
+  hits: { $: [uncertainFaults, lastingShocks], ...knownToAll('kind', 'probability', 'count') },
   when: {
     $: [scheduledFaults, periodicFaults, faultsWithHours],
-    ...harmless('kind', 'law', 'waits'),
+    ...knownToAll('kind', 'law', 'waits'),
     ...inner.ofTimetable,
     hours: inner.ofHours,
   },
@@ -119,81 +121,96 @@ const ofFault: KeyTable<Fault> = {
   repair: inner.ofRepair,
   effect: {
     $: [strikesOnLeaders, hangsEndedEarly],
-    ...harmless('kind', 'nodes', 'leaderOf', 'after', 'domain', 'factor', 'groups', 'domains', 'from', 'to', 'both'),
-    ...harmless('loss', 'by', 'service', 'share', 'set'),
+    ...knownToAll('kind', 'nodes', 'leaderOf', 'after', 'domain', 'factor', 'groups', 'domains', 'from', 'to', 'both'),
+    ...knownToAll('loss', 'by', 'service', 'share', 'set'),
   },
 }
 
 const ofOrderKinds: Record<Operation['order']['kind'], Entry> = {
   transfer: [transfers],
   members: [changedVoters],
-  ...harmless('snapshot', 'propose', 'drain', 'maintenance', 'ready', 'weight'),
+  ...knownToAll('snapshot', 'propose', 'drain', 'maintenance', 'ready', 'weight'),
 }
 
 const ofWorkload: KeyTable<Workload> = {
-  ...harmless('id', 'caller', 'forwards', 'forwarded', 'service', 'rate', 'serviceTime', 'timeout', 'retries'),
-  ...harmless('deadline', 'cancel', 'hasFallback'),
+  ...knownToAll('id', 'caller', 'forwards', 'forwarded', 'service', 'rate', 'serviceTime', 'timeout', 'retries'),
+  ...knownToAll('deadline', 'cancel', 'hasFallback'),
   breaker: {
     $: [circuitBreakers],
-    ...harmless('failures', 'minimum', 'openFor', 'probes'),
-    window: harmless('kind', 'size'),
+    ...knownToAll('failures', 'minimum', 'openFor', 'probes'),
+    window: knownToAll('kind', 'size'),
   },
   domain: [placedOrHedged],
   hedge: [placedOrHedged],
-  connections: { $: [heldConnections], ...harmless('count', 'lifetime', 'deadAfter') },
-  backOff: harmless('delay', 'factor', 'max', 'jitter'),
-  retryBudget: harmless('share', 'burst'),
+  connections: { $: [heldConnections], ...knownToAll('count', 'lifetime', 'deadAfter') },
+  backOff: knownToAll('delay', 'factor', 'max', 'jitter'),
+  retryBudget: knownToAll('share', 'burst'),
   arrivals: inner.ofArrivals,
   keys: inner.ofKeys,
-  classes: harmless('id', 'share', 'serviceTime'),
-  orders: harmless('reads', 'pause'),
+  classes: knownToAll('id', 'share', 'serviceTime'),
+  orders: knownToAll('reads', 'pause'),
 }
 
 const ofScenario: KeyTable<Scenario> = {
   kubernetes: { $: [movingPods, autoscalers], ...inner.ofKubernetes },
   services: ofService,
   nodes: ofNode,
-  domains: { ...harmless('id', 'kind', 'parent', 'linkClass'), failures: ofFailureMode },
+  domains: { ...knownToAll('id', 'kind', 'parent', 'linkClass'), failures: ofFailureMode },
   faults: ofFault,
   operations: {
-    ...harmless('id', 'service'),
+    ...knownToAll('id', 'service'),
     ...inner.ofTimetable,
     order: {
-      ...harmless('to', 'members', 'value', 'by'),
+      ...knownToAll('to', 'members', 'value', 'by'),
       kind: findersIn(ofOrderKinds),
-      weights: harmless('member', 'weight'),
+      weights: knownToAll('member', 'weight'),
     },
   },
   restarts: {
     $: [rollingRestarts, hangsEndedEarly],
-    ...harmless('id', 'service', 'members', 'atOnce', 'drain', 'preStop', 'endpointLag', 'down', 'pause'),
+    ...knownToAll('id', 'service', 'members', 'atOnce', 'drain', 'preStop', 'endpointLag', 'down', 'pause'),
     ...inner.ofTimetable,
   },
   start: [periodicFaults, periodicFailures],
   crews: {
     $: [waitingRepairs, lastingQueues, crewsOnCall],
-    ...harmless('id', 'count', 'response'),
+    ...knownToAll('id', 'count', 'response'),
     hours: inner.ofHours,
-    onCall: { ...harmless('within', 'outside'), hours: inner.ofHours },
+    onCall: { ...knownToAll('within', 'outside'), hours: inner.ofHours },
   },
-  spares: { $: [waitingRepairs, lastingQueues], ...harmless('id', 'count', 'restock') },
+  spares: { $: [waitingRepairs, lastingQueues], ...knownToAll('id', 'count', 'restock') },
   network: inner.ofNetwork,
-  detectors: { ...harmless('id', 'members'), monitor: inner.ofMonitor },
+  detectors: { ...knownToAll('id', 'members'), monitor: inner.ofMonitor },
   pagers: inner.ofPager,
   workloads: ofWorkload,
-  traffic: harmless('precision', 'floor', 'quiet', 'requests', 'byShare'),
+  traffic: knownToAll('precision', 'floor', 'quiet', 'requests', 'byShare'),
   expectations: { ...inner.ofTarget, span: null },
   differences: { ...inner.ofTarget, variants: null },
   compared: inner.ofMeasure,
-  costs: harmless('currency', 'nodes', 'transfers', 'other', 'perIncident', 'perOutageHour', 'isOfMainService'),
-  limits: harmless('eventsPerTrial', 'outagesKept'),
+  costs: knownToAll('currency', 'nodes', 'transfers', 'other', 'perIncident', 'perOutageHour', 'isOfMainService'),
+  limits: knownToAll('eventsPerTrial', 'outagesKept'),
   schedule: inner.ofSchedule,
-  ...harmless('version', 'name', 'question', 'description', 'seed', 'horizon', 'trials', 'defaultTrials', 'precision'),
-  ...harmless('warmup', 'warmupWithoutLockDelay', 'earlierWarmup', 'placeholders', 'statedSettings', 'variant'),
-  ...harmless('variants', 'fidelity', 'calendar', 'startDate', 'uncertain', 'certainty'),
+  ...knownToAll(
+    'version',
+    'name',
+    'question',
+    'description',
+    'seed',
+    'horizon',
+    'trials',
+    'defaultTrials',
+    'precision',
+  ),
+  ...knownToAll('warmup', 'warmupWithoutLockDelay', 'earlierWarmup', 'placeholders', 'statedSettings', 'variant'),
+  ...knownToAll('variants', 'fidelity', 'calendar', 'startDate', 'uncertain', 'certainty'),
 }
 
-const rules = findersIn(ofScenario)
+const simulatedOnlyPaths = markedPaths(ofScenario)
+
+/** The keys of a scenario that only the simulation knows. */
+export const simulatedOnlyKeys = (scenario: Scenario): Breach[] => findSimulatedOnly(scenario, simulatedOnlyPaths)
+
+const rules: readonly BreachFinder[] = [{ breaks: 'known-keys', find: simulatedOnlyKeys }, ...findersIn(ofScenario)]
 
 /** Everything in a scenario that breaks an assumption of a method. */
 export function breaches(scenario: Scenario, method: Method): Breach[] {

@@ -1,10 +1,10 @@
-import { adoptedPolicies, type ConnectionObstacle, obstacleToConnections } from '../../algorithms/balancers/index.js'
+import { adoptedPolicies, type ConnectionObstacle } from '../../algorithms/balancers/index.js'
 import { say, words } from '../../base/diagnostics/index.js'
 import type { Root } from '../language/root.js'
 import type { Scenario, Service } from '../scenario.js'
 import { standbyOf } from '../services/standby.js'
 import { type Reading, report } from '../shape/reading.js'
-import { namedPolicy } from '../traffic/connections.js'
+import { namedPolicy, policyTraits } from '../traffic/policy-traits.js'
 import { whyNoChoice } from './choices.js'
 
 function whyNoBalancer(service: Service): string | null {
@@ -36,8 +36,8 @@ export function checkConnections(root: Root, { services, workloads }: Scenario, 
       report(reading, 'S267', hedge.place, say`${'hedge'} cannot be combined with ${'connections'}`, {
         help: [words('a copy would need a connection to another member; `retries` takes the next connection')],
       })
-    const { name, config } = namedPolicy(service.balancer!)
-    const obstacle = obstacleToConnections(name, config)
+    const { name } = namedPolicy(service.balancer!)
+    const obstacle = policyTraits(service.balancer!).obstacleToConnections
     if (obstacle === null) continue
     const { kind, option } = obstacle
     const message = say`${option ?? name} in the balancer of ${service.id} ${words(REASONS[kind])}`

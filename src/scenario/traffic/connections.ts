@@ -1,5 +1,5 @@
-import { placementBy } from '../../algorithms/balancers/index.js'
-import type { BalancerUse, PolicyUse, Scenario, Workload } from '../scenario.js'
+import type { Scenario, Workload } from '../scenario.js'
+import { policyTraits } from './policy-traits.js'
 import type { HeldConnections } from './requests.js'
 
 export type ConnectedWorkload = Workload & { readonly connections: HeldConnections }
@@ -7,9 +7,6 @@ export type ConnectedWorkload = Workload & { readonly connections: HeldConnectio
 /** The workloads that hold connections to service `s`. */
 export const connectedTo = ({ workloads }: Pick<Scenario, 'workloads'>, s: number): ConnectedWorkload[] =>
   workloads.filter((one): one is ConnectedWorkload => one.service === s && one.connections !== undefined)
-
-export const namedPolicy = ({ config }: BalancerUse): PolicyUse =>
-  'policy' in config ? { name: config.policy, config: { servers: [] } } : config
 
 /**
  * Whether chance decides how many connections of a workload each member has: `never`, `at-once`, or `gradually`, where
@@ -21,8 +18,7 @@ export function chanceInPlacement(
 ): 'never' | 'gradually' | 'at-once' {
   const { balancer, members } = services[service]
   if (balancer === null || members.length < 2) return 'never'
-  const { name, config } = namedPolicy(balancer)
-  const placement = placementBy(name, config)
+  const { placement } = policyTraits(balancer)
   if (placement === 'other') return 'at-once'
   return placement === 'in-turn' && connections.lifetime !== undefined ? 'gradually' : 'never'
 }

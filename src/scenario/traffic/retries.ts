@@ -52,7 +52,11 @@ export const measuresRetries = ({ retries, backOff, retryBudget }: Workload, { e
 export const BUSY_SHARE = 0.9
 
 /** The mean work of a request at member `m` of its service. */
-export function workOf({ services, nodes }: Scenario, { service, serviceTime, classes = [] }: Workload, m: number): number {
+export function workOf(
+  { services, nodes }: Scenario,
+  { service, serviceTime, classes = [] }: Workload,
+  m: number,
+): number {
   const { work, members } = services[service]
   const own = work?.[m] ?? null
   const isPlain = own !== null || classes.length === 0

@@ -2,7 +2,7 @@ import { detectorFor } from '../../algorithms/detectors/index.js'
 import { sum } from '../../base/numerics/index.js'
 import { MINUTE, SECOND } from '../../base/units/index.js'
 import { isAbout, withMetric } from '../../results/index.js'
-import { breaches, touches } from '../assumptions/index.js'
+import { type Breach, breaches, touches } from '../assumptions/index.js'
 import { processFaultsOn } from '../faults/fault-kinds.js'
 import type { SampledTraffic, Scenario, Service, Workload } from '../scenario.js'
 import { hasPartialDependency } from '../services/nesting.js'
@@ -42,6 +42,27 @@ export function cycleOfPhases({ arrivals }: Workload): number {
   return Math.max(...arrivals.phases.map(({ share, mean }) => (share === 0 ? 0 : (mean * all) / (share ?? mean))))
 }
 
+/**
+ * A window has the faults, repairs and roles of its trial, but begins without any earlier request. So it represents only what
+ * breaks one of these assumptions. Sampling refuses any other breach.
+ */
+const WINDOWS_DO_WITHOUT: readonly Breach['assumption'][] = [
+  'fixed-members',
+  'independent-repairs',
+  'no-waiting',
+  'constant-ageing',
+  'automatic-failovers',
+  'own-detection',
+  'own-elections',
+  'certain-faults',
+  'no-restarts',
+  'no-warnings',
+  'undivided-data',
+  'no-replication',
+  'no-restores',
+  'plain-clients',
+]
+
 /** The workloads, services and expectations that sampled traffic does not support, with the reasons. */
 export function unsampled(scenario: Scenario): { readonly of: string; readonly why: string }[] {
   const { workloads, services, expectations } = scenario
@@ -65,10 +86,10 @@ export function unsampled(scenario: Scenario): { readonly of: string; readonly w
     if (service.cache !== undefined)
       refused.push({ of: id, why: `members of ${service.id} have a cache, which depends on earlier requests` })
   }
-  // Other breaches only call for windows, but a window too begins without the past.
   for (const { assumption, of, reason } of breaches(scenario, 'sampled-traffic'))
-    if (assumption === 'no-connections' || assumption === 'no-breakers') refused.push({ of, why: reason })
-  for (const { of } of breaches(scenario, 'time-only')) refused.push({ of, why: 'its autoscaler needs every request' })
+    if (!WINDOWS_DO_WITHOUT.includes(assumption)) refused.push({ of, why: reason })
+  for (const { of, reason } of breaches(scenario, 'time-only'))
+    if (!refused.some(({ why }) => why === reason)) refused.push({ of, why: reason })
   for (const { text, metric } of expectations)
     if (isAbout(metric, 'balance')) refused.push({ of: text, why: 'a sample has no figures of single members' })
   return [...refused, ...unsampledSlas(scenario)]

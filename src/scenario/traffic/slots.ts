@@ -1,15 +1,14 @@
 /** How many requests the members of a service can work on, and keep waiting. Its balancer may allow fewer than they have room for. */
-import { findRequestLimit, type RequestLimit } from '../../algorithms/balancers/index.js'
 import type { Service } from '../scenario.js'
 import { hasLeader } from '../services/keeps-log.js'
+import { policyTraits } from './policy-traits.js'
 
 const countServing = (service: Service): number =>
   hasLeader(service) ? 1 : (service.pods?.replicas ?? service.members.length)
 
-function limitOfBalancer(service: Service): RequestLimit {
-  const use = service.balancer?.config
-  if (use === undefined || 'policy' in use) return { perServer: Infinity, queues: false }
-  return findRequestLimit(use.name, use.config, countServing(service))
+function limitOfBalancer(service: Service): { readonly perServer: number; readonly queues: boolean } {
+  const limit = service.balancer && policyTraits(service.balancer).limit
+  return { perServer: limit?.perServer(countServing(service)) ?? Infinity, queues: limit?.queues ?? false }
 }
 
 /** The requests that the most limited member works on at once. */

@@ -33,7 +33,10 @@ export function stormOf(scenario: Scenario, first: number): Service | undefined 
   const pressureOf = (workload: Workload): Pressure => {
     const { caller, rate, timeout } = workload
     const above = caller === undefined ? { factor: peakRate(workload) / rate, timeout } : ofCaller(caller)
-    return { factor: above.factor * mostAttempts(workload), timeout: Math.min(timeout, workload.hedge ?? Infinity, above.timeout) }
+    return {
+      factor: above.factor * mostAttempts(workload),
+      timeout: Math.min(timeout, workload.hedge ?? Infinity, above.timeout),
+    }
   }
   return services[[...reached].find(s => canKeepStorm(scenario, s, pressureOf)) ?? -1]
 }

@@ -4,7 +4,7 @@
  */
 import type { PrimaryBackupConfig } from '../../algorithms/protocols/index.js'
 import { type Distribution, mean, survivalQuantile } from '../../base/distributions/index.js'
-import type { ClusterNode, LinkClass, Scenario, Service } from '../../scenario/index.js'
+import { type ClusterNode, type LinkClass, type Scenario, type Service, simulatedOnlyKeys } from '../../scenario/index.js'
 import type { Source } from './faults/source.js'
 import { classBetween } from './network/links.js'
 import type { StandbyPlan } from './services/standby/plan.js'
@@ -50,7 +50,8 @@ const SHORT = 0.1
 /** For each service, its plan as a standby without messages, or null. */
 export function standbysOf(plan: Plan): (StandbyPlan | null)[] {
   const { scenario } = plan
-  const isAllowed = scenario.fidelity === 'leap' && hasOnly(scenario, ofScenario)
+  const isAllowed =
+    scenario.fidelity === 'leap' && hasOnly(scenario, ofScenario) && simulatedOnlyKeys(scenario).length === 0
   const inUse = nodesInUse(scenario)
   return scenario.services.map(({ members }, s) =>
     isAllowed && !members.some(n => inUse.has(n)) ? standbyPlanOf(plan, s) : null,

@@ -1,6 +1,7 @@
 import { inPercent } from '../../base/units/index.js'
 import { type ComparedMetric, isAbout, isAboutFirstOutage, needsRequests } from '../../results/index.js'
 import {
+  breaches,
   countedMonth,
   countedYear,
   firstOutageText,
@@ -98,8 +99,9 @@ export function toSimulate(given: Scenario, measures: readonly Measure[], reques
   const asked = measures.find(needsRequests)
   if (asked !== undefined && request.timeOnly)
     throw new CannotCompare(`--time-only cannot measure \`${textOf(asked)}\``)
-  if (scalesWithLoad(written) && request.timeOnly)
-    throw new CannotCompare('--time-only leaves out the requests that an autoscaler needs')
+  const [breach] = request.timeOnly ? breaches(written, 'time-only') : []
+  if (breach !== undefined)
+    throw new CannotCompare(`--time-only cannot leave out the requests, because ${breach.reason}`)
   const [refused] =
     request.traffic === 'sampled' || (request.traffic === undefined && written.traffic !== undefined)
       ? unsampled(written)

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { obstacleToConnections, policies } from '../../../src/algorithms/balancers/index.js'
+import { policies, policyNamed } from '../../../src/algorithms/balancers/index.js'
 import { unsampled } from '../../../src/scenario/index.js'
 import { causeOfRequest, compile, runTrial } from '../../../src/simulate/cluster/index.js'
 import { scenarioOf } from '../../support/durability.js'
@@ -103,7 +103,7 @@ const troubled = (policy: string) =>
 it.each(['nearest', ...policies.map(({ description }) => description.name)])(
   '%s balances connections, or is refused',
   name => {
-    if (name !== 'nearest' && obstacleToConnections(name, { servers: [] }) !== null)
+    if (name !== 'nearest' && policyNamed(name).traitsOf({ servers: [] }).obstacleToConnections !== null)
       return expect(codesOf(troubled(name))).toContain('S268')
     const { workloads, services } = trialOf(troubled(name))
     expect(workloads[0].failed).toBeGreaterThan(0)

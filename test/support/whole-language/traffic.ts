@@ -1,5 +1,5 @@
 /** Workloads, calls, balancers and health checks. */
-import { obstacleToConnections, policies } from '../../../src/algorithms/balancers/index.js'
+import { policies, policyNamed } from '../../../src/algorithms/balancers/index.js'
 import { membersOf } from './machines.js'
 import { detectorKeys } from './protocols.js'
 import { hasKey } from './schema.js'
@@ -127,7 +127,7 @@ function arrivals({ maybe, pick }) {
 /** Connections for the clients of a policy with all its settings, unless it refuses them. */
 export function connectionKeys({ maybe, pick }, policy = 'round-robin') {
   const name = typeof policy === 'string' ? policy : Object.keys(policy)[0]
-  const isRefused = name !== 'nearest' && obstacleToConnections(name, { servers: [] }) !== null
+  const isRefused = name !== 'nearest' && policyNamed(name).traitsOf({ servers: [] }).obstacleToConnections !== null
   if (isRefused || hasKey({ policy }, 'maxconn', 'minconn', 'outliers', 'breakers')) return {}
   const lifetime = pick('20s', { exponential: '1m' }, '10s..3m')
   const deadAfter = maybe(0.5, { 'dead-after': pick('never', '2s..12s', '5s', 'timeout') })

@@ -2,6 +2,7 @@ import { choice, type Fields, flag, group, oneOf, real, time, whole } from '../.
 import { described } from '../description.js'
 import type { EnvoyBreakers, EnvoyOutlierConfig, EnvoySlowStart, EnvoySubset, EnvoyZones } from './config.js'
 import { envoy } from './envoy.js'
+import { envoyTraits } from './traits.js'
 
 const cluster = (field: string) => `envoy.config.cluster.v3.Cluster, ${field}`
 const outlier = (field: string) => `envoy.config.cluster.v3.OutlierDetection, ${field}`
@@ -237,6 +238,7 @@ const factor = whole(
 export const describedEnvoy = described(envoy, {
   about: 'a cluster of Envoy on one worker',
   source: 'Envoy, source/extensions/load_balancing_policies and source/common/upstream',
+  traits: envoyTraits,
   options: {
     policy: oneOf(
       'by',

@@ -1,5 +1,6 @@
 import { choice, oneOf, real, time, whole } from '../../../base/options/index.js'
 import { described } from '../description.js'
+import { BY_RESPONSES } from '../traits.js'
 import { finagle } from './finagle.js'
 
 const accrual = 'Finagle, liveness/FailureAccrualPolicy.scala'
@@ -9,6 +10,7 @@ const slice = 'Finagle, loadbalancer/aperture/DeterministicAperture.scala'
 export const describedFinagle = described(finagle, {
   about: 'Finagle’s power of two choices',
   source: 'Finagle, finagle-core/src/main/scala/com/twitter/finagle/loadbalancer',
+  traits: { ...BY_RESPONSES, runTimeWeights: 'ignored', runsInClient: true },
   options: {
     load: choice(['least-loaded', 'peak-ewma'], 'least-loaded', 'what is compared', 'Finagle, LoadBalancerFactory'),
     decay: time(

@@ -1,5 +1,6 @@
 import type { Stream } from '../../../base/random/index.js'
 import { described } from '../description.js'
+import { BLIND } from '../traits.js'
 import { type GenericConfig, genericPolicy, totalWeight } from './generic-policy.js'
 import type { Roster } from './roster.js'
 
@@ -37,7 +38,7 @@ export function drawTwo(candidates: readonly number[], stream: Stream): [number,
 export const describedWeightedRandom = described(weightedRandom, {
   about: 'a random server, by weight; a retry goes to a server that was not tried yet',
   source: 'textbook',
-  interchangeable: true,
+  traits: { ...BLIND, symmetry: 'any' },
   options: {},
   server: {},
 })

@@ -1,4 +1,5 @@
 import { described } from '../description.js'
+import { BY_KEY } from '../traits.js'
 import { genericPolicy, totalWeight } from './generic-policy.js'
 import { type HashConfig, hashOptions, requestHash } from './hashed-text.js'
 
@@ -19,6 +20,7 @@ export const hashModulo = genericPolicy<HashConfig, Record<string, never>>({
 export const describedHashModulo = described(hashModulo, {
   about: 'a hash modulo the sum of the weights',
   source: 'textbook',
+  traits: BY_KEY,
   options: hashOptions,
   server: {},
 })

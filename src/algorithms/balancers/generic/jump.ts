@@ -1,4 +1,5 @@
 import { described } from '../description.js'
+import { BY_KEY } from '../traits.js'
 import { genericPolicy } from './generic-policy.js'
 import { type HashConfig, hashOptions, requestHash } from './hashed-text.js'
 import { currentMembers } from './roster.js'
@@ -27,6 +28,7 @@ export const jump = genericPolicy<HashConfig, Record<string, never>>({
 export const describedJump = described(jump, {
   about: 'jump consistent hashing',
   source: 'Lamping and Veach 2014',
+  traits: { ...BY_KEY, runTimeWeights: 'ignored' },
   options: hashOptions,
   server: {},
 })

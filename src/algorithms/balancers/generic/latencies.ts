@@ -1,6 +1,7 @@
 import { time } from '../../../base/options/index.js'
 import { isJoining } from '../contract.js'
 import { described } from '../description.js'
+import { BY_RESPONSES } from '../traits.js'
 import { drawTwo } from './draws.js'
 import { type GenericConfig, genericPolicy, type PickContext } from './generic-policy.js'
 import { type Averages, moveAverage, newAverages } from './latency-average.js'
@@ -46,6 +47,7 @@ const decay = time(10_000_000, 'time in which the weight of an old value falls t
 export const describedEwma = described(ewma, {
   about: 'of two random servers, the lower product of average latency and requests in flight',
   source: 'Finagle, loads',
+  traits: BY_RESPONSES,
   options: { decay },
   server: {},
 })
@@ -53,6 +55,7 @@ export const describedEwma = described(ewma, {
 export const describedPeakEwma = described(peakEwma, {
   about: 'the same as `ewma`, with an average that follows an increase at once',
   source: 'Finagle, PeakEwma.scala',
+  traits: BY_RESPONSES,
   options: { decay },
   server: {},
 })

@@ -1,5 +1,6 @@
 import { whole } from '../../../base/options/index.js'
 import { described } from '../description.js'
+import { BY_OPEN_REQUESTS } from '../traits.js'
 import { drawByWeight } from './draws.js'
 import { type GenericConfig, genericPolicy } from './generic-policy.js'
 import type { Roster } from './roster.js'
@@ -72,7 +73,7 @@ export const joinIdleQueue = genericPolicy<GenericConfig, { idle: number[] }>({
 export const describedLeastRequest = described(leastRequest, {
   about: 'of some servers drawn by weight, the one with the fewest requests in flight for its weight',
   source: 'Mitzenmacher 2001',
-  interchangeable: true,
+  traits: { ...BY_OPEN_REQUESTS, symmetry: 'any' },
   options: { choices: whole('servers', [1, 100], 2, 'how many are drawn, with replacement', 'Mitzenmacher 2001') },
   server: {},
 })
@@ -80,7 +81,7 @@ export const describedLeastRequest = described(leastRequest, {
 export const describedJoinShortestQueue = described(joinShortestQueue, {
   about: 'the fewest requests in flight for the weight; of equal servers a random one',
   source: 'textbook',
-  interchangeable: true,
+  traits: { ...BY_OPEN_REQUESTS, placement: 'fewest', symmetry: 'any' },
   options: {},
   server: {},
 })
@@ -88,6 +89,7 @@ export const describedJoinShortestQueue = described(joinShortestQueue, {
 export const describedJoinIdleQueue = described(joinIdleQueue, {
   about: 'a server that has become idle; without one, a random server',
   source: 'Lu et al., Performance Evaluation 2011',
+  traits: BY_OPEN_REQUESTS,
   options: {},
   server: {},
 })

@@ -2,6 +2,7 @@ import { whole } from '../../../base/options/index.js'
 import { described } from '../description.js'
 import { bytesOf } from '../hashes/bytes.js'
 import { murmur3 } from '../hashes/murmur3.js'
+import { BY_KEY } from '../traits.js'
 import { genericPolicy } from './generic-policy.js'
 import { type HashConfig, hashOptions, requestHash } from './hashed-text.js'
 import { maglevTable } from './maglev-table.js'
@@ -50,6 +51,7 @@ function tableOf({ servers, size = 65537 }: MaglevConfig, roster: Roster): Table
 export const describedMaglev = described(maglev, {
   about: 'Maglev hashing',
   source: 'Eisenbud et al., NSDI 2016',
+  traits: BY_KEY,
   options: {
     ...hashOptions,
     size: whole('places', [7, 5_000_011], 65_537, 'entries in the table, a prime', 'Envoy, maglev.proto'),

@@ -2,6 +2,7 @@ import { real, time, whole } from '../../../base/options/index.js'
 import type { Stream } from '../../../base/random/index.js'
 import { noReleases, type Policy, refused } from '../contract.js'
 import { described } from '../description.js'
+import { BY_RESPONSES } from '../traits.js'
 import type { GenericConfig } from './generic-policy.js'
 import { bestOf, hotAbove, newPool, type ProbePool, recordProbe, removeOne, use, usesOf } from './probe-pool.js'
 import { currentMembers, isUsable, newRoster, note, type Roster, usable } from './roster.js'
@@ -117,6 +118,7 @@ function anyOf(candidates: readonly number[], tried: readonly number[], stream: 
 export const describedPrequal = described(prequal, {
   about: 'the best server by recent probes of load and latency',
   source: 'Wydrowski et al., NSDI 2024',
+  traits: { ...BY_RESPONSES, runTimeWeights: 'ignored' },
   options: {
     probes: real('1', [0, 100], 3, 'probes sent for each request', 'Wydrowski et al., section 5'),
     remove: real('1', [0, 100], 1, 'probe results that are removed with each request', 'Wydrowski et al., section 5'),

@@ -5,6 +5,7 @@ import { described } from '../description.js'
 import { bytesOf } from '../hashes/bytes.js'
 import { murmurMix } from '../hashes/integer-mix.js'
 import { murmur3 } from '../hashes/murmur3.js'
+import { BY_KEY } from '../traits.js'
 import { genericPolicy } from './generic-policy.js'
 import { type HashConfig, hashedText, hashOptions, requestHash } from './hashed-text.js'
 
@@ -50,6 +51,7 @@ function highest(config: RendezvousConfig, candidates: readonly number[], reques
 export const describedRendezvous = described(rendezvous, {
   about: 'rendezvous hashing: the highest random weight',
   source: 'Thaler and Ravishankar 1998',
+  traits: ({ lots }) => (lots === 'pymemcache' ? { ...BY_KEY, runTimeWeights: 'ignored' } : BY_KEY),
   options: {
     ...hashOptions,
     lots: choice(

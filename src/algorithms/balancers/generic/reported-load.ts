@@ -1,6 +1,7 @@
 import { real } from '../../../base/options/index.js'
 import { isJoining } from '../contract.js'
 import { described } from '../description.js'
+import { BY_RESPONSES } from '../traits.js'
 import { type GenericConfig, genericPolicy } from './generic-policy.js'
 import { smoothest } from './rotations.js'
 
@@ -36,6 +37,7 @@ export const reportedLoad = genericPolicy<ReportedLoadConfig, { readonly current
 export const describedReportedLoad = described(reportedLoad, {
   about: 'round robin by weights from the load that servers report',
   source: 'gRPC proposal A58',
+  traits: { ...BY_RESPONSES, usesLoadReports: true },
   options: {
     errorPenalty: real('1', [0, null], 1, 'how much errors lower the weight of a server', 'gRPC proposal A58'),
   },

@@ -3,6 +3,7 @@ import { real, whole } from '../../../base/options/index.js'
 import { described } from '../description.js'
 import { bytesOf } from '../hashes/bytes.js'
 import { murmur3 } from '../hashes/murmur3.js'
+import { BY_KEY } from '../traits.js'
 import { genericPolicy, type PickContext, totalWeight } from './generic-policy.js'
 import { type HashConfig, hashOptions, requestHash } from './hashed-text.js'
 import { isUsable, type Roster } from './roster.js'
@@ -88,6 +89,7 @@ const points = whole('points', [1, 10_000], 100, 'points on the ring for each un
 export const describedRing = described(ringHash, {
   about: 'consistent hashing on a ring',
   source: 'Karger et al. 1997',
+  traits: BY_KEY,
   options: { ...hashOptions, points },
   server: {},
 })
@@ -95,6 +97,7 @@ export const describedRing = described(ringHash, {
 export const describedBoundedLoads = described(boundedLoads, {
   about: 'consistent hashing that skips servers above a limit of load',
   source: 'Mirrokni, Thorup and Zadimoghaddam 2016',
+  traits: { ...BY_KEY, watchesRequests: true },
   options: {
     ...hashOptions,
     points,

@@ -1,4 +1,5 @@
 import { described } from '../description.js'
+import { BLIND } from '../traits.js'
 import { type GenericConfig, genericPolicy } from './generic-policy.js'
 
 /** Round robin: each server in turn, whatever its weight. */
@@ -37,6 +38,7 @@ export function smoothest(current: number[], weight: readonly number[], candidat
 export const describedSmoothWeighted = described(smoothWeighted, {
   about: 'round robin by weight; a retry goes to a server that was not tried yet',
   source: 'nginx 52327e062',
+  traits: { ...BLIND, placement: 'in-turn' },
   options: {},
   server: {},
 })

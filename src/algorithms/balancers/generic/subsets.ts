@@ -1,6 +1,7 @@
 import { whole } from '../../../base/options/index.js'
 import { SeedTree, type Stream } from '../../../base/random/index.js'
 import { described } from '../description.js'
+import { BLIND } from '../traits.js'
 import { type GenericConfig, genericPolicy } from './generic-policy.js'
 import { currentMembers } from './roster.js'
 
@@ -58,6 +59,7 @@ function shuffle(count: number, stream: Stream): number[] {
 export const describedSubset = described(subset, {
   about: 'round robin over a subset of the servers for each client',
   source: 'Site Reliability Engineering, chapter 20',
+  traits: { ...BLIND, placement: 'in-turn', runTimeWeights: 'ignored' },
   options: {
     client: whole('1', [0, null], 0, 'the number of this client', 'Site Reliability Engineering, chapter 20'),
     size: whole('servers', [1, null], 20, 'servers in the subset', 'Site Reliability Engineering, chapter 20'),

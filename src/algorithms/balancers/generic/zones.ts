@@ -1,6 +1,7 @@
 import { real } from '../../../base/options/index.js'
 import type { RequestOrigin, ServerConfig } from '../contract.js'
 import { described } from '../description.js'
+import { BLIND } from '../traits.js'
 import { drawByWeight } from './draws.js'
 import { type GenericConfig, genericPolicy, totalWeight } from './generic-policy.js'
 
@@ -49,6 +50,7 @@ const zone = { type: 'text', default: null, about: 'the zone it stands in', sour
 export const describedZoneAware = described(zoneAware, {
   about: 'a server in the client’s zone, as far as these can carry the load',
   source: 'Envoy, zone aware routing',
+  traits: BLIND,
   options: {
     here: { ...zone, default: '', about: 'the zone of all clients; by default that of each workload or caller' },
     clientsHere: real(

@@ -2,6 +2,7 @@ import { type Fields, flag, group, oneOf, real, time, whole } from '../../../bas
 import { described } from '../description.js'
 import { grpc } from './grpc.js'
 import type { GrpcOutlierConfig } from './outliers.js'
+import { grpcTraits } from './traits.js'
 
 const outliers: Fields<GrpcOutlierConfig> = {
   interval: time(10_000_000, 'the time between two evaluations', 'A50'),
@@ -55,6 +56,7 @@ const outliers: Fields<GrpcOutlierConfig> = {
 export const describedGrpc = described(grpc, {
   about: 'a channel of gRPC',
   source: 'grpc/proposal A42, A48, A50, A58; grpc-go',
+  traits: grpcTraits,
   options: {
     policy: oneOf(
       'by',

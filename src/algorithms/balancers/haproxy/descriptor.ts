@@ -2,6 +2,7 @@ import { choice, type Fields, flag, oneOf, time, whole } from '../../../base/opt
 import { described } from '../description.js'
 import type { HaproxyHashing } from './config.js'
 import { haproxy } from './haproxy.js'
+import { haproxyTraits } from './traits.js'
 
 const manual = (keyword: string) => `HAProxy 2.6, configuration.txt, ${keyword}`
 
@@ -46,6 +47,7 @@ const retryReasons = [
 export const describedHaproxy = described(haproxy, {
   about: 'a backend of HAProxy 2.6',
   source: 'HAProxy 2.6, src/backend.c, lb_*.c, queue.c, server.c',
+  traits: haproxyTraits,
   options: {
     balance: oneOf(
       'by',

@@ -3,6 +3,7 @@ import { type GenericConfig, genericPolicy } from '../generic/generic-policy.js'
 import { type Roster, usable } from '../generic/roster.js'
 import { bytesOf } from '../hashes/bytes.js'
 import { md5 } from '../hashes/md5.js'
+import { BY_KEY } from '../traits.js'
 
 interface Continuum {
   readonly changes: number
@@ -80,6 +81,7 @@ function firstAtOrAfter(points: readonly Point[], hash: number): number {
 export const describedKetama = described(ketama, {
   about: 'the consistent hashing of memcached clients',
   source: 'libketama, ketama.c',
+  traits: BY_KEY,
   options: {},
   server: {},
 })

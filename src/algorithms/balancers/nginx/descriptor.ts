@@ -1,6 +1,7 @@
 import { choice, flag, whole } from '../../../base/options/index.js'
 import { described } from '../description.js'
 import { nginx } from './nginx.js'
+import { nginxTraits } from './traits.js'
 
 const upstream = (directive: string) => `nginx 1.22, ngx_http_upstream_module, ${directive}`
 const proxy = (directive: string) => `nginx 1.22, ngx_http_proxy_module, ${directive}`
@@ -9,6 +10,7 @@ const reasons = ['error', 'timeout', 403, 404, 429, 500, 502, 503, 504]
 export const describedNginx = described(nginx, {
   about: 'an upstream of nginx 1.22',
   source: 'nginx 1.22, src/http/ngx_http_upstream_round_robin.c and modules/ngx_http_upstream_*_module.c',
+  traits: nginxTraits,
   options: {
     method: choice(
       ['round-robin', 'least-conn', 'random', 'random-two', 'ip-hash', 'hash', 'hash-consistent'],

@@ -11,6 +11,7 @@ import {
   isProtocol,
   type Scenario,
   type Service,
+  simulatedOnlyKeys,
 } from '../../../scenario/index.js'
 import type { Source } from '../faults/source.js'
 import { hasOnly, type Keys } from '../world/has-only.js'
@@ -64,6 +65,7 @@ const LAST_HALF = 2 ** 52
 export function fitsFastPath(plan: Plan): boolean {
   const { domains, nodes, faults, services } = plan.scenario
   return (
+    simulatedOnlyKeys(plan.scenario).length === 0 &&
     hasOnly(plan, ofPlan) &&
     hasOnly(plan.scenario, ofScenario) &&
     domains.every(domain => hasOnly(domain, ofDomain) && domain.failures.every(mode => hasOnly(mode, ofMode))) &&

@@ -1,3 +1,4 @@
+import { simulatedOnlyKeys } from '../../../scenario/index.js'
 import type { SourceIndex } from '../world/indices.js'
 import { invert } from '../world/invert.js'
 import { merged } from '../world/merged.js'
@@ -22,8 +23,10 @@ interface Groups {
 }
 
 export function leapPlan(plan: Plan): Groups {
+  const [key] = simulatedOnlyKeys(plan.scenario)
+  const declined = key === undefined ? [] : [{ treatment: 'simulated', why: key.reason, neglected: 0 } as const]
   // Spreads give each group a hidden class of its own, and many of those overflow V8's caches.
-  const groups = groupsOf(plan).map(group => merged<LeapGroup>([group]))
+  const groups = groupsOf(plan).map(group => merged<LeapGroup>([group, ...declined]))
   const { sets = [], controlPlane } = plan.scenario.kubernetes ?? {}
   const nodes = [
     ...new Set([...sets.flatMap(({ hosts, slots }) => [...hosts, ...slots]), ...(controlPlane?.nodes ?? [])]),

@@ -11,6 +11,7 @@ import {
   mayWait,
   type Scenario,
   type Service,
+  simulatedOnlyKeys,
 } from '../../../scenario/index.js'
 import { hasOnly, type Keys } from '../world/has-only.js'
 
@@ -53,6 +54,7 @@ export const isOfDomain = ({ effect }: Fault): boolean => 'domain' in effect
 export function isDivisible(scenario: Scenario): boolean {
   const { domains, nodes, faults, services } = scenario
   return (
+    simulatedOnlyKeys(scenario).length === 0 &&
     hasOnly(scenario, ofScenario) &&
     // A steady start draws the first state of several nodes together.
     scenario.start === 'new' &&

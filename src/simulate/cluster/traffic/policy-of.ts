@@ -40,18 +40,12 @@ function hostedOf({ config: use }: BalancerUse, members: number): HostedPolicy {
   const { name, config } = 'policy' in use ? plainUse(use, members) : use
   const described = policyNamed(name)
   if (described === null) throw new Error(`there is no policy ${name}`)
-  const reports = name === 'reported-load' || isWeightedByReports(config)
-  return { policy: described.policy, config, reports, runsInClient: name === 'grpc' || name === 'finagle' }
+  const { usesLoadReports, runsInClient } = described.traitsOf(config)
+  return { policy: described.policy, config, reports: usesLoadReports, runsInClient }
 }
 
 /** Converts a simple rule to a policy whose servers have weights and no other settings. */
 function plainUse({ policy, weights }: BalancerConfig, members: number): PolicyUse {
   const servers = Array.from({ length: members }, (_, m) => ({ name: String(m), weight: weights?.[m] ?? 1 }))
   return { name: policy, config: { servers } }
-}
-
-/** Whether the policy is gRPC's `weighted_round_robin`, which uses load reports. */
-function isWeightedByReports(config: PolicyUse['config']): boolean {
-  const { policy } = config as { readonly policy?: unknown }
-  return typeof policy === 'object' && policy !== null && 'by' in policy && policy.by === 'weighted_round_robin'
 }

@@ -19,6 +19,7 @@ import {
   type Service,
   scalesWithLoad,
   servicesNeeded,
+  simulatedOnlyKeys,
   standbyOf,
   strikesProcess,
   timeToStart,
@@ -64,6 +65,7 @@ const startsOnTime = ({ boot, process }: ClusterNode): boolean =>
 /** Whether nothing happens to any node: no fault, no operation, no request, and no disk or clock that misbehaves. */
 const isUndisturbed = ({ sources, scenario }: Plan): boolean =>
   sources.length + timetablesOf(scenario).length + scenario.workloads.length === 0 &&
+  simulatedOnlyKeys(scenario).length === 0 &&
   scenario.nodes.every(node => startsOnTime(node) && node.disk.stallEvery === null && node.clock.drift === 0)
 
 /** Once a protocol of ours has its leader, only a false suspicion could take it away. */
@@ -78,9 +80,10 @@ const startsQuietly = ({ scenario }: Plan, set: PodSet): boolean =>
   set.autoscaler === null &&
   set.slots.every(n => mean(scenario.nodes[n].process?.start ?? scenario.nodes[n].boot) < timeToStart(set))
 
-/** The nodes that a controller or an operator may stop. */
+/** The nodes that a controller or an operator may stop. A key that only the simulation knows may stop any. */
 function controlledNodes(plan: Plan): number[] {
   const { services, restarts = [], kubernetes } = plan.scenario
+  if (simulatedOnlyKeys(plan.scenario).length > 0) return [...plan.scenario.nodes.keys()]
   const isQuiet = isUndisturbed(plan)
   const sets = (kubernetes?.sets ?? []).filter(set => !(isQuiet && startsQuietly(plan, set)))
   return [

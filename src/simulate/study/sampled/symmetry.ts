@@ -1,5 +1,4 @@
-import { policies } from '../../../algorithms/balancers/index.js'
-import type { Scenario } from '../../../scenario/index.js'
+import { policyTraits, type Scenario } from '../../../scenario/index.js'
 
 /** The exchanges of members that do not change what happens to requests. */
 export interface MemberSymmetry {
@@ -9,9 +8,6 @@ export interface MemberSymmetry {
   readonly onlyRotations: boolean
 }
 
-/** Plain policies under which members of equal weight take turns, in a cycle that has no first member. */
-const IN_TURN: readonly string[] = ['round-robin', 'least-connections']
-
 /**
  * Only built-in policies that are known to ignore names and places have any symmetry. The order of turns matters once
  * a request has several attempts: a retry may go to the next member, so two dead neighbours fail more requests than two
@@ -20,9 +16,9 @@ const IN_TURN: readonly string[] = ['round-robin', 'least-connections']
 export function symmetryOfMembers(scenario: Scenario, s: number): MemberSymmetry {
   const { balancer, members, nearest } = scenario.services[s]
   const config = balancer?.config ?? { policy: 'round-robin' }
-  const name = 'policy' in config ? config.policy : config.name
-  const isRandom = policies.some(({ description }) => description.name === name && description.interchangeable)
-  const takesTurns = 'policy' in config && IN_TURN.includes(name) && new Set(config.weights).size <= 1 && !nearest
+  const symmetry = balancer === null ? 'rotations' : policyTraits(balancer).symmetry
+  const isRandom = symmetry === 'any'
+  const takesTurns = symmetry === 'rotations' && 'policy' in config && new Set(config.weights).size <= 1 && !nearest
   const repeats = scenario.workloads.some(one => one.service === s && (one.retries > 0 || one.hedge !== undefined))
   return {
     kinds: isRandom || takesTurns ? kindsOfMembers(scenario, s) : [...members.keys()],

@@ -12,13 +12,13 @@ import { isRare, largestOf, type MissedCause, unseenFaultsOf } from '../unseen/i
 import { endOfTrialsDoubt, extraOccurrencesDoubt } from './horizon-doubts.js'
 import { hoursDoubt } from './hours-doubt.js'
 import { chanceOpeningDoubt, collapseDoubt } from './overload-doubts.js'
-import { policyMemoryDoubt } from './policy-memory.js'
 import { rareDrawDoubt } from './rare-draw-doubt.js'
 import { retryStormDoubt } from './retry-storm.js'
 import type { AskedMetric, RunDoubt } from './run-doubt.js'
 import { sampleMemoryDoubt } from './sample-memory.js'
 import { tailDoubt } from './tail-doubts.js'
 import { unfinishedDoubt } from './unfinished.js'
+import { policyMemoryDoubt, simulatedOnlyDoubt } from './unknown-effects.js'
 import { luckyBalanceDoubt } from './unlucky-connections.js'
 
 export interface RunEvidence extends VerdictEvidence<RunDoubt> {
@@ -45,6 +45,7 @@ const DOUBTS: readonly DoubtFinder[] = [
   ofScenario(presetDoubt),
   ofScenario(retryStormDoubt),
   policyMemoryDoubt,
+  simulatedOnlyDoubt,
   alsoForGoodput(sampleMemoryDoubt),
 ]
 

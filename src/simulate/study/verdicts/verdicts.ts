@@ -86,7 +86,7 @@ function judged(study: StudyTrials, target: Expectation, byFormula: FormulaEvide
   const found = { result, open: doubt?.cause ?? null }
   return isForced ||
     decision.by === 'formula' ||
-    ['preset-limit', 'retry-storm', 'collapse', 'policy-memory'].includes(doubt?.kind ?? '')
+    ['preset-limit', 'retry-storm', 'collapse', 'policy-memory', 'unknown-key'].includes(doubt?.kind ?? '')
     ? found
     : withReasonOfMetric(study, target, found)
 }

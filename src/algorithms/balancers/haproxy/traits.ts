@@ -1,0 +1,43 @@
+import { BLIND, limitOfServers, type PolicyTraits } from '../traits.js'
+import type { HaproxyBalance, HaproxyConfig } from './config.js'
+import { mostAtOnce } from './limits.js'
+
+/** By the management guide (`set weight`), algorithms on a static map accept only 0 and the weight of the configuration. */
+function traitsOfAlgorithm(balance: HaproxyBalance): Partial<PolicyTraits> {
+  switch (balance.by) {
+    case 'roundrobin':
+      return { placement: 'in-turn' }
+    case 'static-rr':
+      return { placement: 'in-turn', runTimeWeights: 'fixed' }
+    case 'leastconn':
+      return { placement: 'fewest', watchesRequests: true }
+    case 'first':
+      // It goes by the numbers of the servers.
+      return { watchesRequests: true, runTimeWeights: 'ignored' }
+    case 'random':
+      return { watchesRequests: balance.draws !== 1 || Boolean(balance.balanceFactor) }
+    case 'source':
+    case 'uri':
+    case 'key':
+    case 'hash':
+    case 'url_param':
+      return {
+        hashesKeys: true,
+        watchesRequests: Boolean(balance.balanceFactor),
+        runTimeWeights: balance.type === 'consistent' ? 'taken' : 'fixed',
+      }
+  }
+}
+
+export function haproxyTraits({ balance = { by: 'roundrobin' }, servers = [] }: Partial<HaproxyConfig>): PolicyTraits {
+  const traits = { ...BLIND, ...traitsOfAlgorithm(balance) }
+  const limited = servers.find(server => mostAtOnce(server) > 0)
+  if (limited === undefined) return traits
+  return {
+    ...traits,
+    watchesRequests: true,
+    obstacleToConnections: { kind: 'queues', option: limited.maxconn ? 'maxconn' : 'minconn' },
+    // A server may have its `maxconn` only from `fullconn` requests in the whole backend. Those are reached as a queue grows.
+    limit: limitOfServers(servers.map(mostAtOnce), { queues: true }),
+  }
+}

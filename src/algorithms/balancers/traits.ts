@@ -1,0 +1,87 @@
+/**
+ * What other code needs to know of a policy. Every policy states all of it beside its options, so no list of names can forget one.
+ * Most policies belong to one of the families at the end.
+ */
+export interface PolicyTraits {
+  /** Whether it chooses by the key of a request, so that each server caches keys of its own. */
+  readonly hashesKeys: boolean
+  /** Whether its choices depend on the open requests or the responses that it has seen. Several such balancers each see only their own. */
+  readonly watchesRequests: boolean
+  readonly runTimeWeights: RunTimeWeights
+  /** Null if it can balance connections, of which it sees only the openings and closings. */
+  readonly obstacleToConnections: ConnectionObstacle | null
+  /**
+   * How evenly it is known to place connections. `fewest` keeps them even. `in-turn` opens them evenly, but they
+   * drift apart as they close at random. `other` may be as uneven as independent draws.
+   */
+  readonly placement: 'fewest' | 'in-turn' | 'other'
+  /**
+   * Which exchanges of equal servers change nothing. `any` holds for a policy that chooses at random, or by open requests and then
+   * at random. `rotations` holds if they take turns in a cycle without a first server. With `none`, names or places matter.
+   */
+  readonly symmetry: 'any' | 'rotations' | 'none'
+  /** Whether servers send their load with each response. */
+  readonly usesLoadReports: boolean
+  /** Whether it is part of the client, and so knows of its deadline. Any other is a proxy. */
+  readonly runsInClient: boolean
+  /** Null if it sends a server any number of requests. */
+  readonly limit: RequestLimit | null
+}
+
+/**
+ * The effect of a weight other than 0 that is set at run time. With weight 0 a server receives no requests under any
+ * policy.
+ */
+export type RunTimeWeights =
+  /** The policy uses the new weight. */
+  | 'taken'
+  /** The policy uses no weights. */
+  | 'ignored'
+  /** After 0, only the weight of the configuration can be restored. */
+  | 'fixed'
+
+/** Why a policy cannot balance connections, and the option behind that, if leaving one out is enough. */
+export interface ConnectionObstacle {
+  readonly kind: 'reads-answers' | 'picks-each-call' | 'queues'
+  readonly option: string | null
+}
+
+/** A limit with which a proxy keeps requests from its servers, however many slots those have. */
+export interface RequestLimit {
+  /** The most requests that the most limited server gets at once, if so many servers share them. It may be a fraction. */
+  readonly perServer: (serving: number) => number
+  /** Whether further requests wait at the proxy. Otherwise it refuses them. */
+  readonly queues: boolean
+}
+
+/** The limit of servers that each have their own, where 0 stands for none. */
+export function limitOfServers(
+  limits: readonly number[],
+  { queues }: Pick<RequestLimit, 'queues'>,
+): RequestLimit | null {
+  const least = limits.reduce((found, limit) => (limit > 0 ? Math.min(found, limit) : found), Infinity)
+  return least === Infinity ? null : { perServer: () => least, queues }
+}
+
+/** A proxy that chooses without a look at keys or requests. */
+export const BLIND: PolicyTraits = {
+  hashesKeys: false,
+  watchesRequests: false,
+  runTimeWeights: 'taken',
+  obstacleToConnections: null,
+  placement: 'other',
+  symmetry: 'none',
+  usesLoadReports: false,
+  runsInClient: false,
+  limit: null,
+}
+
+export const BY_KEY: PolicyTraits = { ...BLIND, hashesKeys: true }
+
+export const BY_OPEN_REQUESTS: PolicyTraits = { ...BLIND, watchesRequests: true }
+
+/** A policy that reads the latencies, errors or load reports of responses. */
+export const BY_RESPONSES: PolicyTraits = {
+  ...BY_OPEN_REQUESTS,
+  obstacleToConnections: { kind: 'reads-answers', option: null },
+}

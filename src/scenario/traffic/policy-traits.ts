@@ -1,0 +1,14 @@
+import { type PolicyTraits, policyNamed } from '../../algorithms/balancers/index.js'
+import type { BalancerUse, PolicyUse } from '../services/services.js'
+
+/** The policy of a balancer by its name. A plain rule has no settings. */
+export const namedPolicy = ({ config }: BalancerUse): PolicyUse =>
+  'policy' in config ? { name: config.policy, config: { servers: [] } } : config
+
+/** @throws Error if this thread has not loaded the module of a custom policy */
+export function policyTraits(balancer: BalancerUse): PolicyTraits {
+  const { name, config } = namedPolicy(balancer)
+  const known = policyNamed(name)
+  if (known === null) throw new Error(`there is no policy ${name}`)
+  return known.traitsOf(config)
+}
