@@ -3,6 +3,7 @@ import { dirname, join, relative, resolve, sep } from 'node:path'
 import { defineConfig, type Plugin } from 'vitest/config'
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
 import { sized } from './test/support/effort.js'
+import { findNamed } from './test/support/named-tests.js'
 import { findTurn } from './test/support/turn.js'
 
 /** `npm run test:long` runs these files, and `npm test` all others. */
@@ -10,11 +11,10 @@ const LONG = ['test/{repository,long}/*.test.ts', 'test/**/*.long.test.ts']
 const QUICK = 'test/!(repository|long)/**/!(*.long).test.ts'
 const ALL = ['test/**/*.test.ts']
 
-/** The files that each mode leaves out. Planted mistakes meet the tests that lie in the folders of the source. */
+/** The files that each mode leaves out, unless files are named. Planted mistakes meet the tests that lie in the folders of the source. */
 const LEFT_OUT: Record<string, string[]> = {
   quick: LONG,
   long: [QUICK],
-  release: [],
   mutants: ['test/{repository,long}/*.test.ts'],
 }
 
@@ -72,20 +72,25 @@ class LongestFirst extends BaseSequencer {
 }
 
 // The npm scripts run the build, and choose the mode `quick` or `long`.
-// `npx vitest run FILE` runs any file against the source, so its stack traces point into `src`.
+// `npx vitest FILE` runs against the source instead, which it can watch.
 export default defineConfig(({ mode }) => {
   const plugins = mode in LEFT_OUT ? [builtModules] : []
-  const otherMode = LEFT_OUT[mode] ?? []
+  // Planted mistakes name their files, but keep to one turn.
+  const named = mode === 'mutants' ? null : findNamed(import.meta.dirname, process.argv.slice(2))
+  const otherMode = named === 'files' ? [] : (LEFT_OUT[mode] ?? [])
   const exclude = ['**/node_modules/**', ...otherMode]
   // Loading the modules takes longer than most tests do, so all other files share them.
   const isolated = [...loadingProtocols, ...computing]
-  const timeout = mode === 'quick' ? sized(60_000, 600_000) : 30 * 60_000
+  const timeout = mode === 'quick' && named === null ? sized(60_000, 600_000) : 30 * 60_000
   return {
     test: {
-      provide: { turn: findTurn(import.meta.dirname, process.env) },
+      provide: { turn: findTurn(import.meta.dirname, { ...(named && { NINES_TURN: 'all' }), ...process.env }) },
       reporters: ['default', './test/support/left-out-reporter.ts'],
       // A `describe` is empty if none of its tests has its turn.
       passWithNoTests: true,
+      // Otherwise every run against the source transforms all of it again.
+      experimental: { fsModuleCache: !(mode in LEFT_OUT) },
+      coverage: { exclude: ['test/**', 'dist/**'], reportOnFailure: true, reporter: ['text-summary', 'html', 'json'] },
       testTimeout: timeout,
       hookTimeout: timeout,
       setupFiles: [

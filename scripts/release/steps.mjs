@@ -11,7 +11,7 @@ const SCENARIOS_FOR_HUNT = 60
 function testStep(name, tests, workers = 1) {
   const results = `${FOLDER}/${name.replaceAll('/', '-')}.json`
   const reporters = `--reporter=default --reporter=json --outputFile.json=${results}`
-  const vitest = `VITEST_MAX_WORKERS=${workers} npx vitest run --mode release ${reporters} ${tests.join(' ')}`
+  const vitest = `VITEST_MAX_WORKERS=${workers} npx vitest run --mode long ${reporters} ${tests.join(' ')}`
   return { name, entries: tests, command: `${vitest}; node scripts/test-summary.mjs ${results}` }
 }
 

@@ -3,6 +3,8 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
+import { findNamed } from '../support/named-tests.js'
+import { ROOT } from '../support/sources.js'
 import { casesInTurn, findTurn } from '../support/turn.js'
 
 const CASES = [...Array(64).keys()]
@@ -44,4 +46,17 @@ it('the turn follows from the commit, and knows the changed tests', () => {
   expect(findTurn(root, { NINES_SINCE: 'HEAD~2' }).changed).toContain(path('b'))
   expect(findTurn(root, { NINES_FULL_SIZE: '1' }).name).toBe('all')
   expect(() => findTurn(root, { NINES_SINCE: 'nowhere' })).toThrow('names no commit')
+})
+
+it.each([
+  ['run --mode quick --reporter=json', null],
+  ['run --mode long turns.test.ts -u', 'files'],
+  ['run ./test/repository/turns.test.ts:10', 'files'],
+  ['run -t whole', 'titles'],
+])('`vitest %s` names %s', (line, named) => {
+  expect(findNamed(ROOT, line.split(' '))).toBe(named)
+})
+
+it('a name that matches no file is an error, also beside one that does', () => {
+  expect(() => findNamed(ROOT, ['run', 'turns.test.ts', 'truns.test.ts'])).toThrow('matches truns')
 })

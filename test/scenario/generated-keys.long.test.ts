@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest'
-import { costly } from '../support/costly.js'
 import { generate } from '../support/whole-language/generate.js'
 import { keysOfLanguage, pathOf, visitMaps } from '../support/whole-language/schema.js'
 import { load } from '../support/whole-language/subject.js'
@@ -23,7 +22,7 @@ const isException = (key: string) => Object.keys(EXCEPTIONS).some(exception => k
 /** The search ends when all keys are written. The rarest setting of a balancer is in one file of some thousand. */
 const MOST_FILES = 40_000
 
-costly('the generator writes every key of the language in a valid file', () => {
+it('the generator writes every key of the language in a valid file', () => {
   const missing = new Set([...keysOfLanguage()].filter(key => !isException(key)))
   for (let number = 0; number < MOST_FILES && missing.size > 0; number++) {
     const file = generate('keys', number)

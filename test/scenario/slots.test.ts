@@ -34,9 +34,9 @@ it.each([
     'calls: [{ to: db, service: 100ms }], calling: asynchronous',
     false,
   ],
-])('a service that is 60%% busy, with %s', (_, ofUsers, ofShop, mayStorm) => {
-  const scenario = scenarioOf(`nodes: { web: {}, store: {} }
-services: { shop: { on: web, concurrency: 5, ${ofShop} }, db: { on: store, concurrency: 100 } }
+])('a service that needs three of five slots, with %s', (_, ofUsers, ofShop, mayStorm) => {
+  const scenario = scenarioOf(`nodes: { web: { count: 5 }, store: {} }
+services: { shop: { on: web, concurrency: 1, ${ofShop} }, db: { on: store, concurrency: 100 } }
 workload: { users: { to: shop, arrivals: 30/s, timeout: 2s, ${ofUsers} } }`)
   expect(stormOf(scenario, 0)?.id).toBe(mayStorm ? 'shop' : undefined)
 })

@@ -1,9 +1,21 @@
 import { appendFileSync } from 'node:fs'
-import type { Reporter, TestModule } from 'vitest/node'
+import type { Reporter, TestModule, Vitest } from 'vitest/node'
 
 /** Says how many tests did not have their turn. They are not `skipped`, which means that a program is missing, and fails CI. */
 export default class LeftOutReporter implements Reporter {
+  #pattern: RegExp | undefined
+
+  onInit({ config }: Vitest): void {
+    this.#pattern = config.testNamePattern
+  }
+
   onTestRunEnd(modules: readonly TestModule[]): void {
+    const hasRun = modules.some(({ children }) => [...children.allTests()].some(test => test.result().state !== 'skipped'))
+    // vitest itself passes a run that skips every test.
+    if (this.#pattern !== undefined && !hasRun) {
+      console.error(`No test matches ${this.#pattern}.`)
+      process.exitCode = 1
+    }
     const count = modules.reduce((sum, module) => sum + (module.meta().leftOut ?? 0), 0)
     if (count === 0) return
     const { name } = modules[0].project.getProvidedContext().turn
