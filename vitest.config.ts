@@ -74,14 +74,16 @@ class LongestFirst extends BaseSequencer {
 // The npm scripts run the build, and choose the mode `quick` or `long`.
 // `npx vitest FILE` runs against the source instead, which it can watch.
 export default defineConfig(({ mode }) => {
-  const plugins = mode in LEFT_OUT ? [builtModules] : []
+  // vitest places the counts of a coverage correctly only in modules that it has loaded itself.
+  const usesBuild = mode in LEFT_OUT && !process.argv.includes('--coverage')
+  const plugins = usesBuild ? [builtModules] : []
   // Planted mistakes name their files, but keep to one turn.
   const named = mode === 'mutants' ? null : findNamed(import.meta.dirname, process.argv.slice(2))
   const otherMode = named === 'files' ? [] : (LEFT_OUT[mode] ?? [])
   const exclude = ['**/node_modules/**', ...otherMode]
   // Loading the modules takes longer than most tests do, so all other files share them.
   const isolated = [...loadingProtocols, ...computing]
-  const timeout = mode === 'quick' && named === null ? sized(60_000, 600_000) : 30 * 60_000
+  const timeout = mode === 'quick' && usesBuild && named === null ? sized(60_000, 600_000) : 30 * 60_000
   return {
     test: {
       provide: { turn: findTurn(import.meta.dirname, { ...(named && { NINES_TURN: 'all' }), ...process.env }) },
@@ -89,8 +91,8 @@ export default defineConfig(({ mode }) => {
       // A `describe` is empty if none of its tests has its turn.
       passWithNoTests: true,
       // Otherwise every run against the source transforms all of it again.
-      experimental: { fsModuleCache: !(mode in LEFT_OUT) },
-      coverage: { exclude: ['test/**', 'dist/**'], reportOnFailure: true, reporter: ['text-summary', 'html', 'json'] },
+      experimental: { fsModuleCache: !usesBuild },
+      coverage: { include: ['src/**/*.ts'], reportOnFailure: true, reporter: ['text-summary', 'html', 'json'] },
       testTimeout: timeout,
       hookTimeout: timeout,
       setupFiles: [

@@ -23,7 +23,7 @@ for (const name of readdirSync('src', { recursive: true }).filter(name => name.e
   if (errors.length > 0) throw errors[0]
   const file = join(MODULES, name.replace(/\.ts$/, '.js'))
   mkdirSync(dirname(file), { recursive: true })
-  // With a map, stack traces, breakpoints and the coverage point to the source.
+  // With a map, stack traces and breakpoints point to the source.
   const sources = [relative(dirname(file), source).replaceAll(sep, '/')]
   const encoded = Buffer.from(JSON.stringify({ ...map, sources, sourcesContent: undefined })).toString('base64')
   writeFileSync(file, `${code}\n//# sourceMappingURL=data:application/json;base64,${encoded}\n`)
