@@ -90,6 +90,7 @@ export const isProven = (limit: TargetLimit, high: number | null): boolean =>
 function sideOf({ unit, op, threshold }: TargetLimit, { low, high }: MetricBounds): Verdict {
   if (Number.isNaN(low) || Number.isNaN(high)) return 'unknown'
   const holds = keeps(unit, op)
-  const [atLow, atHigh] = [holds(low, threshold), holds(high, threshold)]
+  const atLow = holds(low, threshold)
+  const atHigh = holds(high, threshold)
   return atLow !== atHigh ? 'unknown' : atLow ? 'pass' : 'fail'
 }

@@ -103,7 +103,8 @@ function bindPairs(
   return relabelled({
     labels: pairs.map(labelsOf),
     at(time) {
-      const [a, b] = [several.at(time), one.at(time)]
+      const a = several.at(time)
+      const b = one.at(time)
       if (!isEmpty(a) && crowded.some(group => group.filter(j => b[j] !== null).length > 1))
         throw new EvaluationFailure(
           `several series on one side of ${expression.operator} have the same matching labels`,

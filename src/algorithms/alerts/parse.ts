@@ -121,7 +121,8 @@ const labelsIn = (list: Syntax | undefined): string[] =>
   list?.children.map(label => (label.name === 'LabelName' ? label.text : stringOf(label))) ?? []
 
 function readBinary(node: Syntax, left: PromExpression, right: PromExpression): BinaryExpression {
-  const [operator, at] = [operatorOf(node), node.children[1]]
+  const operator = operatorOf(node)
+  const at = node.children[1]
   if (childOf(node, 'FillModifier')) throw new Unsupported('it uses fill')
   const clause = childOf(node, 'MatchingModifierClause')
   const group = childOf(clause, 'GroupLeft', 'GroupRight')

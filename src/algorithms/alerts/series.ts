@@ -63,7 +63,11 @@ export function gaugeOf(series: Series, from: number, to: number): GaugeWindow |
 
 /** The extremes are NaN only if all values are. The sum is compensated, as that of Prometheus is. */
 export function summaryOf(values: readonly number[]): GaugeWindow {
-  let [sum, lost, min, max, changes] = [values[0], 0, values[0], values[0], 0]
+  let sum = values[0]
+  let lost = 0
+  let min = values[0]
+  let max = values[0]
+  let changes = 0
   for (let i = 1; i < values.length; i++) {
     const value = values[i]
     const next = sum + value

@@ -41,8 +41,12 @@ function delayCdf({ latency, loss }: LossyLink, heartbeat: number, x: number): n
 
 /** The smallest whole number for which a monotone condition holds, or 71 years in microseconds. */
 export function firstWhere(holds: (x: number) => boolean): number {
-  let [low, high] = [-1, 1]
-  while (high < LONGEST && !holds(high)) [low, high] = [high, high * 2]
+  let low = -1
+  let high = 1
+  while (high < LONGEST && !holds(high)) {
+    low = high
+    high = high * 2
+  }
   while (high - low > 1) {
     const middle = Math.floor((low + high) / 2)
     if (holds(middle)) high = middle

@@ -47,7 +47,8 @@ export async function servePage(page: () => string, file: OpenedFile | null): Pr
     const { url = '', method, headers } = request
     if (!/^(127\.0\.0\.1|localhost)(:\d+)?$/.test(headers.host ?? ''))
       return textReply(403, 'The studio answers only at 127.0.0.1.')
-    const [path, rest] = [Buffer.from(url.slice(0, secret.length)), url.slice(secret.length)]
+    const path = Buffer.from(url.slice(0, secret.length))
+    const rest = url.slice(secret.length)
     const hasSecret = path.length === secret.length && timingSafeEqual(path, secret)
     if (hasSecret && rest === '/file' && file !== null) return handleFile(request, file)
     if (!hasSecret || rest !== '') return textReply(404, 'Open the whole address that nines studio printed.')

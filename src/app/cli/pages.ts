@@ -67,7 +67,8 @@ export async function renderPage(
 ): Promise<string> {
   const all: PageEntry[] = []
   for (const [i, given] of results.entries()) {
-    const [result, file] = [await inOrder(given), files[i]]
+    const result = await inOrder(given)
+    const file = files[i]
     const carried = file && carriedOf(file, light, environment)
     const system = systems[i] ?? (file && systemOf(file.scenario))
     // After Ctrl-C no trial runs again. Trials of another version might run to other events.

@@ -27,10 +27,8 @@ export class SystemState {
     const shapes = this.#root.querySelector('g')!
     this.#tags = shapes.appendChild(document.createElementNS('http://www.w3.org/2000/svg', 'g'))
     // It stands beside the turning points, and so directly above the lanes.
-    const [row, controls] = [
-      element(html`<div class="beside-system"><div></div></div>`),
-      viewer.querySelector('.tools')!,
-    ]
+    const row = element(html`<div class="beside-system"><div></div></div>`)
+    const controls = viewer.querySelector('.tools')!
     while (controls.previousSibling !== null) row.firstElementChild!.prepend(controls.previousSibling)
     row.append(this.#root)
     controls.before(row)
@@ -96,10 +94,8 @@ function lookOf(all: readonly (LaneState | undefined)[]): Look {
 /** A tag on the upper edge of a box. */
 function labelOf({ x, y, width: room }: SVGRectElement, { tone, text }: Look): Markup {
   const width = text.length * 6.4 + 10
-  const [middle, top] = [
-    x.baseVal.value + room.baseVal.value - Math.min(room.baseVal.value, width + 8) / 2,
-    y.baseVal.value,
-  ]
+  const middle = x.baseVal.value + room.baseVal.value - Math.min(room.baseVal.value, width + 8) / 2
+  const top = y.baseVal.value
   return html`<g class="tag is-${tone}"><rect x="${middle - width / 2}" y="${top - 9}" width="${width}" height="14" rx="7"/>
     <text x="${middle}" y="${top + 2}" text-anchor="middle">${text}</text></g>`
 }

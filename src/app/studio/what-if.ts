@@ -72,8 +72,10 @@ function addForm(viewer: Viewer, carried: EmbeddedScenario, settings: readonly N
     <select aria-label="The other setting" data-name="other">${others.map(({ path }) => html`<option>${path}</option>`)}</select>
     <label>were <input data-name="value" required size="14" spellcheck="false" autocapitalize="off"></label>
     <button class="primary">Replay the same faults</button></form><p role="status" data-name="status"></p><div data-name="replay"></div></div>`)
-  const [choice, value] = [part<HTMLSelectElement>(root, 'setting'), part<HTMLInputElement>(root, 'value')]
-  const [status, output] = [part(root, 'status'), part(root, 'replay')]
+  const choice = part<HTMLSelectElement>(root, 'setting')
+  const value = part<HTMLInputElement>(root, 'value')
+  const status = part(root, 'status')
+  const output = part(root, 'replay')
   const other = part<HTMLSelectElement>(root, 'other')
   const chosen = (): NamedSetting => named[choice.selectedIndex] ?? others[other.selectedIndex]
   const reset = (): void => {

@@ -47,19 +47,25 @@ function widen(excess: (x: number) => number, low: number, high: number): [numbe
 
 function interpolate(excess: (x: number) => number, no: number, yes: number): [number, number] {
   // x1 is the newest point, x2 is on the other side of the sign change, x3 is the point before.
-  let [x1, x2] = [yes, no]
-  let [f1, f2] = [excess(x1), excess(x2)]
+  let x1 = yes
+  let x2 = no
+  let f1 = excess(x1)
+  let f2 = excess(x2)
   let t = 0.5
   while (Math.abs(x2 - x1) > NARROW * Math.max(x1, x2)) {
     const x = x1 + t * (x2 - x1)
     if (x === x1 || x === x2) break
     const f = excess(x)
-    let [x3, f3] = [x1, f1]
+    let x3 = x1
+    let f3 = f1
     if (f >= 0 !== f1 >= 0) {
-      ;[x3, f3] = [x2, f2]
-      ;[x2, f2] = [x1, f1]
+      x3 = x2
+      f3 = f2
+      x2 = x1
+      f2 = f1
     }
-    ;[x1, f1] = [x, f]
+    x1 = x
+    f1 = f
     const xi = (x1 - x2) / (x3 - x2)
     const phi = (f1 - f2) / (f3 - f2)
     t = 0.5

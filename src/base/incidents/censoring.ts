@@ -61,7 +61,8 @@ export function flagOf(
   }
   const few = all.filter(({ name, sample }) => name !== times && new Set(sample).size <= 6)
   for (const column of few) {
-    const [name, values] = [wordsOf(column.name), valuesOf(column)]
+    const name = wordsOf(column.name)
+    const values = valuesOf(column)
     const isBinary = values.every(value => YES.test(value) || NO.test(value))
     const still = (pattern: RegExp): Flag =>
       flag(

@@ -19,7 +19,8 @@ const isAscending = (rows: readonly TimedRow[]): boolean =>
 export function askForCounts({ table }: Reading, rows: readonly TimedRow[], free: readonly Profile[]): void {
   const isGrouped = [true, false].every(kind => isAscending(rows.filter(({ isCensored }) => isCensored === kind)))
   for (const { name, index } of free) {
-    const [text, cells] = [wordsOf(name), rows.map(({ row }) => cellAt(table, row, index))]
+    const text = wordsOf(name)
+    const cells = rows.map(({ row }) => cellAt(table, row, index))
     const counts = cells.map(cell => Number(cell.replace(',', '.')))
     const numbersRows =
       counts.every((count, i) => count === counts[0] + i) || NUMBERING.test(text) || ONE_PART.test(text)

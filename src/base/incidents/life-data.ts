@@ -143,7 +143,8 @@ function timesIn({ table }: Reading, free: readonly Profile[]): Profile[] {
     NUMBERING.test(wordsOf(name)) || table.rows.every((_, row) => Number(cellAt(table, row, index)) === row + 1)
   const lengths = free.filter(isLength)
   const candidates = lengths.length === 1 ? lengths : lengths.filter(column => !numbersRows(column))
-  const [lives, repairs] = [candidates.filter(namesUpTime), candidates.filter(namesRepair)]
+  const lives = candidates.filter(namesUpTime)
+  const repairs = candidates.filter(namesRepair)
   if (lives.length <= 1 && repairs.length <= 1 && lives.length + repairs.length > 0) return [...lives, ...repairs]
   const timed = candidates.filter(
     ({ name, kind }) => kind !== 'number' || unitInName(name) !== null || /\btimes?\b/.test(wordsOf(name)),

@@ -20,7 +20,8 @@ export function nagiosSource(text: string, file: string): Source | null {
     return null
   const rows: string[][] = []
   const lines: number[] = []
-  let [lastRecord, soft] = [0, 0]
+  let lastRecord = 0
+  let soft = 0
   for (const [i, line] of linesOf(text, file).entries()) {
     const [, time, entry = ''] = NAGIOS_LINE.exec(line.trim()) ?? []
     if (time !== undefined) lastRecord = Math.max(lastRecord, Number(time) * SECOND)

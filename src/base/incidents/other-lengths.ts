@@ -22,7 +22,8 @@ export function noteOtherLengths(reading: Reading, incidents: readonly Incident[
     return [{ row, byEnd: duration, stated: differs ? stated : duration }]
   })
   const gapOf = ({ byEnd, stated }: (typeof rows)[number]): number => Math.abs(byEnd - stated)
-  const [byEnds, byColumn] = [sum(rows.map(({ byEnd }) => byEnd)), sum(rows.map(({ stated }) => stated))]
+  const byEnds = sum(rows.map(({ byEnd }) => byEnd))
+  const byColumn = sum(rows.map(({ stated }) => stated))
   if (sum(rows.map(gapOf)) <= NOTABLE * Math.min(byEnds, byColumn)) return
   const worst = rows.reduce((most, one) => (gapOf(one) > gapOf(most) ? one : most))
   const time = (length: number) => words(formatRounded(length))

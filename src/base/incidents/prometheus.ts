@@ -102,7 +102,8 @@ export function readSamples(reading: Reading): ReadRows {
   const isGrid = all.every(own => own.every(({ at }) => (at - first) % least === 0))
   const differing = header.flatMap((_, i) => (rows.some(row => row[i] !== rows[0][i]) ? [i] : []))
   const named = differing.length > 0 ? differing : header.flatMap((name, i) => (name === 'instance' ? [i] : []))
-  let [from, to] = [Infinity, 0]
+  let from = Infinity
+  let to = 0
   let longestGap = 0
   const series = all.map((own, row) => {
     const step = isGrid || steps[row] === Infinity ? least : steps[row]

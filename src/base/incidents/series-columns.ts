@@ -38,7 +38,8 @@ export function seriesColumns(
       ...{ at, isDown: state === 'down', value: cellAt(table, row, column.index) },
       series: keys.map(key => cellAt(table, row, key)).join('\n'),
     }))
-    const [joined, divided] = [downtimeOf(samples, seriesOf), downtimeOf(samples, partOf)]
+    const joined = downtimeOf(samples, seriesOf)
+    const divided = downtimeOf(samples, partOf)
     const role = Math.abs(divided - joined) <= SAME_DOWNTIME * joined ? 'other' : roleOf(samples, column)
     if (role === 'series') return seriesColumns(reading, rows, [...keys, column.index], free)
     if (role === 'other') continue

@@ -25,15 +25,18 @@ export function timeSamplesOf(
   { list, lengths, parts }: FailureList,
   period: { readonly from: number | null; readonly to: number | null },
 ): LifeData {
-  const [from, to] = [period.from ?? -Infinity, period.to ?? Infinity]
+  const from = period.from ?? -Infinity
+  const to = period.to ?? Infinity
   const isInside = (incident: Incident): boolean => startOf(incident) >= from && startOf(incident) < to
   const incidents = list.incidents.filter(isInside)
   const latest = (time: (incident: Incident) => number): number =>
     period.to ?? list.recorded?.to ?? incidents.reduce((most, one) => Math.max(most, time(one)), 0)
-  const [lastStart, lastEnd] = [latest(startOf), latest(one => startOf(one) + (one.duration ?? 0))]
+  const lastStart = latest(startOf)
+  const lastEnd = latest(one => startOf(one) + (one.duration ?? 0))
   const durations: Growing = { kind: lengths ?? 'repair-time', ended: [], censored: [] }
   for (const incident of incidents) {
-    const [length, left] = [incident.duration ?? Infinity, lastEnd - startOf(incident)]
+    const length = incident.duration ?? Infinity
+    const left = lastEnd - startOf(incident)
     durations[incident.open || length > left ? 'censored' : 'ended'].push(Math.min(length, left))
   }
   const notes = [...list.notes]
@@ -72,7 +75,8 @@ export function timeSamplesOf(
 
 /** Adds the times from the end of each incident to the next start. Incidents that overlap are one. */
 function addGaps(sample: Growing, { incidents, known }: Part, endOf: (one: Incident) => number, last: number): void {
-  let [upSince, span] = [-Infinity, 0]
+  let upSince = -Infinity
+  let span = 0
   for (const [i, incident] of incidents.entries()) {
     upSince = Math.max(upSince, endOf(incident))
     while (span < known.length && known[span].to < upSince) span++

@@ -15,14 +15,16 @@ export function fixedZone(text: string): TimeZone | null {
   if (/^(utc|gmt|z)$/i.test(text)) return UTC
   const found = /^(?:utc|gmt)? ?([+-])(1[0-4]|0?\d)(?::?([0-5]\d))?$/i.exec(text)
   if (found === null) return null
-  const [hours, minutes] = [Number(found[2]), Number(found[3] ?? 0)]
+  const hours = Number(found[2])
+  const minutes = Number(found[3] ?? 0)
   const offset = (found[1] === '-' ? -1 : 1) * (hours * HOUR + minutes * MINUTE)
   return { name: `UTC${found[1]}${two(hours)}:${two(minutes)}`, offsetAt: () => offset }
 }
 
 /** The time at which the clocks of a zone show `local`. Of a time that occurs twice, it is the first. */
 export function utcOf({ offsetAt }: TimeZone, local: number): number {
-  const [before, after] = [offsetAt(local - DAY), offsetAt(local + DAY)]
+  const before = offsetAt(local - DAY)
+  const after = offsetAt(local + DAY)
   if (before === after || offsetAt(local - before) === before) return local - before
   return offsetAt(local - after) === after ? local - after : local - before
 }

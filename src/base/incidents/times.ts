@@ -208,7 +208,8 @@ function readCounts(reading: Reading, columns: readonly TimeColumns[], zone: Tim
   const [[{ name }]] = columns
   const numbers = settled(reading, columns, readNumber, options.decimal, String).values
   const starts = numbers[0].filter((value): value is number => value !== null && !Number.isNaN(value))
-  const [least, most] = [starts.reduce((a, b) => Math.min(a, b), Infinity), starts.reduce((a, b) => Math.max(a, b), 0)]
+  const least = starts.reduce((a, b) => Math.min(a, b), Infinity)
+  const most = starts.reduce((a, b) => Math.max(a, b), 0)
   const middle = Float64Array.from(starts).sort()[starts.length >> 1]
   const sinceEpoch = [SECOND, MILLISECOND, 1, 0.001].find(unit => isDate(middle * unit) && least * unit > YEAR)
   let unit = options.timeUnit ?? unitInName(name) ?? sinceEpoch

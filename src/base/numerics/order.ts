@@ -9,7 +9,8 @@ export const nearly = (share: number): number => Number(share.toPrecision(9))
 
 /** The index of the first of these ascending values that is at least `value`; their number if none is. */
 export function lowerBound(sorted: ArrayLike<number>, value: number): number {
-  let [low, high] = [0, sorted.length]
+  let low = 0
+  let high = sorted.length
   while (low < high) {
     const middle = (low + high) >>> 1
     if (sorted[middle] < value) low = middle + 1

@@ -75,11 +75,16 @@ function tailBound(rows: readonly (readonly number[])[], count: number, deviatio
 
 /** The number of first values that maximises the variance between them and the rest. The values sum to 0. */
 function bestCut(descending: readonly number[]): number {
-  let [best, highest, first] = [1, -1, 0]
+  let best = 1
+  let highest = -1
+  let first = 0
   for (let size = 1; size < descending.length; size++) {
     first += descending[size - 1]
     const between = (first * first) / (size * (descending.length - size))
-    if (between > highest) [best, highest] = [size, between]
+    if (between > highest) {
+      best = size
+      highest = between
+    }
   }
   return best
 }

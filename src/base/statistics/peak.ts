@@ -29,7 +29,8 @@ export function peakInterval(trials: readonly (readonly number[])[], level = 0.9
   const value = most('value')
   const method = `jackknife on the log of each ratio over ${trials.length} trials, the lower end for ${members} members at once`
   // Rounding may put the ratio of equal members slightly beside 1.
-  const [low, high] = [Math.min(Math.max(1, most('low')), value), Math.max(value, Math.min(most('high'), members))]
+  const low = Math.min(Math.max(1, most('low')), value)
+  const high = Math.max(value, Math.min(most('high'), members))
   return { value, low, high, level, method }
 }
 

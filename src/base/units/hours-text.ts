@@ -154,7 +154,8 @@ function timeOf(text: string): number | null {
 }
 
 function readTimes([, first, last]: RegExpExecArray): Item | Mistake {
-  const [from, to] = [timeOf(first), timeOf(last)]
+  const from = timeOf(first)
+  const to = timeOf(last)
   if (from === null || to === null) return NO_TIME
   if (from === to || from - to === DAY) return { reason: NEVER, ...(from === 0 && { meant: '00:00-24:00' }) }
   const isMorning = (time: string): boolean => /^(?:[1-9]|1[0-2])(?:[:.]\d\d)?$/.test(time)
@@ -177,7 +178,8 @@ export function printTimeOfWeek(time: number): string {
 }
 
 function readSpan([, firstDay, first, lastDay, last]: RegExpExecArray): Item | Mistake {
-  const [start, end] = [timeOf(first), timeOf(last)]
+  const start = timeOf(first)
+  const end = timeOf(last)
   if (start === null || end === null) return NO_TIME
   const from = dayOf(firstDay) * DAY + start
   const length = (dayOf(lastDay) * DAY + end - from + WEEK) % WEEK

@@ -74,7 +74,8 @@ function ofSequences(
 ): string | null {
   let same = 0
   while (same < read.length && read[same] === held[same]) same++
-  const [got, wanted] = [show(read.slice(same)), show(held.slice(same))]
+  const got = show(read.slice(same))
+  const wanted = show(held.slice(same))
   if (same === read.length) return same === held.length ? null : `lacks ${wanted} at its end`
   if (same === held.length) return `has an extra ${got} at its end`
   return `has ${got} instead of ${wanted}, from ${unit} ${same + 1} on`

@@ -44,7 +44,8 @@ export function independentParts(operations: readonly Operation[]): Operation[][
   const groups = new Map(keysOf(operations).map(key => [key, [key]]))
   for (const { actions } of operations) {
     for (let i = 1; i < actions.length; i++) {
-      const [a, b] = [groups.get(actions[0].key)!, groups.get(actions[i].key)!]
+      const a = groups.get(actions[0].key)!
+      const b = groups.get(actions[i].key)!
       if (a === b) continue
       const [small, large] = a.length < b.length ? [a, b] : [b, a]
       for (const moved of small) {

@@ -45,7 +45,8 @@ export function* possibleValues(
   const probe = (initial: number): Machine => ({
     initial: pairs.with(0, 0, initial),
     step(pair, op, position) {
-      const [state, copy] = [pairs.get(pair, 0), pairs.get(pair, 1)]
+      const state = pairs.get(pair, 0)
+      const copy = pairs.get(pair, 1)
       if (op === blocked) {
         if (viewed.has(state)) return REFUSED
         return pairs.with(pairs.with(pair, 1, state), 0, pure ? state : machine.step(state, last, position))

@@ -67,7 +67,8 @@ function weightOf(keys: RankedKeys, from: number, to: number): number {
   if (keys.kind === 'hot')
     return (to - from) * (to <= keys.hot ? keys.share / keys.hot : (1 - keys.share) / (keys.count - keys.hot))
   // Gauss's rule of two points, for a sum over the ranks from + 1 to `to`.
-  const [middle, spread] = [(from + to + 1) / 2, Math.sqrt(((to - from) * (to - from) - 1) / 12)]
+  const middle = (from + to + 1) / 2
+  const spread = Math.sqrt(((to - from) * (to - from) - 1) / 12)
   return ((to - from) * (pow(middle - spread, -keys.exponent) + pow(middle + spread, -keys.exponent))) / 2
 }
 

@@ -29,7 +29,8 @@ export function shardRatesOf(steady: SteadyRates, service: Service, coordinators
   const least = (service.sharding?.needs ?? 0) > acks ? service.sharding!.needs : 0
   const reaching = (count: number): Coordinator[] =>
     coordinators.filter(one => placesReachedBy(one).length >= Math.max(least, count))
-  const [writers, answering] = [reaching(acks), reaching(readFrom as number)]
+  const writers = reaching(acks)
+  const answering = reaching(readFrom as number)
   const readers = quorumsOverlap(replication) ? [] : answering.flatMap(one => readersOf(one, replication))
   const ofWrites = writeSharesOf(steady.classes)
   const crossingAt = (one: Coordinator): number => sum(steady.crossing(one, writers).map((of, k) => of * ofWrites[k]))

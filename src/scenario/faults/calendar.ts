@@ -66,13 +66,17 @@ const MOST_STEPS = 100_000
 function repetitionOfWaits(start: number, every: number, hours: Hours): Repetition {
   const seen = new Map<number, { readonly at: number; readonly count: number }>()
   const from = nextOpening(hours, start)
-  let [at, place, count] = [from, from % WEEK, 0]
+  let at = from
+  let place = from % WEEK
+  let count = 0
   while (!seen.has(place) && seen.size < MOST_STEPS) {
     seen.set(place, { at, count })
     const [, closes] = hours.windows.find(([, to]) => to > place)!
     const inWindow = Math.ceil((closes - place) / every)
     const next = nextOpening(hours, place + inWindow * every)
-    ;[at, place, count] = [at + next - place, next % WEEK, count + inWindow]
+    at = at + next - place
+    place = next % WEEK
+    count = count + inWindow
   }
   const before = seen.get(place) ?? { at: from, count: 0 }
   return { from: before.at, length: at - before.at, count: count - before.count }

@@ -135,7 +135,8 @@ export const ofPlans: readonly Guess[] = [
     /^faults \S+ (crash|down|outage|service|errors|target|affects|on)$/,
     written => {
       const { root, key, tree, text, value } = written
-      const [leader, domain] = [leaderIn(written), domainIn(written)]
+      const leader = leaderIn(written)
+      const domain = domainIn(written)
       if (leader !== null) return { instead: `crash-leader: ${leader}` }
       if (domain !== null) return { instead: `power: ${domain}` }
       if (key === 'errors' && `${keysOf(tree)}` === 'service')

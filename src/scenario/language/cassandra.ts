@@ -76,7 +76,8 @@ export const cassandra = refine(
   (keys, { place }): StoreBody => {
     const { replication_factor: replicas, hinted_handoff_enabled: keepsHints, max_hint_window: window } = keys
     const both = keys.consistency ?? { value: 'ONE', place: { ...place, byDefault: true } }
-    const [write, read] = [keys.write_consistency ?? both, keys.read_consistency ?? both]
+    const write = keys.write_consistency ?? both
+    const read = keys.read_consistency ?? both
     const copies = (level: Located<string>): Located<Copies> => at(level, LEVELS[level.value])
     return {
       kind: 'store',

@@ -51,7 +51,8 @@ const ofProducts: KeyFields = {
 
 const workNeedsProcess: KeyRule = {
   check(present, _tree, reading) {
-    const [connectOnly, work] = [present.get('connect-only'), present.get('work')]
+    const connectOnly = present.get('connect-only')
+    const work = present.get('work')
     if (connectOnly === undefined || work === undefined || !flag.read(connectOnly.value, readingAside())) return
     const message = say`a check with ${'connect-only'} does not reach the process, so it has no ${'work'}`
     report(reading, 'S110', work.keyPlace, message, { help: [words('remove one of the two')] })

@@ -33,7 +33,8 @@ export const needs = scalar<NeededMembers>({
       const suggestion = meant(text)
       return { ok: false, reason: 'this is not a number of members', ...(suggestion && { suggestion }) }
     }
-    const [least, of] = [Number(match[1]), match[2] === undefined ? null : Number(match[2])]
+    const least = Number(match[1])
+    const of = match[2] === undefined ? null : Number(match[2])
     if (least === 0) return { ok: false, reason: 'a service needs at least one member' }
     return { ok: true, value: { kind: 'number', least, of } }
   },

@@ -77,7 +77,8 @@ export const network: Shape<LinkClasses> = {
   complete(tree) {
     if (tree.kind !== 'map') return classes.complete(tree)
     const whole = inherit(withDefault(tree))
-    const [named, pairs] = [classes.complete(withoutKeys(whole, ['links'])), entryOf(whole, 'links')?.value]
+    const named = classes.complete(withoutKeys(whole, ['links']))
+    const pairs = entryOf(whole, 'links')?.value
     return pairs && named.kind === 'map' ? withEntry(named, 'links', links.complete(pairs)) : named
   },
   schema: schemas => ({

@@ -119,7 +119,8 @@ function warnOfLostQuorum(
       : words('the service is down until enough are back; a crash loses no data (only liveness)')
   const also = (same: boolean) =>
     exceeded.flatMap(one => (one !== worst && (forgets(one) === forgets(worst)) === same ? [one.of.service.id] : []))
-  const [alike, milder] = [also(true), also(false)]
+  const alike = also(true)
+  const milder = also(false)
   report(
     reading,
     'S310',

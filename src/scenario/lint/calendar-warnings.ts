@@ -76,7 +76,8 @@ function warnOfHorizon(what: Phrase, { times, recurs }: Timetable, place: Place,
 }
 
 function warnOfHours(id: string, hours: Hours, place: Place, horizon: number, warn: Warn): void {
-  const [seen, usual] = [openTimeUntil(hours, horizon) / horizon, openShare(hours)]
+  const seen = openTimeUntil(hours, horizon) / horizon
+  const usual = openShare(hours)
   if (Math.abs(seen - usual) <= TYPICAL * usual) return
   const shares = `${inPercent(seen, 2)}% of a trial, but ${inPercent(usual, 2)}% of the long run`
   const weeks = horizonText(Math.ceil(horizon / WEEK) * WEEK)

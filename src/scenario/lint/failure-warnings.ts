@@ -21,7 +21,8 @@ export function warnOfIdleWarnings(root: Root, scenario: Scenario, warn: Warn): 
       ])
     }
     for (const service of services) {
-      const [length, lead] = [handOverOf(service), mean(value.lead)]
+      const length = handOverOf(service)
+      const lead = mean(value.lead)
       if (length === null || mean(length) < lead) continue
       const times = words(`takes ${formatRounded(mean(length))}, but the failure comes after ${formatRounded(lead)}`)
       warn('S357', place, say`a hand-over of ${service.id} ${times}`, [

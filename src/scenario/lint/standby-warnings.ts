@@ -41,7 +41,8 @@ function warnOfDormancy({ services, nodes }: Scenario, s: number, place: Place, 
       words('give the nodes `mtbf` and `mttr`; domains and `faults` are not slowed'),
     ])
   }
-  const [dormant, within] = [new Set(slowed), servicesWithin(services, s)]
+  const dormant = new Set(slowed)
+  const within = servicesWithin(services, s)
   const other = services.find(({ members }, o) => !within.includes(o) && members.some(n => dormant.has(n)))
   if (other === undefined) return
   warn('S355', place, say`${other.id} also runs on nodes of ${id}, which fail less while they are dormant`, [

@@ -88,7 +88,8 @@ function scoresOf(rules: Rules, hosts: readonly HostView[], candidates: readonly
   const { scores, offset } = spreadScoresOf(rules, hosts, candidates)
   if (rules.apart?.preferred === undefined) return scores
   const alike = candidates.map(podsAround(rules.apart.preferred.places, hosts, alikeOn))
-  const [fewest, most] = [alike.reduce((a, b) => Math.min(a, b), Infinity), largest(alike)]
+  const fewest = alike.reduce((a, b) => Math.min(a, b), Infinity)
+  const most = largest(alike)
   const scale = largest(scores) + offset || 1
   return most === fewest ? scores : scores.map((score, c) => score / scale + (alike[c] - fewest) / (most - fewest))
 }

@@ -50,7 +50,8 @@ export function readIndicator(found: ObjectiveInFile, reporting: Reporting): Ind
   const has = (key: string): boolean => valueAt(ratio, key) !== undefined
   if (has('total') && (has('good') || has('bad'))) {
     const kind = has('good') ? 'good' : 'bad'
-    const [query, total] = [queryAt(ratio, kind), queryAt(ratio, 'total')]
+    const query = queryAt(ratio, kind)
+    const total = queryAt(ratio, 'total')
     const isCounter = ['counter', 'incremental'].every(
       key => !/^false$/i.test(scalarAt(ratio, key, reporting)?.text ?? ''),
     )

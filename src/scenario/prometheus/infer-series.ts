@@ -82,7 +82,8 @@ function countersOf(above: readonly Matchers[], below: readonly Matchers[], stat
   const isSame = (a: Matchers, b: Matchers): boolean => lacking(a, b).length + lacking(b, a).length === 0
   const without = (all: readonly Matchers[], others: readonly Matchers[]) =>
     all.filter(one => !others.some(other => isSame(one, other)))
-  const [parts, others] = [without(above, below), without(below, above)]
+  const parts = without(above, below)
+  const others = without(below, above)
   if (parts.length === 1 && below.length === 1) {
     const role = roleOf(parts[0], below[0], above.length === 1 ? stated : null)
     return role && { [role]: parts[0], total: below[0] }

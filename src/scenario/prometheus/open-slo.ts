@@ -47,7 +47,8 @@ const LONGEST_SLICE = 5 * MINUTE
 
 /** Reads the SLOs of a file in the format `openslo/v1` or `openslo/v1alpha`. Returns null after an error. */
 export function readOpenSlo(source: SourceText, request: OpenSloRequest, problems: Problem[]): SloObjective[] | null {
-  const [reporting, before] = [{ problems, code: 'S133' }, problems.length]
+  const reporting = { problems, code: 'S133' }
+  const before = problems.length
   const objects = parseTrees(source, problems)?.flatMap(tree => (tree.kind === 'list' ? tree.items : [tree]))
   if (objects === undefined) return null
   const ofKind = (kind: string): Tree[] => objects.filter(one => scalarAt(one, 'kind', reporting)?.text === kind)

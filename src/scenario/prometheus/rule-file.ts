@@ -26,7 +26,8 @@ export function readRuleFile(source: SourceText, problems: Problem[]): RuleFile 
 
 /** The same for documents that are parsed. `start` is the place of a report that there are no rules. */
 export function readRuleDocuments(documents: readonly Tree[], start: Place, problems: Problem[]): RuleFile | null {
-  const [reporting, before] = [{ problems, code: 'S131' }, problems.length]
+  const reporting = { problems, code: 'S131' }
+  const before = problems.length
   const groups = documents.flatMap(document => groupsOf(document, reporting))
   const found = groups.flatMap(group => readGroup(group, reporting))
   if (found.length === 0 && !failedSince(reporting, before)) {

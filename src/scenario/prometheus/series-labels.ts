@@ -58,7 +58,8 @@ export function labelsFor(matchers: Matchers, usual: Labels, preferred: readonly
 
 /** The same labels with another outcome: `total` matches them, and `part` does not. */
 function restOf(labels: Labels, part: Matchers, total: Matchers, outcomes: readonly string[]): Labels | null {
-  const [isPart, isTotal] = [matcherOf(part), matcherOf(total)]
+  const isPart = matcherOf(part)
+  const isTotal = matcherOf(total)
   const excluded = part.map((one): LabelMatcher => ({ ...one, operator: one.operator.endsWith('~') ? '=~' : '=' }))
   const others = part.flatMap(({ label }) =>
     candidatesFor(

@@ -46,7 +46,8 @@ export function withImpliedReplication(
   }
   if (asked.size === 0) return services
   return services.map(entry => {
-    const [place, { protocol, replication: written }] = [asked.get(entry.name), entry.value]
+    const place = asked.get(entry.name)
+    const { protocol, replication: written } = entry.value
     const acks = protocol === null || written !== null ? null : acksOf(protocol.value)
     if (place === undefined || acks === null) return entry
     const implied = { value: replication.read(treeOf({ acks }, place), reading), place }

@@ -25,7 +25,8 @@ const MANY_EVALUATIONS = 500
 
 /** The delays of the page; null if it may not come. */
 function delaysOf({ config, offsets }: Pager, failure: Parameters<typeof timeToPage>[2]): number[] | null {
-  const [scrape, evaluation] = [config.scrapeInterval, longestIntervalOf(config)]
+  const scrape = config.scrapeInterval
+  const evaluation = longestIntervalOf(config)
   const delays: number[] = []
   for (let i = 0; i < TRIES; i++) {
     const early = Math.round(((i + 0.5) / TRIES) * Math.max(scrape, evaluation))

@@ -37,7 +37,9 @@ export function withPods(root: Root, { machines, domains }: Machines, known: Nam
   const { kubernetes } = root
   if (kubernetes === null) return { nodes: machines, names: known, sets: [] }
   const nodes = [...machines]
-  const [ids, groups, brokenGroups] = [new Map(known.nodes), new Map(known.groups), new Set(known.brokenGroups)]
+  const ids = new Map(known.nodes)
+  const groups = new Map(known.groups)
+  const brokenGroups = new Set(known.brokenGroups)
   const machineIds = machines.map(({ id }) => id)
   const cluster = { machines, domains, loads: machines.map(() => 0), maxPods: kubernetes['max-pods'] }
   const sets = setEntries(root).map(entry => {
@@ -60,7 +62,8 @@ export function withPods(root: Root, { machines, domains }: Machines, known: Nam
       const homes = placeFirstPods(entry, set, cluster, reading)
       const common = commonOf(entry, kubernetes, reading)
       for (let i = 0; i < count; i++) {
-        const [id, home] = [`${name}-${i + 1}`, homes[i] ?? hosts[i % hosts.length]]
+        const id = `${name}-${i + 1}`
+        const home = homes[i] ?? hosts[i % hosts.length]
         claim(id)
         ids.set(id, nodes.length)
         slots.push(nodes.length)

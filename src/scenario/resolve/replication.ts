@@ -122,7 +122,8 @@ const SLICES = 32
 
 /** A write at a random time waits for the next batch for a uniform part of the interval. */
 function lagsOf(keys: ReplicationKeys): Pick<Replication, 'lag' | 'batches'> {
-  const [lag, every] = [keys.lag?.value ?? constant(0), keys.every?.value]
+  const lag = keys.lag?.value ?? constant(0)
+  const every = keys.every?.value
   if (every === undefined) return { lag }
   const batches = { every, lag }
   if (lag.kind === 'constant') return { lag: uniform(lag.value, lag.value + every), batches }

@@ -131,7 +131,8 @@ export function resolve(root: Root, reading: Reading): Scenario {
   checkTimes(root, warmups.warmup, reading)
   const schedule = root.schedule && resolveSchedule(root.schedule, services, { names, nodeIds }, reading)
   const sampled = root.traffic?.value ?? null
-  const [crews, spares] = [resolveCrews(root, calendar), resolveSpares(root.nodes)]
+  const crews = resolveCrews(root, calendar)
+  const spares = resolveSpares(root.nodes)
   const unpaged: Scenario = {
     version: 1,
     name: root.name,

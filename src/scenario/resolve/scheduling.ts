@@ -48,7 +48,8 @@ export function schedulingOf(
   reading: Reading,
 ): Scheduling {
   const over = (ref: Reference | null): Topology | null => ref && topologyOf(ref, hosts, cluster, reading)
-  const [required, preferred] = [over(entry['anti-affinity'].required), over(entry['anti-affinity'].preferred)]
+  const required = over(entry['anti-affinity'].required)
+  const preferred = over(entry['anti-affinity'].preferred)
   const apart = { ...(required && required.over !== 'node' && { required }), ...(preferred && { preferred }) }
   const spread = entry['topology-spread']?.map(
     (constraint): SpreadConstraint => ({
@@ -84,7 +85,8 @@ export function placeFirstPods(
   const views = placesOf(cluster, hosts, 'zone').map(
     (zone, h): HostView => ({ zone, state: 'ready', load: cluster.loads[hosts[h]], alike: 0, active: 0, current: 0 }),
   )
-  const [homes, volumes]: number[][] = [[], []]
+  const homes: number[] = []
+  const volumes: number[] = []
   while (homes.length < set.replicas) {
     const claim = claimOf(set, homes.length)
     const h = placePod(set, views, cluster.maxPods, volumes[claim] ?? null)

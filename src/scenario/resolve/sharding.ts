@@ -55,7 +55,8 @@ export function shardedOf(
 ): Pick<Service, 'redundancy' | 'sharding'> | null {
   const { name, value } = entry
   if (value.shards === null || members === null || !checkAlone(entry, members, machines, reading)) return null
-  const [shards, replicas] = [value.shards.value, value.replicas?.value ?? 1]
+  const shards = value.shards.value
+  const replicas = value.replicas?.value ?? 1
   const place = (value.replicas ?? value.shards).place
   if (replicas > members.length) {
     report(reading, 'S231', place, say`${name} has ${replicas} replicas of each shard, but ${members.length} nodes`, {

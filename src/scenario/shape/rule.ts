@@ -46,7 +46,8 @@ export function atLeastOne(keys: readonly string[]): KeyRule {
 
 /** Exactly one of these keys. */
 export function exactlyOne(keys: readonly string[]): KeyRule {
-  const [least, most] = [atLeastOne(keys), atMostOne(keys)]
+  const least = atLeastOne(keys)
+  const most = atMostOne(keys)
   return {
     check(present, tree, reading) {
       least.check(present, tree, reading)

@@ -96,7 +96,8 @@ function withKey(text: string, map: YAMLMap<Scalar, Node | null>, entry: string)
 }
 
 function withoutKey(text: string, { flow, items }: YAMLMap<Scalar, Node | null>, entry: Entry): string {
-  const [start, end] = [startOf(entry.key), endOfEntry(text, entry)]
+  const start = startOf(entry.key)
+  const end = endOfEntry(text, entry)
   if (!flow) return spliced(text, startOfLine(text, start) - 1, endOfLine(text, end), '')
   const i = items.indexOf(entry)
   if (i + 1 < items.length) return spliced(text, start, startOf(items[i + 1].key), '')

@@ -77,7 +77,9 @@ function readValues(places: readonly Place[], problems: Problem[]): VariedPath['
 function split(place: Place, separator: RegExp): Place[] {
   const { text } = place.source
   const parts: Place[] = []
-  let [start, depth, quote] = [place.start, 0, '']
+  let start = place.start
+  let depth = 0
+  let quote = ''
   for (let i = start; i < place.end; i++) {
     separator.lastIndex = i
     if (quote !== '') quote = text[i] === quote ? '' : quote

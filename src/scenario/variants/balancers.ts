@@ -23,7 +23,8 @@ export function policyWritten(file: MapTree, service: string): string | null {
 /** The file's own policy keeps all its options. */
 function withSettings(policy: Tree, written: Tree | undefined): Tree {
   if (policy.kind !== 'scalar' || written?.kind !== 'map') return policy
-  const [name, { key, value }] = [canonicalPolicy(policy.text), written.entries[0]]
+  const name = canonicalPolicy(policy.text)
+  const { key, value } = written.entries[0]
   if (name === canonicalPolicy(key)) return treeWith(policy.text, value)
   const servers = entryOf(value, 'servers')?.value
   if (servers?.kind !== 'map' || policyNamed(name) === null) return policy

@@ -95,7 +95,8 @@ function scaledShare(written: Tree, factor: number): Found | null {
 
 /** Multiplies all durations and rates. Null if there are none, or if one of them is uncertain by itself. */
 export function scaled(tree: Tree, by: number): Tree | null {
-  let [changed, uncertain] = [false, false]
+  let changed = false
+  let uncertain = false
   const result = mapTree(tree, part => {
     uncertain ||= uncertainIn(part) !== null
     if (part.kind !== 'scalar') return null

@@ -31,7 +31,8 @@ export function roundValues(range: ValueRange, points: number | undefined, scale
 /** The ends, and the multiples of a round step between them; null if no step gives about the usual number. */
 function inRoundSteps({ low, high }: ValueRange): number[] | null {
   for (const step of low.unit === 's' ? CLOCK_STEPS : DECIMAL_STEPS) {
-    const [first, last] = [Math.ceil(low.value / step + REACH), Math.floor(high.value / step - REACH)]
+    const first = Math.ceil(low.value / step + REACH)
+    const last = Math.floor(high.value / step - REACH)
     const points = last - first + 3
     if (points > USUAL_POINTS + 1 || points < USUAL_POINTS / 2) continue
     const inner = Array.from({ length: points - 2 }, (_, i) => (first + i) * step)

@@ -69,7 +69,8 @@ function listed(together: readonly VariedPath[]): Values[] {
 
 function spaced(together: readonly VariedPath[], input: ComparisonInput): Values[] {
   const { points, scale } = input.request
-  const [at, range] = [within(together, input), together[0].range!]
+  const at = within(together, input)
+  const range = together[0].range!
   const all = roundValues(range, points, scale).map(value => at(shareOf(range, value, scale)))
   return all.filter(({ texts }, i) => i === 0 || texts.join() !== all[i - 1].texts.join())
 }

@@ -111,7 +111,8 @@ export function designOf(input: ComparisonInput, stored: Stored = {}): Compariso
   // A baseline has only the metrics that were asked for, so later variants must not change the choice.
   const usesBaseline = (stored.against ?? stored.save) !== undefined
   const choice = decidingMeasure(input, scenarios, usesBaseline && !input.request.balancers ? 'never' : 'balancers')
-  const [by, otherwise] = [choice.by, usesBaseline ? null : choice.otherwise]
+  const by = choice.by
+  const otherwise = usesBaseline ? null : choice.otherwise
   const { checks, notes } = checksOf(input, writtenVariants, stored.against !== undefined)
   const askedMeasures = [by, ...checks.map(({ expectation }) => expectation)]
   const subjects = askedMeasures.map(({ subject }) => subject)

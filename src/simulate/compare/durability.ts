@@ -27,7 +27,8 @@ export function lossObserver(plan: Plan, s: number): (trial: TrialSummary) => Tr
  * The jackknife interval of a proportion is too narrow if either outcome is rare. So if fewer than `ENOUGH_YEARS` years
  * had a loss, or fewer had none, each end moves out by `EXTRA_YEARS` years, divided by all years.
  */
-const [EXTRA_YEARS, ENOUGH_YEARS] = [4, 10]
+const EXTRA_YEARS = 4
+const ENOUGH_YEARS = 10
 
 export function lossEstimator(trials: readonly TrialObservation[]): Linearised | null {
   const [lost, years, , censored, canLose] = [0, 1, 2, 3, 4].map(i => sum(trials.map(trial => trial[i])))

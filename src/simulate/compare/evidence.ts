@@ -41,7 +41,8 @@ const NO_DOUBTS: DoubtAmounts = { effects: [], limits: [] }
  * number of the trial, so all variants have the same batches, and these can be paired like single trials.
  */
 function endsBatch(trial: number): boolean {
-  let [size, look] = [1, 0]
+  let size = 1
+  let look = 0
   while (size * SINGLE_TRIALS < trial) size *= 2
   while (look < trial) look = nextLook(look)
   return trial % size === 0 || trial === look
@@ -279,16 +280,15 @@ export function largestUnseen(all: readonly Evidence[]): DoubtEffect | null {
 export function intervalOf(difference: PairedDifference, level: number): Estimate {
   const { value, trials } = difference
   if (trials === 0) return { value, low: value, high: value, level, method: 'exact' }
-  const [half, z] = [halfWidth(difference, level), normalQuantile((1 + level) / 2)]
+  const half = halfWidth(difference, level)
+  const z = normalQuantile((1 + level) / 2)
   const [reachDown, reachUp] = [-difference.skew, difference.skew].map(skew => {
     const shift = (z * z * Math.max(0, skew)) / 2
     return shift + Math.sqrt(half * half + shift * shift) + difference.resolution
   })
   const rareEffects = difference.kinds.filter(kind => trialsToSee(kind) > trials).map(({ effect }) => effect)
-  const [rareBelow, rareAbove] = [
-    sum(rareEffects.filter(effect => effect < 0)),
-    sum(rareEffects.filter(effect => effect > 0)),
-  ]
+  const rareBelow = sum(rareEffects.filter(effect => effect < 0))
+  const rareAbove = sum(rareEffects.filter(effect => effect > 0))
   const method = difference.forced
     ? 'importance sampling'
     : `${difference.paired ? 'paired ' : ''}jackknife, ${trials} trials`

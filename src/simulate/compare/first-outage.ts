@@ -20,7 +20,8 @@ import type { TrialSummary } from '../tallies/index.js'
  * if a return to all up is not a new start. An excursion is a failure that ends the state of being as new.
  */
 export function firstOutageObserver(plan: Plan, measure: Measure): (trial: TrialSummary) => TrialObservation {
-  const [question, { place }] = [questionOf(plan.scenario, measure), subjectOf(plan.scenario, measure)]
+  const question = questionOf(plan.scenario, measure)
+  const { place } = subjectOf(plan.scenario, measure)
   const hasMemory = Number(memoryIn(plan, place) !== null)
   return ({ services }) => {
     const { time, outages, survived, censored, excursions } = countsOf(services[place], question)

@@ -201,7 +201,8 @@ function sampleOf(
   const seeds = new SeedTree(study.seed).branch('inputs')
   const width = inputs.length + 2
   const scenarioAt = (point: number): Scenario => {
-    const [row, column] = [Math.floor(point / width), point % width]
+    const row = Math.floor(point / width)
+    const column = point % width
     const changes = inputs.flatMap(({ name, at }, i) => {
       // Column 0 is the point a, column 1 is b, and column i + 2 is a with input i from b.
       const side = column === 1 || column === i + 2 ? 'b' : 'a'

@@ -203,7 +203,8 @@ function* onFailures({ runs, by, checks, earlier }: ComparisonDesign): Generator
         ),
       ),
     ]
-    const [names, certain] = [infiniteAt('high'), infiniteAt('low')]
+    const names = infiniteAt('high')
+    const certain = infiniteAt('low')
     const limit =
       measure.quantile === 1 ? 'a request fails' : `over ${inPercent(1 - measure.quantile, 9)}% of requests fail`
     const found = `${textOf(measure)} has no value where ${limit}`

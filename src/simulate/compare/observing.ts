@@ -218,7 +218,8 @@ function brokenShare({ plan, place }: Subject, period: 'months' | 'years'): Obse
   const add = byPeriod(plan, period)
   return trial => {
     const { windows, excluded } = trial.services[place]
-    const [downtimes, planned] = [add(windows), excluded && add(excluded.windows)]
+    const downtimes = add(windows)
+    const planned = excluded && add(excluded.windows)
     return [
       downtimes.filter((downtime, p) => downtime > objective * (ends[p + 1] - ends[p] - (planned?.[p] ?? 0))).length,
       downtimes.length,
@@ -228,7 +229,8 @@ function brokenShare({ plan, place }: Subject, period: 'months' | 'years'): Obse
 
 /** The cost of outages as a ratio, followed by the running cost, which is the same in every trial. */
 function totalCost({ scenario }: Plan): Observer {
-  const [prices, running] = [outagePrices(scenario), runningCost(new Model(scenario))?.running ?? 0]
+  const prices = outagePrices(scenario)
+  const running = runningCost(new Model(scenario))?.running ?? 0
   return ({ services, measured }) => {
     const lost = sum(prices.map(({ s, price }) => price * services[s].downtime * (measured / services[s].measured)))
     return [lost, measured, sum(prices.map(({ s }) => services[s].outages)), running]

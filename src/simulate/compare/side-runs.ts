@@ -27,12 +27,14 @@ const MANY_TRIALS = 1000
  * Shares of a metric that are due to events too rare for the trials. Above `MOST`, further trials are useless, and side
  * runs start at once. Above `SOME`, they start only where the trials leave something open.
  */
-const [MOST, SOME] = [0.5, 0.1]
+const MOST = 0.5
+const SOME = 0.1
 /**
  * The relative half-widths that side runs aim at: `COARSE` if so many variants share the work that each gets the least
  * part, and `FINE` for a second attempt where the first has left the question open.
  */
-const [COARSE, FINE] = [0.1, 0.01]
+const COARSE = 0.1
+const FINE = 0.01
 /** So many variants get the work of a run each. More share that work, down to a least part. */
 const FULL_WORK = 4
 const LEAST_PART = 0.2

@@ -77,7 +77,8 @@ export function variantRunOf(
   for (const measure of measures) {
     const formula = usesFormulas && !meetsUnmodelledFault(variant.scenario, measure) ? formulaFor(model, measure) : null
     const digest = systemDigest(toSimulate(variant.scenario, [measure], request))
-    const [estimator, failed] = [estimatorOf(measure), evidence.get(textOf(failuresOf(measure.subject)))]
+    const estimator = estimatorOf(measure)
+    const failed = evidence.get(textOf(failuresOf(measure.subject)))
     evidence.set(
       textOf(measure),
       countsFailed(measure.metric) || isPageDelay(variant.scenario, measure)

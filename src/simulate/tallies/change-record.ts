@@ -50,9 +50,12 @@ const outcomeOf = ({ total, failed }: Slot): string =>
  * same outcome are one entry. Those with both outcomes are joined up to a second.
  */
 export function changeRecordOf({ start, length, slots }: SlotTally, from: number, to: number): ChangeRecord {
-  const [times, answered, failed] = [[0], [0], [0]]
+  const times = [0]
+  const answered = [0]
+  const failed = [0]
   const middleOf = (i: number): number => start + (slots[i].index + 0.5) * length - from
-  let [first, after] = [0, slots.length]
+  let first = 0
+  let after = slots.length
   while (first < after) {
     const middle = (first + after) >>> 1
     if (middleOf(middle) < 0) first = middle + 1
@@ -61,10 +64,13 @@ export function changeRecordOf({ start, length, slots }: SlotTally, from: number
   const extend = (time: number, isJoined: boolean, { total, failed: lost }: Pick<Slot, 'total' | 'failed'>): void => {
     const last = times.length - 1
     const at = isJoined ? last : last + 1
-    ;[times[at], answered[at], failed[at]] = [time, answered[last] + total - lost, failed[last] + lost]
+    times[at] = time
+    answered[at] = answered[last] + total - lost
+    failed[at] = failed[last] + lost
   }
   for (let i = first; i < slots.length && middleOf(i) < to - from; i++) {
-    const [begin, end] = [middleOf(i) - length / 2, Math.min(to - from, middleOf(i) + length / 2)]
+    const begin = middleOf(i) - length / 2
+    const end = Math.min(to - from, middleOf(i) + length / 2)
     const outcome = outcomeOf(slots[i])
     const isNear = i > first && begin - times.at(-1)! < LONGEST_GAP
     const isJoined =

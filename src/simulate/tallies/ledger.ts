@@ -192,7 +192,8 @@ function continues(before: ServiceCondition, now: ServiceCondition): boolean {
   if (!before.up || !now.up) return areSameSets(before.sets, now.sets)
   if (now.degradedShare === undefined && now.failing === undefined) return false
   if (before.degraded !== now.degraded || before.degradedShare !== now.degradedShare) return false
-  const [a, b] = [before.failing, now.failing]
+  const a = before.failing
+  const b = now.failing
   return a === undefined || b === undefined
     ? a === b
     : areSameCharges(a, b) && a.every(({ share }, i) => share === b[i].share)

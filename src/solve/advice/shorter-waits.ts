@@ -20,7 +20,8 @@ export function shorterWaits({ design, model, topEvent, unavailability }: Solved
 }
 
 export function waitSettings({ crews = [], spares = [] }: Scenario, needs: readonly RepairNeeds[]): Setting[] {
-  const [usedCrews, usedSpares] = [new Set(needs.map(one => one.crew)), new Set(needs.map(one => one.spares))]
+  const usedCrews = new Set(needs.map(one => one.crew))
+  const usedSpares = new Set(needs.map(one => one.spares))
   return [
     ...crews.filter((_, c) => usedCrews.has(c)).flatMap(ofCrew),
     ...spares.filter((_, k) => usedSpares.has(k)).flatMap(ofStock),

@@ -203,7 +203,8 @@ export function isMonotone(store: BddStore, f: number): boolean {
   for (let edge = waiting.pop(); edge !== undefined; edge = waiting.pop()) {
     if (edge <= FALSE || seen.has(edge)) continue
     seen.add(edge)
-    const [high, low] = [store.highOf(edge), store.lowOf(edge)]
+    const high = store.highOf(edge)
+    const low = store.lowOf(edge)
     if (and(store, low, high ^ 1) !== FALSE) return false
     waiting.push(high, low)
   }

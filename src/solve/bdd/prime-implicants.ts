@@ -31,7 +31,8 @@ export function primeImplicants(bdd: BddManager, f: number, options: SolutionOpt
   const tasks: Task[] = []
   const ask = (edge: number) => {
     if (isConstant(edge) || known.has(edge)) return
-    const [high, low] = [store.highOf(edge), store.lowOf(edge)]
+    const high = store.highOf(edge)
+    const low = store.lowOf(edge)
     tasks.push({ edge, both: bdd.and(high, low), high, low })
   }
   ask(f)

@@ -121,8 +121,10 @@ export class SetAlgebra {
   }
 
   #commute(): typeof UNKNOWN {
-    const [f, g] = [this.#f, this.#g]
-    const [first, second] = [this.#store.elementOf(f), this.#store.elementOf(g)]
+    const f = this.#f
+    const g = this.#g
+    const first = this.#store.elementOf(f)
+    const second = this.#store.elementOf(g)
     if (first < second || (first === second && f < g)) return UNKNOWN
     return this.#pose(this.#operation, g, f)
   }

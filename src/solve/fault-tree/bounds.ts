@@ -140,7 +140,9 @@ function refined({ structure, section, ranges, maxNodes }: Task, start: Refineme
   const variables = leaves.map(leaf => ranges[leaf])
   const probabilities = Float64Array.from(variables, ({ lower, upper }) => (lower.yes + upper.yes) / 2)
   let { range, nodes, cutoff } = start
-  let [left, before, factor] = [maxSteps, 0, CUTOFF_FACTOR]
+  let left = maxSteps
+  let before = 0
+  let factor = CUTOFF_FACTOR
   try {
     while (cutoff > 0 && left > before && closeness(range) < CLOSE_ENOUGH) {
       const { linear, steps } = truncatedSection(structure, section, {

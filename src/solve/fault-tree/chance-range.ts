@@ -41,6 +41,7 @@ export function diagramRange(linear: LinearDiagram, variables: readonly ChanceRa
     least[edge] = Math.min(lower.yes * least[h] + lower.no * least[l], upper.yes * least[h] + upper.no * least[l])
     most[edge] = Math.max(lower.yes * most[h] + lower.no * most[l], upper.yes * most[h] + upper.no * most[l])
   }
-  const [first, last] = [roots[0], roots[roots.length - 1]]
+  const first = roots[0]
+  const last = roots[roots.length - 1]
   return { lower: { yes: least[first], no: most[first ^ 1] }, upper: { yes: most[last], no: least[last ^ 1] } }
 }

@@ -72,7 +72,8 @@ function ofBoth(
   probabilities: ArrayLike<number> | undefined,
 ): Conditionals {
   const p = probabilities === undefined ? tree.events[event].probability : probabilities[event]
-  const [having, lacking] = [conditionals(ifTrue, probabilities), conditionals(ifFalse, probabilities)]
+  const having = conditionals(ifTrue, probabilities)
+  const lacking = conditionals(ifFalse, probabilities)
   const both = (of: Exclude<keyof Conditionals, 'top'>): Float64Array =>
     Float64Array.from({ length: tree.events.length }, (_, i) => p * having[of][i] + (1 - p) * lacking[of][i])
   const result = {
@@ -84,7 +85,8 @@ function ofBoth(
     difference: both('difference'),
   }
   // In both halves the event itself has no effect any more.
-  const [notHaving, notLacking] = [having.notTopIfTrue[event], lacking.notTopIfTrue[event]]
+  const notHaving = having.notTopIfTrue[event]
+  const notLacking = lacking.notTopIfTrue[event]
   result.topIfTrue[event] = having.top
   result.topIfFalse[event] = lacking.top
   result.notTopIfTrue[event] = notHaving
@@ -139,7 +141,8 @@ export function withinModule(
     local.difference[v] += mass * (small ? edges[h] - edges[l] : edges[l ^ 1] - edges[h ^ 1])
   }
   for (let v = 0; v < count; v++) {
-    const [is, not] = [jumps.at(levelOf[v]), jumpsNot.at(levelOf[v])]
+    const is = jumps.at(levelOf[v])
+    const not = jumpsNot.at(levelOf[v])
     local.rootIfTrue[v] += is
     local.rootIfFalse[v] += is
     local.notRootIfTrue[v] += not

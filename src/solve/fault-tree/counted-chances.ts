@@ -109,7 +109,8 @@ function joined(parts: readonly Part[], cap: number, before?: Part): Part {
   if (parts.length === 1) return parts[0]
   const half = parts.length >>> 1
   const [first, second] = before?.halves ?? []
-  const [a, b] = [joined(parts.slice(0, half), cap, first), joined(parts.slice(half), cap, second)]
+  const a = joined(parts.slice(0, half), cap, first)
+  const b = joined(parts.slice(half), cap, second)
   if (a === first && b === second) return before!
   return {
     size: a.size + b.size,
@@ -164,7 +165,8 @@ function equalArguments(own: ArgumentGroup['own'], leaves: Leaves, cap: number):
     counts: countsOfEqual(args.length, p, q, cap),
     tell(given, local) {
       const others: Counts = { from: 0, chances: binomialDistribution(args.length - 1, p, q) }
-      const [down, up] = [expected(others, given, 1), expected(others, given)]
+      const down = expected(others, given, 1)
+      const up = expected(others, given)
       const swing = swingOf(others, given, count => count + 1)
       for (const arg of args) {
         for (const leaf of arg) {
@@ -185,7 +187,8 @@ function swingOf({ from, chances }: Counts, { yes, no }: Given, to: (count: numb
   const last = yes.length - 1
   let sum = 0
   for (let i = 0; i < chances.length; i++) {
-    const [before, after] = [Math.min(last, from + i), Math.min(last, to(from + i))]
+    const before = Math.min(last, from + i)
+    const after = Math.min(last, to(from + i))
     // The less likely of the event and its complement has the more exact difference.
     const small = yes[before] + yes[after] <= no[before] + no[after]
     sum += chances[i] * (small ? yes[after] - yes[before] : no[before] - no[after])
@@ -194,7 +197,8 @@ function swingOf({ from, chances }: Counts, { yes, no }: Given, to: (count: numb
 }
 
 function anyOf(places: readonly number[], { yes, no }: Leaves, except = -1): { yes: number; no: number } {
-  let [any, none] = [0, 1]
+  let any = 0
+  let none = 1
   for (const place of places) {
     if (place === except) continue
     any += none * yes[place]

@@ -91,7 +91,8 @@ function check(steps: number): void {
 }
 
 function trimmed(from: number, chances: Float64Array): Counts {
-  let [first, end] = [0, chances.length]
+  let first = 0
+  let end = chances.length
   while (first < end - 1 && chances[first] === 0) first++
   while (end > first + 1 && chances[end - 1] === 0) end--
   return { from: from + first, chances: chances.subarray(first, end) }

@@ -53,10 +53,12 @@ export class FlatDiagram {
       reach[edge] += mass
       if (mass > 0) skipping.add(0, variable[edge >> 1], mass * edges[edge])
     }
-    const [yes, changed] = [probabilities.slice(), edges.slice()]
+    const yes = probabilities.slice()
+    const changed = edges.slice()
     const probabilityWith = (overrides: Overrides, first: number): number => {
       const last = overrides.reduce((most, [event]) => Math.max(most, event), 0)
-      const [from, to] = [2 * ends[last + 1], 2 * ends[first]]
+      const from = 2 * ends[last + 1]
+      const to = 2 * ends[first]
       for (const [event, probability] of overrides) yes[event] = probability
       let sum = skipping.at(last)
       for (let edge = from; edge < to; edge++) {

@@ -23,7 +23,8 @@ export function probabilitiesWith(diagram: Diagram, probabilities: Float64Array,
   const events = probabilities.length
   const usual = chancesOf(diagram, probabilities)
   const effects = all.length > MANY ? conditionals(diagram, probabilities) : null
-  const [yes, no] = [usual.yes.slice(), usual.no.slice()]
+  const yes = usual.yes.slice()
+  const no = usual.no.slice()
   // Each event and module is a variable of at most one module.
   const above: { readonly module: number; readonly place: number }[] = []
   const counted = modules.map((module, m) => {
@@ -34,9 +35,13 @@ export function probabilitiesWith(diagram: Diagram, probabilities: Float64Array,
     return { leaves, chanceAfter: changingChance(module.counted, leaves) }
   })
   const assign = (node: number, is: number, isNot: number): void => {
-    ;[yes[node], no[node]] = [is, isNot]
+    yes[node] = is
+    no[node] = isNot
     const leaves = counted[above[node]?.module]?.leaves
-    if (leaves !== undefined) [leaves.yes[above[node].place], leaves.no[above[node].place]] = [is, isNot]
+    if (leaves !== undefined) {
+      leaves.yes[above[node].place] = is
+      leaves.no[above[node].place] = isNot
+    }
   }
   const compute = (m: number, places: readonly number[]): { yes: number; no: number } => {
     const module = modules[m]
@@ -62,7 +67,8 @@ export function probabilitiesWith(diagram: Diagram, probabilities: Float64Array,
     for (const m of concerned) if (above[events + m] !== undefined) concerned.add(above[events + m].module)
     let found: number | undefined
     for (const m of [...concerned].sort((a, b) => a - b)) {
-      const [places, node] = [waiting.get(m)!, events + m]
+      const places = waiting.get(m)!
+      const node = events + m
       const chance = compute(m, places)
       waiting.delete(m)
       if (effects !== null && waiting.size === 0) {

@@ -27,10 +27,12 @@ export function longRunShares(chain: Chain, mostWork = MOST_WORK): Float64Array 
   /** For each state, its rates into later states at the moment of their removal. */
   const inward: SparseRow[] = new Array(n)
   const row = new Float64Array(n)
-  let [work, first] = [0, n - 1]
+  let work = 0
+  let first = n - 1
   for (; ; first--) {
     const { to, rates } = chain[first]
-    let [lowest, highest] = [first, first]
+    let lowest = first
+    let highest = first
     for (let m = 0; m < to.length; m++) {
       row[to[m]] += rates[m]
       lowest = Math.min(lowest, to[m])
@@ -61,7 +63,8 @@ export function longRunShares(chain: Chain, mostWork = MOST_WORK): Float64Array 
 function takeRow(row: Float64Array, start: number, end: number): SparseRow {
   let count = 0
   for (let k = start; k < end; k++) if (row[k] !== 0) count++
-  const [at, values] = [new Int32Array(count), new Float64Array(count)]
+  const at = new Int32Array(count)
+  const values = new Float64Array(count)
   for (let k = start, m = 0; m < count; k++) {
     if (row[k] === 0) continue
     at[m] = k

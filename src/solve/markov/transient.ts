@@ -34,7 +34,8 @@ export function absorptionOf(chain: Chain, mostWork: number): (time: number) => 
   // The margin lets each state keep some of its chance in a step, so that the steps cannot oscillate.
   const pace = 1.125 * chain.reduce((most, { rates }) => Math.max(most, sum(rates)), 0)
   const steps = new Steps(chain, pace)
-  const [byStepping, bySquaring] = [stepping(steps), squaring(steps)]
+  const byStepping = stepping(steps)
+  const bySquaring = squaring(steps)
   const n = chain.length
   return time => {
     if (pace * time === 0) return { absorbed: 0, survived: 1 }
@@ -76,7 +77,10 @@ class Steps {
   }
 
   after(before: Float64Array): Float64Array {
-    const [from, to, chances, next] = [this.#from, this.#to, this.#chances, new Float64Array(this.size)]
+    const from = this.#from
+    const to = this.#to
+    const chances = this.#chances
+    const next = new Float64Array(this.size)
     for (let m = 0; m < to.length; m++) next[to[m]] += before[from[m]] * chances[m]
     return next
   }
@@ -85,7 +89,8 @@ class Steps {
 /** Returns the chances after a Poisson number of steps with this mean; null if that takes more than `most` steps. */
 function stepping(steps: Steps): (mean: number, most: number) => Absorption | null {
   let chances = steps.start(0)
-  let [earlier, look] = [chances, 16]
+  let earlier = chances
+  let look = 16
   let settled: { readonly chances: Float64Array; readonly taken: number } | undefined
   const history = [absorptionIn(chances)]
   const takeStep = (): void => {
@@ -98,14 +103,16 @@ function stepping(steps: Steps): (mean: number, most: number) => Absorption | nu
   }
   return (mean, most) => {
     const spread = 12 * Math.sqrt(mean)
-    const [first, last] = [Math.max(0, Math.floor(mean - spread)), Math.ceil(mean + spread) + 100]
+    const first = Math.max(0, Math.floor(mean - spread))
+    const last = Math.ceil(mean + spread) + 100
     const early = Math.min(first, most)
     while (settled === undefined && history.length <= early) takeStep()
     if (settled !== undefined && settled.taken <= early)
       return atConstantRate(steps, settled.chances, settled.taken, mean)
     if (last > most) return null
     while (history.length <= last) takeStep()
-    let [absorbed, survived] = [0, 0]
+    let absorbed = 0
+    let survived = 0
     for (let step = first, weight = 1; step <= last; weight *= mean / ++step) {
       absorbed += weight * history[step].absorbed
       survived += weight * history[step].survived
@@ -117,7 +124,8 @@ function stepping(steps: Steps): (mean: number, most: number) => Absorption | nu
 /** The chances after a Poisson number of steps whose mean is at most `SHORT`. */
 function afterShort(steps: Steps, start: Float64Array, mean: number): Float64Array {
   const total = new Float64Array(steps.size)
-  let [chances, weight] = [start, 1]
+  let chances = start
+  let weight = 1
   for (let step = 0; step <= TERMS; step++) {
     for (let i = 0; i < total.length; i++) total[i] += weight * chances[i]
     weight *= mean / (step + 1)
@@ -128,7 +136,8 @@ function afterShort(steps: Steps, start: Float64Array, mean: number): Float64Arr
 }
 
 function isSettled(earlier: Float64Array, later: Float64Array): boolean {
-  const [before, after] = [absorptionIn(earlier).survived, absorptionIn(later).survived]
+  const before = absorptionIn(earlier).survived
+  const after = absorptionIn(later).survived
   return later
     .subarray(0, -1)
     .every((chance, i) => chance < TINY || Math.abs(chance / after - earlier[i] / before) <= (SETTLED * chance) / after)
@@ -153,7 +162,9 @@ function squaring(steps: Steps): (mean: number, squarings: number) => Float64Arr
           Array.from({ length: steps.size }, (_, i) => afterShort(steps, steps.start(i), SHORT)),
       )
     }
-    let [chances, left, length] = [steps.start(0), mean, SHORT]
+    let chances = steps.start(0)
+    let left = mean
+    let length = SHORT
     for (let k = 1; k < squarings; k++) length *= 2
     for (let k = squarings - 1; k >= 0; k--, length /= 2) {
       if (left < length) continue
@@ -167,7 +178,8 @@ function squaring(steps: Steps): (mean: number, squarings: number) => Float64Arr
 function times(row: Float64Array, matrix: readonly Float64Array[]): Float64Array {
   const next = new Float64Array(row.length)
   for (let k = 0; k < row.length; k++) {
-    const [chance, onward] = [row[k], matrix[k]]
+    const chance = row[k]
+    const onward = matrix[k]
     if (chance !== 0) for (let j = 0; j < next.length; j++) next[j] += chance * onward[j]
   }
   // Each squaring would double the rounding error in the sum of a row.

@@ -198,7 +198,8 @@ function failoversOf(model: Model, s: number, year: number, topEvent: CompiledTo
         outagesPerYear,
       })
     }
-    const [share, perYear] = [sum(kinds.map(one => one.share)), sum(kinds.map(one => one.outagesPerYear))]
+    const share = sum(kinds.map(one => one.share))
+    const perYear = sum(kinds.map(one => one.outagesPerYear))
     const waits = stalls.map(stall => stallCause(model.scenario.services[n].id, stall, year))
     const rest = Math.max(0, unavailability - share - sum(waits.map(one => one.share)))
     const own = [causeOfFailovers(n, rest, Math.max(0, rate - perYear / year)), ...kinds]

@@ -190,8 +190,10 @@ function ofOutages(model: Model, service: SolvedService, s: number, metric: stri
     return { observed, low: 0, high: null, because: 'the times of periodic faults' }
   }
   const cycle = meanUp + meanOutage
-  const [fewer, oftener] = [Math.max(0, 1 - overlaps.rate * cycle), 1 + overlaps.rate * cycle]
-  const [less, more] = [u.low / u.observed, (u.high ?? 1) / u.observed]
+  const fewer = Math.max(0, 1 - overlaps.rate * cycle)
+  const oftener = 1 + overlaps.rate * cycle
+  const less = u.low / u.observed
+  const more = (u.high ?? 1) / u.observed
   const because = u.because || (overlaps.share > 0 ? OF_DOWN_MEMBERS : '')
   const scaled = (observed: number, low: number, high: number): BoundedEstimate =>
     because === ''

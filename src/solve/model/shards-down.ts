@@ -10,7 +10,8 @@ import { tiedAbsencesOf } from './ties/ties.js'
 export function shardsDownBounds(model: Model, s: number): BoundedEstimate {
   const topEvent = model.ask(model.structure.shardsDown(s, 'mean'))
   const { members } = model.scenario.services[s]
-  const [{ value }, boots] = [model.structural(topEvent), bootError(model, s)]
+  const { value } = model.structural(topEvent)
+  const boots = bootError(model, s)
   const isIncomplete =
     isLeftOut(model, members) || cutsAmongShards(model, s).length > 0 || tiedAbsencesOf(model.scenario, s) !== null
   return widened(value, [

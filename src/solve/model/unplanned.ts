@@ -26,7 +26,8 @@ export class UnplannedModel extends Model {
   }
 
   override total(s: number, topEvent?: CompiledTopEvent): number {
-    const [all, { value }] = [super.total(s, topEvent), this.excluded(s)]
+    const all = super.total(s, topEvent)
+    const { value } = this.excluded(s)
     return all - value <= ROUNDING * all ? 0 : (all - value) / (1 - value)
   }
 

@@ -15,7 +15,8 @@ export interface Effort {
 }
 
 /** In a small system, the work for the changes of all services, and for the advice of each. */
-const [WORK_FOR_CHANGES, WORK_FOR_ADVICE] = [400_000, 200_000]
+const WORK_FOR_CHANGES = 400_000
+const WORK_FOR_ADVICE = 200_000
 /** With more targets, they share the work of so many. */
 const MOST_SHARES = 3
 /** A service with a target, or one that no other depends on, gets this many times the work of the others. */

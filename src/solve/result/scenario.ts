@@ -257,7 +257,8 @@ function failoverOf(model: Model, s: number, year: number): SolvedFailover | nul
   const repairedPerYear = triggers.reduce((sum, { repaired }) => sum + repaired.rate, 0) * year
   if (handOvers === undefined)
     return { perYear: rate * year, length, unavailability, terms, ...(repairedPerYear > 0 && { repairedPerYear }) }
-  const [warned, falseAlarms] = [handOvers.warned.rate * year, handOvers.falseAlarms.rate * year]
+  const warned = handOvers.warned.rate * year
+  const falseAlarms = handOvers.falseAlarms.rate * year
   return {
     ...{ perYear: Math.max(0, rate * year - warned - falseAlarms), length, unavailability, terms },
     handOvers: { perYear: warned + falseAlarms, falseAlarms, length: handOvers.length },

@@ -16,7 +16,8 @@ export function solvedUnplanned(
   const topEvent = model.ask(structure.serviceDown(s))
   const ofPlanned = planned.ask(planned.structure.serviceDown(s))
   const total = model.total(s, topEvent)
-  const [all, excluded] = [model.structural(topEvent).value, planned.structural(ofPlanned).value]
+  const all = model.structural(topEvent).value
+  const excluded = planned.structural(ofPlanned).value
   const solved = { design: { scenario, draft, tuning }, model, topEvent, unavailability: total }
   const advice = adviceByFormula(solved, s, searchAdvice)
   const waitsOfPlanned = (figuresOfGroups(planned, s, ofPlanned).waiting ?? 0) * model.excluded(s).value

@@ -15,7 +15,8 @@ export type History = Piece[]
 export const healthyHistory = (): History => [{ at: 0, share: 0, counted: 0, lost: 0, isSilent: false }]
 
 export function indexAt(history: History, time: number): number {
-  let [low, high] = [0, history.length - 1]
+  let low = 0
+  let high = history.length - 1
   while (low < high) {
     const middle = (low + high + 1) >> 1
     if (history[middle].at <= time) low = middle

@@ -63,10 +63,8 @@ export class Scraper {
   /** Calls `visit` with the first and last scrape of each piece that has one after `from` and up to `to`. */
   #eachPiece(history: History, from: number, to: number, visit: (i: number, first: number, last: number) => void) {
     for (let i = indexAt(history, from), after = from; after < to; after = endOf(history, i++) - 1) {
-      const [first, last] = [
-        this.#lastUpTo(after) + this.#interval,
-        this.#lastUpTo(Math.min(to, endOf(history, i) - 1)),
-      ]
+      const first = this.#lastUpTo(after) + this.#interval
+      const last = this.#lastUpTo(Math.min(to, endOf(history, i) - 1))
       if (first <= last) visit(i, first, last)
     }
   }
@@ -74,7 +72,8 @@ export class Scraper {
   /** Values are relative to the first sample, so that equal windows give equal bits however old the counter is. */
   #window(of: Counted, history: History, from: number, to: number): SampleWindow | null {
     this.#noteRead(history, from, to, true)
-    let [first, last] = [this.#lastUpTo(from) + this.#interval, this.#lastUpTo(to)]
+    let first = this.#lastUpTo(from) + this.#interval
+    let last = this.#lastUpTo(to)
     let count = (last - first) / this.#interval + 1
     if (this.#config.counters === 'inside') {
       count = 0
@@ -98,9 +97,13 @@ export class Scraper {
 
   #gauge(history: History, from: number, to: number): GaugeWindow | null {
     this.#noteRead(history, from, to, true)
-    let [count, sum, changes, before] = [0, 0, 0, 0]
+    let count = 0
+    let sum = 0
+    let changes = 0
+    let before = 0
     this.#eachPiece(history, from, to, (i, first, last) => {
-      const [scrapes, up] = [(last - first) / this.#interval + 1, 1 - history[i].share]
+      const scrapes = (last - first) / this.#interval + 1
+      const up = 1 - history[i].share
       if (count > 0 && up !== before) changes++
       count += scrapes
       sum += scrapes * up
@@ -115,7 +118,8 @@ export class Scraper {
    */
   #noteRead(history: History, from: number, to: number, isSummary: boolean): void {
     if (this.unchangedFor <= 0) return
-    const [left, right] = [indexAt(history, from), indexAt(history, to)]
+    const left = indexAt(history, from)
+    const right = indexAt(history, to)
     let time = endOf(history, right) - to
     if (left !== right) {
       const { share, isSilent, at } = history[right]

@@ -71,7 +71,8 @@ export function usableAlerts(config: PagerConfig): { used: BoundAlert[]; leftOut
   const scraper = new Scraper(config, 0)
   const series = config.series.map(one => scraper.seriesOf(one, healthyHistory()))
   const bound = bindRules(config.rules, series, config.evaluationInterval)
-  const [used, leftOut]: [BoundAlert[], LeftOutRule[]] = [[], [...bound.leftOut]]
+  const used: BoundAlert[] = []
+  const leftOut: LeftOutRule[] = [...bound.leftOut]
   for (const alert of bound.alerts) {
     const reason = obstacleOf(config, alert)
     if (reason === null) used.push(alert)
@@ -110,7 +111,8 @@ function obstacleOfPart({ series, scrapeInterval }: PagerConfig, part: PromExpre
   if (isCounter && ![...OF_DIFFERENCES, ...OF_PRESENCE, 'resets', 'changes'].includes(user))
     return `it reads the value of the counter ${selector.text}, not its rate`
   if (part.kind !== 'range') return null
-  const [window, scrapes] = [`its window of ${formatDuration(part.range)}`, part.range / scrapeInterval]
+  const window = `its window of ${formatDuration(part.range)}`
+  const scrapes = part.range / scrapeInterval
   if (scrapes < (OF_DIFFERENCES.includes(user) ? 2 : 1))
     return `${window} holds too few scrapes, which are ${formatDuration(scrapeInterval)} apart`
   const counts = ['count_over_time', 'sum_over_time', ...(isCounter ? ['changes'] : [])].includes(user)

@@ -19,7 +19,8 @@ export type Lookup = (hash: bigint, attempt: number) => number
 export function ringLookup(hosts: readonly HashHost[], minimum: number, maximum: number): Lookup {
   const points = ringPoints(hosts, minimum, maximum)
   return (hash, attempt) => {
-    let [low, high] = [0, points.length]
+    let low = 0
+    let high = points.length
     while (low < high) {
       const middle = (low + high) >>> 1
       if (points[middle][0] < hash) low = middle + 1

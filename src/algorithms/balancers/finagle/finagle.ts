@@ -132,7 +132,8 @@ function pickOne(
     pair = drawTwo(order.filter(i => from.includes(i)).slice(0, size), stream)
   } else pair = drawTwo(from, stream)
   const [a, b] = pair
-  const [x, y] = [statusOf(state, a), statusOf(state, b)]
+  const x = statusOf(state, a)
+  const y = statusOf(state, b)
   if (x !== y) return x > y ? a : b
   const loadOfA = loadOf(config, state, a, request.now) / weightOf(a)
   return loadOf(config, state, b, request.now) / weightOf(b) < loadOfA ? b : a

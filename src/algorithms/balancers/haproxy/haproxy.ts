@@ -173,7 +173,8 @@ function bestOfDraws(
     const drawn = nearest(config, state, stream.uint32(), avoid, balanceFactor)
     if (drawn === -1) return -1
     if (best !== -1 && best !== drawn) {
-      const [a, b] = [state.servers[drawn], state.servers[best]]
+      const a = state.servers[drawn]
+      const b = state.servers[best]
       if (a.served * b.now.weight > b.served * a.now.weight) continue
     }
     best = drawn

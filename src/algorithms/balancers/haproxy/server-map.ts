@@ -54,7 +54,8 @@ function recompute(config: HaproxyConfig, state: HaproxyState): void {
 export function commonDivisor(weights: readonly number[]): number {
   let divisor = 0
   for (const weight of weights) {
-    let [a, b] = [divisor, weight]
+    let a = divisor
+    let b = weight
     while (b > 0) [a, b] = [b, a % b]
     divisor = a
   }

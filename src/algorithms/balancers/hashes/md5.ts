@@ -23,9 +23,15 @@ export function md5(bytes: Uint8Array): [number, number, number, number] {
   words[bytes.length >> 2] |= 0x80 << (8 * (bytes.length & 3))
   words[blocks * 16 - 2] = bytes.length << 3
   words[blocks * 16 - 1] = Math.floor(bytes.length / 536870912)
-  let [a0, b0, c0, d0] = [0x67452301, 0xefcdab89 | 0, 0x98badcfe | 0, 0x10325476]
+  let a0 = 0x67452301
+  let b0 = 0xefcdab89 | 0
+  let c0 = 0x98badcfe | 0
+  let d0 = 0x10325476
   for (let block = 0; block < blocks; block++) {
-    let [a, b, c, d] = [a0, b0, c0, d0]
+    let a = a0
+    let b = b0
+    let c = c0
+    let d = d0
     for (let i = 0; i < 64; i++) {
       const [mixed, word] = roundOf(i, b, c, d)
       const sum = (a + mixed + SINES[i] + words[16 * block + word]) | 0

@@ -69,7 +69,8 @@ function continuum({ servers }: GenericConfig, roster: Roster, members: readonly
 
 /** `ketama_get_server`: the first point at or after the hash, around the circle. */
 function firstAtOrAfter(points: readonly Point[], hash: number): number {
-  let [low, high] = [0, points.length]
+  let low = 0
+  let high = points.length
   while (low < high) {
     const middle = (low + high) >>> 1
     if (points[middle][0] < hash) low = middle + 1

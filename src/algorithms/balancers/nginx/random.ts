@@ -47,7 +47,8 @@ export function byRandomTwo(
       earlier = i
       continue
     }
-    const [a, b] = [state.peers[i], state.peers[earlier]]
+    const a = state.peers[i]
+    const b = state.peers[earlier]
     return give(config, state, open, a.conns * b.weight > b.conns * a.weight ? earlier : i, second)
   }
   return byRoundRobin(config, state, open, second)

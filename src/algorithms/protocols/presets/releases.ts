@@ -76,7 +76,9 @@ function patroniLimits(values: KeyValues): BrokenLimit[] {
     if (used !== values[key]) broken.push({ key, used, rule: words(`\`${key}\` must be at least ${used / SECOND}s`) })
     return used
   }
-  const [loop, retry, ttl] = [atLeast('loop_wait'), atLeast('retry_timeout'), atLeast('ttl')]
+  const loop = atLeast('loop_wait')
+  const retry = atLeast('retry_timeout')
+  const ttl = atLeast('ttl')
   if (loop + 2 * retry <= ttl) return broken
   const rule = words('loop_wait + 2 × retry_timeout must not exceed the `ttl`')
   const fitting = Math.min(retry, Math.floor((ttl - SECOND) / (2 * SECOND)) * SECOND)

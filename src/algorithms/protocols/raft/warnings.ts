@@ -20,7 +20,8 @@ function stickyLease({ reads, stickiness }: RaftConfig, { service }: Group): Con
 /** Members with equal timeouts start elections together. Each votes for itself, and all wait equally long again. */
 function equalTimeouts(config: RaftConfig, { service }: Group): ConfigWarning | null {
   const distribution = config.electionTimeout
-  const [least, most] = [quantile(distribution, 0), quantile(distribution, 1)]
+  const least = quantile(distribution, 0)
+  const most = quantile(distribution, 1)
   if (least !== most || firstVoters(config).length < 3) return null
   const fixed = `election-timeout: ${formatDuration(least)}`
   const range = `election-timeout: ${formatDuration(least)}..${formatDuration(2 * least)}`

@@ -74,7 +74,8 @@ export type RaceTable = readonly {
 export function raceTableOf(races: readonly (readonly [Race, number])[], own: Race | null, isLog: boolean): RaceTable {
   const ages = allValuesOf(races.flatMap(([{ seen, acknowledged, missed }]) => [seen, acknowledged, missed]))
   const oddsAt = (age: number, some: typeof races): Odds => {
-    let [stale, decisive] = [0, 0]
+    let stale = 0
+    let decisive = 0
     for (const [{ seen, acknowledged, missed }, share] of some) {
       const unseen = chanceAbove(seen, age)
       const misses = unseen * (1 - chanceAbove(missed, age))
@@ -99,10 +100,12 @@ export interface Turns {
 export function staleShareOf(table: RaceTable, writes: number, turnover = 0, turns: Turns | null = null): number {
   const affinities = turns === null ? [0] : affinitiesOf(turns.members)
   const step = turns === null || !(turns.rate > 0) ? Infinity : TURN_STEP / turns.rate
-  let [share, undecided] = [0, 1]
-  for (let [row, turn, age] = [0, 0, 0]; age < Infinity && undecided > 0; ) {
+  let share = 0
+  let undecided = 1
+  for (let row = 0, turn = 0, age = 0; age < Infinity && undecided > 0; ) {
     const isLast = turn + 1 === affinities.length
-    const [rowEnd, turnEnd] = [table[row + 1]?.age ?? Infinity, isLast ? Infinity : (turn + 1) * step]
+    const rowEnd = table[row + 1]?.age ?? Infinity
+    const turnEnd = isLast ? Infinity : (turn + 1) * step
     const end = Math.min(rowEnd, turnEnd)
     const within = turnEnd === Infinity ? 0 : (age + end) / 2 / step - turn
     const affinity = affinities[turn] + within * ((affinities[turn + 1] ?? 0) - affinities[turn])

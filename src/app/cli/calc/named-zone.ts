@@ -19,8 +19,10 @@ export function zoneNamed(name: string): TimeZone | null {
     const midnight = Math.floor(utc / DAY) * DAY
     let day = days.get(midnight)
     if (day === undefined) {
-      let [early, change] = [midnight, midnight + DAY]
-      const [before, after] = [lookUp(early), lookUp(change)]
+      let early = midnight
+      let change = midnight + DAY
+      const before = lookUp(early)
+      const after = lookUp(change)
       while (before !== after && change - early > SECOND) {
         const middle = early + Math.floor((change - early) / 2 / SECOND) * SECOND
         if (lookUp(middle) === before) early = middle

@@ -149,7 +149,8 @@ function serversOf(
   const longest = readDuration(written, io)
   const responseOf = (count: number): number => responseQuantile(manyServers(count, load), 0.99)
   // With so many servers, nearly no request waits.
-  let [tooFew, enough] = [Math.floor(traffic), serversForDelay(traffic, 1e-12)]
+  let tooFew = Math.floor(traffic)
+  let enough = serversForDelay(traffic, 1e-12)
   if (responseOf(enough) > longest)
     refuse(
       `no number of servers is enough: the service alone has a p99 of ${formatRounded(responseOf(enough))}`,

@@ -124,7 +124,8 @@ async function meaningsOf(asked: string, environment: Environment): Promise<stri
 
 /** `nodes.NAME.mtbf` ends with `mtbf`, `nodes.mtbf` and `nodes.web.mtbf`. */
 function endsWith(path: string, name: string): boolean {
-  const [keys, asked] = [path.split('.'), name.split('.')]
+  const keys = path.split('.')
+  const asked = name.split('.')
   const fits = (own: readonly string[]): boolean =>
     asked.every((key, i) => isSameKey(own[own.length - asked.length + i], key))
   return fits(keys) || fits(keys.filter(key => key !== 'NAME'))

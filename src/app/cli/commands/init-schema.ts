@@ -19,7 +19,8 @@ const INSTALLED = join('node_modules', 'nines', 'scenario.schema.json')
  * they may move or vanish.
  */
 export async function schemaFor(environment: Environment, file: string, asCopy: boolean): Promise<SchemaFile | null> {
-  const [reference, beside] = [`./${WRITTEN}`, join(dirname(file), WRITTEN)]
+  const reference = `./${WRITTEN}`
+  const beside = join(dirname(file), WRITTEN)
   if (asCopy) return { reference, copy: { path: beside, text: `${JSON.stringify(scenarioJsonSchema())}\n` } }
   const folder = dirname(resolve(file))
   for (let above = folder; ; above = dirname(above)) {

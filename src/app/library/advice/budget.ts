@@ -5,7 +5,8 @@ import { workOfEvent } from '../../../simulate/study/index.js'
 
 /** The work of a trial by its events. A trial also builds its nodes and services. */
 export function workOfTrials(scenario: Scenario): (events: number) => number {
-  const [ofEvent, ofStart] = [workOfEvent(scenario), 50 + 3 * scenario.nodes.length + 6 * scenario.services.length]
+  const ofEvent = workOfEvent(scenario)
+  const ofStart = 50 + 3 * scenario.nodes.length + 6 * scenario.services.length
   return events => ofEvent * events + ofStart
 }
 

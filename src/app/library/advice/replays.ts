@@ -73,7 +73,8 @@ export class Replays {
     const excerpts = this.#excerptsOf(division)
     const replay = new Replay(plan, division, this.#wanted)
     return trial => {
-      let [work, cost] = [0, 0]
+      let work = 0
+      let cost = 0
       const recordings = new Map<Excerpt, Recording>()
       for (const excerpt of new Set(excerpts)) {
         const isPaid = excerpt.trials.has(trial) || (excerpt.isOfRun && trial <= this.free)

@@ -87,7 +87,8 @@ export class Editor {
   replace(text: string): number {
     const old = this.#view.state.doc.toString()
     const most = Math.min(old.length, text.length)
-    let [from, kept] = [0, 0]
+    let from = 0
+    let kept = 0
     while (from < most && old[from] === text[from]) from++
     while (from + kept < most && old.at(-1 - kept) === text.at(-1 - kept)) kept++
     const changes = { from, to: old.length - kept, insert: text.slice(from, text.length - kept) }

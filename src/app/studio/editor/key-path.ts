@@ -14,7 +14,9 @@ export function placeAfter(text: string): KeyPlace | null {
   let blocks: { readonly indent: number; readonly key: string }[] = []
   /** The open brackets, each with its current key. */
   const flows: { readonly isMap: boolean; key: string | null }[] = []
-  let [isValue, isText, textIndent] = [false, false, Infinity]
+  let isValue = false
+  let isText = false
+  let textIndent = Infinity
   for (const [i, line] of lines.entries()) {
     if (i < lines.length - 1 && /^\s*(#|$)/.test(line)) continue
     const indent = /^(?:\s|-\s)*/.exec(line)![0].length
@@ -24,7 +26,8 @@ export function placeAfter(text: string): KeyPlace | null {
     if (flows.length === 0) blocks = blocks.filter(block => block.indent < indent)
     isValue = false
     for (const [token, written] of line.slice(indent).matchAll(TOKEN)) {
-      const [flow, key] = [flows.at(-1), written?.trim().replace(/^(["'])(.*)\1$/, '$2')]
+      const flow = flows.at(-1)
+      const key = written?.trim().replace(/^(["'])(.*)\1$/, '$2')
       if (token.startsWith('#')) isText = true
       else if (token === '{' || token === '[') flows.push({ isMap: token === '{', key: null })
       else if (token === '}' || token === ']') flows.pop()

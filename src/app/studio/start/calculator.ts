@@ -11,7 +11,8 @@ export function createCalculator(): HTMLElement {
       <input value="${SAMPLES[0]}" spellcheck="false" autocapitalize="off" aria-describedby="calculated"></label>
     <div class="tools" data-name="samples"><span class="aside">Try</span></div>
     <div id="calculated" role="status" data-name="answer"></div></div>`)
-  const [input, answer] = [root.querySelector('input')!, part(root, 'answer')]
+  const input = root.querySelector('input')!
+  const answer = part(root, 'answer')
   const calculate = async (): Promise<void> => {
     try {
       answer.innerHTML = await reader.ask('calculate', input.value)

@@ -48,7 +48,9 @@ const layout = (): Markup => html`<div class="view describe"><form novalidate><h
 /** A short form that writes a scenario, beside its picture and its text. */
 export function createSystemForm(open: (scenario: EmbeddedScenario) => void): HTMLElement {
   const root = element(layout())
-  const [form, tiers, add] = [root.querySelector('form')!, part(root, 'tiers'), part<HTMLButtonElement>(root, 'add')]
+  const form = root.querySelector('form')!
+  const tiers = part(root, 'tiers')
+  const add = part<HTMLButtonElement>(root, 'add')
   const inputsOf = (tier: Element | null): HTMLInputElement[] =>
     [...form.querySelectorAll('input')].filter(input => input.closest('.tier') === tier)
   const valuesOf = <Fields>(tier: Element | null): Fields =>

@@ -84,7 +84,8 @@ export class ViewerState {
 
   /** Zooms to a chapter. A single event is shown within the first view. */
   open({ from, to }: Chapter): void {
-    const [a, b] = [this.axis.of(from), this.axis.of(to)]
+    const a = this.axis.of(from)
+    const b = this.axis.of(to)
     const { focus } = this.axis
     if (b > a) this.look([a - (b - a) / 10, b + (b - a) / 10])
     else this.look([Math.min(focus[0], a - (focus[1] - a) / 20), focus[1]])

@@ -50,7 +50,8 @@ function scenarioOf({ carried, change }: Trial): Scenario {
 
 /** All messages of a stretch. */
 export function record(asked: Trial & { readonly stretch: Stretch }): Timeline {
-  const [from, to] = [Math.floor(asked.stretch[0]), Math.ceil(asked.stretch[1])]
+  const from = Math.floor(asked.stretch[0])
+  const to = Math.ceil(asked.stretch[1])
   return recordTimeline(scenarioOf(asked), { ...optionsOf(asked), from, to })
 }
 
@@ -71,7 +72,8 @@ type Outage = { readonly start: number; readonly length: number }
  * so its n-th fault is the same fault in both. Null if the changed trial ends before that fault.
  */
 function counterpart(time: number, before: TrialOutages, after: TrialOutages): number | null {
-  let [latest, found]: [number, number | null] = [-Infinity, time]
+  let latest: number = -Infinity
+  let found: number | null = time
   for (const [label, times] of before.strikes) {
     const n = times.findLastIndex(at => at <= time)
     if (n < 0 || times[n] <= latest) continue

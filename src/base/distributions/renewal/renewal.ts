@@ -27,17 +27,21 @@ const NEGLIGIBLE = 1e-9
  */
 export function failuresBy(cycle: RenewalCycle, t: number): number {
   if (t <= 0) return 0
-  const [up, down] = [mean(cycle.life), meanRepair(cycle)]
+  const up = mean(cycle.life)
+  const down = meanRepair(cycle)
   const length = up + down
   // Times are whole microseconds, and a failure at `t` itself is too late.
   const first = cdf(cycle.life, t - 0.5)
   if (!Number.isFinite(length)) return first
-  const [ofUp, ofDown] = [spreadOf(cycle.life), sum(cycle.repair.map(spreadOf))]
-  const [cycles, spread] = [t / length, (ofUp + ofDown) / (length * length)]
+  const ofUp = spreadOf(cycle.life)
+  const ofDown = sum(cycle.repair.map(spreadOf))
+  const cycles = t / length
+  const spread = (ofUp + ofDown) / (length * length)
   if (cycles > MANY) return cycles
   // The asymptote holds once the times of failures vary by more than a cycle, and many cycles have passed.
   if (cycles * spread > 1 && cycles > 4 * MOST_SPREAD * spread) return cycles + (1 + spread) / 2 - up / length
-  let [total, reached] = [first, first]
+  let total = first
+  let reached = first
   for (let n = 2; reached > NEGLIGIBLE; n++) {
     reached = Math.min(reached * first, below(t - 0.5, n * length - down, n * ofUp + (n - 1) * ofDown))
     total += reached

@@ -62,7 +62,8 @@ export function pooledQuantile(trials: readonly TrialObservation[], p: number): 
 
 /** The number of values above a limit, where equal ones count half, and the number of all. */
 function countAbove(trial: TrialObservation, limit: number): TrialObservation {
-  let [above, all] = [0, 0]
+  let above = 0
+  let all = 0
   for (let i = 0; i < trial.length; i += 2) {
     above += (trial[i + 1] * (1 + Math.sign(trial[i] - limit))) / 2
     all += trial[i + 1]

@@ -96,7 +96,8 @@ function distanceOf(distribution: Distribution, { times }: LifeTable, shares: re
 
 /** The times are evenly spaced on a logarithmic scale. */
 function curveOf({ times, ended }: LifeTable, shares: readonly number[]): FittedSample['curve'] {
-  const [first, last] = [times[ended.findIndex(count => count > 0)], times[times.length - 1]]
+  const first = times[ended.findIndex(count => count > 0)]
+  const last = times[times.length - 1]
   if (first === undefined || first === last) return []
   return Array.from({ length: CURVE_POINTS }, (_, i) => {
     const time = i === CURVE_POINTS - 1 ? last : first * exp((log(last / first) * i) / (CURVE_POINTS - 1))

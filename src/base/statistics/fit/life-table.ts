@@ -19,7 +19,8 @@ export function lifeTableOf(observations: Observations): LifeTable {
   const table = { times: [] as number[], ended: [] as number[], censored: [] as number[] }
   for (let e = 0, s = 0; e < ends.length || s < stops.length; ) {
     const time = Math.min(ends[e] ?? Infinity, stops[s] ?? Infinity)
-    const [firstEnd, firstStop] = [e, s]
+    const firstEnd = e
+    const firstStop = s
     while (ends[e] === time) e++
     while (stops[s] === time) s++
     table.times.push(time)

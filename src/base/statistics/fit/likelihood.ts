@@ -89,7 +89,12 @@ export function maximise(form: StandardForm, table: LifeTable): Maximum {
 }
 
 function pointAt(form: StandardForm, table: LifeTable, logs: readonly number[], slope: number, offset: number): Point {
-  let [value, bySlope, byOffset, slopes, mixed, offsets] = [0, 0, 0, 0, 0, 0]
+  let value = 0
+  let bySlope = 0
+  let byOffset = 0
+  let slopes = 0
+  let mixed = 0
+  let offsets = 0
   const add = (count: number, y: number, terms: Derivatives): void => {
     value += count * terms[0]
     bySlope += count * terms[1] * y

@@ -23,8 +23,10 @@ export function counter(operations: readonly Operation[], { initial, shortcuts }
     for (const [i, { op }] of sorted.entries()) running.push(running[i] + amounts[op])
     return moment => running[countWhile(sorted, add => add[edge] < moment)]
   }
-  const [mayRise, hasRisen] = [total(rises, 'start'), total(rises, 'end')]
-  const [mayFall, hasFallen] = [total(falls, 'start'), total(falls, 'end')]
+  const mayRise = total(rises, 'start')
+  const hasRisen = total(rises, 'end')
+  const mayFall = total(falls, 'start')
+  const hasFallen = total(falls, 'end')
   const outOfBounds = ({ op, start, end }: Use): boolean =>
     amounts[op] < first + hasRisen(start) + mayFall(end) || amounts[op] > first + mayRise(end) + hasFallen(start)
   return {

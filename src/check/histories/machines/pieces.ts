@@ -20,7 +20,8 @@ export function tracePieces(pieces: readonly Piece[]): number | undefined {
       pieces.filter(piece => piece.verb === verb),
       piece => piece.text,
     )
-  const [appends, writes] = [withVerb('append'), withVerb('write')]
+  const appends = withVerb('append')
+  const writes = withVerb('write')
   const lengths = [...new Set([...appends.keys(), ...writes.keys()].map(text => text.length))].filter(n => n > 0)
   const seen = new Set<readonly Piece[]>([writes.get('') ?? []])
   for (const [text, reads] of withVerb('read')) {

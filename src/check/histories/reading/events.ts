@@ -76,7 +76,8 @@ export function* eventsIn(saved: string): Generator<Event> {
     const simple = readSimple?.()
     if (simple) yield simple
     else {
-      const [start, map] = [reader.at, reader.value()]
+      const start = reader.at
+      const map = reader.value()
       yield* eventsOf(start, map)
       if (readSimple === undefined && isMap(map)) readSimple = simpleReaderOf(reader, text, syntax, map.items)
     }

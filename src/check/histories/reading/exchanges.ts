@@ -85,7 +85,9 @@ export function mismatch(call: Event, reply: Event, called: string, returned: st
 
 /** Recorded times are often slightly out of order. A step back by half of the history shows joined logs of clients. */
 function isUnsorted(exchanges: readonly Exchange[]): boolean {
-  let [low, high, back] = [Infinity, -Infinity, 0]
+  let low = Infinity
+  let high = -Infinity
+  let back = 0
   for (const { call } of exchanges) {
     if (call.stamp === null) return false
     low = Math.min(low, call.stamp)

@@ -4,7 +4,11 @@ import type { Catalogue } from './catalogue.js'
 import type { Moves } from './moves.js'
 
 /** A state of a group is a list: these four numbers, then the members, then the set of messages in ascending order. */
-export const [LEDGER, CRASHES, WRITES, READS, MEMBERS] = [0, 1, 2, 3, 4]
+export const LEDGER = 0
+export const CRASHES = 1
+export const WRITES = 2
+export const READS = 3
+export const MEMBERS = 4
 
 /** Six members have 720 orders. Further members keep their numbers. */
 const MOST_MEMBERS = 6

@@ -79,7 +79,8 @@ export class Copies {
       for (const earlier of this.#writes) {
         if (earlier.ended > later.began) break
         const both = places.find(place => place.has(earlier.value) && place.has(later.value))
-        const [first, second] = [text(earlier.value), text(later.value)]
+        const first = text(earlier.value)
+        const second = text(later.value)
         if (both === undefined)
           return `${first} and ${second} were acknowledged, and no member has seen both: the last writer wins, and the other write is lost`
         if (both.get(later.value)! < both.get(earlier.value)!)

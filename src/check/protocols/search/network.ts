@@ -110,7 +110,8 @@ export class Network {
   filter(): void {
     const { random } = this.#line
     const salt = random.stream.uint32()
-    const [byFrom, byTo] = [random.below(2), random.below(2)]
+    const byFrom = random.below(2)
+    const byTo = random.below(2)
     const share = random.pick(FILTERED_SHARES)
     this.#swarm.count('loss')
     this.#filter = ({ from, to, message }) => {

@@ -97,7 +97,10 @@ function awaitRounds(
   const hasFurtherTime = (): boolean => {
     if (end !== null && host.now < end) return true
     const { done, value } = further.next()
-    if (!done) [end, wait] = [host.now + value, timeout]
+    if (!done) {
+      end = host.now + value
+      wait = timeout
+    }
     return !done
   }
   liveness.renewSteps()

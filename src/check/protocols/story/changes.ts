@@ -82,7 +82,8 @@ function changesAt(path: string, before: Plain | undefined, after: Plain | undef
       return keysOf(old, after).flatMap(key => changesAt(`${path}.${key}`, old[key], after[key]))
     }
     if (typeof before === 'string' && typeof after === 'string') {
-      const [old, characters] = [[...before], [...after]]
+      const old = [...before]
+      const characters = [...after]
       const differs = characters.findIndex((character, i) => character !== old[i])
       const from = Math.max(0, (differs < 0 ? characters.length : differs) - 8)
       const part = characters.slice(from, from + MOST_CHARACTERS).join('')

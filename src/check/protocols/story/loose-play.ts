@@ -93,7 +93,10 @@ function replacementOf(player: Player, old: Envelope, origin = Infinity): Envelo
     if (one.origin < origin && (highest > 2 || !isRecent)) break
     if (one.deliveries > 0 || (one.origin !== origin && !isRecent) || shapeOf(host, one) !== shape) continue
     const score = one.origin === origin ? (one.ordinal === old.ordinal ? 4 : 3) : one.text === old.text ? 2 : 1
-    if (score > highest) [best, highest] = [one, score]
+    if (score > highest) {
+      best = one
+      highest = score
+    }
   }
   if (best !== null || !isSegment(host, old)) return best
   // The bytes of a connection may be split at another place now.

@@ -58,7 +58,8 @@ export class Matcher {
     let best: Match | null = null
     let highest = -Infinity
     for (const [i, envelope] of candidates.entries()) {
-      const [ownText, ownShape] = [host.describe(envelope), shapeOf(host, envelope)]
+      const ownText = host.describe(envelope)
+      const ownShape = shapeOf(host, envelope)
       const learnt = this.#learnt.get(ownShape)
       const weight =
         (ownText === text ? WEIGHTS.text : 0) +
@@ -67,7 +68,10 @@ export class Matcher {
         (numbersIn(ownText) === numbersIn(text) ? WEIGHTS.numbers : 0) +
         (offsets[i] === 0 ? WEIGHTS.sent : offsets[i] === nearest ? WEIGHTS.nearest : 0)
       const drawn = weight + (i === candidates.length - 1 ? WEIGHTS.latest : 0) + this.#random.between(0, this.#noise)
-      if (drawn > highest) [best, highest] = [{ envelope, weight }, drawn]
+      if (drawn > highest) {
+        best = { envelope, weight }
+        highest = drawn
+      }
     }
     return best
   }

@@ -37,7 +37,8 @@ export function* searchNearby(subject: Subject, schedule: Schedule, seed: string
   }
   const stretches: number[] = []
   let best: (Pick<Varied, 'fit' | 'firstMissed'> & Pick<Plan, 'streams'>) | null = null
-  let [runs, steps] = [0, 0]
+  let runs = 0
+  let steps = 0
   while (runs < VARIATIONS && steps < EFFORT) {
     const describe = (): string => `searching near the counterexample: ${runs} runs`
     if ((runs % 16 === 0 || subject.protocol.opaque) && (yield { describe }).end === 'interrupt')

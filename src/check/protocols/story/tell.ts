@@ -157,7 +157,9 @@ class Narrator {
     const envelope = host.envelopes[this.#places.get(given.envelope) ?? -1] ?? null
     const step = { ...stepOf(kind, m, given), envelope }
     const { status: before, phase: phaseBefore } = member
-    const [sent, unsynced, known] = [host.envelopes.length, [...member.storage.unsynced], this.#fields[m]]
+    const sent = host.envelopes.length
+    const unsynced = [...member.storage.unsynced]
+    const known = this.#fields[m]
     const waited = kind === 'sync' ? at - this.#written[m].shift()! : 0
     const isSlow = waited > subject.timeout / 2
     const hostEvent = kind === 'sync' ? syncText(subject, unsynced[0]) : eventText(host, step)
@@ -296,7 +298,8 @@ class Narrator {
   }
 
   #hideUndone(m: number, between: Fields, effects: string[]): void {
-    const [last, after] = [this.#last[m], this.#fields[m]]
+    const last = this.#last[m]
+    const after = this.#fields[m]
     this.#last[m] = { fields: between, effects }
     if (last === undefined) return
     const undone = undoneFields(last.fields, between, after)

@@ -195,7 +195,8 @@ function cautionsOf(sample: Sample): string[] {
         : `Every ${TITLES[kind]} that ended is equally long, so the exponential fits badly. Write \`{ constant: … }\`.`,
     ]
   }
-  const [name, seen] = [NAMES[best.law.kind], curve[curve.length - 1]]
+  const name = NAMES[best.law.kind]
+  const seen = curve[curve.length - 1]
   const remedy = censored === 0 ? ' `empirical` in a scenario draws from the data itself.' : ''
   const cautions = [
     second.aic - best.aic < 2 && `For ${subject}, ${NAMES[second.law.kind]} fits about as well as ${name}.`,

@@ -24,7 +24,8 @@ export function drawnLimit(result: CompareResult): { readonly value: number; rea
   const values = result.variants.flatMap(({ estimate }) =>
     estimate && isBounded(estimate.high) ? [estimate.low, estimate.high] : [],
   )
-  const [least, most] = [Math.min(...values), Math.max(...values)]
+  const least = Math.min(...values)
+  const most = Math.max(...values)
   if (limit === null || Math.max(least - limit.value, limit.value - most) > FURTHEST_LIMIT * (most - least)) return null
   return { value: limit.value, text: `target ${limit.text}` }
 }
@@ -62,7 +63,8 @@ export function addGrid(page: Page, result: CompareResult): void {
   )
   const cells = names.map((): string[] => [])
   for (const variant of variants) {
-    const [{ at, estimate }, verdict] = [variant, standingOf(result, variant)]
+    const { at, estimate } = variant
+    const verdict = standingOf(result, variant)
     cells[at[down]][at[across]] = page.safe(pointText(estimate, by) + (verdict === null ? '' : ` ${MARKS[verdict]}`))
   }
   const widest = (texts: readonly string[]): number => 2 + Math.max(...texts.map(displayWidth))

@@ -98,7 +98,8 @@ export interface Crossing {
 
 /** Null unless the curve passes its target exactly once. */
 export function crossingOf(result: CompareResult): Crossing | null {
-  const [limit, [axis, second]] = [limitOf(result), result.axes]
+  const limit = limitOf(result)
+  const [axis, second] = result.axes
   if (limit === null || !axis?.numbers || second !== undefined) return null
   const decided = result.variants
     .filter(variant => limit.verdictOf(variant) !== 'unknown')
@@ -110,7 +111,8 @@ export function crossingOf(result: CompareResult): Crossing | null {
   const pair = decided.slice(turns[0] - 1, turns[0] + 1)
   const isMetBelow = limit.verdictOf(pair[0]) === 'pass'
   const [met, missed] = (isMetBelow ? pair : pair.toReversed()).map(({ at }) => axis.labels[at[0]])
-  const [[x0, x1], [y0, y1]] = [pair.map(({ at }) => axis.numbers![at[0]]), pair.map(one => one.estimate!.value)]
+  const [x0, x1] = pair.map(({ at }) => axis.numbers![at[0]])
+  const [y0, y1] = pair.map(one => one.estimate!.value)
   const isCount = axis.unit === '' && axis.numbers.every(Number.isInteger)
   const isKnown = !isCount && pair[1].at[0] === pair[0].at[0] + 1 && isBounded(y0) && isBounded(y1)
   const x = x0 + ((x1 - x0) * (limit.value - y0)) / (y1 - y0)

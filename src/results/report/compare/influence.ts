@@ -74,7 +74,8 @@ export function leadingInputs(result: InfluenceResult): Input[] {
 }
 
 export function influenceAnswer(result: InfluenceResult): Sentence {
-  const [leading, metric] = [leadingInputs(result).map(({ name }) => name), nameIn(result.by.text)]
+  const leading = leadingInputs(result).map(({ name }) => name)
+  const metric = nameIn(result.by.text)
   if (leading.length === 0) return sentence`no influence found on ${metric}`
   return sentence`${namesIn(leading)} ${leading.length === 1 ? 'matters' : 'matter'} most for ${metric}`
 }

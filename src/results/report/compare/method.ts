@@ -53,6 +53,7 @@ function confidenceOf({ question, level, variants }: CompareResult): string {
 }
 
 function span(values: readonly number[]): string {
-  const [least, most] = [Math.min(...values), Math.max(...values)]
+  const least = Math.min(...values)
+  const most = Math.max(...values)
   return least === most ? grouped(least) : `${grouped(least)} to ${grouped(most)}`
 }

@@ -162,7 +162,8 @@ const PHASES: { readonly [Phase in keyof PhaseTimes]-?: string } = {
 
 /** Formulas have no phases. The variant ahead needs none if it is hardly ever down. */
 function byPhase({ ahead, behind }: Pair): Part[] {
-  const [before, after] = [behind.unavailability!, ahead.unavailability!]
+  const before = behind.unavailability!
+  const after = ahead.unavailability!
   if (behind.phases === undefined || (ahead.phases === undefined && after.value > before.value / SMALL)) return []
   return (Object.keys(PHASES) as (keyof PhaseTimes)[]).map(phase => ({
     words: [PHASES[phase]],

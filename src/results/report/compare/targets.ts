@@ -195,7 +195,8 @@ export function limitOf(result: CompareResult): Limit | null {
   // Availability and downtime are one figure in two units.
   const isDowntime = by.metric === 'downtime'
   if (!isDowntime && by.metric !== 'availability') return null
-  const [other, year] = [find(by.text.replace(by.metric, isDowntime ? 'availability' : 'downtime')), by.year ?? YEAR]
+  const other = find(by.text.replace(by.metric, isDowntime ? 'availability' : 'downtime'))
+  const year = by.year ?? YEAR
   return other === undefined ? null : limitFrom(other, isDowntime ? year : 1 / year)
 }
 

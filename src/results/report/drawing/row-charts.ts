@@ -111,7 +111,8 @@ const NAME_WIDTH = 15
 
 /** The name stands on the side of the limit that the interval leaves free, or else below the limit. */
 function nameOfLimit(name: string, x: number, one: number, other: number, y: number): Content {
-  const [from, to] = [Math.min(one, other), Math.max(one, other)]
+  const from = Math.min(one, other)
+  const to = Math.max(one, other)
   const isFree = (left: number): boolean =>
     left >= 0 && left + NAME_WIDTH <= 100 && (to < left || from > left + NAME_WIDTH)
   if (!isFree(x) && !isFree(x - NAME_WIDTH)) return html`<g class="tick">${markLabel(name, name.length, x, y + 18)}</g>`

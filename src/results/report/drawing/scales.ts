@@ -23,7 +23,8 @@ export function linear(values: readonly number[], label: (value: number) => stri
 
 /** Durations, with zero on the axis. */
 export function durations(values: readonly number[]): Scale {
-  const [low, high] = [1.08 * Math.min(0, ...values), 1.08 * Math.max(1, ...values)]
+  const low = 1.08 * Math.min(0, ...values)
+  const high = 1.08 * Math.max(1, ...values)
   const at = scaleLinear([low, high], [0, 100])
   return {
     at,
@@ -55,7 +56,8 @@ const ROUND_TIMES = [
 ]
 
 export function logDurations(values: readonly number[]): Scale {
-  const [least, most] = [Math.min(...values), Math.max(1, ...values)]
+  const least = Math.min(...values)
+  const most = Math.max(1, ...values)
   const ticks = ROUND_TIMES.filter(
     (_, i) => (ROUND_TIMES[i + 1] ?? Infinity) > least && (ROUND_TIMES[i - 1] ?? 0) <= most,
   )

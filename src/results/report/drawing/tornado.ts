@@ -25,11 +25,13 @@ export function tornado(
   { at, ticks }: Scale,
   limit: PlotLimit | null,
 ): Drawing {
-  const [middle, bottom] = [at(centre), TOP + ROW * rows.length]
+  const middle = at(centre)
+  const bottom = TOP + ROW * rows.length
   const shapes = rows.map(({ label, text, ends }, r) => {
     const y = TOP + ROW * r + 12
     const [left, right] = ends.toSorted((a, b) => at(a.value) - at(b.value))
-    const [from, to] = [Math.min(middle, at(left.value)), Math.max(middle, at(right.value))]
+    const from = Math.min(middle, at(left.value))
+    const to = Math.max(middle, at(right.value))
     const bars = ends.map(
       ({ value, isWorse }) =>
         html`<rect class="${isWorse ? 'over' : 'bar'}" x="${Math.min(middle, at(value))}%" y="${y + 7}" width="${Math.abs(at(value) - middle)}%" height="14"/>`,

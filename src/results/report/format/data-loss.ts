@@ -40,6 +40,7 @@ export function countIn({ value, low, high, ...rest }: Estimate, { text, years }
 
 /** `RPO 1s`, or `RPO p50 1s, max 4h`. The few longest losses may be most of all. */
 export function rpoText({ p50, max }: QuantileTable): string {
-  const [usual, longest] = [duration(p50), duration(max)]
+  const usual = duration(p50)
+  const longest = duration(max)
   return usual === longest ? `RPO ${usual}` : `RPO p50 ${usual}, max ${longest}`
 }

@@ -25,7 +25,8 @@ export function momentCommand(
   service: string,
 ): string {
   const second = Math.floor(start / SECOND) * SECOND
-  const [from, to] = [Math.max(0, second - SECOND), Math.min(horizon, second + 2 * SECOND)]
+  const from = Math.max(0, second - SECOND)
+  const to = Math.min(horizon, second + 2 * SECOND)
   const words = ['nines', 'trace', operand(file), '--trial', String(trial), '--service', service, '--seed', seed]
   return shellCommand([...words, '--from', printDuration(from), '--to', printDuration(to), ...options])
 }

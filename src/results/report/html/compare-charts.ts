@@ -159,7 +159,8 @@ export function curveChart(result: CompareResult): Content {
   if (axes.length > 2 || axes.every(({ numbers }) => numbers === null)) return null
   const size = ({ numbers }: (typeof axes)[number]): number => numbers?.length ?? 0
   const across = axes.length > 1 && size(axes[1]) > size(axes[0]) ? 1 : 0
-  const [{ name, labels, scale }, other] = [axes[across], axes.at(1 - across)]
+  const { name, labels, scale } = axes[across]
+  const other = axes.at(1 - across)
   const places = placesOf(axes[across]).map(place => 100 * place)
   const series = thinned([...(other?.labels ?? ['']).entries()], MOST_LINES)
     .map(([place, name]) => ({

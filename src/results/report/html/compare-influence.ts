@@ -55,7 +55,8 @@ const MARGIN = 14
 function swingScale(result: InfluenceResult, values: readonly number[]): Scale {
   const by = shownMetric(result)
   const at = scaleLinear([Math.min(...values), Math.max(...values)], [MARGIN, 100 - MARGIN])
-  const [from, to] = [Math.max(0, at.invert(0)), at.invert(100)]
+  const from = Math.max(0, at.invert(0))
+  const to = at.invert(100)
   const unit = isShownAsDowntime(by) ? by.length : by.unit === 'duration' ? 1 : null
   const ticks =
     unit === null
@@ -88,7 +89,8 @@ function tornadoChart(result: InfluenceResult): Content {
     ends: input.ends!.map(end => ({ ...end, isWorse: sign * (end.value - centre) > 0 })),
   }))
   const values = [centre, ...rows.flatMap(({ ends }) => ends.map(({ value }) => value))]
-  const [least, most] = [Math.min(...values), Math.max(...values)]
+  const least = Math.min(...values)
+  const most = Math.max(...values)
   // A target that is further away would shrink the bars to nothing.
   const isNear =
     target !== undefined && Math.max(least - target.threshold, target.threshold - most) <= 2 * (most - least)

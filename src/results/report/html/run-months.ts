@@ -184,6 +184,7 @@ function trendText(means: readonly number[], period: string, { name, text, has }
   const steps = means.slice(1).map((mean, i) => mean - means[i])
   const variance = sum(steps.map(step => step * step)) / (2 * steps.length)
   if (Math.abs(last - first) <= BEYOND_CHANCE * Math.sqrt((2 * variance) / third)) return null
-  const [early, late] = [text(first), text(last)]
+  const early = text(first)
+  const late = text(last)
   return `${has(early)} a ${period} in the first third of a trial, and ${name === 'downtime' ? 'for ' : ''}${late} in the last`
 }

@@ -15,7 +15,8 @@ const ALIKE = 0.8
 export function longestOutages(service: ServiceResult, result: RunResult): Content {
   const { worst, lengths, count } = service.outages
   if (worst.length < 2) return null
-  const [longest, shortest] = [worst[0].length, worst[worst.length - 1].length]
+  const longest = worst[0].length
+  const shortest = worst[worst.length - 1].length
   const rows = worst.map(outage => {
     const { trial, start, length, censored, causes } = outage
     const place = `trial ${trial}, after ${duration(start)}`

@@ -109,7 +109,8 @@ export const wordsOf = (words: readonly Word[]): Content =>
 /** What a service did to data in the trials: `loses 9s of writes`. Empty if it did no harm. */
 export function harmOf(service: ServiceResult): string {
   if (losesWrites(service)) return 'loses writes'
-  const [failoverData, { dual }] = [failoverDataOf(service), service]
+  const failoverData = failoverDataOf(service)
+  const { dual } = service
   if (failoverData?.stalePromotions)
     return `loses ${duration(failoverData.lost / failoverData.stalePromotions)} of writes`
   if (failoverData?.staleWrites) return 'accepts stale writes'

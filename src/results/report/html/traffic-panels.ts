@@ -11,7 +11,8 @@ import { cut } from '../format/width.js'
 import { bySize, errorsOf, faultAt, peakOf, type Values } from './traffic-words.js'
 
 /** Room above a plot for the names of faults, and below it for the times. */
-const [TOP, BOTTOM] = [18, 20]
+const TOP = 18
+const BOTTOM = 20
 /** Characters that fit across a plot on a phone: of one that stands alone, and of one of several. */
 const LETTERS = { alone: 48, several: 22 }
 
@@ -92,7 +93,8 @@ function pathOf(
     return places.map(at => ({ at, value, floor: floor?.[i] ?? 0 }))
   })
   const isKnown = ({ value }: Point): boolean => value !== null
-  const [across, up] = [({ at }: Point) => at, ({ value }: Point) => y(value!)]
+  const across = ({ at }: Point) => at
+  const up = ({ value }: Point) => y(value!)
   const shape =
     floor === undefined ? line(across, up).defined(isKnown) : area(across, point => y(point.floor), up).defined(isKnown)
   return html`<path class="${style}" d="${shape.digits(1)(points.filter(isCorner))}"/>`
@@ -132,7 +134,8 @@ function faultNames(faults: readonly FaultSpan[], x: Position, letters: number):
     // A name that might leave the plot ends with its fault.
     const endsThere = x(from) + width > 100 && x(from) > 100 - x(to)
     const left = endsThere ? Math.max(0, x(to) - width) : Math.min(x(from), 100 - width)
-    const [low, high] = [Math.min(left, x(from)), Math.max(left + width, x(to))]
+    const low = Math.min(left, x(from))
+    const high = Math.max(left + width, x(to))
     if (taken.some(([a, b]) => low < b + 1 && a < high + 1)) return null
     taken.push([low, high])
     return html`<line class="extent" x1="${x(from)}%" x2="${x(to)}%" y1="${TOP - 4}" y2="${TOP - 4}"/>

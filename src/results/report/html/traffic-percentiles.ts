@@ -13,7 +13,8 @@ import { gridLines, keyEntry, stretched } from './traffic-panels.js'
 import { latencyScale } from './traffic-scales.js'
 import { extremes, failedShareOf, withName } from './traffic-words.js'
 
-const [TOP, HEIGHT] = [18, 220]
+const TOP = 18
+const HEIGHT = 220
 const POINTS = 60
 /** The percentiles with one to four nines. */
 const NINES = [0.9, 0.99, 0.999, 0.9999]
@@ -149,7 +150,8 @@ function findingOf(traffic: TrafficOverTime, all: readonly TrafficSeries[], p: n
   const [best, worst] = extremes(all, order)
   const [fastest, slowest] = [best, worst].map(series => percentileOf(series, p))
   if (fastest === null) {
-    const [median, failed] = [percentileOf(best, 0.5), shareText(failedShareOf(best))]
+    const median = percentileOf(best, 0.5)
+    const failed = shareText(failedShareOf(best))
     if (median === null) return html`${failed} of the requests fail${withName(traffic, best)}`
     return html`50% of the requests are answered within ${duration(median)}${withName(traffic, best)}, and ${failed} fail`
   }

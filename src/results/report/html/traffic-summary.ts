@@ -87,7 +87,8 @@ function failedText(share: Estimate): string {
 function findingOf(all: readonly WorkloadResult[]): Content {
   const range = (value: (one: WorkloadResult) => number, text: (value: number) => string): Content => {
     const [best, worst] = extremes(all, value)
-    const [low, high] = [text(value(best)), text(value(worst))]
+    const low = text(value(best))
+    const high = text(value(worst))
     return low === high ? low : html`between ${low} (${named(best.id)}) and ${high} (${named(worst.id)})`
   }
   if (all.some(({ unavailability }) => unavailability.value > 0))

@@ -52,7 +52,8 @@ export function loadFigures(traffic: TrafficOverTime | undefined): Content {
 /** Charts of a latency that does not vary would be level lines. Null if it varies. */
 function constantLatencyOf({ series }: TrafficOverTime): number | null {
   const all = series.map(({ latency }) => latency).filter(({ count }) => count > 0)
-  const [least, most] = [Math.min(...all.map(({ min }) => min)), Math.max(...all.map(({ max }) => max))]
+  const least = Math.min(...all.map(({ min }) => min))
+  const most = Math.max(...all.map(({ max }) => max))
   return all.length > 0 && most <= 1.05 * least ? most : null
 }
 

@@ -118,7 +118,8 @@ export function dataRisks(service: ServiceResult, result: RunResult): string[] {
 
 /** The steps of a service's failovers, what they did to data, and the preset. */
 export function failoverFacts(service: ServiceResult): Fact[] {
-  const [{ preset, failoverSteps }, failoverData] = [service, failoverDataOf(service)]
+  const { preset, failoverSteps } = service
+  const failoverData = failoverDataOf(service)
   return [
     ...(failoverSteps?.steps.map(stepFact) ?? []),
     ...(failoverData === undefined ? [] : dataFacts(failoverData)),

@@ -18,7 +18,8 @@ const totalOf = ({ causes }: PagingResult, key: 'paged' | 'unpaged' | 'duringPag
 
 /** `paged for 98 of 100 incidents, half of them within 4m`. */
 export function pagingFinding({ detection, paging }: PagerResult): string {
-  const [paged, unpaged] = [totalOf(paging, 'paged'), totalOf(paging, 'unpaged')]
+  const paged = totalOf(paging, 'paged')
+  const unpaged = totalOf(paging, 'unpaged')
   const all = counted(paged + unpaged, 'incident')
   if (paged + unpaged === 0) return 'had no incident to page for'
   if (detection === null) return `paged for none of ${all}`
@@ -51,7 +52,8 @@ export function pagerFacts(pager: PagerResult, { scenario, trials }: RunResult):
   const pages = sum(paging.rules.map(rule => rule.pages))
   const yearly = years < trials.done ? '' : ` (${grouped(Number((pages / years).toPrecision(3)))} a year)`
   const lost = sum(paging.causes.map(cause => cause.unpagedDowntime))
-  const [paged, unpaged] = [totalOf(paging, 'paged'), totalOf(paging, 'unpaged')]
+  const paged = totalOf(paging, 'paged')
+  const unpaged = totalOf(paging, 'unpaged')
   const others = [
     [totalOf(paging, 'duringPage'), 'began while an earlier page was open'],
     [totalOf(paging, 'brief'), 'more ended within min-outage'],

@@ -39,7 +39,8 @@ export function besideLayout(cards: readonly Card[], rows: readonly Row[], matri
   const middleOf = ({ y, height }: Box): number => y + height / 2
   const joins = rows.flatMap(({ cards: own }, r) =>
     own.map(c => {
-      const [from, [top, height]] = [middleOf(boxes[c]), spans[r]]
+      const from = middleOf(boxes[c])
+      const [top, height] = spans[r]
       return [from, from > top + 6 && from < top + height - 6 ? from : top + height / 2]
     }),
   )
@@ -64,7 +65,8 @@ export function besideLayout(cards: readonly Card[], rows: readonly Row[], matri
     const entry = (i: number): number => middleOf(box) + (i - (entries - 1) / 2) * 9
     for (const s of sources) {
       const { kind } = cards[s].links.find(({ to }) => to === c)!
-      const [x, below] = [lefts[s] + TRUNK, boxes[s].y + boxes[s].height]
+      const x = lefts[s] + TRUNK
+      const below = boxes[s].y + boxes[s].height
       if (isDirect(s)) {
         lines.push({ kind, points: [below, box.y].map(y => ({ x: (box.x + right) / 2, y })), radius: 0 })
         continue
@@ -83,7 +85,8 @@ export function besideLayout(cards: readonly Card[], rows: readonly Row[], matri
       if (kind === 'hard' || kind === 'call' || kind === 'member') drawn.set(s, y - BEND)
     }
     if (box.clients === null) continue
-    const [y, { height }] = [entry(entries - 1), clientsSize(box.clients)]
+    const y = entry(entries - 1)
+    const { height } = clientsSize(box.clients)
     clients.push({ ...box.clients, x: 0, y: y - height / 2, width: clientsWidth, height })
     lines.push({ kind: 'requests', points: [clientsWidth, box.x].map(x => ({ x, y })), radius: 0 })
   }

@@ -48,7 +48,8 @@ export function layeredLayout(cards: readonly Card[], matrix: MatrixLayout): Dia
 /** Cards without links would all stand in the first layer, and make it wide. */
 function inGrid(cards: readonly Card[], room: number, top: number): (Card & Box)[] {
   const sizes = cards.map(cardSize)
-  const [width, height] = [largest(sizes.map(size => size.width)), largest(sizes.map(size => size.height))]
+  const width = largest(sizes.map(size => size.width))
+  const height = largest(sizes.map(size => size.height))
   const perLine = Math.min(cards.length, Math.floor((room + CARD_GAP) / (width + CARD_GAP)))
   const left = (room + CARD_GAP - perLine * (width + CARD_GAP)) / 2
   return cards.map((card, i) => ({
@@ -86,7 +87,8 @@ function layers(cards: readonly Card[], linked: readonly number[], rankdir: 'TB'
     halves.set(y, Math.max(halves.get(y) ?? 0, halfOf(name)))
   }
   const routeOf = (from: string, to: string): Point[] => {
-    const [start, end] = [turned(graph.node(from)), turned(graph.node(to))]
+    const start = turned(graph.node(from))
+    const end = turned(graph.node(to))
     const sign = Math.sign(end.y - start.y)
     // A link crosses a layer in the lane that the library kept free, and changes lanes only between layers.
     const points: readonly Point[] = graph.edge(from, to).points!

@@ -43,9 +43,14 @@ export function legendOf(
   const entries = entriesOf(system, diagram, marks, colour)
   const widthOf = ({ room, text, name = '' }: Entry): number => room + textWidth(text) + codeWidth(name, NOTE)
   const most = Math.max(diagram.width, 320) + SPACE
-  let [x, y, width] = [0, diagram.height + 22, 0]
+  let x = 0
+  let y = diagram.height + 22
+  let width = 0
   const shapes = entries.map(entry => {
-    if (x > 0 && x + widthOf(entry) > most) [x, y] = [0, y + LINE]
+    if (x > 0 && x + widthOf(entry) > most) {
+      x = 0
+      y = y + LINE
+    }
     const name = entry.name !== undefined && html`<tspan font-family="${CODE}">${entry.name}</tspan>`
     const shape = html`${entry.symbol({ x, y })}<text x="${x + entry.room}" y="${y + 4}">${entry.text}${name}</text>`
     width = Math.max(width, x + widthOf(entry))

@@ -12,7 +12,8 @@ export function withFewerLinks(all: readonly Card[]): { readonly cards: Card[]; 
   let most = all.length
   while (countWith(most) > MOST_LINKS) most--
   const cards = needed.map(card => ({ ...card, links: card.links.slice(0, most) }))
-  const [implied, others] = [linkCount(all) - linkCount(needed), linkCount(needed) - linkCount(cards)]
+  const implied = linkCount(all) - linkCount(needed)
+  const others = linkCount(needed) - linkCount(cards)
   const notDrawn = [
     implied > 0 && `${grouped(implied)} ${implied === 1 ? 'dependency' : 'dependencies'} that others imply`,
     others > 0 && counted(others, 'more link'),

@@ -79,7 +79,8 @@ function withSharedJoined(sets: readonly number[][], cardsOf: readonly ReadonlyS
   const left = new Set(sets)
   const rows: number[][] = []
   for (const first of left) {
-    const [joined, cards] = [new Set([first]), new Set(cardsOf[first[0]])]
+    const joined = new Set([first])
+    const cards = new Set(cardsOf[first[0]])
     for (const card of cards)
       for (const set of left)
         if (cardsOf[set[0]].has(card)) {

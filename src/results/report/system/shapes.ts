@@ -65,7 +65,8 @@ function domainShape(box: PartBox, colour: Palette, heat: number): Markup {
   const shade = shadeOf(heat * box.heat, colour)
   const names = (box.parts as readonly SystemDomain[]).map(domainName)
   const stroke = html`stroke="${shade?.stroke ?? colour('faint')}" stroke-opacity="${shade === null ? 0.45 : 0.8}"`
-  const [left, middle] = [box.x + 10, box.y + HEADER / 2]
+  const left = box.x + 10
+  const middle = box.y + HEADER / 2
   return html`<g data-domains="${JSON.stringify(names)}">${tooltip(names)}${outline(box, names.length, 9, stroke, colour)}
     <path class="face" d="M${box.x + 0.5} ${box.y + HEADER}V${box.y + 9}a8.5 8.5 0 0 1 8.5-8.5H${box.x + box.width - 9}a8.5 8.5 0 0 1 8.5 8.5V${box.y + HEADER}Z" fill="${shade?.fill ?? colour('panel')}" fill-opacity="${shade?.opacity ?? 1}"/>
     ${symbols(box, left, middle, colour)}

@@ -49,7 +49,8 @@ export function lineOf({ kind, points: given, radius, isPale }: Line, colour: Pa
   const isDependency = kind === 'hard' || kind === 'partial' || kind === 'soft' || kind === 'member'
   const stroke = colour(isDependency ? 'faint' : 'accent')
   const length = distance(before, tip)
-  const [dx, dy] = [((tip.x - before.x) / length) * HEAD, ((tip.y - before.y) / length) * HEAD]
+  const dx = ((tip.x - before.x) / length) * HEAD
+  const dy = ((tip.y - before.y) / length) * HEAD
   const base = { x: tip.x - dx, y: tip.y - dy }
   const pattern = DASHES[kind]
   const dashes = pattern !== undefined && html` stroke-dasharray="${pattern}"`

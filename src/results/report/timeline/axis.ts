@@ -17,7 +17,8 @@ export class Axis {
     const { events, origin, holds, trial } = layout.timeline
     this.layout = layout
     this.bySteps = bySteps
-    let [step, last] = [0, Number.NaN]
+    let step = 0
+    let last = Number.NaN
     // The steps of a counterexample often have the same time.
     this.#positions = Float64Array.from(events, ({ at, kind }, i) => {
       const isNew = trial === 0 ? kind !== 'status' && kind !== 'broken' : at !== last && layout.isShown(i)
@@ -45,7 +46,8 @@ export class Axis {
   timeAt(position: number): number {
     if (!this.bySteps) return position + this.layout.timeline.origin
     const i = this.eventAt(position)
-    const [from, to] = [this.layout.timeOf(i), this.layout.timeOf(i + 1)]
+    const from = this.layout.timeOf(i)
+    const to = this.layout.timeOf(i + 1)
     return from + (to - from) * (position - this.of(i))
   }
 
@@ -53,7 +55,8 @@ export class Axis {
     const { events, origin } = this.layout.timeline
     if (!this.bySteps) return time - origin
     const i = countWhile(events.length, e => events[e].at <= time) - 1
-    const [from, to] = [this.layout.timeOf(i), this.layout.timeOf(i + 1)]
+    const from = this.layout.timeOf(i)
+    const to = this.layout.timeOf(i + 1)
     return this.of(i) + (to === from ? 0 : (time - from) / (to - from))
   }
 

@@ -68,11 +68,15 @@ export class Frame {
 
   /** The visible part of an arrow. It is cut here, because browsers draw huge coordinates wrongly. */
   segment({ from, to, lane, peer }: Arrow): Segment {
-    const [x1, y1, y2] = [this.x(from), this.y(lane), this.y(peer)]
+    const x1 = this.x(from)
+    const y1 = this.y(lane)
+    const y2 = this.y(peer)
     if (from === to) return [x1, y1, this.clamp(x1 + 6), y2 - (Math.sign(y2 - y1) * this.lane) / 2]
     const x2 = this.x(to)
     if (x1 === x2) return [x1, y1, x2, y2]
-    const [a, b, slope] = [this.clamp(x1), this.clamp(x2), (y2 - y1) / (x2 - x1)]
+    const a = this.clamp(x1)
+    const b = this.clamp(x2)
+    const slope = (y2 - y1) / (x2 - x1)
     return [a, y1 + slope * (a - x1), b, y1 + slope * (b - x1)]
   }
 
@@ -84,10 +88,14 @@ export class Frame {
   /** The event whose mark or arrow is near a point, or -1. Of events at one place, a change of state is preferred. */
   eventNear(x: number, y: number): number {
     const { events } = this.axis.layout
-    let [best, least] = [-1, 12]
+    let best = -1
+    let least = 12
     const offer = (event: number, dx: number, dy: number, handicap: number): void => {
       const distance = Math.sqrt(dx * dx + dy * dy) + handicap
-      if (distance < least && this.axis.layout.isShown(event)) [best, least] = [event, distance]
+      if (distance < least && this.axis.layout.isShown(event)) {
+        best = event
+        least = distance
+      }
     }
     const near: Stretch = [this.scale.invert(x - least), this.scale.invert(x + least)]
     for (let i = this.axis.eventFrom(near[0]), last = this.axis.eventAt(near[1]); i <= last; i++)
@@ -99,7 +107,8 @@ export class Frame {
       )
     for (const arrow of this.arrows(near)) {
       const [x1, y1, x2, y2] = this.segment(arrow)
-      const [dx, dy] = [x2 - x1, y2 - y1]
+      const dx = x2 - x1
+      const dy = y2 - y1
       const share = Math.max(0, Math.min(1, ((x - x1) * dx + (y - y1) * dy) / (dx * dx + dy * dy)))
       offer(arrow.to, x1 + share * dx - x, y1 + share * dy - y, 5)
     }

@@ -23,7 +23,8 @@ export interface Arrow {
 
 /** The number of items from the start for which a test holds, if it holds for no later ones. */
 export function countWhile(length: number, holds: (index: number) => boolean): number {
-  let [low, high] = [0, length]
+  let low = 0
+  let high = length
   while (low < high) {
     const middle = (low + high) >>> 1
     if (holds(middle)) low = middle + 1

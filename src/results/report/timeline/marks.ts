@@ -78,7 +78,8 @@ export function arrowShapes(frame: Frame, colour: Palette, labels: Labels): Mark
 
 function head(dx: number, dy: number): string {
   const length = Math.sqrt(dx * dx + dy * dy) || 1
-  const [x, y] = [dx / length, dy / length]
+  const x = dx / length
+  const y = dy / length
   return `l${tenth(-7 * x - 2.5 * y)} ${tenth(-7 * y + 2.5 * x)}l${tenth(5 * y)} ${tenth(-5 * x)}z`
 }
 
@@ -133,7 +134,8 @@ export function eventMarks(frame: Frame, colour: Palette, labels: Labels): Marku
     const some = [...chosen.filter((_, cell) => ranks[cell] === rank)]
     const shapes = some.map(i => {
       const { kind, lane, text } = events[i]
-      const [x, y] = [tenth(frame.x(i)), frame.y(lane)]
+      const x = tenth(frame.x(i))
+      const y = frame.y(lane)
       const matters = kind === 'timer' ? axis.layout.isDecisive(i) : ['vote', 'suspect', 'broken'].includes(kind)
       if (matters && some.length <= MOST.labelled) {
         const label = shortened(text.split(':')[0], 40)

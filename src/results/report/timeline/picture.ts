@@ -73,7 +73,8 @@ function lossShapes(frame: Frame, colour: Palette, labels: Labels): Markup[] {
 /** The name of a lane, joined to its service by a line. The names of culprits have the colour of failures. */
 function nameOf(frame: Frame, lane: number, colour: Palette): Markup {
   const { name, kind, parent, culprit } = frame.axis.layout.timeline.lanes[lane]
-  const [x, y] = [frame.indent(lane), frame.y(lane)]
+  const x = frame.indent(lane)
+  const y = frame.y(lane)
   const branch =
     parent !== undefined &&
     html`<path d="M${Math.min(x - 7, frame.indent(parent) + 2)} ${frame.y(parent)}V${y - 8}H${x - 2}" fill="none" stroke="${colour('rule')}"/>`
@@ -86,7 +87,8 @@ function visible(frame: Frame, bands: readonly Band[]): (Band & { readonly x: nu
   const found: ReturnType<typeof visible> = []
   let i = countWhile(bands.length, b => axis.of(bands[b].to) <= view[0])
   for (; i < bands.length && axis.of(bands[i].from) <= view[1]; i++) {
-    const [x, end] = [frame.clamp(frame.x(bands[i].from)), frame.clamp(frame.x(bands[i].to))]
+    const x = frame.clamp(frame.x(bands[i].from))
+    const end = frame.clamp(frame.x(bands[i].to))
     const last = found.at(-1)
     const isSliver = last !== undefined && end - x < 2 && x - last.x - last.length < 1
     if (isSliver && last.tone === bands[i].tone)
@@ -109,7 +111,8 @@ function ticks(frame: Frame, colour: Palette, top: number, bottom: number): Mark
   const { axis, view, left, width } = frame
   let free = 0
   return axis.ticks(view, Math.max(3, (width - left) / 110)).map(({ at, label }) => {
-    const [x, half] = [frame.scale(at), (displayWidth(label) * LETTER) / 2]
+    const x = frame.scale(at)
+    const half = (displayWidth(label) * LETTER) / 2
     const fits = x - half >= free && x + half <= width
     if (fits) free = x + half + 8
     return html`<path d="M${x} ${top}V${bottom}" stroke="${colour('rule')}" opacity=".6"/>
@@ -174,7 +177,8 @@ export function cursorLayer(
   })
   const links = chain.map((to, i) => {
     const { cause: from, lane: peer } = events[to]
-    const [cx, cy] = [frame.x(to), frame.y(peer)]
+    const cx = frame.x(to)
+    const cy = frame.y(peer)
     const ring = cx === frame.clamp(cx) && html`<circle cx="${cx}" cy="${cy}" r="${i === 0 ? 9 : 5}"/>`
     if (from === undefined || cx < frame.left || frame.x(from) > width) return ring
     const [x1, y1, x2, y2] = frame.segment({ from, to, lane: events[from]?.lane ?? peer, peer, text: '', lost: false })
@@ -195,7 +199,8 @@ export function renderTimelineSvg(timeline: Timeline): string {
   const hidden = timeline.events.some(({ routine }) => routine) ? ' Routine messages are not drawn.' : ''
   const lines = wrap(`${outageCause(axis.layout)} ${originText(timeline)}${hidden}`.trim(), 150)
   const top = 42 + 16 * lines.length
-  const [width, height] = [frame.width + 32, top + frame.height + 34]
+  const width = frame.width + 32
+  const height = top + frame.height + 34
   const { text } =
     html`<svg xmlns="http://www.w3.org/2000/svg" role="img" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" font-family="Helvetica, Arial, sans-serif" font-size="12" fill="${onPaper('faint')}">
     <title>${titleOf(timeline)}</title>${hatch(onPaper)}<rect width="${width}" height="${height}" fill="${onPaper('paper')}"/>

@@ -23,7 +23,8 @@ export const outageTitle = (
 export function sentenceOf(layout: TimelineLayout, event: number): string {
   const { kind, lane, peer = lane, fate } = layout.events[event]
   const text = eventText(kind, layout.events[event].text)
-  const [name, other] = [layout.nameOf(lane), layout.nameOf(peer)]
+  const name = layout.nameOf(lane)
+  const other = layout.nameOf(peer)
   const isCounterexample = layout.timeline.trial === 0
   const s = layout.timeline.lanes[lane].kind === 'clients' ? '' : 's'
   switch (kind) {

@@ -66,7 +66,8 @@ function readContainer(container: YamlField, workload: KubeObject, find: Find): 
     }
   }
   for (const variable of itemsAt(container, 'env')) {
-    const [key, from] = [textAt(variable, 'name'), at(variable, 'valueFrom')]
+    const key = textAt(variable, 'name')
+    const from = at(variable, 'valueFrom')
     const reference = at(from, 'configMapKeyRef')
     const value = at(variable, 'value') ?? at(find(reference), 'data', textAt(reference, 'key'))
     const source = value === undefined ? sourceOf(from, find) : null

@@ -160,7 +160,8 @@ const innoDb: SetsOf = ({ name, spec }) => [
 /** `reconcileAffinityOpts` in pxc_types.go: the pods must be on different nodes, unless that is switched off. */
 const xtraDb: SetsOf = ({ name, spec }) => {
   const pxc = at(spec, 'pxc')
-  const [replicas, affinity] = [at(pxc, 'size'), at(pxc, 'affinity')]
+  const replicas = at(pxc, 'size')
+  const affinity = at(pxc, 'affinity')
   const key = textAt(affinity, 'antiAffinityTopologyKey')
   return [
     {
@@ -175,7 +176,8 @@ const xtraDb: SetsOf = ({ name, spec }) => {
 
 /** cassandradatacenter_types.go */
 const cassandra: SetsOf = ({ name, spec }) => {
-  const [replicas, mayShare] = [at(spec, 'size'), at(spec, 'allowMultipleNodesPerWorker')]
+  const replicas = at(spec, 'size')
+  const mayShare = at(spec, 'allowMultipleNodesPerWorker')
   const cluster = textAt(spec, 'clusterName').toLowerCase()
   return [
     {

@@ -70,7 +70,8 @@ export function productServicesOf(system: System, members: MemberLookup): Produc
     all.map(one => [one, one.product.clusterName && one.settings.find(one.product.clusterName, word)?.value]),
   )
   const belong = (a: ProductServer, b: ProductServer): boolean => {
-    const [one, other] = [names.get(a), names.get(b)]
+    const one = names.get(a)
+    const other = names.get(b)
     if (a.product !== b.product || a.unit.namespace !== b.unit.namespace) return false
     if (one && other && one !== other) return false
     const isNamedAlike = Boolean(one) && one === other && /^(Kafka|Patroni|Elasticsearch)$/.test(a.product.name)

@@ -11,7 +11,8 @@ interface LossSetting {
   readonly assumed?: RegExp
 }
 
-const [ON, OFF] = [/^(on|true|yes|1)$/i, /^(off|false|no|0)$/i]
+const ON = /^(on|true|yes|1)$/i
+const OFF = /^(off|false|no|0)$/i
 
 const OF_POSTGRESQL: readonly LossSetting[] = [
   { name: 'fsync', assumed: ON },

@@ -35,7 +35,8 @@ export const kafka: Product = {
     // Where nothing names the controllers, the brokers are taken to have both roles.
     const isStated =
       settings.has(/process[._]roles|zookeeper/i) || others.some(([{ product }]) => product === zooKeeper)
-    const [brokers, controllers] = [servers.filter(isBroker), isStated ? servers.filter(isController) : servers]
+    const brokers = servers.filter(isBroker)
+    const controllers = isStated ? servers.filter(isController) : servers
     const isShared = controllers.some(isBroker)
     const quorum = { servers: controllers, note: 'the controllers of Kafka', needs: entry('needs', 'majority') }
     if (brokers.length === 0) return [quorum]

@@ -38,11 +38,13 @@ export const mongodb: Product = {
   clusterName: 'repl set|repl set name|replica set name',
   servicesOf(cluster) {
     const { servers: all, settings } = cluster
-    const [servers, arbiters] = [all.filter(one => !isArbiter(one)), all.filter(isArbiter)]
+    const servers = all.filter(one => !isArbiter(one))
+    const arbiters = all.filter(isArbiter)
     const isSet = settings.has(/repl_?set|replica_set/i) || all.some(({ unit }) => unit.section === 'stateful-sets')
     if (!isSet || servers.length === 0) return separately(all, 'MongoDB')
     const note = 'a replica set of MongoDB'
-    const [members, holders] = [replicasOf(all).length, replicasOf(servers).length]
+    const members = replicasOf(all).length
+    const holders = replicasOf(servers).length
     if (members === 1) return [{ servers, note }]
     if (members > MOST_VOTERS || holders === 1)
       return [{ servers: all, note, needs: guess('needs', 'majority', 'of the members that vote') }]

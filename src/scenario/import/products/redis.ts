@@ -43,7 +43,8 @@ export const redis: Product = {
   peer: 'sentinel monitor *|replicaof|slaveof',
   servicesOf(cluster) {
     const { servers, settings } = cluster
-    const [data, sentinels] = [primaryFirst(servers.filter(hasData)), servers.filter(hasSentinel)]
+    const data = primaryFirst(servers.filter(hasData))
+    const sentinels = servers.filter(hasSentinel)
     if (data.length === 0) return [{ servers, note: 'Sentinels', needs: entry('needs', 'majority') }]
     if (settings.find('cluster enabled', flag)?.value || hasImage(data[0].container, 'cluster'))
       return [clusterOf(cluster)]

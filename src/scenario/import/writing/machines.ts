@@ -70,7 +70,8 @@ function clusterOf({
   const workloads = [...groups].filter(([unit]) => unit.section !== 'nodes')
   if (workloads.length === 0) return { zones: [], nodes: [], kubernetes: [] }
   const units = workloads.map(([unit]) => unit)
-  const [count, zones] = [nodeCountOf(units), zoneCountOf(units)]
+  const count = nodeCountOf(units)
+  const zones = zoneCountOf(units)
   const node = names.take('node', count)
   const nodeCount = { ...guess('count', count, placeholders['node-count'].about), name: 'node-count' }
   const settingsOf = (unit: ImportedUnit): readonly OutputEntry[] => {

@@ -30,7 +30,8 @@ export function loseWrites(
   countLost(tally, cause, writes)
   for (const one of lost) world.hooks.writesLost?.(world, s, one, cause)
   if (lost.length === 0 || !world.trace.story) return
-  const [{ from, by: first }, { to }] = [lost[0], lost[lost.length - 1]]
+  const { from, by: first } = lost[0]
+  const { to } = lost[lost.length - 1]
   const of = nameOf(set, first < 0 ? state.primary : first)
   world.trace.record(world.now, 'story', service.id, 'writes-lost', {
     service: service.id,

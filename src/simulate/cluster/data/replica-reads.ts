@@ -54,7 +54,8 @@ export function endReads(world: World, s: ServiceIndex, until: number): void {
   const { steady, ofReads } = loadRatesOf(world, s)
   const length = until - since
   const missing = (one: KeyClass, k: number): number => {
-    const [inflow, rate] = [written * one.lasting * length, (written * one.lasting + share * one.turnover) * length]
+    const inflow = written * one.lasting * length
+    const rate = (written * one.lasting + share * one.turnover) * length
     const { mean: ofLost, after } = relaxed(lost[k] ?? 0, 0, rate)
     if (lost.length > 0) lost[k] = after
     const ofBehind = behind.map(

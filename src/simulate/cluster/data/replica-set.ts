@@ -49,7 +49,8 @@ export function replicaSetOf(world: World, s: ServiceIndex): ReplicaSet {
   const { tally, withPrimary: state } = world.state.data![s]!
   const { holders } = state!
   const view = service.of === undefined ? viewOf(world, s) : viewOfServices(world, s, service.of)
-  let [leading, serving] = [0, 0]
+  let leading = 0
+  let serving = 0
   if (service.of === undefined) {
     const { roles } = traitsFor(service.redundancy)!
     for (const [m, status] of statusesOf(world, s, service).entries()) {

@@ -75,7 +75,8 @@ export function addVictims(world: World, s: SourceIndex, added: readonly Victim[
     world.trace.record(world.now, 'story', label, 'fault', { step: repair[added[0].step].name, victims })
   }
   if (state.victims.length === 0) state.since = world.now
-  const [before, again] = [new Set(state.victims), new Set(nodes)]
+  const before = new Set(state.victims)
+  const again = new Set(nodes)
   setVictims(world, s, [...state.shock!.repairs.filter(({ node }) => !again.has(node)), ...added])
   changeVictims(
     world,

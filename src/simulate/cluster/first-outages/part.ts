@@ -82,7 +82,8 @@ function begin(world: World, asked: FirstOutagePlan, state: FirstOutageState): v
 function observeNow(world: World, asked: FirstOutagePlan, state: FirstOutageState): void {
   if (state.stage === 'waiting' || world.state.stage === 'closed') return
   const now = world.now - world.plan.from
-  const [isFailing, isFaulty] = [failingShare(world, asked.service) > 0, hasFaults(world, state)]
+  const isFailing = failingShare(world, asked.service) > 0
+  const isFaulty = hasFaults(world, state)
   if (!isFailing || isFaulty) state.stage = 'started'
   const isDown = isFailing && state.stage === 'started'
   state.needsRepair = isDown && (state.needsRepair || awaitsRepair(world, asked.service))
@@ -128,7 +129,8 @@ function awaitsRepair(world: World, s: ServiceIndex): boolean {
 
 /** Whether a service is up, or will be after failovers and without a repair. */
 function canServe(world: World, s: ServiceIndex): boolean {
-  const [service, state] = [world.plan.scenario.services[s], world.state.services[s]]
+  const service = world.plan.scenario.services[s]
+  const state = world.state.services[s]
   if (state.up) return true
   const { of, redundancy, standby } = service
   const failsAll = (source: SourceIndex): boolean =>

@@ -108,7 +108,8 @@ export class Forcing {
     while (world.now < end && !tallying.isOver) {
       const natural = this.#ofFaults > 0 && !path.isBusy ? nextFailureOf(path) : null
       const until = Math.min(starts.at(-1) ?? end, natural?.at ?? end)
-      const [stretch, isOwn] = [tallying.begin(), !path.isBusy]
+      const stretch = tallying.begin()
+      const isOwn = !path.isBusy
       path.advance(until)
       tallying.end(stretch, isOwn ? 1 : 0, 0)
       if (world.now < until) continue

@@ -9,7 +9,8 @@ const TO_NEAREST = Math.sqrt(Math.SQRT2)
 /** The index of the nearest time of the grid. Only a time of 0 has the index 0. */
 export function onGrid(time: number): number {
   if (time <= 0) return 0
-  let [low, high] = [1, GRID.length - 1]
+  let low = 1
+  let high = GRID.length - 1
   while (low < high) {
     const middle = (low + high) >> 1
     if (GRID[middle] * TO_NEAREST < time) low = middle + 1

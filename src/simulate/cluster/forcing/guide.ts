@@ -88,7 +88,8 @@ export class Guide {
   /** The rate of forced faults of each class, and the downtime that is likely to follow. */
   adviceOn(pending: readonly Pending[]): { readonly rates: readonly number[]; readonly downtime: number } {
     const rates = this.#forcing.classes.map(() => 0)
-    let [downtime, gained] = [0, 0]
+    let downtime = 0
+    let gained = 0
     for (const { from, to, outlook } of this.#spansOf(pending)) {
       const course = this.#outlooks.courseOf(outlook)
       downtime += course.downtime[to] - course.downtime[from]
@@ -125,8 +126,10 @@ export class Guide {
       after: span === idle ? null : this.#outlooks.courseOf(span.outlook).downtime,
     }))
     const times = this.#cellsOf(distribution)
-    const [useful, longer] = [[] as number[], [] as number[]]
-    let [allUseful, allLonger] = [0, 0]
+    const useful = [] as number[]
+    const longer = [] as number[]
+    let allUseful = 0
+    let allLonger = 0
     for (let i = 0; i < CELLS; i++) {
       const end = onGrid(Math.min(limit, times[i] + rest))
       let downtime = failovers.length === 0 ? failback : failback + downtimeBy(failovers, times[i] + rest)
@@ -179,7 +182,9 @@ export class Guide {
  * @param equal the part that all scores of at least `least` share equally
  */
 function balanced(scores: readonly number[], byRoot: number, equal: number, least: number): number[] {
-  let [all, roots, count] = [0, 0, 0]
+  let all = 0
+  let roots = 0
+  let count = 0
   for (const score of scores) {
     all += score
     roots += Math.sqrt(score)

@@ -103,7 +103,8 @@ export class Outlooks {
       for (const u of [unit, stock]) if (u >= 0) totals[u] += loads[c]
     return classes.flatMap(({ unit, stock, crew, quick, slow }, of): Lead[] => {
       const partOf = (u: number): number => (u < 0 ? 0 : (excess[u] * loads[of]) / totals[u])
-      const [own, waits] = [partOf(unit), waiting[stock] ?? 0]
+      const own = partOf(unit)
+      const waits = waiting[stock] ?? 0
       const isQueued = crew >= 0 && counts[crew] >= units[crew].size
       return [
         { of, count: own * (1 - waits), growth: isQueued ? this.#queued[of] : quick.within },

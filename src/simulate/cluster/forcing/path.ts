@@ -139,7 +139,8 @@ function firstLives(world: World, { forced, plan }: ForcingPlan): number[] {
   const lives = plan.sources.map(() => 0)
   const stream = world.streams.of('forcing', 'ages')
   for (const s of forced) {
-    const [distribution, left] = [plan.sources[s].lifetime!, lifeLeft(world, s)]
+    const distribution = plan.sources[s].lifetime!
+    const left = lifeLeft(world, s)
     const isNew = plan.scenario.start === 'new' || distribution.kind === 'exponential'
     const whole = isNew ? left : survivalQuantile(distribution, stream.openUnit() * survival(distribution, left))
     lives[s] = Number.isFinite(whole) ? Math.max(left, whole) : left

@@ -101,8 +101,10 @@ export function forcingPlanOf(scenario: Scenario, topEvent: ForcedEvent): Forcin
     const steps = stepsOf(plan, source)
     const quick = lengthsOf(steps)
     const slow = source.spares === undefined ? quick : lengthsOf([...steps, scenario.spares![source.spares].restock])
-    const [crew, stock] = [unitFor('crew', source.crew), unitFor('stock', source.spares)]
-    const [rate, failovers] = [rateOf(scenario, source.lifetime!), failoversBy(plan, topEvent, source)]
+    const crew = unitFor('crew', source.crew)
+    const stock = unitFor('stock', source.spares)
+    const rate = rateOf(scenario, source.lifetime!)
+    const failovers = failoversBy(plan, topEvent, source)
     return { sources, rate, failovers, unit: unitOf(sources[0]), crew, stock, quick, slow }
   })
   const classOf = plan.sources.map(() => -1)

@@ -85,7 +85,8 @@ export class Risk {
     let risk = alone
     for (let i = first; i < this.#common.length && depth > 0 && alone < 1; i++) {
       const u = this.#common[i]
-      const [{ kind, size }, before] = [this.#forcing.units[u], counts[u]]
+      const { kind, size } = this.#forcing.units[u]
+      const before = counts[u]
       if (before >= size) continue
       const chance = kind === 'stock' ? this.empty(counts, u) : this.#chance(counts, u)
       counts[u] = size

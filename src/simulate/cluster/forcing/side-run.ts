@@ -90,7 +90,8 @@ export class SideRun implements Bias {
       const rate = total(rates)
       const natural = rate > 0 ? nextFailureOf(path) : null
       const until = Math.min(to, clock.at, natural?.at ?? to)
-      const [stretch, weight] = [tallying.begin(), this.#weight]
+      const stretch = tallying.begin()
+      const weight = this.#weight
       const hasChanged = path.advance(until)
       tallying.end(stretch, weight, rate)
       this.#weight *= exp(rate * (world.now - stretch.from))
@@ -154,10 +155,14 @@ export class SideRun implements Bias {
 
 /** The source whose lifetime ends next, and the microsecond before that. Its hazard can still be read then. */
 export function nextFailureOf({ world, forcing }: Path): { readonly source: SourceIndex; readonly at: number } | null {
-  let [source, due] = [-1, Number.POSITIVE_INFINITY]
+  let source = -1
+  let due = Number.POSITIVE_INFINITY
   for (const s of forcing.forced) {
     const state = world.state.sources[s]
-    if (state.stage === 'ageing' && state.due < due) [source, due] = [s, state.due]
+    if (state.stage === 'ageing' && state.due < due) {
+      source = s
+      due = state.due
+    }
   }
   return source < 0 ? null : { source, at: Math.max(world.now, Math.round(due) - 1) }
 }

@@ -68,6 +68,7 @@ const namesOf = (world: World, channel: ChannelIndex, from: NodeIndex, to: NodeI
 
 /** Returns the index of the link class between two endpoints. */
 export function classBetween({ scenario }: Pick<Plan, 'scenario'>, from: NodeIndex, to: NodeIndex): number {
-  const [a, b] = [domainOfEndpoint(scenario, from), domainOfEndpoint(scenario, to)]
+  const a = domainOfEndpoint(scenario, from)
+  const b = domainOfEndpoint(scenario, to)
   return a === null || b === null ? scenario.network.clients : classOfDomains(scenario, a, b)
 }

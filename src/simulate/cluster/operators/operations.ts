@@ -160,7 +160,8 @@ export function nextOperation(world: World, service: ServiceIndex): number {
 
 /** The first of ascending times that is after `now`, by bisection; infinite if there is none. */
 function firstAfter(times: readonly number[], now: number): number {
-  let [low, high] = [0, times.length]
+  let low = 0
+  let high = times.length
   while (low < high) {
     const middle = (low + high) >>> 1
     if (times[middle] <= now) low = middle + 1

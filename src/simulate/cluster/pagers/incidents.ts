@@ -15,7 +15,8 @@ function causeOf({ state, currentSource }: World, s: ServiceIndex): number {
 
 /** Follows a change of the failing share. As in the ledger, no time up does not end an outage. */
 export function followOutage(world: World, p: number, share: number): void {
-  const [watch, { now }] = [world.state.pagers![p], world]
+  const watch = world.state.pagers![p]
+  const { now } = world
   const { outage } = watch
   if (outage !== null && (watch.share > 0 || outage.changedAt === now)) {
     outage.downtime += watch.share * (now - outage.changedAt)
@@ -66,7 +67,8 @@ export function noticeIncidents(world: World, watch: PagerWatch, rule: number, i
 
 /** Counts what has had no page when measuring ends. `mayPage`: whether a rule could still send one. */
 export function closeIncidents(world: World, p: number, mayPage: boolean): void {
-  const [watch, { to }] = [world.state.pagers![p], world.plan]
+  const watch = world.state.pagers![p]
+  const { to } = world.plan
   const { outage, share, waiting, detection, tally } = watch
   const outcome = mayPage ? 'open' : 'never'
   if (outage !== null && share > 0) {

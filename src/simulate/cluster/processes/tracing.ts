@@ -21,7 +21,8 @@ export function traceSend(
   message: Plain,
   arrives: number,
 ): void {
-  const [from, to] = [nodeOfProcess(world, p), nodeOfProcess(world, receiver)]
+  const from = nodeOfProcess(world, p)
+  const to = nodeOfProcess(world, receiver)
   const sent = { service: serviceId(world, p), to: world.endpointName(to), message: describe(world, p, message) }
   world.trace.record(world.now, 'detail', nodeName(world, p), 'send', { ...sent, ...fateOf(world, from, to, arrives) })
 }
@@ -83,7 +84,8 @@ function nameOf(write: Write): string {
 export function traceStatus(world: World, p: ProcessIndex, before: Status | null, after: Status): void {
   const { role, term, leader, serving, commitIndex } = after
   const { trace, now } = world
-  const [source, service] = [nodeName(world, p), serviceId(world, p)]
+  const source = nodeName(world, p)
+  const service = serviceId(world, p)
   if (before?.role !== role || before.term !== term || before.serving !== serving)
     trace.record(now, 'detail', source, 'status', {
       service,

@@ -46,7 +46,10 @@ export function excerptOf(whole: Whole, chosen: readonly Contents[]): Scenario {
 /** The keys in which excerpts differ. Everything keeps its name and its order, on which random streams and ties depend. */
 export function systemOf({ scenario, watched, domainFaults }: Whole, chosen: readonly Contents[]): Partial<Scenario> {
   const kept = (kind: keyof Contents): readonly number[] => ascending(chosen.flatMap(contents => contents[kind]))
-  const [nodes, services, crews, spares] = [kept('nodes'), kept('services'), kept('crews'), kept('spares')]
+  const nodes = kept('nodes')
+  const services = kept('services')
+  const crews = kept('crews')
+  const spares = kept('spares')
   const to: Numbering = {
     node: numberingOf(nodes),
     service: numberingOf(services),

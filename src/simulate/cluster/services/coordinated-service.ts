@@ -81,7 +81,8 @@ function unlikeCopysets(world: World, s: ServiceIndex, kinds: readonly (readonly
   const kindOf = new Map(kinds.flatMap((alike, kind) => alike.map(m => [m, kind] as const)))
   const found = new Map<string, Copyset>()
   for (let copyset = 0; copyset * size < members.length; copyset++) {
-    const [replicas, shards] = [members.subarray(copyset * size, (copyset + 1) * size), shared?.shards[copyset] ?? 1]
+    const replicas = members.subarray(copyset * size, (copyset + 1) * size)
+    const shards = shared?.shards[copyset] ?? 1
     if (shards === 0) continue
     const key = replicas
       .map(m => kindOf.get(m)!)

@@ -43,7 +43,8 @@ export const emptyHistory = ({ keepsHistory, scenario }: Plan): TrialHistory | n
 
 export function noteHistory(world: ConditionWorld, history: TrialHistory, s: ServiceIndex, sets: ChargeSets): void {
   const { now: at, plan, state } = world
-  const [last, active] = [history.services[s].at(-1), state.services[s].standby?.active]
+  const last = history.services[s].at(-1)
+  const active = state.services[s].standby?.active
   if (!areSameSets(last?.sets ?? [], sets) || last?.active !== active) history.services[s].push({ at, sets, active })
   for (const source of plan.errorSources[s] ?? []) {
     const changes = history.errors.get(source) ?? []

@@ -92,7 +92,8 @@ function shuffleNext(order: Int32Array, at: number, stream: Stream): number {
 /** Draws the first unit of the remaining replicas, by the number of ways that begin with it. */
 function nextUnit(ways: Float64Array, from: number, stream: Stream): number {
   const beyond = stream.unit() * ways[from]
-  let [low, high] = [from, ways.length - 2]
+  let low = from
+  let high = ways.length - 2
   while (low < high) {
     const middle = (low + high) >>> 1
     if (ways[middle + 1] <= beyond) high = middle

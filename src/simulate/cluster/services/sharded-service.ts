@@ -109,7 +109,8 @@ function causesOf(world: World, s: ServiceIndex, { members, fatal, down }: Place
   const lost: Loss[] = []
   // The order must not depend on the history, which a restored world lacks.
   for (const copyset of [...down].sort((a, b) => a - b)) {
-    let [key, count] = [0, 0]
+    let key = 0
+    let count = 0
     for (let at = copyset * replicas; at < (copyset + 1) * replicas; at++) {
       if (world.state.nodes[nodes[members[at]]].serving) continue
       lost[count] = lossOf(members[at])

@@ -307,7 +307,8 @@ function retryAtClient(world: World, r: RequestIndex, request: RequestState, err
 /** Abandons a request. With `notifyMember`, its member is notified and can stop working on it. */
 export function drop(world: World, r: RequestIndex, request: RequestState, notifyMember: boolean): void {
   if (hasTwin(request)) {
-    const [t, twin] = [request.twin!, world.state.requests[request.twin!]]
+    const t = request.twin!
+    const twin = world.state.requests[request.twin!]
     request.twin = twin.twin = -1
     endAttemptOf(world, t, twin, notifyMember)
     close(world, t, twin)

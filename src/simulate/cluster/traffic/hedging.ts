@@ -63,7 +63,8 @@ function otherMember(world: World, route: Route, request: RequestState): number 
 }
 
 export function endTwin(world: World, r: RequestIndex, request: RequestState, error: string): void {
-  const [t, twin] = [request.twin!, world.state.requests[request.twin!]]
+  const t = request.twin!
+  const twin = world.state.requests[request.twin!]
   if (error !== '' && request.isCopy !== true) {
     // The original waits for its copy. No event has its new number, and no balancer knows it any more.
     Object.assign(request, { serial: ++world.state.attempts, id: 0, awaitsCopy: true, why: error })

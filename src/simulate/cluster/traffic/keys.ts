@@ -60,7 +60,8 @@ function zipf(keys: Extract<Keys, { kind: 'zipf' }>): Float64Array {
 }
 
 function firstAbove(table: Float64Array, value: number): number {
-  let [low, high] = [0, table.length - 1]
+  let low = 0
+  let high = table.length - 1
   while (low < high) {
     const middle = (low + high) >>> 1
     if (table[middle] > value) high = middle

@@ -124,7 +124,8 @@ function newRoute(world: World, w: WorkloadIndex): Route {
 
 function newTarget(world: World, route: Route, member: MemberIndex): RouteTarget {
   const { s, w, pool, service } = route
-  const [node, clients] = [nodeOf(world, s, member), clientsOf(world, w)]
+  const node = nodeOf(world, s, member)
+  const clients = clientsOf(world, w)
   return (route.targets[member] = {
     route,
     member,

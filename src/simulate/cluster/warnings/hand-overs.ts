@@ -89,7 +89,8 @@ export function noteStop(world: World, n: NodeIndex): void {
   for (const s of servicesOn(world, n)) {
     const own = world.state.prevention!.services[s]
     if (own === undefined || !isProtocol(world.plan.scenario.services[s].redundancy)) continue
-    const [m, state] = [memberOn(world, s, n), world.state.services[s]]
+    const m = memberOn(world, s, n)
+    const state = world.state.services[s]
     if (own.handled.includes(m)) own.handled.splice(own.handled.indexOf(m), 1)
     const isHandingOver = !state.ownUp && state.initiators.some(cause => isOfWarnings(world.plan, cause))
     if (isHandingOver && state.leader === m && world.currentSource >= 0) state.initiators = [world.currentSource]

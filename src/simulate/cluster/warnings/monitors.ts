@@ -36,7 +36,8 @@ function drawLead(world: World, s: SourceIndex, monitor: MonitorState): number {
   if (monitor.lead !== null) return monitor.lead
   const { share, lead } = world.plan.warnings.get(s)!
   const stream = streamOf(world, s, 'warning')
-  const [chance, length] = [stream.unit(), sample(lead, stream)]
+  const chance = stream.unit()
+  const length = sample(lead, stream)
   monitor.lead = chance < share ? Math.min(length, Number.MAX_SAFE_INTEGER) : 0
   return monitor.lead
 }

@@ -93,7 +93,8 @@ const cause: AddingRule<Writable<LedgerOrBatch['causes'][number]>> = (sum, { cau
   return sum
 }
 
-const [charges, causes] = [keyed(chargeKey, charge), keyed(byCause, cause)]
+const charges = keyed(chargeKey, charge)
+const causes = keyed(byCause, cause)
 
 const noLedger = ({ windows }: LedgerOrBatch) => ({
   measured: 0,

@@ -51,7 +51,9 @@ function newAdder(plan: Plan): AddTrial {
     ofTrial(batch, one, trial)
     addFingerprint((batch.fingerprints ??= [0, 0]), one.fingerprint)
     for (let s = 0; s < ofServices.length; s++) {
-      const [sum, service, unplanned] = [batch.services[s], one.services[s], ofUnplanned[s]]
+      const sum = batch.services[s]
+      const service = one.services[s]
+      const unplanned = ofUnplanned[s]
       ofServices[s](sum, service, trial)
       if (unplanned && service.unplanned) unplanned(sum.unplanned as ServiceOrBatch, unplannedOf(service), trial)
     }
@@ -97,7 +99,8 @@ function countingWindows(plan: Plan, of: SlaSubject): Count<WindowsOrBatch> {
 }
 
 function countingService(plan: Plan, s: number): Count<ServiceOrBatch> {
-  const [objective, transient] = [objectiveOf(plan.scenario, s), initialTransientOf(plan, s)]
+  const objective = objectiveOf(plan.scenario, s)
+  const transient = initialTransientOf(plan, s)
   const ofLedger = counting<LedgerOrBatch>([
     monthsByDowntime(plan, s, objective),
     ...(objective === null ? [] : PERIODS.map(period => brokenPeriods(plan, s, period, objective))),

@@ -33,7 +33,8 @@ export type RulesOf<T> = { readonly [K in keyof T]-?: AddingRule<Exclude<T[K], u
 export function fields<T>(rules: NoInfer<RulesOf<T>>): AddingRule<T> {
   const known = new Map(Object.entries(rules) as [string, AddingRule<unknown> | null][])
   return (sum, more, trial) => {
-    const [sums, values] = [(sum ?? {}) as Record<string, unknown>, more as Record<string, unknown>]
+    const sums = (sum ?? {}) as Record<string, unknown>
+    const values = more as Record<string, unknown>
     for (const key in values) {
       // A stored trial of a later version may have further fields.
       const rule = known.get(key)

@@ -144,7 +144,8 @@ function mostBatchesOf({ scenario: { services, workloads, detectors, nodes } }: 
 
 /** The approximate number of values in a trial, at 20 bytes each. An outage has several, and a bucket takes less. */
 function valuesIn({ services, nodes, domains, workloads, detectors }: TrialSummary): number {
-  let [values, buckets] = [50 + 5 * (nodes.length + domains.length), 0]
+  let values = 50 + 5 * (nodes.length + domains.length)
+  let buckets = 0
   for (const {
     windows,
     records,

@@ -74,7 +74,8 @@ export class WriteBook {
   tally(): { readonly checked: number; readonly lost: number } {
     const kept = new Set<number>()
     for (let at = this.#final; at !== EMPTY; at = this.#states[at].before) kept.add(this.#states[at].write)
-    let [checked, lost] = [0, 0]
+    let checked = 0
+    let lost = 0
     for (const [write, { acknowledged, weight }] of this.#writes.entries()) {
       if (acknowledged > this.#newest) continue
       checked++

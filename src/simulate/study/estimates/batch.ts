@@ -100,7 +100,8 @@ const ROUNDING = 1e-11
  */
 export function evened(all: readonly Summed[], sums: readonly number[]): readonly number[] {
   if (!areBatches(all)) return sums
-  const [whole, trials] = [sum(sums), trialCount(all)]
+  const whole = sum(sums)
+  const trials = trialCount(all)
   return sums.map((value, b) => {
     const deviation = value - (whole * sizeOf(all[b])) / trials
     return whole / sums.length + (Math.abs(deviation) > ROUNDING * value ? deviation : 0)

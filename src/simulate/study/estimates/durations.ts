@@ -38,7 +38,8 @@ export function quantilesOf(all: Durations, shares: readonly number[]): number[]
     const sorted = new Float64Array(all).sort()
     return shares.map(p => sorted[rankOf(p, sorted.length) - 1])
   }
-  const [lengths, count] = [lengthsIn(all), countIn(all)]
+  const lengths = lengthsIn(all)
+  const count = countIn(all)
   return shares.map(p => {
     let left = rankOf(p, count)
     return lengths.find(one => (left -= one.count) <= 0)!.length

@@ -44,6 +44,7 @@ function ofOneTrial(failed: number, requests: number, services: readonly AllHour
     { trials: [{ downtime: failedInOutages, measured: requests, outages }] },
     level,
   )
-  const [low, high] = [outsideOutages.low + inOutages.low, outsideOutages.high + inOutages.high]
+  const low = outsideOutages.low + inOutages.low
+  const high = outsideOutages.high + inOutages.high
   return { value: failed / requests, low, high, level, method: `${outsideOutages.method} beside ${outages} outages` }
 }

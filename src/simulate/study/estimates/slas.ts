@@ -34,7 +34,8 @@ export function sharesByPeriod(
   period: 'months' | 'years',
   errorShare?: number,
 ): (counts: WindowCounts) => Share[] {
-  const [add, ends] = [byPeriod(plan, period), plan[period]]
+  const add = byPeriod(plan, period)
+  const ends = plan[period]
   return counts => {
     const totals =
       errorShare === undefined ? add(counts.total) : ends.slice(1).map((end, p) => (end - ends[p]) / MINUTE)

@@ -40,13 +40,14 @@ export async function sampleByForcing(
   const kinds = outageKindsOf(plan)
   const partOf = plan.causes.map(({ id }) => kinds.partKind(id) ?? -1)
   const sample: ForcedTrials[] = []
-  for (let [done, more, size] = [0, 1, 1]; more > 0; ) {
+  for (let done = 0, more = 1, size = 1; more > 0; ) {
     const tasks: ForcedTask[] = []
     for (let at = 0; at < more; at += size)
       tasks.push({ kind: 'forced', topEvent, first: done + at + 1, count: Math.min(size, more - at), partOf })
     sample.push(...(await run(tasks)))
     done += more
-    const [work, sideRuns] = [totalOf(sample, 'work'), totalOf(sample, 'sideRuns')]
+    const work = totalOf(sample, 'work')
+    const sideRuns = totalOf(sample, 'sideRuns')
     const isSmall = done < FEWEST_TRIALS || sideRuns < FEWEST_SIDE_RUNS
     if (totalOf(sample, 'incomplete') > 0 || (!isSmall && isEnough(sample))) break
     // Side runs that cannot skip their heartbeats may be too slow ever to be enough.

@@ -139,7 +139,8 @@ function sumOfTrials(study: StudyTrials, s: number, counts: Counts, level: numbe
   const { metric, byChance, sizes } = counts
   const trials = evened(study.trials, counts.trials)
   const events = areBatches(study.trials) ? [] : (counts.events ?? [])
-  const [all, most] = [sum(counts.trials), largestOf(trials)]
+  const all = sum(counts.trials)
+  const most = largestOf(trials)
   const why = whyNone(study.plan, metric, s)
   if (all === 0 && why !== null) return exactly(0, level, why)
   const range = most - trials.reduce((least, one) => Math.min(least, one), most)
@@ -253,14 +254,16 @@ export function dataLoss(study: StudyTrials, s: number, p: number, level: number
   // Of batches, equal lengths occur once.
   const all = asLengths(losses).map(({ length }) => length)
   if (all.length === 0) return null
-  const [most, why] = [largestOf(all), whyNoLoss(plan, s)]
+  const most = largestOf(all)
+  const why = whyNoLoss(plan, s)
   const isScript = followsScript(plan, s) && (trials.length > 1 || most === 0 || !hasRandomTimes(plan, s))
   if (most === 0 && why !== null) return exactly(0, level, why)
   const found = quantileOf(trials, p, level)
   const highest = Math.max(most, withLongerLag(plan, s, all, p))
   if (found === null) {
     // Too few failovers bound the quantile only from below. No loss is longer than its trial.
-    const [low, [value]] = [lowerEnd(trials, p, level), quantilesOf(losses, [p])]
+    const low = lowerEnd(trials, p, level)
+    const [value] = quantilesOf(losses, [p])
     const method = `${numberOf(losses)} failovers, too few for an upper end`
     return isScript
       ? {

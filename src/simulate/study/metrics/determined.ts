@@ -165,7 +165,8 @@ const stallsOf = (plan: Plan, s: number): Source[] =>
     : []
 
 function failingOfMembers(plan: Plan, s: number): Failing[] {
-  const [stalls, { members }] = [stallsOf(plan, s), plan.scenario.services[s]]
+  const stalls = stallsOf(plan, s)
+  const { members } = plan.scenario.services[s]
   if (stalls.length === 0) return members.map(n => failingOfNode(plan, n))
   const ofStall = (source: Source): Failing => (isScheduled(plan, source) ? 'scheduled' : 'random')
   return members.map(n =>

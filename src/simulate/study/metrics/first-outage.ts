@@ -58,7 +58,8 @@ function answerTo(study: StudyTrials, s: number, question: FirstOutageQuestion, 
 
 /** A censored sample may end either way. */
 function shareSurvived(all: readonly FirstOutageCounts[], level: number): Estimate {
-  const [survived, censored] = [total(all, one => one.survived), total(all, one => one.censored)]
+  const survived = total(all, one => one.survived)
+  const censored = total(all, one => one.censored)
   const count = survived + censored + total(all, one => one.outages)
   const most = clopperPearson(survived + censored, count, level)
   if (censored === 0) return most
@@ -74,7 +75,9 @@ export const outagesWith = (censored: number, outages: number, excursions: numbe
  * its outage follows at once, and at best it goes on like a new one.
  */
 function meanOfRenewals(all: readonly FirstOutageCounts[], level: number): Estimate {
-  const [time, outages, censored] = [total(all, t => t.time), total(all, t => t.outages), total(all, t => t.censored)]
+  const time = total(all, t => t.time)
+  const outages = total(all, t => t.outages)
+  const censored = total(all, t => t.censored)
   if (time === 0) return exactly(0, level, 'it is down from the start')
   const low = 1 / poissonRateInterval(outages + censored, time, level).high
   const method = `Garwood, ${outages} first outages from all up${censored === 0 ? '' : `, ${censored} censored`}`
@@ -153,7 +156,9 @@ function whyOpen(
     return `a trial is shorter than ${formatDuration(question.period)}; use a longer horizon`
   if (question.period > 0) return null
   const all = summariesOf(study.trials, s).map(summary => countsOf(summary, question))
-  const [time, outages, censored] = [total(all, t => t.time), total(all, t => t.outages), total(all, t => t.censored)]
+  const time = total(all, t => t.time)
+  const outages = total(all, t => t.outages)
+  const censored = total(all, t => t.censored)
   if (memory !== null) {
     if (censored === 0 || threshold < observed.value) return null
     return `${censored} of ${trialCount(study.trials)} trials had no outage, and ${memory}; use a longer horizon`

@@ -199,7 +199,7 @@ function tailOf({ steps, count, downtime }: Waits): Record<'unseen' | 'lacking' 
 /** E[min(X, cap)²], by the midpoint rule on a geometric grid that reaches down to a millionth of `cap`. */
 function cappedSquare(distribution: Distribution, cap: number): number {
   let square = 0
-  for (let [i, high] = [0, cap]; i < 62; i++, high *= 0.8) {
+  for (let i = 0, high = cap; i < 62; i++, high *= 0.8) {
     const low = 0.8 * high
     square += (high * high - low * low) * survival(distribution, (low + high) / 2)
   }
@@ -209,7 +209,8 @@ function cappedSquare(distribution: Distribution, cap: number): number {
 /** The scenario has no distribution of failovers, so their lengths are judged as they were seen. */
 function heavyFailovers(summaries: readonly ServiceOrBatch[]): HeavyTail | null {
   const all = pooled(summaries.map(failoversOf))
-  const [count, time] = [numberOf(all), timeOf(all)]
+  const count = numberOf(all)
+  const time = timeOf(all)
   if (count < 2 || time === 0 || time < total(summaries, t => t.downtime) / 2) return null
   const deviations = asLengths(all).map(one => ({ count: one.count, by: (one.length * count) / time - 1 }))
   const cv2 = total(deviations, one => one.count * one.by * one.by) / (count - 1)

@@ -79,7 +79,8 @@ const values: { readonly [M in Exclude<MetricName, 'nines'>]: Evaluate } = {
   goodput: (study, { level }, w) => goodput(study, w, level),
   latency: (study, e, w) => latencyQuantile(study, w, e.quantile, e.level),
   detection: ({ plan, trials }, { quantile, level }, d) => {
-    const [pager, summaries] = [pagerAt(plan.scenario, d), trials.map(t => t.detectors[d])]
+    const pager = pagerAt(plan.scenario, d)
+    const summaries = trials.map(t => t.detectors[d])
     if (pager !== undefined) return estimates.pageDelay(pager, summaries, quantile, level)
     return estimates.histogramEstimate(
       summaries.map(({ detection }) => detection),

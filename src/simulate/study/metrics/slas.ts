@@ -56,10 +56,8 @@ export function badMinutes(study: StudyTrials, of: SlaSubject, errorShare: numbe
   if (seen === null) return null
   const place = placeOf(plan.scenario, of)
   const summaries = summariesOf(trials, of.ofWorkload ? plan.scenario.workloads[place].service : place)
-  const [outages, down] = [
-    total(summaries, t => aroundTheClock(t).outages),
-    total(summaries, t => (sizeOf(t) * aroundTheClock(t).downtime) / aroundTheClock(t).measured),
-  ]
+  const outages = total(summaries, t => aroundTheClock(t).outages)
+  const down = total(summaries, t => (sizeOf(t) * aroundTheClock(t).downtime) / aroundTheClock(t).measured)
   // If no outage made a minute bad, a further one still might.
   const inOutages =
     seen.value === 0 && outages > 0 ? (clopperPearson(0, outages, level).high * down) / trialCount(trials) : 0

@@ -69,7 +69,8 @@ export function goodput(study: StudyTrials, w: number, level: number): Estimate 
   const failed = requestUnavailability(study, w, level)
   if (failed === null || failed.value === 1) return seen
   const offered = seen.value / (1 - failed.value)
-  const [low, high] = [offered * (1 - failed.high), offered * (1 - failed.low)]
+  const low = offered * (1 - failed.high)
+  const high = offered * (1 - failed.low)
   return { ...seen, low: Math.min(seen.low, low), high: Math.max(seen.high, high) }
 }
 

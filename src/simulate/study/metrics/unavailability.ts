@@ -95,7 +95,8 @@ function withEqualTrials({ plan, trials }: StudyTrials, s: number, seen: Estimat
   )
     return seen
   const share = pow((1 - seen.level) / 2, 1 / trialCount(summaries))
-  const [low, high] = [Math.min(seen.low, seen.value * share), Math.max(seen.high, Math.min(1, seen.value / share))]
+  const low = Math.min(seen.low, seen.value * share)
+  const high = Math.max(seen.high, Math.min(1, seen.value / share))
   return { ...seen, low, high, method: `${seen.method}; widened, because all trials were equal by chance` }
 }
 

@@ -27,7 +27,8 @@ export function durabilityField(study: StudyTrials, s: number, level: number): P
     isOfPart(plan.sources[cause]) ? kindOf(plan, plan.sources[cause]) : cause,
   )
   const causes = [...alike.values()].flatMap((equal): ErasureCause[] => {
-    const [own, sources] = [new Set(equal), equal.map(cause => plan.sources[cause])]
+    const own = new Set(equal)
+    const sources = equal.map(cause => plan.sources[cause])
     const count = total(all, one => (own.has(one.cause) ? one.count : 0))
     const fault = isOfPart(sources[0])
       ? failureOfParts(plan, sources)

@@ -40,7 +40,8 @@ export function forcingField(study: StudyTrials, s: number, level: number): Pick
 export function firstEventNotes({ plan, firsts }: StudyTrials): Note[] {
   return [...(firsts ?? [])].map(([key, found]): Note => {
     const { metric, subject } = plan.scenario.expectations.find(target => firstKeyOf(target) === key)!
-    const [name, services] = [`${metric}(${subject})`, [subject]]
+    const name = `${metric}(${subject})`
+    const services = [subject]
     if (typeof found === 'string')
       return { code: 'R504', severity: 'note', message: `no importance sampling for ${name}: ${found}`, services }
     const runs = grouped(totalOf(found.sample, 'sideRuns'))

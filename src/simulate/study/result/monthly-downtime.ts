@@ -38,10 +38,12 @@ export function monthlyHistogram<T extends Summed>(trials: readonly T[], counter
 function shownEdges({ edges, atBudget, coarse }: MonthBins, counts: readonly number[]): number[] {
   const withDowntime = counts.slice(1).reduce((sum, count) => sum + count, 0)
   if (withDowntime === 0) return atBudget > 0 ? [atBudget] : []
-  let [first, below] = [1, counts[1]]
+  let first = 1
+  let below = counts[1]
   while (below <= SHORTEST * withDowntime) below += counts[++first]
   const last = counts.findLastIndex(count => count > 0)
-  const [from, to] = [Math.min(first - 1, atBudget > 0 ? atBudget : first), Math.max(last, atBudget)]
+  const from = Math.min(first - 1, atBudget > 0 ? atBudget : first)
+  const to = Math.max(last, atBudget)
   const places = edges.flatMap((_, i) => (i > 0 && i >= from && i <= to ? [i] : []))
   return places.length <= MOST_EDGES ? places : places.filter(i => i === atBudget || i === to || coarse.has(edges[i]))
 }

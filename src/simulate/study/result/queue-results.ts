@@ -8,7 +8,8 @@ import { type StudyTrials, total } from '../run/study-trials.js'
 export function queueResults({ plan, trials }: StudyTrials): Pick<RunResult, 'crews' | 'spares'> {
   const { crews, spares, horizon } = plan.scenario
   const of = (key: 'crews' | 'spares'): (readonly QueueSummary[])[] => trials.map(trial => trial[key]!)
-  const [ofCrews, ofSpares] = [crews && of('crews'), spares && of('spares')]
+  const ofCrews = crews && of('crews')
+  const ofSpares = spares && of('spares')
   const usedIn = (queues: readonly QueueSummary[]): number => total(queues, ({ used }) => used) / trialCount(trials)
   return {
     ...(crews && {

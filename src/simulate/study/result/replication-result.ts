@@ -20,7 +20,8 @@ export function replicationFields(study: StudyTrials, s: number, level: number):
   const { acks, fallBack } = replicationOf(service)
   const hasRate = writeRateOf(replicationOf(service)) > 0
   const windows = pooled(summariesOf(study.trials, s).map(lossWindowsOf))
-  const [acknowledged, lost] = [total(tallies, t => t.acknowledged), total(tallies, t => t.lost)]
+  const acknowledged = total(tallies, t => t.acknowledged)
+  const lost = total(tallies, t => t.lost)
   const worst = worstOf(study, s)
   const guarantee = lost === 0 && worst === null ? whyNoLoss(study.plan, s) : null
   return {
@@ -54,7 +55,8 @@ function binsOf(windows: readonly Lengths[]): LossBin[] {
   const edges = [...LOSS_EDGES, ...(longest > LOSS_EDGES.at(-1)! ? [longest] : [])]
   const counts = edges.map(() => 0)
   for (const { length, count } of windows) counts[edges.findIndex(edge => length <= edge)] += count
-  const [first, last] = [counts.findIndex((count, i) => i > 0 && count > 0), counts.findLastIndex(count => count > 0)]
+  const first = counts.findIndex((count, i) => i > 0 && count > 0)
+  const last = counts.findLastIndex(count => count > 0)
   // The empty bin before the first shows its lower end.
   return edges.map((to, i) => ({ to, failovers: counts[i] })).filter((_, i) => i === 0 || (i >= first - 1 && i <= last))
 }

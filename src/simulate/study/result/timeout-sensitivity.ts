@@ -33,14 +33,18 @@ export function timeoutSensitivityOf(plan: Plan, s: number, owner: Owner, times:
 function effectOf(plan: Plan, s: number, owner: Owner, factor: number, times: readonly number[]): Halving | null {
   if (owner.silence === undefined)
     return owner.isCount ? null : { gain: Math.min(average(times), owner.value) * (1 - factor) }
-  const [now, halved] = [owner.silence(1), owner.silence(factor)]
+  const now = owner.silence(1)
+  const halved = owner.silence(factor)
   if (now === null || halved === null || quantile(halved.timeout, 0) <= halved.period) return null
-  const [slow, fast] = [detectionTimes(now), detectionTimes(halved)]
+  const slow = detectionTimes(now)
+  const fast = detectionTimes(halved)
   const most = average(slow) - average(fast)
   // A step that ended early, by a hand-over or the return of the leader, gains only what it lasted beyond the half.
-  const [earliest, shorter] = [Math.min(...slow), average(fast)]
+  const earliest = Math.min(...slow)
+  const shorter = average(fast)
   // The formula knows neither refused connections nor a quorum of watchers, so the gain follows the measured times.
-  const [usual, latest] = [average(slow), Math.max(...slow)]
+  const usual = average(slow)
+  const latest = Math.max(...slow)
   const scaled = (time: number): number => (most * Math.min(time, latest)) / usual
   const gains = times.map(time => (time >= earliest ? scaled(time) : Math.min(most, Math.max(0, time - shorter))))
   return {

@@ -9,7 +9,8 @@ import { slaObserverOf, slaText } from '../metrics/sla-observer.js'
 
 /** The figures of one trial, a row for each service. */
 export function rowsOf(variant: string, plan: Plan, summary: TrialSummary): TrialRow[] {
-  const [{ scenario }, { trial, services, workloads }] = [plan, summary]
+  const { scenario } = plan
+  const { trial, services, workloads } = summary
   const slas = slaCells(plan, summary)
   return services.map(({ measured, downtime, outages, longest, replication }, s) => {
     const own = workloads.filter((_, w) => scenario.workloads[w].service === s)

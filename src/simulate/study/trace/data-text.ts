@@ -26,7 +26,8 @@ export function lossText({ of, writes, window }: RecordFields['writes-lost']): s
 const rounded = (count: number): number => Number(count < 100 ? count.toPrecision(2) : Math.round(count))
 
 export function hintsText({ delivered, missed }: RecordFields['hints']): string {
-  const [hints, rest] = [`gets the hints of ${formatDuration(delivered)}`, `the writes of ${formatDuration(missed)}`]
+  const hints = `gets the hints of ${formatDuration(delivered)}`
+  const rest = `the writes of ${formatDuration(missed)}`
   if (missed === 0) return hints
   return delivered === 0 ? `has no hints, and lacks ${rest}` : `${hints}, and lacks ${rest} after those ended`
 }

@@ -64,7 +64,8 @@ export class MomentReader {
   }
 
   #matchArrival({ time: at, source, what: kind, fields }: WorldRecord<'receive' | 'held' | 'dropped'>): Moment {
-    const [sender, lane] = [this.#endpoint(fields.from), this.#endpoint(source)]
+    const sender = this.#endpoint(fields.from)
+    const lane = this.#endpoint(source)
     const text = String(fields.message)
     const reason = kind === 'dropped' ? fields.why : null
     const fate = kind === 'receive' ? 'arrives' : (reason ?? 'held')

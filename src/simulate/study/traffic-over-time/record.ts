@@ -174,7 +174,8 @@ function windowSeries(subject: TrafficSubject, replay: Replay): TrafficSeries[] 
   const services = servicesOf(subject)
   const faults = new FaultSpans(plan, services, replay)
   const world = startWorld(plan, replay.seed, replay.trial, faults.trace)
-  const [start, end] = [plan.from + replay.from, plan.from + replay.to]
+  const start = plan.from + replay.from
+  const end = plan.from + replay.to
   showRequests(world, start)
   // The way there may take as many events as the search did.
   const all = countIntervals(world, indicesOf(subject), { ...replay, start, end, events: 2 * replay.events })

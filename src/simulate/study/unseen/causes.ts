@@ -80,7 +80,8 @@ function ofIndependentParts(plan: Plan, choose: Choice): MissedCause[] {
       : { rate: kind.rate, share: kind.unavailability + (kind.failover ? kind.rate * longestFailover : 0) }
   const missedOfPair = (inTrials: OutageKind | undefined, inLongRun: OutageKind): MissedCause[] => {
     const { label, parts, longest, failover, failing } = inTrials ?? inLongRun
-    const [trials, longRun] = [chance(inTrials), chance(inLongRun)]
+    const trials = chance(inTrials)
+    const longRun = chance(inLongRun)
     const begun = trials.rate * horizon
     const ended = trials.share * longRun.rate >= WHOLE_LENGTH_SHARE * longRun.share * trials.rate ? begun : 0
     const assumed = failover ? longestFailover : 0
@@ -133,7 +134,8 @@ const servicesBehind = ({ scenario }: Plan, s: number): number[] =>
 
 /** Outages of all services that requests need, and faults that fail or delay them while those are up. */
 function ofRequests(plan: Plan, s: number): MissedCause[] {
-  const [asked, called] = [askedBy(plan.scenario, s), calledBy(plan.scenario, s)]
+  const asked = askedBy(plan.scenario, s)
+  const called = calledBy(plan.scenario, s)
   const series = inSeries(plan.scenario, asked)
   const isOutage = (impact: FaultImpact): boolean => series.includes(impact.place) && takesDown(impact)
   const groups = faultsWith(plan, 'requests', called, isOutage)

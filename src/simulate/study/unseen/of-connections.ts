@@ -33,7 +33,9 @@ const FAULTS_TO_MIX = 3
  * At under half of its capacity, a member with exponential times finds a queue of 30 full, or takes 40 times the mean
  * work, for fewer than one request in a billion: 0.45³⁰ and e^(−0.55 × 40), by the formulas of M/M/1.
  */
-const [SPARE, LONG_QUEUE, LONG_TIMEOUT] = [2, 30, 40]
+const SPARE = 2
+const LONG_QUEUE = 30
+const LONG_TIMEOUT = 40
 
 /** Whether it is known that no more requests fail if any one member has all connections. */
 function failsAlikeAnywhere(scenario: Scenario, s: number): boolean {

@@ -43,7 +43,8 @@ export interface Looks {
 
 /** The looks that the work allows after the first trials and their side runs; null if those suffice, or none helps. */
 export function looksAfter(study: StudyTrials): Looks | null {
-  const [first, most] = [trialCount(study.trials), mostTrials(study)]
+  const first = trialCount(study.trials)
+  const most = mostTrials(study)
   if (most < 2 * first || !needsTrials(study, ERROR_SHARE.first, most)) return null
   const counts: number[] = []
   for (let count = GROWTH * first; 2 * count <= most; count *= GROWTH) counts.push(count)
@@ -87,7 +88,8 @@ export function withNarrowerEstimates(study: StudyTrials): StudyTrials {
   const { plan, trials, forced = new Map() } = study
   const narrower = [...forced].filter(([s, found]) => {
     if (typeof found === 'string') return true
-    const [bySideRuns, byTrials] = [forcedShare(study, found, 0.95), downShare({ plan, trials }, s, 0.95)]
+    const bySideRuns = forcedShare(study, found, 0.95)
+    const byTrials = downShare({ plan, trials }, s, 0.95)
     return bySideRuns.high - bySideRuns.low < byTrials.high - byTrials.low
   })
   return { ...study, forced: new Map(narrower) }

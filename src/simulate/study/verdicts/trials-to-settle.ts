@@ -41,7 +41,8 @@ export const isDecidedIn = (study: StudyTrials, target: Expectation): boolean =>
 function untilSeen(rare: readonly MissedCause[], done: number, isDecided: (trials: number) => boolean): number | null {
   const counts = rare.map(trialsToSee).filter(count => count <= mostTrials)
   counts.sort((a, b) => a - b)
-  let [few, enough] = [-1, counts.length]
+  let few = -1
+  let enough = counts.length
   while (enough - few > 1) {
     const middle = Math.floor((few + enough) / 2)
     if (isDecided(counts[middle] + 1)) enough = middle

@@ -53,7 +53,8 @@ export function historyOf(list: IncidentList, asked: Asked): IncidentHistory | P
   const starts = startsOf(rows, list.wholeDays)
   const recorded = list.recorded ?? extentOf(rows, starts, list.unfiltered)
   const whole = list.recorded ?? (recorded && widened(recorded, list))
-  const [from, to] = [asked.from ?? whole?.from, asked.to ?? whole?.to]
+  const from = asked.from ?? whole?.from
+  const to = asked.to ?? whole?.to
   if (from === undefined || to === undefined)
     return refusal(
       'S143',

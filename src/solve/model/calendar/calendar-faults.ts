@@ -91,7 +91,8 @@ function waitingOf(
     return { first: [nextOpening(hours, life)], every: life + Math.round(busyAt(p)), hours, waits: true }
   })
   if (!Number.isSafeInteger(long.every)) return null
-  const [most, least] = [rateOf(short), rateOf(long)]
+  const most = rateOf(short)
+  const least = rateOf(long)
   if (most - least > 2 * NEGLIGIBLE * least) return null
   const isAligned = long.every <= longestClosed(hours) || (start === 'new' && short.every === long.every)
   const delayed = distribution.kind === 'constant' ? probability : 1
@@ -105,7 +106,8 @@ function meanPlaceOf(recurs: Recurrence): number {
   const { from, length, count } = repetitionOf(recurs)
   if (count > 1000) return count
   const times = occurrencesOf({ ...recurs, first: [from] }, from + length)
-  let [place, sum] = [0, 0]
+  let place = 0
+  let sum = 0
   for (const [i, time] of times.entries()) {
     place = time - times[i - 1] === recurs.every ? place + 1 : 0
     sum += place

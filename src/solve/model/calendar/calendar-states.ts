@@ -111,7 +111,8 @@ interface Slice {
 }
 
 /** Slices have this share of the mean length or of the age, and end when this share of the active time is left. */
-const [WIDTH, REST] = [1 / 12, 1e-5]
+const WIDTH = 1 / 12
+const REST = 1e-5
 const MOST_SLICES = 150
 
 function slicesOf({ starts, meanLength, isConstant, within }: TimedFault): Slice[] {

@@ -12,7 +12,8 @@ const known = new WeakMap<readonly Component[], ComponentsByNode>()
 
 export function componentsByNode(components: readonly Component[]): ComponentsByNode {
   if (known.has(components)) return known.get(components)!
-  const [stops, cuts] = [[] as number[][], [] as number[]]
+  const stops = [] as number[][]
+  const cuts = [] as number[]
   for (const [c, { effect }] of components.entries()) {
     if (effect.kind === 'cut') cuts.push(c)
     else

@@ -40,7 +40,8 @@ export function absencesOf({ scenario, components }: Model, nodes: readonly numb
     return [...cycle!.distributions.repair, ...boots.sort((a, b) => mean(a) - mean(b)).slice(-1)]
   }
   // The domains of one family may differ in their times. A measured distribution is long, so each is read once.
-  const [texts, numbers] = [new Map<string, number>(), new Map<Distribution, number>()]
+  const texts = new Map<string, number>()
+  const numbers = new Map<Distribution, number>()
   for (const distribution of new Set(found.flatMap(stepsOf))) {
     const text = JSON.stringify(distribution)
     if (!texts.has(text)) texts.set(text, texts.size)
@@ -108,7 +109,8 @@ export function staleAfter(service: Service, absences: readonly Absence[], asked
   return total(
     absences.map(absence => {
       const { members, share, component } = absence
-      const [after, withoutHints] = [lackingFor(absence, hints), lackingFor(absence, 0)]
+      const after = lackingFor(absence, hints)
+      const withoutHints = lackingFor(absence, 0)
       // Another failure can keep hints from their member, and send it more reads.
       const overlaps = 2 * down * withoutHints
       if (members === null) {
@@ -142,7 +144,8 @@ export function conflictsAfter(service: Service, absences: readonly Absence[], {
     return [{ estimate, least: estimate * component.ageingShare, most: estimate }]
   })
   // Two absences that overlap have no more conflicts than keys are written in them, on each of the sides.
-  const [rate, share] = [sum(absences.map(one => one.rate)), sum(absences.map(one => one.share))]
+  const rate = sum(absences.map(one => one.rate))
+  const share = sum(absences.map(one => one.share))
   const keysIn = (T: number): number =>
     sum(
       classes.map(({ count, writes, turnover }) => count * Math.min(writes * T, turnover > 0 ? Infinity : copies - 1)),

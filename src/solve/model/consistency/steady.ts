@@ -35,7 +35,8 @@ export function steadySharesOf(model: Model, s: number, { steady, reads }: Asked
   const nodeOf = nodesByMember(services, s).map(([first]): number | undefined => first)
   const coordinators = (members: readonly number[], replicas: readonly number[]): Coordinator[] =>
     coordinatorsOf(members, replicas, (m, replica) => {
-      const [from, to] = [nodeOf[m], nodeOf[replica]]
+      const from = nodeOf[m]
+      const to = nodeOf[replica]
       if (from === undefined || to === undefined) return [[], []]
       const { latency } = network.classes[linkClassOf(model, from, to)]
       return [steady.wayOf([latency]), steady.wayOf([nodes[to].disk.sync, latency])]

@@ -53,7 +53,8 @@ export function consistencyFor(model: Model, measure: Measure): BoundedEstimate 
   if (subject === null || backupAskedFor(scenario, measure)) return null
   const s = subject.service
   const service = scenario.services[s]
-  const [isLed, ofReads] = [hasPrimary(service), isAbout(metric, 'stale-reads')]
+  const isLed = hasPrimary(service)
+  const ofReads = isAbout(metric, 'stale-reads')
   if (isLed && !ofReads) return isAbout(metric, 'conflicts') ? exactly(0) : null
   const nodes = nodesByMember(scenario.services, s).flat()
   const destroying = isAbout(metric, 'conflicts') ? null : whatDestroysWrites(model, nodes, isLed)
@@ -85,7 +86,8 @@ export function consistencyFor(model: Model, measure: Measure): BoundedEstimate 
           : conflictsAfter(service, absences, asked)
   // A share of the reads, or the writes of a year.
   const [all, scale] = ofReads ? [1, 1] : [writes * yearLength(scenario.calendar), yearLength(scenario.calendar)]
-  const [least, most] = [Math.min(...steady), Math.max(...steady)]
+  const least = Math.min(...steady)
+  const most = Math.max(...steady)
   const undisturbed = Math.max(0, 1 - MOMENTS * down - (ofReads ? 0 : blocked))
   const low = (least * all + added.least * scale) * undisturbed
   const high = (most + down * mostOnItsWay(model, s, asked)) * all + early * early * added.most * scale

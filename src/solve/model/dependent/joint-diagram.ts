@@ -129,7 +129,8 @@ export class JointDiagram {
       let left = 1
       const own = events.map((event, m) => {
         if (event < 0 || event === without) return 0
-        const [asked, usual] = [probabilities[event], this.#components[event]?.dependence?.probability ?? 0]
+        const asked = probabilities[event]
+        const usual = this.#components[event]?.dependence?.probability ?? 0
         const chance = says === m + 1 ? ratioOf(asked, usual) : Math.max(0, asked - usual) / (1 - usual) || 0
         const first = left * chance
         left *= 1 - chance
@@ -150,12 +151,14 @@ const countsAfter = ({ widthAfter }: Layer, cells: number): number => cells / wi
 /** The probability of the top event from each cell of a layer, given that from each cell of the next. */
 function before(layer: Layer, chances: Chances, values: Cells): Cells {
   const { width, counts } = layer
-  const [found, stride] = [new Float64Array(width * counts), countsAfter(layer, values.length)]
+  const found = new Float64Array(width * counts)
+  const stride = countsAfter(layer, values.length)
   for (const [says, { to, factors }] of layer.moves.entries()) {
     for (const [happens, next] of layer.next.entries()) {
       const chance = chances[says][happens]
       for (let f = 0; f < width && chance > 0; f++) {
-        const [here, there] = [f * counts, next[f] * stride]
+        const here = f * counts
+        const there = next[f] * stride
         for (let i = 0; i < counts; i++) if (to[i] >= 0) found[here + i] += chance * factors[i] * values[there + to[i]]
       }
     }
@@ -166,12 +169,14 @@ function before(layer: Layer, chances: Chances, values: Cells): Cells {
 /** The weight with which each cell of the next layer is reached. */
 function after(layer: Layer, chances: Chances, reached: Cells, cells: number): Cells {
   const { width, counts } = layer
-  const [found, stride] = [new Float64Array(cells), countsAfter(layer, cells)]
+  const found = new Float64Array(cells)
+  const stride = countsAfter(layer, cells)
   for (const [says, { to, factors }] of layer.moves.entries()) {
     for (const [happens, next] of layer.next.entries()) {
       const chance = chances[says][happens]
       for (let f = 0; f < width && chance > 0; f++) {
-        const [here, there] = [f * counts, next[f] * stride]
+        const here = f * counts
+        const there = next[f] * stride
         for (let i = 0; i < counts; i++) if (to[i] >= 0) found[there + to[i]] += chance * factors[i] * reached[here + i]
       }
     }
@@ -185,7 +190,8 @@ function through(layer: Layer, { to, factors }: CountMove, next: Int32Array, rea
   const stride = countsAfter(layer, values.length)
   let found = 0
   for (let f = 0; f < width; f++) {
-    const [here, there] = [f * counts, next[f] * stride]
+    const here = f * counts
+    const there = next[f] * stride
     for (let i = 0; i < counts; i++) if (to[i] >= 0) found += reached[here + i] * factors[i] * values[there + to[i]]
   }
   return found

@@ -116,7 +116,8 @@ export function layersOf(tree: FaultTree, components: readonly (Component | unde
         return numbers.get(after) ?? numbers.set(after, numbers.size).size - 1
       }),
     )
-    const [width, before] = [functions.length, counts]
+    const width = functions.length
+    const before = counts
     cells += width * before.tuples.length
     if (cells > MOST_CELLS) throw new AnalysisLimitError('size', MOST_CELLS, 'the diagram with counts is too large')
     const { after, ...counting } = before.decide(decision)

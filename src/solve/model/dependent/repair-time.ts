@@ -65,7 +65,8 @@ export function repairTails(group: Group, { unit, rates, isAnyTime }: RepairTime
     const spare = own.every(({ life }) => isExponential(life)) ? Math.max(0, count - Number(!keepOrder(own))) : 0
     // A job waits while its own order and the earlier ones that are still open outnumber the stock.
     return grid.of(from => {
-      const [open, earlier] = [survival(restock, from * unit), sum(own.map(rateOf)) * excessOf(restock, from * unit)]
+      const open = survival(restock, from * unit)
+      const earlier = sum(own.map(rateOf)) * excessOf(restock, from * unit)
       return open * (spare === 0 ? 1 : gammaP(spare, earlier)) + (1 - open) * gammaP(spare + 1, earlier)
     })
   })

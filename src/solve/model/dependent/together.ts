@@ -11,7 +11,8 @@ export function togetherFactor(set: readonly Component[]): number {
     const shareOf = (kinds: readonly number[]): number =>
       sum(
         solved.counts.map(({ down, share }) => {
-          const [failed, left] = [[...down], [...group.sizes]]
+          const failed = [...down]
+          const left = [...group.sizes]
           return kinds.reduce((all, k) => (all * Math.max(0, failed[k]--)) / left[group.kinds[k].of]--, share)
         }),
       )

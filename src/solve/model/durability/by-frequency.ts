@@ -167,7 +167,8 @@ function lookAt(states: PoolStates, { time, weight, main, others }: Moment, most
   const repeatsIn = (state: PoolState): Float64Array =>
     states.tableOf(state).low.map((lost, k) => lost && lost * -expm1(-states.hazardsOf(state).any[k]))
   const repeats = weight > 0 ? 0 : sum(likely.map(({ state, chance }) => chance * over(repeatsIn(state))))
-  const [rates, byFamily] = [noSums(), new Map<string, number>()]
+  const rates = noSums()
+  const byFamily = new Map<string, number>()
   for (const trigger of states.triggers) {
     const rate = trigger.rateAt(time)
     if (rate === 0) continue
@@ -189,7 +190,8 @@ interface Weighted {
 }
 
 function likelyStates(states: PoolStates, pools: readonly Counts[], most: number, spend: Spend) {
-  let [likely, dropped]: [Weighted[], number] = [[{ state: states.empty, chance: 1 }], 0]
+  let likely: Weighted[] = [{ state: states.empty, chance: 1 }]
+  let dropped: number = 0
   for (const [pool, counts] of pools.entries()) {
     if (counts.length === 1) continue
     spend(30 * likely.length * counts.length)

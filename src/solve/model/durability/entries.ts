@@ -72,7 +72,9 @@ export class PoolStates {
     const jump = Math.max(0, ...this.triggers.map(({ pool, struck }) => (pool < 0 ? struck.length : 0)))
     this.#most = Math.min(store.holders, erased + jump)
     this.#tableOf = lossTablesOf(store, this.#most, spend)
-    ;[this.#pools, this.#store, this.#spend] = [pools, store, spend]
+    this.#pools = pools
+    this.#store = store
+    this.#spend = spend
     this.empty = this.#stateOf(pools.others.map(() => 0))
   }
 

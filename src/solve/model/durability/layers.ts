@@ -97,7 +97,8 @@ function amongUnits({ shock }: Erasure, units: number, left: number): Counts {
   if (hits.kind === 'each' || named === units) return victimsLeft(hits, units, left)
   const all = victimsLeft(hits, named, left)
   // Hypergeometric: the victims are placed one by one.
-  let [found, ofCount]: number[][] = [[], [1]]
+  let found: number[] = []
+  let ofCount: number[] = [1]
   for (const [count, p] of all.entries()) {
     found = addTo(found, ofCount, p)
     const inside = ofCount.map((chance, k) => (chance * (units - k)) / (named - count))

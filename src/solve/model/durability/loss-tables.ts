@@ -93,9 +93,11 @@ function inCopysets({ holders, sharding, kinds, most, spend }: Task): LossTable 
   const ofKind = ({ size, erased, shards, count }: Kind, k: number): number =>
     (count * shards * hypergeometricTail(holders, k, size - erased, fatal - erased)) / sharding.shards
   const mean = tableOf(most, k => sum(kinds.map(kind => ofKind(kind, k))))
-  const [worst, certain] = [tableOf(most, () => 0), tableOf(most, () => 1)]
+  const worst = tableOf(most, () => 0)
+  const certain = tableOf(most, () => 1)
   if (kinds.some(({ erased }) => erased >= fatal)) return { low: certain, high: certain, mean, worst }
-  let [any, added] = [worst, 0]
+  let any = worst
+  let added = 0
   for (const { size, erased, count } of kinds) {
     for (let copyset = 0; copyset < count; copyset++) {
       // Row i: a loss in an earlier copyset, or at least i erased holders in this one.
@@ -170,7 +172,10 @@ function spreadOver(task: Task, rest: number): Omit<LossTable, 'worst'> {
     found.low[k] = q && Math.min(found.high[k], (q / top) * anyOf(shards, top))
     if (found.low[k] >= (1 - CLOSE) * found.high[k] || ways.work > MOST_LISTED) continue
     const exact = ways.chanceOfLoss(k)
-    if (exact !== null) [found.low[k], found.high[k]] = [exact, exact]
+    if (exact !== null) {
+      found.low[k] = exact
+      found.high[k] = exact
+    }
   }
   spend(ways.work)
   for (let k = 1; k <= most; k++) found.low[k] = Math.max(found.low[k], found.low[k - 1])
@@ -218,7 +223,8 @@ class Ways {
   /** The mean over all ways in which so many holders fall into the domains; null if that takes too much work. */
   chanceOfLoss(erased: number): number | null {
     const { kinds, sharding, holders } = this.#task
-    let [lost, all] = [0, 0]
+    let lost = 0
+    let all = 0
     // `used` domains of kind `i` have erased holders, and the last `run` of them have `last` each.
     const list = (
       i: number,

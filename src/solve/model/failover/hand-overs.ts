@@ -24,7 +24,8 @@ export interface HandOverDowntime {
 
 /** The time of a hand-over. A transfer of leadership skips the detection, and takes the `rest` of a failover. */
 export function handOverDistribution(service: Service, rest: number, factor: number): Distribution {
-  const [own, { redundancy }] = [handOverOf(service), service]
+  const own = handOverOf(service)
+  const { redundancy } = service
   if (own === null) return constant(rest)
   // Faster failovers have a faster promotion, which is also the default of a hand-over.
   const isPromotion = redundancy.kind === 'standby' && redundancy.config.handOver === undefined

@@ -62,7 +62,8 @@ export function faultsOnLeader({ faults }: Scenario, s: number): LeaderFault[] {
   return faults.flatMap(({ id: label, when, effect, duration, probability }): LeaderFault[] => {
     if (when.kind !== 'law' || natureOf(effect.kind) !== 'stop' || leaderStruck(effect) !== s) return []
     const life = thinned(when.law, probability)
-    const [rate, meanDown] = [1 / (mean(life) + mean(duration)), mean(duration)]
+    const rate = 1 / (mean(life) + mean(duration))
+    const meanDown = mean(duration)
     const within = cycleOf(life, [duration], { up: 1, down: 1 }).repairWithin
     return rate === 0 ? [] : [{ label, kind: 'stop', members: null, isFatal: false, rate, share: 0, meanDown, within }]
   })

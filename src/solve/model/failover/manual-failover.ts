@@ -62,8 +62,10 @@ export function withManual(
   const { faster, slower } = onCall ? responsesOf(onCall) : {}
   const timesWith = (opening: Opening, response?: Distribution): readonly Delay[] =>
     (hours ?? onCall) === undefined ? times : (personTimesOf(scenario, manual, factor, opening, response) ?? NEVER)
-  const [quick, earliest] = [timesWith('random', faster), timesWith('now', faster)]
-  const [slow, latest] = [timesWith('random', slower), timesWith('latest', slower)]
+  const quick = timesWith('random', faster)
+  const earliest = timesWith('now', faster)
+  const slow = timesWith('random', slower)
+  const latest = timesWith('latest', slower)
   const shortest: DelaysOf = one => (tiesOf(one).isTimed || tiesOf(one).repair === 'other' ? earliest : quick)
   const longest: DelaysOf = one => {
     const { isTimed, repair } = tiesOf(one)

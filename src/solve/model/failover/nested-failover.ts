@@ -181,8 +181,10 @@ function costOf(within: (t: number) => number, times: Times): Omit<Losses, 'leas
   const cost = { rate: 0, estimate: 0, failedOver: 0 }
   for (const { chance, time, holdsRepair } of times.delays) {
     const held = holdsRepair ? time : 0
-    const [earliest, latest] = [times.earliest + time - held, times.latest + time - held]
-    const [first, last] = [within(earliest), within(latest)]
+    const earliest = times.earliest + time - held
+    const latest = times.latest + time - held
+    const first = within(earliest)
+    const last = within(latest)
     // The slope of `within` is the chance that the outage lasts longer.
     const rate = Math.min(1, Math.max(0, (last - first) / (latest - earliest)))
     cost.rate += chance * rate
@@ -223,7 +225,8 @@ function ofInterruptions(failover: FailoverDowntime, meanDown: number, times: Ti
   if (manual !== undefined) return withFailed(failover, manual, times)
   if (handOvers === undefined) return ofFailover(meanDown, times)
   const part = (handOvers.warned.rate + handOvers.falseAlarms.rate) / rate
-  const [short, long] = [ofFailover(handOvers.length, times), ofFailover(length, times)]
+  const short = ofFailover(handOvers.length, times)
+  const long = ofFailover(length, times)
   const mixed = (of: keyof Losses): number => part * short[of] + (1 - part) * long[of]
   // A failback may follow each of them.
   return { ...lossesBy(mixed), most: mixed('most') + short.most }

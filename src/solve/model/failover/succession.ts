@@ -92,7 +92,8 @@ function holderOfLock({
   if (resumesLock(config))
     return { next, restart: { downtime: Math.min(mean(recovery), timeLimit) + mean(clientsLearn), keepsLead: true } }
   // A machine that returns before its agent has failed leaves the old session to its time to live.
-  const [expiry, check] = [ttl - period / 2, meanToFailedCheck(config)]
+  const expiry = ttl - period / 2
+  const check = meanToFailedCheck(config)
   const downtime = expiry - check / 2 + lockDelay + mean(promotion) + mean(clientsLearn)
   return { next, restart: check < expiry ? { downtime, keepsLead: false } : null }
 }

@@ -44,7 +44,8 @@ export function atLeast(needed: number, groups: readonly EqualParts[]): ShareAnd
   const shares = new Float64Array(needed)
   const rates = new Float64Array(needed)
   shares[0] = 1
-  let [low, high] = [0, 0]
+  let low = 0
+  let high = 0
   let reached = never
   for (const { chance, count } of groups) {
     const { share: p, rate: w } = chance

@@ -47,7 +47,8 @@ export function cutKinds(conditional: ConditionalUnavailability, shared: readonl
   const kinds: CutKind[] = []
   const choices = choicesOf(conditional.ofNodes)
   const overlaps = overlapsOf(shared)
-  let [found, untried] = [0, never]
+  let found = 0
+  let untried = never
   let classes: EquivalentSets[] = [{ down: [], sets: 1, chance: { share: 1, rate: 0 } }]
   for (let depth = 0; ; depth++) {
     for (const equivalent of classes) {

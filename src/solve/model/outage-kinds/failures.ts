@@ -60,7 +60,8 @@ export function failuresOf(
   const shared: Failure[] = []
   const places = needed.map(n => new Map(scenario.services[n].members.map((node, place) => [node, place])))
   for (const [c, lost] of lossesOf(parts, needed, places)) {
-    const [{ set }, chance] = [components[c], chanceOf(c)]
+    const { set } = components[c]
+    const chance = chanceOf(c)
     if (chance.share === 0) continue
     const nodes = new Set(lost.flatMap((members, i) => members.map(m => scenario.services[needed[i]].members[m])))
     if (nodes.size === 0) continue

@@ -37,7 +37,8 @@ export function strikesOnLeaders({ faults, services }: Scenario): Component[] {
     const led = leaderStruck(effect)
     if (when.kind !== 'law' || led < 0) return []
     const members = leadingNodes(services[led])
-    const [meanUp, meanDown] = [mean(when.law) / probability, mean(duration)]
+    const meanUp = mean(when.law) / probability
+    const meanDown = mean(duration)
     if (!Number.isFinite(meanUp)) return []
     const rate = 1 / (meanUp + meanDown) / members.length
     // A fault with an infinite mean length never ends in the long run.
@@ -84,7 +85,8 @@ export function leaderlessOf(
   const isMoved = hasSwitchovers(scenario, writtenIndex(scenario, s))
   const warned =
     preventionOf(scenario, service) === null ? null : ratesWithWarnings(scenario, onNodes, service, isMoved)
-  const [ofLeader, ofShards] = [`leader:${service.id}`, `shards:${service.id}`]
+  const ofLeader = `leader:${service.id}`
+  const ofShards = `shards:${service.id}`
   const rates = new Map([[ofLeader, warned?.rate ?? rateOfStops(onNodes, service, scenario.horizon, isMoved)]])
   const leading = leadingNodes(service)
   const { redundancy, members } = service

@@ -92,7 +92,8 @@ export function standbyKinds(
   for (const [m, kinds] of ofMembers.entries()) {
     for (const kind of kinds) {
       const { after = kind } = kind
-      const [key, label] = [`${after.key} failover:${id}`, `failover of ${id} after ${after.label}`]
+      const key = `${after.key} failover:${id}`
+      const label = `failover of ${id} after ${after.label}`
       const rate = active[m] * kind.rate
       const isBrief = !kind.failover && kind.longest < latest - standby.monitor.heartbeat
       // One member is active at a time, so equal members count once.

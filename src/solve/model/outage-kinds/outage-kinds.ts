@@ -221,7 +221,8 @@ export class OutageKinds {
       ...(service.manual === undefined ? [] : failedFailovers(this.#scenario, s, losses())),
     ]
     if (service.standby !== undefined) {
-      const [ofMembers, { horizon }] = [this.#totalOfMembers(s), this.#scenario]
+      const ofMembers = this.#totalOfMembers(s)
+      const { horizon } = this.#scenario
       return withFailed(standbyKinds(service, ofMembers, horizon), () =>
         lossesOfMembers(service.standby!, ofMembers, horizon),
       )
@@ -248,7 +249,8 @@ export class OutageKinds {
 
   /** @param once the services that a request passes only once. It may call the others often, and then fails for sure. */
   #kindsAmong(services: readonly number[], once = services): OutageKind[] {
-    const [failovers, stalls]: OutageKind[][] = [[], []]
+    const failovers: OutageKind[] = []
+    const stalls: OutageKind[] = []
     const partial = this.#behindShares(services, once)
     for (const s of services) {
       this.#ofStalls[s] ??= stallKinds(this.#scenario, s, other => this.#cutsIn(other, s))
@@ -296,9 +298,11 @@ export class OutageKinds {
     const lacking = this.#seriesFor(services)?.withoutDiagram(services)
     const hasTotal = lacking === undefined && this.#diagramOf(services) !== null
     return all.flatMap(({ errors, kind, usual }) => {
-      const [service, { share }] = [first.get(errors.service)!, errors]
+      const service = first.get(errors.service)!
+      const { share } = errors
       if (share === 1) return hasTotal || lacking?.has(service) === false ? [] : [kind]
-      const [time, failing] = [used.get(service) ?? 1, once === services || once.includes(service) ? share : 1]
+      const time = used.get(service) ?? 1
+      const failing = once === services || once.includes(service) ? share : 1
       if (time === 1 && failing === share) return [usual]
       return time === 0 ? [] : [partly(kind, time, failing)]
     })

@@ -22,7 +22,8 @@ export function scheduledOf(scenario: Scenario, layout: Layout): Component[] {
       horizon,
       within.reduce((sum, length) => sum + length),
     )
-    const [share, rate] = [time / horizon, within.length / horizon]
+    const share = time / horizon
+    const rate = within.length / horizon
     return [
       {
         ...{ id, label: id, family: id, part: { kind: 'fault', index }, effect: does },

@@ -55,7 +55,8 @@ function ofProtocol(service: Service): Exclude<Tolerance, { readonly kind: 'shar
   if (quorums === null) return { kind: 'any', most: n - 1 }
   const { elect, commit } = quorums
   const everyone = members.every((_, m) => mayLead(service, m))
-  const [electors, committers] = [countOf(elect, n), countOf(commit, n)]
+  const electors = countOf(elect, n)
+  const committers = countOf(commit, n)
   if (everyone && electors !== null && committers !== null)
     return { kind: 'any', most: n - Math.max(electors, committers) }
   if (n > mostSetBySet) {

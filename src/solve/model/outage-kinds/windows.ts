@@ -39,7 +39,8 @@ export function lateCoincidencesOf(scenario: Scenario, layout: Layout): Componen
   const density = windows.reduce((sum, { when }) => sum + rateOf(when.recurs), 0)
   const most = Math.min(Math.ceil(MOST_TIMES / density), Number.MAX_SAFE_INTEGER / 4)
   const common = cycles.reduce((all, { length }) => (all > most ? all : leastMultiple(all, length)), 1)
-  const [from, span] = [Math.max(...cycles.map(cycle => cycle.from)), Math.min(common, most)]
+  const from = Math.max(...cycles.map(cycle => cycle.from))
+  const span = Math.min(common, most)
   const later = windows.map((fault): Fault => {
     const { recurs } = fault.when
     // An occurrence may last into the span from before it.
@@ -87,7 +88,8 @@ function overrun(early: Window, late: Window): { readonly count: number; readonl
     if (gap >= mean(early.duration)) gaps.set(gap, (gaps.get(gap) ?? 0) + 1)
   }
   const chance = (early.probability ?? 1) * (late.probability ?? 1)
-  let [count, time] = [0, 0]
+  let count = 0
+  let time = 0
   for (const [gap, times] of gaps) {
     const lasts = survival(early.duration, gap)
     const rest = mean(early.duration) * equilibriumSurvival(early.duration, gap)

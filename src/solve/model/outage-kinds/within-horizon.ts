@@ -25,7 +25,8 @@ const atOnce = 1e-3
 
 /** The rate of failures in an endless operation, and their share of time. */
 function endless(cycle: RenewalCycle): ShareAndRate {
-  const [up, down] = [mean(cycle.life), meanRepair(cycle)]
+  const up = mean(cycle.life)
+  const down = meanRepair(cycle)
   return { rate: 1 / (up + down), share: Number.isFinite(down) ? down / (up + down) : 1 }
 }
 
@@ -158,7 +159,8 @@ function scaled({ components, cycles }: Ageing, chanceOfCycle: (cycle: RenewalCy
     const cycle = cycles[c]
     if (cycle === null) return { share: probability, rate: rate - again }
     if (!known.has(cycle)) known.set(cycle, chanceOfCycle(cycle))
-    const [found, usual] = [known.get(cycle)!, endless(cycle)]
+    const found = known.get(cycle)!
+    const usual = endless(cycle)
     if (usual.rate === 0) return found
     const often = found.rate / usual.rate
     // The time of a boot begins with each failure, also where the repair takes none.

@@ -42,7 +42,8 @@ export function blocksOf(
   )
   const relevant = new Set([...cuts.flat(), ...singles])
   const links = [...cuts]
-  const [dependent, beside] = [new Set<number>(), new Set<number>()]
+  const dependent = new Set<number>()
+  const beside = new Set<number>()
   for (const set of dependentSets(parts, queued)) {
     const modes = set.flatMap(part => part.modes)
     const own = modes.flatMap(({ id }) => numbers.get(id) ?? []).filter(c => relevant.has(c))

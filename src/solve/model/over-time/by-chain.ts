@@ -72,7 +72,8 @@ function chancesToLast(chain: Chain, isDown: readonly boolean[], length: number,
   if (last * sum(chain.map(({ to }) => to.length + 10)) > work) return null
   const total = new Float64Array(chain.length)
   for (let step = 0, logWeight = -mean; step <= last; logWeight += log(mean / ++step)) {
-    const [before, weight] = [chances, exp(logWeight)]
+    const before = chances
+    const weight = exp(logWeight)
     for (let i = 0; i < total.length; i++) total[i] += weight * before[i]
     chances = before.map((own, i) =>
       isDown[i]

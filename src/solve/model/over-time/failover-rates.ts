@@ -41,7 +41,8 @@ export function rateOfOtherFailovers(model: Model, s: number, minLength: number)
   const shortest = Math.min(...streams.map(({ least }) => least.length.mean))
   const shareOf = (isUsual: boolean): number =>
     sum(omitted.map(one => ((one.kind === 'false-suspicion') === isUsual ? one.most : 0)))
-  const [usual, others] = [shareOf(true) + model.memberFailovers(s).most, shareOf(false)]
+  const usual = shareOf(true) + model.memberFailovers(s).most
+  const others = shareOf(false)
   const led = model.needed(s).flatMap(n => (hasLeader(scenario.services[n]) ? [scenario.services[n]] : []))
   const deposing = components.filter(one => led.some(service => mayDepose(one, service)))
   const upsets = sum(deposing.map(one => 1 / one.meanUp))

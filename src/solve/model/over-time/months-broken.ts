@@ -120,7 +120,8 @@ function knownOf(model: Model, s: number, u: BoundedEstimate): Known {
     failovers: failovers.filter(({ service }) => isRegular(service)),
   }
   const all = { total, partial: [...partial, ...dependentOutages(model, topEvent, total)], failovers }
-  const [whole, rest] = [figuresOf(all), figuresOf(plain)]
+  const whole = figuresOf(all)
+  const rest = figuresOf(plain)
   const ofSeveral = (plain.total.rate - plain.total.ofSingles) / plain.total.rate || 0
   const repeated = plain.total.repeated * ofSeveral
   // Failovers of members, and the time for which a leader is cut off, have no stream.

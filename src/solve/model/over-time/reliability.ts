@@ -51,7 +51,8 @@ export const anyOf =
 export const SAME = 1e-7
 const STEPS = { first: 0.5, last: 1 / 16 }
 /** The integral runs over these values of u. */
-const [FROM, TO] = [-3.5, 45]
+const FROM = -3.5
+const TO = 45
 const NEGLIGIBLE = 1e-13
 const LONGEST = 1e250
 
@@ -105,7 +106,8 @@ function integralOf(f: (time: number) => number, scale: number): { readonly valu
     }
     return Infinity
   }
-  let [value, error] = [withStep(STEPS.first), Infinity]
+  let value = withStep(STEPS.first)
+  let error = Infinity
   for (let step = STEPS.first / 2; step >= STEPS.last && value < Infinity && error > 0; step /= 2) {
     const finer = withStep(step)
     error = Math.abs(finer - value) <= SAME * finer ? 0 : 2 * Math.abs(finer - value)

@@ -205,7 +205,8 @@ function ofSplitBrains(service: Service, cuts: readonly Component[], failover: F
 
 /** An election by votes, and `elect: newest`, find the newest replica. A product may or may not. */
 function choiceOf(service: Service): Losses['choice'] {
-  const [replicas, rules] = [replicationOf(service).copies - 1, standbyOf(service)]
+  const replicas = replicationOf(service).copies - 1
+  const rules = standbyOf(service)
   if (rules?.elect === 'newest' || keepsLog(service)) return [replicas, replicas]
   return [1, rules === null ? replicas : 1]
 }
@@ -254,7 +255,8 @@ function rpoOf(model: Model, s: number, p: number): BoundedEstimate | string {
     return level >= 1 ? quantile(lag, 1) : survivalQuantile(lag, pow(1 - level, 1 / replicas))
   }
   const isCovered = larger === 0 || p + larger < 1
-  const [observed, high] = [at(p, choice[0]), isCovered ? at(p + larger, choice[0]) : Infinity]
+  const observed = at(p, choice[0])
+  const high = isCovered ? at(p + larger, choice[0]) : Infinity
   // If a share s of the changes loses nothing, the p-quantile of all is the (p − s) / (1 − s)-quantile of the others.
   const low = smaller < 1 ? at((p - smaller) / (1 - smaller), choice[1]) : 0
   if (!(observed < NO_UPPER_BOUND)) return 'its lag has no maximum; ask for a quantile such as `p99`'
@@ -271,7 +273,8 @@ function rpoOf(model: Model, s: number, p: number): BoundedEstimate | string {
 export function figuresOfLosses(model: Model, s: number): Pick<SolvedService, 'losses'> {
   const service = model.scenario.services[s]
   if (service.replication === undefined || !hasPrimary(service)) return {}
-  const [time, losses] = [lostTimeOf(model, s), lossesOf(model, s)]
+  const time = lostTimeOf(model, s)
+  const losses = lossesOf(model, s)
   if (typeof time === 'string' || typeof losses === 'string' || !(time.observed < NO_UPPER_BOUND)) return {}
   const guarantee = guaranteeOf(model.scenario, s)
   return {

@@ -148,12 +148,17 @@ function meanWindow(first: LeaderFault, second: LeaderFault, { notice, resync, s
   const outlasts = (time: number): number => (first.within(time * 1.001) - first.within(time)) / (time * 0.001)
   const lossAt = (time: number): number => Math.max(0, time - start)
   const noticed = notice === 0 ? 1 : (second.within(notice * 1.001) - second.within(notice)) / (notice * 0.001)
-  let [all, from, left, below] = [0, first.meanDown / 1000, 1, 0]
+  let all = 0
+  let from = first.meanDown / 1000
+  let left = 1
+  let below = 0
   for (let i = 0; i < CLASSES && left > 1e-12 && from > 0; i++, from *= RATIO) {
     const rest = Math.min(left, Math.max(0, outlasts(from)))
     const upTo = first.within(from) - from * rest
-    const [share, repair] = [left - rest, Math.min(from, Math.max(0, (upTo - below) / (left - rest)))]
-    ;[left, below] = [rest, upTo]
+    const share = left - rest
+    const repair = Math.min(from, Math.max(0, (upTo - below) / (left - rest)))
+    left = rest
+    below = upTo
     for (let k = 0; k < STEPS && share > 1e-12; k++) {
       // The steps are shortest at the end of the repair, where a short second one decides.
       const [near, far] = [k, k + 1].map(step => (repair * step * step) / (STEPS * STEPS))

@@ -105,10 +105,12 @@ export class SpreadChance {
     const start: States = new Map([[0, { chance: 1, lost: 0, domains: 0, mean: none, low: none, high: none }]])
     const shareOf = (table: Table): number => table[table.length - 1] / table[replicas * this.#width]
     const states = this.#after(start, all)
-    let [value, low] = [this.#sure, this.#sure]
+    let value = this.#sure
+    let low = this.#sure
     for (const losses of states.values()) {
       const [q, least, most] = [losses.mean, losses.low, losses.high].map(shareOf)
-      const [from, to] = [anyOf(shards, least), anyOf(shards, most)]
+      const from = anyOf(shards, least)
+      const to = anyOf(shards, most)
       // The probability is concave in q. So the mean of q gives an upper bound, and the chord a lower one.
       value += losses.chance * anyOf(shards, q)
       low += losses.chance * (most > least ? from + ((to - from) * (q - least)) / (most - least) : from)
@@ -171,7 +173,8 @@ export class SpreadChance {
 
   #extended(table: Table, size: number, lost: number): Table {
     const width = this.#width
-    const [up, down] = [(size - lost) * this.#scale, lost * this.#scale]
+    const up = (size - lost) * this.#scale
+    const down = lost * this.#scale
     const next = table.slice()
     for (let row = width; row < table.length; row += width) {
       next[row] += size * this.#scale * table[row - width]

@@ -55,7 +55,10 @@ export class ShardGate {
     const open = this.#crossing.filter(event => probabilities[event] > 0 && probabilities[event] < 1)
     if (open.length === 0) return this.#nested(probabilities)
     const trial = probabilities.slice()
-    let [value, low, high, cases] = [0, 0, 0, 0]
+    let value = 0
+    let low = 0
+    let high = 0
+    let cases = 0
     const tryFrom = (i: number, weight: number): void => {
       if (weight < (PRECISION / MOST_CASES) * value) high += weight
       else if (i === open.length) {

@@ -64,7 +64,8 @@ function componentsOfShock(
   const down = counted && { ...counted, rates: scaled(counted.rates, 1 / unit) }
   const otherShocks = isCrash ? shareOfOtherShocks(scenario, fault, named) : 0
   const isExact = otherShocks === 0 && isMarkov(scenario, fault, process, ofNodes, tuned.down)
-  const [rate, meanDown] = [process.rate / tuned.down, mean(process.duration) * tuned.down]
+  const rate = process.rate / tuned.down
+  const meanDown = mean(process.duration) * tuned.down
   const hit = rate * shareHit(process.hits, nodes.length)
   const ofVictim = meanDown === Infinity ? 1 : (hit * meanDown) / (1 + hit * meanDown)
   const shock: Shock = {

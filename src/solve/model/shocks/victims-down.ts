@@ -94,7 +94,8 @@ export function victimsDown(process: ShockProcess): VictimsDown | null {
  * @param load shocks in one mean duration
  */
 function byChain(load: number, nodes: number, fresh: (down: number) => Counts): Counts {
-  let [shares, reached] = [[1], [0]]
+  let shares = [1]
+  let reached = [0]
   for (let k = 1; k <= nodes; k++) {
     addTo(reached, tailsOf(fresh(k - 1)).slice(1), load * shares[k - 1], k)
     shares.push((reached[k] ?? 0) / k)

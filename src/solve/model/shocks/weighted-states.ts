@@ -77,7 +77,8 @@ export class WeightedStates {
 
   /** The mean margins of the structure function itself. */
   margins(): readonly [less: number, more: number] {
-    let [less, more] = [0, 0]
+    let less = 0
+    let more = 0
     this.#sum(this.#usual, (state, weight) => {
       const own = this.#plain.margins(this.#inState(state))
       less += weight * own[0]

@@ -99,7 +99,8 @@ export function groupImportances(
   const overrides = groups.flatMap((group): Overrides[] => [withoutThose(components, group), group.map(c => [c, 1])])
   const [unavailability, ...found] = topEvent.probabilitiesWith(probabilities, [[], ...overrides])
   return groups.map((_, i) => {
-    const [never, down] = [found[2 * i], found[2 * i + 1]]
+    const never = found[2 * i]
+    const down = found[2 * i + 1]
     return { birnbaum: down - never, ...riskMeasures(unavailability, never, down) }
   })
 }

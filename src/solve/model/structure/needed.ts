@@ -23,7 +23,8 @@ export const isLargeSystem = ({ services }: Pick<Scenario, 'services'>): boolean
 /** All services, each after those that it needs, and near them. */
 export function bottomUp({ services }: Pick<Scenario, 'services'>): number[] {
   const direct = directlyNeeded(services)
-  const [found, met] = [[] as number[], new Set<number>()]
+  const found = [] as number[]
+  const met = new Set<number>()
   // A complemented entry marks a service whose needs are already queued.
   const waiting = outermostOf({ services }, [...services.keys()]).reverse()
   for (let s = waiting.pop(); s !== undefined; s = waiting.pop()) {
@@ -61,7 +62,8 @@ export function askedBy(
 
 /** Those of `needed` that no other one has as a member or a hard dependency. */
 export function outermostOf({ services }: Pick<Scenario, 'services'>, needed: readonly number[]): number[] {
-  const [direct, inner] = [directlyNeeded(services), new Set<number>()]
+  const direct = directlyNeeded(services)
+  const inner = new Set<number>()
   for (const n of needed) for (const one of direct[n]) inner.add(one)
   return needed.filter(n => !inner.has(n))
 }

@@ -60,7 +60,8 @@ export function singlePointsOfAny(
     )
   }
   const own = known.get(scenario)!
-  const [nodes, domains] = [new Set<number>(), new Set<number>()]
+  const nodes = new Set<number>()
+  const domains = new Set<number>()
   for (const s of inSeries(scenario, services).filter(counts)) {
     own[s] ??= sharedByMembers(scenario, scenario.services[s])
     if (own[s].nodes.size > 0) for (const n of own[s].nodes) nodes.add(n)

@@ -87,7 +87,8 @@ export class Structure {
 
   /** A request to the service fails, in a total or in a partial outage. Its probability is the unavailability. */
   serviceDown(s: number): number {
-    const [total, failing] = [this.totalOutage(s), this.requests.failing(s)]
+    const total = this.totalOutage(s)
+    const failing = this.requests.failing(s)
     if (failing === never) return total
     const top = this.#builder.or([total, failing])
     this.#onClock.set(top, this.#builder.or([total, this.requests.affected(s)]))

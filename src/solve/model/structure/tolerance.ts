@@ -21,7 +21,8 @@ export function toleranceFields(scenario: Scenario, s: number): { survives?: Tol
   const machines = [...new Set(members.map(machineOf))]
   const { domainsOfNode } = layoutOf(scenario)
   const used = [...new Set(machines.flatMap(n => domainsOfNode[n]))].sort((a, b) => a - b)
-  const [servicesDown, isOverloaded] = [outageTest(scenario, needed), overloadTest(scenario, needed)]
+  const servicesDown = outageTest(scenario, needed)
+  const isOverloaded = overloadTest(scenario, needed)
   const isDown = (lost: ReadonlySet<number>): boolean => {
     const isLost = (n: number): boolean => lost.has(machineOf(n))
     const down = servicesDown(isLost)

@@ -94,7 +94,8 @@ export class CompiledTopEvent {
   }
 
   #independent(components: readonly number[]): Independent {
-    const [solved, joint] = [this.#solved, this.#joint]
+    const solved = this.#solved
+    const joint = this.#joint
     const places = this.#events
     return {
       components,

@@ -141,7 +141,8 @@ export class TreeBuilder {
     const gates: number[] = []
     const nodes = this.#events + this.#gates.length
     if (this.#met.length < nodes) this.#met = new Int32Array(2 * nodes)
-    const [met, traversal] = [this.#met, ++this.#traversals]
+    const met = this.#met
+    const traversal = ++this.#traversals
     const waiting = [Math.abs(top) - 1]
     for (let node = waiting.pop(); node !== undefined; node = waiting.pop()) {
       if (top === always || top === never || met[node] === traversal) continue

@@ -91,7 +91,8 @@ export const keepalivedDescriptor: BuiltInProtocol<VrrpConfig, typeof settings> 
     ]
   },
   conflicts({ version, interval }) {
-    const [unit, maximum] = [unitOf({ version }), version === 2 ? 255 : 4095]
+    const unit = unitOf({ version })
+    const maximum = version === 2 ? 255 : 4095
     if (interval % unit === 0 && interval <= maximum * unit) return []
     const message = say`version ${version} of VRRP does not support this ${'advert_int'}`
     const help = [words('`version: 2` has whole seconds up to 255s, and `version: 3` has steps of 10ms up to 40.95s')]

@@ -129,7 +129,9 @@ class LockMachine extends Relay<RaftMessage, LockMessage> {
   }
 
   override apply(_: number, command: Plain): Plain {
-    const [config, store, change] = [this.#config, this.#store, command as Change | null]
+    const config = this.#config
+    const store = this.#store
+    const change = command as Change | null
     if (change?.revision !== revisionOf(store.lock)) return null
     const { holder, heir, expired } = change
     store.lock = { holder, heir, token: store.lock.token + (holder < 0 ? 0 : 1) }

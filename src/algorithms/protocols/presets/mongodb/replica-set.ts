@@ -50,7 +50,8 @@ const isWritable = ({ role, awaited, lacksSecondaries, isPromoting }: MongoState
 
 function step(config: MongoConfig, state: MongoState, input: Input<RaftMessage>, out: Out): void {
   if (state.self >= config.holders) return stepArbiter(config, state, input, out)
-  const [hasLed, wasWritable] = [state.role === 'leader', isWritable(state)]
+  const hasLed = state.role === 'leader'
+  const wasWritable = isWritable(state)
   handle(config, state, input, out)
   if (!hasLed && state.role === 'leader') beginCatchUp(config, state, out)
   if (!wasWritable && isWritable(state)) out.note('serving', state.currentTerm)

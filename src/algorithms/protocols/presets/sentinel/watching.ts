@@ -45,7 +45,8 @@ export function advancePingPhase({ downAfter }: SentinelConfig, me: Sentinel, ou
     const by = out.draw('phase', uniform(0, Math.min(period, TICK_SPREAD * Math.sqrt(time / period))))
     return at => (me.now - at > period + TICK_SPREAD ? at : me.now - ((me.now - at + by) % period))
   }
-  const [pong, info] = [moved(pingPeriod(downAfter)), moved(INFO_PERIOD)]
+  const pong = moved(pingPeriod(downAfter))
+  const info = moved(INFO_PERIOD)
   for (const link of me.links) {
     link.pongAt = pong(link.pongAt)
     link.infoAt = info(link.infoAt)

@@ -38,7 +38,8 @@ export interface Store extends LoadRates {
 
 /** Whether two members run, and exchange messages in both directions. */
 export function areConnected({ world, service: { members } }: Store, a: MemberIndex, b: MemberIndex): boolean {
-  const [from, to] = [members[a], members[b]]
+  const from = members[a]
+  const to = members[b]
   return isLive(world, from) && isLive(world, to) && (a === b || areLinked(world, from, to))
 }
 
@@ -99,7 +100,9 @@ function countPeriod(store: Store, copyset: CopysetState, from: number, to: numb
   for (const side of rates.sides)
     addUnseen(copyset, { seenBy: side.seenBy, exposure: length * share * side.share, window: length, cause })
   if (from < world.plan.from) return
-  const [start, end, part] = [from - world.plan.from, to - world.plan.from, share * copyset.weight]
+  const start = from - world.plan.from
+  const end = to - world.plan.from
+  const part = share * copyset.weight
   const writes = part * writesBetween(replication.load, start, end)
   tally.acknowledged += writes * rates.acknowledged
   tally.waited += writes * rates.wait
@@ -129,7 +132,8 @@ export function refreshCopyset(
   const { world, service, state, steady, replication, harmful, kinds } = store
   const { members, live } = copyset
   const tripOf = (m: MemberIndex, replica: MemberIndex): RoundTrip | null => {
-    const [from, to] = [service.members[m], service.members[replica]]
+    const from = service.members[m]
+    const to = service.members[replica]
     const isReached = serving === null ? isLive(world, to) : areConnected(store, m, replica)
     return isReached ? tripBetween(world, steady, from, to) : null
   }

@@ -14,7 +14,8 @@ import type { CopysetState } from './state.js'
 /** That all replicas are erased is a matter of `durability`. */
 export function loseErasedWrites(store: Store, cause: number, nodes: readonly NodeIndex[]): void {
   const { world, service, state, tally } = store
-  let [writes, window] = [0, 0]
+  let writes = 0
+  let window = 0
   for (const copyset of state.copysets ?? []) {
     const { members, weight } = copyset
     const erased = maskOf(members.length, i => isErased(world, service.members[members[i]]))

@@ -88,7 +88,8 @@ export function advanceKeys(all: KeysBehind[], period: Period): number[] {
 
 function stepOf(keys: KeysBehind, { readers }: ShardRates, entry: (lack: Lack) => KeysBehind | null): Step {
   const repairs: Step['repairs'][number][] = []
-  let [stale, repaired] = [0, 0]
+  let stale = 0
+  let repaired = 0
   for (const { asked, share } of readers) {
     if ((asked & ~keys.lacking) === 0) stale += share
     else if ((asked & keys.lacking) !== 0) {

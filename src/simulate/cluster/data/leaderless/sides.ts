@@ -24,7 +24,8 @@ export function meetSides(copyset: CopysetState, sides: readonly number[], class
   for (const side of apart.length === 0 ? [] : sides) {
     for (let met = side & -side; met !== side; ) {
       const next = side & ~met & -(side & ~met)
-      const [ours, theirs] = [onlyOn(apart, met, next), onlyOn(apart, next, met)]
+      const ours = onlyOn(apart, met, next)
+      const theirs = onlyOn(apart, next, met)
       if (ours.exposure > 0 && theirs.exposure > 0) {
         meeting.conflicts += keysWrittenByBoth(classes, ours.exposure, theirs.exposure)
         meeting.window = Math.max(meeting.window, Math.min(ours.window, theirs.window))

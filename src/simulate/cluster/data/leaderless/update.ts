@@ -107,7 +107,8 @@ function noteAbsences(store: Store, serving: readonly MemberIndex[]): void {
 /** @param since when the absence that ends began; -1 if one begins */
 function traceAbsence({ world, service, replication }: Store, m: MemberIndex, since: number): void {
   const { now, trace } = world
-  const [member, of] = [world.endpointName(service.members[m]), { service: service.id }]
+  const member = world.endpointName(service.members[m])
+  const of = { service: service.id }
   if (since < 0)
     return trace.record(now, 'story', member, 'replica', { ...of, state: 'behind', inSet: true, since: now })
   const delivered = Math.min(now - since, replication.hints)

@@ -21,7 +21,8 @@ export function drawPastHits(
   const found = new Map<number, PastHit[]>()
   for (const from of times.toSorted((a, b) => a - b)) {
     for (const node of drawVictims(hits!, 'nodes' in effect ? effect.nodes : [], stream)) {
-      let [step, to] = [0, from + sample(repair[0].law, stream)]
+      let step = 0
+      let to = from + sample(repair[0].law, stream)
       while (to < 0 && step < repair.length - 1) to += sample(repair[++step].law, stream)
       const earlier = found.get(node) ?? []
       const last = earlier.pop()

@@ -79,7 +79,8 @@ export const incarnationOf = ({ world, service, nodes }: Peers, m: MemberIndex):
 
 /** Draws the time of a message, or returns -1 if it is lost. A primary and its replicas send again what is lost. */
 export function drawWay({ world, nodes, delays, hasPrimary }: Peers, a: MemberIndex, b: MemberIndex): number {
-  const [from, to] = [nodes[a], nodes[b]]
+  const from = nodes[a]
+  const to = nodes[b]
   if (from < 0 || to < 0) return 0
   let waited = 0
   while (waited <= world.plan.to && isDropped(world, from, to, delays)) {

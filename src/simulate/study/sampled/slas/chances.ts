@@ -71,7 +71,8 @@ export function chanceOfBadMinute({ mean, isRegular }: MinuteLoad, p: number, er
   if (p === 1) return 1 - exp(-mean)
   // The minute is bad if F (1 - e) - A e ≥ 0. That difference has the mean m (p - e) and the standard deviation
   // `deviation`, so the answer is 0 or 1 if its mean is far from zero.
-  const [failing, answered] = [mean * p, mean * (1 - p)]
+  const failing = mean * p
+  const answered = mean * (1 - p)
   const deviation = Math.sqrt(failing * (1 - limit) * (1 - limit) + answered * limit * limit)
   // A Poisson count with a small mean has a longer tail than a normal one, so this reach and the next add a margin.
   if (Math.abs(mean * (p - limit)) > REACH * (deviation + REACH)) return p > limit ? 1 : 0
@@ -132,7 +133,8 @@ export function chancesOf(
   const bad = errorShares.map((errorShare, k) => {
     const { all = 0, bad: counts = [] } = part.minutes ?? {}
     const observedAt = (at: number) => (all === 0 ? { value: 0, low: 0, high: 1 } : clopperPearson(counts[k], all, at))
-    const [expected, possible] = [chanceOfBadMinute(bursts, part.share, errorShare), observedAt(EVIDENCE)]
+    const expected = chanceOfBadMinute(bursts, part.share, errorShare)
+    const possible = observedAt(EVIDENCE)
     if (expected < possible.low || expected > possible.high)
       return end === 'value' ? possible.value : observedAt(level)[end]
     const chance = chanceOfBadMinute(bursts, share, errorShare)
@@ -157,7 +159,9 @@ export function binomialAt(n: number, p: number, u: number): number {
   if (p > 0.5) return n - binomialAt(n, 1 - p, 1 - u)
   if (n === 0 || p === 0) return 0
   if (n * p >= NORMAL) return Math.max(0, Math.round(n * p + normalQuantile(u) * Math.sqrt(n * p * (1 - p))))
-  let [count, chance, left] = [0, exp(n * log1p(-p)), u]
+  let count = 0
+  let chance = exp(n * log1p(-p))
+  let left = u
   for (; left > chance && chance > 0 && count < n; count++) {
     left -= chance
     chance *= ((n - count) * p) / ((count + 1) * (1 - p))

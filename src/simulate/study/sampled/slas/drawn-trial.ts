@@ -25,9 +25,12 @@ export interface LoadSteps {
 }
 
 export function loadStepsOf({ horizon, workloads }: Scenario, profile: LoadProfile, w: number): LoadSteps {
-  const [ends, places, loads]: [number[], number[], MinuteLoad[]] = [[], [], []]
+  const ends: number[] = []
+  const places: number[] = []
+  const loads: MinuteLoad[] = []
   const bands = new Map<string, number>()
-  const [part, isRegular] = [profile.workloads.indexOf(w), workloads[w].arrivals?.kind === 'regular']
+  const part = profile.workloads.indexOf(w)
+  const isRegular = workloads[w].arrivals?.kind === 'regular'
   profile.walk(0, horizon, (rates, _, to) => {
     const band = bandKey(rates)
     if (!bands.has(band)) bands.set(band, loads.push({ mean: (rates[part] * MINUTE) / SECOND, isRegular }) - 1)
@@ -87,8 +90,10 @@ export class DrawnTrial {
   }
 
   #drawPart(conditions: Conditions, to: number): void {
-    const [u, v] = [this.#stream.openUnit(), this.#stream.openUnit()]
-    let [mean, failing] = [0, 0]
+    const u = this.#stream.openUnit()
+    const v = this.#stream.openUnit()
+    let mean = 0
+    let failing = 0
     const from = this.at
     this.#walk(to, (load, minutes) => {
       mean += this.#steps.loads[load].mean * minutes
@@ -148,7 +153,8 @@ export class DrawnTrial {
     counts.total[w] += requests
     counts.failed[w] += Math.round((binomialAt(bursts, share, draw()) * requests) / Math.max(1, bursts))
     // One draw serves all thresholds, because a minute that is bad by one is bad by the lower ones.
-    const [whole, u] = [Math.floor(minutes + draw()), draw()]
+    const whole = Math.floor(minutes + draw())
+    const u = draw()
     for (const [k, one] of counts.minutes.entries()) {
       const count = binomialAt(whole, bad[k], u)
       one.bad[w] += count

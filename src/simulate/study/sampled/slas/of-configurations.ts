@@ -21,7 +21,8 @@ export function simulationsForMonths(
 ): Map<SampledClass, number> {
   const services = countedWorkloads(plan).map(w => scenario.workloads[w].service)
   const classes = all.filter(c => services.includes(c.of.service))
-  const [changes, cost] = [sum(classes.map(c => c.of.count)), sum(classes.map(c => c.of.count * c.cost))]
+  const changes = sum(classes.map(c => c.of.count))
+  const cost = sum(classes.map(c => c.of.count * c.cost))
   const share = Math.min(1, SIMULATIONS / changes, (BUDGET * sampling(scenario).requests) / cost)
   return new Map(classes.map(c => [c, Math.ceil(share * c.of.count)]))
 }

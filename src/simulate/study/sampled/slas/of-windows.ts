@@ -53,8 +53,10 @@ export function sampleOfWindows(plan: Plan, trials: readonly TrialSummary[], w: 
  */
 function pooledShare(strata: SampledPath['strata']): SettledShare {
   const records = strata.flatMap(({ steady }) => steady ?? [])
-  const [totals, failures] = [records.flatMap(one => one.total), records.flatMap(one => one.failed)]
-  const [requests, failed] = [sum(totals), sum(failures)]
+  const totals = records.flatMap(one => one.total)
+  const failures = records.flatMap(one => one.failed)
+  const requests = sum(totals)
+  const failed = sum(failures)
   if (requests === 0) return { requests, failed, share: strata[0].isOutage ? 1 : 0, variance: 0, dof: 1 }
   const share = failed / requests
   const influences = totals.map((total, i) => (failures[i] - share * total) / requests)

@@ -49,7 +49,8 @@ export function eventsOf({ entries, first }: Recording, setting: Setting): Pick<
     return input !== undefined && events[input].at === at ? input : places.get(entry.first)
   }
   for (const [i, entry] of entries.entries()) {
-    const [moment, next] = [moments[i], entries[i + 1]]
+    const moment = moments[i]
+    const next = entries[i + 1]
     const { lane, record } = entry
     const isIdle = moment?.kind === 'timer' && (next?.lane !== lane || next.record.time !== record.time)
     if (moment !== null && !isIdle) {

@@ -194,7 +194,8 @@ export function outagesOfTrial(
   most?: number,
 ): TrialOutages {
   const { scenario } = vary(written, options)
-  const [plan, s] = [compile(scenario), serviceIn(scenario, options.service)]
+  const plan = compile(scenario)
+  const s = serviceIn(scenario, options.service)
   const matters = concerning(plan, s)
   const strikes = new Map(plan.sources.map(({ label }): [string, number[]] => [label, []]))
   const trace = new Trace('story', record => {

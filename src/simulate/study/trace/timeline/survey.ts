@@ -30,7 +30,8 @@ export class Survey {
     const world = startWorld(plan, seed, trial)
     const [main] = this.#services
     const matters = concerning(plan, main)
-    let [records, changes] = [0, 0]
+    let records = 0
+    let changes = 0
     // A pod that is removed at the first instant takes part too.
     if (from > 0) {
       world.run(from - 1)

@@ -199,7 +199,8 @@ function queueOf(
   let further = WAITS.zero
   // With the utilisation ρ, the binary digits of the geometric number are independent, and the digit worth `count` has
   // the odds ρ^count. A residual is at least half a job on average, so twice the other open jobs is enough.
-  let [jobs, odds] = [WAITS.oneOf(shares.map((share, i) => [share, residuals[i]])), utilisation]
+  let jobs = WAITS.oneOf(shares.map((share, i) => [share, residuals[i]]))
+  let odds = utilisation
   for (let count = 1; count < 2 * (mostOpenJobs - 1) && odds > 1e-20; count *= 2) {
     further = plus(
       further,
