@@ -61,8 +61,18 @@ export function judgedTarget(
   const needed = (): number | null => (observed && moreTrialsNeeded(observed, threshold, trials)) || null
   const { moreTrials = needed() } = verdict === 'unknown' ? context : { moreTrials: null }
   return {
-    ...{ text, name, metric, subject, ...(errorShare !== undefined && { errorShare }), op, threshold, unit },
-    ...{ verdict, observed, moreTrials, why: reasonFor(decision, context) },
+    text,
+    name,
+    metric,
+    subject,
+    ...(errorShare !== undefined && { errorShare }),
+    op,
+    threshold,
+    unit,
+    verdict,
+    observed,
+    moreTrials,
+    why: reasonFor(decision, context),
     asWritten: asWritten(unit, op, threshold, observed ?? { value: null, low: null, high: null }),
   }
 }

@@ -59,7 +59,11 @@ export function parseOutageRecord(document: object, file: string): OutageRecord 
   }))
   const counted = (serviceTime?.withinHours ?? microseconds(to) - microseconds(from)) - (serviceTime?.planned ?? 0)
   return {
-    ...{ file, known, outages, downtime, notes },
+    file,
+    known,
+    outages,
+    downtime,
+    notes,
     shortestOutage: rest.shortestOutage ?? null,
     period: typeof from === 'string' && typeof to === 'string' ? `${from.slice(0, 10)} to ${to.slice(0, 10)}` : null,
     unknown: counted > known ? counted - known : 0,

@@ -23,8 +23,18 @@ const texts: OptionRule = [
 ]
 
 const rules = {
-  ...{ by: text, service: text, reference: text, matters: text, target: text, seed: text, vary: texts, expect: texts },
-  ...{ points: wholeFrom(2), trials: wholeFrom(2), maxTrials: wholeFrom(2), workers: wholeFrom(1) },
+  by: text,
+  service: text,
+  reference: text,
+  matters: text,
+  target: text,
+  seed: text,
+  vary: texts,
+  expect: texts,
+  points: wholeFrom(2),
+  trials: wholeFrom(2),
+  maxTrials: wholeFrom(2),
+  workers: wholeFrom(1),
   balancers: text,
   scale: oneOf('linear', 'log'),
   fidelity: oneOf('leap', 'full'),

@@ -17,8 +17,30 @@ const yearLast = /^(?:[a-z]{3} )?([a-z]{3}) +(\d{1,2}) (\d\d:.*) (\d{4})$/i
 /** Hours ahead of UTC. Names with several meanings, such as CST, IST and BST, are missing. */
 const ZONES = new Map(
   Object.entries({
-    ...{ Z: 0, UTC: 0, GMT: 0, WET: 0, WEST: 1, CET: 1, CEST: 2, MEZ: 1, MESZ: 2, EET: 2, EEST: 3, JST: 9, KST: 9 },
-    ...{ EST: -5, EDT: -4, CDT: -5, MST: -7, MDT: -6, PST: -8, PDT: -7, AEST: 10, AEDT: 11, NZST: 12, NZDT: 13 },
+    Z: 0,
+    UTC: 0,
+    GMT: 0,
+    WET: 0,
+    WEST: 1,
+    CET: 1,
+    CEST: 2,
+    MEZ: 1,
+    MESZ: 2,
+    EET: 2,
+    EEST: 3,
+    JST: 9,
+    KST: 9,
+    EST: -5,
+    EDT: -4,
+    CDT: -5,
+    MST: -7,
+    MDT: -6,
+    PST: -8,
+    PDT: -7,
+    AEST: 10,
+    AEDT: 11,
+    NZST: 12,
+    NZDT: 13,
   }),
 )
 

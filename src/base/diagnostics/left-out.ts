@@ -54,5 +54,7 @@ const ROWS: readonly (readonly [topic: string, names: string, instead: string])[
 ]
 
 export const leftOut: readonly LeftOut[] = ROWS.map(([topic, names, instead]) => ({
-  ...{ topic, names: names.split(', '), instead },
+  topic,
+  names: names.split(', '),
+  instead,
 }))

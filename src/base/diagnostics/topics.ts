@@ -89,5 +89,10 @@ const ROWS: readonly (readonly [names: string, write: string, title: string, pag
 ]
 
 export const topics: readonly Topic[] = ROWS.map(([names, write, title, page, example, metric]) => ({
-  ...{ names: names.split(', '), write, title, page, example, metric },
+  names: names.split(', '),
+  write,
+  title,
+  page,
+  example,
+  metric,
 }))

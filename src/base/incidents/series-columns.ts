@@ -35,7 +35,9 @@ export function seriesColumns(
     const values = new Set(known.map(({ row }) => cellAt(table, row, column.index))).size
     if (values < 2 || values > known.length / 2) continue
     const samples = known.map(({ at, state, row }) => ({
-      ...{ at, isDown: state === 'down', value: cellAt(table, row, column.index) },
+      at,
+      isDown: state === 'down',
+      value: cellAt(table, row, column.index),
       series: keys.map(key => cellAt(table, row, key)).join('\n'),
     }))
     const joined = downtimeOf(samples, seriesOf)

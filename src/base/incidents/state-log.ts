@@ -135,8 +135,11 @@ export function readStateLog(reading: Reading, columns: Columns, start: TimeColu
     }),
   )
   const entryFor = ({ at, until, state: meant, row }: (typeof changes)[number]): LogEntry => ({
-    ...{ from: at, to: until ?? at, row },
-    ...{ state: meant, text: cellAt(table, row, state.index) },
+    from: at,
+    to: until ?? at,
+    row,
+    state: meant,
+    text: cellAt(table, row, state.index),
   })
   // Nagios logs every change, and repeats the states whenever it starts.
   const mayPause = reading.source.format !== 'Nagios log'

@@ -6,7 +6,10 @@ const share = z.number().min(0).max(1)
 const count = z.int().nonnegative()
 
 const common = {
-  ...{ shards: count, copies: count, rebuildFrom: count, hasUnreadableSectors: z.literal(true).optional() },
+  shards: count,
+  copies: count,
+  rebuildFrom: count,
+  hasUnreadableSectors: z.literal(true).optional(),
   causes: z.array(z.strictObject({ fault: equalCausesSchema.element.shape.fault.unwrap(), share })),
 }
 
@@ -22,7 +25,10 @@ export const solvedDurabilitySchema = z.strictObject({
 export const durabilitySchema = z.strictObject({
   ...common,
   loss: z.strictObject({ value: share, low: share, high: share, level: share, method: z.string() }).nullable(),
-  ...{ years: count, yearsWithLoss: count, censored: count, losses: count },
+  years: count,
+  yearsWithLoss: count,
+  censored: count,
+  losses: count,
   sideRuns: count.optional(),
   shardsPerLoss: share,
   solved: solvedDurabilitySchema.optional(),

@@ -99,7 +99,10 @@ export const ofKubernetes: KeyTable<Scenario['kubernetes']> = {
       'minReady',
       'ordered',
     ),
-    ...{ volume: ofTopology, readiness: ofProbe, liveness: ofProbe, startup: ofProbe },
+    volume: ofTopology,
+    readiness: ofProbe,
+    liveness: ofProbe,
+    startup: ofProbe,
     apart: { required: ofTopology, preferred: ofTopology },
     spread: { ...ofTopology, ...knownToAll('maxSkew', 'required', 'minDomains', 'honorsTaints', 'byRevision') },
     rolling: { surge: ofAmount, unavailable: ofAmount },
@@ -107,7 +110,8 @@ export const ofKubernetes: KeyTable<Scenario['kubernetes']> = {
     autoscaler: knownToAll('min', 'max', 'target', 'tolerance', 'period', 'window'),
   },
   orders: {
-    ...{ id: null, ...ofTimetable },
+    id: null,
+    ...ofTimetable,
     order: { ...knownToAll('kind', 'set', 'nodes', 'atOnce', 'down'), sizes: knownToAll('set', 'replicas') },
   },
 }

@@ -4,14 +4,39 @@ import { entryOf } from '../text/tree.js'
 import type { Guess, Lines, Written } from './guess.js'
 
 const UNITS: Readonly<Record<string, number>> = {
-  ...{ second: SECOND, minute: MINUTE, hour: HOUR, day: DAY, night: DAY, week: WEEK, fortnight: 2 * WEEK },
-  ...{ month: 30 * DAY, quarter: 90 * DAY, year: YEAR },
+  second: SECOND,
+  minute: MINUTE,
+  hour: HOUR,
+  day: DAY,
+  night: DAY,
+  week: WEEK,
+  fortnight: 2 * WEEK,
+  month: 30 * DAY,
+  quarter: 90 * DAY,
+  year: YEAR,
 }
 const LETTERS = { y: YEAR, w: WEEK, d: DAY, h: HOUR, m: MINUTE, s: SECOND }
 const ADVERBS: Readonly<Record<string, string>> = { daily: 'day', biweekly: 'fortnight', annually: 'year' }
 const AMOUNTS: Readonly<Record<string, number>> = {
-  ...{ a: 1, an: 1, one: 1, once: 1, every: 1, each: 1, half: 0.5, 'half a': 0.5, 'half an': 0.5 },
-  ...{ two: 2, twice: 2, 'every other': 2, 'a couple of': 2, three: 3, 'a few': 3, four: 4, five: 5, six: 6, ten: 10 },
+  a: 1,
+  an: 1,
+  one: 1,
+  once: 1,
+  every: 1,
+  each: 1,
+  half: 0.5,
+  'half a': 0.5,
+  'half an': 0.5,
+  two: 2,
+  twice: 2,
+  'every other': 2,
+  'a couple of': 2,
+  three: 3,
+  'a few': 3,
+  four: 4,
+  five: 5,
+  six: 6,
+  ten: 10,
 }
 
 const amountIn = (text: string): number => (Object.hasOwn(AMOUNTS, text) ? AMOUNTS[text] : Number(text))

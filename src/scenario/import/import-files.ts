@@ -96,8 +96,11 @@ export async function importFiles(
       ],
       guessedDependencies: new Set(guessed.map(one => nameOf(one) ?? one)).size,
       traced: draft && {
-        ...{ spans: traces.store.count, routes: draft.routes.map(({ key }) => key) },
-        ...{ dependencies: draft.dependencies, decided: draft.decided, questions: draft.questions.length },
+        spans: traces.store.count,
+        routes: draft.routes.map(({ key }) => key),
+        dependencies: draft.dependencies,
+        decided: draft.decided,
+        questions: draft.questions.length,
         usedSpans: draft.usedSpans,
         omissions: draft.omissions.map(text => escapeControls(text)),
       },

@@ -134,8 +134,10 @@ const onePartition: KeyRefusal = {
 
 export const kafka = refine(
   presetObject(kafkaReleases, fields, [], {
-    ...{ 'replication.factor': onEachNode, 'default.replication.factor': onEachNode },
-    ...{ partitions: onePartition, 'num.partitions': onePartition },
+    'replication.factor': onEachNode,
+    'default.replication.factor': onEachNode,
+    partitions: onePartition,
+    'num.partitions': onePartition,
   }),
   bodyOf,
   checkSession,

@@ -58,7 +58,8 @@ export function patroniStoreOf(settings: ParsedSettings): StoreBody | null {
     const writes = (maxLag?.value ?? DEFAULT_MAXIMUM_LAG) / Math.max(1, size?.value ?? WRITE_SIZE)
     const unused = { synchronous_mode_strict: strict?.value ? strict : null, synchronous_node_count: count }
     return {
-      ...{ ...common, keys: {} },
+      ...common,
+      keys: {},
       rules: { preset: 'patroni', maxLag: writes, ...((size ?? maxLag) === null && { byDefault: ['maxLag'] }) },
       idle: idleKeys(unused, 'synchronous_mode: true'),
     }

@@ -44,8 +44,12 @@ type Expanded<T> = Omit<T, 'protocol'> & {
 
 /** The write concern depends on the number of members, so the protocol's configuration has it. */
 const mongodb: StoreBody = {
-  ...{ kind: 'store', standby: null, keys: {}, idle: [] },
-  ...{ names: { acks: 'w' }, rules: { preset: 'mongodb' } },
+  kind: 'store',
+  standby: null,
+  keys: {},
+  idle: [],
+  names: { acks: 'w' },
+  rules: { preset: 'mongodb' },
 }
 
 function storeOf(body: ProtocolBody | StoreBody): StoreBody | null {

@@ -37,8 +37,22 @@ const [MONTH, QUARTER, YEAR] = (['month', 'quarter', 'year'] as const).map(unit 
 /** The units of v1, and those of v1alpha. */
 const UNITS = new Map(
   Object.entries({
-    ...{ s: SECOND, m: MINUTE, h: HOUR, d: DAY, w: WEEK, M: MONTH, Q: QUARTER, Y: YEAR },
-    ...{ Second: SECOND, Minute: MINUTE, Hour: HOUR, Day: DAY, Week: WEEK, Month: MONTH, Quarter: QUARTER, Year: YEAR },
+    s: SECOND,
+    m: MINUTE,
+    h: HOUR,
+    d: DAY,
+    w: WEEK,
+    M: MONTH,
+    Q: QUARTER,
+    Y: YEAR,
+    Second: SECOND,
+    Minute: MINUTE,
+    Hour: HOUR,
+    Day: DAY,
+    Week: WEEK,
+    Month: MONTH,
+    Quarter: QUARTER,
+    Year: YEAR,
   }),
 )
 

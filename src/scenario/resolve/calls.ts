@@ -158,7 +158,13 @@ function workloadOf(
 ): Workload {
   const { keys, timeout, retries, deadline, cancel } = entry
   return {
-    ...{ id, caller, service, rate: 0, serviceTime: entry.service, timeout, retries },
+    id,
+    caller,
+    service,
+    rate: 0,
+    serviceTime: entry.service,
+    timeout,
+    retries,
     ...retryingOf(entry),
     ...(entry.hedge !== null && { hedge: entry.hedge.value }),
     ...(entry['circuit-breaker'] !== null && { breaker: entry['circuit-breaker'] }),

@@ -42,8 +42,14 @@ export function withForwards(services: readonly Service[], written: readonly Wor
       const to = services[member]
       const { serviceTime, timeout, classes, cancel, domain, hasFallback } = from
       const onward: Workload = {
-        ...{ id: numbered(`${from.id}/${to.id}`, ids), caller: from.service, service: member, forwarded: true },
-        ...{ rate: from.rate * shareOfReceiver(service, m), serviceTime, timeout, retries: 0 },
+        id: numbered(`${from.id}/${to.id}`, ids),
+        caller: from.service,
+        service: member,
+        forwarded: true,
+        rate: from.rate * shareOfReceiver(service, m),
+        serviceTime,
+        timeout,
+        retries: 0,
         ...(classes !== undefined && { classes }),
         ...(domain !== undefined && { domain }),
         ...(hasFallback && { hasFallback }),

@@ -229,7 +229,11 @@ function spreadOf(service: Service): Pick<Replication, 'spread'> {
 }
 
 const loadOf = ({ id, rate, orders, keys, arrivals, timeout, serviceTime }: Workload): DataLoad => ({
-  ...{ workload: id, rate, reads: orders?.reads ?? 0, timeout, work: serviceTime },
+  workload: id,
+  rate,
+  reads: orders?.reads ?? 0,
+  timeout,
+  work: serviceTime,
   ...(keys !== undefined && { keys }),
   ...(arrivals !== undefined && { arrivals }),
 })

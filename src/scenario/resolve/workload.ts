@@ -81,7 +81,12 @@ export function resolveWorkloads(
     const classes = classesOf(value, reading)
     const arrivals = arrivalsOf(value, classes, reading)
     return {
-      ...{ id: name, service: service ?? 0, rate: value.arrivals.rate, serviceTime: value.service, timeout, retries },
+      id: name,
+      service: service ?? 0,
+      rate: value.arrivals.rate,
+      serviceTime: value.service,
+      timeout,
+      retries,
       ...retryingOf(value),
       ...(domain !== undefined && { domain }),
       ...(value.hedge !== null && { hedge: value.hedge.value }),

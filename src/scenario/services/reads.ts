@@ -51,10 +51,16 @@ function readsOf(service: Service, s: number): Service {
   const needs = copiesRead(service)
   const holders = sharding !== undefined || readFrom === 'primary' ? members : members.slice(0, copies)
   return {
-    ...{ id: readsId(id), readsOf: s, members: holders, ...(of !== undefined && { of }) },
+    id: readsId(id),
+    readsOf: s,
+    members: holders,
+    ...(of !== undefined && { of }),
     ...(typeof readFrom !== 'number' && { readsFrom: readFrom }),
     redundancy: { kind: 'k-of-n', needs: sharding === undefined ? needs : members.length - copies + needs },
-    ...{ dependsOn, balancer: null, concurrency, queue },
+    dependsOn,
+    balancer: null,
+    concurrency,
+    queue,
     ...(hours !== undefined && { hours }),
     ...(sharding !== undefined && { sharding: { ...sharding, needs } }),
   }

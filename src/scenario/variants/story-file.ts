@@ -35,7 +35,8 @@ export function serviceAlone(
     .filter(({ key }) => ['on', 'protocol', 'standby', 'replication'].includes(key))
     // The failures and crews that these keys of a standby refer to are left out.
     .map(({ key, value, ...entry }) => ({
-      ...{ ...entry, key },
+      ...entry,
+      key,
       value: key === 'standby' && value.kind === 'map' ? withoutKeys(value, Object.keys(standbyFields)) : value,
     }))
   const { name, seed } = scenario

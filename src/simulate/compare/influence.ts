@@ -137,7 +137,13 @@ async function influenceOn(
   const options = ['--what-matters', ...(factor === undefined ? [] : ['--factor', `${factor}`])]
   return {
     format: 'nines.influence/1',
-    ...{ version, name: scenario.name, seed, by: described(by, scenario), points, trials: found.trials, mean },
+    version,
+    name: scenario.name,
+    seed,
+    by: described(by, scenario),
+    points,
+    trials: found.trials,
+    mean,
     ...(scenario.placeholders && { placeholders: scenario.placeholders }),
     fromInputs: Math.sqrt(variance),
     // `noise` is the variance of an evaluation with `found.trials / 2` trials. A variance is inversely proportional to

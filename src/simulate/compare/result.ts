@@ -122,7 +122,11 @@ function describeVariants(
     const { exact, forced } = evidence(by)
     const test = tests[v]
     return {
-      ...{ name, at, text, exact: exact !== null, trials: tallies.get(v)?.trials ?? 0 },
+      name,
+      at,
+      text,
+      exact: exact !== null,
+      trials: tallies.get(v)?.trials ?? 0,
       ...(forced && { sideRuns: forced.sideRuns }),
       ...(settings[v] && { settings: settings[v] }),
       estimate: estimate(by)[v],

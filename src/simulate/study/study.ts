@@ -126,7 +126,12 @@ export async function runStudy(written: Scenario, options: StudyOptions): Promis
   let asked = isUnstated ? firstTrialsOf(plan, begun.events) : usual
   let most = asked
   const run = new TrialSequence(pool, {
-    ...{ plan, seed, stop, recorded, eventsPerTrial: begun.events, withDowntimes: options.onDowntimes !== undefined },
+    plan,
+    seed,
+    stop,
+    recorded,
+    eventsPerTrial: begun.events,
+    withDowntimes: options.onDowntimes !== undefined,
     ...((wantsRows || options.store !== undefined) && { onTrial }),
     onRange: done =>
       options.onProgress?.(

@@ -50,7 +50,11 @@ export class FormulaJudge implements Judge<Solved> {
     const meets = high !== null && this.#target.isMetBy(high)
     const isEnough = this.#target.isMetBy(cautious)
     return {
-      ...{ ...read, solved, unavailability, meets, isEnough },
+      ...read,
+      solved,
+      unavailability,
+      meets,
+      isEnough,
       ...(isLoose && { isEstimate: true }),
       ...rangeIfWide(bounds, this.#hadOnlyRange || leavesCausesOut(solved, this.#s)),
       failoversPerYear: n => solvedFailoversPerYear(solved, n),

@@ -88,7 +88,9 @@ function optionsOf(from: ReadDraft, s: number): Option[] {
   const placed = sharding === undefined ? [] : shardChanges(draft, scenario, s)
   return [
     ...placed.map(({ setting, instruction, names, ...after }) => ({
-      ...{ kind: setting, instruction, names },
+      kind: setting,
+      instruction,
+      names,
       read: () => after,
     })),
     ...(sharding === undefined ? furtherCopy(from, id) : []),
@@ -130,7 +132,9 @@ function fasterRebuilds({ draft, scenario }: ReadDraft, s: number): Option[] {
   ].filter(({ mode }) => mode.erases)
   const families = [...new Map(modes.map(one => [`${one.owner}: ${one.mode.name}`, one]))]
   const faster = (family: string, what: string, names: string[], length: number): Option => ({
-    ...{ kind: family, instruction: `Rebuild ${what} ${halved(length)}`, names },
+    kind: family,
+    instruction: `Rebuild ${what} ${halved(length)}`,
+    names,
     read: () => draft.withEdits(draft.timing(family, 'down', 0.5)),
   })
   const erasing = faults.filter(({ erases }) => erases)

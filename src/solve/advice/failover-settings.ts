@@ -43,7 +43,9 @@ export function fasterFailover(service: Service): Setting[] {
   )
   return [
     {
-      ...{ kind: 'failover', what: `${id}: a shorter failover`, names: [id] },
+      kind: 'failover',
+      what: `${id}: a shorter failover`,
+      names: [id],
       instruction: cuttingFailover(id, keys),
       together: { name: id, plurals: ['services'], instruction: parts => `Halve the failover time of ${parts}` },
       edits: draft => lowered.flatMap(({ owner, value }) => lowering(draft, service, owner, value)),
@@ -86,7 +88,9 @@ export function longerTimeout(scenario: Scenario, service: Service): Setting[] {
   const timeout = Math.ceil(least / unit) * unit
   return [
     {
-      ...{ kind: 'timeout', what: `${id}: a longer timeout`, names: [id, slowest.id] },
+      kind: 'timeout',
+      what: `${id}: a longer timeout`,
+      names: [id, slowest.id],
       instruction: `Let ${id} wait for the failover of ${slowest.id} (timeout ${formatRounded(timeout)})`,
       edits: () => [{ path: [...blockOf(service), 'detector'], value: `{ timeout: ${asWritten(timeout)} }` }],
     },
@@ -97,7 +101,9 @@ export function fasterByHand({ id, manual }: Service): Setting[] {
   if (manual === undefined) return []
   return [
     {
-      ...{ kind: 'delay', what: `${id}: manual failover in half the time`, names: [id] },
+      kind: 'delay',
+      what: `${id}: manual failover in half the time`,
+      names: [id],
       instruction: `Fail ${id} over by hand ${halved(mean(manual.time))}`,
       edits: draft => draft.scaling([['services', id, 'standby', 'manual']], 0.5),
     },

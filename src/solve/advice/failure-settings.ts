@@ -99,7 +99,9 @@ export function smallerIncidents({ id, repair, effect }: Fault, isRelease: boole
   const settings: Setting[] = []
   if (repair !== undefined && mean(repair.detect) > 0) {
     settings.push({
-      ...{ kind: 'detect', what: `${id} detected in half the time`, names: [id] },
+      kind: 'detect',
+      what: `${id} detected in half the time`,
+      names: [id],
       instruction: `Detect ${id} ${halved(mean(repair.detect))}`,
       together: { ...part, instruction: parts => `Detect ${parts} in half the time` },
       edits: draft => draft.halving(id, 'detect'),
@@ -108,7 +110,9 @@ export function smallerIncidents({ id, repair, effect }: Fault, isRelease: boole
   if (effect.kind === 'errors' && isRelease) {
     const share = `${inPercent(effect.share / 2)}% of requests`
     settings.push({
-      ...{ kind: 'canary', what: `${id} fails half the share`, names: [id] },
+      kind: 'canary',
+      what: `${id} fails half the share`,
+      names: [id],
       instruction: `Limit ${id} to ${share} by a canary`,
       together: {
         ...part,
@@ -125,7 +129,9 @@ export function fasterRestore({ id, backup }: Service): Setting[] {
   if (backup === undefined) return []
   return [
     {
-      ...{ kind: 'restore', what: `${id}: restored in half the time`, names: [id] },
+      kind: 'restore',
+      what: `${id}: restored in half the time`,
+      names: [id],
       instruction: `Restore the backup of ${id} ${halved(mean(backup.restore))}`,
       together: {
         name: id,
@@ -144,12 +150,16 @@ export function operationSettings({ restarts = [], kubernetes }: Scenario, id: s
   if (found === undefined) return []
   const path = ['operations', id, found === drain ? 'drain-nodes' : 'restart']
   const singly: Setting = {
-    ...{ kind: 'canary', what: `${id}: one at a time`, names: [id] },
+    kind: 'canary',
+    what: `${id}: one at a time`,
+    names: [id],
     instruction: `Let ${id} take one member at a time instead of ${found.atOnce}`,
     edits: () => [{ path: [...path, 'at-once'], value: '1' }],
   }
   const sooner: Setting = {
-    ...{ kind: 'delay', what: `${id}: down for half the time`, names: [id] },
+    kind: 'delay',
+    what: `${id}: down for half the time`,
+    names: [id],
     instruction: `Let ${id} bring each member back ${halved(mean(found.down))}`,
     edits: draft => draft.scaling([[...path, 'down']], 0.5),
   }

@@ -39,11 +39,14 @@ function healthCheck(failure: Failure, node: ClusterNode, mode: FailureMode): Se
   const within = `within ${formatRounded(HEALTH_CHECK + restart)}`
   return [
     {
-      ...{ kind: 'restart', what: `${failure.family}: a health check`, names: [node.group] },
+      kind: 'restart',
+      what: `${failure.family}: a health check`,
+      names: [node.group],
       assumes: NEEDS_WATCHDOG,
       instruction: `Let a health check restart ${node.group} ${within} of a hang`,
       together: {
-        ...{ name: node.group, plurals: pluralsOf(failure) },
+        name: node.group,
+        plurals: pluralsOf(failure),
         instruction: (parts, withFigures) =>
           `Let health checks restart ${parts} ${withFigures ? `${within} of a hang` : `after a hang of ${formatRounded(HEALTH_CHECK)}`}`,
       },
@@ -63,10 +66,13 @@ function restartPolicy({ domains }: Scenario, failure: Failure, node: ClusterNod
   const policy = `a restart policy that acts after ${formatRounded(RESTART)}`
   return [
     {
-      ...{ kind: 'restart', what: `${failure.family}: a restart policy`, names: [node.group] },
+      kind: 'restart',
+      what: `${failure.family}: a restart policy`,
+      names: [node.group],
       instruction: `Give ${node.group} ${policy}${isExit ? '' : ', if it is a container'}`,
       together: {
-        ...{ name: node.group, plurals: pluralsOf(failure) },
+        name: node.group,
+        plurals: pluralsOf(failure),
         instruction: parts => `Give ${parts} ${policy}${isExit ? '' : ', if they are containers'}`,
       },
       edits: draft => repairedWithoutPeople(draft, failure, node, { mttr: `{ constant: ${printDuration(RESTART)} }` }),
@@ -115,10 +121,13 @@ function alert(failure: Failure): Setting[] {
   const subject = of === 'fault' ? name : `failures of ${name}${mode === undefined ? '' : ` (${mode})`}`
   return [
     {
-      ...{ kind: 'alert', what: `${family}: an alert`, names: namesIn(failure) },
+      kind: 'alert',
+      what: `${family}: an alert`,
+      names: namesIn(failure),
       instruction: `Alert on ${subject} ${within} instead of ${before}`,
       together: {
-        ...{ name, plurals: pluralsOf(failure) },
+        name,
+        plurals: pluralsOf(failure),
         instruction: parts => `Alert on ${of === 'fault' ? '' : 'failures of '}${parts} ${within}`,
       },
       edits: draft =>

@@ -34,10 +34,13 @@ function settingOf(set: PodSet, { kind = 'pods', text, general = text, keys, fur
   const entries = Object.entries(keys)
   const edits = entries.map(([key, value]) => ({ path: [...pathOf(set), ...key.split('.')], value }))
   return {
-    ...{ kind, what: `${set.id}: ${entries[0].join(' ')}`, names: [set.id] },
+    kind,
+    what: `${set.id}: ${entries[0].join(' ')}`,
+    names: [set.id],
     instruction: text.replace('%', () => set.id).replace('they hold', 'it holds'),
     together: {
-      ...{ name: set.id, plurals: [PLURALS[set.kind], 'sets of pods'] },
+      name: set.id,
+      plurals: [PLURALS[set.kind], 'sets of pods'],
       instruction: (parts, withFigures) => (withFigures ? text : general).replace('%', () => parts),
     },
     edits: () => [...edits, ...further],
@@ -94,14 +97,17 @@ export function podSettings(scenario: Scenario, service: Service): Setting[] {
   if (set.readiness !== null) {
     const period = printDuration(Math.round(set.readiness.period / 2))
     changes.push({
-      ...{ text: `Probe the readiness of % every ${period}`, general: 'Probe the readiness of % twice as often' },
+      text: `Probe the readiness of % every ${period}`,
+      general: 'Probe the readiness of % twice as often',
       keys: { 'readiness-probe.period': period },
     })
   }
   const settings = [...commonSettings(scenario, service, set), ...changes.map(change => settingOf(set, change))]
   if (set.kind !== 'stateful-set' || kubernetes.deleteLostNode !== null) return settings
   const deleting: Setting = {
-    ...{ kind: 'pods', what: 'lost nodes are deleted', names: [] },
+    kind: 'pods',
+    what: 'lost nodes are deleted',
+    names: [],
     instruction: 'Delete a lost node after 5m, so that its pods can move',
     edits: () => [{ path: ['kubernetes', 'delete-lost-node'], value: '5m' }],
   }
@@ -116,7 +122,9 @@ function mayHang({ nodes, faults }: Scenario, { slots }: PodSet): boolean {
 function commonSettings(scenario: Scenario, service: Service, set: PodSet): Setting[] {
   const probe = set.readiness === null ? [{ text: 'Give % a readiness probe', keys: { 'readiness-probe': '{}' } }] : []
   const start: Setting = {
-    ...{ kind: 'delay', what: `${set.id}: starts in half the time`, names: [set.id] },
+    kind: 'delay',
+    what: `${set.id}: starts in half the time`,
+    names: [set.id],
     instruction: `Let ${set.id} start ${halved(service.pods!.waits.promote.value)}`,
     edits: draft => draft.scaling([[...pathOf(set), 'start']], 0.5),
   }
@@ -128,7 +136,9 @@ function moreReplicas({ domains }: Scenario, service: Service, { kind, replicas 
   const stateful = holdsData(service)
   if (isProtocol(redundancy)) return []
   const running = (count: number, remark = '', further: ScenarioEdit[] = []): PodChange => ({
-    ...{ kind: 'members', keys: { replicas: `${count}` }, further },
+    kind: 'members',
+    keys: { replicas: `${count}` },
+    further,
     text: `Run % with ${count} replicas instead of ${replicas}${remark}`,
     general: `Add replicas to %${remark}`,
   })

@@ -28,7 +28,11 @@ function ofGroup({ group, process }: ClusterNode, hangs: boolean): Setting[] {
   const settings: Setting[] = []
   const add = (kind: Setting['kind'], what: string, instruction: Instruction, edits: Setting['edits']): unknown =>
     settings.push({
-      ...{ kind, what: `${group}: ${what}`, names: [group], instruction: instruction(group, true), edits },
+      kind,
+      what: `${group}: ${what}`,
+      names: [group],
+      instruction: instruction(group, true),
+      edits,
       together: { name: group, plurals: ['groups of nodes'], instruction },
     })
   if (hangs) {
@@ -63,7 +67,10 @@ function ofGroup({ group, process }: ClusterNode, hangs: boolean): Setting[] {
 export function replacementSettings({ id, replacement }: Service): Setting[] {
   if (replacement === undefined) return []
   const set = (key: string, value: string, instruction: string): Setting => ({
-    ...{ kind: 'restart', what: `${id}: replacement.${key} ${value}`, names: [id], instruction },
+    kind: 'restart',
+    what: `${id}: replacement.${key} ${value}`,
+    names: [id],
+    instruction,
     edits: () => [{ path: ['services', id, 'replacement', key], value }],
   })
   const { after, remove } = replacement

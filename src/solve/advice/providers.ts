@@ -84,7 +84,9 @@ export function secondRegion(scenario: Scenario, s: number, allowed: number): Se
   if (copied.length < 2) return null
   const names = copied.map(({ names }) => names[0])
   return {
-    ...{ kind: 'region', what: 'a second region', names },
+    kind: 'region',
+    what: 'a second region',
+    names,
     instruction: `Copy ${partsText(names, 'providers')} to a second region, if the copies fail independently and take over at once`,
     edits: draft => copied.flatMap(({ edits }) => edits(draft)!),
   }
@@ -112,7 +114,9 @@ function secondProvider({ services }: Scenario, p: number): Setting[] {
   if (hasSecond || services.some(other => names.includes(other.id) || other.readsOf !== undefined)) return []
   return [
     {
-      ...{ kind: 'provider', what: `${id}: a second provider`, names: [id] },
+      kind: 'provider',
+      what: `${id}: a second provider`,
+      names: [id],
       instruction: `Add a second, independent provider for ${id}, if it can take over at once`,
       edits: draft => [
         ...names.map(name => ({ path: ['services', name], value: draft.textAt(['services', id]) })),
@@ -131,7 +135,9 @@ function softDependency({ services }: Scenario, user: number, p: number): Settin
   )
   return [
     {
-      ...{ kind: 'soft', what: `${id}: soft dependency on ${services[p].id}`, names: [id, services[p].id] },
+      kind: 'soft',
+      what: `${id}: soft dependency on ${services[p].id}`,
+      names: [id, services[p].id],
       instruction: `If ${id} can work without ${services[p].id}, make that dependency soft`,
       edits: () => [{ path: ['services', id, 'depends-on'], value: `{ ${kinds.join(', ')} }` }],
     },
@@ -152,7 +158,9 @@ function betterSla({ services }: Scenario, p: number, excess: number): Setting[]
   const value = printAvailability(allowed)
   return [
     {
-      ...{ kind: 'sla', what: `${id}: an SLA of ${value}`, names: [id] },
+      kind: 'sla',
+      what: `${id}: an SLA of ${value}`,
+      names: [id],
       instruction: `Buy an SLA of ${value} for ${id}`,
       edits: () => [{ path: ['services', id, 'availability'], value }],
     },

@@ -225,7 +225,9 @@ function placements({ draft, scenario, model }: Design, n: number, causes: reado
 }
 
 const revising = (kind: ChangeKind, causes: readonly Blame[], revisions: () => Revision[]): Remedy => ({
-  ...{ kind, keys: [], causes },
+  kind,
+  keys: [],
+  causes,
   changes: () =>
     revisions().flatMap(({ draft, what, instruction, names, repeated, added }) => {
       const read = draft.reread()
@@ -253,7 +255,9 @@ function asOne(all: readonly Aimed[]): Aimed {
   const plural = first.plurals.find(word => each.every(({ plurals }) => plurals.includes(word))) ?? 'parts'
   const names = [...new Set(each.map(({ name }) => name))]
   const setting: Setting = {
-    ...{ kind: all[0].setting.kind, what: first.instruction('', false), names: namedAmong(names) },
+    kind: all[0].setting.kind,
+    what: first.instruction('', false),
+    names: namedAmong(names),
     instruction: first.instruction(partsText(names, plural), haveSameFigures),
     assumes: all[0].setting.assumes,
     automates: all.flatMap(({ setting }) => setting.automates ?? []),

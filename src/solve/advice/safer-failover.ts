@@ -52,7 +52,8 @@ export function failingLess({ services }: Scenario, service: Service): Setting[]
           ? `Automate the failover of ${id}${detector}`
           : `Test the failover of ${id} until ${value} fail, not ${printRatio(fails)}`,
       together: {
-        ...{ name: id, plurals: ['services'] },
+        name: id,
+        plurals: ['services'],
         instruction: (parts, withFigures) =>
           fails === 1
             ? `Automate the failovers of ${parts}${withFigures ? detector : ''}`
@@ -68,7 +69,9 @@ export function failingLess({ services }: Scenario, service: Service): Setting[]
 }
 
 const fewerAlarms = ({ id }: Service): Setting => ({
-  ...{ kind: 'alarms', names: [id], what: `${id}: half as many false alarms` },
+  kind: 'alarms',
+  names: [id],
+  what: `${id}: half as many false alarms`,
   instruction: `Halve the false alarms of ${id}`,
   edits: draft =>
     draft.scaling(
@@ -78,7 +81,9 @@ const fewerAlarms = ({ id }: Service): Setting => ({
 })
 
 const fasterHandOver = ({ id }: Service, length: number): Setting => ({
-  ...{ kind: 'failover', names: [id], what: `${id}: hand-over in half the time` },
+  kind: 'failover',
+  names: [id],
+  what: `${id}: hand-over in half the time`,
   instruction: `Let ${id} hand over ${halved(length)}`,
   edits: draft => draft.scaling([['services', id, 'standby', 'hand-over']], 0.5),
 })
@@ -96,7 +101,9 @@ export function switchoverSettings({ restarts = [], services }: Scenario, operat
   if (handOver !== undefined) return [fasterHandOver(service, mean(handOver))]
   return [
     {
-      ...{ kind: 'failover', names: [id], what: `${id}: a switchover before restarts` },
+      kind: 'failover',
+      names: [id],
+      what: `${id}: a switchover before restarts`,
       instruction: `Switch ${id} over before its restart (hand-over ${formatRounded(USUAL_HAND_OVER)})`,
       edits: () => [{ path: ['services', id, 'standby', 'hand-over'], value: printDuration(USUAL_HAND_OVER) }],
     },
@@ -116,7 +123,9 @@ function ignoringWarnings(scenario: Scenario, service: Service): Setting | null 
   const idle =
     isIdle && !hasSwitchovers(scenario, services.indexOf(service)) ? [['services', id, 'standby', 'hand-over']] : []
   return {
-    ...{ kind: 'alarms', names: [id], what: `${id}: no warnings` },
+    kind: 'alarms',
+    names: [id],
+    what: `${id}: no warnings`,
     instruction: `Stop acting on the warnings of ${id}`,
     edits: draft => [...draft.warningsOf(id), ...idle].map(path => ({ path, value: null })),
   }

@@ -19,7 +19,8 @@ export function stallSettings(service: Service): Setting[] {
   const { id, replication } = service
   if (replication === undefined || replication.preset !== undefined || replication.acks < 2) return []
   const halving = (...path: string[]): Pick<Setting, 'kind' | 'names' | 'edits'> => ({
-    ...{ kind: 'failover', names: [id] },
+    kind: 'failover',
+    names: [id],
     edits: draft => draft.scaling([['services', id, ...path]], 0.5),
   })
   const resync = {

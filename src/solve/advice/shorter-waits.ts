@@ -40,7 +40,9 @@ function ofCrew({ id, count, hours, response, onCall }: Crew): Setting[] {
   })
   const settings: Setting[] = [
     {
-      ...{ kind: 'crew', what: `${id}: a crew of ${count + 1}`, ...setTo('count', `${count + 1}`) },
+      kind: 'crew',
+      what: `${id}: a crew of ${count + 1}`,
+      ...setTo('count', `${count + 1}`),
       instruction: `Add ${further(count + 1)} person to ${id}`,
       repeated: times => `Add ${times} people to ${id} (${count + times} in all)`,
     },
@@ -64,13 +66,17 @@ function ofCrew({ id, count, hours, response, onCall }: Crew): Setting[] {
         ? `Page ${id} outside its hours, with an answer in ${formatRounded(answer)}`
         : `Let ${id} answer in ${formatRounded(answer)} instead of ${formatRounded(mean(onCall.outside))} outside its hours`
     settings.push({
-      ...{ kind: 'pager', what: `${id}: a pager`, ...setTo('off-hours', printDuration(answer)) },
+      kind: 'pager',
+      what: `${id}: a pager`,
+      ...setTo('off-hours', printDuration(answer)),
       instruction,
     })
   }
   if (response !== undefined && Number.isFinite(mean(response)) && !(isSlowAtNight && onCall)) {
     settings.push({
-      ...{ kind: 'delay', what: `${id}: response in half the time`, names: [id] },
+      kind: 'delay',
+      what: `${id}: response in half the time`,
+      names: [id],
       instruction: `Let ${id} respond ${halved(mean(onCall?.outside ?? response))}${onCall ? ' outside its hours' : ''}`,
       edits: draft => draft.scaling([['crews', id, onCall ? 'off-hours' : 'response']], 0.5),
     })
@@ -81,13 +87,17 @@ function ofCrew({ id, count, hours, response, onCall }: Crew): Setting[] {
 function ofStock({ id, count, restock }: SpareStock): Setting[] {
   const path = ['nodes', id, 'spares']
   const more: Setting = {
-    ...{ kind: 'spare', what: `${id}: a stock of ${count + 1}`, names: [id] },
+    kind: 'spare',
+    what: `${id}: a stock of ${count + 1}`,
+    names: [id],
     instruction: count === 0 ? `Keep a spare for ${id}` : `Keep ${further(count + 1)} spare for ${id}`,
     repeated: times => `Keep ${count + times} spares for ${id} instead of ${count || 'none'}`,
     edits: () => [{ path: [...path, 'count'], value: `${count + 1}` }],
   }
   const sooner = (length: number): Setting => ({
-    ...{ kind: 'delay', what: `${id}: restocked in half the time`, names: [id] },
+    kind: 'delay',
+    what: `${id}: restocked in half the time`,
+    names: [id],
     instruction: `Restock ${id} ${halved(length)}`,
     edits: draft => draft.scaling([[...path, 'restock']], 0.5),
   })

@@ -273,7 +273,10 @@ export function advisedChange({ judged, ...described }: Omit<Piece<Judged>, 'rem
   const { unavailability, meets, isEstimate, margin, high, wideBounds, draft } = judged
   const { names, assumes } = described
   return {
-    ...{ instruction: withFailovers(described, judged.failoversPerYear), names, unavailability, meets },
+    instruction: withFailovers(described, judged.failoversPerYear),
+    names,
+    unavailability,
+    meets,
     ...(isEstimate && { isEstimate }),
     ...(margin !== undefined && { margin }),
     ...(high !== undefined && { high }),

@@ -150,8 +150,11 @@ function faultOf(
 
 function handOverCauses(id: string, { warned, falseAlarms }: HandOverDowntime, year: number): SolvedCause[] {
   const causeOf = (name: string, label: string, { rate, unavailability }: HandOvers): SolvedCause => ({
-    ...{ ids: [`${id}/hand-over/${name}`], singlePoint: false, label: `hand-overs of ${id} after ${label}` },
-    ...{ share: unavailability, outagesPerYear: rate * year },
+    ids: [`${id}/hand-over/${name}`],
+    singlePoint: false,
+    label: `hand-overs of ${id} after ${label}`,
+    share: unavailability,
+    outagesPerYear: rate * year,
   })
   return [causeOf('warning', 'warnings', warned), causeOf('false-alarm', 'false alarms', falseAlarms)]
 }
@@ -163,8 +166,11 @@ const STALLS: Readonly<Record<Stall['kind'], string>> = {
 }
 
 const stallCause = (id: string, { kind, estimate, rate }: Stall, year: number): SolvedCause => ({
-  ...{ ids: [`${id}/stall/${kind}`], singlePoint: false, label: `${id}: ${STALLS[kind]}` },
-  ...{ share: estimate, outagesPerYear: rate * year },
+  ids: [`${id}/stall/${kind}`],
+  singlePoint: false,
+  label: `${id}: ${STALLS[kind]}`,
+  share: estimate,
+  outagesPerYear: rate * year,
 })
 
 /** Their `share` is an unavailability, like that of the other causes before all are divided by their sum. */

@@ -58,7 +58,12 @@ export function judged(
       ...unplannedMark(expectation),
     } as const
     const withoutFigure = (verdict: SolvedExpectation['verdict'], why: string): SolvedExpectation => ({
-      ...{ ...base, verdict, observed: null, low: null, high: null, why },
+      ...base,
+      verdict,
+      observed: null,
+      low: null,
+      high: null,
+      why,
       asWritten: asWritten(unit, op, threshold, { value: null, low: null, high: null }),
     })
     const s = services.findIndex(({ id }) => id === subject)

@@ -260,7 +260,10 @@ function failoverOf(model: Model, s: number, year: number): SolvedFailover | nul
   const warned = handOvers.warned.rate * year
   const falseAlarms = handOvers.falseAlarms.rate * year
   return {
-    ...{ perYear: Math.max(0, rate * year - warned - falseAlarms), length, unavailability, terms },
+    perYear: Math.max(0, rate * year - warned - falseAlarms),
+    length,
+    unavailability,
+    terms,
     handOvers: { perYear: warned + falseAlarms, falseAlarms, length: handOvers.length },
   }
 }

@@ -192,12 +192,10 @@ const subset: Fields<EnvoySubset> = {
     cluster('lb_subset_config.fallback_policy'),
   ),
   fallbackMatch: {
-    ...{
-      type: 'list',
-      of: text,
-      default: [],
-      about: 'labels of the hosts that are used then, with `fallback: default`',
-    },
+    type: 'list',
+    of: text,
+    default: [],
+    about: 'labels of the hosts that are used then, with `fallback: default`',
     source: cluster('lb_subset_config.default_subset'),
   },
 }
@@ -330,7 +328,9 @@ export const describedEnvoy = described(envoy, {
       cluster('zone_aware_lb_config'),
     ),
     localityWeights: {
-      ...{ type: 'counts', default: null, about: 'weights of zones, in place of zone-aware routing' },
+      type: 'counts',
+      default: null,
+      about: 'weights of zones, in place of zone-aware routing',
       source: cluster('locality_weighted_lb_config'),
     },
     subset: group(subset, 'only hosts with some labels', cluster('lb_subset_config')),

@@ -96,7 +96,9 @@ function loadsNow(config: EnvoyConfig, state: EnvoyState): PriorityLoads {
   const counts = Array.from({ length: levels }, (_, level): Level => {
     const { all, healthy, degraded } = membersOf(config, state, level)
     return {
-      ...{ hosts: size(all), healthy: size(healthy), degraded: size(degraded) },
+      hosts: size(all),
+      healthy: size(healthy),
+      degraded: size(degraded),
       counted: { hosts: all.length, healthy: healthy.length, degraded: degraded.length },
     }
   })

@@ -37,9 +37,17 @@ export interface OutlierState {
 function newHost(): OutlierHost {
   const fresh = (): Tally => ({ success: 0, total: 0 })
   return {
-    ...{ consecutive5xx: 0, consecutiveGateway: 0, consecutiveLocal: 0 },
-    ...{ now: fresh(), last: fresh(), localNow: fresh(), localLast: fresh() },
-    ...{ ejected: false, ejectedAt: 0, backoff: 0, returnedAt: -1 },
+    consecutive5xx: 0,
+    consecutiveGateway: 0,
+    consecutiveLocal: 0,
+    now: fresh(),
+    last: fresh(),
+    localNow: fresh(),
+    localLast: fresh(),
+    ejected: false,
+    ejectedAt: 0,
+    backoff: 0,
+    returnedAt: -1,
   }
 }
 

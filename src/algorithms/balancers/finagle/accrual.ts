@@ -22,8 +22,15 @@ export interface Accrual {
 
 export function newAccrual(): Accrual {
   return {
-    ...{ state: 'alive', until: 0, failures: 0, marked: { rate: 0, failures: 0 } },
-    ...{ rate: 0, rateAt: -1, since: -1, requests: [0, 0, 0, 0, 0], requestsAt: -1 },
+    state: 'alive',
+    until: 0,
+    failures: 0,
+    marked: { rate: 0, failures: 0 },
+    rate: 0,
+    rateAt: -1,
+    since: -1,
+    requests: [0, 0, 0, 0, 0],
+    requestsAt: -1,
   }
 }
 

@@ -53,8 +53,11 @@ const idleOf = ({ idle = 500_000 }: PrequalConfig): number => idle
 export const prequal: Policy<PrequalConfig, PrequalState> = {
   name: 'prequal',
   init: ({ servers }) => ({
-    ...{ roster: newRoster(servers), pool: newPool() },
-    ...{ probesDue: 0, removalsDue: 0, idleAt: -1 },
+    roster: newRoster(servers),
+    pool: newPool(),
+    probesDue: 0,
+    removalsDue: 0,
+    idleAt: -1,
   }),
   pick(config, state, request, stream) {
     const candidates = usable(state.roster)

@@ -32,7 +32,10 @@ export function sectionsOf(lines: readonly Line[]): HaproxySection[] {
     const from = rest.indexOf('from', rest.length - 2)
     const isNamed = words[0] !== 'defaults' || from !== 0
     sections.push({
-      ...{ kind: words[0], name: isNamed ? (rest[0] ?? '') : '', number, lines: [] },
+      kind: words[0],
+      name: isNamed ? (rest[0] ?? '') : '',
+      number,
+      lines: [],
       from: from === -1 ? undefined : rest[from + 1],
     })
   }

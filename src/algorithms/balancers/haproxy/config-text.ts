@@ -27,7 +27,12 @@ export function haproxyConfig(text: string, backend?: string, environment?: Hapr
   const sections = sectionsOf(linesOf(text, environment))
   const section = sectionNamed(sections, backend)
   const draft: Draft = {
-    ...{ config: {}, balance: { by: 'roundrobin' }, hashing: {}, balanceFactor: undefined, usual: {}, servers: [] },
+    config: {},
+    balance: { by: 'roundrobin' },
+    hashing: {},
+    balanceFactor: undefined,
+    usual: {},
+    servers: [],
   }
   for (const { number, words } of inherited(sections, section)) atLine(number, () => read(draft, words))
   return { ...draft.config, servers: draft.servers, balance: finished(draft) }
@@ -163,7 +168,9 @@ function templates([prefix, range, , ...words]: readonly string[], usual: Server
   if (to < from) throw new Error(`${range} is not a range of servers`)
   const options = serverOptions(words)
   return Array.from({ length: to - from + 1 }, (_, i) => ({
-    ...{ weight: 1, ...usual, ...options },
+    weight: 1,
+    ...usual,
+    ...options,
     name: `${known(prefix)}${from + i}`,
   }))
 }

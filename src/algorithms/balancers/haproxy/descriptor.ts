@@ -112,12 +112,11 @@ export const describedHaproxy = described(haproxy, {
     ),
     retries: whole('1', [0, 100], 3, 'maximum number of retries of a request', manual('retries')),
     retryOn: {
-      ...{ type: 'list', of: { type: 'choice', choices: retryReasons, default: 'conn-failure' } },
-      ...{
-        default: ['conn-failure'],
-        about: 'failures after which a request is retried',
-        source: manual('retry-on'),
-      },
+      type: 'list',
+      of: { type: 'choice', choices: retryReasons, default: 'conn-failure' },
+      default: ['conn-failure'],
+      about: 'failures after which a request is retried',
+      source: manual('retry-on'),
     },
     redispatch: whole(
       '1',

@@ -19,8 +19,11 @@ export const describedNginx = described(nginx, {
       upstream('upstream'),
     ),
     nextOn: {
-      ...{ type: 'list', of: { type: 'choice', choices: reasons, default: 'error' }, default: ['error', 'timeout'] },
-      ...{ about: 'failures after which a request is sent to the next server', source: proxy('proxy_next_upstream') },
+      type: 'list',
+      of: { type: 'choice', choices: reasons, default: 'error' },
+      default: ['error', 'timeout'],
+      about: 'failures after which a request is sent to the next server',
+      source: proxy('proxy_next_upstream'),
     },
     nextTries: whole(
       '1',
@@ -30,8 +33,12 @@ export const describedNginx = described(nginx, {
       proxy('proxy_next_upstream_tries'),
     ),
     nextTimeout: {
-      ...{ type: 'whole', unit: 'µs', least: 0, most: null, default: 0 },
-      ...{ about: 'a request older than this is not sent to a further server; 0s: no limit' },
+      type: 'whole',
+      unit: 'µs',
+      least: 0,
+      most: null,
+      default: 0,
+      about: 'a request older than this is not sent to a further server; 0s: no limit',
       source: proxy('proxy_next_upstream_timeout'),
     },
     idempotent: flag(true, 'whether a request that was sent may be sent again', proxy('proxy_next_upstream')),

@@ -77,7 +77,12 @@ function configure(parsed: ValuesOf<typeof settings>, members: number): PrimaryB
     'clients-learn': clientsLearn,
   } = parsed
   return {
-    ...{ members, heartbeat, promotion, resync, failback, stale },
+    members,
+    heartbeat,
+    promotion,
+    resync,
+    failback,
+    stale,
     ...(handOver !== null && { handOver }),
     ...(clientsLearn !== null && { clientsLearn }),
     ...(elect && elect !== 'order' && { elect }),

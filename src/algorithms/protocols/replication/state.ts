@@ -65,8 +65,16 @@ export function init(config: PrimaryConfig, self: number, { values }: Stored): P
     return { role: 'controller', epoch: 1, set, change: 0, ...values, election: null, outbox }
   const isNew = values['epoch'] === undefined
   const server: Server = {
-    ...{ role: 'server', self, epoch: 1, log: { epoch: 1, values: [] }, ...values },
-    ...{ primary: null, isReady: isNew, started: 0, reads: [], outbox },
+    role: 'server',
+    self,
+    epoch: 1,
+    log: { epoch: 1, values: [] },
+    ...values,
+    primary: null,
+    isReady: isNew,
+    started: 0,
+    reads: [],
+    outbox,
   }
   if (isNew && self === 0) server.primary = newPrimary(config, server, set)
   return server

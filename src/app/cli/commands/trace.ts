@@ -75,7 +75,14 @@ async function traceWorst(
   const { runStudy } = await environment.experiments()
   const result = await execute(environment, options, ({ onProgress, ...execution }) =>
     runStudy(scenario, {
-      ...{ seed, trials, precision, fidelity, traffic, timeOnly, file, ...execution },
+      seed,
+      trials,
+      precision,
+      fidelity,
+      traffic,
+      timeOnly,
+      file,
+      ...execution,
       onProgress: ({ done, asked }) =>
         onProgress(() => `looking for the worst outage: ${done} of ${counted(asked, 'trial')}`),
     }),

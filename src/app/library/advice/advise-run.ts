@@ -68,7 +68,9 @@ interface AdvisedRun {
 }
 
 const pairingOf = ({ result, replays }: AdvisedRun, scenario: Scenario, budget: Budget): Pairing => ({
-  ...{ scenario, budget, replays },
+  scenario,
+  budget,
+  replays,
   seed: result.scenario.seed,
 })
 

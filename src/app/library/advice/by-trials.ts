@@ -172,8 +172,16 @@ function doubted(
 }
 
 const availabilityTarget = ({ services }: Scenario, s: number, isUnplanned: boolean): Expectation => ({
-  ...{ text: '', name: '', metric: 'availability', subject: services[s].id, quantile: 0 },
-  ...{ op: '>=', threshold: 0, level: 0.95, span: null, ...(isUnplanned && { unplanned: true }) },
+  text: '',
+  name: '',
+  metric: 'availability',
+  subject: services[s].id,
+  quantile: 0,
+  op: '>=',
+  threshold: 0,
+  level: 0.95,
+  span: null,
+  ...(isUnplanned && { unplanned: true }),
 })
 
 const MOST_LOSS_CHANGES = 3

@@ -34,7 +34,10 @@ function failureOf(
   boot?: Distribution,
 ): SystemFailure {
   return {
-    ...{ name, effect: erases ? 'erase' : effect, lifetime, amount: effect === 'slow' ? `${factor} times` : '' },
+    name,
+    effect: erases ? 'erase' : effect,
+    lifetime,
+    amount: effect === 'slow' ? `${factor} times` : '',
     repair: stepsOf(repair, page, boot),
     ...(warning && { warning }),
     ...(crew !== undefined && { crew }),
@@ -62,7 +65,9 @@ export function faultOf(
   const pods = effect.kind === 'bad-release' ? kubernetes!.sets[effect.set].replicas : undefined
   const sides = 'groups' in effect ? effect.groups : 'from' in effect ? [effect.from, effect.to] : []
   return {
-    ...{ id, effect: erases ? 'erase' : effect.kind, amount: amountOf(effect) },
+    id,
+    effect: erases ? 'erase' : effect.kind,
+    amount: amountOf(effect),
     nodes: 'nodes' in effect ? idsOf(effect.nodes.slice(0, pods)) : [],
     domains: 'domain' in effect ? [domains[effect.domain].id] : [],
     leaderOf: 'leaderOf' in effect && effect.leaderOf !== undefined ? services[effect.leaderOf].id : null,

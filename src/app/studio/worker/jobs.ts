@@ -43,7 +43,10 @@ function study(carried: EmbeddedScenario, progress: Progress, withText: boolean)
     precision: 0,
   }
   return runStudy(atMiddle(scenario), {
-    ...{ ...fixed, file, workers: 1, text: withText ? original.text : undefined },
+    ...fixed,
+    file,
+    workers: 1,
+    text: withText ? original.text : undefined,
     onProgress: made =>
       progress(() => {
         const u = made.unavailability

@@ -38,7 +38,10 @@ export function lint(carried: EmbeddedScenario): EditorProblem[] {
     const edits = suggestion?.edits.filter(edit => edit.span.file === carried.file) ?? []
     const changes = edits.map(({ span, replacement }) => ({ from: span.start, to: span.end, insert: replacement }))
     return {
-      ...{ from, to, severity, printed: renderText([problem], { sources }).trimEnd() },
+      from,
+      to,
+      severity,
+      printed: renderText([problem], { sources }).trimEnd(),
       message: [`${code}: ${messageOf(problem)}`, ...helpOf(problem)].join('\n'),
       fix: suggestion === null || changes.length === 0 ? null : { name: plain(suggestion.text), changes },
     }

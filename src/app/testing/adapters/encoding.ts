@@ -15,8 +15,18 @@ export interface Realm {
 export const MAIN_REALM: Realm = { parse: JSON.parse, Map, Set, Object }
 
 export const VIEWS = {
-  ...{ DataView, Int8Array, Uint8Array, Uint8ClampedArray, Int16Array, Uint16Array, Int32Array, Uint32Array },
-  ...{ Float32Array, Float64Array, BigInt64Array, BigUint64Array },
+  DataView,
+  Int8Array,
+  Uint8Array,
+  Uint8ClampedArray,
+  Int16Array,
+  Uint16Array,
+  Int32Array,
+  Uint32Array,
+  Float32Array,
+  Float64Array,
+  BigInt64Array,
+  BigUint64Array,
 }
 
 function tagged(this: Record<string, unknown>, key: string, converted: unknown): unknown {

@@ -28,8 +28,16 @@ const MOST_CALLBACKS = 20_000
  * if code of another context reads a global that it loads lazily.
  */
 const SHARED = {
-  ...{ Buffer, ArrayBuffer, ...VIEWS, TextDecoder, TextEncoder },
-  ...{ URL, URLSearchParams, DOMException, atob, btoa },
+  Buffer,
+  ArrayBuffer,
+  ...VIEWS,
+  TextDecoder,
+  TextEncoder,
+  URL,
+  URLSearchParams,
+  DOMException,
+  atob,
+  btoa,
 }
 
 const real = createRequire(import.meta.url)
@@ -95,7 +103,7 @@ export class EventLoop {
       omit: text => void this.omissions.add(text),
       async: this.#promises,
       shared: SHARED,
-      globals: { ...{ Error, TypeError, RangeError, SyntaxError, URIError }, Object, structuredClone },
+      globals: { Error, TypeError, RangeError, SyntaxError, URIError, Object, structuredClone },
       real: name => {
         // Node may make promises of its own while it loads a module.
         const { escaped } = this.#promises

@@ -46,8 +46,14 @@ function renamed(names: Names, change: Renaming): Names {
 }
 
 const newFile = (id: FileId, data: string, time: number): File => ({
-  ...{ id, synced: data, since: [], data, opened: 0 },
-  ...{ born: time, modified: time, changed: time },
+  id,
+  synced: data,
+  since: [],
+  data,
+  opened: 0,
+  born: time,
+  modified: time,
+  changed: time,
 })
 
 /** The files of one machine. */

@@ -30,8 +30,21 @@ export const optionsOf = (given: Given): FileOptions =>
 
 /** As on Linux. */
 export const constants = {
-  ...{ F_OK: 0, X_OK: 1, W_OK: 2, R_OK: 4, COPYFILE_EXCL: 1, O_RDONLY: 0, O_WRONLY: 1, O_RDWR: 2, O_CREAT: 64 },
-  ...{ O_EXCL: 128, O_TRUNC: 512, O_APPEND: 1024, O_DSYNC: 4096, O_DIRECTORY: 65_536, O_SYNC: 1_052_672 },
+  F_OK: 0,
+  X_OK: 1,
+  W_OK: 2,
+  R_OK: 4,
+  COPYFILE_EXCL: 1,
+  O_RDONLY: 0,
+  O_WRONLY: 1,
+  O_RDWR: 2,
+  O_CREAT: 64,
+  O_EXCL: 128,
+  O_TRUNC: 512,
+  O_APPEND: 1024,
+  O_DSYNC: 4096,
+  O_DIRECTORY: 65_536,
+  O_SYNC: 1_052_672,
 }
 const { O_WRONLY, O_RDWR, O_CREAT, O_EXCL, O_TRUNC, O_APPEND, O_DSYNC } = constants
 

@@ -20,8 +20,16 @@ class FileHandle extends EventEmitter {
 
   static {
     const methods: Readonly<Record<string, Name>> = {
-      ...{ sync: 'fsync', datasync: 'fdatasync', stat: 'fstat', truncate: 'ftruncate', utimes: 'futimes' },
-      ...{ chmod: 'fchmod', chown: 'fchown', readFile: 'readFile', writeFile: 'writeFile', appendFile: 'appendFile' },
+      sync: 'fsync',
+      datasync: 'fdatasync',
+      stat: 'fstat',
+      truncate: 'ftruncate',
+      utimes: 'futimes',
+      chmod: 'fchmod',
+      chown: 'fchown',
+      readFile: 'readFile',
+      writeFile: 'writeFile',
+      appendFile: 'appendFile',
     }
     for (const [method, name] of Object.entries(methods)) {
       Object.assign(FileHandle.prototype, {

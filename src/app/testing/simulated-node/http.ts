@@ -21,7 +21,10 @@ export const http = (): object =>
   completed('http', {
     ...pure('http', 'METHODS STATUS_CODES maxHeaderSize validateHeaderName validateHeaderValue'),
     ...servers,
-    ...{ IncomingMessage, OutgoingMessage, ServerResponse, Agent: callable(Agent) },
+    IncomingMessage,
+    OutgoingMessage,
+    ServerResponse,
+    Agent: callable(Agent),
   })
 
 export const https = (): object => completed('https', { ...servers, Agent: callable(SecureAgent) })

@@ -77,7 +77,10 @@ export function compareReport(result: CompareResult, format: ReportFormat, varia
   const lines = hoursLines([{ id: result.service ?? '', hours: result.serviceHours }]).map(text => ({ text }))
   const rows = expectations.map(e => ({
     ...e,
-    ...{ text: targetText(e), name: '', value: `${e.name}: ${observedDifference(e)}`, why: '' },
+    text: targetText(e),
+    name: '',
+    value: `${e.name}: ${observedDifference(e)}`,
+    why: '',
   }))
   return {
     headline: {

@@ -65,8 +65,13 @@ export function differenceChart(result: CompareResult): Content {
   // As in the table, a difference of availability is downtime, and that of other unavailabilities changes its sign.
   const factor = isShownAsDowntime(by) ? by.length : by.unit === 'unavailability' ? -100 : by.unit === 'share' ? 100 : 1
   const rows = all.map(({ name, estimate, finding }) => ({
-    ...{ low: factor * estimate.low, value: factor * estimate.value, high: factor * estimate.high, limit: 0 },
-    ...{ label: name, text: splitInterval(differenceText(estimate, by, by.length))[0], isBad: finding === 'worse' },
+    low: factor * estimate.low,
+    value: factor * estimate.value,
+    high: factor * estimate.high,
+    limit: 0,
+    label: name,
+    text: splitInterval(differenceText(estimate, by, by.length))[0],
+    isBad: finding === 'worse',
   }))
   const [better, worse] = ['better', 'worse'].map((word): Sentence | null => {
     const names = all.flatMap(({ name, finding }) => (finding === word ? [name] : []))

@@ -95,7 +95,9 @@ export function dataLines(result: RunResult): HeadlineLine[] {
 export function lossRanking({ replication, equalCauses }: Replicated, most: number): Ranking {
   const isTimed = replication.lost === 0
   const causes = replication.causes.map(({ id, label, writes, window }) => ({
-    ...{ id, label, downtime: isTimed ? window : writes },
+    id,
+    label,
+    downtime: isTimed ? window : writes,
     outages: Math.round(writes),
   }))
   const groups = equalCauses?.map(group => ({ ...group, singlePoint: false }))

@@ -34,7 +34,10 @@ export function besideLayout(cards: readonly Card[], rows: readonly Row[], matri
   const { tops, spans, bottom } = aligned(cards, rows, matrix, c => (c > 0 && isDirect(c - 1) ? ARROW : GAP))
   const boxes = cards.map((card, c) => ({
     ...card,
-    ...{ x: lefts[c], y: tops[c], width: right - lefts[c], height: cardSize(card).height },
+    x: lefts[c],
+    y: tops[c],
+    width: right - lefts[c],
+    height: cardSize(card).height,
   }))
   const middleOf = ({ y, height }: Box): number => y + height / 2
   const joins = rows.flatMap(({ cards: own }, r) =>

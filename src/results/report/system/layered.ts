@@ -39,7 +39,10 @@ export function layeredLayout(cards: readonly Card[], matrix: MatrixLayout): Dia
   const dx = (width - services.width) / 2
   const moved = <T extends Point>(some: readonly T[]): T[] => some.map(one => ({ ...one, x: one.x + dx }))
   return {
-    ...{ width, height, cards: [...moved(services.cards), ...grid], clients: moved(services.clients) },
+    width,
+    height,
+    cards: [...moved(services.cards), ...grid],
+    clients: moved(services.clients),
     lines: services.lines.map(line => ({ ...line, points: moved(line.points) })),
     ...matrix.placed((width - matrix.width) / 2, top, height, spans),
   }
@@ -53,7 +56,9 @@ function inGrid(cards: readonly Card[], room: number, top: number): (Card & Box)
   const perLine = Math.min(cards.length, Math.floor((room + CARD_GAP) / (width + CARD_GAP)))
   const left = (room + CARD_GAP - perLine * (width + CARD_GAP)) / 2
   return cards.map((card, i) => ({
-    ...{ ...card, width, height },
+    ...card,
+    width,
+    height,
     x: left + (i % perLine) * (width + CARD_GAP),
     y: top + Math.floor(i / perLine) * (height + CARD_GAP),
   }))
@@ -111,7 +116,8 @@ function layers(cards: readonly Card[], linked: readonly number[], rankdir: 'TB'
   }
   const { width = 0, height = 0 } = graph.graph()
   return {
-    ...{ width, height },
+    width,
+    height,
     cards: linked.map(c => ({ ...cards[c], ...boxOf(`card ${c}`) })),
     clients: linked.flatMap(c =>
       cards[c].clients === null ? [] : [{ ...cards[c].clients, ...boxOf(`clients ${c}`) }],

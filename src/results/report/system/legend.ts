@@ -78,7 +78,9 @@ function entriesOf(system: SystemView, diagram: Diagram, marks: Marks, colour: P
   const plain = (text: string): Entry => ({ text, room: 0, symbol: () => null })
   const all: (Entry | false)[] = [
     hasShares && {
-      ...{ text: `${shades.length === 0 ? '% = ' : ''}share of downtime of `, name, room: shades.length * 13 + 4 },
+      text: `${shades.length === 0 ? '% = ' : ''}share of downtime of `,
+      name,
+      room: shades.length * 13 + 4,
       symbol: ({ x, y }) => shades.map((share, i) => swatch({ x: x + i * 13, y }, share)),
     },
     (boxes.some(({ isSinglePoint }) => isSinglePoint) || marks.singlePointProviders.size > 0) && {
@@ -89,19 +91,22 @@ function entriesOf(system: SystemView, diagram: Diagram, marks: Marks, colour: P
       symbol: ({ x, y }) => singlePoint({ x: x + 7, y }, colour),
     },
     boxes.some(({ faults }) => faults.length > 0) && {
-      ...{ text: 'injected fault', room: 15 },
+      text: 'injected fault',
+      room: 15,
       symbol: ({ x, y }) => lightning({ x: x + 5, y }, colour),
     },
     ...Object.entries(LINKS).map(
       ([kind, text]) =>
         diagram.lines.some(line => line.kind === kind) && {
-          ...{ text, room: 30 },
+          text,
+          room: 30,
           symbol: ({ x, y }: Point) =>
             lineOf({ kind: kind as Line['kind'], points: [x, x + 24].map(x => ({ x, y })), radius: 0 }, colour),
         },
     ),
     diagram.cards.some(({ services }) => services[0].isProvider) && {
-      ...{ text: 'provider', room: 26 },
+      text: 'provider',
+      room: 26,
       symbol: ({ x, y }) =>
         html`<rect x="${x}" y="${y - 5}" width="20" height="11" rx="3" fill="none" stroke="${colour('faint')}" stroke-dasharray="4 3"/>`,
     },

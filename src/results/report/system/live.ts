@@ -41,7 +41,9 @@ function reducedTo(system: SystemView, ids: ReadonlySet<string>): SystemView {
   for (const d of used) used.add(system.domains[d]?.parent ?? -1)
   const domains = placesOf([...system.domains.keys()].filter(d => used.has(d)))
   return {
-    ...{ ...system, workloads: [], faults: [] },
+    ...system,
+    workloads: [],
+    faults: [],
     domains: [...domains.keys()].map(d => ({
       ...system.domains[d],
       parent: domains.get(system.domains[d].parent) ?? -1,
@@ -62,7 +64,11 @@ function reducedTo(system: SystemView, ids: ReadonlySet<string>): SystemView {
       const others = system.services[s].links.filter(({ to }) => !needed.has(to))
       const links = [...[...needed].slice(1).map(to => ({ to, kind: 'hard' as const })), ...others]
       return {
-        ...{ id, rule, details: [], target: null, singlePoints: [] },
+        id,
+        rule,
+        details: [],
+        target: null,
+        singlePoints: [],
         nodes: own.map(n => nodes.get(n)!),
         links: links.filter(({ to }) => services.has(to)).map(link => ({ ...link, to: services.get(link.to)! })),
       }

@@ -99,8 +99,10 @@ function otherCauses({ domains, nodes, services }: SystemView, marks: Marks, cha
       .map(node => ({ label: node.id, ...marks.of([node]), isChanged: changed?.nodes.has(node.id) })),
     ...marks.elsewhere.map(cause => ({ ...cause, isSinglePoint: false, isChanged: false })),
   ].map(({ label, share, isSinglePoint, isChanged = false }) => ({
-    ...{ title: label, share },
-    ...{ singlePoints: Number(isSinglePoint), changes: Number(isChanged) },
+    title: label,
+    share,
+    singlePoints: Number(isSinglePoint),
+    changes: Number(isChanged),
   }))
   const causes = items.filter(({ share, singlePoints, changes }) => share > 0 || singlePoints > 0 || changes > 0)
   const small = causes.filter(({ share }) => share < LARGE_CAUSE)

@@ -53,7 +53,10 @@ const cloudNativePg: SetsOf = ({ name, spec, body }, objects) => {
   const isOfOperator = (annotation: YamlField): boolean => annotation.key.includes('cnpg.io/')
   return [
     {
-      ...{ name, replicas, image: 'cloudnative-pg', claim: at(spec, 'storage') },
+      name,
+      replicas,
+      image: 'cloudnative-pg',
+      claim: at(spec, 'storage'),
       settings: [spec, annotations && { ...annotations, inner: annotations.inner.filter(isOfOperator) }],
       hosts: [...suffixed(name, 'rw ro r'), ...poolers.map(pooler => pooler.name)],
       pod: spec && { ...spec, inner: spec.inner.filter(({ key }) => key !== 'affinity') },
@@ -73,9 +76,14 @@ const cloudNativePg: SetsOf = ({ name, spec, body }, objects) => {
 /** postgresql_type.go, and the defaults in pkg/util/config/config.go */
 const zalando: SetsOf = ({ name, spec }) => [
   {
-    ...{ name, replicas: at(spec, 'numberOfInstances'), image: 'spilo', variables: { scope: name } },
+    name,
+    replicas: at(spec, 'numberOfInstances'),
+    image: 'spilo',
+    variables: { scope: name },
     settings: [at(spec, 'patroni'), at(spec, 'postgresql', 'parameters')],
-    ...{ hosts: suffixed(name, 'repl pooler pooler-repl'), claim: at(spec, 'volume'), isOrdered: true },
+    hosts: suffixed(name, 'repl pooler pooler-repl'),
+    claim: at(spec, 'volume'),
+    isOrdered: true,
     pod: spec,
     unmodelled: [at(spec, 'nodeAffinity')],
   },
@@ -90,10 +98,13 @@ const crunchy: SetsOf = ({ name, spec }) => {
   const isSpread = textAt(spec, 'disableDefaultPodScheduling') !== 'true'
   return itemsAt(spec, 'instances').map((pod, i, { length }) => ({
     name: length === 1 ? name : `${name}-${textAt(pod, 'name') || i}`,
-    ...{ replicas: at(pod, 'replicas'), image: 'patroni', variables: { scope: name, ttl, loop_wait: loop } },
+    replicas: at(pod, 'replicas'),
+    image: 'patroni',
+    variables: { scope: name, ttl, loop_wait: loop },
     settings: [patroni, at(spec, 'config', 'parameters')],
     hosts: i === 0 ? suffixed(name, 'primary ha replicas pgbouncer') : [],
-    ...{ claim: at(pod, 'dataVolumeClaimSpec'), pod },
+    claim: at(pod, 'dataVolumeClaimSpec'),
+    pod,
     ...(isSpread && { preferred: 'zones' as const }),
   }))
 }
@@ -135,7 +146,9 @@ const strimzi: SetsOf = (resource, objects) => {
 /** mongodbcommunity_types.go. Arbiters are a second StatefulSet. */
 const mongodb: SetsOf = ({ name, spec }) => {
   const set = {
-    ...{ image: `mongodb:${textAt(spec, 'version')}`, claim: spec, isOrdered: true },
+    image: `mongodb:${textAt(spec, 'version')}`,
+    claim: spec,
+    isOrdered: true,
     pod: at(spec, 'statefulSet', 'spec', 'template', 'spec'),
     settings: [at(spec, 'automationConfig', 'replicaSet', 'settings'), at(spec, 'additionalMongodConfig')],
   }
@@ -151,8 +164,12 @@ const mongodb: SetsOf = ({ name, spec }) => {
 /** deploy-crds.yaml and cluster_objects.py */
 const innoDb: SetsOf = ({ name, spec }) => [
   {
-    ...{ name, replicas: at(spec, 'instances'), image: 'mysql', variables: { group_replication: 'on' } },
-    ...{ hosts: suffixed(name, 'instances'), claim: at(spec, 'datadirVolumeClaimTemplate') ?? spec },
+    name,
+    replicas: at(spec, 'instances'),
+    image: 'mysql',
+    variables: { group_replication: 'on' },
+    hosts: suffixed(name, 'instances'),
+    claim: at(spec, 'datadirVolumeClaimTemplate') ?? spec,
     pod: at(spec, 'podSpec'),
   },
 ]
@@ -165,7 +182,11 @@ const xtraDb: SetsOf = ({ name, spec }) => {
   const key = textAt(affinity, 'antiAffinityTopologyKey')
   return [
     {
-      ...{ name, replicas, image: 'galera', hosts: suffixed(name, 'pxc haproxy proxysql'), isOrdered: true },
+      name,
+      replicas,
+      image: 'galera',
+      hosts: suffixed(name, 'pxc haproxy proxysql'),
+      isOrdered: true,
       claim: at(pxc, 'volumeSpec', 'persistentVolumeClaim') ?? spec,
       pod: pxc && { ...pxc, inner: pxc.inner.filter(field => field !== affinity) },
       rules: keptApart(key === 'none' ? {} : { required: topologyOf(key) ?? 'nodes' }, sizeOf(replicas), affinity),
@@ -181,7 +202,10 @@ const cassandra: SetsOf = ({ name, spec }) => {
   const cluster = textAt(spec, 'clusterName').toLowerCase()
   return [
     {
-      ...{ name, replicas, image: `cassandra:${textAt(spec, 'serverVersion')}`, settings: [at(spec, 'config')] },
+      name,
+      replicas,
+      image: `cassandra:${textAt(spec, 'serverVersion')}`,
+      settings: [at(spec, 'config')],
       hosts: suffixed(`${cluster}-${textAt(spec, 'datacenterName') || name}`, 'service all-pods-service'),
       claim: at(spec, 'storageConfig', 'cassandraDataVolumeClaimSpec') ?? spec,
       rules: keptApart(mayShare?.text === 'true' ? {} : { required: 'nodes' }, sizeOf(replicas), mayShare),

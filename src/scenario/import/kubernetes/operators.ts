@@ -35,12 +35,22 @@ export function readOperated(system: System, objects: readonly KubeObject[], res
     )
     const variables = Object.entries(set.variables ?? {}).map(([key, text]) => ({ key, text, place }))
     const container: ImportedContainer = {
-      ...{ name: '', image: set.image, place: body.place, files: [] },
+      name: '',
+      image: set.image,
+      place: body.place,
+      files: [],
       variables: [...variables, ...(set.settings ?? []).flatMap(field => leavesOf(field))],
     }
     system.units.push({
-      ...{ section: 'stateful-sets', name: set.name, namespace, place: body.place, replicas: size },
-      ...{ machines: rules.machines, zones: rules.zones, image: set.image, containers: [container] },
+      section: 'stateful-sets',
+      name: set.name,
+      namespace,
+      place: body.place,
+      replicas: size,
+      machines: rules.machines,
+      zones: rules.zones,
+      image: set.image,
+      containers: [container],
       hosts: set.hosts,
       calls: set.calls === undefined ? [] : [{ host: set.calls, place, declared: 'needed' }],
       settings: [

@@ -128,6 +128,10 @@ function peerOf({ attributes }: WrittenSpan, kind: SpanKind, rpc: string): Peer 
   const isBroker = kind !== 'client' || stated(attributes, 'broker') !== ''
   return {
     kind: isBroker ? 'broker' : CACHE.test(system) ? 'cache' : system === '' ? 'host' : 'database',
-    ...{ system, host: host.toLowerCase().replace(/\.$/, ''), port: /^\d+$/.test(port) ? port : '', name, rpc },
+    system,
+    host: host.toLowerCase().replace(/\.$/, ''),
+    port: /^\d+$/.test(port) ? port : '',
+    name,
+    rpc,
   }
 }

@@ -87,9 +87,15 @@ export class ItemReader {
       const attributes = attributesOf(span.tags)
       const logs = attributes.get('error') === 'true' ? listOf(span.logs).flatMap(({ fields }) => listOf(fields)) : null
       this.#add(senders.get(process) ?? null, {
-        ...{ trace, id: idOf(span.spanID), parent, name: textOf(span.operationName), kind: '', attributes },
+        trace,
+        id: idOf(span.spanID),
+        parent,
+        name: textOf(span.operationName),
+        kind: '',
+        attributes,
         link: parent === '' && references.length > 0 ? [idOf(references[0].traceID), idOf(references[0].spanID)] : null,
-        ...{ start, end: start + Number(textOf(span.duration)) },
+        start,
+        end: start + Number(textOf(span.duration)),
         error: logs?.map(({ value }) => textOf(value)).join(' ') ?? null,
       })
     }
@@ -110,9 +116,16 @@ export class ItemReader {
     ])
     const start = timeOf(span.timestamp)
     this.#add(senderOf(this.#store, attributes, textOf(local.serviceName)), {
-      ...{ trace: idOf(span.traceId), id: idOf(span.id), parent: idOf(span.parentId), link: null },
-      ...{ name: textOf(span.name), kind: textOf(span.kind), error: null, attributes },
-      ...{ start, end: start + timeOf(span.duration) },
+      trace: idOf(span.traceId),
+      id: idOf(span.id),
+      parent: idOf(span.parentId),
+      link: null,
+      name: textOf(span.name),
+      kind: textOf(span.kind),
+      error: null,
+      attributes,
+      start,
+      end: start + timeOf(span.duration),
     })
   }
 }

@@ -51,7 +51,8 @@ export function join(system: System): JoinedSystem {
         servers: [],
         dependencies: new Map(),
       }),
-      ...{ product, joined },
+      product,
+      joined,
       ...(hasParts && { parts: own.map(member => names.take(`${member.name}-pods`)) }),
     }
     if (pooled !== undefined) pools.set(pooled.pool!, service)

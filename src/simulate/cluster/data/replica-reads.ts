@@ -38,8 +38,14 @@ interface ReadsState {
 }
 
 const firstReads = (since: number): ReadsState => ({
-  ...{ since, situation: '', share: 0, written: 0, answered: 0 },
-  ...{ lagging: [], behind: [], lost: [] },
+  since,
+  situation: '',
+  share: 0,
+  written: 0,
+  answered: 0,
+  lagging: [],
+  behind: [],
+  lost: [],
 })
 
 /** Counts the reads up to `until`. */

@@ -22,8 +22,14 @@ export function firstData(service: Service): DataState | null {
   // After a leading spread, V8 would give each tally a hidden class of its own.
   const tally: ReplicationTally = {
     acknowledged: 0,
-    ...{ lost: 0, lostBy: [], losses: [] },
-    ...{ fallenBack: 0, asynchronous: 0, fallBacks: 0, waited: 0, conflicts: 0 },
+    lost: 0,
+    lostBy: [],
+    losses: [],
+    fallenBack: 0,
+    asynchronous: 0,
+    fallBacks: 0,
+    waited: 0,
+    conflicts: 0,
     reads: service.replication.load.map(() => ({ answered: 0, stale: 0 })),
   }
   return hasPrimary(service)

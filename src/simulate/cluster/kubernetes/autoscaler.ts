@@ -45,7 +45,8 @@ export function autoscale(world: World, set: SetState): void {
   const { up, down, fewest, most } = set.scaling!
   set.scaling = {
     ...(replicas > set.replicas ? { up: up + 1, down } : { up, down: down + 1 }),
-    ...{ fewest: Math.min(fewest, replicas), most: Math.max(most, replicas) },
+    fewest: Math.min(fewest, replicas),
+    most: Math.max(most, replicas),
   }
   if (world.trace.story) world.trace.record(now, 'story', id, 'managed', { said: `is scaled to ${replicas}` })
   changeSet(world, set, plan.firstCause.kubernetes + clusterOf(world).orders.length + set.index, { replicas })

@@ -27,8 +27,13 @@ function numberingOf(kept: readonly number[]): Renumber {
 
 /** A service that is always up. */
 const emptyService = (id: string): Service => ({
-  ...{ id, members: [], redundancy: { kind: 'k-of-n', needs: 0 }, dependsOn: [] },
-  ...{ balancer: null, concurrency: 1, queue: 0 },
+  id,
+  members: [],
+  redundancy: { kind: 'k-of-n', needs: 0 },
+  dependsOn: [],
+  balancer: null,
+  concurrency: 1,
+  queue: 0,
 })
 
 /** No file can have a service of this name. It takes the errors of services that may not be in the excerpt. */
@@ -38,7 +43,10 @@ export function excerptOf(whole: Whole, chosen: readonly Contents[]): Scenario {
   return {
     ...whole.scenario,
     ...Object.fromEntries(withoutEffect.map(key => [key, undefined])),
-    ...{ name: '', description: '', seed: '', expectations: [] },
+    name: '',
+    description: '',
+    seed: '',
+    expectations: [],
     ...systemOf(whole, chosen),
   }
 }

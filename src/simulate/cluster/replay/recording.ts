@@ -39,7 +39,10 @@ export function recordingOf(plan: Plan, trial: TrialSummary): Recording {
     new Map(all.map(({ id }, i) => [id, entryOf(i)]))
   const lists = [...history.services, ...history.errors.values()]
   return {
-    ...{ events, domains, orders, causes },
+    events,
+    domains,
+    orders,
+    causes,
     services: byId(scenario.services, s => ({
       changes: history.services[s],
       figures: ownFiguresOf(trial.services[s]),
@@ -55,9 +58,25 @@ export function recordingOf(plan: Plan, trial: TrialSummary): Recording {
 
 /** A new field of a ledger does not compile without an entry. */
 const ofLedgers: { readonly [K in keyof LedgerSummary | 'unplanned']-?: true } = {
-  ...{ measured: true, downtime: true, spared: true, excluded: true, degraded: true, outages: true, censored: true },
-  ...{ censoredDowntime: true, downAtStart: true, betweenStarts: true, longest: true, charges: true, causes: true },
-  ...{ windows: true, records: true, dropped: true, byWindow: true, allHours: true, unplanned: true },
+  measured: true,
+  downtime: true,
+  spared: true,
+  excluded: true,
+  degraded: true,
+  outages: true,
+  censored: true,
+  censoredDowntime: true,
+  downAtStart: true,
+  betweenStarts: true,
+  longest: true,
+  charges: true,
+  causes: true,
+  windows: true,
+  records: true,
+  dropped: true,
+  byWindow: true,
+  allHours: true,
+  unplanned: true,
 }
 
 function ownFiguresOf(service: ServiceSummary): OwnFigures {

@@ -39,7 +39,9 @@ type ReplayedService = Pick<ServiceState, 'up' | 'degraded' | 'charges' | 'parti
   Partial<Pick<ServiceState, 'ledger'>>
 
 const unmeasured = (service: Service): ReplayedService => ({
-  ...{ up: true, degraded: false, charges: [] },
+  up: true,
+  degraded: false,
+  charges: [],
   standby: service.standby && firstStandby(service),
 })
 
@@ -90,7 +92,11 @@ export class Replay {
       scenario[kind]?.map(({ id }, i) => recordings[homes[kind][i]][kind].get(id)!) ?? []
     const orders = recordings[homes.clusters[0]]?.orders
     return {
-      ...{ format: 'nines.trial/1', trial, measured: scenario.horizon, events: changes, fingerprint: '' },
+      format: 'nines.trial/1',
+      trial,
+      measured: scenario.horizon,
+      events: changes,
+      fingerprint: '',
       services: states.map((state, s) => this.#summaryOf(state, recorded[s].figures, recordings[homes.services[s]])),
       nodes: scenario.nodes.map(({ id }, n) => recordings[homes.nodes[n]].nodes.get(id)!),
       domains: recordings[0].domains,

@@ -25,8 +25,16 @@ export interface StandbyState {
 }
 
 export const firstStandby = ({ of: members = [], standby }: Service): StandbyState => ({
-  ...{ active: -1, served: 0, promoting: false, suspectedAt: -1, promotedAt: -1 },
-  ...{ stale: members.map(() => false), copiedAt: members.map(() => -1) },
-  ...{ causes: [], movedBy: [], handle: -1, dueAt: -1 },
+  active: -1,
+  served: 0,
+  promoting: false,
+  suspectedAt: -1,
+  promotedAt: -1,
+  stale: members.map(() => false),
+  copiedAt: members.map(() => -1),
+  causes: [],
+  movedBy: [],
+  handle: -1,
+  dueAt: -1,
   ...(standby?.elect && { history: { upSince: members.map(() => -1), staleSince: members.map(() => -1) } }),
 })

@@ -66,12 +66,21 @@ export function warningsPlanOf({ scenario, nodeSources }: Plan): Pick<Plan, 'pre
 }
 
 export const firstMonitor = (): MonitorState => ({
-  ...{ lead: null, handle: -1, warnAt: -1, isAnnounced: false },
-  ...{ alarmAt: -1, alarmUntil: -1 },
+  lead: null,
+  handle: -1,
+  warnAt: -1,
+  isAnnounced: false,
+  alarmAt: -1,
+  alarmUntil: -1,
 })
 
 export const firstPrevention = (): Prevention => ({
-  ...{ warned: [], changedAt: -1, handled: [], orders: 0, retryAt: 0, leader: -1 },
+  warned: [],
+  changedAt: -1,
+  handled: [],
+  orders: 0,
+  retryAt: 0,
+  leader: -1,
   tally: { announced: 0, falseAlarms: 0, handOvers: 0, drains: 0 },
 })
 

@@ -171,7 +171,9 @@ function sizesOf(study: StudyTrials, s: number): number[] {
 
 const divided = (estimate: Estimate, by: number): Estimate => ({
   ...estimate,
-  ...{ value: estimate.value / by, low: estimate.low / by, high: estimate.high / by },
+  value: estimate.value / by,
+  low: estimate.low / by,
+  high: estimate.high / by,
 })
 
 const yearsOf = ({ plan: { scenario }, trials }: StudyTrials): number =>

@@ -15,7 +15,10 @@ export function operationResults({ plan, trials }: StudyTrials): Pick<RunResult,
     const longest = tallies.reduce((most, tally) => Math.max(most, tally.longest), 0)
     const fewest = first && others.reduce(fewerReady, first)
     return {
-      ...{ id, kind, begun, ended },
+      id,
+      kind,
+      begun,
+      ended,
       ...(ended > 0 && { length: { mean: sum(tallies.map(({ time }) => time)) / ended, longest } }),
       ...(fewest && { fewestReady: { of: sets[fewest.set].id, ready: fewest.ready, replicas: fewest.replicas } }),
       ...(fewest && sets[fewest.set].readiness === null && !sets[fewest.set].startup && { isUnprobed: true as const }),

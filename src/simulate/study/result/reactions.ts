@@ -13,8 +13,10 @@ export function reactionsOf(
     ...(panics.length > 0 && { panics: panics.reduce((a, b) => a + b) }),
     ...(scalings.length > 0 && {
       scaling: scalings.reduce((a, b) => ({
-        ...{ up: a.up + b.up, down: a.down + b.down },
-        ...{ fewest: Math.min(a.fewest, b.fewest), most: Math.max(a.most, b.most) },
+        up: a.up + b.up,
+        down: a.down + b.down,
+        fewest: Math.min(a.fewest, b.fewest),
+        most: Math.max(a.most, b.most),
       })),
     }),
   }

@@ -41,8 +41,12 @@ export function bySize(timed: FaultProcess): FaultProcess[] {
       share: Math.min(1, share * shareFactor),
     })
     sizes.push({
-      ...{ source, cycle: { ...cycle, life: thinned(cycle.life, chance) }, kind: `${timed.kind} ${least}` },
-      ...{ trials: scaled(timed.trials), longRun: scaled(timed.longRun), ended: timed.ended * chance },
+      source,
+      cycle: { ...cycle, life: thinned(cycle.life, chance) },
+      kind: `${timed.kind} ${least}`,
+      trials: scaled(timed.trials),
+      longRun: scaled(timed.longRun),
+      ended: timed.ended * chance,
       ...(least > 1 && { label: `${source.label} on ${least} or more nodes` }),
     })
   }

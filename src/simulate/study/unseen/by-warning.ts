@@ -27,16 +27,24 @@ export function byWarning({ warnings, sources, scenario }: Plan): (timed: FaultP
         share: (1 - share) * of.share,
       })
       all.push({
-        ...{ source, cycle: { ...cycle, life: thinned(cycle.life, 1 - share) }, kind: `${kind} unannounced ${share}` },
-        ...{ trials: unannounced(timed.trials), longRun: unannounced(timed.longRun), ended: (1 - share) * ended },
+        source,
+        cycle: { ...cycle, life: thinned(cycle.life, 1 - share) },
+        kind: `${kind} unannounced ${share}`,
+        trials: unannounced(timed.trials),
+        longRun: unannounced(timed.longRun),
+        ended: (1 - share) * ended,
         label: `${source.label} without a warning`,
       })
     }
     if (falseEvery !== undefined && source.services.some(s => drains[s])) {
       const trials = { rate: 1 / falseEvery, share: Math.min(1, mean(lead) / falseEvery) }
       all.push({
-        ...{ source, cycle: { life: exponential(falseEvery), repair: [lead] }, trials, longRun: trials },
-        ...{ kind: `${kind} false alarms ${falseEvery} ${mean(lead)}`, ended: scenario.horizon / falseEvery },
+        source,
+        cycle: { life: exponential(falseEvery), repair: [lead] },
+        trials,
+        longRun: trials,
+        kind: `${kind} false alarms ${falseEvery} ${mean(lead)}`,
+        ended: scenario.horizon / falseEvery,
         label: `false alarms of ${source.label}`,
       })
     }

@@ -45,8 +45,17 @@ const WAITS = ['boot', 'start', 'down', 'endpointLag', 'promotion', 'resync', 'r
 
 /** A field that only this kind of distribution has, because other things have a `kind` too. */
 const FIELD_OF_DISTRIBUTION: { readonly [K in Distribution['kind']]: string } = {
-  ...{ constant: 'value', uniform: 'low', exponential: 'mean', weibull: 'scale', lognormal: 'mu', gamma: 'scale' },
-  ...{ pareto: 'minimum', mixture: 'parts', truncated: 'law', shifted: 'law', empirical: 'values' },
+  constant: 'value',
+  uniform: 'low',
+  exponential: 'mean',
+  weibull: 'scale',
+  lognormal: 'mu',
+  gamma: 'scale',
+  pareto: 'minimum',
+  mixture: 'parts',
+  truncated: 'law',
+  shifted: 'law',
+  empirical: 'values',
 }
 
 const isDistribution = (value: object): value is Distribution =>

@@ -78,8 +78,16 @@ function ofSources(plan: Plan, s: number): MemberFault[] {
     const { source, trials, longRun, cycle } = timed
     const hasTimes = source.lifetime === null
     return {
-      ...{ label: labelOfEqual(plan, timed, count), count, trials, longRun, cycle, ...hindrance },
-      ...{ age: ageOf(cycle), longest: longRepair(cycle), hasTimes, isScheduled: hasTimes && !isUncertain(source) },
+      label: labelOfEqual(plan, timed, count),
+      count,
+      trials,
+      longRun,
+      cycle,
+      ...hindrance,
+      age: ageOf(cycle),
+      longest: longRepair(cycle),
+      hasTimes,
+      isScheduled: hasTimes && !isUncertain(source),
       ...(isDisturbance(source.effect) && { disturbance: source.effect }),
     }
   })

@@ -84,8 +84,16 @@ function disturbancesOf(plan: Plan, s: number): Disturbing[] {
   const nodes = nodesByMember(scenario.services, s).flat()
   const allTime = { rate: 0, share: 1 }
   const permanentLoss: Disturbing = {
-    ...{ label: 'packet loss', count: 1, trials: allTime, longRun: allTime, age: FOREVER, longest: FOREVER },
-    ...{ members: nodes.length, nature: 'silent', isScheduled: false, hasTimes: false },
+    label: 'packet loss',
+    count: 1,
+    trials: allTime,
+    longRun: allTime,
+    age: FOREVER,
+    longest: FOREVER,
+    members: nodes.length,
+    nature: 'silent',
+    isScheduled: false,
+    hasTimes: false,
     disturbance: { kind: 'loss', from: nodes, to: nodes, loss },
   }
   return [...faults, permanentLoss]

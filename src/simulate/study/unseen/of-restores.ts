@@ -58,7 +58,13 @@ export function restoresOf(
   const figuresAt = (rate: number) => ({ rate, share: Math.min(1, rate * length) })
   const begun = rateOf(low) * horizon
   return missedOf({
-    ...{ label: `a restore of ${id}`, events: 1, exact: false, parts: [], assumed: 0, begun, ended: begun },
+    label: `a restore of ${id}`,
+    events: 1,
+    exact: false,
+    parts: [],
+    assumed: 0,
+    begun,
+    ended: begun,
     trials: figuresAt(rateOf(high)),
     longRun: figuresAt(rateOf(high) * pow(growth, fatalLosses(store.sharding)) + rateBeyondTrials),
     longest:

@@ -29,8 +29,16 @@ export function lateOperations(
     if (recurs === undefined || times.length > 0 || (planned && withoutMaintenance)) return []
     const rate = rateOf(recurs)
     return missedOf({
-      ...{ label: id, trials: { rate: 0, share: 0 }, longRun: { rate, share: 1 }, begun: 0, ended: 0 },
-      ...{ events: scenario.nodes.length, longest: 1 / rate, exact: false, parts: [], assumed: 0 },
+      label: id,
+      trials: { rate: 0, share: 0 },
+      longRun: { rate, share: 1 },
+      begun: 0,
+      ended: 0,
+      events: scenario.nodes.length,
+      longest: 1 / rate,
+      exact: false,
+      parts: [],
+      assumed: 0,
     })
   })
 }

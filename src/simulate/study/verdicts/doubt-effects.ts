@@ -107,7 +107,9 @@ function effectsOfFaults({ missed, form, target, quantile }: UnseenFaults, cutOf
 }
 
 const nameOf = ({ label, perTrial, exact, cutOff, leftOut }: MissedCause): Omit<DoubtEffect, 'effect'> => ({
-  ...{ label, perTrial, ...(!exact && { atMost: true }) },
+  label,
+  perTrial,
+  ...(!exact && { atMost: true }),
   ...(cutOff && { cutOff, ...(leftOut && { leftOut }) }),
 })
 

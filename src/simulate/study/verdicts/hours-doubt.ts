@@ -112,7 +112,9 @@ function compareExposures(plan: Plan, s: number): ComparedExposure[] {
     const most = Math.min(LONG_RUN.time, LONG_RUN.occurrences / rateOf(recurs))
     const span = Math.min(leastMultiple(repetition, WEEK), Math.ceil(most / WEEK) * WEEK)
     return {
-      ...{ label, cause, trial: exposureAt(times, length, hours, openTimeUntil(hours, horizon)) },
+      label,
+      cause,
+      trial: exposureAt(times, length, hours, openTimeUntil(hours, horizon)),
       longRun: exposureAt(occurrencesOf(recurs, from + span, from), length, hours, openShare(hours) * span),
     }
   })

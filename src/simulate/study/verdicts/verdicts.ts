@@ -79,7 +79,7 @@ function judged(study: StudyTrials, target: Expectation, byFormula: FormulaEvide
   const stored = observed && withStoredInterval(study, target, observed)
   const result: ExpectationResult = {
     ...(stored === null ? plain : { ...judgedTarget(target, stored, blamed, context), exact: true }),
-    ...{ moreTrials: plain.moreTrials },
+    moreTrials: plain.moreTrials,
     ...(isForced && blamed.by === 'interval' && isOpen && { why: TOO_NEAR }),
     ...((decision.by === 'formula' || byFormula.isContradicted) && { formula: byFormula.formula!.value }),
   }

@@ -311,9 +311,17 @@ function failoverKind({ scenario, components }: Model, { sizes, crews }: Group, 
     fails * sum(componentsBehind(scenario, components, s).map(one => one.rate * (one.dependence?.slowedBy ?? 1)))
   const own = crews.findIndex(({ id }) => id === scenario.crews![crew!].id)
   return {
-    ...{ of: sizes.length + i, family: '', life: NO_TIME, rate, scale: 1, boot: NO_TIME, stock: null },
+    of: sizes.length + i,
+    family: '',
+    life: NO_TIME,
+    rate,
+    scale: 1,
+    boot: NO_TIME,
+    stock: null,
     // It comes with a failure, whose repair may then have to wait for it, as for a job that is ready out of order.
     detect: exponential(1),
-    ...{ work: [time], response: crews[own].response ?? NO_TIME, crew: own },
+    work: [time],
+    response: crews[own].response ?? NO_TIME,
+    crew: own,
   }
 }

@@ -83,16 +83,14 @@ export function groupOf(
     const steps = cycle.distributions.repair
     const [detect, ...work] = steps.length === 1 ? [NO_TIME, ...steps] : steps
     return {
-      ...{
-        of,
-        family,
-        life: cycle.distributions.life,
-        rate: 1 / cycle.meanUp,
-        detect,
-        work,
-        scale: cycle.factors.down,
-        boot,
-      },
+      of,
+      family,
+      life: cycle.distributions.life,
+      rate: 1 / cycle.meanUp,
+      detect,
+      work,
+      scale: cycle.factors.down,
+      boot,
       response: (crew !== undefined && crews[crew].response) || NO_TIME,
       crew: crew !== undefined && queued.has(crew) ? ownCrews.indexOf(crew) : null,
       stock: spares === undefined ? null : ownStocks.indexOf(spares),
@@ -103,7 +101,10 @@ export function groupOf(
     const rules = standby ?? (redundancy.kind === 'standby' ? redundancy.config : undefined)
     const inOrder = own.toSorted((a, b) => a.member!.place - b.member!.place)
     return {
-      ...{ id, dormancy: dormancy!, failback: rules?.failback === true, elect: rules?.elect ?? 'order' },
+      id,
+      dormancy: dormancy!,
+      failback: rules?.failback === true,
+      elect: rules?.elect ?? 'order',
       classes: [...new Set(inOrder.map(part => classes.findIndex(equal => equal.includes(part))))],
       isPartial: own.length < nodesByMember(services, s!).length,
     }

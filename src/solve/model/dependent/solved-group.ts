@@ -136,7 +136,11 @@ function summary(group: Group, chain: GroupChain, explored: LabelledChain<GroupS
   const all = [...counts.values()]
   const dropped = sum(all.map(({ share }) => (share < least ? share : 0)))
   return {
-    ...{ group, counts: all.filter(({ share }) => share >= least), up, failures, depth },
+    group,
+    counts: all.filter(({ share }) => share >= least),
+    up,
+    failures,
+    depth,
     ignored: ignored && ignored / (sum(failures) + ignored),
     beyond: Math.min(1, dropped + (ignored && ignored * untilAllUp)),
   }

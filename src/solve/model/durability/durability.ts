@@ -141,7 +141,10 @@ function ofStore(written: DataStore, holders: readonly number[], context: Contex
     total(loss => Number(loss[end] >= 1)) > 0 ? 1 : -expm1(total(loss => log1p(-loss[end])))
   const families = [...new Set(store.erasures.map(({ family }) => family))]
   const apart = {
-    ...{ low: anyOf('low'), value: anyOf('value'), high: anyOf('high'), rate: total(loss => loss.rate) },
+    low: anyOf('low'),
+    value: anyOf('value'),
+    high: anyOf('high'),
+    rate: total(loss => loss.rate),
     shardsLost: sum(parts.map(({ share, loss }) => share * loss!.value)),
     causes: new Map(families.map(family => [family, total(loss => loss.causes.get(family) ?? 0)])),
     because: parts.map(({ loss }) => loss!.because).find(Boolean) ?? '',
@@ -216,10 +219,12 @@ function ofWhole(store: DataStore, holders: readonly number[], context: Context)
   const shardsLost =
     frequency === null || frequency.value === 0 ? value : (frequency.shardsLost * value) / frequency.value
   return {
-    ...{ low: chance * factor, value, high: chance, rate: 1 / meanTime, because: factor < 1 ? IDLE : '' },
-    ...{
-      shardsLost: store.holders === store.sharding.replicas ? value : shardsLost,
-      causes: frequency?.causes ?? new Map(),
-    },
+    low: chance * factor,
+    value,
+    high: chance,
+    rate: 1 / meanTime,
+    because: factor < 1 ? IDLE : '',
+    shardsLost: store.holders === store.sharding.replicas ? value : shardsLost,
+    causes: frequency?.causes ?? new Map(),
   }
 }

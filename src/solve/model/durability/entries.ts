@@ -64,7 +64,9 @@ export class PoolStates {
       layers
         .flatMap(layer => layer.triggers)
         .map(trigger => ({
-          ...{ ...trigger, pool: p - 1, fresh: amongRest(trigger.struck, units.length) },
+          ...trigger,
+          pool: p - 1,
+          fresh: amongRest(trigger.struck, units.length),
           touches: (intact * sum(trigger.struck.map((chance, k) => chance * k))) / units.length,
           isOwn: trigger.erasure.part.kind === 'node',
         })),

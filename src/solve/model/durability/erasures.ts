@@ -95,8 +95,13 @@ export function storeOf({ written: scenario, layout }: Model, s: number): DataSt
       const named = nodesStruck(scenario, effect, layout.nodesOfDomain)
       const members = placesErased(scenario, s, effect, named)
       const erasure = {
-        ...{ id, family: id, part: { kind: 'fault', index } as const, members, agesAlways: true },
-        ...{ ...onsetOf(fault, year), steps: repairSteps(fault) },
+        id,
+        family: id,
+        part: { kind: 'fault', index } as const,
+        members,
+        agesAlways: true,
+        ...onsetOf(fault, year),
+        steps: repairSteps(fault),
         ...(hits !== undefined && { shock: { hits, named: named.length } }),
       }
       return [{ erasure, needs: fault, detect: fault.repair?.detect ?? constant(0) }]

@@ -24,7 +24,9 @@ export function solvedDurability(model: Model, s: number): SolvedDurability | un
     rate > 0 && erasures.every(({ onset, rough }) => !rough && 'life' in onset && onset.life.kind === 'exponential')
   return {
     ...dataLayoutOf(model.scenario, data),
-    ...{ loss: { value, low, high }, because, shardsLost },
+    loss: { value, low, high },
+    because,
+    shardsLost,
     ...(isSteady && { meanTimeToLoss: Math.min(NO_UPPER_BOUND, 1 / rate) }),
     causes: causesOf(model, found),
   }

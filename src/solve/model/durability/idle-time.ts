@@ -69,7 +69,10 @@ export function idleSharesOf(model: Model, { erasures, year }: DataStore, holder
   }
   const mostOf = (shares: Float64Array): number => holders.reduce((most, n) => Math.max(most, shares[n]), 0)
   return {
-    ...{ own: mostOf(own), shared: mostOf(shared), timed: mostOf(atTimes) },
-    ...{ erasedTogether: mostOf(erasedTogether), erasedAlone: mostOf(erasedAlone) },
+    own: mostOf(own),
+    shared: mostOf(shared),
+    timed: mostOf(atTimes),
+    erasedTogether: mostOf(erasedTogether),
+    erasedAlone: mostOf(erasedAlone),
   }
 }

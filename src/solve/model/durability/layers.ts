@@ -49,8 +49,9 @@ export function layerOf(erasure: Erasure, units: number, year: number, spend: Sp
   const struck = shock === undefined ? [0, 1] : amongUnits(erasure, units, 1)
   const lasting = (count: number): number => longestOf(rebuild, count)
   const layer = (rateAt: Trigger['rateAt'], peak: number, countsAt: Layer['countsAt']): Layer => ({
-    ...{ triggers: [{ erasure, rebuild, struck, rateAt, peak }] },
-    ...{ countsAt, lasting },
+    triggers: [{ erasure, rebuild, struck, rateAt, peak }],
+    countsAt,
+    lasting,
   })
   if ('times' in onset) {
     const ofOne = (age: number): Counts => {

@@ -30,8 +30,10 @@ export function lossTablesOf(store: DataStore, most: number, spend: Spend): (era
     const key = [...new Set([...erased].flatMap(m => setOf.get(m) ?? []))].map(nameOf).sort(byText).join()
     if (!known.has(key)) {
       const kinds = [...groupBy(sets.keys(), nameOf).values()].map(([i, ...others]) => ({
-        ...{ size: sets[i].members.length, shards: sets[i].shards },
-        ...{ erased: counts[i], count: 1 + others.length },
+        size: sets[i].members.length,
+        shards: sets[i].shards,
+        erased: counts[i],
+        count: 1 + others.length,
       }))
       const task = { holders, sharding, kinds, most, spend }
       known.set(key, sharding.copysets === undefined ? atRandom(task) : inCopysets(task))

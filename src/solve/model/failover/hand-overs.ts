@@ -173,7 +173,14 @@ function announced(fault: LeaderFault, warning: FailureWarning | undefined, hand
 function alarmsOf({ m, alarms, alarmLoad }: Monitored, free: number, length: number): LeaderFault {
   const lead = alarmLoad / alarms
   return {
-    ...{ label: 'false alarms', kind: 'alarm', members: new Set([m]), isFatal: false, rate: free * alarms, share: 0 },
-    ...{ meanDown: 0, within: () => 0, warning: { share: 1, prevented: 1, lead, length } },
+    label: 'false alarms',
+    kind: 'alarm',
+    members: new Set([m]),
+    isFatal: false,
+    rate: free * alarms,
+    share: 0,
+    meanDown: 0,
+    within: () => 0,
+    warning: { share: 1, prevented: 1, lead, length },
   }
 }

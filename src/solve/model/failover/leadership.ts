@@ -51,9 +51,18 @@ export const downtimeOf = ({ failovers, overlaps, returns, cutOff, warnedTime, a
 type Sums = { -readonly [K in keyof LeaderLosses]: number }
 
 const sumsOf = (of: (key: keyof LeaderLosses) => number): Sums => ({
-  ...{ rate: of('rate'), failovers: of('failovers'), returns: of('returns'), cutOff: of('cutOff') },
-  ...{ warned: of('warned'), warnedTime: of('warnedTime'), alarms: of('alarms'), alarmTime: of('alarmTime') },
-  ...{ stalls: of('stalls'), stallTime: of('stallTime'), overlaps: of('overlaps'), deposed: of('deposed') },
+  rate: of('rate'),
+  failovers: of('failovers'),
+  returns: of('returns'),
+  cutOff: of('cutOff'),
+  warned: of('warned'),
+  warnedTime: of('warnedTime'),
+  alarms: of('alarms'),
+  alarmTime: of('alarmTime'),
+  stalls: of('stalls'),
+  stallTime: of('stallTime'),
+  overlaps: of('overlaps'),
+  deposed: of('deposed'),
 })
 
 /** The probability that a strike outlasts the time-out, at any phase of the heartbeats. */

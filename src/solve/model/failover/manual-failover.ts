@@ -90,7 +90,9 @@ export function withManual(
   return {
     estimate: {
       ...usual,
-      ...{ rate: serving * usual.rate, unavailability, least: serving * least },
+      rate: serving * usual.rate,
+      unavailability,
+      least: serving * least,
       manual: { fails, length: meanOf(times), unavailability: addedBy(usual), waiting: addedBy(arrived) },
       omissions: [...usual.omissions, ...(worst > upperOf(usual) ? [queueing] : [])],
     },

@@ -62,9 +62,20 @@ function extended({ scenario, components: own }: NestedModel, services: readonly
   const added = services.map((s, i): Component => {
     const id = `${scenario.services[s].id}/failover`
     return {
-      ...{ id, label: id, family: id, part: { kind: 'fault', index: -1 }, effect: { kind: 'stop', nodes: [] } },
-      ...{ meanUp: Infinity, meanDown: 0, rate: 0, again: 0, ageingShare: 1 },
-      ...{ unavailability: 0, repairing: 0, probability: 0, set: firstSet + i },
+      id,
+      label: id,
+      family: id,
+      part: { kind: 'fault', index: -1 },
+      effect: { kind: 'stop', nodes: [] },
+      meanUp: Infinity,
+      meanDown: 0,
+      rate: 0,
+      again: 0,
+      ageingShare: 1,
+      unavailability: 0,
+      repairing: 0,
+      probability: 0,
+      set: firstSet + i,
     }
   })
   const components = [...own, ...added]
@@ -110,8 +121,12 @@ export function withFailovers(model: NestedModel, services: readonly number[]): 
     const c = places.get(s)!
     components[c] = {
       ...components[c],
-      ...{ meanUp: 1 / rate, meanDown: rate > 0 ? share / rate : 0, rate },
-      ...{ unavailability: share, repairing: share, probability: share },
+      meanUp: 1 / rate,
+      meanDown: rate > 0 ? share / rate : 0,
+      rate,
+      unavailability: share,
+      repairing: share,
+      probability: share,
     }
     probabilities[c] = share
     const stalled = sum(stalls.map(stall => stall.most))

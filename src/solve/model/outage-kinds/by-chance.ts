@@ -95,9 +95,20 @@ export function asComponents(
     const index = set.find(f => !faults[f].planned) ?? set[0]
     const effect = union(set.map(f => faultEffect(scenario, faults[f].effect, layout)!))
     const component: Component = {
-      ...{ id: label + how, label, family: label, part: { kind: 'fault', index }, set: -2 - faults.length },
-      ...{ effect, meanUp: 1 / rate, meanDown: share / rate },
-      ...{ unavailability: share, repairing: share, probability: share, rate, again: 0, ageingShare: 1 },
+      id: label + how,
+      label,
+      family: label,
+      part: { kind: 'fault', index },
+      set: -2 - faults.length,
+      effect,
+      meanUp: 1 / rate,
+      meanDown: share / rate,
+      unavailability: share,
+      repairing: share,
+      probability: share,
+      rate,
+      again: 0,
+      ageingShare: 1,
     }
     return { component, set }
   })

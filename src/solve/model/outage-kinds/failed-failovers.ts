@@ -26,13 +26,11 @@ export function failedFailovers(scenario: Scenario, s: number, losses: readonly 
     const rate = manual.fails * loss.rate
     if (!(rate > 0)) return []
     return {
-      ...{
-        label: `${name} failover of ${id} after ${label}`,
-        key: `${key} manual:${id}`,
-        parts: [],
-        rate,
-        failover: false,
-      },
+      label: `${name} failover of ${id} after ${label}`,
+      key: `${key} manual:${id}`,
+      parts: [],
+      rate,
+      failover: false,
       ...(manual.crew !== undefined && { crew: manual.crew }),
       unavailability: Math.min(1, rate * finite(busy > 0 ? usual + busy * finite(length) : Math.min(length, usual))),
       longest: finite(busy > 0 ? longest + long : Math.min(longest, long)),

@@ -115,7 +115,9 @@ export function lossesOfMembers(
   const active = activeAtMost(standby, ofMembers, horizon)
   const all = ofMembers.flatMap((kinds, m) =>
     kinds.map(({ label, key, rate, unavailability, longest, failover }) => ({
-      ...{ label, key, rate: active[m] * rate },
+      label,
+      key,
+      rate: active[m] * rate,
       ...(failover ? { length: Infinity, longest: Infinity } : { length: unavailability / rate, longest }),
     })),
   )

@@ -26,9 +26,19 @@ export function scheduledOf(scenario: Scenario, layout: Layout): Component[] {
     const rate = within.length / horizon
     return [
       {
-        ...{ id, label: id, family: id, part: { kind: 'fault', index }, effect: does },
-        ...{ meanUp: (horizon - time) / within.length, meanDown: time / within.length },
-        ...{ unavailability: share, repairing: share, probability: share, rate, again: 0, ageingShare: 1 },
+        id,
+        label: id,
+        family: id,
+        part: { kind: 'fault', index },
+        effect: does,
+        meanUp: (horizon - time) / within.length,
+        meanDown: time / within.length,
+        unavailability: share,
+        repairing: share,
+        probability: share,
+        rate,
+        again: 0,
+        ageingShare: 1,
         set: -1 - faults.length,
       },
     ]

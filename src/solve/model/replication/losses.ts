@@ -146,7 +146,10 @@ function estimated(model: Model, s: number): Losses {
   // less if the last change was less than a lag ago, which has a chance of at most its rate times the mean lag.
   const smaller = 1 - (fewest / changes || 0) + changes * mean(lag)
   return {
-    ...{ share, stale: stale.estimate, choice, smaller },
+    share,
+    stale: stale.estimate,
+    choice,
+    smaller,
     larger: Math.min(1, (early * (others + (acks > 1 || choice[0] > 1 ? together : 0))) / fewest || 0),
   }
 }
@@ -212,7 +215,9 @@ function choiceOf(service: Service): Losses['choice'] {
 }
 
 const scaled = ({ observed, low, high, because }: BoundedEstimate, factor: number): BoundedEstimate => ({
-  ...{ observed: observed * factor, low: low * factor, because },
+  observed: observed * factor,
+  low: low * factor,
+  because,
   high: high === null ? null : high * factor,
 })
 

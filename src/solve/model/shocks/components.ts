@@ -69,14 +69,22 @@ function componentsOfShock(
   const hit = rate * shareHit(process.hits, nodes.length)
   const ofVictim = meanDown === Infinity ? 1 : (hit * meanDown) / (1 + hit * meanDown)
   const shock: Shock = {
-    ...{ nodes, process, down, isRough },
+    nodes,
+    process,
+    down,
+    isRough,
     spared: isExact ? 0 : Math.min(1, ownShare + otherShocks),
     suspending: isExact || ofNodes.length === 0 ? 0 : ofVictim,
     spread: spreadOf(scenario, fault) * tuned.down,
   }
   const shared = {
-    ...{ family: id, part: { kind: 'fault', index: f } as const, meanUp: 1 / rate, meanDown },
-    ...{ again: 0, ageingShare: 1, set: 0 },
+    family: id,
+    part: { kind: 'fault', index: f } as const,
+    meanUp: 1 / rate,
+    meanDown,
+    again: 0,
+    ageingShare: 1,
+    set: 0,
     ...(when.kind === 'law' && { cycle: cycleOf(thinned(when.law, probability), repairSteps(fault), tuned) }),
   }
   const downFor = (share: number) => ({ unavailability: share, repairing: share, probability: share })

@@ -90,7 +90,10 @@ export class TreeBuilder {
     const members = [...literals.keys()].filter(m => literals[m] !== never)
     if (members.length === 0) return never
     const gate: GateOfShards = {
-      ...{ id: `g${this.#gates.length + 1}`, op: 'true', k: 0, args: members.map(m => literals[m]) },
+      id: `g${this.#gates.length + 1}`,
+      op: 'true',
+      k: 0,
+      args: members.map(m => literals[m]),
       shards: { service, measure, members },
     }
     const key = `${measure} of ${service.id}`

@@ -42,16 +42,37 @@ const lengthenings: { readonly [Key in keyof Service]-?: Lengthening | null } = 
   replication: waitsForReplicas,
   manual: ({ id, manual }) => (manual === undefined ? null : `a failover of ${id} may wait for a person`),
   // These decide which members are needed. Each service that they name is asked by itself.
-  ...{ id: null, members: null, of: null, dependsOn: null, sharding: null, readsOf: null, readsFrom: null },
+  id: null,
+  members: null,
+  of: null,
+  dependsOn: null,
+  sharding: null,
+  readsOf: null,
+  readsFrom: null,
   // These change how often members fail, or what is lost with them.
-  ...{ dormancy: null, provider: null, storage: null },
+  dormancy: null,
+  provider: null,
+  storage: null,
   // Formulas refuse these, or have no upper bound with them anyway.
-  ...{ pods: null, replacement: null, backup: null },
+  pods: null,
+  replacement: null,
+  backup: null,
   // These concern only requests.
-  ...{ balancer: null, concurrency: null, queue: null, whenFull: null, work: null, errors: null },
-  ...{ cache: null, warmUp: null, calls: null, nearest: null, needsMajority: null },
+  balancer: null,
+  concurrency: null,
+  queue: null,
+  whenFull: null,
+  work: null,
+  errors: null,
+  cache: null,
+  warmUp: null,
+  calls: null,
+  nearest: null,
+  needsMajority: null,
   // These change nothing that happens.
-  ...{ stateful: null, forecastFactor: null, hours: null },
+  stateful: null,
+  forecastFactor: null,
+  hours: null,
 }
 
 /** Where replicas are awaited, the members know who is in sync, and `waitsForReplicas` applies. */

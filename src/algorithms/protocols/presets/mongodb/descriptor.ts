@@ -65,10 +65,17 @@ function acksOf({ w, release }: ValuesOf<typeof settings>, members: number, hold
 function configure(parsed: ValuesOf<typeof settings>, members: number, holders: number): MongoConfig {
   const { electionTimeoutMillis: timeout, heartbeatIntervalMillis: heartbeat, catchUpTimeoutMillis, arbiters } = parsed
   return {
-    ...{ members, holders, acks: acksOf(parsed, members, holders) },
+    members,
+    holders,
+    acks: acksOf(parsed, members, holders),
     ...(arbiters?.some(member => member < holders) && { hasArbiterWithData: true }),
-    ...{ heartbeat, patience: timeout, heartbeatTimeout: parsed.heartbeatTimeoutSecs, promotion: parsed.promotion },
-    ...{ electionTimeout: electionTimer(timeout, heartbeat), preVote: true, checkQuorum: true },
+    heartbeat,
+    patience: timeout,
+    heartbeatTimeout: parsed.heartbeatTimeoutSecs,
+    promotion: parsed.promotion,
+    electionTimeout: electionTimer(timeout, heartbeat),
+    preVote: true,
+    checkQuorum: true,
     ...(catchUpTimeoutMillis !== null && { catchUpTimeout: catchUpTimeoutMillis }),
   }
 }

@@ -152,7 +152,11 @@ export const mongodb: Protocol<MongoConfig, MongoState, RaftMessage> = {
   seesRefusals: true,
   init: (config, self, stored) => ({
     ...raft.init(config, self, stored),
-    ...{ lost: -1, awaited: 0, lacksSecondaries: false, isPromoting: false, heardCommit: 0 },
+    lost: -1,
+    awaited: 0,
+    lacksSecondaries: false,
+    isPromoting: false,
+    heardCommit: 0,
   }),
   step,
   status,

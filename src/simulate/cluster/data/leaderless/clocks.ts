@@ -14,7 +14,11 @@ export function refreshClocks(store: Store, serving: readonly MemberIndex[], sha
   const nodes = service.members.map(n => world.state.nodes[n])
   if (state.clocks === undefined && nodes.every(({ drift, stepped }) => drift === 0 && stepped === 0)) return
   const clocks = (state.clocks ??= {
-    ...{ since: world.now, writers: [], share: 0, cause: -1, steppedAt: 0 },
+    since: world.now,
+    writers: [],
+    share: 0,
+    cause: -1,
+    steppedAt: 0,
     offsets: nodes.map(() => [{ since: 0, by: 0, highest: 0 }]),
   })
   const stepped = [...nodes.keys()].filter(m => nodes[m].stepped !== clocks.offsets[m].at(-1)!.by)

@@ -70,8 +70,17 @@ const FEWEST_FOLLOWED = 24
 /** Shards are placed independently, so the first ones are a random sample, and its error is part of the interval. */
 function copysetsOf({ world, s, service }: Store): CopysetState[] {
   const first = (members: readonly MemberIndex[], weight: number): CopysetState => ({
-    ...{ members, weight, since: world.now, live: -1, serving: -1, share: 0, coordinators: '[]' },
-    ...{ hintsUntil: [], cause: -1, behind: [], apart: [] },
+    members,
+    weight,
+    since: world.now,
+    live: -1,
+    serving: -1,
+    share: 0,
+    coordinators: '[]',
+    hintsUntil: [],
+    cause: -1,
+    behind: [],
+    apart: [],
   })
   if (service.sharding === undefined) return [first([...service.members.keys()], 1)]
   const { shards, replicas, copysets: fixed } = service.sharding

@@ -45,7 +45,13 @@ function newPeers(world: World, s: ServiceIndex): Peers {
   const replication = replicationOf(service)
   const nodes = service.of?.map((_, m) => world.plan.replicaNodes![s][m][0] ?? -1) ?? service.members
   return {
-    ...{ world, s, service, replication, hasPrimary: hasPrimary(service), store: world.state.stores![s]!, nodes },
+    world,
+    s,
+    service,
+    replication,
+    hasPrimary: hasPrimary(service),
+    store: world.state.stores![s]!,
+    nodes,
     holders: [...nodes.keys()].slice(0, service.sharding === undefined ? replication.copies : nodes.length),
     delays: world.streams.of('replicated-requests', service.id, 'delays'),
     choices: world.streams.of('replicated-requests', service.id, 'choices'),

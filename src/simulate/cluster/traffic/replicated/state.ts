@@ -149,7 +149,10 @@ function firstCounts({ scenario: { services, traffic }, sources }: Plan, s: Serv
   const mayErase = sources.some(({ erases, services }) => erases && services.includes(s))
   if (traffic !== undefined || (!hasPrimary(service) && (!followsKeys || mayErase))) return null
   return {
-    ...{ acknowledged: 0, waited: 0, conflicts: 0, lost: [] },
+    acknowledged: 0,
+    waited: 0,
+    conflicts: 0,
+    lost: [],
     reads: followsKeys ? load.map(() => ({ answered: 0, stale: 0 })) : null,
     latest: { entries: {}, size: 0, sweepAt: FIRST_SWEEP },
     history: { times: [], totals: [] },

@@ -66,8 +66,12 @@ function failoverLoadsOf(plan: Plan): RepairLoad[] {
   })
   // This load never fails and has no work, so its hold-up is only the wait that the other loads cause.
   const waits = [...new Set(ofServices.map(({ crew }) => crew!))].map(crew => ({
-    ...{ ...job, crew, ids: [failoverId(crew)] },
-    ...{ life: exponential(FOREVER), work: [none], mostJobs: 0 },
+    ...job,
+    crew,
+    ids: [failoverId(crew)],
+    life: exponential(FOREVER),
+    work: [none],
+    mostJobs: 0,
   }))
   return [...waits, ...ofServices]
 }
@@ -190,7 +194,12 @@ export function ofLongWaits(plan: Plan, choose: (kinds: OutageKinds) => readonly
       const outagesPerHoldUp = rateOfAllKinds * wait * persistenceOf(loads)
       const occasions = weight * kind.rate * Math.min(1, 1 / outagesPerHoldUp)
       return {
-        ...{ label: labelOf(label), events: 1, longest, exact: false, assumed: 0, occasions },
+        label: labelOf(label),
+        events: 1,
+        longest,
+        exact: false,
+        assumed: 0,
+        occasions,
         parts: inTrialsByKey.get(key)?.parts ?? [],
         waits: true,
         ...(failing !== undefined && { failing }),
@@ -230,7 +239,13 @@ const ofLoad = (plan: Plan, load: LoadTail, rate: number): readonly MissedCause[
       // The faults within one hold-up are one occasion.
       const occasions = chance * Math.min(rate, 1 / (wait * load.persistence))
       return {
-        ...{ label: '', events: 1, longest: wait, exact: false, parts: [], assumed: 0, occasions },
+        label: '',
+        events: 1,
+        longest: wait,
+        exact: false,
+        parts: [],
+        assumed: 0,
+        occasions,
         share: chance * Math.min(1, rate * wait),
         rate: occasions,
         inTrials: shareInTrials(plan, [load], wait),
