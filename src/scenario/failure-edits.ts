@@ -47,11 +47,12 @@ export function failureEdits(
 
 /** The places in the file of a family of failures. */
 export function writtenFailures(root: Root, tree: MapTree, family: string): readonly WrittenFailure[] {
-  if (!families.has(root))
+  if (!families.has(root)) {
     families.set(
       root,
       groupBy(failuresIn(root, tree), failure => failure.family),
     )
+  }
   return families.get(root)!.get(family) ?? []
 }
 
@@ -64,10 +65,11 @@ export function halvingEdits(root: Root, tree: MapTree, fault: string, part: Fau
   const path = [...pathOfFault(root, tree, f), part === 'share' ? 'errors' : 'repair', part]
   const written = valueAt(tree, path)
   if (written === undefined) return null
-  if (part === 'share')
+  if (part === 'share') {
     return written.kind === 'scalar'
       ? [{ path, value: printRatio((root.faults[f].value.errors?.share ?? 0) / 2) }]
       : null
+  }
   const value = multiplied(written, path, 'down', 0.5)
   return value && [{ path, value: flowOf(value) }]
 }

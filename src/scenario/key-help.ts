@@ -88,9 +88,10 @@ function listUses(): KeyUse[] {
 /** Schemas with all their alternatives and items. */
 function formsOf(schemas: readonly Schema[]): Schema[] {
   const all = new Set(schemas)
-  for (const { $ref, allOf = [], anyOf = [], oneOf = [], items } of all)
+  for (const { $ref, allOf = [], anyOf = [], oneOf = [], items } of all) {
     for (const inner of [root?.definitions?.[$ref?.split('/').at(-1) ?? ''], ...allOf, ...anyOf, ...oneOf, items])
       if (inner !== undefined) all.add(inner)
+  }
   return [...all]
 }
 

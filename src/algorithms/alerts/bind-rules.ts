@@ -81,8 +81,9 @@ export function bindRules(rules: readonly PromRule[], series: readonly Series[],
     if (rule.kind !== 'alert') continue
     const inputs = noInputs()
     const vector = bindRule(context, index, inputs)
-    if (vector instanceof Unsupported) leftOut.push({ index, reason: vector.message })
-    else
+    if (vector instanceof Unsupported) {
+      leftOut.push({ index, reason: vector.message })
+    } else {
       alerts.push({
         index,
         rule,
@@ -100,6 +101,7 @@ export function bindRules(rules: readonly PromRule[], series: readonly Series[],
           }
         },
       })
+    }
   }
   return { alerts, leftOut }
 }
@@ -127,13 +129,14 @@ function recordingOf(context: Context, index: number): Recording {
     context.depth++
     const vector = bindRule(context, index, inputs)
     context.depth--
-    if (vector instanceof Unsupported)
+    if (vector instanceof Unsupported) {
       recordings.set(index, new Unsupported(vector.message.replace(/^it /, () => `it needs ${name}, which `)))
-    else
+    } else {
       recordings.set(index, {
         results: steppedOf(vector, interval ?? context.interval, queryOffset, 0),
         inputs,
       })
+    }
   }
   const found = recordings.get(index)!
   if (found === null) throw new Unsupported('it depends on its own results')

@@ -54,7 +54,7 @@ function bindSet(expression: BinaryExpression, left: Vector, right: Vector): Vec
     for (let i = 0; i < values.length; i++) if (values[i] !== null) present[groups[i]] = true
     return present
   }
-  if (expression.operator === 'or')
+  if (expression.operator === 'or') {
     return relabelled({
       labels: [...left.labels, ...right.labels],
       at(time) {
@@ -63,6 +63,7 @@ function bindSet(expression: BinaryExpression, left: Vector, right: Vector): Vec
         return values.concat(right.at(time).map((value, i) => (present[ofRight[i]] ? null : value)))
       },
     })
+  }
   const wanted = expression.operator === 'and'
   return {
     labels: left.labels,
@@ -105,10 +106,11 @@ function bindPairs(
     at(time) {
       const a = several.at(time)
       const b = one.at(time)
-      if (!isEmpty(a) && crowded.some(group => group.filter(j => b[j] !== null).length > 1))
+      if (!isEmpty(a) && crowded.some(group => group.filter(j => b[j] !== null).length > 1)) {
         throw new EvaluationFailure(
           `several series on one side of ${expression.operator} have the same matching labels`,
         )
+      }
       if (rivals.some(group => group.filter(([i, j]) => a[i] !== null && b[j] !== null).length > 1))
         throw new EvaluationFailure(`${expression.operator} matches several series with one, which needs group_left`)
       return pairs.map(([i, j]) =>

@@ -235,8 +235,9 @@ function readSelector(node: Syntax): Selector {
   const matchers: LabelMatcher[] = name === undefined ? [] : [{ label: NAME, operator: '=', value: name.text }]
   for (const matcher of childOf(node, 'LabelMatchers')?.children ?? []) {
     const [label, operator, value] = matcher.children
-    if (matcher.name === 'QuotedLabelName') matchers.push({ label: NAME, operator: '=', value: stringOf(matcher) })
-    else {
+    if (matcher.name === 'QuotedLabelName') {
+      matchers.push({ label: NAME, operator: '=', value: stringOf(matcher) })
+    } else {
       if (operator.text.endsWith('~')) checkRegex(stringOf(value), value)
       matchers.push({
         label: label.name === 'LabelName' ? label.text : stringOf(label),

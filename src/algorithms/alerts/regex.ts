@@ -79,11 +79,15 @@ function run(program: readonly Step[], characters: readonly string[]): readonly 
     if (index === program.length || triedHere[index] === 1) continue
     triedHere[index] = 1
     const step = program[index]
-    if (step.kind === 'jump') for (const by of step.by.toReversed()) open.push([index + by, at, saved])
-    else if (step.kind === 'save') open.push([index + 1, at, Object.assign([...saved], { [step.slot]: at })])
-    else if (step.kind === 'assert') {
+    if (step.kind === 'jump') {
+      for (const by of step.by.toReversed()) open.push([index + by, at, saved])
+    } else if (step.kind === 'save') {
+      open.push([index + 1, at, Object.assign([...saved], { [step.slot]: at })])
+    } else if (step.kind === 'assert') {
       if (step.holds(characters[at - 1] ?? '', characters[at] ?? '')) open.push([index + 1, at, saved])
-    } else if (at < characters.length && step.set.test(characters[at])) open.push([index + 1, at + 1, saved])
+    } else if (at < characters.length && step.set.test(characters[at])) {
+      open.push([index + 1, at + 1, saved])
+    }
   }
   return null
 }
@@ -105,8 +109,9 @@ function readAlternatives(cursor: Cursor, depth: number): Step[] {
   const branches: Step[][] = [[]]
   let size = 0
   while (cursor.rest !== '' && !cursor.rest.startsWith(')')) {
-    if (take(cursor, /^\|/)) branches.push([])
-    else {
+    if (take(cursor, /^\|/)) {
+      branches.push([])
+    } else {
       const piece = readRepeat(cursor, readAtom(cursor, depth))
       size += piece.length
       checkSize(size + branches.length)

@@ -99,8 +99,9 @@ export function playPicks<C extends { readonly servers: readonly ServerConfig[] 
       })
       if (Math.min(due, next.at) > to) break
       now = Math.max(now, Math.min(due, next.at))
-      if (due <= next.at) settle(policy.tell(config, state, { kind: 'clock', now }))
-      else {
+      if (due <= next.at) {
+        settle(policy.tell(config, state, { kind: 'clock', now }))
+      } else {
         later = later.filter(one => one !== next)
         if (next.refused) end(next.id, { outcome: 'refused', status: 0, latency: 0 })
         else ask(next.id)

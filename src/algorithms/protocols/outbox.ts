@@ -46,8 +46,9 @@ export function persist<M>(box: Outbox<M>, out: Effects<M>, writes: readonly Wri
 
 /** Sends a reply when everything written so far is synced, because the reply may depend on any of it. */
 export function respond<M>(box: Outbox<M>, out: Effects<M>, to: number, message: M): void {
-  if (box.synced === box.written) out.send(to, message)
-  else if (box.deferred.length < MOST_WAITING_REPLIES) {
+  if (box.synced === box.written) {
+    out.send(to, message)
+  } else if (box.deferred.length < MOST_WAITING_REPLIES) {
     box.deferred.push({ token: box.written, to, message, kind: 'send', term: 0, index: 0 })
   }
 }

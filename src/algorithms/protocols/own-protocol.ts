@@ -59,9 +59,10 @@ export function readOwnProtocol(
   if (typeof name !== 'string' || !/^[a-z][a-z0-9-]{0,62}$/.test(name)) {
     return '`protocol.name` must consist of small letters, digits and `-`, such as `majority-lease`'
   }
-  for (const duty of duties)
+  for (const duty of duties) {
     if (typeof protocol[duty] !== 'function')
       return `\`protocol.${duty}\` must be a function${renaming(protocol, duty)}`
+  }
   for (const option of options) {
     if (!['undefined', 'function'].includes(typeof protocol[option])) return `\`protocol.${option}\` must be a function`
   }

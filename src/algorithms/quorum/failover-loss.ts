@@ -19,10 +19,11 @@ export function failoverLossOf({ copies, acks, minAcks, fallsBack, takeOver, ele
   if (acks === 1) return 'the primary does not wait for a replica'
   if (takeOver === 'refuse' || minAcks === copies) return null
   if (takeOver === 'any') return 'an unclean election may choose a replica that is out of sync'
-  if (takeOver !== 'allow')
+  if (takeOver !== 'allow') {
     return minAcks + takeOver.votes > copies
       ? null
       : `a write may have ${minAcks === 1 ? '1 copy' : `${minAcks} copies`}, and an election needs none of them`
+  }
   if (minAcks === 1) return 'the primary may fall back to its own copy, and a replica that is out of sync may take over'
   if (2 * minAcks <= copies)
     return `${minAcks} of ${copies} members may take over without the ${minAcks} that have a write`

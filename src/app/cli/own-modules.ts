@@ -83,12 +83,13 @@ export function moduleError(environment: Environment, files: readonly string[], 
   if (!(error instanceof Error)) return null
   if (error instanceof PolicyError) return usageError(environment, error.message, error.help)
   const { name, message, stack = '' } = error
-  if (name === 'DataCloneError')
+  if (name === 'DataCloneError') {
     return usageError(
       environment,
       `${files.join(' or ')}: the state cannot be copied: ${message}`,
       'keep only data in it',
     )
+  }
   for (const file of files) {
     const [, rest] = stack.split(`${pathToFileURL(resolve(file)).href}:`, 2)
     const place = /^\d+:\d+/.exec(rest ?? '')

@@ -72,9 +72,9 @@ export async function renderPage(
     const carried = file && carriedOf(file, light, environment)
     const system = systems[i] ?? (file && systemOf(file.scenario))
     // After Ctrl-C no trial runs again. Trials of another version might run to other events.
-    if (file === undefined || result.format !== 'nines.run/1' || result.trials.incomplete || result.simulatedBy)
+    if (file === undefined || result.format !== 'nines.run/1' || result.trials.incomplete || result.simulatedBy) {
       all.push({ result, system, variantSystems: variantSystems[i], traffic, carried })
-    else {
+    } else {
       const { trafficOfRun, worstTimelines } = await import('../../simulate/study/index.js')
       all.push({
         result,

@@ -30,12 +30,13 @@ interface ShardOptions {
 
 /** Runs a share of the trials, and writes them with all that `nines merge` needs to finish the study. */
 export async function writePart(share: ShardOfStudy, options: ShardOptions, environment: Environment): Promise<number> {
-  if (options.format !== 'text' && options.format !== 'json')
+  if (options.format !== 'text' && options.format !== 'json') {
     throw usageError(
       environment,
       'a shard writes trials and no report',
       `give --format ${options.format} to \`nines merge\``,
     )
+  }
   const { command, shard, scenarios } = share
   const done = await runShare(share, options, environment)
   if (done === null) {
@@ -68,11 +69,12 @@ function runShare(
       for (const trial of trials) done[v][trial.trial - before - 1] = trial
       bytes += JSON.stringify(trials).length
       // The rest of the limit is for the scenario and its CSV files.
-      if (bytes > MOST_STORED / 2)
+      if (bytes > MOST_STORED / 2) {
         throw limitReached(environment, {
           message: `the trials of a part may take ${MOST_STORED / 2e6} MB`,
           help: 'more shards',
         })
+      }
       execution.onProgress(() => `${done[v].length} of ${until - before} trials`)
     }
     const batches = new BatchRunner(scenarios, { ...execution, seed, store })

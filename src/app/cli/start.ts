@@ -14,7 +14,9 @@ export async function start(): Promise<void> {
       stderr.write('error: the process was ended before it had a result\n')
       stderr.write('  = help: a module of --protocol or --policy must not call `process.exit`\n')
       process.exitCode = EXIT.usage
-    } else if (isOutputLost() && given !== EXIT.internal && given !== EXIT.interrupted) process.exitCode = EXIT.usage
+    } else if (isOutputLost() && given !== EXIT.internal && given !== EXIT.interrupted) {
+      process.exitCode = EXIT.usage
+    }
   })
   const environment = { ...machine(), stdout, stderr }
   let hasModules = false

@@ -51,10 +51,11 @@ export async function readStored<F extends keyof Stored>(
   const found = objectIn(decoded.text)
   if (found === null) throw refuse(bytes.length === 0 ? 'it is empty' : whyNotJson(decoded.text))
   const { checksum, ...document } = found
-  if (document.format !== format)
+  if (document.format !== format) {
     throw refuse(
       typeof document.format === 'string' ? `its format is ${document.format}, not ${format}` : 'it has no format',
     )
+  }
   const parsed = (await import('../../results/index.js')).storedSchemas[format].safeParse(document)
   if (!parsed.success) throw refuse(`the field ${parsed.error.issues[0].path.join('.')} is wrong`)
   if (checksum !== sealOf(document)) throw refuse('it was changed after it was written')

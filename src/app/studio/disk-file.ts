@@ -89,7 +89,9 @@ export class DiskFile {
     if (scenario.text === this.#base.text) {
       this.#base = { version, text: scenario.text }
       this.#listener.load({ ...scenario, text })
-    } else if (text === this.#base.text || text === scenario.text) this.revert()
+    } else if (text === this.#base.text || text === scenario.text) {
+      this.revert()
+    }
   }
 
   #send(request: RequestInit): Promise<Response> {

@@ -82,7 +82,9 @@ export class ResultsPane {
     if (hasErrors) {
       this.#part('failure').hidden = true
       this.stop('The scenario has errors.')
-    } else if (this.#part('live').checked && this.#scenario() !== this.#started) this.start()
+    } else if (this.#part('live').checked && this.#scenario() !== this.#started) {
+      this.start()
+    }
   }
 
   showFailure(message: string): void {

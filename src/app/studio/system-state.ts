@@ -76,13 +76,14 @@ function lookOf(all: readonly (LaneState | undefined)[]): Look {
   const troubles = known.map(troubleOf).filter(text => text !== '')
   const worst = troubles.includes('down') ? 'down' : troubles[0]
   const leaders = known.filter(({ run, serving, role }) => run === 'up' && serving && role)
-  if (worst === undefined)
+  if (worst === undefined) {
     return leaders.length === 0
       ? { tone: 'up', text: '' }
       : {
           tone: 'leads',
           text: `★ ${all.length === 1 ? leaders[0].role : `${leaders.length} of ${all.length} ${leaders.length === 1 ? 'leads' : 'lead'}`}`,
         }
+  }
   const count = troubles.filter(text => text === worst).length
   const some = all.length === 1 ? '' : `${known.length < all.length ? '≥ ' : ''}${count} of ${all.length} `
   return {

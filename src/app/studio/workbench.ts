@@ -160,11 +160,12 @@ export class Workbench {
     const items = problems.map(({ printed, severity, from, fix }) => {
       const item = element(html`<div class="problem ${severity}"></div>`)
       item.append(button('Go there', () => this.#editor.goTo(from)))
-      if (fix !== null)
+      if (fix !== null) {
         item.append(
           ' ',
           button('Apply the suggestion', () => carried === this.#current.carried && this.#editor.change(fix)),
         )
+      }
       item.append(Object.assign(document.createElement('pre'), { textContent: printed }))
       return item
     })

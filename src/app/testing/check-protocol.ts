@@ -190,11 +190,12 @@ function caseOf(
       (id ?? other) === other &&
       (scenario.schedule?.service ?? s) === s,
   )
-  if (service < 0)
+  if (service < 0) {
     throw new CheckError(
       `no service${id === undefined ? '' : ` \`${id}\``} of ${file} runs this protocol`,
       `write \`protocol: { own: { name: ${name} } }\``,
     )
+  }
   return [file, { scenario, original: original!, service, faults, properties }]
 }
 

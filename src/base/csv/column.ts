@@ -40,8 +40,9 @@ export function settle(
   let mixed: readonly [Cell, Cell] | null = null
   for (const cell of cells) {
     const meanings = read(cell.text)
-    if (meanings.length === 0) wrong.push(cell)
-    else {
+    if (meanings.length === 0) {
+      wrong.push(cell)
+    } else {
       if (meanings.length > 1) open.push({ at: values.length, meanings })
       mixed ??= narrow(choices, meanings, cell)
     }

@@ -41,7 +41,9 @@ export function readRows(text: string, separator: string, firstLine: number, mos
     if (row.some(cell => cell.trim() !== '')) {
       cells.push(row)
       lines.push(line)
-    } else blank.push(line)
+    } else {
+      blank.push(line)
+    }
     line++
     for (const cell of row) for (let at = cell.indexOf('\n'); at >= 0; at = cell.indexOf('\n', at + 1)) line++
   }

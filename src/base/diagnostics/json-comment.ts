@@ -22,8 +22,9 @@ export function commentInJson(text: string): JsonComment | null {
   let line = 1
   for (let at = 0; at < text.length; at++) {
     const c = text[at]
-    if (c === '\n') line++
-    else if (c === '"') {
+    if (c === '\n') {
+      line++
+    } else if (c === '"') {
       for (at++; at < text.length && text[at] !== '"'; ) at += text[at] === '\\' ? 2 : 1
     } else if (text.startsWith('//', at) || text.startsWith('/*', at)) {
       return { at, line, why: `\`${text.slice(at, at + 2)}\` begins a comment, which JSON does not allow` }

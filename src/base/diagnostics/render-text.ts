@@ -96,7 +96,9 @@ export function wrap(text: string, width: number, indent: number): string[] {
     if (line.trim() !== '' && displayWidth(line) + 1 + displayWidth(word) > width) {
       lines.push(line)
       line = ' '.repeat(indent) + word
-    } else line = line === '' ? word : line + ' ' + word
+    } else {
+      line = line === '' ? word : line + ' ' + word
+    }
   }
   return [...lines, line]
 }

@@ -52,8 +52,9 @@ export class TimeGrid {
       for (let j = 0; j <= last && a[i] > 0; j++) {
         const mass = a[i] * b[j]
         if (mass === 0) continue
-        if (i === 0 || j === 0) total[i + j] += mass
-        else {
+        if (i === 0 || j === 0) {
+          total[i + j] += mass
+        } else {
           const { above, next } = this.#sums[Math.abs(i - j)]
           const at = Math.max(i, j) + above
           total[Math.min(last, at)] += mass * (1 - next)

@@ -143,12 +143,13 @@ export function readIncidentRows(reading: Reading, columns: Columns): ReadRows {
   if (blank > 0 && blank === table.rows.length) refuse('S137', say`no row of ${table.file} has a time`)
   // A list that is read rightly may have one incident that still lasts, and a filter may leave only such ones.
   const isWhole = table.rows.length === reading.source.table.rows.length
-  if (isWhole && incidents.length > 1 && incidents.every(({ open }) => open))
+  if (isWhole && incidents.length > 1 && incidents.every(({ open }) => open)) {
     refuse(
       'S137',
       say`every incident of ${table.file} is open, so none has a length`,
       say`if a column has their ends or durations, name it with ${'--end-column'} or ${'--duration-column'}`,
     )
+  }
   if (beside !== undefined) noteOtherLengths(reading, incidents, beside)
   if (blank > 0) addNote(reading, say`Left out: ${counted(blank, 'row')} without any time.`)
   if (overnight > 0)

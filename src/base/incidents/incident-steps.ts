@@ -78,8 +78,9 @@ function joinSteps(reading: Reading, incidents: readonly Incident[], { name, ind
     for (const [i, step] of own.sort(byStart).entries()) {
       const last = joined[joined.length - 1]
       const gap = i === 0 ? Infinity : startOf(step) - endOf(last)
-      if ((isNamed ? gap : Math.abs(gap)) > SECOND) joined.push(step)
-      else {
+      if ((isNamed ? gap : Math.abs(gap)) > SECOND) {
+        joined.push(step)
+      } else {
         const duration = Math.max(endOf(last), endOf(step)) - startOf(last)
         joined[joined.length - 1] = { ...last, duration, open: last.open || step.open }
       }

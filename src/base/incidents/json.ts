@@ -104,9 +104,13 @@ function flatten(record: JsonObject, prefix: string, depth: number, add: (name: 
     if (key === 'incident_timestamp_values') {
       // incident.io lets each company name its times.
       for (const entry of objectsIn(value)) add(textOf(entry.incident_timestamp), textOf(entry.value))
-    } else if (Array.isArray(value)) add(prefix + key, value.map(textOf).filter(Boolean).join(', '))
-    else if (!isObject(value) || (key !== 'fields' && textOf(value) !== '')) add(prefix + key, textOf(value))
-    else if (depth < DEPTH) flatten(value, key === 'fields' ? prefix : `${prefix}${key}.`, depth + 1, add)
+    } else if (Array.isArray(value)) {
+      add(prefix + key, value.map(textOf).filter(Boolean).join(', '))
+    } else if (!isObject(value) || (key !== 'fields' && textOf(value) !== '')) {
+      add(prefix + key, textOf(value))
+    } else if (depth < DEPTH) {
+      flatten(value, key === 'fields' ? prefix : `${prefix}${key}.`, depth + 1, add)
+    }
   }
 }
 

@@ -68,13 +68,14 @@ export function repairedParts(
     if (isNamed && areWatched) return column
     const areFew =
       parts.length >= 3 && repeats >= 3 && rows.length <= USUAL_FAILURES * parts.length && !isAscending(rows)
-    if (isNamed || areWatched || areFew)
+    if (isNamed || areWatched || areFew) {
       refuse(
         'S144',
         say`are rows of ${table.file} with the same ${column.name} the ages at which one part failed and was repaired?`,
         { flags: { by: column.name }, when: say`if so` },
         { flags: { ignore: column.name }, when: say`if each row is a time of its own` },
       )
+    }
   }
   return undefined
 }

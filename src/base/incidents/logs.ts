@@ -30,8 +30,9 @@ export function nagiosSource(text: string, file: string): Source | null {
     const kind = (found[1] ?? found[2]).toLowerCase()
     const [host, ...rest] = found[3].split(';')
     const [service, state = '', type, , ...output] = kind === 'host' ? ['', ...rest] : rest
-    if (type === 'SOFT' && state !== 'UP' && state !== 'OK') soft++
-    else {
+    if (type === 'SOFT' && state !== 'UP' && state !== 'OK') {
+      soft++
+    } else {
       rows.push([time, kind, host, service, state, output.join(';')])
       lines.push(i + 1)
     }

@@ -24,12 +24,13 @@ export function prometheusSource(document: unknown, file: string): Source | null
   const result = Array.isArray(document) ? document : data.result
   if (!Array.isArray(result) || (data.resultType === undefined && !(isObject(result[0]) && isObject(result[0].metric))))
     return null
-  if (result.length === 0)
+  if (result.length === 0) {
     refuse(
       'S142',
       say`the query in ${file} found no series`,
       words('check its labels, and that its range lies within the retention of Prometheus'),
     )
+  }
   const series = result.filter(isObject).filter(({ values }) => Array.isArray(values))
   if (series.length < result.length) refuse('S142', say`${file} has values of one instant, not of a range`, RANGE)
   const labels = series.map(({ metric }) => (isObject(metric) ? metric : {}))
@@ -56,12 +57,13 @@ export function readSamples(reading: Reading): ReadRows {
   const { table, options } = reading
   const { samples = [] } = reading.source
   const { file, header, rows, lines } = table
-  if (options.by !== undefined)
+  if (options.by !== undefined) {
     refuse(
       'S142',
       say`${'--by'} does not apply to the series of ${file}`,
       say`group them in the query: ${`min by (${options.by}) (up)`}`,
     )
+  }
   // PowerShell turns the commas of a list without quotes into spaces, which no number has.
   const down = options.down?.flatMap(values => values.split(' '))
   const stateOf = (value: string): State => {

@@ -102,11 +102,12 @@ export function readStateLog(reading: Reading, columns: Columns, start: TimeColu
   }
   invalid.report(reading, describeRoles({ ...columns, duration: null }))
   const unread = lengths?.filter(length => Number.isNaN(length)).length ?? 0
-  if (unread > 0)
+  if (unread > 0) {
     addNote(
       reading,
       say`${duration!.name} cannot be read in ${counted(unread, 'row')}. Such a state lasts until the next row.`,
     )
+  }
   if (changes.every(change => change.state !== 'up' && change.until === null)) {
     const help = say`the file needs the rows that say up, or a column with ends or durations`
     refuse('S137', say`no row of ${table.file} says up in ${state.name}, so no outage has an end`, help)

@@ -63,8 +63,9 @@ export function timeSamplesOf(
   if (parts.length > 0) {
     uses.push({ role: 'parts', columns: parts.map(at => list.table.header[at]), as: `${all.length} of them` })
     notes.push('Up times are those of single parts, from their first failure on. `--by none` fits all parts as one.')
-  } else if (all.length === 1 && list.kind === 'incidents')
+  } else if (all.length === 1 && list.kind === 'incidents') {
     notes.push('All rows count as failures of one part. If they are of several, name their column with `--by`.')
+  }
   const betweenStarts = gaps('between-starts', startOf)
   if (lengths === null) return { samples: [betweenStarts], uses, unused, notes }
   // Without a time of day, the order of a start and the end before it is unknown.

@@ -115,12 +115,13 @@ function settled(
     preferred ?? null,
   )
   const at = ({ text, line }: Cell): Phrase => say`${text} in row ${words(`${line}`)}`
-  if (result.kind === 'mixed')
+  if (result.kind === 'mixed') {
     refuse(
       'S139',
       say`${at(result.cells[0])} and ${at(result.cells[1])} of ${file} differ in format`,
       words('all cells of a column must have the same format'),
     )
+  }
   if (result.kind === 'open') {
     const ways = result.meanings.map(({ value, as }) => ({
       flags: FORMATS[as as CellFormat][2],
@@ -143,12 +144,13 @@ export function readTimes(reading: Reading, columns: readonly TimeColumns[]): Ti
   const [[first]] = columns
   const ownZone = options.zone ?? zoneIn(columns[0].map(({ name }) => name).join(' '), reading)
   const zone = ownZone ?? UTC
-  if (first.kind === 'clock')
+  if (first.kind === 'clock') {
     refuse(
       'S137',
       say`${first.name} of ${table.file} has times of day, and no column has their dates`,
       say`name both columns: ${'--start-column Date+Time'}`,
     )
+  }
   const isCompact =
     first.kind === 'number' && options.timeUnit === undefined && first.sample.every(text => COMPACT.test(text))
   if (first.kind === 'number' && !isCompact) return readCounts(reading, columns, zone)
@@ -267,8 +269,9 @@ export function readLengths(
   let hasNumbers = false
   const read = (text: string) => {
     const meanings = readDuration(text, unit ?? Number.NaN)
-    if (unit !== null) hasNumbers ||= readNumber(text).length > 0
-    else if (Number.isNaN(meanings[0]?.value)) {
+    if (unit !== null) {
+      hasNumbers ||= readNumber(text).length > 0
+    } else if (Number.isNaN(meanings[0]?.value)) {
       if (Number(text) === 0) return [{ value: 0, as: null }]
       refuse(
         'S140',

@@ -7,11 +7,14 @@ export function filled(options: Options, given: { readonly [name: string]: unkno
     const value = given[name] ?? (option.type === 'one-of' ? { [option.tag]: option.default } : option.default)
     if (value === null) continue
     const inside = value as { readonly [name: string]: unknown }
-    if (option.type === 'group') values[name] = filled(option.options, inside)
-    else if (option.type === 'one-of') {
+    if (option.type === 'group') {
+      values[name] = filled(option.options, inside)
+    } else if (option.type === 'one-of') {
       const chosen = String(inside[option.tag])
       values[name] = { [option.tag]: chosen, ...filled(option.cases[chosen].options, inside) }
-    } else values[name] = value
+    } else {
+      values[name] = value
+    }
   }
   return values
 }

@@ -35,10 +35,11 @@ export function comparePaired(
 ): PairedComparison {
   requireLevel(level)
   const pairs = first.length
-  if (pairs < 2 || second.length !== pairs)
+  if (pairs < 2 || second.length !== pairs) {
     throw new RangeError(
       `a comparison needs two equal numbers of trials, at least 2, not ${pairs} and ${second.length}`,
     )
+  }
   const a = influencesOf(first)
   const b = influencesOf(second)
   return {

@@ -60,11 +60,12 @@ export function parseHours(text: string): Parsed<Hours> {
   }
   const offsets = parts.flat().filter(item => 'offset' in item)
   const other = offsets.find(({ offset }) => offset !== offsets[0].offset)
-  if (other !== undefined)
+  if (other !== undefined) {
     return {
       ...refuse('hours with different offsets must be items of a list', other.at, other.length),
       kind: 'different-offsets',
     }
+  }
   const windows = parts.flatMap(windowsOf)
   if (windows.length === 0) return refuse('these hours have neither days nor times', 0, text.length || 1)
   const offset = offsets[0]?.offset ?? 0
@@ -98,12 +99,13 @@ export function parseTimeOfWeek(text: string): Parsed<number> {
   if (time === null) return refuse(NO_TIME.reason, 0, text.length)
   const zone = matchAt(OFFSET, rest, 0)
   const offset = zone?.[0] === rest ? readOffset(zone) : { offset: 0 }
-  if (!('offset' in offset) || (rest !== '' && zone?.[0] !== rest))
+  if (!('offset' in offset) || (rest !== '' && zone?.[0] !== rest)) {
     return refuse(
       'only a fixed offset such as +02:00 may follow the time',
       text.trimEnd().length - rest.length,
       rest.length,
     )
+  }
   return accept((dayOf(day) * DAY + time - offset.offset + WEEK) % WEEK)
 }
 

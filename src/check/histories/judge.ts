@@ -105,8 +105,9 @@ function* firstFailure(
       if (earlier.length === 0 || (yield* linearize(history, earlier, effort)).end === 'found') continue
     }
     const found = yield* locate(history, operations, part, effort)
-    if ('from' in found) bracket ??= found
-    else if (found.operations[found.blocked].end < moment) {
+    if ('from' in found) {
+      bracket ??= found
+    } else if (found.operations[found.blocked].end < moment) {
       impasse = found
       moment = found.operations[found.blocked].end
     }

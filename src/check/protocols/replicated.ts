@@ -56,10 +56,11 @@ export function demandedOf({ services, workloads, expectations }: Scenario, s: n
   const { id } = services[s]
   return expectations.flatMap(({ metric, subject, op, threshold, quantile }) => {
     if (threshold > 0 || !op.startsWith('<')) return []
-    if (isAbout(metric, 'stale-reads'))
+    if (isAbout(metric, 'stale-reads')) {
       return (services[workloads.find(({ id }) => id === subject)?.service ?? -1]?.id ?? subject) === id
         ? ['fresh-reads']
         : []
+    }
     const isOfLoss = countsWrites(metric) || (isAbout(metric, 'lost-data') && quantile === 1)
     return isOfLoss && subject === id ? ['durability'] : []
   })

@@ -26,8 +26,9 @@ export function occurrencesOf({ first, every, hours, waits }: Recurrence, until:
   for (const start of first) {
     for (let at = waits ? start : start + Math.max(0, Math.floor((from - start) / every)) * every; at < until; ) {
       const open = hours === undefined ? at : nextOpening(hours, at)
-      if (open > at) at = waits ? open : at + Math.ceil((open - at) / every) * every
-      else {
+      if (open > at) {
+        at = waits ? open : at + Math.ceil((open - at) / every) * every
+      } else {
         if (at >= from) times.push(at)
         at += every
       }

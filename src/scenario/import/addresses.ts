@@ -91,11 +91,12 @@ const afterUser = (text: string): string => text.replace(/^[\w+:.-]+:\/\/(.*@)?/
 /** Whether no part of a password can have been mistaken for the host. `admin:1234` has the form of an address too. */
 function isSurelyHost(host: string, text: string, name: string): boolean {
   const [, first] = clearStart.exec(text) ?? []
-  if (first !== undefined)
+  if (first !== undefined) {
     return first
       .toLowerCase()
       .split(',')
       .some(one => one.split(':')[0] === host)
+  }
   if (/[@=]|:\/\//.test(text) || /dsn|connection/.test(name)) return false
   return namesHost.test(name) || publicHost.test(host)
 }

@@ -45,13 +45,14 @@ export function syntaxErrorIn(error: unknown): { readonly line: number; readonly
 
 /** Rejects a file with the marks of a template language outside comments. */
 export function rejectTemplate(source: SourceText, marks = /\{\{|\{%|<%|%\{~? /): void {
-  if (/^\W*AWSTemplateFormatVersion\b|\bType"?: *["']?AWS::/m.test(source.text))
+  if (/^\W*AWSTemplateFormatVersion\b|\bType"?: *["']?AWS::/m.test(source.text)) {
     throw new Rejection(
       'S273',
       { source, offset: 0 },
       words('CloudFormation is not imported'),
       topicHint('CloudFormation')!,
     )
+  }
   const line = source.lineStarts.findIndex((_, i) => marks.test(lineText(source, i).replace(/(^|\s)#.*/, '')))
   if (line === -1) return
   const help = /\.(Values|Release|Chart)\b|\{\{-? *include /.test(source.text)

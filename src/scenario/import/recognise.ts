@@ -29,9 +29,13 @@ export function recognise(source: SourceText): Recognised {
     }
     const isCompose = (one: YamlField): boolean => at(one, 'services')?.kind === 'map' || isFirstFormat(one)
     if (has('include') || documents.some(isCompose)) return { kind: 'compose', source }
-  } else if (nginxBlock.test(text)) return { kind: 'nginx', source }
-  else if (haproxySection.test(text)) return { kind: 'haproxy', source }
-  else if (nginxDirective.test(text)) return { kind: 'nginx', source }
+  } else if (nginxBlock.test(text)) {
+    return { kind: 'nginx', source }
+  } else if (haproxySection.test(text)) {
+    return { kind: 'haproxy', source }
+  } else if (nginxDirective.test(text)) {
+    return { kind: 'nginx', source }
+  }
   rejectTemplate(source)
   throw reject(
     text.trim() === '' ? 'this file is empty' : 'the kind of this file is not recognised',

@@ -100,8 +100,9 @@ export function documentsOf(source: SourceText, expand = (text: string): string 
       if (isMap(key)) rejectTemplate(source)
       const name = isScalar(key) && key.source === '<<' ? '<<' : fieldOf(key, '', placeOf(key)).text
       const field = fieldOf(value, name, placeOf(key))
-      if (name !== '<<') fields.set(name, field)
-      else {
+      if (name !== '<<') {
+        fields.set(name, field)
+      } else {
         const shared = field.kind === 'list' ? field.inner.flatMap(one => one.inner) : field.inner
         for (const one of shared) if (!fields.has(one.key)) fields.set(one.key, one)
       }

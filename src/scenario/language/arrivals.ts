@@ -36,20 +36,21 @@ const listOfFactors = (many: number): Shape<readonly number[]> =>
     listOf(numberBetween(0, most)),
     list => list,
     (list, tree, reading) => {
-      if (list.length !== many)
+      if (list.length !== many) {
         report(
           reading,
           'S107',
           tree.place,
           say`the list must have ${many} numbers, not ${list.length}${inWhere(reading)}`,
         )
-      else if (list.every(factor => factor === 0))
+      } else if (list.every(factor => factor === 0)) {
         report(
           reading,
           'S107',
           tree.place,
           say`${words('the rate must be above zero at some time')}${inWhere(reading)}`,
         )
+      }
     },
   )
 
@@ -131,13 +132,14 @@ const replay: Shape<ArrivalBody> = refine(
     const named = read === null && body.class !== null ? unread : (read?.named ?? null)
     const span = Math.max(1, body.every ?? times[times.length - 1])
     const every = body.every ?? 0
-    if (every > 0 && every <= times[times.length - 1])
+    if (every > 0 && every <= times[times.length - 1]) {
       report(
         reading,
         'S107',
         tree.place,
         say`${words('`every` must be longer than the time of the last request')}${inWhere(reading)}`,
       )
+    }
     const rate = (times.length * 1e6) / span
     return { rate, arrivals: { kind: 'replay', times, work, keys, every }, ...(named !== null && { named }) }
   },

@@ -58,10 +58,11 @@ const needsRepairTime: KeyRule = {
   check(present, _tree, reading) {
     const entry = present.get('availability')
     const mttr = present.get('mttr')?.value
-    if (entry !== undefined && mttr?.kind === 'scalar' && /^never$/i.test(mttr.text))
+    if (entry !== undefined && mttr?.kind === 'scalar' && /^never$/i.test(mttr.text)) {
       report(reading, 'S110', entry.keyPlace, say`a part without repair has no ${'availability'}${inWhere(reading)}`, {
         help: [words('write its mean life as `mtbf`')],
       })
+    }
     if (entry === undefined || present.has('mttr') || present.has('repair')) return
     report(reading, 'S102', entry.keyPlace, say`${'availability'} needs ${'mttr'} or ${'repair'}${inWhere(reading)}`, {
       help: [words('an availability does not say how long outages last: add their mean length, such as `mttr: 30m`')],

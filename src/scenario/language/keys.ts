@@ -42,13 +42,14 @@ const choices = tagged<Keys>('choice of keys', {
       hot,
       (body): Keys => ({ kind: 'hot', count: body.keys, hot: body.hot, share: body.share }),
       (body, tree, reading) => {
-        if (body.hot >= body.keys)
+        if (body.hot >= body.keys) {
           report(
             reading,
             'S107',
             tree.place,
             say`the number of hot keys must be below that of all keys, ${body.keys}, not ${body.hot}${inWhere(reading)}`,
           )
+        }
       },
     ),
     about: 'a set of hot keys, and the others',

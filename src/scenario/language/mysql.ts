@@ -60,10 +60,11 @@ export const mysql = refine(
   (keys, tree, reading): StoreBody => {
     const { release, [ENABLED]: enabled, [TIMEOUT]: timeout, [COUNT]: replicas, ...failover } = keys
     const isMariaDb = release !== null && isSince(release, '10') && !isSince(release, '26')
-    if (isMariaDb && replicas.value > 1)
+    if (isMariaDb && replicas.value > 1) {
       report(reading, 'S265', replicas.place, say`MariaDB ${words(release)} always waits for one replica`, {
         help: [words('remove the count, or write a `release` of MySQL')],
       })
+    }
     const hasOlderNames = isMariaDb || (release !== null && !isSince(release, '8.0.26'))
     const isOlder = hasOlderNames || [ENABLED, TIMEOUT, COUNT].some(key => entryOf(tree, older(key)) !== undefined)
     const name = (key: string): string => (isOlder ? older(key) : key)

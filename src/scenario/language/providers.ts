@@ -25,7 +25,7 @@ export const providerRule: KeyRule = {
     const entry = present.get('availability') ?? present.get('mttr')
     const members = memberKeys.find(key => present.has(key))
     if (entry === undefined) return
-    if (members !== undefined)
+    if (members !== undefined) {
       report(
         reading,
         'S238',
@@ -38,8 +38,9 @@ export const providerRule: KeyRule = {
           ],
         },
       )
-    else if (!present.has('availability'))
+    } else if (!present.has('availability')) {
       report(reading, 'S102', entry.keyPlace, say`${'mttr'} needs ${'availability'}${inWhere(reading)}`)
+    }
   },
   schema: {
     not: { anyOf: memberKeys.map(key => ({ required: ['availability', key] })) },

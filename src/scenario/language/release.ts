@@ -145,8 +145,9 @@ function applyLimits(preset: ReadPreset, { since, limits }: ReleaseChange): void
       continue
     }
     const message = words(`${product} ${release} ${effect}`)
-    if (used === null) report(reading, 'S260', placeOf(key), message, { help: [rule] })
-    else {
+    if (used === null) {
+      report(reading, 'S260', placeOf(key), message, { help: [rule] })
+    } else {
       const help = [rule, words('the results are for the value that the product uses')]
       report(reading, 'S334', placeOf(key), message, { help }, 'warning')
       const written = read[key]

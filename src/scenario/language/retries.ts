@@ -99,10 +99,11 @@ const ofRetries = ['back-off', 'retry-budget']
 export const needsRetries: KeyRule = {
   check(present, _tree, reading) {
     if (present.has('retries')) return
-    for (const { key, keyPlace } of ofRetries.flatMap(key => present.get(key) ?? []))
+    for (const { key, keyPlace } of ofRetries.flatMap(key => present.get(key) ?? [])) {
       report(reading, 'S262', keyPlace, say`${key} needs ${'retries'}${inWhere(reading)}`, {
         help: [say`a request has one attempt by default: add ${'retries: 3'}`],
       })
+    }
   },
   schema: { dependencies: Object.fromEntries(ofRetries.map(key => [key, ['retries']])) },
 }

@@ -68,10 +68,11 @@ const longDependency = refine(
   }),
   ({ service, soft, share }): Dependency => ({ service, ...needOfShare(share ?? (soft ? 0 : 1)) }),
   ({ soft, share }, tree, reading) => {
-    if (soft && share !== null)
+    if (soft && share !== null) {
       report(reading, 'S107', tree.place, words('a soft dependency fails no request, so it has no `share`'), {
         help: [words('remove `soft` if that share of the requests fails without it, or else remove `share`')],
       })
+    }
   },
 )
 

@@ -38,10 +38,11 @@ export function warnOfCalendar(root: Root, scenario: Scenario, warn: Warn): void
   }
   warnOfLongRounds(scenario, id => places.get(id)!, warn)
   const idle = plannedCauses(scenario).length > 0 ? -1 : scenario.expectations.findIndex(({ unplanned }) => unplanned)
-  if (idle >= 0)
+  if (idle >= 0) {
     warn('S342', root.expect[idle].line!.place, say`${'unplanned'} leaves out nothing, because nothing is planned`, [
       say`write ${'planned: true'} in the faults and operations that are maintenance`,
     ])
+  }
 }
 
 /** The earliest start of a fault with hours; 0 for one without. */

@@ -17,10 +17,11 @@ export function warnOfControllers(root: Root, scenario: Scenario, warn: Warn): v
   for (const { id, service, drain, preStop, endpointLag } of restarts) {
     const { namePlace, value } = root.operations.find(({ name }) => name === id)!
     const lag = value.restart!['endpoint-lag'].place
-    if (drain === false && !lag.byDefault)
+    if (drain === false && !lag.byDefault) {
       warn('S359', lag, say`${'endpoint-lag'} has no effect, because with ${'drain: false'} the balancer is not told`, [
         words('remove one of the two'),
       ])
+    }
     if (drain !== false && balancerInUse(services[service]) !== null)
       warnOfShortPreStop(services[service].id, namePlace, preStop, endpointLag, warn)
   }

@@ -11,10 +11,11 @@ export function warnOfCrews(root: Root, scenario: Scenario, warn: Warn): void {
     const { namePlace } = root.crews[c]
     const own = loads.filter(load => load.crew === c)
     const failsOver = scenario.services.some(({ manual }) => manual?.crew === c)
-    if (own.length === 0 && !failsOver)
+    if (own.length === 0 && !failsOver) {
       warn('S350', namePlace, say`nothing waits for the crew ${crew.id}`, [
         say`write ${`crew: ${crew.id}`} in the nodes, domains or faults that it repairs`,
       ])
+    }
     const load = offeredLoadOf(crew, own)
     if (load <= 1) continue
     const share = words(`${Math.ceil(100 * load)}%`)

@@ -34,10 +34,11 @@ export function warnOfIdleWarnings(root: Root, scenario: Scenario, warn: Warn): 
     const { redundancy } = service
     const place = root.services[s].value.standby?.settings['hand-over']?.place
     if (place === undefined || redundancy.kind !== 'standby' || redundancy.config.failback === true) continue
-    if (preventionOf(scenario, service) === null && !hasSwitchovers(scenario, s))
+    if (preventionOf(scenario, service) === null && !hasSwitchovers(scenario, s)) {
       warn('S356', place, say`${'hand-over'} has no effect: the primary of ${service.id} never hands over`, [
         say`give its nodes a ${'warning'}, write ${'failback: true'}, or add a ${'restart'}; a failover takes ${'promotion'}`,
       ])
+    }
   }
   for (const { id, service, order } of scenario.operations ?? []) {
     if (order.kind !== 'transfer' || order.to === 0 || standbyOf(scenario.services[service])?.failback !== true)

@@ -15,14 +15,16 @@ export function warnOfFallbacks(root: Root, scenario: Scenario, warn: Warn): voi
       const { value: callee, place } = entries[i].to
       const sources = mayMiss(scenario, w) ? keySourcesOf(scenario, w) : []
       const keyless = sources.map(source => workloads[source]).find(lacksKeys)
-      if (keyless !== undefined)
+      if (keyless !== undefined) {
         warn('S349', place, say`the requests of ${keyless.id} have no ${'keys'}, so each of them misses ${callee}`, [
           say`give ${keyless.id} the number of different keys, such as ${'keys: 10000'}`,
         ])
-      if (alwaysNeeded(service).includes(workloads[w].service))
+      }
+      if (alwaysNeeded(service).includes(workloads[w].service)) {
         warn('S349', place, say`${service.id} depends on ${callee}, so it tries no fallback while ${callee} is down`, [
           say`remove ${callee} from ${'depends-on'}, or make it ${'soft'}`,
         ])
+      }
     }
   }
 }

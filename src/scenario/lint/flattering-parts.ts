@@ -39,9 +39,10 @@ function warnOfPerfectNodes(root: Root, scenario: Scenario, targeted: readonly n
   const { services, nodes, faults, restarts = [] } = scenario
   if (targeted.length === 0 || nodes.every(({ failures }) => failures.length === 0)) return
   const inSeries = new Set(targeted)
-  for (const s of inSeries)
+  for (const s of inSeries) {
     for (const next of [...alwaysNeeded(services[s]), ...(needsAll(services[s]) ? services[s].of! : [])])
       inSeries.add(next)
+  }
   const failing = failingDomains(scenario)
   const struck = new Set(
     faults.flatMap(({ effect }) => (domainStruck(effect) < 0 ? nodesStruck(scenario, effect, []) : [])),

@@ -17,16 +17,18 @@ export function warnOfKeys(root: Root, scenario: Scenario, warn: Warn): void {
       .flatMap(({ service }, w) => (service === s ? keySourcesOf(scenario, w) : []))
       .map(w => workloads[w])
     const isDivided = sharding !== undefined && sharding.replicas < members.length && replication === undefined
-    if (isDivided && !hashesKeys(services[s]) && sources.some(one => one.keys !== undefined || hasRecordedKeys(one)))
+    if (isDivided && !hashesKeys(services[s]) && sources.some(one => one.keys !== undefined || hasRecordedKeys(one))) {
       warn(
         'S352',
         namePlace,
         say`requests ignore the ${'shards'} of ${name}: any member gets any key, so caches and hot keys are not divided`,
         [say`write ${'balancer: consistent-hashing'} to send each key to one member`],
       )
-    if (cache !== undefined && root.warmup === null && sources.some(hasRecordedKeys))
+    }
+    if (cache !== undefined && root.warmup === null && sources.some(hasRecordedKeys)) {
       warn('S353', namePlace, say`the cache of ${name} begins without the keys that come from a file of arrivals`, [
         say`write a ${'warmup'} in which it fills`,
       ])
+    }
   }
 }

@@ -19,15 +19,17 @@ export function warnOfStandbys(root: Root, scenario: Scenario, warn: Warn): void
 function warnOfIdleBalancer({ services, operations }: Root, s: number, warn: Warn): void {
   const { name, namePlace, value } = services[s]
   const why = say`requests to ${name} go to its primary alone`
-  if (value.balancer !== null)
+  if (value.balancer !== null) {
     warn('S358', namePlace, say`${why}, so its ${'balancer'} has no effect`, [
       words('remove it; the time that a proxy needs to find the new primary is `clients-learn`'),
     ])
+  }
   const order = operations.find(({ value: one }) => one.service?.value === name && isForBalancer(one))
-  if (order !== undefined)
+  if (order !== undefined) {
     warn('S358', order.namePlace, say`${why}, so ${order.name} has no effect`, [
       words('`transfer` moves the primary of a standby'),
     ])
+  }
 }
 
 function warnOfDormancy({ services, nodes }: Scenario, s: number, place: Place, warn: Warn): void {

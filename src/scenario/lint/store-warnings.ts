@@ -11,10 +11,11 @@ export function warnOfStores(root: Root, { services }: Scenario, warn: Warn): vo
     warnOfWriteSize(value.protocol, services[s], warn)
     if (value.store === null) continue
     const { idle, standby, rules } = value.store.value
-    for (const { value: unused, place } of idle)
+    for (const { value: unused, place } of idle) {
       warn('S389', place, say`${unused.key} changes nothing without ${unused.needs}`, [
         say`write ${unused.needs}, or remove it`,
       ])
+    }
     const isTold = (key: string): boolean => standby?.settings[key]?.place.byDefault === false
     if (rules.preset !== 'mysql' || ['detector', 'promotion', 'manual'].some(isTold)) continue
     const message = say`MySQL has no failover of its own; ${name} is assumed to have a tool that needs 5s for one`

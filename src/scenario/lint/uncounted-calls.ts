@@ -37,7 +37,7 @@ export function warnOfUncountedCalls(root: Root, scenario: Scenario, warn: Warn)
       // A cache does not replace the service behind it, which its misses need.
       const needed = [...new Set(callees.filter((_, i) => !mayMiss(scenario, chain[i].workload)))]
       const subject = subjectUpWithout(s, needed)
-      if (subject !== undefined)
+      if (subject !== undefined) {
         warn(
           'S347',
           place,
@@ -49,6 +49,7 @@ export function warnOfUncountedCalls(root: Root, scenario: Scenario, warn: Warn)
             service.cache !== undefined || chain.some(call => mayMiss(scenario, call.workload)),
           ),
         )
+      }
       for (const shift of loadShiftsOf(scenario)) {
         if (shift.caller !== s || !callees.includes(shift.from) || !callees.includes(shift.to)) continue
         const unaware = subjectUpWithout(s, [shift.from])
@@ -78,11 +79,12 @@ function missingDependency(
       : say`${`depends-on: ${share < 1 ? `{ ${name}: ${printRatio(share)} }` : name}`}`
   const otherwise = say`or mark the call ${'optional'}, ${ON_REQUESTS}`
   const [name] = needed
-  if (needed.length === 1)
+  if (needed.length === 1) {
     return [
       say`${caller} needs its call to ${name}, but targets count ${subject} as up while ${name} is down`,
       [say`make ${name} a hard dependency of ${caller}: ${dependsOn(name)}`, otherwise],
     ]
+  }
   const either = needed.join('-or-')
   return [
     say`${caller} needs ${listing(needed, 'or')}, but targets count ${subject} as up while none of them is`,
@@ -116,8 +118,9 @@ function servicesUpWithout(
   targeted: readonly number[],
 ): Map<number, number> {
   const subjects = new Map(targeted.filter(s => !down.has(s)).map(s => [s, s]))
-  for (const [s, subject] of subjects)
+  for (const [s, subject] of subjects) {
     for (const needed of servicesNeeded(services[s]))
       if (!down.has(needed) && !subjects.has(needed)) subjects.set(needed, subject)
+  }
   return subjects
 }

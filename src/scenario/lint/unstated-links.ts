@@ -52,13 +52,14 @@ export function defaultLinkBetweenRegions(scenario: Scenario, subject: string): 
     const { redundancy, replication } = services[workload.service]
     const to = domainsOf(scenario, workload.service)
     const talks = isProtocol(redundancy) || replication !== undefined
-    for (const a of [...originsOf(scenario, workload).filter(d => d !== null), ...(talks ? to : [])])
+    for (const a of [...originsOf(scenario, workload).filter(d => d !== null), ...(talks ? to : [])]) {
       for (const b of to) {
         const x = regionOf(a)
         const y = regionOf(b)
         if (x >= 0 && y >= 0 && x !== y && classOfDomains(scenario, a, b) === 0)
           return `between ${domains[x].id} and ${domains[y].id}`
       }
+    }
   }
   return undefined
 }

@@ -85,10 +85,11 @@ export function readOpenSlo(source: SourceText, request: OpenSloRequest, problem
       `\`${generator.command}\` writes its alerts; a pager in a scenario tests them as its \`rules\``,
       'for the burn rates of its objective, give that in place of the file, as in `nines calc alert 99.9%`',
     )
-  } else if (all.length === 0)
+  } else if (all.length === 0) {
     refuse(reporting, start, words('the file has no SLO'), 'OpenSLO has `apiVersion: openslo/v1` and `kind: SLO`')
-  else if (slos.length === 0)
+  } else if (slos.length === 0) {
     refuse(reporting, start, say`the file has no SLO ${request.only!}; its first is ${nameOf(all[0]) ?? ''}`)
+  }
   const indicators = new Map(ofKind('SLI').map(sli => [nameOf(sli), sli]))
   const objectives = slos.flatMap(slo => readSlo(slo, indicators, request, reporting))
   if (failedSince(reporting, before)) return null
@@ -159,17 +160,18 @@ function readWindow(period: Tree | undefined, name: ScalarTree, reporting: Repor
     return refuse(reporting, name.place, say`SLO ${name.text} has no time window`, 'add one, or --window 30d') ?? 0
   const [amount, suffix] = duration ? [duration.text.slice(0, -1), duration.text.slice(-1)] : [count!.text, unit?.text]
   const length = lengthOf(amount, suffix ?? '')
-  if (length === null)
+  if (length === null) {
     refuse(reporting, written.place, words('this is no time window'), 'write `duration: 30d`; v1alpha has `unit: Day`')
-  else if (length <= 3 * DAY && suffix === 'm')
+  } else if (length <= 3 * DAY && suffix === 'm') {
     refuse(
       reporting,
       written.place,
       say`${written.text} is in minutes, but may be meant as months`,
       `OpenSLO writes months as \`${amount}M\`; correct the file, or add --window 30d`,
     )
-  else if (length <= 3 * DAY)
+  } else if (length <= 3 * DAY) {
     refuse(reporting, written.place, words('the window must be longer than the 3 days of the slowest alert'))
+  }
   return length ?? 0
 }
 
@@ -178,12 +180,13 @@ function readSlices(objective: Tree, method: string, reporting: Reporting): NonN
   const written = scalarAt(objective, 'timeSliceWindow', reporting)
   const [, count = '', unit = ''] = /^(\d+)(.?)$/.exec(written?.text ?? '1') ?? []
   const length = lengthOf(count, unit || 'm')
-  if (length === null || length > LONGEST_SLICE)
+  if (length === null || length > LONGEST_SLICE) {
     refuse(
       reporting,
       written!.place,
       words('a slice must be a duration of at most 5m, the shortest window of an alert'),
     )
+  }
   const allowed = method === 'timeslices' ? shareAt(objective, 'timeSliceTarget', reporting)?.complement : undefined
   return { length: length ?? MINUTE, allowed: allowed ?? null }
 }

@@ -15,10 +15,11 @@ const MOST_FAILS = 0.99
 export function backupFieldOf({ backup }: ServiceEntry['value'], reading: Reading): Pick<Service, 'backup'> {
   if (backup === null) return {}
   const { every, restore, fails, writes } = backup.value
-  if (fails.value > MOST_FAILS)
+  if (fails.value > MOST_FAILS) {
     report(reading, 'S107', fails.place, say`${'fails'} of a backup is at most ${printRatio(MOST_FAILS)}`, {
       help: [words('a backup that never works is no backup: remove the key `backup`')],
     })
+  }
   const load = writes === null ? [] : [{ rate: writes.value, reads: 0 }]
   return { backup: { every, restore: restore.value, fails: fails.value, load } }
 }
@@ -30,7 +31,7 @@ export function checkBackups(root: Root, scenario: Scenario, reading: Reading): 
     const { namePlace, value } = root.services[s]
     const { id } = service
     const data = storedDataOf(service)
-    if (data?.members.some(n => nodes[n].unreadable !== undefined) && arraysOf(data) === null)
+    if (data?.members.some(n => nodes[n].unreadable !== undefined) && arraysOf(data) === null) {
       report(
         reading,
         'S170',
@@ -40,16 +41,17 @@ export function checkBackups(root: Root, scenario: Scenario, reading: Reading): 
           help: [words('write `placement: fixed` for arrays or mirror pairs, or remove `unreadable`')],
         },
       )
+    }
     if (value.backup === null) continue
     const { restore } = value.backup.value
-    if (!mayEraseDataOf(scenario, s))
+    if (!mayEraseDataOf(scenario, s)) {
       report(reading, 'S170', value.backup.place, say`nothing can erase ${id}, so its backup is never restored`, {
         help: [
           say`add a fault such as ${`dropped-table: { mtbf: 10y, for: 1m, erase: ${value.on?.[0]?.value ?? id} }`}`,
           ...(value.on === null ? [] : [say`or give a failure ${'effect: erase'}, because a crash keeps the disk`]),
         ],
       })
-    else if (!(mean(restore.value) < horizon))
+    } else if (!(mean(restore.value) < horizon)) {
       report(
         reading,
         'S170',
@@ -59,6 +61,7 @@ export function checkBackups(root: Root, scenario: Scenario, reading: Reading): 
           help: [say`no trial would see its end: write a longer ${'horizon'}`],
         },
       )
+    }
   }
   checkNoticed(root, scenario, reading)
   const holders = new Set(services.flatMap(({ storage }) => storage?.holders ?? []).map(n => nodes[n].group))

@@ -74,13 +74,14 @@ export function resolveCalls(
   })
   if (workloads.length > mostWorkloads && ids.size > 0) {
     const place = entries.find(({ value }) => value.calls !== null)?.value.calls?.place
-    if (place !== undefined)
+    if (place !== undefined) {
       report(
         reading,
         'S225',
         place,
         say`${workloads.length} workloads and calls exceed the maximum of ${mostWorkloads}`,
       )
+    }
   }
   const graph = calling.map(service => [
     ...(service.calls?.stages ?? []).flat().map(call => workloads[call.workload].service),
@@ -141,10 +142,11 @@ function asFallback(stage: readonly CallEntry[], i: number, reading: Reading): P
   let first = i
   while (stage[first - 1]?.fallback) first--
   if (first === i) return {}
-  if (stage[i].share < 1)
+  if (stage[i].share < 1) {
     report(reading, 'S224', stage[i].to.place, say`a fallback has no ${'share'}, because every failure leads to it`, {
       help: [say`move ${'share'} to the first call; for misses, give ${stage[first].to.value} a ${'cache'}`],
     })
+  }
   return { isFallback: true, share: stage[first].share }
 }
 

@@ -28,15 +28,16 @@ export function checkChoices(root: Root, scenario: Scenario, reading: Reading): 
   const calls = root.services.flatMap(({ value }) => value.calls?.value.flat() ?? [])
   for (const { to, hedge } of [...root.workload.map(({ value }) => value), ...calls]) {
     const why = hedge && whyNoHedge(services.find(({ id }) => id === to.value)!)
-    if (why)
+    if (why) {
       report(reading, 'S235', hedge.place, say`${'hedge'} needs another member, and ${to.value} ${words(why)}`, {
         help: [words('remove `hedge`; `timeout` with `retries` tries again at any service')],
       })
+    }
   }
   for (const [s, { namePlace, name, value }] of root.services.entries()) {
     const { balancer, of, protocol } = value
     const prefer = protocol?.value.kind === 'own' ? null : protocol?.value.settings['prefer']
-    if (prefer && preventionOf(scenario, services[s]) !== null)
+    if (prefer && preventionOf(scenario, services[s]) !== null) {
       report(
         reading,
         'S110',
@@ -46,16 +47,19 @@ export function checkChoices(root: Root, scenario: Scenario, reading: Reading): 
           help: [words('a warned leader would hand over, and get the leadership back at once: remove one of the two')],
         },
       )
+    }
     if (balancer === null) continue
     const isNearest = balancer.policy.name === NEAREST
-    if (of !== null && (!isNearest || balancer['health-check'] !== null || balancer['connect-timeout'] !== null))
+    if (of !== null && (!isNearest || balancer['health-check'] !== null || balancer['connect-timeout'] !== null)) {
       report(reading, 'S226', namePlace, say`beside ${'of'}, the only balancer is ${'{ policy: nearest }'}`, {
         help: [say`move the balancer of ${name} to the services that ${'of'} names`],
       })
+    }
     const why = isNearest && (of !== null || keepsData(services[s])) ? whyNoChoice(services[s]) : null
-    if (why !== null)
+    if (why !== null) {
       report(reading, 'S235', namePlace, say`${'nearest'} needs a choice of members, and ${name} ${words(why)}`, {
         help: [words('remove the `balancer`')],
       })
+    }
   }
 }

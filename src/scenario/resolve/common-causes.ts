@@ -50,8 +50,9 @@ function checkHits(hits: Victims, place: Place, effect: FaultEffect, reading: Re
         say`for a fault that happens only sometimes, write ${'probability'}`,
       ],
     })
-  } else if ((hits.kind === 'count' ? hits.count : hits.probability) === 0) reportNever('hits', place, reading)
-  else if (hits.kind === 'count' && effect.nodes.length > 0 && hits.count > effect.nodes.length) {
+  } else if ((hits.kind === 'count' ? hits.count : hits.probability) === 0) {
+    reportNever('hits', place, reading)
+  } else if (hits.kind === 'count' && effect.nodes.length > 0 && hits.count > effect.nodes.length) {
     const { count } = hits
     const { length } = effect.nodes
     report(reading, 'S256', place, say`this fault hits ${count} nodes, and names only ${length}`, {

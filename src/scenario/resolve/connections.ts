@@ -32,10 +32,11 @@ export function checkConnections(root: Root, { services, workloads }: Scenario, 
       report(reading, 'S267', connections.place, message, { help: [words(`remove \`connections\`${ofPools}`)] })
       continue
     }
-    if (hedge !== null)
+    if (hedge !== null) {
       report(reading, 'S267', hedge.place, say`${'hedge'} cannot be combined with ${'connections'}`, {
         help: [words('a copy would need a connection to another member; `retries` takes the next connection')],
       })
+    }
     const { name } = namedPolicy(service.balancer!)
     const obstacle = policyTraits(service.balancer!).obstacleToConnections
     if (obstacle === null) continue

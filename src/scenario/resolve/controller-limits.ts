@@ -52,24 +52,25 @@ function checkReplacement(root: Root, scenario: Scenario, s: number, refuse: Ref
     ...services.map((other, o) => (o === s ? [] : other.members)),
     ...(kubernetes?.sets ?? []).map(set => set.hosts),
   ]
-  if (quorums === null || traitsFor(redundancy)?.orders.change === undefined || hasWitnesses || pods !== undefined)
+  if (quorums === null || traitsFor(redundancy)?.orders.change === undefined || hasWitnesses || pods !== undefined) {
     refuse(
       place,
       say`the members of ${id} cannot be changed`,
       'use a protocol such as `raft`, on machines and without witnesses',
     )
-  else if (membersOf(quorums.commit).length === members.length)
+  } else if (membersOf(quorums.commit).length === members.length) {
     refuse(
       place,
       say`${id} has no spare, because all its members vote`,
       'add nodes, and name the first voters under `members` of the protocol',
     )
-  else if (others.flat().some(n => members.includes(n)))
+  } else if (others.flat().some(n => members.includes(n))) {
     refuse(place, say`${id} shares its nodes`, 'give it nodes of its own, because spares are stopped')
-  else if (
+  } else if (
     [...operations.filter(({ order }) => order.kind === 'members'), ...restarts].some(({ service }) => service === s)
-  )
+  ) {
     refuse(place, say`an operation also changes or restarts the members of ${id}`, 'keep one of the two')
+  }
 }
 
 function checkSettings(root: Root, kubernetes: Kubernetes, refuse: Refuse): void {
@@ -97,12 +98,13 @@ function checkServices(root: Root, { services, nodes }: Scenario, { sets }: Kube
   for (const [s, { id, pods, members, redundancy }] of services.entries()) {
     const { namePlace, value } = root.services[s]
     const changing = sets.filter(({ slots, replicas }) => slots.length > replicas)
-    if (isProtocol(redundancy) && changing.some(({ slots }) => slots.some(n => members.includes(n))))
+    if (isProtocol(redundancy) && changing.some(({ slots }) => slots.some(n => members.includes(n)))) {
       refuse(
         namePlace,
         say`the protocol of ${id} needs pods that keep their names`,
         'use a set under `stateful-sets` that is not scaled up',
       )
+    }
     if (pods === undefined || value.on === null) continue
     const set = sets[pods.set]
     if (isProtocol(redundancy)) {
@@ -111,27 +113,31 @@ function checkServices(root: Root, { services, nodes }: Scenario, { sets }: Kube
         ({ hosts }) => hosts.length === set.hosts.length && hosts.every(n => set.hosts.includes(n)),
       )
       const allowed = new Set(alike.flatMap(({ id, slots }) => [id, ...slots.map(n => nodes[n].id)]))
-      for (const { value: other, place } of value.on.filter(ref => !allowed.has(ref.value)))
+      for (const { value: other, place } of value.on.filter(ref => !allowed.has(ref.value))) {
         refuse(
           place,
           say`${id} runs on pods of ${set.id}, so it cannot run on ${other}`,
           'name only pods whose sets have the same nodes under `on`',
         )
-    } else if (value.on.length > 1 || value.on[0].value !== set.id)
+      }
+    } else if (value.on.length > 1 || value.on[0].value !== set.id) {
       refuse(
         value.on[0].place,
         say`${id} must run on all pods of ${set.id} and on nothing else`,
         'name only the set under `on`',
       )
-    if (!isProtocol(redundancy) && value.balancer?.['health-check'])
+    }
+    if (!isProtocol(redundancy) && value.balancer?.['health-check']) {
       refuse(
         namePlace,
         say`the balancer of ${id} follows the endpoints, and has no ${'health-check'}`,
         'give the pods a `readiness-probe`',
       )
-    for (const { service, restart } of root.operations.map(operation => operation.value))
+    }
+    for (const { service, restart } of root.operations.map(operation => operation.value)) {
       if (service?.value === id && (restart !== null || !isProtocol(redundancy)))
         refuse(service.place, say`Kubernetes manages the members of ${id}`, 'use `rollout`, `scale` or `drain-nodes`')
+    }
     for (const { 'crash-leader': led } of root.faults.map(fault => fault.value))
       if (led?.value === id) refuse(led.place, say`the leader of ${id} is a pod, not a machine`, 'use `kill-leader`')
   }
@@ -144,13 +150,15 @@ function checkNames(root: Root, { nodes }: Scenario, refuse: Refuse): void {
     ...(root.kubernetes?.['control-plane']?.on ?? []),
     ...watchersIn(root).flatMap(({ value }) => value.on),
   ]
-  for (const { value, place } of refs)
-    if (ofPods.has(value))
+  for (const { value, place } of refs) {
+    if (ofPods.has(value)) {
       refuse(
         place,
         say`${value} names pods, and this needs machines`,
         'name their nodes; `kill-process` ends a container',
       )
+    }
+  }
 }
 
 /** A pod of a Deployment loses its name when it is replaced, and later faults would miss it unnoticed. */

@@ -21,8 +21,9 @@ export function crewLookupOf({ crews }: Root, reading: Reading): CrewLookup {
     const crew = names.indexOf(ref.value)
     if (crew >= 0) return { crew }
     if (ref.value === 'none' || reading.broken.has(crews)) return {}
-    if (names.length > 0 || ref.value === '') reportUnknownName(reading, 'crew', ref, names)
-    else {
+    if (names.length > 0 || ref.value === '') {
+      reportUnknownName(reading, 'crew', ref, names)
+    } else {
       const help = [say`define it at the top of the file: ${`crews: { ${ref.value}: { count: 1 } }`}`]
       report(reading, 'S201', ref.place, say`there is no crew ${ref.value}`, { help })
     }

@@ -122,10 +122,11 @@ export function failuresOf(
       ...(of.warning && { warning: of.warning.value }),
       ...needsOf({ crew: of.crew ?? body.crew, spare: of.spare ?? null, effect: does }, supplies, reading),
     })
-    if (of.mttr?.value === noRepairTime && !mayWait(modes.at(-1)!))
+    if (of.mttr?.value === noRepairTime && !mayWait(modes.at(-1)!)) {
       report(reading, 'S118', of.mttr.place, say`the mean of ${'mttr'} must be greater than zero`, {
         help: [say`only a repair that waits for a ${'crew'} or for ${'spares'} may take no time`],
       })
+    }
   }
   add(body.effect ?? stop, body, body.effect ?? stop, 1, place)
   for (const { name, namePlace, value } of body.failures) {

@@ -88,10 +88,11 @@ export function whyNoMetric(
   if (isRefusedByHours(measure, service)) return 'does not apply to a service with `hours`, because it counts all hours'
   if (metric === 'shards-down' && service !== undefined && service.sharding === undefined)
     return 'applies only to services with `shards`'
-  if (metric === 'durability' && service !== undefined && !holdsCopies(service))
+  if (metric === 'durability' && service !== undefined && !holdsCopies(service)) {
     return service.of === undefined && service.pods === undefined
       ? 'applies only to services that can lose data: add a failure with `effect: erase`, or a fault with `erase`'
       : 'applies only to services on nodes; name one that holds the data'
+  }
   if (service?.pods !== undefined && redundancy?.kind === 'k-of-n') {
     if (metric === 'failover') return null
     if (metric === 'imbalance') return 'does not apply to pods, which come and go'
@@ -224,7 +225,7 @@ function errorShareOf(line: Line): number | null {
   const help = [
     say`write ${`good-minutes(${line.piece('subject')!.text}, 5%)`}: a minute is bad if at least 5% fail in it`,
   ]
-  if (piece === null)
+  if (piece === null) {
     return reportPiece(
       line,
       'S266',
@@ -233,6 +234,7 @@ function errorShareOf(line: Line): number | null {
       null,
       help,
     )
+  }
   const parsed = parseRatio(piece.text)
   if (/^\d*\.?\d+$/.test(piece.text) && Number(piece.text) > 0 && Number(piece.text) <= 100) {
     const meant = Number(piece.text) < 1 && parsed.ok ? printRatio(parsed.value.value) : `${piece.text}%`

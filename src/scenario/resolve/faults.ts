@@ -102,14 +102,15 @@ function erasure(refs: readonly Reference[], context: FaultContext, reading: Rea
   const named = refs.find(({ value }) => services.has(value) && ![nodes, groups, domains].some(ids => ids.has(value)))
   if (named === undefined) return { kind: 'crash', nodes: endpoints(refs, false, context, reading) }
   const service = services.get(named.value)!
-  if (context.hasMembers(service))
+  if (context.hasMembers(service)) {
     report(reading, 'S171', named.place, say`${named.value} keeps its data on its members`, {
       help: [say`name their nodes under ${'erase'}`],
     })
-  else if (refs.length > 1)
+  } else if (refs.length > 1) {
     report(reading, 'S171', named.place, say`a fault that erases ${named.value} can name nothing else`, {
       help: [words('write a fault for each provider')],
     })
+  }
   return { kind: 'errors', service, share: 1 }
 }
 
@@ -187,8 +188,9 @@ function endpoints(
 ): number[] {
   const found = new Set<number>()
   for (const ref of refs) {
-    if (withClients && ref.value === clients) found.add(-1)
-    else {
+    if (withClients && ref.value === clients) {
+      found.add(-1)
+    } else {
       const nodes = nodesOf(ref, withClients, context, reading)
       if (!context.names.memberships.take(nodes.length, ref.place, reading)) return []
       for (const node of nodes) found.add(node)
@@ -223,13 +225,15 @@ function serviceNamed(ref: Reference, { names }: FaultContext, reading: Reading)
 
 function ledService(ref: Reference, context: FaultContext, reading: Reading): number {
   const found = context.names.services.get(ref.value)
-  if (found === undefined) reportUnknownService(reading, context.names, ref)
-  else if (!context.hasLeader(found))
+  if (found === undefined) {
+    reportUnknownService(reading, context.names, ref)
+  } else if (!context.hasLeader(found)) {
     report(
       reading,
       'S107',
       ref.place,
       say`${ref.value} has no leader, because it has no protocol, or one without a leader`,
     )
+  }
   return found ?? 0
 }

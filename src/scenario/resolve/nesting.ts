@@ -28,9 +28,11 @@ export function memberServicesOf({ name, value }: ServiceEntry, names: NameIndex
   const members: number[] = []
   for (const ref of refs) {
     const s = names.services.get(ref.value)
-    if (s === undefined) reportNoService(ref, names, reading)
-    else if (!members.includes(s)) members.push(s)
-    else {
+    if (s === undefined) {
+      reportNoService(ref, names, reading)
+    } else if (!members.includes(s)) {
+      members.push(s)
+    } else {
       const help = [words('a service fails as one, so a second copy needs a service and nodes of its own')]
       report(reading, 'S212', ref.place, say`${name} names ${ref.value} twice`, { help })
     }

@@ -71,10 +71,11 @@ function pairsOf(links: Root['network']['links'], placed: readonly Placed[], nam
       })
       return []
     }
-    if (seen.has(`${a} ${b}`))
+    if (seen.has(`${a} ${b}`)) {
       report(reading, 'S212', between.place, say`the link between ${placed[a].id} and ${placed[b].id} is named twice`, {
         help: [words('a link holds in both directions: keep one of the two')],
       })
+    }
     seen.add(`${a} ${b}`)
     return [{ pair: [a, b] as const, body, depth: above(a).length + above(b).length }]
   })

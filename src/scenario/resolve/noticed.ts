@@ -25,10 +25,11 @@ export function whenNoticed(
     return { when }
   }
   if (noticed.kind === 'constant') return { when: delayed(when, noticed.value, horizon), noticed }
-  if (when.kind === 'at' || when.law.kind !== 'exponential' || when.hours !== undefined)
+  if (when.kind === 'at' || when.law.kind !== 'exponential' || when.hours !== undefined) {
     report(reading, 'S172', place, say`a distribution for ${'noticed'} needs damage at random times`, {
       help: [say`write a fixed time, or give the fault a plain ${'mtbf'} without ${'hours'}`],
     })
+  }
   return { when, noticed }
 }
 

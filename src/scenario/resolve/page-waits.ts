@@ -115,11 +115,12 @@ export function withPagers(scenario: Scenario, entries: readonly Named<PagerEntr
     effectOf: (mode: FailureMode, i: number) => FaultEffect,
   ): P[] => {
     const effects = new Map<RepairBody, FaultEffect[]>()
-    for (const [i, { failures }] of parts.entries())
+    for (const [i, { failures }] of parts.entries()) {
       for (const mode of failures.filter(({ repair }) => waitsForPage(repair))) {
         if (!effects.has(mode.repair)) effects.set(mode.repair, [])
         effects.get(mode.repair)!.push(effectOf(mode, i))
       }
+    }
     const resolved = new Map([...effects].map(([body, all]) => [body, waiting(body, all, false)]))
     return withModes(parts, mode => ({ ...mode, ...resolved.get(mode.repair) }))
   }

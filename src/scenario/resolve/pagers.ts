@@ -104,11 +104,12 @@ function pagingAlerts({ rules, page }: PrometheusEntry, reading: Reading): PromR
   if (rules.value.some(({ interval }) => interval !== null && interval < SECOND))
     return refuse(say`a group of rules has an ${'interval'} below a second`, words('write `1s` or more'))
   const alerts = rules.value.filter(({ kind }) => kind === 'alert')
-  if (alerts.length === 0)
+  if (alerts.length === 0) {
     return refuse(
       words('there are only recording rules'),
       say`list the file with the alerts too: ${'rules: [a.yaml, b.yaml]'}`,
     )
+  }
   const names = [...new Set(alerts.map(({ name }) => name))]
   const chosen = page?.value
   if (chosen !== undefined && 'names' in chosen) {
@@ -190,9 +191,9 @@ function reportLeftOut(
       ? [series === '' ? say`name the series of the service under ${keys}` : say`simulated are ${words(series)}`]
       : []),
   ]
-  if (used.length === 0)
+  if (used.length === 0) {
     report(reading, 'S277', rules.place, say`no paging alert of ${name} can be evaluated`, { help })
-  else {
+  } else {
     const some = words(`${leftOut.length} of ${leftOut.length + used.length} paging alerts`)
     const message = say`${some} of ${name} ${words(leftOut.length === 1 ? 'is' : 'are')} left out`
     report(

@@ -57,8 +57,9 @@ export function withPods(root: Root, { machines, domains }: Machines, known: Nam
     groups.set(name, slots)
     const isBroken = isTooMany || hosts.length === 0 || reading.broken.has(value)
     const set = { ...setOf(entry, hosts, slots), ...(!isBroken && schedulingOf(value, hosts, cluster, reading)) }
-    if (isBroken) brokenGroups.add(name)
-    else {
+    if (isBroken) {
+      brokenGroups.add(name)
+    } else {
       const homes = placeFirstPods(entry, set, cluster, reading)
       const common = commonOf(entry, kubernetes, reading)
       for (let i = 0; i < count; i++) {

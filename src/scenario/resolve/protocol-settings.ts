@@ -82,12 +82,13 @@ function votersIn(parsed: Located<Reference> | null, voters: readonly number[], 
   const domain = names.domains.get(name)
   const node = names.nodes.get(name)
   const named = names.groups.get(name) ?? (node === undefined ? undefined : [node])
-  if (domain !== undefined && named !== undefined)
+  if (domain !== undefined && named !== undefined) {
     report(reading, 'S213', place, say`${name} is the name of both a domain and nodes`, {
       help: [words('rename one of them')],
     })
-  else if (domain === undefined && named === undefined)
+  } else if (domain === undefined && named === undefined) {
     reportUnknownName(reading, 'node, group or domain', parsed.value, [...names.domains.keys(), ...names.groups.keys()])
+  }
   const inside = named ?? (domain === undefined ? null : nodesInside(machines)[domain])
   const found = voters.filter(m => inside?.includes(members[m]))
   if (inside !== null && found.length === 0)
@@ -123,13 +124,14 @@ function checkRanges({ settings, ranges = [] }: AnyBuiltInProtocol, parsed: Pars
     const { value, place } = parsed[least] as Located<number>
     const end = parsed[most]?.value as number
     const shown = settings[least].is === 'duration' ? formatDuration : String
-    if (value > end && isWhole(group))
+    if (value > end && isWhole(group)) {
       report(
         group.reading,
         'S221',
         place,
         say`${least} (${shown(value)}) must not be greater than ${most} (${shown(end)})`,
       )
+    }
   }
 }
 

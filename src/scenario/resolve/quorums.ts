@@ -44,10 +44,11 @@ export function quorumsOf(
   }
   if (size !== null) {
     const [rows, columns] = size
-    if (rows * columns !== voters.length)
+    if (rows * columns !== voters.length) {
       return wrong(
         say`a grid of ${`${rows}x${columns}`} has ${rows * columns} members, but ${name} has ${voters.length} voting ones`,
       )
+    }
     const lines = Array.from({ length: rows }, (_, row) => voters.slice(row * columns, (row + 1) * columns))
     return { elect: grid(lines, 'row'), commit: grid(lines, 'column') }
   }

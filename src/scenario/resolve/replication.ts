@@ -63,22 +63,24 @@ function canReplicate(service: Service, { place }: Located<unknown>, holders: nu
   }
   // The members have their own diagnostic.
   if (holders === 0) return false
-  if (service.pods !== undefined && !isProtocol(service.redundancy))
+  if (service.pods !== undefined && !isProtocol(service.redundancy)) {
     return refuse(
       'on pods without a primary',
       'add a `standby` or a protocol, or name the nodes that hold the data with `on`',
     )
+  }
   if (service.of !== undefined && service.standby === undefined)
     return refuse('between services without a `standby`', 'add a `standby`, or name the nodes of all with `on`')
   if (isProtocol(service.redundancy) && !hasLeader(service))
     return refuse('with a protocol that has no leader', 'remove the protocol; every member then takes writes')
   if (service.sharding === undefined && holders > mostCopies)
     return refuse(`between more than ${mostCopies} members`, 'say how many hold each piece: `shards` and `replicas`')
-  if ((service.sharding?.replicas ?? 0) > mostCopies)
+  if ((service.sharding?.replicas ?? 0) > mostCopies) {
     return refuse(
       `between more than ${mostCopies} replicas`,
       'lower `replicas`; an erasure code needs no `replication`',
     )
+  }
   return true
 }
 
@@ -91,7 +93,7 @@ function replicationOf(service: Service, keys: ReplicationKeys, copies: number, 
       help: [say`${'min-acks'} only limits the fall-back: write ${`acks: ${minAcks}`} or ${'acks: all'}, or lower it`],
     })
   }
-  if (keys.every !== null && acks > 1)
+  if (keys.every !== null && acks > 1) {
     report(
       reading,
       'S152',
@@ -101,6 +103,7 @@ function replicationOf(service: Service, keys: ReplicationKeys, copies: number, 
         help: [words('write `acks: 1`, or remove `every`')],
       },
     )
+  }
   checkKeys(service, keys, reading)
   const fallBack = keys['fall-back']?.value
   return {

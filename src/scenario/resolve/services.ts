@@ -173,10 +173,11 @@ function resolveWork(
   reading: Reading,
 ): Pick<Service, 'work'> {
   const forAll = (distribution: Distribution): Pick<Service, 'work'> => {
-    if (value.on === null)
+    if (value.on === null) {
       report(reading, 'S216', namePlace, say`${name} has no nodes, so it has no ${'service-time'}`, {
         help: [say`write the time as ${'service'} in the workload or the call that reaches it`],
       })
+    }
     return { work: members.map(() => distribution) }
   }
   const written = value['service-time']
@@ -203,9 +204,11 @@ function dependenciesOf({ name, value }: ServiceEntry, names: NameIndex, reading
   const seen = new Set<number>()
   for (const { service, ...need } of value['depends-on']) {
     const index = names.services.get(service.value)
-    if (index === undefined) reportUnknownService(reading, names, service)
-    else if (seen.has(index)) report(reading, 'S212', service.place, say`${name} names ${service.value} twice`)
-    else {
+    if (index === undefined) {
+      reportUnknownService(reading, names, service)
+    } else if (seen.has(index)) {
+      report(reading, 'S212', service.place, say`${name} names ${service.value} twice`)
+    } else {
       seen.add(index)
       out.push({ service: index, ...need })
     }

@@ -23,7 +23,7 @@ export function withImpliedShards(entry: ServiceEntry, nodes: number | null, rea
   const { value: replicas, place } = value.replicas
   if (nodes > 0 && (value.standby ?? value.protocol) !== null) {
     const other = replicas === nodes ? (value.placement ?? value.spread) : value.replicas
-    if (other !== null)
+    if (other !== null) {
       report(
         reading,
         'S234',
@@ -33,6 +33,7 @@ export function withImpliedShards(entry: ServiceEntry, nodes: number | null, rea
           help: [say`remove this key; the ${'count'} of the nodes is the number of copies`],
         },
       )
+    }
     return entry
   }
   if (replicas >= nodes || value.placement?.value === 'fixed')
@@ -95,11 +96,12 @@ function checkAlone(
   }
   if (value.protocol !== null)
     return refuse('and a `protocol`', 'write `needs: majority` in place of the protocol; elections are then left out')
-  if (value.standby !== null)
+  if (value.standby !== null) {
     return refuse(
       'and a `standby`',
       'write `needs: any` or `needs: majority` in its place; failovers are then left out',
     )
+  }
   if (members.length === 0) return refuse('without nodes', 'name the nodes that hold the shards with `on`')
   if (members.some(n => nodes[n].pod !== undefined))
     return refuse('on pods', 'pods move, and shards stay where they are: name the nodes that hold the data with `on`')

@@ -40,11 +40,11 @@ export function withStorage(
   const copies = sharding?.replicas ?? holders.length
   if (written === null)
     return { ...service, storage: { holders, rebuildFrom: isCoded ? leastOf(value.needs!.value, copies) : 1 } }
-  if (pods !== undefined)
+  if (pods !== undefined) {
     report(reading, 'S169', written.place, say`${id} cannot have ${'rebuild-from'} on pods`, {
       help: [words('pods move, and data stays where it is: name the nodes that hold it with `on`')],
     })
-  else if (written.value > copies)
+  } else if (written.value > copies) {
     report(
       reading,
       'S169',
@@ -54,5 +54,6 @@ export function withStorage(
         help: [say`write at most ${`rebuild-from: ${copies}`}; whole copies have ${'rebuild-from: 1'}`],
       },
     )
+  }
   return { ...service, storage: { holders, rebuildFrom: Math.min(copies, written.value) } }
 }

@@ -24,9 +24,10 @@ function classesOf({ classes: body, arrivals }: WorkloadEntry['value'], reading:
       help,
     })
   } else if (named === undefined) {
-    for (const { name, namePlace, value } of body.value)
+    for (const { name, namePlace, value } of body.value) {
       if (value.share === null && !reading.broken.has(body.value))
         report(reading, 'S102', namePlace, say`missing key ${'share'} of class ${name}`)
+    }
     const sum = written.reduce((all, { value }) => all + (value.share ?? 0), 0)
     if (written.length === body.value.length && Math.abs(sum - 1) > dust && !reading.broken.has(body.value))
       report(reading, 'S107', body.place, say`the shares of classes sum to ${printRatio(sum)}, not to ${'100%'}`)

@@ -53,13 +53,14 @@ export function ownersOf(service: Service): Owners {
   // With a crew the step includes the wait for it, which no single setting owns.
   const byHand = manual !== undefined &&
     manual.crew === undefined && { agree: { setting: 'manual', value: mean(manual.time) } }
-  if (standby !== undefined)
+  if (standby !== undefined) {
     return {
       detect: { setting: 'detector', value: detectorOwner(standby.monitor, 1).value },
       ...byHand,
       promote: { setting: 'promotion', value: mean(standby.promotion) },
       ...(standby.clientsLearn && { learn: { setting: 'clients-learn', value: mean(standby.clientsLearn) } }),
     }
+  }
   if (!isProtocol(redundancy)) return ownersOfPods(service)
   const owners = describedOf(service)?.owners?.(redundancy.config) ?? {}
   if (!('monitor' in redundancy)) return owners

@@ -46,8 +46,9 @@ export function dependenciesFirst(services: readonly Service[]): number[] {
   // A chain may be longer than the machine's stack allows. ~s stands for a service whose dependencies are placed.
   const open = [...services.keys()].reverse()
   for (let s = open.pop(); s !== undefined; s = open.pop()) {
-    if (s < 0) order.push(~s)
-    else if (!isMet[s]) {
+    if (s < 0) {
+      order.push(~s)
+    } else if (!isMet[s]) {
       isMet[s] = true
       open.push(~s, ...servicesUsed(services[s]).reverse())
     }

@@ -56,12 +56,13 @@ export function readArrivals(file: ArrivalsFile, tree: Tree, reading: Reading): 
   const times = timesOf(table, at, file, tree, reading)
   if (times === null) return null
   const back = times.findIndex((time, i) => time < times[i - 1])
-  if (back >= 0)
+  if (back >= 0) {
     return reportBadFile(
       say`row ${table.lines[back]} of ${table.file} must not be earlier than the row above it`,
       tree,
       reading,
     )
+  }
   const work = worked < 0 ? null : workOf(table, worked, file, tree, reading)
   if (worked >= 0 && work === null) return null
   warnOfEmpty(

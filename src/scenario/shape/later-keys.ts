@@ -20,9 +20,10 @@ export function storedObject<F extends KeyFields>(fields: F, rules: readonly Key
     ...shape,
     read(tree, reading) {
       const help = [words('a later version of nines may have written it, and may play the steps differently')]
-      for (const { key, keyPlace } of tree.kind === 'map' ? tree.entries : [])
+      for (const { key, keyPlace } of tree.kind === 'map' ? tree.entries : []) {
         if (isLater(key))
           report(reading, 'S130', keyPlace, say`unknown key ${key}${inWhere(reading)} is ignored`, { help }, 'warning')
+      }
       return shape.read(known(tree), reading)
     },
   }

@@ -152,15 +152,18 @@ function match(fields: KeyFields, refused: Refusals, tree: MapTree, reading: Rea
     if (key === undefined && Object.hasOwn(refused, entry.key)) {
       const { code, why, help } = refused[entry.key]
       report(reading, code, entry.keyPlace, say`${why}${inWhere(reading)}`, { help: [help] })
-    } else if (key === undefined) unknown.push(entry)
-    else if (!present.has(key)) present.set(key, withUnitOfAlias(entry, fields[key]))
-    else
+    } else if (key === undefined) {
+      unknown.push(entry)
+    } else if (!present.has(key)) {
+      present.set(key, withUnitOfAlias(entry, fields[key]))
+    } else {
       report(
         reading,
         'S104',
         entry.keyPlace,
         say`${entry.key} is another name for ${present.get(key)!.key}, which is also present`,
       )
+    }
   }
   for (const entry of unknown) {
     if (present.has('hours') && isRestOfHours(entry)) {
@@ -246,9 +249,9 @@ function complete(fields: KeyFields, tree: Tree): Tree {
   for (const key of Object.keys(fields)) {
     const { alias, preset, shape } = fields[key]
     const written = tree.entries.find(e => e.key === key || e.key === alias)
-    if (written !== undefined)
+    if (written !== undefined) {
       entries.push({ ...written, key, value: shape.complete(withUnitOfAlias(written, fields[key]).value) })
-    else if (preset !== null) {
+    } else if (preset !== null) {
       const value = shape.complete(treeOf(preset, tree.place))
       if (!isEmpty(value)) entries.push({ key, keyPlace: value.place, value })
     }

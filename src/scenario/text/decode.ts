@@ -10,13 +10,14 @@ export type Decoded = { readonly ok: true; readonly text: string } | { readonly 
 
 /** Decodes the bytes of a scenario file. Files that are too large, binary or in an old code page are refused. */
 export function decodeScenario(bytes: Uint8Array, file: string): Decoded {
-  if (bytes.length > mostBytes)
+  if (bytes.length > mostBytes) {
     return refuse(
       'S114',
       file,
       'is larger than 1 MiB, the maximum for a scenario',
       'measured values belong in a CSV file',
     )
+  }
   const decoded = decodeText(bytes)
   if (!decoded.ok) return refuse('S113', file, decoded.why, decoded.help)
   if (decoded.text.includes('\0')) return refuse('S113', file, 'is a binary file, not text')

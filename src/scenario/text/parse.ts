@@ -63,7 +63,7 @@ type Member = readonly [MapEntry, Measured]
 export function parseTree(source: SourceText, problems: Problem[]): MapTree | null {
   const parsing: Parsing = { source, problems, anchors: new Map(), merged: 0 }
   const comment = commentInJson(source.text)
-  if (comment !== null)
+  if (comment !== null) {
     return refuse(
       parsing,
       'S100',
@@ -72,6 +72,7 @@ export function parseTree(source: SourceText, problems: Problem[]): MapTree | nu
       comment.why,
       'remove it, or begin it with `#` as in YAML',
     )
+  }
   const document = compose(parsing, 'one')?.[0]
   if (document === undefined) return null
   const root = document.contents

@@ -56,8 +56,9 @@ function timesIn(options: Options, values: { readonly [name: string]: unknown },
       else if (option.unit === 's') sum += value * 1e6
     } else if (typeof value === 'object') {
       const inside = value as { readonly [name: string]: unknown }
-      if (option.type === 'group') sum += timesIn(option.options, inside, leftOut)
-      else if (option.type === 'one-of') {
+      if (option.type === 'group') {
+        sum += timesIn(option.options, inside, leftOut)
+      } else if (option.type === 'one-of') {
         const chosen = option.cases[String(inside[option.tag])]
         if (chosen !== undefined) sum += timesIn(chosen.options, inside, leftOut)
       }

@@ -64,11 +64,12 @@ const knownShifts = new WeakMap<Scenario, readonly LoadShift[]>()
 
 /** Cached, because this is asked for each workload of each trial. */
 export function loadShiftsOf(scenario: Scenario): readonly LoadShift[] {
-  if (!knownShifts.has(scenario))
+  if (!knownShifts.has(scenario)) {
     knownShifts.set(
       scenario,
       scenario.services.flatMap((_, caller) => shiftsByCaller(scenario, caller)),
     )
+  }
   return knownShifts.get(scenario)!
 }
 
@@ -137,11 +138,14 @@ export function keySourcesOf({ services, workloads }: Scenario, w: number): numb
     const { caller, forwarded } = workloads[next]
     const calls = caller === undefined ? [] : (services[caller].calls?.stages.flat() ?? [])
     const call = calls.find(({ workload }) => workload === next)
-    if (caller === undefined || call?.ownKeys) sources.push(next)
-    else if (call?.isFallback) met.add(next - 1)
-    else
+    if (caller === undefined || call?.ownKeys) {
+      sources.push(next)
+    } else if (call?.isFallback) {
+      met.add(next - 1)
+    } else {
       for (const [above, { service, forwards }] of workloads.entries())
         if (forwarded ? forwards?.includes(next) : service === caller) met.add(above)
+    }
   }
   return sources
 }

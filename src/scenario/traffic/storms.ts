@@ -22,11 +22,12 @@ export function stormOf(scenario: Scenario, first: number): Service | undefined 
     if (!known.has(s)) {
       // Calls in a circle are an error, and must not recur here.
       known.set(s, { factor: 1, timeout: Infinity })
-      for (const { factor, timeout } of workloads.filter(({ service }) => service === s).map(pressureOf))
+      for (const { factor, timeout } of workloads.filter(({ service }) => service === s).map(pressureOf)) {
         known.set(s, {
           factor: Math.max(factor, known.get(s)!.factor),
           timeout: Math.min(timeout, known.get(s)!.timeout),
         })
+      }
     }
     return known.get(s)!
   }

@@ -82,11 +82,15 @@ function split(place: Place, separator: RegExp): Place[] {
   let quote = ''
   for (let i = start; i < place.end; i++) {
     separator.lastIndex = i
-    if (quote !== '') quote = text[i] === quote ? '' : quote
-    else if (`"'`.includes(text[i])) quote = text[i]
-    else if ('([{'.includes(text[i])) depth++
-    else if (')]}'.includes(text[i])) depth--
-    else if (depth <= 0 && separator.test(text)) {
+    if (quote !== '') {
+      quote = text[i] === quote ? '' : quote
+    } else if (`"'`.includes(text[i])) {
+      quote = text[i]
+    } else if ('([{'.includes(text[i])) {
+      depth++
+    } else if (')]}'.includes(text[i])) {
+      depth--
+    } else if (depth <= 0 && separator.test(text)) {
       parts.push({ ...place, start, end: i })
       start = separator.lastIndex
       i = start - 1

@@ -11,11 +11,12 @@ export function differingKeys(files: readonly MapTree[]): Record<string, string>
     const areMaps = trees.every(tree => (tree === undefined ? path.length < NAMED_DEPTH : tree.kind === 'map'))
     if (areMaps) {
       const keys = new Set(trees.flatMap(tree => (tree?.kind === 'map' ? tree.entries.map(({ key }) => key) : [])))
-      for (const key of keys)
+      for (const key of keys) {
         visit(
           trees.map(tree => tree && entryOf(tree, key)?.value),
           [...path, key],
         )
+      }
       return
     }
     const texts = trees.map(tree => tree && flowOf(tree))

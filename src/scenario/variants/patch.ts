@@ -105,13 +105,14 @@ function replaced(tree: Tree, steps: readonly Step[], value: Tree, parent: strin
   const [{ key: first, place }, ...inner] = steps
   if (tree.kind === 'list') {
     const chosen = (i: number): boolean => first === '*' || first === `${i + 1}`
-    if (!tree.items.some((_, i) => chosen(i)))
+    if (!tree.items.some((_, i) => chosen(i))) {
       report(
         reading,
         'S240',
         place,
         say`${parent} is a list: write a number from 1 to ${words(`${tree.items.length}`)}`,
       )
+    }
     return {
       ...tree,
       items: tree.items.map((item, i) => (chosen(i) ? replaced(item, inner, value, '', reading) : item)),

@@ -14,11 +14,12 @@ export function balancerAxes(input: ComparisonInput): (ComparedAxis & { readonly
   const service = balancedService(files[0].scenario, request.service)
   const values = input.read(`--balancers ${request.balancers}`, readList)
   const labels = values.map(({ text }) => text)
-  if (labels.length < 2)
+  if (labels.length < 2) {
     throw new CannotCompare(
       '--balancers needs two or more policies',
       'write --balancers "round-robin,least-connections"',
     )
+  }
   for (const label of labels) {
     const first = labels.find(other => canonicalPolicy(other) === canonicalPolicy(label))
     if (first === label) continue
@@ -87,11 +88,12 @@ export function balancedService({ services, workloads }: Scenario, chosen: strin
     )
   }
   const balanced = loaded.filter(({ balancer }) => balancer !== null)
-  if (balanced.length === 0)
+  if (balanced.length === 0) {
     throw new CannotCompare(
       `\`${loaded[0].id}\` has no balancer, because its protocol decides which member answers`,
       'send the workload to a service with `needs`',
     )
+  }
   const choosing = balanced.length === 1 ? balanced : balanced.filter(({ members }) => members.length > 1)
   if (choosing.length === 1) return choosing[0].id
   const options = (choosing.length === 0 ? balanced : choosing).map(({ id }) => `--service ${id}`)

@@ -64,10 +64,11 @@ export function earlierVariants(
       if (stored === undefined) return []
       if (countsFailed(measure.metric))
         return [[stored.metric, latencyOf(measure, stored, storedOf(failuresOf(measure.subject)))]]
-      if (isPageDelay(run.scenario, measure))
+      if (isPageDelay(run.scenario, measure)) {
         return [
           [stored.metric, filled(new LatencyEvidence(estimatorOf(measure), stored.digest, measure.quantile), stored)],
         ]
+      }
       // A formula counts only against another formula. Both sides have trials otherwise.
       const exact = run.evidence(measure).exact === null ? null : stored.exact
       return [[stored.metric, filled(new Evidence(estimatorOf(measure), exact, stored.digest), stored)]]

@@ -24,7 +24,7 @@ import type { Tally } from './tally.js'
 import type { VariantRun } from './variant-run.js'
 
 export function decidingNotesOf({ runs, by, input }: ComparisonDesign, tallies: ReadonlyMap<number, Tally>): Note[] {
-  if (needsRequests(by))
+  if (needsRequests(by)) {
     return [
       ...onHealthChecks(runs, by, tallies),
       ...onCaches(runs, by),
@@ -33,6 +33,7 @@ export function decidingNotesOf({ runs, by, input }: ComparisonDesign, tallies: 
       ...onPanics(runs, tallies),
       ...onDefaults(runs, by, tallies),
     ]
+  }
   if (!isAbout(by.metric, 'uptime')) return []
   for (const [v, { name }] of runs.entries()) {
     const study = tallies.get(v)?.study

@@ -86,7 +86,9 @@ export class Evidence {
     if (adds && !endsBatch(trials)) {
       observations.push(observations.pop()!.map((total, i) => total + observation[i]))
       this.#ends.pop()
-    } else observations.push(observation)
+    } else {
+      observations.push(observation)
+    }
     if (adds && trials >= SINGLE_TRIALS) this.#ends.push(trials + 1)
   }
 

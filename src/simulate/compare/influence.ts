@@ -254,17 +254,19 @@ async function simulateAll(
   execution: Execution,
 ): Promise<Evaluated | null> {
   const { by, seed, count, width } = sample
-  if (count > MOST_SIMULATED)
+  if (count > MOST_SIMULATED) {
     throw new CannotCompare(
       `this would simulate ${count} scenarios; the maximum is ${MOST_SIMULATED}`,
       'use fewer --points',
     )
+  }
   const scenarios = Array.from({ length: count }, (_, point) => toSimulate(sample.scenarioAt(point), [by], request))
-  if (scenarios[0].traffic !== undefined)
+  if (scenarios[0].traffic !== undefined) {
     throw new CannotCompare(
       '--what-matters does not support sampled traffic',
       'use --traffic full with a short horizon',
     )
+  }
   const batches = new BatchRunner(scenarios, { ...execution, seed })
   try {
     const trialsPerHalf = Math.ceil(
@@ -287,11 +289,12 @@ async function simulateAll(
     await batches.run(ranges(), count * 2 * trialsPerHalf, (point, trials) => {
       const observations = trials.map(observerOf(batches.plans.of(point).plan, by))
       const [x, y] = [observations.slice(0, trialsPerHalf), observations.slice(trialsPerHalf)].map(finite)
-      if (x === null || y === null)
+      if (x === null || y === null) {
         throw new CannotCompare(
           `${2 * trialsPerHalf} trials show too little for \`${textOf(by)}\``,
           'raise --trials or the horizon',
         )
+      }
       values[point] = [x.value, y.value]
       execution.onProgress?.(() => `${values.length} of ${count} scenarios simulated`)
     })

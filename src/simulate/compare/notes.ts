@@ -184,11 +184,12 @@ function* onMetric(design: ComparisonDesign, { tests }: SelectionState): Generat
       : runs.some(
           ({ text }, v) => isSame(v) && !design.stored.against!.baseline.variants.some(old => old.text === text),
         )
-  if (unseen && !needsRequests(by))
+  if (unseen && !needsRequests(by)) {
     yield note(
       'R437',
       `some variants differ at most in balancers and requests, which do not affect ${metric}; --by can name a metric of a workload`,
     )
+  }
 }
 
 /** Requests without an answer, where they affect a metric that was asked for. */
@@ -209,20 +210,22 @@ function* onFailures({ runs, by, checks, earlier }: ComparisonDesign): Generator
       measure.quantile === 1 ? 'a request fails' : `over ${inPercent(1 - measure.quantile, 9)}% of requests fail`
     const found = `${textOf(measure)} has no value where ${limit}`
     const instead = `--by '${textOf(failuresOf(measure.subject))}' compares the failed requests`
-    if (runs.every(({ evidence }) => isInfinite(evidence(measure))))
+    if (runs.every(({ evidence }) => isInfinite(evidence(measure)))) {
       yield warning('R438', `${found}, as in every variant; ${instead}`)
-    else if (names.length > 0)
+    } else if (names.length > 0) {
       yield note(
         'R438',
         certain.length === names.length
           ? `${textOf(measure)} has no value for ${some(names)}, because ${limit}`
           : `${textOf(measure)} may have no value for ${some(names)}: perhaps ${limit}`,
       )
-    if (earlier?.map(old => old.evidence(measure)).some(old => old instanceof LatencyEvidence && !old.complete))
+    }
+    if (earlier?.map(old => old.evidence(measure)).some(old => old instanceof LatencyEvidence && !old.complete)) {
       yield warning(
         'R438',
         `the baseline has ${textOf(measure)} only for answered requests, so it may seem faster than it was; --save-baseline writes a new one`,
       )
+    }
   }
 }
 
@@ -237,11 +240,12 @@ function* onDowntime(design: ComparisonDesign, selection: SelectionState, best: 
   const { runs, by, rules, availability, earlier, question } = design
   const [{ scenario }] = runs
   const isPriced = isAbout(by.metric, 'cost') && outagePrices(scenario).length > 0
-  if (isAbout(by.metric, 'cost') && scenario.workloads.length > 0)
+  if (isAbout(by.metric, 'cost') && scenario.workloads.length > 0) {
     yield note(
       'R437',
       'cost has no price for requests that fail while a service is up; --by can name a metric of a workload',
     )
+  }
   // A longer `pre-stop` saves requests, and may lengthen an outage. The user has not chosen between the two.
   const isChosenByDefault = needsRequests(by) && design.notes.some(({ code }) => code === 'R439')
   if ((countsDowntime(by) && !isChosenByDefault) || isPriced) return

@@ -174,9 +174,10 @@ export function observerOf(plan: Plan, measure: Measure): Observer {
   const subject = { plan, measure, ...subjectOf(scenario, measure), years: counted / yearCountedBy(scenario, measure) }
   const observe = observers[measure.metric as keyof typeof observers](subject)
   const reduce: Observer = measure.quantile < 1 ? observe : trial => maximumOf(observe(trial))
-  if (isPageDelay(plan.scenario, measure))
+  if (isPageDelay(plan.scenario, measure)) {
     return trial =>
       withFailed(reduce(trial), trial.detectors[subject.place].undetected + trial.detectors[subject.place].open)
+  }
   if (!countsFailed(measure.metric)) return reduce
   return trial => withFailed(reduce(trial), trial.workloads[subject.place].failed)
 }

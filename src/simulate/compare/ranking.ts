@@ -190,11 +190,12 @@ export function isDropped(variant: Evidence, leader: Evidence, variants: number,
   const behind = rules.sign * difference.value
   const race = { variants, error: 1 - LEVEL, trials, variance: trials * difference.variance }
   const { matters } = rules
-  if (matters === null)
+  if (matters === null) {
     return (
       settled &&
       (finding === 'none' || !rules.sequential || isNegligible(test, rules) || behind >= zoneFreeMargin(race))
     )
+  }
   if (!rules.sequential && settled) return true
   const rarest = rarestAbove(difference, matters)
   // Kim and Nelson estimate the variance from a first stage. Here that stage lasts until the rarest outage that matters

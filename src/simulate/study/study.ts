@@ -196,9 +196,10 @@ export async function runStudy(written: Scenario, options: StudyOptions): Promis
 function worstOutageOf(scenario: Scenario, result: RunResult): Pick<RunResult, 'worstOutage'> {
   const { services } = result
   if (result.trials.incomplete || services.length === 0) return {}
-  for (const { id, outages } of [services[leadService(scenario)], ...services])
+  for (const { id, outages } of [services[leadService(scenario)], ...services]) {
     if (outages.longest !== null)
       return worstOutageIn(scenario, { seed: result.scenario.seed, service: id, ...outages.longest })
+  }
   return {}
 }
 

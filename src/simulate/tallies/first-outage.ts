@@ -73,8 +73,9 @@ function passTime(tally: FirstOutageTally, now: number): void {
     return
   }
   tally.downSince = -1
-  if (counts.period > 0) passPeriods(tally, since, now)
-  else if (isNew(tally, now)) {
+  if (counts.period > 0) {
+    passPeriods(tally, since, now)
+  } else if (isNew(tally, now)) {
     const renewed = Math.max(since, tally.newFrom)
     if (tally.began < 0 && renewed < tally.lastStart) tally.began = renewed
     if (tally.began >= 0 && now >= tally.lastStart) endSample(tally, Math.max(renewed, tally.lastStart), null)

@@ -26,8 +26,9 @@ export function entryOf<T extends Keyed>(list: readonly T[], key: number): T | n
 /** Adds an entry with a new key, and returns it. */
 export function insertEntry<T extends Keyed>(list: T[], entry: T): T {
   const place = placeOf(list, entry.key)
-  if (list.length - place > 16) list.splice(place, 0, entry)
-  else {
+  if (list.length - place > 16) {
+    list.splice(place, 0, entry)
+  } else {
     // `splice` is slow for a short list.
     for (let i = list.length; i > place; i--) list[i] = list[i - 1]
     list[place] = entry

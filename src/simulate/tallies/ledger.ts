@@ -245,8 +245,9 @@ const shareIn = ({ up, failing = [] }: ServiceCondition): number =>
 function spend(ledger: ServiceLedger, from: number, to: number): void {
   ledger.open ??= { start: from, spent: [] }
   const { sets } = ledger.condition
-  if (isOneCharge(sets)) book(ledger, chargeKey(sets[0][0]), to - from)
-  else {
+  if (isOneCharge(sets)) {
+    book(ledger, chargeKey(sets[0][0]), to - from)
+  } else {
     for (const { key, downtime, credit } of splitDowntime(to - from, sets, key => creditOf(ledger, key)))
       book(ledger, key, downtime).credit = credit
   }

@@ -87,11 +87,12 @@ export function podSettings(scenario: Scenario, service: Service): Setting[] {
       keys: { toleration: '30s' },
     })
   }
-  if (set.budget === null && kubernetes.orders.some(({ order }) => order.kind === 'drain-nodes'))
+  if (set.budget === null && kubernetes.orders.some(({ order }) => order.kind === 'drain-nodes')) {
     changes.push({
       text: 'Give % a disruption budget of one pod',
       keys: { 'disruption-budget': '{ max-unavailable: 1 }' },
     })
+  }
   if (set.liveness === null && mayHang(scenario, set))
     changes.push({ kind: 'restart', text: 'Give % a liveness probe', keys: { 'liveness-probe': '{}' } })
   if (set.readiness !== null) {
@@ -143,12 +144,13 @@ function moreReplicas({ domains }: Scenario, service: Service, { kind, replicas 
     general: `Add replicas to %${remark}`,
   })
   if (stateful && hasBareMembers(service)) {
-    if (hasPlainQuorum(service))
+    if (hasPlainQuorum(service)) {
       return [
         running(replicas + 1 + (replicas % 2), ', as a quorum', [
           { path: ['services', id, 'needs'], value: 'majority' },
         ]),
       ]
+    }
     // Only a StatefulSet gives each pod its own data.
     if (replicas > 1 || kind !== 'stateful-set') return []
     return [{ kind: 'members', text: `Give % ${STANDBY}`, keys: { replicas: '2' }, further: standbyEdits(id) }]

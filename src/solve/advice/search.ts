@@ -143,11 +143,12 @@ export class Search {
         if (weakensData(change.design.scenario, from.design.scenario)) continue
         // An additional domain is the same change for every service with `spread`.
         const key = JSON.stringify([change.design.draft?.edits, change.design.tuning])
-        if (!byEdits.has(key))
+        if (!byEdits.has(key)) {
           byEdits.set(
             key,
             this.solve(change.design, model, change.design.scenario === model.scenario ? topEvent : undefined),
           )
+        }
         const solved = byEdits.get(key)
         const gain = solved ? before - solved.unavailability : 0
         this.#gains.set(keyOf(lazy), Math.max(gain, this.#gains.get(keyOf(lazy)) ?? 0))

@@ -13,11 +13,12 @@ const bySubject = new WeakMap<Scenario, ReadonlyMap<string, readonly Expectation
 
 /** Null if the service has no such target. */
 export function downtimeTarget(scenario: Scenario, s: number): DowntimeTarget | null {
-  if (!bySubject.has(scenario))
+  if (!bySubject.has(scenario)) {
     bySubject.set(
       scenario,
       groupBy(scenario.expectations, ({ subject }) => subject),
     )
+  }
   const own = bySubject.get(scenario)!.get(scenario.services[s].id) ?? []
   const all = own.flatMap(one => (one.unplanned === undefined ? (limitOf(one, countedYear(scenario, s)) ?? []) : []))
   if (all.length === 0) return null

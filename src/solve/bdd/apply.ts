@@ -72,13 +72,16 @@ function apply(store: BddStore, f: number, g: number, h: number): number {
     let result = UNKNOWN
     let complement = 0
     if (h >= 0) {
-      if (f <= FALSE) result = f === TRUE ? g : h
-      else {
+      if (f <= FALSE) {
+        result = f === TRUE ? g : h
+      } else {
         if ((g ^ f) <= 1) g = g === f ? TRUE : FALSE
         if ((h ^ f) <= 1) h = h === f ? FALSE : TRUE
-        if (g === h) result = g
-        else if (g <= FALSE && h <= FALSE) result = g === TRUE ? f : f ^ 1
-        else if (g === TRUE) {
+        if (g === h) {
+          result = g
+        } else if (g <= FALSE && h <= FALSE) {
+          result = g === TRUE ? f : f ^ 1
+        } else if (g === TRUE) {
           f ^= 1
           g = h ^ 1
           h = AND

@@ -46,8 +46,9 @@ export function nodesBelow(store: BddStore, edges: readonly number[]): Int32Arra
   for (const root of edges) {
     if (root > FALSE) waiting.push(root >> 1)
     for (let node = waiting.pop(); node !== undefined; node = waiting.pop()) {
-      if (node < 0) found[count++] = -node
-      else if (seen[node] === 0) {
+      if (node < 0) {
+        found[count++] = -node
+      } else if (seen[node] === 0) {
         seen[node] = 1
         waiting.push(-node)
         const low = store.lowOf(node << 1)

@@ -44,8 +44,9 @@ export function familiesBelow(store: ZbddStore, roots: readonly number[]): Int32
   for (const root of roots) {
     waiting.push(root)
     for (let node = waiting.pop(); node !== undefined; node = waiting.pop()) {
-      if (node < 0) found.push(-node)
-      else if (node > UNIT && seen[node] === 0) {
+      if (node < 0) {
+        found.push(-node)
+      } else if (node > UNIT && seen[node] === 0) {
         seen[node] = 1
         waiting.push(-node, store.lowOf(node), store.highOf(node))
       }

@@ -96,7 +96,7 @@ interface Refinement extends Bounded {
 function sectionRange(task: Task, maxSteps: number): Bounded {
   const { structure, section, ranges, maxNodes } = task
   const { counted, largest } = sizedSection(structure, section, {})
-  if (counted !== null)
+  if (counted !== null) {
     return {
       range: countedRange(
         counted,
@@ -104,6 +104,7 @@ function sectionRange(task: Task, maxSteps: number): Bounded {
       ),
       nodes: 1,
     }
+  }
   if (largest !== null && largest.leastNodes > maxNodes) throw tooManyNodes(maxNodes)
   const exact = quickDiagram(structure, section, 0, maxNodes)
   if (exact !== null) {

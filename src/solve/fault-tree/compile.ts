@@ -122,8 +122,9 @@ function compileStructure(
   let left = limits.maxNodes ?? DEFAULT_MAX_NODES
   const modules: CompiledModule[] = []
   for (const { section, largest, counted } of sized) {
-    if (counted !== null) modules.push({ variables: variablesOf(structure, section.leaves, numberOf), counted })
-    else {
+    if (counted !== null) {
+      modules.push({ variables: variablesOf(structure, section.leaves, numberOf), counted })
+    } else {
       const built = diagramOf(structure, section, largest?.leastNodes ?? 0, left, limits.maxSiftedNodes)
       if (built === null) return null
       const { leaves, manager, root } = built

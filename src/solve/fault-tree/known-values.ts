@@ -110,8 +110,9 @@ export function flatten(gates: (Gate | null)[], order: readonly number[], events
     const args: number[] = []
     const waiting = gate.args.toReversed()
     for (let arg = waiting.pop(); arg !== undefined; arg = waiting.pop()) {
-      if (!merges(arg)) args.push(arg)
-      else {
+      if (!merges(arg)) {
+        args.push(arg)
+      } else {
         isMerged[arg - 1 - events] = 1
         for (const inner of gates[arg - 1 - events]!.args.toReversed()) waiting.push(inner)
       }

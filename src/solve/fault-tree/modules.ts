@@ -30,8 +30,9 @@ export function findModules({ events, gates, top, order }: SimplifiedTree): Uint
   while (path.length > 0) {
     const node = path[path.length - 1]
     const { args } = gates[node - events]!
-    if (next[node] < args.length) meet(args[next[node]++])
-    else {
+    if (next[node] < args.length) {
+      meet(args[next[node]++])
+    } else {
       path.pop()
       // The return of the traversal counts as a separate visit, as in the paper.
       done[node] = last[node] = ++date

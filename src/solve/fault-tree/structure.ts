@@ -117,8 +117,9 @@ export function gatesBelow(tree: FaultTree): number[] {
   while (path.length > 0) {
     const gate = path[path.length - 1]
     const { args } = tree.gates[gate]
-    if (next[gate] < args.length) visit(args[next[gate]++])
-    else {
+    if (next[gate] < args.length) {
+      visit(args[next[gate]++])
+    } else {
       state[gate] = 2
       order.push(gate + events)
       path.pop()

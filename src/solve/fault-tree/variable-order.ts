@@ -109,8 +109,9 @@ function depthFirst(
   const found: number[] = []
   const waiting = [module]
   for (let node = waiting.pop(); node !== undefined; node = waiting.pop()) {
-    if (isLeaf.delete(node)) found.push(node)
-    else if (inside.delete(node)) {
+    if (isLeaf.delete(node)) {
+      found.push(node)
+    } else if (inside.delete(node)) {
       const args = argsOf(structure, node)
       const sorted = args.map((arg, i) => ({ arg, i, rank: rank(arg) })).sort((a, b) => b.rank - a.rank || b.i - a.i)
       for (const { arg } of sorted) waiting.push(arg)
@@ -143,8 +144,9 @@ function byGravity(structure: SimplifiedTree, section: TreeSection, leaves: read
       const centre = mean(members, position)
       for (const member of members) {
         const entry = sums.get(member)
-        if (entry === undefined) sums.set(member, { sum: centre, count: 1 })
-        else {
+        if (entry === undefined) {
+          sums.set(member, { sum: centre, count: 1 })
+        } else {
           entry.sum += centre
           entry.count++
         }

@@ -10,7 +10,7 @@ export function namedFault(
   { id, effect, erases, hits }: Pick<Fault, 'id' | 'effect' | 'erases' | 'hits'>,
 ): CausingFault {
   const named = { effect: erases ? 'erase' : effect.kind, name: id }
-  if (effect.kind === 'errors')
+  if (effect.kind === 'errors') {
     return {
       ...named,
       strikes: 'service',
@@ -20,7 +20,8 @@ export function namedFault(
       share: effect.share,
       ...(isRelease(scenario, id) && { isRelease: true }),
     }
-  if (effect.kind === 'bad-release')
+  }
+  if (effect.kind === 'bad-release') {
     return {
       ...named,
       strikes: 'node',
@@ -29,6 +30,7 @@ export function namedFault(
       ofKind: 0,
       isRelease: true,
     }
+  }
   if (domainStruck(effect) >= 0) return { ...named, ...ofDomains(scenario, [domainStruck(effect)]) }
   if (leaderStruck(effect) >= 0)
     return { ...named, strikes: 'leader', parts: [scenario.services[leaderStruck(effect)].id], kind: '', ofKind: 0 }
@@ -57,11 +59,12 @@ const groupsOfNodes = new WeakMap<Scenario['nodes'], ReadonlyMap<string, readonl
 /** Any one of these nodes of one group. */
 export function ofNodes({ nodes }: Scenario, indices: readonly number[]): Parts {
   const kind = nodes[indices[0]].group
-  if (!groupsOfNodes.has(nodes))
+  if (!groupsOfNodes.has(nodes)) {
     groupsOfNodes.set(
       nodes,
       groupBy(nodes, ({ group }) => group),
     )
+  }
   const ofKind = groupsOfNodes.get(nodes)!.get(kind)!.length
   const pods = nodes[indices[0]].pod !== undefined && { isOfPods: true as const }
   return { strikes: 'node', parts: indices.map(n => nodes[n].id), kind, ofKind, ...pods }

@@ -77,7 +77,7 @@ const known = new WeakMap<Model, Known>()
 
 function knownOf(model: Model): Known {
   const { components, scenario } = model
-  if (!known.has(model))
+  if (!known.has(model)) {
     known.set(model, {
       hasShocks: components.some(({ shock }) => shock !== undefined),
       // Periodic components have a model, and every other breach is left out.
@@ -87,6 +87,7 @@ function knownOf(model: Model): Known {
       endless: components.filter(({ meanUp, meanDown }) => !Number.isFinite(meanUp) && !Number.isFinite(meanDown)),
       omissions: [],
     })
+  }
   return known.get(model)!
 }
 

@@ -94,20 +94,23 @@ function collectFaultTree(element: XmlElement, scope: DefinitionScope, into: Col
   if (name === null) return
   if (into.faultTrees.some(tree => tree.name === name.value)) {
     findings.addError('F611', name.place, say`the fault tree ${name.value} is defined twice`)
-  } else into.faultTrees.push({ name: name.value, path: name.value })
+  } else {
+    into.faultTrees.push({ name: name.value, path: name.value })
+  }
   collectContents(element, { path: pathOf(scope, name.value), role: 'public' }, into, findings)
 }
 
 function collectComponent(element: XmlElement, scope: DefinitionScope, into: Collected, findings: Findings): void {
   checkAttributes(element, ['name', 'role'], findings)
   const name = needed(element, 'name', findings)
-  if (name !== null)
+  if (name !== null) {
     collectContents(
       element,
       { path: pathOf(scope, name.value), role: roleOf(element, scope, findings) },
       into,
       findings,
     )
+  }
 }
 
 function collectContents(element: XmlElement, scope: DefinitionScope, into: Collected, findings: Findings): void {
@@ -131,7 +134,9 @@ function collectGroup(element: XmlElement, scope: DefinitionScope, into: Collect
   if (name === null) return
   if (into.groups.some(other => other.name === name.value && other.scope.path === scope.path)) {
     findings.addError('F611', name.place, say`the group ${name.value} is defined twice`)
-  } else into.groups.push({ name: name.value, scope, element })
+  } else {
+    into.groups.push({ name: name.value, scope, element })
+  }
 }
 
 function define(element: XmlElement, scope: DefinitionScope, into: Collected, findings: Findings): void {
@@ -154,7 +159,9 @@ function define(element: XmlElement, scope: DefinitionScope, into: Collected, fi
   }
   if (kind === 'parameter') {
     if (into.parameters.add(definition, findings)) into.parameterList.push(definition)
-  } else if (into.events.add(definition, findings)) listOf(into, kind).push(definition)
+  } else if (into.events.add(definition, findings)) {
+    listOf(into, kind).push(definition)
+  }
 }
 
 export function listOf(into: Collected, kind: EventKind): Defined[] {

@@ -158,7 +158,9 @@ export class ExpressionReader {
           words(element.name === 'extern-function' ? 'nines runs no foreign code' : 'only fault trees are solved'),
         ],
       })
-    } else reportUnknownElement(element, KNOWN, parent, this.findings)
+    } else {
+      reportUnknownElement(element, KNOWN, parent, this.findings)
+    }
     return this.broken()
   }
 

@@ -129,8 +129,9 @@ class ModelReader {
       this.findings.addError('F620', event.place, say`the basic event ${event.name} has no probability`, {
         help: [words('the probabilities may be in a `model-data` element of another file; pass both files')],
       })
-    } else
+    } else {
       this.findings.addError('F614', parts[1].place, say`the basic event ${event.name} has more than one expression`)
+    }
     return this.expressions.constant(Number.NaN)
   }
 
@@ -143,12 +144,13 @@ class ModelReader {
           parameter.id,
           this.expressionReader.read(parts[0], parameter.scope, parameter.id, parameter.element),
         )
-      } else
+      } else {
         this.findings.addError(
           'F614',
           (parts[1] ?? parameter).place,
           say`the parameter ${parameter.name} must have exactly one expression`,
         )
+      }
     }
     this.expressionReader.resolve(byParameter)
   }

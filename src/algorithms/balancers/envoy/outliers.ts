@@ -108,7 +108,9 @@ function putCode(config: EnvoyOutlierConfig, state: OutlierState, i: number, sta
       ejected = eject(config, state, i, now)
       host.consecutiveGateway = 0
     }
-  } else host.consecutiveGateway = 0
+  } else {
+    host.consecutiveGateway = 0
+  }
   if (++host.consecutive5xx === consecutive5xx) {
     ejected = eject(config, state, i, now) || ejected
     host.consecutive5xx = 0

@@ -64,7 +64,9 @@ function fullScan({ roster }: EnvoyState, hosts: readonly number[], stream: Stre
     if (roster.inFlight[i] < roster.inFlight[best]) {
       best = i
       tied = 1
-    } else if (roster.inFlight[i] === roster.inFlight[best] && stream.below(++tied) === 0) best = i
+    } else if (roster.inFlight[i] === roster.inFlight[best] && stream.below(++tied) === 0) {
+      best = i
+    }
   }
   return best
 }

@@ -130,7 +130,9 @@ function pickOne(
   } else if (aperture?.by === 'random') {
     const { order, size } = state.aperture
     pair = drawTwo(order.filter(i => from.includes(i)).slice(0, size), stream)
-  } else pair = drawTwo(from, stream)
+  } else {
+    pair = drawTwo(from, stream)
+  }
   const [a, b] = pair
   const x = statusOf(state, a)
   const y = statusOf(state, b)

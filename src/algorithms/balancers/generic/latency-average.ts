@@ -23,8 +23,9 @@ export function moveAverage(
   peak: boolean,
 ): void {
   const { mean, at } = averages
-  if (mean[i] === 0 || (peak && latency > mean[i])) mean[i] = latency
-  else {
+  if (mean[i] === 0 || (peak && latency > mean[i])) {
+    mean[i] = latency
+  } else {
     const kept = exp(-Math.max(now - at[i], 0) / decay)
     mean[i] = mean[i] * kept + latency * (1 - kept)
   }

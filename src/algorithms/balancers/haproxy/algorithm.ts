@@ -26,8 +26,9 @@ export function setStatusDown(algorithm: Algorithm, config: HaproxyConfig, state
   const server = state.servers[i]
   if (!hasChanged(server)) return
   if (!isUsable(server.next)) {
-    if (algorithm.recompute) recount(algorithm, config, state)
-    else {
+    if (algorithm.recompute) {
+      recount(algorithm, config, state)
+    } else {
       if (isUsable(server.now)) countOut(algorithm, config, state, i)
       updateWeight(state)
     }
@@ -60,8 +61,9 @@ export function setStatusUp(algorithm: Algorithm, config: HaproxyConfig, state: 
   const server = state.servers[i]
   if (!hasChanged(server)) return
   if (isUsable(server.next)) {
-    if (algorithm.recompute) recount(algorithm, config, state)
-    else {
+    if (algorithm.recompute) {
+      recount(algorithm, config, state)
+    } else {
       if (!isUsable(server.now)) countIn(algorithm, config, state, i)
       updateWeight(state)
     }
@@ -96,10 +98,13 @@ export function applyWeight(algorithm: Algorithm, config: HaproxyConfig, state: 
     return
   }
   if (!hasChanged(server)) return
-  if (!isUsable(now) && !isUsable(next)) commit(server)
-  else if (!isUsable(now)) setStatusUp(algorithm, config, state, i)
-  else if (!isUsable(next)) setStatusDown(algorithm, config, state, i)
-  else {
+  if (!isUsable(now) && !isUsable(next)) {
+    commit(server)
+  } else if (!isUsable(now)) {
+    setStatusUp(algorithm, config, state, i)
+  } else if (!isUsable(next)) {
+    setStatusDown(algorithm, config, state, i)
+  } else {
     if (config.servers[i].backup) state.backupWeight += next.weight - now.weight
     else state.activeWeight += next.weight - now.weight
     algorithm.reweigh(config, state, i)

@@ -25,10 +25,13 @@ export function serverOptions(words: readonly string[]): ServerOptions {
     else if (word === 'enabled') options.disabled = false
     if (alone.has(word) || word.startsWith('no-')) continue
     const value = words[++i]
-    if (word === 'weight') options.weight = weightOf(value)
-    else if (word === 'id' || word === 'maxconn' || word === 'minconn' || word === 'maxqueue') {
+    if (word === 'weight') {
+      options.weight = weightOf(value)
+    } else if (word === 'id' || word === 'maxconn' || word === 'minconn' || word === 'maxqueue') {
       options[word] = numberOf(value)
-    } else if (word === 'slowstart') options.slowstart = microseconds(value)
+    } else if (word === 'slowstart') {
+      options.slowstart = microseconds(value)
+    }
   }
   return options
 }

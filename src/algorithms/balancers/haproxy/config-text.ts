@@ -55,16 +55,25 @@ function sectionNamed(sections: readonly HaproxySection[], backend: string | und
 function read(draft: Draft, [word, ...rest]: readonly string[]): void {
   if (notModelled.includes(word)) throw new Error(`${word} is not supported`)
   const { servers, usual } = draft
-  if (word === 'balance') draft.balance = balanceOf(rest.map(known))
+  if (word === 'balance') {
+    draft.balance = balanceOf(rest.map(known))
+  }
   // It replaces all earlier ones.
-  else if (word === 'hash-type') draft.hashing = hashTypeOf(rest.map(known))
-  else if (word === 'hash-balance-factor') draft.balanceFactor = numberOf(rest[0])
-  else if (word === 'default-server') draft.usual = { ...usual, ...serverOptions(rest) }
-  else if (word === 'server') {
+  else if (word === 'hash-type') {
+    draft.hashing = hashTypeOf(rest.map(known))
+  } else if (word === 'hash-balance-factor') {
+    draft.balanceFactor = numberOf(rest[0])
+  } else if (word === 'default-server') {
+    draft.usual = { ...usual, ...serverOptions(rest) }
+  } else if (word === 'server') {
     servers.push({ weight: 1, ...usual, ...serverOptions(rest.slice(2)), name: known(rest[0]) })
-  } else if (word === 'server-template') servers.push(...templates(rest, usual))
-  else if (word === 'no' || word === 'default') Object.assign(draft.config, withdrawn[rest[1]])
-  else Object.assign(draft.config, general(word, rest))
+  } else if (word === 'server-template') {
+    servers.push(...templates(rest, usual))
+  } else if (word === 'no' || word === 'default') {
+    Object.assign(draft.config, withdrawn[rest[1]])
+  } else {
+    Object.assign(draft.config, general(word, rest))
+  }
 }
 
 function finished({ balance, hashing, balanceFactor }: Draft): HaproxyBalance {

@@ -64,23 +64,31 @@ function wordsOf(line: string, variables: ReadonlyMap<string, string>): string[]
       const next = line[i + 1] ?? ''
       const hex = /^x([\da-fA-F]{2})/.exec(line.slice(i + 1))
       if (next === 'x' && hex === null) throw new Error('\\x needs two hexadecimal digits')
-      if (hex !== null) add(String.fromCharCode(Number.parseInt(hex[1], 16)))
-      else if (next in escaped) add(escaped[next])
+      if (hex !== null) {
+        add(String.fromCharCode(Number.parseInt(hex[1], 16)))
+      } else if (next in escaped) {
+        add(escaped[next])
+      }
       // Any other backslash is an ordinary character.
       else if (!(` \\#'"`.includes(next) && next !== '') && !(next === '$' && quote === '"')) {
         add('\\')
         continue
-      } else add(next)
+      } else {
+        add(next)
+      }
       i += hex === null ? 1 : 3
-    } else if (/\s/.test(one) && quote === '') end()
-    else if (one === '$' && quote === '"') {
+    } else if (/\s/.test(one) && quote === '') {
+      end()
+    } else if (one === '$' && quote === '"') {
       const { length, values } = variableAt(line.slice(i), variables)
       for (const [n, value] of values.entries()) {
         if (n > 0) end()
         add(value)
       }
       i += length - 1
-    } else add(one)
+    } else {
+      add(one)
+    }
   }
   if (quote !== '') throw new Error(`${quote} is not closed`)
   end()

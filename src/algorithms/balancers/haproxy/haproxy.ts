@@ -202,7 +202,9 @@ function react(
         open.stay = false
         // Every connection updates the place of its server (`connect_server`), because its queue may have changed.
         algorithm.reposition?.(config, state, event.server)
-      } else takeSlot(algorithm, config, state, event.server, open)
+      } else {
+        takeSlot(algorithm, config, state, event.server, open)
+      }
       return noReleases
     }
     case 'ended': {

@@ -44,8 +44,9 @@ function maintain(algorithm: Algorithm, config: HaproxyConfig, state: HaproxySta
   if (server.now.maintenance) return []
   server.next.maintenance = true
   let released: Release[] = []
-  if (server.now.up === 'stopped') server.now.maintenance = true
-  else {
+  if (server.now.up === 'stopped') {
+    server.now.maintenance = true
+  } else {
     server.next.up = 'stopped'
     released = stop(algorithm, config, state, i, now)
   }

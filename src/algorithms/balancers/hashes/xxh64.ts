@@ -17,7 +17,9 @@ export function xxh64(bytes: Uint8Array, seed = 0n): bigint {
     }
     h = (turn(lanes[0], 1n) + turn(lanes[1], 7n) + turn(lanes[2], 12n) + turn(lanes[3], 18n)) & MASK
     for (const lane of lanes) h = ((h ^ round(0n, lane)) * P1 + P4) & MASK
-  } else h = (seed + P5) & MASK
+  } else {
+    h = (seed + P5) & MASK
+  }
   h = (h + BigInt(length)) & MASK
   for (; at + 8 <= length; at += 8) h = (turn(h ^ round(0n, word64(bytes, at)), 27n) * P1 + P4) & MASK
   if (at + 4 <= length) {

@@ -65,7 +65,9 @@ function move({ rise = 2, fall = 3 }: HaproxyCheckConfig, state: HaproxyCheckSta
   if (ok) {
     state.errors = 0
     if (state.health < full && ++state.health >= rise) state.health = full
-  } else if (state.health > 0 && --state.health < rise) state.health = 0
+  } else if (state.health > 0 && --state.health < rise) {
+    state.health = 0
+  }
   const isUp = state.health >= rise
   return isUp === wasUp ? null : isUp ? 'up' : 'down'
 }

@@ -124,7 +124,9 @@ function endAttempt(config: NginxConfig, state: NginxState, event: Extract<Polic
     peer.checked = second
     if (maxFails > 0) peer.effectiveWeight -= Math.floor(peer.weight / maxFails)
     if (peer.effectiveWeight < 0) peer.effectiveWeight = 0
-  } else if (peer.accessed < peer.checked) peer.fails = 0
+  } else if (peer.accessed < peer.checked) {
+    peer.fails = 0
+  }
   if (open !== undefined && open.tries > 0) open.tries--
 }
 

@@ -195,7 +195,9 @@ export const vsrDisklessMutants = mutate(vsr, [
         state.status = 'normal'
         onRecovery(state, out, input.from, input.message)
         state.status = 'view-change'
-      } else vsr.step(config, state, input, out)
+      } else {
+        vsr.step(config, state, input, out)
+      }
     },
   },
   {
@@ -230,7 +232,9 @@ export const vsrDisklessMutants = mutate(vsr, [
           member === from ? Math.max(life, state.vector[from]) : life,
         )
         vsr.step(config, state, withMessage(input, { ...message, vector }), out)
-      } else vsr.step(config, state, input, out)
+      } else {
+        vsr.step(config, state, input, out)
+      }
     },
   },
   {

@@ -99,7 +99,9 @@ export function readingLocally<C, S, M>(protocol: Protocol<C, S, M>): Step<C, S,
   return (config, state, input, out) => {
     if (input.kind === 'read' && protocol.status(config, state).serving) {
       out.reply(input.id, { kind: 'done', index: 0, result: out.read(input.query) })
-    } else protocol.step(config, state, input, out)
+    } else {
+      protocol.step(config, state, input, out)
+    }
   }
 }
 

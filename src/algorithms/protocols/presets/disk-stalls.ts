@@ -27,15 +27,20 @@ export function withDiskStalls<C>(
 
   function step(config: C, state: ServerState, input: Input<RaftMessage>, out: Effects<RaftMessage>): void {
     const { held } = state
-    if (input.kind === 'disk' && input.isStalled) state.held ??= []
-    else if (input.kind === 'disk') {
+    if (input.kind === 'disk' && input.isStalled) {
+      state.held ??= []
+    } else if (input.kind === 'disk') {
       delete state.held
       for (const waiting of held ?? []) server.step(config, state, waiting, out)
-    } else if (held === undefined || (keepsLead(state) && (input.kind === 'timer' || input.kind === 'message')))
+    } else if (held === undefined || (keepsLead(state) && (input.kind === 'timer' || input.kind === 'message'))) {
       server.step(config, state, input, out)
+    }
     // The loop counts no ticks, so no timeout ends during the stall.
-    else if (input.kind === 'timer') out.again(input.name)
-    else if (held.length < MOST_HELD) held.push({ ...input })
+    else if (input.kind === 'timer') {
+      out.again(input.name)
+    } else if (held.length < MOST_HELD) {
+      held.push({ ...input })
+    }
   }
 
   return {

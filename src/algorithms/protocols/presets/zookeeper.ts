@@ -52,7 +52,9 @@ function step(config: ZooKeeperConfig, state: ZooKeeperState, input: Input<ZabMe
   } else if (stage === 'accepting') {
     state.postponed = []
     out.after('promotion', config.promotion)
-  } else if (stage === undefined) endPromotion(config, state, out)
+  } else if (stage === undefined) {
+    endPromotion(config, state, out)
+  }
 }
 
 function handle(config: ZooKeeperConfig, state: ZooKeeperState, input: Input<ZabMessage>, out: Out): void {

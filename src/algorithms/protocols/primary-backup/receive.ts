@@ -106,8 +106,9 @@ function onBackup(
   }
   if (state.part !== 'backup' && message.epoch > state.epoch) considerRaise(config, state, out, message.epoch)
   const caughtUp = message.ready && message.epoch === state.epoch
-  if ((config.handOver ?? state.warned ?? state.handOver) !== undefined) considerHandOver(config, state, out)
-  else if (
+  if ((config.handOver ?? state.warned ?? state.handOver) !== undefined) {
+    considerHandOver(config, state, out)
+  } else if (
     config.failback === true &&
     state.part === 'primary' &&
     from < state.self &&

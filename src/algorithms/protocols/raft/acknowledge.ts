@@ -33,8 +33,9 @@ export function onAppResp(config: RaftConfig, state: RaftState, out: Out, messag
     noteContext(progress, message.context)
     confirmReads(config, state, out)
   }
-  if (message.reject) onRefusal(config, state, out, progress, message)
-  else {
+  if (message.reject) {
+    onRefusal(config, state, out, progress, message)
+  } else {
     onMatch(config, state, out, from, progress, message.index)
     transferIfPreferred(config, state, out, from)
   }

@@ -98,9 +98,10 @@ function step(config: LeaderlessConfig, state: LeaderlessState, input: Input<Lea
     case 'stored':
       return settle(state.outbox, input.token, config, state, out, countOwnCopy)
     case 'timer':
-      for (const { version, copies } of state.writes.splice(0))
+      for (const { version, copies } of state.writes.splice(0)) {
         for (const peer of peersOf(config, state.self))
           if (!copies.includes(peer)) out.send(peer, { type: 'hint', version })
+      }
   }
 }
 

@@ -57,7 +57,7 @@ export function countCopy(
   synced[m] = Math.max(synced[m], length)
   primary.heard[m] = true
   acknowledge(config, state, primary, out)
-  if (!set.includes(m) && set.length < config.mostInSync && synced[m] >= primary.commit)
+  if (!set.includes(m) && set.length < config.mostInSync && synced[m] >= primary.commit) {
     propose(
       config,
       state,
@@ -65,6 +65,7 @@ export function countCopy(
       out,
       [...set, m].sort((a, b) => a - b),
     )
+  }
 }
 
 /** While a change of the set is under way, the controller may hold either set. So a write waits for both. */

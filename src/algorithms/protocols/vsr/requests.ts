@@ -76,11 +76,13 @@ function isBusy(config: VsrConfig, state: VsrState): boolean {
 
 /** A read goes through the log like every request, unless the primary's lease confirms its state (6.3). */
 export function onRead(config: VsrConfig, state: VsrState, out: Out, id: number, query: Plain): void {
-  if (!isPrimary(state)) redirect(state, out, id)
-  else if (state.commit >= state.viewStart && holdsLease(config, state, out)) {
+  if (!isPrimary(state)) {
+    redirect(state, out, id)
+  } else if (state.commit >= state.viewStart && holdsLease(config, state, out)) {
     out.reply(id, { kind: 'done', index: 0, result: out.read(query) })
-  } else if (isBusy(config, state)) out.reply(id, { kind: 'busy' })
-  else {
+  } else if (isBusy(config, state)) {
+    out.reply(id, { kind: 'busy' })
+  } else {
     state.reads.push({ op: lastOp(state) + 1, request: id, query })
     propose(config, state, out, 'read', null, -1, 0)
   }
@@ -95,15 +97,19 @@ export function onOperation(config: VsrConfig, state: VsrState, out: Out, id: nu
     return
   }
   const members = order['kind'] === 'change' ? readMembers(config, order['members']) : []
-  if (members === null) out.reply(id, { kind: 'refused', why: 'not a list of members' })
-  else if (order['kind'] !== 'change' && order['kind'] !== 'open-session') {
+  if (members === null) {
+    out.reply(id, { kind: 'refused', why: 'not a list of members' })
+  } else if (order['kind'] !== 'change' && order['kind'] !== 'open-session') {
     out.reply(id, { kind: 'refused', why: 'not an order of Viewstamped Replication' })
-  } else if (!isPrimary(state)) redirect(state, out, id)
-  else if (isBusy(config, state)) out.reply(id, { kind: 'busy' })
-  else {
+  } else if (!isPrimary(state)) {
+    redirect(state, out, id)
+  } else if (isBusy(config, state)) {
+    out.reply(id, { kind: 'busy' })
+  } else {
     state.waiting.push({ op: lastOp(state) + 1, request: id })
-    if (order['kind'] === 'open-session') propose(config, state, out, 'session', null, -1, 0)
-    else {
+    if (order['kind'] === 'open-session') {
+      propose(config, state, out, 'session', null, -1, 0)
+    } else {
       const change: Change = { members, vector: state.vector }
       propose(config, state, out, 'change', change, -1, 0)
     }

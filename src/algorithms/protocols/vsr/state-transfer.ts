@@ -56,7 +56,9 @@ export function onNewState(config: VsrConfig, state: VsrState, out: Out, message
   } else if (status === 'normal' || status === 'view-change' || status === 'transitioning') {
     if (!adopt(config, state, out, log, state.commit)) return
     enterView(config, state, out, view)
-  } else return
+  } else {
+    return
+  }
   if (state.status === 'normal' && !isPrimary(state)) acknowledge(state, out, -1)
   commitTo(config, state, out, commit)
 }

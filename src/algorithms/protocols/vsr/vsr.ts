@@ -98,8 +98,9 @@ function start(config: VsrConfig, state: VsrState, out: Out): void {
     setStatus(state, out, 'starting')
     writeInstalled(state)
     deferOwn(state.outbox, 'installed', 0, 0)
-  } else if (keepsDisk(config)) restart(config, state, out)
-  else {
+  } else if (keepsDisk(config)) {
+    restart(config, state, out)
+  } else {
     // It may have heard a primary just before its crash, and that primary relies on its silence (6.3).
     startStickiness(config, state, out)
     startRecovery(config, state, out)
@@ -130,8 +131,9 @@ function restart(config: VsrConfig, state: VsrState, out: Out): void {
 /** The bit is on disk. The process is a member of a new group. */
 function begin(config: VsrConfig, state: VsrState, out: Out): void {
   state.installed = true
-  if (isMember(state)) becomeNormal(config, state, out, 0)
-  else {
+  if (isMember(state)) {
+    becomeNormal(config, state, out, 0)
+  } else {
     setStatus(state, out, 'standby')
     writePlace(config, state)
   }

@@ -81,9 +81,11 @@ function note(config: ZabConfig, state: ZabState, out: Out, client: number): boo
 
 /** The number that identifies the answer; null if the client was rejected. */
 function wait(config: ZabConfig, state: ZabState, out: Out, asked: Omit<Waiting, 'number'>): number | null {
-  if (!serves(state)) reply(out, asked.request, redirect)
-  else if (state.waiting.length >= (config.backlog ?? defaultBacklog)) reply(out, asked.request, { kind: 'busy' })
-  else {
+  if (!serves(state)) {
+    reply(out, asked.request, redirect)
+  } else if (state.waiting.length >= (config.backlog ?? defaultBacklog)) {
+    reply(out, asked.request, { kind: 'busy' })
+  } else {
     state.asked += 1
     state.waiting.push({ number: state.asked, ...asked })
     return state.asked
@@ -95,8 +97,9 @@ function ask(config: ZabConfig, state: ZabState, out: Out, request: number, acti
   const number = wait(config, state, out, { request, kind: 'transaction', query: null })
   if (number === null) return
   const { leading, following, life } = state
-  if (leading !== null) submitOwn(config, state, leading, out, action, number)
-  else if (following !== null) {
+  if (leading !== null) {
+    submitOwn(config, state, leading, out, action, number)
+  } else if (following !== null) {
     sendPacket(config, following.channel, out, following.leader, { packet: 'REQUEST', number, life, action })
   }
 }

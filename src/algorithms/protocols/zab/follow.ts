@@ -247,9 +247,11 @@ export function onLearnerSynced(
   if (following === null || following.channel.link !== link) return
   const { channel, leader, epoch } = following
   const tell = (body: Packet) => sendPacket(config, channel, out, leader, body)
-  if (kind === 'ack') tell({ packet: 'ACK', index })
-  else if (kind === 'new-leader') tell({ packet: 'ACK-LD', epoch })
-  else {
+  if (kind === 'ack') {
+    tell({ packet: 'ACK', index })
+  } else if (kind === 'new-leader') {
+    tell({ packet: 'ACK-LD', epoch })
+  } else {
     const currentEpoch = kind === 'epoch-accepted' ? state.currentEpoch : -1
     tell({ packet: 'ACKEPOCH', currentEpoch, last: lastZxid(state) })
   }

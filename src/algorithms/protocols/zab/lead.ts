@@ -208,8 +208,9 @@ export function onLeaderSynced(
 ): void {
   const { leading } = state
   if (leading === null || leading.epoch !== epoch) return
-  if (kind === 'lead-epoch') onEpochSynced(config, state, leading, out)
-  else if (kind === 'lead-history') {
+  if (kind === 'lead-epoch') {
+    onEpochSynced(config, state, leading, out)
+  } else if (kind === 'lead-history') {
     leading.acknowledged[state.self] = 1
     leading.acked[state.self] = leading.initial
     establish(config, state, leading, out)

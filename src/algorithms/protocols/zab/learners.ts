@@ -20,9 +20,11 @@ export function onConnect(state: ZabState, out: Out, from: number, { link }: End
   const standing = leading.learners[from]?.channel ?? null
   const pending = leading.grants[from]
   let ends: Ends
-  if (standing !== null && standing.link === link) ends = standing
-  else if (pending !== null && pending.link === link) ends = pending
-  else {
+  if (standing !== null && standing.link === link) {
+    ends = standing
+  } else if (pending !== null && pending.link === link) {
+    ends = pending
+  } else {
     state.links += 1
     ends = { link, grant: numberOfLink(state) }
     leading.grants[from] = ends

@@ -92,13 +92,19 @@ function start(config: ZabConfig, state: ZabState, out: Out): void {
 
 function onMessage(config: ZabConfig, state: ZabState, out: Out, from: number, message: ZabMessage): void {
   const { leading, following } = state
-  if (message.type === 'notification') onNotification(config, state, out, from, message, decide)
-  else if (message.type === 'told') recordArrival(state, out, from, message.life, message.number)
-  else if (message.type === 'connect') onConnect(state, out, from, message)
-  else if (following !== null && from === following.leader && message.link === following.channel.link) {
+  if (message.type === 'notification') {
+    onNotification(config, state, out, from, message, decide)
+  } else if (message.type === 'told') {
+    recordArrival(state, out, from, message.life, message.number)
+  } else if (message.type === 'connect') {
+    onConnect(state, out, from, message)
+  } else if (following !== null && from === following.leader && message.link === following.channel.link) {
     if (!onLeaderSegment(config, state, following, out, message)) lookAgain(config, state, out)
-  } else if (leading !== null) onLearnerSegment(config, state, leading, out, from, message)
-  else if (message.type !== 'reset') rejectSegment(out, from, message)
+  } else if (leading !== null) {
+    onLearnerSegment(config, state, leading, out, from, message)
+  } else if (message.type !== 'reset') {
+    rejectSegment(out, from, message)
+  }
 }
 
 /** The segment belongs to no known connection, so its sender does not know that the connection has ended. */
@@ -174,14 +180,19 @@ function take(config: ZabConfig, state: ZabState, leading: Leading, out: Out, fr
 
 function onTimer(config: ZabConfig, state: ZabState, out: Out, name: string): void {
   const { leading, following } = state
-  if (name === 'notification') repeatVote(config, state, out)
-  else if (name === 'finalize') finalize(config, state, out, decide)
-  else if (name === 'ping') {
+  if (name === 'notification') {
+    repeatVote(config, state, out)
+  } else if (name === 'finalize') {
+    finalize(config, state, out, decide)
+  } else if (name === 'ping') {
     if (leading !== null && !halfTick(config, state, leading, out)) lookAgain(config, state, out)
   } else if (name === 'connect') {
     if (following !== null && !retryConnect(config, following, out)) lookAgain(config, state, out)
-  } else if (name === 'leader' || name === 'init') lookAgain(config, state, out)
-  else onConnectionTimer(config, state, out, name)
+  } else if (name === 'leader' || name === 'init') {
+    lookAgain(config, state, out)
+  } else {
+    onConnectionTimer(config, state, out, name)
+  }
 }
 
 function onConnectionTimer(config: ZabConfig, state: ZabState, out: Out, name: string): void {

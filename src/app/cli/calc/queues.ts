@@ -131,32 +131,35 @@ function serversOf(
   }
   if (target === undefined)
     return { servers: readCount({ before: ' queue --servers', text: servers }, io, 1, MOST_SERVERS) }
-  if ((room ?? variation) !== undefined)
+  if ((room ?? variation) !== undefined) {
     throw usageError(
       io,
       'the servers are found only for a queue without --room and --variation',
       'leave that option out',
     )
+  }
   const traffic = offeredTraffic(load)
   if (traffic > MOST_SERVERS / 2)
     refuse(`at most ${MOST_SERVERS / 2} erlangs`, { before: ' queue --arrivals', text: arrivals }, io)
   const written = { before: ' queue --target', text: target }
-  if (!/[a-z]\s*$/i.test(target))
+  if (!/[a-z]\s*$/i.test(target)) {
     return {
       servers: serversForDelay(traffic, readTarget(written, io)),
       fewestFor: `at most ${target} that have to wait`,
     }
+  }
   const longest = readDuration(written, io)
   const responseOf = (count: number): number => responseQuantile(manyServers(count, load), 0.99)
   // With so many servers, nearly no request waits.
   let tooFew = Math.floor(traffic)
   let enough = serversForDelay(traffic, 1e-12)
-  if (responseOf(enough) > longest)
+  if (responseOf(enough) > longest) {
     refuse(
       `no number of servers is enough: the service alone has a p99 of ${formatRounded(responseOf(enough))}`,
       written,
       io,
     )
+  }
   while (enough - tooFew > 1) {
     const middle = Math.floor((tooFew + enough) / 2)
     if (responseOf(middle) <= longest) enough = middle

@@ -32,10 +32,11 @@ export function sharedFormatOption(calc: Command): Option {
   calc.hook('preAction', (_, command) => {
     const format = calc.getOptionValue('format')
     const { flags, argChoices = [] } = command.options.find(({ long }) => long === '--format')!
-    if (!argChoices.includes(format))
+    if (!argChoices.includes(format)) {
       command.error(
         `error: option '${flags}' argument '${format}' is invalid. Allowed choices are ${argChoices.join(', ')}.`,
       )
+    }
   })
   return formatOption().argParser(text => text)
 }

@@ -30,10 +30,11 @@ const singleWords = (text: string, before?: readonly string[]): string[] => name
 function scope(text: string, before: Partial<Scope> = {}): Partial<Scope> {
   const bounds = singleWords(text).map(part => {
     const [, name = '', value] = /^(\w+) *= *(\d+)$/.exec(part.toLowerCase()) ?? []
-    if (!Object.hasOwn(largest, name))
+    if (!Object.hasOwn(largest, name)) {
       throw new InvalidArgumentError(
         `Write for example "crashes=1,depth=12". The bounds are ${Object.keys(largest).join(', ')}.`,
       )
+    }
     if (Number(value) > largest[name as keyof Scope])
       throw new InvalidArgumentError(`The maximum of ${name} is ${largest[name as keyof Scope]}.`)
     return [name, Number(value)]

@@ -45,10 +45,11 @@ const unused = {
 /** Ends the command for an option that would be ignored. */
 export function refuseUnused(environment: Environment, options: CheckCommandOptions, use: keyof typeof unused): void {
   const given = unused[use].find(name => options[name] !== undefined)
-  if (given !== undefined)
+  if (given !== undefined) {
     throw usageError(
       environment,
       `--${given} does not apply to ${use}`,
       'leave it out; `nines check --help` says what each option is for',
     )
+  }
 }

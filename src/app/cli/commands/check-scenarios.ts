@@ -47,7 +47,7 @@ export async function checkScenarios(
   const { output = null, format, color, time, quiet = false } = given
   // Reading a scenario calls `budget` and the traits of a module.
   const read: ReturnType<typeof reportLoaded>[] = []
-  for (const input of inputs)
+  for (const input of inputs) {
     read.push(
       reportLoaded(
         environment,
@@ -55,6 +55,7 @@ export async function checkScenarios(
         color,
       ),
     )
+  }
   const files = withoutRefused(read)
   refuseUnused(environment, given, `${given.strategy ?? 'guided'} search`)
   if (given.refit) refuseUnused(environment, given, '--refit')
@@ -219,21 +220,23 @@ function casesOf(
   if (schedule !== undefined) return [caseOf(schedule.service)]
   if (id !== undefined) {
     const named = services.findIndex(service => service.id === id)
-    if (named < 0)
+    if (named < 0) {
       throw new CheckError(
         `${file} has no service \`${id}\``,
         `its services are ${services.map(one => one.id).join(', ')}`,
       )
+    }
     return [caseOf(named)]
   }
   const all = [...services.keys()].filter(
     s => protocolFor(services[s].redundancy) !== null || checksReplication(services[s]),
   )
-  if (all.length === 0)
+  if (all.length === 0) {
     throw new CheckError(
       `no service of ${file} has a protocol to check`,
       '`nines run` checks its targets, and `nines validate` its text',
     )
+  }
   if (mutant === undefined) return all.map(caseOf)
   const has = (s: number) => mutantsFor(caseOf(s)).find(one => one.id === mutant)
   return [caseOf(all.find(s => has(s) && matters(has(s)!, caseOf(s))) ?? all.find(has) ?? all[0])]
@@ -245,11 +248,13 @@ function showError(
   { message, help, span }: CheckError,
   { color }: CheckCommandOptions,
 ): void {
-  if (span === undefined) usageError(environment, message, help)
-  else
+  if (span === undefined) {
+    usageError(environment, message, help)
+  } else {
     showProblems(
       environment,
       { sources, problems: [problem('S243', 'error', words(message), { span, help: [words(help)] })] },
       color,
     )
+  }
 }

@@ -23,8 +23,9 @@ export async function saveStory(
     (await environment.files.exists(path)) && new TextDecoder().decode(environment.files.peek(path, mostBytes)) !== text
   let path = named ?? `${stem}.story.yaml`
   try {
-    if (named !== undefined && isFirst) await environment.files.write(path, text)
-    else {
+    if (named !== undefined && isFirst) {
+      await environment.files.write(path, text)
+    } else {
       for (let n = 2; await isTaken(path); n++) path = `${stem}-${n}.story.yaml`
       if (!(await environment.files.exists(path))) await environment.files.write(path, text)
     }

@@ -33,23 +33,25 @@ async function checkModules(
   options: CheckCommandOptions,
   environment: Environment,
 ): Promise<number> {
-  if (options.model !== undefined)
+  if (options.model !== undefined) {
     throw usageError(
       environment,
       '--model is for histories',
       "a module states its own: `export const workload = { model: 'counter' }`",
     )
+  }
   const { ownProtocol, ownProtocolNames } = await import('../../../algorithms/protocols/index.js')
   const { defaultScenarioOf } = await import('../../../check/protocols/index.js')
   const { checkScenarios } = await import('./check-scenarios.js')
   const inputs = [...new Set(files)].map(file => {
     const name = ownProtocolNames().find(one => ownProtocol(one)!.file === file)
-    if (name === undefined)
+    if (name === undefined) {
       throw usageError(
         environment,
         `another module has the same \`protocol.name\` as ${file}`,
         'check them in separate commands',
       )
+    }
     return { file, at: file, bytes: new TextEncoder().encode(defaultScenarioOf(name)) }
   })
   return checkScenarios(inputs, { ...options, cost: false }, environment)

@@ -52,12 +52,13 @@ export function checkOptions(options: CompareOptions, files: number, environment
     if (has(one) && other !== undefined)
       throw usageError(environment, `${flagOf(one)} cannot be combined with ${flagOf(other)}`, why)
   }
-  if (has('shard') && !has('trials'))
+  if (has('shard') && !has('trials')) {
     throw usageError(
       environment,
       '--shard needs --trials',
       'a selection chooses trials by the results so far, which one shard does not have',
     )
+  }
   if (has('factor') && !has('whatMatters')) throw usageError(environment, '--factor needs --what-matters')
   if (has('whatMatters') && files > 1) throw usageError(environment, '--what-matters takes a single scenario')
   if (has('dryRun') && options.format !== 'text') throw usageError(environment, '--dry-run supports only --format text')

@@ -54,7 +54,9 @@ export async function imported(
         if (looksLikeTraces(input.head)) {
           const problem = await traces.read(name, input.text(), onProgress)
           if (problem !== null) return problem
-        } else sources.push(sourceOf(environment, name, await collect(input.bytes, MOST_BYTES + 1)))
+        } else {
+          sources.push(sourceOf(environment, name, await collect(input.bytes, MOST_BYTES + 1)))
+        }
       } catch (error) {
         progress.clear()
         throw readError(environment, file, error as NodeJS.ErrnoException)

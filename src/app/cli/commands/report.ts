@@ -36,10 +36,11 @@ export async function drawStored(
     const file = typeof found === 'string' ? undefined : found
     // Another version might run the scenario to other events, but its picture is the same.
     const why = isRun && result.version !== environment.version ? `nines ${result.version} wrote the result` : found
-    if (isRun && typeof why === 'string')
+    if (isRun && typeof why === 'string') {
       environment.stderr.write(
         `note: no simulator or moving timeline for ${escapeControls(`${result.scenario.file}: ${why}`)}\n`,
       )
+    }
     files.push(typeof why === 'string' ? undefined : file)
     systems.push(file === undefined ? storedSystem(result) : systemOf(file.scenario))
   }

@@ -225,9 +225,10 @@ async function studies(
           ...wanted,
           store,
           onStart(events, slow) {
-            if (!options.quiet)
+            if (!options.quiet) {
               for (const { code, message } of slow)
                 environment.stderr.write(`note[${code}]: ${escapeControls(message)}\n`)
+            }
             warnOfLongRun(scenario, events, options, environment)
           },
           onProgress,

@@ -35,12 +35,13 @@ export async function studio(
   options: StudioOptions,
   environment: Environment,
 ): Promise<number> {
-  if (options.protocol.length + options.policy.length > 0)
+  if (options.protocol.length + options.policy.length > 0) {
     throw usageError(
       environment,
       'the studio cannot load a module of your own',
       '`nines run --format html` draws such a scenario',
     )
+  }
   const shipped = await shippedScenarios(environment)
   let named = file === undefined ? null : await readNamed(file, options, environment)
   const candidate =

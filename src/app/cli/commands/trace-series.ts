@@ -102,9 +102,10 @@ function renderOpenMetrics(all: readonly RecordedSeries[], shift: number): strin
     for (const { labels, first, interval, values } of series) {
       const entries = Object.entries(labels).map(([label, value]) => [plainName(label), escapeControls(value)])
       const written = seriesNameOf({ ...Object.fromEntries(entries), __name__: name })
-      for (const [i, value] of values.entries())
+      for (const [i, value] of values.entries()) {
         if (value !== null)
           lines.push(`${written} ${value} ${Math.floor((shift + first + i * interval) / MILLISECOND) / 1000}`)
+      }
     }
   }
   return `${lines.join('\n')}\n# EOF\n`

@@ -124,8 +124,9 @@ async function traceQuietTrial(
   const of = options.service === undefined ? '' : ` of ${options.service}`
   const since = first === undefined ? '' : `; it is shown from the start of ${first.id}`
   const line = `${escapeControls(`trial ${options.trial} has no outage${of}${since}`)}\n`
-  if (isText(options)) await traceStretch(file, scenario, { ...options, ...stretch }, environment, `${line}\n`)
-  else {
+  if (isText(options)) {
+    await traceStretch(file, scenario, { ...options, ...stretch }, environment, `${line}\n`)
+  } else {
     environment.stderr.write(line)
     await draw(loaded, stretch, options, environment)
   }

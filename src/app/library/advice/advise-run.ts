@@ -99,9 +99,10 @@ export function advisedRun(result: RunResult, scenario: Scenario, draft: Draft |
   const losing = new Set(failed.filter(limitsLosses).map(({ subject }) => subject))
   const share = 1 / Math.min(MOST_SERVICES.judged, missed.length + losing.size)
   const advised = new Map<unknown, Advice>()
-  for (const [i, miss] of missed.entries())
+  for (const [i, miss] of missed.entries()) {
     if (!advised.has(miss.figures))
       advised.set(miss.figures, adviceFor(miss, run, draft, i < MOST_SERVICES.judged ? share : 0, i))
+  }
   const services = result.services.map((service): ServiceResult => {
     const { id, unplanned, durability } = service
     const s = places.get(id) ?? -1

@@ -149,12 +149,13 @@ function doubted(
   for (;;) {
     const tried = figuresNow()
     // In a large system they cost as much as the search, so there they only guard a tick.
-    if (!tried.meets && isLargeSystem(scenario))
+    if (!tried.meets && isLargeSystem(scenario)) {
       return {
         ...tried,
         unavailability: Math.max(tried.unavailability, bounds.low),
         high: Math.max(tried.high, bounds.low),
       }
+    }
     const { value, high, highAtBest } = withDoubts(
       { value: tried.unavailability, high: tried.high },
       trials,

@@ -63,10 +63,11 @@ export function harms(after: KeptTrials, before: KeptTrials, scenario: Scenario,
     if (limitsLosses(target)) return grows(({ lost }) => sum(lost.slice(0, count).map(trial => trial[other])))
     if (target.metric === 'two-at-once') return grows(trials => totalOf(own(trials), 'dual'))
     const [now, then] = [after, before].map(trials => figureOf(target, own(trials), scenario, other))
-    if (now !== null && then !== null)
+    if (now !== null && then !== null) {
       return target.op.startsWith('<')
         ? now > Math.max(target.threshold, WORSE * then)
         : now < Math.min(target.threshold, then / WORSE)
+    }
     const downIn = (trials: KeptTrials): number =>
       totalOf(own(trials), 'downtime') / count / countedUntil(scenario.services[other], scenario.horizon)
     return other !== s && downtimeTarget(scenario, other)?.isMetBy(downIn(after)) === false && grows(downIn)

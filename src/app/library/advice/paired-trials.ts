@@ -260,7 +260,10 @@ export function refine(
     const more = Math.min(length, free || Infinity, Math.floor(Math.max(0, allowed - budget.used) / (costs || 1)))
     if (more >= Math.min(length / 8, free || Infinity)) {
       if (![unchanged, ...rough].every(trials => trials.extend(length + more))) return
-    } else if (free > 0 && rough.length > 1) open = rough.slice(0, -1)
-    else return
+    } else if (free > 0 && rough.length > 1) {
+      open = rough.slice(0, -1)
+    } else {
+      return
+    }
   }
 }

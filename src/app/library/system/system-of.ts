@@ -18,9 +18,10 @@ export function systemOf(scenario: Scenario): SystemView {
   }
   const machines = machinesOf(scenario)
   const pods: SystemPod[][] = machines.map(() => [])
-  for (const set of scenario.kubernetes?.sets ?? [])
+  for (const set of scenario.kubernetes?.sets ?? []) {
     for (const slot of set.slots.slice(0, set.replicas).map(n => scenario.nodes[n]))
       pods[slot.pod!.home].push({ id: slot.id, group: set.id, profile: profileOf(nodeFailures(slot)) })
+  }
   const services = writtenServices(scenario).map((_, s) => serviceOf(scenario, s))
   const roles = rolesOf(scenario)
   return {

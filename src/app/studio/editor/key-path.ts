@@ -28,11 +28,15 @@ export function placeAfter(text: string): KeyPlace | null {
     for (const [token, written] of line.slice(indent).matchAll(TOKEN)) {
       const flow = flows.at(-1)
       const key = written?.trim().replace(/^(["'])(.*)\1$/, '$2')
-      if (token.startsWith('#')) isText = true
-      else if (token === '{' || token === '[') flows.push({ isMap: token === '{', key: null })
-      else if (token === '}' || token === ']') flows.pop()
-      else if (flow !== undefined && (key !== undefined || token === ',')) flow.key = key ?? null
-      else if (key !== undefined && !isValue) {
+      if (token.startsWith('#')) {
+        isText = true
+      } else if (token === '{' || token === '[') {
+        flows.push({ isMap: token === '{', key: null })
+      } else if (token === '}' || token === ']') {
+        flows.pop()
+      } else if (flow !== undefined && (key !== undefined || token === ',')) {
+        flow.key = key ?? null
+      } else if (key !== undefined && !isValue) {
         blocks.push({ indent, key })
         isValue = true
       }

@@ -64,12 +64,13 @@ export function createSystemForm(open: (scenario: EmbeddedScenario) => void): HT
       row.querySelector('button')!.disabled = rows.length === 1
     }
     const written = await reader.ask('form', { ...valuesOf<SystemFields>(null), tiers: rows.map(valuesOf<TierFields>) })
-    for (const row of [null, ...rows])
+    for (const row of [null, ...rows]) {
       for (const input of inputsOf(row)) {
         const key = row === null ? input.name : `${rows.indexOf(row)}.${input.name}`
         input.nextElementSibling!.textContent = written.problems[key] ?? ''
         input.setAttribute('aria-invalid', `${key in written.problems}`)
       }
+    }
     part(root, 'written').classList.toggle('outdated', written.scenario === null)
     if (written.scenario !== null) {
       part(root, 'yaml').textContent = written.scenario.text

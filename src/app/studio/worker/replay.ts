@@ -36,7 +36,7 @@ function scenarioOf({ carried, change }: Trial): Scenario {
     throw new Error('Enter one value. Write decimals with a point, as in 1.5s.')
   const changes = varied?.map(({ key, keyPlace, values }) => ({ key, keyPlace, value: values[0].tree }))
   const variant = changes === undefined ? null : readVariant(original, { name, changes }, problems)
-  if (variant === null)
+  if (variant === null) {
     throw new Error(
       [
         ...problems
@@ -45,6 +45,7 @@ function scenarioOf({ carried, change }: Trial): Scenario {
         'A value can bring a second change: 7 with shop.needs=5',
       ].join('\n'),
     )
+  }
   return variant.scenario
 }
 
@@ -145,9 +146,10 @@ export function replay(asked: Required<Trial> & Pick<Timeline, 'origin' | 'focus
       .text
   }
   const same = during(after, moved, length)
-  if (same !== undefined)
+  if (same !== undefined) {
     return html`${whole}${figure(1, same, length, `${named}: down for ${duration(same.length)} instead of ${duration(old?.length ?? 0)}`)}`
       .text
+  }
 
   const hasRoles = scenarios[0].services.some(({ id, redundancy }) => id === service && isProtocol(redundancy))
   const again = (one: Outage): Outage | undefined => during(after, counterpart(one.start, before, after), one.length)

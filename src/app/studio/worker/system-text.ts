@@ -79,11 +79,12 @@ function problemsIn(fields: SystemFields): Record<string, string> {
     checks[`${i}.needs`] = checkCount(needs, 1, checks[`${i}.count`] ? MOST_NODES : Number(count))
     checks[`${i}.mtbf`] = checkDuration(mtbf)
     checks[`${i}.mttr`] = checkDuration(mttr)
-    if (failover !== '')
+    if (failover !== '') {
       checks[`${i}.failover`] =
         Number(count) < 2 || Number(needs) !== 1
           ? 'A standby needs 2 nodes or more, of which 1 is needed.'
           : checkDuration(failover)
+    }
   }
   return Object.fromEntries(Object.entries(checks).filter((entry): entry is [string, string] => entry[1] !== false))
 }

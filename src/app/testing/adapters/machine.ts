@@ -147,15 +147,22 @@ export class Machine<C, M> implements Running<M>, LoopOwner {
   }
 
   #take(input: Input<M>): void {
-    if (input.kind === 'start' && this.phase === 'running') this.#start()
-    else if (input.kind === 'message') {
+    if (input.kind === 'start' && this.phase === 'running') {
+      this.#start()
+    } else if (input.kind === 'message') {
       if (isPacket(input.message)) this.#program.loop.inside.deliver(input.from, input.message)
       else this.#receive(input.message, input.from)
-    } else if (input.kind === 'timer') this.#fire(input.name)
-    else if (input.kind === 'stored') this.#synced(input.token)
-    else if (input.kind === 'request') this.#ask('request', input.command, input.id)
-    else if (input.kind === 'read') this.#ask('read', input.query, input.id)
-    else if (input.kind === 'operate') this.#ask('operate', input.operation, input.id)
+    } else if (input.kind === 'timer') {
+      this.#fire(input.name)
+    } else if (input.kind === 'stored') {
+      this.#synced(input.token)
+    } else if (input.kind === 'request') {
+      this.#ask('request', input.command, input.id)
+    } else if (input.kind === 'read') {
+      this.#ask('read', input.query, input.id)
+    } else if (input.kind === 'operate') {
+      this.#ask('operate', input.operation, input.id)
+    }
   }
 
   #fire(name: string): void {

@@ -66,11 +66,12 @@ export class Modules {
   #begin(file: string, evaluated: Evaluated, importers: readonly string[]): Promise<void> | undefined {
     if (importers.includes(file)) return undefined
     if (evaluated.has(file) || !this.#mustWait(file)) return evaluated.get(file)?.pending
-    if (!this.#waiting.has(file))
+    if (!this.#waiting.has(file)) {
       this.#waiting.set(
         file,
         asSetUp(() => compile(file, this.#loop.context, true)),
       )
+    }
     const module = this.#register(file, evaluated)
     const done = this.#evaluate(file, this.#waiting.get(file)!, evaluated, [...importers, file])
     module.pending = this.#loop.inside.inOrder([() => done, () => (module.pending = undefined)])
@@ -165,9 +166,10 @@ export class Modules {
     // TypeScript that is compiled to CommonJS trusts this mark, and Node does not.
     if (parts.__esModule && isTypeScript(from) && !this.#compiled.get(from)!.isModule) return exported
     const namespace = Object.create(parts, { __esModule: { value: true }, default: { value: exported } })
-    for (const key of Object.keys(parts))
+    for (const key of Object.keys(parts)) {
       if (!Object.hasOwn(namespace, key))
         Object.defineProperty(namespace, key, { get: () => parts[key], enumerable: true })
+    }
     return namespace
   }
 
@@ -179,11 +181,12 @@ export class Modules {
     }
     if (isBuiltin(name)) return null
     const key = `${isImport} ${from} ${name}`
-    if (!this.#resolved.has(key))
+    if (!this.#resolved.has(key)) {
       this.#resolved.set(
         key,
         asSetUp(() => resolveFile(this.#onHost(name), from, isImport)),
       )
+    }
     const file = this.#resolved.get(key)!
     return extname(file) === '.node' ? this.#loop.lacks(`the addon \`${name}\` of ${basename(from)}`) : file
   }

@@ -111,11 +111,15 @@ class ReadyLoop<C, M> implements Running<M> {
 
   #take(input: Input<M>): void {
     const core = this.member
-    if (input.kind === 'start') this.#start()
-    else if (input.kind === 'timer') core.tick()
-    else if (input.kind === 'message') core.step(input.message, input.from)
-    else if (input.kind === 'stored') this.#finish(this.#syncing!)
-    else if (input.kind === 'request') {
+    if (input.kind === 'start') {
+      this.#start()
+    } else if (input.kind === 'timer') {
+      core.tick()
+    } else if (input.kind === 'message') {
+      core.step(input.message, input.from)
+    } else if (input.kind === 'stored') {
+      this.#finish(this.#syncing!)
+    } else if (input.kind === 'request') {
       const rejection = core.propose ? core.propose(input.command, input.id) : unsupported('propose')
       if (rejection) this.#out.reply(input.id, rejection)
       else this.#proposed.add(input.id)
@@ -150,7 +154,9 @@ class ReadyLoop<C, M> implements Running<M> {
       if (batch.writes?.length) {
         this.#syncing = batch
         this.#out.persist(++this.#token, copyOf(batch.writes))
-      } else this.#finish(batch)
+      } else {
+        this.#finish(batch)
+      }
     }
   }
 

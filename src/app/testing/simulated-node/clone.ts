@@ -25,12 +25,13 @@ function adopted(value: unknown, seen: Map<unknown, unknown>): unknown {
   // The context shares the classes of bytes with Node, and takes its errors for its own.
   if (!Array.isArray(value) && Object.getPrototypeOf(value) !== loop.globals.Object.prototype) return value
   const copy = noted(Array.isArray(value) ? new Array(value.length) : {})
-  for (const [key, part] of Object.entries(value))
+  for (const [key, part] of Object.entries(value)) {
     Object.defineProperty(copy, key, {
       value: adopted(part, seen),
       enumerable: true,
       writable: true,
       configurable: true,
     })
+  }
   return copy
 }

@@ -86,10 +86,11 @@ export class Disk {
     assert(id in this.#kernel.records, 'every name has a file')
     const { synced, since, born, modified, changed } = this.#kernel.records[id] as File
     const data = since.length === 0 ? synced : this.#surviving(since).reduce(edited, synced)
-    if (data !== since.reduce(edited, synced))
+    if (data !== since.reduce(edited, synced)) {
       this.#kernel.tell(
         `finds ${JSON.stringify(data.length > 30 ? `…${data.slice(-30)}` : data)} in \`${posix.basename(path)}\`: it was not synced`,
       )
+    }
     this.#files.set(id, { id, synced: data, since: [], data, born, modified, changed, opened: 0 })
     if (since.length > 0) this.#changed.add(id)
   }

@@ -100,7 +100,9 @@ class Body {
       for (const one of copies) content.on('error', error => one.destroy(error)).on('data', bytes => one.push(bytes))
       content.on('end', () => copies.map(one => one.push(null)))
       ;[this.content, copy.content] = copies
-    } else if (content !== null && !Buffer.isBuffer(content)) [this.content, copy.content] = this.body!.tee()
+    } else if (content !== null && !Buffer.isBuffer(content)) {
+      ;[this.content, copy.content] = this.body!.tee()
+    }
     return copy
   }
 }
@@ -224,10 +226,12 @@ function exchange(
       for (const [name, value] of pairsOf(message.rawHeaders)) response.headers.append(name, value)
       resolve(Object.assign(response, { url, content: body }))
     })
-    if (content === null || Buffer.isBuffer(content)) request.end(content)
-    else
+    if (content === null || Buffer.isBuffer(content)) {
+      request.end(content)
+    } else {
       Readable.from(content, { objectMode: false })
         .on('error', error => request.destroy(error))
         .pipe(request)
+    }
   })
 }

@@ -120,7 +120,9 @@ function open(path: Path, flags?: string | number | null): number {
   if (file?.data && bits & O_TRUNC) {
     disk().edit(file, { length: 0 })
     tell(`empties ${shownPath(path)}`)
-  } else if (file && bits & O_TRUNC) disk().touch(file, kernel().date())
+  } else if (file && bits & O_TRUNC) {
+    disk().touch(file, kernel().date())
+  }
   let fd = 20
   while (state().opened.has(fd)) fd++
   state().opened.set(fd, { path, file, bits, position: 0 })

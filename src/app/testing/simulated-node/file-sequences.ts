@@ -110,7 +110,9 @@ function* cp(from: Path, to: Path, given?: Given): Sequence<void> {
     if (exists(to) && absolute(from) !== absolute(to)) calls.unlink(to)
     yield 'copyfile'
     yield* copyFile(from, to)
-  } else if (errorOnExist) throw coded('ERR_FS_CP_EEXIST', `Target already exists: ${to}`)
+  } else if (errorOnExist) {
+    throw coded('ERR_FS_CP_EEXIST', `Target already exists: ${to}`)
+  }
 }
 
 export const sequences = {

@@ -176,10 +176,11 @@ class Session {
     response.on('finish', () => this.#finished(response))
     if (this.#responses.push(response) === 1) response.assignSocket(this.socket)
     const { expect, host } = request.headers
-    if (requireHostHeader && host === undefined && request.httpVersionMinor === 1)
+    if (requireHostHeader && host === undefined && request.httpVersionMinor === 1) {
       response.writeHead(400, { Connection: 'close' }).end()
-    else if (expect === undefined) server.emit('request', request, response)
-    else if (!/100-continue/i.test(String(expect))) {
+    } else if (expect === undefined) {
+      server.emit('request', request, response)
+    } else if (!/100-continue/i.test(String(expect))) {
       if (!server.emit('checkExpectation', request, response)) response.writeHead(417).end()
     } else if (!server.emit('checkContinue', request, response)) {
       response.writeContinue()
@@ -194,9 +195,11 @@ class Session {
     response.req.resume()
     response.detachSocket()
     nextTick(() => response.destroy().emit('close'))
-    if (/close/i.test(String(response.getHeader('connection')))) this.socket.destroySoon()
-    else if (this.#responses.length > 0) this.#responses[0].assignSocket(this.socket)
-    else if (keepAliveTimeout > 0) {
+    if (/close/i.test(String(response.getHeader('connection')))) {
+      this.socket.destroySoon()
+    } else if (this.#responses.length > 0) {
+      this.#responses[0].assignSocket(this.socket)
+    } else if (keepAliveTimeout > 0) {
       this.#hasIdleTimeout = true
       this.socket.setNamedTimeout(keepAliveTimeout + IDLE_MARGIN, 'http-idle')
     }

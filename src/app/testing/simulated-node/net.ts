@@ -106,8 +106,9 @@ export class Socket extends Duplex {
     if (memberAt(host) >= 0) {
       const connection = new Connection(memberAt(host), path ?? Number(port))
       this.#attach(connection, connection.clientPort, connection.port, () => noteAttempt(...place, true))
-    } else
+    } else {
       nextTick(() => this.destroy(resolved(host) ? socketError('connect', 'EHOSTUNREACH', host, port) : notFound(host)))
+    }
     return this
   }
 
@@ -163,9 +164,11 @@ export class Socket extends Duplex {
 
   #whenOpen(done: Done, act: (connection: Connection) => void): void {
     this.#waiting = null
-    if (this.connecting) this.#waiting = () => this.#whenOpen(done, act)
-    else if (this.#connection === null) done(coded('ERR_SOCKET_CLOSED', 'Socket is closed'))
-    else {
+    if (this.connecting) {
+      this.#waiting = () => this.#whenOpen(done, act)
+    } else if (this.#connection === null) {
+      done(coded('ERR_SOCKET_CLOSED', 'Socket is closed'))
+    } else {
       act(this.#connection)
       done()
     }

@@ -165,9 +165,10 @@ export function assert(condition: boolean, invariant: string): asserts condition
 
 /** Names beside the verdict each of these options that is set, because they have no effect here. */
 export function noteIgnored(owner: string, options: object, names: string): void {
-  for (const name of names.split(' '))
+  for (const name of names.split(' ')) {
     if (Reflect.get(options, name))
       loop.omit(`the option \`${name}\` of \`${owner}\` is not simulated, and had no effect`)
+  }
 }
 
 export const coded = (code: string, message: string, more: object = {}): Error =>

@@ -126,16 +126,22 @@ export class Connection {
   /** Returns false if the segment belongs to no connection. */
   take(segment: Segment): boolean {
     const { type, source } = segment
-    if (type === 'connect') this.#owed = this.#state === 'accepting' ? 'accept' : this.#owed
-    else if (this.#state === 'connecting') {
-      if (type === 'reset') this.#fail('ECONNREFUSED')
-      else {
+    if (type === 'connect') {
+      this.#owed = this.#state === 'accepting' ? 'accept' : this.#owed
+    } else if (this.#state === 'connecting') {
+      if (type === 'reset') {
+        this.#fail('ECONNREFUSED')
+      } else {
         kernel().account().event = `is connected to ${this.peerName}`
         this.#open(source, 'data')
       }
-    } else if (source !== this.#peerId) return false
-    else if (type === 'reset') this.#fail(this.#hasEnded ? 'EPIPE' : 'ECONNRESET')
-    else if (type !== 'accept') return this.#takeData(segment)
+    } else if (source !== this.#peerId) {
+      return false
+    } else if (type === 'reset') {
+      this.#fail(this.#hasEnded ? 'EPIPE' : 'ECONNRESET')
+    } else if (type !== 'accept') {
+      return this.#takeData(segment)
+    }
     return true
   }
 
@@ -206,7 +212,9 @@ export class Connection {
         this.#next += data.length + Number(fin)
       }
       if (this.#fin === 'wanted') this.#fin = 'sent'
-    } else if (this.#owed !== null) this.#send(this.#owed)
+    } else if (this.#owed !== null) {
+      this.#send(this.#owed)
+    }
     this.#owed = null
     assert(
       this.#state !== 'open' || this.#acknowledged === this.#next || this.due < Infinity,

@@ -72,12 +72,13 @@ function addNodeSymbols(prototype: object): void {
     'stream.disturbed': ({ _disturbed }) => _disturbed,
     'webstream.isClosedPromise': stream => ({ promise: closingOf(stream) }),
   }
-  for (const [name, answer] of Object.entries(answers))
+  for (const [name, answer] of Object.entries(answers)) {
     Object.defineProperty(prototype, Symbol.for(`nodejs.${name}`), {
       get(this: Inside) {
         return answer(this)
       },
     })
+  }
 }
 
 /** A stream that takes a chunk only when one is asked for. */

@@ -59,8 +59,9 @@ function fromWeights(weighted: Weighted[]): Discrete {
     const tail = tails[last + 1] + weight
     const isInSlice = last >= 0 && values[last] < Infinity && tail <= (slices.at(-1) ?? 0)
     if (isInSlice) values[last] += ((value - values[last]) * weight) / (tail - tails[last])
-    if (isInSlice || value === values[last]) tails[last + 1] = tail
-    else {
+    if (isInSlice || value === values[last]) {
+      tails[last + 1] = tail
+    } else {
       values.push(value)
       tails.push(tail)
       while (slices.length > 1 && slices[slices.length - 1] <= tail) slices.pop()

@@ -29,13 +29,18 @@ export class EdnReader {
     const { text } = this
     while (this.at < this.end) {
       const c = text[this.at]
-      if (c === ' ' || c === ',' || ((c < ' ' || c > '~') && /\s/.test(c))) this.at++
-      else if (c === ';' || (c === '/' && text[this.at + 1] === '/')) this.match(COMMENT)
-      else if (c === '/' && text[this.at + 1] === '*' && this.syntax === 'json') this.skipBlockComment()
-      else if (c === '#' && text[this.at + 1] === '_') {
+      if (c === ' ' || c === ',' || ((c < ' ' || c > '~') && /\s/.test(c))) {
+        this.at++
+      } else if (c === ';' || (c === '/' && text[this.at + 1] === '/')) {
+        this.match(COMMENT)
+      } else if (c === '/' && text[this.at + 1] === '*' && this.syntax === 'json') {
+        this.skipBlockComment()
+      } else if (c === '#' && text[this.at + 1] === '_') {
         this.at += 2
         this.value(depth + 1)
-      } else return c
+      } else {
+        return c
+      }
     }
     return ''
   }

@@ -74,8 +74,9 @@ export function* eventsIn(saved: string): Generator<Event> {
       }
     }
     const simple = readSimple?.()
-    if (simple) yield simple
-    else {
+    if (simple) {
+      yield simple
+    } else {
       const start = reader.at
       const map = reader.value()
       yield* eventsOf(start, map)

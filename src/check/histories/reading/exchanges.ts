@@ -36,8 +36,9 @@ export function pair(events: Iterable<Event>): Paired {
     if ((process === null) !== (first.process === null)) {
       throw new HistoryError('H702', process === null ? at : first.at, say`this event has no ${'process'}`, EXAMPLE)
     }
-    if (stray) strays++
-    else if (type === 'invoke') {
+    if (stray) {
+      strays++
+    } else if (type === 'invoke') {
       if (running !== undefined) throw overlap(running.call, event)
       const exchange = { call: event, reply: null, failed: false }
       exchanges.push(exchange)

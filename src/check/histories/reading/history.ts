@@ -84,8 +84,11 @@ function startsAtZero(operations: readonly Operation[]): boolean {
       if (verb === 'write') {
         written.set(key, Math.min(end, written.get(key) ?? end))
         if (value === 0 && !zeroed.has(key)) zeroed.set(key, start)
-      } else if (end !== Infinity && value === null) return false
-      else if (value === 0) reads.push({ key, start, end })
+      } else if (end !== Infinity && value === null) {
+        return false
+      } else if (value === 0) {
+        reads.push({ key, start, end })
+      }
     }
   }
   return reads.some(

@@ -28,13 +28,18 @@ export class Catalogue<T> {
     this.#parts += 1
     let hash = before
     if (typeof value === 'number') return mix(hash, value | 0)
-    if (typeof value === 'string') for (let i = 0; i < value.length; i++) hash = mix(hash, value.charCodeAt(i))
-    else if (typeof value !== 'object' || value === null) return value === undefined ? hash : mix(hash, value ? 1 : 0)
-    else if (Array.isArray(value)) for (let i = 0; i < value.length; i++) hash = this.#hash(value[i], hash)
-    else
-      for (const key in value)
+    if (typeof value === 'string') {
+      for (let i = 0; i < value.length; i++) hash = mix(hash, value.charCodeAt(i))
+    } else if (typeof value !== 'object' || value === null) {
+      return value === undefined ? hash : mix(hash, value ? 1 : 0)
+    } else if (Array.isArray(value)) {
+      for (let i = 0; i < value.length; i++) hash = this.#hash(value[i], hash)
+    } else {
+      for (const key in value) {
         if ((value as Fields)[key] !== undefined)
           hash = this.#hash((value as Fields)[key], mix(hash, key.charCodeAt(0)))
+      }
+    }
     return mix(hash, 0x5bd1e995)
   }
 }

@@ -76,8 +76,9 @@ export class Explorer {
     host.start()
     this.events = monitor.events
     this.#noteConditions(monitor)
-    if (monitor.violation !== null) this.failure = { violation: monitor.violation, path: [] }
-    else
+    if (monitor.violation !== null) {
+      this.failure = { violation: monitor.violation, path: [] }
+    } else {
       this.#add(
         [
           this.#ledgers.idOf(monitor.ledger),
@@ -89,6 +90,7 @@ export class Explorer {
         ],
         -1,
       )
+    }
   }
 
   get states(): number {
@@ -198,11 +200,12 @@ export class Explorer {
         )),
       )
       if (members[m].status === null) continue
-      if (state[CRASHES] < scope.crashes && mayCrash(this.#subject, members, m))
+      if (state[CRASHES] < scope.crashes && mayCrash(this.#subject, members, m)) {
         take(
           moves.on(local, 'crash', () => stepOf('crash', m)),
           CRASHES,
         )
+      }
       const value = state[WRITES] + 1
       const ask = (kind: 'write' | 'read', value: number, counter: number): void => {
         const operations = (this.#operations[value] ??= operationsOf(this.#subject.workload, value))

@@ -102,11 +102,12 @@ function audited(protocol: AnyProtocol, digests: number[]): AnyProtocol {
       throw new CheckError(`the protocol changed a ${changed.what} that it shares with the host`, COPY)
     if (input.kind === 'message') watch('message', input.message)
     if (protocol.opaque !== true) requirePlain(state, 'state')
-    if (isNewState(returned, state))
+    if (isNewState(returned, state)) {
       throw new CheckError(
         '`step` returned a new state, which the host ignores',
         'change the state that `step` is given',
       )
+    }
     activity.calls(': `status`')
     const digest = digestOf(JSON.stringify([calls, protocol.status(config, state), protocol.opaque === true || state]))
     if ((digests[steps++] ??= digest) !== digest) {

@@ -69,10 +69,11 @@ export function requireKnownRoles({ roles = {} }: FaultBudget, members: readonly
   const stemOf = (role: string): string => role.toLowerCase().replace(/s$/, '')
   for (const role of Object.keys(roles).filter(role => !seen.includes(role))) {
     const meant = seen.find(other => stemOf(other) === stemOf(role))
-    if (meant !== undefined)
+    if (meant !== undefined) {
       throw new CheckError(
         `\`budget\` names the role ${shown(role)}, which no member has`,
         `did you mean ${shown(meant)}?`,
       )
+    }
   }
 }

@@ -107,7 +107,9 @@ export class Host implements EffectsHost {
     const isHalfDone = broken === CONTRACT || broken === UNCAUGHT_EXCEPTION
     if (this.late.delete(step.member)) {
       if (this.late.size === 0) this.#judgeStart()
-    } else if (!isHalfDone) this.judge.checkStep(this.members, step.member, this.now)
+    } else if (!isHalfDone) {
+      this.judge.checkStep(this.members, step.member, this.now)
+    }
     this.scheduler.stepped?.(step, before)
   }
 

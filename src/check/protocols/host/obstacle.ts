@@ -67,10 +67,11 @@ function writeObstacle({ sessions, values }: Host, step: Step): string | null {
   const session = sessions.get(step.session)
   if (step.session > 0 && (session?.client ?? null) === null) return 'gets a write in a session that is not open'
   if (step.session > 0 && step.operation?.client) return 'gets a write in a session from a roaming client'
-  if (session?.value === step.value)
+  if (session?.value === step.value) {
     return operationText(values.get(step.value)!) === operationText(step)
       ? null
       : 'gets a repeated write with another operation'
+  }
   if (session?.answered === false) return 'gets a new write in a session whose last write has no answer'
   return values.has(step.value) ? 'gets a value that was written before' : null
 }

@@ -43,8 +43,9 @@ export class MemoryStorage {
   }
 
   #write(write: Write): void {
-    if (write.kind === 'put') this.#values[write.key] = write.value
-    else if (write.kind === 'append') {
+    if (write.kind === 'put') {
+      this.#values[write.key] = write.value
+    } else if (write.kind === 'append') {
       this.#log.length = Math.max(0, write.from - this.#dropped)
       for (const entry of write.entries) this.#log.push(entry)
     } else if (write.before > this.#dropped) {

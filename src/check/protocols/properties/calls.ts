@@ -51,8 +51,11 @@ export function resultOf(model: Model, call: ClientCall, given: Plain | undefine
     if (Array.isArray(list) && list.every(Number.isSafeInteger))
       return model === 'set' ? list.toSorted((a, b) => a - b) : [...list]
     needed = 'a list of values'
-  } else if (isValue(given)) return given || (model === 'counter' ? 0 : null)
-  else if (model === 'counter') needed = 'a whole number'
+  } else if (isValue(given)) {
+    return given || (model === 'counter' ? 0 : null)
+  } else if (model === 'counter') {
+    needed = 'a whole number'
+  }
   throw new CheckError(
     `\`${call.op}\` was answered with ${shown(given)}`,
     `in the model ${model} its \`result\` is ${needed}`,
@@ -68,10 +71,11 @@ export function invented(model: Model, history: readonly ClientCall[], call: Cli
 
 function inventedIn(model: Model, history: readonly ClientCall[], key: string, result: Plain): string | null {
   const possible = history.filter(call => writesTo(call, key)).map(({ value }) => value)
-  if (model === 'counter')
+  if (model === 'counter') {
     return (result as number) >= 0 && (result as number) <= possible.length
       ? null
       : `but at most ${possible.length} of its increments can have happened`
+  }
   const values = Array.isArray(result) ? result : result === null ? [] : [result]
   const known = new Set<unknown>(possible)
   const stray = values.find(value => !known.delete(value))

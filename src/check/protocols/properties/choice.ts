@@ -63,34 +63,38 @@ export function chooseProperties(
   if (reused !== undefined)
     throw new CheckError(`\`${reused[0]}\` of \`sometimes\` is also the name of a property`, 'rename one of them')
   const { claims = [] } = traits
-  if (!Array.isArray(claims) || claims.some(name => !weakProperties.has(name)))
+  if (!Array.isArray(claims) || claims.some(name => !weakProperties.has(name))) {
     throw new CheckError(
       `the trait \`claims\` is ${shown(claims)}`,
       `give a list with some of ${[...weakProperties.keys()].join(', ')}`,
     )
+  }
   const all = [...knownProperties(subject).keys(), ...own]
   const isImplied =
     also === CONTRACT || also === UNCAUGHT_EXCEPTION || (also === STATE_INVARIANT && subject.module === null)
   const named = [...(asked ?? []), ...(also && !isImplied ? [also] : [])]
   const unknown = named.find(name => !all.includes(name))
-  if (sometimes.some(([name]) => name === unknown))
+  if (sometimes.some(([name]) => name === unknown)) {
     throw new CheckError(
       `\`${unknown}\` is a condition of \`sometimes\`, which is always judged`,
       'leave it out of --properties',
     )
-  if (unknown !== undefined)
+  }
+  if (unknown !== undefined) {
     throw new CheckError(
       `there is no property \`${unknown}\``,
       [`use some of ${all.join(', ')}`, ...helpOnQuotes(unknown)].join('; '),
     )
+  }
   const stray = Object.entries(traits.unclaimed ?? {}).find(
     ([name, reason]) => !knownProperties(subject).has(name) || typeof reason !== 'string' || reason === '',
   )
-  if (stray !== undefined)
+  if (stray !== undefined) {
     throw new CheckError(
       `the trait \`unclaimed\` has a wrong entry \`${stray[0]}\``,
       "give built-in properties with reasons, such as { linearizable: 'it has no reads' }",
     )
+  }
 
   const leaderless = (protocol.leaders === 'several' || !traits.hasLeader) && 'the protocol has no single leader'
   const once = decidesOnce(subject) && 'the protocol decides only one value'
@@ -124,14 +128,16 @@ export function chooseProperties(
   for (const name of all) {
     const reason =
       impossible.get(name) || (!named.includes(name) && (asked === undefined ? unclaimed.get(name) : 'not selected'))
-    if (!reason) properties.add(name)
-    else if (named.includes(name) || (claims.includes(name) && impossible.get(name)))
+    if (!reason) {
+      properties.add(name)
+    } else if (named.includes(name) || (claims.includes(name) && impossible.get(name))) {
       throw new CheckError(
         `\`${name}\` cannot be checked: ${reason}`,
         'docs/protocols/properties.md says what each property needs',
       )
-    else if (isWeak || claims.includes(name) || own.includes(name) || !weakProperties.has(name))
+    } else if (isWeak || claims.includes(name) || own.includes(name) || !weakProperties.has(name)) {
       skipped.set(name, reason)
+    }
   }
   if (properties.size === 0)
     throw new CheckError(`no property applies to ${protocol.name}`, 'export `invariants` from its module')

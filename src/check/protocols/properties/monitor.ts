@@ -82,9 +82,10 @@ export class Monitor implements Judge {
     if (loss !== null) this.fail('durability', loss)
     if (protocol.isStarting && members.every(({ state }) => state !== null && !protocol.isStarting!(state)))
       this.events |= STARTED
-    if (invariants.length > 0)
+    if (invariants.length > 0) {
       for (const [name, text] of this.conditions.unmet(invariants, members, now))
         this.fail(name, text || 'the invariant is false')
+    }
     this.conditions.noteReached(members, now)
   }
 
@@ -195,12 +196,13 @@ export class Monitor implements Judge {
     }
     if (command === 0) return
     const written = typeof command === 'number' ? ledger.values[command] : null
-    if (!written)
+    if (!written) {
       return this.fail(
         'validity',
         `${does()}, which no client requested`,
         'apply `null` for entries that are not commands of clients',
       )
+    }
     if (written.open === 0) this.fail('validity', `${does()}, which was rejected`)
     written.applied = true
   }

@@ -41,10 +41,11 @@ function missed(
     const has = new Set(result)
     return candidates.findLast(call => ![seenIn(call)].flat().every(value => has.has(value)))
   }
-  if (model === 'counter')
+  if (model === 'counter') {
     return candidates.findLast(
       call => (result as number) < (call.op === 'read' ? (call.result as number) : candidates.length),
     )
+  }
   // Only the protocol knows the order of a register's values. But a client must not return to one that it has left.
   const since = !result ? 0 : Math.min(...past.filter(call => seenIn(call) === result).map(({ end }) => end!))
   return candidates.findLast(call => call.start > since && seenIn(call) !== result && Boolean(seenIn(call)))

@@ -45,7 +45,9 @@ export class Coverage {
     if (!this.#hasLog) {
       const received = envelope === null ? this.#inputs[m] >> 2 : digestOf(typeOf(envelope.message))
       this.#inputs[m] = (received << 2) | (storage.unsynced.length > 0 ? 2 : 0) | (crashedAs === '' ? 0 : 1)
-    } else if (index > 0 && !differs(before, status)) return
+    } else if (index > 0 && !differs(before, status)) {
+      return
+    }
     if (status?.role !== before?.role) this.#roles[m] = null
     this.#peaks[m] = Math.max(this.#peaks[m], status?.term ?? 0)
     this.#committed = Math.max(this.#committed, status?.commitIndex ?? 0)

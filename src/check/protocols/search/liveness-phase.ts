@@ -225,11 +225,12 @@ export class LivenessPhase {
     if (observation.kind !== 'replied') return
     const reply = observation.reply as Reply | null
     const { what, operation } = this.#asked.get(observation.id) ?? {}
-    if (operation && reply?.kind === 'done')
+    if (operation && reply?.kind === 'done') {
       this.#unanswered = this.#unanswered.filter(
         ({ op, key, client }) =>
           op !== operation.op || key !== operation.key || (client > 0 && client !== operation.client),
       )
+    }
     if (what !== undefined && isUnsupported(reply)) this.unsupported.add(what)
     if (what === 'write') {
       this.wrote ||=

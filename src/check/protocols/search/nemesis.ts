@@ -117,9 +117,13 @@ export class Nemesis {
     if ((now.leader === m && before.leader !== m) || (now.serving && !before.serving)) {
       this.#line.after(0, () => this.#clients.sendEagerRequests(m))
       this.react('leads', m)
-    } else if (now.role !== before.role || now.term !== before.term) this.react('changes', m)
-    else if (now.commitIndex > this.#committed) this.react('commits', m)
-    else if (kind === 'sync') this.react('syncs', m)
+    } else if (now.role !== before.role || now.term !== before.term) {
+      this.react('changes', m)
+    } else if (now.commitIndex > this.#committed) {
+      this.react('commits', m)
+    } else if (kind === 'sync') {
+      this.react('syncs', m)
+    }
     this.#committed = Math.max(this.#committed, now.commitIndex)
   }
 

@@ -67,22 +67,27 @@ export class Network {
         swarm.count('delay')
         const added = delay ?? random.exponential(random.pick([8 * this.latency, timeout, 10 * timeout]))
         line.after(added, () => line.offer(receiving(envelope)))
-      } else if (this.#apart.length > 0 && this.#apart.includes(envelope.from) !== this.#apart.includes(envelope.to))
+      } else if (this.#apart.length > 0 && this.#apart.includes(envelope.from) !== this.#apart.includes(envelope.to)) {
         this.#parked.push(envelope)
-      else if (this.#stopsInFlight && envelope.from !== envelope.to && this.#stops(envelope)) this.#held.push(envelope)
-      else line.offer(receiving(envelope))
+      } else if (this.#stopsInFlight && envelope.from !== envelope.to && this.#stops(envelope)) {
+        this.#held.push(envelope)
+      } else {
+        line.offer(receiving(envelope))
+      }
     }
   }
 
   send(envelope: Envelope): void {
     const line = this.#line
-    if (envelope.from === envelope.to) this.#carry(envelope)
-    else if (this.#stops(envelope)) {
+    if (envelope.from === envelope.to) {
+      this.#carry(envelope)
+    } else if (this.#stops(envelope)) {
       // A filter lets later messages pass, so one that it has stopped could only arrive out of order.
       const isCut = this.#cut[line.link(envelope.from, envelope.to)]
       if (isCut || line.host.subject.faults.has('reorder')) this.#held.push(envelope)
-    } else if (line.random.chance(this.#loss)) this.#swarm.count('loss')
-    else {
+    } else if (line.random.chance(this.#loss)) {
+      this.#swarm.count('loss')
+    } else {
       this.#carry(envelope)
       if (!line.random.chance(this.#duplicate)) return
       this.#swarm.count('duplicate')

@@ -51,18 +51,21 @@ export function awaitQuiet(host: Host, monitor: Monitor, liveness: LivenessPhase
     lacks = awaitConditions(subject.eventually, AWAITED)
   }
   // Invariants skip such a member too, so a recovery that hangs would hide what it has lost.
-  if (awaitsStarts && lacks.length === 0 && unresolvedStart(host) !== null)
+  if (awaitsStarts && lacks.length === 0 && unresolvedStart(host) !== null) {
     lacks = awaitRounds(host, monitor, liveness, () => () => {
       const hanging = unresolvedStart(host)
       return hanging === null ? [] : [[CONTRACT, hanging]]
     })
+  }
   if (reads && lacks.length === 0)
     lacks = awaitRounds(host, monitor, liveness, round => readEverywhere(host, monitor, liveness, round))
   if (monitor.violation !== null) return true
-  if (liveness.isCutShort) monitor.events |= CUT_SHORT
-  else
+  if (liveness.isCutShort) {
+    monitor.events |= CUT_SHORT
+  } else {
     for (const [property, text] of lacks)
       monitor.fail(property, text, isOwnCondition(subject, property) ? NAME_THE_WAIT : undefined)
+  }
   liveness.renewSteps()
   return false
 }

@@ -211,9 +211,10 @@ export class Races {
   #fireTimers(): void {
     const { random, host } = this.#line
     for (const [m, { timers }] of host.members.entries()) {
-      for (const { name, law: distribution } of [...timers])
+      for (const { name, law: distribution } of [...timers]) {
         if (distribution.kind !== 'constant' && !isRuntimeTimer(host.subject.protocol, name) && random.chance(0.7))
           this.#line.attempt(stepOf('timer', m, { text: name }))
+      }
     }
   }
 

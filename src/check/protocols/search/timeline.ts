@@ -97,8 +97,9 @@ export class Timeline {
       this.#lastStart = host.now
     }
     host.perform(step)
-    if (kind === 'receive') this.#heard[this.link(step.peer, member)] = host.now
-    else if (kind === 'crash') {
+    if (kind === 'receive') {
+      this.#heard[this.link(step.peer, member)] = host.now
+    } else if (kind === 'crash') {
       this.#lives[member] += 1
       this.#synced[member] = this.#frozen[member] = 0
       this.#waiting[member] = []

@@ -151,11 +151,12 @@ function* shortestNear(of: Case, run: FailingRun): Work<Finding> {
 function repeat(subject: Subject, recipe: Recipe): FailingRun {
   const audited = guarded(() => audit(subject, one => execute(one, recipe))).violation
   const { host, told, violation } = guarded(() => execute(subject, recipe))
-  if (audited === null)
+  if (audited === null) {
     throw new CheckError(
       'a run failed, but passed when it was repeated: the protocol is not deterministic',
       determinismHelp(subject.protocol),
     )
+  }
   if (audited.message !== violation?.message)
     throw new CheckError(audited.message, audited.help ?? determinismHelp(subject.protocol))
   return { subject, recipe, story: storyOf(subject, host, told), violation }

@@ -60,7 +60,9 @@ export function* searchNearby(subject: Subject, schedule: Schedule, seed: string
       stretches.push(...(varied.stretches.length > 0 ? varied.stretches : [1]))
     }
     // A plan means the same only with the same knowledge, so a probe is not repeated.
-    else if (best === null || fit >= best.fit) best = { fit, firstMissed, streams }
+    else if (best === null || fit >= best.fit) {
+      best = { fit, firstMissed, streams }
+    }
   }
   return { runs, steps, failing: null, isComplete: true }
 }

@@ -127,11 +127,12 @@ export function requirementAnswer({ expression, unknown, target, found }: Requir
       { label: 'at best', value: withNines(found.best) },
     )
   }
-  if (found.kind === 'anything')
+  if (found.kind === 'anything') {
     facts.push(
       { label: 'each ?', value: 'any value is good enough' },
       { label: 'at worst', value: withNines(found.worst) },
     )
+  }
   const value = found.kind === 'value' ? found.value : null
   return {
     facts,

@@ -59,11 +59,12 @@ function basis({ trials, horizon, faults, shortened, scheduled, unseen, unrecove
   if (scheduled) texts.push(`scheduled faults and operations count once every ${duration(horizon)}`)
   if (unseen.length > 0)
     texts.push(`never occurred: ${unseen[0]}${unseen.length > 1 ? ` and ${unseen.length - 1} more` : ''}`)
-  if (unrecovered > 0)
+  if (unrecovered > 0) {
     texts.push(
       `${counted(unrecovered, 'trial')} ended with the service down and no fault active`,
       'longer trials may show more downtime a year',
     )
+  }
   return texts
 }
 

@@ -35,7 +35,9 @@ export function shownRows({ story, afterFaults, sibling, members }: Counterexamp
         ? earlier.effects.with(-1, 'syncs its writes')
         : [...earlier.effects, event]
       rows[last] = { ...earlier, status, effects: [...all, ...effects], parts }
-    } else lastOf.set(member, rows.push({ ...row, step, parts: [] }) - 1)
+    } else {
+      lastOf.set(member, rows.push({ ...row, step, parts: [] }) - 1)
+    }
   }
   return rows.map((row, i) =>
     isInterrupted(row, rows.slice(i + 1)) ? row : { ...row, effects: withSavesJoined(row.effects, saveText) },

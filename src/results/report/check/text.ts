@@ -121,8 +121,11 @@ function addProperties(page: Page, { properties: all, counterexample, risks = []
       addRow('!', risk.text, paint.warn)
       page.addText(risk.why, 6)
       if (risk.command !== undefined) page.addCommand('    see how', risk.command)
-    } else if (outcome === 'holds') addRow(glyphs.verdict.pass, text)
-    else addRow('-', `not ${exercised === false ? 'exercised' : 'checked'}: ${text}`, paint.faint)
+    } else if (outcome === 'holds') {
+      addRow(glyphs.verdict.pass, text)
+    } else {
+      addRow('-', `not ${exercised === false ? 'exercised' : 'checked'}: ${text}`, paint.faint)
+    }
   }
 }
 
@@ -162,13 +165,14 @@ export function exploredFacts(result: CheckResult): Fact[] {
   if (strategy !== 'replay') facts.push({ label: 'explored', value: extentOf(result) })
   else if (reproduction !== undefined) facts.push(...reproductionFacts(reproduction, counterexample))
   else if (counterexample === null) facts.push({ label: 'played', value: extentOf(result) })
-  if (scope !== undefined)
+  if (scope !== undefined) {
     facts.push({
       label: 'scope',
       value: Object.entries(scope)
         .map(([bound, value]) => `${bound}=${value}`)
         .join(', '),
     })
+  }
   if (symmetric > 1) facts.push({ label: 'symmetry', value: `${symmetric} members are interchangeable` })
   const isSearched = strategy === 'replay' ? (reproduction?.ordinaryRuns ?? 0) > 0 : strategy !== 'exhaustive'
   if (counterexample !== null || !isSearched) return facts

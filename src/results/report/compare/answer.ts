@@ -162,12 +162,13 @@ function rankingOf(result: CompareResult): Answer {
   if (tradeOff !== null) return { finding: joined([targetAnswer(result), tradeOff], ': '), hasTarget: true }
   const figures = contrastOf(result, variants[0])
   const laggards = laggardsOf(result).map(({ name }) => name)
-  if (laggards.length > 0)
+  if (laggards.length > 0) {
     return {
       finding: sentence`${namesIn(laggards)} ${laggards.length > 1 ? 'miss' : 'misses'} ${targetLabel(result)}`,
       figures: sentence`${figureOf(result, laggardsOf(result)[0])} for ${nameIn(laggards[0])}, against ${figureOf(result, variants[0], false)} for ${nameIn(best)}`,
       hasTarget: true,
     }
+  }
   const but = result.notes.some(({ code }) => code === 'R548') ? ' by this metric, but their requests differ' : ''
   if (tied.length > 0)
     return { finding: sentence`no difference found between ${namesIn([best, ...tied])}${but}`, figures }
@@ -191,10 +192,11 @@ function rankingOf(result: CompareResult): Answer {
 function againstBaseline(result: CompareResult): Answer {
   const { variants, by } = result
   const worse = variants.filter(one => one.difference?.finding === 'worse').length
-  if (variants.length > 1)
+  if (variants.length > 1) {
     return {
       finding: sentence`${worse} of ${variants.length} variants found worse than the baseline by ${nameIn(by.text)}`,
     }
+  }
   const [{ difference }] = variants
   const figures = figureOf(result, variants[0])
   if (difference === null) return { finding: figures }

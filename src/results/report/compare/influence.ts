@@ -20,11 +20,12 @@ export function renderInfluenceText(
   options: TextOptions & { readonly quiet?: boolean },
 ): string {
   const answer = plainOf(influenceAnswer(result))
-  if (options.quiet)
+  if (options.quiet) {
     return toText(
       { headline: { verdict: null, name: answer, placeholders: result.placeholders }, summary: [] },
       options,
     )
+  }
   const report = influenceReport(result, 'text')
   const brief = { notes: briefNotes(result.notes, 'pass'), closing: answer }
   if (options.details) return toText({ ...report, brief }, options)

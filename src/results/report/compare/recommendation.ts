@@ -30,17 +30,19 @@ export function recommendationOf(result: CompareResult): Recommendation | null {
     text: sentence`the figures favour no variant: ${why}`,
   })
   const cheapest = cheapestOf(result)
-  if (cheapest !== null)
+  if (cheapest !== null) {
     return choose(
       cheapest.variant,
       sentence`it is the cheapest that ${cheapest.isSure ? 'meets' : 'is known to meet'} ${targetLabel(result)}`,
     )
+  }
   if (question === 'target') return none(sentence`none is known to meet ${targetLabel(result)}`)
-  if (met.length === 1)
+  if (met.length === 1) {
     return choose(
       variants.find(({ name }) => name === met[0])!,
       sentence`no other ${namesWith(result, 'unknown').length > 0 ? 'is known to meet' : 'meets'} ${targetLabel(result)}`,
     )
+  }
   if (bestMissesTarget(result))
     return choose(rivalOf(result)!, sentence`it is the first that meets ${targetLabel(result)}`)
   const pair = pairOf(result)

@@ -41,12 +41,13 @@ export function renderCompareText(
   result: CompareResult,
   options: TextOptions & { readonly quiet?: boolean } = {},
 ): string {
-  if (options.quiet)
+  if (options.quiet) {
     return verdictLine(
       shownVerdict(result),
       withPlaceholders(quietAnswer(result) + duringText(result.by), result),
       options,
     )
+  }
   const report = compareReport(result, 'text', options.details ? wholeBlocks(result, 'text') : briefBlocks(result))
   // The answer follows the question and the table, as the last line.
   const { answer, ...title } = report.headline

@@ -201,11 +201,12 @@ export function requestTable(result: CompareResult): VariantTable | null {
     column('p50', ({ p50 }) => latency(p50!)),
     column('p99', ({ p99 }) => latency(p99!)),
   ]
-  if (variants.some(({ requests }) => (requests!.imbalance?.value ?? 1) >= LEAST_IMBALANCE))
+  if (variants.some(({ requests }) => (requests!.imbalance?.value ?? 1) >= LEAST_IMBALANCE)) {
     usual.push({
       ...column('imbalance', ({ imbalance }) => pointText(imbalance, { metric: 'imbalance', unit: 'count' })),
       ...(by.metric !== 'imbalance' && { title: 'busiest/average', dropped: 3 }),
     })
+  }
   if (variants.some(({ requests }) => requests!.keys !== undefined)) usual.push(...KEY_COLUMNS)
   const own = valueColumn(result)
   const isShown = by.metric === 'request-availability' || usual.some(({ title }) => title === own.title)

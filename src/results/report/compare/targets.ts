@@ -34,12 +34,13 @@ export function targetsOf(result: CompareResult): ComparedTarget[] {
 
 function collected({ variants }: CompareResult): ComparedTarget[] {
   const all = new Map<string, ComparedTarget & { readonly verdicts: Map<ComparedVariant, Verdict> }>()
-  for (const variant of variants)
+  for (const variant of variants) {
     for (const target of variant.targets ?? []) {
       const old = all.get(target.text) ?? { target, isChecked: false, verdicts: new Map() }
       old.verdicts.set(variant, target.verdict)
       all.set(target.text, { ...old, isChecked: old.isChecked || target.observed !== null })
     }
+  }
   return [...all.values()]
 }
 
@@ -185,10 +186,11 @@ const sharedTargets = (result: CompareResult): ComparedTarget[] =>
 /** The target that all variants have on the deciding metric; null if there is none. */
 export function limitOf(result: CompareResult): Limit | null {
   const { by, target, targetValue } = result
-  if (target !== null)
+  if (target !== null) {
     return targetValue === undefined
       ? null
       : { value: targetValue, text: plainOf(targetLabel(result)), verdictOf: ({ meets }) => meets }
+  }
   const find = (text: string): ComparedTarget | undefined => sharedTargets(result).find(one => isOn(one, text))
   const own = find(by.text)
   if (own !== undefined) return limitFrom(own)

@@ -11,10 +11,11 @@ export function timeTicks(from: number, to: number, count: number): number[] {
   const least = (to - from) / count
   if (least < SECOND / 2) return scaleLinear([from, to], [0, 1]).ticks(count).filter(Number.isInteger)
   const step = CLOCK_STEPS.find(one => one >= 0.8 * least)
-  if (step === undefined)
+  if (step === undefined) {
     return scaleLinear([from / DAY, to / DAY], [0, 1])
       .ticks(count)
       .map(days => days * DAY)
+  }
   const first = Math.ceil(from / step)
   return Array.from({ length: Math.floor(to / step) - first + 1 }, (_, i) => (first + i) * step)
 }

@@ -60,10 +60,11 @@ function serviceText(service: ServiceResult, subjects: RunSubjects): Content {
   if (u.value === 0 && qualifierOf(service) !== '') return html`${named(id)} had no unplanned outage`
   if (u.value === 0)
     return u.high === 0 ? html`Nothing in this scenario can take ${named(id)} down` : html`${named(id)} had no outage`
-  if (subjects.result.scripted && budget === null)
+  if (subjects.result.scripted && budget === null) {
     return failover === null || !isDownForFailovers(service)
       ? html`${named(id)} is down for ${downtimeText(service, subjects)} ${subjects.period.text}`
       : html`A failover of ${named(id)} takes ${duration(failover.p50)}${failover.count > 1 && ' in the median'}`
+  }
   const target = budget !== null && `, against an SLO of ${printAvailability(budget.objective)}`
   return html`${named(id)} is available <b>${availabilityValue(u, budget?.objective)}</b> of the time${qualifierOf(service)}${target}`
 }

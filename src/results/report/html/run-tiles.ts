@@ -153,13 +153,14 @@ export function remarksOfRun(subjects: RunSubjects): string[] | undefined {
   const isOfCopies = isAboutData(target) && service !== undefined && isReplicated(service)
   if (isOfCopies || isAbout(target?.metric, 'durability')) return undefined
   const scope = linesWithSubjects(scopeOfRun(result), target)
-  if (isAboutRequests)
+  if (isAboutRequests) {
     return [
       ...slaLines(workloads[0], target, result),
       ...retryLines(workloads[0], result),
       ...breakerLines(workloads[0], result),
       ...scope,
     ]
+  }
   if (service === undefined) return undefined
   return [
     ...(target === undefined ? [] : firstOutageLines(target)),

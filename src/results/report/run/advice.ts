@@ -125,7 +125,7 @@ export function adviceRemark(advice: Advice, rows = adviceRows(advice), measured
   } = advice
   const all = [...steps, ...alternatives]
   const untried = unchecked.length === 0 ? '' : `the changes were not checked against ${uncheckedText(unchecked)}`
-  if (all.some(({ isBound }) => isBound))
+  if (all.some(({ isBound }) => isBound)) {
     return [
       ...assumedBy(rows),
       'these changes address the largest causes, and may save nothing; try them with nines compare',
@@ -133,6 +133,7 @@ export function adviceRemark(advice: Advice, rows = adviceRows(advice), measured
     ]
       .filter(Boolean)
       .join('; ')
+  }
   const isNear = all.some(({ unavailability }) => unavailability <= target)
   const goal = formatAvailability(Math.min(1, target))
   const outcome = isNear ? `only a run can confirm ${goal}` : `none of these changes reaches ${goal}`

@@ -108,10 +108,11 @@ function otherWords({ id, label }: Named, operation: EqualCauses['operation']): 
   if (id === `operations/${label}`) return [operation ? OPERATIONS[operation.kind] : 'operation ', { name: label }]
   const { kind, service: name = '', isGone } = readMechanism(id) ?? {}
   if (kind === 'autoscaler') return ['the autoscaler of ', { name }]
-  if (kind === 'replacement')
+  if (kind === 'replacement') {
     return isGone
       ? ['a lost member still counts for the quorum of ', { name }]
       : ['a member of ', { name }, ' is replaced']
+  }
   return [id === 'load' ? 'overload' : label]
 }
 
@@ -174,13 +175,14 @@ function subjectOf({ strikes, parts, kind, victims }: CausingFault): Word[] {
 function whichOf({ strikes, parts, ofKind }: CausingFault): Word[][] {
   const isAll = parts.length === ofKind
   if (parts.length < 2 || strikes === 'nodes' || (strikes === 'node' && isAll)) return []
-  if (parts.length <= MOST_LISTED)
+  if (parts.length <= MOST_LISTED) {
     return [
       separated(
         parts.map(name => [{ name }]),
         ', ',
       ),
     ]
+  }
   return [[isAll ? `any of ${grouped(ofKind)}` : `${grouped(parts.length)} of the ${grouped(ofKind)}`]]
 }
 

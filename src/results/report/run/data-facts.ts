@@ -212,10 +212,11 @@ const remedy = (value: string) => factsBlock([{ kind: 'remedy', label: 'would he
 /** Quorums that overlap return the last write, unless an older one has a later timestamp or its copies are erased. */
 function remedyForStale({ conflicts, quorumsOverlap, clocksDiffer }: ReplicationResult): string {
   if (conflicts === undefined) return 'Read from a primary that loses no writes'
-  if (quorumsOverlap)
+  if (quorumsOverlap) {
     return clocksDiffer
       ? 'Synchronize the clocks, or let a primary order the writes'
       : 'Raise acks: erased members forget writes'
+  }
   return `Make acks + read-from exceed the number of copies${clocksDiffer ? ', and synchronize the clocks' : ''}`
 }
 

@@ -66,10 +66,11 @@ function solvedLines({ loss, meanTimeToLoss, shards, shardsLost }: SolvedDurabil
   if (loss.value === 0) return []
   const [low, high] = [loss.low, loss.high].map(chanceText)
   // With such bounds, the estimate leaves out what may decide.
-  if (loss.high > 2 * loss.low)
+  if (loss.high > 2 * loss.low) {
     return loss.high === 1 && loss.low === 0
       ? []
       : [`chance of a loss in a year: ${loss.high === 1 ? `at least ${low}` : `${low} to ${high}`}`]
+  }
   const about = loss.low === loss.high ? '' : 'about '
   return [
     chanceLine(loss),

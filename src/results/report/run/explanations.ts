@@ -72,11 +72,12 @@ export function explainService(service: ServiceResult, context: Explained): Expl
   const survives = survival.map(fact => factsBlock([fact]))
   if (service.downtime === 0) return { lines: [], blocks: [...survives, ...maintenance] }
   // Its figures for a year or a month would depend on the horizon.
-  if (service.withoutRepair)
+  if (service.withoutRepair) {
     return {
       lines: result.expectations.length > 0 ? [] : ['without repair, ask for `reliability` or `first-outage`'],
       blocks: [{ kind: 'ranking', ...causeRanking(service, MOST_CAUSES) }],
     }
+  }
   const { phases, downtime, advice } = service
   // Most systems wait for repairs and nothing else, which needs no line.
   const waits =

@@ -168,11 +168,12 @@ export function workloadFacts(workload: WorkloadResult): Fact[] {
     })
   }
   if (latency !== null) facts.push({ label: 'latency', value: quantileText(latency) })
-  if (workload.hedged !== undefined)
+  if (workload.hedged !== undefined) {
     facts.push({
       label: 'hedged',
       value: `${counted(workload.hedged, 'request')}; their copies add ${percent(workload.hedged, requests)} to the load`,
     })
+  }
   const sorted = [...errors].sort((a, b) => b.count - a.count)
   const kinds = sorted.filter(e => e.count > 0).map(e => `${e.kind} ${percent(e.count, failed)}`)
   return kinds.length === 0 ? facts : [...facts, { label: 'errors', value: kinds.join(' · ') }]

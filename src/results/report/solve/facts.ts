@@ -255,10 +255,11 @@ function inUnit(value: number, { metric, unit, threshold, low, high }: SolvedExp
 /** Why a target is not met, unless its exact figure says so. */
 export function solvedShortfall(target: SolvedExpectation): string {
   const { verdict, why, observed, low, high, metric, op, threshold } = target
-  if (verdict === 'fail' && metric === 'durability')
+  if (verdict === 'fail' && metric === 'durability') {
     return op.startsWith('>') && threshold > 0
       ? `${factor(observed! / threshold)} times the allowed chance of a loss`
       : ''
+  }
   if (verdict === 'not-solved' && observed !== null)
     return `${chanceText({ value: observed, low: low!, high }, true)}; use \`nines run\``
   if (verdict === 'pass' || (verdict === 'fail' && low === high)) return ''

@@ -79,12 +79,13 @@ export function cardsOf(system: SystemView, marks: Marks): Card[] {
 function equalServices({ services, nodes }: SystemView): number[][] {
   const neighbours = services.map(() => new Set<string>())
   const isChained = services.map(() => false)
-  for (const [s, { id, links }] of services.entries())
+  for (const [s, { id, links }] of services.entries()) {
     for (const { to, kind } of links) {
       neighbours[s].add(`to ${kind} ${stemOf(services[to].id)}`)
       neighbours[to].add(`from ${kind} ${stemOf(id)}`)
       if (stemOf(id) === stemOf(services[to].id)) isChained[s] = isChained[to] = true
     }
+  }
   const keyOf = (s: number): unknown => {
     const { id, rule, details, target, nodes: own } = services[s]
     const profiles = [...new Set(own.map(n => nodes[n].profile))].sort((a, b) => a - b)

@@ -29,7 +29,7 @@ const linkCount = (cards: readonly Card[]): number => sum(cards.map(({ links }) 
  */
 function withoutImplied(cards: readonly Card[]): Card[] {
   const hard = cards.map(({ links }) => new Set(links.filter(({ kind }) => kind === 'hard').map(({ to }) => to)))
-  for (const [from, own] of hard.entries())
+  for (const [from, own] of hard.entries()) {
     for (const to of [...own]) {
       if (cards[from].isSubject && cards[to].finding !== undefined) continue
       own.delete(to)
@@ -37,6 +37,7 @@ function withoutImplied(cards: readonly Card[]): Card[] {
       for (const c of reached) for (const next of hard[c]) reached.add(next)
       if (!reached.has(to)) own.add(to)
     }
+  }
   return cards.map((card, c) => ({
     ...card,
     links: card.links.filter(({ to, kind }) => kind !== 'hard' || hard[c].has(to)),

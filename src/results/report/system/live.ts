@@ -58,9 +58,10 @@ function reducedTo(system: SystemView, ids: ReadonlySet<string>): SystemView {
       const { id, rule, nodes: own } = system.services[s]
       // A hard dependency passes through the services that are left out.
       const needed = new Set([s])
-      for (const from of needed)
+      for (const from of needed) {
         if (from === s || !services.has(from))
           for (const { to, kind } of system.services[from].links) if (kind === 'hard') needed.add(to)
+      }
       const others = system.services[s].links.filter(({ to }) => !needed.has(to))
       const links = [...[...needed].slice(1).map(to => ({ to, kind: 'hard' as const })), ...others]
       return {

@@ -100,7 +100,7 @@ export class MatrixLayout {
     const nodes: PartBox[] = []
     for (const [r, row] of this.#rows.entries()) {
       const y = spans[r][0] + (spans[r][1] - row.height) / 2 + BAND_PADDING
-      for (const [c, chips] of row.cells.entries())
+      for (const [c, chips] of row.cells.entries()) {
         for (const [i, chip] of chips.entries()) {
           const { width, height } = row.chip
           const start = this.above === 0 ? PADDING : (cells[c].width - row.cellWidths[c]) / 2 + PADDING
@@ -110,6 +110,7 @@ export class MatrixLayout {
           }
           nodes.push({ ...chip, ...at, width, height })
         }
+      }
     }
     const bands = spans.map(([y, height], r) => ({
       x: left,

@@ -81,12 +81,14 @@ function withSharedJoined(sets: readonly number[][], cardsOf: readonly ReadonlyS
   for (const first of left) {
     const joined = new Set([first])
     const cards = new Set(cardsOf[first[0]])
-    for (const card of cards)
-      for (const set of left)
+    for (const card of cards) {
+      for (const set of left) {
         if (cardsOf[set[0]].has(card)) {
           joined.add(set)
           for (const other of cardsOf[set[0]]) cards.add(other)
         }
+      }
+    }
     for (const set of joined) left.delete(set)
     const nodes = [...joined].flat().sort((a, b) => a - b)
     rows.push(...(cards.size > 2 && nodes.length <= MOST_IN_ROW ? [nodes] : joined))

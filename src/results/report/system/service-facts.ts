@@ -43,10 +43,12 @@ function pathsFrom({ services, subject }: SystemView, marks: Marks): Map<SystemS
   // The reads of a service have no box of their own.
   const main = services.find(({ id }) => id === marks.subject) ?? services.find(({ id }) => id === subject)
   const paths = new Map(main && [[main, [main]]])
-  for (const [{ links }, path] of paths)
-    for (const { to, kind } of links)
+  for (const [{ links }, path] of paths) {
+    for (const { to, kind } of links) {
       if (kind !== 'soft' && kind !== 'optional call' && !paths.has(services[to]))
         paths.set(services[to], [...path, services[to]])
+    }
+  }
   return paths
 }
 

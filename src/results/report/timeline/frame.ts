@@ -98,13 +98,14 @@ export class Frame {
       }
     }
     const near: Stretch = [this.scale.invert(x - least), this.scale.invert(x + least)]
-    for (let i = this.axis.eventFrom(near[0]), last = this.axis.eventAt(near[1]); i <= last; i++)
+    for (let i = this.axis.eventFrom(near[0]), last = this.axis.eventAt(near[1]); i <= last; i++) {
       offer(
         i,
         this.x(i) - x,
         this.y(events[i].lane) - y,
         ['status', 'vote', 'fault', 'broken', 'down', 'up'].includes(events[i].kind) ? 0 : 1,
       )
+    }
     for (const arrow of this.arrows(near)) {
       const [x1, y1, x2, y2] = this.segment(arrow)
       const dx = x2 - x1

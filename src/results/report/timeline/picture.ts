@@ -91,14 +91,17 @@ function visible(frame: Frame, bands: readonly Band[]): (Band & { readonly x: nu
     const end = frame.clamp(frame.x(bands[i].to))
     const last = found.at(-1)
     const isSliver = last !== undefined && end - x < 2 && x - last.x - last.length < 1
-    if (isSliver && last.tone === bands[i].tone)
+    if (isSliver && last.tone === bands[i].tone) {
       found[found.length - 1] = {
         ...last,
         length: end - last.x,
         label: end - frame.x(last.to) < 6 ? last.label : commonPart(last.label, bands[i].label),
       }
-    else if (isSliver && last.length < 2 && bands[i].tone !== 'bad') last.length = end - last.x
-    else found.push({ ...bands[i], x, length: end - x })
+    } else if (isSliver && last.length < 2 && bands[i].tone !== 'bad') {
+      last.length = end - last.x
+    } else {
+      found.push({ ...bands[i], x, length: end - x })
+    }
   }
   // Narrow bands are widened, so they must lie on top.
   return found.sort((a, b) => Number(a.length < 3) - Number(b.length < 3))

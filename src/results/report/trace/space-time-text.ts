@@ -113,11 +113,13 @@ class LaneTable {
     })
     if (first.some(cell => cell.length > 0)) this.#row(' '.repeat(this.#width), first)
     for (const part of parts) {
-      if (part.kind === 'instant') this.#instant(part.instant.at, part.instant.moments)
-      else
+      if (part.kind === 'instant') {
+        this.#instant(part.instant.at, part.instant.moments)
+      } else {
         this.#page.addLine(
           `${' '.repeat(this.#width)} ${faint(`${this.#page.glyphs.ellipsis} ${roundsText(part, this.#clock)}`)}`,
         )
+      }
     }
   }
 

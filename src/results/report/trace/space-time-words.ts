@@ -39,7 +39,9 @@ export function cellTextsOf(
     if (moment.kind === 'send') {
       texts.push(...sent(sends.get(moment.text) ?? [], lanes, style, glyphs))
       sends.delete(moment.text)
-    } else texts.push(cellText(moment, style, glyphs))
+    } else {
+      texts.push(cellText(moment, style, glyphs))
+    }
   }
   return style.again ? texts : together(texts, glyphs)
 }
@@ -115,7 +117,9 @@ function joined(moments: readonly Moment[]): Moment[] {
     const next = moment.kind === 'apply' ? readApplied(moment.text) : null
     if (last !== undefined && run !== null && next !== null && next.first === run.last + 1) {
       merged[merged.length - 1] = { ...moment, text: `apply ${run.first}-${next.last}` }
-    } else merged.push(moment)
+    } else {
+      merged.push(moment)
+    }
   }
   return merged
 }

@@ -55,9 +55,10 @@ export async function readCompose(system: System, sources: readonly SourceText[]
     ]
     const container = await containerOf(service, project, find)
     const calls = [...callsOf(service), ...container.files.flatMap(mentionsIn)]
-    for (const { host, place, strength } of calls)
+    for (const { host, place, strength } of calls) {
       if (absent.has(host) && !jobs.includes(host) && strength !== 'mention')
         system.omit(place, `a service refers to \`${host}\`, which is left out`, true)
+    }
     system.units.push({
       section: 'nodes',
       name,

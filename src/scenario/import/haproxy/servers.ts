@@ -65,13 +65,15 @@ function optionsOf(
   const options = new Map(usual)
   for (let i = from; i < rest.length; i++) {
     const key = rest[i]
-    if (key === 'enabled') options.delete('disabled')
-    else if (key.startsWith('no-')) {
+    if (key === 'enabled') {
+      options.delete('disabled')
+    } else if (key.startsWith('no-')) {
       options.delete(key.slice(3))
       // It also ends what a check inherits from `ssl`.
       if (key === 'no-check-ssl') options.set(key, { key, text: '', place })
-    } else if (isVariable(key)) system.omit(place, 'options of a server in a variable are not known')
-    else {
+    } else if (isVariable(key)) {
+      system.omit(place, 'options of a server in a variable are not known')
+    } else {
       const isKnown = used.test(key) || known.harmless.test(key) || known.unmodelled.test(key)
       // An unknown keyword must not take a known one as its value.
       const isFlag = serverFlags.has(key) || key === 'agent-check' || (!isKnown && used.test(rest[i + 1] ?? ''))

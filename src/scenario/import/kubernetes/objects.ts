@@ -62,11 +62,12 @@ const grouped = new WeakMap<readonly KubeObject[], ReadonlyMap<string, readonly 
 
 /** Every workload looks for objects of several kinds, so they are grouped once. */
 export function byKind(objects: readonly KubeObject[]): ReadonlyMap<string, readonly KubeObject[]> {
-  if (!grouped.has(objects))
+  if (!grouped.has(objects)) {
     grouped.set(
       objects,
       groupBy(objects, ({ kind }) => kind),
     )
+  }
   return grouped.get(objects)!
 }
 

@@ -115,14 +115,16 @@ function readWorkload(
     system.omit(place, `${kind} \`${name}\` has ${size === 0 ? '0 replicas' : 'no `spec.template.spec`'}`)
     return []
   }
-  if (kind === 'Pod') system.omit(place, 'a Pod without a controller is written as a StatefulSet')
-  else
+  if (kind === 'Pod') {
+    system.omit(place, 'a Pod without a controller is written as a StatefulSet')
+  } else {
     skipOthers(
       system,
       spec,
       `replicas template volumeClaimTemplates minReadySeconds podManagementPolicy ${kind.endsWith('Set') ? 'updateStrategy' : 'strategy'}`,
       known,
     )
+  }
   if (kind === 'DaemonSet') system.omit(place, 'a DaemonSet is written as a Deployment with one pod a node')
   const services = servicesOf(system, referring('Service'), workload, labels)
   const budgets = referring('PodDisruptionBudget')

@@ -67,8 +67,9 @@ export function listLossSettings(
   for (const { name, keys = [name], assumed } of SETTINGS[servers[0].product.name] ?? []) {
     if (keys.some(key => written.has(key))) continue
     const pattern = name.replace(/[._-]/g, ' ').replaceAll('*', '(?:source|master|replica|slave)')
-    for (const { value, place } of settings.all(pattern))
+    for (const { value, place } of settings.all(pattern)) {
       if (!assumed?.test(value))
         system.omit(place, `\`${name}\` decides whether writes are lost, and is not taken over`)
+    }
   }
 }

@@ -76,9 +76,10 @@ export class ProductSettings {
   *#matches(names: string, value: string): Generator<FoundSetting<string>> {
     const name = names.replaceAll(' *', String.raw`[\t\x20]+\S+`).replaceAll(' ', '[._ -]?')
     const pattern = new RegExp(String.raw`(?<![\w.$]|\w-)${PREFIX}(?:${name})${value}`, 'gi')
-    for (const { text, place } of this.#texts)
+    for (const { text, place } of this.#texts) {
       for (const [whole, written = 'on'] of text.matchAll(pattern))
         yield { value: written, place: text.includes('\n') ? placeOf(whole, place) : place }
+    }
   }
 
   /** The key of a preset; none if the files leave it at its default. */

@@ -55,14 +55,19 @@ export class JsonItems {
         continue
       }
       const char = text.charCodeAt(at)
-      if (char === QUOTE && this.#depth + this.#around.length > 0) this.#isInString = true
-      else if (char === NEWLINE) this.#line++
-      else if (this.#depth > 0) {
+      if (char === QUOTE && this.#depth + this.#around.length > 0) {
+        this.#isInString = true
+      } else if (char === NEWLINE) {
+        this.#line++
+      } else if (this.#depth > 0) {
         if (char === OPEN_OBJECT || char === OPEN_LIST) this.#depth++
         else if ((char === CLOSE_OBJECT || char === CLOSE_LIST) && --this.#depth === 0)
           this.#finish(text.slice(start, at + 1))
-      } else if (char === OPEN_OBJECT && this.#around.length === 0 && !isLast && text.length - at < LOOK_AHEAD) break
-      else if (this.#beginsItem(char, text, at)) start = at
+      } else if (char === OPEN_OBJECT && this.#around.length === 0 && !isLast && text.length - at < LOOK_AHEAD) {
+        break
+      } else if (this.#beginsItem(char, text, at)) {
+        start = at
+      }
       at++
     }
     this.#held = text.slice(at)
@@ -101,11 +106,14 @@ export class JsonItems {
         return true
       }
     }
-    if (char === OPEN_OBJECT || char === OPEN_LIST) this.#around.push(char)
-    else if (char === CLOSE_OBJECT || char === CLOSE_LIST) {
+    if (char === OPEN_OBJECT || char === OPEN_LIST) {
+      this.#around.push(char)
+    } else if (char === CLOSE_OBJECT || char === CLOSE_LIST) {
       if (this.#around.pop() !== (char === CLOSE_LIST ? OPEN_LIST : OPEN_OBJECT))
         throw new BrokenJson('syntax', this.#line)
-    } else if (outer === undefined && char > SPACE && char !== COMMA) throw new BrokenJson('syntax', this.#line)
+    } else if (outer === undefined && char > SPACE && char !== COMMA) {
+      throw new BrokenJson('syntax', this.#line)
+    }
     return false
   }
 

@@ -89,18 +89,19 @@ export class Workloads implements KnownParts {
     for (const service of this.#joined.services) {
       const isTraced = this.#isTraced(service)
       for (const [other, { place = service.place }] of service.dependencies) {
-        if (isTraced && !this.#firstPart.has(other))
+        if (isTraced && !this.#firstPart.has(other)) {
           system.omit(
             place,
             `\`${service.name}\` names \`${other.name}\`, but no trace shows a call; add it to the routes that need it`,
             true,
           )
-        else if (!isTraced && entries.has(other))
+        } else if (!isTraced && entries.has(other)) {
           system.omit(
             place,
             `\`${service.name}\` calls \`${other.name}\` without spans; add it to the routes that pass it`,
             true,
           )
+        }
       }
       if (isTraced) service.dependencies.clear()
     }

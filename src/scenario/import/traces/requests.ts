@@ -218,7 +218,9 @@ function mayHideErrors(node: SpanNode): boolean {
 function routeSpanOf(entry: SpanNode): TraceSpan {
   let found = entry.span
   for (let node = entry; node.children.length === 1 && !node.span.hasRoute; ) {
-    if (node.span.kind === 'server' && !node.span.isProxy && node.service !== entry.service) break
+    if (node.span.kind === 'server' && !node.span.isProxy && node.service !== entry.service) {
+      break
+    }
     ;[node] = node.children
     if (node.span.kind === 'server' && (node.span.hasRoute || found.route === '')) found = node.span
   }

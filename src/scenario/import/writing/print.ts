@@ -121,8 +121,9 @@ class Page {
     const commented = [line.padEnd(COMMENT_COLUMN - 1), line]
       .map(one => `${one} # ${comment}`)
       .find(one => one.length <= WIDTH)
-    if (comment !== '' && commented !== undefined) this.add(commented, place)
-    else {
+    if (comment !== '' && commented !== undefined) {
+      this.add(commented, place)
+    } else {
       // The mark stays on the line of a short value, where a search finds both.
       const mark = entry.guessed && inline !== null && line.length + MARK.length + 3 <= WIDTH ? ` # ${MARK}` : ''
       if (comment !== '') this.addComment(mark === '' ? comment : comment.slice(MARK.length + 2), indent)

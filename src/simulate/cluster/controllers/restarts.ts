@@ -53,8 +53,9 @@ function advance(world: World, restart: Restart, cause: number, turn: Turn): voi
     tellBalancer('drain')
   }
   if (!hasCome(world, control, turn.until)) return
-  if (turn.stage === 'switching') leaveWhenReady(world, restart, cause, turn)
-  else if (turn.stage === 'leaving') {
+  if (turn.stage === 'switching') {
+    leaveWhenReady(world, restart, cause, turn)
+  } else if (turn.stage === 'leaving') {
     // A failover may have made it the primary since its turn began.
     if (mustWait(world, restart, cause, turn)) return
     stop(world, n, cause)
@@ -69,7 +70,9 @@ function advance(world: World, restart: Restart, cause: number, turn: Turn): voi
   } else if (turn.stage === 'joining' && turn.drainAt < 0) {
     tellBalancer('ready')
     enter('pausing', restart.pause)
-  } else if (turn.stage === 'pausing') enter('done')
+  } else if (turn.stage === 'pausing') {
+    enter('done')
+  }
 }
 
 const drawLag = (world: World, restart: Restart): number =>

@@ -109,8 +109,9 @@ export function tidyWriteRanges(set: ReplicaSet): void {
     // A stretch that can still be split must not have a gap.
     const isSeamless = last?.to === one.from && last.share === one.share && one.window > 0
     const joins = last?.has === one.has && (isCrowded || (last.by === one.by && (one.to <= settled || isSeamless)))
-    if (!joins) kept.push(one)
-    else {
+    if (!joins) {
+      kept.push(one)
+    } else {
       const sums = { writes: last.writes + one.writes, window: last.window + one.window }
       Object.assign(last, sums, { by: last.by === one.by ? one.by : -1, to: one.to, share: one.share })
     }

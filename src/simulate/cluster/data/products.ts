@@ -117,8 +117,9 @@ export function notePublished(set: ReplicaSet): void {
   const { world, state, service, live, leading } = set
   if (service.redundancy.kind !== 'patroni' || state.primary < 0) return
   const { period } = service.redundancy.config
-  if (hasBit(live & leading, state.primary) && reachesStore(set, state.primary)) state.publishedAt = null
-  else if (state.publishedAt === null) {
+  if (hasBit(live & leading, state.primary) && reachesStore(set, state.primary)) {
+    state.publishedAt = null
+  } else if (state.publishedAt === null) {
     const age = state.heirs === 0 ? sample(uniform(0, period), streamOf(set, state.primary, 'published')) : 0
     state.publishedAt = Math.round(world.now - age)
   }

@@ -41,8 +41,9 @@ export function advanceReplicas(set: ReplicaSet): void {
     else replica.mustCopy ||= !world.state.nodes[service.members[m]].running
     if (set.replication.cutOff !== undefined) watchReplica(set, m)
     if (reconnectIntervalOf(service) > 0) watchConnection(set, m, followers)
-    if (!hasBit(followers, m)) replica.copiedAt = -1
-    else if (!hasBit(state.streaming, m) && hasCaughtUp(set, m)) {
+    if (!hasBit(followers, m)) {
+      replica.copiedAt = -1
+    } else if (!hasBit(state.streaming, m) && hasCaughtUp(set, m)) {
       state.streaming |= 1 << m
       replica.streamsSince = world.now
     }

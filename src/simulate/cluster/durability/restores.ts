@@ -64,10 +64,11 @@ export function beginRestore(world: World, i: number, state: RestoreState, now: 
   open.end = Math.min(Number.MAX_SAFE_INTEGER, Math.round(end))
   if (now >= plan.to) return
   state.handle = world.scheduleWithin(open.end, RESTORED, i)
-  if (world.trace.story)
+  if (world.trace.story) {
     world.trace.record(now, 'story', id, 'managed', {
       said: `restores a backup that is ${formatRounded(open.since - copiedAt(world, backup!, open))} older than the loss`,
     })
+  }
 }
 
 /** The time of the copy that is restored: the last before the damage, or an older one for each that fails. */

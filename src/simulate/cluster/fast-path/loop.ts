@@ -88,15 +88,22 @@ export class FastPath {
         const source = sources[timer]
         const isStrike = source.stage === 'ageing'
         this.count(isStrike ? STRIKE : STEP, timer)
-        if (!isStrike) this.beginStep(source, source.step + 1)
-        else if (source.onlyStep < 0) {
+        if (!isStrike) {
+          this.beginStep(source, source.step + 1)
+        } else if (source.onlyStep < 0) {
           this.activate(source)
           this.beginStep(source, 0)
-        } else if (this.crashAlone(source, until)) continue
+        } else if (this.crashAlone(source, until)) {
+          continue
+        }
         this.markServices(source)
-      } else if (timer < this.firstCalendar) this.onBoot(nodes[timer - firstBoot])
-      else if (timer < this.firstStandby) this.onCalendar(this.calendars[timer - this.firstCalendar])
-      else this.onSwitch(this.standbys[timer - this.firstStandby])
+      } else if (timer < this.firstCalendar) {
+        this.onBoot(nodes[timer - firstBoot])
+      } else if (timer < this.firstStandby) {
+        this.onCalendar(this.calendars[timer - this.firstCalendar])
+      } else {
+        this.onSwitch(this.standbys[timer - this.firstStandby])
+      }
       if (conditions.marked > 0) conditions.settle(this.now)
     }
     return false
@@ -140,9 +147,11 @@ export class FastPath {
     const places = startsBySource(starts)
     for (const source of sources) {
       const found = places[source.index]
-      if (found === undefined) this.startNew(source)
-      else if (found.initial.active !== found.m) this.startLifetime(source, found.initial.left[found.m])
-      else {
+      if (found === undefined) {
+        this.startNew(source)
+      } else if (found.initial.active !== found.m) {
+        this.startLifetime(source, found.initial.left[found.m])
+      } else {
         this.activate(source)
         source.due = Math.min(UNKNOWN_END, this.now + found.initial.rest)
         if (!this.awaitStep(source, found.initial.step)) this.beginStep(source, found.initial.step + 1)
@@ -299,8 +308,11 @@ export class FastPath {
       if (isStopping && node.stops === 1 && node.boot !== null) {
         draw(node.boot.law, node.boot.stream)
         this.bootWithin(node, source, drawn[0])
-      } else if (isStopping) this.releaseNode(node, source)
-      else this.unblock(node, source)
+      } else if (isStopping) {
+        this.releaseNode(node, source)
+      } else {
+        this.unblock(node, source)
+      }
     }
     this.resumeAgeing(source)
     if (source.stage !== 'ageing') this.timers.cancel(source.index)

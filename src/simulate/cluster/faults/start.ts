@@ -76,8 +76,9 @@ function resumeSource(
 ): void {
   const state = world.state.sources[s]
   world.currentSource = s
-  if (world.plan.sources[s].lifetime === null) scheduleNextTime(world, s)
-  else if (step < 0) {
+  if (world.plan.sources[s].lifetime === null) {
+    scheduleNextTime(world, s)
+  } else if (step < 0) {
     // The run-in has applied the hours of the source already.
     state.stage = 'suspended'
     state.left = rest

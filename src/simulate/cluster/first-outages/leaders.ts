@@ -62,10 +62,11 @@ function leadersOf({ scenario: { services } }: Plan, s: ServiceIndex): Leader[] 
   const service = services[s]
   const { standby, of = [], members } = service
   if (standbyOf(service)?.failback) return []
-  if (standby === undefined)
+  if (standby === undefined) {
     return hasLeader(service)
       ? members.flatMap((n, member) => (mayLead(service, member) ? [{ member, nodes: [n], services: [] }] : []))
       : []
+  }
   return of.map((first, member) => {
     const found = new Set([first])
     for (const one of found) for (const next of servicesNeeded(services[one])) found.add(next)

@@ -96,9 +96,10 @@ export class Forcing {
       const all = hazards.reduce((total, one) => total + one, 0)
       if (!(all > 0)) return
       const copy = forkWorld(world, ownSeed, String(tallies.length))
-      for (const [s, placed] of world.tools.placements.entries())
+      for (const [s, placed] of world.tools.placements.entries()) {
         if (placed?.losses.every(count => count === 0))
           copy.tools.placements[s] = withoutLosses(placed, plan.scenario.services[s].sharding!)
+      }
       const weight = all / (this.#shares[c] * this.#startRate(world.now - plan.from) + this.#ofFaults * all)
       const side = new Path(copy, forcing, path.lives)
       tallies.push(new SideRun(side, this.#guide, weight).run(source ?? sources[pick(hazards, stream)]))

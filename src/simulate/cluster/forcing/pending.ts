@@ -17,9 +17,10 @@ export function pendingIn(world: World, forcing: ForcingPlan, sources: readonly 
       ? { units: [unit, crew], left: repairLeft(world, s) + bootOf(world, s) }
       : { units: [unit], left: bootsLeft(world, s) }
   })
-  for (const [u, { kind, index }] of forcing.units.entries())
+  for (const [u, { kind, index }] of forcing.units.entries()) {
     if (kind === 'stock')
       for (const at of state.workshop!.stocks[index!].deliveries) pending.push({ units: [u], left: at - now })
+  }
   return pending
 }
 

@@ -143,9 +143,10 @@ function unitsOf(plan: Plan, topEvent: ForcedEvent, gates: readonly Gate[], forc
     units.push({ kind: 'nodes', size: nodes.length, node: nodes[0] })
   }
   const shared = new Map<SourceIndex, number>()
-  for (const source of forced)
+  for (const source of forced) {
     if (struck[source].length > 1 || errors.has(source))
       shared.set(source, units.push({ kind: 'fault', size: 1, source }) - 1)
+  }
   const unitOf = (s: SourceIndex): number => (isOwn(s) ? unitOfNode[struck[s][0]] : (shared.get(s) ?? -1))
   return { units, unitOfNode, unitOf }
 }

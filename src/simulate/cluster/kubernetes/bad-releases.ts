@@ -22,9 +22,11 @@ export function noteBadRelease(world: World, source: SourceIndex, active: boolea
 export function followBadReleases(world: World, set: SetState): void {
   const [cause] = set.badReleases
   const { stall } = set
-  if (stall !== null && cause === undefined) undo(world, set, stall)
-  else if (stall !== null) keepGoodPods(world, set, Object.assign(stall, { cause }))
-  else if (cause !== undefined) {
+  if (stall !== null && cause === undefined) {
+    undo(world, set, stall)
+  } else if (stall !== null) {
+    keepGoodPods(world, set, Object.assign(stall, { cause }))
+  } else if (cause !== undefined) {
     set.stall = { cause, revision: set.revision, kept: set.replicas }
     changeSet(world, set, cause, { revision: ++set.latestRevision })
   }

@@ -63,8 +63,9 @@ function terminate(world: World, pod: Pod, host: KubeNode): void {
     if (kind === 'stateful-set') return
     host.terminating.push({ set: pod.set, revision: pod.revision })
     removePod(world, pod)
-  } else if (!world.state.nodes[pod.node].running) removePod(world, pod)
-  else if (!pod.signalled && isDue(world, pod.deletedAt + preStop)) {
+  } else if (!world.state.nodes[pod.node].running) {
+    removePod(world, pod)
+  } else if (!pod.signalled && isDue(world, pod.deletedAt + preStop)) {
     pod.signalled = true
     stop(world, pod.node, pod.deletedBy, Math.max(leastGrace, settingsOf(world, pod.node).grace - preStop))
   }

@@ -83,9 +83,10 @@ function continueDrain(world: World, drain: Drain, down: Distribution, cause: nu
   if (drain.backAt < 0) {
     if (isControlPlaneDown(world)) return false
     const pods = podsOn(world, node)
-    for (const pod of pods.filter(isActive))
+    for (const pod of pods.filter(isActive)) {
       if (mayEvict(world, pod) && isDue(world, tickFrom(world.now, since, evictionRetry)))
         deletePod(world, pod, cause, 'is evicted')
+    }
     if (pods.length + kubeOf(world).hosts[node].terminating.length > 0) return false
     drain.backAt = drawWaitEnd(world, down, node, 'drained')
     if (drain.backAt > world.now) stop(world, node, cause, 0)

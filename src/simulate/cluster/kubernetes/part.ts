@@ -111,10 +111,11 @@ function start(world: World): void {
   if (kube === null) return
   const { monitorPeriod, leaseRenewal } = clusterOf(world)
   kube.phase = Math.floor(world.streams.of('node-controller').unit() * monitorPeriod)
-  for (const host of Object.values(kube.hosts))
+  for (const host of Object.values(kube.hosts)) {
     host.phase = Math.floor(
       world.streams.of('kubernetes', world.endpointName(host.node), 'lease').unit() * leaseRenewal,
     )
+  }
   for (const pod of kube.pods) {
     if (pod.exists) {
       drawPhases(world, pod)

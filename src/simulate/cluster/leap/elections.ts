@@ -33,9 +33,10 @@ export function strandedMembers(world: World, group: LeapGroup): number {
     if (serving || (inQuorum(answering, statuses.length, elects) & view.peers[m]) !== 0) hopeful |= view.peers[m]
   }
   if (hopeful === view.live) return 0
-  for (const [m, { timers }] of processesOf(world, group).entries())
+  for (const [m, { timers }] of processesOf(world, group).entries()) {
     if (timers.some(({ due, value, period }) => due - (period || value) > world.now + group.period))
       hopeful |= view.peers[m]
+  }
   return view.peers.reduce(
     (mask, side) => ((side & hopeful) === 0 && isIsolated(world, index, view, side) ? mask | side : mask),
     0,

@@ -205,11 +205,12 @@ function withRequests({ scenario }: Compiled, s: ServiceIndex, group: LeapGroup)
   const isAmong = ({ service, caller }: Workload): boolean =>
     service === s && caller !== undefined && services[caller].members.some(n => group.nodes.includes(n))
   if (followsReplication(services[s]) && !workloads.some(isAmong)) return group
-  if (workloads.some(({ service, caller }) => service === s && caller !== undefined))
+  if (workloads.some(({ service, caller }) => service === s && caller !== undefined)) {
     return {
       ...group,
       ...withoutModels('simulated', 'other services call it at times that are not known in advance', 0, scenario),
     }
+  }
   const rate = scenario.workloads.reduce(
     (sum, { service, rate, orders }) => (service === s && orders !== undefined ? sum + rate : sum),
     0,

@@ -104,9 +104,10 @@ export function standStill(world: World, g: GroupIndex, mask: number, by: number
       if (timer.due >= 0) timer.due += by
     }
     if (peers === null || monitor === null) continue
-    for (const [other, { handle, detector }] of peers.entries())
+    for (const [other, { handle, detector }] of peers.entries()) {
       if (handle >= 0 && hasBit(mask, other))
         moveBelief(world, group, monitor, detector, other, node, by, Math.floor(by / group.period))
+    }
   }
   moveLastArrivals(world, group, { by: shifts })
   world.hooks.skipped?.(world, group, world.now + by)

@@ -38,11 +38,12 @@ export const pagers: Part = {
     },
   },
   check(world) {
-    for (const { waiting } of world.state.pagers ?? [])
+    for (const { waiting } of world.state.pagers ?? []) {
       for (const { source } of waiting) {
         const waits = waitsOf(world, source).includes('page')
         assertSame(`whether ${world.plan.sources[source].id} waits for a page`, waits, true)
       }
+    }
   },
 }
 
@@ -66,9 +67,10 @@ function earliestPage(world: World, p: number): number {
   for (const [source, { services, pager }] of sources.entries()) {
     if (!services.includes(s)) continue
     earliest = Math.min(earliest, nextChangeOf(world, source))
-    for (const what of waitsOf(world, source))
+    for (const what of waitsOf(world, source)) {
       if (what !== 'page') earliest = Math.min(earliest, earliestWaitEnd(world, source, what))
       else if (pager !== p) return world.now
+    }
   }
   return earliest
 }

@@ -86,7 +86,7 @@ export function traceStatus(world: World, p: ProcessIndex, before: Status | null
   const { trace, now } = world
   const source = nodeName(world, p)
   const service = serviceId(world, p)
-  if (before?.role !== role || before.term !== term || before.serving !== serving)
+  if (before?.role !== role || before.term !== term || before.serving !== serving) {
     trace.record(now, 'detail', source, 'status', {
       service,
       role,
@@ -94,8 +94,9 @@ export function traceStatus(world: World, p: ProcessIndex, before: Status | null
       serving,
       leader: leaderName(world, p, leader),
     })
-  else if (before.leader !== leader && leader >= 0)
+  } else if (before.leader !== leader && leader >= 0) {
     trace.record(now, 'detail', source, 'follows', { service, leader: leaderName(world, p, leader) })
+  }
   if (commitIndex > (before?.commitIndex ?? 0))
     trace.record(now, 'detail', source, 'commit', { service, index: commitIndex })
 }

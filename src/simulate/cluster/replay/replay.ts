@@ -70,9 +70,10 @@ export class Replay {
     this.#division = division
     this.#causeNumbers = new Map(plan.causes.map(({ id }, cause) => [id, cause]))
     this.#homes = { nodes: [], services: [], faults: [], crews: [], spares: [], clusters: [] }
-    for (const [home, { key: _, ...contents }] of division.subsystems.entries())
+    for (const [home, { key: _, ...contents }] of division.subsystems.entries()) {
       for (const [kind, indices] of Object.entries(contents))
         for (const index of indices) this.#homes[kind as keyof typeof contents][index] = home
+    }
     this.#wanted = new Set(wanted)
     const needed = new Set(this.#wanted)
     for (const s of needed) for (const used of servicesUsed(plan.scenario.services[s])) needed.add(used)

@@ -64,9 +64,10 @@ function contentsOf(whole: Whole): Contents[] {
     while (parents[i] !== i) i = parents[i] = parents[parents[i]]
     return i
   }
-  for (const [i, { kind, index }] of items.entries())
+  for (const [i, { kind, index }] of items.entries()) {
     for (const [other, linked] of Object.entries(linksOf(whole, kind, index)))
       for (const one of linked) if (one !== undefined) parents[rootOf(firsts.get(other as Kind)! + one)] = rootOf(i)
+  }
   const own = [...items.keys()].filter(i => items[i].kind !== 'faults' || !isOfDomain(faults[items[i].index]))
   return [...groupBy(own, rootOf).values()].map(members => {
     const contents: Record<Kind, number[]> = {

@@ -42,9 +42,11 @@ export function decide(world: World): void {
   const next = nextChange(world)
   if (state.mode !== 'off' && followQueues(world, next)) return
   const { longestOpen, leadIn } = planOf(world)
-  if (now >= next.at - longestOpen) beginBefore(world, next)
-  else if (now >= next.at - longestOpen - leadIn) beginApproach(world, next)
-  else {
+  if (now >= next.at - longestOpen) {
+    beginBefore(world, next)
+  } else if (now >= next.at - longestOpen - leadIn) {
+    beginApproach(world, next)
+  } else {
     // An overload that begins from here on is not the work of the last change.
     if (phase !== 'steady') state.recent = []
     state.phase = 'steady'
@@ -93,8 +95,9 @@ function beginAfter(world: World): void {
   )
   const own = state.strata[stratum]
   const hasLeadIn = state.mode !== 'off'
-  if (hasLeadIn && own.isLate) Object.assign(own, { counted: 0, countedLoad: 0, isLate: false })
-  else if (!hasLeadIn && own.counted === 0) {
+  if (hasLeadIn && own.isLate) {
+    Object.assign(own, { counted: 0, countedLoad: 0, isLate: false })
+  } else if (!hasLeadIn && own.counted === 0) {
     own.isLate = true
     if (isFirst && previous !== undefined) previous.owed = FORCED_DRAWS
   }

@@ -48,8 +48,9 @@ export function continueSteady(world: World, limit: number): void {
   }
   if (state.mode === 'off' && to - now > 1)
     return beginSpan(world, stratum, 'lead-in', now + Math.min(leadIn, Math.floor((to - now) / 2)))
-  if (isOwed) stretch.isOwed = false
-  else {
+  if (isOwed) {
+    stretch.isOwed = false
+  } else {
     stretch.left--
     stretch.next += stretch.spacing
   }

@@ -35,9 +35,11 @@ export function noteData(world: World, s: ServiceIndex, what: string, value: Pla
   if (world.state.stage !== 'measuring') return
   const service = world.state.services[s]
   const tally = () => (service.data ??= { staleWrites: 0, fencedWrites: 0, stalePromotions: 0, lost: 0 })
-  if (what === 'stale-write') tally().staleWrites++
-  else if (what === 'fenced-write') tally().fencedWrites++
-  else if (what === 'data-age' && typeof value === 'number') {
+  if (what === 'stale-write') {
+    tally().staleWrites++
+  } else if (what === 'fenced-write') {
+    tally().fencedWrites++
+  } else if (what === 'data-age' && typeof value === 'number') {
     const lost = Math.round(value - (service.ownUp ? 0 : world.now - service.lostAt))
     if (lost <= 0) return
     tally().stalePromotions++

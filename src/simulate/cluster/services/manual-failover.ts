@@ -68,8 +68,9 @@ export function allowStart(world: World, s: ServiceIndex): void {
 export function awaitPerson(world: World, s: ServiceIndex, lost: MemberIndex): ChargePhase | null {
   const state = stateOf(world, s)
   const { crew } = settingsOf(world, s)
-  if (state.stage === 'failed' && crew === undefined) beginManualWork(world, s)
-  else if (state.stage === 'failed' && crew !== undefined) {
+  if (state.stage === 'failed' && crew === undefined) {
+    beginManualWork(world, s)
+  } else if (state.stage === 'failed' && crew !== undefined) {
     state.stage = 'called'
     trace(world, s, `waits for ${world.plan.scenario.crews![crew].id}`)
     queueJob(world, crew, s, world.state.services[s].lostAt, nodesByMember(world.plan.scenario.services, s)[lost] ?? [])

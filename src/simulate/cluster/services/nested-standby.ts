@@ -156,8 +156,9 @@ function serve(group: Group): ChargeSets {
   const { world, standby, own, members } = group
   for (const [m, member] of members.entries()) {
     if (own.history !== undefined && !own.stale[m]) own.history.staleSince[m] = world.now
-    if (!member.up) own.stale[m] ||= !isStarting(world, member)
-    else if (own.stale[m]) {
+    if (!member.up) {
+      own.stale[m] ||= !isStarting(world, member)
+    } else if (own.stale[m]) {
       if (own.copiedAt[m] < 0) own.copiedAt[m] = endOf(world, sample(standby.resync, streamOf(group, 'resync')))
       own.stale[m] = !hasCome(group, own.copiedAt[m])
     }

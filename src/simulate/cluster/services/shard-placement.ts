@@ -105,10 +105,12 @@ function nextUnit(ways: Float64Array, from: number, stream: Stream): number {
 function allCopysets(units: readonly (readonly number[])[], replicas: number): Int32Array {
   const all: number[] = []
   const extend = (chosen: readonly number[], from: number): void => {
-    if (chosen.length === replicas) all.push(...chosen)
-    else
+    if (chosen.length === replicas) {
+      all.push(...chosen)
+    } else {
       for (let u = from; u <= units.length - replicas + chosen.length; u++)
         for (const m of units[u]) extend([...chosen, m], u + 1)
+    }
   }
   extend([], 0)
   return Int32Array.from(all)

@@ -333,7 +333,9 @@ export function endAttemptOf(world: World, r: RequestIndex, request: RequestStat
     const ending = cancelled(world.now - request.sentAt)
     if (isBalanced(world, request))
       notifyBalancer(world, s, { kind: 'ended', server, id, now: world.now, ending, again: false })
-  } else if (asked === 0 && id !== 0) leave(world, s, request)
+  } else if (asked === 0 && id !== 0) {
+    leave(world, s, request)
+  }
 }
 
 /** The caller abandons an attempt. Its member continues to work, unless it is notified. */

@@ -48,11 +48,12 @@ export function recordAttempt(
   if (!isProbe) moveWindow(breaker, settings, now, hasFailed)
   if (breaker.attempts < (isProbe ? settings.probes : settings.minimum)) return false
   const opens = breaker.failed / breaker.attempts >= settings.failures
-  if (opens || isProbe)
+  if (opens || isProbe) {
     Object.assign(breaker, closedBreaker(), {
       period: breaker.period + 1,
       openUntil: opens ? now + settings.openFor : null,
     })
+  }
   return opens
 }
 

@@ -17,9 +17,10 @@ export function storeKey(world: World, { service: s, member, key }: CacheMiss, f
   const pool = world.state.pools[s]
   const node = nodeOf(world, s, member)
   if (!canExchange(world, from, node)) return
-  for (const m of copiesCache(service) ? service.members.keys() : [member])
+  for (const m of copiesCache(service) ? service.members.keys() : [member]) {
     if (canExchange(world, node, nodeOf(world, s, m)))
       lookUp((pool.members[m].cache ??= emptyCache()), key, service.cache!.entries)
+  }
   if (pool.keyLoss !== undefined && keysHeld(pool) >= pool.keyLoss.heldBefore) delete pool.keyLoss
 }
 

@@ -149,8 +149,9 @@ function end(world: World, c: number, calling: Calling, what: number): void {
   const held = calls?.blocking === true ? backend.working.findIndex(one => holdsSlot(one, job.serial)) : -1
   if (what === OK && calls?.after !== undefined) {
     const called = { ...job, called: true } as const
-    if (held < 0) accept(world, target, { ...called, handle: -1, began: -1 })
-    else {
+    if (held < 0) {
+      accept(world, target, { ...called, handle: -1, began: -1 })
+    } else {
       backend.working[held] = called
       scheduleEnd(world, target, called)
     }
@@ -200,8 +201,9 @@ export function loseCalls(world: World, node: NodeIndex): void {
   }
   // Waiting requests are dropped first, so that none of them is sent when another one ends.
   const { requests } = world.state
-  for (const queued of [true, false])
+  for (const queued of [true, false]) {
     for (const [r, request] of requests.entries())
       if (request.serial > 0 && request.call?.node === node && request.queued === queued) drop(world, r, request, false)
+  }
   resetBreakers(world, node)
 }

@@ -30,8 +30,9 @@ export function finish(world: World, r: RequestIndex, request: RequestState, err
   if (counts(world, request)) {
     const tally = tallyOf(world, request)
     countRetries(world, tally, request)
-    if (error === '') countAnswered(tally, world.now - request.started, request.class)
-    else {
+    if (error === '') {
+      countAnswered(tally, world.now - request.started, request.class)
+    } else {
       countFailed(tally, error, request.class)
       chargeFailure(world, request, error)
     }

@@ -32,8 +32,11 @@ export function noteCallOver(world: World, request: RequestState, of: CallOf, er
     const own = miss === null ? ofFailure : causesOfMiss(world, miss.service, of.node)
     const sets = jointCauses(earlier, own)
     join.chain = { isDue: true, key: request.key, sets, misses: miss === null ? misses : [...misses, miss] }
-  } else if (failed) failCall(calling, join, isLate(request, error), jointCauses(earlier, ofFailure))
-  else for (const missed of misses) storeKey(world, missed, of.node)
+  } else if (failed) {
+    failCall(calling, join, isLate(request, error), jointCauses(earlier, ofFailure))
+  } else {
+    for (const missed of misses) storeKey(world, missed, of.node)
+  }
   if (!calling.woken) world.sim.schedule(world.now, JOINED, of.calling, 0, of.serial)
   calling.woken = true
 }

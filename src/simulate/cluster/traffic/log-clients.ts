@@ -69,11 +69,14 @@ export function handOver(world: World, s: ServiceIndex, { request, serial, where
   const process = world.state.processes[p]
   if (process.state === null) return
   process.asked.push({ serial, request, asker: callerAt(world, where) })
-  if (order.kind === 'read') stepProcess(world, p, { kind: 'read', id: serial, query: null })
-  else if (order.kind === 'open') {
+  if (order.kind === 'read') {
+    stepProcess(world, p, { kind: 'read', id: serial, query: null })
+  } else if (order.kind === 'open') {
     const operation = openingOf(world.plan.scenario.services[s])
     stepProcess(world, p, { kind: 'operate', id: serial, operation })
-  } else stepProcess(world, p, { kind: 'request', id: serial, command: serial, session: order.session })
+  } else {
+    stepProcess(world, p, { kind: 'request', id: serial, command: serial, session: order.session })
+  }
 }
 
 /** Sends the reply of a process to the client. A reply that no client waits for is dropped. */

@@ -154,9 +154,10 @@ export const traffic: Part = {
     twinEnded: endTwin,
     findBoundaries(world, { kind, index }, at) {
       if (kind === 'watch' || followsReplication(world.plan.scenario.services[index])) return
-      for (const [w, { service, orders, caller }] of world.plan.scenario.workloads.entries())
+      for (const [w, { service, orders, caller }] of world.plan.scenario.workloads.entries()) {
         if (service === index && orders !== undefined && caller === undefined)
           at.push(Math.round(world.state.workloads[w].due))
+      }
     },
   },
   check: checkRequests,

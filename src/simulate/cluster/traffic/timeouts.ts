@@ -27,8 +27,9 @@ export function startTimer({ sim }: World, { workload, clients }: Route, r: Requ
 export const hasTimer = (request: RequestState): boolean => request.timeout >= 0 || request.dormant >= 0
 
 export function stopTimer(world: World, request: RequestState): void {
-  if (request.dormant >= 0) unlist(world, world.state.workloads[request.workload], request)
-  else if (request.timeout >= 0) {
+  if (request.dormant >= 0) {
+    unlist(world, world.state.workloads[request.workload], request)
+  } else if (request.timeout >= 0) {
     world.sim.cancel(request.timeout)
     request.timeout = -1
   }

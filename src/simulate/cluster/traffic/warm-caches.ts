@@ -25,12 +25,13 @@ const DRAWS_PER_ENTRY = 10
 export function warmCaches(world: World): void {
   const { services, workloads } = world.plan.scenario
   const readers = [...workloads.keys()].filter(w => services[workloads[w].service].cache !== undefined)
-  for (const s of new Set(readers.map(w => workloads[w].service)))
+  for (const s of new Set(readers.map(w => workloads[w].service))) {
     warmCache(
       world,
       s,
       readers.filter(w => workloads[w].service === s && workloads[w].rate > 0),
     )
+  }
 }
 
 function warmCache(world: World, s: ServiceIndex, readers: readonly WorkloadIndex[]): void {

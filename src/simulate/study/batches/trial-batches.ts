@@ -116,8 +116,9 @@ export class TrialBatches {
     this.#open = sizeOf(block) < size ? block : undefined
     if (this.#open !== undefined) return
     const before = this.count - size
-    if (before % this.#batchSize(before) > 0) addFields(this.#closed.at(-1), block)
-    else {
+    if (before % this.#batchSize(before) > 0) {
+      addFields(this.#closed.at(-1), block)
+    } else {
       if (this.#closed.length === this.#mostBatches)
         this.#closed = this.#closed.flatMap((batch, b, all) => (b % 2 === 0 ? [addFields(batch, all[b + 1])] : []))
       this.#closed.push(block)

@@ -71,9 +71,10 @@ export function findDisasters(plan: Plan, s: number): Disasters {
   const phases = new Map(counted.map(({ source }) => [source, phasesOfWork(source)]))
   const chargedIn = (records: Ledger['records'], isOfRepair: boolean): number => {
     let total = 0
-    for (const { charges } of phases.size === 0 ? [] : records)
+    for (const { charges } of phases.size === 0 ? [] : records) {
       for (const { cause, phase, downtime } of charges)
         if (phases.get(sources[cause])?.includes(phase) === isOfRepair) total += downtime
+    }
     return total
   }
   return {

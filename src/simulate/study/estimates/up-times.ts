@@ -84,11 +84,12 @@ function perOutage(
   const ofTrials: Share[] = []
   for (const { records, outages, measured } of summaries) {
     // Records are dropped only if there are many outages. The first lives hardly matter then.
-    if (records.length !== outages)
+    if (records.length !== outages) {
       return ratioInterval(
         summaries.map(summary => wholeShare(summary, times)),
         level,
       )
+    }
     ofTrials.push(shareOf(cyclesFrom(records, measured, from), times))
   }
   if (transient?.kind === 'renewal') {
@@ -115,16 +116,18 @@ function ofBatches(
   transient: InitialTransient | null,
   times: Times,
 ): Estimate | null {
-  if (transient === null || batches.some(({ counted }) => counted!.incomplete > 0))
+  if (transient === null || batches.some(({ counted }) => counted!.incomplete > 0)) {
     return ratioInterval(
       batches.map(batch => wholeShare(batch, times)),
       level,
     )
-  if (transient.kind === 'renewal')
+  }
+  if (transient.kind === 'renewal') {
     return binnedMean(
       batches.map(({ counted }) => counted![times.binned]),
       level,
     )
+  }
   if (areTooShort(batches, transient.from)) return null
   const shares = batches.map(batch => {
     const [up, down, outages] = countsBy(lateCycles(transient.from), batch)

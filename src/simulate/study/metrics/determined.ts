@@ -102,9 +102,10 @@ export function failingOfNode(plan: Plan, n: number): Failing {
     const found = nodes.map((): Failing => 'never')
     for (const source of plan.sources.filter(stopsServing)) {
       const scheduled = isScheduled(plan, source)
-      for (const struck of source.nodes)
+      for (const struck of source.nodes) {
         if (found[struck] !== 'random')
           found[struck] = scheduled && startsOnTime(nodes[struck]) ? 'scheduled' : 'random'
+      }
     }
     for (const controlled of controlledNodes(plan)) found[controlled] = 'random'
     return found

@@ -13,11 +13,12 @@ export function slaObserverOf(plan: Plan, measure: Measure): SlaObserver | null 
   const { errorShare, metric } = measure
   if (errorShare === undefined && !judgesPeriods(plan.scenario, measure)) return null
   const countsOf = countsIn(plan.scenario, measure)
-  if (errorShare !== undefined)
+  if (errorShare !== undefined) {
     return trial => {
       const { numerator, denominator } = badMinutesOf(plan, countsOf(trial), errorShare)
       return [numerator, denominator]
     }
+  }
   const brokenIn = brokenBy(plan, `${periodOf(metric)!}s`, objectivesOf(plan.scenario, measure))
   return trial => {
     const periods = brokenIn(countsOf(trial))

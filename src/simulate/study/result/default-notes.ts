@@ -129,9 +129,10 @@ export function defaultNotes(study: StudyTrials, scenario: Scenario): Note[] {
         ...onDeadAfter(study, workload, w),
         ...onConnectOnly(study.plan, scenario, workload),
       ]
-      for (const { key, share, assumption, remedy } of reliances)
+      for (const { key, share, assumption, remedy } of reliances) {
         if (!messages.has(key) && mayDecide(study, target, share * callsPerRequest))
           messages.set(key, `${assumption}, and that can decide ${target.text}; ${remedy}`)
+      }
     }
   }
   const notes = [...messages.values()].map((message): Note => ({ code: 'R538', severity: 'warning', message }))

@@ -195,13 +195,14 @@ function levelNote(scenario: Scenario, level: number): Note[] {
 }
 
 export function leftOutNote({ workloads, checks, byItself }: VariedScenario['leftOut']): Note[] {
-  if (byItself)
+  if (byItself) {
     return [
       note(
         'R487',
         `there are too many requests to simulate, so the report has no figures on requests; lost writes and stale reads are computed from their rate`,
       ),
     ]
+  }
   const parts = [
     ...(workloads.length === 0 ? [] : [`requests of ${workloads.join(', ')}`]),
     ...(checks.length === 0 ? [] : [`health checks of ${checks.join(', ')}`]),

@@ -60,8 +60,9 @@ export class Classes {
     found.counts.set(occurrence.trial, (found.counts.get(occurrence.trial) ?? 0) + 1)
     // Reservoir sampling: in a stream of unknown length each occurrence is equally likely to be kept (Vitter 1985,
     // algorithm R).
-    if (found.kept.length < mostKept) found.kept.push(occurrence)
-    else {
+    if (found.kept.length < mostKept) {
+      found.kept.push(occurrence)
+    } else {
       const place = found.stream.below(found.count)
       if (place < mostKept) found.kept[place] = occurrence
     }

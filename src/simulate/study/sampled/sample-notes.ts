@@ -10,13 +10,14 @@ export function sampleNotes({ services: written }: Scenario, { services, classes
     const { id } = written[service.service]
     const measures = [...service.measures.values()]
     const unsettled = measures.filter(measure => measure.unsettled !== '').length
-    if (unsettled > 0)
+    if (unsettled > 0) {
       notes.push(
         note(
           'R411',
           `${id}: ${unsettled} of ${measures.length} configurations do not settle and were simulated in full`,
         ),
       )
+    }
     const coarse = measures.filter(({ precise, unsettled: why }) => !precise && why === '').length
     const own = classes.filter(c => c.traffic === service)
     const cut = sum(own.map(({ outcomes }) => outcomes.filter(outcome => outcome.cut).length))

@@ -76,9 +76,10 @@ export async function sampleTraffic(
 /** Marks configurations to which changes do not return as not settled. Returns whether there were any. */
 function markUnsettled(classes: readonly SampledClass[]): boolean {
   const before = classes.map(({ traffic }) => traffic.trusted)
-  for (const { traffic, outcomes, last } of classes)
+  for (const { traffic, outcomes, last } of classes) {
     for (const { stuck, settled } of outcomes)
       if (stuck) for (const { band } of settled) traffic.markUnsettled(last, band)
+  }
   return classes.some(({ traffic }, i) => traffic.trusted < before[i])
 }
 
@@ -138,9 +139,10 @@ function targetsOf(
   const { precision, floor } = sampling(scenario)
   return service.load.workloads.map((_, part) => {
     let failed = 0
-    for (const trial of settled)
+    for (const trial of settled) {
       for (const [measure, time] of trial[place])
         failed += (measure.parts[part].share * measure.rates[part] * time) / 1e6
+    }
     for (const c of classes) failed += c.of.count * c.moments(part).mean
     let requests = 0
     service.load.walk(0, scenario.horizon, (rates, from, to) => (requests += (rates[part] * (to - from)) / 1e6))

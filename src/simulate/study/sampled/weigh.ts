@@ -114,9 +114,10 @@ function settledTimes(sample: TrafficSample, place: number): Map<SettledMeasure,
   const left = new Map<SettledMeasure, number>()
   for (const trial of sample.settled)
     for (const [measure, time] of trial[place]) left.set(measure, (left.get(measure) ?? 0) + time)
-  for (const c of sample.classes)
+  for (const c of sample.classes) {
     if (c.traffic === sample.services[place])
       for (const [measure, time] of meanSettled(c)) left.set(measure, (left.get(measure) ?? 0) - c.of.count * time)
+  }
   return left
 }
 

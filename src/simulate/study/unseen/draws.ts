@@ -159,9 +159,9 @@ class RandomTimes {
     for (const [distribution, field] of distributionsOf(part)) {
       const label = labelOf(field, owner)
       const holds = OF_WORK.includes(field) ? 1 / (members * concurrency) : 1 / members
-      if (OF_WORK.includes(field) || OF_MESSAGES.includes(field))
+      if (OF_WORK.includes(field) || OF_MESSAGES.includes(field)) {
         this.add({ label, law: distribution, drawnFor: 'request', perTrial: requests, holds })
-      else
+      } else {
         this.add({
           label,
           law: distribution,
@@ -170,6 +170,7 @@ class RandomTimes {
           isAtMost,
           mayBeTooShort: !WAITS.includes(field),
         })
+      }
     }
   }
 }

@@ -53,18 +53,20 @@ export function latenessOf(scenario: Scenario, s: number, effect: Disturbance, l
   const syncs = nodesByMember(scenario.services, s).flatMap(nodes => nodes.map(n => scenario.nodes[n].disk.sync))
   const timeAfterLag = limit - medianOf([replicationOf(scenario.services[s]).lag])
   const timeAfterLatency = timeAfterLag - 2 * medianOf(linksOf(scenario).map(({ latency }) => latency))
-  if (effect.kind === 'slow')
+  if (effect.kind === 'slow') {
     return {
       chance: Math.max(...syncs.map(distribution => survival(distribution, timeAfterLatency / effect.factor))),
       isCertain: syncs.every(distribution => effect.factor * quantile(distribution, 0.5) > timeAfterLag),
     }
+  }
   const ways = effect.both === true || effect.from.some(n => effect.to.includes(n)) ? 2 : 1
   const timePerWay = (timeAfterLatency - medianOf(syncs)) / ways
-  if (effect.kind === 'delay')
+  if (effect.kind === 'delay') {
     return {
       chance: Math.min(1, ways * survival(effect.by, timePerWay)),
       isCertain: (effect.both === true ? 2 : 1) * quantile(effect.by, 0) > timeAfterLag,
     }
+  }
   // The timer doubles, so k losses in a row take (2ᵏ − 1) retransmission times. They have the chance lossᵏ.
   const losses = timePerWay < 0 ? 0 : Math.floor(log(1 + timePerWay / RETRANSMISSION) / log(2)) + 1
   return { chance: Math.min(1, ways * pow(effect.loss, losses)), isCertain: false }

@@ -78,10 +78,11 @@ export function whyNoStaleRead(plan: Plan, s: number): string | null {
   const service = plan.scenario.services[s]
   const { copies, minAcks, readFrom } = replicationOf(service)
   if (mayErase(plan, s)) return null
-  if (readFrom === 'primary')
+  if (readFrom === 'primary') {
     return whyNoLoss(plan, s) !== null && !mayFallSilent(plan, s)
       ? 'reads go to the primary, which has every write'
       : null
+  }
   const mayLose = hasPrimary(service) ? whyNoLoss(plan, s) === null : mayBeSkewed(plan, s)
   if (mayLose || (readFrom === 'replicas' ? 1 : readFrom) + minAcks <= copies) return null
   return 'each read asks a member that acknowledged the last write'

@@ -133,12 +133,13 @@ function scheduledLosses({ sources, scenario }: Plan): ScheduledLoss[] {
     const length = sum(repairWithResponse(scenario, sources[f]).map(mean))
     return times.flatMap(at => (at < horizon ? [{ of: f, from: at, to: Math.min(horizon, at + length) }] : []))
   })
-  for (const { active, length } of sweep(due))
+  for (const { active, length } of sweep(due)) {
     add(
       active.flatMap(f => sources[f].nodes),
       1,
       length,
     )
+  }
   for (const { service, members, atOnce, down, times } of restarts) {
     for (let first = 0; first < members.length; first += atOnce) {
       const nodes = members.slice(first, first + atOnce).map(m => services[service].members[m])

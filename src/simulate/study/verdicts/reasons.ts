@@ -61,11 +61,12 @@ function onData({ plan, trials }: StudyTrials, expectation: Expectation, judged:
   if (result.observed === null && expectation.metric === 'data-loss' && trials.length > 0)
     return { ...judged, result: { ...result, why: 'no trial had a failover' } }
   // The upper end is then the horizon, from which no number of trials follows.
-  if (result.verdict === 'unknown' && hasNoUpperEnd(result.observed))
+  if (result.verdict === 'unknown' && hasNoUpperEnd(result.observed)) {
     return {
       ...judged,
       result: { ...result, why: 'too few failovers for this quantile', moreTrials: null },
     }
+  }
   if (result.observed?.value !== 0) return judged
   const why = whyNone(plan, expectation.metric, subjectOf(plan.scenario, expectation).place)
   if (result.verdict === 'pass' && why !== null) return { ...judged, result: { ...result, why } }

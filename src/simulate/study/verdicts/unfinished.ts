@@ -45,11 +45,12 @@ function unfinishedShare({ plan, trials }: StudyTrials, { metric, ofWorkload }: 
   const workload = workloads[w]
   const finished = sum(trials.map(t => t.workloads[w].requests))
   const { rate, arrivals, caller, serviceTime } = workload
-  if (workload.backOff !== undefined)
+  if (workload.backOff !== undefined) {
     return backlogShare(
       finished,
       trials.flatMap(t => t.workloads[w].retrying ?? []),
     )
+  }
   // Only for these is the number of arrivals known.
   if (caller !== undefined || (arrivals !== undefined && arrivals.kind !== 'regular')) return 0
   if (longestRequest(workload) <= SHORT * horizon) return 0

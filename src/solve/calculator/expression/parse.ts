@@ -267,13 +267,14 @@ function kOfN(state: State, name: string | null): Expression {
   if ((n !== null || parts.length > 1) && (k < 1 || k > many))
     impossible(reader, start, `${k} of ${many} is impossible`, `use 1 to ${many}`)
   if (parts.length === 1) {
-    if (n === null)
+    if (n === null) {
       impossible(
         reader,
         start,
         'the number of copies is missing',
         `write \`${k} of 3 (…)\`, or list them: \`${k} of (99.9%, 99.95%)\``,
       )
+    }
     if (many > 1 && !hasOwnParts(parts[0])) allOne(reader, parts[0], k, many)
     return measured(state, { kind: 'copies', k, n: many, of: parts[0], name, at })
   }

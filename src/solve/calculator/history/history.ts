@@ -55,43 +55,47 @@ export function historyOf(list: IncidentList, asked: Asked): IncidentHistory | P
   const whole = list.recorded ?? (recorded && widened(recorded, list))
   const from = asked.from ?? whole?.from
   const to = asked.to ?? whole?.to
-  if (from === undefined || to === undefined)
+  if (from === undefined || to === undefined) {
     return refusal(
       'S143',
       say`${table.file} has no incidents, so its period is unknown`,
       say`give it with ${'--from'} and ${'--to'}`,
     )
+  }
   const period = { from, to }
   const show = (time: number) => words(dated ? printMoment(time, zone) : formatDuration(time))
   const covers = recorded === null ? [] : [say`its records run from ${show(recorded.from)} to ${show(recorded.to)}`]
-  if (to - from > LONGEST_PERIOD)
+  if (to - from > LONGEST_PERIOD) {
     return refusal(
       'S143',
       say`the period of ${table.file} is longer than 100 years`,
       ...covers,
       say`correct the time or its unit, or set ${'--from'} and ${'--to'}`,
     )
+  }
   const logged = list.series.map(({ known }) => known.map(span => clipped(span, period)))
   const covered = unionOf(list.kind === 'states' ? logged.flat() : [period])
-  if (covered.length === 0)
+  if (covered.length === 0) {
     return refusal(
       'S143',
       say`${table.file} covers no time of the period`,
       ...covers,
       say`set ${'--from'} and ${'--to'}`,
     )
+  }
 
   const months = monthsOf(period, list)
   const wholeMonths = { from: months[0].from, to: months[months.length - 1].to }
   const withinHours = hours.length === 0 ? [wholeMonths] : spansOfHours(hours, wholeMonths)
   const clock = serviceClockOf(without(withinHours, maintenanceOf(list, starts)))
   const known = unionOf(covered.map(clock))
-  if (known.length === 0)
+  if (known.length === 0) {
     return refusal(
       'S143',
       say`${'--hours'} and ${'--planned'} leave no time of the period from ${show(from)} to ${show(to)}`,
       say`check them, or set ${'--from'} and ${'--to'}`,
     )
+  }
 
   // From here on, spans are on the service clock.
   const knownOf = logged.map(spans => spans.map(clock))

@@ -71,8 +71,9 @@ export function calendarStatesOf(faults: readonly TimedFault[]): CalendarStates 
       const recurs = starts.recurs.waits ? { ...starts.recurs, first: [from] } : starts.recurs
       const times = occurrencesOf(recurs, from + span, from)
       const oldest = slices[fault].at(-1)?.to ?? 0
-      if (faults[fault].isConstant) for (const time of times) add(time, time + oldest, 1, true)
-      else {
+      if (faults[fault].isConstant) {
+        for (const time of times) add(time, time + oldest, 1, true)
+      } else {
         // Its slices only cut the time into pieces. The sweep asks for its level in each of them.
         const begins = times.map(time => time % span).sort((a, b) => a - b)
         random.set(fault, new RandomLengths(begins, span, faults[fault], oldest))

@@ -15,12 +15,14 @@ export function componentsByNode(components: readonly Component[]): ComponentsBy
   const stops = [] as number[][]
   const cuts = [] as number[]
   for (const [c, { effect }] of components.entries()) {
-    if (effect.kind === 'cut') cuts.push(c)
-    else
+    if (effect.kind === 'cut') {
+      cuts.push(c)
+    } else {
       for (const n of effect.nodes) {
         stops[n] ??= []
         stops[n].push(c)
       }
+    }
   }
   known.set(components, { stops, cuts })
   return { stops, cuts }

@@ -193,11 +193,12 @@ class Counts {
 
   decide({ counter, part }: Decision): Pick<Layer, 'moves' | 'closes'> & { readonly after: Counts } {
     const { tuples } = this
-    if (counter === undefined)
+    if (counter === undefined) {
       return {
         after: this,
         moves: [{ to: Int32Array.from(tuples.keys()), factors: new Float64Array(tuples.length).fill(1) }],
       }
+    }
     const open = this.open.includes(counter) ? this.open : [...this.open, counter]
     const g = open.indexOf(counter)
     const vectors = Int32Array.from(tuples, tuple => tuple[g] ?? 0)

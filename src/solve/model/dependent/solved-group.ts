@@ -71,8 +71,9 @@ function deepest(group: Group, detail: Detail, spent: { effort: number }): Attem
     const explored = exploredTo(limit, MOST_STATES)
     if (explored === null) return best()
     const { length } = explored.states
-    if (length <= FEW_STATES) best = () => solved(explored, limit)
-    else {
+    if (length <= FEW_STATES) {
+      best = () => solved(explored, limit)
+    } else {
       const next = solved(explored, limit)
       if (next === null) return best()
       if (next.ignored < NEGLIGIBLE) return next
@@ -122,8 +123,9 @@ function summary(group: Group, chain: GroupChain, explored: LabelledChain<GroupS
     for (const job of state.jobs) here.waiting[chain.steps[job].kind] += share * chain.steps[job].waiting
     for (const [of, count] of chain.upIn(state).entries()) up[of] += (share * count) / group.sizes[of]
     for (const [k, rate] of chain.failureRates(state).entries()) {
-      if (chain.isFull(state, depth)) ignored += share * rate
-      else if (rate > 0) {
+      if (chain.isFull(state, depth)) {
+        ignored += share * rate
+      } else if (rate > 0) {
         failures[k] += share * rate
         if (chain.lasts(state, k)) at(here.down.with(k, here.down[k] + 1)).entries[k] += share * rate
       }

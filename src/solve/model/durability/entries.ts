@@ -144,12 +144,14 @@ export class PoolStates {
     const before = this.tableOf(state).low
     for (const trigger of this.triggers.filter(({ peak }) => peak > 0)) {
       const chances = new Float64Array(any.length).fill(trigger.touches)
-      if (trigger.pool >= 0 && this.#pools.others.length > MOST_POOLS) chances.fill(1)
-      else
+      if (trigger.pool >= 0 && this.#pools.others.length > MOST_POOLS) {
+        chances.fill(1)
+      } else {
         this.#forOutcomes(state, trigger, (k, chance, after, then) => {
           chances[k] +=
             before[k] > 1 - 1e-9 ? 1 : (chance * (this.tableOf(after).high[then] - before[k])) / (1 - before[k])
         })
+      }
       this.#spend(10 * any.length)
       for (let k = 0, most = 0; k < any.length; k++) {
         most = Math.max(most, Math.min(1, chances[k]))

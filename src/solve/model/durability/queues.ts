@@ -93,11 +93,12 @@ function oneAtATime(steps: readonly Distribution[], rate: number, units: number,
   const lengths = steps.map(valuesOf)
   const during = (before: Counts, values: (typeof lengths)[number]): Counts => {
     const after: number[] = []
-    for (const [k, chance] of before.entries())
+    for (const [k, chance] of before.entries()) {
       for (const { at, weight } of chance > NEGLIGIBLE ? values : []) {
         addTo(after, binomialCounts(units - k, -expm1(-rate * at)), chance * weight, k)
         spend(10 * after.length)
       }
+    }
     return after
   }
   const left = [1]

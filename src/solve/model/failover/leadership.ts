@@ -121,12 +121,17 @@ export class Leadership {
   #add(fault: LeaderFault, i: number, sums: Sums): void {
     const { kind, members, isFatal, share } = fault
     const isLeader = members?.has(this.#succession.candidates[i]) ?? true
-    if (fault.warning !== undefined && isLeader) this.#addWarned(fault, fault.warning, i, sums)
-    else if (kind === 'clients') sums.cutOff += isLeader && !isFatal ? share : 0
-    else if (kind === 'partial') return
-    else if (isFatal) this.#addOutage(fault, i, isLeader, sums)
-    else if (isLeader) this.#addLoss(fault, i, sums)
-    else if (kind !== 'alarm') {
+    if (fault.warning !== undefined && isLeader) {
+      this.#addWarned(fault, fault.warning, i, sums)
+    } else if (kind === 'clients') {
+      sums.cutOff += isLeader && !isFatal ? share : 0
+    } else if (kind === 'partial') {
+      return
+    } else if (isFatal) {
+      this.#addOutage(fault, i, isLeader, sums)
+    } else if (isLeader) {
+      this.#addLoss(fault, i, sums)
+    } else if (kind !== 'alarm') {
       if (kind === 'isolate') this.#addRejoin(fault, i, sums)
       this.#addStall(fault, i, 0, sums)
     }

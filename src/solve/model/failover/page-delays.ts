@@ -33,11 +33,12 @@ function extremesOf(model: Model): readonly Model[] {
       withPageDelays(scenario, wait => constant(delayOf(wait, chanceOfOverlap(model, wait)))),
       model.tuning,
     )
-  if (!extremes.has(model))
+  if (!extremes.has(model)) {
     extremes.set(model, [
       delayed(({ least }, overlap) => (1 - overlap) * least),
       delayed(({ most, pager }, overlap) => most! + overlap * scenario.pagers![pager].config.groupInterval),
     ])
+  }
   return extremes.get(model)!
 }
 

@@ -61,13 +61,14 @@ export function scheduledOverlapsOf(scenario: Scenario, layout: Layout): Overlap
   const found = new Map<string, { readonly set: readonly number[]; time: number; count: number }>()
   for (const { active, time, count } of dueTogether(scenario, effects)) {
     const subsets: number[][] = [[]]
-    for (const f of active.filter(f => isUncertain(faults[f])))
+    for (const f of active.filter(f => isUncertain(faults[f]))) {
       subsets.push(
         ...subsets
           .filter(some => some.length < MOST_UNCERTAIN)
           .slice(0, MOST_SETS)
           .map(some => [...some, f]),
       )
+    }
     for (const some of subsets) {
       const set = active.filter(f => some.includes(f) || !isUncertain(faults[f]))
       const known = found.get(set.join()) ?? { set, time: 0, count: 0 }

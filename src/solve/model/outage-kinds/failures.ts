@@ -89,21 +89,23 @@ function lossesOf(
   for (const [i, members] of places.entries()) {
     for (const [node, m] of members) {
       for (const c of stops[node]) {
-        if (!found.has(c))
+        if (!found.has(c)) {
           found.set(
             c,
             needed.map(() => []),
           )
+        }
         found.get(c)![i].push(m)
       }
     }
   }
   const talks = needed.map(n => needsPeers(scenario, n))
-  for (const c of cuts)
+  for (const c of cuts) {
     found.set(
       c,
       places.map((members, i) => cutOffBy(components[c].effect, members, talks[i])),
     )
+  }
   return [...found].sort(([a], [b]) => a - b)
 }
 

@@ -126,11 +126,12 @@ export class OutageKinds {
     this.#partKinds = partKindsOf(scenario, this.#joined.components, longOfJoined)
     this.#parts = failingPartsOf(scenario, this.#joined.components, this.#partKinds)
     this.#scheduled = new Set(this.#partKinds.ofComponent.slice(joined.components.length + overlaps.length))
-    for (const { id, uncertain } of coincidences)
+    for (const { id, uncertain } of coincidences) {
       this.#coinciding.set(
         this.partKind(id)!,
         uncertain.flatMap(cause => this.partKind(cause) ?? []),
       )
+    }
     this.#longOfFailing = longRepairs(ageing)
     for (const [c, length] of longOfJoined.entries()) {
       const kind = this.#partKinds.ofComponent[c]

@@ -145,10 +145,11 @@ export class Series {
   #finderOf(s: number): CutFinder {
     const parts = this.#parts
     const service = parts.scenario.services[s]
-    if (service.of === undefined)
+    if (service.of === undefined) {
       return countedCuts(parts, [s], 'any', (kinds, { chances, failures, conditional }) =>
         identified(parts, { chances, ...this.#onNodes(s, failures, conditional) }, kinds),
       )
+    }
     const diagram = hasSpareServices(service) ? this.#diagramOf(s) : null
     if (diagram === null) return () => []
     const { topEvent, own } = diagram

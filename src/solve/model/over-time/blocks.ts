@@ -81,11 +81,12 @@ function cutsOf({ tree, eventOf }: ReturnType<Structure['builder']['tree']>, sin
     return known.get(literal)!
   }
   const alternatives = new Set([tree.top])
-  for (const literal of alternatives)
+  for (const literal of alternatives) {
     if (literal > 0 && gateOf(literal)?.op === 'or') {
       alternatives.delete(literal)
       for (const arg of gateOf(literal).args) alternatives.add(arg)
     }
+  }
   return [...alternatives].map(literal => [...(below(literal) ?? [])])
 }
 

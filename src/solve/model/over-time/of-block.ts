@@ -175,11 +175,12 @@ function chainWithMargins(
   ignoresDormancy: boolean,
 ): Answer {
   const { logAt, mean, approximated } = chain
-  if (approximated.length > 0 || (block.isDependent && question.lacksDependence))
+  if (approximated.length > 0 || (block.isDependent && question.lacksDependence)) {
     return {
       reliability: time => ({ ...UNKNOWN, value: exp(logAt(time)) }),
       because: approximated[0] ?? 'waits and dormancy',
     }
+  }
   const margins = marginsOfChain(question, block, chain, lengths, ignoresDormancy)
   const decrease = sum(margins.map(margin => margin.decrease))
   const increase = sum(margins.map(margin => margin.increase))

@@ -179,12 +179,13 @@ function promotionsOf(
   { promotions, rate, omissions }: FailoverDowntime,
   error: number,
 ): Pick<Promotions, 'usual' | 'least' | 'most'> {
-  if (promotions === undefined)
+  if (promotions === undefined) {
     return {
       usual: rate,
       least: 0,
       most: omissions.length > 0 ? 2 * ASSUMED_FAILOVER_ERROR * rate : ASSUMED_FAILOVER_ERROR * rate,
     }
+  }
   const { usual, least, most } = promotions
   return { usual, least: Math.max(0, least * (1 - error)), most: most * (1 + error) }
 }

@@ -18,7 +18,9 @@ export function equalVertices(labels: readonly string[], args: readonly (readonl
         .sort((a, b) => a - b)
         .join()
     const next = numbered(classes.map((own, v) => `${own} ${of(args[v])} ${of(users[v])}`))
-    if (next.count === count) break
+    if (next.count === count) {
+      break
+    }
     ;({ classes, count } = next)
   }
   return classes

@@ -46,9 +46,11 @@ export function nestedGroups(
   const sets = [...units.map(unit => [null, unit] as const), ...struck].sort(([, a], [, b]) => b.length - a.length)
   for (const [event, some] of sets) {
     const around = groupOf[some[0]]
-    if (event !== null && !(keepsUnits(some) && some.every(m => groupOf[m] === around))) crossing.push(event)
-    else if (event !== null && around.members.length === some.length) around.events.push(event)
-    else {
+    if (event !== null && !(keepsUnits(some) && some.every(m => groupOf[m] === around))) {
+      crossing.push(event)
+    } else if (event !== null && around.members.length === some.length) {
+      around.events.push(event)
+    } else {
       const group = { events: event === null ? [] : [event], members: some, own: [], inner: [], isUnit: event === null }
       around.inner.push(group)
       for (const m of some) groupOf[m] = group

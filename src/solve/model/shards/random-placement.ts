@@ -97,11 +97,12 @@ export class SpreadChance {
       this.#later.set(unit, later)
       later = later.map((ways, r) => ways + unit.members.length * this.#scale * (later[r - 1] ?? 0))
     }
-    for (const [unit, ways] of this.#later)
+    for (const [unit, ways] of this.#later) {
       this.#later.set(
         unit,
         ways.map(count => count / later[replicas]),
       )
+    }
     const start: States = new Map([[0, { chance: 1, lost: 0, domains: 0, mean: none, low: none, high: none }]])
     const shareOf = (table: Table): number => table[table.length - 1] / table[replicas * this.#width]
     const states = this.#after(start, all)
@@ -145,9 +146,11 @@ export class SpreadChance {
         const chance = before.chance * p
         const domains = before.domains + Math.sign(lost)
         const after = key < 0 ? this.#joinedKey(before.lost + lost, domains) : (key + token) % KEYS
-        if (chance < this.#negligible) this.#dropped += chance
-        else if (after >= 0 && next.has(after)) next.get(after)!.chance += chance
-        else {
+        if (chance < this.#negligible) {
+          this.#dropped += chance
+        } else if (after >= 0 && next.has(after)) {
+          next.get(after)!.chance += chance
+        } else {
           const mean = this.#extended(before.mean, size, lost)
           const low = key < 0 ? this.#extended(before.low, size, lost) : mean
           const high = key < 0 ? this.#extended(before.high, size, lost) : mean

@@ -60,8 +60,9 @@ export class ShardGate {
     let high = 0
     let cases = 0
     const tryFrom = (i: number, weight: number): void => {
-      if (weight < (PRECISION / MOST_CASES) * value) high += weight
-      else if (i === open.length) {
+      if (weight < (PRECISION / MOST_CASES) * value) {
+        high += weight
+      } else if (i === open.length) {
         if (++cases > MOST_CASES)
           throw new AnalysisLimitError('steps', MOST_CASES, 'too many faults strike overlapping nodes of the shards')
         const found = this.#nested(trial)
@@ -99,10 +100,11 @@ export class ShardGate {
       ofGroups.set(group, group.events.map(event => probabilities[event]).reduce(either, 0))
     const chances: GroupChances = { ofMember, ofGroup: group => ofGroups.get(group)! }
     const sharding = this.#sharding
-    if (sharding.copysets !== undefined)
+    if (sharding.copysets !== undefined) {
       return precisely(this.#own.length, negligible =>
         new FixedChance(sharding, chances, negligible, this.#measure === 'mean').of(this.#all),
       )
+    }
     // The least probable outage needs so many of the least probable events.
     const counts = new LostCounts(chances, Math.max(LEAST_CHANCE, 1e-15 * pow(least, fatalLosses(sharding))))
     const key = counts.keyOf(this.#all)
@@ -111,10 +113,11 @@ export class ShardGate {
   }
 
   #atRandom(chances: GroupChances, counts: LostCounts): BoundedChance {
-    if (this.#sharding.spread !== undefined)
+    if (this.#sharding.spread !== undefined) {
       return precisely(this.#own.length, negligible =>
         new SpreadChance(this.#sharding, chances, counts, negligible).of(this.#all),
       )
+    }
     const value = Math.min(1, unspreadChance(this.#sharding, this.#all, counts))
     return { value, low: value, high: value }
   }

@@ -270,12 +270,13 @@ function failuresOf({ events, gates }: FaultTree, { args, shards }: GateOfShards
     if (literal > 0 && literal <= events.length) return [[literal - 1]]
     const gate = gates[literal - 1 - events.length]
     if (gate?.op === 'or') return gate.args.flatMap(waysOf)
-    if (gate?.op !== 'and')
+    if (gate?.op !== 'and') {
       throw new AnalysisLimitError(
         'depth',
         0,
         `the nodes of ${shards.service.id} fail in ways that depend on each other`,
       )
+    }
     return gate.args.map(waysOf).reduce((all, more) => all.flatMap(way => more.map(other => [...way, ...other])))
   }
   const failures: MemberFailures[] = shards.service.members.map(() => [])

@@ -56,9 +56,11 @@ export class VictimClasses {
       const { effect, isVictim, family } = components[c]
       const struck = effect.kind === 'stop' ? effect.nodes : [...exposed.keys()].filter(n => effect.separates(-1, n))
       const only = effect.kind === 'stop' && struck.length === 1 ? exposed.get(struck[0]) : undefined
-      if (only === undefined) for (const n of struck) exposed.get(n)?.shared.push(c)
-      else if (isVictim) only.victim = c
-      else {
+      if (only === undefined) {
+        for (const n of struck) exposed.get(n)?.shared.push(c)
+      } else if (isVictim) {
+        only.victim = c
+      } else {
         only.own.push(c)
         only.role += `${family}\n`
       }

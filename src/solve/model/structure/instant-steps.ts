@@ -175,10 +175,11 @@ function returnOf(scenario: Scenario, n: number, { returns }: Strike): Step | un
 function takeoverOf(scenario: Scenario, service: Service): InstantStep['step'] | null {
   const shape = shapeOf(service)
   const isMajority = (needs: number, all: number): boolean => all >= 3 && needs === Math.floor(all / 2) + 1
-  if (shape.kind === 'shards')
+  if (shape.kind === 'shards') {
     return service.replication === undefined && isMajority(shape.sharding.needs, shape.sharding.replicas)
       ? 'election'
       : null
+  }
   if (shape.kind === 'services') return service.replication === undefined ? 'takeover' : null
   if (shape.kind === 'pool') {
     if (service.stateful !== true || !hasBareMembers(service)) return null

@@ -28,8 +28,9 @@ export function bottomUp({ services }: Pick<Scenario, 'services'>): number[] {
   // A complemented entry marks a service whose needs are already queued.
   const waiting = outermostOf({ services }, [...services.keys()]).reverse()
   for (let s = waiting.pop(); s !== undefined; s = waiting.pop()) {
-    if (s < 0) found.push(~s)
-    else if (!met.has(s)) {
+    if (s < 0) {
+      found.push(~s)
+    } else if (!met.has(s)) {
       met.add(s)
       waiting.push(~s)
       for (const next of direct[s]) waiting.push(next)

@@ -97,12 +97,14 @@ function answerWaiting(state: MultiPaxosState, out: Out, slot: number, entry: En
   const { leader } = state
   const [{ request, ballot, read, query }] = state.waiting.splice(0, 1)
   const own = entry.ballot === ballot
-  if (!read) out.reply(request, own ? replyTo(state, slot, entry, result) : { kind: 'unknown', redirect: leader })
-  else
+  if (!read) {
+    out.reply(request, own ? replyTo(state, slot, entry, result) : { kind: 'unknown', redirect: leader })
+  } else {
     out.reply(
       request,
       own ? { kind: 'done', index: 0, result: out.read(query) } : { kind: 'redirect', redirect: leader },
     )
+  }
 }
 
 /**

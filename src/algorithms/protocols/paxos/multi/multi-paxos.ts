@@ -65,8 +65,9 @@ function step(config: MultiPaxosConfig, state: MultiPaxosState, input: Input<Mul
       break
     case 'request': {
       const { id, command, session } = input
-      if (state.role !== 'leader') out.reply(id, { kind: 'redirect', redirect: state.leader })
-      else {
+      if (state.role !== 'leader') {
+        out.reply(id, { kind: 'redirect', redirect: state.leader })
+      } else {
         const { client = -1, sequence = 0 } = session ?? {}
         enqueue(config, state, out, { request: id, kind: 'command', command, client, sequence, read: false })
       }

@@ -55,9 +55,11 @@ function onChange(
   order: { readonly [key: string]: Plain },
 ): void {
   const change = readChange(config, order)
-  if (typeof change === 'string') out.reply(request, { kind: 'refused', why: change })
-  else if (isChanging(state)) out.reply(request, { kind: 'refused', why: 'another change is in progress' })
-  else {
+  if (typeof change === 'string') {
+    out.reply(request, { kind: 'refused', why: change })
+  } else if (isChanging(state)) {
+    out.reply(request, { kind: 'refused', why: 'another change is in progress' })
+  } else {
     const command = change as unknown as Plain
     enqueue(config, state, out, { request, kind: 'change', command, client: -1, sequence: 0, read: false })
   }

@@ -46,8 +46,9 @@ function nextEntry(config: MultiPaxosConfig, state: MultiPaxosState, out: Out, s
     out.note('no-op', slot)
     return makeEntry(ballot, 'no-op', null, null)
   }
-  if (state.barrier === 0) state.barrier = slot
-  else if (slot > state.fillTo) {
+  if (state.barrier === 0) {
+    state.barrier = slot
+  } else if (slot > state.fillTo) {
     const proposal = state.queue.shift()
     return proposal === undefined ? null : entryOf(config, state, proposal, slot)
   }

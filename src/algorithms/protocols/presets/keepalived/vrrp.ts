@@ -57,12 +57,15 @@ export const vrrp: Protocol<VrrpConfig, VrrpState, Advertisement> = {
 }
 
 function step(config: VrrpConfig, state: VrrpState, input: Input<Advertisement>, out: Out): void {
-  if (input.kind === 'start' && config.priorities[state.self] === ADDRESS_OWNER)
+  if (input.kind === 'start' && config.priorities[state.self] === ADDRESS_OWNER) {
     onTimer(config, state, out, 'master-down')
-  else if (input.kind === 'start') listen(config, state, out)
-  else if (input.kind === 'timer') onTimer(config, state, out, input.name)
-  else if (input.kind === 'request' || input.kind === 'read') answer(status(config, state), input.id, out)
-  else if (input.kind === 'message') {
+  } else if (input.kind === 'start') {
+    listen(config, state, out)
+  } else if (input.kind === 'timer') {
+    onTimer(config, state, out, input.name)
+  } else if (input.kind === 'request' || input.kind === 'read') {
+    answer(status(config, state), input.id, out)
+  } else if (input.kind === 'message') {
     const handle = state.role === 'master' ? onRival : onAdvertisement
     handle(config, state, out, input.from, input.message.priority)
   } else if (input.kind === 'stop') {
@@ -80,9 +83,11 @@ function advertise(config: VrrpConfig, { self }: VrrpState, out: Out, priority =
 }
 
 function onTimer(config: VrrpConfig, state: VrrpState, out: Out, name: string): void {
-  if (name === 'advertise') advertise(config, state, out)
-  else if (name === 'learn') state.known = true
-  else if (name === 'master-down') {
+  if (name === 'advertise') {
+    advertise(config, state, out)
+  } else if (name === 'learn') {
+    state.known = true
+  } else if (name === 'master-down') {
     state.role = 'master'
     state.master = state.self
     state.known = false
@@ -91,16 +96,20 @@ function onTimer(config: VrrpConfig, state: VrrpState, out: Out, name: string): 
     advertise(config, state, out)
     out.every('advertise', config.interval)
     out.after('learn', config.clientsLearn)
-  } else if (state.preemption === 'delayed') state.preemption = 'due'
+  } else if (state.preemption === 'delayed') {
+    state.preemption = 'due'
+  }
 }
 
 function onAdvertisement(config: VrrpConfig, state: VrrpState, out: Out, from: number, priority: number): void {
   const own = config.priorities[state.self]
   state.master = priority === 0 ? -1 : from
   if (priority === 0) return out.after('master-down', constant(skew(config, own)))
-  if (!config.preempt || priority >= own) state.preemption = 'none'
-  else if (config.preemptDelay === 0) state.preemption = 'due'
-  else if (state.preemption === 'none') {
+  if (!config.preempt || priority >= own) {
+    state.preemption = 'none'
+  } else if (config.preemptDelay === 0) {
+    state.preemption = 'due'
+  } else if (state.preemption === 'none') {
     state.preemption = 'delayed'
     out.after('preempt', constant(config.preemptDelay))
   }

@@ -97,7 +97,9 @@ export const contenderTimers: { readonly [name: string]: Handler | undefined } =
     } else if (me.role === 'announcing') {
       become(me, out, 'primary')
       write(config, me, out)
-    } else release(config, me, out)
+    } else {
+      release(config, me, out)
+    }
   },
 }
 

@@ -114,14 +114,16 @@ const traits: Traits<LockConfig> = {
 
 export function lockConflicts({ resource, fencing, contenders, store }: LockConfig): ConfigWarning[] {
   const help = [words('add a node for the storage, and name it as `resource`')]
-  if (fencing && resource.length === 0)
+  if (fencing && resource.length === 0) {
     return [
       { code: 'S260', at: 'fencing', message: words('`fencing` needs a `resource` that checks the tokens'), help },
     ]
-  if (resource.length > 1 || resource.some(m => contenders.includes(m) || store.includes(m)))
+  }
+  if (resource.length > 1 || resource.some(m => contenders.includes(m) || store.includes(m))) {
     return [
       { code: 'S260', at: 'resource', message: words('`resource` must be one node outside of `on` and `store`'), help },
     ]
+  }
   return []
 }
 

@@ -72,9 +72,11 @@ export function onStoreTimer(config: LockConfig, store: Store, out: Out, name: s
   if (check !== undefined) {
     check(config, store, out, { type: 'ping', by: config.store[store.raft.self], to: store.lock.holder })
     if (store.agent === 'failed' && store.leads && store.phase === 'open') expire(config, store, out)
-  } else if (name === 'ttl') expire(config, store, out)
-  else if (name !== 'lock-delay') stepRaft(config, store, out, { kind: 'timer', name })
-  else if (store.phase === 'delayed') {
+  } else if (name === 'ttl') {
+    expire(config, store, out)
+  } else if (name !== 'lock-delay') {
+    stepRaft(config, store, out, { kind: 'timer', name })
+  } else if (store.phase === 'delayed') {
     store.phase = 'open'
     notify(config, store, out)
   }
@@ -90,7 +92,9 @@ export function onAsk(config: LockConfig, store: Store, out: Out, from: number, 
   if (applies && (what === 'release' || (what === 'acquire' && isFree))) {
     store.phase = 'ending'
     propose(config, store, out, { revision, holder: what === 'acquire' ? from : -1, heir, expired: false })
-  } else stepRaft(config, store, out, { kind: 'read', id: ++store.requests, query: null })
+  } else {
+    stepRaft(config, store, out, { kind: 'read', id: ++store.requests, query: null })
+  }
 }
 
 function propose(config: LockConfig, store: Store, out: Out, command: Change): void {

@@ -79,6 +79,8 @@ export function onAuthAck(config: ShardConfig, me: ShardState, out: Out, from: n
     noteAge(me.copy, SECOND, out)
     me.known = false
     out.after('learn', config.clientsLearn)
-  } else out.note('other-master', true)
+  } else {
+    out.note('other-master', true)
+  }
   for (const m of me.peers.keys()) if (m !== self) gossip(me, out, m, 'pong')
 }

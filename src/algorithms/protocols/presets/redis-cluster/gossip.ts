@@ -78,8 +78,9 @@ export function onGossip(config: ShardConfig, me: ShardState, out: Out, from: nu
     if (owner.epoch > saved.owners[s].epoch) adoptOwner(config, me, out, s, owner)
   const masters = mastersOf(saved)
   const led = masters.indexOf(from)
-  if (message.type === 'ping') gossip(me, out, from, 'pong')
-  else {
+  if (message.type === 'ping') {
+    gossip(me, out, from, 'pong')
+  } else {
     peer.pongAt = now
     peer.waitingSince = null
     peer.suspected = false

@@ -76,17 +76,20 @@ export function startServer({ resync, load }: SentinelConfig, me: Server, out: O
 }
 
 export function onServerTimer({ servers, resync }: SentinelConfig, me: Server, out: Out, name: string): void {
-  if (name === 'exit') me.life = 'ended'
-  else if (name === 'learn') me.clients = 'connected'
-  else if (name === 'loaded') {
+  if (name === 'exit') {
+    me.life = 'ended'
+  } else if (name === 'learn') {
+    me.clients = 'connected'
+  } else if (name === 'loaded') {
     me.loading = false
     out.note('loading', false)
     if (me.master !== me.self) out.after('resync', resync)
   } else if (name === 'resync') {
     me.attached = true
     out.send(me.master, { type: 'ack' })
-  } else if (me.master !== me.self) me.copy.silent++
-  else if (!me.loading) {
+  } else if (me.master !== me.self) {
+    me.copy.silent++
+  } else if (!me.loading) {
     const position: Position = [me.epoch, out.clock()]
     moveTo(me.copy, position, out.clock())
     for (const m of servers) {

@@ -91,8 +91,9 @@ function stepOf(keys: KeysBehind, { readers }: ShardRates, entry: (lack: Lack) =
   let stale = 0
   let repaired = 0
   for (const { asked, share } of readers) {
-    if ((asked & ~keys.lacking) === 0) stale += share
-    else if ((asked & keys.lacking) !== 0) {
+    if ((asked & ~keys.lacking) === 0) {
+      stale += share
+    } else if ((asked & keys.lacking) !== 0) {
       repairs.push({ to: entry({ ...keys, lacking: keys.lacking & ~asked }), share })
       repaired += share
     }

@@ -29,8 +29,9 @@ export function addRival(
   for (const rival of copies.rivals.filter(({ known }) => places.some(i => known[i] !== 'missed'))) {
     const crosses = !writesOverlap(peers.replication) && places.every(i => rival.known[i] !== 'seen')
     if (crosses) countConflict(peers, counts)
-    if (beats(rival.version, version)) loses = true
-    else {
+    if (beats(rival.version, version)) {
+      loses = true
+    } else {
       copies.rivals = copies.rivals.filter(other => other !== rival)
       if (crosses) loseRival(peers, counts, rival, -1)
     }
@@ -71,7 +72,9 @@ function loseToRivals(peers: Peers, counts: Counts, copies: KeyCopies, meet: typ
     if (!writesOverlap(peers.replication)) {
       countConflict(peers, counts)
       loseRival(peers, counts, loser, loser.cause >= 0 ? loser.cause : winner.cause)
-    } else if (loser.version.id > winner.version.id) loseRival(peers, counts, loser, causeOfSkew(peers))
+    } else if (loser.version.id > winner.version.id) {
+      loseRival(peers, counts, loser, causeOfSkew(peers))
+    }
   }
 }
 

@@ -136,12 +136,14 @@ export class DrawnTrial {
   /** Draws the whole minutes in settled configurations, and returns the counts of the trial. */
   close(): WindowCounts {
     const counts = closeMinutes(this.#tally)
-    for (const [w, settled] of this.#settled.entries())
-      for (const [conditions, byLoad] of settled)
+    for (const [w, settled] of this.#settled.entries()) {
+      for (const [conditions, byLoad] of settled) {
         for (const [load, minutes] of byLoad.entries()) {
           const chances = minutes > 0 ? conditions(load) : undefined
           if (chances !== undefined) this.#drawMinutes(w, minutes, this.#steps.loads[load], chances)
         }
+      }
+    }
     return counts
   }
 

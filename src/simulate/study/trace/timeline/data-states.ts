@@ -23,10 +23,11 @@ export function dataOfService(world: World, s: number): DataLook {
 
 export function dataOfMember(world: World, s: number, m: number): DataLook {
   const away = world.state.data?.[s]?.leaderless?.awaySince[m]
-  if (away !== undefined)
+  if (away !== undefined) {
     return away < 0
       ? { data: 'gets all writes', isAtRisk: false, position: null }
       : { data: 'behind', isAtRisk: true, position: away - world.plan.from }
+  }
   const member = pictureIn(world, s)?.members[m]
   if (member === undefined) return {}
   const { state, inSet, since } = member

@@ -64,7 +64,7 @@ export function eventsOf({ entries, first }: Recording, setting: Setting): Pick<
     for (const [of, state] of entry.states ?? []) {
       const change = differenceOf(states.get(of)!, state)
       states.set(of, state)
-      if (change !== null)
+      if (change !== null) {
         changes.push({
           event:
             events.at(-1)?.at === record.time - plan.from
@@ -73,6 +73,7 @@ export function eventsOf({ entries, first }: Recording, setting: Setting): Pick<
           lane: of,
           ...change,
         })
+      }
     }
   }
   return {
@@ -114,13 +115,14 @@ function momentOf({ record, lane }: TimelineEntry, reader: MomentReader, { plan,
   const { round } = lanes.all[lane]
   if (round !== undefined && isKind(record, 'status'))
     return { kind: 'status', at, lane, text: textsOf(record).inLane!(record.fields, round).text }
-  if (isKind(record, 'suspect', 'trust') && record.fields.service === undefined)
+  if (isKind(record, 'suspect', 'trust') && record.fields.service === undefined) {
     return {
       kind: record.what,
       at,
       lane,
       text: `is marked as ${record.what === 'trust' ? 'up' : 'down'} by the balancer`,
     }
+  }
   if (isKind(record, 'managed') && lane === 0)
     return { kind: 'note', at, lane, text: `${source} ${record.fields.said}` }
   const moment = reader.one(record)
