@@ -9,7 +9,11 @@ import { scenarioOf } from '../support/durability.js'
 
 it('a marked key is found wherever it has a value, however deep', () => {
   const paths = markedPaths({ services: { ...knownToAll('id'), calls: { coolDown: simulatedOnly } }, nodes: null })
-  const services = [{ id: 'a' }, { id: 'b', calls: [[{}], [{ coolDown: 0 }]] }, { id: 'c', calls: [{ coolDown: null }] }]
+  const services = [
+    { id: 'a' },
+    { id: 'b', calls: [[{}], [{ coolDown: 0 }]] },
+    { id: 'c', calls: [{ coolDown: null }] },
+  ]
   expect(findSimulatedOnly({ services, nodes: [{}, {}] }, paths)).toEqual([
     { assumption: 'known-keys', reason: 'only the simulation knows `cool-down` of b', of: 'b', nodes: [0, 1] },
   ])
@@ -21,7 +25,9 @@ it('every method declines it', () => {
 
 describe('the upper end of 0.1% from 1,000 trials of a year', () => {
   function upperEnd(fault, metric) {
-    const plan = compile(scenarioOf(`nodes: { n: {} }\nservices: { s: { on: n } }\nfaults: { f: { ${fault}, for: 1m, crash: n } }`))
+    const plan = compile(
+      scenarioOf(`nodes: { n: {} }\nservices: { s: { on: n } }\nfaults: { f: { ${fault}, for: 1m, crash: n } }`),
+    )
     const study = { plan, trials: Array(1000).fill({}) }
     const before = { value: 0, low: 0, high: 0.001 }
     return (simulatedOnlyDoubt(study, { metric, level: 0.95 }, before, [{ reason: 'a key' }]) ?? before).high

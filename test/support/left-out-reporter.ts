@@ -10,7 +10,9 @@ export default class LeftOutReporter implements Reporter {
   }
 
   onTestRunEnd(modules: readonly TestModule[]): void {
-    const hasRun = modules.some(({ children }) => [...children.allTests()].some(test => test.result().state !== 'skipped'))
+    const hasRun = modules.some(({ children }) =>
+      [...children.allTests()].some(test => test.result().state !== 'skipped'),
+    )
     // vitest itself passes a run that skips every test.
     if (this.#pattern !== undefined && !hasRun) {
       console.error(`No test matches ${this.#pattern}.`)

@@ -14,7 +14,8 @@ export function findNamed(root: string, args: readonly string[]): 'files' | 'tit
   const tests = files.map(file => asPath(join('test', file))).filter(file => file.endsWith('.test.ts'))
   for (const name of filter) {
     const spellings = [name, relative(root, name)].map(one => asPath(one).replace(/:\d+$/, ''))
-    if (!tests.some(file => spellings.some(one => file.includes(one)))) throw new Error(`no file of tests matches ${name}`)
+    if (!tests.some(file => spellings.some(one => file.includes(one))))
+      throw new Error(`no file of tests matches ${name}`)
   }
   if (filter.length > 0) return 'files'
   return options.testNamePattern === undefined ? null : 'titles'

@@ -90,6 +90,20 @@ export function readIncidentRows(reading: Reading, columns: Columns): ReadRows {
   // The last change of an open incident is not its end.
   const isChange = ends.map(([{ name }]) => wordsOf(name).includes('status change'))
   const isOnStartDay = ends.map(end => end.length === 2 && end[0] === start?.[0])
+  /** The incident of a row that begins at `from`, and has its end in the columns `ends[which]`. */
+  const readEnd = (row: number, from: number, which: number, ofStart: NonNullable<typeof start>): Incident | Phrase => {
+    let to = endings[which][row] as number
+    if (Number.isNaN(to)) return say`has the end ${noTime(reading, row, ends[which])}`
+    if (to < from && repeated(zone, to) >= from) to = repeated(zone, to)
+    if (to < from && isOnStartDay[which]) {
+      to = utcOf(zone, to + zone.offsetAt(to) + DAY)
+      overnight++
+    }
+    if (to < from)
+      return say`ends at ${writtenTime(reading, row, ends[which])}, before its start at ${writtenTime(reading, row, ofStart)}`
+    used.add(which)
+    return { start: from, duration: to - from, open: false, row }
+  }
   /** The incident of a row; null for a row without times; otherwise what is wrong with it. */
   const read = (row: number): Incident | Phrase | null => {
     const statusText = status === undefined ? '' : cellAt(table, row, status.index)
@@ -106,19 +120,7 @@ export function readIncidentRows(reading: Reading, columns: Columns): ReadRows {
     if (start !== null) {
       if (from === null) return say`has no start in ${start.map(({ name }) => name).join('+')}`
       if (Number.isNaN(from)) return say`has the start ${noTime(reading, row, start)}`
-      if (which >= 0) {
-        let to = endings[which][row] as number
-        if (Number.isNaN(to)) return say`has the end ${noTime(reading, row, ends[which])}`
-        if (to < from && repeated(zone, to) >= from) to = repeated(zone, to)
-        if (to < from && isOnStartDay[which]) {
-          to = utcOf(zone, to + zone.offsetAt(to) + DAY)
-          overnight++
-        }
-        if (to < from)
-          return say`ends at ${writtenTime(reading, row, ends[which])}, before its start at ${writtenTime(reading, row, start)}`
-        used.add(which)
-        return { start: from, duration: to - from, open: false, row }
-      }
+      if (which >= 0) return readEnd(row, from, which, start)
     }
     if (OPEN.test(statusText)) return { start: from, duration: length || null, open: true, row }
     if (length === null) {

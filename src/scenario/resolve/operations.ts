@@ -6,7 +6,7 @@ import { type Reading, report } from '../shape/reading.js'
 import { balancerOrderOf, isForBalancer } from './balancer-orders.js'
 import type { TimedOperation } from './calendar.js'
 import { type NameIndex, reportUnknownService } from './context.js'
-import { placesOf } from './members.js'
+import { type GroupContext, placesOf } from './members.js'
 import { refuseNested } from './nesting.js'
 
 export function resolveOperations(
@@ -24,51 +24,57 @@ export function resolveOperations(
     }
     const service = services[s]
     if (refuseNested(service, value.service, reading)) return []
-    const kind = service.redundancy.kind
     const { place } = value.service
     const common = { id: name, ...timetable, service: s }
     const group = { name: service.id, members: service.members, names, nodeIds, place, reading }
-    if (isForBalancer(value)) {
-      const order = balancerOrderOf(value, service, group)
-      return order === null ? [] : [{ ...common, order }]
-    }
-    const traits = traitsFor(service.redundancy)
-    if (value.transfer !== null && traits?.orders.switchOver !== undefined) {
-      const [to] = placesOf([value.transfer], group)
-      return to === undefined ? [] : [{ ...common, order: { kind: 'transfer', to } }]
-    }
-    if (traits?.keepsLog !== true) {
-      report(reading, 'S219', place, say`${service.id} has no replicated log, so it does not support operations`)
-      return []
-    }
-    const { orders } = traits
-    const unable = (what: string): Operation[] => {
-      report(reading, 'S219', place, say`members of ${service.id} run ${kind}, which does not support ${words(what)}`)
-      return []
-    }
-    if (value.propose !== null) {
-      if (orders.propose === undefined) return unable('`propose`')
-      if (value.by === null) return []
-      const [by] = placesOf([value.by], group)
-      return by === undefined ? [] : [{ ...common, order: { kind: 'propose', value: value.propose, by } }]
-    }
-    if (Object.keys(orders).every(order => order === 'propose')) return unable('operations other than `propose`')
-    if (value.transfer !== null) {
-      if (orders.transfer === undefined) return unable('`transfer`')
-      const [to] = placesOf([value.transfer], group)
-      return to === undefined ? [] : [{ ...common, order: { kind: 'transfer', to } }]
-    }
-    if (value.members !== null) {
-      if (orders.change === undefined) return unable('changes of `members`')
-      if ('config' in service.redundancy && 'witnesses' in service.redundancy.config) {
-        report(reading, 'S220', place, say`the members of ${service.id} cannot be changed, because it has witnesses`)
-        return []
-      }
-      return [{ ...common, order: { kind: 'members', members: placesOf(value.members, group) } }]
-    }
-    if (value.snapshot?.value !== true) return []
-    return orders.snapshot === undefined ? unable('`snapshot`') : [{ ...common, order: { kind: 'snapshot' } }]
+    const order = isForBalancer(value) ? balancerOrderOf(value, service, group) : readMemberOrder(value, service, group)
+    return order === null ? [] : [{ ...common, order }]
   })
+}
+
+/** An order to the members of a protocol. Null after a report, or if the entry asks for nothing. */
+function readMemberOrder(
+  value: TimedOperation['value'],
+  service: Service,
+  group: GroupContext,
+): Operation['order'] | null {
+  const { place, reading } = group
+  const traits = traitsFor(service.redundancy)
+  const transferTo = (member: NonNullable<typeof value.transfer>): Operation['order'] | null => {
+    const [to] = placesOf([member], group)
+    return to === undefined ? null : { kind: 'transfer', to }
+  }
+  const unable = (what: string): null => {
+    const { kind } = service.redundancy
+    report(reading, 'S219', place, say`members of ${service.id} run ${kind}, which does not support ${words(what)}`)
+    return null
+  }
+
+  if (value.transfer !== null && traits?.orders.switchOver !== undefined) return transferTo(value.transfer)
+  if (traits?.keepsLog !== true) {
+    report(reading, 'S219', place, say`${service.id} has no replicated log, so it does not support operations`)
+    return null
+  }
+
+  const { orders } = traits
+  if (value.propose !== null) {
+    if (orders.propose === undefined) return unable('`propose`')
+    if (value.by === null) return null
+    const [by] = placesOf([value.by], group)
+    return by === undefined ? null : { kind: 'propose', value: value.propose, by }
+  }
+  if (Object.keys(orders).every(order => order === 'propose')) return unable('operations other than `propose`')
+  if (value.transfer !== null) return orders.transfer === undefined ? unable('`transfer`') : transferTo(value.transfer)
+  if (value.members !== null) {
+    if (orders.change === undefined) return unable('changes of `members`')
+    if ('config' in service.redundancy && 'witnesses' in service.redundancy.config) {
+      report(reading, 'S220', place, say`the members of ${service.id} cannot be changed, because it has witnesses`)
+      return null
+    }
+    return { kind: 'members', members: placesOf(value.members, group) }
+  }
+  if (value.snapshot?.value !== true) return null
+  return orders.snapshot === undefined ? unable('`snapshot`') : { kind: 'snapshot' }
 }
 
 export function resolveRestarts(

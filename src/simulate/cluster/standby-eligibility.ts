@@ -4,7 +4,13 @@
  */
 import type { PrimaryBackupConfig } from '../../algorithms/protocols/index.js'
 import { type Distribution, mean, survivalQuantile } from '../../base/distributions/index.js'
-import { type ClusterNode, type LinkClass, type Scenario, type Service, simulatedOnlyKeys } from '../../scenario/index.js'
+import {
+  type ClusterNode,
+  type LinkClass,
+  type Scenario,
+  type Service,
+  simulatedOnlyKeys,
+} from '../../scenario/index.js'
 import type { Source } from './faults/source.js'
 import { classBetween } from './network/links.js'
 import type { StandbyPlan } from './services/standby/plan.js'

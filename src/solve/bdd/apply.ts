@@ -62,6 +62,7 @@ export function ite(store: BddStore, f: number, g: number, h: number): number {
  * Shannon's expansion as depth-first recursion. It uses its own frames, because a diagram may be deeper than the
  * machine's stack.
  */
+// biome-ignore lint/complexity/noExcessiveCognitiveComplexity: the innermost loop of all formulas, whose state stays in local variables
 function apply(store: BddStore, f: number, g: number, h: number): number {
   const { table, cache, levelOf } = store
   let frames = store.frames

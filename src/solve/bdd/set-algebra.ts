@@ -133,6 +133,7 @@ export class SetAlgebra {
    * Starts the next smaller problem of a frame, given the answer `r` to the previous one, or returns the frame's own
    * answer. If g lacks the first element, g1 is empty and g0 is g, so the same steps apply.
    */
+  // biome-ignore lint/complexity/noExcessiveCognitiveComplexity: one state machine, with a case for each step of each operation
   #step(at: number, r: number): number {
     const store = this.#store
     const { frames } = store

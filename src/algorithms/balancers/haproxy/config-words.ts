@@ -61,22 +61,9 @@ function wordsOf(line: string, variables: ReadonlyMap<string, string>): string[]
       quote = quote === '' ? one : ''
       add('')
     } else if (one === '\\' && quote !== "'") {
-      const next = line[i + 1] ?? ''
-      const hex = /^x([\da-fA-F]{2})/.exec(line.slice(i + 1))
-      if (next === 'x' && hex === null) throw new Error('\\x needs two hexadecimal digits')
-      if (hex !== null) {
-        add(String.fromCharCode(Number.parseInt(hex[1], 16)))
-      } else if (next in escaped) {
-        add(escaped[next])
-      }
-      // Any other backslash is an ordinary character.
-      else if (!(` \\#'"`.includes(next) && next !== '') && !(next === '$' && quote === '"')) {
-        add('\\')
-        continue
-      } else {
-        add(next)
-      }
-      i += hex === null ? 1 : 3
+      const { length, value } = escapeAt(line.slice(i), quote)
+      add(value)
+      i += length - 1
     } else if (/\s/.test(one) && quote === '') {
       end()
     } else if (one === '$' && quote === '"') {
@@ -93,6 +80,19 @@ function wordsOf(line: string, variables: ReadonlyMap<string, string>): string[]
   if (quote !== '') throw new Error(`${quote} is not closed`)
   end()
   return words
+}
+
+/** The character for which a backslash and what follows it stand. Any other backslash is an ordinary character. */
+function escapeAt(text: string, quote: string): { length: number; value: string } {
+  const next = text[1] ?? ''
+  if (next === 'x') {
+    const hex = /^\\x([\da-fA-F]{2})/.exec(text)
+    if (hex === null) throw new Error('\\x needs two hexadecimal digits')
+    return { length: hex[0].length, value: String.fromCharCode(Number.parseInt(hex[1], 16)) }
+  }
+  if (next in escaped) return { length: 2, value: escaped[next] }
+  const isEscapable = /[ \\#'"]/.test(next) || (next === '$' && quote === '"')
+  return isEscapable ? { length: 2, value: next } : { length: 1, value: '\\' }
 }
 
 /** `$NAME`, `${NAME}`, `${NAME-default}`, and `${NAME[*]}`, whose value is several words. */

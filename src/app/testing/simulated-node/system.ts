@@ -98,7 +98,10 @@ export interface Loop {
   readonly async: { frame: ReadonlyMap<object, unknown> | undefined; followPromises(): void }
   /** Globals of the main context: those that the program gets too, and some others. */
   readonly shared: object
-  readonly globals: Pick<typeof globalThis, 'Error' | 'Object' | 'structuredClone'>
+  readonly globals: Pick<
+    typeof globalThis,
+    'Error' | 'TypeError' | 'RangeError' | 'SyntaxError' | 'URIError' | 'Object' | 'structuredClone'
+  >
   /** Node's own module. */
   real(module: string): object
   /** Adds a note beside the verdict. */

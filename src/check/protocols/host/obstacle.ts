@@ -19,13 +19,8 @@ export function obstacle(host: Host, step: Step, at: number): string | null {
   if (kind === 'resume') return member.paused ? null : 'is not paused'
   if (member.paused) return 'is paused'
   switch (kind) {
-    case 'timer': {
-      if (host.isInjected(step)) return injectionObstacle(host, step)
-      const timer = timerOf(member, step.text)
-      if (timer === undefined || timer.since < 0) return `has not set the timer \`${step.text}\``
-      const due = earliest(member, timer)
-      return at >= due ? null : `has set the timer \`${step.text}\` for ${printDuration(due)} or later`
-    }
+    case 'timer':
+      return host.isInjected(step) ? injectionObstacle(host, step) : timerObstacle(host, step, at)
     case 'sync':
       return member.storage.unsynced.length > 0 ? null : 'has nothing to sync'
     case 'pause':
@@ -50,6 +45,14 @@ export function obstacle(host: Host, step: Step, at: number): string | null {
     default:
       return null
   }
+}
+
+function timerObstacle({ members }: Host, step: Step, at: number): string | null {
+  const member = members[step.member]
+  const timer = timerOf(member, step.text)
+  if (timer === undefined || timer.since < 0) return `has not set the timer \`${step.text}\``
+  const due = earliest(member, timer)
+  return at >= due ? null : `has set the timer \`${step.text}\` for ${printDuration(due)} or later`
 }
 
 function injectionObstacle({ subject, members, runtime, late }: Host, { member: m, text }: Step): string | null {

@@ -42,17 +42,8 @@ interface Choice extends Pick<Subject, 'properties' | 'invariants' | 'eventually
   readonly skipped: ReadonlyMap<string, string>
 }
 
-/**
- * The properties that were asked for, or else all that the protocol claims. `exclusive`: the scenario expects that two
- * members never serve at once. What a protocol does in a run has no part in this choice.
- */
-export function chooseProperties(
-  subject: Subject,
-  { properties: asked, also }: { readonly properties?: readonly string[]; readonly also?: string },
-  exclusive: boolean,
-): Choice {
-  const { protocol, traits, budget, invariants, eventually, sometimes, workload } = subject
-  const own = [...invariants, ...eventually].map(([name]) => name)
+/** @throws CheckError if the module's `own` properties share a name with others, or if it claims an unknown one */
+function checkNames({ traits, sometimes }: Subject, own: readonly string[]): void {
   const taken = own.find(name => builtInProperties.has(name) || [CONTRACT, UNCAUGHT_EXCEPTION, ''].includes(name))
   if (taken !== undefined)
     throw new CheckError(`an invariant cannot be called \`${taken}\``, 'give it a name that no built-in property has')
@@ -69,6 +60,21 @@ export function chooseProperties(
       `give a list with some of ${[...weakProperties.keys()].join(', ')}`,
     )
   }
+}
+
+/**
+ * The properties that were asked for, or else all that the protocol claims. `exclusive`: the scenario expects that two
+ * members never serve at once. What a protocol does in a run has no part in this choice.
+ */
+export function chooseProperties(
+  subject: Subject,
+  { properties: asked, also }: { readonly properties?: readonly string[]; readonly also?: string },
+  exclusive: boolean,
+): Choice {
+  const { protocol, traits, budget, invariants, eventually, sometimes, workload } = subject
+  const own = [...invariants, ...eventually].map(([name]) => name)
+  checkNames(subject, own)
+  const { claims = [] } = traits
   const all = [...knownProperties(subject).keys(), ...own]
   const isImplied =
     also === CONTRACT || also === UNCAUGHT_EXCEPTION || (also === STATE_INVARIANT && subject.module === null)

@@ -3,7 +3,7 @@ import { formatDuration } from '../../../base/units/index.js'
 import type { Counterexample, StoryOperation, StoryRow } from '../../../results/index.js'
 import { completesCall, isEffect, withoutTimeOfSending } from '../../../results/stored-text/index.js'
 import type { Host } from '../host/host.js'
-import { latest } from '../host/member.js'
+import { latest, type Member } from '../host/member.js'
 import { operationOf, operationText, writeText } from '../host/operation.js'
 import { type Envelope, type Observation, type Step, stepOf } from '../host/step.js'
 import { hasResult } from '../properties/calls.js'
@@ -185,8 +185,6 @@ class Narrator {
     // A member that starts on time has no step that could show its first state.
     const isFirstStart = phaseBefore === 'unstarted' && kind === 'timer'
     const isRetransmission = kind === 'timer' && account?.isNoticed === false
-    // A call of a Node program that changes nothing, such as a `stat`, waits in a write without contents.
-    const lostWrites = unsynced.filter(({ writes }) => writes.length > 0 || host.runtime === undefined)
     const effects = [
       ...late,
       ...(isRunning && !isPlainPeer(host, status) ? statusChanges(subject, before, status, this.#statuses[m]) : []),
@@ -194,9 +192,7 @@ class Narrator {
       ...(isFirstStart && monitor.violation === null
         ? []
         : changedFields(known, this.#fields[m], subject.traits.times ?? [])),
-      ...(kind === 'crash' && lostWrites.length > 0
-        ? [`loses what is not synced: ${writesText(subject, lostWrites)}`]
-        : []),
+      ...(kind === 'crash' ? this.#lossTexts(unsynced) : []),
       ...this.#observed.flatMap(observation => this.#note(observation)),
       ...(monitor.violation === null && !isRetransmission ? this.#missingTexts(step, sent) : []),
     ]
@@ -204,13 +200,9 @@ class Narrator {
     effects.push(...this.#noteCondition())
     if (isRunning) this.#statuses[m] = status
     const broken = monitor.violation === null ? [] : [...new Set([monitor.violation.property, ...monitor.broken])]
-    const isCall =
-      kind === 'sync' &&
-      (completesCall(event) || effects.length > 0 || account?.event != null) &&
-      subject.protocol.opaque === true
-    const isSeen =
-      isCall || status?.serving !== before?.serving || this.#observed.some(({ kind }) => kind === 'replied')
-    const isRoutine = kind === 'sync' && !isSlow && !isSeen && broken.length === 0
+    const hasSignOfCall = completesCall(event) || effects.length > 0 || account?.event != null
+    const isRoutine =
+      kind === 'sync' && !isSlow && broken.length === 0 && !this.#isSyncSeen(hasSignOfCall, before, status)
     const sender = envelope === null ? { from: -1 } : { from: step.peer, sentIn: envelope.origin + 1 }
     const shownKind = phase === phaseBefore || status === null || before === null ? kind : SHOWN_KINDS[phase]
     const row = {
@@ -225,17 +217,30 @@ class Narrator {
     }
     const isNeedless = account?.isNoticed === false || this.#idle.has(given)
     const isFolded = isNeedless && effects.length === 0 && broken.length === 0
-    const marked: StoryRow = isFolded ? { ...row, folded: true } : isRoutine ? { ...row, routine: true } : row
+    const marked = markRow(row, { isFolded, isRoutine })
     if (host.runtime === undefined || step.index >= this.#played.story.steps.length) return marked
     // Calls that hold back the output end in their order, so they cannot race.
     const isOnlyCall = unsynced.length === 1 || unsynced.every(({ held }) => held !== undefined)
-    const isKeyStep = isEffect('condition', effects.at(-1))
+    const standsOut = isEffect('condition', effects.at(-1)) || late.length > 0
     const facts = {
       envelope,
-      endsOnlyCall: isOnlyCall && !isSlow && !isKeyStep && late.length === 0,
-      isUnusual: arrival !== '' || isKeyStep || late.length > 0,
+      endsOnlyCall: isOnlyCall && !isSlow && !standsOut,
+      isUnusual: arrival !== '' || standsOut,
     }
     return this.#parts.place(marked, step.index + 1, facts)
+  }
+
+  #lossTexts(unsynced: Member['storage']['unsynced']): string[] {
+    const { subject, runtime } = this.#player.host
+    // A call of a Node program that changes nothing, such as a `stat`, waits in a write without contents.
+    const lostWrites = unsynced.filter(({ writes }) => writes.length > 0 || runtime === undefined)
+    return lostWrites.length === 0 ? [] : [`loses what is not synced: ${writesText(subject, lostWrites)}`]
+  }
+
+  /** Whether a sync has ended a call of a program, has changed whether its member serves, or has released a reply. */
+  #isSyncSeen(hasSignOfCall: boolean, before: Status | null, after: Status | null): boolean {
+    const endsCall = hasSignOfCall && this.#player.host.subject.protocol.opaque === true
+    return endsCall || after?.serving !== before?.serving || this.#observed.some(({ kind }) => kind === 'replied')
   }
 
   /** While the same timers stay late, only a long wait for the member's next step is another pause. */
@@ -376,4 +381,9 @@ function fieldsOf({ module, protocol }: Subject, state: unknown): Fields {
     // The audit reports a state that is not plain data.
     return {}
   }
+}
+
+function markRow(row: StoryRow, { isFolded, isRoutine }: { isFolded: boolean; isRoutine: boolean }): StoryRow {
+  if (isFolded) return { ...row, folded: true }
+  return isRoutine ? { ...row, routine: true } : row
 }

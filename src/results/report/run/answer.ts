@@ -180,33 +180,32 @@ function explained(entries: readonly Entry[], context: Omit<Explained, 'target'>
   const ofData = new Set<Subject>()
   const ofDurability = new Set<Subject>()
   const hasBudget = ({ target }: Entry): boolean => target !== undefined && limitsDowntime(target)
+  /** The explanation of a target on data. It is empty if it has been given, and null for any other target. */
+  function explainItsData(subject: ServiceResult, target: Entry['target']): Partial<Explanation> | null {
+    if (isAbout(target?.metric, 'durability')) {
+      if (subject.durability === undefined || ofDurability.has(subject)) return {}
+      ofDurability.add(subject)
+      return explainDurability(subject.durability, context.format === 'text' && !context.details)
+    }
+    const restores = subject.durability?.restores
+    if (restores && isAbout(target?.metric, 'lost-data') && !isMostlyOfFailovers(subject, restores, target!.metric)) {
+      if (ofData.has(subject)) return {}
+      ofData.add(subject)
+      return explainRestores(restores, target!, subject.lossAdvice)
+    }
+    if (!isAboutData(target) || !isReplicated(subject)) return null
+    const explanation = ofData.has(subject) ? null : explainData(subject, context.result, target!)
+    if (explanation === null || explanation.lines.length + explanation.blocks.length === 0) return {}
+    if (!isAbout(target!.metric, 'stale-reads')) ofData.add(subject)
+    return explanation
+  }
   return entries.map((entry, i) => {
     const { row, subject, target } = entry
     const isFirst = done.size + ofData.size + ofDurability.size === 0
     const isWanted = hasMiss ? row.verdict !== 'pass' : isFirst
     if (subject === undefined || !isWanted) return row
-    if (isAbout(target?.metric, 'durability') && !isWorkload(subject)) {
-      if (subject.durability === undefined || ofDurability.has(subject)) return row
-      ofDurability.add(subject)
-      return { ...row, ...explainDurability(subject.durability, context.format === 'text' && !context.details) }
-    }
-    const restores = isWorkload(subject) ? undefined : subject.durability?.restores
-    const isOfRestores =
-      restores !== undefined &&
-      isAbout(target?.metric, 'lost-data') &&
-      !isMostlyOfFailovers(subject as ServiceResult, restores, target!.metric)
-    if (isOfRestores) {
-      if (ofData.has(subject)) return row
-      ofData.add(subject)
-      const { lossAdvice } = subject as ServiceResult
-      return { ...row, ...explainRestores(restores, target!, lossAdvice) }
-    }
-    if (isAboutData(target) && !isWorkload(subject) && isReplicated(subject)) {
-      const explanation = ofData.has(subject) ? null : explainData(subject, context.result, target!)
-      if (explanation === null || explanation.lines.length + explanation.blocks.length === 0) return row
-      if (!isAbout(target!.metric, 'stale-reads')) ofData.add(subject)
-      return { ...row, ...explanation }
-    }
+    const ofItsData = isWorkload(subject) ? null : explainItsData(subject, target)
+    if (ofItsData !== null) return { ...row, ...ofItsData }
     // Its causes are shown once, but each way of counting has its own figures.
     const ofSla = slaLines(subject, target, context.result).filter(line => !printed.has(line))
     for (const line of ofSla) printed.add(line)

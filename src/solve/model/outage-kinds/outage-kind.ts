@@ -29,3 +29,11 @@ export const variantOf = (kind: OutageKind, tag: string, words: string): OutageK
   key: `${kind.key} ${tag}`,
   label: kind.label + words,
 })
+
+/** An outage of a service that is in use for a share of time, and fails a share of requests. */
+export const partly = (kind: OutageKind, time: number, failing: number): OutageKind => ({
+  ...kind,
+  rate: time * kind.rate,
+  unavailability: time * failing * kind.unavailability,
+  failing,
+})

@@ -25,7 +25,7 @@ import { type FailingParts, failingPartsOf } from './failures.js'
 import { inStep, type JoinedComponents } from './in-step.js'
 import { leaderlessOf, strikesOnLeaders } from './leaders.js'
 import { activeAtMost, anyDown, diagramKinds, lossesOfMembers, standbyKinds } from './nested.js'
-import { type OutageKind, variantOf } from './outage-kind.js'
+import { type OutageKind, partly, variantOf } from './outage-kind.js'
 import { type PartKinds, partKindsOf } from './part-kinds.js'
 import { prepared, withoutShares } from './prepared.js'
 import { scheduledOf } from './scheduled.js'
@@ -53,14 +53,6 @@ interface PartialOutage {
   readonly kind: OutageKind
   readonly usual: OutageKind
 }
-
-/** An outage of a service that is in use for a share of time, and fails a share of requests. */
-const partly = (kind: OutageKind, time: number, failing: number): OutageKind => ({
-  ...kind,
-  rate: time * kind.rate,
-  unavailability: time * failing * kind.unavailability,
-  failing,
-})
 
 /** The outages of a scenario by formula: every kind, its rate and its share of time. */
 export class OutageKinds {

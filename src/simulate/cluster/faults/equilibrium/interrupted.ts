@@ -39,14 +39,14 @@ export function simulatePast(
       }
       initial.left[initial.active] = sample(lifetime, stream)
       initial.active = -1
-      initial.boot = boot === null ? 0 : sample(boot.law, boot.stream)
+      initial.boot = drawBoot(boot)
     }
     hits?.admitUntil(at)
     const block = lastingBlock(blocks, at) ?? lastingBlock(hits?.admitted ?? [], at)
     if (block !== null) {
       if (Number.isNaN(downFrom)) downFrom = at
       initial.after = block.source
-      initial.boot = block.to >= 0 || boot === null ? 0 : sample(boot.law, boot.stream)
+      initial.boot = block.to >= 0 ? 0 : drawBoot(boot)
       at = block.to
       continue
     }
@@ -71,6 +71,8 @@ export function simulatePast(
   }
   return ended()
 }
+
+const drawBoot = (boot: BootTimes | null): number => (boot === null ? 0 : sample(boot.law, boot.stream))
 
 /** Returns the last block of the unbroken sequence of blocks that contains time `at`, or null when no block does. */
 function lastingBlock(blocks: readonly DownInterval[], at: number): DownInterval | null {
