@@ -23,32 +23,43 @@ export function pickByWeight(state: SmoothState, backends: readonly Backend[]): 
   return pickSmooth(state, backends, backend => backend.eligible && compareLoad(backend, lightest) === 0)
 }
 
+/** A set of servers is an integer with this many bits. */
+const BITS = 32
+/** Its difference from any count of requests still fits into such an integer. */
+const ABOVE_ANY_LOAD = 2 ** 30
+
+const lastServerIn = (set: number): number => BITS - 1 - Math.clz32(set)
+
 /**
  * The same rule for 1 to 32 servers of equal weight. Returns null for others. Loads are compared by the signs of their
  * differences, because the processor mispredicts branches on them.
  */
 function pickAmongEqual({ current }: SmoothState, backends: readonly Backend[]): number | null {
-  if (backends.length === 0 || backends.length > 32) return null
+  if (backends.length === 0 || backends.length > BITS) return null
   const { weight } = backends[0]
-  let least = 2 ** 30
+
+  let least = ABOVE_ANY_LOAD
   // One bit for each server with the least load.
   let lightest = 0
   for (let i = 0; i < backends.length; i++) {
     const backend = backends[i]
     if (backend.weight !== weight) return null
     if (backend.eligible === false) continue
+    // A shift by 31 gives all bits for a negative number, and none for any other.
     const excess = (backend.inFlight - least) | 0
-    const below = excess >> 31
-    const notAbove = (excess - 1) >> 31
-    lightest = (lightest & ~below) | ((1 << i) & notAbove)
-    least = (least + (excess & below)) | 0
+    const ifLower = excess >> 31
+    const ifNotHigher = (excess - 1) >> 31
+    // A lower load starts a new set, and an equal one joins the present set.
+    lightest = (lightest & ~ifLower) | ((1 << i) & ifNotHigher)
+    least = (least + (excess & ifLower)) | 0
   }
   if (lightest === 0) return -1
-  let best = 31 - Math.clz32(lightest)
+
+  // `pickSmooth` among those, from the last server to the first, which wins among equal sums.
+  let best = lastServerIn(lightest)
   let total = 0
-  // From the last server to the first, which wins among equal sums.
   while (lightest !== 0) {
-    const i = 31 - Math.clz32(lightest)
+    const i = lastServerIn(lightest)
     lightest ^= 1 << i
     total += weight
     current[i] += weight

@@ -1,5 +1,3 @@
-import type { Backend, Balancer } from './contract.js'
-
 /**
  * Smooth weighted round robin. In each step every server gains its weight. The one with the highest sum is chosen, and
  * loses the total of all weights. With weights 5, 1, 1 the order is a a b a c a a, never five in a row. With equal
@@ -7,8 +5,10 @@ import type { Backend, Balancer } from './contract.js'
  *
  * nginx's algorithm (commit 52327e062). Of equal sums the first server wins.
  */
+import type { Backend, Balancer } from './contract.js'
+
 export interface SmoothState {
-  /** The sum of each backend. */
+  /** The sum of each backend, which nginx calls `current_weight`. */
   readonly current: number[]
 }
 

@@ -9,6 +9,7 @@ export interface TimeoutConfig {
 }
 
 export interface TimeoutState {
+  /** The time of the last heartbeat, or else that at which watching began. */
   last: number
 }
 
@@ -39,6 +40,7 @@ export const fixedTimeout: Detector<TimeoutConfig, TimeoutState> = {
     state.last += by
   },
 
+  // It learns nothing from earlier heartbeats, so it tolerates the same silence from the start.
   memory: () => 0,
   silence: options => options.timeout,
   leastSilence: options => options.timeout,

@@ -10,15 +10,18 @@ import { TargetIndex } from './target-index.js'
 
 const { SLOT_MASK, DOUBLES, TIME, ORDER, A, B, WORDS, NEXT, STATE, KIND, TARGET } = LAYOUT
 const { BACKGROUND, USED, WITH_DATA, FLAGS } = LAYOUT
+/** The state of a slot has its generation above its flags. */
+const FLAG_BITS = 3
+const NEXT_GENERATION = FLAGS + 1
 
 /** Time, a and b of the event to insert. V8 would box them on its heap if they were arguments. */
-const given = new Float64Array(new ArrayBuffer(24))
-export const NUMBERS = given
+const newEvent = new Float64Array(new ArrayBuffer(24))
+export const NEW_EVENT = newEvent
 /** The words of a and b. */
-const givenBits = new Int32Array(given.buffer, 8)
+const newEventBits = new Int32Array(newEvent.buffer, 8)
 /** Turns time, a and b into the words of the fingerprint. */
 const hashed = new Float64Array(3)
-const bits = new Int32Array(hashed.buffer)
+const hashedBits = new Int32Array(hashed.buffer)
 const NEVER = Number.POSITIVE_INFINITY
 const [M1, M2] = MULTIPLIERS
 
@@ -103,7 +106,7 @@ export class EventQueue extends EventCalendar {
   }
 
   /**
-   * Inserts the event whose time, a and b are in NUMBERS, and returns its slot.
+   * Inserts the event whose time, a and b are in NEW_EVENT, and returns its slot.
    *
    * Its checks make it too long for V8 to inline (460 bytes of bytecode), which is intended. Its caller is then short
    * enough to be inlined wherever a handler schedules, and no double is boxed on the way.
@@ -111,7 +114,7 @@ export class EventQueue extends EventCalendar {
   insert(kind: number, target: number, payload: unknown, priority: number): number {
     const { now, sequence } = this
     // Adding 0 turns -0 into 0. JSON does the same, and a restored run must not differ.
-    const time = given[0] + 0
+    const time = newEvent[0] + 0
     const fits =
       time >= now &&
       time <= LAST_TIME &&
@@ -131,6 +134,7 @@ export class EventQueue extends EventCalendar {
       }
       throw refusal('max-sequence', 'more than 2^44 events scheduled', { maxSequence: SEQUENCES, now })
     }
+
     const order = priority === 0 ? sequence : sequence + priorityOrder(priority)
     if (this.free < 0) {
       this.checkData(payload)
@@ -138,26 +142,28 @@ export class EventQueue extends EventCalendar {
       // Starts again, because V8 would otherwise save every number across the call for all events.
       return this.insert(kind, target, payload, priority)
     }
+
+    // The event takes the first free slot, whose state then counts one more generation.
     const { doubles, words } = this
     const slot = this.free & SLOT_MASK
     const word = slot * WORDS
     const double = slot * DOUBLES
     doubles[double + TIME] = time
     doubles[double + ORDER] = order
-    let added = FLAGS + 1 + USED
-    if ((givenBits[0] | givenBits[1] | givenBits[2] | givenBits[3]) !== 0 || payload !== null) {
+    let stateChange = NEXT_GENERATION + USED
+    if ((newEventBits[0] | newEventBits[1] | newEventBits[2] | newEventBits[3]) !== 0 || payload !== null) {
       this.checkData(payload)
-      doubles[double + A] = given[1] + 0
-      doubles[double + B] = given[2] + 0
+      doubles[double + A] = newEvent[1] + 0
+      doubles[double + B] = newEvent[2] + 0
       if (payload !== null) this.payloads[slot] = payload
-      added += WITH_DATA
+      stateChange += WITH_DATA
     }
     words[word + KIND] = kind
     words[word + TARGET] = target
-    const state = (words[word + STATE] + added) | 0
+    const state = (words[word + STATE] + stateChange) | 0
     words[word + STATE] = state
     this.free = words[word + NEXT]
-    this.generation = state >>> 3
+    this.generation = state >>> FLAG_BITS
     this.sequence = sequence + 1
     this.enter(slot, time)
     this.targets?.note(slot)
@@ -167,7 +173,7 @@ export class EventQueue extends EventCalendar {
   /** Checks a, b and the payload. It must run before the queue changes, so that a refused event leaves no trace. */
   private checkData(payload: unknown): void {
     // x - x is 0 for finite numbers, and otherwise NaN, which equals nothing.
-    if (given[1] - given[1] !== given[2] - given[2]) throw notFinite()
+    if (newEvent[1] - newEvent[1] !== newEvent[2] - newEvent[2]) throw notFinite()
     if (this.isFreezing) freezePlain(payload)
   }
 
@@ -214,35 +220,38 @@ export class EventQueue extends EventCalendar {
 
       // Four steps of `Hash64.pair`, from here to the handler. As a call they would use up what V8 inlines into one
       // function.
-      let y = Math.imul(this.lane2 ^ bits[1], M2)
-      let x = (Math.imul(this.lane1 ^ bits[0], M1) + ((y << 13) | (y >>> 19))) | 0
-      y = Math.imul(y ^ target ^ ((x << 18) | (x >>> 14)), M2)
-      x = (Math.imul(x ^ kind, M1) + ((y << 13) | (y >>> 19))) | 0
+      let lane2 = Math.imul(this.lane2 ^ hashedBits[1], M2)
+      let lane1 = (Math.imul(this.lane1 ^ hashedBits[0], M1) + ((lane2 << 13) | (lane2 >>> 19))) | 0
+      lane2 = Math.imul(lane2 ^ target ^ ((lane1 << 18) | (lane1 >>> 14)), M2)
+      lane1 = (Math.imul(lane1 ^ kind, M1) + ((lane2 << 13) | (lane2 >>> 19))) | 0
+
+      // The event leaves the queue before its handler runs, which may then use its slot again.
       const next = words[word + NEXT]
       this.release(slot, state)
       this.front = next
       this.frontTime = next < 0 ? NEVER : this.doubles[(next & SLOT_MASK) * DOUBLES + TIME]
+
       if ((state & WITH_DATA) === 0) {
         view.a = view.b = 0
         view.payload = null
         // The same steps as below, with words of 0.
-        y = Math.imul(y ^ ((x << 18) | (x >>> 14)), M2)
-        x = (Math.imul(x, M1) + ((y << 13) | (y >>> 19))) | 0
-        y ^= (x << 18) | (x >>> 14)
+        lane2 = Math.imul(lane2 ^ ((lane1 << 18) | (lane1 >>> 14)), M2)
+        lane1 = (Math.imul(lane1, M1) + ((lane2 << 13) | (lane2 >>> 19))) | 0
+        lane2 ^= (lane1 << 18) | (lane1 >>> 14)
       } else {
         hashed[1] = view.a = this.doubles[slot * DOUBLES + A]
         hashed[2] = view.b = this.doubles[slot * DOUBLES + B]
         view.payload = this.payloads[slot]
         this.payloads[slot] = null
-        y = Math.imul(y ^ bits[3] ^ ((x << 18) | (x >>> 14)), M2)
-        x = (Math.imul(x ^ bits[2], M1) + ((y << 13) | (y >>> 19))) | 0
-        y ^= bits[5] ^ ((x << 18) | (x >>> 14))
-        x ^= bits[4]
+        lane2 = Math.imul(lane2 ^ hashedBits[3] ^ ((lane1 << 18) | (lane1 >>> 14)), M2)
+        lane1 = (Math.imul(lane1 ^ hashedBits[2], M1) + ((lane2 << 13) | (lane2 >>> 19))) | 0
+        lane2 ^= hashedBits[5] ^ ((lane1 << 18) | (lane1 >>> 14))
+        lane1 ^= hashedBits[4]
       }
-      y = Math.imul(y, M2)
-      x = (Math.imul(x, M1) + ((y << 13) | (y >>> 19))) | 0
-      this.lane1 = x
-      this.lane2 = y ^ ((x << 18) | (x >>> 14))
+      lane2 = Math.imul(lane2, M2)
+      lane1 = (Math.imul(lane1, M1) + ((lane2 << 13) | (lane2 >>> 19))) | 0
+      this.lane1 = lane1
+      this.lane2 = lane2 ^ ((lane1 << 18) | (lane1 >>> 14))
       this.left = left = (left - 1) | 0
 
       handler(view)
@@ -306,7 +315,7 @@ function refusal(limit: KernelLimit, message: string, fields: Record<string, num
 }
 
 const notFinite = (): KernelLimitError =>
-  refusal('not-finite', 'a and b must be finite numbers', { a: String(given[1]), b: String(given[2]) })
+  refusal('not-finite', 'a and b must be finite numbers', { a: String(newEvent[1]), b: String(newEvent[2]) })
 
 /** The part of an event's order that stands for its priority. */
 function priorityOrder(priority: number): number {

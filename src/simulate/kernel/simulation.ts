@@ -1,5 +1,5 @@
 import { assert, KernelLimitError } from './errors.js'
-import { EventQueue, MAX_TIME, NUMBERS } from './event-queue.js'
+import { EventQueue, MAX_TIME, NEW_EVENT } from './event-queue.js'
 import { MAX_SLOTS } from './event-slots.js'
 import type { EventHandler } from './event-view.js'
 import { type ShiftBy, shift } from './shift.js'
@@ -14,7 +14,7 @@ const DEFAULT_MAX_PENDING = 2 ** 22
  */
 const BATCH = 256
 // V8 folds the constants of this file, but not imported ones.
-const numbers = NUMBERS
+const newEvent = NEW_EVENT
 const SLOTS = MAX_SLOTS
 
 export interface SimulationOptions {
@@ -110,9 +110,9 @@ export class Simulation {
    */
   schedule(at: number, kind: number, target: number, a = 0, b = 0, payload: unknown = null, priority = 0): number {
     const queue = this.#queue
-    numbers[0] = at
-    numbers[1] = a
-    numbers[2] = b
+    newEvent[0] = at
+    newEvent[1] = a
+    newEvent[2] = b
     return queue.insert(kind, target, payload, priority) + queue.generation * SLOTS
   }
 
@@ -127,9 +127,9 @@ export class Simulation {
     priority = 0,
   ): number {
     const queue = this.#queue
-    numbers[0] = at
-    numbers[1] = a
-    numbers[2] = b
+    newEvent[0] = at
+    newEvent[1] = a
+    newEvent[2] = b
     return queue.toBackground(queue.insert(kind, target, payload, priority)) + queue.generation * SLOTS
   }
 
@@ -193,8 +193,8 @@ export class Simulation {
   run(handler: EventHandler, until: Until = {}): StopReason {
     const end = +(until.time ?? MAX_TIME)
     const when = until.when
-    const counted = this.#queue.dispatched + (until.events ?? MAX_EVENTS)
-    const last = Math.min(counted, this.maxEvents)
+    const askedCount = this.#queue.dispatched + (until.events ?? MAX_EVENTS)
+    const lastCount = Math.min(askedCount, this.maxEvents)
     this.#enter(until)
     try {
       const queue = this.#queue
@@ -202,11 +202,11 @@ export class Simulation {
       for (let batch = BATCH; queue.pending > queue.background; batch = BATCH + 1 - batch) {
         queue.prepare()
         if (queue.frontTime > end) return this.#stopAt(end)
-        if (queue.dispatched >= last) {
-          if (counted <= this.maxEvents) return 'events'
+        if (queue.dispatched >= lastCount) {
+          if (askedCount <= this.maxEvents) return 'events'
           throw this.#eventsError()
         }
-        queue.dispatch(traced, when ? 1 : Math.min(batch, last - queue.dispatched), end)
+        queue.dispatch(traced, when ? 1 : Math.min(batch, lastCount - queue.dispatched), end)
         if (when?.()) return 'condition'
       }
       return queue.background > 0 ? 'background' : 'empty'

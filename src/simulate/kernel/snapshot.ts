@@ -1,5 +1,5 @@
 import { assert } from './errors.js'
-import { EventQueue, MAX_PRIORITY, MIN_PRIORITY, NUMBERS } from './event-queue.js'
+import { EventQueue, MAX_PRIORITY, MIN_PRIORITY, NEW_EVENT } from './event-queue.js'
 import { Hash64 } from './hash.js'
 import type { PendingColumns } from './pending-columns.js'
 import { copyPlain } from './plain.js'
@@ -47,9 +47,9 @@ export function queueOf(snapshot: KernelSnapshot): EventQueue {
   queue.setDispatched(snapshot.dispatched)
   queue.now = now
   for (let i = 0; i < count; i++) {
-    NUMBERS[0] = pending.time[i]
-    NUMBERS[1] = pending.a[i]
-    NUMBERS[2] = pending.b[i]
+    NEW_EVENT[0] = pending.time[i]
+    NEW_EVENT[1] = pending.a[i]
+    NEW_EVENT[2] = pending.b[i]
     queue.setSequence(pending.sequence[i])
     const slot = queue.insert(pending.kind[i], pending.target[i], copyPlain(pending.payload[i]), pending.priority[i])
     if (pending.background[i] & 1) queue.toBackground(slot)

@@ -8,7 +8,7 @@ import { lastIndex, lastTerm, termAt } from '../raft/log.js'
 import type { MessageType, RaftMessage } from '../raft/messages.js'
 import { raft } from '../raft/raft.js'
 import { write } from '../raft/role.js'
-import type { RaftState } from '../raft/state.js'
+import { GRANTED, NO_ANSWER, type RaftState } from '../raft/state.js'
 import { entriesWrite } from '../raft/writes.js'
 import { syncingEarly } from './early-sync.js'
 import { mutate } from './mutant.js'
@@ -85,9 +85,9 @@ export const raftCoreMutants = mutate(raft, [
     needs: { text: 'at least 4 voters', met: config => firstVoters(config).length >= 4 },
     step: before(raft, (_config, { role, currentTerm, votes, configuration, self }, input) => {
       const vote = messageOf(input, 'MsgVoteResp')
-      if (role !== 'candidate' || vote?.term !== currentTerm || vote.reject || votes[vote.from] !== 1) return
-      const other = configuration.voters.find(voter => voter !== self && votes[voter] === 0)
-      if (other !== undefined) votes[other] = 1
+      if (role !== 'candidate' || vote?.term !== currentTerm || vote.reject || votes[vote.from] !== GRANTED) return
+      const other = configuration.voters.find(voter => voter !== self && votes[voter] === NO_ANSWER)
+      if (other !== undefined) votes[other] = GRANTED
     }),
   },
   {

@@ -5,9 +5,9 @@ import { isVoter, votersOf } from './configuration.js'
 import { hex, logRole, logVoteRequest, logVoteResponse } from './journal.js'
 import { lead } from './leader.js'
 import { entryAt, lastIndex, lastTerm } from './log.js'
-import { makeMessage, noEntries, type RaftMessage, transferContext } from './messages.js'
+import { makeMessage, type RaftMessage, transferContext } from './messages.js'
 import { abandon, becomeFollower, setRole, takeTerm, writeVote } from './role.js'
-import type { Out, RaftState } from './state.js'
+import { GRANTED, NO_ANSWER, type Out, type RaftState, REJECTED } from './state.js'
 
 /** The election timer went off (section 5.2). */
 export function electionTimeout(config: RaftConfig, state: RaftState, out: Out): void {
@@ -17,15 +17,15 @@ export function electionTimeout(config: RaftConfig, state: RaftState, out: Out):
   if (!isPromotable(config, state)) return
   // Until the disk has synced its own vote, a candidate has sent no requests. Another term would only lengthen the
   // queue at the disk.
-  if (state.role === 'candidate' && state.votes[state.self] === 0 && !state.byHand) return
+  if (state.role === 'candidate' && state.votes[state.self] === NO_ANSWER && !state.byHand) return
   startCampaign(config, state, out, false)
 }
 
 /**
- * Starts an election. `told`: the leader ordered it, which skips the pre-vote and overrides the rules by which others
+ * Starts an election. `isTransfer`: the leader ordered it, which skips the pre-vote and overrides the rules by which others
  * refuse to vote (3.10).
  */
-export function startCampaign(config: RaftConfig, state: RaftState, out: Out, told: boolean): void {
+export function startCampaign(config: RaftConfig, state: RaftState, out: Out, isTransfer: boolean): void {
   const name = hex(state.self)
   if (state.role === 'leader') {
     out.journal?.debug(`${name} ignoring MsgHup because already leader`)
@@ -42,8 +42,8 @@ export function startCampaign(config: RaftConfig, state: RaftState, out: Out, to
     return
   }
   out.journal?.info(`${name} is starting a new election at term ${state.currentTerm}`)
-  state.told = told
-  if (config.preVote === true && !told) ask(config, state, out)
+  state.told = isTransfer
+  if (config.preVote === true && !isTransfer) startPreVote(config, state, out)
   else startElection(config, state, out)
 }
 
@@ -81,39 +81,42 @@ function hasUnappliedChange(state: RaftState): boolean {
 }
 
 /** Asks for pre-votes, without raising the term (9.6). */
-function ask(config: RaftConfig, state: RaftState, out: Out): void {
+function startPreVote(config: RaftConfig, state: RaftState, out: Out): void {
   if (state.role === 'candidate') out.cancel('retry')
-  state.votes.fill(0)
+  state.votes.fill(NO_ANSWER)
   state.leader = -1
   setRole(state, out, 'pre-candidate')
   logRole(out, state)
   if (!isSynced(state.outbox)) deferOwn(state.outbox, 'own-pre-vote', state.currentTerm, 0)
   else if (onVote(config, state, out, state.self, true)) return
-  askOthers(config, state, out)
+  startRequestingVotes(config, state, out)
 }
 
+/** Figure 2, rules for candidates: increment `currentTerm`, vote for self, reset the election timer, and send RequestVote to all others. */
 function startElection(config: RaftConfig, state: RaftState, out: Out): void {
   if (state.role !== 'follower') out.cancel('retry')
   takeTerm(state, out, state.currentTerm + 1)
   state.votedFor = state.self
   state.leader = -1
   abandon(state, out)
-  state.votes.fill(0)
+  state.votes.fill(NO_ANSWER)
   setRole(state, out, 'candidate')
   out.note('election-started', state.currentTerm)
   if (config.redraw === 'each-term') out.after('election', config.electionTimeout)
   logRole(out, state)
-  const atOnce = config.campaign === 'at-once' && (isSynced(state.outbox) || state.byHand)
+
+  // The own vote counts once it is on disk. The requests wait for that too, unless the log that they describe is synced.
+  const requestsAtOnce = config.campaign === 'at-once' && (isSynced(state.outbox) || state.byHand)
   writeVote(state, out)
-  deferOwn(state.outbox, 'own-vote', state.currentTerm, atOnce ? askedBefore : notAsked)
-  if (atOnce) askOthers(config, state, out)
+  deferOwn(state.outbox, 'own-vote', state.currentTerm, requestsAtOnce ? REQUESTS_SENT : REQUESTS_NOT_SENT)
+  if (requestsAtOnce) startRequestingVotes(config, state, out)
 }
 
 /** Argument of the step `own-vote`: whether the others were asked before it. */
-const askedBefore = 1
-const notAsked = 0
+const REQUESTS_SENT = 1
+const REQUESTS_NOT_SENT = 0
 
-function askOthers(config: RaftConfig, state: RaftState, out: Out): void {
+function startRequestingVotes(config: RaftConfig, state: RaftState, out: Out): void {
   requestVotes(state, out)
   if (config.ways !== 'etcd') out.every('retry', config.heartbeat)
 }
@@ -126,53 +129,59 @@ function askOthers(config: RaftConfig, state: RaftState, out: Out): void {
  */
 export function onOwnVoteSynced(config: RaftConfig, state: RaftState, out: Out, step: Deferred<RaftMessage>): void {
   const { kind, term, index } = step
-  const pre = kind === 'own-pre-vote'
-  if (state.role !== (pre ? 'pre-candidate' : 'candidate') || state.currentTerm !== term) return
-  if (onVote(config, state, out, state.self, true) || pre || index === askedBefore) return
-  askOthers(config, state, out)
+  const isPreVote = kind === 'own-pre-vote'
+  if (state.role !== (isPreVote ? 'pre-candidate' : 'candidate') || state.currentTerm !== term) return
+  if (onVote(config, state, out, state.self, true) || isPreVote || index === REQUESTS_SENT) return
+  startRequestingVotes(config, state, out)
 }
 
 /**
  * Asks all members that have not answered. Repeated at the interval of heartbeats (section 5.1, "servers retry RPCs").
  */
 export function requestVotes(state: RaftState, out: Out): void {
-  const { role, self, votes, currentTerm, told } = state
+  const { role, self, votes, currentTerm, told: isTransfer } = state
   if (role !== 'candidate' && role !== 'pre-candidate') return
-  const pre = role === 'pre-candidate'
-  const type = pre ? 'MsgPreVote' : 'MsgVote'
-  const term = pre ? currentTerm + 1 : currentTerm
-  const context = told ? transferContext : null
+  const isPreVote = role === 'pre-candidate'
+  const type = isPreVote ? 'MsgPreVote' : 'MsgVote'
+  const term = isPreVote ? currentTerm + 1 : currentTerm
+  const context = isTransfer ? transferContext : null
   const index = lastIndex(state)
   for (const peer of votersOf(state.configuration)) {
-    if (peer === self || votes[peer] !== 0) continue
+    if (peer === self || votes[peer] !== NO_ANSWER) continue
     logVoteRequest(out, state, type, peer)
-    out.send(peer, makeMessage(type, peer, self, term, lastTerm(state), index, noEntries, 0, false, 0, context, null))
+    out.send(peer, makeMessage({ type, to: peer, from: self, term, logTerm: lastTerm(state), index, context }))
   }
 }
 
 /** Counts an answer to the present question; true when the answers decide it. */
 export function onVote(config: RaftConfig, state: RaftState, out: Out, from: number, granted: boolean): boolean {
-  const pre = state.role === 'pre-candidate'
-  if (!pre && state.role !== 'candidate') return true
-  if (state.votes[from] === 0) state.votes[from] = granted ? 1 : 2
-  logVoteResponse(out, state, pre ? 'MsgPreVoteResp' : 'MsgVoteResp', from, granted)
+  const isPreVote = state.role === 'pre-candidate'
+  if (!isPreVote && state.role !== 'candidate') return true
+  if (state.votes[from] === NO_ANSWER) state.votes[from] = granted ? GRANTED : REJECTED
+  logVoteResponse(out, state, isPreVote ? 'MsgPreVoteResp' : 'MsgVoteResp', from, granted)
+
   const outcome = tally(state)
   if (outcome === 'pending') return false
   if (outcome === 'lost') {
-    if (!pre && config.ways !== 'etcd') return false
+    // In the paper, a candidate that has lost waits for a leader or its timeout. etcd's steps down at once.
+    if (!isPreVote && config.ways !== 'etcd') return false
     becomeFollower(config, state, out, state.currentTerm, -1)
     return true
   }
-  if (pre) {
+  if (isPreVote) {
     startElection(config, state, out)
     return true
   }
+  becomeLeader(config, state, out)
+  return true
+}
+
+function becomeLeader(config: RaftConfig, state: RaftState, out: Out): void {
   out.cancel('retry')
   out.cancel('election')
   state.leader = state.self
   setRole(state, out, 'leader')
   lead(config, state, out)
-  return true
 }
 
 /**
@@ -185,16 +194,16 @@ function tally({ configuration, votes, self, byHand }: RaftState): 'won' | 'lost
   const other = outgoing.length === 0 ? 'won' : resultAmong(outgoing, votes)
   if (incoming === 'lost' || other === 'lost') return 'lost'
   if (incoming === 'pending' || other === 'pending') return 'pending'
-  return votes[self] === 1 || byHand ? 'won' : 'pending'
+  return votes[self] === GRANTED || byHand ? 'won' : 'pending'
 }
 
 function resultAmong(voters: readonly number[], votes: readonly number[]): 'won' | 'lost' | 'pending' {
   let granted = 0
-  let refused = 0
+  let rejected = 0
   for (const voter of voters) {
-    if (votes[voter] === 1) granted += 1
-    else if (votes[voter] === 2) refused += 1
+    if (votes[voter] === GRANTED) granted += 1
+    else if (votes[voter] === REJECTED) rejected += 1
   }
   if (2 * granted > voters.length) return 'won'
-  return 2 * (voters.length - refused) > voters.length ? 'pending' : 'lost'
+  return 2 * (voters.length - rejected) > voters.length ? 'pending' : 'lost'
 }

@@ -5,7 +5,7 @@ import { firstVoters, type RaftConfig } from './config.js'
 import { firstConfiguration } from './configuration.js'
 import { noteChange, useLast } from './in-use.js'
 import type { Entry, Snapshot } from './messages.js'
-import type { ConfigurationAt, Progress, RaftState } from './state.js'
+import { type ConfigurationAt, NO_ANSWER, type Progress, type RaftState } from './state.js'
 
 /** Values on disk beside the log: the term and the vote, the last snapshot, and the entry before the log's first. */
 interface OnDisk {
@@ -63,7 +63,7 @@ export function init(config: RaftConfig, self: number, stored: Stored): RaftStat
     byHand: false,
   }
   for (let member = 0; member < config.members; member++) {
-    state.votes.push(0)
+    state.votes.push(NO_ANSWER)
     state.progress.push(newProgress())
   }
   useLast(state)

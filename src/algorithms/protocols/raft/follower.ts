@@ -4,7 +4,7 @@ import { isLearner, isVoter } from './configuration.js'
 import { forgetFrom, noteChange } from './in-use.js'
 import { hex, logConfiguration } from './journal.js'
 import { lastIndex, lastPossible, lastTerm, termAt } from './log.js'
-import { type Entry, makeMessage, noEntries, plainMessage, type RaftMessage } from './messages.js'
+import { type Entry, makeMessage, type RaftMessage } from './messages.js'
 import { answer, hearLeader, write } from './role.js'
 import { install } from './snapshot.js'
 import type { Out, RaftState } from './state.js'
@@ -16,7 +16,11 @@ export function onApp(config: RaftConfig, state: RaftState, out: Out, message: R
   hearLeader(config, state, out, from)
   const { self, currentTerm, commitIndex, base } = state
   if (index < commitIndex && config.ways === 'etcd') {
-    answer(state, out, plainMessage('MsgAppResp', from, self, currentTerm, commitIndex, context))
+    answer(
+      state,
+      out,
+      makeMessage({ type: 'MsgAppResp', to: from, from: self, term: currentTerm, index: commitIndex, context }),
+    )
     return
   }
   // Entries before the log are committed, so the leader has the same ones.
@@ -30,7 +34,7 @@ export function onApp(config: RaftConfig, state: RaftState, out: Out, message: R
     if (known < entries.length) store(config, state, out, index + known, known === 0 ? entries : entries.slice(known))
   }
   commitTo(config, state, out, Math.min(commit, last))
-  answer(state, out, plainMessage('MsgAppResp', from, self, currentTerm, last, context))
+  answer(state, out, makeMessage({ type: 'MsgAppResp', to: from, from: self, term: currentTerm, index: last, context }))
 }
 
 /** Number of `entries` that the log already has. A late message must not cut off entries of a newer one. */
@@ -78,7 +82,17 @@ function refuse(config: RaftConfig, state: RaftState, out: Out, message: RaftMes
   answer(
     state,
     out,
-    makeMessage('MsgAppResp', from, self, currentTerm, term, index, noEntries, 0, true, hint, context, null),
+    makeMessage({
+      type: 'MsgAppResp',
+      to: from,
+      from: self,
+      term: currentTerm,
+      logTerm: term,
+      index,
+      reject: true,
+      rejectHint: hint,
+      context,
+    }),
   )
 }
 
@@ -86,7 +100,10 @@ export function onHeartbeat(config: RaftConfig, state: RaftState, out: Out, mess
   const { from, commit, context } = message
   hearLeader(config, state, out, from)
   commitTo(config, state, out, commit)
-  out.send(from, plainMessage('MsgHeartbeatResp', from, state.self, state.currentTerm, 0, context))
+  out.send(
+    from,
+    makeMessage({ type: 'MsgHeartbeatResp', to: from, from: state.self, term: state.currentTerm, context }),
+  )
 }
 
 /** A snapshot replaces a log that lags too far behind. To other logs it only reports the commit index. */
@@ -101,7 +118,7 @@ export function onSnap(config: RaftConfig, state: RaftState, out: Out, message: 
     `${hex(self)} [commit: ${state.commitIndex}] ${restored ? 'restored' : 'ignored'} snapshot [index: ${index}, term: ${term}]`,
   )
   const match = restored ? lastIndex(state) : state.commitIndex
-  answer(state, out, plainMessage('MsgAppResp', from, self, currentTerm, match, null))
+  answer(state, out, makeMessage({ type: 'MsgAppResp', to: from, from: self, term: currentTerm, index: match }))
 }
 
 function restore(config: RaftConfig, state: RaftState, out: Out, { snapshot }: RaftMessage): boolean {

@@ -2,7 +2,7 @@ import type { Plain, Session } from '../contract.js'
 import { defaultBacklog, type RaftConfig } from './config.js'
 import { watchForwarded } from './forwarded-timer.js'
 import { isBusy, propose, sizeOf } from './leader.js'
-import { makeEntry, makeMessage, noEntries, plainMessage, type RaftMessage } from './messages.js'
+import { makeEntry, makeMessage, type RaftMessage } from './messages.js'
 import type { Out, Progress, RaftState } from './state.js'
 
 // A follower forwards its clients' requests to the leader (etcd's `MsgProp`), and answers them when it applies their
@@ -24,12 +24,23 @@ export function forward(
   forwarded.push({ request, age: 0 })
   watchForwarded(config, state, out)
   const { client = -1, sequence = 0 } = session ?? {}
-  const entry = makeEntry(0, 0, 'command', command, client, sequence, 0)
+  const entry = makeEntry({ kind: 'command', command, client, sequence })
   // The number lets the leader take each request once, also after a restart in the same term, because it follows the
   // clock.
   state.forwards = Math.max(state.forwards + 1, Math.floor(out.clock()))
   const { currentTerm, forwards } = state
-  out.send(leader, makeMessage('MsgProp', leader, self, currentTerm, 0, forwards, [entry], 0, false, 0, request, null))
+  out.send(
+    leader,
+    makeMessage({
+      type: 'MsgProp',
+      to: leader,
+      from: self,
+      term: currentTerm,
+      index: forwards,
+      entries: [entry],
+      context: request,
+    }),
+  )
 }
 
 /**
@@ -59,13 +70,13 @@ export function onProp(config: RaftConfig, state: RaftState, out: Out, message: 
   for (const { kind, command, client, sequence } of entries) {
     const free = transfer === -1 && !isBusy(config, state, sizeOf(config, kind, command))
     if (!free || kind !== 'command') {
-      const refusal = makeMessage('MsgPropResp', from, self, 0, 0, 0, noEntries, 0, true, 0, context, null)
+      const refusal = makeMessage({ type: 'MsgPropResp', to: from, from: self, reject: true, context })
       out.send(from, refusal)
       continue
     }
     // The index is sent first, because the follower can use it only until it applies the entry.
     const index = state.base + state.log.length + 1
-    out.send(from, plainMessage('MsgPropResp', from, self, currentTerm, index, context))
+    out.send(from, makeMessage({ type: 'MsgPropResp', to: from, from: self, term: currentTerm, index, context }))
     propose(config, state, out, kind, command, client, sequence)
   }
 }

@@ -1,7 +1,7 @@
 import { type Configuration, isLearner, printed } from './configuration.js'
 import { lastIndex, lastTerm } from './log.js'
 import type { MessageType, RaftMessage } from './messages.js'
-import type { Out, Progress, RaftState } from './state.js'
+import { GRANTED, type Out, type Progress, type RaftState, REJECTED } from './state.js'
 
 export const hex = (id: number) => Math.max(0, id).toString(16)
 
@@ -39,7 +39,7 @@ export function logVoteResponse(
   const { self, currentTerm, votes } = state
   journal.info(`${hex(self)} received ${type}${granted ? '' : ' rejection'} from ${hex(from)} at term ${currentTerm}`)
   const count = (vote: number) => votes.filter(one => one === vote).length
-  journal.info(`${hex(self)} has received ${count(1)} ${type} votes and ${count(2)} vote rejections`)
+  journal.info(`${hex(self)} has received ${count(GRANTED)} ${type} votes and ${count(REJECTED)} vote rejections`)
 }
 
 /** A message of another term: `received … with higher term`, `ignored … with lower term`. */

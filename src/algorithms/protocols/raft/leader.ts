@@ -73,7 +73,7 @@ export function append(
   size: number,
 ): void {
   const last = lastIndex(state)
-  const entry = makeEntry(state.currentTerm, last + 1, kind, command, client, sequence, size)
+  const entry = makeEntry({ term: state.currentTerm, index: last + 1, kind, command, client, sequence, size })
   write(state, out, [entriesWrite(last, [entry])])
   state.log.push(entry)
   state.uncommitted += size

@@ -82,44 +82,33 @@ export const noEntries: readonly Entry[] = []
 /** The `context` of requests for votes during a transfer of leadership (3.10). */
 export const transferContext = 'transfer'
 
-/** Creates every message, so that all have one hidden class. */
-export function makeMessage(
-  type: MessageType,
-  to: number,
-  from: number,
-  term: number,
-  logTerm: number,
-  index: number,
-  entries: readonly Entry[],
-  commit: number,
-  reject: boolean,
-  rejectHint: number,
-  context: Plain,
-  snapshot: Snapshot | null,
-): RaftMessage {
+/** Creates every message, so that all have one hidden class. A field that is left out is zero or empty, as in etcd. */
+export function makeMessage({
+  type,
+  to,
+  from,
+  term = 0,
+  logTerm = 0,
+  index = 0,
+  entries = noEntries,
+  commit = 0,
+  reject = false,
+  rejectHint = 0,
+  context = null,
+  snapshot = null,
+}: Pick<RaftMessage, 'type' | 'to' | 'from'> & Partial<RaftMessage>): RaftMessage {
   return { type, to, from, term, logTerm, index, entries, commit, reject, rejectHint, context, snapshot }
 }
 
-/** A message with type, term and context only, or also with an index. */
-export function plainMessage(
-  type: MessageType,
-  to: number,
-  from: number,
-  term: number,
-  index: number,
-  context: Plain,
-): RaftMessage {
-  return makeMessage(type, to, from, term, 0, index, noEntries, 0, false, 0, context, null)
-}
-
-export function makeEntry(
-  term: number,
-  index: number,
-  kind: EntryKind,
-  command: Plain,
-  client: number,
-  sequence: number,
-  size: number,
-): Entry {
+/** An entry has no term and index until a leader appends it, and no client outside a session. */
+export function makeEntry({
+  term = 0,
+  index = 0,
+  kind,
+  command,
+  client = -1,
+  sequence = 0,
+  size = 0,
+}: Pick<Entry, 'kind' | 'command'> & Partial<Entry>): Entry {
   return { term, index, kind, command, client, sequence, size }
 }

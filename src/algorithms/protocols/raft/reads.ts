@@ -2,7 +2,7 @@ import type { Plain } from '../contract.js'
 import type { RaftConfig } from './config.js'
 import { isVoter } from './configuration.js'
 import { watchForwarded } from './forwarded-timer.js'
-import { makeMessage, noEntries, plainMessage, type RaftMessage } from './messages.js'
+import { makeMessage, type RaftMessage } from './messages.js'
 import { sendBeat } from './replicate.js'
 import { confirmedRound, holdsLease } from './rounds.js'
 import type { Out, RaftState, Read } from './state.js'
@@ -21,7 +21,7 @@ export function onRead(config: RaftConfig, state: RaftState, out: Out, request: 
   } else {
     state.reads.push({ request, from: -1, context: request, query, index: -1, round: -1, age: 0 })
     watchForwarded(config, state, out)
-    out.send(leader, plainMessage('MsgReadIndex', leader, self, 0, 0, request))
+    out.send(leader, makeMessage({ type: 'MsgReadIndex', to: leader, from: self, context: request }))
   }
 }
 
@@ -30,7 +30,10 @@ export function onReadIndex(config: RaftConfig, state: RaftState, out: Out, mess
   const { from, context } = message
   if (state.role !== 'leader') {
     const { self, currentTerm } = state
-    out.send(from, makeMessage('MsgReadIndexResp', from, self, currentTerm, 0, 0, noEntries, 0, true, 0, context, null))
+    out.send(
+      from,
+      makeMessage({ type: 'MsgReadIndexResp', to: from, from: self, term: currentTerm, reject: true, context }),
+    )
     return
   }
   take(config, state, out, { request: -1, from, context, query: null, index: -1, round: 0, age: 0 })
@@ -91,7 +94,8 @@ export function confirmReads(config: RaftConfig, state: RaftState, out: Out): vo
 function finish(state: RaftState, out: Out, read: Read): void {
   const { request, from, context, query, index } = read
   const { self, currentTerm } = state
-  if (from !== -1) out.send(from, plainMessage('MsgReadIndexResp', from, self, currentTerm, index, context))
+  if (from !== -1)
+    out.send(from, makeMessage({ type: 'MsgReadIndexResp', to: from, from: self, term: currentTerm, index, context }))
   else if (state.byHand) out.reply(request, { kind: 'done', index, result: null })
   else out.reply(request, { kind: 'done', index: 0, result: out.read(query) })
 }

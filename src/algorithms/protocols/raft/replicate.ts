@@ -38,7 +38,17 @@ export function maybeSend(config: RaftConfig, state: RaftState, out: Out, to: nu
   const { self, currentTerm, commitIndex } = state
   out.send(
     to,
-    makeMessage('MsgApp', to, self, currentTerm, previousTerm, previous, entries, commitIndex, false, 0, context, null),
+    makeMessage({
+      type: 'MsgApp',
+      to,
+      from: self,
+      term: currentTerm,
+      logTerm: previousTerm,
+      index: previous,
+      entries,
+      commit: commitIndex,
+      context,
+    }),
   )
   recordSent(config, progress, entries)
   progress.sentCommit = commitIndex
@@ -104,7 +114,7 @@ function maybeSendSnapshot(config: RaftConfig, state: RaftState, out: Out, to: n
   becomeSnapshot(progress, snapshot.index)
   progress.waited = 0
   out.journal?.debug(`${hex(self)} paused sending replication messages to ${name} [${text()}]`)
-  out.send(to, makeMessage('MsgSnap', to, self, currentTerm, 0, 0, noEntries, 0, false, 0, null, snapshot))
+  out.send(to, makeMessage({ type: 'MsgSnap', to, from: self, term: currentTerm, snapshot }))
   return true
 }
 
@@ -124,6 +134,6 @@ function sendHeartbeat(config: RaftConfig, state: RaftState, out: Out, to: numbe
   const commit = Math.min(progress.match, state.commitIndex)
   const context = contextOf(config, state, out)
   const { self, currentTerm } = state
-  out.send(to, makeMessage('MsgHeartbeat', to, self, currentTerm, 0, 0, noEntries, commit, false, 0, context, null))
+  out.send(to, makeMessage({ type: 'MsgHeartbeat', to, from: self, term: currentTerm, commit, context }))
   progress.sentCommit = commit
 }

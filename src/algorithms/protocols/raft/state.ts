@@ -110,7 +110,7 @@ export interface RaftState {
   baseTerm: number
   commitIndex: number
   lastApplied: number
-  /** By process, as a candidate: 0 no answer, 1 granted, 2 refused. A set, so that a duplicate vote counts once. */
+  /** By process, as a candidate: `NO_ANSWER`, `GRANTED` or `REJECTED`. A set, so that a duplicate vote counts once. */
   votes: number[]
   /** The election was ordered by the previous leader (3.10). */
   told: boolean
@@ -148,3 +148,8 @@ export interface RaftState {
   /** True if the host applies entries and configurations itself, and reports its progress (`RawNode`). */
   byHand: boolean
 }
+
+/** The values of `votes`. */
+export const NO_ANSWER = 0
+export const GRANTED = 1
+export const REJECTED = 2

@@ -2,7 +2,7 @@ import { leastElectionTimeout, type RaftConfig } from './config.js'
 import { isLearner, isVoter } from './configuration.js'
 import { hex } from './journal.js'
 import { lastIndex } from './log.js'
-import { plainMessage } from './messages.js'
+import { makeMessage } from './messages.js'
 import { maybeSend } from './replicate.js'
 import type { Out, RaftState } from './state.js'
 
@@ -56,7 +56,7 @@ export function transferIfPreferred(config: RaftConfig, state: RaftState, out: O
 /** Tells the target to start an election. Voters then disregard this leader, so no lease is valid in this term. */
 export function sendTimeoutNow(state: RaftState, out: Out, to: number): void {
   state.leaseBroken = true
-  out.send(to, plainMessage('MsgTimeoutNow', to, state.self, state.currentTerm, 0, null))
+  out.send(to, makeMessage({ type: 'MsgTimeoutNow', to, from: state.self, term: state.currentTerm }))
 }
 
 /** Aborts the transfer and accepts requests again. The target may still start an election. */

@@ -1,7 +1,7 @@
 import type { RaftConfig } from './config.js'
 import { logOtherTerm, logVote } from './journal.js'
 import { isUpToDate } from './log.js'
-import { makeMessage, noEntries, plainMessage, type RaftMessage, transferContext } from './messages.js'
+import { makeMessage, type RaftMessage, transferContext } from './messages.js'
 import { answer, becomeFollower, resetElectionTimer } from './role.js'
 import type { Out, RaftState } from './state.js'
 import { hearsLeader } from './sticky.js'
@@ -27,8 +27,8 @@ export function onLaterTerm(config: RaftConfig, state: RaftState, out: Out, mess
     return config.ways === 'etcd' || term === state.currentTerm + 1
   }
   logOtherTerm(out, state, message)
-  const leads = type === 'MsgApp' || type === 'MsgHeartbeat' || type === 'MsgSnap'
-  becomeFollower(config, state, out, term, leads ? from : -1)
+  const isFromLeader = type === 'MsgApp' || type === 'MsgHeartbeat' || type === 'MsgSnap'
+  becomeFollower(config, state, out, term, isFromLeader ? from : -1)
   return true
 }
 
@@ -36,21 +36,25 @@ export function onLaterTerm(config: RaftConfig, state: RaftState, out: Out, mess
 export function onEarlierTerm(config: RaftConfig, state: RaftState, out: Out, message: RaftMessage): void {
   const { type, from, index } = message
   const { self, currentTerm } = state
-  const asksVote = type === 'MsgVote' || type === 'MsgPreVote'
-  const leads = type === 'MsgApp' || type === 'MsgHeartbeat' || type === 'MsgSnap'
+  const isVoteRequest = type === 'MsgVote' || type === 'MsgPreVote'
+  const isFromLeader = type === 'MsgApp' || type === 'MsgHeartbeat' || type === 'MsgSnap'
   if (config.ways === 'etcd') {
     // Without Check Quorum and PreVote, a request for votes in the later term tells the sender in time.
-    if ((config.checkQuorum === true || config.preVote === true) && leads && type !== 'MsgSnap') {
-      answer(state, out, plainMessage('MsgAppResp', from, self, currentTerm, 0, null))
+    if ((config.checkQuorum === true || config.preVote === true) && isFromLeader && type !== 'MsgSnap') {
+      answer(state, out, makeMessage({ type: 'MsgAppResp', to: from, from: self, term: currentTerm }))
     } else if (type === 'MsgPreVote') {
-      refuse(state, out, message)
+      rejectVote(state, out, message)
     } else {
       logOtherTerm(out, state, message)
     }
-  } else if (asksVote) {
-    refuse(state, out, message)
-  } else if (leads) {
-    answer(state, out, makeMessage('MsgAppResp', from, self, currentTerm, 0, index, noEntries, 0, true, 0, null, null))
+  } else if (isVoteRequest) {
+    rejectVote(state, out, message)
+  } else if (isFromLeader) {
+    answer(
+      state,
+      out,
+      makeMessage({ type: 'MsgAppResp', to: from, from: self, term: currentTerm, index, reject: true }),
+    )
   }
 }
 
@@ -58,15 +62,19 @@ export function onEarlierTerm(config: RaftConfig, state: RaftState, out: Out, me
 export function onVoteRequest(config: RaftConfig, state: RaftState, out: Out, message: RaftMessage): void {
   const { type, from, term, index, logTerm } = message
   const { votedFor, leader, self, currentTerm } = state
-  const pre = type === 'MsgPreVote'
-  const free = votedFor === -1 && (leader === -1 || config.ways !== 'etcd')
-  const may = votedFor === from || free || (pre && term > currentTerm)
-  if (!may || !isUpToDate(state, index, logTerm)) {
-    refuse(state, out, message)
+  const isPreVote = type === 'MsgPreVote'
+
+  // It votes once in a term, and only for a log that is at least as up to date as its own (5.4.1). etcd also keeps its vote
+  // while it knows a leader. A pre-vote for a later term binds nobody.
+  const hasVoteLeft = votedFor === -1 && (leader === -1 || config.ways !== 'etcd')
+  const canVote = votedFor === from || hasVoteLeft || (isPreVote && term > currentTerm)
+  if (!canVote || !isUpToDate(state, index, logTerm)) {
+    rejectVote(state, out, message)
     return
   }
+
   logVote(out, state, 'cast', message, votedFor)
-  if (!pre) {
+  if (!isPreVote) {
     // The timer restarts at the first grant only, not when a request is repeated.
     if (votedFor !== from) {
       state.votedFor = from
@@ -76,13 +84,13 @@ export function onVoteRequest(config: RaftConfig, state: RaftState, out: Out, me
     if (votedFor !== from || config.ways === 'etcd') resetElectionTimer(config, out)
   }
   // Answer with the term of the request. A pre-vote has a future term, and the candidate ignores earlier terms.
-  answer(state, out, plainMessage(pre ? 'MsgPreVoteResp' : 'MsgVoteResp', from, self, term, 0, null))
+  answer(state, out, makeMessage({ type: isPreVote ? 'MsgPreVoteResp' : 'MsgVoteResp', to: from, from: self, term }))
 }
 
-function refuse(state: RaftState, out: Out, message: RaftMessage): void {
+function rejectVote(state: RaftState, out: Out, message: RaftMessage): void {
   const { type, from } = message
   logVote(out, state, 'rejected', message, state.votedFor)
   const response = type === 'MsgPreVote' ? 'MsgPreVoteResp' : 'MsgVoteResp'
   const { self, currentTerm } = state
-  answer(state, out, makeMessage(response, from, self, currentTerm, 0, 0, noEntries, 0, true, 0, null, null))
+  answer(state, out, makeMessage({ type: response, to: from, from: self, term: currentTerm, reject: true }))
 }

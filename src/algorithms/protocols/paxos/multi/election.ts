@@ -21,10 +21,10 @@ import { bit, hasBit, type MultiPaxosState, type Out } from './state.js'
  */
 export function electionTimeout(config: MultiPaxosConfig, state: MultiPaxosState, out: Out): void {
   if (state.role === 'leader' || isWitness(config, state.self)) return
-  const belongs = isMember(state, state.self)
-  if (!belongs && isHandedOver(state)) return
+  const isInGroup = isMember(state, state.self)
+  if (!isInGroup && isHandedOver(state)) return
   resetElectionTimer(config, out)
-  if (!belongs) handOver(config, state, out)
+  if (!isInGroup) handOver(config, state, out)
   else if (!state.leased) startCampaign(config, state, out)
 }
 
@@ -32,6 +32,8 @@ export function electionTimeout(config: MultiPaxosConfig, state: MultiPaxosState
 function startCampaign(config: MultiPaxosConfig, state: MultiPaxosState, out: Out): void {
   const ballot = nextBallot(Math.max(state.highest, state.promised), state.self, config.members)
   if (state.role === 'candidate') out.cancel('retry')
+
+  // The proposer is an acceptor too, and so promises its own ballot first.
   state.leader = -1
   state.promised = ballot
   state.ballot = ballot
@@ -41,6 +43,7 @@ function startCampaign(config: MultiPaxosConfig, state: MultiPaxosState, out: Ou
   for (const peer of state.peers) Object.assign(peer, newPeer(), { known: peer.known })
   setRole(state, out, 'candidate')
   out.note('election-started', ballot)
+
   state.dirty = true
   write(state, out, [])
   deferOwn(state.outbox, 'own-promise', ballot, 0)
@@ -69,7 +72,7 @@ export function requestPromises(config: MultiPaxosConfig, state: MultiPaxosState
   }
 }
 
-/** Takes in a promise. A leader accepts late ones too, because a new configuration needs them. */
+/** Phase 1b arrives at the proposer. A leader accepts late ones too, because a new configuration needs them. */
 export function onPromise(
   config: MultiPaxosConfig,
   state: MultiPaxosState,
@@ -84,8 +87,9 @@ export function onPromise(
   if (snapshot !== null) install(state, out, snapshot)
   // A chosen value counts whatever its ballot; among the others the highest ballot decides.
   learnEntries(config, state, out, slot, entries.slice(0, Math.max(0, chosen - slot + 1)))
-  for (let place = Math.max(chosen + 1, slot); place < slot + entries.length; place++)
-    inherit(state, place, entries[place - slot])
+  const firstUnchosen = Math.max(chosen + 1, slot)
+  for (let at = firstUnchosen; at < slot + entries.length; at++) inherit(state, at, entries[at - slot])
+
   state.promisedBy |= bit(from)
   if (state.role === 'leader') advanceLeader(config, state, out)
   else leadIfPromised(config, state, out)
@@ -102,6 +106,7 @@ function inherit(state: MultiPaxosState, slot: number, entry: Entry): void {
   if (entry.ballot > inherited[place].ballot) inherited[place] = entry
 }
 
+/** Phase 1 ends when a quorum of acceptors has promised the ballot. */
 function leadIfPromised(config: MultiPaxosConfig, state: MultiPaxosState, out: Out): void {
   if (!isMember(state, state.self)) {
     yieldTo(config, state, out, -1)

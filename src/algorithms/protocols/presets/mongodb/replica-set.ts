@@ -5,7 +5,7 @@
 import { constant, shifted, uniform } from '../../../../base/distributions/index.js'
 import { SECOND } from '../../../../base/units/index.js'
 import type { Effects, Input, Plain, Protocol, Status } from '../../contract.js'
-import { plainMessage, type RaftMessage } from '../../raft/messages.js'
+import { makeMessage, type RaftMessage } from '../../raft/messages.js'
 import { raft } from '../../raft/raft.js'
 import type { RaftState } from '../../raft/state.js'
 import { transfer } from '../../raft/transfer.js'
@@ -87,7 +87,7 @@ function stepArbiter(config: MongoConfig, state: MongoState, input: Input<RaftMe
     return raft.step(config, state, input, out)
   const { from, to, term, commit } = input.message
   state.heardCommit = commit
-  raft.step(config, state, { ...input, message: plainMessage('MsgHeartbeat', to, from, term, 0, null) }, out)
+  raft.step(config, state, { ...input, message: makeMessage({ type: 'MsgHeartbeat', to, from, term }) }, out)
 }
 
 /**

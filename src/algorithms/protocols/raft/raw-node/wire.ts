@@ -18,9 +18,9 @@ export function toWireEntry({ term, index, kind, command }: Entry): WireEntry {
 
 export function toEntry({ term, index, type, data, change }: WireEntry): Entry {
   if (type === 'EntryNormal' || change === null) {
-    return makeEntry(term, index, 'command', data, -1, 0, payloadSize({ data, change: null }))
+    return makeEntry({ term, index, kind: 'command', command: data, size: payloadSize({ data, change: null }) })
   }
-  return makeEntry(term, index, 'change', toCommand(change), -1, 0, payloadSize({ data, change }))
+  return makeEntry({ term, index, kind: 'change', command: toCommand(change), size: payloadSize({ data, change }) })
 }
 
 /** The command of a change entry. It contains both the core's form and etcd's original. */
@@ -116,20 +116,20 @@ export function toWire(message: RaftMessage): WireMessage {
 
 export function toMessage(wire: WireMessage): RaftMessage {
   const { to, from, term, logTerm, index, entries, commit, reject, rejectHint, context, snapshot } = wire
-  return makeMessage(
-    wire.type as RaftMessage['type'],
+  return makeMessage({
+    type: wire.type as RaftMessage['type'],
     to,
     from,
     term,
     logTerm,
     index,
-    entries.map(toEntry),
+    entries: entries.map(toEntry),
     commit,
     reject,
     rejectHint,
-    context === '' ? null : context === campaignTransfer ? transferContext : context,
-    snapshot === null ? null : toSnapshot(snapshot),
-  )
+    context: context === '' ? null : context === campaignTransfer ? transferContext : context,
+    snapshot: snapshot === null ? null : toSnapshot(snapshot),
+  })
 }
 
 /** etcd's zero message. */
