@@ -1,6 +1,7 @@
 /** Reads a scenario file and resolves it to plain data, which the solver, the simulator and the checker share. */
 export { touches } from './assumptions/assumptions.js'
 export { breaches, controllersOf, scalesWithLoad, simulatedOnlyKeys } from './assumptions/keys.js'
+export { MOST_DRIFT, MOST_VARIATION } from './assumptions/rules.js'
 export { findCalendarCause } from './assumptions/service-hours.js'
 export { scenarioDigest } from './digest.js'
 export type { Draft, ReadDraft, ShardKeys } from './draft.js'

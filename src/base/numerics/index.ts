@@ -7,6 +7,7 @@
  * Microsystems, Inc. All rights reserved. Permission to use, copy, modify, and distribute this software is freely
  * granted, provided that this notice is preserved.
  */
+export { assertThat } from './assert-that.js'
 export { binomial, binomialDistribution, binomialTail, choose } from './binomial.js'
 export { erf, erfc } from './error-function.js'
 export { exp, expm1 } from './exp.js'

@@ -268,9 +268,9 @@ export const lastingShocks: BreachFinder = {
 }
 
 /** A cycle counts as periodic below this coefficient of variation, */
-const MOST_VARIATION = 0.05
+export const MOST_VARIATION = 0.05
 /** if the standard deviation of its phase at the horizon is below this share of the cycle. */
-const MOST_DRIFT = 0.25
+export const MOST_DRIFT = 0.25
 
 /** Sources that start new at the same time, and whose cycles hardly vary, keep their phases to each other. */
 function keepsPhase({ start, horizon }: Scenario, cycle: readonly Distribution[]): boolean {

@@ -9,6 +9,9 @@ import type { Stall } from './replication/strikes.js'
 
 /** A value counts as exact while each assumption in the notes changes it by at most this share. */
 export const TOLERANCE = 0.01
+/** An error that leaves room for others within the tolerance, and one that is not worth a note. */
+export const WELL_BELOW_TOLERANCE = TOLERANCE / 10
+export const FAR_BELOW_TOLERANCE = TOLERANCE / 100
 
 /** Notes on the assumptions of the answer, and on what it leaves out. */
 export function assumptionsOf(model: Model): Note[] {
@@ -139,6 +142,7 @@ function failovers(model: Model): Note[] {
     const failover = model.failover(s)
     if (failover === null || 'why' in failover) return []
     const { terms, handBack, cutOff, handOvers, manual, stalls = [] } = failover.estimate
+
     const length = terms.reduce((sum, term) => sum + term.mean, 0)
     const sooner = failover.estimate.length < (1 - TOLERANCE) * length ? ', less if it returns sooner' : ''
     const alone = `${id}: its leader is cut off from the clients alone for ${inPercent(cutOff, 2)} % of the time; the other members still hear it, and none takes over`
@@ -146,6 +150,7 @@ function failovers(model: Model): Note[] {
       `${id}: a warning or a false alarm costs a hand-over of ${formatRounded(length)}, and an announced failure no failover; another member is assumed to be up and not warned`
     const back = handBack === 0 ? '' : `, and ${formatRounded(handBack)} when it hands back`
     const made = terms.map(term => `${term.what} ${formatRounded(term.mean)}`).join(' + ')
+
     return [
       note(
         'R425',

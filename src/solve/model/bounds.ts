@@ -215,11 +215,17 @@ export function ofComponents(model: Model, topEvent: CompiledTopEvent, failovers
     for (const [i, c] of topEvent.components.entries()) chances[c] = Math.min(1, chances[c] * factor(parts[i], i))
     return Math.abs(topEvent.probability(chances) - probability)
   }
+
+  // New parts may fail more often than the long run says.
   const factors = earlyFactors(model.scenario, parts)
   const largestFactor = factors.reduce((most, factor) => Math.max(most, factor), 1)
+
+  // A part ages only for a share of the time, so its probability may be off by that factor in either direction.
   const ageingShare = ({ ageingShare }: Component): number =>
     ageingShare > 0 && ageingShare < 1 - TOLERANCE ? ageingShare : 1
   const isSuspended = parts.some(part => ageingShare(part) < 1)
+
+  // Each margin has its reason, and the amounts by which the truth may be lower and higher.
   return [
     [PERIODIC, value - low, high - value],
     [

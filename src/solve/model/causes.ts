@@ -185,11 +185,14 @@ function failoversOf(model: Model, s: number, year: number, topEvent: CompiledTo
       outagesPerYear: rate * year,
     }
   }
+
   const ofMembers = model.memberFailovers(s).each.map(one => causeOfFailovers(one.s, one.share, one.rate))
   const causes = model.inSeries(s).flatMap(n => {
     const failover = model.failover(n)
     if (failover === null || 'why' in failover) return []
     const { unavailability, rate, handOvers, manual, stalls = [], triggers = [] } = failover.estimate
+
+    // Hand-overs, manual failovers and stalls are causes of their own.
     const kinds = handOvers === undefined ? [] : handOverCauses(model.scenario.services[n].id, handOvers, year)
     if (manual !== undefined) {
       const { id } = model.scenario.services[n]
@@ -204,16 +207,21 @@ function failoversOf(model: Model, s: number, year: number, topEvent: CompiledTo
         outagesPerYear,
       })
     }
+
+    // Plain failovers are the rest.
     const share = sum(kinds.map(one => one.share))
     const perYear = sum(kinds.map(one => one.outagesPerYear))
     const waits = stalls.map(stall => stallCause(model.scenario.services[n].id, stall, year))
     const rest = Math.max(0, unavailability - share - sum(waits.map(one => one.share)))
     const own = [causeOfFailovers(n, rest, Math.max(0, rate - perYear / year)), ...kinds]
+
+    // A part of that time is already counted for the faults that cause the failovers.
     const ofFaults = triggers.filter(({ component }) => topEvent.components.includes(component))
     const moved = sum(ofFaults.map(({ repaired }) => repaired.unavailability))
     const kept = moved === 0 ? 1 : Math.max(0, 1 - moved / (rest + share))
     return [...own.map(cause => ({ ...cause, share: kept * cause.share })), ...waits]
   })
+
   const share = model.unelectableTime(s)?.estimate ?? 0
   const label = 'too few members are up to elect a leader'
   return [...causes, ...ofMembers, { ids: ['unelectable'], singlePoint: false, label, share, outagesPerYear: 0 }]

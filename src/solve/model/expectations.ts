@@ -119,6 +119,8 @@ function knownOf(model: Model, services: readonly SolvedService[], expectation: 
   const { metric, subject } = expectation
   const s = services.findIndex(({ id }) => id === subject)
   const bounded = <T extends BoundedEstimate | string>(of: (one: Model) => T) => overPageDelays(model, of(model), of)
+
+  // Metrics with a method of their own.
   if (!hasFormulaWithinHours(model.scenario, expectation)) return NO_FORMULA
   if (isAboutFirstOutage(expectation)) return bounded(one => firstOutageFor(one, s, expectation))
   if (metric === 'durability') return lossBounds(model, s)
@@ -128,6 +130,8 @@ function knownOf(model: Model, services: readonly SolvedService[], expectation: 
   if (typeof lost === 'string' && isAbout(metric, 'lost-data') && lacksEventsForLosses(model, s))
     return { incomplete: lost }
   if (lost !== null) return lost
+
+  // All others follow from the shares of time of a fault tree.
   if (!solvable.has(metric)) return NO_FORMULA
   if (metric === 'shards-down') return bounded(one => shardsDownBounds(one, s))
   const ofTime = shareOfTimeFor(model, expectation)
@@ -214,8 +218,10 @@ function ofOutages(model: Model, service: SolvedService, s: number, metric: stri
 
 const OF_DOWN_MEMBERS = 'partial outages of members that are down'
 
+const MOST_NINES = 99
+
 /** The number of nines without any downtime is infinite; 99 is used instead, as in a simulation. */
-export const inNines = (u: number): number => Math.min(99, nines(u))
+export const inNines = (u: number): number => Math.min(MOST_NINES, nines(u))
 
 const whyUnbounded = (tie: string): string => `${tie}; formulas cannot bound that, so use \`nines run\``
 

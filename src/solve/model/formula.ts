@@ -11,7 +11,7 @@ import {
   type Scenario,
 } from '../../scenario/index.js'
 import { AnalysisLimitError } from '../bdd/index.js'
-import { bootError, leastAgeingShare, TOLERANCE } from './assumptions.js'
+import { bootError, leastAgeingShare, TOLERANCE, WELL_BELOW_TOLERANCE } from './assumptions.js'
 import { partBounds } from './bounds.js'
 import { hasKnownOverlaps } from './calendar/periodic.js'
 import { marginsOfGroups } from './dependent/bounds.js'
@@ -63,7 +63,7 @@ function ofFirstOutage(model: Model, measure: Measure): Formula | null {
   )
   if (typeof found === 'string' || found.high === null || found.observed >= NO_UPPER_BOUND) return null
   const size = measure.metric === 'reliability' ? Math.min(found.observed, 1 - found.observed) : found.observed
-  return { value: found.observed, exact: found.high - found.low <= (TOLERANCE / 10) * size }
+  return { value: found.observed, exact: found.high - found.low <= WELL_BELOW_TOLERANCE * size }
 }
 
 /** Trials seldom see a loss, so bounds that are this close stand for them. */
@@ -104,6 +104,8 @@ function metricOf(model: Model, measure: Measure): Formula | null {
     const { observed, low, high } = shardsDownBounds(model, s)
     return high === null ? null : { value: observed, exact: high - low <= TOLERANCE * observed }
   }
+
+  // Shares of time.
   const u = s >= 0 ? unavailabilityOf(model, s) : ofPart(model, subject)
   if (u === null || metric === 'availability') return u
   const year = countedYear(scenario, s)
@@ -114,6 +116,8 @@ function metricOf(model: Model, measure: Measure): Formula | null {
     if (!scenario.services.every((_, other) => unavailabilityOf(model, other)?.exact)) return null
     return { value: top === null ? 0 : model.ask(top).probability(probabilities), exact: true }
   }
+
+  // Frequencies and means: the rate of outages is the sum of the rates at which each component is the critical one.
   if (!u.exact || model.excluded(s).value > 0) return null
   const topEvent = model.ask(structure.serviceDown(s))
   if (!hasKnownOverlaps(model, topEvent)) return null

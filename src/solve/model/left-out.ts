@@ -94,6 +94,7 @@ function knownOf(model: Model): Known {
 function ownOmissionsOf(model: Model, s: number): OwnOmissions {
   const { broken, omissions } = knownOf(model)
   if (omissions[s] !== undefined) return omissions[s]
+
   const service = model.scenario.services[s]
   const tied = tiedAbsencesOf(model.scenario, s)
   const reasons = [
@@ -106,6 +107,7 @@ function ownOmissionsOf(model: Model, s: number): OwnOmissions {
     ...waitingShocks(model, service.members),
     ...(tied === null ? [] : [`the outages that follow because ${tied.reason}`]),
   ]
+
   omissions[s] = {
     unbounded: reasons.map(reason => ({ reason, most: Infinity })),
     bounded: [...ofFailovers(model, s), ...omittedLinks(model, s)].filter(({ most }) => !(most < NEGLIGIBLE_SHARE)),

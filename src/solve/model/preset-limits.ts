@@ -251,6 +251,8 @@ export function presetDoubt(scenario: Scenario, target: Measure, before: MetricB
   const ofLag = whyLagIsNeeded(scenario, target)
   if (ofLag !== null) limits.push({ why: ofLag, families: [], product: 'worse' })
   if (limits.length === 0) return null
+
+  // Each limit widens the end on its side: by its share of failures, by its factor, or else without a bound.
   const { higherIsBetter = false } = traitsOf(target.metric)
   const most = largestValueOf(target.metric)
   let { low, high } = before
@@ -261,6 +263,8 @@ export function presetDoubt(scenario: Scenario, target: Measure, before: MetricB
     else if ((product === 'worse') === higherIsBetter) low = isBounded ? low / factor : 0
     else high = isBounded ? Math.min(most, high * factor) : most
   }
+
+  // The limit with the largest share is named.
   const [{ why }] = limits.sort((a, b) => (b.share ?? 1) - (a.share ?? 1))
   return { low, high, kind: 'preset-limit', why }
 }

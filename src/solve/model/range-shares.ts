@@ -26,8 +26,11 @@ export const RANGES_PER_ANSWER = 2
 const DRAWS = { fewest: 40, most: 1000, mostForCertainty: 10_000 }
 /** Solving a draw takes about as long as reading it. */
 const WORK_PER_READING = 2
+/** One tail of a confidence interval at 95%. */
+const TAIL = 0.025
+
 /** With fewer draws than log(0.025) / log(certainty), even all of them could not show it. Twice as many allow for a miss. */
-const drawsToShow = (certainty: number): number => Math.ceil((2 * log(0.025)) / log(certainty))
+const drawsToShow = (certainty: number): number => Math.ceil((2 * log(TAIL)) / log(certainty))
 
 /** The long-run figure of a target, in its unit. */
 export interface SolvedTarget extends MetricBounds {

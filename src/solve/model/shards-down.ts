@@ -1,6 +1,6 @@
 import { inPercent } from '../../base/units/index.js'
 import type { Note } from '../../results/index.js'
-import { bootError, TOLERANCE } from './assumptions.js'
+import { bootError, FAR_BELOW_TOLERANCE, TOLERANCE } from './assumptions.js'
 import { type BoundedEstimate, ofComponents, widened } from './bounds.js'
 import { cutsAmongShards, isLeftOut } from './left-out.js'
 import type { Model } from './model.js'
@@ -29,7 +29,7 @@ export function notesOnShards(model: Model): Note[] {
     const topEvent = model.ask(model.structure.serviceDown(s))
     const [less, more] = topEvent.margins(model.probabilities)
     const value = topEvent.probability(model.probabilities)
-    if (topEvent.shocks !== null || less + more <= (TOLERANCE / 100) * value) return []
+    if (topEvent.shocks !== null || less + more <= FAR_BELOW_TOLERANCE * value) return []
     const range =
       value === 0
         ? `up to ${inPercent(more, 2)} % of the time`

@@ -21,6 +21,8 @@ export function byWarning({ warnings, sources, scenario }: Plan): (timed: FaultP
     if (warning === undefined) return [timed]
     const { share, lead, falseEvery } = warning
     const all = [timed]
+
+    // Unannounced failures are the others thinned out: equally long, and rarer by the factor 1 − share.
     if (share > 0 && share < 1) {
       const unannounced = (of: FaultProcess['trials']): FaultProcess['trials'] => ({
         rate: (1 - share) * of.rate,
@@ -36,6 +38,8 @@ export function byWarning({ warnings, sources, scenario }: Plan): (timed: FaultP
         label: `${source.label} without a warning`,
       })
     }
+
+    // A false alarm drains the member for the lead time of a warning.
     if (falseEvery !== undefined && source.services.some(s => drains[s])) {
       const trials = { rate: 1 / falseEvery, share: Math.min(1, mean(lead) / falseEvery) }
       all.push({

@@ -74,6 +74,8 @@ function ofIndependentParts(plan: Plan, choose: Choice): MissedCause[] {
   const { differs, longestFailover } = commonTermsOf(plan)
   const trialKinds = choose(outageKindsOf(plan))
   const longRunKinds = differs ? choose(longRunKindsOf(plan)) : trialKinds
+
+  // A failover without a formula adds its rate times the longest failover to the share of time.
   const chance = (kind: OutageKind | undefined): ShareAndRate =>
     kind === undefined
       ? never
@@ -88,6 +90,7 @@ function ofIndependentParts(plan: Plan, choose: Choice): MissedCause[] {
     const figures = { trials, longRun, begun, ended, assumed, longest: longest + assumed }
     return missedOf({ label, parts, events: 1, exact: true, ...figures, ...(failing !== undefined && { failing }) })
   }
+
   const known = missedOfKinds(plan, '', () => new Map())
   const found: MissedCause[] = []
   for (const [inTrials, kind] of paired(trialKinds, longRunKinds)) {

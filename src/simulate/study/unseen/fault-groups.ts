@@ -28,6 +28,8 @@ export function faultsWith(
   skip?: (impact: FaultImpact) => boolean,
 ): FaultGroup[] {
   const timed = faultProcessesOf(plan)
+
+  // For each first fault of its kind, the bound at each place that it reaches.
   const found = new Map<number, { readonly at: number; readonly bound: ConsequenceBound }[]>()
   for (const [at, place] of places.entries()) {
     for (const [first, bound] of consequencesAt(plan, consequence, place)) {
@@ -35,6 +37,8 @@ export function faultsWith(
       found.get(first)!.push({ at, bound })
     }
   }
+
+  // Faults of one kind with the same bounds everywhere are one group, whose bounds add up over the places.
   const groups = new Map<
     string,
     { readonly timed: FaultProcess; readonly bound: ConsequenceBound; readonly all: (readonly number[])[] }
@@ -118,6 +122,9 @@ function sumOfBounds(a: ConsequenceBound, b: ConsequenceBound): ConsequenceBound
   return { chance, part, after: a.after + b.after, events: a.events + b.events }
 }
 
+/** A fault that a trial shows to its end once, up to rounding. */
+const NEARLY_ONE = 0.999
+
 /**
  * A fault of rate λ and share u has a consequence with some chance, for a part of its length and a time after it. So n
  * of them have it at the rate n λ chance, and for at most n (u part + λ after) of the time, since they may overlap.
@@ -134,7 +141,8 @@ function causeOf(plan: Plan, { timed, bound, sources }: FaultGroup): OutageCause
   })
   const trials = consequenceOf(timed.trials)
   const { cycle } = timed
-  const isRegular = timed.ended > 0.999 && bound.chance === 1 && coefficientOfVariation(cycle.life) <= REGULAR_VARIATION
+  const isRegular =
+    timed.ended > NEARLY_ONE && bound.chance === 1 && coefficientOfVariation(cycle.life) <= REGULAR_VARIATION
   // A regular fault is in every trial, so it never counts as rare.
   const countOf = (occurrences: number): number => (isRegular ? Math.max(enoughOutages, occurrences) : occurrences)
   return {

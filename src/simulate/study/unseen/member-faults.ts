@@ -64,6 +64,8 @@ export const memberFaultsOf = (plan: Plan, s: number): readonly MemberFault[] =>
 function ofSources(plan: Plan, s: number): MemberFault[] {
   const members = nodesByMember(plan.scenario.services, s)
   const own = new Set(plan.scenario.services[s].of === undefined ? [s] : neededBy(plan.scenario, s))
+
+  // Faults of one kind that hinder equally many members are counted together.
   const groups = new Map<string, { readonly timed: FaultProcess; readonly hindrance: Hindrance; count: number }>()
   for (const timed of [...faultProcessesOf(plan), ...scheduledFaultsOf(plan)]) {
     const { source } = timed
@@ -74,6 +76,7 @@ function ofSources(plan: Plan, s: number): MemberFault[] {
     groups.set(key, group)
     group.count++
   }
+
   return [...groups.values()].map(({ timed, hindrance, count }) => {
     const { source, trials, longRun, cycle } = timed
     const hasTimes = source.lifetime === null

@@ -3,6 +3,7 @@
  * cause in two ways. It is rare if a run expects fewer than ten occurrences, and it is cut off as far as the long run
  * has more of it than a trial. `missedOf` splits a cause into these two parts.
  */
+import { assertThat } from '../../../base/numerics/index.js'
 import { OutageKinds, type ShareAndRate } from '../../../solve/model/outage-kinds/index.js'
 import type { Plan } from '../../cluster/index.js'
 import { withLeastWaits } from './waits/stand-in.js'
@@ -91,6 +92,12 @@ const growthOf = (excess: number, inTrials: number): number => (excess === 0 ? 0
  * The second has 0.2%, and a `growth` of 0.2 / 0.1 = 2.
  */
 export function missedOf({ trials, longRun, begun, ended, ...cause }: OutageCause): MissedCause[] {
+  // Each comparison below is false for NaN, which would drop the cause in silence.
+  assertThat(
+    !Number.isNaN(trials.rate + trials.share + longRun.rate + longRun.share),
+    `rates and shares of ${cause.label}`,
+  )
+
   const common = { ...cause, longest: Math.min(FOREVER, cause.longest), events: Math.min(FOREVER, cause.events) }
   const excess = { rate: excessOf(longRun.rate, trials.rate), share: excessOf(longRun.share, trials.share) }
   const growth = Math.min(FOREVER, Math.max(growthOf(excess.rate, trials.rate), growthOf(excess.share, trials.share)))

@@ -6,7 +6,7 @@
  * Faults are taken as a Poisson process of rate λ, so 1 − e^(−λA) of the long run lies within A after a fault.
  */
 import { mean, survivalQuantile } from '../../../base/distributions/index.js'
-import { expm1, groupBy } from '../../../base/numerics/index.js'
+import { assertThat, expm1, groupBy } from '../../../base/numerics/index.js'
 import { SECOND } from '../../../base/units/index.js'
 import {
   type ConnectedWorkload,
@@ -50,6 +50,8 @@ function failsAlikeAnywhere(scenario: Scenario, s: number): boolean {
     [serviceTime, ...classes.flatMap(one => one.serviceTime ?? [])].every(
       distribution => Math.min(timeout, deadline) >= LONG_TIMEOUT * mean(distribution),
     )
+
+  // One member has the capacity and the queue for all requests, no member is worse than another, and no timeout is near.
   return (
     keepsUpWith(scenario, s, 1 / SPARE) &&
     queue >= LONG_QUEUE &&
@@ -75,6 +77,7 @@ function disturbancesOn(plan: Plan, s: number): Disturbance[] {
   const { scenario } = plan
   const faults = faultProcessesOf(plan).filter(({ source }) => source.services.includes(s))
   const moving = faults.filter(({ source }) => source.effect.kind !== 'errors')
+
   const ofFaults = [...groupBy(moving, ({ kind }) => kind).values()].map((equal): Disturbance => {
     const [{ source, trials, longRun }] = equal
     const isScheduled = source.lifetime === null
@@ -86,6 +89,8 @@ function disturbancesOn(plan: Plan, s: number): Disturbance[] {
       isCertain: isScheduled && trials.rate > 0 && (source.probability ?? 1) === 1,
     }
   })
+
+  // Every trial has an operation that happens once, so only those that recur can be missing.
   const ofOperations = operationsOn(scenario, [s], 'requests').flatMap(({ id, times, recurs }): Disturbance[] => {
     const inTrials = times.filter(time => time < scenario.horizon).length / scenario.horizon
     return recurs === undefined
@@ -104,6 +109,9 @@ function disturbancesOn(plan: Plan, s: number): Disturbance[] {
  */
 function afterDisturbance({ horizon }: Scenario, disturbance: Disturbance, memory: number): MissedCause[] {
   const { label, count, inTrials: rate, inLongRun, isCertain } = disturbance
+  assertThat(rate >= 0 && memory >= 0 && horizon > 0, 'a disturbance with a rate and a memory')
+
+  // The mean of 1 − e^(−λ min(t, A)) over the trial: it rises until A, and is constant from then on.
   const risingTime = Math.min(memory, horizon)
   const meanShareInTrial =
     rate === 0
@@ -111,6 +119,7 @@ function afterDisturbance({ horizon }: Scenario, disturbance: Disturbance, memor
       : (risingTime * (1 - startUpShare(1 / rate, risingTime)) - (horizon - risingTime) * expm1(-rate * risingTime)) /
         horizon
   const trials = { rate, share: inLongRun === null ? Math.min(1, rate * risingTime) : Math.max(0, meanShareInTrial) }
+
   const begun = isCertain ? enoughOutages : rate * horizon
   const showsAll = memory <= horizon || (rate / count) * horizon >= FAULTS_TO_MIX
   return missedOf({

@@ -129,6 +129,9 @@ export function writesAffectedBy({ share }: MissedCause, service: Service): numb
 const EQUAL_AT_FIRST =
   'trials begin with equal replicas, and are short beside the time for which these differ; use a longer horizon'
 
+/** A smaller share of a window that trials lack is not named as the reason. It still counts in the bound. */
+const NOTABLE_SHORTFALL = 0.01
+
 /**
  * Occurrences at these rates, each of which affects the writes of `window`. That is at most rate × window of all
  * writes, since windows may overlap. For example, a window of 1 h once in 1,000 h affects 0.1% of them.
@@ -149,7 +152,7 @@ function boundOf(
   const longRun = figuresOf(rateIn('longRun'), longRunWindow)
   const begun = trials.rate * horizon
   const figures = { trials, longRun, begun, ended: longest < horizon ? begun : 0, longest }
-  const reason = !hasTimes && (start === 'steady' || shortfall > 0.01) && { leftOut: EQUAL_AT_FIRST }
+  const reason = !hasTimes && (start === 'steady' || shortfall > NOTABLE_SHORTFALL) && { leftOut: EQUAL_AT_FIRST }
   return missedOf({ label, events: 1, exact: false, parts: [], assumed: 0, ...figures, ...reason })
 }
 

@@ -32,8 +32,11 @@ export function withFallbacks(plan: Plan, s: number, causesOf: (s: number) => Mi
   const shifts = loadShiftsNear(scenario, s)
   const lingering = lingeringTime(scenario, s)
   if (shifts.length === 0 && lingering === 0) return causesOf(s)
+
   const called = calledBy(scenario, s)
   const outside = new Set(shifts.map(({ from }) => from).filter(from => !called.includes(from)))
+
+  // A chain fails when the call and all its fallbacks have a fault at once.
   const ofChains = called
     .flatMap(caller => callChainsOf(scenario.services[caller]))
     .filter(chain => chain.length > 1)
@@ -43,10 +46,13 @@ export function withFallbacks(plan: Plan, s: number, causesOf: (s: number) => Mi
         scenario.horizon,
       ),
     )
+
+  // A cache whose misses overload a service may never fill again.
   const caches = collapsingShifts(scenario, s)
     .flatMap(({ from }) => calledBy(scenario, from))
     .filter(one => scenario.services[one].cache !== undefined)
   const ofCaches = missedOfGroups(plan, faultsWith(plan, 'requests', [...new Set(caches)]))
+
   return [
     ...[...[s, ...outside].flatMap(causesOf), ...ofChains].map(cause => prolonged(cause, lingering)),
     ...ofCaches.map(unending),

@@ -81,6 +81,8 @@ function disturbancesOf(plan: Plan, s: number): Disturbing[] {
   const faults = memberFaultsOf(plan, s).filter((fault): fault is Disturbing => fault.disturbance !== undefined)
   const loss = Math.max(0, ...linksOf(scenario).map(link => link.loss))
   if (loss === 0) return faults
+
+  // The loss of the worst link counts as a fault of all members that never ends.
   const nodes = nodesByMember(scenario.services, s).flat()
   const allTime = { rate: 0, share: 1 }
   const permanentLoss: Disturbing = {

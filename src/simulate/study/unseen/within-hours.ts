@@ -51,6 +51,8 @@ export function withinHours(plan: Plan, s: number, causes: readonly MissedCause[
 
 const overruns = remembered<readonly MissedCause[]>()
 
+const OVERRUNS_PER_LONG_ONE = 20
+
 /**
  * A patch of the night reaches the hours if one of its n random times X is long enough. The time until the opening that
  * their means leave is divided among them, which gives each a limit g. Their sum then overruns by at most Σ (X − g)⁺.
@@ -75,7 +77,7 @@ function overrun(
       begun += equal.length * chance
       overrunTime += equal.length * meanExcess(distribution, limit, horizon)
       // One overrun in twenty is longer.
-      longest = Math.max(longest, survivalQuantile(distribution, chance / 20) - limit)
+      longest = Math.max(longest, survivalQuantile(distribution, chance / OVERRUNS_PER_LONG_ONE) - limit)
     }
   }
   if (begun === 0) return []

@@ -17,7 +17,7 @@
  */
 import { mean, quantile } from '../../../base/distributions/index.js'
 import { longRepair } from '../../../base/distributions/renewal/index.js'
-import { groupBy } from '../../../base/numerics/index.js'
+import { assertThat, groupBy } from '../../../base/numerics/index.js'
 import { breaches } from '../../../scenario/assumptions/index.js'
 import {
   type ClusterNode,
@@ -122,6 +122,7 @@ const byKind = (plan: Plan, faults: readonly FaultProcess[]): (FaultProcess & Eq
  */
 function asOutages({ scenario }: Plan, faults: EqualFaults, recovery: number): MissedCause[] {
   const { label, count, ended, longest } = faults
+  assertThat(count >= 0 && recovery >= 0, 'a number of faults, and a time for their recovery')
   const withRecovery = ({ rate, share }: ShareAndRate): ShareAndRate => ({
     rate: count * rate,
     share: rate === 0 ? 0 : Math.min(1, count * share + count * rate * recovery),

@@ -6,6 +6,7 @@
  * covers too: it misses on the far side of the threshold with α / 2, and where it misses on the near side the run
  * mostly goes on.
  */
+
 import { sum } from '../../../base/numerics/index.js'
 import { isAbout } from '../../../results/index.js'
 import type { Expectation, Scenario } from '../../../scenario/index.js'
@@ -16,6 +17,7 @@ import { forcedShare, totalOf } from '../forced/index.js'
 import { downShare } from '../metrics/unavailability.js'
 import { needsSecondPass } from '../run/second-pass.js'
 import { type StudyTrials, total } from '../run/study-trials.js'
+import { USUAL_LEVEL } from './run-doubt.js'
 import { verdictOn } from './verdicts.js'
 
 /** Work is counted in events, so that every machine gives the same result. This much takes ten seconds on two cores. */
@@ -88,8 +90,8 @@ export function withNarrowerEstimates(study: StudyTrials): StudyTrials {
   const { plan, trials, forced = new Map() } = study
   const narrower = [...forced].filter(([s, found]) => {
     if (typeof found === 'string') return true
-    const bySideRuns = forcedShare(study, found, 0.95)
-    const byTrials = downShare({ plan, trials }, s, 0.95)
+    const bySideRuns = forcedShare(study, found, USUAL_LEVEL)
+    const byTrials = downShare({ plan, trials }, s, USUAL_LEVEL)
     return bySideRuns.high - bySideRuns.low < byTrials.high - byTrials.low
   })
   return { ...study, forced: new Map(narrower) }

@@ -2,6 +2,7 @@
  * The doubts of `evidenceOn` as amounts by which the truth may differ from the trials. Bounds belong to one scenario, but
  * amounts can be carried over to the difference of two.
  */
+
 import { log10, sum } from '../../../base/numerics/index.js'
 import { isAboutData, type VerdictDoubt } from '../../../results/index.js'
 import type { Measure } from '../../../scenario/index.js'
@@ -12,6 +13,7 @@ import { withoutMaintenanceFor } from '../run/unplanned.js'
 import { FOREVER, type MissedCause, type UnseenFaults, unseenFaultsOf } from '../unseen/index.js'
 import { evidenceOn, isOfInterval, sideRunsFor } from './evidence.js'
 import type { RunDoubt } from './run-doubt.js'
+import { USUAL_LEVEL } from './run-doubt.js'
 
 /** What trials lack of a metric until they should contain it ten times. Baselines store these fields. */
 export interface DoubtEffect {
@@ -47,7 +49,7 @@ export interface DoubtAmounts {
 export function doubtAmountsOn(whole: StudyTrials, asked: Measure): DoubtAmounts | null {
   if (asked.metric === 'nines') return inNines(whole, asked)
   const { study, measure } = withoutMaintenanceFor(whole, asked)
-  const { interval, doubts } = evidenceOn(study, { ...measure, level: 0.95, threshold: 0 })
+  const { interval, doubts } = evidenceOn(study, { ...measure, level: USUAL_LEVEL, threshold: 0 })
   if (interval === null) return null
   const steps = doubts.map((doubt, i): RunDoubt & ModelLimit => {
     const before = doubts[i - 1] ?? interval
@@ -67,6 +69,9 @@ export function doubtAmountsOn(whole: StudyTrials, asked: Measure): DoubtAmounts
   }
 }
 
+/** Effects are scaled down only by more than this, so that rounding does not turn exact ones into bounds. */
+const NEARLY_ALL = 0.99
+
 function effectsOf(study: StudyTrials, measure: Measure, step: RunDoubt & ModelLimit): DoubtEffect[] {
   const { kind, cause, below, above, bias } = step
   const isUnreached = kind === 'rare-fault' && sideRunsFor(study, measure) !== null
@@ -75,7 +80,7 @@ function effectsOf(study: StudyTrials, measure: Measure, step: RunDoubt & ModelL
   if (each !== null) {
     // `faultsCutOff` may have found a tighter bound than the sum of the rates.
     const part = kind === 'horizon' ? (below + above) / sum(each.map(({ effect }) => Math.abs(effect))) : 1
-    return part < 0.99 ? each.map(fault => ({ ...fault, effect: part * fault.effect, atMost: true })) : each
+    return part < NEARLY_ALL ? each.map(fault => ({ ...fault, effect: part * fault.effect, atMost: true })) : each
   }
   const why = isOfFaults ? 'the trials may lack rare events' : step.why
   const lasts = kind === 'horizon' || isUnreached
@@ -117,7 +122,7 @@ const nameOf = ({ label, perTrial, exact, cutOff, leftOut }: MissedCause): Omit<
 function inNines(study: StudyTrials, measure: Measure): DoubtAmounts {
   const ofTime = { ...measure, metric: 'availability' }
   const { effects, limits } = doubtAmountsOn(study, ofTime)!
-  const u = measured(study, { ...ofTime, level: 0.95 })!.value
+  const u = measured(study, { ...ofTime, level: USUAL_LEVEL })!.value
   const gained = (x: number): number => Math.max(-FOREVER, Math.min(FOREVER, -log10(Math.max(0, 1 + x / u)) || 0))
   return {
     effects: effects.map(doubt => ({ ...doubt, effect: gained(doubt.effect) })),

@@ -1,5 +1,6 @@
 /** What a run, or a variant of a comparison, knows about a metric: the interval of its trials or side runs, and all that it leaves out. */
 
+import { assertThat } from '../../../base/numerics/index.js'
 import { type Estimate, largestValueOf, type VerdictEvidence } from '../../../results/index.js'
 import type { Measure } from '../../../scenario/index.js'
 import { presetDoubt } from '../../../solve/model/index.js'
@@ -55,6 +56,7 @@ export function evidenceOn(study: StudyTrials, target: AskedMetric): RunEvidence
   if (interval === null) return { interval, doubts }
   for (const find of DOUBTS) {
     const doubt = find(study, target, estimateOf(doubts.at(-1) ?? interval))
+    assertThat(doubt === null || !(Number.isNaN(doubt.low) || Number.isNaN(doubt.high)), 'a doubt with two ends')
     // Doubts add up, and no share can be above 1.
     if (doubt !== null) doubts.push({ ...doubt, high: Math.min(doubt.high, largestValueOf(target.metric)) })
   }

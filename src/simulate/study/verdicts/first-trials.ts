@@ -16,15 +16,20 @@ const WORK_OF_SERVICE = 200
 /** This look adds a fiftieth to the chance of a wrong verdict: 0.1% for a target at 95%. */
 const ERROR_SHARE = 1 / 50
 
+const WORK_OF_HEAVY_EVENT = 3
+
 /**
  * An event of replicated data or of Kubernetes takes about three times as long as another. The latter takes longer
  * still with the pods on a node, because one event may move them all.
  */
 export function workOfEvent({ kubernetes, services }: Scenario): number {
-  if (kubernetes === undefined) return services.some(({ replication }) => replication !== undefined) ? 3 : 1
+  if (kubernetes === undefined)
+    return services.some(({ replication }) => replication !== undefined) ? WORK_OF_HEAVY_EVENT : 1
   const hosts = new Set(kubernetes.sets.flatMap(({ hosts }) => hosts))
-  return 3 + sum(kubernetes.sets.map(({ replicas }) => replicas)) / Math.max(1, hosts.size)
+  return WORK_OF_HEAVY_EVENT + sum(kubernetes.sets.map(({ replicas }) => replicas)) / Math.max(1, hosts.size)
 }
+
+const roundDownToTens = (count: number): number => 10 * Math.floor(count / 10)
 
 /** The number of trials after which a run may end, from the events of its first trial. It is a multiple of ten. */
 export function firstTrialsOf(plan: Plan, events: number): number {
@@ -32,7 +37,7 @@ export function firstTrialsOf(plan: Plan, events: number): number {
   // Sampled requests are known only after the last trial.
   if (scenario.trials !== scenario.defaultTrials || needsSecondPass(plan)) return scenario.trials
   const work = workOfEvent(scenario) * events + WORK_OF_SERVICE * scenario.services.length
-  const affordable = Math.max(LEAST_SINGLE, 10 * Math.floor(WORK_OF_FIRST_TRIALS / work / 10))
+  const affordable = Math.max(LEAST_SINGLE, roundDownToTens(WORK_OF_FIRST_TRIALS / work))
   // A small saving is not worth a number of trials that surprises the user.
   return affordable <= scenario.trials / 2 ? affordable : scenario.trials
 }

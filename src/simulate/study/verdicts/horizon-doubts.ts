@@ -27,9 +27,13 @@ export function endOfTrialsDoubt(
   const s = subjectOf(plan.scenario, target).place
   const open = summariesOf(trials, s).filter(({ censored }) => censored > 0).length
   if (open === 0) return null
+
+  // One of n draws is about as long as the quantile 1 − 1/n.
   const longest = (distribution?: Distribution | null): number =>
     distribution ? survivalQuantile(distribution, 1 / Math.max(2, trialCount(trials))) : 0
   const needed = neededBy(plan.scenario, s)
+
+  // The scheduled fault whose last occurrence reaches furthest beyond the horizon.
   const [latest] = plan.sources
     .filter(({ services, lifetime }) => lifetime === null && services.some(one => needed.includes(one)))
     .map(({ id, label, times, nodes: struck }) => {
@@ -41,6 +45,7 @@ export function endOfTrialsDoubt(
     .sort((a, b) => b.rest - a.rest)
     .concat(2 * open > trials.length ? latestOperation(plan.scenario) : [])
   if (latest === undefined) return null
+
   return {
     ...before,
     high: Math.min(Number.MAX_SAFE_INTEGER, before.high + latest.rest),

@@ -46,6 +46,8 @@ export function hoursDoubt(study: StudyTrials, target: AskedMetric, before: Esti
   const { plan } = study
   const s = serviceWithHours(plan.scenario, target)
   if (s < 0 || !hasUnevenHours(plan, s)) return null
+
+  // For each cause, how much less or more of it the long run has within the hours.
   const all = exposures(plan, `${s}`, () => compareExposures(plan, s))
   const lacking = all.filter(({ trial, longRun }) => ratios(trial, longRun).includes(Infinity))
   const changes = all
@@ -55,11 +57,15 @@ export function hoursDoubt(study: StudyTrials, target: AskedMetric, before: Esti
       const growths = [0, ...ratios(trial, longRun).map(ratio => weight * (ratio - 1))]
       return { label, less: -Math.min(...growths), more: Math.max(...growths) }
     })
+
+  // The factors on the lower and the upper end.
   const surplus = surplusOfHours(plan, s)
   const less = Math.max(0, 1 - sum(changes.map(one => one.less))) * Math.min(1, surplus)
   const more = (1 + sum(changes.map(one => one.more))) * Math.max(1, surplus)
   const isSum = OF_SUMS.includes(target.metric)
   if (lacking.length === 0 && more - less <= (isSum ? SAME : TYPICAL)) return null
+
+  // Only sums scale with a factor. A length or a percentile can then be anything.
   const [largest] = changes.filter(one => one.less + one.more > 0).sort((a, b) => b.less + b.more - a.less - a.more)
   const lacks = (of: keyof Exposure): number => sum(lacking.map(({ longRun }) => longRun[of]))
   const scaled = isSum ? scaledBounds(target, before, less, more) : { ...before, low: 0, high: FOREVER }
@@ -69,6 +75,7 @@ export function hoursDoubt(study: StudyTrials, target: AskedMetric, before: Esti
       : target.metric === 'outages'
         ? { ...scaled, high: scaled.high + lacks('rate') * countedYear(plan.scenario, s) }
         : widenedByShare(study, target, scaled, lacks('share'))
+
   const label = (lacking.at(0) ?? largest)?.label
   return {
     ...bounds,

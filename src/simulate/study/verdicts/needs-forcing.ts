@@ -43,12 +43,14 @@ const obstacles = remembered<string | null>()
 export const obstacleOf = (plan: Plan, service: number): string | null =>
   obstacles(plan, String(service), () => obstacleToForcing(plan, { service, of: 'outages' }))
 
+const OUTAGES_AT_PRECISION_ONE = 2 * 4
+
 /** Whether a precision is left to side runs, because all trials that are allowed would not have enough outages for it. */
 export function leavesToForcing(study: StudyTrials, s: number, precision: number, maxTrials: number): boolean {
   const { plan, trials } = study
   const done = trialCount(trials)
   if (done < Math.min(maxTrials, plan.scenario.trials)) return false
-  // The lengths of outages double the variance of their number.
-  const isShort = (outagesSeen(study, s) * maxTrials) / done < 8 / (precision * precision)
+  // A relative half-width p at 95% needs z² / p² outages, with z² ≈ 4. Their lengths double the variance.
+  const isShort = (outagesSeen(study, s) * maxTrials) / done < OUTAGES_AT_PRECISION_ONE / (precision * precision)
   return isShort && hasRareOutages(study, s) && obstacleOf(plan, s) === null
 }

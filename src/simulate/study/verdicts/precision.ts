@@ -14,6 +14,7 @@ import { unplannedStudyOf } from '../run/unplanned.js'
 import { isRare, outageKindsOf, unseenFaultsOf } from '../unseen/index.js'
 import { awaitsSecondPass } from './continuation.js'
 import { leavesToForcing, targetsToForce } from './needs-forcing.js'
+import { USUAL_LEVEL } from './run-doubt.js'
 import { verdictOn } from './verdicts.js'
 
 /** With fewer outages the width of an interval is too uncertain for a decision to stop. */
@@ -55,7 +56,7 @@ function imprecise(whole: StudyTrials, precision: number): { readonly s: number;
     const study = isUnplanned ? unplannedStudyOf(whole, s) : whole
     const outages = summariesOf(study.trials, s).reduce((sum, t) => sum + t.outages, 0)
     if (outages === 0 && neverFails(study.plan, s)) return []
-    const width = relativeHalfWidth(unavailability(study, s, 0.95))
+    const width = relativeHalfWidth(unavailability(study, s, USUAL_LEVEL))
     return (outages >= enoughOutages || forcedOf(study, s) !== null) && width <= precision ? [] : [{ s, width }]
   })
 }
@@ -63,7 +64,7 @@ function imprecise(whole: StudyTrials, precision: number): { readonly s: number;
 /** The targets on data whose estimate lacks the precision. A few heavy losses can outweigh thousands of outages. */
 function impreciseData(study: StudyTrials, precision: number): { readonly id: string; readonly width: number }[] {
   return study.plan.scenario.expectations.filter(isAboutData).flatMap(target => {
-    const estimate = measured(study, { ...target, level: 0.95 })
+    const estimate = measured(study, { ...target, level: USUAL_LEVEL })
     if (estimate === null || estimate.value === 0 || target.quantile === 1) return []
     const width = relativeHalfWidth(estimate)
     return width <= precision ? [] : [{ id: `${target.metric}(${target.subject})`, width }]

@@ -11,3 +11,6 @@ export interface RunDoubt extends VerdictDoubt, Estimate {
 
 /** What doubts need to know of a target. */
 export type AskedMetric = Measure & { readonly level: number; readonly threshold: number }
+
+/** The confidence level of figures that belong to no target, or that several variants share. */
+export const USUAL_LEVEL = 0.95

@@ -101,10 +101,13 @@ function waitingOf(
   return { ...withRate(fault, (most + least) / 2, { recurs: short, displaced }), error }
 }
 
+/** With more occurrences in a period, their number stands for the mean place, which it bounds. */
+const MOST_LISTED = 1000
+
 /** The mean number of occurrences since the last one that waited for an opening. Each of them may delay the next. */
 function meanPlaceOf(recurs: Recurrence): number {
   const { from, length, count } = repetitionOf(recurs)
-  if (count > 1000) return count
+  if (count > MOST_LISTED) return count
   const times = occurrencesOf({ ...recurs, first: [from] }, from + length)
   let place = 0
   let sum = 0

@@ -147,11 +147,14 @@ function withShorterPeriod(faults: readonly TimedFault[], slices: readonly (read
 const cycleOf = (starts: FaultStarts): { readonly length: number; readonly count: number } =>
   'recurs' in starts ? repetitionOf(starts.recurs) : { length: WEEK, count: starts.hours.windows.length }
 
+/** Times up to a few such spans are still whole numbers. */
+export const LONGEST_SPAN = Number.MAX_SAFE_INTEGER / 4
+
 /** The time after which all of them repeat; null beyond the limit, because a part of it has other overlaps. */
 function spanOf(faults: readonly TimedFault[], slices: readonly (readonly Slice[])[]): number | null {
   const cycles = faults.map(({ starts }) => cycleOf(starts))
   const density = cycles.reduce((sum, { length, count }, i) => sum + (count * slices[i].length) / length, 0)
-  const most = Math.min(MOST_PIECES / density, Number.MAX_SAFE_INTEGER / 4)
+  const most = Math.min(MOST_PIECES / density, LONGEST_SPAN)
   const common = cycles.reduce((all, { length }) => (all > most ? all : leastMultiple(all, length)), 1)
   return common <= most ? common : null
 }
@@ -180,6 +183,7 @@ function sweep(
   open: number[],
   random: ReadonlyMap<number, RandomLengths>,
 ): CalendarStates | null {
+  // The first sweep finds the highest and the mean level of each fault.
   const highest = first.map(() => 0)
   const means = first.map(() => 0)
   const errors = first.map((_, i) => Array.from({ length: i }, () => 0))
@@ -197,6 +201,8 @@ function sweep(
     if (random.size > 0) addErrors(errors, all, length / span)
     return true
   })
+
+  // The second one adds the time and the starts of each combination of levels to the table.
   const table = new StateTable(highest)
   levels = [...first]
   const isWhole = eachMoment(changes, span, (now, length) => {
@@ -222,6 +228,7 @@ function sweep(
     return !table.isFull
   })
   if (!isWhole) return null
+
   return {
     states: table.normalized(),
     peaks: highest.map((level, i) => level / means[i]),

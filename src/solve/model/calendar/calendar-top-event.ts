@@ -157,7 +157,10 @@ function inState(mean: number, k: number, { active }: CalendarState, peaks: read
   return active.includes(k) ? roundedToOne(mean * peaks[k]) : 0
 }
 
-const roundedToOne = (probability: number): number => (probability > 1 - 1e-9 ? 1 : probability)
+/** A mean times the ratio of the peak to that mean is 1 only up to this. */
+const ROUNDING = 1e-9
+
+const roundedToOne = (probability: number): number => (probability > 1 - ROUNDING ? 1 : probability)
 
 /** Asks only for the values that have a weight. */
 function weighted(weights: readonly number[], valueAt: (j: number) => number): number {
@@ -180,6 +183,8 @@ function overlapsOf(model: Timed, asked: readonly number[]): CalendarOverlaps | 
   const slowBoots = new Set(components.flatMap(({ id, bootStage }) => (bootStage === 2 ? [id] : [])))
   const timed = own.flatMap(c => timedOf(model, components[c], slowBoots) ?? [])
   if (timed.length < own.length) return null
+
+  // Services with the same calendar share its states.
   const key = JSON.stringify([
     timed,
     own.map(c => [components[c].cycle!.distributions.repair, components[c].cycle!.factors]),
@@ -188,6 +193,7 @@ function overlapsOf(model: Timed, asked: readonly number[]): CalendarOverlaps | 
   if (!found.has(key)) found.set(key, calendarStatesOf(timed))
   const states = found.get(key)!
   if (states === null) return null
+
   const sumOf = (term: (starts: TimedFault['starts'], part: Component) => number): number =>
     timed.reduce((sum, { starts }, k) => sum + term(starts, components[own[k]]), 0)
   return {

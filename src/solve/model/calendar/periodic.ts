@@ -27,6 +27,8 @@ export function mergeSimultaneous(all: readonly Component[], periodic: ReadonlyS
   if (periodic.size < 2) return all
   const sizes = new Map<number, number>()
   for (const { set } of all) sizes.set(set, (sizes.get(set) ?? 0) + 1)
+
+  // Only constant cycles stay simultaneous. Any other component gets a group of its own.
   const groups = new Map<string, Component[]>()
   for (const [c, one] of all.entries()) {
     const { id, effect, set, meanUp, meanDown, rate } = one
@@ -39,6 +41,8 @@ export function mergeSimultaneous(all: readonly Component[], periodic: ReadonlyS
     const key = mayMerge ? [meanUp, meanDown, rate, effect.pause === true, effect.ends === true].join() : `${c}`
     groups.set(key, [...(groups.get(key) ?? []), one])
   }
+
+  // A group stops the nodes of all its components.
   return [...groups.values()].map(([first, ...others]): Component => {
     if (others.length === 0 || first.effect.kind !== 'stop') return first
     const group = [first, ...others]
@@ -69,12 +73,16 @@ export function withPeriodic(
   const parts = own.map(c => components[c])
   const error = relativeError(scenario, parts)
   if (own.length < 2 && error === 0) return { value, low: value, high: value, reason: null }
+
+  // The probability of the question while exactly these periodic components are active.
   const given: Given = active => {
     const trial = probabilities.slice()
     for (const c of own) trial[c] = 0
     for (const i of active) trial[own[i]] = 1
     return topEvent.probability(trial)
   }
+
+  // The ends come from the calendar or the schedule where one is known, and otherwise allow for any overlap.
   const ends =
     own.length < 2
       ? { low: value, high: value }
@@ -84,6 +92,7 @@ export function withPeriodic(
   const margin = error === 0 ? 0 : error * Math.max(0, value - given([]))
   const low = Math.max(0, Math.min(value, ends.low) - margin)
   const high = Math.min(1, Math.max(value, ends.high) + margin)
+
   if (low >= (1 - NEAR) * value && high <= (1 + NEAR) * value) return { value, low, high, reason: null }
   const reason = `${listed(parts.map(({ label }) => label))}: they are periodic, so they do not meet by chance`
   return { value: low, low, high, reason }

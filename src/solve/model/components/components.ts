@@ -60,6 +60,8 @@ function domainGroups({ scenario, layout, tuning, domains, faults }: Known, d: n
   const { agesWhileUp, always } = domainModes(scenario, layout, d, tuning)
   const free = always.map(alone)
   if (agesWhileUp.length === 0) return { groups: free, ageingShare: free.map(() => 1) }
+
+  // It stops ageing during its other failures, during losses of power around it, and during faults that do either.
   const around = layout.domainsAround[d]
   const interruptions = [
     ...free.map(group => interruptionOf(group)),
@@ -70,6 +72,7 @@ function domainGroups({ scenario, layout, tuning, domains, faults }: Known, d: n
       return struck === d || power ? faults[f].map(group => interruptionOf(group)) : []
     }),
   ]
+
   const shares = suspended(
     agesWhileUp.map(mode => mode.cycle),
     cycle => undisturbed(cycle, interruptions),
@@ -99,12 +102,16 @@ function nodesGroups(known: Known): NodeGroups[] {
     numbers.set(of, number)
     return number
   }
+
+  // The faults that stop each node.
   const struck: ModeGroup[][] = scenario.nodes.map(() => [])
   for (const group of faults.flat()) {
     const [mode] = group.modes
     if (mode.effect.kind === 'stop' && mode.effect.pause !== true)
       for (const n of new Set(mode.effect.nodes)) struck[n].push(group)
   }
+
+  // Two nodes are alike if they have the same objects for their failures, boots and faults.
   return scenario.nodes.map((node, n) => {
     const kind = [node.group, node.domain, numberOf(node.failures), numberOf(node.boot), ...struck[n].map(numberOf)]
     const cycles = node.failures.flatMap(({ name }) => tuning.cycles?.get(`${node.id}/${name}`) ?? [])
@@ -125,10 +132,14 @@ function groupsOfNode(
   const node = scenario.nodes[n]
   const { crashes, pauses } = nodeModes(scenario, n, tuning)
   const free = crashes.always.map(alone)
+
+  // Losses of power, faults and the node's own other crashes interrupt its ageing, and a boot follows each.
   const power = layout.domainsOfNode[n].flatMap(d => domains[d].groups.filter(({ modes }) => modes.some(isStop)))
   const interruptions = [...power, ...struck, ...free]
   const found = cache.get(sharesOf, node.boot, interruptions, crashes.agesWhileUp, pauses.agesWhileUp)
   const boots = new Map(interruptions.map((group, i) => [group, found.boots[i]]))
+
+  // The modes of one set exclude each other.
   const plain = (group: ModeGroup, ageingShare: number): UnassignedComponent[] =>
     componentsOfGroup(scenario, group, ageingShare, null)
   return {
@@ -165,15 +176,20 @@ function sharesOf(
   crashes: readonly Mode[],
   pauses: readonly Mode[],
 ): NodeShares {
+  // The boots that follow the interruptions.
   const { booted, own, after } = bootsOf(
     boot,
     groups.map(({ modes }) => ({ cycles: modes.map(mode => mode.cycle), stops: modes.map(isStop) })),
   )
+
+  // Its own crashes age only between interruptions and boots.
   const interruptions = groups.map(group => interruptionOf(group, isStop))
   const down = suspended(
     crashes.map(mode => mode.cycle),
     cycle => booted * undisturbed(cycle, interruptions) + own,
   )
+
+  // Its pauses age only while it is neither struck nor down by itself.
   const length = mean(boot)
   const struck = interruptions.map((interruption, i) => withBoot(interruption, length, after[i].share))
   const stops = [...struck, withBoot(interruptionOf({ modes: crashes, shares: down }), length, 0)]

@@ -1,6 +1,9 @@
 /** How much worse than in the long run parts can be that start new. */
+
 import { failuresBy } from '../../../base/distributions/renewal/index.js'
+import { assertThat } from '../../../base/numerics/index.js'
 import type { Scenario } from '../../../scenario/index.js'
+import { MOST_DRIFT, MOST_VARIATION } from '../../../scenario/index.js'
 import { TOLERANCE } from '../assumptions.js'
 import type { Component } from './component.js'
 import type { ModeCycle } from './cycles.js'
@@ -31,15 +34,20 @@ function infantMortality({ distributions, meanUp, meanRepair }: ModeCycle, horiz
     : (failuresBy(distributions, horizon) * length) / horizon
 }
 
+/** The formula takes cycles as normal, and with this coefficient of variation 2% of those would be negative. The exact limit is a heuristic. */
+const MOST_BUNCHED_VARIATION = 0.5
+
 /**
  * Parts that wear out fail at similar times in their first cycles. In cycle k, two of them meet 1 / (2 √(π k) v) times as
  * often as by chance, if cycles are normal with the coefficient of variation v. This is the mean over the horizon.
  * Periodic parts, with a lower v, have bounds of their own.
  */
 function bunching({ meanUp, meanRepair, lifeVariance, repairVariance }: ModeCycle, horizon: number): number {
+  assertThat(horizon > 0, 'a horizon')
   const length = meanUp + meanRepair
   const variation = Math.sqrt(lifeVariance + repairVariance) / length
   const drift = variation * Math.sqrt(Math.max(1, horizon / length))
-  if (!(horizon > length / 2 && variation < 0.5) || (variation < 0.05 && drift < 0.25)) return 1
+  const isPeriodic = variation < MOST_VARIATION && drift < MOST_DRIFT
+  if (!(horizon > length / 2 && variation < MOST_BUNCHED_VARIATION) || isPeriodic) return 1
   return 1 / (Math.sqrt(Math.PI) * drift)
 }

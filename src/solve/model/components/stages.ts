@@ -35,6 +35,7 @@ export function componentsOfGroup(
     bootsOf === null || stops?.effect.kind !== 'stop' ? [] : stagesOf(scenario, stops.effect.nodes, bootsOf)
   const often = modes.reduce((sum, mode, i) => (isStop(mode) ? sum + shares[i].rate : sum), 0)
   const cuts = [...modes.keys()].filter(i => !isStop(modes[i]))
+
   const parts = modes.map((mode, i): UnassignedComponent[] => {
     const { id, label, family, part, failure, effect, cycle } = mode
     const { rate, down } = shares[i]
@@ -58,6 +59,8 @@ export function componentsOfGroup(
     }
     if (stages.length === 0) return [main]
     if (!isStop(mode)) return [{ ...main, again: rate * (1 - stages[0].after.met[i]) }]
+
+    // A stop is followed by one stage for each length of a boot. Each stage has the time that it adds to the one before.
     const own = often === 0 ? 0 : (upShare * rate) / often
     return stages.map(({ nodes, length, after }, s): UnassignedComponent => {
       const before = s === 0 ? { length: 0, after: { share: 0, met: modes.map(() => 1) } } : stages[s - 1]
@@ -74,6 +77,8 @@ export function componentsOfGroup(
       return { ...known, ...named, effect: slow, meanDown, unavailability: booting, repairing: 0, rate: 0, again }
     })
   })
+
+  // The order is by stages, and within a stage by modes.
   if (stages.length < 2) return parts.map(([only]) => only)
   const most = Math.max(0, ...parts.map(part => part.length))
   return Array.from({ length: most }, (_, stage) => parts.flatMap(part => part.slice(stage, stage + 1))).flat()

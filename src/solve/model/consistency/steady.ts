@@ -43,11 +43,15 @@ export function steadySharesOf(model: Model, s: number, { steady, reads }: Asked
     })
   const ofReads = (staleOf: (load: number) => readonly number[]): number =>
     sum(reads!.map((shares, l) => (sum(shares) === 0 ? 0 : sum(staleOf(l).map((stale, k) => stale * shares[k])))))
+
+  // Without a primary, each kind of copyset has a share of its own.
   if (!hasPrimary(service)) {
     const kinds = copysetsOf(model, service)?.map(one => JSON.stringify(coordinators([...nodeOf.keys()], one)))
     const rates = kinds && [...new Set(kinds)].map(kind => shardRatesOf(steady, service, JSON.parse(kind)))
     return rates?.map(({ crossing, stale }) => (reads === null ? crossing : ofReads(l => stale[l]))) ?? null
   }
+
+  // With one, each holder may be the primary. Its share is the mean over the members that answer reads.
   const { copies, readFrom, acks, awaits } = replication
   if (readFrom === 'primary' || copies === 1) return [0]
   const holders = [...nodeOf.keys()].slice(0, copies)

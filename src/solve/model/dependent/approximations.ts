@@ -34,11 +34,15 @@ export function approximationsOf(model: Model, topEvent: CompiledTopEvent): Appr
   if (!model.hasDependence) return null
   const { services } = model.scenario
   const asked = topEvent.components.map(c => model.components[c])
+
+  // What the chains lack of the standbys with dormant members.
   const dormant = [...services.keys()].filter(s => {
     const nodes = services[s].dormancy === undefined ? [] : nodesByMember(services, s).flat()
     return asked.some(({ part }) => part.kind === 'node' && nodes.includes(part.index))
   })
   const ofStandbys = new Map(dormant.map(s => [services[s].id, lacksOfStandby(model, s)]))
+
+  // What they lack of each group: events, size, or the shape of a distribution.
   const each = groupsIn(model, topEvent).map(group => {
     const events = [
       ...lacksOfGroup(model, group),
@@ -54,6 +58,8 @@ export function approximationsOf(model: Model, topEvent: CompiledTopEvent): Appr
   const approximated = each.filter(({ lacks, times }) => lacks.length + times.length > 0)
   const lacks = [...new Set([...approximated.flatMap(one => one.lacks), ...[...ofStandbys.values()].flat()])]
   if (approximated.length + lacks.length === 0) return null
+
+  // The nodes of an approximated standby may age as slowly as their dormancy says.
   const inGroups = new Set(approximated.flatMap(({ group }) => group.group.standbys.map(({ id }) => id)))
   const speeds = new Map<number, number>()
   for (const s of dormant) {
@@ -61,6 +67,7 @@ export function approximationsOf(model: Model, topEvent: CompiledTopEvent): Appr
     if (!inGroups.has(id) && ofStandbys.get(id)!.length === 0) continue
     for (const n of nodesByMember(services, s).flat()) speeds.set(n, Math.min(dormancy!, speeds.get(n) ?? 1))
   }
+
   const times = [...new Set(approximated.flatMap(one => one.times))]
   const lacksEvents = [...each.map(({ events }) => events), ...ofStandbys.values()].some(({ length }) => length > 0)
   return { groups: new Set(approximated.map(({ group }) => group)), times, lacks, lacksEvents, speeds }

@@ -9,7 +9,7 @@ import { exponential, mean, survival, variance } from '../../../base/distributio
 import { sum } from '../../../base/numerics/index.js'
 import { meanWait } from '../../../base/units/index.js'
 import { responsesOf } from '../../../scenario/index.js'
-import { TOLERANCE } from '../assumptions.js'
+import { FAR_BELOW_TOLERANCE, TOLERANCE } from '../assumptions.js'
 import type { Component } from '../components/component.js'
 import { componentsBehind } from '../components/components-by-node.js'
 import { earlyFactors } from '../components/early-failures.js'
@@ -82,6 +82,8 @@ export function marginOfStoppedParts(model: Model, topEvent: CompiledTopEvent): 
   const { components } = model
   const approximated = approximationsOf(model, topEvent)?.groups
   const groups = new Set(groupsIn(model, topEvent).filter(group => !isAlone(group) && !approximated?.has(group)))
+
+  // The nodes that queue, and the failures of other parts that stop them.
   const queuing = new Set(
     components.flatMap(({ part, dependence, ageingShare }) => {
       if (dependence === undefined || !groups.has(dependence.group) || part.kind !== 'node') return []
@@ -93,6 +95,8 @@ export function marginOfStoppedParts(model: Model, topEvent: CompiledTopEvent): 
     return part.kind !== 'node' && effect.kind === 'stop' && effect.nodes.some(n => queuing.has(n))
   })
   if (stopping.length === 0) return 0
+
+  // The margin is what queues add in all, less what they add without those failures.
   const independent = withIndependentGroups(model, topEvent, groups)
   const ofQueues = (spared: readonly number[]): number => {
     const chancesWithQueues = model.probabilities.slice()
@@ -245,7 +249,7 @@ function upperBound(model: Model, topEvent: CompiledTopEvent, groups: ReadonlySe
     const olderRepairs = sum(queuing.map(one => one.components.length * openBeyond(one, i - 1)))
     const largestTail = Math.max(...queuing.map(({ tails }) => tails[i])) + olderRepairs
     // Once all later points can add little, they are added at once.
-    if (largestTail * (1 - coveredChance) <= (TOLERANCE / 100) * bound) {
+    if (largestTail * (1 - coveredChance) <= FAR_BELOW_TOLERANCE * bound) {
       bound += largestTail * (1 - coveredChance)
       break
     }

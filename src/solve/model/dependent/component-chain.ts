@@ -36,11 +36,15 @@ export function chainOfComponents(
   const sets = dependentSets(all, queued).filter(set =>
     set.some(({ modes }) => modes.some(({ id }) => numbers.has(id))),
   )
+
+  // Parts are lumped where they are equal and have the same role in the question.
   const roleOf = rolesOfParts(
     scenario,
     asked.map(c => components[c]),
   )
   const { group, classes } = groupOf(scenario, sets.flat(), queued, roleOf)
+
+  // A lumped state only counts failed parts, so the first parts of each class stand for them.
   const failedAt = (counts: readonly number[]): number[] => {
     let k = 0
     return classes.flatMap(parts => {
@@ -48,6 +52,7 @@ export function chainOfComponents(
       return modes.flatMap((m, i) => numbers.get(parts[i].modes[m].id) ?? [])
     })
   }
+
   const builder = new GroupChain(group, { work: MOST_STAGES, delays: true, order: true })
   const { chain, states } = builder.explored({ ...limits, isFinal: isFinal && (counts => isFinal(failedAt(counts))) })
   return {

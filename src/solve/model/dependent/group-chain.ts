@@ -193,10 +193,13 @@ export class GroupChain {
     const runs = runsOf(state.jobs)
     const at = (is: Step['is'], of: 'crew' | 'stock', index: number): Run[] =>
       runs.filter(([i]) => steps[state.jobs[i]].is === is && kinds[steps[state.jobs[i]].kind][of] === index)
+
+    // A queue in order serves its first job. Otherwise each job is next in proportion to its number.
     const served = (queue: readonly Run[], before: GroupState): Move<GroupState>[] => {
       const next = steps[state.jobs[queue[0][0]]].rank >= steps.length ? queue.slice(0, 1) : queue
       return next.flatMap(([i, count]) => this.#settled(this.#advanced(before, i, 1), (rate * count) / jobsIn(next)))
     }
+
     for (const i of stocks.keys()) {
       const queue = state.shelves[i] === 0 ? [] : at('spare', 'stock', i)
       if (queue.length > 0) return served(queue, { ...state, shelves: state.shelves.with(i, state.shelves[i] - 1) })

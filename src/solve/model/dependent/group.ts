@@ -69,6 +69,8 @@ export function groupOf(
   roleOf: (part: Part) => string = () => '',
 ): GroupOfParts {
   const { crews = [], spares = [], services } = scenario
+
+  // Parts with equal keys are lumped into one class. The members of a standby are told apart, unless all are equal and serve nothing else.
   const keys = new Map(parts.map(part => [part, `${part.member?.standby} ${roleOf(part)} ${timesOf(part)}`]))
   const members = [...groupBy(parts, ({ member }) => member?.standby)].filter(([s]) => s !== undefined)
   for (const [s, own] of members) {
@@ -76,6 +78,8 @@ export function groupOf(
     for (const part of own) keys.set(part, `${s} ${part.member!.place}`)
   }
   const classes = [...groupBy(parts, part => keys.get(part)).values()]
+
+  // The group numbers only the crews and stocks that it uses.
   const modes = classes.flatMap(([first]) => first.modes)
   const ownCrews = [...queued].filter(c => modes.some(({ crew }) => crew === c))
   const ownStocks = [...new Set(modes.flatMap(mode => mode.spares ?? []))]
@@ -96,6 +100,7 @@ export function groupOf(
       stock: spares === undefined ? null : ownStocks.indexOf(spares),
     }
   }
+
   const standbys = members.map(([s, own]): Standby => {
     const { id, dormancy, standby, redundancy } = services[s!]
     const rules = standby ?? (redundancy.kind === 'standby' ? redundancy.config : undefined)
@@ -109,6 +114,7 @@ export function groupOf(
       isPartial: own.length < nodesByMember(services, s!).length,
     }
   })
+
   return {
     classes,
     group: {

@@ -48,9 +48,12 @@ export function sensitiveTimes(group: Group, isLongRun = true): string[] {
     const others = families.length > 1 ? ` and ${families.length - 1} more` : ''
     return families.length === 0 ? [] : [`the distribution of ${what} (${families[0]}${others})`]
   }
+
+  // In a chain of product form, the long run depends on repairs only by their means.
   const lives = livesMatter ? named('up times', ({ life }) => !isExponential(life)) : []
   if (isProduct) return lives
   const hasOdd = (times: readonly Time[]): boolean => stagesIn(times) > MOST_STAGES
+
   return [
     ...lives,
     ...named('detection times', ({ detect }) => hasOdd([[detect, 1]])),

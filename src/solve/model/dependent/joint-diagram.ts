@@ -143,8 +143,10 @@ export class JointDiagram {
 
 const ratioOf = (asked: number, usual: number): number => (asked >= usual ? Number(asked > 0) : asked / usual)
 
+const ROUNDING = 1e-12
+
 /** Weights sum to 1 only up to rounding, and a single point of failure is known by exactly 1. */
-const nearOne = (probability: number): number => (probability > 1 - 1e-12 ? 1 : probability)
+const nearOne = (probability: number): number => (probability > 1 - ROUNDING ? 1 : probability)
 
 const countsAfter = ({ widthAfter }: Layer, cells: number): number => cells / widthAfter
 

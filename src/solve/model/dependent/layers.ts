@@ -101,11 +101,15 @@ export function layersOf(tree: FaultTree, components: readonly (Component | unde
   const { manager, root, variables } = wholeDiagram(tree)
   const variableOf = new Map(variables.map((event, variable) => [event, variable]))
   const order = [...new Set([...manager.order.map(variable => variables[variable]), ...tree.events.keys()])]
+
+  // A layer has the functions that are left of the diagram after the decisions so far, and the counts of failed parts.
   let functions = [root]
   let counts = new Counts()
   let cells = 0
   const layers = decisionsOf(order, components).map((decision): Layer => {
     const { events } = decision
+
+    // Each outcome of the decision restricts every function. Outcome −1 is that none of its events occurs.
     const numbers = new Map<number, number>()
     const next = [-1, ...events.keys()].map(occurring =>
       Int32Array.from(functions, before => {
@@ -116,6 +120,7 @@ export function layersOf(tree: FaultTree, components: readonly (Component | unde
         return numbers.get(after) ?? numbers.set(after, numbers.size).size - 1
       }),
     )
+
     const width = functions.length
     const before = counts
     cells += width * before.tuples.length
@@ -154,6 +159,8 @@ function decisionsOf(order: readonly number[], components: readonly (Component |
     const events = part.modes.map(({ id }) => eventOf.get(id) ?? -1)
     decisions.push({ events, counter, part: { kinds, place: ++places[of] } })
   }
+
+  // A group opens its counter at its first part, and closes it after the last one that the tree has.
   const done = new Set<Part>()
   for (const event of order) {
     const dependence = components[event]?.dependence
@@ -199,6 +206,8 @@ class Counts {
         moves: [{ to: Int32Array.from(tuples.keys()), factors: new Float64Array(tuples.length).fill(1) }],
       }
     }
+
+    // Without a part, the decision closes the counter, and weighs its counts by the chain.
     const open = this.open.includes(counter) ? this.open : [...this.open, counter]
     const g = open.indexOf(counter)
     const vectors = Int32Array.from(tuples, tuple => tuple[g] ?? 0)
@@ -208,6 +217,8 @@ class Counts {
       const closes = { counter, vectors }
       return { after, closes, moves: [{ to, factors: factorsOf(closes, ({ share }) => share) }] }
     }
+
+    // Equal parts are exchangeable. So with k failed among the first n, the nth is one of them with the chance k / n.
     const { kinds, place } = part
     const moves = [null, ...kinds].map(kind => ({
       to: vectors.map((vector, i) => {

@@ -17,6 +17,8 @@ export function partsOf(scenario: Scenario, layout: Layout, tuning: Tuning): Par
       modes => ({ of: { kind: 'domain', index }, modes, boot: NO_TIME }) as const,
     )
   })
+
+  // A slow node is never down, but its repair takes a crew or a spare from the others.
   const ofNodes = scenario.nodes.flatMap(({ id, group, failures, boot }, index): Part[] => {
     const { crashes, pauses } = nodeModes(scenario, index, tuning)
     const slow = failures
@@ -34,6 +36,7 @@ export function partsOf(scenario: Scenario, layout: Layout, tuning: Tuning): Par
       member: modes === ageing[0] ? members.get(index) : undefined,
     }))
   })
+
   const ofFaults = scenario.faults.flatMap((fault, index): Part[] => {
     const { id, when, hits, crew } = fault
     if (when.kind !== 'law' || hits !== undefined) return []

@@ -110,6 +110,9 @@ function untilOpening(hours: Hours, unit: number): Masses {
   return fromExcess(t => sum(left(t).map(rest => rest * rest)) / (2 * WEEK * unit))
 }
 
+/** The chance of still more jobs ahead, below which they are left out. */
+const LEAST_CHANCE = 1e-40
+
 /** The wait of a job that finds a single server busy: a geometric number of residual jobs (Pollaczek–Khinchine). */
 function waitWhileBusy(job: Masses, load: number): Masses {
   const tails = tailsOf(job)
@@ -117,7 +120,7 @@ function waitWhileBusy(job: Masses, load: number): Masses {
   const whole = sum(areas)
   let residuals: Masses = Float64Array.from(areas, (area, i) => (area + (areas[i + 1] ?? 0)) / (2 * whole))
   let wait = residuals
-  for (let chance = load; chance > 1e-40; chance *= chance) {
+  for (let chance = load; chance > LEAST_CHANCE; chance *= chance) {
     const further = grid.oneOf([
       [1, grid.zero],
       [chance, residuals],

@@ -24,6 +24,9 @@ const ROUGH: Detail = { work: 1, delays: false, order: false }
 /** The stages of work that is only approximated, if several kinds or people multiply them. */
 const FEW_STAGES = 4
 
+/** A heuristic: the rough chain is taken only if it ignores this many times less than the detailed one. */
+const GAIN_OF_ROUGH_CHAIN = 10
+
 export function solveGroup(group: Group): SolvedGroup {
   const isProduct = hasProductForm(group)
   const isSimple = group.kinds.length === 1 && group.crews.every(({ count }) => count <= 2)
@@ -36,7 +39,7 @@ export function solveGroup(group: Group): SolvedGroup {
   const fine = deepest(group, isProduct ? ROUGH : { work, delays: true, order }, spent)
   if (fine !== null && fine.ignored <= TOLERABLE) return { ...fine, ...spent, isRough: false }
   const rough = isProduct ? null : deepest(group, ROUGH, spent)
-  const best = rough !== null && rough.ignored < (fine?.ignored ?? Infinity) / 10 ? rough : fine
+  const best = rough !== null && rough.ignored < (fine?.ignored ?? Infinity) / GAIN_OF_ROUGH_CHAIN ? rough : fine
   return { ...(best ?? unsolved(group)), ...spent, isRough: true }
 }
 
@@ -48,6 +51,9 @@ function unsolved(group: Group): Attempt {
   const counts = [{ down: none, share: 1, entries: none, waiting: none }]
   return { group, counts, up: group.sizes.map(() => 1), failures: none, depth: 0, ignored: 1, beyond: 1 }
 }
+
+/** It decides only the effort: small steps explore more often, and large ones overshoot the limit. */
+const GROWTH_OF_DEPTH = 1.25
 
 /** The whole chain, or the one with the most open jobs that fits the limits. */
 function deepest(group: Group, detail: Detail, spent: { effort: number }): Attempt | null {
@@ -62,11 +68,14 @@ function deepest(group: Group, detail: Detail, spent: { effort: number }): Attem
     spent.effort += (length * length) / FEW_STATES
     return explored && withinLimits(() => summary(group, chain, byJobs(explored), depth))
   }
+
   const whole = solved(exploredTo(Infinity, FEW_STATES), Infinity)
   if (whole !== null) return whole
+
+  // Iterative deepening. A small chain is solved only if no deeper one fits.
   const all = sum([...group.sizes, ...group.stocks.map(({ count }) => count)])
   let best: () => Attempt | null = () => null
-  for (let depth = 1, before = Infinity; ; depth = Math.ceil(1.25 * depth)) {
+  for (let depth = 1, before = Infinity; ; depth = Math.ceil(GROWTH_OF_DEPTH * depth)) {
     const limit = depth < all ? depth : Infinity
     const explored = exploredTo(limit, MOST_STATES)
     if (explored === null) return best()
@@ -79,6 +88,8 @@ function deepest(group: Group, detail: Detail, spent: { effort: number }): Attem
       if (next.ignored < NEGLIGIBLE) return next
       best = () => next
     }
+
+    // If the number of states grows by the same factor again, the next chain is far too large.
     if (depth >= all || (length * length) / before > 2 * MOST_STATES) return best()
     before = length
   }

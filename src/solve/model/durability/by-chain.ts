@@ -1,4 +1,5 @@
 /** The first loss by a Markov chain, where all times are exponential or consist of exponential stages. */
+
 import { mean } from '../../../base/distributions/index.js'
 import { type ClusterNode, fatalLosses } from '../../../scenario/index.js'
 import { AnalysisLimitError } from '../../bdd/index.js'
@@ -6,6 +7,7 @@ import { absorptionOverTime, type Chain, chainFrom, meanTimeToAbsorption } from 
 import { componentsOf } from '../components/components.js'
 import { chainOfComponents } from '../dependent/component-chain.js'
 import type { Model } from '../model.js'
+import { NEARLY_CERTAIN } from '../shared-limits.js'
 import type { DataStore } from './erasures.js'
 import type { Spend } from './layers.js'
 import { lossTablesOf } from './loss-tables.js'
@@ -38,7 +40,7 @@ function firstLossOf(
 /** Whether any holders that are enough to lose a shard do lose one. Many random shards on few nodes use all sets. */
 function losesWithAny(store: DataStore, spend: Spend): boolean {
   const fatal = fatalLosses(store.sharding)
-  return lossTablesOf(store, fatal, spend)(new Set()).low[fatal] > 1 - 1e-9
+  return lossTablesOf(store, fatal, spend)(new Set()).low[fatal] > NEARLY_CERTAIN
 }
 
 /** For holders that fail alike, with shocks and a crew. The state is the number of erased ones. */

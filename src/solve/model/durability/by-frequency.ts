@@ -2,6 +2,7 @@
  * The chance of a loss in a year, from the rate at which erasures begin one. That rate follows from the states of the
  * pools at each time. All beginnings give an upper bound, and those that no other follows at once a lower one.
  */
+
 import { type Distribution, survival } from '../../../base/distributions/index.js'
 import { expm1, log1p, sum } from '../../../base/numerics/index.js'
 import { fatalLosses } from '../../../scenario/index.js'
@@ -11,6 +12,7 @@ import type { DataStore } from './erasures.js'
 import { eitherOf, type Spend } from './layers.js'
 import type { Pool, Pools } from './pools.js'
 import { lengthsOf, pointsUntil } from './times.js'
+import { WORK } from './work.js'
 
 export interface LossChance {
   readonly low: number
@@ -45,8 +47,17 @@ type Sums = Record<EntryKind, number>
 
 const noSums = (): Sums => ({ high: 0, value: 0, low: 0, common: 0, mean: 0, placed: 0 })
 
+/** It stands for infinity, and a million of them still have a finite sum. */
+const ENDLESS_HAZARD = Number.MAX_VALUE / 1e6
+
 /** The exponent of the chance that an event does not happen. */
-const hazardOf = (chance: number): number => (chance >= 1 ? Number.MAX_VALUE / 1e6 : -log1p(-Math.max(0, chance)))
+const hazardOf = (chance: number): number => (chance >= 1 ? ENDLESS_HAZARD : -log1p(-Math.max(0, chance)))
+
+/** States beyond the limit count as lost, so a low one only widens the bounds. */
+const FEWEST_STATES = 30
+
+/** It keeps a division by the chance that the data is intact finite. */
+const LEAST_INTACT = 1e-12
 
 export function byFrequency(store: DataStore, pools: Pools, spend: Spend): LossChance {
   const { year, erasures } = store
@@ -59,7 +70,7 @@ export function byFrequency(store: DataStore, pools: Pools, spend: Spend): LossC
   const momentAt = (time: number, weight: number, isAfter = true): Moment => {
     const countsOf = ({ layers, units }: Pool): Counts =>
       layers.reduce<Counts>((all, layer) => eitherOf(all, layer.countsAt(time, isAfter), units.length, spend), [1])
-    spend(1000 * (layers.length + given.length))
+    spend(WORK.layerAtMoment * (layers.length + given.length))
     return { time, weight, main: countsOf(pools.main), others: pools.others.map(countsOf) }
   }
   const edges = [
@@ -77,7 +88,7 @@ export function byFrequency(store: DataStore, pools: Pools, spend: Spend): LossC
   const end = momentAt(year, 0, false)
   const erased = [...moments, ...jumps.flat(), end].reduce((most, { main }) => Math.max(most, main.length), 0)
   const states = new PoolStates(store, pools, erased, spend)
-  const most = Math.max(30, MOST_ENTRIES / (erased * Math.max(1, triggers.length)))
+  const most = Math.max(FEWEST_STATES, MOST_ENTRIES / (erased * Math.max(1, triggers.length)))
   const look = (moment: Moment): Look => lookAt(states, moment, most, spend)
 
   const total = noSums()
@@ -96,7 +107,7 @@ export function byFrequency(store: DataStore, pools: Pools, spend: Spend): LossC
     const amounts = noSums()
     for (const kind of ENTRY_KINDS) amounts[kind] = moment.weight * rates[kind]
     // The rate of a first loss is at most that of a system whose data is intact at the time.
-    for (const kind of ['high', 'value'] as const) amounts[kind] /= Math.max(1e-12, 1 - lost.high)
+    for (const kind of ['high', 'value'] as const) amounts[kind] /= Math.max(LEAST_INTACT, 1 - lost.high)
     add(moment.time, amounts)
     for (const [family, rate] of byFamily) blame(family, moment.weight * rate)
   }
@@ -106,7 +117,7 @@ export function byFrequency(store: DataStore, pools: Pools, spend: Spend): LossC
   for (const kind of ['low', 'common'] as const) total[kind] *= 1 - error
   for (const [i, moments] of jumps.entries()) {
     const [before, after] = moments.map(moment => look(moment).lost)
-    const intact = Math.max(1e-12, 1 - before.low)
+    const intact = Math.max(LEAST_INTACT, 1 - before.low)
     const [high, value] = [after.high - before.low, after.value - before.value].map(chance => hazardOf(chance / intact))
     const least = Math.max(0, after.low - before.high)
     const due = states.triggers.filter(one => timesOf(one).includes(given[i]))
@@ -123,7 +134,7 @@ export function byFrequency(store: DataStore, pools: Pools, spend: Spend): LossC
   const high = aged.length > 0 ? Math.min(1, total.high) : -expm1(-total.high)
   const low = Math.min(high, Math.max(seen, atLeast(total.low), atLeast(total.common)))
   const value = Math.min(high, Math.max(low, -expm1(-total.value)))
-  const rate = last.rates.value / Math.max(1e-12, 1 - last.lost.high)
+  const rate = last.rates.value / Math.max(LEAST_INTACT, 1 - last.lost.high)
   return { low, value, high, shardsLost: Math.min(value, -expm1(-total.mean)), rate, causes }
 }
 
@@ -161,18 +172,22 @@ function lookAt(states: PoolStates, { time, weight, main, others }: Moment, most
     for (let k = 0; k < main.length; k++) total += main[k] * chances[k]
     return total
   }
+
+  // The chance that data is lost at this moment, as a mean over the states of the main pool and of the others.
   const lostBy = (kind: 'low' | 'high' | 'mean' | 'worst'): number =>
     sum(likely.map(({ state, chance }) => chance * over(states.tableOf(state)[kind])))
   const [low, value, mean, worst] = (['low', 'high', 'mean', 'worst'] as const).map(lostBy)
   const repeatsIn = (state: PoolState): Float64Array =>
     states.tableOf(state).low.map((lost, k) => lost && lost * -expm1(-states.hazardsOf(state).any[k]))
   const repeats = weight > 0 ? 0 : sum(likely.map(({ state, chance }) => chance * over(repeatsIn(state))))
+
+  // The rate of losses: each trigger's rate times the chance that it is the fatal one.
   const rates = noSums()
   const byFamily = new Map<string, number>()
   for (const trigger of states.triggers) {
     const rate = trigger.rateAt(time)
     if (rate === 0) continue
-    spend(likely.length * ENTRY_KINDS.length * (main.length + 20))
+    spend(likely.length * ENTRY_KINDS.length * (main.length + WORK.lookUp))
     const before = rates.value
     for (const { state, chance } of likely) {
       const entries = states.entriesOf(state, trigger)
@@ -194,7 +209,7 @@ function likelyStates(states: PoolStates, pools: readonly Counts[], most: number
   let dropped: number = 0
   for (const [pool, counts] of pools.entries()) {
     if (counts.length === 1) continue
-    spend(30 * likely.length * counts.length)
+    spend(WORK.state * likely.length * counts.length)
     const all = likely
       .flatMap(({ state, chance }) => counts.flatMap((p, more) => (p > 0 ? [{ state, more, chance: chance * p }] : [])))
       .sort((a, b) => b.chance - a.chance)

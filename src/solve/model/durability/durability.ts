@@ -57,10 +57,13 @@ function byErasures(model: Model, s: number, work: number): LossOfService | stri
   const store = storeOf(model, s)
   const { erasures } = store
   if (!canLoseData(data, new Set(erasures.flatMap(({ members }) => members)))) return { ...NONE, erasures }
+
   const context = { model, idle: idleSharesOf(model, store, data.members), work }
   const found = withRoughTimes(store, one => ofStore(one, data.members, context))
   if (found === null) return 'the system is too large for its formula; use `nines run`'
   if (Number.isNaN(found.low + found.value + found.high)) return 'its times are beyond the formula; use `nines run`'
+
+  // Dormant members age more slowly than the formula takes them to, so its lower bound does not hold for them.
   const { services } = model.scenario
   const isDormant = services.some(
     ({ dormancy }, n) =>
@@ -72,6 +75,7 @@ function byErasures(model: Model, s: number, work: number): LossOfService | stri
   const ofTimes = isDormant || found.low < found.high ? certainLoss(store, context) : 0
   const low = Math.max(ofTimes, isDormant ? 0 : found.low)
   const value = Math.max(low, found.value)
+
   if (found.high - low <= SAME * Math.min(low, 1 - low))
     return { ...found, low: value, value, high: value, because: '', erasures }
   return { ...found, low, value, because: isDormant ? 'dormant members' : found.because, erasures, isDormant }
@@ -120,6 +124,8 @@ function ofStore(written: DataStore, holders: readonly number[], context: Contex
   const { copysets } = store.sharding
   if (copysets === undefined || store.holders === store.sharding.replicas) return ofWhole(store, holders, context)
   if (store.erasures.some(({ crew, waits }) => (crew ?? waits) !== undefined)) return ofWhole(store, holders, context)
+
+  // Equal copysets are solved once.
   const stores = storesOfCopysets(store)
   const alike = groupBy(stores.keys(), c => stores[c].erasures.map(one => timesOf(one) + one.members.join()).join())
   const work = context.work / alike.size
@@ -132,6 +138,8 @@ function ofStore(written: DataStore, holders: readonly number[], context: Contex
       { ...context, work },
     ),
   }))
+
+  // Copysets that no erasure shares are independent, so the chance of any loss is 1 − ∏ (1 − p).
   const isApart =
     sum(stores.map(one => one.erasures.length)) <= new Set(stores.flatMap(one => one.erasures.map(({ id }) => id))).size
   const whole = isApart ? null : ofWhole(store, holders, context)
@@ -150,6 +158,8 @@ function ofStore(written: DataStore, holders: readonly number[], context: Contex
     because: parts.map(({ loss }) => loss!.because).find(Boolean) ?? '',
   }
   if (isApart) return apart
+
+  // Otherwise it lies between the largest chance and the union bound.
   const low = Math.max(...parts.map(({ loss }) => loss!.low))
   const together = {
     ...apart,

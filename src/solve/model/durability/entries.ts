@@ -1,11 +1,14 @@
 /** The states of the pools, and the chance that an erasure turns one into a loss. */
+
 import { exp, sum } from '../../../base/numerics/index.js'
 import { fatalLosses } from '../../../scenario/index.js'
+import { NEARLY_CERTAIN } from '../shared-limits.js'
 import { amongRest, type Counts, NEGLIGIBLE } from '../shocks/counts.js'
 import type { DataStore } from './erasures.js'
 import type { Spend, Trigger } from './layers.js'
 import { type LossTable, lossTablesOf } from './loss-tables.js'
 import type { Pools } from './pools.js'
+import { WORK } from './work.js'
 
 /** The number of erased units in each pool but the main one. Its first units stand for any. */
 export interface PoolState {
@@ -59,6 +62,7 @@ export class PoolStates {
 
   /** @param erased the most erased units of the main pool that are asked for */
   constructor(store: DataStore, pools: Pools, erased: number, spend: Spend) {
+    // A shard is lost when fewer than this many of its replicas are intact.
     const intact = store.sharding.replicas - fatalLosses(store.sharding) + 1
     this.triggers = [pools.main, ...pools.others].flatMap(({ units, layers }, p) =>
       layers
@@ -71,6 +75,8 @@ export class PoolStates {
           isOwn: trigger.erasure.part.kind === 'node',
         })),
     )
+
+    // The tables must reach as far as the largest erasure can jump.
     const jump = Math.max(0, ...this.triggers.map(({ pool, struck }) => (pool < 0 ? struck.length : 0)))
     this.#most = Math.min(store.holders, erased + jump)
     this.#tableOf = lossTablesOf(store, this.#most, spend)
@@ -82,7 +88,7 @@ export class PoolStates {
 
   #stateOf(counts: readonly number[]): PoolState {
     const key = counts.join()
-    this.#spend(20 * counts.length)
+    this.#spend(WORK.lookUp * counts.length)
     if (!this.#known.has(key)) this.#known.set(key, { counts, next: [], entries: new Map() })
     return this.#known.get(key)!
   }
@@ -106,12 +112,12 @@ export class PoolStates {
     const ofPool = pool < 0 ? [] : fresh(state.counts[pool])
     for (let more = 1; more < ofPool.length; more++) {
       after = this.withOneMore(after, pool)
-      this.#spend(20 * this.#most)
+      this.#spend(WORK.lookUp * this.#most)
       if (ofPool[more] > NEGLIGIBLE) for (let k = 0; k <= this.#most; k++) visit(k, ofPool[more], after, k)
     }
     for (let k = 0; pool < 0 && k <= this.#most; k++) {
       const chances = fresh(k)
-      this.#spend(20 * chances.length)
+      this.#spend(WORK.lookUp * chances.length)
       for (let more = 1; more < chances.length; more++) visit(k, chances[more], state, Math.min(this.#most, k + more))
     }
   }
@@ -142,6 +148,8 @@ export class PoolStates {
     if (state.hazards !== undefined) return state.hazards
     const [any, common] = [0, 0].map(() => new Float64Array(this.#most + 1))
     const before = this.tableOf(state).low
+
+    // For each trigger, the chance of a further loss with k erased units, made to rise with k.
     for (const trigger of this.triggers.filter(({ peak }) => peak > 0)) {
       const chances = new Float64Array(any.length).fill(trigger.touches)
       if (trigger.pool >= 0 && this.#pools.others.length > MOST_POOLS) {
@@ -149,16 +157,18 @@ export class PoolStates {
       } else {
         this.#forOutcomes(state, trigger, (k, chance, after, then) => {
           chances[k] +=
-            before[k] > 1 - 1e-9 ? 1 : (chance * (this.tableOf(after).high[then] - before[k])) / (1 - before[k])
+            before[k] > NEARLY_CERTAIN ? 1 : (chance * (this.tableOf(after).high[then] - before[k])) / (1 - before[k])
         })
       }
-      this.#spend(10 * any.length)
+      this.#spend(WORK.step * any.length)
       for (let k = 0, most = 0; k < any.length; k++) {
         most = Math.max(most, Math.min(1, chances[k]))
         any[k] += trigger.peak * most
         if (!trigger.isOwn) common[k] += trigger.peak * most
       }
     }
+
+    // A rate becomes a hazard by the time for which the erasures last.
     const erased = sum(state.counts)
     const overTime = (rate: number, k: number): number => rate * this.#lastingOf(erased + k)
     return (state.hazards = { any: any.map(overTime), common: common.map(overTime) })

@@ -81,6 +81,8 @@ export function storeOf({ written: scenario, layout }: Model, s: number): DataSt
       }
       return [{ erasure: { ...own, ...afterLives(lifetime, year), steps }, needs, detect: repair.detect }]
     })
+
+  // The erasures of domains, of the holders themselves, and of faults.
   const written = [
     ...domains.flatMap(({ id, kind, failures }, index) =>
       ofPart(`${kind} ${id}`, kind, { kind: 'domain', index }, failures, among(layout.nodesOfDomain[index])),
@@ -107,6 +109,8 @@ export function storeOf({ written: scenario, layout }: Model, s: number): DataSt
       return [{ erasure, needs: fault, detect: fault.repair?.detect ?? constant(0) }]
     }),
   ].filter(({ erasure }) => erasure.members.length > 0)
+
+  // Only those count that can happen within the year, and whose rebuild takes time.
   const erasures = withWaits(scenario, written).filter(
     ({ onset, steps, atWorst, waits }) =>
       ('life' in onset ? cdf(onset.life, year - 1) > 0 : onset.times.length > 0) &&
@@ -127,11 +131,13 @@ function withWaits({ nodes, domains, faults, services, crews = [] }: Model['scen
     ...faults,
     ...services.map(s => s.manual),
   ]
+  // The queue of a crew has a formula only if these erasures are all its work.
   const isSimple = crews.map((_, c) => {
     const own = all.filter(({ needs }) => needs.crew === c)
     const isWhole = own.every(({ erasure: { shock, members } }) => (shock?.named ?? 0) <= members.length)
     return isWhole && own.length === work.filter(job => job?.crew === c).length
   })
+
   return all.map(({ erasure, needs: { crew: c, spares, page }, detect }) => {
     const crew = c === undefined ? undefined : crews[c]
     const known = page === undefined ? erasure.steps : erasure.steps.slice(1)
@@ -172,11 +178,15 @@ function onsetOf({ id, when, probability = 1, hits, duration }: Fault, year: num
     year / every > MOST_TIMES
       ? roughly(every / probability, rough)
       : { onset: { times: timesOf().filter(time => time < year), probability } }
+
+  // Given times are listed, unless a year has too many.
   if (when.kind === 'at') {
     const { times, recurs } = when
     if (recurs === undefined) return regularly(year / times.length, () => times)
     return regularly(recurs.every / recurs.first.length, () => occurrencesOf(recurs, year))
   }
+
+  // A Poisson process stays one when only some occurrences happen, and a constant cycle has given times too.
   const { law: distribution, hours } = when
   if (hours !== undefined) return roughly(mean(distribution) / probability, rough)
   if (distribution.kind === 'exponential' || cdf(distribution, year - 1) === 0)

@@ -2,12 +2,14 @@
  * How many of some equal units an erasure keeps erased, over time. A unit counts as erased while any erasure that
  * struck it lasts, so the figures are at least the true ones: a part that is down does not fail again.
  */
+
 import { type Distribution, equilibriumCdf, mean, survival } from '../../../base/distributions/index.js'
 import { expm1, sum } from '../../../base/numerics/index.js'
 import { addTo, amongRest, binomialCounts, type Counts, NEGLIGIBLE, trimmed, victimsLeft } from '../shocks/counts.js'
-import { unionOf } from '../shocks/victims-down.js'
+import { countShocksToAdd, unionOf } from '../shocks/victims-down.js'
 import type { Erasure } from './erasures.js'
 import { lengthsOf, longestOf, pointsUntil, renewalsOf, totalOfSteps, valuesOf } from './times.js'
+import { WORK } from './work.js'
 
 /** The events of an erasure. */
 export interface Trigger {
@@ -37,10 +39,15 @@ export type Spend = (work: number) => void
 /** The number of units in either of two independent random sets. */
 export function eitherOf(a: Counts, b: Counts, units: number, spend: Spend): Counts {
   if (a.length === 1 || b.length === 1) return a.length === 1 ? b : a
-  spend(4 * a.length * b.length)
+  spend(WORK.pair * a.length * b.length)
   const fresh = amongRest(b, units)
   return trimmed(a.reduce<number[]>((all, p, k) => (p > NEGLIGIBLE ? addTo(all, fresh(k), p, k) : all), []))
 }
+
+/** The highest rate of erasures is looked for at these times. */
+const PARTS_OF_YEAR = [0, 0.25, 0.5, 0.75, 1]
+/** The rate is the derivative of the renewal function, by a central difference with this step. */
+const RELATIVE_STEP = 1e-4
 
 /** Without `hits` each unit has its own erasure. A shock chooses among all. */
 export function layerOf(erasure: Erasure, units: number, year: number, spend: Spend): Layer {
@@ -80,12 +87,13 @@ export function layerOf(erasure: Erasure, units: number, year: number, spend: Sp
       : sum(lengths.map(({ at, weight }) => weight * (renewals(time) - renewals(time - at))))
   const over = (from: number, to: number): number => (units * (renewals(to) - renewals(from))) / (to - from)
   const span = Math.min(year, Math.max(1, mean(rebuild)))
-  const peak = Math.max(...[0, 0.25, 0.5, 0.75, 1].map(at => over(at * (year - span), at * (year - span) + span)))
+  const peak = Math.max(...PARTS_OF_YEAR.map(at => over(at * (year - span), at * (year - span) + span)))
   return layer(
-    time => (life.kind === 'exponential' ? units / life.mean : over(time * (1 - 1e-4), time * (1 + 1e-4))),
+    time =>
+      life.kind === 'exponential' ? units / life.mean : over(time * (1 - RELATIVE_STEP), time * (1 + RELATIVE_STEP)),
     peak,
     time => {
-      spend(100 * lengths.length)
+      spend(WORK.renewal * lengths.length)
       // An up time that is not exponential gives no Poisson process, whose points may coincide.
       return binomialCounts(units, life.kind === 'exponential' ? -expm1(-openAt(time)) : Math.min(1, openAt(time)))
     },
@@ -118,14 +126,18 @@ function ofShocks(erasure: Erasure, rebuild: Distribution, units: number, spend:
   return time => {
     const age = Math.min(time, last)
     if (age === known.age) return known.counts
+
+    // The mean numbers of shocks with each count of victims left. They are integrated on from the last age that was asked.
     const from = age > known.age ? known : { age: 0, alone: [0] }
     const alone = [...from.alone]
     const later = edges.map(edge => edge - from.age)
     for (const { at, weight } of pointsUntil(age - from.age, later)) {
       addTo(alone, amongUnits(erasure, units, survival(rebuild, from.age + at)), rate * weight)
-      spend(10 * alone.length)
+      spend(WORK.step * alone.length)
     }
-    const shocks = 15 + 2 * sum(alone.slice(1))
+
+    // Their union costs about one convolution for each shock.
+    const shocks = countShocksToAdd(sum(alone.slice(1)))
     spend(shocks * Math.min(units, (shocks * alone.length) / 3) * alone.length)
     known = { age, alone, counts: unionOf(alone, units) }
     return known.counts

@@ -1,8 +1,10 @@
 /** The chance that a shard is lost if some given holders are erased, and so many random ones beside them. */
+
 import { byText, choose, expm1, groupBy, log1p, pow, sum } from '../../../base/numerics/index.js'
 import { fatalLosses, placementUnits, type Sharding } from '../../../scenario/index.js'
 import type { DataStore } from './erasures.js'
 import type { Spend } from './layers.js'
+import { WORK } from './work.js'
 
 /** The index is the number of random holders, which may include the given ones. */
 export interface LossTable {
@@ -23,7 +25,9 @@ export function lossTablesOf(store: DataStore, most: number, spend: Spend): (era
   const setOf = new Map(sets.flatMap((set, i) => set.members.map(m => [m, i])))
   const known = new Map<string, LossTable>()
   return erased => {
-    spend(20 * (sets.length + erased.size))
+    spend(WORK.lookUp * (sets.length + erased.size))
+
+    // The table depends only on how many holders of each kind of set are erased.
     const counts = new Int32Array(sets.length)
     for (const m of erased) if (setOf.has(m)) counts[setOf.get(m)!]++
     const nameOf = (i: number): string => `${sets[i].members.length} ${sets[i].shards} ${counts[i]}`
@@ -124,7 +128,7 @@ function atRandom(task: Task): LossTable {
   const fatal = fatalLosses(sharding)
   const given = sum(kinds.map(({ erased, count }) => erased * count))
   const rest = holders - given
-  spend(most * (4 * given + replicas * fatal * (spread === undefined ? 2 : fatal)))
+  spend(most * (WORK.pair * given + replicas * fatal * (spread === undefined ? 2 : fatal)))
   const among = Math.min(replicas, spread === undefined ? given : sum(kinds.map(kind => kind.erased && kind.count)))
   const worst = tableOf(most, k => hypergeometricTail(holders, k, replicas - among, fatal - among))
   const { low, high, mean } =
@@ -204,7 +208,7 @@ class Ways {
     // The scale keeps the counts finite.
     const [down, up] = [erased + more, size - erased - more].map(some => (some * sharding.replicas) / holders)
     const next = [...sets]
-    this.work += 100 + count * sets.length
+    this.work += WORK.renewal + count * sets.length
     for (let domain = 0; domain < count; domain++) {
       for (let row = next.length - width; row > 0; row -= width) {
         for (let j = 0; j < width; j++) {
@@ -243,10 +247,14 @@ class Ways {
         lost += weight * anyOf(sharding.shards, this.sharesOf(sets)[this.#width - 1])
         return
       }
+
+      // Either this kind has no further domain with erased holders,
       const kind = kinds[i]
       const room = kind.size - kind.erased
       const later = sum(kinds.slice(i + 1).map(other => other.count * (other.size - other.erased)))
       if (left <= later) list(i + 1, left, 0, Infinity, 0, weight, this.withDomains(sets, kind, 0, kind.count - used))
+
+      // or the next one has `more` of them. Descending counts list each pattern once, and `ways` counts its arrangements.
       for (
         let more = Math.min(left, last, room);
         more > 0 && more * (kind.count - used) + later >= left && used < kind.count;

@@ -33,6 +33,8 @@ export function poolsOf(store: DataStore, spend: Spend): Pools {
   const { holders, erasures, sharding, year } = store
   const omitted = new Set(erasures.flatMap(({ waits }) => waits ?? []))
   const all = candidatesOf(erasures)
+
+  // The main pool has the erasures that strike each holder by itself. All others form pools of exchangeable units.
   const isMain = ({ units }: Candidate): boolean => units.length === holders && units.every(unit => unit.length === 1)
   const mains = all.filter(one => isMain(one) && ('life' in one.erasures[0].onset || one.erasures[0].shock))
   const others = exchangeable(
@@ -43,6 +45,8 @@ export function poolsOf(store: DataStore, spend: Spend): Pools {
   const own = mains.flatMap(one => one.erasures)
   const layersOf = (some: readonly Erasure[], units: number): Layer[] =>
     some.map(one => layerOf(one, units, year, spend))
+
+  // The queue of a crew has a formula only if the crew works for the main pool alone.
   const elsewhere = new Set(all.flatMap(one => (mains.includes(one) ? [] : one.erasures.map(({ crew }) => crew))))
   for (const crew of elsewhere) if (crew !== undefined) omitted.add(waitsFor(crew))
   const layers = [...groupBy(own, ({ crew }) => (elsewhere.has(crew) ? undefined : crew))].flatMap(([crew, some]) => {
@@ -53,6 +57,7 @@ export function poolsOf(store: DataStore, spend: Spend): Pools {
     if (queue === null) omitted.add(waitsFor(crew))
     return queue ?? parallel
   })
+
   return {
     main: { units: Array.from({ length: holders }, (_, m) => [m]), layers },
     others: others.map(({ units, erasures }) => ({ units, layers: layersOf(erasures, units.length) })),
@@ -84,6 +89,8 @@ function exchangeable(store: DataStore, all: readonly Candidate[], omitted: Set<
   const units = spread === undefined ? [] : placementUnits({ members, sharding: store.sharding })
   const sets = copysets ?? units.map(unit => ({ members: unit, shards: 0 }))
   const setOf = new Map(sets.flatMap((set, i) => set.members.map(m => [m, i])))
+
+  // The place of a unit is its sets of shards, and the other units that contain its holders.
   const nameOf = (c: number, u: number): string => (all[c].erasures[0].shock === undefined ? `${c}/${u}` : `${c}`)
   const around = members.map((): string[] => [])
   for (const [c, { units }] of all.entries())
@@ -96,6 +103,7 @@ function exchangeable(store: DataStore, all: readonly Candidate[], omitted: Set<
       })
       .sort(byText)
       .join(' ')
+
   return all.flatMap(({ units, erasures }, c) => {
     const alike = [...groupBy(units.keys(), u => placeOf(units[u], nameOf(c, u))).values()]
     if (erasures[0].shock === undefined || alike.length === 1)

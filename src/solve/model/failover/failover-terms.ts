@@ -15,14 +15,37 @@ interface Members {
   readonly rivals: number
 }
 
+/**
+ * Two round trips to a quorum: one for votes or promises, and one for the first entry. The candidate syncs its own vote, a voter
+ * syncs its vote, and a follower syncs the entry while the leader does.
+ */
+const twoRounds = (latency: number, sync: number): number => 4 * latency + 3 * sync
+
+/** A heuristic: timeouts that spread over fewer latencies than this let two candidates start together too often for one round. */
+const LEAST_SPREAD = 20
+const mayCollide = (timeout: Distribution, latency: number): boolean => spread(timeout) < LEAST_SPREAD * latency
+
+/** A backup of VRRP waits for three intervals after the last advertisement. On average, the master stops half an interval after that. */
+const ADVERTISEMENTS_LEFT = 2.5
+/** The skew time of VRRP is (256 − priority) / 256 of its unit. */
+const PRIORITIES = 256
+
+/**
+ * The store commits the expiry (2) and tells the contenders (1). One asks for the lock (1), and the store commits that (2) and
+ * answers (1). Each of the two commits waits for one sync.
+ */
+const LOCK_MESSAGES = 7
+/** Before it asks, a replica of Patroni probes the other members, and the lost one does not answer. */
+const PROBE_TIMEOUT = 2 * SECOND
+
 /** One formula for each protocol. A protocol without an entry does not compile. */
 const formulas: { readonly [K in BuiltInKind]: (redundancy: BuiltInRedundancy<K>, of: Members) => FailoverTerms } = {
   raft({ config }, { latency, sync, rivals }) {
     const { electionTimeout, heartbeat } = config
-    if (spread(electionTimeout) < 20 * latency) return 'election timeouts are so close to each other that votes split'
+    if (mayCollide(electionTimeout, latency)) return 'election timeouts are so close to each other that votes split'
     return [
       { what: 'the first election timeout', mean: meanLeast(electionTimeout, rivals) - heartbeat / 2 + latency },
-      { what: 'a vote and a first entry', mean: 4 * latency + 3 * sync },
+      { what: 'a vote and a first entry', mean: twoRounds(latency, sync) },
     ]
   },
   etcd: () => 'its voters ignore an early candidate, which then needs another term',
@@ -48,7 +71,7 @@ const formulas: { readonly [K in BuiltInKind]: (redundancy: BuiltInRedundancy<K>
     return [
       { what: 'notice', mean: notice },
       { what: 'back-off', mean: meanLeast(config.backoff, rivals) },
-      { what: 'two round trips', mean: 4 * latency + 3 * sync },
+      { what: 'two round trips', mean: twoRounds(latency, sync) },
     ]
   },
   'single-paxos': () => 'it has no leader',
@@ -60,8 +83,8 @@ const formulas: { readonly [K in BuiltInKind]: (redundancy: BuiltInRedundancy<K>
   keepalived({ config: { interval, version, priorities, clientsLearn } }, { latency }) {
     const [, second] = [...priorities].sort((a, b) => b - a)
     return [
-      { what: 'three advertisements', mean: 2.5 * interval + latency },
-      { what: 'the skew time', mean: (1 - second / 256) * (version === 2 ? SECOND : interval) },
+      { what: 'three advertisements', mean: ADVERTISEMENTS_LEFT * interval + latency },
+      { what: 'the skew time', mean: (1 - second / PRIORITIES) * (version === 2 ? SECOND : interval) },
       { what: 'clients learn', mean: mean(clientsLearn) },
     ]
   },
@@ -87,17 +110,20 @@ function expiringLock(
   const check = { what: 'the failed check of its agent', mean: meanToFailedCheck(config) }
   return [
     check.mean < expiry.mean ? check : expiry,
-    { what: 'acquiring the lock', mean: lockDelay + (replicates ? 2 * SECOND : 0) + 7 * latency + 2 * sync },
+    {
+      what: 'acquiring the lock',
+      mean: lockDelay + (replicates ? PROBE_TIMEOUT : 0) + LOCK_MESSAGES * latency + 2 * sync,
+    },
     { what: 'promotion', mean: mean(promotion) + mean(clientsLearn) },
   ]
 }
 
 /** A member waits for a timeout, and then needs a promise and an acceptance from a quorum. */
 function twoPhases(timeout: Distribution, heartbeat: number, { latency, sync, rivals }: Members): FailoverTerms {
-  if (spread(timeout) < 20 * latency) return 'timeouts are so close to each other that ballots collide'
+  if (mayCollide(timeout, latency)) return 'timeouts are so close to each other that ballots collide'
   return [
     { what: 'the first timeout', mean: meanLeast(timeout, rivals) - heartbeat / 2 + latency },
-    { what: 'two round trips', mean: 4 * latency + 3 * sync },
+    { what: 'two round trips', mean: twoRounds(latency, sync) },
   ]
 }
 
@@ -118,5 +144,6 @@ function meanLeast(distribution: Distribution, k: number): number {
   return sum / STEPS
 }
 
+/** The range of the middle 80% of the values. */
 const spread = (distribution: Distribution): number =>
   distribution.kind === 'constant' ? 0 : quantile(distribution, 0.9) - quantile(distribution, 0.1)

@@ -92,6 +92,8 @@ export class Leadership {
     this.#timing = timing
     this.#moves = candidates.map(() => candidates.map(() => 0))
     this.#away = candidates.map(() => 0)
+
+    // A member is away for r / (1 + r) of the time, if its absences are r times as long as its time up.
     const awayFor = (after: number) =>
       candidates.map(m => {
         const own = faults.filter(({ kind, members }) => (kind === 'stop' || kind === 'isolate') && members?.has(m))
@@ -100,6 +102,8 @@ export class Leadership {
       })
     this.#unready = awayFor(catchUp)
     this.#down = awayFor(0)
+
+    // What the faults do while each candidate leads.
     const each = candidates.map((_, i) => {
       const sums = sumsOf(() => 0)
       for (const fault of faults) this.#add(fault, i, sums)

@@ -59,6 +59,8 @@ interface Extended {
 
 function extended({ scenario, components: own }: NestedModel, services: readonly number[]): Extended {
   const firstSet = own.reduce((last, { set }) => Math.max(last, set), -1) + 1
+
+  // Each service gets one more component, which stands for its failovers. `withFailovers` gives it its figures.
   const added = services.map((s, i): Component => {
     const id = `${scenario.services[s].id}/failover`
     return {
@@ -78,6 +80,7 @@ function extended({ scenario, components: own }: NestedModel, services: readonly
       set: firstSet + i,
     }
   })
+
   const components = [...own, ...added]
   const places = new Map(services.map((s, i) => [s, own.length + i]))
   const structure: Structure = new Structure(scenario, components, s =>
@@ -107,12 +110,15 @@ export function withFailovers(model: NestedModel, services: readonly number[]): 
     const share = Math.min(1, found.estimate.unavailability + estimate)
     return share === 0 ? [] : [{ s, failover: found.estimate, share, most }]
   })
+
   const { components, structure, places } = model.structure.isShared
     ? sharedOf(model)
     : extended(
         model,
         all.map(({ s }) => s),
       )
+
+  // The component of a service is down for the share of its failovers, and as often as they and its stalls occur.
   const probabilities = new Float64Array(components.length)
   probabilities.set(model.probabilities)
   const events = all.map(({ s, failover, share, most }): FailoverEvent => {

@@ -30,6 +30,8 @@ function changesOf(model: Model, s: number): number[] {
       ? of.length <= MOST_COUNTED || needsAll(service)
       : standby.failback && mean(standby.resync) === 0
   if (isExact || of.every(m => structure.requests.failing(m) === never)) return []
+
+  // The members fail different shares of their requests, so it matters which of them serve.
   const chance = (top: number): number => model.ask(top).probability(probabilities)
   const shares = of.map(m => chance(structure.requests.failing(m)))
   const spread = Math.max(...shares) - Math.min(...shares)
@@ -37,6 +39,8 @@ function changesOf(model: Model, s: number): number[] {
     const most = spread * chance(structure.builder.or(of.map(m => structure.totalOutage(m))))
     return [-most, most]
   }
+
+  // A standby fails the mean of those shares, weighted by the time for which each member is active.
   const cases = activeOf(model, s)
   if (cases.length === 0) return [-spread, spread]
   if (standby.failback) return [-1, 1].map(sign => sign * spread * sum(cases[0].slice(1)))

@@ -176,6 +176,9 @@ function memberOf(
   }
 }
 
+/** The mean of a function over an interval by Simpson's rule, from its values at the ends and in the middle. */
+const simpsonMean = (first: number, middle: number, last: number): number => (first + 4 * middle + last) / 6
+
 /** The chance of a promotion and the downtime of one outage. `within(t)` is the mean of its length, cut at t. */
 function costOf(within: (t: number) => number, times: Times): Omit<Losses, 'least' | 'most'> {
   const cost = { rate: 0, estimate: 0, failedOver: 0 }
@@ -190,7 +193,7 @@ function costOf(within: (t: number) => number, times: Times): Omit<Losses, 'leas
     cost.rate += chance * rate
     cost.failedOver += chance * rate * ((earliest + latest) / 2 + held + times.switching)
     cost.estimate +=
-      chance * ((first + 4 * within((earliest + latest) / 2) + last) / 6 + rate * (held + times.switching))
+      chance * (simpsonMean(first, within((earliest + latest) / 2), last) + rate * (held + times.switching))
   }
   return cost
 }
@@ -257,6 +260,9 @@ function ofFailover(length: number, times: Times): Losses {
   return { ...usual, least: Math.min(short.estimate, varied.estimate), most }
 }
 
+/** Below this, (1 − e⁻ˣ) / x is 1 within a millionth, and the quotient would lose digits. */
+const FEWEST_TURNS = 1e-6
+
 /**
  * The share of time for which each member is active, in the long run and then in other possible cases. Without failback
  * the first two members take turns. A later one gets a turn only while both are down, but may then keep it for long.
@@ -269,7 +275,7 @@ function activeShares(members: readonly Member[], { failback }: NestedStandby, h
   if (away === 0) return [only(0)]
   const first = back / (away + back)
   const turns = (away + back) * horizon
-  const early = first + (1 - first) * (turns < 1e-6 ? 1 : (1 - exp(-turns)) / turns)
+  const early = first + (1 - first) * (turns < FEWEST_TURNS ? 1 : (1 - exp(-turns)) / turns)
   return [ofTwo(first), ofTwo(early), ...(members.length > 2 ? members.map((_, m) => only(m)) : [])]
 }
 
@@ -294,11 +300,14 @@ function movesOf(
   })
 }
 
+/** The uniformized chain is followed for 2 to the power of this many steps. */
+const SQUARINGS = 64
+
 /** The shares of time of a Markov chain that starts in its first state, and need not return there. */
 function longRunShares(rates: readonly (readonly number[])[]): number[] {
   const pace = 2 * Math.max(...rates.map(row => sum(row))) || 1
   let steps = rates.map((row, i) => row.map((rate, j) => (i === j ? 1 - sum(row) / pace : rate / pace)))
-  for (let doubled = 0; doubled < 64; doubled++) {
+  for (let doubled = 0; doubled < SQUARINGS; doubled++) {
     const last = steps
     const squared = last.map(row => row.map((_, j) => sum(row.map((chance, k) => chance * last[k][j]))))
     steps = squared.map(row => row.map(chance => chance / sum(row)))

@@ -6,6 +6,7 @@ import { closedTimes, type Hours, longestClosed, meanWait, openShare, WEEK } fro
 import { type Crew, type Fault, type ManualFailover, responsesOf, type Scenario } from '../../../scenario/index.js'
 import type { Component } from '../components/component.js'
 import { failureModeFor } from '../components/component.js'
+import { LONG_QUANTILE } from '../shared-limits.js'
 import type { Delay } from './delays.js'
 
 export const AT_ONCE: readonly Delay[] = [{ chance: 1, time: 0 }]
@@ -52,10 +53,13 @@ function openingsOf(hours: Hours): Delay[] {
   return merged([{ chance: openShare(hours), time: 0 }, ...closed])
 }
 
+/** The classes of times within a factor of e. Each then spans e^(1/5) = 1.22. */
+const CLASSES_PER_E = 5
+
 /** Joins times that differ by less than about a fifth, and keeps their mean. */
 function merged(delays: readonly Delay[]): Delay[] {
   const possible = delays.filter(({ chance }) => chance > 0)
-  return [...groupBy(possible, ({ time }) => Math.floor(5 * log(Math.max(1, time)))).values()].map(near => {
+  return [...groupBy(possible, ({ time }) => Math.floor(CLASSES_PER_E * log(Math.max(1, time)))).values()].map(near => {
     const chance = sum(near.map(one => one.chance))
     return { chance, time: sum(near.map(one => one.chance * one.time)) / chance }
   })
@@ -119,6 +123,8 @@ export function personTimeOf({ crews = [], faults }: Scenario, { time, crew = -1
   const longest = hours === undefined ? 0 : longestClosed(hours)
   return {
     usual: sum(distributions.map(mean)) + (hours === undefined || mayBeTimed ? longest : meanWait(hours)),
-    long: sum(distributions.map(distribution => Math.max(mean(distribution), quantile(distribution, 0.99)))) + longest,
+    long:
+      sum(distributions.map(distribution => Math.max(mean(distribution), quantile(distribution, LONG_QUANTILE)))) +
+      longest,
   }
 }

@@ -60,6 +60,7 @@ export function scheduledOverlapsOf(scenario: Scenario, layout: Layout): Overlap
   const effects = faults.map(({ effect }) => faultEffect(scenario, effect, layout))
   const found = new Map<string, { readonly set: readonly number[]; time: number; count: number }>()
   for (const { active, time, count } of dueTogether(scenario, effects)) {
+    // Each subset of the uncertain faults may happen, together with all certain ones.
     const subsets: number[][] = [[]]
     for (const f of active.filter(f => isUncertain(faults[f]))) {
       subsets.push(
@@ -75,6 +76,8 @@ export function scheduledOverlapsOf(scenario: Scenario, layout: Layout): Overlap
       if (set.length > 1) found.set(set.join(), { set, time: known.time + time, count: known.count + count })
     }
   }
+
+  // A set happens with the product of its chances.
   return [...found.values()].map(({ set, time, count }) => {
     const chance = set.reduce((product, f) => product * (faults[f].probability ?? 1), 1)
     return { set, share: (chance * time) / horizon, rate: (chance * count) / horizon }

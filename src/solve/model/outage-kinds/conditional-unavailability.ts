@@ -68,6 +68,8 @@ export class ConditionalUnavailability {
         const fresh = members.filter(m => !gone[i].has(m))
         const tolerance = this.#tolerances[i]
         if (tolerance.kind === 'some') return fresh.join()
+
+        // Where only numbers matter, equal members are counted and not named.
         const counts = new Map<string, number>()
         for (const m of fresh) {
           const key = this.#profiles.get(this.#members[i][m])?.key ?? ''

@@ -135,11 +135,15 @@ function kindsWith(
 ): CutKind[] {
   const margin = conditional.margin(down)
   const subsets = subsetsOf(down)
+
+  // By inclusion and exclusion over the subsets, what the whole set adds to all smaller ones.
   const beyondShared = (kinds: readonly number[]): ShareAndRate =>
     subsets.reduce(
       (sum, some) => plus(sum, conditional.chance(some, kinds), (down.length - some.length) % 2 === 0 ? 1 : -1),
       never,
     )
+
+  // Likewise, a choice of kinds gets only what it adds to the choices within it.
   const added = new Map<string, ShareAndRate>()
   const kinds: CutKind[] = []
   for (const { ofNodes, within } of choices) {

@@ -22,6 +22,7 @@ export function failedFailovers(scenario: Scenario, s: number, losses: readonly 
   const busy = busyChanceOf(scenario, s)
   const name = manual.fails === 1 ? 'manual' : 'failed'
   const finite = (time: number): number => (time < Infinity ? time : scenario.horizon)
+
   return losses.flatMap(({ label, key, length, longest, ...loss }) => {
     const rate = manual.fails * loss.rate
     if (!(rate > 0)) return []

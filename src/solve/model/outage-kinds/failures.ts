@@ -99,6 +99,8 @@ function lossesOf(
       }
     }
   }
+
+  // A cut takes the members that it separates from the clients, or from the peers that they need.
   const talks = needed.map(n => needsPeers(scenario, n))
   for (const c of cuts) {
     found.set(

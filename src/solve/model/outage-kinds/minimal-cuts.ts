@@ -36,6 +36,8 @@ export function identified(parts: FailingParts, subject: CutSubject, kinds: read
     const needed = partsOf(alike[0]).map(kind => ofKind.get(kind) ?? [])
     const isRest = alike.some(({ ofNodes }) => ofNodes.length > MOST_KINDS)
     if (!isRest && needed.some(components => components.every(subject.isOwn))) return alike
+
+    // The minimal cut sets that have a part of each of these kinds.
     const components = needed.flat().sort((a, b) => a - b)
     const listed = (minimalCuts(parts, subject, components) ?? [])
       .filter(cut => new Set(cut.map(c => kindOf[c])).size === needed.length)
@@ -49,6 +51,8 @@ export function identified(parts: FailingParts, subject: CutSubject, kinds: read
           ...chance,
         }
       })
+
+    // They replace the kind only if they have nearly all of its share.
     const total = (some: readonly CutKind[]): number => sum(some.map(({ share }) => share))
     if (total(listed) >= ALL * total(alike)) return listed
     const name = subject.nameFor(components)

@@ -1,10 +1,12 @@
 /** Kinds of outages of services with redundant services as members. Counting does not cover what those share. */
+
 import { mean, quantile } from '../../../base/distributions/index.js'
 import { groupBy, sum } from '../../../base/numerics/index.js'
 import { horizonOf, meanLearning, type Scenario, type Service } from '../../../scenario/index.js'
 import { AnalysisLimitError } from '../../bdd/index.js'
 import type { Component } from '../components/component.js'
 import type { ShardMeasure } from '../shards/shard-gate.js'
+import { LONG_QUANTILE } from '../shared-limits.js'
 import { Structure } from '../structure/structure.js'
 import { CompiledTopEvent } from '../structure/top-event.js'
 import { never, plus, type ShareAndRate } from './chance.js'
@@ -129,7 +131,9 @@ export function lossesOfMembers(
 type Standby = NonNullable<Service['standby']>
 
 const longFailoverOf = ({ monitor, promotion, clientsLearn }: Standby): number =>
-  horizonOf(monitor) + quantile(promotion, 0.99) + (clientsLearn === undefined ? 0 : quantile(clientsLearn, 0.99))
+  horizonOf(monitor) +
+  quantile(promotion, LONG_QUANTILE) +
+  (clientsLearn === undefined ? 0 : quantile(clientsLearn, LONG_QUANTILE))
 
 /** The largest share of time for which each member of a standby is active. */
 export function activeAtMost(

@@ -213,6 +213,7 @@ export class OutageKinds {
       ...kinds,
       ...(service.manual === undefined ? [] : failedFailovers(this.#scenario, s, losses())),
     ]
+
     if (service.standby !== undefined) {
       const ofMembers = this.#totalOfMembers(s)
       const { horizon } = this.#scenario
@@ -220,6 +221,7 @@ export class OutageKinds {
         lossesOfMembers(service.standby!, ofMembers, horizon),
       )
     }
+
     if (!hasLeader(service)) return []
     this.#timed ??= this.#failing.map((component, c) => ({ ...component, rate: this.#chances[c].rate }))
     const components = this.#timed

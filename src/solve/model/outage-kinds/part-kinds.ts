@@ -37,6 +37,8 @@ export function partKindsOf(
   const origins = originsOf(components)
   const all = origins.map(c => described(scenario, components[c], longRepairs[c]))
   const joined = joinedAmong(all)
+
+  // A component joins the kind of its key, or that of its likeness if many are alike. The label grows more general as it does.
   const places = new Map<string, number>()
   const labels: string[] = []
   const known: Component[] = []

@@ -13,11 +13,14 @@ export function scheduledOf(scenario: Scenario, layout: Layout): Component[] {
   return faults.flatMap(({ id, when, duration, effect, hits }, index): Component[] => {
     if (hits !== undefined) return []
     const does = when.kind === 'at' ? faultEffect(scenario, effect, layout) : null
+
+    // Each occurrence lasts until its slowest node has booted, or until the trial ends.
     const booting = does?.kind === 'stop' && does.pause !== true ? does.nodes : []
     const absence = mean(duration) + booting.reduce((most, n) => Math.max(most, mean(nodes[n].boot)), 0)
     const lengths = when.kind === 'at' ? when.times.map(time => Math.min(absence, horizon - time)) : []
     const within = lengths.filter(length => length > 0)
     if (does === null || within.length === 0) return []
+
     const time = Math.min(
       horizon,
       within.reduce((sum, length) => sum + length),

@@ -76,6 +76,8 @@ export class Series {
     const call = ++this.#calls
     const totals: ({ readonly kind: OutageKind; rate: number; unavailability: number } | undefined)[] = []
     const met: number[] = []
+
+    // A cut set that several services share counts once.
     for (const s of this.#inSeries(needed)) {
       for (const { kind, cut, total } of this.#termsOf(s)) {
         if (this.#counted[cut] === call) continue
@@ -90,6 +92,7 @@ export class Series {
         }
       }
     }
+
     return met.map(total => {
       const { kind, rate, unavailability } = totals[total]!
       return unavailability === kind.unavailability

@@ -1,7 +1,9 @@
 /** Outages in which enough members are up, and a primary waits for one that has left or is not ready. */
+
 import { constant, mean, quantile } from '../../../base/distributions/index.js'
 import { nodesByMember, type Replication, refusesStale, type Scenario, writtenIndex } from '../../../scenario/index.js'
 import { awaitingOf, resyncOf } from '../replication/awaited.js'
+import { LONG_QUANTILE } from '../shared-limits.js'
 import { type OutageKind, variantOf } from './outage-kind.js'
 
 /** @param cutsIn the outages of the structure of the service in a scenario */
@@ -38,7 +40,7 @@ export function stallKinds(scenario: Scenario, s: number, cutsIn: (changed: Scen
     ...variantOf(kind, `fall-back:${service.id}`, `, until ${service.id} falls back`),
     rate: share * kind.rate,
     unavailability: share * Math.min(kind.unavailability, kind.rate * mean(fallBack)),
-    longest: Math.min(kind.longest, quantile(fallBack, 0.99)),
+    longest: Math.min(kind.longest, quantile(fallBack, LONG_QUANTILE)),
   }))
   return [...copiers, ...stalls]
 }

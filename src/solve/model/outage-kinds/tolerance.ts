@@ -55,10 +55,14 @@ function ofProtocol(service: Service): Exclude<Tolerance, { readonly kind: 'shar
   if (quorums === null) return { kind: 'any', most: n - 1 }
   const { elect, commit } = quorums
   const everyone = members.every((_, m) => mayLead(service, m))
+
+  // If only numbers matter, it tolerates the members beyond the larger quorum.
   const electors = countOf(elect, n)
   const committers = countOf(commit, n)
   if (everyone && electors !== null && committers !== null)
     return { kind: 'any', most: n - Math.max(electors, committers) }
+
+  // Otherwise each set is tried, unless there are too many. Then the least number of spares is a lower bound.
   if (n > mostSetBySet) {
     const leaders = members.filter((_, m) => mayLead(service, m)).length
     return { kind: 'any', most: Math.min(leaders - 1, sparesOf(elect), sparesOf(commit)), isRough: true }

@@ -19,6 +19,7 @@ import {
 export function uncontrolled(scenario: Scenario): Scenario {
   if (controllersOf(scenario).length === 0) return scenario
   const { nodes, faults, services } = scenario
+
   return {
     ...scenario,
     nodes: nodes.map(node => ({

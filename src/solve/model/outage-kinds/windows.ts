@@ -1,4 +1,5 @@
 /** Recurring windows that trials show one by one, but seldom or never together. */
+
 import { equilibriumSurvival, mean, survival } from '../../../base/distributions/index.js'
 import {
   type Fault,
@@ -9,6 +10,7 @@ import {
   repetitionOf,
   type Scenario,
 } from '../../../scenario/index.js'
+import { LONGEST_SPAN } from '../calendar/calendar-states.js'
 import type { Component } from '../components/component.js'
 import { faultEffect } from '../components/fault-effect.js'
 import type { Layout } from '../structure/layout.js'
@@ -37,7 +39,7 @@ export function lateCoincidencesOf(scenario: Scenario, layout: Layout): Componen
   const windows = indices.map(f => scenario.faults[f] as Window)
   const cycles = windows.map(({ when }) => repetitionOf(when.recurs))
   const density = windows.reduce((sum, { when }) => sum + rateOf(when.recurs), 0)
-  const most = Math.min(Math.ceil(MOST_TIMES / density), Number.MAX_SAFE_INTEGER / 4)
+  const most = Math.min(Math.ceil(MOST_TIMES / density), LONGEST_SPAN)
   const common = cycles.reduce((all, { length }) => (all > most ? all : leastMultiple(all, length)), 1)
   const from = Math.max(...cycles.map(cycle => cycle.from))
   const span = Math.min(common, most)

@@ -102,6 +102,7 @@ export function cyclesOf(
     }
     return known.get(owner)!
   }
+
   return components.map(({ part, failure }) => {
     if (part.kind === 'fault') {
       const { when, probability } = faults[part.index]

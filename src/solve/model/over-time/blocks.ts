@@ -40,6 +40,8 @@ export function blocksOf(
     builder.tree(top, c => components[c]),
     singles,
   )
+
+  // Components are linked if they share a cut set, or a crew, a stock or a standby that matters.
   const relevant = new Set([...cuts.flat(), ...singles])
   const links = [...cuts]
   const dependent = new Set<number>()
@@ -55,6 +57,8 @@ export function blocksOf(
     for (const c of waits || isDormant ? joined : []) dependent.add(c)
     for (const c of waits && joined.length < own.length ? joined : []) beside.add(c)
   }
+
+  // The blocks are the connected components of those links, and are independent of each other.
   const blocks = connected(links).map(own => ({
     components: own,
     isDependent: own.some(c => dependent.has(c)),

@@ -1,6 +1,6 @@
 /** The first outage of a block, by its Markov chain. */
 
-import { exp, log, log1p, sum } from '../../../base/numerics/index.js'
+import { assertThat, exp, log, log1p, sum } from '../../../base/numerics/index.js'
 import { AnalysisLimitError } from '../../bdd/index.js'
 import { absorptionOverTime, type Chain, meanTimeToAbsorption } from '../../markov/index.js'
 import { chainOfComponents } from '../dependent/component-chain.js'
@@ -37,10 +37,13 @@ export function byChain(
   }
   const work = WORK_OF_STATE * most
   try {
+    // Where every outage counts, the chain may end at the first state that is down.
     const isFinal = minLength === 0 ? (down: readonly number[]) => chanceOf(down) > 0 : undefined
     const found = chainOfComponents(model, own, { isFinal, most })
     const chances = found.down.map(chanceOf)
     if (chances.some(chance => chance > 0 && chance < 1)) return null
+
+    // An outage that lasts long enough leads to one absorbing state. The reliability is the chance not to have reached it.
     const isDown = chances.map(chance => chance === 1)
     const lasting = chancesToLast(found.chain, isDown, minLength, work)
     if (lasting === null) return null
@@ -62,14 +65,21 @@ export function byChain(
 /** The multiplications that each allowed state may cost. */
 const WORK_OF_STATE = 50_000
 
+/** By Bernstein's inequality, a Poisson number exceeds its mean m by x with a chance below exp(−x² / (2 m + 2 x / 3)). Here that is below e⁻³⁰. */
+const poissonCutoff = (mean: number): number => Math.ceil(mean + 12 * Math.sqrt(mean)) + 20
+
+/** The work for a state in one step of the uniformization, beside that for its transitions. */
+const WORK_OF_ROW = 10
+
 /** For each state, the chance that the service stays down for `length`, by uniformization; null for too much work. */
 function chancesToLast(chain: Chain, isDown: readonly boolean[], length: number, work: number): Float64Array | null {
   let chances = Float64Array.from(isDown, Number)
   const pace = chain.reduce((most, { rates }, i) => Math.max(most, isDown[i] ? sum(rates) : 0), 0)
   const mean = pace * length
+  assertThat(mean >= 0, 'a mean number of steps')
   if (mean === 0) return chances
-  const last = Math.ceil(mean + 12 * Math.sqrt(mean)) + 20
-  if (last * sum(chain.map(({ to }) => to.length + 10)) > work) return null
+  const last = poissonCutoff(mean)
+  if (last * sum(chain.map(({ to }) => to.length + WORK_OF_ROW)) > work) return null
   const total = new Float64Array(chain.length)
   for (let step = 0, logWeight = -mean; step <= last; logWeight += log(mean / ++step)) {
     const before = chances

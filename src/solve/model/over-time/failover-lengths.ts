@@ -41,6 +41,9 @@ export function failoverStreams(model: Model, services: readonly number[], withF
   })
 }
 
+/** A heuristic: if early returns cut off more of the time of failovers, no lower bound is claimed for the long ones. */
+const MOSTLY_WHOLE = 0.9
+
 /** The first order is trusted to a factor. It applies to the rate if the lengths are known, and else to the lengths. */
 function streamOf(
   service: number,
@@ -72,7 +75,7 @@ function streamOf(
     service,
     estimate,
     usual: of(whole),
-    least: of(whole < 0.9 ? 0 : whole / ASSUMED_FAILOVER_ERROR),
+    least: of(whole < MOSTLY_WHOLE ? 0 : whole / ASSUMED_FAILOVER_ERROR),
     most: of(ASSUMED_FAILOVER_ERROR),
     isKnown: true,
   }

@@ -143,6 +143,8 @@ function ofStructure(
   leaders: Leaders | null,
 ): Answer {
   const { scenario, components } = model
+
+  // With given leaders, the loss of a leader is an outage too.
   const structure: Structure =
     leaders === null
       ? model.structure
@@ -157,6 +159,8 @@ function ofStructure(
   const top = topOf(structure)
   const parts = withoutDependence(model)
   const topEvent = model.ask(top, { structure, components: parts.components })
+
+  // The components that cause an outage alone, and those that do so only because their node leads.
   const singles = singlesOf(parts, topEvent)
   const usual =
     leaders === null
@@ -166,6 +170,7 @@ function ofStructure(
           model.ask(topOf(model.structure), { structure: model.structure, components: parts.components }),
         )
   const ofLeaders = new Set([...singles].filter(c => !usual.has(c)))
+
   const dormant = new Set(
     scenario.services.flatMap(({ dormancy }, n) =>
       dormancy === undefined
@@ -177,6 +182,8 @@ function ofStructure(
   )
   const lacksDependence = approximationsOf(model, topEvent)?.lacksEvents === true
   const question = { model: parts, lacksDependence, topEvent, singles, minLength, dormant, mostStates }
+
+  // The other components fall into independent blocks. A shock ties them all together.
   const isKept = (c: number): boolean => c < components.length && !model.calendar.has(components[c].id)
   const split =
     topEvent.shocks === null
@@ -193,6 +200,8 @@ function ofStructure(
         }
   const blocks = split.blocks.map(block => ({ ...block, components: block.components.filter(isKept) }))
   const own = split.singles.filter(isKept)
+
+  // The reliabilities of independent blocks multiply. Short outages that overlap may add up to a long one.
   const all = [
     ...(own.length > 0 ? [ofSingles(question, own)] : []),
     ...blocks.filter(block => block.components.length > 0).map(block => ofBlock(question, block)),

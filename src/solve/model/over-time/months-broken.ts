@@ -9,6 +9,7 @@ import { errorsOf } from '../components/component.js'
 import { ASSUMED_FAILOVER_ERROR } from '../failover/failover.js'
 import { omissionsOf } from '../left-out.js'
 import type { Model } from '../model.js'
+import { LONG_QUANTILE } from '../shared-limits.js'
 import { componentImportances } from '../structure/importance.js'
 import type { CompiledTopEvent } from '../structure/top-event.js'
 import { chanceAbove, chancesUpTo, type OutageCounts } from './downtime-in-period.js'
@@ -48,6 +49,10 @@ const CELLS = { least: 16, most: 2048 }
 /** A shorter allowance would leave no digits in the differences between cells. */
 const SHORTEST = 1000
 
+/** Bounds that reach from the first share to the second say nothing, so the user gets the reason instead. */
+const NEARLY_NO_MONTH = 0.01
+const NEARLY_ALL_MONTHS = 0.99
+
 /**
  * The share of months that exceed the unavailability `allowed`, or why there is no formula.
  *
@@ -72,7 +77,7 @@ export function monthsBroken(model: Model, s: number, allowed: number, work: num
     : known.plain.failovers.length > 0
       ? 'failovers'
       : 'rounding and overlaps of outages'
-  if (low < 0.01 && (high > 0.99 || u.high === null))
+  if (low < NEARLY_NO_MONTH && (high > NEARLY_ALL_MONTHS || u.high === null))
     return `${u.high === null ? u.because : because} decide; use \`nines run\``
   return {
     observed: Math.min(high, Math.max(low, usual)),
@@ -90,6 +95,10 @@ function lengthsOf({ scenario }: Model): { readonly length: number; readonly wei
   if (all.length === 0) return [{ length: monthLength(scenario.calendar), weight: 1 }]
   return [...groupBy(all, length => length)].map(([length, equal]) => ({ length, weight: equal.length / all.length }))
 }
+
+/** Two heuristics, as shares of the downtime: a margin that counts as small, and downtime whose outages need not be counted. */
+const SMALL_MARGIN = 0.1
+const NEGLIGIBLE_UNCOUNTED = 1e-3
 
 function knownOf(model: Model, s: number, u: BoundedEstimate): Known {
   const { scenario, components, structure, probabilities } = model
@@ -135,7 +144,7 @@ function knownOf(model: Model, s: number, u: BoundedEstimate): Known {
     model.structural(weighted).value -
     ASSUMED_FAILOVER_ERROR * model.failoverShare(s) -
     ASSUMED_FAILOVER_ERROR * after * total.rate
-  const isSmall = margin < 0.1 * u.observed
+  const isSmall = margin < SMALL_MARGIN * u.observed
   // Omitted failovers are short, so even a small share of the downtime can be most of the outages.
   const omitted = sum(omissionsOf(model, s).map(({ isOfFailovers, most }) => (isOfFailovers ? most : 0)))
   const uncounted = ASSUMED_FAILOVER_ERROR * unknown + (isSmall ? Math.min(omitted, Math.max(0, margin)) : margin)
@@ -147,7 +156,7 @@ function knownOf(model: Model, s: number, u: BoundedEstimate): Known {
     all,
     plain,
     other: {
-      rate: uncounted > 1e-3 * u.observed ? Infinity : Math.max(0, whole.rate - rest.rate),
+      rate: uncounted > NEGLIGIBLE_UNCOUNTED * u.observed ? Infinity : Math.max(0, whole.rate - rest.rate),
       share: Math.max(0, whole.share - rest.share) + uncounted,
       because:
         isSmall && uncounted < whole.share - rest.share ? 'failures that depend on age or on each other' : u.because,
@@ -193,7 +202,7 @@ function sharedBoot(model: Model, s: number): number {
   if (!model.components.some(({ effect }) => effect.kind === 'stop' && effect.nodes.length > 1)) return 0
   const boots = [...new Set(model.needed(s).flatMap(n => services[n].members.map(member => nodes[member].boot)))]
   return (
-    Math.max(0, ...boots.map(boot => quantile(boot, 0.99))) -
+    Math.max(0, ...boots.map(boot => quantile(boot, LONG_QUANTILE))) -
     Math.min(...boots.map(mean), ...(boots.length === 0 ? [0] : []))
   )
 }
@@ -204,6 +213,9 @@ interface Grid {
   readonly cell: number
   readonly cells: number
 }
+
+/** Every split of the budget gives a valid bound, so this only trades its tightness for time. */
+const GROWTH_OF_SPLIT = 1.3
 
 function brokenIn(
   { all, plain, other, fewer, more, after, repeated }: Known,
@@ -224,7 +236,7 @@ function brokenIn(
   const alone = chanceAbove(upTo, most.left, cells)
   // The other outages are either absent, or short by Markov's inequality.
   let high = alone + other.share + (other.share && other.rate * period)
-  for (let k = 1; k <= cells && other.share > 0; k = Math.ceil(1.3 * k))
+  for (let k = 1; k <= cells && other.share > 0; k = Math.ceil(GROWTH_OF_SPLIT * k))
     high = Math.min(high, chanceAbove(upTo, most.left, cells - k) + (other.share * period) / (k * cell))
   // A trial begins with all up, and the long run need not.
   const low = 1 - chancesUpTo(least.longer.map(count => count * (1 - fewer)))[cells]

@@ -6,7 +6,7 @@
  * Where the chain is not exact, the highest lower bound and the lowest upper bound of all methods are used.
  */
 import { cdf, survival } from '../../../base/distributions/index.js'
-import { exp, pow, sum } from '../../../base/numerics/index.js'
+import { assertThat, exp, pow, sum } from '../../../base/numerics/index.js'
 import { type Component, isOfShock } from '../components/component.js'
 import type { CompiledTopEvent } from '../structure/top-event.js'
 import type { Block } from './blocks.js'
@@ -181,10 +181,14 @@ function chainWithMargins(
       because: approximated[0] ?? 'waits and dormancy',
     }
   }
+
   const margins = marginsOfChain(question, block, chain, lengths, ignoresDormancy)
   const decrease = sum(margins.map(margin => margin.decrease))
   const increase = sum(margins.map(margin => margin.increase))
+  assertThat(!(decrease < 0 || increase < 0), 'margins that widen the bounds')
   if (decrease + increase === 0) return { reliability: time => certain(exp(logAt(time))), mean, because: null }
+
+  // The widest margin is named as the reason.
   const widthOf = (margin: RateMargin): number => margin.decrease + margin.increase
   const { because } = margins.reduce((widest, next) => (widthOf(next) > widthOf(widest) ? next : widest))
   const reliability: Reliability = time => {

@@ -24,9 +24,14 @@ export const isPlain = (component: Component): boolean =>
   isIndependent(component) &&
   component.meanDown < Infinity
 
+/** Rough costs. They decide only when a method gives up, and a figure then becomes a bound. */
+const WORK_OF_SHARDS = 200
+const WORK_OF_CALL = 50
+
 /** What one evaluation of a top event costs, in nodes of its diagram. */
 export const workOf = (topEvent: CompiledTopEvent, { components }: Parts): number =>
-  (topEvent.work * (topEvent.hasShards ? 200 : 1) + components.length) * (topEvent.shocks?.states ?? 1) + 50
+  (topEvent.work * (topEvent.hasShards ? WORK_OF_SHARDS : 1) + components.length) * (topEvent.shocks?.states ?? 1) +
+  WORK_OF_CALL
 
 const lengths = new WeakMap<Parts, Map<string, TotalLength>>()
 

@@ -1,5 +1,7 @@
 /** The chance of a time without an outage, with bounds, and the mean time that follows from it. */
+
 import { exp, pow } from '../../../base/numerics/index.js'
+import { SECOND } from '../../../base/units/index.js'
 
 export interface Range {
   readonly low: number
@@ -56,10 +58,13 @@ const TO = 45
 const NEGLIGIBLE = 1e-13
 const LONGEST = 1e250
 
+/** The search for the median begins with small steps, and takes large ones beyond three million years. */
+const growthOf = (scale: number): number => (scale < 1e20 ? 4 : 1e4)
+
 /** The integral of the reliability; infinite where that does not fall. */
 export function meanTimeOf(reliability: Reliability): Range {
-  let scale = 1e6
-  while (scale < LONGEST && reliability(scale).value > 0.5) scale *= scale < 1e20 ? 4 : 1e4
+  let scale = SECOND
+  while (scale < LONGEST && reliability(scale).value > 0.5) scale *= growthOf(scale)
   if (scale >= LONGEST) return { low: meanOfLow(reliability), value: Infinity, high: Infinity }
   const known = new Map<number, Range>()
   const limited = withoutPlateau(reliability, scale)
@@ -77,13 +82,16 @@ function meanOfLow(reliability: Reliability): number {
 /** The upper bound of this share or less is taken to repeat. */
 const UNLIKELY = 1e-3
 
+/** The end of the reliability is looked for up to this many times its median. */
+const MOST_MEDIANS = 1e6
+
 /**
  * An upper bound that knows only the first life of each part stays at the chance that a repair came in time. A system
  * that was so lucky needs the same luck again.
  */
 function withoutPlateau(reliability: Reliability, scale: number): Reliability {
   let end = scale
-  while (end < 1e6 * scale && reliability(end).value > NEGLIGIBLE) end *= 2
+  while (end < MOST_MEDIANS * scale && reliability(end).value > NEGLIGIBLE) end *= 2
   const last = reliability(end)
   if (last.high > UNLIKELY || last.high <= last.value) return reliability
   return time => {

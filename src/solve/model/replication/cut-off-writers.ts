@@ -52,11 +52,14 @@ export function whyWritersAreCutOff(scenario: Scenario, s: number): string | nul
   if (service.replication === undefined) return null
   const { writers, minAcks } = service.replication
   if (writers === undefined || !hasPrimary(service) || whyFailoversKeepWrites(service) !== null) return null
+
   const inside = nodesInside(scenario)
   const members = placesOfMembers(scenario, s)
   const callers = scenario.services.flatMap(({ id }, c) =>
     writers.callers.includes(id) ? placesOfMembers(scenario, c).flat() : [],
   )
+
+  // Any member may be the primary. It must have writers and enough copies on its side, and a successor on that of the clients.
   const found = listCuts(scenario).find(cut => {
     const hits = messagesHit(cut.effect, inside)!
     const areLinked = (a: number, b: number): boolean => !hits(a, b) && !hits(b, a)

@@ -140,26 +140,36 @@ const RATIO = 1.25
 /** Repairs are divided into classes from a thousandth of their mean to about a million times as long. */
 const CLASSES = 94
 
+/** The slope of `within` is the chance that a repair lasts longer. It is taken by a forward difference with this step. */
+const RELATIVE_STEP = 0.001
+const STRETCH = 1.001
+/** The classes of repair times begin at the mean divided by this. */
+const SHORTEST_CLASS = 1000
+/** Classes with a smaller share of the repairs are left out. */
+const LEAST_SHARE = 1e-12
+
 /**
  * The integral over the time t between the faults of the writes since `start`, weighted by the chance that the first
  * member is still behind at t, and is back for `notice` before the second is.
  */
 function meanWindow(first: LeaderFault, second: LeaderFault, { notice, resync, start, rate }: Times): number {
-  const outlasts = (time: number): number => (first.within(time * 1.001) - first.within(time)) / (time * 0.001)
+  const outlasts = (time: number): number =>
+    (first.within(time * STRETCH) - first.within(time)) / (time * RELATIVE_STEP)
   const lossAt = (time: number): number => Math.max(0, time - start)
-  const noticed = notice === 0 ? 1 : (second.within(notice * 1.001) - second.within(notice)) / (notice * 0.001)
+  const noticed =
+    notice === 0 ? 1 : (second.within(notice * STRETCH) - second.within(notice)) / (notice * RELATIVE_STEP)
   let all = 0
-  let from = first.meanDown / 1000
+  let from = first.meanDown / SHORTEST_CLASS
   let left = 1
   let below = 0
-  for (let i = 0; i < CLASSES && left > 1e-12 && from > 0; i++, from *= RATIO) {
+  for (let i = 0; i < CLASSES && left > LEAST_SHARE && from > 0; i++, from *= RATIO) {
     const rest = Math.min(left, Math.max(0, outlasts(from)))
     const upTo = first.within(from) - from * rest
     const share = left - rest
     const repair = Math.min(from, Math.max(0, (upTo - below) / (left - rest)))
     left = rest
     below = upTo
-    for (let k = 0; k < STEPS && share > 1e-12; k++) {
+    for (let k = 0; k < STEPS && share > LEAST_SHARE; k++) {
       // The steps are shortest at the end of the repair, where a short second one decides.
       const [near, far] = [k, k + 1].map(step => (repair * step * step) / (STEPS * STEPS))
       const lasting = second.within(far + notice) - second.within(near + notice)

@@ -76,6 +76,7 @@ export class FixedChance {
     for (const [i, c] of copysets.entries()) places[c] = i
     const keys = new Float64Array(copysets.length)
     const known = copysets.map(() => new Map<number, number>())
+
     return states.map(({ chance, lost }) => {
       const kept: number[] = []
       keys.fill(0)
@@ -83,6 +84,8 @@ export class FixedChance {
         if (places[this.#copysetOf[m]] < 0) kept.push(m)
         else keys[places[this.#copysetOf[m]]] += this.#tokens[m]
       }
+
+      // The mean adds up the shares of all copysets. For any shard, each copyset gets only the chance that none before it is down.
       let left = chance
       let gone: ReadonlySet<number> | undefined
       for (let i = 0; i < copysets.length; i++) {

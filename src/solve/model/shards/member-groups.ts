@@ -42,6 +42,8 @@ export function nestedGroups(
     const touched = [...new Set(some.flatMap(m => (unitOf.has(m) ? [unitOf.get(m)!] : [])))]
     return touched.length <= 1 || touched.reduce((sum, unit) => sum + unit.length, 0) === some.length
   }
+
+  // From the largest set to the smallest, each lies within the group of its first member, or else it crosses.
   const crossing: number[] = []
   const sets = [...units.map(unit => [null, unit] as const), ...struck].sort(([, a], [, b]) => b.length - a.length)
   for (const [event, some] of sets) {
@@ -56,6 +58,7 @@ export function nestedGroups(
       for (const m of some) groupOf[m] = group
     }
   }
+
   for (const m of everyone) groupOf[m].own.push(m)
   return { all, crossing }
 }

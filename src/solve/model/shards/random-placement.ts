@@ -136,6 +136,8 @@ export class SpreadChance {
     const size = unit.members.length
     const whole = sum([...states.values()].map(({ chance }) => chance))
     const next: States = new Map()
+
+    // Each state meets each number of lost members of this unit. Improbable pairs are dropped, and their chance is kept for the bound.
     for (const [lost, p] of counts) {
       if (p < this.#negligible) {
         this.#dropped += p * whole
@@ -158,6 +160,8 @@ export class SpreadChance {
         }
       }
     }
+
+    // A state that has surely lost a shard needs no further units.
     for (const [key, { chance, low }] of next) {
       if (this.#sharding.shards * this.#leastShare(low, unit) < CERTAIN) continue
       this.#sure += chance

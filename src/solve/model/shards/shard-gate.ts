@@ -20,6 +20,9 @@ const LEAST_CHANCE = 1e-280
 /** Maximum number of combinations of the events that cross groups. */
 const MOST_CASES = 2000
 
+/** A chance below this share of another is lost in their sum. */
+const ROUNDING = 1e-15
+
 /** The shards of a service as a function of the probabilities of independent events. */
 export class ShardGate {
   readonly #sharding: Sharding
@@ -54,6 +57,8 @@ export class ShardGate {
   chance(probabilities: Float64Array): BoundedChance {
     const open = this.#crossing.filter(event => probabilities[event] > 0 && probabilities[event] < 1)
     if (open.length === 0) return this.#nested(probabilities)
+
+    // Shannon's expansion over the crossing events. A branch with little weight is not followed, and goes to the upper bound.
     const trial = probabilities.slice()
     let value = 0
     let low = 0
@@ -106,7 +111,7 @@ export class ShardGate {
       )
     }
     // The least probable outage needs so many of the least probable events.
-    const counts = new LostCounts(chances, Math.max(LEAST_CHANCE, 1e-15 * pow(least, fatalLosses(sharding))))
+    const counts = new LostCounts(chances, Math.max(LEAST_CHANCE, ROUNDING * pow(least, fatalLosses(sharding))))
     const key = counts.keyOf(this.#all)
     if (!this.#known.has(key)) this.#known.set(key, this.#atRandom(chances, counts))
     return this.#known.get(key)!
@@ -125,6 +130,12 @@ export class ShardGate {
 
 const groupsIn = (group: MemberGroup): MemberGroup[] => [group, ...group.inner.flatMap(groupsIn)]
 
+/**
+ * The chance below which states are dropped: at first as a share of the precision, then of the last such chance, and of the
+ * error that is allowed. What is dropped goes to the upper bound, so these decide only the effort.
+ */
+const CUT_OFF = { first: 1e-4, step: 1e-2, aim: 1e-3 }
+
 /** Lowers the probability of what is left out until it does not matter beside the result, or until that stops helping. */
 function precisely(
   members: number,
@@ -132,11 +143,14 @@ function precisely(
 ): BoundedChance {
   const precision = members > OF_MANY.members ? OF_MANY.precision : PRECISION
   let before = Infinity
-  for (let negligible = 1e-4 * precision; ; ) {
+  for (let negligible = CUT_OFF.first * precision; ; ) {
     const { value, low, high, dropped } = compute(negligible)
     if (dropped <= precision * value || negligible <= LEAST_CHANCE || (value > 0 && dropped > before / 2))
       return { value: Math.min(1, value), low: Math.min(1, low), high: Math.min(1, high) }
     before = value > 0 ? dropped : Infinity
-    negligible = Math.max(LEAST_CHANCE, Math.min(1e-2 * negligible, 1e-3 * precision * (value || negligible)))
+    negligible = Math.max(
+      LEAST_CHANCE,
+      Math.min(CUT_OFF.step * negligible, CUT_OFF.aim * precision * (value || negligible)),
+    )
   }
 }

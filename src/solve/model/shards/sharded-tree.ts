@@ -230,6 +230,8 @@ function withPlacements(tree: FaultTree, isNamed = false): FaultTree {
         args: k > args.length ? [] : args,
       }
     }
+
+    // With copysets, any of them may lose too many members. Without, too many units must each lose one.
     const lost = (some: readonly number[]): number[] => some.flatMap(m => down.get(m) ?? [])
     const fatal = fatalLosses(sharding)
     const parts =

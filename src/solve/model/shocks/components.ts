@@ -53,17 +53,23 @@ function componentsOfShock(
   const tuned = factors(tuning, id)
   const process = processOf(scenario, fault, tuned)
   if (process === null) return []
+
+  // The share of time for which the nodes are down by their own crashes.
   const nodes = nodesOfShock(scenario, fault)
   const named = new Set(nodes)
   const isCrash = effect.kind === 'crash'
   const ofNodes = isCrash ? others.filter(({ part }) => part.kind === 'node' && named.has(part.index)) : []
   const own = ofNodes.filter(({ effect }) => effect.kind === 'stop' && effect.pause !== true)
   const ownShare = Math.min(MOST_OWN, totalOf(own.map(({ unavailability }) => unavailability)) / nodes.length)
+
+  // The chain of the number of victims, for shocks that are shorter by that share.
   const unit = tuned.down * (1 - ownShare)
   const counted = victimsDown(shortened(process, 1 - ownShare))
   const down = counted && { ...counted, rates: scaled(counted.rates, 1 / unit) }
   const otherShocks = isCrash ? shareOfOtherShocks(scenario, fault, named) : 0
   const isExact = otherShocks === 0 && isMarkov(scenario, fault, process, ofNodes, tuned.down)
+
+  // One victim alternates between a time up of 1 / hit and a repair.
   const rate = process.rate / tuned.down
   const meanDown = mean(process.duration) * tuned.down
   const hit = rate * shareHit(process.hits, nodes.length)
@@ -77,6 +83,8 @@ function componentsOfShock(
     suspending: isExact || ofNodes.length === 0 ? 0 : ofVictim,
     spread: spreadOf(scenario, fault) * tuned.down,
   }
+
+  // One component stands for the shock as a whole, and one for each victim.
   const shared = {
     family: id,
     part: { kind: 'fault', index: f } as const,

@@ -55,11 +55,15 @@ export function byCounts(all: readonly VictimClass[]): JointStates {
     const own = [...classes.keys()].filter(i => classes[i].shocks.includes(shock))
     const nodes = own.reduce((sum, i) => sum + classes[i].size, 0)
     const fresh = amongRest(counts, nodes)
+
+    // The number of new victims depends only on how many of these nodes are down.
     const byDown = new Map<number, Map<number, number>>()
     for (const [state, weight] of before) {
       const down = own.reduce((sum, i) => sum + downIn(state, i), 0)
       byDown.set(down, (byDown.get(down) ?? new Map()).set(state, weight))
     }
+
+    // Each further victim falls into a class in proportion to its nodes that are up.
     const after = new Map<number, number>()
     for (const [down, first] of byDown) {
       let states = first

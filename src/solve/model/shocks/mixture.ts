@@ -50,11 +50,15 @@ export class ShockMixture {
       plain.components,
       shocks.map(({ nodes }) => nodes),
     )
+
+    // The exact way counts the victims that are down in each class.
     this.#levels = shocks.flatMap(shock => (shock.down === null ? [] : [countedLevels(shock, shock.down)]))
     const classes = this.#classes.at(all.map(({ probability }) => probability))
     this.states = numberOfStates(classes, totalOf(this.#levels.map(({ shares }) => shares.length - 1)))
     const most = Math.max(FEW_STATES, Math.min(MOST_STATES, MOST_WORK / plain.size))
     if (this.#levels.length === shocks.length && this.states <= most) return
+
+    // With too many states, victims are taken as independent, given the level of their shock.
     const levels = this.shocks.map(c => ({
       ...independentLevels(all[c].shock!, all[c].rate),
       victims: this.#victims.filter(victim => all[victim].part.index === all[c].part.index),
@@ -154,5 +158,7 @@ export class ShockMixture {
   }
 }
 
+const ROUNDING = 10 * PRECISE
+
 /** Weights sum to 1 only up to rounding, and a single point of failure is known by exactly 1. */
-const nearOne = (probability: number): number => (probability > 1 - 10 * PRECISE ? 1 : probability)
+const nearOne = (probability: number): number => (probability > 1 - ROUNDING ? 1 : probability)

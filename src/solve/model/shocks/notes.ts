@@ -1,6 +1,6 @@
 import { inPercent } from '../../../base/units/index.js'
 import type { Note } from '../../../results/index.js'
-import { TOLERANCE } from '../assumptions.js'
+import { FAR_BELOW_TOLERANCE } from '../assumptions.js'
 import type { Model } from '../model.js'
 
 /** Says where the figure of a service with shocks is an estimate between bounds. */
@@ -11,7 +11,8 @@ export function notesOnShocks(model: Model): Note[] {
     if (topEvent.shocks === null) return []
     const [less, more] = topEvent.margins(model.probabilities)
     const value = topEvent.probability(model.probabilities)
-    if (less + more <= (TOLERANCE / 100) * value || more === Infinity) return []
+    if (less + more <= FAR_BELOW_TOLERANCE * value || more === Infinity) return []
+
     const range =
       more >= value
         ? `up to ${inPercent(Math.min(1, value + more), 2)} % of the time`

@@ -52,6 +52,8 @@ export class VictimClasses {
         exposed.get(n)!.shocks.push(shock)
       }
     }
+
+    // A component of one exposed node is a part of that node. All others stay in the question.
     this.others = asked.filter(c => {
       const { effect, isVictim, family } = components[c]
       const struck = effect.kind === 'stop' ? effect.nodes : [...exposed.keys()].filter(n => effect.separates(-1, n))
@@ -66,6 +68,8 @@ export class VictimClasses {
       }
       return only === undefined
     })
+
+    // Nodes also differ by their roles in services. Where links can be cut, every member has a role of its own.
     const cuts = asked.map(c => components[c].effect).filter(effect => effect.kind === 'cut')
     for (const [s, service] of services.entries()) {
       const { members } = service
@@ -107,6 +111,7 @@ export function rolesIn(service: Service): number[] {
   const placeIn = (quorum: Quorum, m: number): number =>
     quorum.kind === 'majority' || quorum.kind === 'count' ? Number(quorum.of.includes(m)) : Number.NaN
   return members.map((_, m) => {
+    // One bit for each of the three.
     const role = placeIn(quorums.elect, m) + 2 * placeIn(quorums.commit, m) + 4 * Number(mayLead(service, m))
     return Number.isNaN(role) ? -1 - m : role
   })

@@ -46,11 +46,14 @@ export interface VictimsDown {
 /** The limit of the work, in multiplications. */
 const MOST_WORK = 1e8
 
+/** About how many overlapping shocks a sum needs if their mean number is this. It serves only to estimate the work. */
+export const countShocksToAdd = (mean: number): number => 15 + 2 * mean
+
 /** Null beyond the limit of the work, and if the duration has no mean. */
 export function victimsDown(process: ShockProcess): VictimsDown | null {
   const { hits, nodes, duration, rate, gap } = process
   const struck = victimsLeft(hits, nodes)
-  const shocks = 15 + 2 * rate * mean(duration)
+  const shocks = countShocksToAdd(rate * mean(duration))
   if (!(shocks * Math.min(nodes, shocks * struck.length) * struck.length <= MOST_WORK)) return null
   const fresh = amongRest(struck, nodes)
   const exactly = (shares: Counts): VictimsDown => ({ shares, least: shares, unknown: 0, rates: ratesOf(shares) })

@@ -94,11 +94,13 @@ function ofFault(scenario: Scenario, { effect, when, duration, hits, planned, pr
 function ofOperations({ services, restarts = [], kubernetes }: Scenario): Strike[] {
   const inBatches = (nodes: readonly number[], size: number): Target[] =>
     size === 1 ? singly(nodes) : [{ nodes: nodes.slice(0, size), count: Math.ceil(nodes.length / size) }]
+
   const ofRestarts = restarts.flatMap(({ service, members, atOnce, down, times, planned }) => {
     const nodes = members.map(m => services[service].members[m])
     const returns = mean(down) > 0 ? 'stated' : 'start'
     return inBatches(nodes, atOnce).map((target): Strike => ({ ...target, returns, when: times, planned }))
   })
+
   const ofOrders = (kubernetes?.orders ?? []).flatMap(({ order, times, planned }) => {
     const set = order.kind === 'rollout' ? kubernetes!.sets[order.set] : undefined
     const size = set === undefined ? 0 : replacedAtOnce(set)

@@ -59,6 +59,8 @@ export class CompiledTopEvent {
     this.#first = components.length
     const eventAt = (c: number): BasicEvent =>
       components[c] ?? { id: `chance ${c}`, label: '', probability: this.#chances[c - this.#first] }
+
+    // A diagram of its own. Shards, and parts that depend on each other, cannot use the one that services share.
     this.#apart = () => {
       const { tree, eventOf } = structure.builder.tree(top, eventAt)
       const jointOf = (rest: FaultTree, ofShards: ReadonlySet<number>) =>
@@ -78,11 +80,15 @@ export class CompiledTopEvent {
     this.#solved = diagram
     this.#place = eventOf
     this.top = top
+
+    // Dependent parts are evaluated together, by their counts.
     const own = eventOf.map(c => components[c])
     const isJoint = 'tree' in compiled && hasJointParts(own)
     this.#joint = isJoint && !this.hasShards ? JointDiagram.of(compiled.tree as FaultTree, own) : null
     this.ignoresGroups = isJoint && (diagram instanceof ShardedTree ? diagram.joint : this.#joint) === null
     this.#isDependent = own.map(component => component?.dependence !== undefined)
+
+    // Shocks are a mixture of such evaluations.
     this.#events = ascending(eventOf, components.length)
     const plain = this.#independent(this.#events.map(i => eventOf[i]))
     const hasVictims = plain.components.some(c => components[c].isVictim)

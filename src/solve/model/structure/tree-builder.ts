@@ -48,6 +48,8 @@ export class TreeBuilder {
       return gate?.op === 'or' ? gate.args : [literal]
     }
     if (!literals.some(isLarge)) return literals
+
+    // Of the gates with the same arguments, the one with the lowest threshold is kept.
     const flat = literals.flatMap(inner)
     const least = new Map<string, number>()
     let repeated = false
@@ -146,6 +148,8 @@ export class TreeBuilder {
     if (this.#met.length < nodes) this.#met = new Int32Array(2 * nodes)
     const met = this.#met
     const traversal = ++this.#traversals
+
+    // A depth-first search with a stack of its own, because a tree may be deeper than that of the machine.
     const waiting = [Math.abs(top) - 1]
     for (let node = waiting.pop(); node !== undefined; node = waiting.pop()) {
       if (top === always || top === never || met[node] === traversal) continue

@@ -67,6 +67,7 @@ function candidatesOf(scenario: Scenario): AbsenceSource[] {
         waitsFor: waitsOf(scenario, mode),
         hasAveragedLength: hasAveragedLength(scenario, mode.effect, nodes, Object.values(mode.repair)),
       }))
+
   const ofFault = (fault: CalendarFault): AbsenceSource => {
     const { id, when, effect, starts, hits } = fault
     const nodes = nodesStruck(scenario, effect, nodesOfDomain).filter(n => n >= 0)
@@ -81,6 +82,7 @@ function candidatesOf(scenario: Scenario): AbsenceSource[] {
       hasAveragedLength: hasAveragedLength(scenario, effect.kind, nodes, repairSteps(fault)),
     }
   }
+
   return [
     ...scenario.faults.filter(({ effect }) => !WITHOUT_ABSENCE.includes(natureOf(effect.kind))).map(ofFault),
     ...scenario.domains.flatMap(({ kind, id, failures }, d) => ofModes(`${kind} ${id}`, failures, nodesOfDomain[d])),

@@ -202,6 +202,8 @@ function strikesOn(scenario: Scenario, service: Service): Strike[] {
   const strikeOf = (source: AbsenceSource): Strike => {
     if (service.of === undefined)
       return { source, members: [...new Set(source.nodes.flatMap(n => places.get(n) ?? []))], failingOver: [] }
+
+    // A member that is a service is struck if anything that it needs is.
     const nodes = new Set(source.nodes)
     const isStruck = (n: number): boolean =>
       source.service === writtenIndex(scenario, n) || services[n].members.some(node => nodes.has(node))
@@ -214,6 +216,7 @@ function strikesOn(scenario: Scenario, service: Service): Strike[] {
       failingOver: byMember.flatMap(own => own.filter(failsOver)).map(n => services[n]),
     }
   }
+
   return dependentSourcesOf(scenario)
     .map(strikeOf)
     .filter(({ members }) => members.length > 0)

@@ -42,6 +42,8 @@ export function holdUpsOf(scenario: Scenario, loads: readonly RepairLoad[]): Hol
   const { crews = [], spares = [] } = scenario
   const rates = new Map(loads.map(load => [load, failureRateOf(scenario, load)]))
   const rateOf = (load: RepairLoad): number => rates.get(load)!
+
+  // Each crew and each stock is one queue, with the failures of all that share it.
   const queues = crews.map((crew, c) =>
     queueOf(
       crew,
@@ -56,6 +58,8 @@ export function holdUpsOf(scenario: Scenario, loads: readonly RepairLoad[]): Hol
       rateOf,
     ),
   )
+
+  // The waits of one repair follow each other, so their distributions are convolved.
   return loads.map(load => {
     const queue = load.crew === undefined ? null : queues[load.crew]
     const parts = [
@@ -120,13 +124,15 @@ function paceOf({ hours, count }: Crew, load: RepairLoad): number {
 const scaled = (distribution: Distribution, factor: number): Masses =>
   WAITS.of(time => survival(distribution, time / factor))
 
+const ONE_IN_A_MILLION = 1e-6
+
 /** A number of victims that at most one in a million shocks with any victim exceed; 1 for other faults. */
 function manyVictimsOf({ fault, mostJobs }: RepairLoad): number {
   if (fault?.hits === undefined) return 1
   const tails = tailsOf(victimsLeft(fault.hits, mostJobs))
   return Math.max(
     1,
-    tails.findLastIndex(tail => tail > 1e-6 * tails[1]),
+    tails.findLastIndex(tail => tail > ONE_IN_A_MILLION * tails[1]),
   )
 }
 
@@ -147,6 +153,8 @@ function blockingOf(crew: Crew, load: RepairLoad): Masses {
 function residualOf(crew: Crew, load: RepairLoad): Masses {
   const pace = paceOf(crew, load)
   const steps = load.work.filter(distribution => mean(distribution) > 0)
+
+  // The moment falls into each step in proportion to its mean. The rest of that step has its equilibrium distribution, and all later steps follow.
   const rests = steps.map((distribution, i) => {
     const rest =
       mean(distribution) < Infinity
@@ -160,12 +168,18 @@ function residualOf(crew: Crew, load: RepairLoad): Masses {
         .reduce(plus, rest),
     ] as const
   })
+
+  // The rest of a batch is uniform over its length.
   const batch = batchOf(crew, load)
   return plus(
     WAITS.oneOf(rests),
     WAITS.of(time => (time < batch ? 1 - time / batch : 0)),
   )
 }
+
+/** Odds beyond these are 0 or 1 as a chance in a double. Squaring them further would overflow. */
+const LEAST_ODDS = 1e-20
+const MOST_ODDS = 1e20
 
 /**
  * The wait for a free person, after Pollaczek and Khinchine: a geometric number of residual jobs, cut off where they
@@ -201,7 +215,7 @@ function queueOf(
   // the odds ρ^count. A residual is at least half a job on average, so twice the other open jobs is enough.
   let jobs = WAITS.oneOf(shares.map((share, i) => [share, residuals[i]]))
   let odds = utilisation
-  for (let count = 1; count < 2 * (mostOpenJobs - 1) && odds > 1e-20; count *= 2) {
+  for (let count = 1; count < 2 * (mostOpenJobs - 1) && odds > LEAST_ODDS; count *= 2) {
     further = plus(
       further,
       WAITS.oneOf([
@@ -210,7 +224,7 @@ function queueOf(
       ]),
     )
     jobs = plus(jobs, jobs)
-    odds = Math.min(1e20, odds * odds)
+    odds = Math.min(MOST_ODDS, odds * odds)
   }
   const busy = first.map((mass, i) => (i === 0 ? 0 : mass))
   const wait = plus(busy, further)
