@@ -42,3 +42,13 @@ faults: { ${fault && `trouble: { at: 5s, for: 20s, ${fault} }`} }`
     expect(blamedIn(await runOf(group('', '400ms')))).toEqual(['load'])
   })
 })
+
+it('charges a storm that grows for long before its first failure to the fault that began it', async () => {
+  const result = await runOf(`horizon: 3m\ntrials: 4
+nodes: { web: { count: 2 } }
+services: { shop: { on: web, concurrency: 1, balancer: round-robin } }
+workload:
+  users: { to: shop, arrivals: { regular: 10/s }, service: { constant: 102ms }, timeout: 2s, hedge: 200ms }
+faults: { hiccup: { at: 10s, for: 500ms, pause: web } }`)
+  expect(blamedIn(result)).toEqual(['hiccup'])
+})

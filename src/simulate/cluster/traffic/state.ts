@@ -78,6 +78,8 @@ export interface MemberState {
   inFlight: number
   readonly working: Job[]
   readonly waiting: Job[]
+  /** When a job last had to wait while the queue was empty. Absent until one waits. */
+  backlogSince?: number
   readonly meter: LoadMeter
   /** Start of the warm-up, or -1. */
   upSince: number

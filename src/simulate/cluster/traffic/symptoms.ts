@@ -107,10 +107,19 @@ function presentFaults(world: World, s: ServiceIndex): ChargeSets | null {
   return causes.length > 0 ? sharedBy(causes) : null
 }
 
-/** The faults that have failed a request to service `s` or disturbed it, for as long as it remembers them. */
+/** Since when a queue of service `s` has not been empty; the present if all are empty. */
+function startOfBacklog(world: World, s: ServiceIndex): number {
+  const behind = world.state.pools[s].members.filter(({ waiting }) => waiting.length > 0)
+  return Math.min(world.now, ...behind.map(({ backlogSince }) => backlogSince ?? world.now))
+}
+
+/**
+ * The faults that have failed a request to service `s` or disturbed it, for as long as it remembers them.
+ * A backlog can grow for long before a request fails, so the time counts up to its start.
+ */
 function recentFaults(world: World, s: ServiceIndex): ChargeSets | null {
   const { lastDisturbance, disturbedAt } = world.state.services[s]
-  const isRecent = lastDisturbance >= 0 && world.now - disturbedAt <= surroundings(world.plan, s).memory
+  const isRecent = lastDisturbance >= 0 && startOfBacklog(world, s) - disturbedAt <= surroundings(world.plan, s).memory
   return unlessExpired(world, world.state.pools[s].aftermath) ?? (isRecent ? sharedBy([lastDisturbance]) : null)
 }
 

@@ -27,6 +27,7 @@ export function accept(world: World, target: RouteTarget, job: Job): void {
     return work(world, target, job)
   }
   job.queuedAt = world.now
+  if (backend.waiting.length === 0) backend.backlogSince = world.now
   append(backend.waiting, job)
   noteWait(world, target)
 }
