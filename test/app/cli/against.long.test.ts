@@ -55,7 +55,7 @@ it.each([
   ['shop.yaml --against usual.json', /agrees with the model.*often misses outages up to.*PASS/],
   ['shop.yaml --against usual.json --format json', /^(?!.*R56[34]).*"agrees": true/],
   ['by-day.yaml --against hours.json', /6 outages and 3h of downtime in 90d of service hours/],
-  ['by-day.yaml --against usual.json', /counts all hours.*--hours 'Mon-Fri 09:00-17:00'.*exit 2/],
+  ['by-day.yaml --against usual.json', /counts all hours.*--hours "Mon-Fri 09:00-17:00".*exit 2/],
   ['shop.yaml --against often.json', /too optimistic.*times as frequent as modelled(?!.*as long).*exit 3/],
   ['shop.yaml --against long.json', /too optimistic(?!.*as frequent).*times as long as modelled.*exit 3/],
   ['layers.yaml --against long.json', /\? availability\(api.*\? availability\(site.*✓ availability\(apart.*exit 3/],
