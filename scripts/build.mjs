@@ -4,6 +4,17 @@
 //   node scripts/build.mjs --modules   also the single modules that tests and scripts load
 //
 // npm runs this script before every `npx nines` in the checkout, so the check loads no package and reads no source file.
+//
+// The steps in `scripts/build` run side by side. None of them checks types, because every new user would wait for it.
+//
+// - One bundle has the library, the command and the workers. They share `dist/chunks`, so a user's protocol that
+//   imports `nines` meets the modules of the running command. Packages that are bundled are development dependencies.
+// - The declarations are only those that an entry refers to. The parts of the world add their fields to its types, so
+//   any subset of those files would not compile.
+// - `ScenarioInput` is generated from `scenario.schema.json`, so a new key reaches it after `npm run docs`.
+// - Tests and scripts load single modules from `.cache/modules`, because they need private names.
+// - The compiler is there twice. `typescript-native` checks the types and writes the declarations. Some tests and
+//   scripts need the API of `typescript`.
 import { spawn } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { once } from 'node:events'

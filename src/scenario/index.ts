@@ -1,4 +1,44 @@
-/** Reads a scenario file and resolves it to plain data, which the solver, the simulator and the checker share. */
+/**
+ * Reads a scenario file and resolves it to plain data, which the solver, the simulator and the checker share.
+ *
+ * One description of every key (`scenario/shape`) gives the reader, the defaults with their origins, the JSON Schema
+ * and the reference. `zod` could not replace it: it knows no places in a file, and reports a misspelt required key as
+ * two problems. Protocols, detectors and balancers describe their own settings as data, in their `descriptor.ts` or
+ * beside their rule.
+ *
+ * Trees and what is read from them never change. An edit copies only the path to its key, and a named entry that is
+ * still the same object is not read again (`scenario/shape/collection.ts`).
+ *
+ * Some keys resolve to others. A provider becomes a service without nodes and a fault with `errors`. The presets
+ * `kafka`, `mysql` and `cassandra` become a `standby` or k of n with `replication` (`scenario/language/stores.ts`).
+ * `mongodb` and `patroni` are protocols that bring such a block. Reads become a service of their own, after all written
+ * ones. So intervals, causes and formulas apply to them unchanged. `Replication.load` copies the rates of workloads,
+ * because a run of years leaves the workloads out.
+ *
+ * A target observes, and changes nothing. A target on the data of a protocol brings a `replication` that
+ * `onlyObserves`. The part `data` follows its copies, and all other code asks `followsReplication`.
+ * `solve/model/replication/unseen-by-data.ts` keeps a target open where that model cannot see what the protocol does.
+ *
+ * What a preset knows of each fault is a table (`scenario/services/preset-faults.ts`). It decides the word "validated",
+ * the doubts of `solve/model/preset-limits.ts` and the table in the manual. Where the size of a delay or a loss
+ * decides, `solve/model/late-messages.ts` bounds it.
+ *
+ * A service has one of six shapes (`scenario/services/service-shape.ts`): no nodes, a pool, shards, k of n services, a
+ * standby of services, or a protocol. Code that says when a service is down switches over them.
+ *
+ * A dependency that only some requests need is stored as a hard one with a `share`. Code that ignores the share errs
+ * towards a FAIL. `alwaysNeeded` lists the dependencies that take a service down.
+ *
+ * Hints for likely mistakes are a table (`scenario/guesses`). It sees the whole file after the errors are known, so its
+ * suggested lines use the user's names. They are tried on a copy first. What no row covers gets four rules: a key of
+ * another level, a word of `base/diagnostics/topics.ts` or `left-out.ts`, a name of another kind, and an unknown
+ * metric. Prefer a name in those tables to a new row; `explain` and the manual share them.
+ *
+ * Named values are written out once (`scenario/text/values.ts`), after `extends` and variants, so no shape knows
+ * `$name`. The place of such a value remembers its use, and an error shows both. A draft for advice has them written
+ * out, so an edit changes one use. `scenarioJsonSchema` adds `$name` to every key of `languageSchema`, which the
+ * reference and the generators read.
+ */
 export { touches } from './assumptions/assumptions.js'
 export { breaches, controllersOf, scalesWithLoad, simulatedOnlyKeys } from './assumptions/keys.js'
 export { MOST_DRIFT, MOST_VARIATION } from './assumptions/rules.js'

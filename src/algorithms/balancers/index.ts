@@ -1,4 +1,13 @@
-/** Balancing policies and health checks, from textbooks and from products. */
+/**
+ * Balancing policies and health checks, from textbooks and from products.
+ *
+ * Like protocols, they are state machines that a host drives. A policy is notified of attempts, health and load, and
+ * says when it must be called next. The host also tells it where a request comes from, so the zones of clients are in
+ * no digest. A user's policy is adapted to that contract (`algorithms/balancers/own`).
+ * `scenario/services/own-modules.ts` tells workers and printed commands which modules to load.
+ *
+ * What other code needs to know of a policy is a required trait (`traits.ts`), never a list of names.
+ */
 export type { Cases, Fields, Kind, Option, Options, Unit } from '../../base/options/index.js'
 export { filled } from '../../base/options/index.js'
 export { canonicalPolicy, policyAliases } from './aliases.js'

@@ -1,3 +1,26 @@
+/**
+ * A protocol is a state machine of plain functions (`algorithms/protocols/contract.ts`). Its host provides timers,
+ * disk, clock, random draws and the replicated state machine. Snapshots, log and sessions belong to the protocol.
+ *
+ * - Detectors belong to the host. A protocol receives `suspect` and `trust`. So any detector works with any protocol,
+ *   and its errors are measured in one place.
+ * - `status` has the same terms for every protocol, and quorums are values. So availability, blame and the leap need no
+ *   knowledge of the protocol.
+ * - A protocol describes itself in its `descriptor.ts`. Only the formulas know protocols by name. Otherwise a new
+ *   protocol would touch fifteen files elsewhere, and a forgotten one would go unnoticed.
+ * - Raft, Multi-Paxos, ZAB and Viewstamped Replication state their invariants in `invariants.ts`. Tests and
+ *   `nines check` assert them after every step. Simulations do not.
+ * - Raft is one core with two interfaces. `raft/raw-node` drives it as etcd's `RawNode` does, so that etcd's
+ *   data-driven tests can run against it.
+ * - Presets of products are protocols too. Sentinels and the members of a lock's store are further members of the
+ *   group. One with `seesStalls` is told when its disk hangs, so a stall also counts without requests.
+ * - What differs by release is a table (`presets/releases.ts`, `scenario/language/product-releases.ts`). Defaults,
+ *   limits, warnings and advice read it.
+ * - `replication` has protocols that only the checker runs (`protocols/replication`). They state the simulator's rules
+ *   a second time, message by message.
+ * - Users' protocols are modules named on the command line, never by a scenario: files are data. The digest of their
+ *   text is part of the scenario's.
+ */
 export { type BuiltInConfig, type BuiltInKind, builtIn, type WatchedKind } from './built-in.js'
 export type { AnyBuiltInProtocol, BuiltInProtocol, ConfigWarning, Group } from './built-in-protocol.js'
 export type {

@@ -1,3 +1,8 @@
+/**
+ * A file that was read is never an output. Every read records the device and inode, and every write compares them, so a
+ * new option is safe if it uses `environment.files`. Node loads users' modules itself, so
+ * `base/modules/module-files.ts` reads the files that they name beforehand.
+ */
 import { appendFileSync, type BigIntStats, fstatSync, type Stats, statSync } from 'node:fs'
 import { access, constants, open, readdir, stat } from 'node:fs/promises'
 import { basename, dirname, resolve } from 'node:path'

@@ -1,3 +1,7 @@
+/**
+ * The studio writes one file. A request to save names the version that it replaces, and cannot name a path. The page
+ * polls the file, because watchers lose a file that an editor renames.
+ */
 import { createHash } from 'node:crypto'
 import { accessSync, constants, type Stats, statSync } from 'node:fs'
 import { messageOf, reasonOf } from '../../base/diagnostics/index.js'

@@ -1,4 +1,7 @@
-/** Reads the record of `run --against` and `init --import`: a list of incidents, or the JSON of `calc history`. */
+/**
+ * Reads the record of `run --against` and `init --import`: a list of incidents, or the JSON of `calc history`. Both
+ * commands turn a list into the JSON of `calc history` first, so both kinds of file give the same answer.
+ */
 import { say } from '../../base/diagnostics/index.js'
 import { type OutageRecord, parseOutageRecord } from '../../results/index.js'
 import { answerForList } from './calc/history.js'

@@ -1,6 +1,9 @@
 /**
  * Reads users' records of outages: exports of incident tools, spreadsheets, logs of states, and range queries of
  * Prometheus. What was guessed is part of the result. What cannot be known is refused with the reason.
+ *
+ * Reading incidents has two steps. `base/incidents/columns.ts` proposes columns generously. `certain-columns.ts` and
+ * `certain-states.ts` list what is known to be safe, and refuse all else.
  */
 export { type FailureList, readFailureRecords } from './failure-records.js'
 export type {

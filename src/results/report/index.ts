@@ -1,3 +1,11 @@
+/**
+ * A report is data (`results/report/document/blocks.ts`): a headline, facts, tables and notes. One renderer each turns
+ * it into text, Markdown and HTML. The calculator and the checker have layouts of their own. Everything that comes from
+ * a file is escaped where it is printed.
+ *
+ * Causes have one grouping (`results/run/cause-rows.ts`), by what would fix them. A result stores single causes, and
+ * reports, pictures and advice form the rows from those.
+ */
 export type { Answer } from './calc/answer.js'
 export {
   alertAnswer,

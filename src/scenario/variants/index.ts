@@ -1,4 +1,11 @@
-/** Variants of a scenario file, and the options of a comparison that use the scenario language. */
+/**
+ * Variants of a scenario file, and the options of a comparison that use the scenario language.
+ *
+ * A variant is a changed YAML tree (`scenario/variants`), read like any file. So every key can vary, and errors have
+ * places. Advice changes the text in the same way (`scenario/draft.ts`), so spreads, majorities and faults that name a
+ * group follow. `loadScenario` applies `--variant`, so results, parts and pages store the variant as a file of its own,
+ * and its name beside it.
+ */
 export { digestsOfReleases } from '../earlier-digests.js'
 export type { Original } from '../load.js'
 export { readAmount, readThreshold } from '../resolve/expectations.js'

@@ -1,6 +1,10 @@
 /**
  * Decides which standbys need no messages. Each list has the keys that `services/standby` simulates, or that cannot
  * reach a standby. Any other key must be absent or empty. So a new key brings the messages back until it is listed here.
+ *
+ * Such a standby has no processes. The times of its failovers are computed from the protocol's rules and random streams,
+ * and a test compares each outage with a simulation of the messages. Traces use `compileWithMessages`. Consensus groups
+ * keep their messages, because their users ask about split votes and random timeouts.
  */
 import type { PrimaryBackupConfig } from '../../algorithms/protocols/index.js'
 import { type Distribution, mean, survivalQuantile } from '../../base/distributions/index.js'

@@ -10,6 +10,15 @@
  * Classes on the path of an event have `private` fields, which the compiler turns into assignments
  * (`useDefineForClassFields` is off). In Node 20, V8 knows the type of an assigned field. It checks the type of a
  * `#field` at every read, and boxes its doubles. `Simulation` has `#fields` all the same, because programs extend it.
+ *
+ * Time is a whole number of microseconds. Absolute times are rounded, never single durations, so lifetimes and cadences
+ * keep the exact time beside the rounded event.
+ *
+ * A payload never changes. Events run in the order of time, priority and sequence, and faults come first. The queue is
+ * a calendar queue over one typed array.
+ *
+ * Snapshots are complete. All state is JSON-safe data, and a run restored at any event continues to the same bytes.
+ * `nines trace` starts from the nearest snapshot.
  */
 export { KernelAssertionError, type KernelLimit, KernelLimitError } from './errors.js'
 export { MAX_PENDING, MAX_PRIORITY, MAX_TIME, MIN_PRIORITY } from './event-queue.js'

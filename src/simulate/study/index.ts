@@ -1,4 +1,28 @@
-/** Studies of a scenario: run and evaluate its trials, forecast them, trace them, and measure the cost of a bug. */
+/**
+ * Studies of a scenario: run and evaluate its trials, forecast them, trace them, and measure the cost of a bug. Each
+ * job has a folder:
+ *
+ * - `sampled`: sampled traffic (docs/method/simulation.md#sampled-traffic). Its tasks are plain scenarios with scripted
+ *   faults, so nothing is modelled twice. Where requests depend on more than a configuration, the part `sampling` takes
+ *   over. `slas` draws months and minutes from either sample.
+ * - `estimates`: estimates and intervals (docs/method/intervals.md) from the summaries of trials
+ * - `unseen`: faults that the trials cannot have seen often enough, and how they could move each metric. `draws.ts`
+ *   finds every random time by walking the scenario, so a new key counts by its draws. `of-recoveries.ts` has the time
+ *   after a fault, which can outlast a trial.
+ * - `disasters`: rare faults that take a service down alone. Advice and ranges have few trials for each design, and
+ *   count these by formula.
+ * - `forced`: the estimates from side runs, and when to distrust them
+ * - `batches`: long runs (docs/method/intervals.md#long-runs): threads add their trials up, so memory does not grow
+ * - `run`: trials on threads; the store behind shards and `--resume`
+ * - `metrics`: the estimate of each metric, with the bounds for unseen faults. `determined.ts` proves where nothing is
+ *   random; what it does not cover counts as random.
+ * - `verdicts`: the evidence for each target: interval, doubts and exact formula; when a run stops or goes on
+ * - `result`: the `RunResult`. Equal parts are one cause, unless one differs by more than chance.
+ * - `trace`: timelines, read from the running trial, so the simulator has no code for pictures. A first pass finds the
+ *   culprits that get lanes.
+ * - `traffic-over-time`: replays one trial and empties its tallies after each interval, for the charts of requests
+ * - `bug-cost`: what a protocol's bug costs: trials with the faulty protocol as a substitute
+ */
 
 export { type BatchOptions, BatchRunner } from './batch-runner.js'
 export { TrialBatches } from './batches/trial-batches.js'

@@ -1,6 +1,12 @@
 /**
  * The measurements of a trial: availability with its causes, detection, requests. They are plain state and functions
  * that change it.
+ *
+ * Service hours change only the clock of a ledger (`simulate/tallies/ledger.ts`), so no event depends on them. Records
+ * are on that clock, and results convert their starts. Requests and shards ask `aroundTheClock`.
+ * `scenario/targets/service-hours.ts` lists the metrics that count the hours, and the others are refused.
+ * `simulate/study/unseen/within-hours.ts` converts the bounds, and `simulate/study/verdicts/hours-doubt.ts` holds the
+ * days of a trial to the long run.
  */
 export { ascending } from './ascending.js'
 export type { BalancerTally, MemberTally } from './balancing.js'

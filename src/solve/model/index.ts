@@ -1,4 +1,31 @@
-/** A scenario as formulas over components that fail and are repaired. */
+/**
+ * A scenario as formulas over components that fail and are repaired.
+ *
+ * Each service is a fault tree over components with two numbers each, mean up and mean down. Decision diagrams compute
+ * its probability. docs/method/formulas.md describes the method for users.
+ *
+ * - Components that exclude each other, such as the failure modes of one part, are a chain of conditional
+ *   probabilities, so the tree needs no negations.
+ * - Verdicts use bounds, not the estimate (`bounds.ts`). Every approximation adds a margin. A cause without a formula
+ *   adds the most that it can cost, which may be infinite.
+ * - Failed members are counted where a diagram would be too large: for k of n, shards, and the kinds of outages that
+ *   every run needs. Many services share their diagrams.
+ * - Chances other than failures are basic events too: that a partial outage hits a request, that a request goes to a
+ *   member, that a member fails over. So shares and nesting combine with everything else. `serviceDown` is weighted by
+ *   shares, and `totalOutage` is not.
+ * - Dependent failures are averaged over. A shock is solved for each number of victims that are down (`shocks`), and
+ *   the calendar for each set of open windows.
+ * - `ties` says where averaging is not enough. Formulas add a resync or another delay as if it fell at a random moment,
+ *   which is false for replicas that are patched an hour apart. Such a service has no upper bound, and a run counts
+ *   each of the tied faults as a possible outage.
+ * - The first screen computes only what it prints. Rankings by importance, and single changes beside advice, are left
+ *   to `--details` and the other formats.
+ * - Parts that share a crew, spares or a cold standby are one Markov chain (`dependent`), with equal parts lumped. The
+ *   group enters the diagram by its counts of failed parts, so its members may be anywhere. The first outage uses the
+ *   same chains (`over-time`).
+ * - Shards are counted (`shards`), and a figure is the mean over placements. A trial draws one placement and lists it,
+ *   so the two methods share no formula.
+ */
 
 export { AnalysisLimitError } from '../bdd/index.js'
 export { assumptionsOf } from './assumptions.js'

@@ -1,4 +1,11 @@
-/** Judges a run by the ranges of its file. This folder needs no module of Node, so the studio uses it too. */
+/**
+ * Judges a run by the ranges of its file. It needs no module of Node, so the studio uses it too.
+ *
+ * Ranges and records can only turn a verdict into `UNKNOWN` (`confirm`, beside `decide`). With `certainty`, a study, a
+ * comparison and a solution without its file leave a target open, because they do not know what share of the ranges
+ * meets it. This folder runs the study without that key, and then judges draws from the ranges (docs/method/guesses.md)
+ * by formulas (`solve/model/range-shares.ts`) or by trials. `app/library/record` holds the result against real outages.
+ */
 import type { RunResult } from '../../../results/index.js'
 import type { Scenario } from '../../../scenario/index.js'
 import type { StudyOptions } from '../../../simulate/study/index.js'

@@ -1,4 +1,11 @@
-/** Results as web pages. Other formats do not load this part. */
+/**
+ * Results as web pages. Other formats do not load this part.
+ *
+ * One renderer serves files and the browser. It makes markup without a DOM, by one template function that escapes every
+ * value. The content security policy has hashes and no exceptions, so there are no `style` attributes and no `eval`.
+ * Charts and the editor exist only in bundles, so d3, dagre and CodeMirror are not installed with the package.
+ * `scripts/build/studio.mjs` fails if the simulator needs a module of Node.
+ */
 export { section } from '../document/html-elements.js'
 export { dataBlock, html } from '../drawing/markup.js'
 export { articleOf, type PageEntry, type PageResult } from './articles.js'

@@ -1,3 +1,9 @@
+/**
+ * Writes are simulated as a rate. The part `data` acts only when nodes, links or roles change, so a year costs as much
+ * as its faults. It decides what stalls and what is lost, and a standby asks it who may take over. Single requests
+ * (`traffic/replicated`) ask it too, and change nothing in it. Where all of them are simulated, their counts replace
+ * those from rates.
+ */
 import { followsReplication, hasPrimary } from '../../../scenario/index.js'
 import { markDirty } from '../services/dirty.js'
 import { DATA_DUE } from '../world/events.js'

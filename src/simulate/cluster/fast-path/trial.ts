@@ -1,3 +1,9 @@
+/**
+ * Plain systems have a second loop, for nodes, domains, faults, k of n and standbys without messages. A test on generated
+ * scenarios checks that it gives the same trials as the world. For standbys and partial outages it calls the world's
+ * rules, which need only a `ServiceWorld`. `eligibility.ts` lists what it knows, so a new key of the plan turns it off.
+ * The first trial and all traces use the world.
+ */
 import type { TrialSummary } from '../../tallies/index.js'
 import type { Plan } from '../world/plan.js'
 import { fitsFastPath } from './eligibility.js'

@@ -1,3 +1,8 @@
+/**
+ * Kubernetes reconciles what changed. Each set and order has the time at which it is due, in a segment tree. A change
+ * of the cluster, such as a lost node, also reconciles the sets that wait for something. So whatever disturbs a set
+ * from outside must requeue it.
+ */
 import { isMachineUp, stopNode } from '../fleet/nodes.js'
 import { servicesOn } from '../fleet/placement.js'
 import { markDirty } from '../services/dirty.js'

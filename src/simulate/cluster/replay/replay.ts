@@ -1,6 +1,11 @@
 /**
  * Makes a trial from the recordings of its subsystems. It takes from them when each service is down by itself and when
  * errors strike, and applies the simulator's own rules for dependencies, shares and causes.
+ *
+ * So an independent subsystem is simulated once (docs/method/simulation.md#independent-subsystems). It is cut out as a
+ * scenario of its own, and the text of that scenario is its key, so equal keys mean equal histories. Stored trials are
+ * always simulated whole, because only those have a fingerprint. Work is counted as if the run had recorded its first
+ * trials, so `merge` gives the same advice.
  */
 import { lowerBound } from '../../../base/numerics/index.js'
 import { type Service, servicesUsed } from '../../../scenario/index.js'

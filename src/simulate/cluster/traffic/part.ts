@@ -1,3 +1,17 @@
+/**
+ * A call is a workload of its caller. So balancers, queues, retries and charges apply to it unchanged. A service of
+ * services passes each attempt to a member in the same way.
+ *
+ * A symptom is charged to a fault (`symptoms.ts`). A full queue or a timeout goes to the nearest present or recent
+ * fault, unless the service shows it without one.
+ *
+ * A fallback follows its call in the same stage, with its whole rate. So code that knows no fallbacks takes both as
+ * needed, and errs towards `UNKNOWN`. `simulate/study/unseen/of-fallbacks.ts` adds the failures that outlast a fault.
+ *
+ * To a policy, a connection is one long request (`connections.ts`). So policies need no code for connections, and their
+ * trait `obstacleToConnections` says which of them cannot work so. A lifetime is checked at the next use, and needs no
+ * event. `simulate/study/unseen/of-connections.ts` bounds the time for which connections remember a fault.
+ */
 import type { LoadReport } from '../../../algorithms/balancers/index.js'
 import type { Plain } from '../../../algorithms/protocols/index.js'
 import { followsReplication } from '../../../scenario/index.js'
