@@ -55,6 +55,15 @@ const builtModules: Plugin = {
   },
 }
 
+/** Node cannot load the source in a thread, so threads always run the last build. */
+const builtWorkers: Plugin = {
+  name: 'built-workers',
+  transform(code, id) {
+    if (!id.endsWith('/src/simulate/study/run/thread-pool.ts')) return null
+    return { code: code.replace('./worker.js', '../../../../.cache/modules/simulate/study/run/worker.js'), map: null }
+  },
+}
+
 /**
  * Quick tests end before most optimised code pays for its compilation, so V8 waits six times as long before it optimises.
  * Long tests lose by that. Later versions of Node count calls instead, and do not have this flag.
@@ -76,7 +85,7 @@ class LongestFirst extends BaseSequencer {
 export default defineConfig(({ mode }) => {
   // vitest places the counts of a coverage correctly only in modules that it has loaded itself.
   const usesBuild = mode in LEFT_OUT && !process.argv.includes('--coverage')
-  const plugins = usesBuild ? [builtModules] : []
+  const plugins = usesBuild ? [builtModules] : [builtWorkers]
   // Planted mistakes name their files, but keep to one turn.
   const named = mode === 'mutants' ? null : findNamed(import.meta.dirname, process.argv.slice(2))
   const otherMode = named === 'files' ? [] : (LEFT_OUT[mode] ?? [])
