@@ -1,6 +1,15 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { decide, exitCode, isProven, judge, type Threshold, type Verdict, worst } from '../../src/results/index.js'
+import {
+  confirm,
+  decide,
+  exitCode,
+  isProven,
+  judge,
+  type Threshold,
+  type Verdict,
+  worst,
+} from '../../src/results/index.js'
 
 const estimate = (low: number, value: number, high: number) => ({ low, value, high, level: 0.95, method: 'by hand' })
 const promise = (op: Threshold['op'], threshold: number): Threshold => ({
@@ -120,4 +129,19 @@ describe('the judge', () => {
     expect(decide(limit, { interval: { low: 1, high: 2 }, doubts: [doubt(1, NaN)] }).verdict).toBe('unknown')
     expect([null, 10, 11].map(high => isProven(limit, high))).toEqual([false, true, false])
   })
+})
+
+it.each([
+  ['pass', {}, 'pass'],
+  ['pass', { isRefuted: true }, 'unknown'],
+  ['fail', { isRefuted: true }, 'fail'],
+  ['pass', { certainty: 0.8 }, 'unknown'],
+  ['fail', { certainty: 0.8 }, 'unknown'],
+  ['pass', { certainty: 0.8, share: { low: 0.8, high: 1 } }, 'pass'],
+  ['pass', { certainty: 0.8, share: { low: 0.79, high: 1 } }, 'unknown'],
+  ['fail', { certainty: 0.75, share: { low: 0, high: 0.25 } }, 'fail'],
+  ['fail', { certainty: 0.75, share: { low: 0, high: 0.26 } }, 'unknown'],
+  ['unknown', { certainty: 0.8, share: { low: 1, high: 1 } }, 'unknown'],
+])('ranges and records turn %s with %j into %s', (verdict, evidence, confirmed) => {
+  expect(confirm(verdict, evidence)).toBe(confirmed)
 })

@@ -28,6 +28,12 @@ describe('the recovery after a fault', () => {
     expect(longestOf(ofRecoveries(planWith(nodes, service), 0))).toEqual(about(seconds))
   })
 
+  it('lasts while the misses of a lost cache overload its member', () => {
+    // Hits keep the one slot 10% busy. A miss holds it for 1.05 s, so 300 of them are done within 315 s / 0.9.
+    const causes = ofRecoveries(planWith('count: 1', 'cache: { entries: 300, miss: 1s }'), 0)
+    expect(longestOf(causes)).toEqual(about(350))
+  })
+
   it('has no boot if the member was only slow', () => {
     expect(ofRecoveries(planWith('count: 2, boot: 60s', '', 'slow: n-1, factor: 10'), 0)).toEqual([])
   })
