@@ -17,6 +17,12 @@ interface AdapterState {
   picks: number
 }
 
+/** What `pick` is told of a request. */
+interface Asked {
+  readonly key: string
+  readonly now: number
+}
+
 function updateMember({ members }: UserData, roster: Roster, m: number): PolicyMember {
   members[m].weight = roster.weight[m]
   members[m].open = roster.inFlight[m]
@@ -41,11 +47,11 @@ export function adaptPolicy(own: OwnPolicy<unknown>, source: PolicySource): Poli
   }
 
   /** Returns the index of the member, or -1 if none may be chosen. */
-  function choose(user: UserData, roster: Roster, key: string, random: () => number): number {
+  function choose(user: UserData, roster: Roster, asked: Asked, random: () => number): number {
     const candidates = usable(roster)
     if (candidates.length === 0) return refused.server
     const members = candidates.map(m => updateMember(user, roster, m))
-    const picked = callGuarded(source, 'pick', () => own.pick(members, { state: user.state, random, key }))
+    const picked = callGuarded(source, 'pick', () => own.pick(members, { state: user.state, random, ...asked }))
     const index = candidates.find(m => user.members[m] === picked)
     if (index !== undefined) return index
     throw new PolicyError(
@@ -55,14 +61,14 @@ export function adaptPolicy(own: OwnPolicy<unknown>, source: PolicySource): Poli
   }
 
   /** Repeats a choice on a copy, to find a counter outside the state. Each thread would have one of its own. */
-  function chooseTwice(user: UserData, roster: Roster, key: string, random: () => number): number {
+  function chooseTwice(user: UserData, roster: Roster, asked: Asked, random: () => number): number {
     const before = copy(user)
     const draws: number[] = []
-    const index = choose(user, roster, key, () => {
+    const index = choose(user, roster, asked, () => {
       draws.push(random())
       return draws.at(-1)!
     })
-    if (index === choose(before, roster, key, () => draws.shift() ?? random())) return index
+    if (index === choose(before, roster, asked, () => draws.shift() ?? random())) return index
     throw new PolicyError(
       `${source.file}: \`pick\` chose different members for the same arguments, so results could not be repeated`,
       'keep all variables in the state that `init` returns, and use `random` in place of Math.random',
@@ -78,17 +84,17 @@ export function adaptPolicy(own: OwnPolicy<unknown>, source: PolicySource): Poli
       // Fingerprints refuse maps and sets. They skip the properties of an array, which snapshots still copy.
       return { roster: newRoster(servers), user: Object.assign([], { members, state }), picks: 0 }
     },
-    pick(_config, state, { key }, stream): Choice {
+    pick(_config, state, { key, now }, stream): Choice {
       const count = ++state.picks
       // Copies are slow, so only the choices 1, 2, 4, 8 and so on are repeated.
       const chooser = (count & (count - 1)) === 0 ? chooseTwice : choose
-      return { server: chooser(state.user, state.roster, key ?? '', () => stream.unit()), wait: false }
+      return { server: chooser(state.user, state.roster, { key: key ?? '', now }, () => stream.unit()), wait: false }
     },
     tell(_config, { roster, user }, event): readonly Release[] {
       note(roster, event)
       if (event.kind !== 'ended' || own.ended === undefined) return noReleases
       const { outcome, status, latency } = event.ending
-      const context = { state: user.state, ok: outcome === 'ok' && status < 400, latency }
+      const context = { state: user.state, ok: outcome === 'ok' && status < 400, latency, now: event.now }
       callGuarded(source, 'ended', () => own.ended?.(updateMember(user, roster, event.server), context))
       return noReleases
     },

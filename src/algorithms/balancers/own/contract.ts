@@ -23,6 +23,8 @@ export interface OwnPolicy<State = undefined> {
       readonly random: () => number
       /** The key of the request, or the client of a connection. Without `keys` it is a random number as text. */
       readonly key: string
+      /** The simulated time in microseconds. */
+      readonly now: number
     },
   ): PolicyMember
   /** Follows each attempt. */
@@ -34,6 +36,8 @@ export interface OwnPolicy<State = undefined> {
       readonly ok: boolean
       /** Microseconds from sending the attempt to its end. */
       readonly latency: number
+      /** The simulated time in microseconds. */
+      readonly now: number
     },
   ): void
 }

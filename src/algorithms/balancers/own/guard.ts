@@ -6,7 +6,7 @@ function refuseRandom(): never {
 }
 
 function refuseClock(): never {
-  throw new Error('the real clock differs from run to run; count requests in the state instead')
+  throw new Error('the real clock differs from run to run; use the `now` that `pick` and `ended` are given')
 }
 
 /** Calls the function `name` of a policy without `Math.random` and the real clocks. */
