@@ -287,6 +287,6 @@ export {
   samplesWindows,
   unsampled,
 } from './traffic/sampled-traffic.js'
-export { servingSlots, usableSlots } from './traffic/slots.js'
+export { concurrencyOf, gainByLargerMembers, servingSlots, usableSlots } from './traffic/slots.js'
 export { sendsAgain, stormOf } from './traffic/storms.js'
 export { hasTooManyRequests, requestExpectations, timeOnly, withoutNeedlessRequests } from './traffic/time-only.js'

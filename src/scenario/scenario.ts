@@ -259,6 +259,8 @@ export interface Workload {
   readonly classes?: readonly RequestClass[]
   /** Time from the request to its answer, over all attempts; absent for no limit. */
   readonly deadline?: number
+  /** The longest wait at the balancer, which sets it. Absent if `timeout` includes that wait. */
+  readonly queueTimeout?: number
   /** Members are notified when an attempt is abandoned, and drop it. */
   readonly cancel?: true
   /** For a service with a replicated log: the share of requests that read, and the pause of a rejected client. */

@@ -120,7 +120,15 @@ export type PolicyEvent =
    */
   | { readonly kind: 'drain' | 'maintenance' | 'ready'; readonly server: number; readonly now: number }
   | { readonly kind: 'weight'; readonly server: number; readonly weight: number; readonly now: number }
-  | { readonly kind: 'load'; readonly server: number; readonly report: LoadReport; readonly now: number }
+  /** A report came with the answer to the request `id`, or to a probe of this `instance` of the balancer. */
+  | {
+      readonly kind: 'load'
+      readonly server: number
+      readonly report: LoadReport
+      readonly now: number
+      readonly id?: number
+      readonly instance?: number
+    }
   /** Only time has passed. */
   | { readonly kind: 'clock'; readonly now: number }
 
@@ -147,7 +155,7 @@ export interface Policy<C, S> {
    */
   retry?(config: C, state: S, request: Request, ending: Ending): Retry
   /** For a balancer of connections: the server has accepted one. It is reported as `ended` only when it closes. */
-  connected?(state: S, server: number): void
+  connected?(state: S, server: number, id: number): void
   /** For a client that keeps a connection to each server: the server has closed its port, or listens again. */
   listening?(state: S, server: number, listens: boolean): void
   /**

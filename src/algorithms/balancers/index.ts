@@ -90,6 +90,7 @@ export type { HaproxyCheckConfig, HaproxyCheckState, OnError } from './health/ha
 export { haproxyCheck, observeRequest } from './health/haproxy-check.js'
 export type { CountState, ReadinessProbeConfig, TargetGroupConfig } from './health/thresholds.js'
 export { failOpen, readinessProbe, targetGroupCheck } from './health/thresholds.js'
+export { type InstancesState, instanceOf, type Probe, probesOfInstances, withInstances } from './instances.js'
 export { ketama } from './ketama/ketama.js'
 export type { LinkerdBreakerConfig } from './linkerd/breaker.js'
 export type { LinkerdConfig, LinkerdState } from './linkerd/linkerd.js'

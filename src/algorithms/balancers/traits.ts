@@ -52,15 +52,17 @@ export interface RequestLimit {
   readonly perServer: (serving: number) => number
   /** Whether further requests wait at the proxy. Otherwise it refuses them. */
   readonly queues: boolean
+  /** The longest wait at the proxy, in microseconds. Without it, the timeout of an attempt includes the wait. */
+  readonly timeout?: number | undefined
 }
 
 /** The limit of servers that each have their own, where 0 stands for none. */
 export function limitOfServers(
   limits: readonly number[],
-  { queues }: Pick<RequestLimit, 'queues'>,
+  waiting: Omit<RequestLimit, 'perServer'>,
 ): RequestLimit | null {
   const least = limits.reduce((found, limit) => (limit > 0 ? Math.min(found, limit) : found), Infinity)
-  return least === Infinity ? null : { perServer: () => least, queues }
+  return least === Infinity ? null : { perServer: () => least, ...waiting }
 }
 
 /** A proxy that chooses without a look at keys or requests. */

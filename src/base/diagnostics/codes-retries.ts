@@ -5,6 +5,10 @@ const users = (keys: string, shop = 'on: web') =>
 
 const calling = (keys: string, rest: string): string =>
   `nodes: { web: { mtbf: 60d, mttr: 5m }, db: { mtbf: 60d, mttr: 5m } }\nservices:\n  shop: { on: web, ${keys} }\n  stock: { on: db }\n${rest}`
+const twoSizes = (concurrency: string): string =>
+  `nodes: { big: {}, small: {} }\n${users('service: 100ms', `on: [big, small], concurrency: ${concurrency}`)}`
+const sidecars = (balancer: string): string =>
+  `nodes: { app: { count: 20 }, web: { count: 4 } }\nservices:\n  shop: { on: app, calls: [{ to: stock, timeout: 200ms }] }\n  stock: { on: web, balancer: ${balancer} }\n${WORKLOAD}`
 const TARGET = 'expect: [availability(shop) >= 99.9%]'
 const FALLING_BACK = 'calls: [{ to: stock, timeout: 200ms, fallback: spare }]'
 const WORKLOAD = 'workload: { users: { to: shop, arrivals: 5/s } }'
@@ -24,6 +28,13 @@ export const retryPages: readonly CodePage[] = [
     '`delay` is the wait before the first retry. Each further wait is `factor` times as long, up to `max`.',
     users('retries: 3, back-off: { delay: 2s, max: 1s }'),
     users('retries: 3, back-off: { delay: 1s, max: 2s }'),
+  ),
+  errorPage(
+    'S297',
+    'a member without a concurrency',
+    '`concurrency` is one number for all members, or a number for each node or group. The second form must cover every member.',
+    twoSizes('{ big: 8 }'),
+    twoSizes('{ big: 8, small: 2 }'),
   ),
 ]
 
@@ -62,6 +73,13 @@ export const retryWarningPages: readonly CodePage[] = [
     'Without `keys`, every request has a key of its own, so none hits a cache. And a service whose hard dependency is down fails its requests before it makes any call, so the fallback of a call to that dependency does not help.',
     calling(`${FALLING_BACK}, depends-on: stock`, `  spare: { on: web }\n${WORKLOAD}`),
     calling(FALLING_BACK, `  spare: { on: web }\n${WORKLOAD}`),
+  ),
+  warningPage(
+    'S366',
+    'callers that share one balancer',
+    'By default one balancer sees all requests to a service, as a central proxy does. A sidecar or a client library sees only the requests of its own caller. A policy that counts open requests or failures then knows much less: each instance has to find a slow or broken member by itself.',
+    sidecars('least-connections'),
+    sidecars('{ policy: least-connections, instances: 20 }'),
   ),
 ]
 

@@ -25,6 +25,7 @@ const ROWS: readonly (readonly [names: string, write: string, title: string, pag
   ['load balancing, round robin, least connections, random distribution, load balancer', '`balancer`', 'Balancers', 'model/balancers.md#policies', 'balancers'],
   ['weighted distribution, weighted round robin, weights', 'a `weight` for each server', 'Balancers', 'model/balancers.md#policies', 'nginx-keepalived-mysql'],
   ['hash, consistent hashing, hash ring, sticky, sticky sessions, session affinity', 'a hashing `balancer`, with `keys` and a `cache`', 'Balancers', 'model/balancers.md#policies', 'consistent-hashing'],
+  ['sidecar, service mesh, client-side load balancing, worker processes', '`instances` of a `balancer`', 'Many balancers', 'model/balancers.md#many-balancers', 'sidecars'],
   ['virtual nodes, vnodes', '`points` of the balancer `ring`', 'Balancers', 'model/balancers.md#policies', 'consistent-hashing'],
   ['health check, outlier detection, ejection', '`health-check` of a `balancer`', 'Health checks', 'model/balancers.md#health-checks', 'haproxy-or-nginx'],
   ['probe interval, readiness probe, liveness probe', '`period` of a probe of pods, or the `health-check` of a `balancer`', 'Kubernetes', 'systems/kubernetes.md#failures-of-a-container', 'careful-rollout'],

@@ -66,6 +66,8 @@ export const ofSharding: KeyTable<Service['sharding']> = {
 
 export const ofBalancer: KeyTable<Service['balancer']> = {
   connectTimeout: null,
+  // It changes only requests. A sample of them waits until each instance has had some (`simulate/cluster/sampling/timing.ts`).
+  instances: null,
   config: knownToAll('policy', 'weights', 'name', 'config'),
   monitor: ofMonitor,
   check: knownToAll('name', 'work', 'connectOnly', 'config'),

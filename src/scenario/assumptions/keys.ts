@@ -77,7 +77,7 @@ const ofNode: KeyTable<ClusterNode> = {
 }
 
 const ofService: KeyTable<Service> = {
-  ...knownToAll('id', 'members', 'of', 'needsMajority', 'concurrency', 'queue', 'whenFull', 'work', 'errors'),
+  ...knownToAll('id', 'members', 'of', 'needsMajority', 'concurrency', 'slots', 'queue', 'whenFull', 'work', 'errors'),
   ...knownToAll('stateful', 'forecastFactor', 'readsOf', 'readsFrom'),
   standby: {
     ...knownToAll('promotion', 'clientsLearn', 'resync', 'failback', 'stale', 'elect'),
@@ -135,6 +135,7 @@ const ofOrderKinds: Record<Operation['order']['kind'], Entry> = {
 const ofWorkload: KeyTable<Workload> = {
   ...knownToAll('id', 'caller', 'forwards', 'forwarded', 'service', 'rate', 'serviceTime', 'timeout', 'retries'),
   ...knownToAll('deadline', 'cancel', 'hasFallback'),
+  queueTimeout: null,
   breaker: {
     $: [circuitBreakers],
     ...knownToAll('failures', 'minimum', 'openFor', 'probes'),

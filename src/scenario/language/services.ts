@@ -1,5 +1,5 @@
 import { words } from '../../base/diagnostics/index.js'
-import { byForm, isMapTree, isScalarTree, mapOf, oneOrMany, refine } from '../shape/collection.js'
+import { byForm, isMapTree, isScalarTree, mapOf, type Named, oneOrMany, refine } from '../shape/collection.js'
 import { time } from '../shape/distribution.js'
 import { type KeyRefusal, maybe, object, preset, required } from '../shape/object.js'
 import { report } from '../shape/reading.js'
@@ -25,9 +25,21 @@ import { serviceTime } from './service-time.js'
 import { shardingFields, shardingRules } from './sharding.js'
 import { presetDecides, protocol, withStore } from './stores.js'
 
+const slots = count(1, 1_000_000)
+
+const concurrency = byForm<number | readonly Named<number>[]>([
+  { when: isScalarTree, shape: slots },
+  { when: isMapTree, shape: mapOf('number', slots) },
+])
+
 /** How requests find a member of a service. */
 const balancer = object({
   policy: preset(policy, 'round-robin', 'how a member is chosen'),
+  instances: maybe(
+    located(count(1, 1000)),
+    'number of balancers, such as sidecars or workers; each sees only its own requests, and all share the health checks; 1 by default',
+    { misspellings: ['workers', 'replicas', 'count', 'sidecars'] },
+  ),
   'connect-timeout': maybe(
     located(positiveDuration),
     'timeout for connecting to a member; by default that of the whole attempt',
@@ -183,7 +195,7 @@ const service = object(
     balancer: maybe(balancerOrPolicy, 'how requests find a member; a word is its policy', {
       misspellings: ['load-balancer', 'lb'],
     }),
-    concurrency: preset(count(1, 1_000_000), 1, 'number of requests that a member handles at once'),
+    concurrency: preset(concurrency, 1, 'number of requests that a member handles at once, also by node or group'),
     queue: preset(count(0, 1_000_000), DEFAULT_QUEUE, 'maximum number of requests that wait at a member'),
     'when-full': preset(
       choice(['error', 'refuse']),

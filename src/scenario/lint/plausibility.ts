@@ -37,6 +37,7 @@ import { warnOfKeys } from './key-warnings.js'
 import { warnOfProtocols } from './protocol-warnings.js'
 import { warnOfReplication } from './replication-warnings.js'
 import { warnOfRetries } from './retry-warnings.js'
+import { warnOfSharedBalancers } from './shared-balancers.js'
 import { warnOfStandbys } from './standby-warnings.js'
 import { warnOfStores } from './store-warnings.js'
 import { warnOfUncountedCalls } from './uncounted-calls.js'
@@ -74,6 +75,7 @@ export function warnOfImplausible(root: Root, scenario: Scenario, reading: Readi
   warnOfRetries(root, scenario, warn)
   warnOfUncountedCalls(root, scenario, warn)
   warnOfFallbacks(root, scenario, warn)
+  warnOfSharedBalancers(root, scenario, warn)
   warnOfKeys(root, scenario, warn)
   warnOfCallTimeouts(root, scenario, warn)
   warnOfIdleWarnings(root, scenario, warn)
@@ -248,6 +250,9 @@ function warnOfLateFaults(root: Root, { horizon }: Scenario, warn: Warn): void {
   }
 }
 
+/** So many failures by chance in a trial hardly change its figures. */
+const NEGLIGIBLE_FAILURES = 0.001
+
 function warnOfFewFailures(root: Root, scenario: Scenario, warn: Warn): void {
   if (scenario.services.length === 0) return
   // A scenario that is only about requests may have no failures on purpose.
@@ -261,6 +266,10 @@ function warnOfFewFailures(root: Root, scenario: Scenario, warn: Warn): void {
   if (scenario.precision > 0 || (scenario.defaultTrials !== undefined && expectations.length > 0)) return
   const expected = scenario.trials * failuresPerTrial(scenario)
   if (Math.round(expected) >= enoughFailures) return
+  // A scripted fault is the subject of a short run without a target, if hardly any trial has another.
+  const isScripted = scenario.faults.some(({ when }) => when.kind === 'at') && expectations.length === 0
+  const byChance = scenario.faults.filter(({ when, probability }) => when.kind !== 'at' || probability !== undefined)
+  if (isScripted && failuresPerTrial({ ...scenario, faults: byChance }) < NEGLIGIBLE_FAILURES) return
   const message = say`only ${Number(expected.toPrecision(2))} failures are expected in all trials together`
   warn('S305', root.horizon.place, message, [
     say`a useful interval needs ${enoughFailures} or more: use a longer ${words('`horizon`')} or more ${words('`trials`')}`,

@@ -2,7 +2,7 @@ import { adoptedPolicies, balancerPolicies, NEAREST, policyNamed } from '../../a
 import { say } from '../../base/diagnostics/index.js'
 import type { PolicyBody } from '../language/policies.js'
 import type { ServiceEntry } from '../language/services.js'
-import type { BalancerUse, ClusterNode, Domain } from '../scenario.js'
+import type { BalancerUse, ClusterNode, Domain, Service, Workload } from '../scenario.js'
 import type { Named } from '../shape/collection.js'
 import { type Reading, report } from '../shape/reading.js'
 import { zoneOfDomain } from '../traffic/client-zones.js'
@@ -25,11 +25,13 @@ export function balancerOf(
 ): BalancerUse {
   const check = body?.['health-check'] ?? null
   const connect = body?.['connect-timeout'] ?? null
+  const instances = body?.instances?.value ?? 1
   // With `nearest`, round robin only keeps the state of the members.
   const policy =
     body === null || body.policy.name === NEAREST ? { name: 'round-robin', options: {}, servers: [] } : body.policy
   return {
     config: useOf(policy, members, machines, reading),
+    ...(instances > 1 && { instances }),
     ...(connect !== null && { connectTimeout: connect.value }),
     monitor: check?.kind === 'heartbeats' ? monitorOf(check.watch) : null,
     ...(check?.kind === 'active' && {
@@ -92,4 +94,14 @@ export function settingsByNode<T>(
     }
   }
   return told
+}
+
+/** Copies the limit of the wait at a balancer to the workloads of its service, because it lengthens their requests. */
+export function withQueueTimeouts(workloads: readonly Workload[], services: readonly Service[]): Workload[] {
+  return workloads.map(workload => {
+    const config = services[workload.service]?.balancer?.config
+    if (config === undefined || 'policy' in config) return workload
+    const queueTimeout = policyNamed(config.name)?.traitsOf(config.config).limit?.timeout
+    return queueTimeout === undefined ? workload : { ...workload, queueTimeout }
+  })
 }

@@ -2,6 +2,7 @@ import { NEAREST } from '../../algorithms/balancers/index.js'
 import { say, words } from '../../base/diagnostics/index.js'
 import { preventionOf } from '../faults/warnings.js'
 import type { Root } from '../language/root.js'
+import type { ServiceEntry } from '../language/services.js'
 import type { Scenario, Service } from '../scenario.js'
 import { keepsData, keepsLog } from '../services/keeps-log.js'
 import { receiversOf } from '../services/nesting.js'
@@ -55,6 +56,7 @@ export function checkChoices(root: Root, scenario: Scenario, reading: Reading): 
         help: [say`move the balancer of ${name} to the services that ${'of'} names`],
       })
     }
+    checkInstances(balancer, reading)
     const why = isNearest && (of !== null || keepsData(services[s])) ? whyNoChoice(services[s]) : null
     if (why !== null) {
       report(reading, 'S235', namePlace, say`${'nearest'} needs a choice of members, and ${name} ${words(why)}`, {
@@ -62,4 +64,16 @@ export function checkChoices(root: Root, scenario: Scenario, reading: Reading): 
       })
     }
   }
+}
+
+/** Instances share their health checks, and `nearest` has one order of turns. Either would see the requests of all. */
+function checkInstances(balancer: NonNullable<ServiceEntry['value']['balancer']>, reading: Reading): void {
+  const { instances, policy, 'health-check': check } = balancer
+  if (instances === null || instances.value === 1) return
+  const observes = check?.kind === 'active' && check.options['observe'] !== undefined
+  const other = policy.name === NEAREST ? 'policy: nearest' : observes ? 'observe' : null
+  if (other === null) return
+  report(reading, 'S110', instances.place, say`several ${'instances'} are not supported with ${other}`, {
+    help: [say`remove one of the two`],
+  })
 }

@@ -12,6 +12,7 @@ import type { Located } from '../shape/shape.js'
 import { backOffWarmup } from '../traffic/retries.js'
 import { sampledTraffic, unsampled } from '../traffic/sampled-traffic.js'
 import { checkBackups } from './backups.js'
+import { withQueueTimeouts } from './balancer.js'
 import { timeOperations, trialCalendarOf } from './calendar.js'
 import { resolveCalls, servicesCalled } from './calls.js'
 import { checkChoices } from './choices.js'
@@ -154,7 +155,7 @@ export function resolve(root: Root, reading: Reading): Scenario {
     network,
     services,
     detectors,
-    workloads,
+    workloads: withQueueTimeouts(workloads, services),
     faults,
     ...(operations.length > 0 && { operations }),
     ...(crews.length > 0 && { crews }),

@@ -23,6 +23,7 @@ import { withReplication } from './replication.js'
 import { errorsOf } from './retries.js'
 import { withRouting } from './routing.js'
 import { shardedOf, withImpliedShards } from './sharding.js'
+import { slotFieldsOf } from './slots.js'
 import { checkDormancy, standbyFieldsOf } from './standby.js'
 import { withStorage } from './storage.js'
 import { checkStoreSize } from './stores.js'
@@ -68,7 +69,7 @@ export function resolveServices(
         called.has(name) && !led && value.on !== null
           ? balancerOf(value.balancer, members ?? [], machines, reading)
           : null,
-      concurrency: value.concurrency,
+      ...slotFieldsOf(entry, { own: own ?? [], members: members ?? [] }, machines, reading),
       queue: value.queue,
       ...(value['when-full'] === 'refuse' && { whenFull: 'refuse' as const }),
       ...resolveWork(entry, members ?? [], machines, reading),
@@ -136,7 +137,7 @@ function nestedService(entry: ServiceEntry, names: NameIndex, reading: Reading):
     ...(value['forecast-factor'] !== null && { forecastFactor: value['forecast-factor'] }),
     dependsOn: dependenciesOf(entry, names, reading),
     balancer: null,
-    concurrency: value.concurrency,
+    concurrency: typeof value.concurrency === 'number' ? value.concurrency : 1,
     queue: value.queue,
   }
 }

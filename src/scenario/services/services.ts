@@ -34,8 +34,11 @@ export interface Service {
   readonly dependsOn: readonly ServiceDependency[]
   /** The balancer of the service; null if no workload targets it. */
   readonly balancer: BalancerUse | null
-  /** Number of requests that a member handles at once, and maximum number that wait. */
+  /** Number of requests that a member handles at once. If members differ, it is the least, so that bounds stay safe. */
   readonly concurrency: number
+  /** That number for each member; absent if all are equal. */
+  readonly slots?: readonly number[]
+  /** Maximum number of requests that wait at a member. */
   readonly queue: number
   /** `refuse`: a request beyond the queue gets no connection. Absent: it gets an error. */
   readonly whenFull?: 'refuse'
@@ -153,6 +156,8 @@ export interface PolicyUse {
 
 export interface BalancerUse {
   readonly config: BalancerConfig | PolicyUse
+  /** Number of balancers, each with its own state of the policy; absent for one. */
+  readonly instances?: number
   /** Time-out for connecting to a member; absent for that of the whole attempt. */
   readonly connectTimeout?: number
   /** Heartbeats from members to the balancer. If null and there is no `check`, the balancer never detects a failure. */

@@ -10,5 +10,7 @@ export function policyTraits(balancer: BalancerUse): PolicyTraits {
   const { name, config } = namedPolicy(balancer)
   const known = policyNamed(name)
   if (known === null) throw new Error(`there is no policy ${name}`)
-  return known.traitsOf(config)
+  const traits = known.traitsOf(config)
+  // Each instance places its own connections evenly, which says little about their sum.
+  return balancer.instances === undefined ? traits : { ...traits, placement: 'other' }
 }

@@ -21,7 +21,8 @@ export function longestBackOff({ retries, backOff, deadline = Infinity }: Worklo
 
 /** The greatest time from a request to its outcome: all timeouts and all waits. */
 export function longestRequest(workload: Workload): number {
-  const { timeout, retries, deadline = Infinity, hedge = 0 } = workload
+  const { retries, deadline = Infinity, hedge = 0 } = workload
+  const timeout = workload.timeout + (workload.queueTimeout ?? 0)
   return Math.min(deadline, Math.max(hedge + timeout, (retries + 1) * timeout + longestBackOff(workload)))
 }
 

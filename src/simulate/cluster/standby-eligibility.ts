@@ -44,6 +44,7 @@ const ofService: Keys<Service> = [
   'manual',
   'dependsOn',
   'concurrency',
+  'slots',
   'queue',
   'stateful',
   'forecastFactor',

@@ -236,6 +236,7 @@ export function requestSettings(scenario: Scenario, service: Service): unknown {
       .filter(one => services[one.service] === service)
       .map(one => [one.drain !== false, one.preStop, one.endpointLag]),
     distinct(errors),
+    service.slots,
     [network.classes, faultsOf(scenario, members, onlyDegrades)],
     workloads
       .filter(one => services[one.service] === service)

@@ -22,6 +22,20 @@ export const policy = {
   pick: (members, { state }) => members.toSorted((a, b) => (state.get(a) ?? 0) - (state.get(b) ?? 0))[0],
   ended: (member, { state }) => state.set(member, (state.get(member) ?? 0) + step),
 }`,
+  'clock.mjs': `export const policy = {
+  name: 'mine',
+  init: () => ({ asked: 0 }),
+  pick: (members, { state, now }) => members[Number((state.asked = now) >= 5e6)],
+  ended(member, { state, now, latency }) { if (!(now >= state.asked && now >= latency)) throw new Error('no clock') },
+}`,
+  'timed.yaml': `version: 1
+name: x
+horizon: 20s
+warmup: 0s
+trials: 2
+nodes: { web: { count: 2 } }
+services: { shop: { on: web, concurrency: 9, balancer: { policy: mine, instances: 3 } } }
+workload: { users: { to: shop, arrivals: { regular: 20/s } } }`,
   'faulty.mjs': `import { isMainThread } from 'node:worker_threads'
 export const policy = { name: 'mine', pick: members => (isMainThread ? members[0] : members[9].name) }`,
 })
@@ -37,6 +51,12 @@ it.each(['run', 'solve', 'trace', 'compare --balancers random,hash'])(
     expect(JSON.parse(stdout).reproduce).toContain('--policy mine.ts')
   },
 )
+
+it('each instance of a policy gets the simulated time', () => {
+  const { services } = JSON.parse(nines('run timed.yaml --policy clock.mjs --format json').stdout)
+  // The first member gets the 100 requests of the first five seconds in each trial.
+  expect(services[0].traffic.members[0].attempts).toBe(200)
+})
 
 costly('shards give the bytes of one run, and do not fit after a change of an import', () => {
   for (const i of [1, 2]) nines(`run shop.yaml --policy mine.ts --shard ${i}/2 -o ${i}.json`)

@@ -5,18 +5,19 @@ import { nothingLeaks } from '../../support/whole-language/invariants/nothing-le
 import { LIMITED_POLICIES } from '../../support/whole-language/loaded-systems.js'
 import { NINES } from '../../support/whole-language/subject.js'
 
-const behind = policy => ({
+const behind = (policy, instances) => ({
   version: 1,
   name: 'x',
   nodes: { web: { count: 3 } },
-  services: { shop: { on: 'web', concurrency: 2, queue: 2, balancer: { policy } } },
+  services: { shop: { on: 'web', concurrency: 2, queue: 2, balancer: { policy, instances } } },
   workload: { users: { to: 'shop', arrivals: '3/s', service: '160ms', keys: 100, timeout: '2s', retries: 1 } },
 })
 
 it.each([...policies.map(({ description }) => description.name), ...LIMITED_POLICIES])(
   'no counter of %j is left when all requests have ended',
   policy => {
-    expect(nothingLeaks({ product: NINES, file: {} }, { scripted: behind(policy) })).toEqual([])
+    for (const instances of [1, 3])
+      expect(nothingLeaks({ product: NINES, file: {} }, { scripted: behind(policy, instances) })).toEqual([])
   },
 )
 

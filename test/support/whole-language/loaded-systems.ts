@@ -13,6 +13,7 @@ export const FAULT_AT = 10
 export const LIMITED_POLICIES = [
   { haproxy: { servers: { web: { maxconn: 3 } } } },
   { haproxy: { balance: 'leastconn', servers: { web: { maxconn: 2, maxqueue: 20 } } } },
+  { haproxy: { 'queue-timeout': '3s', servers: { web: { maxconn: 3 } } } },
   { nginx: { servers: { web: { 'max-conns': 20 } } } },
   { envoy: { breakers: { connections: 8 } } },
 ]

@@ -65,8 +65,18 @@ export function balancer(system, on: string) {
     { [product]: {}, ...dice.maybe(0.5, { 'connect-only': dice.pick(true, true, false) }) },
     { heartbeat: '2s', detector: detectorKeys(dice) },
   )
-  return { policy: policy(system, on), ...(!(on in podSets) && dice.maybe(0.6, { 'health-check': check })) }
+  return {
+    policy: policy(system, on),
+    ...(!(on in podSets) && dice.maybe(0.6, { 'health-check': check })),
+    ...dice.maybe(0.2, { instances: dice.pick(2, 5, 20) }),
+  }
 }
+
+/** Pods have no names of their own, so all of them get one size. */
+const twoSizes = (system, on: string) => ({
+  [on]: 4,
+  ...(!(on in system.podSets) && { [membersOf(system, on)[0]]: 8 }),
+})
 
 const requestKeys = ({ pick }) =>
   pick(
@@ -149,7 +159,7 @@ export function addTraffic(system) {
   Object.assign(
     shop,
     maybe(system.aim === 'pods' ? 1 : 0.85, { balancer: balancer(system, shop.on) }),
-    maybe(0.4, { concurrency: 4 }),
+    maybe(0.4, { concurrency: pick(4, 4, twoSizes(system, shop.on)) }),
     maybe(0.15, { queue: 2, 'when-full': pick('error', 'refuse') }),
     maybe(0.15, { errors: '1%' }),
     maybe(0.1, { 'warm-up': { for: '20s' } }),

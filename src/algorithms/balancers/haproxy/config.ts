@@ -101,6 +101,8 @@ export interface HaproxyConfig {
   readonly redispatch?: number
   /** `timeout connect` in µs. A retry on the same server waits for this time, at most a second. */
   readonly connectTimeout?: number
+  /** `timeout queue` in µs. The host keeps that time, and reports the request as `gone`. */
+  readonly queueTimeout?: number
 }
 
 /** Fixed-point scale of weights (`BE_WEIGHT_SCALE`, include/haproxy/backend-t.h). */

@@ -130,6 +130,11 @@ export const describedHaproxy = described(haproxy, {
       'the pause before a retry at the same server; above 1s it counts as 1s',
       manual('retries'),
     ),
+    queueTimeout: time(
+      null,
+      'the longest wait for a server below its `maxconn`; by default the wait is part of the `timeout` of the workload',
+      manual('timeout queue'),
+    ),
   },
   server: {
     id: whole(

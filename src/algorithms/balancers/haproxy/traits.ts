@@ -29,7 +29,11 @@ function traitsOfAlgorithm(balance: HaproxyBalance): Partial<PolicyTraits> {
   }
 }
 
-export function haproxyTraits({ balance = { by: 'roundrobin' }, servers = [] }: Partial<HaproxyConfig>): PolicyTraits {
+export function haproxyTraits({
+  balance = { by: 'roundrobin' },
+  servers = [],
+  queueTimeout,
+}: Partial<HaproxyConfig>): PolicyTraits {
   const traits = { ...BLIND, ...traitsOfAlgorithm(balance) }
   const limited = servers.find(server => mostAtOnce(server) > 0)
   if (limited === undefined) return traits
@@ -38,6 +42,6 @@ export function haproxyTraits({ balance = { by: 'roundrobin' }, servers = [] }: 
     watchesRequests: true,
     obstacleToConnections: { kind: 'queues', option: limited.maxconn ? 'maxconn' : 'minconn' },
     // A server may have its `maxconn` only from `fullconn` requests in the whole backend. Those are reached as a queue grows.
-    limit: limitOfServers(servers.map(mostAtOnce), { queues: true }),
+    limit: limitOfServers(servers.map(mostAtOnce), { queues: true, timeout: queueTimeout }),
   }
 }

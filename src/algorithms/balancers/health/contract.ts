@@ -1,4 +1,5 @@
 import type { Stream } from '../../../base/random/index.js'
+import type { Ending } from '../contract.js'
 
 /** The result of a check. `ok` means that it passed. After `fatal` no second failure is needed. */
 export interface CheckResult {
@@ -47,6 +48,10 @@ export interface HealthCheck<C, S> {
    */
   silence?(config: C, began: number, others: readonly number[]): number | null
   hear(config: C, state: S, result: CheckResult, stream: Stream): Verdict
+  /** Whether the product judges a server by its requests too. */
+  observes?(config: C): boolean
+  /** Called at the end of each attempt if it does. `wait` is then the longest time to the next check. Null if nothing changes. */
+  observe?(config: C, state: S, ending: Ending): Verdict | null
   /** Called when an operator ends maintenance, for products that make no checks during maintenance. */
   resume?(config: C, state: S): void
 }

@@ -1,4 +1,4 @@
-import { time, whole } from '../../../base/options/index.js'
+import { choice, time, whole } from '../../../base/options/index.js'
 import type { Description, PlainDescription } from '../description.js'
 import type { HealthCheck } from './contract.js'
 import { type EnvoyCheckConfig, envoyCheck } from './envoy-check.js'
@@ -31,6 +31,25 @@ const describedHaproxyCheck: Description<HaproxyCheckConfig> = {
       server('timeout check'),
     ),
     connectTimeout: time(null, 'time limit of the connection, with `timeout`', server('timeout connect')),
+    observe: choice(
+      ['layer4', 'layer7'],
+      null,
+      'whether failed connections of requests count against a server, or also timeouts and errors; by default neither',
+      server('observe'),
+    ),
+    errorLimit: whole(
+      '1',
+      [1, null],
+      null,
+      'with `observe`: consecutive failed requests that trigger `on-error`; by default 10',
+      server('error-limit'),
+    ),
+    onError: choice(
+      ['fastinter', 'fail-check', 'sudden-death', 'mark-down'],
+      null,
+      'with `observe`: check sooner, count a failed check (the default), let one more failed check suffice, or mark it down',
+      server('on-error'),
+    ),
   },
   server: null,
 }

@@ -1,3 +1,4 @@
+import type { Ending } from '../contract.js'
 import type { HealthCheck } from './contract.js'
 import { connecting, silence } from './haproxy-timers.js'
 
@@ -17,6 +18,12 @@ export interface HaproxyCheckConfig {
   readonly timeout?: number
   /** `timeout connect`, which is used only together with `timeout check`. */
   readonly connectTimeout?: number
+  /** `observe`: requests count as checks too, by their connections or also by their responses. */
+  readonly observe?: 'layer4' | 'layer7'
+  /** `error-limit`, 10 by default. */
+  readonly errorLimit?: number
+  /** `fail-check` by default. */
+  readonly onError?: OnError
 }
 
 export interface HaproxyCheckState {
@@ -52,11 +59,32 @@ export const haproxyCheck: HealthCheck<HaproxyCheckConfig, HaproxyCheckState> = 
     const vary = spread > 0 ? Math.floor((inter * spread) / 100) : 0
     return { change, wait: inter + (vary > 0 ? vary - Math.floor(2 * vary * stream.unit()) : 0) }
   },
+  observes: ({ observe }) => observe !== undefined,
+  observe(config, state, ending) {
+    const ok = judge(config, ending)
+    if (ok === null) return null
+    const { change, hurry } = observeRequest(config, state, ok, config.onError, config.errorLimit)
+    return change === null && !hurry ? null : { change, wait: hurry ? config.fastinter! : Infinity }
+  },
   // srv_update_status, server.c: the server is up at once, and one failure takes it down again.
   resume({ rise = 2 }, state) {
     state.health = rise
     state.errors = 0
   },
+}
+
+/** The status that proxies log for a request whose client has left. */
+const CLIENT_LEFT = 499
+
+/**
+ * Whether an attempt counts as a success; null if it does not count (`analyze_statuses`, check.c). A client can provoke
+ * the statuses 501 and 505, so they are no errors of the server.
+ */
+function judge({ observe }: HaproxyCheckConfig, { outcome, status }: Ending): boolean | null {
+  if (status === CLIENT_LEFT) return null
+  const hasConnected = outcome === 'reset' || status > 0
+  if (observe === 'layer4') return hasConnected
+  return outcome === 'ok' && (status < 500 || status === 501 || status === 505)
 }
 
 function move({ rise = 2, fall = 3 }: HaproxyCheckConfig, state: HaproxyCheckState, ok: boolean): 'up' | 'down' | null {

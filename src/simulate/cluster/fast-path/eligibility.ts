@@ -43,7 +43,7 @@ const ofMode: Keys<FailureMode> = ['name', 'lifetime', 'repair', 'effect', 'fact
 const ofFault: Keys<Fault> = ['id', 'when', 'duration', 'repair', 'effect', 'probability']
 // biome-ignore format: as above
 const ofService: Keys<Service> = [
-  'id', 'members', 'of', 'redundancy', 'dependsOn', 'concurrency', 'queue', 'provider', 'stateful', 'forecastFactor', 'hours',
+  'id', 'members', 'of', 'redundancy', 'dependsOn', 'concurrency', 'slots', 'queue', 'provider', 'stateful', 'forecastFactor', 'hours',
 ]
 const ofEffect = ['kind', 'nodes', 'domain', 'factor', 'service', 'share']
 

@@ -1,5 +1,5 @@
 /** The HorizontalPodAutoscaler. Its metric is the busy share of the pods' concurrency in the last period. */
-import type { Autoscaler } from '../../../scenario/index.js'
+import { type Autoscaler, concurrencyOf } from '../../../scenario/index.js'
 import { memberOn, servicesOn } from '../fleet/placement.js'
 import type { World } from '../world/world.js'
 import { changeSet } from './orders.js'
@@ -85,8 +85,9 @@ const percentOf = (share: number): number => Math.round(share * 1e8) / 1e6
 
 function busyTime(world: World, { node }: Pod): number {
   return servicesOn(world, node).reduce((sum, s) => {
-    const { meter, working } = world.state.pools[s].members[memberOn(world, s, node)]
+    const m = memberOn(world, s, node)
+    const { meter, working } = world.state.pools[s].members[m]
     const open = working.reduce((time, { began }) => time + world.now - Math.max(began, world.plan.from), 0)
-    return sum + (meter.busy + open) / world.plan.scenario.services[s].concurrency
+    return sum + (meter.busy + open) / concurrencyOf(world.plan.scenario.services[s], m)
   }, 0)
 }

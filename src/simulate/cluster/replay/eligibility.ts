@@ -37,7 +37,7 @@ const ofMode: Keys<FailureMode> = ['name', 'lifetime', 'repair', 'effect', 'fact
 const ofFault: Keys<Fault> = ['id', 'when', 'planned', 'duration', 'repair', 'crew', 'effect', 'probability', 'hits']
 // biome-ignore format: as above
 const ofService: Keys<Service> = [
-  'id', 'members', 'of', 'standby', 'dormancy', 'manual', 'redundancy', 'dependsOn', 'concurrency', 'queue', 'whenFull',
+  'id', 'members', 'of', 'standby', 'dormancy', 'manual', 'redundancy', 'dependsOn', 'concurrency', 'slots', 'queue', 'whenFull',
   'work', 'errors', 'cache', 'warmUp', 'pods', 'replacement', 'sharding', 'replication', 'provider', 'nearest',
   'readsOf', 'readsFrom', 'stateful', 'forecastFactor', 'hours',
 ]

@@ -1,4 +1,6 @@
 import { mean } from '../../../base/distributions/index.js'
+import { sum } from '../../../base/numerics/index.js'
+import { SECOND } from '../../../base/units/index.js'
 import {
   checkDuration,
   detectionTime,
@@ -36,7 +38,7 @@ export function timingOf(scenario: Scenario, s: number): StateTiming {
   const detect = balancer === null ? 0 : detectionTime(balancer)
   const attempts = greatest(callers.map(caller => longestRequest(caller) + refillTime(caller)))
   const memory = balancer === null ? 0 : (balancer.connectTimeout ?? 0) + policyMemory(balancer)
-  const traffic = Math.ceil(attempts + queueOf(service, callers) + memory + slack)
+  const traffic = Math.ceil(attempts + queueOf(service, callers) + memory + learningTime(service, callers) + slack)
   const quiet = scenario.traffic?.quiet ?? Math.ceil(2 * detect + traffic + (warmUp?.window ?? 0))
   // One detection is enough for an active check, whose duration has a bound. That of a heartbeat detector is only typical.
   const spare = balancer?.check === undefined ? 0 : checkDuration(balancer.check)
@@ -45,6 +47,16 @@ export function timingOf(scenario: Scenario, s: number): StateTiming {
 }
 
 const greatest = (values: readonly number[]): number => values.reduce((most, value) => Math.max(most, value), 0)
+
+/** A heuristic: policies act after a few failures of a member. By default that is one in nginx, and five in Envoy and Finagle. */
+const ATTEMPTS_TO_LEARN = 10
+
+/** Several instances of a balancer each learn from their own requests, so together they need more of them. */
+function learningTime({ balancer, members }: Service, callers: readonly Workload[]): number {
+  if (balancer?.instances === undefined || 'policy' in balancer.config) return 0
+  const attempts = ATTEMPTS_TO_LEARN * balancer.instances * members.length
+  return (attempts * SECOND) / sum(callers.map(({ rate }) => rate))
+}
 
 /** Time to work off a full queue. */
 function queueOf({ queue, concurrency, work: ofMembers = [] }: Service, callers: readonly Workload[]): number {

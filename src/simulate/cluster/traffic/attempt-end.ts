@@ -30,10 +30,11 @@ import { scheduleNextRequest } from './closed-loop.js'
 import { closeConnection, connectionUnder, endOnConnection, leaveConnection } from './connections.js'
 import { close, countRetries, counts, finish, hasTwin } from './finishing.js'
 import { childOf, isForwarded } from './forwarded.js'
+import { observeAttempt } from './health-checks.js'
 import { errorOfCall } from './joins.js'
 import { type AskOutcome, onClosed, onReply, onSilence, traceAnswer } from './log-clients.js'
 import { callerOf, isPinned, placeOf } from './place.js'
-import { balancersRetry } from './policy-host.js'
+import { balancersRetry, plainRuleFor } from './policy-host.js'
 import { countAccess } from './replicated/access.js'
 import { afterAttempt, type RetryDecision } from './retrying.js'
 import { routeOf } from './routes.js'
@@ -69,7 +70,8 @@ export function onResponse(world: World, { target: r, a: what, b: serial, payloa
     countRetries(world, tally, request)
     countAnswered(tally, now - request.started, request.class)
   }
-  if (host.plain !== null) host.plain.backends[server].inFlight--
+  if (pool.health !== undefined) observeAttempt(world, host.s, server, endingOf(OK, latency))
+  if (host.plain !== null) plainRuleFor(host, id)!.backends[server].inFlight--
   else notifyPolicy(world, host, { kind: 'ended', server, id, now, ending: endingOf(OK, latency), again: false })
   close(world, r, request, false)
   if (request.client >= 0) scheduleNextRequest(world, request.workload, request.client)
@@ -110,7 +112,7 @@ function receive(
       errorOfCall(world, request.failure),
     )
   }
-  if (reply !== null && reply !== undefined) reportLoad(world, s, request.member, reply as unknown as LoadReport)
+  if (reply !== null && reply !== undefined) reportLoad(world, s, request, reply as unknown as LoadReport)
   if (what === REPLICATED) countAccess(world, request)
   stopTimer(world, request)
   endAttempt(world, s, r, request, endingOf(what, world.now - request.sentAt), errorOf(what))
@@ -245,6 +247,7 @@ function endAttempt(
   const { attempts } = world.state.pools[s]
   const measured = attempts !== null && counts(world, request) ? attempts : null
   if (measured !== null) countAttemptEnd(measured, server, error === '', ending.latency)
+  observeAttempt(world, s, server, ending)
   if (!isBalanced(world, request)) {
     const route = routeOf(world, request.workload)
     const retry = route.connections === null ? null : endOnConnection(world, route, request, ending)

@@ -11,7 +11,7 @@ import { takeConnection } from './connections.js'
 import { counts, finish } from './finishing.js'
 import { ask } from './log-clients.js'
 import { placeOf } from './place.js'
-import { choose, hostOf, type PolicyHost, servePolicy } from './policy-host.js'
+import { choose, hostOf, type PolicyHost, plainRuleFor, servePolicy } from './policy-host.js'
 import { memberFor } from './replicated/access.js'
 import { leaderFor } from './roles.js'
 import { type Route, routeOf, targetOf } from './routes.js'
@@ -56,7 +56,8 @@ export function attempt(world: World, route: Route, r: RequestIndex, request: Re
   if (request.id === 0) request.id = request.serial
   let server = request.call === null ? -1 : request.call.pinned
   if (server < 0) {
-    const { plain, picks } = route.host
+    const { picks } = route.host
+    const plain = plainRuleFor(route.host, request.id)
     if (plain === null) return balance(world, route, route.host, r, request)
     server =
       route.byLatency === null
@@ -92,6 +93,10 @@ function attemptOnConnection(
 function balance(world: World, route: Route, host: PolicyHost, r: RequestIndex, request: RequestState): void {
   const { server, wait } = choose(world, host, request)
   if (server < 0 && !wait) return refuse(world, route, r, request)
+  if (wait && route.workload.queueTimeout !== undefined) {
+    stopTimer(world, request)
+    startTimer(world, route, r, request, route.workload.queueTimeout)
+  }
   if (!hasTimer(request)) startTimer(world, route, r, request)
   if (wait) {
     request.queued = true
@@ -130,6 +135,11 @@ function sendReleased(world: World, host: PolicyHost, { id, server }: Release): 
   const { attempts } = world.state.pools[s]
   if (attempts !== null && counts(world, request)) countWait(attempts, world.now - request.sentAt)
   const route = routeOf(world, request.workload)
+  if (route.workload.queueTimeout !== undefined) {
+    // The wait had a limit of its own, so the attempt gets its whole timeout.
+    stopTimer(world, request)
+    startTimer(world, route, r, request)
+  }
   if (server < 0) balance(world, route, host, r, request)
   else send(world, route, r, request, server)
 }

@@ -8,6 +8,7 @@ import { notifyBalancer } from './attempts.js'
 import { isClosed } from './closed-ports.js'
 import { faultsAffecting } from './member-faults.js'
 import { hostOf } from './policy-host.js'
+import type { RequestState } from './state.js'
 
 /** Notifications to balancers about health, load and time. */
 
@@ -53,8 +54,9 @@ export function noteListening(world: World, n: NodeIndex): void {
   }
 }
 
-export function reportLoad(world: World, s: ServiceIndex, member: MemberIndex, report: LoadReport): void {
-  notifyBalancer(world, s, { kind: 'load', server: member, report, now: world.now })
+/** Passes on the load report in the answer to a request. */
+export function reportLoad(world: World, s: ServiceIndex, { member, id }: RequestState, report: LoadReport): void {
+  notifyBalancer(world, s, { kind: 'load', server: member, report, now: world.now, id })
 }
 
 /** Notifies the policy at the time that it asked for. */

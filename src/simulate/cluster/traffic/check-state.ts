@@ -20,7 +20,7 @@ export interface CheckState {
   handle: number
   /**
    * Set where the timeout of a check depends on other members: when the last check was due, and when the current one
-   * times out.
+   * times out. The first is also set where a request can bring a check forward.
    */
   due?: number
   silentUntil?: number

@@ -88,7 +88,7 @@ export function closeConnection(world: World, route: Route, connection: Connecti
 
 function establish({ host }: Route, connection: Connection): void {
   connection.stage = 'open'
-  host!.policy.connected?.(host!.state, connection.member)
+  host!.policy.connected?.(host!.state, connection.member, connection.id)
 }
 
 /** The connection of an attempt; null if that has closed since, even if another has taken its place. */
@@ -102,11 +102,11 @@ const hasMovedOn = (connection: Connection, { serial }: RequestState): boolean =
   connection.member < 0 || serial < connection.pickedFor
 
 /** Notes that an attempt has reached a running process. Returns false if that process does not know its connection. */
-export function arriveOnConnection({ route, backend }: RouteTarget, request: RequestState): boolean {
+export function arriveOnConnection({ route, backend, slots }: RouteTarget, request: RequestState): boolean {
   const connection = connectionUnder(route, request)
   if (connection === null || hasMovedOn(connection, request)) return true
-  const { whenFull, queue, concurrency } = route.service
-  const isRefused = whenFull === 'refuse' && backend.waiting.length >= queue && backend.working.length >= concurrency
+  const { whenFull, queue } = route.service
+  const isRefused = whenFull === 'refuse' && backend.waiting.length >= queue && backend.working.length >= slots
   if (connection.stage === 'opening' && !isRefused) establish(route, connection)
   return connection.stage !== 'lost'
 }

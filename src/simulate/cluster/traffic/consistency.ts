@@ -1,3 +1,4 @@
+import { concurrencyOf } from '../../../scenario/index.js'
 import { assertSame } from '../world/assert-same.js'
 import type { World } from '../world/world.js'
 
@@ -22,13 +23,13 @@ export function checkRequests(world: World): void {
   checkTimeouts(world)
   checkConnections(world)
   for (const [s, { members, asks }] of pools.entries()) {
-    const { id, concurrency, queue } = services[s]
+    const { id, queue } = services[s]
     assertSame(`whether the number of messages in flight to ${id} is negative`, asks < 0, false)
     for (const [m, { inFlight, working, waiting }] of members.entries()) {
       assertSame(`the number of requests in flight to member ${m} of ${id}`, inFlight, sent[s][m])
       assertSame(
         `whether member ${m} of ${id} works on more requests than it has slots`,
-        working.length > concurrency,
+        working.length > concurrencyOf(services[s], m),
         false,
       )
       assertSame(

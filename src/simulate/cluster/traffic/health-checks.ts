@@ -1,8 +1,8 @@
-import { type HealthCheck, healthCheckNamed } from '../../../algorithms/balancers/index.js'
+import { type Ending, type HealthCheck, healthCheckNamed } from '../../../algorithms/balancers/index.js'
 import type { Plain } from '../../../algorithms/protocols/index.js'
 import type { Distribution } from '../../../base/distributions/index.js'
 import { sample } from '../../../base/random/index.js'
-import type { CheckUse, Service } from '../../../scenario/index.js'
+import { type CheckUse, concurrencyOf, type Service } from '../../../scenario/index.js'
 import { observeHealth } from '../../tallies/index.js'
 import { slowness } from '../faults/slowness.js'
 import { defer, isPaused } from '../fleet/nodes.js'
@@ -27,6 +27,8 @@ interface HostedCheck {
   readonly config: object
   readonly work: Distribution | undefined
   readonly connectOnly: boolean
+  /** Whether it judges members by their requests too. */
+  readonly observes: boolean
 }
 
 const known = new WeakMap<CheckUse, HostedCheck>()
@@ -39,7 +41,9 @@ function checksOf({ balancer }: Service): HostedCheck | null {
   if (hosted === undefined) {
     const described = healthCheckNamed(use.name)
     if (described === null) throw new Error(`there is no health check ${use.name}`)
-    hosted = { check: described.check, config: use.config, work: use.work, connectOnly: use.connectOnly === true }
+    const { check } = described
+    const { config, work } = use
+    hosted = { check, config, work, connectOnly: use.connectOnly === true, observes: check.observes?.(config) ?? false }
     known.set(use, hosted)
   }
   return hosted
@@ -136,7 +140,7 @@ export function onChecked(world: World, s: ServiceIndex, m: MemberIndex, serial:
   if (isClosed(world, s, node)) return answer(world, s, m, refusal(serial))
   if (!running) return
   const { working, waiting } = world.state.pools[s].members[m]
-  const full = working.length >= service.concurrency && waiting.length >= service.queue
+  const full = working.length >= concurrencyOf(service, m) && waiting.length >= service.queue
   const isRefused = full && service.whenFull === 'refuse'
   const state = checkOf(world, s, m) as CheckState
   // The connection is established when its acceptance has returned. The kernel accepts connections while processes are
@@ -199,7 +203,26 @@ function endCheck(world: World, s: ServiceIndex, m: MemberIndex, state: CheckSta
   const result = { outcome: ok ? 'ok' : 'failed', took } as const
   const { change, wait } = check.hear(config, state.machine, result, world.tools.draws.checks(s, m))
   scheduleCheck(world, s, m, wait)
-  if (change === null) return
+  if (change !== null) announce(world, s, m, change)
+}
+
+/** Lets the end of an attempt count for or against its member, where the health check observes requests. */
+export function observeAttempt(world: World, s: ServiceIndex, m: MemberIndex, ending: Ending): void {
+  const state = checkOf(world, s, m)
+  if (state === undefined || state.paused) return
+  const { check, config, observes } = hostedOf(world, s)
+  const verdict = observes ? check.observe!(config, state.machine, ending) : null
+  if (verdict === null) return
+  const isBetweenChecks = state.began < 0 && (state.idleSince ?? -1) < 0
+  if (isBetweenChecks && world.now + verdict.wait < state.due!) {
+    // A check after the end of the trial has no event.
+    if (state.handle >= 0) world.sim.cancel(state.handle)
+    scheduleCheck(world, s, m, verdict.wait)
+  }
+  if (verdict.change !== null) announce(world, s, m, verdict.change)
+}
+
+function announce(world: World, s: ServiceIndex, m: MemberIndex, change: 'up' | 'down'): void {
   if (world.trace.story) {
     const { id } = world.plan.scenario.services[s]
     const of = world.endpointName(nodeOf(world, s, m))
@@ -212,7 +235,7 @@ function endCheck(world: World, s: ServiceIndex, m: MemberIndex, state: CheckSta
 function scheduleCheck(world: World, s: ServiceIndex, m: MemberIndex, wait: number): void {
   const at = world.now + wait
   const state = checkOf(world, s, m) as CheckState
-  if (silenceOf(world, s, m) !== null) state.due = at
+  if (hostedOf(world, s).observes || silenceOf(world, s, m) !== null) state.due = at
   state.handle = at <= world.plan.to ? world.sim.schedule(at, CHECK_DUE, s, m) : -1
 }
 

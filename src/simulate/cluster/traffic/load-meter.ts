@@ -1,4 +1,5 @@
 import type { LoadReport } from '../../../algorithms/balancers/index.js'
+import { concurrencyOf, type Service } from '../../../scenario/index.js'
 import type { BalancerTally } from '../../tallies/index.js'
 import type { MemberIndex, ServiceIndex } from '../world/indices.js'
 import type { Plan } from '../world/plan.js'
@@ -28,11 +29,20 @@ export function noteError({ now }: World, { meter }: MemberState): void {
   meter.errors = (meter.errors ?? 0) + 1
 }
 
-/** Records the busy time of each member at the end of measuring, including requests that it is working on. */
-export function noteBusy(tally: BalancerTally, members: readonly MemberState[], { from, to }: Plan): void {
+/**
+ * Records the busy time of each member at the end of measuring, including requests that it is working on. It is scaled to the
+ * slots of the smallest member, so that equal times mean equal utilizations.
+ */
+export function noteBusy(
+  tally: BalancerTally,
+  { concurrency, slots }: Service,
+  members: readonly MemberState[],
+  { from, to }: Plan,
+): void {
   for (const [m, { meter, working }] of members.entries()) {
     const open = working.reduce((sum, { began }) => sum + to - Math.max(began, from), 0)
-    tally.members[m].busy = meter.busy + open
+    const busy = meter.busy + open
+    tally.members[m].busy = slots === undefined ? busy : Math.round((busy * concurrency) / slots[m])
   }
 }
 
@@ -52,7 +62,7 @@ function roll(meter: LoadMeter, now: number): void {
  * latency is an estimate for a request that arrives now, from the mean work and the requests before it.
  */
 export function reportOf(world: World, s: ServiceIndex, member: MemberIndex): LoadReport {
-  const { concurrency } = world.plan.scenario.services[s]
+  const concurrency = concurrencyOf(world.plan.scenario.services[s], member)
   const { meter, working, waiting } = world.state.pools[s].members[member]
   const hasLast = meter.last.done + (meter.last.errors ?? 0) > 0
   const { length, work, done, errors = 0 } = hasLast ? meter.last : { ...meter, length: world.now - meter.since }

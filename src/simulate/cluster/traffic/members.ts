@@ -56,7 +56,7 @@ export function onRequest(world: World, event: EventView): void {
     noteError(world, backend)
     return answer(world, where, r, serial, ERROR)
   }
-  if (backend.waiting.length >= service.queue && backend.working.length >= service.concurrency)
+  if (backend.waiting.length >= service.queue && backend.working.length >= target.slots)
     return reject(world, target, event, order)
   const job = world.tools.spareJobs.pop() ?? emptyJob()
   job.request = r

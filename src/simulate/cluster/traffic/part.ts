@@ -109,8 +109,9 @@ export const traffic: Part = {
     [events.ASK]: (world, { target, b }) => onAsk(world, target, b),
     ...replicatedEvents,
     [events.BALANCER_CLOCK]: (world, { target }) => onBalancerClock(world, target),
-    [events.PROBED]: (world, { target, a }) => onProbed(world, target, a),
-    [events.PROBE_ANSWER]: (world, { target, a, payload }) => onProbeAnswer(world, target, a, payload as LoadReport),
+    [events.PROBED]: (world, { target, a, b }) => onProbed(world, target, a, b),
+    [events.PROBE_ANSWER]: (world, { target, a, b, payload }) =>
+      onProbeAnswer(world, target, a, b, payload as LoadReport),
     [events.CHECK_DUE]: (world, { target, a }) => onCheckDue(world, target, a),
     [events.CHECKED]: (world, { target, a, b }) => onChecked(world, target, a, b),
     [events.CHECK_WORKED]: (world, { target, a, b, payload }) => onCheckWorked(world, target, a, b, payload as Plain),
@@ -184,7 +185,7 @@ function closeTallies(world: World): void {
   for (const [s, { health, attempts, members }] of state.pools.entries()) {
     for (const m of members.keys()) countAbsence(world, s, m, plan.to)
     if (health !== undefined) for (const { watch } of health.members) closeHealth(health.tally, watch, plan.to)
-    if (attempts !== null) noteBusy(attempts, members, plan)
+    if (attempts !== null) noteBusy(attempts, plan.scenario.services[s], members, plan)
   }
   countConnections(world)
 }

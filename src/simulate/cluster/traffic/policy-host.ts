@@ -5,6 +5,8 @@ import {
   balancerFor,
   type Choice,
   type Ending,
+  type InstancesState,
+  instanceOf,
   type Request,
   type RequestOrigin,
   type Retry,
@@ -41,8 +43,10 @@ export interface PolicyHost extends HostedPolicy {
   readonly picks: Stream
   /** Whether the policy may ask for calls or probes. */
   readonly active: boolean
-  /** Null unless the policy is a plain rule that ignores keys. */
+  /** Null unless the policy is a plain rule that ignores keys. With several instances, it is that of the first. */
   readonly plain: PlainRule | null
+  /** The same for each instance; null for one instance. */
+  readonly plainInstances: readonly (PlainRule | null)[] | null
   /** The rates of its requests by zone; absent until the policy asks where one comes from. */
   clients?: RequestOrigin['clients']
 }
@@ -60,21 +64,29 @@ interface PlainRule {
 export const hostOf = (world: World, s: ServiceIndex): PolicyHost => (world.tools.policyHosts[s] ??= newHost(world, s))
 
 function newHost(world: World, s: ServiceIndex): PolicyHost {
-  const { policy, config, reports, runsInClient } = policyOf(world.plan.scenario.services[s])
+  const service = world.plan.scenario.services[s]
+  const { policy, config, reports, runsInClient, probes } = policyOf(service)
   const state = world.state.pools[s].balancer as object
-  const active = policy.due !== undefined || policy.probes !== undefined
+  const active = policy.due !== undefined || probes !== null
+  const each = service.balancer!.instances === undefined ? null : (state as InstancesState<object>).each
   return {
     policy,
     config: withZonesOfPods(world.plan.scenario, s, config),
     reports,
     runsInClient,
+    probes,
     s,
     state,
     picks: world.tools.draws.picks(s),
     active,
-    plain: plainRuleOf(policy.name, state),
+    plain: plainRuleOf(policy.name, each?.[0] ?? state),
+    plainInstances: each?.map(own => plainRuleOf(policy.name, own)) ?? null,
   }
 }
+
+/** The plain rule of the instance that has this request. */
+export const plainRuleFor = ({ plain, plainInstances, state }: PolicyHost, id: number): PlainRule | null =>
+  plainInstances === null ? plain : plainInstances[instanceOf(state as InstancesState<object>, id)]
 
 /** The slot of a pod is in no domain, so the scenario gives its server no zone. */
 function withZonesOfPods(scenario: Scenario, s: ServiceIndex, config: object): object {
@@ -207,11 +219,11 @@ function addressOf(key: number | string): readonly number[] {
 }
 
 /** Sends the load probes that the policy asks for. */
-function sendProbes(world: World, { policy, config, state, s }: PolicyHost): void {
-  if (policy.probes === undefined) return
-  for (const m of policy.probes(config, state, world.tools.draws.probes(s))) {
+function sendProbes(world: World, { probes, state, s }: PolicyHost): void {
+  if (probes === null) return
+  for (const { server: m, instance } of probes(state, world.tools.draws.probes(s))) {
     const node = nodeOf(world, s, m)
-    const arrives = transmit(world, world.plan.probeChannels[s], -1, node, PROBED, s, m, 0)
+    const arrives = transmit(world, world.plan.probeChannels[s], -1, node, PROBED, s, m, instance)
     if (world.trace.detail) traceClientSend(world, s, -1, node, 'probe', arrives)
   }
 }

@@ -1,4 +1,13 @@
-import { type BalancerConfig, type Policy, policyNamed } from '../../../algorithms/balancers/index.js'
+import {
+  type BalancerConfig,
+  type InstancesState,
+  type Policy,
+  type Probe,
+  policyNamed,
+  probesOfInstances,
+  withInstances,
+} from '../../../algorithms/balancers/index.js'
+import type { Stream } from '../../../base/random/index.js'
 import type { BalancerUse, PolicyUse, Service } from '../../../scenario/index.js'
 
 /** A balancing policy with its configuration. The world does not inspect the configuration. */
@@ -9,6 +18,8 @@ export interface HostedPolicy {
   readonly reports: boolean
   /** Whether the policy is part of the client, and so knows of its deadline. Any other is a proxy. */
   readonly runsInClient: boolean
+  /** Returns the load probes to send now. Null for a policy that sends none. */
+  readonly probes: ((state: object, stream: Stream) => readonly Probe[]) | null
 }
 
 const known = new WeakMap<BalancerUse, HostedPolicy>()
@@ -29,19 +40,29 @@ export function policyOf({ id, balancer, members }: Service): HostedPolicy {
 }
 
 /** Whether the balancer of a service sends load probes. */
-export const sendsProbes = (service: Service): boolean =>
-  service.balancer !== null && policyOf(service).policy.probes !== undefined
+export const sendsProbes = (service: Service): boolean => service.balancer !== null && policyOf(service).probes !== null
 
 /** Whether the balancer of a service avoids a member whose process has ended, without a health check. */
 export const seesClosedPorts = (service: Service): boolean =>
   service.balancer !== null && policyOf(service).policy.listening !== undefined
 
-function hostedOf({ config: use }: BalancerUse, members: number): HostedPolicy {
+function hostedOf({ config: use, instances }: BalancerUse, members: number): HostedPolicy {
   const { name, config } = 'policy' in use ? plainUse(use, members) : use
   const described = policyNamed(name)
   if (described === null) throw new Error(`there is no policy ${name}`)
   const { usesLoadReports, runsInClient } = described.traitsOf(config)
-  return { policy: described.policy, config, reports: usesLoadReports, runsInClient }
+  const one: Policy<object, object> = described.policy
+  const probes: HostedPolicy['probes'] = (state, stream) =>
+    instances === undefined
+      ? one.probes!(config, state, stream).map(server => ({ server, instance: 0 }))
+      : probesOfInstances(one, config, state as InstancesState<object>, stream)
+  return {
+    policy: instances === undefined ? one : withInstances(one, instances),
+    config,
+    reports: usesLoadReports,
+    runsInClient,
+    probes: one.probes === undefined ? null : probes,
+  }
 }
 
 /** Converts a simple rule to a policy whose servers have weights and no other settings. */

@@ -6,7 +6,7 @@ import { transmit } from '../network/sending.js'
 import { PROBE_ANSWER } from '../world/events.js'
 import type { MemberIndex, ServiceIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
-import { reportLoad } from './balancer-events.js'
+import { notifyBalancer } from './attempts.js'
 import { reportOf } from './load-meter.js'
 
 /**
@@ -16,14 +16,20 @@ import { reportOf } from './load-meter.js'
  */
 
 /** Handles a probe that arrives at its member. */
-export function onProbed(world: World, s: ServiceIndex, m: MemberIndex): void {
+export function onProbed(world: World, s: ServiceIndex, m: MemberIndex, instance: number): void {
   const node = nodeOf(world, s, m)
   if (!world.state.nodes[node].running || isPaused(world, node) || isCut(world, -1, node)) return
-  transmit(world, world.plan.probeChannels[s], node, -1, PROBE_ANSWER, s, m, 0, reportOf(world, s, m))
+  transmit(world, world.plan.probeChannels[s], node, -1, PROBE_ANSWER, s, m, instance, reportOf(world, s, m))
 }
 
 /** Handles the reply to a probe at the balancer. */
-export function onProbeAnswer(world: World, s: ServiceIndex, m: MemberIndex, report: LoadReport): void {
+export function onProbeAnswer(
+  world: World,
+  s: ServiceIndex,
+  m: MemberIndex,
+  instance: number,
+  report: LoadReport,
+): void {
   if (isCut(world, nodeOf(world, s, m), -1)) return
-  reportLoad(world, s, m, report)
+  notifyBalancer(world, s, { kind: 'load', server: m, report, now: world.now, instance })
 }

@@ -1,5 +1,6 @@
 import type { Stream } from '../../../base/random/index.js'
 import {
+  concurrencyOf,
   followsReplication,
   isProtocol,
   keepsLog,
@@ -67,6 +68,8 @@ export interface RouteTarget {
   readonly where: number
   /** Whether the member has speed 1, no warm-up, and no service time of its own. */
   readonly nominal: boolean
+  /** The number of requests that the member works on at once. */
+  readonly slots: number
   readonly machine: NodeState
   readonly backend: MemberState
   /** The links from and to the clients. */
@@ -132,6 +135,7 @@ function newTarget(world: World, route: Route, member: MemberIndex): RouteTarget
     node,
     where: placeOf(-1, w, member),
     nominal: world.plan.scenario.nodes[node].speed === 1 && service.warmUp === undefined && !service.work?.[member],
+    slots: concurrencyOf(service, member),
     machine: world.state.nodes[node],
     backend: pool.members[member],
     inbound: linkOf(world, linkIndex(world, s, clients, node), s, clients, node),

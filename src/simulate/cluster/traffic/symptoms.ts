@@ -6,6 +6,7 @@
 import {
   calledBy,
   exclusionTime,
+  gainByLargerMembers,
   highestUtilization,
   loadShiftsNear,
   longestBackOff,
@@ -24,7 +25,8 @@ import type { LastingCauses } from './state.js'
 /** A fault is taken to influence requests for this many client timeouts after its end, and for their back-off. */
 const TIMEOUTS = 10
 
-export const aftermathFor = (workload: Workload): number => TIMEOUTS * workload.timeout + longestBackOff(workload)
+export const aftermathFor = (workload: Workload): number =>
+  TIMEOUTS * workload.timeout + (workload.queueTimeout ?? 0) + longestBackOff(workload)
 
 interface Surroundings {
   /** The services that can change its load or hold its workers. It comes first, then those that it calls, then its callers and what they call. */
@@ -51,7 +53,10 @@ function findSurroundings(scenario: Scenario, s: ServiceIndex): Surroundings {
     shiftTargets,
     awaited: calls?.blocking ? called.slice(1) : [],
     memory: Math.max(0, ...aftermaths) + (balancer === null ? 0 : exclusionTime(balancer, 0)),
-    isTooSmall: !hasCache && shiftTargets.length === 0 && highestUtilization(scenario, s) >= 1,
+    isTooSmall:
+      !hasCache &&
+      shiftTargets.length === 0 &&
+      highestUtilization(scenario, s) >= gainByLargerMembers(scenario.services[s]),
   }
 }
 

@@ -11,8 +11,14 @@ import type { RequestState, WorkloadState } from './state.js'
  */
 
 /** Starts the timeout of an attempt. It expires at the deadline of the request if that is earlier. */
-export function startTimer({ sim }: World, { workload, clients }: Route, r: RequestIndex, request: RequestState): void {
-  const until = sim.now + workload.timeout
+export function startTimer(
+  { sim }: World,
+  { workload, clients }: Route,
+  r: RequestIndex,
+  request: RequestState,
+  length = workload.timeout,
+): void {
+  const until = sim.now + length
   const at = request.deadline < 0 ? until : Math.min(until, request.deadline)
   if (at <= clients.dormantAfter) {
     request.timeout = sim.schedule(at, TIMEOUT, r, 0, request.serial)

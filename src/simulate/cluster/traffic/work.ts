@@ -22,7 +22,7 @@ import type { Job, MemberState, RequestTask } from './state.js'
 /** Starts a job, or adds it to the queue when all slots are busy. */
 export function accept(world: World, target: RouteTarget, job: Job): void {
   const { backend } = target
-  if (backend.working.length < target.route.service.concurrency) {
+  if (backend.working.length < target.slots) {
     if (backend.probesLateSince !== undefined) delete backend.probesLateSince
     return work(world, target, job)
   }
@@ -125,7 +125,7 @@ export function free(world: World, target: RouteTarget, place: number): void {
   noteEnd(world, backend, job)
   if (waiting.length > 0) noteWait(world, target)
   // The next job may belong to another workload. `work` uses only the service and the member of its target.
-  while (waiting.length > 0 && working.length < target.route.service.concurrency) work(world, target, waiting.shift()!)
+  while (waiting.length > 0 && working.length < target.slots) work(world, target, waiting.shift()!)
 }
 
 /** Sends the answer of a member. It includes a load report if the balancer uses one. */

@@ -27,14 +27,14 @@ export function symmetryOfMembers(scenario: Scenario, s: number): MemberSymmetry
 }
 
 function kindsOfMembers({ services, nodes }: Scenario, s: number): number[] {
-  const { balancer, members, work, errors } = services[s]
+  const { balancer, members, work, errors, slots } = services[s]
   const config = balancer?.config ?? null
   const told = config === null ? [] : 'policy' in config ? weighing(config.weights) : config.config.servers
   const kinds = new Map<string, number>()
   return members.map((n, m) => {
     const { speed, clock } = nodes[n]
     const { name: _, ...server } = told[m] ?? { name: '' }
-    const key = JSON.stringify([speed, clock.drift, work?.[m] ?? null, errors?.[m] ?? 0, server])
+    const key = JSON.stringify([speed, clock.drift, work?.[m] ?? null, errors?.[m] ?? 0, slots?.[m], server])
     const kind = kinds.get(key) ?? m
     kinds.set(key, kind)
     return kind

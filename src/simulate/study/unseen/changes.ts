@@ -173,7 +173,8 @@ const offeredRate = ({ scenario, place }: TargetMetric): number => scenario.work
  * busy where the whole load fills b. So a cause of share u changes it by at most n × min(1, u × max(1, c / b)).
  */
 function unbalancing(cause: MissedCause, { scenario, place }: TargetMetric): number {
-  const { members, concurrency } = scenario.services[place]
+  const { members, concurrency: fewest, slots = [] } = scenario.services[place]
+  const concurrency = Math.max(fewest, ...slots)
   const busySlots = offeredLoad(scenario, place) / peakFactor(scenario)
   return members.length * Math.min(1, cause.share * Math.max(1, busySlots > 0 ? concurrency / busySlots : 1))
 }

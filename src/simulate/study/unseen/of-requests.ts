@@ -82,7 +82,12 @@ function aftermath({ plan, place }: FaultImpact, service: Service): number {
   const spareSlots = usableSlots(service) * (1 - Math.min(BUSY_SHARE, highestUtilization(scenario, place)))
   const drainTimes = scenario.workloads
     .filter(w => w.service === place)
-    .map(w => TIMEOUTS * w.timeout + longestBackOff(w) + (service.queue / spareSlots) * slowestWork(scenario, w))
+    .map(
+      w =>
+        TIMEOUTS * (w.timeout + (w.queueTimeout ?? 0)) +
+        longestBackOff(w) +
+        (service.queue / spareSlots) * slowestWork(scenario, w),
+    )
   return Math.max(0, ...drainTimes) + failoverBound(plan, place)
 }
 

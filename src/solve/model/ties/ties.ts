@@ -60,6 +60,7 @@ const lengthenings: { readonly [Key in keyof Service]-?: Lengthening | null } = 
   // These concern only requests.
   balancer: null,
   concurrency: null,
+  slots: null,
   queue: null,
   whenFull: null,
   work: null,
