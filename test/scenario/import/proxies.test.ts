@@ -47,6 +47,7 @@ backend web from base
           retries: 3,
           redispatch: -1,
           'connect-timeout': '1500ms',
+          'queue-timeout': '1500ms',
           servers: { a: { weight: 1 }, b: { weight: 7, maxconn: 12, backup: true }, t: { weight: 7 } },
         },
       },
@@ -161,4 +162,41 @@ it.each([
   'upstream u { least_time header; server a weight=1000 fail_timeout=1d max_fails=0 slow_start=1s; }',
 ])('writes a valid scenario for the unusual settings of %j', async a => {
   await imported({ a })
+})
+
+describe('what proxies do by default', () => {
+  const balancerIn = async files => (await imported(files)).said.services.web.balancer
+
+  it.each([
+    ['worker_processes 8;', '', 8],
+    ['worker_processes auto;', '', 4],
+    ['worker_processes 1;', '', undefined],
+    ['worker_processes 8;', 'zone web 64k;', undefined],
+    ['', '', undefined],
+  ])('"%s" and "%s" give nginx %s instances', async (main, upstream, instances) => {
+    const conf = `${main} events {} http { upstream web { ${upstream} server a:80; server b:80; } }`
+    expect((await balancerIn({ 'nginx.conf': conf })).instances).toBe(instances)
+  })
+
+  it.each([
+    ['', 'maxconn 9', { 'queue-timeout': '2s' }],
+    ['timeout queue 30s', 'maxconn 9', { 'queue-timeout': '30s' }],
+    ['timeout queue 30s', '', {}],
+    ['', 'minconn 2 maxconn 9', { 'queue-timeout': '2s', fullconn: 131 }],
+    ['fullconn 7', 'minconn 2 maxconn 9', { 'queue-timeout': '2s', fullconn: 7 }],
+  ])('"%s" and "%s" give HAProxy %j', async (line, options, expected) => {
+    const frontends = 'frontend a\n  default_backend web\nfrontend b\n  maxconn 305\n  use_backend web if x\nfrontend c'
+    const cfg = `global\n  maxconn 1000\n${frontends}\nbackend web\n  timeout connect 2s\n  ${line}\n  server a 10.0.0.1:80 ${options}`
+    const { fullconn, 'queue-timeout': queueTimeout } = (await balancerIn({ 'haproxy.cfg': cfg })).policy.haproxy
+    expect({ fullconn, 'queue-timeout': queueTimeout }).toEqual(expected)
+  })
+
+  it('`observe` of HAProxy counts ten errors as a failed check', async () => {
+    const balancer = await balancerIn({ 'haproxy.cfg': 'backend web\n  server a 10.0.0.1:80 check observe layer7' })
+    expect(balancer['health-check'].haproxy).toMatchObject({
+      observe: 'layer7',
+      'error-limit': 10,
+      'on-error': 'fail-check',
+    })
+  })
 })

@@ -5,16 +5,17 @@ import { atMost, entry, guess, type OutputEntry, quoted } from '../entry.js'
 import { type System, vocabulary } from '../system.js'
 import { attempt, count, taken, takenIfSet, type ValueForm } from '../values.js'
 import { checkOf } from './checks.js'
+import { fullconnOf, queueTimeoutOf } from './queues.js'
 import { type ImportedSection, isBackend, last, partsOf } from './sections.js'
 import { duration, inService, serversOf } from './servers.js'
 
 const MOST_RETRIES = 100
 
 const used =
-  /^(balance|hash-(type|balance-factor)|(default-)?server|server-template|fullconn|retries|retry-on|spread-checks|(dis|en)abled|option (redispatch|allbackups)|timeout (connect|server|check))$/
+  /^(balance|hash-(type|balance-factor)|(default-)?server|server-template|fullconn|retries|retry-on|spread-checks|(dis|en)abled|option (redispatch|allbackups)|timeout (connect|server|check|queue))$/
 
 const known = vocabulary(
-  `cookie appsession stick stick-table use-server use_backend dispatch maxconn rate-limit timeout+queue *persist
+  `cookie appsession stick stick-table use-server use_backend dispatch maxconn rate-limit *persist
   option+prefer-last-server option+abortonclose max*rate`,
   `bind mode log* stats acl default_backend description id http-* tcp-* option+* timeout+* error* capture compression
   redirect req* rsp* monitor* unique-id-* filter source daemon user group uid gid chroot pidfile nb* cpu-map tune.* ssl-*
@@ -49,7 +50,8 @@ function readBackend(system: System, parts: readonly ImportedSection[], backend:
   const policy = [
     algorithmOf(system, backend),
     ...(allBackups === undefined ? [] : [entry('all-backups', true, allBackups.place)]),
-    ...takenIfSet('fullconn', last(backend, 'fullconn'), count, 1).filter(({ value }) => value !== '0'),
+    ...fullconnOf(parts, backend, servers),
+    ...queueTimeoutOf(backend, servers),
     ...retrying(system, backend),
     ...takenIfSet('redispatch', last(backend, 'option redispatch'), signed, -1),
     ...connect,

@@ -1,7 +1,7 @@
 import { SECOND } from '../../../base/units/index.js'
 import { entry, guess, type OutputEntry } from '../entry.js'
 import type { System } from '../system.js'
-import { count, printTime, read, taken, takenIfSet, type WrittenSetting } from '../values.js'
+import { count, oneOf, printTime, read, taken, takenIfSet, type WrittenSetting } from '../values.js'
 import { type HaproxyStatement, type ImportedSection, last } from './sections.js'
 import { duration, type ImportedHaproxyServer, type ImportedServerOptions, serversOf } from './servers.js'
 
@@ -53,7 +53,20 @@ const timingsOf = ({ options }: Checked): OutputEntry[] => [
   ...['fastinter', 'downinter'].flatMap(key => takenIfSet(key, options.get(key), duration, INTER)),
   taken('fall', options.get('fall'), count, 3),
   taken('rise', options.get('rise'), count, 2),
+  ...observationOf(options),
 ]
+
+const ON_ERROR = oneOf('fail-check', 'fastinter', 'sudden-death', 'mark-down')
+
+function observationOf(options: ImportedServerOptions): OutputEntry[] {
+  const observe = options.get('observe')
+  if (observe === undefined || observe.text === 'none') return []
+  return [
+    taken('observe', observe, oneOf('layer7', 'layer4'), 'layer7'),
+    taken('error-limit', options.get('error-limit'), count, 10),
+    taken('on-error', options.get('on-error'), ON_ERROR, 'fail-check'),
+  ]
+}
 
 /** The options with which a check speaks a protocol to the process, or runs a program. */
 const ASKING = /^option (httpchk|smtpchk|ssl-hello-chk|(external|ldap|mysql|pgsql|redis|spop)-check)$/

@@ -2,7 +2,7 @@ import { methodOf } from '../../../algorithms/balancers/config-files/index.js'
 import { type SourceText, words } from '../../../base/diagnostics/index.js'
 import { SECOND } from '../../../base/units/index.js'
 import { hostAndPort, isLocal } from '../addresses.js'
-import { entry, guess, type OutputEntry, quoted } from '../entry.js'
+import { atMost, entry, guess, type OutputEntry, quoted } from '../entry.js'
 import { Rejection } from '../place.js'
 import { type FindFiles, type ImportedServer, type System, vocabulary } from '../system.js'
 import { attempt, count, taken, takenIfSet } from '../values.js'
@@ -12,13 +12,13 @@ import { inStream, type NginxStatement, parametersOf, statementsOf } from './sta
 
 const isMethod = (key: string): boolean => /^(ip_hash|least_conn|least_time|random|hash|fair)$/.test(key)
 const used =
-  /^(http|stream|server|upstream|location|include|set|map|proxy_timeout|(health_)?check)$|_(next_upstream\w*|(connect|read)_timeout)$/
+  /^(http|stream|server|upstream|location|include|set|map|zone|worker_processes|proxy_timeout|(health_)?check)$|_(next_upstream\w*|(connect|read)_timeout)$/
 const known = vocabulary(
   `health_check_timeout sticky queue slow_start resolve service route state limit_req limit_conn proxy_cache
   fastcgi_cache *_cache_use_stale mirror auth_request *_by_lua* js_* split_clients`,
   `user worker_* *_log log_* pid events use multi_accept accept_mutex daemon load_module env default_type types* sendfile*
   tcp_* keepalive* listen server_* client_* large_client_* proxy_* fastcgi_* uwsgi_* scgi_* grpc_* ssl* gzip* brotli* root
-  alias index try_files return rewrite if break add_* more_* expires etag charset* error_page allow deny auth_basic* zone
+  alias index try_files return rewrite if break add_* more_* expires etag charset* error_page allow deny auth_basic*
   resolver* *real_ip* ignore_invalid_headers underscores_in_headers chunked_transfer_encoding http2* http3* internal
   autoindex* stub_status status_zone send_timeout open_file_cache* limit_* geo* sub_filter* *_hash_* *_redirect match
   reset_timedout_connection ntlm check_* lua_* pcre_jit`,
@@ -49,9 +49,25 @@ export async function readNginx(system: System, sources: readonly SourceText[], 
       system.omit(pass.place, `this location has other retries or timeouts for \`${name}\``)
     }
     const rules = rulesAt(main, http, servers.length)
-    const balancer = [...rules.balancer, ...checkOf(upstream, passes, http)]
+    const balancer = [...instancesOf(upstream, servers, all), ...rules.balancer, ...checkOf(upstream, passes, http)]
     system.pools.push({ product: 'nginx', name, place, servers, ...rules, balancer, policy: [method, ...rules.policy] })
   }
+}
+
+const MOST_INSTANCES = 1000
+
+/** Without a `zone`, each worker counts open requests and failures by itself. That changes nothing for one server without a limit. */
+function instancesOf(
+  upstream: NginxStatement,
+  servers: readonly ImportedServer[],
+  all: readonly NginxStatement[],
+): OutputEntry[] {
+  const workers = all.findLast(({ key }) => key === 'worker_processes')
+  const matters = servers.length > 1 || servers[0].settings.some(({ key }) => key === 'max-conns')
+  if (workers === undefined || !matters || upstream.inner.some(({ key }) => key === 'zone')) return []
+  if (workers.text === 'auto') return [guess('instances', 4, 'one worker for each core', workers.place)]
+  const written = atMost(MOST_INSTANCES, taken('instances', workers, count, 1))
+  return written.guessed || Number(written.value) > 1 ? [written] : []
 }
 
 /** Each upstream with the directives that pass to it. A plain address counts as an upstream with one server. */
