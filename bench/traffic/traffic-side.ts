@@ -1,4 +1,4 @@
-// One of our sides of traffic.ts in a process of its own. usage: node traffic-side.js FILE; then as queue.cpp is asked:
+// One of our sides of traffic.ts in a process of its own. usage: node traffic-side.js FILE [INSTANCES]; then as queue.cpp is asked:
 // lines "MODEL REQUESTS" in, "CPU MEAN" out (nanoseconds; mean time of a request, µs).
 import { readFileSync } from 'node:fs'
 import { createInterface } from 'node:readline'
@@ -9,8 +9,9 @@ import { compile, runTrial } from '../../src/simulate/cluster/index.js'
 type Side = (requests: number) => number
 
 /** Trials of a scenario of one workload, each of them long enough for so many requests. */
-function scenario(file: string): Side {
-  const { scenario: written } = loadScenario(readFileSync(file, 'utf8'), file)
+function scenario(file: string, instances = '1'): Side {
+  const text = readFileSync(file, 'utf8').replace('balancer: { ', `balancer: { instances: ${instances}, `)
+  const { scenario: written } = loadScenario(text, file)
   if (written === null) throw new Error(`${file} does not load`)
   let trial = 0
   return requests => {
@@ -20,7 +21,7 @@ function scenario(file: string): Side {
   }
 }
 
-const side = scenario(process.argv[2])
+const side = scenario(process.argv[2], process.argv[3])
 for await (const line of createInterface({ input: process.stdin })) {
   const requests = Number(line.split(' ').at(-1))
   const start = process.cpuUsage()

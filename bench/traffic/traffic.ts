@@ -19,6 +19,7 @@ const sides = [
     command: onOneCore(['bench/traffic/station.py', `${SERVERS}`, `${GAP}`, `${WORK}`], '/usr/bin/python3'),
   },
   { requests: 500_000, command: onOneCore([script, 'bench/traffic/service.yaml']) },
+  { requests: 500_000, command: onOneCore([script, 'bench/traffic/service.yaml', '20']) },
 ]
 const erlang = manyServers(SERVERS, { arrivals: 1e6 / GAP, service: WORK }).meanResponse
 
@@ -61,4 +62,5 @@ publish('traffic', [
     spread(all.map(([, , service]) => service)),
     '',
   ],
+  ['the same with twenty instances of the balancer', spread(all.map(([, , , sidecars]) => sidecars)), ''],
 ])
