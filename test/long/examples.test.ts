@@ -54,6 +54,7 @@ const ANSWERS = {
   'replaced-member': 'removed',
   'retry-storm': 'budget',
   'sentinel-stale-replica': 'min-replicas',
+  sidecars: 'one-least-connections',
   'slow-node': 'ejection',
   'synchronous-or-not': 'any-of-two',
   'third-zone-cost': 'three-zones',
