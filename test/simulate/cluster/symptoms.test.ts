@@ -52,3 +52,13 @@ workload:
 faults: { hiccup: { at: 10s, for: 500ms, pause: web } }`)
   expect(blamedIn(result)).toEqual(['hiccup'])
 })
+
+it('charges the load on the first member that an ALB takes back to the crash of both', async () => {
+  const result = await runOf(`horizon: 5m\ntrials: 4
+nodes: { web: { count: 2, boot: 40s } }
+services: { shop: { on: web, concurrency: 3, queue: 15, balancer: { policy: least-connections, health-check: aws-alb } } }
+workload: { users: { to: shop, arrivals: 22/s, service: { constant: 160ms }, timeout: 2s } }
+faults: { dead: { at: 10s, for: 40s, crash: web } }`)
+  expect(result.workloads[0].errors.map(({ kind }) => kind)).toContain('queue-full')
+  expect(blamedIn(result)).toEqual(['dead'])
+})

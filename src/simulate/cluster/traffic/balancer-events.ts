@@ -17,7 +17,10 @@ export function setEligible(world: World, s: ServiceIndex, member: MemberIndex, 
   const { members } = world.state.pools[s]
   if (members[member].eligible === eligible) return
   members[member].eligible = eligible
-  if (!eligible) members[member].ejectedBy = faultsAffecting(world, nodeOf(world, s, member), -1)
+  if (!eligible) {
+    const present = faultsAffecting(world, nodeOf(world, s, member), -1)
+    members[member].ejectedBy = present.length > 0 ? present : (members[member].markedDownBy ?? [])
+  }
   notifyBalancer(world, s, { kind: eligible ? 'up' : 'down', server: member, now: world.now })
 }
 

@@ -16,6 +16,7 @@ import type { World } from '../world/world.js'
 import { setEligible } from './balancer-events.js'
 import type { CheckState } from './check-state.js'
 import { isClosed } from './closed-ports.js'
+import { faultsAffecting } from './member-faults.js'
 
 /**
  * Health checks of balancers, with the rules of the modelled products. Each check is a message to the member and a
@@ -228,6 +229,8 @@ function announce(world: World, s: ServiceIndex, m: MemberIndex, change: 'up' | 
     const of = world.endpointName(nodeOf(world, s, m))
     world.trace.record(world.now, 'story', id, change === 'up' ? 'trust' : 'suspect', { of })
   }
+  // A balancer that fails open stops using the member only when another one returns, and the fault may be over by then.
+  if (change === 'down') world.state.pools[s].members[m].markedDownBy = faultsAffecting(world, nodeOf(world, s, m), -1)
   noteHealth(world, s, m)
   updatePolicy(world, s)
 }
