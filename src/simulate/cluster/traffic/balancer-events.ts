@@ -19,7 +19,7 @@ export function setEligible(world: World, s: ServiceIndex, member: MemberIndex, 
   members[member].eligible = eligible
   if (!eligible) {
     const present = faultsAffecting(world, nodeOf(world, s, member), -1)
-    members[member].ejectedBy = present.length > 0 ? present : (members[member].markedDownBy ?? [])
+    members[member].ejectedBy = present.length > 0 ? present : (members[member].failedChecksBy ?? [])
   }
   notifyBalancer(world, s, { kind: eligible ? 'up' : 'down', server: member, now: world.now })
 }

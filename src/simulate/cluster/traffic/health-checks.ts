@@ -16,7 +16,7 @@ import type { World } from '../world/world.js'
 import { setEligible } from './balancer-events.js'
 import type { CheckState } from './check-state.js'
 import { isClosed } from './closed-ports.js'
-import { faultsAffecting } from './member-faults.js'
+import { noteCheckFaults } from './member-faults.js'
 
 /**
  * Health checks of balancers, with the rules of the modelled products. Each check is a message to the member and a
@@ -137,8 +137,10 @@ export function onChecked(world: World, s: ServiceIndex, m: MemberIndex, serial:
   const service = world.plan.scenario.services[s]
   const node = nodeOf(world, s, m)
   const { running, incarnation } = world.state.nodes[node]
+  const isClosedNow = isClosed(world, s, node)
+  if (!running || isClosedNow || isPaused(world, node) || isCut(world, -1, node)) noteCheckFaults(world, s, m)
   if (isCut(world, -1, node)) return
-  if (isClosed(world, s, node)) return answer(world, s, m, refusal(serial))
+  if (isClosedNow) return answer(world, s, m, refusal(serial))
   if (!running) return
   const { working, waiting } = world.state.pools[s].members[m]
   const full = working.length >= concurrencyOf(service, m) && waiting.length >= service.queue
@@ -201,6 +203,7 @@ function endCheck(world: World, s: ServiceIndex, m: MemberIndex, state: CheckSta
   state.handle = -1
   // A member that an operator has taken out of service is not judged.
   if (state.paused) return scheduleCheck(world, s, m, check.period(config))
+  if (ok && isMarkedUp(world, s, m)) world.state.pools[s].members[m].failedChecksBy &&= []
   const result = { outcome: ok ? 'ok' : 'failed', took } as const
   const { change, wait } = check.hear(config, state.machine, result, world.tools.draws.checks(s, m))
   scheduleCheck(world, s, m, wait)
@@ -229,8 +232,6 @@ function announce(world: World, s: ServiceIndex, m: MemberIndex, change: 'up' | 
     const of = world.endpointName(nodeOf(world, s, m))
     world.trace.record(world.now, 'story', id, change === 'up' ? 'trust' : 'suspect', { of })
   }
-  // A balancer that fails open stops using the member only when another one returns, and the fault may be over by then.
-  if (change === 'down') world.state.pools[s].members[m].markedDownBy = faultsAffecting(world, nodeOf(world, s, m), -1)
   noteHealth(world, s, m)
   updatePolicy(world, s)
 }

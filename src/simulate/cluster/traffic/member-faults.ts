@@ -1,10 +1,10 @@
 /** The faults that act on the members of a service now. */
 import { followsReplication, keepsLog } from '../../../scenario/index.js'
 import { blockersOf } from '../fleet/nodes.js'
-import { memberOn, nodesOf, servicesOn } from '../fleet/placement.js'
+import { memberOn, nodeOf, nodesOf, servicesOn } from '../fleet/placement.js'
 import { linkFault } from '../network/cuts.js'
 import { affects } from '../network/link-faults.js'
-import type { NodeIndex, ServiceIndex } from '../world/indices.js'
+import type { MemberIndex, NodeIndex, ServiceIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
 import { unionOf } from './request-causes.js'
 import type { MemberState } from './state.js'
@@ -38,6 +38,14 @@ export function noteStopCauses(world: World, n: NodeIndex): void {
     const causes = blockersOf(world, n)
     if (causes.length > 0) world.state.pools[s].members[memberOn(world, s, n)].stoppedBy = causes
   }
+}
+
+/**
+ * Remembers the faults that a health check meets. They may be over when it times out, or when a balancer that fails open
+ * stops using the member.
+ */
+export function noteCheckFaults(world: World, s: ServiceIndex, m: MemberIndex): void {
+  world.state.pools[s].members[m].failedChecksBy = faultsAffecting(world, nodeOf(world, s, m), -1)
 }
 
 /** Returns the faults because of which a member was in its warm-up at the time `at`. */

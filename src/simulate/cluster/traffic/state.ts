@@ -85,8 +85,8 @@ export interface MemberState {
   upSince: number
   /** With a warm-up: the causes of its last stop. */
   stoppedBy?: readonly number[]
-  /** The faults that acted on it when active checks last marked it as down. */
-  markedDownBy?: readonly number[]
+  /** The faults that last kept it from answering a health check. */
+  failedChecksBy?: readonly number[]
   /** The faults for which the balancer last stopped using it. */
   ejectedBy?: readonly number[]
   /** The cache, if the service has one. */
