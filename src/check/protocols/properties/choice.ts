@@ -62,23 +62,9 @@ function checkNames({ traits, sometimes }: Subject, own: readonly string[]): voi
   }
 }
 
-/**
- * The properties that were asked for, or else all that the protocol claims. `exclusive`: the scenario expects that two
- * members never serve at once. What a protocol does in a run has no part in this choice.
- */
-export function chooseProperties(
-  subject: Subject,
-  { properties: asked, also }: { readonly properties?: readonly string[]; readonly also?: string },
-  exclusive: boolean,
-): Choice {
-  const { protocol, traits, budget, invariants, eventually, sometimes, workload } = subject
-  const own = [...invariants, ...eventually].map(([name]) => name)
-  checkNames(subject, own)
-  const { claims = [] } = traits
-  const all = [...knownProperties(subject).keys(), ...own]
-  const isImplied =
-    also === CONTRACT || also === UNCAUGHT_EXCEPTION || (also === STATE_INVARIANT && subject.module === null)
-  const named = [...(asked ?? []), ...(also && !isImplied ? [also] : [])]
+/** @throws CheckError if the user or the trait `unclaimed` names a property that is not among `all` */
+function checkNamed(subject: Subject, named: readonly string[], all: readonly string[]): void {
+  const { sometimes, traits } = subject
   const unknown = named.find(name => !all.includes(name))
   if (sometimes.some(([name]) => name === unknown)) {
     throw new CheckError(
@@ -101,6 +87,26 @@ export function chooseProperties(
       "give built-in properties with reasons, such as { linearizable: 'it has no reads' }",
     )
   }
+}
+
+/**
+ * The properties that were asked for, or else all that the protocol claims. `exclusive`: the scenario expects that two
+ * members never serve at once. What a protocol does in a run has no part in this choice.
+ */
+export function chooseProperties(
+  subject: Subject,
+  { properties: asked, also }: { readonly properties?: readonly string[]; readonly also?: string },
+  exclusive: boolean,
+): Choice {
+  const { protocol, traits, budget, invariants, eventually, sometimes, workload } = subject
+  const own = [...invariants, ...eventually].map(([name]) => name)
+  checkNames(subject, own)
+  const { claims = [] } = traits
+  const all = [...knownProperties(subject).keys(), ...own]
+  const isImplied =
+    also === CONTRACT || also === UNCAUGHT_EXCEPTION || (also === STATE_INVARIANT && subject.module === null)
+  const named = [...(asked ?? []), ...(also && !isImplied ? [also] : [])]
+  checkNamed(subject, named, all)
 
   const leaderless = (protocol.leaders === 'several' || !traits.hasLeader) && 'the protocol has no single leader'
   const once = decidesOnce(subject) && 'the protocol decides only one value'

@@ -268,3 +268,7 @@ export class Monitor implements Judge {
     return false
   }
 }
+
+/** The property of the first violation, and all others that are broken; none without a violation. */
+export const brokenProperties = ({ violation, broken }: Monitor): string[] =>
+  violation === null ? [] : [...new Set([violation.property, ...broken])]

@@ -7,14 +7,14 @@ import { latest, type Member } from '../host/member.js'
 import { operationOf, operationText, writeText } from '../host/operation.js'
 import { type Envelope, type Observation, type Step, stepOf } from '../host/step.js'
 import { hasResult } from '../properties/calls.js'
-import { commandText } from '../properties/monitor.js'
+import { brokenProperties, commandText } from '../properties/monitor.js'
 import type { Subject } from '../subject.js'
 import { changedFields, dataOf, timeText, undoneFields, valueText } from './changes.js'
 import { arrivesLater, type Standstill, standstillAt, standstillText } from './delays.js'
 import { isSegment, type Played, withoutNumbers } from './loose-play.js'
 import { RowParts } from './parts-of-rows.js'
 import { Player } from './player.js'
-import { arrivalText, eventText, lossTexts, statusChanges, syncText, writesText } from './wording.js'
+import { arrivalText, eventText, lossTexts, slowWriteText, statusChanges, syncText, writesText } from './wording.js'
 
 /** Of the steps after the faults, so many are looked at, and so many are told. */
 const MOST_READ = 2000
@@ -149,6 +149,18 @@ class Narrator {
     this.#noteCondition()
   }
 
+  #standstillOf(m: number, at: number): Standstill | null {
+    const { host } = this.#player
+    return host.runtime && this.#played.story.lateTimers ? standstillAt(host, m, this.#lastRan[m] ?? 0, at) : null
+  }
+
+  /** Notes that the program of a member has run, and tells of the pause before. */
+  #noteRun(m: number, at: number, standstill: Standstill | null): string[] {
+    const isNews = standstill !== null && this.#isUntold(m, standstill)
+    this.#lastRan[m] = at
+    return isNews ? [standstillText('has stood still', standstill)] : []
+  }
+
   perform(given: Step): StoryRow {
     const { host, monitor } = this.#player
     const { subject } = host
@@ -164,8 +176,7 @@ class Narrator {
     const isSlow = waited > subject.timeout / 2
     const hostEvent = kind === 'sync' ? syncText(subject, unsynced[0]) : eventText(host, step)
     const arrival = envelope === null ? '' : arrivalText(host, envelope, at)
-    const standstill =
-      host.runtime && this.#played.story.lateTimers ? standstillAt(host, m, this.#lastRan[m] ?? 0, at) : null
+    const standstill = this.#standstillOf(m, at)
     const late = host.runtime === undefined ? this.#noteLateTimers(m, at) : []
     this.#observed = []
     this.#notes = []
@@ -173,11 +184,8 @@ class Narrator {
     const { status, phase } = member
     const account = status !== null && !STEPS_OF_HOST.includes(kind) ? host.runtime?.lastStep(member.state) : undefined
     // A step that only the runtime sees has no row, so the next one tells of the pause.
-    if (account?.isNoticed) {
-      if (standstill !== null && this.#isUntold(m, standstill)) late.push(standstillText('has stood still', standstill))
-      this.#lastRan[m] = at
-    }
-    const delay = isSlow ? `, ${host.runtime ? 'begun' : 'written'} ${formatDuration(waited)} before` : arrival
+    if (account?.isNoticed) late.push(...this.#noteRun(m, at, standstill))
+    const delay = isSlow ? slowWriteText(host, waited) : arrival
     const event = (account?.event ?? hostEvent) + delay
     const isRunning = status !== null && phase === 'running'
     this.#written[m] = member.storage.unsynced.map((_, i) => this.#written[m][i] ?? at)
@@ -199,17 +207,16 @@ class Narrator {
     if (monitor.violation === null) this.#hideUndone(m, known, effects)
     effects.push(...this.#noteCondition())
     if (isRunning) this.#statuses[m] = status
-    const broken = monitor.violation === null ? [] : [...new Set([monitor.violation.property, ...monitor.broken])]
+    const broken = brokenProperties(monitor)
     const hasSignOfCall = completesCall(event) || effects.length > 0 || account?.event != null
     const isRoutine =
       kind === 'sync' && !isSlow && broken.length === 0 && !this.#isSyncSeen(hasSignOfCall, before, status)
-    const sender = envelope === null ? { from: -1 } : { from: step.peer, sentIn: envelope.origin + 1 }
-    const shownKind = phase === phaseBefore || status === null || before === null ? kind : SHOWN_KINDS[phase]
+    const hasSamePhase = phase === phaseBefore || status === null || before === null
     const row = {
       at,
       member: m,
-      kind: shownKind,
-      ...sender,
+      kind: hasSamePhase ? kind : SHOWN_KINDS[phase],
+      ...(envelope === null ? { from: -1 } : { from: step.peer, sentIn: envelope.origin + 1 }),
       ...statusField(isRunning ? status : null),
       event,
       effects,

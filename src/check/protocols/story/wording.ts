@@ -119,3 +119,6 @@ export function arrivalText(host: Host, envelope: Envelope, at: number): string 
         : ''
   return (envelope.deliveries > 0 ? ' again' : '') + when
 }
+
+export const slowWriteText = ({ runtime }: Host, waited: number): string =>
+  `, ${runtime ? 'begun' : 'written'} ${formatDuration(waited)} before`
