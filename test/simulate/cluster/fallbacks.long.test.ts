@@ -134,7 +134,8 @@ describe('a cache before a fallback', () => {
 it.each([
   ['a call', 'first', 'at: 0s, for: 1h', 200],
   ['an optional call', '{ to: first, optional: true }', 'at: 0s, for: 1h', 200],
-  ['a call that worked at first', 'first', 'at: 10s, for: 1h', 5],
+  ['a call that works after 20 requests', 'first', 'at: 0s, for: 2s', 25],
+  ['a call that worked before the trial', 'first', 'at: 10s, for: 1h', 0],
 ])('a cache with %s holds only the keys that were fetched', async (_, call, when, fetches) => {
   const keys = {
     web: 'cache: { entries: 10 }',

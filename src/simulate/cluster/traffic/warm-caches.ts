@@ -6,6 +6,7 @@ import { sum } from '../../../base/numerics/index.js'
 import type { Stream } from '../../../base/random/index.js'
 import {
   balancerInUse,
+  calledBy,
   copiesCache,
   findOwnPolicy,
   hashesKeys,
@@ -14,6 +15,7 @@ import {
   type Workload,
 } from '../../../scenario/index.js'
 import type { MemberIndex, ServiceIndex, WorkloadIndex } from '../world/indices.js'
+import type { Plan } from '../world/plan.js'
 import type { World } from '../world/world.js'
 import { drawIndependentKey, numberOfKeys } from './keys.js'
 import { emptyCache, lookUp } from './member-cache.js'
@@ -26,12 +28,23 @@ export function warmCaches(world: World): void {
   const { services, workloads } = world.plan.scenario
   const readers = [...workloads.keys()].filter(w => services[workloads[w].service].cache !== undefined)
   for (const s of new Set(readers.map(w => workloads[w].service))) {
+    if (hasFailedFromStart(world.plan, s)) continue
     warmCache(
       world,
       s,
       readers.filter(w => workloads[w].service === s && workloads[w].rate > 0),
     )
   }
+}
+
+/**
+ * Whether a service that fills this cache has a fault from the first moment of a trial. The file then shows no time in
+ * which keys could be fetched, and a full cache would hide that fault.
+ */
+function hasFailedFromStart({ scenario, sources, from }: Plan, s: ServiceIndex): boolean {
+  const fetchesFrom = calledBy(scenario, s).filter(other => other !== s)
+  if (from > 0 || fetchesFrom.length === 0) return false
+  return sources.some(({ times, services }) => times.includes(0) && services.some(one => fetchesFrom.includes(one)))
 }
 
 function warmCache(world: World, s: ServiceIndex, readers: readonly WorkloadIndex[]): void {
