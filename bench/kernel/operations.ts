@@ -1,5 +1,5 @@
 import { Bench } from 'tinybench'
-import { EventQueue, NUMBERS } from '../../src/simulate/kernel/event-queue.js'
+import { EventQueue, NEW_EVENT } from '../../src/simulate/kernel/event-queue.js'
 import { fingerprintOf, Simulation } from '../../src/simulate/kernel/index.js'
 import { hold } from './models.js'
 import { makeTables } from './tables.js'
@@ -9,7 +9,7 @@ export function memory(): string[][] {
   const queue = new EventQueue(2 ** 20)
   const { hold: times } = makeTables()
   for (let i = 0; i < 2 ** 20 - 8; i++) {
-    NUMBERS[0] = times[i % times.length] + (i >> 10)
+    NEW_EVENT[0] = times[i % times.length] + (i >> 10)
     queue.insert(1, 1, null, 0)
   }
   return [

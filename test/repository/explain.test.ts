@@ -97,8 +97,25 @@ describe('every code has a page whose examples are true', () => {
         )
         .map(page => page.code),
     ).toEqual(
-      // Deep or large fault trees and services, a flag, overload, stored trials, a note on every answer, a mistake of the program.
-      ['F603', 'F621', 'R409', 'R411', 'R419', 'R420', 'R421', 'R441', 'R452', 'R533', 'S228', 'X900'],
+      // Deep or large fault trees and services, a flag, overload, stored trials, a note on every answer, comparisons, a file of arrivals, a mistake of the program.
+      [
+        'F603',
+        'F621',
+        'R409',
+        'R411',
+        'R419',
+        'R420',
+        'R421',
+        'R441',
+        'R452',
+        'R533',
+        'R548',
+        'R551',
+        'R552',
+        'S228',
+        'S353',
+        'X900',
+      ],
     )
   })
 

@@ -10,6 +10,7 @@ nodes: { web: { count: 2 }, old: { speed: 0.25 } }
 services: { shop: { on: [web, old], queue: 100, balancer: { policy: round-robin } } }
 workload: { users: { to: shop, arrivals: 60/s, service: { exponential: 10ms }, timeout: 10s, retries: 0 } }
 `
+const FAILING = '--vary nodes.web.mtbf=1d --vary nodes.web.mttr=1h'
 const layered = `version: 1
 name: Layers
 horizon: 1y
@@ -67,6 +68,8 @@ describe('without --by', () => {
     `${POLICIES} --with count=2,3`,
     `${POLICIES} ${promising('availability(shop) >= 99%')}`,
     'c.yaml --vary db.count=1,2',
+    // Nothing fails there, so more nodes change only the requests.
+    'a.yaml --vary count=2,3',
   ])('requests decide for %s', async line => {
     expect(await metricOf(line)).toContain('(users')
   })
@@ -83,8 +86,8 @@ describe('without --by', () => {
     [`${POLICIES} ${promising('downtime(shop) <= 1h')} --target 1h`, 'downtime(shop)'],
     [`${POLICIES} --time-only`, 'availability(shop)'],
     [`${POLICIES} --save-baseline old.json`, 'availability(shop)'],
-    ['a.yaml --vary count=2,3', 'availability(shop)'],
-    [`a.yaml --vary count=2,3 --vary 'services.shop.balancer.policy={ haproxy: {} }'`, 'availability(shop)'],
+    [`a.yaml --vary count=2,3 ${FAILING}`, 'availability(shop)'],
+    [`a.yaml --vary count=2,3 ${FAILING} --vary 'services.shop.balancer.policy={ haproxy: {} }'`, 'availability(shop)'],
     ['b.yaml --vary db.count=1,2', 'availability(shop)'],
     ['b.yaml --vary web.mttr=1h,2h', 'availability(shop)'],
     ['b.yaml --vary wiki.mttr=1h,2h', 'availability(pages)'],

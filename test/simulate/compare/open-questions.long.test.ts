@@ -84,7 +84,7 @@ it.each([
 const users = 'workload: { users: { to: shop, arrivals: { poisson: 5/s } } }'
 
 it('requests are simulated for availability only where they load a log', () => {
-  const text = server(`${users}\nvariants: { log: { services.shop.protocol: raft } }`, 'count: 3')
+  const text = server(`${users}\nvariants: { log: { services.shop.protocol: raft } }`, 'count: 3, mtbf: 30d, mttr: 1h')
   expect(designOf(inputOf(text)).runs.map(({ simulated }) => simulated.workloads.length)).toEqual([0, 1])
 })
 

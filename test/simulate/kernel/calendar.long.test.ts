@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { SeedTree } from '../../../src/base/random/index.js'
-import { EventQueue, NUMBERS } from '../../../src/simulate/kernel/event-queue.js'
+import { EventQueue, NEW_EVENT } from '../../../src/simulate/kernel/event-queue.js'
 import { Hash64, MAX_TIME, Simulation } from '../../../src/simulate/kernel/index.js'
 
 /** Runs phases with different numbers of events and patterns of delays, beside a sorted array. */
@@ -81,7 +81,7 @@ describe('the calendar queue', () => {
     const random = new SeedTree('buckets').stream()
     const queue = new EventQueue(1000)
     const put = () => {
-      NUMBERS.set([queue.now + Math.round(mean * random.exponential()), 0, 0])
+      NEW_EVENT.set([queue.now + Math.round(mean * random.exponential()), 0, 0])
       queue.insert(0, 0, null, 0)
     }
     for (let i = 0; i < 1000; i++) put()
@@ -95,7 +95,7 @@ describe('the calendar queue', () => {
   it('keeps 1,000 events with a constant delay out of the heap', () => {
     const queue = new EventQueue(1000)
     const put = () => {
-      NUMBERS.set([queue.now + 500, 0, 0])
+      NEW_EVENT.set([queue.now + 500, 0, 0])
       queue.insert(0, 0, null, 0)
     }
     for (let i = 0; i < 1000; i++) put()
