@@ -99,7 +99,7 @@ export const defaultPages: readonly CodePage[] = [
   warningPage(
     'S352',
     'requests ignore shards',
-    'Without `replication`, `shards` only says when a key is unavailable. The balancer still sends a request to any member. So every cache must hold all keys, and a hot key overloads nobody. With `balancer: consistent-hashing`, each key goes to one member.',
+    'Without `replication`, `shards` only says when a key is unavailable. The balancer still sends a request to any member. So every cache must hold all keys, and a hot key overloads no member. With `balancer: consistent-hashing`, each key goes to one member.',
     served(', shards: 8, replicas: 1', ', keys: 1000', ANSWERED),
     served(', shards: 8, replicas: 1, balancer: consistent-hashing', ', keys: 1000', ANSWERED),
   ),

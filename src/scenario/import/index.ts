@@ -3,7 +3,7 @@
  * nginx.
  *
  * A draft from traces is flat. Each route names all that it reaches, and traced services name nothing. So calls in a
- * circle are no problem, and one service can be soft for one route and hard for the next.
+ * circle do no harm, and one service can be soft for one route and hard for the next.
  *
  * An import claims only what its files prove. A span may have the outcome `unknown`, and `traces/failures.ts` calls a
  * dependency soft only from known failures in known successes. Each span ends in a route or in a count of

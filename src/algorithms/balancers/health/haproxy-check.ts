@@ -78,7 +78,7 @@ const CLIENT_LEFT = 499
 
 /**
  * Whether an attempt counts as a success; null if it does not count (`analyze_statuses`, check.c). A client can provoke
- * the statuses 501 and 505, so they are no errors of the server.
+ * the statuses 501 and 505, so they do not count against the server.
  */
 function judge({ observe }: HaproxyCheckConfig, { outcome, status }: Ending): boolean | null {
   if (status === CLIENT_LEFT) return null

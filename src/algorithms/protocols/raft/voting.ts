@@ -65,7 +65,7 @@ export function onVoteRequest(config: RaftConfig, state: RaftState, out: Out, me
   const isPreVote = type === 'MsgPreVote'
 
   // It votes once in a term, and only for a log that is at least as up to date as its own (5.4.1). etcd also keeps its vote
-  // while it knows a leader. A pre-vote for a later term binds nobody.
+  // while it knows a leader. A pre-vote for a later term binds no member.
   const hasVoteLeft = votedFor === -1 && (leader === -1 || config.ways !== 'etcd')
   const canVote = votedFor === from || hasVoteLeft || (isPreVote && term > currentTerm)
   if (!canVote || !isUpToDate(state, index, logTerm)) {
