@@ -196,6 +196,8 @@ export class Agreement {
     if (problem === undefined) return []
     const told = [
       ...helpOf(problem)
+        // This line of help names an option and a function, and no key.
+        .filter(line => !line.includes('`loadPolicy`'))
         .join()
         .matchAll(/`([^`]+)`/g),
     ].map(([, key]) => key)
