@@ -40,3 +40,15 @@ workload: { users: { to: app, arrivals: { regular: 10/s }, service: 20ms, timeou
 faults: { trouble: { at: 5s, for: 10s, ${fault}: web-1 } }`)
   expect(failedShareOf(result) > 0).toBe(fails)
 })
+
+it.each(['random', 'random-two', 'ip-hash', 'hash', 'hash-consistent'])(
+  'nginx with %s uses its backup if no primary has a weight',
+  async method => {
+    for (const primary of ['weight: 0', 'backup: true']) {
+      const result = await runOf(`horizon: 5s\ntrials: 1\nnodes: { web: { count: 2 }, spare: {} }
+services: { app: { on: [web, spare], balancer: { policy: { nginx: { method: ${method}, servers: { web: { ${primary} }, spare: { backup: true } } } } } } }
+workload: { users: { to: app, arrivals: 10/s } }`)
+      expect(failedShareOf(result)).toBe(0)
+    }
+  },
+)

@@ -33,6 +33,8 @@ function pick(config: NginxConfig, state: NginxState, request: Request, stream: 
   return server === -1 ? refused : { server, wait: false }
 }
 
+const isDrawn = ({ backup, weight }: NginxConfig['servers'][number]): boolean => backup !== true && weight > 0
+
 function choose(
   config: NginxConfig,
   state: NginxState,
@@ -41,8 +43,12 @@ function choose(
   request: Request,
   stream: Stream,
 ): number {
-  // Hashes and draws need a primary, and service discovery may have removed them all.
-  if (state.members?.every(i => config.servers[i].backup === true)) return byRoundRobin(config, state, open, second)
+  // Hashes and draws need a primary with a weight. The configuration may have none, or service discovery may have removed them all.
+  const hasNoPrimary = state.members?.every(i => config.servers[i].backup === true)
+  const canDraw =
+    config.method === 'least-conn' ||
+    (state.members?.some(i => isDrawn(config.servers[i])) ?? config.servers.some(isDrawn))
+  if (hasNoPrimary || !canDraw) return byRoundRobin(config, state, open, second)
   switch (config.method) {
     case 'round-robin':
       return byRoundRobin(config, state, open, second)
