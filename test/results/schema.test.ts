@@ -1,5 +1,6 @@
+import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { parseResult, type RunResult, writeResult } from '../../src/results/index.js'
+import { parseResult, type RunResult, version, writeResult } from '../../src/results/index.js'
 import { interrupted, nasty, quiet, webShop } from './report/fixtures.js'
 
 /** The same data with the keys of every object in another order. */
@@ -12,6 +13,10 @@ function shuffled(value: unknown): unknown {
       .map(([key, inner]) => [key, shuffled(inner)]),
   )
 }
+
+it('results have the version of the package', () => {
+  expect(version).toBe(JSON.parse(readFileSync(new URL('../../package.json', import.meta.url), 'utf8')).version)
+})
 
 describe('JSON', () => {
   it('reads back to the same result', () => {
