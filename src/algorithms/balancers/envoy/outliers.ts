@@ -161,9 +161,18 @@ export function passIntervals(config: EnvoyOutlierConfig, state: OutlierState, n
   const interval = intervalOf(config)
   if (state.due < 0) state.due = now + interval
   let changed = false
-  for (; state.due <= now; state.due += interval) changed = endInterval(config, state, state.due, interval) || changed
+  for (; state.due <= now; state.due += interval) {
+    // Sampled traffic leaves millions of intervals without a request. Once all is forgotten, only the last one is ended.
+    if (state.due + interval <= now && state.hosts.every(isAtRest))
+      state.due += Math.floor((now - state.due) / interval) * interval
+    changed = endInterval(config, state, state.due, interval) || changed
+  }
   return changed
 }
+
+/** Whether the end of an interval would change nothing of a host. */
+const isAtRest = ({ ejected, backoff, now, last, localNow, localLast }: OutlierHost): boolean =>
+  !ejected && backoff === 0 && now.total + last.total + localNow.total + localLast.total === 0
 
 function endInterval(config: EnvoyOutlierConfig, state: OutlierState, now: number, interval: number): boolean {
   let changed = false

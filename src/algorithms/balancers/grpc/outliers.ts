@@ -79,9 +79,18 @@ export function passGrpcIntervals(
   const interval = grpcIntervalOf(config)
   if (state.due < 0) state.due = now + interval
   let changed = false
-  for (; state.due <= now; state.due += interval) changed = sweep(config, endpoints, state.due) || changed
+  for (; state.due <= now; state.due += interval) {
+    // Sampled traffic leaves millions of intervals without a request. Once all is forgotten, only the last one is ended.
+    if (state.due + interval <= now && endpoints.every(isAtRest))
+      state.due += Math.floor((now - state.due) / interval) * interval
+    changed = sweep(config, endpoints, state.due) || changed
+  }
   return changed
 }
+
+/** Whether a sweep would change nothing of an endpoint. */
+const isAtRest = ({ ejectedAt, multiplier, now, last }: Endpoint): boolean =>
+  ejectedAt < 0 && multiplier === 0 && now.success + now.failure + last.success + last.failure === 0
 
 /**
  * `intervalTimerAlgorithm` (grpc-go, outlierdetection/balancer.go). The two algorithms run first. Then each healthy
