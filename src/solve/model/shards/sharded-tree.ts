@@ -138,11 +138,15 @@ export class ShardedTree {
     return high - low <= EXACT * value ? [0, 0] : [Math.max(0, value - low), Math.max(0, high - value)]
   }
 
-  /** The probability with each event and without it. Equal events are computed once. */
-  conditionals(probabilities: Float64Array): Pick<Conditionals, 'topIfTrue' | 'topIfFalse'> {
+  /** The probability with each event and without it. Equal events are computed once, and skipped ones get 0. */
+  conditionals(
+    probabilities: Float64Array,
+    isSkipped: (event: number) => boolean,
+  ): Pick<Conditionals, 'topIfTrue' | 'topIfFalse'> {
     const given = (happens: number): Float64Array => {
       const known = new Map<string, number>()
       return probabilities.map((p, event) => {
+        if (isSkipped(event)) return 0
         const key = `${this.classes[event]} ${p}`
         if (!known.has(key))
           known.set(key, this.#computed(probabilities.with(event, happens), MOST_WORK.importance).value)

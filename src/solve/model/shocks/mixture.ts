@@ -80,7 +80,8 @@ export class ShockMixture {
   eachDownAndUp(probabilities: ArrayLike<number>): DownAndUp[] {
     const classes = this.#classes.at(probabilities)
     const states = this.#statesAt(probabilities, classes)
-    const sums = new Map(states.eachDownAndUp().map((both, i) => [this.#plain.components[i], both]))
+    const each = states.eachDownAndUp(c => this.#all[c].isVictim === true)
+    const sums = new Map(each.map((both, i) => [this.#plain.components[i], both]))
     // A state takes the first nodes of a class for any of them.
     for (const { own, size, victims } of this.#byChances === null ? classes : []) {
       for (const place of victims.length === 0 ? [] : own[0].keys()) {

@@ -18,10 +18,19 @@ const OF_GROUPS = ['atStart', 'never', 'whileWaiting'] as const
 export interface Independent {
   readonly components: readonly number[]
   readonly size: number
+  /** True if it is slow and only approximate, as it is with shards. */
+  readonly isDear?: boolean
   probability(probabilities: ArrayLike<number>): number
-  eachDownAndUp(probabilities: ArrayLike<number>): DownAndUp[]
+  /** @param isUnwanted names components whose figures may be anything */
+  eachDownAndUp(probabilities: ArrayLike<number>, isUnwanted?: (component: number) => boolean): DownAndUp[]
   margins(probabilities: ArrayLike<number>): readonly [less: number, more: number]
 }
+
+/**
+ * The share of a mean for which the lightest states of a dear function are left out. Its own error is 1e-6. The effect of
+ * single components only ranks causes and changes, and costs two evaluations for each component.
+ */
+const DEAR_PRECISION = { mean: 1e-6, effects: 1e-2 }
 
 /** Means over the states of shocks, at given probabilities of all other components. */
 export class WeightedStates {
@@ -56,22 +65,37 @@ export class WeightedStates {
     return this.#sum(this.#usual.with(i, levels), state => this.#valueOf(state))
   }
 
-  eachDownAndUp(): DownAndUp[] {
-    const { components } = this.#plain
+  eachDownAndUp(isVictim: (component: number) => boolean): DownAndUp[] {
+    const { components, isDear } = this.#plain
     const sums = components.map((): { -readonly [K in keyof DownAndUp]: DownAndUp[K] } => ({ down: 0, up: 0 }))
-    this.#sum(this.#usual, (state, weight) => {
-      const trial = this.#inState(state)
-      const each = this.#plain.eachDownAndUp(trial)
+    const light = isDear ? DEAR_PRECISION.effects * this.mean() : 0
+    let heaviest: DownAndUp[] | undefined
+    const effectsIn = (state: number, rest: number): DownAndUp[] => {
+      if (heaviest === undefined || rest >= light) {
+        const each = this.#plain.eachDownAndUp(this.#inState(state), isVictim)
+        heaviest ??= each
+        return each
+      }
+      // In the lightest states a component counts as having no effect, beyond that which it has in the heaviest.
+      const value = this.#valueOf(state)
+      return heaviest.map(({ down }) => ({ down: Math.max(down, value), up: value }))
+    }
+    this.#sum(this.#usual, (state, weight, rest) => {
+      const each = effectsIn(state, rest)
       for (let i = 0; i < sums.length; i++) {
         sums[i].down += weight * each[i].down
         sums[i].up += weight * each[i].up
         if (each[i].never !== undefined)
           for (const of of OF_GROUPS) sums[i][of] = (sums[i][of] ?? 0) + weight * each[i][of]!
       }
-      const first = trial[components[0]]
-      if (each[0].never === undefined) this.#values.set(state, first * each[0].down + (1 - first) * each[0].up)
+      if (!isDear && each[0].never === undefined) {
+        const first = this.#inState(state)[components[0]]
+        this.#values.set(state, first * each[0].down + (1 - first) * each[0].up)
+      }
       return this.#valueOf(state)
     })
+    // A single point of failure stays one in the states that were left out.
+    if (isDear) for (const [i, { down }] of heaviest?.entries() ?? []) if (down === 1) sums[i].down = 1
     return sums
   }
 
@@ -79,22 +103,28 @@ export class WeightedStates {
   margins(): readonly [less: number, more: number] {
     let less = 0
     let more = 0
-    this.#sum(this.#usual, (state, weight) => {
+    let leftOut = 0
+    this.#sum(this.#usual, (state, weight, rest) => {
+      leftOut = Math.max(0, rest - weight)
       const own = this.#plain.margins(this.#inState(state))
       less += weight * own[0]
       more += weight * own[1]
       return this.#valueOf(state)
     })
-    return [less, more]
+    return [less, this.#plain.isDear ? more + leftOut : more]
   }
 
-  /** Takes the heaviest states first, until the rest cannot matter. */
-  #sum(levels: readonly Counts[], valueIn: (state: number, weight: number) => number): number {
+  /** Takes the heaviest states first, until the rest cannot matter. `rest` is the weight of a state and all lighter ones. */
+  #sum(levels: readonly Counts[], valueIn: (state: number, weight: number, rest: number) => number): number {
     const states = [...this.#joint.weigh(levels)].sort(([a, x], [b, y]) => Math.abs(y) - Math.abs(x) || a - b)
+    const rests = new Float64Array(states.length + 1)
+    for (let i = states.length - 1; i >= 0; i--) rests[i] = rests[i + 1] + Math.abs(states[i][1])
     let sum = 0
     for (const [i, [state, weight]] of states.entries()) {
       if (Math.abs(weight) * (states.length - i) < this.#precision * Math.abs(sum)) break
-      sum += weight * valueIn(state, weight)
+      // A mean near 1 is summed to its end, because exactly 1 marks a single point of failure.
+      if (this.#plain.isDear && rests[i] < DEAR_PRECISION.mean * Math.min(Math.abs(sum), Math.abs(1 - sum))) break
+      sum += weight * valueIn(state, weight, rests[i])
     }
     return sum
   }

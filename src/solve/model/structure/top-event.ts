@@ -106,18 +106,25 @@ export class CompiledTopEvent {
     return {
       components,
       size: this.work,
+      isDear: solved instanceof ShardedTree,
       probability: probabilities => {
         const own = this.#ofEvents(probabilities)
         return joint === null ? this.#ofIndependentEvents(own) : joint.probability(own)
       },
       margins: probabilities =>
         solved instanceof ShardedTree ? solved.margins(this.#ofEvents(probabilities)) : [0, 0],
-      eachDownAndUp: probabilities => {
+      eachDownAndUp: (probabilities, isUnwanted) => {
         const own = this.#ofEvents(probabilities)
         const each = joint?.eachDownAndUp(own)
         if (each !== undefined) return places.map(i => each[i])
+        const isSkipped = (event: number): boolean =>
+          this.#place[event] < this.#first && isUnwanted?.(this.#place[event]) === true
         const { topIfTrue, topIfFalse } =
-          'conditionals' in solved ? solved.conditionals(own) : conditionals(solved, own)
+          solved instanceof ShardedTree
+            ? solved.conditionals(own, isSkipped)
+            : 'conditionals' in solved
+              ? solved.conditionals(own)
+              : conditionals(solved, own)
         const ofGroups = solved instanceof ShardedTree ? solved.jointDownAndUp(own) : null
         const isJoint = (i: number): boolean => ofGroups !== null && this.#isDependent[i]
         return places.map(i => (isJoint(i) ? ofGroups![i] : { down: topIfTrue[i], up: topIfFalse[i] }))
