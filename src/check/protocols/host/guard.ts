@@ -235,6 +235,14 @@ export function guarded<T>(work: () => T): T {
   throw stuck()
 }
 
+/**
+ * Lets work count as short from now on, if the last piece was quick. That suits the runs that shorten a failing run, which
+ * are no longer than it. Ctrl-C then waits for each of them, and never meets the moment without listeners.
+ */
+export function trustIfQuick(): void {
+  if (wasQuick) quickInRow = TRUSTED_AFTER
+}
+
 /** Sets when `stoppable` work of this thread ends; null for never. */
 export function stopWhen(rule: (() => boolean) | null): void {
   stopRule = rule

@@ -1,6 +1,6 @@
 import { CheckError } from '../check-error.js'
 import { audit, determinismHelp } from '../host/audit.js'
-import { guarded, stoppable } from '../host/guard.js'
+import { guarded, stoppable, trustIfQuick } from '../host/guard.js'
 import type { Host } from '../host/host.js'
 import { runtimeOf } from '../host/runtime.js'
 import { CONTRACT, type Violation } from '../host/step.js'
@@ -83,6 +83,7 @@ const progressOf = (finding: Finding): string =>
 /** Restarts the time limit. A run of adapted code takes long to shorten, so the caller may save it first. */
 function* announce(of: Case, run: Failure, seed: string): Work<Finding> {
   const finding = shrinking(of, run).next().value
+  trustIfQuick()
   const found = { violation: run.violation, steps: lengthOf(finding), file: () => failingFile(finding, seed) }
   const { end } = yield {
     describe: () => progressOf(finding),
