@@ -74,7 +74,12 @@ export const winnerPages: readonly CodePage[] = [
   notePage(
     'R446',
     'requests were sampled',
-    'With `--balancers`, a trial of more than a million requests is not simulated request by request. The trials record the states of the cluster, and requests are simulated for a sample of each state. A sample does not tell members apart, so the imbalance comes from four short trials with every request. `--traffic full` simulates every request, and `--vary horizon=5m` shortens the trials.',
+    'A trial with every request would exceed the limit of events, and the file does not state `traffic`. So requests are simulated around faults and in a sample of the other time. The confidence intervals include the error of the sample. `compare --balancers` samples from a million requests in a trial on. A sample has no results for single instances, so its imbalance comes from four short trials with every request. `traffic: sampled` in the file ends this note, and `traffic: full` turns sampling off.',
+  ),
+  warningPage(
+    'R554',
+    'a lock is compared with a replicated log',
+    '`paxos` chooses each holder of a lock by one decision, after a failure detector has noticed that the last one died. Its failover time is mostly that of the detector, so it says little about Paxos against Raft. `multi-paxos` is the replicated log with a stable leader that corresponds to Raft.',
   ),
   notePage(
     'R447',

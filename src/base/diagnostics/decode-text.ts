@@ -1,10 +1,14 @@
+import { escapeControls } from './escape.js'
+
 /** The text of a file, or the reason why its bytes are not text. */
 export type DecodedText =
   | {
       readonly ok: true
       readonly text: string
       /** The assumed code page of a file that is neither UTF-8 nor UTF-16. */
-      readonly codePage: 'Windows-1252' | null
+      readonly codePage: 'Windows-1252' | 'GBK' | null
+      /** Present if the code page may well be wrong, because the text is not in the Latin alphabet. */
+      readonly isDoubtful?: true
       /** The first line, from 1, with a byte that is not UTF-8. */
       readonly line: number
     }
@@ -21,8 +25,8 @@ const otherKinds: readonly (readonly [magic: readonly number[], kind: OtherKind,
 
 /**
  * Decodes the bytes of a file. UTF-16 is recognised by its byte-order mark or by the zeros in its first character (YAML
- * 1.2.2, section 5.2). A file that is not UTF-8 either is read as Windows-1252, which the result names. A byte-order
- * mark is dropped.
+ * 1.2.2, section 5.2). A file that is not UTF-8 either is read as GBK if it looks Chinese, and otherwise as
+ * Windows-1252. The result names that. A byte-order mark is dropped.
  */
 export function decodeText(bytes: Uint8Array): DecodedText {
   const other = otherKinds.find(([magic]) => magic.every((byte, i) => bytes[i] === byte))
@@ -32,11 +36,47 @@ export function decodeText(bytes: Uint8Array): DecodedText {
   if (text !== null) return { ok: true, text, codePage: null, line: 0 }
   if (wide !== null) return { ok: false, why: 'is not valid UTF-16 text', help: 'save it again as UTF-8' }
   const line = lineOfFault(bytes)
+  const isDoubtful = hasWholeWordsAboveAscii(bytes)
+  const chinese = isDoubtful && looksLikeGbk(bytes) ? decoded(bytes, 'gbk') : null
+  if (chinese !== null) return { ok: true, text: chinese, codePage: 'GBK', line, isDoubtful: true }
   const unknown = bytes.some(byte => windows1252[byte - 0x80] === 0)
   if (unknown || bytes.includes(0)) {
     return { ok: false, why: `is not valid UTF-8 text (line ${line})`, help: 'save it again as UTF-8' }
   }
-  return { ok: true, text: fromWindows1252(bytes), codePage: 'Windows-1252', line }
+  return { ok: true, text: fromWindows1252(bytes), codePage: 'Windows-1252', line, ...(isDoubtful && { isDoubtful }) }
+}
+
+/** What a command says of a file whose encoding is a guess; empty for other files. */
+export const describeEncodingDoubt = (file: string, found: DecodedText & { readonly ok: true }): string =>
+  found.isDoubtful
+    ? `warning: \`${escapeControls(file)}\` is not UTF-8 and is read as ${found.codePage}; if its names look wrong, save it as UTF-8\n`
+    : ''
+
+/** Western text has letters outside ASCII singly or in pairs. Four in a row are two Chinese characters, or a Russian word. */
+const LEAST_RUN = 4
+/** Below this byte, Windows-1252 has mostly quotes and dashes. */
+const FIRST_LETTER = 0xa1
+
+function hasWholeWordsAboveAscii(bytes: Uint8Array): boolean {
+  let run = 0
+  return bytes.some(byte => (run = byte < FIRST_LETTER ? 0 : run + 1) >= LEAST_RUN)
+}
+
+/** The share of characters that must be in the first level of GB 2312, which has nearly all that Chinese text uses. */
+const COMMON_SHARE = 0.8
+
+/** Its common characters have a first byte from 0xb0 to 0xd7, and its punctuation one from 0xa1 to 0xa3. */
+function looksLikeGbk(bytes: Uint8Array): boolean {
+  let characters = 0
+  let common = 0
+  for (let i = 0; i < bytes.length; i++) {
+    const first = bytes[i]
+    if (first < 0x80) continue
+    characters++
+    const isCommon = (first >= 0xb0 && first <= 0xd7) || (first >= 0xa1 && first <= 0xa3)
+    if (bytes[++i] >= 0xa1 && isCommon) common++
+  }
+  return common >= COMMON_SHARE * characters
 }
 
 function utf16Of(bytes: Uint8Array): 'utf-16le' | 'utf-16be' | null {

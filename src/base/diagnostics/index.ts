@@ -1,7 +1,7 @@
 /** Problems in input files: their codes and places, and how they are printed. */
 export { explain, pages, renderPage } from './codes.js'
 export { helpOnQuotes, operand, shellCommand } from './command.js'
-export { decodeText } from './decode-text.js'
+export { decodeText, describeEncodingDoubt } from './decode-text.js'
 export { displayWidth } from './display-width.js'
 export { escapeControls } from './escape.js'
 export { adviceFor, findTopics, stemsOf, topicHint, withoutLinks } from './find-topics.js'

@@ -16,7 +16,7 @@ const OTHER_KINDS: readonly (readonly [begins: RegExp, what: string, help: strin
   [/^%PDF/, 'a PDF document', 'export the incidents as CSV or JSON'],
   [/^SQLite format/, 'a database of SQLite', 'export a table of it as CSV'],
   [
-    /^(?:(?:---|#.*|[\w-]+:)[ \t]*\r?\n)*[ \t]*- +[\w-]+:\s/,
+    /^(?:(?:#.*|[ \t]*[\w-]+:(?: .*)?|(?:---)?[ \t]*)\r?\n)*[ \t]*- +(?:\{ *)?[\w-]+:\s/,
     'YAML',
     'YAML is not read: export the incidents as CSV or JSON',
   ],

@@ -65,6 +65,9 @@ export const standbyRefusals = Object.fromEntries([
     refusal(key, 'write the share of failovers that fail: a coverage of 95% is `fails: 5%`, with `manual: 30m`'),
   ),
   ...['automatic', 'failover'].map(key =>
-    refusal(key, 'failovers are automatic by default; `manual: 30m` leaves them to a person'),
+    refusal(
+      key,
+      'failovers are automatic by default, and `promotion: 60s` is the time to promote the standby; `manual: 30m` leaves them to a person',
+    ),
   ),
 ])

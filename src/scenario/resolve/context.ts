@@ -45,7 +45,13 @@ const isReference = (name: string): boolean => /^[\p{L}\p{N}][\p{L}\p{N}_./-]*$/
 
 export type NamedSection = 'nodes' | 'services' | 'domains'
 
-export function reportUnknownName(reading: Reading, what: string, ref: Reference, known: readonly string[]): void {
+export function reportUnknownName(
+  reading: Reading,
+  what: string,
+  ref: Reference,
+  known: readonly string[],
+  hint?: string,
+): void {
   // A value that is not in the file replaces a missing key, and an empty one a wrong value. Both were reported already.
   if (full(reading) || ref.place.byDefault || (ref.value === '' && hasErrorAt(reading, ref))) return
   // Names that are not valid were reported already, and are not suggested.
@@ -56,12 +62,17 @@ export function reportUnknownName(reading: Reading, what: string, ref: Reference
       meant === null
         ? null
         : { text: say`did you mean ${meant}?`, edits: [{ span: spanOf(ref.place), replacement: meant }] },
-    help: meant === null && few ? [say`known names: ${listing(known, 'and')}`] : [],
+    help:
+      hint !== undefined ? [words(hint)] : meant === null && few ? [say`known names: ${listing(known, 'and')}`] : [],
   })
 }
 
+const ANY_OF =
+  'if one of several services is enough, write a service such as `either: { of: [a, b], needs: 1 }`, and name that'
+
 export function reportUnknownService(reading: Reading, names: NameIndex, ref: Reference): void {
-  if (!names.unread.has('services')) reportUnknownName(reading, 'service', ref, [...names.services.keys()])
+  const hint = /^(any|any-?of|one-?of|either|or)$/i.test(ref.value) ? ANY_OF : undefined
+  if (!names.unread.has('services')) reportUnknownName(reading, 'service', ref, [...names.services.keys()], hint)
 }
 
 /**

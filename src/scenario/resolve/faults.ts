@@ -213,9 +213,13 @@ function nodesOf(ref: Reference, withClients: boolean, context: FaultContext, re
   if (brokenGroups.has(/^(.+)-\d+$/.exec(ref.value)?.[1] ?? '')) return []
   if (context.names.unread.size > 0) return []
   const known = [...groups.keys(), ...domains.keys(), ...nodes.keys(), ...(withClients ? [clients] : [])]
-  reportUnknownName(reading, 'node, group or domain', ref, known)
+  const isRole = /^(leader|primary|master)$/i.test(ref.value)
+  reportUnknownName(reading, 'node, group or domain', ref, known, isRole ? OF_LEADER : undefined)
   return []
 }
+
+const OF_LEADER =
+  'to crash the node that leads a service at that time, write `crash-leader` with the name of the service'
 
 function serviceNamed(ref: Reference, { names }: FaultContext, reading: Reading): number {
   const found = names.services.get(ref.value)

@@ -15,6 +15,7 @@ const OTHER_NAMES: ReadonlyMap<string, string> = new Map([
   ...['stale', 'staleness', 'inconsistent-reads', 'consistency'].map(name => [name, 'stale-reads'] as const),
   ['write-conflicts', 'conflicts'],
   ['rto', 'outage-length'],
+  ...['election-time', 'election', 'leader-election', 'failover-time'].map(name => [name, 'failover'] as const),
 ])
 
 /** The metric that a line names; null after a report. */
@@ -27,12 +28,17 @@ export function metricOf(line: Line, subjects: Subjects): Metric | null {
   const subject = line.piece('subject')?.text ?? ''
   const known = OTHER_NAMES.has(name)
     ? null
-    : (percentileHint(name, subject, subjects) ?? termHint(name, subject, subjects))
+    : (percentileHint(name, subject, subjects) ?? falseFailoverHint(name) ?? termHint(name, subject, subjects))
   const names = metrics.map(metric => metric.name)
   const meant = known === null ? (OTHER_NAMES.get(name) ?? suggest(name, names)) : null
   const usual = say`the usual metrics are ${'availability'}, ${'downtime'}, ${'outages'} and ${'latency'}; ${'nines explain metrics'} lists all`
   return reportPiece(line, 'S208', piece, say`there is no metric ${piece.text}`, meant, meant ? [] : [known ?? usual])
 }
+
+const falseFailoverHint = (name: string): Phrase | null =>
+  /^(false|spurious|needless)[-_]failovers?$/.test(name)
+    ? say`false failovers count in ${'outages'} and ${'downtime'} of their service; ${'false-suspicions'} counts the mistakes of a detector under ${'detectors'}`
+    : null
 
 /** `p99(users)`, `median(users)` and `p99-failover(db)` have the percentile in the place of the metric. */
 function percentileHint(name: string, typed: string, subjects: Subjects): Phrase | null {

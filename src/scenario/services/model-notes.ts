@@ -11,7 +11,19 @@ export function notesOnProtocols(...variants: readonly Scenario[]): Note[] {
   const notes = variants.flatMap(scenario =>
     scenario.services.flatMap((service, s) => [...joiningMember(scenario, s), ...newIdentity(scenario, service)]),
   )
-  return [...new Map(notes.map(note => [note.message, note])).values()]
+  return [...new Map(notes.map(note => [note.message, note])).values(), ...lockBesideLog(variants)]
+}
+
+const LOG_PROTOCOLS: readonly string[] = ['raft', 'zab', 'vsr']
+
+function lockBesideLog(variants: readonly Scenario[]): Note[] {
+  const services = variants.flatMap(({ services }) => services)
+  const withLog = new Set(
+    services.filter(({ redundancy }) => LOG_PROTOCOLS.includes(redundancy.kind)).map(({ id }) => id),
+  )
+  if (!services.some(({ id, redundancy }) => redundancy.kind === 'paxos' && withLog.has(id))) return []
+  const message = '`paxos` elects the holder of a lock; to compare replicated logs, write `multi-paxos`'
+  return [{ code: 'R554', severity: 'warning', message }]
 }
 
 function joiningMember(scenario: Scenario, s: number): Note[] {

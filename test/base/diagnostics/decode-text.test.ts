@@ -34,3 +34,13 @@ describe('bytes to text', () => {
     expect(decodeText(Uint8Array.from(bytes))).toMatchObject({ ok: false, why })
   })
 })
+
+it.each([
+  ['Chinese in GBK', [0xca, 0xfd, 0xbe, 0xdd, 0xbf, 0xe2], { text: '数据库', codePage: 'GBK', isDoubtful: true }],
+  ['Russian in Windows-1251', [0xe1, 0xe0, 0xe7, 0xe0], { codePage: 'Windows-1252', isDoubtful: true }],
+  ['German', [0x47, 0x72, 0xf6, 0xdf, 0x65], { text: 'Größe', codePage: 'Windows-1252' }],
+])('the code page of %s is named, with a doubt unless it is western', (_, bytes, expected) => {
+  const found = decodeText(Uint8Array.from(bytes))
+  expect(found).toMatchObject(expected)
+  expect(found.isDoubtful).toBe(expected.isDoubtful)
+})

@@ -1,5 +1,13 @@
 import { readMoment } from '../../../base/csv/index.js'
-import { decodeText, type Problem, problem, renderText, say, words } from '../../../base/diagnostics/index.js'
+import {
+  decodeText,
+  describeEncodingDoubt,
+  type Problem,
+  problem,
+  renderText,
+  say,
+  words,
+} from '../../../base/diagnostics/index.js'
 import {
   fixedZone,
   type IncidentList,
@@ -41,7 +49,10 @@ export async function readIncidentText(file: string, command: IncidentCommand): 
     bytes.length > MOST_INCIDENT_BYTES
       ? ({ ok: false, why: 'is larger than 400 MB', help: 'export fewer columns or a shorter period' } as const)
       : decodeText(bytes)
-  if (decoded.ok) return orExit(withinMemory(decoded.text, file, command), command).text
+  if (decoded.ok) {
+    if (decoded.isDoubtful) command.environment.stderr.write(describeEncodingDoubt(nameOf(file), decoded))
+    return orExit(withinMemory(decoded.text, file, command), command).text
+  }
   const kind = 'kind' in decoded ? decoded.kind : undefined
   const help =
     kind === 'workbook'

@@ -1,6 +1,7 @@
 import { basename, dirname, isAbsolute, join, normalize } from 'node:path'
 import {
   decodeText,
+  describeEncodingDoubt,
   escapeControls,
   makeSource,
   type Problem,
@@ -149,6 +150,7 @@ function sourceOf(environment: Environment, file: string, bytes: Uint8Array): So
   }
   const decoded = decodeText(bytes)
   if (!decoded.ok) throw usageError(environment, `cannot read \`${file}\`: ${decoded.why}`, decoded.help)
+  if (decoded.isDoubtful) environment.stderr.write(describeEncodingDoubt(file, decoded))
   const text = decoded.text.replace(/\r\n?/g, '\n')
   // Text that was copied from a web page may have no-break spaces, or the fences of Markdown.
   return makeSource(file, text.replaceAll('\u00a0', ' ').replace(/^```\w*$/gm, ''))

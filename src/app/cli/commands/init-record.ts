@@ -32,11 +32,15 @@ const NUMBERS = /^.*[,;\t].*\n[ \t"]*\d[\d.]*"?[,;\t]/
 /** A key of YAML, or a mark of a template. Such a file gets the refusal of the other readers, which says more. */
 const OF_CONFIGURATION = /^(?:[\w.-]+:[ \t]*$|[ \t]*(?:\{\{|\{%|<%))/m
 
+/** An item of a list in YAML with the start of an outage. The reader of lists says what to do with such a file. */
+const YAML_INCIDENT = /^[ \t-]*(?:start|begin|from|created|opened|date)\w*:[ \t]+["']?\d{4}-\d\d-\d\d/im
+
 /** The reader of lists decides whether it is one. Other files are kept from it, because its refusal would mislead. */
 function mayBeRecord(source: SourceText): boolean {
   const { text, file } = source
   if (TABLE_FILE.test(file) || historyIn(text) !== null) return true
   const head = text.slice(0, 64 * 1024)
-  if (OF_CONFIGURATION.test(head) || !(TIME.test(head) || NUMBERS.test(head))) return false
+  if (OF_CONFIGURATION.test(head) && !YAML_INCIDENT.test(head)) return false
+  if (!(TIME.test(head) || NUMBERS.test(head))) return false
   return !isConfiguration(source) && !looksLikeScenario(text)
 }
