@@ -17,7 +17,7 @@ import { cheapestOf, crossingOf, leadOf, whyNegligible } from './findings.js'
 import {
   downtimeText,
   estimateText,
-  failedText,
+  failedTextBeside,
   isRough,
   knownValue,
   NO_LATENCY,
@@ -97,13 +97,19 @@ function butLoses(result: CompareResult, variant: ComparedVariant, isFurther = f
 const MANY_FAILED = 0.001
 
 /** The deciding figure with the digits of the table, and the words around it where it is the first of a sentence. */
-function figureOf(result: CompareResult, variant: ComparedVariant, isFirst = true, against: Sentence = []): Sentence {
+function figureOf(
+  result: CompareResult,
+  variant: ComparedVariant,
+  isFirst = true,
+  against: Sentence = [],
+  other?: ComparedVariant,
+): Sentence {
   const { by } = result
   const { estimate, failed, requests, cost, data } = variant
   if (by.metric === 'request-availability' && requests?.failed) {
     const whose = hasOtherWorkloads(result) ? sentence` of ${nameIn(requests.workload)}` : []
     const words = isFirst ? sentence` of the requests${whose} fail` : []
-    return sentence`${failedText(requests.failed)}${words}${against}`
+    return sentence`${failedTextBeside(requests.failed, other?.requests?.failed ?? null)}${words}${against}`
   }
   if (by.metric === 'lost-writes' && data?.lostWrites) {
     const { text, years } = lossPeriodOf(result)
@@ -113,7 +119,8 @@ function figureOf(result: CompareResult, variant: ComparedVariant, isFirst = tru
   if (by.metric === 'availability' && estimate?.value === 0 && estimate.high > 0 && (!isFirst || against.length > 0))
     return isFirst ? sentence`${nameIn(by.text)} with no outage seen${against}` : ['no outage seen']
   const value = isRough(estimate) ? estimateText(estimate, by) : pointText(estimate, by)
-  if (!isFirst) return [value]
+  const errorRate = (requests?.failed ?? failed)?.value
+  if (!isFirst) return [value === NO_LATENCY && errorRate ? `an error rate of ${shareText(errorRate)}` : value]
   const currency = isAbout(by.metric, 'cost') && cost?.currency ? ` ${cost.currency}` : ''
   const period = estimate === null ? '' : currency + periodOfValue(by)
   const share = (isAbout(by.metric, 'balance') ? requests?.failed : failed)?.value ?? 0
@@ -127,8 +134,8 @@ function contrastOf(result: CompareResult, variant: ComparedVariant): Sentence {
   // Pairing finds differences that are smaller than the digits of either figure.
   if (other && pointText(other.estimate, result.by) === pointText(variant.estimate, result.by))
     return figureOf(result, variant)
-  const against = other && sentence`, against ${figureOf(result, other, false)} for ${nameIn(other.name)}`
-  return figureOf(result, variant, true, against)
+  const against = other && sentence`, against ${figureOf(result, other, false, [], variant)} for ${nameIn(other.name)}`
+  return figureOf(result, variant, true, against, other)
 }
 
 /** Where the variants that lose least data are down longer, neither is best. Null if there is no such choice. */
@@ -165,7 +172,7 @@ function rankingOf(result: CompareResult): Answer {
   if (laggards.length > 0) {
     return {
       finding: sentence`${namesIn(laggards)} ${laggards.length > 1 ? 'miss' : 'misses'} ${targetLabel(result)}`,
-      figures: sentence`${figureOf(result, laggardsOf(result)[0])} for ${nameIn(laggards[0])}, against ${figureOf(result, variants[0], false)} for ${nameIn(best)}`,
+      figures: sentence`${figureOf(result, laggardsOf(result)[0], true, [], variants[0])} for ${nameIn(laggards[0])}, against ${figureOf(result, variants[0], false, [], laggardsOf(result)[0])} for ${nameIn(best)}`,
       hasTarget: true,
     }
   }

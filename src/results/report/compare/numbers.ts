@@ -144,6 +144,13 @@ export const failedText = (estimate: Estimate): string =>
     ? shareText(estimate.value)
     : percentWithDigits(knownValue(estimate), 1)
 
+/** The same with as many digits as tell it from another error rate, up to four. */
+export function failedTextBeside(estimate: Estimate, other: Estimate | null): string {
+  if (other === null || failedText(estimate) !== failedText(other)) return failedText(estimate)
+  const digits = [2, 3, 4].find(n => percentWithDigits(estimate.value, n) !== percentWithDigits(other.value, n))
+  return digits === undefined ? failedText(estimate) : percentWithDigits(estimate.value, digits)
+}
+
 /** A value of the metric with its interval, unless it is exact. */
 export function estimateText(estimate: Estimate | null, metric: Metric): string {
   const { unit } = metric

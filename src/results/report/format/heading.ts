@@ -12,8 +12,7 @@ export interface Referral {
 
 /** The name of a scenario, with the design that the figures are about. */
 export function designName({ name, variant, variants }: Pick<Heading, 'name' | 'variant' | 'variants'>): string {
-  if (variant !== undefined)
-    return `${name} (${variants === undefined ? 'variant' : 'as written, which equals'} ${variant})`
+  if (variant !== undefined) return `${name} (variant ${variant})`
   return variants === undefined ? name : `${name} (without its variants)`
 }
 

@@ -1,6 +1,13 @@
 /** The key figures of a run, and the remarks that stand below them. */
 
-import { type ExpectationResult, isAbout, isAboutData, type ServiceResult, type WorkloadResult } from '../../index.js'
+import {
+  type ExpectationResult,
+  isAbout,
+  isAboutData,
+  type RunResult,
+  type ServiceResult,
+  type WorkloadResult,
+} from '../../index.js'
 import { named } from '../document/html-elements.js'
 import { type Content, html } from '../drawing/markup.js'
 import { observed } from '../format/expectation.js'
@@ -13,6 +20,7 @@ import { subjectOf } from '../run/answer.js'
 import { breakerLines } from '../run/breaker-facts.js'
 import { isReplicated } from '../run/data-facts.js'
 import { downtimeIn } from '../run/facts.js'
+import { countPeriodOf, requestBudgetText } from '../run/request-counts.js'
 import { retryLines } from '../run/retry-facts.js'
 import { slaLines } from '../run/sla-facts.js'
 import { linesWithSubjects, scopeOfRun } from '../run/verdict-scope.js'
@@ -34,7 +42,7 @@ export function tilesOfRun(subjects: RunSubjects): Content {
   if (result.trials.done === 0) return null
   const target = targets.at(0)
   const others = isAboutRequests
-    ? workloadTiles(workloads[0], target)
+    ? workloadTiles(workloads[0], target, subjects.result)
     : services.slice(0, 1).flatMap(service => serviceTiles(service, subjects))
   return tiles([target !== undefined && targetTile(target, subjects), ...others])
 }
@@ -117,7 +125,9 @@ function frequencyText(rate: number, unit: string): string {
   return rate < 0.95 ? `1 in ${rounded(1 / rate)} ${unit}s` : `${rounded(rate)} a ${unit}`
 }
 
-function workloadTiles(workload: WorkloadResult, target: ExpectationResult | undefined): Tiles {
+function workloadTiles(workload: WorkloadResult, target: ExpectationResult | undefined, result: RunResult): Tiles {
+  const period = countPeriodOf(result)
+  const budget = workload.failed > 0 ? requestBudgetText(workload, target, result) : ''
   const { unavailability: u, requests, failed, errors, latency } = workload
   const [commonest] = errors.toSorted((a, b) => b.count - a.count)
   const answered = u.value === 0 ? 'all' : availabilityInterval(u)
@@ -130,7 +140,11 @@ function workloadTiles(workload: WorkloadResult, target: ExpectationResult | und
       label: TITLES['request-availability'],
       ...withRemarkAsNote(answered),
     },
-    { label: 'Failed requests', value: grouped(failed), note: [`of ${counted(requests, 'request')}`, kind] },
+    {
+      label: `Failed requests in ${period.text}`,
+      value: period.mean(failed),
+      note: [budget || `of ${period.counted(requests, 'request')}`, kind],
+    },
     ...percentiles.map(
       name =>
         latency !== null && {

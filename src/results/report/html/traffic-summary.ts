@@ -4,10 +4,11 @@ import { type Estimate, type RunResult, type TrafficOverTime, type WorkloadResul
 import { aside, figure, named, table } from '../document/html-elements.js'
 import { type Content, html } from '../drawing/markup.js'
 import { bars } from '../drawing/row-charts.js'
-import { counted, duration, grouped, shareInterval, withInterval } from '../format/numbers.js'
+import { counted, duration, shareInterval, withInterval } from '../format/numbers.js'
 import { percent, shareText } from '../format/percent-text.js'
 import { requestCauseRanking } from '../run/cause-rankings.js'
 import { requestCauseGroups } from '../run/causes.js'
+import { countPeriodOf } from '../run/request-counts.js'
 import { attemptsPerRequest } from '../run/retry-facts.js'
 import { imbalanceOf } from '../run/traffic-facts.js'
 import { barScaleOf, causeBar } from './cause-bar.js'
@@ -58,14 +59,15 @@ export function requestFigures(result: RunResult, traffic: TrafficOverTime | und
 
 function summaryFigure(result: RunResult, all: readonly WorkloadResult[]): Content {
   const { services, sampled } = result
+  const period = countPeriodOf(result)
   const imbalances = all.map(({ service }) => imbalanceOf(services.find(({ id }) => id === service)))
-  const rows = all.map(({ id, requests, unavailability, latency }, i) => [
+  const rows = all.map(({ id, unavailability, latency }, i) => [
     named(id),
-    unavailability.value > 0 ? failedText(unavailability) : `none of ${sampled ? 'the sample' : grouped(requests)}`,
+    unavailability.value > 0 ? failedText(unavailability) : sampled ? 'none of the sample' : 'none',
     latency === null ? '' : duration(latency.p50),
     latency === null ? '' : duration(latency.p99),
     attemptsPerRequest(all[i], result) ?? '',
-    all[i].retries?.denied === undefined ? '' : grouped(all[i].retries.denied),
+    all[i].retries?.denied === undefined ? '' : `${period.mean(all[i].retries.denied)} in ${period.text}`,
     imbalances[i]?.toFixed(2) ?? '',
     mainCauseOf(all[i]),
   ])

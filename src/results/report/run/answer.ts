@@ -162,7 +162,7 @@ export function mainSubjects(result: RunResult): Subject[] {
 export function figureOf(subject: Subject, result: RunResult): { text: string; value: string } {
   const { id, unavailability: u } = subject
   if (isWorkload(subject)) {
-    const value = u.value > 0 ? availabilityInterval(u) : `all ${counted(subject.requests, 'request')} in time`
+    const value = u.value > 0 ? availabilityInterval(u) : 'all requests in time'
     return { text: `request-availability(${id})`, value }
   }
   if (!result.scripted || u.value === 0)

@@ -1,12 +1,13 @@
 import type { CallResult, RunResult, WorkloadResult } from '../../index.js'
 import type { Fact } from '../document/blocks.js'
-import { counted } from '../format/numbers.js'
+import { countPeriodOf } from './request-counts.js'
 
 const MOST_BREAKERS = 2
 
-function activityOf({ opened, rejected }: NonNullable<CallResult['breaker']>, { trials }: RunResult): string {
+function activityOf({ opened, rejected }: NonNullable<CallResult['breaker']>, result: RunResult): string {
   if (opened + rejected === 0) return 'never opened'
-  return `opened ${counted(opened, 'time')} in ${counted(trials.done, 'trial')}, and rejected ${counted(rejected, 'attempt')}`
+  const period = countPeriodOf(result)
+  return `opened ${period.counted(opened, 'time')} in ${period.text}, and rejected ${period.counted(rejected, 'attempt')}`
 }
 
 export const breakerFacts = ({ breaker }: CallResult, result: RunResult): Fact[] =>

@@ -15,7 +15,7 @@ export const MOST_UNTARGETED = 6
 export const LIST_COLUMNS = 110
 /**
  * Notes that qualify a verdict: no requests, infinite means, uncertain inputs, targets on differences, retries that
- * formulas do not check, estimates of waits, assumed outages of providers, requests that were left out, side runs, and
+ * formulas do not check, estimates of waits, assumed outages of providers, requests that were sampled or left out, side runs, and
  * members that join at no cost.
  * Others explain the method, and wait for `--details`.
  */
@@ -24,6 +24,7 @@ export const QUALIFYING = [
   'R424',
   'R430',
   'R431',
+  'R446',
   'R452',
   'R461',
   'R462',

@@ -32,6 +32,7 @@ import { loweringText, ownerOfWait } from './failover-facts.js'
 import { maintenanceFacts } from './maintenance.js'
 import { withProviderRemark } from './provider-remark.js'
 import { queueLines } from './queue-facts.js'
+import { countPeriodOf, requestBudgetText } from './request-counts.js'
 import { isRetryStorm, retryLines } from './retry-facts.js'
 import { riskRanking, riskTableOf } from './risks.js'
 import { slaLines } from './sla-facts.js'
@@ -279,7 +280,9 @@ export function explainWorkload(workload: WorkloadResult, { result, target }: Ex
   }
   const kinds = errors.filter(({ count }) => count > 0).sort((a, b) => b.count - a.count)
   const how = kinds.slice(0, 2).map(({ kind, count }) => `${kind} ${percent(count, failed)}`)
-  const lost = `${grouped(failed)} of ${counted(requests, 'request')} failed${failed > 0 ? `: ${how.join(', ')}` : ''}`
+  const period = countPeriodOf(result)
+  const lost = `${period.mean(failed)} of ${period.counted(requests, 'request')} failed in ${period.text}${failed > 0 ? `: ${how.join(', ')}` : ''}`
+  const budget = failed > 0 ? requestBudgetText(workload, target, result) : ''
   const service = result.services.find(({ id }) => id === workload.service)
   const ranking = requestCauseRanking(workload, MOST_CAUSES)
   const ofSla = slaLines(workload, target, result)
@@ -303,6 +306,7 @@ export function explainWorkload(workload: WorkloadResult, { result, target }: Ex
     lines: [
       ...ofSla,
       lost,
+      ...(budget === '' ? [] : [budget]),
       ...retryLines(workload, result),
       ...breakerLines(workload, result),
       ...(ofSla.length > 0 ? [] : ofLatency),

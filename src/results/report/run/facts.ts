@@ -28,6 +28,7 @@ import { momentCommand, traceCommand } from '../format/trace-command.js'
 import { failoverFacts } from './failover-facts.js'
 import { forcingFacts } from './forcing-facts.js'
 import { maintenanceFacts, qualifierOf } from './maintenance.js'
+import type { CountPeriod } from './request-counts.js'
 import { warningFacts } from './warning-facts.js'
 
 /** The one period of a report's downtimes. */
@@ -154,24 +155,27 @@ export function detectorFacts(detector: DetectionResult): Fact[] {
   return [...facts, { label: 'false alarms', value: falseSuspicions === 0 ? 'none' : cost }]
 }
 
-export function workloadFacts(workload: WorkloadResult): Fact[] {
+export function workloadFacts(workload: WorkloadResult, period: CountPeriod): Fact[] {
   const { requests, failed, unavailability: u, latency, errors } = workload
   if (requests === 0) return [{ label: 'in time', value: 'no request was made' }]
   const facts: Fact[] = []
   if (u.value === 0) {
-    facts.push({ label: 'in time', value: `all ${counted(requests, 'request')}; at least ${atLeast(u.high)}` })
+    facts.push({
+      label: 'in time',
+      value: `all ${period.counted(requests, 'request')} of ${period.text}; at least ${atLeast(u.high)}`,
+    })
   } else {
     facts.push({ label: 'in time', value: `${availabilityInterval(u)} · ${formatNines(u.value)} nines` })
     facts.push({
       label: 'failed',
-      value: `${grouped(failed)} of ${counted(requests, 'request')} (${shareText(u.value)})`,
+      value: `${period.mean(failed)} of ${period.counted(requests, 'request')} in ${period.text} (${shareText(u.value)})`,
     })
   }
   if (latency !== null) facts.push({ label: 'latency', value: quantileText(latency) })
   if (workload.hedged !== undefined) {
     facts.push({
       label: 'hedged',
-      value: `${counted(workload.hedged, 'request')}; their copies add ${percent(workload.hedged, requests)} to the load`,
+      value: `${period.counted(workload.hedged, 'request')} in ${period.text}; their copies add ${percent(workload.hedged, requests)} to the load`,
     })
   }
   const sorted = [...errors].sort((a, b) => b.count - a.count)

@@ -23,6 +23,7 @@ import { pagerSection, pagersOf } from './paging.js'
 import { queueSections } from './queue-facts.js'
 import { worstParts } from './ranking.js'
 import { missedText } from './record-facts.js'
+import { countPeriodOf } from './request-counts.js'
 import { restoreFacts, restoreLines } from './restore-facts.js'
 import { retryFacts } from './retry-facts.js'
 import { sampledFacts } from './sampled-facts.js'
@@ -83,13 +84,14 @@ export function runReport(stored: RunResult, format: ReportFormat, details = for
 }
 
 function sectionsOf(result: RunResult, format: ReportFormat): Section[] {
+  const period = countPeriodOf(result)
   const requestBlocks = (workload: WorkloadResult, own: readonly Fact[]): Block[] => [
     factsBlock([
-      ...workloadFacts(workload),
+      ...workloadFacts(workload, period),
       ...slaFacts(workload),
       ...retryFacts(workload, result),
       ...own,
-      ...goodputFacts(workload),
+      ...goodputFacts(workload, period),
     ]),
     { kind: 'ranking', ...requestCauseRanking(workload, MOST_CAUSES[format]) },
   ]
@@ -118,7 +120,7 @@ function sectionsOf(result: RunResult, format: ReportFormat): Section[] {
       title: 'calls',
       name: call.id,
       aside: `calls of ${call.caller} to ${call.service}`,
-      blocks: requestBlocks(call, [...callFacts(call), ...breakerFacts(call, result)]),
+      blocks: requestBlocks(call, [...callFacts(call, period), ...breakerFacts(call, result)]),
     })),
     { title: 'traffic', aside: 'sampled, and weighted by time', blocks: [factsBlock(sampledFacts(result))] },
   ]
@@ -133,7 +135,11 @@ function serviceSection(service: ServiceResult, result: RunResult, format: Repor
     blocks: [
       factsBlock(availabilityFacts(service, result)),
       { kind: 'ranking', ...causeRanking(service, MOST_CAUSES[format]) },
-      factsBlock([...outageFacts(service, result), ...slaFacts(service), ...trafficFacts(service)]),
+      factsBlock([
+        ...outageFacts(service, result),
+        ...slaFacts(service),
+        ...trafficFacts(service, countPeriodOf(result)),
+      ]),
       factsBlock([...replicationFacts(service, result), ...restoreFacts(service, result)]),
       isReplicated(service) && { kind: 'ranking', ...lossRanking(service, MOST_CAUSES[format]) },
       isText && factsBlock(slowestFacts(service)),

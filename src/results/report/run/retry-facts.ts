@@ -1,7 +1,7 @@
 import type { RunResult, WorkloadResult } from '../../index.js'
 import type { Fact } from '../document/blocks.js'
-import { counted, grouped } from '../format/numbers.js'
 import { percent } from '../format/percent-text.js'
+import { countPeriodOf } from './request-counts.js'
 
 /**
  * The retries of a workload; null if they are not known. A result without their count still has it if the workload is
@@ -31,7 +31,7 @@ export function retryLines(workload: WorkloadResult, result: RunResult): string[
   const attempts = attemptsPerRequest(workload, result)
   const denied = workload.retries?.denied ?? 0
   if (attempts === null) return []
-  return [`${attempts} attempts per request${denied > 0 ? `; the budget denied ${retriesText(denied)}` : ''}`]
+  return [`${attempts} attempts per request${denied > 0 ? `; the budget denied ${retriesText(denied, result)}` : ''}`]
 }
 
 /** Members that are this busy on average have no room for half as many attempts again. */
@@ -47,15 +47,19 @@ export function isRetryStorm(workload: WorkloadResult, result: RunResult): boole
   return isOverloaded && retries?.denied === undefined && (retriesOf(workload, result) ?? 0) > requests / 2
 }
 
-const retriesText = (count: number): string => (count === 1 ? '1 retry' : `${grouped(count)} retries`)
+function retriesText(sum: number, result: RunResult): string {
+  const period = countPeriodOf(result)
+  const mean = period.mean(sum)
+  return `${mean} ${mean === '1' ? 'retry' : 'retries'} in ${period.text}`
+}
 
 export function retryFacts(workload: WorkloadResult, result: RunResult): Fact[] {
   const attempts = attemptsPerRequest(workload, result)
   if (attempts === null) return []
-  const { retries, requests, failed } = workload
-  const made = retries === undefined ? '' : ` · ${retriesText(retries.made)} of ${counted(requests, 'request')}`
+  const { retries, failed } = workload
+  const made = retries === undefined ? '' : ` · ${retriesText(retries.made, result)}`
   const facts = [{ label: 'attempts', value: `${attempts} per request${made}` }]
   if (retries?.denied === undefined) return facts
   const ofFailed = retries.denied > 0 ? ` · ${percent(retries.denied, failed)} of the failed requests` : ''
-  return [...facts, { label: 'retry budget', value: `denied ${retriesText(retries.denied)}${ofFailed}` }]
+  return [...facts, { label: 'retry budget', value: `denied ${retriesText(retries.denied, result)}${ofFailed}` }]
 }

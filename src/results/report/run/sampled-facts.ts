@@ -28,7 +28,10 @@ type Workload = SampledTrafficResult['workloads'][number]
 
 const failures = ({ id, settled, changes }: Workload): Fact => ({
   label: id,
-  value: `${amount(settled)} requests failed in steady state, ${amount(changes)} after changes`,
+  value:
+    settled + changes <= 0
+      ? 'no request failed'
+      : `${percent(settled, settled + changes)} of the failures are in steady state, ${percent(changes, settled + changes)} after changes`,
 })
 
 function variance(workload: Workload): Fact {

@@ -1,15 +1,16 @@
 import type { CallResult, ServiceResult, TrafficResult, WorkloadResult } from '../../index.js'
 import type { Fact, Table } from '../document/blocks.js'
 import { quantileText } from '../format/durations.js'
-import { availabilityInterval, counted, duration, grouped, threeDigits, withInterval } from '../format/numbers.js'
+import { availabilityInterval, duration, threeDigits, withInterval } from '../format/numbers.js'
 import { percent } from '../format/percent-text.js'
 import { connectionFacts, connectionsText, hasConnections, isOnPods } from './connection-facts.js'
+import type { CountPeriod } from './request-counts.js'
 
 /** Number of members printed in text. The other formats have all of them. */
 const MOST_SHOWN = 3
 
 /** Goodput, and the share of each class of requests that was answered in time. */
-export function goodputFacts({ goodput, classes }: WorkloadResult): Fact[] {
+export function goodputFacts({ goodput, classes }: WorkloadResult, period: CountPeriod): Fact[] {
   const facts: Fact[] = []
   if (goodput !== undefined) {
     const [value, low, high] = [goodput.value, goodput.low, goodput.high].map(threeDigits)
@@ -20,17 +21,23 @@ export function goodputFacts({ goodput, classes }: WorkloadResult): Fact[] {
   }
   for (const { id, requests, failed, unavailability: u, latency } of classes ?? []) {
     const share = u.value === 0 ? 'all in time' : `${availabilityInterval(u)} in time`
-    const count = failed === 0 ? counted(requests, 'request') : `${grouped(failed)} of ${grouped(requests)} failed`
+    const count =
+      failed === 0 ? period.counted(requests, 'request') : `${period.mean(failed)} of ${period.mean(requests)} failed`
     const aside = latency === null ? {} : { aside: quantileText(latency) }
-    facts.push({ label: 'class', value: `${id}: ${share} · ${count}`, ...aside })
+    facts.push({ label: 'class', value: `${id}: ${share} · ${count} in ${period.text}`, ...aside })
   }
   return facts
 }
 
 /** Requests of one service to another that the caller cancelled. */
-export function callFacts({ cancelled, requests }: CallResult): Fact[] {
+export function callFacts({ cancelled, requests }: CallResult, period: CountPeriod): Fact[] {
   if (cancelled === 0) return []
-  return [{ label: 'cancelled', value: `${grouped(cancelled)} of ${grouped(requests + cancelled)}` }]
+  return [
+    {
+      label: 'cancelled',
+      value: `${period.mean(cancelled)} of ${period.mean(requests + cancelled)} in ${period.text}`,
+    },
+  ]
 }
 
 /** The work of the busiest member divided by the mean; null without two members and an attempt. */
@@ -40,22 +47,22 @@ export function imbalanceOf(service: ServiceResult | undefined): number | null {
 }
 
 /** The attempts, waits and imbalance of a service's balancer. */
-export function trafficFacts(service: ServiceResult): Fact[] {
+export function trafficFacts(service: ServiceResult, period: CountPeriod): Fact[] {
   const { traffic } = service
   if (traffic === undefined || traffic.attempts === 0) return []
   const { attempts, refused, repeated, waits, latency, members } = traffic
   const failed = members.reduce((all, member) => all + member.failed, 0)
   const parts = [
-    counted(attempts, 'attempt'),
-    ...(failed > 0 ? [`${grouped(failed)} failed`] : []),
-    ...(refused > 0 ? [`${grouped(refused)} refused`] : []),
-    ...(repeated > 0 ? [`${grouped(repeated)} retried`] : []),
+    `${period.counted(attempts, 'attempt')} in ${period.text}`,
+    ...(failed > 0 ? [`${period.mean(failed)} failed`] : []),
+    ...(refused > 0 ? [`${period.mean(refused)} refused`] : []),
+    ...(repeated > 0 ? [`${period.mean(repeated)} retried`] : []),
   ]
   const facts: Fact[] = [{ label: 'balancer', value: parts.join(' · ') }]
   if (latency !== undefined && latency !== null) facts.push({ label: 'answered in', value: quantileText(latency) })
   if (waits !== null) facts.push({ label: 'queued for', value: quantileText(waits) })
   if (imbalanceOf(service) !== null) facts.push(...imbalanceFacts(service, traffic))
-  return [...facts, ...connectionFacts(service), ...keyFacts(traffic)]
+  return [...facts, ...connectionFacts(service), ...keyFacts(traffic, period)]
 }
 
 export function slowestFacts(service: ServiceResult): Fact[] {
@@ -99,13 +106,13 @@ function idOfHighest(
 }
 
 /** How often the caches of members had the key of a request. */
-function keyFacts({ members }: TrafficResult): Fact[] {
+function keyFacts({ members }: TrafficResult, period: CountPeriod): Fact[] {
   const lookUps = members.reduce((sum, { keys }) => sum + (keys?.lookUps ?? 0), 0)
   const hits = members.reduce((sum, { keys }) => sum + (keys?.hits ?? 0), 0)
   if (lookUps === 0) return []
-  const missed = `${grouped(lookUps - hits)} of ${counted(lookUps, 'look-up')}`
+  const missed = `${period.mean(lookUps - hits)} of ${period.counted(lookUps, 'look-up')} in ${period.text}`
   const moved = members.reduce((sum, { keys }) => sum + (keys?.moved ?? 0), 0)
-  const elsewhere = moved > 0 ? `; another member held the key of ${grouped(moved)}` : ''
+  const elsewhere = moved > 0 ? `; another member held the key of ${period.mean(moved)}` : ''
   return [{ label: 'cache misses', value: `${percent(lookUps - hits, lookUps)}, ${missed}${elsewhere}` }]
 }
 
