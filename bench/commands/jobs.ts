@@ -38,6 +38,7 @@ const JOBS: readonly (readonly [job: string, command: string])[] = [
   ['1,000 years of a Raft group of five', `run ${RAFT} --workers 1`],
   ['a year of 50 nodes that watch each other', 'run bench/commands/fifty-nodes.yaml --workers 1'],
   ['20 years at 10,000 requests a second, sampled', 'run bench/commands/busy-years.yaml --workers 1'],
+  ['months at 500 requests a second through three tiers', 'run bench/commands/three-tiers.yaml --workers 1'],
 ]
 
 const programs = [['-e', '0'], ...JOBS.map(([, command]) => ['dist/cli/main.js', ...command.split(' ')])]

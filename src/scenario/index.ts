@@ -244,6 +244,13 @@ export { editedText } from './text/edit-text.js'
 export { DRAFT_OPENING, looksLikeDraft, PLACEHOLDER_MARK, placeholdersIn } from './text/placeholders.js'
 export { printText } from './text/print-tree.js'
 export { checkDuration, detectionTime, exclusionTime, policyMemory } from './traffic/balancer-times.js'
+export {
+  breakerMemories,
+  breakerWindowTime,
+  NEGLIGIBLE_OPEN_SHARE,
+  openShareByChance,
+  openShareOfCall,
+} from './traffic/breakers.js'
 export { ratesByZone, zoneOfDomain, zoneOfNode } from './traffic/client-zones.js'
 export { type ConnectedWorkload, chanceInPlacement, connectedTo } from './traffic/connections.js'
 export {
@@ -287,6 +294,8 @@ export {
   samplesWindows,
   unsampled,
 } from './traffic/sampled-traffic.js'
+export { describeShortRun, exceedsEventLimit, leastEventRate } from './traffic/short-run.js'
 export { concurrencyOf, gainByLargerMembers, servingSlots, usableSlots } from './traffic/slots.js'
 export { sendsAgain, stormOf } from './traffic/storms.js'
 export { hasTooManyRequests, requestExpectations, timeOnly, withoutNeedlessRequests } from './traffic/time-only.js'
+export { attemptTimes } from './traffic/usual-times.js'

@@ -2,24 +2,29 @@ import { escapeControls, reasonOf } from '../../base/diagnostics/index.js'
 import { CliExit, type CliIo, EXIT } from './io.js'
 
 /** Ends a command for bad arguments or an unusable file, with one line and exit code 2. */
-export function usageError(io: CliIo, message: string, help = ''): CliExit {
-  io.stderr.write(`error: ${escapeControls(message)}\n${help === '' ? '' : `  = help: ${escapeControls(help)}\n`}`)
+export function usageError(io: CliIo, message: string, help: Help = ''): CliExit {
+  io.stderr.write(`error: ${escapeControls(message)}\n${help === '' ? '' : renderHelp(help)}`)
   return new CliExit(EXIT.usage)
 }
+
+/** A sentence, or several lines. */
+type Help = string | readonly string[]
+
+const renderHelp = (help: Help): string => `  = help: ${[help].flat().map(escapeControls).join('\n    ')}\n`
 
 /** A limit that a scenario reached, what to do, and the cause of the slowness where it is known. */
 export interface LimitMet {
   /** Default: R410. */
   readonly code?: string
   readonly message: string
-  readonly help: string
+  readonly help: Help
   readonly slow?: string
 }
 
 /** Ends a command because its scenario reached a limit. */
 export function limitReached(io: CliIo, { code = 'R410', message, help, slow = '' }: LimitMet): CliExit {
   const note = slow === '' ? '' : `  = note: ${escapeControls(slow)}\n`
-  io.stderr.write(`error[${code}]: ${escapeControls(message)}\n${note}  = help: ${help}\n`)
+  io.stderr.write(`error[${code}]: ${escapeControls(message)}\n${note}${renderHelp(help)}`)
   return new CliExit(EXIT.usage)
 }
 
@@ -53,8 +58,8 @@ export function limitIn(error: unknown): LimitMet | null {
   if (!(error instanceof Error && error.name === 'KernelLimitError' && 'limit' in error)) return null
   const help = LIMIT_HELP[String(error.limit)]
   if (help === undefined) return null
-  const { slow } = 'fields' in error ? (error.fields as { readonly slow?: string }) : {}
-  return { message: error.message, help, slow }
+  const fields = 'fields' in error ? (error.fields as { readonly slow?: string; readonly help?: string }) : {}
+  return { message: error.message, help: fields.help?.split('\n') ?? help, slow: fields.slow }
 }
 
 /** Ends a command for an error of the operating system on a file. Other errors are rethrown. */

@@ -1,5 +1,13 @@
 import { asErrors, plain } from '../../base/diagnostics/index.js'
-import { breaches, type LoadedScenario, mostBytes, requestExpectations, unsampled } from '../../scenario/index.js'
+import {
+  breaches,
+  describeShortRun,
+  exceedsEventLimit,
+  type LoadedScenario,
+  mostBytes,
+  requestExpectations,
+  unsampled,
+} from '../../scenario/index.js'
 import type { ComparedFile } from '../../simulate/compare/index.js'
 import { scenarioIn } from '../library/files/index.js'
 import type { ColorChoice } from './appearance.js'
@@ -99,6 +107,6 @@ export function refuseUnsampled({ file, scenario }: RunnableFile, environment: E
   throw usageError(
     environment,
     `${file}: --traffic sampled does not support ${refused.of}: ${refused.why}`,
-    '--traffic full simulates every request',
+    exceedsEventLimit(scenario) ? describeShortRun(scenario, refused.of) : '--traffic full simulates every request',
   )
 }

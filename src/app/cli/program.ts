@@ -12,7 +12,7 @@ import { CliExit, EXIT } from './io.js'
 import { addManual } from './manual.js'
 import { drawCount, hours, listLength, moment, outageChoice, precision, trialCount } from './options.js'
 import { withMeant } from './other-spellings.js'
-import { settleOutputs } from './output-options.js'
+import { settleOutputs, warnOfRepeatedOutputs } from './output-options.js'
 import {
   details,
   fidelity,
@@ -43,12 +43,17 @@ export async function main(args: readonly string[], environment: Environment): P
   const program = commandLine(args, environment, result => {
     code = result
   })
+  warnOfRepeatedOutputs(program, environment)
   try {
     await program.parseAsync([...args], { from: 'user' })
     return code
   } catch (error) {
     if (error instanceof CliExit) return error.code
     if (error instanceof CommanderError) return error.exitCode === 0 ? EXIT.ok : EXIT.usage
+    if (error instanceof Error && error.name === 'NoTrialsError') {
+      environment.stderr.write('interrupted before each variant had two trials, so there is no report\n')
+      return EXIT.interrupted
+    }
     const limit = limitIn(error)
     if (limit !== null) return limitReached(environment, limit).code
     const modules: readonly string[] = [...program.opts().protocol, ...program.opts().policy]

@@ -12,7 +12,7 @@ import {
 import { checkOptions, flag, type OptionRule, oneOf, text, wholeFrom } from './check-options.js'
 import { labelInputs, loadInput, type ScenarioInput } from './files/index.js'
 
-export interface CompareFilesOptions extends CompareRequest {
+export interface CompareFilesOptions extends Omit<CompareRequest, 'isUnasked'> {
   /** Number of threads; by default one for each processor. The result does not depend on it. */
   readonly workers?: number
 }

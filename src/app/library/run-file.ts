@@ -9,7 +9,19 @@ import { labelInputs, loadInput, type ScenarioInput } from './files/index.js'
 import { atMiddle, withRanges } from './ranges/index.js'
 
 export interface RunFileOptions
-  extends Omit<StudyOptions, 'file' | 'workers' | 'onDowntimes' | 'onRows' | 'onTrialRows' | 'store' | 'text'> {
+  extends Omit<
+    StudyOptions,
+    | 'file'
+    | 'workers'
+    | 'onDowntimes'
+    | 'onRows'
+    | 'onTrialRows'
+    | 'store'
+    | 'text'
+    | 'onPlan'
+    | 'onStage'
+    | 'isUnasked'
+  > {
   /** Runs this entry of the file's `variants`. If the file lacks it, `problems` has an error. */
   readonly variant?: string
   /** Treats a warning about the scenario as an error, so that there is no result. */

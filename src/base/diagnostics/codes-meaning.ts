@@ -182,7 +182,7 @@ export const meaningPages: readonly CodePage[] = [
   page(
     'S230',
     'requests that cannot be sampled',
-    'With `traffic: sampled` requests are simulated for a sample of the time, and weighted. So what is left out must not change the fate of later requests. It does with arrivals from a file, clients in a closed loop, visitors with sessions, caches, and autoscalers. A sample may also miss rare phases of the arrivals, and the start of a retry storm. It has no figures of single members.',
+    'With `traffic: sampled` requests are simulated for a sample of the time, and weighted. So what is left out must not change the fate of later requests. It does with arrivals from a file, clients in a closed loop, visitors with sessions, caches, connections, and autoscalers. A sample may also miss rare phases of the arrivals, the start of a retry storm, and a circuit breaker that ordinary errors or timeouts open. It has no figures of single members.',
     'services: { shop: { on: web } }\nworkload: { users: { to: shop, arrivals: { clients: { count: 20 } } } }\ntraffic: sampled',
     'services: { shop: { on: web } }\nworkload: { users: { to: shop, arrivals: { poisson: 5/s } } }\ntraffic: sampled',
   ),

@@ -87,8 +87,8 @@ export const runningPages: readonly CodePage[] = [
   errorPage(
     'R410',
     'a limit was reached',
-    'The run was stopped for one of these reasons. A trial had more events than `limits` allows, or would have, judging by its beginning. Too many requests were under way at once. The recorded outages of all trials fill the memory. Or a trial needs more memory than its thread has. `nines run --dry-run` shows the number of events of a trial. Shorten the horizon, lower the rates, simulate a sample of the requests (`traffic: sampled`) or none (`--time-only`), or raise `limits: { events-per-trial: … }`.',
-    `horizon: 1y\n${busy}`,
+    'The run was stopped for one of these reasons. A trial had more events than `limits` allows, or would have, judging by its beginning. Too many requests were under way at once. The recorded outages of all trials fill the memory. Or a trial needs more memory than its thread has. `nines run --dry-run` shows the number of events of a trial. A run samples its requests by itself where it can. Otherwise the message names the flags that work for this file, or shows a short run with one scripted fault. You can also shorten the horizon, lower the rates, or raise `limits: { events-per-trial: … }`.',
+    `horizon: 1y\ntraffic: full\n${busy}`,
     `horizon: 10m\ntrials: 10\n${busy}`,
   ),
   notePage(

@@ -1,6 +1,11 @@
-import { type CodePage, notePage } from './page.js'
+import { type CodePage, notePage, warningPage } from './page.js'
 
 export const samplingPages: readonly CodePage[] = [
+  warningPage(
+    'R553',
+    'the load exceeds the capacity',
+    'The requests in a second times their mean work are more than the service can work on at once, even with all instances up. Its queues fill without any fault, so the run will show little else. This is said before a long run, and by `--dry-run`. Check `arrivals`, `service` and `concurrency`.',
+  ),
   notePage(
     'R464',
     'sampled traffic would be much faster',

@@ -11,6 +11,7 @@ import { type Reading, report } from '../shape/reading.js'
 import type { Located } from '../shape/shape.js'
 import { backOffWarmup } from '../traffic/retries.js'
 import { sampledTraffic, unsampled } from '../traffic/sampled-traffic.js'
+import { describeShortRun, exceedsEventLimit } from '../traffic/short-run.js'
 import { checkBackups } from './backups.js'
 import { withQueueTimeouts } from './balancer.js'
 import { timeOperations, trialCalendarOf } from './calendar.js'
@@ -223,6 +224,9 @@ function refuseUnsampled(scenario: Scenario, written: Located<unknown>, reading:
   const [first] = unsampled(scenario)
   if (first === undefined) return
   report(reading, 'S230', written.place, say`sampled traffic does not support ${first.of}: ${words(first.why)}`, {
-    help: [words('write `traffic: full` or leave out the key to simulate every request')],
+    help: (exceedsEventLimit(scenario)
+      ? ['leave out `traffic`; there are too many requests to simulate each', ...describeShortRun(scenario, first.of)]
+      : ['write `traffic: full` or leave out the key to simulate every request']
+    ).map(line => words(line.trim())),
   })
 }

@@ -25,6 +25,7 @@ function pathsOf(root: MapTree, { id, redundancy, replication, pods }: Service):
 /** The settings that the file states although they have their default values. Other values speak for themselves. */
 export const statedSettingsIn = (root: MapTree, scenario: Scenario): string[] => [
   ...new Set([...statedOwners(root, scenario), ...statedZeros(root, scenario), ...statedOfRequests(root, scenario)]),
+  ...(scenario.traffic === undefined && valueAt(root, ['traffic']) !== undefined ? [' traffic'] : []),
 ]
 
 /** The times of nodes and pods, and the promotion of a standby of services. A stated `down` stands for `start`. */
@@ -63,11 +64,11 @@ const statedOfRequests = (root: MapTree, { services, workloads }: Scenario): str
     .map(({ id }) => `${id} service`),
 ]
 
-/** Whether the file states the default value for a service, a workload, or a group of nodes or pods. */
+/** Whether the file states the default value for a service, a workload, or a group of nodes or pods; with `''`, for itself. */
 export const isStated = (
   { statedSettings = [] }: Scenario,
   part: string,
-  setting: 'boot' | 'start' | 'promotion' | 'concurrency' | 'queue' | 'service',
+  setting: 'boot' | 'start' | 'promotion' | 'concurrency' | 'queue' | 'service' | 'traffic',
 ): boolean => statedSettings.includes(`${part} ${setting}`)
 
 function statedOwners(root: MapTree, { services }: Scenario): string[] {

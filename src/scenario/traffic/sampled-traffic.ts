@@ -9,6 +9,7 @@ import { hasPartialDependency } from '../services/nesting.js'
 import { findOwnPolicy } from '../services/own-modules.js'
 import { isProtocol } from '../services/service-shape.js'
 import { sharesForMinutes, unsampledSlas } from '../targets/slas.js'
+import { unsampledBreakers } from './breakers.js'
 import { whyRetriesUnsampled } from './storms.js'
 
 /** Default settings. */
@@ -61,6 +62,7 @@ const WINDOWS_DO_WITHOUT: readonly Breach['assumption'][] = [
   'no-replication',
   'no-restores',
   'plain-clients',
+  'no-breakers',
 ]
 
 /** The workloads, services and expectations that sampled traffic does not support, with the reasons. */
@@ -92,7 +94,7 @@ export function unsampled(scenario: Scenario): { readonly of: string; readonly w
     if (!refused.some(({ why }) => why === reason)) refused.push({ of, why: reason })
   for (const { text, metric } of expectations)
     if (isAbout(metric, 'balance')) refused.push({ of: text, why: 'a sample has no figures of single members' })
-  return [...refused, ...unsampledSlas(scenario)]
+  return [...refused, ...unsampledBreakers(scenario), ...unsampledSlas(scenario)]
 }
 
 type Ejections = { readonly baseEjection?: number; readonly maxEjection?: number } | undefined

@@ -17,7 +17,7 @@ import {
   type TrialRow,
 } from '../../results/index.js'
 import { type Measure, needsCounting } from '../../scenario/index.js'
-import { BatchRunner, measured, needsSecondPass, rowsOf } from '../study/index.js'
+import { BatchRunner, measured, mustDrop, needsSecondPass, rowsOf, type Stop } from '../study/index.js'
 import type { TrialSummary } from '../tallies/index.js'
 import type { ComparisonDesign } from './design.js'
 import { roughnessOf } from './failed-requests.js'
@@ -120,6 +120,11 @@ function needsPrecision({ runs, by }: ComparisonDesign, v: number, most: number)
   return roughness > 1 && evidence.trials * roughness * roughness <= most
 }
 
+/** The running trials were dropped before each variant had the two that a variance needs. */
+export class NoTrialsError extends Error {
+  override readonly name = 'NoTrialsError'
+}
+
 class ComparisonRunner {
   readonly batches: BatchRunner
   readonly sideRuns: SideRuns
@@ -127,7 +132,7 @@ class ComparisonRunner {
   readonly tallies = new Map<number, Tally>()
   readonly #design: ComparisonDesign
   readonly #execution: CompareExecution
-  readonly #stop: { readonly requested: boolean }
+  readonly #stop: Stop
   /** Trials that wait for the second pass of sampled traffic. */
   readonly #unweighted: TrialSummary[][] = []
 
@@ -147,6 +152,7 @@ class ComparisonRunner {
     const variants = unsolved(this.#design)
     if (variants.length === 0) return { stopped: 'decided', cutAt: null }
     const trials = await this.#extend(variants, asked)
+    if (trials < 2 && this.#stop.requested) throw new NoTrialsError()
     for (const v of variants) {
       if (this.#unweighted[v] !== undefined) await this.#addRequests(v)
       await this.#addImbalance(v)
@@ -167,7 +173,12 @@ class ComparisonRunner {
       const most = maxTrials ?? affordable
       if (trials === most) return { stopped: 'limit', cutAt: maxTrials }
       const until = Math.min(nextLook(trials), most ?? Infinity)
+      const before = trials
       trials = await this.#extend(wanted, until)
+      if (trials < until && mustDrop(this.#stop)) {
+        if (Math.max(before, trials) < 2) throw new NoTrialsError()
+        return { stopped: 'interrupted', cutAt: Math.max(before, trials) }
+      }
       const tallies = [...this.tallies.values()]
       affordable ??= affordableTrials(design, sum(tallies.map(tally => tally.events / tally.trials)) / tallies.length)
       await this.sideRuns.addEarly()

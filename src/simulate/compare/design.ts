@@ -1,6 +1,6 @@
 /**
  * Turns the files and options of a comparison into a checked plan: the variants, the question, the metrics to observe,
- * and the rules for stopping. It simulates nothing.
+ * and the rules for stopping. It simulates nothing but the beginning of a trial that may be too large.
  *
  * It computes two thresholds for `ranking.ts`, both in the unit of the deciding metric. Availability is measured as
  * unavailability, the share of time that is down.
@@ -36,12 +36,14 @@ import {
   yearCountedBy,
 } from '../../scenario/index.js'
 import { metricNamed, readAmount, readThreshold, whyUnmeasured } from '../../scenario/variants/index.js'
+import { SAMPLED_UNASKED } from '../study/index.js'
 import { noteMissingWeights } from './balancer-axis.js'
 import { notesOnKeys, samplingNote, withSampling } from './balancer-traffic.js'
 import { earlierVariants } from './baseline.js'
 import { blamedMeasure } from './causes.js'
 import { type Check, checksOf } from './checks.js'
 import { decidingMeasure, topServices } from './default-metric.js'
+import { needsSampling } from './many-requests.js'
 import {
   availabilityOf,
   dataServiceOf,
@@ -104,7 +106,18 @@ interface Stored {
 
 /** @throws CannotCompare */
 export function designOf(input: ComparisonInput, stored: Stored = {}): ComparisonDesign {
-  const { variants: writtenVariants, axes } = variantsOf(input)
+  const read = variantsOf(input)
+  const design = designWith(input, stored, read, false)
+  return needsSampling(design, read.variants) ? designWith(input, stored, read, true) : design
+}
+
+/** @param isSampledUnasked true to sample the requests of all variants, because one has too many */
+function designWith(
+  input: ComparisonInput,
+  stored: Stored,
+  { variants: writtenVariants, axes }: ReturnType<typeof variantsOf>,
+  isSampledUnasked: boolean,
+): ComparisonDesign {
   const [{ scenario: firstScenario }] = writtenVariants
   const question = questionOf(input.request, writtenVariants.length, axes, stored)
   const scenarios = writtenVariants.map(({ scenario }) => scenario)
@@ -121,7 +134,11 @@ export function designOf(input: ComparisonInput, stored: Stored = {}): Compariso
     for (const measure of askedMeasures) requireMeasure(name, scenario, measure)
   const noteOnSampling = samplingNote(input, variants, askedMeasures)
   // Output with a row for each trial forces simulation where formulas would do, except for a curve.
-  const request = { ...input.request, ...(stored.rows && question !== 'curve' && { simulate: true }) }
+  const request = {
+    ...input.request,
+    ...(stored.rows && question !== 'curve' && { simulate: true }),
+    ...(isSampledUnasked && { traffic: 'sampled' as const }),
+  }
   const isInAllVariants = (measure: Measure): boolean =>
     variants.every(v => whyUnmeasured(v.scenario, measure) === null)
   const mainId = request.service ?? mainService(scenarios, by)
@@ -183,6 +200,7 @@ export function designOf(input: ComparisonInput, stored: Stored = {}): Compariso
       ...notes,
       ...costNotes(variants, question),
       ...(noteOnSampling ? [noteOnSampling] : []),
+      ...(isSampledUnasked ? [SAMPLED_UNASKED] : []),
       ...(needsRequests(by) ? [...notesOnKeys(variants, by), ...noteMissingWeights(variants)] : []),
     ],
   }

@@ -298,7 +298,8 @@ async function simulateAll(
       values[point] = [x.value, y.value]
       execution.onProgress?.(() => `${values.length} of ${count} scenarios simulated`)
     })
-    if (values.length < count) return null
+    // A dropped range leaves a hole.
+    if (values.filter(Boolean).length < count) return null
     // Only a warning depends on this, so the first point stands for all.
     const main = largestCauseOf(batches.plans.of(0).plan, by)
     const rare = main !== null && (main.cutOff || isRare(main, (count / width) * 2 * trialsPerHalf))

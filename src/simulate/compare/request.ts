@@ -31,8 +31,6 @@ export interface ComparedFile extends Pick<LoadedScenario, 'problems' | 'sources
 
 /** How the work is done. No result depends on it, unless it is stopped. */
 export interface Execution extends Omit<BatchOptions, 'seed'> {
-  /** Set `requested` to end after the running batch. */
-  readonly stop?: { readonly requested: boolean }
   /** Called often, with a function that describes the progress in a line. */
   readonly onProgress?: (describe: () => string) => void
 }

@@ -1,15 +1,19 @@
+import { sum } from '../../base/numerics/index.js'
 import type { Measure, Scenario } from '../../scenario/index.js'
 import type { TrialSummary } from '../tallies/index.js'
 import { forceMeasure } from './passes/forced-measures.js'
 import type { Effort } from './passes/forcing-pass.js'
 import { type SideRunResults, sideRunsAfter } from './passes/side-runs.js'
-import { beginStudy } from './run/event-budget.js'
+import { beginStudy, type FirstTrialProgress } from './run/event-budget.js'
+import { gainsBySampling, type PlannedWork } from './run/planned-work.js'
 import { Plans, type TrialRange } from './run/plans.js'
 import { type PassContext, Stopped, secondPass } from './run/second-pass.js'
 import { shareSubsystems } from './run/shared-trials.js'
+import { mustDrop, type Stop } from './run/stop.js'
 import type { StudyTrials } from './run/study-trials.js'
+import { hasTooManyEvents, withOffers } from './run/too-large.js'
 import type { TrialStore } from './run/trial-store.js'
-import { localRunner } from './run/trials.js'
+import { EVENTS_OF_START, localRunner } from './run/trials.js'
 import type { VersionCount } from './run/version-count.js'
 import { eventsOfPiece, rangeSize, shortRanges, WorkerPool } from './run/worker-pool.js'
 
@@ -19,7 +23,10 @@ export interface BatchOptions {
   readonly store?: TrialStore
   /** Counts every trial that reaches a sink. */
   readonly versions?: VersionCount
-  readonly onTurn?: () => void
+  readonly onTurn?: (events: number) => void
+  /** Called before trials run. */
+  readonly onPlan?: (work: PlannedWork) => void
+  readonly stop?: Stop
 }
 
 /** With more variants the ranges become shorter, so that a batch takes at most a few seconds. */
@@ -31,20 +38,37 @@ type Task = Range | Range[]
 type SideRunLimits = Pick<PassContext, 'stop' | 'workShare'>
 type Sink = (variant: number, trials: readonly TrialSummary[]) => void
 
+/** The same trials of all variants, up to number `last`. They reach the sink together, once no range is missing. */
+interface OpenBatch {
+  readonly last: number
+  missing: number
+  readonly made: Parameters<Sink>[]
+}
+
 /** Runs trials of several scenarios with one seed on one pool of threads. */
 export class BatchRunner {
   readonly plans: Plans
   readonly #options: BatchOptions
   readonly #pool: WorkerPool
   readonly #sideRuns: PassContext['known'][] = []
-  #events: number | null = null
+  readonly #stop: Stop
+  #first: Pick<FirstTrialProgress, 'events' | 'leastEvents'> | null = null
   #announced = 0
 
   constructor(scenarios: readonly Scenario[], options: BatchOptions) {
     this.plans = new Plans(scenarios)
     this.#options = options
-    const here = localRunner({ plans: this.plans, stop: { requested: false }, onTurn: options.onTurn })
-    this.#pool = new WorkerPool(here, scenarios, options.workers, options.store)
+    const { stop = { requested: false }, onTurn, workers, store } = options
+    // A batch is finished or dropped as a whole, so that variants keep equal numbers of trials.
+    this.#stop = {
+      get requested() {
+        return mustDrop(stop)
+      },
+      dropsTrials: true,
+      during: stop.during,
+    }
+    const here = localRunner({ plans: this.plans, stop: this.#stop, onTurn })
+    this.#pool = new WorkerPool(here, scenarios, workers, this.#stop, store)
   }
 
   /**
@@ -67,6 +91,8 @@ export class BatchRunner {
     const size = rangeSize((this.eventsPerTrial(variant) + eventsOfPiece) * rangesInTask, 1)
     const ahead = Math.max(...have.values())
     let reached = Math.min(...have.values())
+    const open: OpenBatch[] = []
+    let whole = reached
     function* tasks(): Generator<Task> {
       // A variance needs two trials.
       while (reached < until && (reached < 2 || reached <= ahead || !isStopped())) {
@@ -76,27 +102,40 @@ export class BatchRunner {
           const first = Math.max(from, done) + 1
           return first <= reached ? [{ variant, first, count: reached - first + 1 }] : []
         })
+        open.push({ last: reached, missing: ranges.length, made: [] })
         if (isShared && ranges.length > 1) yield ranges
         else yield* ranges
       }
     }
-    await this.run(tasks(), have.size * (until - reached), sink)
-    return reached
+    await this.run(tasks(), sum([...have.values()].map(done => Math.max(0, until - done))), (variant, trials) => {
+      const batch = open.find(({ last }) => trials[0].trial <= last)!
+      batch.made.push([variant, trials])
+      batch.missing--
+      while (open[0]?.missing === 0) {
+        const { last, made } = open.shift()!
+        whole = last
+        for (const part of made) sink(...part)
+      }
+    })
+    return whole
   }
 
-  /** Runs ranges with about this many trials in all. They reach the sink in any order. */
+  /** Runs ranges with about this many trials in all. They reach the sink in any order, unless they are dropped. */
   async run(tasks: Iterator<Task>, trials: number, sink: Sink): Promise<void> {
+    this.#plan(trials)
     this.#announced += trials
     this.#pool.announce(this.#announced, this.#announced * this.eventsPerTrial(0))
     let taken = 0
     const left = (): number => shortRanges(trials - taken, this.eventsPerTrial(0))
     await this.#pool.share(async runner => {
       const task = tasks.next()
-      if (task.done) return false
+      if (task.done || this.#stop.requested) return false
       const ranges = [task.value].flat().map(range => ({ ...range, seed: this.#options.seed }))
       for (const { count } of ranges) taken += count
-      const made = ranges.length > 1 ? await runner.share(ranges) : [await runner.run(ranges[0])]
-      for (const [i, { variant }] of ranges.entries()) {
+      const running = ranges.length > 1 ? runner.share(ranges) : runner.run(ranges[0]).then(only => [only])
+      const made = await running.catch(error => this.#refuse(error, ranges[0].variant))
+      for (const [i, { variant, count }] of ranges.entries()) {
+        if (made[i].length < count) continue
         this.#options.versions?.add(made[i])
         sink(variant, made[i])
       }
@@ -106,8 +145,30 @@ export class BatchRunner {
 
   /** An estimate from the variant that is asked for first. */
   eventsPerTrial(variant: number): number {
-    this.#events ??= beginStudy(this.plans.of(variant).plan, this.#options.seed, this.#options.onTurn).events
-    return this.#events
+    try {
+      const { events, leastEvents } =
+        this.#first ?? beginStudy(this.plans.of(variant).plan, this.#options.seed, this.#options.onTurn)
+      this.#first = { events, leastEvents }
+      return events
+    } catch (error) {
+      return this.#refuse(error, variant)
+    }
+  }
+
+  #refuse(error: unknown, variant: number): never {
+    throw hasTooManyEvents(error) ? withOffers(error, this.plans.scenarios[variant], this.#options.seed, true) : error
+  }
+
+  #plan(trials: number): void {
+    const events = this.eventsPerTrial(0)
+    const { leastEvents } = this.#first!
+    this.#options.onPlan?.({
+      trials,
+      events: trials * ((leastEvents ?? events) + EVENTS_OF_START),
+      bound: leastEvents === undefined ? 'about' : 'least',
+      isFurther: this.#announced > 0,
+      maySample: gainsBySampling(this.plans.scenarios[0]),
+    })
   }
 
   /** Adds the requests of sampled traffic to all trials of a variant; null if it was stopped. */

@@ -1,5 +1,4 @@
 import { sum } from '../../base/numerics/index.js'
-import { SECOND } from '../../base/units/index.js'
 import type { Forecast, Note } from '../../results/index.js'
 import { leadService, type Scenario } from '../../scenario/index.js'
 import type { OutageKind } from '../../solve/model/outage-kinds/index.js'
@@ -9,9 +8,12 @@ import { watchedServices } from './estimates/objectives.js'
 import { sideRunNotes } from './forecast-side-runs.js'
 import { commonLengths } from './metrics/rare.js'
 import { leftOutNote } from './result/notes.js'
+import { overloadNotes } from './result/work-notes.js'
 import { BusyFaults } from './run/busy-faults.js'
 import { burstEvents, refuseWatching, stride } from './run/event-budget.js'
-import { fidelityNotes, mayLeap, maySample } from './run/fidelity.js'
+import { fidelityNotes, mayLeap } from './run/fidelity.js'
+import { gainsBySampling } from './run/planned-work.js'
+import { withTrafficOfRun } from './run/too-large.js'
 import { type Variation, vary } from './run/variation.js'
 import type { StudyOptions } from './study.js'
 import { enoughOutages, outageKindsOf } from './unseen/index.js'
@@ -45,7 +47,8 @@ const enoughForSpread = 10
  *
  * @throws KernelLimitError when a simulated trial exceeds the scenario's limit of events
  */
-export function forecast(written: Scenario, options: ForecastOptions): Forecast {
+export function forecast(written: Scenario, asked: ForecastOptions): Forecast {
+  const options = withTrafficOfRun(written, asked)
   const { scenario, leftOut } = vary(written, options)
   const plan = compile(scenario)
   refuseWatching(plan)
@@ -76,9 +79,10 @@ export function forecast(written: Scenario, options: ForecastOptions): Forecast 
         : Math.ceil(wanted.reduce<number>((most, each) => Math.max(most, each ?? 0), 0) * root * root),
     method: `from a look at ${probe.trials} of the trials (${probe.events} events), scaled up${probe.short ? ', outages by formula' : ''}; widths ${seen < enoughForSpread ? 'as for exponential times' : `from the ${seen} outages in it`}, those of rarer outages from the rates in the scenario`,
     notes: [
+      ...overloadNotes(scenario),
       ...fidelityNotes(plan, trials),
       ...(busy.isSlow(trials, eventsPerTrial) ? busy.notes() : []),
-      ...(leftOut.byItself ? leftOutNote(leftOut) : []),
+      ...(leftOut.byItself || leftOut.isSampledUnasked ? leftOutNote(leftOut) : []),
       ...samplingNotes(scenario, eventsPerTrial * trials),
       ...(plan.exposed.length > 0 ? [WITHOUT_SAMPLE] : []),
       ...sideRunNotes(plan, trials),
@@ -94,12 +98,9 @@ const WITHOUT_SAMPLE: Note = {
 
 /** So many events take some minutes. */
 const manyEvents = 1e9
-/** With fewer requests in a trial, a sample saves little. */
-const manyRequests = 1e6
 
 function samplingNotes(scenario: Scenario, events: number): Note[] {
-  const rate = sum(scenario.workloads.map(({ rate, caller }) => (caller === undefined ? rate : 0)))
-  if (events < manyEvents || (rate * scenario.horizon) / SECOND < manyRequests || !maySample(scenario)) return []
+  if (events < manyEvents || !gainsBySampling(scenario)) return []
   const message = 'every request is simulated; --traffic sampled takes a small part of the time'
   return [{ code: 'R464', severity: 'note', message }]
 }

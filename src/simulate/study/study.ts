@@ -9,13 +9,17 @@ import { unavailability } from './metrics/unavailability.js'
 import { sideRunsAfter } from './passes/side-runs.js'
 import { collect, type StudyContext } from './result/collect.js'
 import { rowsOf } from './result/trial-rows.js'
+import { overloadNotes } from './result/work-notes.js'
 import { BusyFaults } from './run/busy-faults.js'
 import { beginStudy } from './run/event-budget.js'
 import { obstacleNotes } from './run/fidelity.js'
+import type { PlannedWork, Stage } from './run/planned-work.js'
 import { Plans } from './run/plans.js'
 import { beginRecording } from './run/recorded-run.js'
 import { needsSecondPass, secondPass } from './run/second-pass.js'
+import type { Stop } from './run/stop.js'
 import type { StudyTrials } from './run/study-trials.js'
+import { hasTooManyEvents, maySampleUnasked, sampledUnasked, withOffers } from './run/too-large.js'
 import { TrialSequence } from './run/trial-sequence.js'
 import type { TrialStore } from './run/trial-store.js'
 import { localRunner } from './run/trials.js'
@@ -24,7 +28,7 @@ import { VersionCount } from './run/version-count.js'
 import { WorkerPool } from './run/worker-pool.js'
 import { worstOutageIn } from './trace/trace-outage.js'
 import { type Looks, looksAfter, mayContinue, needsTrials, withNarrowerEstimates } from './verdicts/continuation.js'
-import { firstTrialsOf, isPlain } from './verdicts/first-trials.js'
+import { earlyLooksOf, firstTrialsOf, isPlain } from './verdicts/first-trials.js'
 import { isPrecise } from './verdicts/precision.js'
 
 export interface StudyOptions extends Variation {
@@ -51,17 +55,21 @@ export interface StudyOptions extends Variation {
   readonly onRows?: (rows: readonly TrialRow[]) => void
   /** Called with those of each trial in turn, so that they need not stay in memory. */
   readonly onTrialRows?: (rows: readonly TrialRow[]) => void
-  /** Called before the trials, with the number of events that they will probably have. If these take over a minute, `slow` says where no time is skipped. */
+  /** Called before the trials, with the number of events that they will probably have. If they take long, `slow` says where no time is skipped, and names an overload. */
   readonly onStart?: (events: number, slow: readonly Note[]) => void
+  /** Called before each series of trials, and before each kind of work after them. */
+  readonly onPlan?: (work: PlannedWork) => void
+  readonly onStage?: (stage: Stage) => void
   readonly onProgress?: (progress: Progress) => void
   /** Called once with the downtimes of every trial, for `comparePaired` and other statistics. */
   readonly onDowntimes?: (downtimes: Downtimes) => void
   /**
-   * Called every few milliseconds of work on this thread, also within a trial. An error that it throws ends the study.
+   * Called every few milliseconds of work on this thread, also within a trial, with the events since its last call. An
+   * error that it throws ends the study.
    */
-  readonly onTurn?: () => void
+  readonly onTurn?: (events: number) => void
   /** Set `requested` to end the study after the running trials. */
-  readonly stop?: { requested: boolean }
+  readonly stop?: Stop & { requested: boolean }
 }
 
 /** Downtimes by service, one entry for each trial in order of number. */
@@ -89,12 +97,29 @@ const batch = 20
 
 /**
  * Runs the trials of a scenario and checks its expectations. The result is a pure function of scenario, seed, number of
- * trials, precision and variation. An interrupted study says so, and states its number of trials.
+ * trials, precision and variation. An interrupted study says so, and states its number of trials. If there
+ * are too many requests to simulate each, and nothing says how to simulate them, they are sampled.
  *
  * @throws RangeError when traffic is to be left out of a scenario with expectations about requests
  * @throws KernelLimitError when a trial exceeds the scenario's limit of events
  */
 export async function runStudy(written: Scenario, options: StudyOptions): Promise<RunResult> {
+  let hasRows = false
+  const onTrialRows = (rows: readonly TrialRow[]): void => {
+    hasRows = true
+    options.onTrialRows!(rows)
+  }
+  try {
+    return await runAsAsked(written, { ...options, ...(options.onTrialRows && { onTrialRows }) })
+  } catch (error) {
+    if (!hasTooManyEvents(error)) throw error
+    // Rows that have been handed out cannot be taken back.
+    if (!hasRows && maySampleUnasked(written, options)) return runStudy(written, sampledUnasked(options))
+    throw withOffers(error, vary(written, options).scenario, options.seed ?? written.seed, false)
+  }
+}
+
+async function runAsAsked(written: Scenario, options: StudyOptions): Promise<RunResult> {
   const { scenario, ...variation } = vary(written, options)
   const { file = '<scenario>' } = options
   const stop = options.stop ?? { requested: false }
@@ -108,7 +133,7 @@ export async function runStudy(written: Scenario, options: StudyOptions): Promis
   const busy = new BusyFaults(plan)
   const begun = beginStudy(recorded === null ? plan : keepingHistory(plan), seed, options.onTurn, busy)
   const here = localRunner({ plans, stop, begun, onTurn: options.onTurn })
-  const pool = new WorkerPool(here, [scenario], options.workers, options.store)
+  const pool = new WorkerPool(here, [scenario], options.workers, stop, options.store)
   const aim = scenario.services.length > 0 ? precision : 0
   const rows: TrialRow[] = []
   const wantsRows = (options.onRows ?? options.onTrialRows) !== undefined
@@ -130,7 +155,8 @@ export async function runStudy(written: Scenario, options: StudyOptions): Promis
     seed,
     stop,
     recorded,
-    eventsPerTrial: begun.events,
+    firstTrial: begun,
+    onPlan: options.onPlan,
     withDowntimes: options.onDowntimes !== undefined,
     ...((wantsRows || options.store !== undefined) && { onTrial }),
     onRange: done =>
@@ -144,18 +170,18 @@ export async function runStudy(written: Scenario, options: StudyOptions): Promis
       ),
   })
   try {
-    options.onStart?.(
-      asked * begun.events,
-      busy.isSlow(asked, begun.events) ? [...obstacleNotes(plan), ...busy.notes()] : [],
-    )
+    options.onStart?.(asked * begun.events, notesBeforeRun(plan, scenario, busy, asked, begun.events))
     const { trialsOnly } = options
-    let stopped = await runTrials(run, { plan, trialsOnly }, asked, aim)
-    const isOpen = stopped === 'count' && asked < usual && !isPlain({ plan, trials: run.trials.all, trialsOnly })
-    if (isOpen) {
-      most = asked = usual
+    const early = isUnstated ? earlyLooksOf(plan, asked, usual) : []
+    let stopped: StudyContext['stopped'] = 'count'
+    for (const count of [...early, usual]) {
+      most = asked = count
+      run.announce(asked, aim > 0, usual - asked)
       stopped = await runTrials(run, { plan, trialsOnly }, asked, aim)
+      if (stopped !== 'count' || (count < usual && isPlain({ plan, trials: run.trials.all, trialsOnly }, early.length)))
+        break
     }
-    const pass = { pool, plans, variant: 0, seed, stop }
+    const pass = { pool, plans, variant: 0, seed, stop, onStage: options.onStage }
     const first = { plan, trials: run.trials.all, trialsOnly }
     const sideRuns = stopped === 'interrupted' ? null : await sideRunsAfter(pass, first, precision)
     const isOpenEnded = isUnstated && asked === usual && mayContinue(scenario)
@@ -179,6 +205,7 @@ export async function runStudy(written: Scenario, options: StudyOptions): Promis
     const weighed = sampled ? await secondPass(pass, trials) : null
     if (wantsRows && sampled) for (const trial of weighed?.trials ?? trials) report(trial)
     options.onRows?.(rows)
+    options.onStage?.('result')
     const result = versions.stated(
       weighed === null
         ? collect(plan, trials, sampled ? { ...context, stopped: 'interrupted' } : context)
@@ -191,6 +218,18 @@ export async function runStudy(written: Scenario, options: StudyOptions): Promis
   } finally {
     await pool.close()
   }
+}
+
+/** So many events take some seconds. */
+const EVENTS_OF_WAIT = 5_000_000
+
+/** What a user should know before a long wait. The report of a short run comes soon enough. */
+function notesBeforeRun(plan: Plan, scenario: Scenario, busy: BusyFaults, trials: number, events: number): Note[] {
+  const isLong = trials * events > EVENTS_OF_WAIT || scenario.traffic !== undefined
+  return [
+    ...(isLong ? overloadNotes(scenario) : []),
+    ...(busy.isSlow(trials, events) ? [...obstacleNotes(plan), ...busy.notes()] : []),
+  ]
 }
 
 function worstOutageOf(scenario: Scenario, result: RunResult): Pick<RunResult, 'worstOutage'> {
@@ -232,6 +271,7 @@ async function continueTrials(run: TrialSequence, first: StudyTrials, { counts, 
   const continued = { after: run.trials.count, errorShare }
   for (let look = 0; ; look++) {
     const asked = counts[look]
+    run.announce(asked, false)
     await run.extend(asked)
     const study = withNarrowerEstimates({ ...first, trials: run.trials.all })
     const found = { asked, continued, forced: study.forced }

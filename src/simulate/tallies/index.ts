@@ -63,7 +63,7 @@ export {
 export { fewerReady, type OrderTally } from './orders.js'
 export { countIncident, type Incident, type IncidentTally, type PageOutcome, type PagingTally } from './paging.js'
 export type { LossRecord, ReplicationTally } from './replication.js'
-export type { ClassTally, RequestTally, RetryTally } from './requests.js'
+export type { BreakerTally, ClassTally, RequestTally, RetryTally } from './requests.js'
 export { chargeRequest, countAnswered, countCancelled, countFailed, openRequests } from './requests.js'
 export { splitDowntime } from './split.js'
 export {

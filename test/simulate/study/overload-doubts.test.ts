@@ -1,9 +1,10 @@
 // No target passes while a fallback, a cache or a breaker may fail more requests than the trials show.
 import { describe, expect, it } from 'vitest'
 import { HOUR, SECOND } from '../../../src/base/units/index.js'
+import { openShareByChance } from '../../../src/scenario/index.js'
 import { compile } from '../../../src/simulate/cluster/index.js'
 import { causes } from '../../../src/simulate/study/unseen/causes.js'
-import { openShareByChance, unrecoveredOf } from '../../../src/simulate/study/verdicts/overload-doubts.js'
+import { unrecoveredOf } from '../../../src/simulate/study/verdicts/overload-doubts.js'
 import { scenarioOf } from '../../support/durability.js'
 import { cached, calling, figuresOf } from '../../support/overload.js'
 import { about, figures, HOUR_IN_1000, labelled, totalOf } from './support/by-hand.js'

@@ -74,16 +74,17 @@ export async function checkScenarios(
   const interrupted = await execute(environment, options, async (execution, say) => {
     const pool = new SearchPool({ ...execution, now: () => environment.now() / 1000, time: time && time / 1_000_000 })
     try {
-      for (const loaded of files.scenarios) {
-        const refuse = (error: unknown): void => {
-          if (!(error instanceof CheckError)) throw error
-          refused.push({ file: loaded.file, why: error.message })
-          errors.push(() => showError(environment, loaded, error, options))
+      const { stop } = execution
+      await stop.during(async () => {
+        for (const loaded of files.scenarios) {
+          const refuse = (error: unknown): void => {
+            if (!(error instanceof CheckError)) throw error
+            refused.push({ file: loaded.file, why: error.message })
+            errors.push(() => showError(environment, loaded, error, options))
+          }
+          await checkFile(loaded, { environment, pool, options, results, refuse, stop, say }).catch(refuse)
         }
-        await checkFile(loaded, { environment, pool, options, results, refuse, stop: execution.stop, say }).catch(
-          refuse,
-        )
-      }
+      })
     } finally {
       await pool.close()
     }

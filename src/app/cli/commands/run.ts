@@ -1,4 +1,4 @@
-import { escapeControls, suggest } from '../../../base/diagnostics/index.js'
+import { suggest } from '../../../base/diagnostics/index.js'
 import { exitCode, type Part, type RunResult, type TrialRow, withWarnings, worst } from '../../../results/index.js'
 import { designName, limitedTo, renderForecast, renderStudies } from '../../../results/report/index.js'
 import type { Scenario } from '../../../scenario/index.js'
@@ -9,17 +9,17 @@ import type { RecordJudge } from '../against.js'
 import type { ColorChoice } from '../appearance.js'
 import type { Environment } from '../environment.js'
 import { workersOf } from '../executing.js'
-import type { Progress, StudyOptions, TrafficMode } from '../experiments.js'
+import type { StudyOptions, TrafficMode } from '../experiments.js'
 import { fileError, limitReached, usageError } from '../failure.js'
 import type { OutputFormat } from '../formats.js'
-import { listenForInterrupt } from '../interrupt.js'
+import { stopAtInterrupt } from '../interrupt.js'
 import { EXIT } from '../io.js'
 import { type LoadedFiles, loadAll, type RunnableFile, refuseRequests, refuseUnsampled } from '../load.js'
 import { memoryGuard } from '../memory-guard.js'
 import { announce, checkOutput, emit, lookFor } from '../output.js'
 import { secondsFor } from '../probe.js'
-import { type ProgressLine, progressOn } from '../progress.js'
 import { renderResults } from '../run-output.js'
+import { RunWatcher } from '../run-watcher.js'
 import type { ShardOfStudy } from '../shard.js'
 import { TrialTable } from '../trial-table.js'
 
@@ -176,12 +176,12 @@ async function runShard(
     const help = 'the end would depend on the trials of the other shards; use a fixed --trials'
     throw usageError(environment, '--shard cannot be combined with a precision', help)
   }
-  const [{ writePart }, { vary }] = await Promise.all([
+  const [{ writePart }, { vary, withTrafficOfRun }] = await Promise.all([
     import('../shard.js'),
     import('../../../simulate/study/index.js'),
   ])
-  const scenarios = [vary(scenario, options).scenario]
   const fixed = { ...options, seed, trials }
+  const scenarios = [vary(scenario, withTrafficOfRun(scenario, fixed)).scenario]
   return writePart({ ...share, command: 'run', files: [loaded], scenarios, seed }, fixed, environment)
 }
 
@@ -198,69 +198,45 @@ async function studies(
   const { runStudy } = await environment.experiments()
   const results: RunResult[] = []
   const rows = new TrialTable(environment.files, options.service)
-  let line: ProgressLine | null = null
+  let watcher: RunWatcher | undefined
   let full = false
-  const interruption = listenForInterrupt(environment, () => line?.clear())
-  const { stop } = interruption
-  const onTurn = memoryGuard(environment)
-  try {
-    for (const { scenario, file, original, draft, problems } of scenarios) {
-      if (interruption.stop.requested) break
-      const progress = progressOn(environment, scenarios.length > 1 ? scenario.name : '')
-      line = progress
-      const onProgress = (made: Progress): void => {
-        if (!options.quiet) progress.show(made)
-        if (environment.memory() < MOST_MEMORY) return
-        full = true
-        interruption.stop.requested = true
-      }
-      const onTrialRows = (some: readonly TrialRow[]): void => rows.add(results.length, some)
-      const wanted = {
+  const stop = stopAtInterrupt(environment, () => watcher?.clear())
+  const guardMemory = memoryGuard(environment)
+  for (const { scenario, file, original, draft, problems } of scenarios) {
+    if (stop.requested) break
+    const own = new RunWatcher(environment, scenarios.length > 1 ? scenario.name : '', options)
+    watcher = own
+    const onTrialRows = (some: readonly TrialRow[]): void => rows.add(results.length, some)
+    try {
+      const result = await runStudy(atMiddle(scenario), {
+        ...study(options, environment, file),
         ...((options.format === 'json' || options.format === 'html') && { text: original.text }),
         ...(options.format === 'csv' && { onTrialRows }),
-      }
-      try {
-        const result = await runStudy(atMiddle(scenario), {
-          ...study(options, environment, file),
-          ...wanted,
-          store,
-          onStart(events, slow) {
-            if (!options.quiet) {
-              for (const { code, message } of slow)
-                environment.stderr.write(`note[${code}]: ${escapeControls(message)}\n`)
-            }
-            warnOfLongRun(scenario, events, options, environment)
-          },
-          onProgress,
-          onTurn,
-          stop,
-        })
-        const advised = await withAdvice(withWarnings(result, problems), { scenario, draft })
-        const judged = await withRanges(advised, { scenario, original }, stop)
-        results.push((await judgeByRecord?.(judged, stop)) ?? judged)
-      } finally {
-        progress.clear()
-      }
+        store,
+        stop,
+        onStart: (_, notes) => own.showNotes(notes),
+        onPlan: work => own.plan(work),
+        onStage: stage => own.begin(stage),
+        onProgress(made) {
+          own.showProgress(made)
+          if (environment.memory() >= MOST_MEMORY) full = stop.requested = true
+        },
+        onTurn(events) {
+          guardMemory()
+          own.count(events)
+        },
+      })
+      const advised = await withAdvice(withWarnings(result, problems), { scenario, draft }, () => own.begin('advice'))
+      if (scenario.uncertain !== undefined) own.begin('ranges')
+      const judged = await withRanges(advised, { scenario, original }, stop)
+      if (judgeByRecord !== undefined) own.begin('record')
+      results.push((await judgeByRecord?.(judged, stop)) ?? judged)
+    } finally {
+      own.clear()
     }
-  } finally {
-    interruption.release()
   }
   const incomplete = results.length < scenarios.length || results.some(result => result.trials.incomplete)
-  return { results, rows, interrupted: interruption.stop.requested && incomplete, full: full && incomplete }
-}
-
-/** So many events take about a minute on one thread. */
-const EVENTS_OF_MINUTE = 100_000_000
-
-/** Users who have stated a number of trials know how to lower it. */
-function warnOfLongRun(scenario: Scenario, events: number, options: RunOptions, environment: Environment): void {
-  const isDefault = options.trials === undefined && scenario.trials === scenario.defaultTrials
-  const minutes = events / EVENTS_OF_MINUTE / workersOf(environment, options.workers)
-  if (!isDefault || options.quiet || (options.precision ?? scenario.precision) > 0 || minutes < 2) return
-  const fewer = Math.max(2, Math.min(10, Math.floor(scenario.trials / minutes)))
-  environment.stderr.write(
-    `note: ${scenario.trials} trials will take minutes; --trials ${fewer} gives a first answer sooner\n`,
-  )
+  return { results, rows, interrupted: stop.requested && incomplete, full: full && incomplete }
 }
 
 function study(options: RunOptions, environment: Environment, file: string): StudyOptions {
@@ -310,7 +286,8 @@ async function trace(
   environment: Environment,
 ): Promise<void> {
   const { traceTrialInTurns } = await environment.experiments()
-  const { seed, fidelity, traffic, timeOnly } = options
+  const { withTrafficOfRun } = await import('../../../simulate/study/index.js')
+  const { seed, fidelity, traffic, timeOnly } = withTrafficOfRun(scenario, options)
   try {
     const writer = await environment.files.open(path)
     try {

@@ -12,14 +12,15 @@ import type { tracePicture } from './trace-picture.js'
 import { stretchOf, type TraceCommandOptions, traceStretch } from './trace-window.js'
 
 /** Prints the timeline of an outage, by default the worst of all trials, or all that happens in an interval of time. */
-export async function trace(file: string, options: TraceCommandOptions, environment: Environment): Promise<number> {
+export async function trace(file: string, given: TraceCommandOptions, environment: Environment): Promise<number> {
   const {
     scenarios: [loaded],
-  } = await loadAll(environment, [file], options)
+  } = await loadAll(environment, [file], given)
   const { scenario } = loaded
-  const { service, traffic, timeOnly } = options
+  const { service, traffic, timeOnly } = given
   if (timeOnly) refuseRequests(loaded, environment)
   if (traffic === 'sampled') refuseUnsampled(loaded, environment)
+  const options = (await import('../../../simulate/study/index.js')).withTrafficOfRun(scenario, given)
   const services = scenario.services.map(({ id }) => id)
   if (services.length === 0) throw usageError(environment, `${file} has no service to trace`)
   if (service !== undefined && !services.includes(service)) {

@@ -6,10 +6,12 @@ import type { Draft, Scenario } from '../../../scenario/index.js'
 export async function withAdvice(
   result: RunResult,
   { scenario, draft }: { readonly scenario: Scenario; readonly draft: Draft | null },
+  onSearch?: () => void,
 ): Promise<RunResult> {
   const missed = result.trials.incomplete ? [] : result.expectations.filter(({ verdict }) => verdict !== 'pass')
   const isFragile = missed.some(({ metric, verdict }) => isAbout(metric, 'durability') && verdict === 'fail')
   if (!isFragile && !missed.some(target => limitsDowntime(target) || limitsLosses(target))) return result
+  onSearch?.()
   // A run that passes does not load the search.
   const { advisedRun } = await import('./advise-run.js')
   return advisedRun(result, scenario, draft)

@@ -9,6 +9,7 @@ import {
   worst,
 } from '../../../results/index.js'
 import type { Expectation, Scenario } from '../../../scenario/index.js'
+import { type Stop, whileStoppable } from '../../../simulate/study/index.js'
 import { type SolvedTarget, sharesByFormula, solvedTargets, WORK_OF_START } from '../../../solve/model/index.js'
 import { workOfTrials } from '../advice/budget.js'
 import { sharesByTrials } from './by-trials.js'
@@ -19,11 +20,7 @@ const LIMITS = { maxNodes: 50_000 }
 /** Bounds that are within this share of their figure decide more draws than trials would. */
 const CLOSE_BOUNDS = 0.1
 
-export async function rangedRun(
-  result: RunResult,
-  file: RangedFile,
-  stop: { readonly requested: boolean },
-): Promise<RunResult> {
+export async function rangedRun(result: RunResult, file: RangedFile, stop: Stop): Promise<RunResult> {
   const { scenario } = file
   const shares = result.trials.incomplete ? null : await sharesOf(result, file, stop)
   const expectations = result.expectations.map((target, t) =>
@@ -40,7 +37,7 @@ export async function rangedRun(
 async function sharesOf(
   result: RunResult,
   file: RangedFile,
-  stop: { readonly requested: boolean },
+  stop: Stop,
 ): Promise<ReadonlyMap<Expectation, RangeShare | undefined>> {
   const { scenario } = file
   const targets = scenario.expectations.filter(getsShare)
@@ -53,7 +50,9 @@ async function sharesOf(
   const work = byFormula.length > 0 && byTrials.length > 0 ? ofRun / 2 : ofRun
   const shares = [
     ...sharesByFormula(file, byFormula, work, LIMITS),
-    ...(byTrials.length === 0 ? [] : await sharesByTrials(result, file, byTrials, { work, stop })),
+    ...(byTrials.length === 0
+      ? []
+      : await whileStoppable(stop, () => sharesByTrials(result, file, byTrials, { work, stop }))),
   ]
   return new Map([...byFormula, ...byTrials].map((target, t) => [target, shares[t]]))
 }

@@ -66,7 +66,7 @@ export async function simulatePeriods(
   const periods: Periods = { outages: { values: [], causes: new Map() }, downtime: { values: [], causes: new Map() } }
   const add = ({ causes }: Plan, { services }: TrialSummary): void =>
     addPeriod(periods, services[s], asked, cause => causes[cause].label)
-  const batches = new BatchRunner([middle], { seed, workers: asked.workers })
+  const batches = new BatchRunner([middle], { seed, workers: asked.workers, stop: asked.stop })
   try {
     const events = batches.eventsPerTrial(0)
     const work = Math.max(WORK, workOfRun(result, file.scenario))

@@ -40,8 +40,8 @@ export function nextChange(world: World): NextChange {
 export function noteDisturbances(world: World): void {
   const state = stateOf(world)
   const { firstCause, sources } = world.plan
-  const { kinds, aftermath } = planOf(world)
-  const since = Math.max(state.decidedAt, world.now - aftermath)
+  const { kinds, full } = planOf(world)
+  const since = Math.max(state.decidedAt, world.now - full.aftermath)
   state.decidedAt = world.now
   for (const { lastDisturbance: cause, disturbedAt } of world.state.services) {
     if (cause < 0 || disturbedAt <= since) continue
@@ -54,11 +54,17 @@ export function noteDisturbances(world: World): void {
 
 /** When the last change will have had its effect, as far as is known. A failover is a change for as long as it takes. */
 export function quietAt(world: World): number {
-  const { changedAt, unsureAt } = stateOf(world)
-  const { quiet, aftermath } = planOf(world)
+  const { changedAt, afterChange, strata } = stateOf(world)
+  const { quiet, brief, full } = planOf(world)
+  const { aftermath } = strata[afterChange].isTroubled ? full : brief
   if (world.state.services.some(({ failoverSince }) => failoverSince >= 0)) return world.now + aftermath
-  // Balancers are asked once in each aftermath, so they may have learnt that much after `unsureAt`.
-  return Math.min(changedAt + quiet, Math.max(changedAt + aftermath, unsureAt + 2 * aftermath))
+  return Math.min(changedAt + quiet, sureAt(world) + aftermath)
+}
+
+/** From when the balancers know the state of every member. They are asked once in each brief aftermath. */
+export function sureAt(world: World): number {
+  const { changedAt, unsureAt } = stateOf(world)
+  return Math.max(changedAt, unsureAt + planOf(world).brief.aftermath)
 }
 
 /** Notes whether health checks may still change their mind. That of a slow member or a bad link cannot be foreseen. */

@@ -7,6 +7,7 @@ import { noteArrival } from './queues.js'
 import { decide } from './schedule.js'
 import { isIdle, tallyOfSpan } from './spans.js'
 import { firstSampling, planOf, stateOf } from './state.js'
+import { noteFailure } from './trouble.js'
 
 /**
  * Sampled traffic within a trial. Requests change no state of a node, so they need to arrive only in windows: around
@@ -24,6 +25,7 @@ export const sampling: Part = {
         ? null
         : {
             noteArrival: () => noteArrival(world),
+            noteFailure: request => noteFailure(world, request),
             tallyOf: request => tallyOfSpan(stateOf(world), request),
             isIdle: () => isIdle(stateOf(world)),
           },
@@ -94,7 +96,7 @@ function onWindow(world: World): void {
 
 /** Lets all requests of a new world arrive from `time` on, for a chart. The trial is the same up to their lead-in. */
 export function showRequests(world: World, time: number): void {
-  stateOf(world).openFrom = Math.max(0, time - planOf(world).leadIn)
+  stateOf(world).openFrom = Math.max(0, time - planOf(world).full.leadIn)
 }
 
 function busyEventsOf(world: World): number {

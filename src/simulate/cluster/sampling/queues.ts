@@ -21,10 +21,12 @@ export function noteArrival(world: World): void {
 }
 
 function noteEmptyQueues(world: World): void {
-  const { emptyAt, arrivals } = stateOf(world).queues
+  const state = stateOf(world)
+  const { emptyAt, arrivals } = state.queues
   let q = 0
   const note = (isEmpty: boolean): void => {
     emptyAt[q] = isEmpty ? arrivals : (emptyAt[q] ?? 0)
+    if (!isEmpty) state.waitedAt = world.now
     q++
   }
   for (const s of planOf(world).services) {

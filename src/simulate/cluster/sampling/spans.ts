@@ -29,7 +29,7 @@ export function beginSpan(world: World, stratum: number, wanted: SamplingState['
   if (spans.length >= MOST_SPANS) {
     const message = `sampled traffic has more than ${grouped(MOST_SPANS)} changes and windows in a trial`
     throw new KernelLimitError('max-events', message, {
-      slow: 'this limit is fixed; only a shorter horizon or rarer faults help',
+      help: 'this limit is fixed; use a shorter `horizon` or rarer faults',
     })
   }
   const last = spans.at(-1)
@@ -52,6 +52,7 @@ export function setMode(world: World, mode: SamplingState['mode'], until: number
   const state = stateOf(world)
   const wasOff = state.mode === 'off'
   state.mode = mode
+  state.spanFrom = world.now
   state.until = until
   if (wasOff && state.phase !== 'after') updateClients(world)
   if (!isIdle(state)) wakeBalancers(world)

@@ -29,6 +29,8 @@ export interface Stratum {
   owed: number
   /** Whether it has led to an overload. The overload may outlast it, so it is simulated each time. */
   overloads: boolean
+  /** Whether one of its requests has met trouble, so that it needs the full times. */
+  isTroubled: boolean
   /** By workload; empty until a span is counted. */
   tallies: RequestTally[]
 }
@@ -72,12 +74,16 @@ export interface QueueState {
 export interface SamplingState {
   /** Whether requests arrive, and whether they count. */
   mode: 'off' | 'lead-in' | 'counted'
+  /** When the mode was last set. */
+  spanFrom: number
   /** The next decision, and the event for it. */
   until: number
   handle: number
   phase: 'steady' | 'approach' | 'before' | 'after'
   /** Whether the coming change, or the next part of a long one, is simulated. */
   isDrawn: boolean
+  /** The stratum of the last change. */
+  afterChange: number
   /** After a change: when the current part ends. */
   partEnd: number
   stretch: SteadyPeriod | null
@@ -86,6 +92,9 @@ export interface SamplingState {
   changedAt: number
   /** When a balancer was last found not to know the state of its members. */
   unsureAt: number
+  /** When a request was last seen in a queue, and the latest start of a request that a fault has failed. */
+  waitedAt: number
+  failedFrom: number
   /** The time of the last decision. */
   decidedAt: number
   /** The kinds of the last cause of a change, and of the last order of an operator. */
@@ -111,15 +120,19 @@ export interface SamplingState {
 
 export const firstSampling = (services: number): SamplingState => ({
   mode: 'off',
+  spanFrom: 0,
   until: 0,
   handle: -1,
   phase: 'steady',
   isDrawn: false,
+  afterChange: -1,
   partEnd: 0,
   stretch: null,
   change: null,
   changedAt: 0,
   unsureAt: 0,
+  waitedAt: -1,
+  failedFrom: -1,
   decidedAt: -1,
   cause: '',
   order: '',

@@ -1,6 +1,7 @@
 /** The windows in the time between changes. */
 import type { World } from '../world/world.js'
 import { bandKey, type Rates } from './load-profile.js'
+import { REQUESTS_IN_WINDOW, type WindowTimes } from './plan.js'
 import { beginSpan } from './spans.js'
 import { planOf, type SteadyPeriod, stateOf } from './state.js'
 import { claimSamples, drawUnit, stratumOf } from './strata.js'
@@ -25,11 +26,19 @@ export function steadyStratum(world: World): number {
   return exact
 }
 
-/** Begins the next span of steady time, which ends at `limit` at the latest. */
-export function continueSteady(world: World, limit: number): void {
+function timesIn(world: World, stratum: number): WindowTimes {
+  const { full, brief } = planOf(world)
+  return stateOf(world).strata[stratum].isTroubled ? full : brief
+}
+
+/**
+ * Begins the next span of steady time, which ends at `limit` at the latest.
+ *
+ * @param hasFoundTrouble true if the lead-in so far was brief, and has turned out to be too short
+ */
+export function continueSteady(world: World, limit: number, hasFoundTrouble: boolean): void {
   const state = stateOf(world)
   const { now } = world
-  const { leadIn, window, longestOpen } = planOf(world)
   const old = state.stretch
   // A random window counts for the stratum that it was drawn for, also if it has found an overload.
   const isDrawn = old !== null && old.left > 0 && old.next <= now
@@ -37,6 +46,7 @@ export function continueSteady(world: World, limit: number): void {
   const stretch = goesOn ? old : planSteadyPeriod(world, limit)
   state.stretch = stretch
   const { stratum, isOwed, left, next } = stretch
+  const { leadIn, window, longestOpen } = timesIn(world, stratum)
   const to = Math.min(stretch.to, limit)
   if (state.mode === 'off' && now < state.skippedUntil)
     return beginSpan(world, stratum, 'off', Math.min(to, Math.ceil(state.skippedUntil)))
@@ -46,7 +56,7 @@ export function continueSteady(world: World, limit: number): void {
     const lingers = state.mode === 'counted' && state.queues.isOverloaded
     return beginSpan(world, stratum, lingers ? 'lead-in' : 'off', lingers ? Math.min(end, now + longestOpen) : end)
   }
-  if (state.mode === 'off' && to - now > 1)
+  if ((state.mode === 'off' || hasFoundTrouble) && to - now > 1)
     return beginSpan(world, stratum, 'lead-in', now + Math.min(leadIn, Math.floor((to - now) / 2)))
   if (isOwed) {
     stretch.isOwed = false
@@ -62,12 +72,16 @@ export function continueSteady(world: World, limit: number): void {
 function planSteadyPeriod(world: World, limit: number): SteadyPeriod {
   const { now, plan } = world
   const { strata, queues } = stateOf(world)
-  const { leadIn, window, windows, quota } = planOf(world)
+  const { steadyRequests, rate, quota } = planOf(world)
   const stratum = steadyStratum(world)
+  const { leadIn, window } = timesIn(world, stratum)
+  const windows = steadyRequests / Math.max(REQUESTS_IN_WINDOW, rate * window)
   const { counted, overloads } = strata[stratum]
   const to = endOfLoad(world, limit, overloads)
   const length = to - now
-  const own = claimSamples(world, strata[stratum], length, SHARE_OF_QUOTA * quota)
+  const claimed = claimSamples(world, strata[stratum], length, SHARE_OF_QUOTA * quota)
+  // Without trouble, the window that a new stratum is owed is as good as one at a random time.
+  const own = counted === 0 && leadIn < planOf(world).full.leadIn ? 0 : claimed
   const left = Math.floor(own + (windows * length) / plan.scenario.horizon + drawUnit(world))
   const spacing = Math.floor(Math.max(0, length - leadIn - window) / Math.max(1, left))
   const next = now + Math.floor(drawUnit(world) * spacing)

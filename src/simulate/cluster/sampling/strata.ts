@@ -21,6 +21,8 @@ export function stratumOf(world: World, kind: 'steady' | 'change', name: string)
       isLate: false,
       owed: 0,
       overloads: false,
+      // An outage may be too short to show its trouble, and the next one long.
+      isTroubled: isOutage || planOf(world).services.some(s => failingShare(world, s) > 0),
       tallies: [],
     }
     strata.push({ isChange: kind === 'change', signature, isOutage, ...empty })

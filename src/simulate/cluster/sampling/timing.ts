@@ -2,8 +2,11 @@ import { mean } from '../../../base/distributions/index.js'
 import { sum } from '../../../base/numerics/index.js'
 import { SECOND } from '../../../base/units/index.js'
 import {
+  attemptTimes,
+  breakerWindowTime,
   checkDuration,
   detectionTime,
+  longestBackOff,
   longestRequest,
   policyMemory,
   refillTime,
@@ -44,6 +47,44 @@ export function timingOf(scenario: Scenario, s: number): StateTiming {
   const spare = balancer?.check === undefined ? 0 : checkDuration(balancer.check)
   const afterChange = scenario.traffic?.quiet ?? Math.ceil(quiet - spare)
   return { detect: Math.ceil(2 * detect), traffic, quiet, afterChange }
+}
+
+/** The same times for requests that meet no timeout and no queue. */
+export interface CalmTiming {
+  /** The time within which nearly all of them end. */
+  readonly usual: number
+  readonly traffic: number
+  readonly warmUp: number
+}
+
+/** Each step of a request takes longer than its usual time with this chance. */
+const UNUSUAL = 1e-4
+/** A lead-in has at least this many requests of each workload, so that it shows trouble which 5% of them meet with a chance of 99%. */
+const REQUESTS_TO_JUDGE = 100
+
+/**
+ * Null where trouble can come without a fault, too seldom for a short lead-in to show it, and where the file states `quiet`.
+ * `traffic` has the usual time twice, so that a request from its first half can be seen to be late.
+ */
+export function calmTimingOf(scenario: Scenario): CalmTiming | null {
+  const { workloads, services, network, traffic } = scenario
+  const hasBursts = workloads.some(({ arrivals }) => arrivals?.kind === 'phases')
+  if (hasBursts || network.classes.some(({ loss }) => loss > 0) || traffic!.quiet !== null) return null
+  const hasErrors = services.some(({ errors }) => errors !== undefined)
+  const usual = greatest(attemptTimes(scenario, UNUSUAL)) + (hasErrors ? sum(workloads.map(longestBackOff)) : 0)
+  const ofWorkload = (workload: Workload): number => {
+    const service = services[workload.service]
+    const callers = workloads.filter(other => other.service === workload.service)
+    const ofPolicy = service.balancer === null ? 0 : policyMemory(service.balancer) + learningTime(service, callers)
+    const memory = ofPolicy + refillTime(workload) + breakerWindowTime(scenario, workload)
+    const requests = Math.max(REQUESTS_TO_JUDGE, ATTEMPTS_TO_LEARN * service.members.length)
+    return Math.max(2 * usual + memory + slack, workload.rate > 0 ? (requests * SECOND) / workload.rate : 0)
+  }
+  return {
+    usual: usual + slack,
+    traffic: greatest(workloads.map(ofWorkload)),
+    warmUp: greatest(services.map(({ warmUp }) => warmUp?.window ?? 0)),
+  }
 }
 
 const greatest = (values: readonly number[]): number => values.reduce((most, value) => Math.max(most, value), 0)

@@ -1,7 +1,13 @@
 /** From the requests in the windows of a trial to all its requests. */
 import { sum } from '../../../base/numerics/index.js'
 import { SECOND } from '../../../base/units/index.js'
-import { type RequestTally, summariseRequests, WeightedTally, type WorkloadSummary } from '../../tallies/index.js'
+import {
+  type BreakerTally,
+  type RequestTally,
+  summariseRequests,
+  WeightedTally,
+  type WorkloadSummary,
+} from '../../tallies/index.js'
 import { firstTally } from '../traffic/first-state.js'
 import type { World } from '../world/world.js'
 import { pathOf } from './path.js'
@@ -114,7 +120,7 @@ function weighedSum(parts: readonly { readonly tally: RequestTally; readonly wei
   const { errors, latency, classes } = blend.summary(0)
   const reasons = rounded(errors)
   const failed = sum(reasons.map(({ count }) => count))
-  const { retrying } = parts[0].tally
+  const { retrying, breaker } = parts[0].tally
   const cancelled = totalOf(tally => tally.cancelled)
   return {
     requests: latency.count + failed,
@@ -126,6 +132,13 @@ function weighedSum(parts: readonly { readonly tally: RequestTally; readonly wei
     }),
     charges: rounded([...byCause].sort(([a], [b]) => a - b).map(([cause, count]) => ({ cause, count }))),
     ...(cancelled > 0 && { cancelled }),
+    ...(breaker !== undefined && {
+      breaker: {
+        opened: totalOf(tally => tally.breaker?.opened),
+        rejected: totalOf(tally => tally.breaker?.rejected),
+        withoutFault: sumWithoutFault(parts.map(({ tally }) => tally)),
+      },
+    }),
     ...(retrying !== undefined && {
       retrying: {
         ...retrying,
@@ -134,6 +147,13 @@ function weighedSum(parts: readonly { readonly tally: RequestTally; readonly wei
       },
     }),
   }
+}
+
+/** These counts are the evidence on openings by chance, so they are those of the simulated attempts, without weights. */
+function sumWithoutFault(tallies: readonly RequestTally[]): BreakerTally['withoutFault'] {
+  const totalOf = (field: keyof BreakerTally['withoutFault']): number =>
+    sum(tallies.map(({ breaker }) => breaker?.withoutFault[field] ?? 0))
+  return { attempts: totalOf('attempts'), failed: totalOf('failed'), opened: totalOf('opened') }
 }
 
 /** Rounds counts such that each running total is within a half of the exact one. Zeros are dropped. */

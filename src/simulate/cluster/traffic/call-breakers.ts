@@ -4,6 +4,7 @@ import type { World } from '../world/world.js'
 import { admit, closedBreaker, recordAttempt } from './breaker.js'
 import { explainFailure } from './charging.js'
 import { isOfFault } from './request-causes.js'
+import { tallyOf } from './sampler.js'
 import type { CallBreaker, RequestState } from './state.js'
 
 function breakerOf({ state }: World, { workload, call }: RequestState): CallBreaker {
@@ -22,7 +23,7 @@ export function askBreaker(world: World, request: RequestState): boolean {
     return true
   }
   request.failure = { kind: 'failed-call', workload, late: false, sets: breaker.causes }
-  if (world.now >= world.plan.from) world.state.workloads[workload].tally.breaker!.rejected++
+  if (world.now >= world.plan.from) tallyOf(world, request).breaker!.rejected++
   return false
 }
 
@@ -39,12 +40,12 @@ function takeAdmission(world: World, request: RequestState): CallBreaker | null 
 export function tellBreaker(world: World, request: RequestState, error: string): void {
   const breaker = takeAdmission(world, request)
   if (breaker === null) return
-  const { plan, state, now } = world
+  const { plan, now } = world
   const hasFailed = error !== ''
   if (hasFailed) breaker.causes = explainFailure(world, request, error)
   const opens = recordAttempt(breaker, plan.scenario.workloads[request.workload].breaker!, now, hasFailed)
   if (now < plan.from) return
-  const tally = state.workloads[request.workload].tally.breaker!
+  const tally = tallyOf(world, request).breaker!
   if (opens) tally.opened++
   if ((hasFailed || opens) && isOfFault(plan, breaker.causes)) return
   tally.withoutFault.attempts++

@@ -33,8 +33,9 @@ export function chargeFailure(world: World, request: RequestState, error: string
   if (tally.charges === null) return
   const sets = explainFailure(world, request, error)
   chargeRequest(tally, sets)
-  if (tally.runs !== undefined && isOfFault(world.plan, sets))
-    extendFailureRun(tally.runs, world.now, tally.answered + tally.failed - 1)
+  if (!isOfFault(world.plan, sets)) return
+  world.tools.sampler?.noteFailure(request)
+  if (tally.runs !== undefined) extendFailureRun(tally.runs, world.now, tally.answered + tally.failed - 1)
 }
 
 /** The causes of a request that needed two failures. Both are necessary, so they share the charge. */

@@ -12,6 +12,8 @@ declare module '../world/state.js' {
 /** What requests and balancers need to know of sampled traffic. */
 export interface Sampler {
   noteArrival(): void
+  /** A fault has failed this request. */
+  noteFailure(request: RequestState): void
   /** The tally of a request that began in a window; otherwise null. */
   tallyOf(request: RequestState): RequestTally | null
   /** Whether no request arrives and nothing changes, so that balancers need no checks and no clock. */

@@ -194,7 +194,14 @@ function levelNote(scenario: Scenario, level: number): Note[] {
   ]
 }
 
-export function leftOutNote({ workloads, checks, byItself }: VariedScenario['leftOut']): Note[] {
+export const SAMPLED_UNASKED: Note = {
+  code: 'R446',
+  severity: 'note',
+  message: 'too many requests to simulate each, so they are sampled',
+}
+
+export function leftOutNote({ workloads, checks, byItself, isSampledUnasked }: VariedScenario['leftOut']): Note[] {
+  if (isSampledUnasked) return [SAMPLED_UNASKED]
   if (byItself) {
     return [
       note(

@@ -10,6 +10,7 @@ import {
   memberCountOf,
   offeredLoad,
   type Scenario,
+  scalesWithLoad,
 } from '../../../scenario/index.js'
 import { talliesOf } from '../metrics/traffic.js'
 import { type StudyTrials, total } from '../run/study-trials.js'
@@ -46,7 +47,11 @@ function queueNotes({ trials }: StudyTrials, scenario: Scenario, reached: readon
 }
 
 /** The first service that the default `concurrency` overloads, among those that the requests in question reach. */
-function concurrencyNotes({ trials }: StudyTrials, scenario: Scenario, reached: readonly number[]): Note[] {
+function concurrencyNotes(
+  { trials }: Pick<StudyTrials, 'trials'>,
+  scenario: Scenario,
+  reached: readonly number[],
+): Note[] {
   for (const s of reached) {
     const service = scenario.services[s]
     const { id, concurrency, members, redundancy, pods } = service
@@ -56,12 +61,33 @@ function concurrencyNotes({ trials }: StudyTrials, scenario: Scenario, reached: 
     const capacity = isProtocol(redundancy) ? 1 : memberCountOf(service)
     // A member that waits for its own calls is busy for longer than its work.
     const busy = total(talliesOf(trials, s), tally => total(tally.members, member => member.busy))
-    const measured = busy / total(trials, one => one.measured)
+    const measured = trials.length === 0 ? 0 : busy / total(trials, one => one.measured)
     const load = Math.max(offeredLoad(scenario, s), measured)
     if (load < capacity && measured <= ((1 + BUSY_SHARE) / 2) * capacity) continue
     const need = load > capacity ? `needs ${Number(load.toPrecision(2))} at once` : 'keeps it busy'
     const message = `${id} states no \`concurrency\`, so it handles ${capacity === 1 ? 'one request' : `${capacity} requests`} at once, one for each member that serves; its load ${need}, and that decides these figures`
     return [{ code: 'R544', severity: 'warning', message }]
+  }
+  return []
+}
+
+/** The first overload that follows from the rates alone, so that it can be named before a long run. */
+export function overloadNotes(scenario: Scenario): Note[] {
+  const { services, workloads } = scenario
+  const reached = [...new Set(askedSubjects(scenario).flatMap(subject => [...servicesReached(scenario, subject)]))]
+  const ofDefault = concurrencyNotes({ trials: [] }, scenario, reached)
+  // Caches, clients that wait, and autoscalers all change the load or the capacity.
+  const adapts =
+    services.some(({ cache }) => cache !== undefined) ||
+    workloads.some(({ arrivals }) => arrivals?.kind === 'clients') ||
+    scalesWithLoad(scenario)
+  if (ofDefault.length > 0 || adapts) return ofDefault
+  for (const s of reached.filter(s => services[s].members.length > 0)) {
+    const load = offeredLoad(scenario, s)
+    const capacity = Math.max(services[s].concurrency, ...(services[s].slots ?? [])) * memberCountOf(services[s])
+    if (load <= capacity) continue
+    const message = `${services[s].id} is overloaded without any fault: its load needs ${Number(load.toPrecision(2))} requests at once, and its \`concurrency\` allows ${capacity}`
+    return [{ code: 'R553', severity: 'warning', message }]
   }
   return []
 }

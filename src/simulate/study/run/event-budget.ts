@@ -1,12 +1,21 @@
 /** Limits on the events of a trial. A scenario whose trials would exceed them is refused before it runs for long. */
 
 import { mean } from '../../../base/distributions/index.js'
+import { sum } from '../../../base/numerics/index.js'
 import { grouped } from '../../../base/units/index.js'
-import { expectedEvents, type Plan, trialInSteps, trialWithPauses } from '../../cluster/index.js'
+import { leastEventRate } from '../../../scenario/index.js'
+import {
+  expectedEvents,
+  LoadProfile,
+  type Plan,
+  trialInSteps,
+  trialWithPauses,
+  type World,
+} from '../../cluster/index.js'
 import { KernelLimitError } from '../../kernel/index.js'
 import type { TrialSummary } from '../../tallies/index.js'
 import { BusyFaults } from './busy-faults.js'
-import { leapObstacles, mayLeap, maySample } from './fidelity.js'
+import { leapObstacles, mayLeap } from './fidelity.js'
 
 /**
  * Number of events between two turns of the event loop. They take a few milliseconds, the maximum delay for an
@@ -37,6 +46,8 @@ export interface FirstTrialProgress {
   /** Runs to the next pause, or to the end. */
   next(): IteratorResult<unknown, TrialSummary>
   readonly events: number
+  /** Set while a trial with windows of requests has not ended. `events` may then be many times too high, but it has these. */
+  readonly leastEvents?: number
 }
 
 /**
@@ -48,37 +59,84 @@ export interface FirstTrialProgress {
 export function beginStudy(
   plan: Plan,
   seed: string,
-  onTurn?: () => void,
+  onTurn?: (events: number) => void,
   busy = new BusyFaults(plan),
 ): FirstTrialProgress {
   refuseWatching(plan)
   const { eventsPerTrial: limit } = plan.scenario.limits
-  const most = Math.min(limit, mayLeap(plan) ? Math.max(burstEvents, ROUNDS_AT_START * largestWatch(plan)) : paceEvents)
+  const most = mayLeap(plan) ? Math.max(burstEvents, ROUNDS_AT_START * largestWatch(plan)) : paceEvents
   const steps = trialInSteps(plan, seed, 1, stride)
   let expected = 0
-  for (let events = stride; events <= most; events += stride) {
+  for (let events = stride; ; events += stride) {
     const step = steps.next()
     if (step.done) return { next: () => step, events: step.value.events }
-    onTurn?.()
+    onTurn?.(stride)
     busy.look(step.value)
     if (events % paceEvents !== 0) continue
     expected = expectedEvents(step.value)
-    if (expected < excessFactor * limit) return { next: () => steps.next(), events: expected }
+    // A low limit is reached within seconds, so the trial itself can tell.
+    if (limit <= burstEvents && expected > limit && expected < excessFactor * limit) continue
+    const ofRequests = limit > burstEvents ? leastEventsOfRequests(step.value) : 0
+    if (ofRequests > limit) throw tooManyEvents(plan, Math.max(expected, ofRequests), busy)
+    if (expected < excessFactor * limit)
+      return { next: () => steps.next(), events: expected, ...(plan.sampling !== null && { leastEvents: events }) }
+    if (events + paceEvents > Math.min(limit, most)) throw tooManyEvents(plan, expected, busy)
   }
-  if (expected === 0) return { next: () => steps.next(), events: limit }
+}
+
+function tooManyEvents(plan: Plan, expected: number, busy: BusyFaults): KernelLimitError {
+  const { eventsPerTrial: limit } = plan.scenario.limits
   const about = Number(expected.toPrecision(2))
   const message = `a trial would make about ${grouped(about)} events; the limit is ${grouped(limit)}`
-  const remedy = maySample(plan.scenario) ? '--traffic sampled simulates a sample of them, and ' : ''
-  const traffic =
-    plan.scenario.workloads.length > 0 && plan.sampling === null
-      ? [`requests are made one by one; ${remedy}--time-only leaves them out`]
-      : []
-  const full =
-    plan.scenario.fidelity === 'full' && plan.groups.length > 0
-      ? ['every heartbeat is simulated; --fidelity leap skips the quiet ones']
-      : []
-  const slow = [...full, ...leapObstacles(plan), ...busy.messages(), ...traffic].join('; ')
-  throw new KernelLimitError('max-events', message, { expected: about, maxEvents: limit, slow })
+  const slow = [...leapObstacles(plan), ...busy.messages()].join('; ')
+  return new KernelLimitError('max-events', message, { expected: about, maxEvents: limit, slow })
+}
+
+/** Failed requests may have fewer events. Random faults are taken to save at most a tenth of them, and scripted ones half. */
+const SHARE_BESIDE_FAULTS = { random: 0.9, scripted: 0.5 }
+/** The load of a periodic profile is averaged over at most this many periods. */
+const MOST_PERIODS = 100
+
+/**
+ * The events of a trial that its requests make at least; 0 where that is not known. Clients in an open loop make a known
+ * number of requests, so this needs no allowance for a busy start. Each counts with the events that it had so far, but
+ * with no more than one without retries has.
+ */
+function leastEventsOfRequests({ plan, now, sim }: World): number {
+  const { scenario } = plan
+  const { workloads, faults, horizon } = scenario
+  const isOpenLoop = workloads.every(({ arrivals }) => arrivals?.kind !== 'clients' && arrivals?.kind !== 'replay')
+  if (plan.sampling !== null || workloads.length === 0 || !isOpenLoop) return 0
+  const load = new LoadProfile(scenario, null)
+  const periods = workloads.map(({ arrivals }) => (arrivals?.kind === 'profile' && arrivals.period) || Infinity)
+  const meanRateUntil = (time: number): number => {
+    const end = Math.max(1, Math.min(time, MOST_PERIODS * Math.min(...periods)))
+    let requests = 0
+    load.walk(0, end, (rates, from, to) => (requests += sum(rates) * (to - from)))
+    return requests / end
+  }
+  const statedRate = sum(load.workloads.map(w => workloads[w].rate))
+  const perRate = Math.min(sim.dispatched / now / meanRateUntil(now - plan.from), leastEventRate(scenario) / statedRate)
+  const isScripted = faults.some(({ when }) => when.kind === 'at') || scenario.operations !== undefined
+  return SHARE_BESIDE_FAULTS[isScripted ? 'scripted' : 'random'] * perRate * meanRateUntil(horizon) * plan.to
+}
+
+/** Events after which a flag is no longer offered, if the trial still seems too long. */
+const EVENTS_OF_OFFER = 5 * paceEvents
+
+/** Whether the beginning of the first trial suggests that it stays within the limit. */
+export function isWithinLimit(plan: Plan, seed: string): boolean {
+  try {
+    refuseWatching(plan)
+    const steps = trialInSteps(plan, seed, 1, paceEvents)
+    for (let events = paceEvents; events <= (mayLeap(plan) ? EVENTS_OF_OFFER : paceEvents); events += paceEvents) {
+      const step = steps.next()
+      if (step.done || expectedEvents(step.value) <= plan.scenario.limits.eventsPerTrial) return true
+    }
+  } catch (error) {
+    if (!(error instanceof KernelLimitError)) throw error
+  }
+  return false
 }
 
 /** The steps of a trial. The first trial of every scenario checks the pace. */

@@ -9,6 +9,7 @@ import {
   weighTrials,
   withSampledCounts,
 } from '../sampled/index.js'
+import type { Stage } from './planned-work.js'
 import type { Plans } from './plans.js'
 import type { StudyTrials } from './study-trials.js'
 import type { PassResult, PassTask } from './tasks.js'
@@ -23,6 +24,8 @@ export interface PassContext {
   readonly variant: number
   readonly seed: string
   readonly stop: { readonly requested: boolean }
+  /** Called before tasks are simulated. */
+  readonly onStage?: (stage: Stage) => void
   /** The share of the usual work that side runs may take; by default all. */
   readonly workShare?: number
   /** The results of earlier side runs of this variant, by task. New ones are added. */
@@ -59,10 +62,11 @@ export async function secondPass(pass: PassContext, trials: readonly TrialSummar
 }
 
 /** Runs tasks on the threads of a pool. The results keep the order of the tasks. */
-export function workOf({ pool, variant, seed, stop, known }: PassContext) {
+export function workOf({ pool, variant, seed, stop, known, onStage }: PassContext) {
   return async <T extends PassTask>(tasks: readonly T[]): Promise<PassResult<T>[]> => {
     const done: PassResult<T>[] = []
     let next = 0
+    if (tasks.length > 0) onStage?.(tasks[0].kind === 'forced' ? 'side-runs' : 'sample')
     pool.announce(tasks.length, tasks.length * eventsInTask)
     const left = (): number => tasks.length - next
     await pool.share(async runner => {

@@ -3,6 +3,7 @@ import { PolicyError } from '../../../algorithms/balancers/index.js'
 import { ownProtocol } from '../../../algorithms/protocols/index.js'
 import { policiesNeeded, type Scenario } from '../../../scenario/index.js'
 import { KernelLimitError } from '../../kernel/index.js'
+import { mustDrop, type Stop } from './stop.js'
 import type { TrialRunner } from './trials.js'
 import type { StudyWorkerData, WorkerReply } from './worker.js'
 
@@ -26,12 +27,18 @@ export interface ThreadPool extends TrialRunner {
   close(): Promise<void>
 }
 
+/** Milliseconds. */
+const WATCH_EVERY = 100
+
 /**
  * Starts worker threads. It does not matter which thread runs a trial, because a trial is a pure function of scenario,
  * seed and number.
  */
-export function startPool(scenarios: readonly Scenario[], workers: number): ThreadPool {
-  const started = start(scenarios, workers)
+export function startPool(scenarios: readonly Scenario[], workers: number, stop: Stop): ThreadPool {
+  const dropping = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT))
+  const started = start(scenarios, workers, dropping)
+  // This thread may be idle while the others work, so only a timer can tell them.
+  const watch = setInterval(() => Atomics.store(dropping, 0, Number(mustDrop(stop))), WATCH_EVERY).unref()
   async function ask<T>(task: object, name: string): Promise<T> {
     const answer = (await (await started).run(task, { name })) as WorkerReply<T>
     if ('limit' in answer) throw new KernelLimitError(answer.limit, answer.message, answer.fields)
@@ -47,11 +54,14 @@ export function startPool(scenarios: readonly Scenario[], workers: number): Thre
     sum: range => ask(range, 'sum'),
     share: ranges => ask(ranges, 'share'),
     sample: (variant, seed, task) => ask([variant, seed, task], 'sample'),
-    close: async () => (await started).destroy(),
+    async close() {
+      clearInterval(watch)
+      await (await started).destroy()
+    },
   }
 }
 
-async function start(scenarios: readonly Scenario[], workers: number): Promise<Tinypool> {
+async function start(scenarios: readonly Scenario[], workers: number, dropping: Int32Array): Promise<Tinypool> {
   // Loaded here because a study on one thread does not need it.
   const { Tinypool } = await import('tinypool')
   return new Tinypool({
@@ -61,6 +71,7 @@ async function start(scenarios: readonly Scenario[], workers: number): Promise<T
     concurrentTasksPerWorker: 2,
     workerData: {
       scenarios,
+      dropping,
       modules: modulesOf(scenarios),
       policies: policiesNeeded(scenarios).map(({ source }) => source),
     } satisfies StudyWorkerData,

@@ -2,16 +2,19 @@ import { type Plan, runTrial } from '../../cluster/index.js'
 import type { TrialSummary } from '../../tallies/index.js'
 import { LEAST_SINGLE, TrialBatches } from '../batches/trial-batches.js'
 import { type TrialOrBatch, trialCount } from '../estimates/batch.js'
+import type { FirstTrialProgress } from './event-budget.js'
+import { gainsBySampling, type PlannedWork } from './planned-work.js'
 import type { RecordedRun } from './recorded-run.js'
-import { addDowntimes, type TrialRunner } from './trials.js'
+import { addDowntimes, EVENTS_OF_START, type TrialRunner } from './trials.js'
 import { rangeSize, shortRanges, type WorkerPool } from './worker-pool.js'
 
 export interface SequenceOptions {
   readonly plan: Plan
   readonly seed: string
   readonly stop: { readonly requested: boolean }
-  /** Number of events in a trial, estimated from the beginning of the first. */
-  readonly eventsPerTrial: number
+  /** Its beginning gives the number of events in a trial. */
+  readonly firstTrial: FirstTrialProgress
+  readonly onPlan?: (work: PlannedWork) => void
   readonly withDowntimes: boolean
   readonly recorded: RecordedRun | null
   /** Called with every trial in order. No thread adds up trials then, and only then is a store asked. */
@@ -36,6 +39,7 @@ export class TrialSequence {
   /** Ranges that wait for an earlier one, by the number of trials before them. */
   readonly #early = new Map<number, FinishedRange>()
   #done = 0
+  #plan = { until: 0, trials: 0, mayEndEarly: false, isFurther: false, later: 0 }
 
   constructor(pool: WorkerPool, options: SequenceOptions) {
     this.trials = new TrialBatches(options.plan)
@@ -43,9 +47,33 @@ export class TrialSequence {
     this.#options = options
   }
 
+  /** Says how much work is left up to trial number `until`. With `mayEndEarly`, a precision may end it before. */
+  announce(until: number, mayEndEarly: boolean, later = 0): void {
+    const isFurther = this.trials.count > 0
+    this.#plan = { until, trials: until - this.trials.count, mayEndEarly, isFurther, later }
+    this.#estimate()
+  }
+
+  #estimate(): void {
+    const { plan, firstTrial, onPlan } = this.#options
+    const { until, trials, mayEndEarly, isFurther, later } = this.#plan
+    const { count, events } = this.trials
+    const each = count > 0 ? events / count : (firstTrial.leastEvents ?? firstTrial.events)
+    const isLeast = count === 0 && firstTrial.leastEvents !== undefined
+    onPlan?.({
+      trials,
+      events: (until - count) * (each + EVENTS_OF_START),
+      bound: mayEndEarly ? 'most' : isLeast ? 'least' : 'about',
+      isFurther,
+      later,
+      maySample: gainsBySampling(plan.scenario),
+    })
+  }
+
   /** Adds trials up to number `until`, unless it is stopped. */
   async extend(until: number): Promise<void> {
-    const { plan, seed, stop, eventsPerTrial, onTrial, onRange } = this.#options
+    const { plan, seed, stop, firstTrial, onTrial, onRange } = this.#options
+    const eventsPerTrial = firstTrial.events
     if (stop.requested) return
     // A stored trial may not run again as it did.
     if (onTrial === undefined) this.trials.expect(until)
@@ -65,6 +93,7 @@ export class TrialSequence {
       } catch (error) {
         failures.push({ before, error })
       }
+      if (before === 0 && firstTrial.leastEvents !== undefined) this.#estimate()
       onRange(this.#done)
       return true
     }, left)

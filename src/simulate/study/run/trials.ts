@@ -5,6 +5,7 @@ import type { TrialOrBatch } from '../estimates/batch.js'
 import { type FirstTrialProgress, stepsOf, stride } from './event-budget.js'
 import type { Plans, TrialRange } from './plans.js'
 import { sharedTrials } from './shared-trials.js'
+import { mustDrop, type Stop } from './stop.js'
 import { type PassResult, type PassTask, runTask } from './tasks.js'
 
 /** The sum of a range of trials. */
@@ -47,14 +48,15 @@ export interface TrialRunner {
 
 export interface RunningStudy {
   readonly plans: Plans
-  readonly stop: { readonly requested: boolean }
+  readonly stop: Stop
   /** The first trial, if a study of one scenario has begun it. */
   readonly begun?: FirstTrialProgress
-  readonly onTurn?: () => void
+  /** Called with the number of events since its last call. */
+  readonly onTurn?: (events: number) => void
 }
 
 /** A trial counts as this many further events until the next turn of the event loop. */
-const EVENTS_OF_START = 100
+export const EVENTS_OF_START = 100
 
 /** A runner on this thread. The event loop turns within and between trials, so that interrupts are handled. */
 export function localRunner({ plans, stop, begun, onTurn }: RunningStudy): TrialRunner {
@@ -66,12 +68,14 @@ export function localRunner({ plans, stop, begun, onTurn }: RunningStudy): Trial
       const steps = first + i === 1 && begun !== undefined ? begun : stepsOf(plan, seed, first + i)
       let step = steps.next()
       for (; !step.done; step = steps.next()) {
-        onTurn?.()
+        onTurn?.(stride)
         await turn()
+        if (mustDrop(stop)) return
       }
       take(step.value)
-      events += step.value.events + EVENTS_OF_START
+      events += (step.value.events % stride) + EVENTS_OF_START
       if (events < stride && i + 1 < count) continue
+      onTurn?.(events)
       events = 0
       await turn()
     }
@@ -90,12 +94,14 @@ export function localRunner({ plans, stop, begun, onTurn }: RunningStudy): Trial
     async share(ranges) {
       const steps = sharedTrials(plans, ranges)
       for (let step = steps.next(); ; step = steps.next()) {
-        onTurn?.()
+        onTurn?.(step.done ? 0 : stride)
         await turn()
         if (step.done) return step.value
+        if (mustDrop(stop)) return ranges.map(() => [])
       }
     },
     async sample(variant, seed, task) {
+      onTurn?.(0)
       await turn()
       return runTask(plans.of(variant), seed, task)
     },

@@ -14,6 +14,8 @@ export interface Variation {
   readonly fidelity?: Scenario['fidelity']
   /** Whether every request is simulated, or only a sample. */
   readonly traffic?: TrafficMode
+  /** True if the run has chosen to sample, and must say so. */
+  readonly isUnasked?: boolean
   /** Leaves out requests, which do not change the state of any service. */
   readonly timeOnly?: boolean
 }
@@ -31,6 +33,8 @@ export interface VariedScenario {
     readonly checks: readonly string[]
     /** Present if no option asked for it. */
     readonly byItself?: true
+    /** Present if requests are sampled although nothing asked for it. */
+    readonly isSampledUnasked?: true
   }
 }
 
@@ -67,6 +71,7 @@ export function vary(scenario: Scenario, asked: Variation): VariedScenario {
       workloads: quiet ? clients.map(({ id }) => id) : [],
       checks: quiet ? checked.map(({ id }) => id) : [],
       ...(byItself && { byItself }),
+      ...(asked.isUnasked && { isSampledUnasked: true }),
     },
   }
 }

@@ -1,4 +1,5 @@
 import type { Scenario } from '../../../scenario/index.js'
+import { type Stop, whileStoppable } from './stop.js'
 import { startPool, type ThreadPool } from './thread-pool.js'
 import { storing, type TrialStore } from './trial-store.js'
 import type { TrialRunner } from './trials.js'
@@ -30,6 +31,7 @@ export class WorkerPool {
   readonly #scenarios: readonly Scenario[]
   readonly #storing: (runner: TrialRunner) => TrialRunner
   readonly #others: number
+  readonly #stop: Stop
   #pool: ThreadPool | null = null
   #failure: { readonly error: unknown } | null = null
   readonly #fail = (error: unknown): void => {
@@ -37,7 +39,8 @@ export class WorkerPool {
   }
 
   /** @param threads number of threads, including this one */
-  constructor(here: TrialRunner, scenarios: readonly Scenario[], threads: number, store?: TrialStore) {
+  constructor(here: TrialRunner, scenarios: readonly Scenario[], threads: number, stop: Stop, store?: TrialStore) {
+    this.#stop = stop
     this.#here = here
     this.#scenarios = scenarios
     this.#storing = storing(store, scenarios)
@@ -48,7 +51,7 @@ export class WorkerPool {
   announce(pieces: number, events: number): void {
     const others = Math.min(this.#others, pieces - 1)
     if (this.#pool !== null || others < 1 || pieces * eventsOfPiece + events < eventsForThreads) return
-    this.#pool = startPool(this.#scenarios, others)
+    this.#pool = startPool(this.#scenarios, others, this.#stop)
     this.#pool.ready.catch(this.#fail)
   }
 
@@ -59,7 +62,11 @@ export class WorkerPool {
    * @param shortTasks the number of tasks that are left, or 0 if they are long. While there are many, each worker holds
    *   a second task, so that it does not wait for this thread.
    */
-  async share(take: (runner: TrialRunner) => Promise<boolean>, shortTasks: () => number): Promise<void> {
+  share(take: (runner: TrialRunner) => Promise<boolean>, shortTasks: () => number): Promise<void> {
+    return whileStoppable(this.#stop, () => this.#share(take, shortTasks))
+  }
+
+  async #share(take: (runner: TrialRunner) => Promise<boolean>, shortTasks: () => number): Promise<void> {
     const work = async (runner: TrialRunner, isWanted = () => true): Promise<void> => {
       while (this.#failure === null && isWanted() && (await take(this.#storing(runner))));
     }

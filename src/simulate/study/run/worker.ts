@@ -16,9 +16,11 @@ export interface StudyWorkerData {
   readonly scenarios: readonly Scenario[]
   readonly modules: readonly { readonly url: string; readonly file: string; readonly digest: string }[]
   readonly policies: readonly PolicySource[]
+  /** Its only element becomes 1 when running trials are to be dropped. */
+  readonly dropping: Int32Array
 }
 
-const { scenarios, modules, policies } = (workerData as [unknown, StudyWorkerData])[1]
+const { scenarios, modules, policies, dropping } = (workerData as [unknown, StudyWorkerData])[1]
 
 async function loadModules(): Promise<void> {
   for (const source of modules) {
@@ -52,17 +54,24 @@ function replyOf<T>(make: () => T): WorkerReply<T> {
   }
 }
 
-function finished<T>(steps: { next(): IteratorResult<unknown, T> }): T {
-  let step = steps.next()
-  while (!step.done) step = steps.next()
-  return step.value
+/** Null if the work was dropped. */
+function finished<T>(steps: { next(): IteratorResult<unknown, T> }): T | null {
+  while (Atomics.load(dropping, 0) === 0) {
+    const step = steps.next()
+    if (step.done) return step.value
+  }
+  return null
 }
 
 /** The scenarios are part of the thread's data, after the pool's own. */
 function runEach<T>(range: TrialRange, made: T, take: (trial: TrialSummary) => void): WorkerReply<T> {
   const plan = plans.forRange(range)
   return replyOf(() => {
-    for (let i = 0; i < range.count; i++) take(finished(stepsOf(plan, range.seed, range.first + i)))
+    for (let i = 0; i < range.count; i++) {
+      const trial = finished(stepsOf(plan, range.seed, range.first + i))
+      if (trial === null) break
+      take(trial)
+    }
     return made
   })
 }
@@ -83,7 +92,7 @@ export async function sum(range: RangeToSum): Promise<WorkerReply<SummedRange>> 
 /** Runs ranges of variants that share subsystems. */
 export async function share(ranges: readonly TrialRange[]): Promise<WorkerReply<TrialSummary[][]>> {
   await loaded
-  return replyOf(() => finished(sharedTrials(plans, ranges)))
+  return replyOf(() => finished(sharedTrials(plans, ranges)) ?? ranges.map(() => []))
 }
 
 /** Answers once the simulator is loaded. */

@@ -13,7 +13,7 @@ import { verdictOn } from './verdicts.js'
 const WORK_OF_FIRST_TRIALS = 2_000_000
 /** Keeping the outages of one service and adding them up takes as long as this many events. */
 const WORK_OF_SERVICE = 200
-/** This look adds a fiftieth to the chance of a wrong verdict: 0.1% for a target at 95%. */
+/** These looks together add a fiftieth to the chance of a wrong verdict: 0.1% for a target at 95%. */
 const ERROR_SHARE = 1 / 50
 
 const WORK_OF_HEAVY_EVENT = 3
@@ -42,10 +42,25 @@ export function firstTrialsOf(plan: Plan, events: number): number {
   return affordable <= scenario.trials / 2 ? affordable : scenario.trials
 }
 
+/**
+ * Sampled requests are dear in every trial, and a fault must be expected ten times before its bound gives way. So such a
+ * run also looks at these multiples of its first trials.
+ */
+const LOOKS_WITH_WINDOWS = [1, 1.5, 2, 3]
+
+/** The numbers of trials at which a run ends if its verdicts are plain. */
+export function earlyLooksOf(plan: Plan, first: number, usual: number): number[] {
+  const factors = plan.sampling === null ? [1] : LOOKS_WITH_WINDOWS
+  return factors.map(factor => roundDownToTens(factor * first)).filter(count => first < usual && count < usual)
+}
+
 /** Whether every target is decided beyond doubt. A target on the worst case passes only because no trial broke it, so that is not plain. */
-export function isPlain(study: StudyTrials): boolean {
+export function isPlain(study: StudyTrials, looks: number): boolean {
   return study.plan.scenario.expectations.every(target => {
-    const { verdict, observed } = verdictOn(study, { ...target, level: levelAt(target.level, ERROR_SHARE) }).result
+    const { verdict, observed } = verdictOn(study, {
+      ...target,
+      level: levelAt(target.level, ERROR_SHARE / looks),
+    }).result
     return (
       verdict === 'fail' ||
       (verdict === 'pass' && !isMaximum(target) && observed !== null && observed.low < observed.high)

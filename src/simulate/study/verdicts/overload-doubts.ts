@@ -1,9 +1,9 @@
 /** Doubts about failures that feed themselves: a collapse that no trial saw end, and a breaker that chance can open. */
-import { exp, pow, sum } from '../../../base/numerics/index.js'
+import { sum } from '../../../base/numerics/index.js'
 import { clopperPearson } from '../../../base/statistics/index.js'
 import { SECOND } from '../../../base/units/index.js'
 import { type Estimate, isOfWorkload, largestValueOf, traitsOf, type WorkloadResult } from '../../../results/index.js'
-import { type CircuitBreaker, calledBy } from '../../../scenario/index.js'
+import { calledBy, NEGLIGIBLE_OPEN_SHARE, openShareOfCall, peakFactor } from '../../../scenario/index.js'
 import { trialCount } from '../estimates/batch.js'
 import { subjectOf } from '../estimates/subject.js'
 import { type StudyTrials, total } from '../run/study-trials.js'
@@ -39,9 +39,6 @@ function withFailingShare({ metric }: AskedMetric, before: Estimate, share: numb
   return traitsOf(metric).higherIsBetter ? { ...before, low: 0 } : { ...before, high: largestValueOf(metric) }
 }
 
-/** Breakers that are open for a smaller share of the time, which is 3 s a year, leave other metrics as they are. */
-const NEGLIGIBLE_SHARE = 1e-7
-
 /** Ordinary errors and timeouts can open a breaker, too seldom for the trials, and long enough to miss a target. */
 export function chanceOpeningDoubt(study: StudyTrials, target: AskedMetric, before: Estimate): RunDoubt | null {
   const { scenario } = study.plan
@@ -51,7 +48,7 @@ export function chanceOpeningDoubt(study: StudyTrials, target: AskedMetric, befo
   const called = calledBy(scenario, workloads[subject].service)
   const isOnPath = (w: number): boolean => w === subject || called.includes(workloads[w].caller ?? -1)
   const share = sum([...workloads.keys()].filter(isOnPath).map(w => unseenOpenShare(study, w, target.level)))
-  if (share <= (target.metric === 'request-availability' ? 0 : NEGLIGIBLE_SHARE)) return null
+  if (share <= (target.metric === 'request-availability' ? 0 : NEGLIGIBLE_OPEN_SHARE)) return null
   return {
     ...withFailingShare(target, before, before.high + share),
     kind: 'heavy-tail',
@@ -59,45 +56,17 @@ export function chanceOpeningDoubt(study: StudyTrials, target: AskedMetric, befo
   }
 }
 
-function unseenOpenShare({ plan: { scenario }, trials }: StudyTrials, w: number, level: number): number {
-  const { breaker, caller } = scenario.workloads[w]
+function unseenOpenShare({ plan: { scenario, sampling }, trials }: StudyTrials, w: number, level: number): number {
+  const call = scenario.workloads[w]
   const tallies = trials.flatMap(({ workloads }) => workloads[w].breaker?.withoutFault ?? [])
   const attempts = total(tallies, one => one.attempts)
-  if (breaker === undefined || attempts === 0 || total(tallies, one => one.opened) >= enoughOutages) return 0
-  const { members, pods } = scenario.services[caller!]
-  const failing = clopperPearson(
-    total(tallies, one => one.failed),
-    attempts,
-    level,
-  ).high
-  const rate = (attempts * SECOND) / total(trials, one => one.measured)
-  // One member may make all attempts, as a primary does, or each may make its share.
-  const callers = pods?.replicas ?? members.length
-  return Math.max(openShareByChance(breaker, failing, rate), openShareByChance(breaker, failing, rate / callers))
-}
-
-/**
- * A bound on the share of time in which a breaker is open, if `rate` attempts a second fail independently with the
- * chance p. By Chernoff's bound, a share f or more of n attempts fails with a chance of at most rⁿ, where
- *
- *     r = (p / f)^f × ((1 − p) / (1 − f))^(1 − f)
- *
- * A window of time has a Poisson number of earlier attempts with the mean m, so the mean of rⁿ is r × exp(−m (1 − r)).
- * Each attempt may open the breaker. By Markov's inequality, its probes open it again with a chance of at most p / f.
- *
- * For example, five failures in a row at p = 5% have the chance 3.1e-7. With 100 attempts a second and `open-for: 1m`,
- * the breaker is open for 3.1e-7 × 100 × 60 / 0.95 = 0.2% of the time.
- */
-export function openShareByChance(
-  { failures: f, window, minimum, openFor }: CircuitBreaker,
-  p: number,
-  rate: number,
-): number {
-  if (p >= f) return 1
-  const r = f === 1 ? p : pow(p / f, f) * pow((1 - p) / (1 - f), 1 - f)
-  const chance =
-    window.kind === 'attempts'
-      ? pow(r, window.size)
-      : Math.min(pow(r, minimum), r * exp((-rate * window.size * (1 - r)) / SECOND))
-  return Math.min(1, (chance * rate * openFor) / SECOND / (1 - p / f))
+  if (call.breaker === undefined || attempts === 0) return 0
+  // Windows are too short to measure openings by chance, however many they show.
+  if (sampling === null && total(tallies, one => one.opened) >= enoughOutages) return 0
+  const failed = total(tallies, one => one.failed)
+  const rate =
+    sampling === null
+      ? (attempts * SECOND) / total(trials, one => one.measured)
+      : call.rate * peakFactor(scenario) * (1 + call.retries)
+  return openShareOfCall(scenario, call, clopperPearson(failed, attempts, level).high, rate)
 }

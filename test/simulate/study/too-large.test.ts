@@ -1,0 +1,111 @@
+import { describe, expect, it } from 'vitest'
+import { loadScenario, unsampled } from '../../../src/scenario/index.js'
+import { folder } from '../../support/comparing.js'
+
+/** A trial has 3,600 requests with four events each. */
+const shop = ({
+  limit = 10_000,
+  service = '',
+  load = '',
+  more = '',
+  target = 'request-availability(users)',
+} = {}) => `version: 1
+name: Shop
+horizon: 1h
+trials: 3
+fidelity: full
+limits: { events-per-trial: ${limit} }
+nodes: { web: { count: 3, mtbf: 60d, mttr: 30m } }
+services: { shop: { on: web, concurrency: 5, ${service} } }
+workload: { users: { to: shop, arrivals: 1/s, service: 20ms, timeout: 1s, ${load} } }
+expect: ["${target} >= 90%"]
+${more}`
+
+const codesIn = ({ notes }) => notes.map(({ code }) => code)
+
+describe('too many requests', () => {
+  it.each(['run a.yaml', 'compare a.yaml --vary nodes.web.count=3,4 --trials 2'])(
+    'are sampled, with a note: %s',
+    async line => {
+      const { json, nines } = folder({ 'a.yaml': shop() })
+      expect(codesIn(await json(line))).toContain('R446')
+      expect((await nines(line)).out).toContain('too many requests to simulate each, so they are sampled')
+    },
+  )
+
+  it('give the result of the flag, which the command to reproduce it has', async () => {
+    const { json } = folder({ 'a.yaml': shop() })
+    const [unasked, asked] = [await json('run a.yaml'), await json('run a.yaml --traffic sampled')]
+    expect(unasked.workloads).toEqual(asked.workloads)
+    expect(unasked.reproduce).toBe(asked.reproduce)
+  })
+
+  it('are sampled by shards and by a forecast too', async () => {
+    const { json, nines } = folder({ 'a.yaml': shop() })
+    await nines('run a.yaml --shard 1/1 -o part.json')
+    expect(await json('merge part.json')).toEqual(await json('run a.yaml --trials 3'))
+    expect(codesIn(await json('run a.yaml --dry-run'))).toContain('R446')
+  })
+
+  it('keep their method just within the limit', async () => {
+    const { json } = folder({ 'a.yaml': shop({ limit: 16_000 }) })
+    const result = await json('run a.yaml')
+    expect(result.sampled).toBeUndefined()
+    expect(result.events / 3).toBeGreaterThan(14_000)
+  })
+
+  it('are refused at the beginning of a trial that has less than twice the usual limit', async () => {
+    const text = shop({ limit: 200_000_000, more: 'traffic: full' }).replace('1h', '2d').replace('1/s', '500/s')
+    const { code, err } = await folder({ 'a.yaml': text }).nines('run a.yaml')
+    expect([code, err]).toEqual([2, expect.stringContaining('a trial would make about 3')])
+  })
+})
+
+const OBSTACLES = {
+  'nothing, but `traffic: full`': { more: 'traffic: full' },
+  'a cache': { service: 'cache: { entries: 10 }', load: 'keys: { uniform: 100 }' },
+  connections: { load: 'connections: 10' },
+  'a cache, with `traffic: sampled`': { service: 'cache: { entries: 10 }', more: 'traffic: sampled' },
+}
+const REFUSED = Object.entries(OBSTACLES).flatMap(([name, parts]) =>
+  ['request-availability(users)', 'availability(shop)'].map(target => [name, target, shop({ ...parts, target })]),
+)
+
+it.each(REFUSED)('what a refusal offers is not refused in turn: %s, %s', async (_, __, text) => {
+  const { code, err } = await folder({ 'a.yaml': text }).nines('run a.yaml')
+  expect(code).toBe(2)
+  const flags = err.match(/--time-only|--(traffic|fidelity) \w+/g) ?? []
+  const lines = [...err.matchAll(/ ((?:horizon|trials): \w+$|faults: [\s\S]*?\} \})/gm)].map(([, line]) =>
+    line.replace(/\s+/g, ' '),
+  )
+  expect(flags.length + lines.length).toBeGreaterThan(0)
+  for (const flag of flags) expect((await folder({ 'a.yaml': text }).nines(`run a.yaml ${flag}`)).code).not.toBe(2)
+  if (lines.length === 0) return
+  const short = `${text.replace(/^(horizon|trials|expect|traffic):.*$/gm, '')}\n${lines.join('\n')}`
+  const result = await folder({ 'a.yaml': short }).json('run a.yaml')
+  expect(result.workloads[0].failed).toBeGreaterThan(0)
+  // Three nodes each fail every 60 days.
+  expect(err.replace(/\s+/g, ' ')).toContain('by 1.5, the failures of web in a month')
+})
+
+it.each([
+  ['circuit-breaker: {}', '', null],
+  ['circuit-breaker: {}', 'errors: 1%', null],
+  ['circuit-breaker: { window: 10, minimum: 10 }', 'errors: 6%', 'ordinary errors or timeouts'],
+  ['circuit-breaker: { window: 5, minimum: 5 }, service: { exponential: 100ms }', '', 'ordinary errors or timeouts'],
+  ['circuit-breaker: { open-for: 9m }', '', null],
+  ['circuit-breaker: { open-for: 10m }', '', 'more than 10 minutes'],
+])('a sample of a call with %s to a service with { %s }', (call, db, why) => {
+  const text = shop({ service: `calls: [{ to: db, timeout: 300ms, ${call} }] }, db: { on: web, concurrency: 9, ${db}` })
+  const reasons = unsampled(loadScenario(text, 'a.yaml').scenario).map(one => one.why)
+  expect(reasons).toEqual(why === null ? [] : [expect.stringContaining(why)])
+})
+
+it.each([
+  ['concurrency: 5', '700/s', []],
+  ['concurrency: 5', '800/s', ['R553']],
+  ['', '200/s', ['R544']],
+])('a forecast names an overload: three servers with { %s } and %s of 20ms', async (slots, rate, codes) => {
+  const text = shop({ limit: 1e6 }).replace('concurrency: 5, ', slots).replace('1/s', rate).replace('1h', '1s')
+  expect(codesIn(await folder({ 'a.yaml': text }).json('run a.yaml --dry-run'))).toEqual(codes)
+})
