@@ -14,8 +14,8 @@ it.each([
   ['a fallback to its caller', calling('{ to: pay, fallback: web }'), ['S223']],
   ['a breaker that needs no failure', calling('{ to: pay, circuit-breaker: { failures: 0% } }'), ['S224']],
   [
-    'a breaker with sampled traffic',
-    calling('{ to: pay, circuit-breaker: {} }', { top: 'traffic: sampled' }),
+    'a breaker with a long memory and sampled traffic',
+    calling('{ to: pay, circuit-breaker: { open-for: 1h } }', { top: 'traffic: sampled' }),
     ['S230'],
   ],
   ['a fallback with sampled traffic', calling(TWO, { top: 'traffic: sampled' }), []],

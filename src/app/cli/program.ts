@@ -105,8 +105,8 @@ function commandLine(args: readonly string[], environment: Environment, report: 
     .addOption(
       new Option('--color <when>', 'colours in text output').choices(['auto', 'always', 'never']).default('auto'),
     )
-    .option('--protocol <file>', 'a module with a protocol of your own; may be given several times', listed, [])
-    .option('--policy <file>', 'a module with a balancing policy of your own; may be given several times', listed, [])
+    .option('--protocol <file>', 'a module with a custom protocol; may be given several times', listed, [])
+    .option('--policy <file>', 'a module with a custom balancing policy; may be given several times', listed, [])
     .addHelpText('before', EXAMPLES)
     .addHelpText('after', EXIT_CODES)
     .showHelpAfterError('(add --help for what is understood)')
@@ -158,7 +158,7 @@ function addRun(program: Command, environment: Environment, report: Report, colo
     .option('--seed <text>', 'any text; the same seed gives the same result on every machine')
     .option(
       '--trials <n>',
-      'number of independent runs of the horizon (default: 100; fewer for a large system with a plain verdict, and more while a target is undecided)',
+      'number of independent runs of the horizon (default: 100; fewer for a large system with a plain verdict, and more while a target is inconclusive)',
       trialCount,
     )
     .option(
@@ -188,7 +188,7 @@ function addRun(program: Command, environment: Environment, report: Report, colo
     .option('--dry-run', 'forecast events, outages, precision and run time, without running the trials')
     .addOption(strict())
     .addOption(details())
-    .option('-q, --quiet', 'print only the verdict with its figure, and no progress; in Markdown, ten lines')
+    .option('-q, --quiet', 'print only the verdict with its value, and no progress; in Markdown, ten lines')
     .addHelpText(
       'before',
       `Examples:

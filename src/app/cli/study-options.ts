@@ -6,7 +6,7 @@ import { shardOf, workerCount } from './options.js'
 export const listed = (value: string, before: readonly string[] = []): string[] => [...before, value]
 
 export const TIME_ONLY =
-  'simulate no requests or health checks; availability stays the same, and figures of data follow from rates'
+  'simulate no requests or health checks; availability stays the same, and lost writes and stale reads follow from rates'
 
 export function fidelity(): Option {
   return new Option(
@@ -44,7 +44,7 @@ export const saveAdvice = (): Option =>
 
 export const light = (): Option => new Option('--light', 'leave the simulator and the editor out of the web page')
 
-export const details = (): Option => new Option('--details', 'print all figures, instead of one screen with the answer')
+export const details = (): Option => new Option('--details', 'print all results, instead of a summary of one screen')
 
 export const variant = (): Option =>
   new Option('--variant <name>', 'use one of the variants of the file (default: the file without their changes)')

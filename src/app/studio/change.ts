@@ -3,7 +3,7 @@ import type { Headline } from './worker/headlines.js'
 
 const MOST_ROWS = 4
 
-const VERDICTS = { pass: 'target met', fail: 'target missed', unknown: 'undecided' }
+const VERDICTS = { pass: 'target met', fail: 'target missed', unknown: 'inconclusive' }
 
 /** What an edit did to the main figures: `99.944% → 99.977%`. Figures whose verdict changed come first. */
 export function changeOf(before: readonly Headline[], after: readonly Headline[]): Content {

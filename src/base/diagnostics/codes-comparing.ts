@@ -55,7 +55,7 @@ export const comparingPages: readonly CodePage[] = [
   warningPage(
     'R438',
     'a failed request is slower than any answer',
-    'A comparison takes quantiles of the latency over all requests, and a request that fails counts as infinitely slow. So p99 is infinite where more than 1% of requests fail. Such a variant meets no target on it, and is worse than any with a finite p99. Two infinite latencies cannot be ranked: compare by `request-availability`, take a lower quantile, or raise the `timeout` of the workload. Requests that still wait at the end of a trial are not counted; if the winner has many of them, the order is open. `nines run` reports the latency of answered requests, with the failed share beside it.',
+    'A comparison takes quantiles of the latency over all requests, and a request that fails counts as infinitely slow. So p99 is infinite where more than 1% of requests fail. Such a variant meets no target on it, and is worse than any with a finite p99. Two infinite latencies cannot be ranked: compare by `request-availability`, take a lower quantile, or raise the `timeout` of the workload. Requests that still wait at the end of a trial are not counted; if the winner has many of them, the order is inconclusive. `nines run` reports the latency of answered requests, with the failed share beside it.',
   ),
   notePage(
     'R439',
@@ -89,12 +89,12 @@ export const winnerPages: readonly CodePage[] = [
   warningPage(
     'R448',
     'the winner may have a retry storm',
-    'Requests that wait longer than their timeout are retried, and the retries can keep the queue full for good. Chance alone can start such a storm, once in millions of requests. A sample of the traffic starts from empty queues and may miss it, so the order is open. Shorten the `queue`, add a `retry-budget`, or simulate every request with `--traffic full`.',
+    'Requests that wait longer than their timeout are retried, and the retries can keep the queue full for good. Chance alone can start such a storm, once in millions of requests. A sample of the traffic starts from empty queues and may miss it, so the order is inconclusive. Shorten the `queue`, add a `retry-budget`, or simulate every request with `--traffic full`.',
   ),
   warningPage(
     'R449',
     'a variant states no lag, or meets a limit of its preset or policy',
-    'Lost writes, conflicts and stale reads grow with the time that a replica is behind. Without `lag` in its `replication`, a variant is simulated with none, which is its best case. So the order is open, unless the variant is worse even so. Write the lag that you measure, or `lag: 0s` if there is none. The same holds where a preset is known to differ from its product, or where a policy of your own may remember a fault that the trials lack; the message says how.',
+    'Lost writes, conflicts and stale reads grow with the time that a replica is behind. Without `lag` in its `replication`, a variant is simulated with none, which is its best case. So the order is inconclusive, unless the variant is worse even so. Write the lag that you measure, or `lag: 0s` if there is none. The same holds where a preset is known to differ from its product, or where a policy of your own may remember a fault that the trials lack; the message says how.',
   ),
 ]
 

@@ -129,7 +129,7 @@ export const controllerPages: readonly CodePage[] = [
   errorPage(
     'R440',
     'no formula for controllers',
-    'Formulas assume that a member is down for exactly the length of its fault. Kubernetes and replacements bring it back earlier, on another node. A back-off or a start time brings it back later. A kill or a restart ends a hang early. An operation that changes the voters changes which failures are tolerated. The holder of a lock serves through a short outage of its store. A schedule, or a fault or crew with `hours`, may fall wholly inside the `hours` of a service or wholly outside. `nines run` and `nines compare` simulate such scenarios.',
+    'Formulas assume that a member is down for exactly the length of its fault. Kubernetes and replacements bring it back earlier, on another node. A backoff or a start time brings it back later. A kill or a restart ends a hang early. An operation that changes the voters changes which failures are tolerated. The holder of a lock serves through a short outage of its store. A schedule, or a fault or crew with `hours`, may fall wholly inside the `hours` of a service or wholly outside. `nines run` and `nines compare` simulate such scenarios.',
     shop('replicas: 2'),
     'services: { shop: { on: web } }',
   ),

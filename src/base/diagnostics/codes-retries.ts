@@ -17,14 +17,14 @@ const WORKLOAD = 'workload: { users: { to: shop, arrivals: 5/s } }'
 export const retryPages: readonly CodePage[] = [
   errorPage(
     'S262',
-    'a back-off or a retry budget without retries',
+    'a backoff or a retry budget without retries',
     '`back-off` is the wait before a retry, and `retry-budget` limits how many requests get one. A request has no retries by default, so `retries` must give their number.',
     users('back-off: 100ms'),
     users('retries: 3, back-off: 100ms'),
   ),
   errorPage(
     'S263',
-    'a back-off whose maximum is below its delay',
+    'a backoff whose maximum is below its delay',
     '`delay` is the wait before the first retry. Each further wait is `factor` times as long, up to `max`.',
     users('retries: 3, back-off: { delay: 2s, max: 1s }'),
     users('retries: 3, back-off: { delay: 1s, max: 2s }'),
@@ -48,7 +48,7 @@ export const retryWarningPages: readonly CodePage[] = [
   ),
   warningPage(
     'S346',
-    'a back-off or a retry budget without effect',
+    'a backoff or a retry budget without effect',
     'Both concern only retries. A request gets none with `retries: 0`, or if its first wait would end after its `deadline`.',
     users('retries: 3, back-off: 2s, deadline: 1s'),
     users('retries: 3, back-off: 100ms, deadline: 1s'),

@@ -44,7 +44,7 @@ export const solvingPages: readonly CodePage[] = [
   notePage(
     'R425',
     'failovers to first order',
-    'A structure function describes which members could serve, but not the time to elect a leader. When the leader or primary stops, the service is down until the others have detected this and elected another. The answer adds rate × mean length for these failovers. The rate is how often the member that leads is lost. It follows the order of members, `failback` and preemption. The length is the sum of the terms in the note, or less for a leader that returns before it is suspected. Split votes, simultaneous candidates and second failures during a failover are left out. Targets are checked for failovers between half and twice the estimated length. If the verdict differs between these, the answer is `undecided`; use `nines run`.',
+    'A structure function describes which members could serve, but not the time to elect a leader. When the leader or primary stops, the service is down until the others have detected this and elected another. The answer adds rate × mean length for these failovers. The rate is how often the member that leads is lost. It follows the order of members, `failback` and preemption. The length is the sum of the terms in the note, or less for a leader that returns before it is suspected. Split votes, simultaneous candidates and second failures during a failover are left out. Targets are checked for failovers between half and twice the estimated length. If the verdict differs between these, the answer is `inconclusive`; use `nines run`.',
     store(3, 'protocol: { raft: {} }'),
     store(3, 'needs: 2 of 3'),
   ),

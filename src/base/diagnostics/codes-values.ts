@@ -48,7 +48,7 @@ export const valuePages: readonly CodePage[] = [
   warningPage(
     'R561',
     'a comparison does not apply `certainty`',
-    'A comparison uses the middle of each range. With `certainty`, that is not enough to pass or fail a target on availability or downtime, so these stay undecided. `nines run FILE --variant NAME` judges one variant by its ranges.',
+    'A comparison uses the middle of each range. With `certainty`, that is not enough to pass or fail a target on availability or downtime, so these stay inconclusive. `nines run FILE --variant NAME` judges one variant by its ranges.',
   ),
   notePage(
     'R562',

@@ -167,7 +167,7 @@ export const terms: readonly Term[] = [
   ),
   term(
     'SLO, target, expectation, promise',
-    'Service level objective: a line under `expect`, such as `availability(shop) >= 99.95%`. It is met if the whole confidence interval meets it, missed if none of it does, and otherwise undecided.',
+    'Service level objective: a line under `expect`, such as `availability(shop) >= 99.95%`. It is met if the whole confidence interval meets it, missed if none of it does, and otherwise inconclusive.',
   ),
   term(
     'split brain, two-at-once',

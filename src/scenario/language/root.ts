@@ -86,7 +86,7 @@ export const fields = {
   trials: preset(
     located(count(1, 100_000_000)),
     100,
-    'number of independent runs; without this key, a large system with a plain verdict gets fewer, and a run goes on for about ten seconds while a target is undecided',
+    'number of independent runs; without this key, a large system with a plain verdict gets fewer, and a run goes on for about ten seconds while a target is inconclusive',
     {
       misspellings: ['runs', 'replications', 'iterations'],
     },

@@ -18,7 +18,7 @@ function countCallers({ services }: Scenario, { caller }: Workload): number {
 const timeForAttempts = (scenario: Scenario, call: Workload, attempts: number): number =>
   call.rate > 0 ? (attempts * countCallers(scenario, call) * SECOND) / call.rate : 0
 
-/** The time in which the window of a closed breaker is filled anew; 0 for a workload without one. */
+/** The time in which the window of a closed breaker is filled again; 0 for a workload without one. */
 export function breakerWindowTime(scenario: Scenario, call: Workload): number {
   if (call.breaker === undefined) return 0
   const { kind, size } = call.breaker.window

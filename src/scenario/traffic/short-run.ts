@@ -70,10 +70,14 @@ export function describeShortRun(scenario: Scenario, obstacle: string): string[]
   const run = shortRunOf(scenario, obstacle)
   if (run === null) return ['use a `horizon` of minutes, with a scripted fault']
   const { lines, group, failuresPerMonth } = run
-  const scaling = `Multiply the failed requests of a trial by ${Number(failuresPerMonth.toPrecision(2))}, the failures of ${group} in a month.`
+  const scaling = [
+    `Multiply the failed requests of a trial by ${Number(failuresPerMonth.toPrecision(2))}, the failures of ${group} in a month.`,
+    'If requests fail until the node is back, also multiply by its MTTR over `for`.',
+    'Add those of other faults, and compare the sum with the error budget.',
+  ]
   return [
     'simulate one fault in a short run. Leave out `expect`, and write:',
     ...lines.map(line => `  ${line}`),
-    ...(failuresPerMonth > 0 ? [scaling, 'Add those of other faults, and compare the sum with the error budget.'] : []),
+    ...(failuresPerMonth > 0 ? scaling : []),
   ]
 }

@@ -80,7 +80,7 @@ const LONGEST_SAMPLED = 10 * MINUTE
 export function whyRetriesUnsampled(scenario: Scenario, workload: Workload): string | null {
   const service = scenario.services[workload.service]
   if (!measuresRetries(workload, service)) return null
-  if (longestBackOff(workload) > LONGEST_SAMPLED) return 'its back-off may last more than 10 minutes'
+  if (longestBackOff(workload) > LONGEST_SAMPLED) return 'its backoff may last more than 10 minutes'
   if (refillTime(workload) > LONGEST_SAMPLED) return 'its retry budget takes more than 10 minutes to fill'
   const overloaded = stormOf(scenario, workload.service)
   return overloaded === undefined

@@ -225,10 +225,12 @@ describe('nines run', () => {
       files,
       experiments: {
         async runStudy(_scenario, study) {
-          on.interrupt()
-          expect(study.stop).toEqual({ requested: true })
-          expect(on.aborted).toEqual([])
-          on.interrupt()
+          await study.stop.during(async () => {
+            on.interrupt()
+            expect(study.stop.requested).toBe(true)
+            expect(on.aborted).toEqual([])
+            on.interrupt()
+          })
           return interrupted
         },
       },

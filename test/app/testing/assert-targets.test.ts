@@ -21,7 +21,7 @@ it('returns the result if all targets are met', async () => {
 
 it.each([
   ['missed', 'availability(shop) >= 99.99%', /FAIL[\s\S]*99\.99%.* 99\.90[\s\S]*web crashes/],
-  ['undecided', '"outage-length(shop, p50) <= 41m 35s"', /UNKNOWN[\s\S]*undecided/],
+  ['undecided', '"outage-length(shop, p50) <= 41m 35s"', /UNKNOWN[\s\S]*inconclusive/],
   ['absent', '', /no target/],
 ])('throws the report if a target is %s', async (_, targets, report) => {
   const error = await outcomeOf(targets)

@@ -91,7 +91,7 @@ describe('a tie', () => {
   it('has no best variant in words, and keeps `best` in JSON', async () => {
     expect(await reportOf(tie, '--trials 20')).not.toMatch(/best/)
     expect(wordsOf(await pageOf(tie, '--trials 20'))).toContain(
-      'The figures favour no variant: no difference was found',
+      'The results favour no variant: no difference was found',
     )
     const { best, tied } = await folder({ 'a.yaml': tie }).json('compare a.yaml --trials 20')
     expect([best, ...tied].sort()).toEqual(['a', 'b'])

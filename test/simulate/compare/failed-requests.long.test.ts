@@ -35,7 +35,7 @@ describe('a latency in a comparison', () => {
     const { best, code, variants } = await json(line)
     expect([code, best, ...variants.map(({ name }) => name.slice(8))]).toEqual([0, 'timeout=5s', '5s', '20ms', '5ms'])
     expect(variants[1]).toMatchObject({ estimate: { low: INFINITE_LATENCY }, difference: { finding: 'worse' } })
-    expect((await nines(`${line} --details`)).out).toMatch(/timeout=20ms +unanswered +3\d% +unbounded +worse/)
+    expect((await nines(`${line} --details`)).out).toMatch(/timeout=20ms +no response +3\d% +unbounded +worse/)
   })
 
   it('has no upper end where it may be infinite, and then meets no target', async () => {

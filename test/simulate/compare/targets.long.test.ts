@@ -38,7 +38,7 @@ describe('the targets of the file', () => {
   it('mark each row, in text and in Markdown', async () => {
     const line = 'compare simulated.yaml --vary mttr=10m,43m,2h --trials 20'
     expect((await nines(line)).out).toMatch(/[✓+] mttr=10m.*\n +\? mttr=43m.*\n +[✗x] mttr=2h/)
-    expect((await nines(`${line} --format markdown`)).out).toMatch(/✓ met.*\n.*\? undecided.*\n.*✗ missed/)
+    expect((await nines(`${line} --format markdown`)).out).toMatch(/✓ met.*\n.*\? inconclusive.*\n.*✗ missed/)
   })
 
   it('get further trials while those can decide them, also if the variant is behind', async () => {

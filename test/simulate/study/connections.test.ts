@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { countPeriodOf } from '../../../src/results/report/run/request-counts.js'
 import { trafficFacts } from '../../../src/results/report/run/traffic-facts.js'
 import { studyOf } from '../../support/studies.js'
 import { runWithTraffic } from '../../support/traffic-over-time.js'
@@ -78,7 +79,7 @@ services: { shop: { on: web } }
 workload: { users: { to: shop, arrivals: 10/s, connections: 4 } }
 operations: [{ at: 1s, scale: { web: 3 } }]`)
   expect(traffic.series[0].members.map(({ id }) => id)).toEqual(['web-1', 'web-2', 'web-3'])
-  expect(trafficFacts(result.services[0])).toEqual(
+  expect(trafficFacts(result.services[0], countPeriodOf(result))).toEqual(
     expect.arrayContaining([
       { label: 'imbalance', value: expect.stringMatching(/^1\.4\d/) },
       { label: 'connections', value: 'at the end: web-1 2 · web-2 2 · web-3 0' },

@@ -36,7 +36,7 @@ describe('an outage too rare to be seen', () => {
       // Where the site was lost, what was seen says so by itself.
       if (result.domains[0].failures > 0) continue
       expect(noteOf(result, 'R413')).toMatch(
-        /^availability\(web\) >= 99.95%: undecided because of zone a: power \(0.8 outages expected in these trials\); about [\d,]+ more trials/,
+        /^availability\(web\) >= 99.95%: inconclusive because of zone a: power \(0.8 outages expected in these trials\); about [\d,]+ more trials/,
       )
     }
   })

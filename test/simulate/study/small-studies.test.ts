@@ -64,7 +64,7 @@ describe('a trial with far too many events', () => {
   })
 
   it('runs to its limit if the limit is too low for an extrapolation', () => {
-    expect(begin(100).events).toBe(100)
+    expect(() => begin(100)).toThrow('more than 100 events')
   })
 })
 

@@ -75,7 +75,7 @@ it.each(REFUSED)('what a refusal offers is not refused in turn: %s, %s', async (
   const { code, err } = await folder({ 'a.yaml': text }).nines('run a.yaml')
   expect(code).toBe(2)
   const flags = err.match(/--time-only|--(traffic|fidelity) \w+/g) ?? []
-  const lines = [...err.matchAll(/ ((?:horizon|trials): \w+$|faults: [\s\S]*?\} \})/gm)].map(([, line]) =>
+  const lines = [...err.slice(err.indexOf('and write')).matchAll(/ ((?:horizon|trials): \w+$|faults: [\s\S]*?\} \})/gm)].map(([, line]) =>
     line.replace(/\s+/g, ' '),
   )
   expect(flags.length + lines.length).toBeGreaterThan(0)

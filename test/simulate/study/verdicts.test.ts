@@ -298,7 +298,7 @@ expect: [availability(s) >= 99%]`),
     const { low, high } = result.services[0].wideBounds!
     // Two failovers of 329.5 s in each week.
     expect([low < 1.09e-3, high > 1.09e-3]).toEqual([true, true])
-    expect(renderSolved(result)).toMatch(/>= 99% +99\.\d+% to 99\.\d+%\n +down \S+ to .*`nines run` gives a figure/s)
+    expect(renderSolved(result)).toMatch(/>= 99% +99\.\d+% to 99\.\d+%\n +down \S+ to .*`nines run` gives an estimate/s)
   })
 
   it('multiplies a pair with spares and shards that share nothing', () => {

@@ -120,7 +120,7 @@ function swingLines(result: InfluenceResult): string[] {
   if (centre === undefined) return []
   const middle = `with every input in the middle of its range: ${swingValue(centre, result)}${periodOf(shownMetric(result))}`
   const each =
-    distinctInputs(result).length < result.inputs.length ? ['a row of equal parts has the figures of one of them'] : []
+    distinctInputs(result).length < result.inputs.length ? ['a row of equal parts has the values of one of them'] : []
   return [...each, middle, ...(target ? [`target ${targetText({ ...by, ...target })}: ${targetSentence(result)}`] : [])]
 }
 

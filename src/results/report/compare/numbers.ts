@@ -64,7 +64,7 @@ export const withDigits = (x: number, digits: number): string =>
   x === 0 ? '0' : grouped(x.toFixed(decimalsFor(x, digits)))
 
 /** Stands for a percentile that falls among the failed requests. */
-export const NO_LATENCY = 'unanswered'
+export const NO_LATENCY = 'no response'
 
 /** Whether a value is finite. A latency is not if it is that of a failed request. */
 export const isBounded = (value: number): boolean => Math.abs(value) < INFINITE_LATENCY

@@ -7,7 +7,7 @@ import { nameIn, namesIn, type Sentence, sentence } from './sentence.js'
 import { bestMissesTarget, namesWith, standingOf, targetLabel } from './targets.js'
 
 export interface Recommendation {
-  /** Null if the figures favour none. */
+  /** Null if the results favour none. */
   readonly variant: ComparedVariant | null
   readonly text: Sentence
 }
@@ -27,7 +27,7 @@ export function recommendationOf(result: CompareResult): Recommendation | null {
   }
   const none = (why: Sentence | string): Recommendation => ({
     variant: null,
-    text: sentence`the figures favour no variant: ${why}`,
+    text: sentence`the results favour no variant: ${why}`,
   })
   const cheapest = cheapestOf(result)
   if (cheapest !== null) {

@@ -123,7 +123,7 @@ const plotOf = (result: CompareResult, height?: number): Blocks[number] =>
 export function unansweredLines(result: CompareResult): string[] {
   const { variants, columns } = mainTable(result)
   const isShown = columns.some(({ cell }) => variants.some(variant => cell(variant) === NO_LATENCY))
-  return isShown ? [`${NO_LATENCY}: too many requests got no answer, such as over 1% for a p99`] : []
+  return isShown ? [`${NO_LATENCY}: too many requests failed, such as over 1% for a p99`] : []
 }
 
 /** Variants whose causes fit the screen. */

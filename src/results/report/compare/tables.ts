@@ -57,7 +57,7 @@ const LATENCY = { metric: 'latency', unit: 'duration' } as const
 function titleOf({ by }: CompareResult): string {
   if (by.metric === 'mean-latency') return 'mean'
   if (by.metric === 'latency') return /(\S+)\)$/.exec(by.text)?.[1] ?? by.metric
-  return (by.metric === 'request-availability' ? 'answered' : by.metric) + periodOfValue(by)
+  return (by.metric === 'request-availability' ? 'successful' : by.metric) + periodOfValue(by)
 }
 
 const valueColumn = (result: CompareResult): Column => ({

@@ -14,7 +14,7 @@ import { joined, nameIn, namesIn, plainOf, type Sentence, sentence } from './sen
 /** Which variants meet the targets of their file. */
 
 export const MARKS = { pass: '✓', fail: '✗', unknown: '?' } as const
-export const STANDINGS = { pass: 'met', fail: 'missed', unknown: 'undecided' } as const
+export const STANDINGS = { pass: 'met', fail: 'missed', unknown: 'inconclusive' } as const
 
 /** One target, with the verdicts of the variants that have it. */
 export interface ComparedTarget {
@@ -115,7 +115,7 @@ export function targetAnswer(result: CompareResult): Sentence | null {
   return sentence`${met.length} of ${all} meet ${label}`
 }
 
-const BY = { pass: 'met by', fail: 'missed by', unknown: 'undecided for' } as const
+const BY = { pass: 'met by', fail: 'missed by', unknown: 'inconclusive for' } as const
 
 /** `✓ met by 2, ✗ missed by 1` explains the marks of a table. Without marks, those that fall short may be named. */
 function tallyOf(verdicts: ComparedTarget['verdicts'], style: 'marked' | 'counted' | 'named'): Sentence {

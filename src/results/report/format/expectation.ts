@@ -78,7 +78,7 @@ export function shortfall(e: ExpectationResult): string {
   if (e.verdict === 'pass') return ''
   if (e.verdict === 'fail') return excess(e)
   const more = e.moreTrials === null ? '' : `; about ${counted(e.moreTrials, 'more trial')} would decide it`
-  return `undecided: ${e.why}${more}`
+  return `inconclusive: ${e.why}${more}`
 }
 
 const SPENT: { readonly [metric: string]: string } = {

@@ -40,8 +40,8 @@ export function conclusion(judged: HistoryOutcome): string {
   const { verdict, failure, limit, model, inferred } = judged
   const as = `as ${model}${inferred ? ' (inferred)' : ''}`
   if (failure !== null) return `not linearizable ${as}, line ${endOf(failure.operation)}`
-  if (limit === null) return verdict === 'pass' ? `linearizable ${as}` : `undecided ${as}: no read was answered`
-  return `${verdict === 'fail' ? `not linearizable ${as}, place unknown` : `undecided ${as}`}: ${LIMITS[limit]}`
+  if (limit === null) return verdict === 'pass' ? `linearizable ${as}` : `inconclusive ${as}: no read was answered`
+  return `${verdict === 'fail' ? `not linearizable ${as}, place unknown` : `inconclusive ${as}`}: ${LIMITS[limit]}`
 }
 
 const endOf = (operation: HistoryOperation): string =>

@@ -34,14 +34,14 @@ export function serverFigure(result: CompareResult, traffic: TrafficOverTime | u
     const rows = shown[i].map(({ id, share, p99 }) => [
       named(id),
       cellBar(percent(share, 1), share, mostShare),
-      p99 === null ? 'no answers' : cellBar(duration(p99), p99, mostP99),
+      p99 === null ? 'no response' : cellBar(duration(p99), p99, mostP99),
     ])
     const hidden = members.length - rows.length
     return html`<div><h3>${named(name)} ${variant !== undefined && standingBadge(result, variant)}</h3>
       ${table({ titles: ['server', 'share of requests', 'p99 latency'], rows })}
-      ${hidden > 0 && aside(`This list leaves out ${counted(hidden, 'server')} with less extreme figures.`)}</div>`
+      ${hidden > 0 && aside(`This list leaves out ${counted(hidden, 'server')} with less extreme values.`)}</div>`
   })
-  const key = `These figures come from ${duration(traffic.to - traffic.from)} of trial ${traffic.trial}. The latency of a server counts only the requests that it answered.`
+  const key = `These numbers come from ${duration(traffic.to - traffic.from)} of trial ${traffic.trial}. The latency of a server counts only its successful responses.`
   return [html`<div class="servers">${panels}</div>`, aside(key)]
 }
 

@@ -47,7 +47,7 @@ export function pageOf(
   return lines.map(({ text }) => `${text}\n`).join('')
 }
 
-const OUTCOMES = { error: 'could not run', fail: 'failed', unknown: 'undecided', pass: 'passed' } as const
+const OUTCOMES = { error: 'could not run', fail: 'failed', unknown: 'inconclusive', pass: 'passed' } as const
 
 /** The worst verdict heads a page of several results, so that the first result does not speak for all. */
 function totalOf(all: readonly PageEntry[], refused: number): Content {

@@ -85,7 +85,7 @@ export function remarksOfSolution(service: SolvedService, result: SolveResult): 
     ...(target === undefined ? [] : solvedFirstOutageLines(target)),
     waitingText(service),
     wideBounds
-      ? 'Formulas give only a range for this system, and the bar shows an estimate within it. `nines run` gives a figure'
+      ? 'Formulas give only a range for this system, and the bar shows an estimate within it. `nines run` gives an estimate'
       : '',
     shardsDown ? (leftOut.length > 0 ? 'at least ' : '') + shardsText(shardsDown, periodOf(result)) : '',
     ...linesWithSubjects(scopeOfSolution(result), target),

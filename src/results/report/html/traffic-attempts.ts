@@ -13,7 +13,7 @@ const NOTABLE = 0.05
 /** In a retry storm, retries add this share to the requests, and most requests fail. */
 const STORM = 0.5
 
-/** Attempts, new requests and successful answers a second. In a retry storm the first rise while the last fall. */
+/** Attempts, new requests and successful responses a second. In a retry storm the first rise while the last fall. */
 export function attemptsFigure(traffic: TrafficOverTime): Content {
   const all = traffic.series
   const peakRatio = (series: TrafficSeries) => peakOf(ratiosOf(series))
@@ -44,7 +44,7 @@ export function attemptsFigure(traffic: TrafficOverTime): Content {
         outlasts > 2 * interval
           ? html`A retry storm${withName(traffic, lasting)} outlasts the last fault by ${isEndless ? 'at least ' : ''}${duration(outlasts)}`
           : html`Attempts reach ${peak.value.toFixed(1)} times the new requests${withName(traffic, worst)}${whenText(traffic, worst, peak.at)}`,
-      key: html`The lines show how many requests the clients send in a second. ${keyEntry('line errors', 'attempts')}${keyEntry('line p50', 'new requests')}${keyEntry('line p99', 'successful answers')}`,
+      key: html`The lines show how many requests the clients send in a second. ${keyEntry('line errors', 'attempts')}${keyEntry('line p50', 'new requests')}${keyEntry('line p99', 'successful responses')}`,
       titles: ['', 'retries', 'attempts per request', 'highest', 'at'],
       rows: all.map(series => [
         named(series.name),

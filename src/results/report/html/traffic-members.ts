@@ -24,7 +24,7 @@ function memberFigure({ id, traffic }: ServiceResult): Content {
       named(member.id),
       cellBar(percent(member.attempts, traffic.attempts), member.attempts, byLoad[0].attempts),
       percent(member.utilization, 1),
-      member.latency === null ? 'no answers' : duration(member.latency.p99),
+      member.latency === null ? 'no response' : duration(member.latency.p99),
       connectionsText(member),
     ])
   const finding =

@@ -74,7 +74,7 @@ function summaryFigure(result: RunResult, all: readonly WorkloadResult[]): Conte
   const imbalance =
     imbalances.some(one => one !== null) && ' Imbalance is the work of the busiest member, divided by the mean.'
   return html`<figure class="traffic"><figcaption>${findingOf(all)}</figcaption>
-    ${aside(html`The figures cover all trials. The percentiles count only successful requests.${imbalance}`)}
+    ${aside(html`The numbers cover all trials. The percentiles count only successful requests.${imbalance}`)}
     ${table({ titles: ['workload', 'failed requests', 'p50', 'p99', 'attempts per request', 'retries denied', 'imbalance', 'failures caused by'], rows })}</figure>`
 }
 

@@ -59,7 +59,7 @@ export function outcomeText(row: Figures, target?: number, inMetric?: InMetric):
 const NEXT_TO_NOTHING = 1e-8
 
 function rangeText({ low, high }: MetricBounds, { figure, isDowntime }: InMetric): string {
-  if (high >= 1) return low === 0 ? 'no figure' : hedged('at best ', figure(low))
+  if (high >= 1) return low === 0 ? 'no estimate' : hedged('at best ', figure(low))
   if (low < NEXT_TO_NOTHING) return hedged('at worst ', figure(high))
   const [first, last] = isDowntime ? [figure(low), figure(high)] : [figure(high), figure(low)]
   return first === last ? first : `${first} to ${last}`

@@ -70,7 +70,7 @@ export function targetsText(all: readonly { readonly verdict: Verdict | 'not-sol
     return `${which} targets ${n === 1 ? one : many}`
   }
   if (count('fail') > 0) return some(count('fail'), 'is missed', 'are missed')
-  if (count('unknown') > 0) return some(count('unknown'), 'is undecided', 'are undecided')
+  if (count('unknown') > 0) return some(count('unknown'), 'is inconclusive', 'are inconclusive')
   const open = count('not-solved')
   if (open === all.length) return some(open, 'needs a simulation', 'need a simulation')
   if (open > 0) return `${some(all.length - open, 'is met', 'are met')}; ${grouped(open)} not solved`
@@ -86,7 +86,7 @@ export function totalLine(
 ): string {
   if (verdicts.length + refused < 2 || verdicts.length === 0) return ''
   const count = (verdict: Verdict): number => verdicts.filter(one => one === verdict).length
-  const counts = { 'not read': refused, failed: count('fail'), undecided: count('unknown'), passed: count('pass') }
+  const counts = { 'not read': refused, failed: count('fail'), inconclusive: count('unknown'), passed: count('pass') }
   const parts = Object.entries(counts).flatMap(([word, n]) => (n === 0 ? [] : [`${grouped(n)} ${word}`]))
   const text = `${grouped(verdicts.length + refused)} scenarios: ${parts.join(', ')}`
   const verdict = refused > 0 ? 'error' : worst(verdicts)

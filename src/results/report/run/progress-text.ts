@@ -30,7 +30,7 @@ export function progressLine(
   const parts = [
     forTerminal(label),
     `${grouped(p.done)}/${p.precision > 0 || p.isContinued ? glyphs.atMost : ''}${grouped(p.asked)} trials`,
-    p.isContinued ? 'still undecided' : interval(u, glyphs),
+    p.isContinued ? 'still inconclusive' : interval(u, glyphs),
     remaining(p, u, seconds),
     speed(p.simulated, seconds),
   ].filter(part => part !== '')

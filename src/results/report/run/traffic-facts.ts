@@ -69,7 +69,7 @@ export function slowestFacts(service: ServiceResult): Fact[] {
   const { traffic } = service
   if (traffic === undefined || traffic.attempts === 0) return []
   return slowest(traffic).map(({ id, attempts, utilization, latency }) => {
-    const quantiles = latency === null ? 'no answer' : `p50 ${duration(latency.p50)} · p99 ${duration(latency.p99)}`
+    const quantiles = latency === null ? 'no response' : `p50 ${duration(latency.p50)} · p99 ${duration(latency.p99)}`
     const value = `${id}: ${percent(attempts, traffic.attempts)} of attempts · ${percent(utilization, 1)} busy · ${quantiles}`
     return { label: 'slowest', value }
   })

@@ -264,7 +264,7 @@ function explanationOf(
       ...(joined.length <= COLUMNS - 6 ? [joined] : often.slice(0, isBrief && target?.verdict === 'pass' ? 1 : 2)),
       waitingText(service),
       service.wideBounds && result.verdict !== 'unknown'
-        ? 'formulas give only this range; `nines run` gives a figure'
+        ? 'formulas give only this range; `nines run` gives an estimate'
         : '',
       service.shardsDown
         ? (leftOut.length > 0 ? 'at least ' : '') + shardsText(service.shardsDown, periodOf(result))

@@ -145,7 +145,7 @@ function availabilityFacts(service: SolvedService): Fact[] {
   const { unavailability, total, leftOut, components, range } = service
   const label = 'availability'
   if (service.wideBounds !== undefined)
-    return [{ label, value: `${boundsText(service.wideBounds)} · \`nines run\` gives a figure` }]
+    return [{ label, value: `${boundsText(service.wideBounds)} · \`nines run\` gives an estimate` }]
   if (leftOut.length > 0) {
     const bound = hedged(`at most ${aboutOf(service)}`, availabilityOf(total))
     const value = total === 0 ? 'no bound: every cause of downtime is left out' : bound
@@ -264,7 +264,7 @@ export function solvedShortfall(target: SolvedExpectation): string {
     return `${chanceText({ value: observed, low: low!, high }, true)}; use \`nines run\``
   if (verdict === 'pass' || (verdict === 'fail' && low === high)) return ''
   if (verdict === 'not-solved') return remedyForUnsolved(why)
-  return `${verdict === 'fail' ? 'missed' : 'undecided:'} ${why}`
+  return `${verdict === 'fail' ? 'missed' : 'inconclusive:'} ${why}`
 }
 
 /** Results of earlier versions have no instruction. */

@@ -13,9 +13,9 @@ export function unseenNotes(study: StudyTrials, judged: readonly JudgedExpectati
   const { scenario } = study.plan
   const ofVerdicts = judged.flatMap(({ result, open }): Note[] => {
     if (open === null) return []
-    if (open.cutOff) return [warning(codeOf(open), `${result.text}: undecided because ${cutOff(scenario, open)}`)]
+    if (open.cutOff) return [warning(codeOf(open), `${result.text}: inconclusive because ${cutOff(scenario, open)}`)]
     const remedy = moreOf(study, result.moreTrials)
-    return [warning('R413', `${result.text}: undecided because of ${expected(study, open)}; ${remedy}`)]
+    return [warning('R413', `${result.text}: inconclusive because of ${expected(study, open)}; ${remedy}`)]
   })
   const named = new Set(judged.flatMap(({ open }) => (open?.cutOff ? [open.label] : [])))
   return [...ofVerdicts, ...worseInLongRun(study, level, named)]
