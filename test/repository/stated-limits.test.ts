@@ -27,14 +27,14 @@ const STORM = 'arrivals: 150/s, service: 10ms, timeout: 50ms, retries: 5'
 
 const STATED = {
   'model/nodes.md': [
-    ['`2/m` is refused', 'S106', 'nodes: { a: { mtbf: 2/m, mttr: 1h } }\nservices: { s: { on: a } }'],
+    ['`2/m` is an error', 'S106', 'nodes: { a: { mtbf: 2/m, mttr: 1h } }\nservices: { s: { on: a } }'],
     ['also needs `mttr`', 'S102', 'nodes: { a: { availability: 99.9% } }\nservices: { s: { on: a } }'],
   ],
   'model/services.md': [['cannot contain, depend on', 'S227', nested('').replace('on: db', 'on: db, depends-on: s')]],
   'model/failover.md': [
     ['Only `order` allows', 'S296', service('standby: { elect: newest, failback: true }')],
-    ['`phi` is refused', 'S229', nested('standby: { detector: { phi: { threshold: 8 } } }')],
-    ['S356', 'S356', service('protocol: zab', WARNED)],
+    ['`phi` is not supported', 'S229', nested('standby: { detector: { phi: { threshold: 8 } } }')],
+    ['other protocols, shards, pods', 'S356', service('protocol: zab', WARNED)],
   ],
   'model/releases.md': [['percent sign is required', 'S106', fault('mtbf: 9d, for: 1h, crash: db, hits: 0.2')]],
   'model/faults.md': [
@@ -45,32 +45,32 @@ const STATED = {
     ['takes no `balancer`', 'S110', service('standby: {}, replication: {}, balancer: { policy: random }') + users()],
   ],
   'model/durability.md': [
-    ['refused with `placement: random`', 'S170', service('shards: 5, replicas: 2', 'effect: erase, unreadable: 8%')],
+    ['not supported with `placement: random`', 'S170', service('shards: 5, replicas: 2', 'effect: erase, unreadable: 8%')],
     ['cannot be combined with `protocol`', 'S234', service('shards: 5, replicas: 2, protocol: raft')],
     ['`standby` or pods', 'S234', pods('replicas: 3', 'shards: 3, replicas: 2')],
     ['have no durability', 'S209', `${nested('')}expect: ["durability(s) >= 99%"]`],
   ],
   'model/requests.md': [
     ['closed loops', 'S230', service() + sampled('arrivals: { clients: { count: 5 } }')],
-    ['members that cache', 'S230', service('cache: { entries: 10, miss: 1ms }') + sampled()],
+    ['instances that cache', 'S230', service('cache: { entries: 10, miss: 1ms }') + sampled()],
     ['more than 10 minutes', 'S230', service() + sampled('retries: 2, back-off: 20m')],
     ['keep the service overloaded', 'S230', service() + sampled(`${STORM}, back-off: 10ms`)],
     ['the metric `imbalance`', 'S230', `${service() + sampled()}expect: ["imbalance(s) <= 2"]`],
-    ['`nearest` is refused', 'S235', service('replication: {}, balancer: { policy: nearest }') + users()],
+    ['`nearest` is not supported', 'S235', service('replication: {}, balancer: { policy: nearest }') + users()],
     ['and the only policy', 'S226', nested('balancer: { policy: random }') + users()],
-    ['`prefer` is refused', 'S110', service('protocol: { raft: { prefer: db } }', WARNED)],
+    ['`prefer` is not supported', 'S110', service('protocol: { raft: { prefer: db } }', WARNED)],
   ],
   'model/calls.md': [
-    ['`hedge` is refused', 'S235', service('standby: {}') + users('hedge: 30ms')],
-    ['S223', 'S223', calling('calls: [t]', 'calls: [s]') + users()],
+    ['`hedge` is not supported', 'S235', service('standby: {}') + users('hedge: 30ms')],
+    ['in a cycle', 'S223', calling('calls: [t]', 'calls: [s]') + users()],
     ['100,000 attempts', 'S225', calling('calls: [{ to: t, count: 1000, retries: 100 }]') + users()],
   ],
   'model/balancers.md': [
-    ['S222', 'S222', weight('jump', 5)],
+    ['| not supported |', 'S222', weight('jump', 5)],
     ['0 or the configured weight', 'S222', weight('{ haproxy: { balance: static-rr } }', 5)],
     ['up to 256', 'S222', weight('haproxy', 257)],
-    ['refused beside `hedge`', 'S267', service('') + users('connections: 4, hedge: 30ms')],
-    ['need the answers are refused', 'S268', service('balancer: ewma') + users('connections: 4')],
+    ['together with `hedge`', 'S267', service('') + users('connections: 4, hedge: 30ms')],
+    ['policies that need the responses', 'S268', service('balancer: ewma') + users('connections: 4')],
   ],
   'systems/README.md': [
     ['takes no `balancer`', 'S110', service('protocol: kafka, balancer: { policy: random }') + users()],
@@ -91,7 +91,7 @@ const STATED = {
   'systems/kafka-cassandra.md': [
     ['S370', 'S370', preset('kafka: { acks: all }')],
     ['S389', 'S389', preset('kafka: { acks: 1, min.insync.replicas: 2 }')],
-    ['`acks: 0` is refused', 'S106', preset('kafka: { acks: 0 }')],
+    ['`acks: 0` is not supported', 'S106', preset('kafka: { acks: 0 }')],
     ['takes no `shards`', 'S234', service('protocol: kafka, shards: 4')],
     ['S371', 'S371', preset('cassandra: {}') + users('reads: 50%')],
     ['the service needs [`shards`]', 'S177', preset('cassandra: { replication_factor: 2 }')],
@@ -114,7 +114,7 @@ const STATED = {
   ],
   'limits.md': [
     [
-      'refused with `mttr: never`',
+      'not supported with `mttr: never`',
       'S239',
       'start: steady\nnodes: { a: { mtbf: 1y, mttr: never } }\nservices: { s: { on: a } }',
     ],

@@ -104,7 +104,7 @@ export const retryNotePages: readonly CodePage[] = [
   notePage(
     'R461',
     'formulas do not check retries',
-    '`nines solve` computes the time in which services are up. Errors of members, back-offs and retry budgets decide only which requests fail. `nines run` simulates them.',
+    '`nines solve` computes the time in which services are up. Errors of members, backoffs and retry budgets decide only which requests fail. `nines run` simulates them.',
     users('retries: 1, back-off: 100ms'),
     users('retries: 1'),
   ),
