@@ -64,5 +64,8 @@ function outputOf(command: string, folder: string): string {
     encoding: 'utf8',
   })
   assert.ok(isRefused ? status === 2 : [0, 1, 3].includes(status ?? -1), `${command}${stderr}`)
-  return stderr + stdout
+  return stderr.replace(OF_CLOCK, '') + stdout
 }
+
+/** Progress, stages and estimates of time depend on the machine. */
+const OF_CLOCK = /^(\d+s {2}|[\d,]+\/\S+ trials|note: .* will take ).*\n/gm
