@@ -207,3 +207,18 @@ describe('a wrong target', () => {
     expect((await study(text)).expectations.at(-1)).toMatchObject({ verdict: 'unknown', observed: null })
   })
 })
+
+it.each([
+  ['a failover by hand', 'count: 2, mtbf: 20d, mttr: 4h', 'standby: { detector: { timeout: 30s }, manual: 30m }'],
+  ['a lost quorum', 'count: 3, mtbf: 3d, mttr: 2h', 'protocol: raft'],
+])('sampled requests break the same months as %s does', async (_, nodes, redundancy) => {
+  const text = `version: 1\nname: Long outages\nhorizon: 180d\ntrials: 2\ntraffic: sampled
+nodes: { pg: { ${nodes} } }\nservices: { db: { on: pg, concurrency: 9, ${redundancy} } }
+workload: { users: { to: db, arrivals: 1/s } }
+expect: ["request-availability(users) >= 99.95%", "availability(db) >= 99.95%", "months-broken(users) <= 1%", "months-broken(db) <= 1%"]`
+  const { expectations } = await folder({ 'a.yaml': text }).json('run a.yaml')
+  const [byRequests, byTime] = expectations.slice(2).map(({ observed }) => observed.value)
+  expect(byTime).toBeGreaterThan(0.3)
+  // One month of twelve may lie so near the budget that requests and time judge it differently.
+  expect(Math.abs(byRequests - byTime)).toBeLessThan(0.1)
+})

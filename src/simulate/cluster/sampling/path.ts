@@ -19,10 +19,13 @@ export function pathOf(world: World, w: number): { readonly path?: SampledPath }
   const state = stateOf(world)
   const errorShares = errorSharesOf(plan.scenario, { subject: plan.scenario.workloads[w].id, ofWorkload: true })!
   const names = new Map(Object.entries(state.indices).flatMap(([name, s]) => (name === 'queues' ? [] : [[s, name]])))
-  const strata = state.strata.map(({ isChange, isOutage }, s): SampledPath['strata'][number] => {
+  const strata = state.strata.map(({ isChange, isContinued, isOutage }, s): SampledPath['strata'][number] => {
     const steady = { total: [], failed: [], minutes: { all: 0, bad: errorShares.map(() => 0) } }
+    // A change without requests is replaced by the record of another one, whatever their lengths are. That would cut a
+    // long outage down to the usual one, so outages and the parts of long changes count by their time.
     // A queue that has not settled is simulated each time, like a change.
-    return { name: names.get(s)!, isOutage, ...(!isChange && s !== state.indices.queues && { steady }) }
+    const isByTime = (!isChange || isOutage || isContinued) && s !== state.indices.queues
+    return { name: names.get(s)!, isOutage, ...(isByTime && { steady }) }
   })
   const spans: SampledPath['spans'][number][] = []
   for (const [i, { from, stratum, isCounted, changes = 1 }] of state.spans.entries()) {

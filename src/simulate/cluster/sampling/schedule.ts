@@ -10,7 +10,7 @@ import { isCongested, judgeQueues, resetQueues } from './queues.js'
 import { beginChange, beginSpan, setMode } from './spans.js'
 import { planOf, type Stratum, stateOf } from './state.js'
 import { continueSteady, steadyStratum } from './steady.js'
-import { drawChange, progressOf, stratumOf } from './strata.js'
+import { CONTINUED, drawChange, progressOf, stratumOf } from './strata.js'
 import { noteTrouble } from './trouble.js'
 
 /** Changes that follow each other for long are sampled in parts of this many quiet times. */
@@ -138,7 +138,7 @@ function endOfStep(world: World): number {
 function continueAfter(world: World): void {
   const state = stateOf(world)
   if (world.now >= state.partEnd) {
-    const stratum = stratumOf(world, 'change', 'continued')
+    const stratum = stratumOf(world, 'change', CONTINUED)
     const isWanted = state.isDrawn || (state.mode !== 'off' && isCongested(world))
     state.partEnd = world.now + PART * planOf(world).quiet
     // The last part is shorter than the others, so parts are weighted by their time.
@@ -151,6 +151,6 @@ function continueAfter(world: World): void {
   }
   state.until = endOfStep(world)
   if (world.now !== state.partEnd - planOf(world).full.leadIn) return
-  state.isDrawn = drawChange(world, stratumOf(world, 'change', 'continued'))
+  state.isDrawn = drawChange(world, stratumOf(world, 'change', CONTINUED))
   if (state.isDrawn && state.mode === 'off') beginSpan(world, state.spans.at(-1)!.stratum, 'lead-in', state.until)
 }

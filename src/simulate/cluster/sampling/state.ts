@@ -14,6 +14,8 @@ export interface Stratum {
   readonly isChange: boolean
   /** The state of the cluster at its start. */
   readonly signature: string
+  /** Whether it has the further parts of long changes. */
+  readonly isContinued: boolean
   /** Whether a service with requests is down in it. */
   readonly isOutage: boolean
   /** Its occurrences so far, or its time if it is steady. */

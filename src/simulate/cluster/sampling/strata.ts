@@ -5,6 +5,8 @@ import { failingShare } from '../services/partial-outages.js'
 import type { World } from '../world/world.js'
 import { planOf, type Stratum, stateOf } from './state.js'
 
+export const CONTINUED = 'continued'
+
 /** The index of the stratum with this name, in the current state of the cluster. */
 export function stratumOf(world: World, kind: 'steady' | 'change', name: string): number {
   const { strata, indices } = stateOf(world)
@@ -25,7 +27,7 @@ export function stratumOf(world: World, kind: 'steady' | 'change', name: string)
       isTroubled: isOutage || planOf(world).services.some(s => failingShare(world, s) > 0),
       tallies: [],
     }
-    strata.push({ isChange: kind === 'change', signature, isOutage, ...empty })
+    strata.push({ isChange: kind === 'change', isContinued: name === CONTINUED, signature, isOutage, ...empty })
   }
   return indices[key]
 }
