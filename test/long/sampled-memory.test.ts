@@ -39,7 +39,7 @@ const DESIGNS = Object.entries({
 const RUNS = sized(1, 40)
 const TRIALS = 10
 /** The trials that are also simulated with every request. */
-const PAIRED = sized(4, 60)
+const PAIRED = sized(10, 60)
 
 const failedIn = trials => sum(trials.map(({ workloads }) => workloads[0].failed))
 const requestsIn = trials => sum(trials.map(({ workloads }) => workloads[0].requests))

@@ -165,9 +165,9 @@ traffic: { sampled: { requests: 10000 } }`)
     expect(snapshotsHold(scenario, 'windows', 1)).toBe(1)
   })
 
-  costly('is suggested by the forecast of a long run', () => {
+  costly('is chosen by the forecast of a run that is too large otherwise', () => {
     const scenario = scenarioOf(kinds[0].text.replace('horizon: 1h', 'horizon: 1y'))
-    expect(forecast(scenario, {}).notes.map(({ code }) => code)).toContain('R464')
+    expect(forecast(scenario, {}).notes.map(({ code }) => code)).toContain('R446')
   })
 })
 

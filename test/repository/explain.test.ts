@@ -112,6 +112,8 @@ describe('every code has a page whose examples are true', () => {
         'R548',
         'R551',
         'R552',
+        'R553',
+        'R554',
         'S228',
         'S353',
         'X900',

@@ -45,7 +45,11 @@ const STATED = {
     ['takes no `balancer`', 'S110', service('standby: {}, replication: {}, balancer: { policy: random }') + users()],
   ],
   'model/durability.md': [
-    ['not supported with `placement: random`', 'S170', service('shards: 5, replicas: 2', 'effect: erase, unreadable: 8%')],
+    [
+      'not supported with `placement: random`',
+      'S170',
+      service('shards: 5, replicas: 2', 'effect: erase, unreadable: 8%'),
+    ],
     ['cannot be combined with `protocol`', 'S234', service('shards: 5, replicas: 2, protocol: raft')],
     ['`standby` or pods', 'S234', pods('replicas: 3', 'shards: 3, replicas: 2')],
     ['have no durability', 'S209', `${nested('')}expect: ["durability(s) >= 99%"]`],
@@ -83,27 +87,29 @@ const STATED = {
     ['S335', 'S335', preset('etcd: {}')],
   ],
   'systems/postgresql.md': [
-    ['S331', 'S331', preset('patroni: { store: web, ttl: 20s }')],
-    ['S390', 'S390', service('protocol: { patroni: { store: web } }, replication: { writes: 100/s }')],
+    ['must not exceed `ttl`', 'S331', preset('patroni: { store: web, ttl: 20s }')],
+    ['It assumes 1 KiB', 'S390', service('protocol: { patroni: { store: web } }, replication: { writes: 100/s }')],
   ],
-  'systems/redis.md': [['S333', 'S333', preset('redis-sentinel: { sentinels: web, quorum: 2, gone: 1 }')]],
-  'systems/mysql-mongodb.md': [['S388', 'S388', preset('mysql: {}')]],
+  'systems/redis.md': [
+    ['all must then vote', 'S333', preset('redis-sentinel: { sentinels: web, quorum: 2, gone: 1 }')],
+  ],
+  'systems/mysql-mongodb.md': [['not given', 'S388', preset('mysql: {}')]],
   'systems/kafka-cassandra.md': [
-    ['S370', 'S370', preset('kafka: { acks: all }')],
-    ['S389', 'S389', preset('kafka: { acks: 1, min.insync.replicas: 2 }')],
+    ['acknowledge alone', 'S370', preset('kafka: { acks: all }')],
+    ['then changes nothing', 'S389', preset('kafka: { acks: 1, min.insync.replicas: 2 }')],
     ['`acks: 0` is not supported', 'S106', preset('kafka: { acks: 0 }')],
     ['takes no `shards`', 'S234', service('protocol: kafka, shards: 4')],
-    ['S371', 'S371', preset('cassandra: {}') + users('reads: 50%')],
+    ['such reads gets a warning', 'S371', preset('cassandra: {}') + users('reads: 50%')],
     ['the service needs [`shards`]', 'S177', preset('cassandra: { replication_factor: 2 }')],
   ],
   'systems/kubernetes.md': [
     ['must run on a StatefulSet', 'S252', pods('replicas: 3', 'protocol: raft')],
-    ['S325', 'S325', pods('start: 5m, startup-probe: {}')],
+    ['before it ever serves', 'S325', pods('start: 5m, startup-probe: {}')],
     ['S328', 'S328', `${pods('replicas: 3')}faults: { f: { at: 1m, for: 1m, bad-release: app } }`],
   ],
   'protocols/paxos.md': [
     ['Other quorums are an error', 'S218', preset('multi-paxos: { quorums: { elect: 1, commit: 2 } }')],
-    ['S220', 'S220', preset('multi-paxos: { quorums: { witnesses: [db-2, db-3] } }')],
+    ['must be a majority of all', 'S220', preset('multi-paxos: { quorums: { witnesses: [db-2, db-3] } }')],
   ],
   'protocols/raft.md': [
     [

@@ -18,7 +18,7 @@ const STAGES = {
 } satisfies Record<Stage | 'advice' | 'ranges' | 'record', string>
 
 /** From this many seconds on, fewer trials are offered. */
-const VERY_LONG = 120
+const VERY_LONG = 60
 
 export class RunWatcher {
   readonly #environment: Environment
@@ -85,7 +85,7 @@ export class RunWatcher {
 }
 
 function fewerTrials({ trials, seconds, isFurther, bound }: PlannedWork & { readonly seconds: number }): string {
-  const fewer = Math.max(2, Math.min(10, Math.floor((trials * 60) / seconds)))
+  const fewer = Math.max(2, Math.min(10, Math.floor((trials * VERY_LONG) / 2 / seconds)))
   const helps = seconds >= VERY_LONG && 2 * fewer <= trials && !isFurther && bound !== 'most'
   return helps ? `; --trials ${fewer} gives a first answer sooner` : ''
 }

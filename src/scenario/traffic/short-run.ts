@@ -1,7 +1,8 @@
 /** The way to an answer where the requests of a long horizon can be neither simulated nor sampled. */
 import { mean } from '../../base/distributions/index.js'
 import { sum } from '../../base/numerics/index.js'
-import { formatDuration, MINUTE, SECOND } from '../../base/units/index.js'
+import { formatDuration, grouped, MINUTE, SECOND } from '../../base/units/index.js'
+import { withMetric } from '../../results/index.js'
 import type { Scenario } from '../scenario.js'
 import { calledBy } from './fallbacks.js'
 import { peakFactor } from './retries.js'
@@ -70,14 +71,22 @@ export function describeShortRun(scenario: Scenario, obstacle: string): string[]
   const run = shortRunOf(scenario, obstacle)
   if (run === null) return ['use a `horizon` of minutes, with a scripted fault']
   const { lines, group, failuresPerMonth } = run
+  const often = Number(failuresPerMonth.toPrecision(2))
   const scaling = [
-    `Multiply the failed requests of a trial by ${Number(failuresPerMonth.toPrecision(2))}, the failures of ${group} in a month.`,
+    `The failures of \`${group}\` in a month are ${often}. Multiply the failed requests of a trial by that.`,
     'If requests fail until the node is back, also multiply by its MTTR over `for`.',
-    'Add those of other faults, and compare the sum with the error budget.',
+    `Add those of other faults, and compare the sum with the error budget${describeBudget(scenario)}.`,
   ]
   return [
     'simulate one fault in a short run. Leave out `expect`, and write:',
     ...lines.map(line => `  ${line}`),
     ...(failuresPerMonth > 0 ? scaling : []),
   ]
+}
+
+function describeBudget({ expectations, workloads }: Scenario): string {
+  const [target] = withMetric(expectations, 'request-availability')
+  const rate = workloads.find(({ id }) => id === target?.subject)?.rate
+  if (rate === undefined) return ''
+  return ` of ${grouped(Number(((target.threshold * rate * MONTH) / SECOND).toPrecision(3)))} requests`
 }

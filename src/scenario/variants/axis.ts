@@ -39,13 +39,8 @@ function readVaried(place: Place, problems: Problem[]): VariedPath | null {
   if (next === undefined || textAt(keyPlace) === '')
     return refuse(problems, place, words('expected a path, `=` and values'), 'write `"nodes.db.count=3,5"`')
   const dotted = textAt(keyPlace).replace(/\[(\d+)\]/g, (_, index) => `.${Number(index) + 1}`)
-  if (dotted !== textAt(keyPlace))
-    return refuse(
-      problems,
-      keyPlace,
-      words('the items of a list follow a dot, and count from 1'),
-      `write \`${dotted}\``,
-    )
+  const ofItems = 'the items of a list follow a dot, and count from 1'
+  if (dotted !== textAt(keyPlace)) return refuse(problems, keyPlace, words(ofItems), `write \`${dotted}\``)
   const places = split({ ...place, start: next.start }, /,/y)
   const values = readValues(places, problems)
   if (values === null) return null

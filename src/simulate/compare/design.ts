@@ -108,7 +108,10 @@ interface Stored {
 export function designOf(input: ComparisonInput, stored: Stored = {}): ComparisonDesign {
   const read = variantsOf(input)
   const design = designWith(input, stored, read, false)
-  return needsSampling(design, read.variants) ? designWith(input, stored, read, true) : design
+  const asked = [design.by, ...design.checks.map(({ expectation }) => expectation)]
+  return needsSampling(design.runs, read.variants, asked, { ...input.request, seed: design.seed })
+    ? designWith(input, stored, read, true)
+    : design
 }
 
 /** @param isSampledUnasked true to sample the requests of all variants, because one has too many */

@@ -56,8 +56,8 @@ it.each([
 
 it.each([
   // One request in ten fails. A month has 30 days, and 259 requests at this rate.
-  ['60d', / 2\d of 2[56]\d requests failed in a month/, /times the error budget of 2\.\d requests a month/],
-  ['10d', / \d(\.\d)? of 8\d requests failed in a trial/, /times the error budget of 0\.8\d requests a trial/],
+  ['60d', / 2\d of 2[56]\d requests failed in a month/, /the error budget is 2\.\d requests a month/],
+  ['10d', / \d(\.\d)? of 8\d requests failed in a trial/, /the error budget is 0\.8\d requests a trial/],
 ])('failed requests and their error budget are no sum over trials of %s', async (horizon, failed, budget) => {
   const text = `version: 1\nname: Errors\nhorizon: ${horizon}\ntrials: 40\nnodes: { web: {} }
 services: { shop: { on: web, errors: 10% } }

@@ -15,12 +15,12 @@ const interruptAtOnce = ({ nines }, line: string) =>
     }
   })
 
-/** Presses Ctrl-C once, at the first line of progress. */
+/** Presses Ctrl-C once, at the first line of progress that has finished trials. */
 const interruptMidway = ({ nines }, line: string) =>
   nines(line, { tty: true, tick: 400 }, ({ environment, interrupt }) => {
     let pressed = false
     environment.stderr.write = text => {
-      if (pressed || !/\d/.test(text)) return
+      if (pressed || !/\d/.test(text) || /first trials|trial 1\b/.test(text)) return
       pressed = true
       interrupt()
     }

@@ -102,10 +102,7 @@ describe('--variant', () => {
 
 describe.each(['run', 'solve'])('%s', command => {
   it.each([
-    [
-      'orders.yaml',
-      /Orders \(as written, which equals single\).*pay\?\n +To compare its 3 variants: nines compare orders.yaml\n/s,
-    ],
+    ['orders.yaml', /Orders \(variant single\).*pay\?\n +To compare its 3 variants: nines compare orders.yaml\n/s],
     ['other.yaml', /Orders \(without its variants\)/],
     ['other.yaml --variant base', /Orders \(variant base\)/],
   ])('names the design of %s', async (file, expected) => {

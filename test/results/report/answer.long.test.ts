@@ -94,7 +94,9 @@ describe('the answer of a run', () => {
   })
 
   it('explains failed requests, also where the workload has the name of its service', async () => {
-    expect((await nines('run slow.yaml')).out).toMatch(/requests failed: timeout[\s\S]*caused by +web-1 slows down/)
+    expect((await nines('run slow.yaml')).out).toMatch(
+      /requests failed in a trial: timeout[\s\S]*caused by +web-1 slows down/,
+    )
   })
 
   it('names a remedy for the longest phase where formulas have no advice', async () => {

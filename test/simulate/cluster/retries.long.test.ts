@@ -163,7 +163,7 @@ describe('a retry budget', () => {
     const result = await studyOf({ service: 'errors: 100%', users, horizon: '20s', top })
     expect(parseResult(writeResult(result))).toMatchObject({ ok: true })
     const text = renderText(result, { color: false })
-    expect(text).toContain('1.10 attempts per request; the budget denied 1,080 retries')
+    expect(text).toContain('1.10 attempts per request; the budget denied 360 retries in a trial')
     expect(text).toContain('errors of pay')
     expect(result.notes).toContainEqual(expect.objectContaining({ code: 'R460', severity: 'warning' }))
   })

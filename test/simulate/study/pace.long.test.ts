@@ -23,7 +23,7 @@ describe('a study that could only end at its limit of events', () => {
   costly.each([
     [
       'an absurd rate',
-      'services: { s: { on: a } }\nworkload: { w: { to: s, arrivals: { poisson: 1000/s }, service: 1ms, timeout: 1s } }',
+      'traffic: full\nservices: { s: { on: a } }\nworkload: { w: { to: s, arrivals: { poisson: 1000/s }, service: 1ms, timeout: 1s } }',
     ],
     ['faults of no length, one a microsecond', 'faults: [ { every: 1us, crash: a, for: 0s } ]'],
     ['a repair as short as the life before it', 'faults: [ { mtbf: 1us, crash: a, for: 1us } ]'],
@@ -37,9 +37,9 @@ describe('a study that could only end at its limit of events', () => {
 
   it('is told of the requests that can be left out', async () => {
     const load = 'workload: { w: { to: s, arrivals: { poisson: 1000/s }, service: 1ms, timeout: 1s } }'
-    await expect(study(`services: { s: { on: a } }\n${load}`)).rejects.toMatchObject({
+    await expect(study(`traffic: full\nservices: { s: { on: a } }\n${load}`)).rejects.toMatchObject({
       fields: {
-        slow: 'requests are made one by one; --traffic sampled simulates a sample of them, and --time-only leaves them out',
+        slow: '--traffic sampled simulates a sample of the requests; --time-only leaves the requests out',
       },
     })
   })
@@ -68,11 +68,9 @@ describe('a year of elections and heartbeats', () => {
     expect(() => beginStudy(compile({ ...scenario, fidelity: 'full' }), 'x')).toThrow(/[\d,]+ events/)
   })
 
-  it('is told of the leap when it was refused for being simulated in full', () => {
+  it('is told of the leap when it was refused for being simulated in full', async () => {
     const slow = 'every heartbeat is simulated; --fidelity leap skips the quiet ones'
-    expect(() => beginStudy(compile({ ...scenario, fidelity: 'full' }), 'x')).toThrow(
-      expect.objectContaining({ fields: expect.objectContaining({ slow }) }),
-    )
+    await expect(runStudy(scenario, { workers: 1, fidelity: 'full' })).rejects.toMatchObject({ fields: { slow } })
   })
 
   costly('is forecast by whole trials, and as far more than anyone could wait for in full', () => {

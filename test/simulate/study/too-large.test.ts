@@ -75,17 +75,17 @@ it.each(REFUSED)('what a refusal offers is not refused in turn: %s, %s', async (
   const { code, err } = await folder({ 'a.yaml': text }).nines('run a.yaml')
   expect(code).toBe(2)
   const flags = err.match(/--time-only|--(traffic|fidelity) \w+/g) ?? []
-  const lines = [...err.slice(err.indexOf('and write')).matchAll(/ ((?:horizon|trials): \w+$|faults: [\s\S]*?\} \})/gm)].map(([, line]) =>
-    line.replace(/\s+/g, ' '),
-  )
+  const lines = [
+    ...err.slice(err.indexOf('and write')).matchAll(/ ((?:horizon|trials): \w+$|faults: [\s\S]*?\} \})/gm),
+  ].map(([, line]) => line.replace(/\s+/g, ' '))
   expect(flags.length + lines.length).toBeGreaterThan(0)
   for (const flag of flags) expect((await folder({ 'a.yaml': text }).nines(`run a.yaml ${flag}`)).code).not.toBe(2)
-  if (lines.length === 0) return
+  if (!err.includes('and write')) return
   const short = `${text.replace(/^(horizon|trials|expect|traffic):.*$/gm, '')}\n${lines.join('\n')}`
   const result = await folder({ 'a.yaml': short }).json('run a.yaml')
   expect(result.workloads[0].failed).toBeGreaterThan(0)
   // Three nodes each fail every 60 days.
-  expect(err.replace(/\s+/g, ' ')).toContain('by 1.5, the failures of web in a month')
+  expect(err.replace(/\s+/g, ' ')).toContain('The failures of `web` in a month are 1.5.')
 })
 
 it.each([

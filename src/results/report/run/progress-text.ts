@@ -47,7 +47,7 @@ function speed(simulated: number, seconds: number): string {
 }
 
 function interval(u: Estimate | null, { atLeast: sign }: Glyphs): string {
-  if (u === null) return ''
+  if (u === null || u.high === 0) return ''
   return u.value === 0 ? `${sign} ${atLeast(u.high)}` : availabilityInterval(u)
 }
 

@@ -2,7 +2,6 @@
 import { type Calendar, monthLength } from '../../../base/units/index.js'
 import type { ExpectationResult, RunResult, WorkloadResult } from '../../index.js'
 import { fitForYears } from '../format/data-loss.js'
-import { factor } from '../format/expectation.js'
 import { counted, grouped } from '../format/numbers.js'
 import { percent } from '../format/percent-text.js'
 
@@ -37,6 +36,7 @@ export function requestBudgetText(
   if (target?.metric !== 'request-availability' || !target.op.startsWith('>') || target.threshold === 0) return ''
   const period = countPeriodOf(result)
   const ratio = workload.unavailability.value / target.threshold
-  const share = ratio > 1 ? `${factor(ratio)} times` : `${percent(ratio, 1)} of`
-  return `${share} the error budget of ${period.counted(target.threshold * workload.requests, 'request')} ${period.text}`
+  const budget = `${period.counted(target.threshold * workload.requests, 'request')} ${period.text}`
+  // The line of a missed target says by how much.
+  return ratio > 1 ? `the error budget is ${budget}` : `${percent(ratio, 1)} of the error budget of ${budget}`
 }
