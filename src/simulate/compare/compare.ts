@@ -141,7 +141,8 @@ class ComparisonRunner {
     this.#execution = execution
     this.#stop = execution.stop ?? { requested: false }
     const scenarios = design.runs.map(({ simulated }) => simulated)
-    this.batches = new BatchRunner(scenarios, { ...execution, seed: design.seed })
+    const needsEveryRequest = isAbout(design.by.metric, 'balance')
+    this.batches = new BatchRunner(scenarios, { ...execution, seed: design.seed, needsEveryRequest })
     this.sideRuns = new SideRuns(design, this.batches, this.tallies, this.#stop, name =>
       execution.onProgress?.(() => `runs with forced failures of ${name}`),
     )

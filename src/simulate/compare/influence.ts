@@ -267,7 +267,7 @@ async function simulateAll(
       'use --traffic full with a short horizon',
     )
   }
-  const batches = new BatchRunner(scenarios, { ...execution, seed })
+  const batches = new BatchRunner(scenarios, { ...execution, seed, needsEveryRequest: true })
   try {
     const trialsPerHalf = Math.ceil(
       (request.trials ?? EVENTS_OF_EVALUATION / (batches.eventsPerTrial(0) + eventsOfPiece)) / 2,

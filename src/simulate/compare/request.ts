@@ -30,7 +30,7 @@ export interface ComparedFile extends Pick<LoadedScenario, 'problems' | 'sources
 }
 
 /** How the work is done. No result depends on it, unless it is stopped. */
-export interface Execution extends Omit<BatchOptions, 'seed'> {
+export interface Execution extends Omit<BatchOptions, 'seed' | 'needsEveryRequest'> {
   /** Called often, with a function that describes the progress in a line. */
   readonly onProgress?: (describe: () => string) => void
 }

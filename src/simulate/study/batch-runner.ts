@@ -27,6 +27,8 @@ export interface BatchOptions {
   /** Called before trials run. */
   readonly onPlan?: (work: PlannedWork) => void
   readonly stop?: Stop
+  /** True if the caller does not support sampled traffic, so that no refusal offers it. */
+  readonly needsEveryRequest?: boolean
 }
 
 /** With more variants the ranges become shorter, so that a batch takes at most a few seconds. */
@@ -156,7 +158,9 @@ export class BatchRunner {
   }
 
   #refuse(error: unknown, variant: number): never {
-    throw hasTooManyEvents(error) ? withOffers(error, this.plans.scenarios[variant], this.#options.seed, true) : error
+    const { seed, needsEveryRequest } = this.#options
+    if (!hasTooManyEvents(error)) throw error
+    throw withOffers(error, this.plans.scenarios[variant], seed, needsEveryRequest ? 'every request' : 'requests')
   }
 
   #plan(trials: number): void {

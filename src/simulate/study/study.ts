@@ -115,7 +115,7 @@ export async function runStudy(written: Scenario, options: StudyOptions): Promis
     if (!hasTooManyEvents(error)) throw error
     // Rows that have been handed out cannot be taken back.
     if (!hasRows && maySampleUnasked(written, options)) return runStudy(written, sampledUnasked(options))
-    throw withOffers(error, vary(written, options).scenario, options.seed ?? written.seed, false)
+    throw withOffers(error, vary(written, options).scenario, options.seed ?? written.seed, 'nothing')
   }
 }
 

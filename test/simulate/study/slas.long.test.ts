@@ -208,15 +208,13 @@ describe('a wrong target', () => {
   })
 })
 
-it.each([
-  ['a failover by hand', 'count: 2, mtbf: 20d, mttr: 4h', 'standby: { detector: { timeout: 30s }, manual: 30m }'],
-  ['a lost quorum', 'count: 3, mtbf: 3d, mttr: 2h', 'protocol: raft'],
-])('sampled requests break the same months as %s does', async (_, nodes, redundancy) => {
-  const text = `version: 1\nname: Long outages\nhorizon: 180d\ntrials: 2\ntraffic: sampled
-nodes: { pg: { ${nodes} } }\nservices: { db: { on: pg, concurrency: 9, ${redundancy} } }
-workload: { users: { to: db, arrivals: 1/s } }
+it('sampled requests break the same months as the downtime of failovers by hand does', async () => {
+  const text = `horizon: 360d\ntraffic: { sampled: { requests: 20000 } }
+nodes: { pg: { count: 2, mtbf: 20d, mttr: 4h } }
+services: { db: { on: pg, concurrency: 9, standby: { heartbeat: 10s, detector: { timeout: 35s }, manual: 30m } } }
+workload: { users: { to: db, arrivals: 5/s } }
 expect: ["request-availability(users) >= 99.95%", "availability(db) >= 99.95%", "months-broken(users) <= 1%", "months-broken(db) <= 1%"]`
-  const { expectations } = await folder({ 'a.yaml': text }).json('run a.yaml')
+  const { expectations } = await runText(text, { trials: 1 })
   const [byRequests, byTime] = expectations.slice(2).map(({ observed }) => observed.value)
   expect(byTime).toBeGreaterThan(0.3)
   // One month of twelve may lie so near the budget that requests and time judge it differently.

@@ -61,6 +61,15 @@ describe('too many requests', () => {
   })
 })
 
+it.each(['--what-matters', '--vary nodes.web.count=3,4 --by imbalance'])(
+  'compare %s needs every request, and offers no sample',
+  async flags => {
+    const { code, err } = await folder({ 'a.yaml': shop() }).nines(`compare a.yaml ${flags}`)
+    expect([code, err]).toEqual([2, expect.stringContaining('R410')])
+    expect(err).not.toContain('--traffic sampled')
+  },
+)
+
 const OBSTACLES = {
   'nothing, but `traffic: full`': { more: 'traffic: full' },
   'a cache': { service: 'cache: { entries: 10 }', load: 'keys: { uniform: 100 }' },

@@ -53,13 +53,13 @@ export function withTrafficOfRun<T extends Variation & { readonly seed?: string 
  * run.
  *
  * @param scenario as it was simulated
- * @param needsRequests true if the command asks for requests, whatever the targets are
+ * @param needs what the command asks of requests, whatever the targets are
  */
 export function withOffers(
   error: KernelLimitError,
   scenario: Scenario,
   seed: string,
-  needsRequests: boolean,
+  needs: 'nothing' | 'requests' | 'every request',
 ): KernelLimitError {
   const works = (asked: Variation): boolean => isWithinLimit(compile(vary(scenario, asked).scenario), seed)
   const hasRequests = scenario.workloads.length > 0
@@ -68,8 +68,15 @@ export function withOffers(
     scenario.fidelity === 'full' &&
       works({ fidelity: 'leap' }) &&
       'every heartbeat is simulated; --fidelity leap skips the quiet ones',
-    maySample(scenario) && works({ traffic: 'sampled' }) && '--traffic sampled simulates a sample of the requests',
-    hasRequests && mayLeaveOut && !needsRequests && works({ timeOnly: true }) && '--time-only leaves the requests out',
+    needs !== 'every request' &&
+      maySample(scenario) &&
+      works({ traffic: 'sampled' }) &&
+      '--traffic sampled simulates a sample of the requests',
+    hasRequests &&
+      mayLeaveOut &&
+      needs === 'nothing' &&
+      works({ timeOnly: true }) &&
+      '--time-only leaves the requests out',
   ]
   const [obstacle] = hasRequests && scenario.traffic === undefined ? unsampled(scenario) : []
   const isOfRequests =
