@@ -6,10 +6,10 @@
       <failure type="expectation" message="longest-outage(shop) &lt;= 15m: observed 3h 12m; 13 times the limit of the target">longest-outage(shop) &lt;= 15m: observed 3h 12m; 13 times the limit of the target</failure>
     </testcase>
     <testcase classname="scenarios/web-shop.yaml" name="the database comes back before anyone notices" time="0">
-      <error type="inconclusive" message="failover(orders) p99 &lt;= 1s: observed 900ms (95% CI 700ms–1.3s); undecided: the interval straddles the threshold; about 900 more trials would decide it">failover(orders) p99 &lt;= 1s: observed 900ms (95% CI 700ms–1.3s); undecided: the interval straddles the threshold; about 900 more trials would decide it</error>
+      <error type="inconclusive" message="failover(orders) p99 &lt;= 1s: observed 900ms (95% CI 700ms–1.3s); inconclusive: the interval straddles the threshold; about 900 more trials would decide it">failover(orders) p99 &lt;= 1s: observed 900ms (95% CI 700ms–1.3s); inconclusive: the interval straddles the threshold; about 900 more trials would decide it</error>
     </testcase>
     <testcase classname="scenarios/web-shop.yaml" name="detection(beats) p99 &lt;= 5s" time="0">
-      <error type="inconclusive" message="detection(beats) p99 &lt;= 5s: observed too little data; undecided: no crash was there to detect">detection(beats) p99 &lt;= 5s: observed too little data; undecided: no crash was there to detect</error>
+      <error type="inconclusive" message="detection(beats) p99 &lt;= 5s: observed too little data; inconclusive: no crash was there to detect">detection(beats) p99 &lt;= 5s: observed too little data; inconclusive: no crash was there to detect</error>
     </testcase>
     <system-out>warning[R402]: repair times are heavy-tailed: intervals of this kind covered 89 % instead of 95 % in our own trials
 seed: web-shop
@@ -27,10 +27,10 @@ reproduce: nines run pair.yaml --seed 0 --trials 200</system-out>
       <failure type="expectation" message="longest-outage(shop) &lt;= 15m: observed 3h 12m; 13 times the limit of the target">longest-outage(shop) &lt;= 15m: observed 3h 12m; 13 times the limit of the target</failure>
     </testcase>
     <testcase classname="a file&apos;s &quot;name&quot;.yaml" name="the database comes back before anyone notices" time="0">
-      <error type="inconclusive" message="failover(orders) p99 &lt;= 1s: observed 900ms (95% CI 700ms–1.3s); undecided: the interval straddles the threshold; about 900 more trials would decide it">failover(orders) p99 &lt;= 1s: observed 900ms (95% CI 700ms–1.3s); undecided: the interval straddles the threshold; about 900 more trials would decide it</error>
+      <error type="inconclusive" message="failover(orders) p99 &lt;= 1s: observed 900ms (95% CI 700ms–1.3s); inconclusive: the interval straddles the threshold; about 900 more trials would decide it">failover(orders) p99 &lt;= 1s: observed 900ms (95% CI 700ms–1.3s); inconclusive: the interval straddles the threshold; about 900 more trials would decide it</error>
     </testcase>
     <testcase classname="a file&apos;s &quot;name&quot;.yaml" name="detection(beats) p99 &lt;= 5s" time="0">
-      <error type="inconclusive" message="detection(beats) p99 &lt;= 5s: observed too little data; undecided: no crash was there to detect">detection(beats) p99 &lt;= 5s: observed too little data; undecided: no crash was there to detect</error>
+      <error type="inconclusive" message="detection(beats) p99 &lt;= 5s: observed too little data; inconclusive: no crash was there to detect">detection(beats) p99 &lt;= 5s: observed too little data; inconclusive: no crash was there to detect</error>
     </testcase>
     <system-out>warning[R402]: repair times are heavy-tailed: intervals of this kind covered 89 % instead of 95 % in our own trials
 seed: se ed\x07
