@@ -5,7 +5,12 @@ import { ROOT } from '../support/sources.js'
 
 /** `npm run docs` writes whatever the commands print. These are the findings on which the text around them relies. */
 const findings: Readonly<Record<string, readonly RegExp[]>> = {
-  'start/tutorial.md': [/one restore every .*RPO.*RTO/, /would help .* lb /, /^PASS .*\nwrote shop.html/m, /✓ request-availability.*\n.* requests failed in a month/],
+  'start/tutorial.md': [
+    /one restore every .*RPO.*RTO/,
+    /would help .* lb /,
+    /^PASS .*\nwrote shop.html/m,
+    /✓ request-availability.*\n.* requests failed in a month/,
+  ],
   'model/nodes.md': [/caused by: rack-1 fails/, /2 of 3 meet 99.9%/],
   'model/services.md': [/^PASS +A shop/m, /^PASS +Orders through/m],
   'model/failover.md': [/^PASS +A cold standby/m, /caused by: hand-over after a false/],

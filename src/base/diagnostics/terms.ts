@@ -92,7 +92,10 @@ export const terms: readonly Term[] = [
     'maintenance, unplanned',
     'Downtime that faults and operations with `planned: true` would cause alone. `availability(shop, unplanned)` removes it from the downtime and from the period.',
   ),
-  term('member', 'A node that runs a service: an instance of it, or a backend of its balancer. One node may be a member of several services.'),
+  term(
+    'member',
+    'A node that runs a service: an instance of it, or a backend of its balancer. One node may be a member of several services.',
+  ),
   term(
     'Markov chain',
     'A model with states, such as the number of nodes that are down, and constant rates between them. `nines solve` uses one for parts that share a crew, spares or a standby with dormancy.',
