@@ -69,7 +69,7 @@ traffic: { sampled: { requests: 50000 } }
 nodes: { web: {}, db: { mtbf: 4h, mttr: { constant: 90s } } }
 services: { db: { on: db }, shop: { on: web, ${link}: [db] } }
 ${users('3/s')}${expecting([...minutes('db', shares), ...minutes('users', shares)])}`,
-      20,
+      30,
       'sampled',
     )
     for (const [i, estimate] of found.entries()) expectToHold(estimate, truths[i % 3], 0.3)
