@@ -1,7 +1,7 @@
 import type { Ending, LoadReport, Retry } from '../../../algorithms/balancers/index.js'
 import type { Plain, Reply } from '../../../algorithms/protocols/index.js'
 import type { EventView } from '../../kernel/index.js'
-import { countAnswered, countAttemptEnd, countCancelled } from '../../tallies/index.js'
+import { countAttemptEnd, countCancelled } from '../../tallies/index.js'
 import { defer, isPaused } from '../fleet/nodes.js'
 import { nodeOf } from '../fleet/placement.js'
 import { isCut } from '../network/cuts.js'
@@ -26,9 +26,8 @@ import { attempt, leave, notifyBalancer, notifyPolicy, stopConnecting } from './
 import { reportLoad } from './balancer-events.js'
 import { tellBreaker } from './call-breakers.js'
 import { backOff, claimRetry } from './client-retries.js'
-import { scheduleNextRequest } from './closed-loop.js'
 import { closeConnection, connectionUnder, endOnConnection, leaveConnection } from './connections.js'
-import { close, countRetries, counts, finish, hasTwin } from './finishing.js'
+import { close, counts, finish, hasTwin } from './finishing.js'
 import { childOf, isForwarded } from './forwarded.js'
 import { observeAttempt } from './health-checks.js'
 import { errorOfCall } from './joins.js'
@@ -52,11 +51,13 @@ export function onResponse(world: World, { target: r, a: what, b: serial, payloa
   // another.
   if (request.member < 0) return
   const { pool, host, connections } = routeOf(world, request.workload)
-  if (what !== OK || payload !== null || host === null || request.call !== null || world.state.networkFaults.length > 0)
+  if (what !== OK || payload !== null || host === null || world.state.networkFaults.length > 0)
     return receive(world, r, request, what, serial, payload as Plain)
-  if (isForwarded(request) || hasTwin(request) || connections !== null)
+  const { call } = request
+  const isUnusualCall = call !== null && (call.pinned >= 0 || isPaused(world, call.node))
+  if (isUnusualCall || isForwarded(request) || hasTwin(request) || connections !== null)
     return receive(world, r, request, what, serial, null)
-  // The common case of `receive`: a client gets a good answer through a balancer, so there is no retry to decide.
+  // The common case of `receive`: a good answer comes through a balancer, so there is no retry to decide.
   const { member: server, id } = request
   const { now } = world
   const latency = now - request.sentAt
@@ -64,17 +65,11 @@ export function onResponse(world: World, { target: r, a: what, b: serial, payloa
   if (request.connect >= 0) stopConnecting(world, request)
   pool.members[server].inFlight--
   request.member = -1
-  if (counts(world, request)) {
-    if (pool.attempts !== null) countAttemptEnd(pool.attempts, server, true, latency)
-    const tally = tallyOf(world, request)
-    countRetries(world, tally, request)
-    countAnswered(tally, now - request.started, request.class)
-  }
+  if (pool.attempts !== null && counts(world, request)) countAttemptEnd(pool.attempts, server, true, latency)
   if (pool.health !== undefined) observeAttempt(world, host.s, server, endingOf(OK, latency))
   if (host.plain !== null) plainRuleFor(host, id)!.backends[server].inFlight--
   else notifyPolicy(world, host, { kind: 'ended', server, id, now, ending: endingOf(OK, latency), again: false })
-  close(world, r, request, false)
-  if (request.client >= 0) scheduleNextRequest(world, request.workload, request.client)
+  finish(world, r, request, '')
 }
 
 function receive(

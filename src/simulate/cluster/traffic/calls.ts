@@ -19,6 +19,7 @@ import { callerAt } from './place.js'
 import { beginRound } from './replicated/rounds.js'
 import { beginCall } from './request-start.js'
 import { targetAt } from './routes.js'
+import { recycle } from './spare-jobs.js'
 import type { CallFailure, Calling, CallOf, Job, Join } from './state.js'
 import { explainOverload, noteShiftedLoad } from './symptoms.js'
 import { accept, answer, free, scheduleEnd } from './work.js'
@@ -54,15 +55,18 @@ function beginNextStage(world: World, c: number, calling: Calling): void {
   const deadline = calling.job.task?.context?.deadline ?? -1
   while (++calling.stage < stages.length) {
     if (deadline >= 0 && world.now >= deadline) return end(world, c, calling, EXPIRED)
-    const made = stages[calling.stage].filter(call => !call.isFallback && isMade(world, call))
+    const stage = stages[calling.stage]
+    const made = stage.every(isAlwaysMade) ? stage : stage.filter(call => !call.isFallback && isMade(world, call))
     if (made.length === 0) continue
     calling.serial = ++callingsOf(world).last
     calling.joins = made.map(joinOf)
-    for (const [join, call] of made.entries()) makeCall(world, c, call, join)
+    for (let j = 0; j < made.length; j++) makeCall(world, c, made[j], j)
     return
   }
   end(world, c, calling, OK)
 }
+
+const isAlwaysMade = ({ isFallback, share }: Call): boolean => !isFallback && share >= 1
 
 const isMade = (world: World, { share, workload }: Call): boolean =>
   share >= 1 || world.tools.draws.shares(workload).unit() < share
@@ -75,7 +79,8 @@ function makeCall(world: World, c: number, call: Call, j: number): void {
   const { job, joins, serial, service, member } = callingsOf(world).all[c]
   const of: CallOf = { calling: c, serial, join: j, node: nodeOf(world, service, member), pinned: -1 }
   const join = joins[j]
-  const { key = 0, deadline = -1 } = job.task?.context ?? {}
+  const key = job.task?.context?.key ?? 0
+  const deadline = job.task?.context?.deadline ?? -1
   if (job.held === false) noteShiftedLoad(world, call.workload, causesOfMiss(world, service, of.node))
   if (join.chain !== undefined) noteShiftedLoad(world, call.workload, join.chain.sets)
   const members = call.each ? eachMember(world, call) : null
@@ -134,7 +139,8 @@ function cancelRequests(world: World, { serial }: Calling, { workload, requests 
         drop(world, r, request, true)
     }
   }
-  requests.length = 0
+  // Setting the length is a slow call in V8.
+  while (requests.length > 0) requests.pop()
 }
 
 /** Completes the calls of a job. It continues with its remaining work, or is answered. */
@@ -146,7 +152,7 @@ function end(world: World, c: number, calling: Calling, what: number): void {
   close(world, c, calling)
   if (what === OK && job.held === false && !calling.isIncomplete)
     storeKey(world, { service: s, member: calling.member, key: job.task!.key! }, target.node)
-  const held = calls?.blocking === true ? backend.working.findIndex(one => holdsSlot(one, job.serial)) : -1
+  const held = calls?.blocking === true ? indexOfHolder(backend.working, job.serial) : -1
   if (what === OK && calls?.after !== undefined) {
     const called = { ...job, called: true } as const
     if (held < 0) {
@@ -157,13 +163,20 @@ function end(world: World, c: number, calling: Calling, what: number): void {
     }
     return
   }
-  if (held >= 0) free(world, target, held)
+  if (held >= 0) {
+    const holder = backend.working[held]
+    free(world, target, held)
+    recycle(world, holder)
+  }
   if (what === OK && target.route.isReplicated) beginRound(world, job.request, job.serial, job.where)
   else if (failure === null) answer(world, job.where, job.request, job.serial, what)
   else answerFailed(world, s, calling, what, failure)
 }
 
-const holdsSlot = (job: Job, serial: number): boolean => job.serial === serial && job.handle < 0
+function indexOfHolder(jobs: readonly Job[], serial: number): number {
+  for (let i = 0; i < jobs.length; i++) if (jobs[i].serial === serial && jobs[i].handle < 0) return i
+  return -1
+}
 
 function close(world: World, c: number, calling: Calling): void {
   calling.serial = 0

@@ -56,7 +56,7 @@ export function close(world: World, r: RequestIndex, request: RequestState, fail
   world.state.freeRequests.push(r)
 }
 
-export function countRetries(world: World, { retrying }: RequestTally, { workload, retries }: RequestState): void {
+function countRetries(world: World, { retrying }: RequestTally, { workload, retries }: RequestState): void {
   if (retrying !== undefined) retrying.retries += world.plan.scenario.workloads[workload].retries - retries
 }
 

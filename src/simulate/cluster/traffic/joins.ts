@@ -24,6 +24,17 @@ export function noteCallOver(world: World, request: RequestState, of: CallOf, er
   const failed = join.needed > join.open
   if (join.needed > 0 && !failed) return
   join.over = true
+  const isPlain = !failed && join.chain === undefined && !request.miss
+  if (!isPlain) followChain(world, request, of, failed ? error : null)
+  if (!calling.woken) world.sim.schedule(world.now, JOINED, of.calling, 0, of.serial)
+  calling.woken = true
+}
+
+/** Continues a call that has failed with `error`, has missed a cache, or was itself a fallback. */
+function followChain(world: World, request: RequestState, of: CallOf, error: string | null): void {
+  const calling = callingsOf(world).all[of.calling]
+  const join = calling.joins[of.join]
+  const failed = error !== null
   const miss = failed ? null : (request.miss ?? null)
   const { sets: earlier = [], misses = [] } = join.chain ?? {}
   const ofFailure = failed ? explainFailure(world, request, error) : []
@@ -37,8 +48,6 @@ export function noteCallOver(world: World, request: RequestState, of: CallOf, er
   } else {
     for (const missed of misses) storeKey(world, missed, of.node)
   }
-  if (!calling.woken) world.sim.schedule(world.now, JOINED, of.calling, 0, of.serial)
-  calling.woken = true
 }
 
 /** Records that a call has failed with all its fallbacks. The first such call fails its job, unless it is optional. */

@@ -26,15 +26,9 @@ import { callerAt, memberAt, workloadAt } from './place.js'
 import { beginRound } from './replicated/rounds.js'
 import { refusalOf } from './roles.js'
 import { type RouteTarget, targetAt } from './routes.js'
+import { recycle, slotHolderOf, spareJob } from './spare-jobs.js'
 import type { Job, RequestTask } from './state.js'
-import { accept, answer, append, free } from './work.js'
-
-declare module '../world/state.js' {
-  interface Tools {
-    /** Objects of finished jobs, which are used again. Their contents have no meaning. */
-    readonly spareJobs: Job[]
-  }
-}
+import { accept, answer, free } from './work.js'
 
 /** Handles an attempt that arrives at its member. */
 export function onRequest(world: World, event: EventView): void {
@@ -58,7 +52,7 @@ export function onRequest(world: World, event: EventView): void {
   }
   if (backend.waiting.length >= service.queue && backend.working.length >= target.slots)
     return reject(world, target, event, order)
-  const job = world.tools.spareJobs.pop() ?? emptyJob()
+  const job = spareJob(world)
   job.request = r
   job.serial = serial
   job.where = where
@@ -75,18 +69,6 @@ export function onRequest(world: World, event: EventView): void {
   }
   accept(world, target, job)
 }
-
-const emptyJob = (): Job => ({
-  request: 0,
-  serial: 0,
-  where: 0,
-  order: null,
-  task: null,
-  demand: -1,
-  handle: -1,
-  began: -1,
-  queuedAt: -1,
-})
 
 /** Whether no fault can keep an attempt from a member. */
 const isUndisturbed = (world: World, { machine }: RouteTarget): boolean =>
@@ -157,7 +139,7 @@ export function onServed(world: World, { target: r, a: where, b: serial }: Event
   const hasData = service.backup === undefined || world.state.services[s].restoring === undefined
   const isAble = hasData && (service.dependsOn.length === 0 || areDependenciesUp(world, service))
   if (isAble && service.calls !== undefined && job.called === undefined && job.held !== true) {
-    if (service.calls.blocking) backend.working[done] = { ...job, handle: -1 }
+    if (service.calls.blocking) backend.working[done] = slotHolderOf(world, job)
     else free(world, target, done)
     return startCalls(world, s, target.member, job)
   }
@@ -168,8 +150,7 @@ export function onServed(world: World, { target: r, a: where, b: serial }: Event
   else if (!isAble || where !== target.where || target.route.host?.reports === true)
     answer(world, where, r, serial, isAble ? OK : DEPENDENCY)
   else if (transmitOn(world, target.outbound, RESPONSE, r, OK, serial, null) < 0) noteLostAnswer(world, r, serial)
-  // Optional fields cannot be reset, so jobs that have them are not used again.
-  if (job.called === undefined && job.held === undefined) append(world.tools.spareJobs, job)
+  recycle(world, job)
 }
 
 /** Returns the index of the job with this number whose end is scheduled, or -1. */

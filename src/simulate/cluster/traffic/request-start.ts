@@ -9,6 +9,7 @@ import { earnTokens } from './client-retries.js'
 import { drawOrder } from './log-clients.js'
 import { beginAccess } from './replicated/access.js'
 import { type Route, routeOf } from './routes.js'
+import { unset } from './spare-jobs.js'
 import type { CallOf, RequestState } from './state.js'
 
 /** Maximum number of open requests. A system that exceeds it is hopelessly overloaded. */
@@ -86,12 +87,6 @@ export function openEntry(world: World, route: Route): RequestIndex {
   while (request.tried.length > 0) request.tried.pop()
   return r
 }
-
-/**
- * The first value of times and handles. V8 stores a fraction as a double. A field that began as an integer would change
- * its layout at the first large value, and all handlers would be compiled again.
- */
-const unset = -0.5
 
 function addEntry(world: World, { workload }: Route): RequestIndex {
   const { requests } = world.state

@@ -15,6 +15,7 @@ import { emptyCache, isHeldByAny, lookUp, touch } from './member-cache.js'
 import { callerAt, memberAt, workloadAt } from './place.js'
 import { noteWait } from './probe-waits.js'
 import { type RouteTarget, targetAt } from './routes.js'
+import { append } from './spare-jobs.js'
 import type { Job, MemberState, RequestTask } from './state.js'
 
 /** The work of a member on requests. It works on as many at a time as it has slots. The others wait. */
@@ -42,11 +43,6 @@ function work(world: World, target: RouteTarget, job: Job): void {
   if (request.serial === job.serial && job.called === undefined) request.beganAt = world.now
   append(target.backend.working, job)
   noteStart(world, target.backend)
-}
-
-/** Like `push`, which V8 stops inlining once it has seen both an array that was never used and one with objects. */
-export function append(jobs: Job[], job: Job): void {
-  jobs[jobs.length] = job
 }
 
 /** Prepares the work on a task. Returns false, and answers, when its deadline has passed. */
