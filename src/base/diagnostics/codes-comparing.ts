@@ -94,7 +94,7 @@ export const winnerPages: readonly CodePage[] = [
   warningPage(
     'R449',
     'a variant states no lag, or meets a limit of its preset or policy',
-    'Lost writes, conflicts and stale reads grow with the time that a replica is behind. Without `lag` in its `replication`, a variant is simulated with none, which is its best case. So the order is inconclusive, unless the variant is worse even so. Write the lag that you measure, or `lag: 0s` if there is none. The same holds where a preset is known to differ from its product, or where a policy of your own may remember a fault that the trials lack; the message says how.',
+    'Lost writes, conflicts and stale reads grow with the time that a replica is behind. Without `lag` in its `replication`, a variant is simulated with none, which is its best case. So the order is inconclusive, unless the variant is worse even so. Write the lag that you measure, or `lag: 0s` if there is none. The same holds where a preset is known to differ from its product, or where a custom policy may remember a fault that the trials lack; the message says how.',
   ),
 ]
 

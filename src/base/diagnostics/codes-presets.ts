@@ -98,6 +98,10 @@ const changesVoters = (members: string): string =>
   `horizon: 1m\n${runs('{ raft: { members: [db-1, db-2, db-3] } }', 'nodes: { db: { count: 4 } }')}
 operations:\n  change: { at: 10s, service: store, members: [${members}] }`
 
+const slowLinks = (by: string): string =>
+  `horizon: 1h\n${runs('{ cassandra: { consistency: QUORUM } }', 'nodes: { db: { count: 3 } }')}
+faults:\n  slow-links: { at: 10m, for: 30m, delay: { from: db, to: db, by: ${by} } }`
+
 /** R54x: what the model of a protocol assumes. */
 export const presetNotePages: readonly CodePage[] = [
   notePage(
@@ -113,5 +117,12 @@ export const presetNotePages: readonly CodePage[] = [
     'client-go takes the identity from its caller, and controller-runtime adds a new UUID at each start. The preset does the same, so a restarted holder waits for `lease-duration` like any candidate. A program that uses only the name of its pod continues at once, and is down for less time than the preset says.',
     `horizon: 1d\n${runs('{ kubernetes-lease: {} }')}`,
     `horizon: 1d\n${runs('{ etcd-lock: {} }')}`,
+  ),
+  warningPage(
+    'R555',
+    'a preset does not model a fault of the scenario',
+    'The product has a timeout or a reaction that its preset lacks, so the results for this service may be too good. A target that this could change is inconclusive. The page of the preset lists its limits. To see the worst case, write the fault as a `partition` or a `crash`.',
+    slowLinks('6s'),
+    slowLinks('100ms'),
   ),
 ]

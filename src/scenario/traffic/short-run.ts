@@ -73,7 +73,7 @@ export function describeShortRun(scenario: Scenario, obstacle: string): string[]
   const { lines, group, failuresPerMonth } = run
   const often = Number(failuresPerMonth.toPrecision(2))
   const scaling = [
-    `The failures of \`${group}\` in a month are ${often}. Multiply the failed requests of a trial by that.`,
+    `Nodes of \`${group}\` fail ${often} times a month. Multiply the failed requests of a trial by that.`,
     'If requests fail until the node is back, also multiply by its MTTR over `for`.',
     `Add those of other faults, and compare the sum with the error budget${describeBudget(scenario)}.`,
   ]

@@ -19,7 +19,7 @@ import {
   notesOnProtocols,
   serviceWithHours,
 } from '../../scenario/index.js'
-import { outagePrices } from '../../solve/model/index.js'
+import { notesOnUnmodelledFaults, outagePrices } from '../../solve/model/index.js'
 import { probeNotes } from '../study/index.js'
 import type { ComparisonDesign } from './design.js'
 import type { VariantDoubt } from './doubts.js'
@@ -52,7 +52,8 @@ export function notesOf(
   best: number | undefined,
   blind: readonly string[],
 ): Note[] {
-  const { uncertain } = design.runs[0].scenario
+  const scenarios = design.runs.map(({ scenario }) => scenario)
+  const { uncertain } = scenarios[0]
   return [
     ...onTrials(design, selection, blind),
     ...onDowntime(design, selection, best),
@@ -64,8 +65,9 @@ export function notesOf(
     ...onHours(design),
     ...design.notes,
     ...notesOnComparing({ uncertain }),
-    ...(design.runs.some(({ scenario }) => scenario.certainty !== undefined) ? [WITHOUT_SHARES] : []),
-    ...notesOnProtocols(...design.runs.map(({ scenario }) => scenario)),
+    ...(scenarios.some(({ certainty }) => certainty !== undefined) ? [WITHOUT_SHARES] : []),
+    ...notesOnProtocols(...scenarios),
+    ...notesOnUnmodelledFaults(...scenarios),
   ]
 }
 

@@ -47,7 +47,7 @@ export { largestFirst } from './largest-first.js'
 export { leftOutOf } from './left-out.js'
 export { Model } from './model.js'
 export { figuresOverTime } from './over-time/targets.js'
-export { hasUnmodelledFault, meetsUnmodelledFault, presetDoubt } from './preset-limits.js'
+export { hasUnmodelledFault, meetsUnmodelledFault, notesOnUnmodelledFaults, presetDoubt } from './preset-limits.js'
 export {
   RANGES_PER_ANSWER,
   type SolvedTarget,

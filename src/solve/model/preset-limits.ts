@@ -10,6 +10,7 @@ import {
   largestValueOf,
   type MetricBounds,
   type MetricFamily,
+  type Note,
   traitsOf,
   type VerdictDoubt,
 } from '../../results/index.js'
@@ -224,6 +225,20 @@ export const hasUnmodelledFault = (scenario: Scenario, s: number): boolean =>
 
 /** Below this share of failures, a metric that is not itself a share is taken not to change. It is a heuristic. */
 const SLIGHT_SHARE = 1e-6
+
+/** A limit changes only the verdicts of targets. The warning is for the other results, which leave such a fault out too. */
+export function notesOnUnmodelledFaults(...variants: readonly Scenario[]): Note[] {
+  const reasons = variants.flatMap(scenario =>
+    scenario.services
+      .flatMap(service => [unmodelledFault, lateMessages].flatMap(find => find(scenario, service) ?? []))
+      .filter(({ share = 1 }) => share >= SLIGHT_SHARE)
+      .map(({ why }) => why),
+  )
+  const [first, ...others] = new Set(reasons)
+  if (first === undefined) return []
+  const more = others.length > 0 ? `, with ${others.length} more of this kind` : ''
+  return [{ code: 'R555', severity: 'warning', message: `the real system may do worse: ${first}${more}` }]
+}
 
 /** The bounds of a metric if a further share of the time or of the requests may fail; null if that bounds nothing. */
 function withFailedShare(

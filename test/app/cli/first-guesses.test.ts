@@ -39,6 +39,24 @@ it.each([
   expect(notes.some(({ code }) => code === 'R554')).toBe(isWarned)
 })
 
+it.each(['run a.yaml', 'solve a.yaml', 'compare a.yaml --vary nodes.db.count=3,5'])(
+  '%s warns of a fault that a preset does not model, also without a target',
+  async command => {
+    const codesWith = async delay => {
+      const text = `version: 1
+name: Slow links
+horizon: 1h
+trials: 2
+nodes: { db: { count: 3 } }
+services: { store: { on: db, protocol: { cassandra: { consistency: QUORUM } } } }
+faults: { slow-links: { every: 1d, for: 30m, delay: { from: db, to: db, by: ${delay} } } }`
+      return (await folder({ 'a.yaml': text }).json(command)).notes.map(({ code }) => code)
+    }
+    expect(await codesWith('6s')).toContain('R555')
+    expect(await codesWith('100ms')).not.toContain('R555')
+  },
+)
+
 it('a second -o gets a warning, and counts', async () => {
   const here = folder({ 'a.yaml': server() })
   const { err } = await here.nines('solve a.yaml -o first.json -o second.json')

@@ -94,7 +94,7 @@ it.each(REFUSED)('what a refusal offers is not refused in turn: %s, %s', async (
   const result = await folder({ 'a.yaml': short }).json('run a.yaml')
   expect(result.workloads[0].failed).toBeGreaterThan(0)
   // Three nodes each fail every 60 days.
-  expect(err.replace(/\s+/g, ' ')).toContain('The failures of `web` in a month are 1.5.')
+  expect(err.replace(/\s+/g, ' ')).toContain('Nodes of `web` fail 1.5 times a month.')
 })
 
 it.each([

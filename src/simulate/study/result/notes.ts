@@ -9,6 +9,7 @@ import {
   type Scenario,
   type Service,
 } from '../../../scenario/index.js'
+import { notesOnUnmodelledFaults } from '../../../solve/model/index.js'
 import type { ServiceSummary } from '../../tallies/index.js'
 import { trialCount } from '../estimates/batch.js'
 import * as estimates from '../estimates/index.js'
@@ -81,6 +82,7 @@ export function notesOf(
     ...notesOnErrors(scenario),
     ...notesOnProviders(scenario),
     ...notesOnProtocols(scenario),
+    ...notesOnUnmodelledFaults(written),
     ...notesOnComparing(scenario),
     ...(study.sample === undefined ? [] : sampleNotes(scenario, study.sample)),
     ...(study.plan.sampling === null ? [] : windowNotes(study.trials)),
