@@ -294,7 +294,7 @@ export {
   samplesWindows,
   unsampled,
 } from './traffic/sampled-traffic.js'
-export { describeShortRun, exceedsEventLimit, leastEventRate } from './traffic/short-run.js'
+export { describeShortRun, EVENTS_PER_REQUEST, exceedsEventLimit, leastEventRate } from './traffic/short-run.js'
 export { concurrencyOf, gainByLargerMembers, servingSlots, usableSlots } from './traffic/slots.js'
 export { sendsAgain, stormOf } from './traffic/storms.js'
 export { hasTooManyRequests, requestExpectations, timeOnly, withoutNeedlessRequests } from './traffic/time-only.js'

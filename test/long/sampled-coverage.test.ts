@@ -2,9 +2,10 @@ import { expect, it } from 'vitest'
 import { sum } from '../../src/base/numerics/index.js'
 import { loadScenario } from '../../src/scenario/index.js'
 import { compile, runTrial } from '../../src/simulate/cluster/index.js'
-import { perform, sampledUnavailability, sampleTraffic, weighTrials } from '../../src/simulate/study/sampled/index.js'
+import { sampledUnavailability, sampleTraffic, weighTrials } from '../../src/simulate/study/sampled/index.js'
 import { everyNth } from '../support/costly.js'
 import { sized } from '../support/effort.js'
+import { perform } from '../support/sampled-task.js'
 
 const SAMPLES = sized(4, 60)
 /** With a coverage of 95%, more misses have a binomial probability below 0.1%. */

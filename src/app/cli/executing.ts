@@ -21,8 +21,8 @@ const BY_CERTAINTY = { about: 'about', least: 'at least', most: 'at most' } as c
 
 /** `note: 100 trials will take about 20m` */
 export function describeWait(wait: PlannedWork & { readonly seconds: number }): string {
-  const { trials, seconds, bound, isFurther, maySample, later = 0 } = wait
-  const what = counted(trials, isFurther ? 'further trial' : 'trial')
+  const { trials, seconds, bound, isFurther, isSample, maySample, later = 0 } = wait
+  const what = isSample ? 'the sample of requests' : counted(trials, isFurther ? 'further trial' : 'trial')
   const more = later > 0 ? `, and up to ${later} more may follow` : ''
   const sampling = maySample ? '; --traffic sampled takes a small part of that' : ''
   return `note: ${what} will take ${BY_CERTAINTY[bound]} ${roughTime(seconds)}${more}${sampling}`

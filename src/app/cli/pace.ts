@@ -9,7 +9,7 @@ const LEAST_MEASURED = 400
 /** Milliseconds after the start of the program at which the estimate is due. */
 const DUE = 2000
 /** Shorter waits, in seconds, are not announced. */
-const LONG = 10
+export const LONG_WAIT = 10
 
 /** `20s`, `3m`, `1h 30m`: a pace that was measured for a second is not more exact than that. */
 export function roughTime(seconds: number): string {
@@ -62,9 +62,9 @@ export class Pace {
   takeAnnouncement(): (PlannedWork & { readonly seconds: number }) | null {
     if (this.#isAnnounced || this.#now() < DUE) return null
     const seconds = this.secondsLeft()
-    if (seconds === null || seconds < LONG) return null
+    if (seconds === null || seconds < LONG_WAIT) return null
     this.#isAnnounced = true
-    if (this.#now() + 500 * seconds < this.#announcedUntil) return null
+    if (this.#now() + (1000 * seconds) / 2 < this.#announcedUntil) return null
     this.#announcedUntil = this.#now() + 1000 * seconds
     return { ...this.#plan!, seconds }
   }

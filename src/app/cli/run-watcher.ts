@@ -48,7 +48,7 @@ export class RunWatcher {
   }
 
   plan(work: PlannedWork): void {
-    this.#stage = null
+    if (!work.isSample) this.#stage = null
     this.#pace.plan(work)
   }
 
@@ -60,10 +60,10 @@ export class RunWatcher {
   /** Called often within trials, because one trial may take minutes. */
   count(events: number): void {
     if (this.#isQuiet) return
-    if (this.#stage !== null) return this.#line.say(() => STAGES[this.#stage!])
     this.#pace.count(events)
-    const wait = this.#pace.takeAnnouncement()
-    if (wait !== null) this.#say(describeWait(wait) + (wait.maySample ? '' : fewerTrials(wait)))
+    const wait = this.#stage === null || this.#stage === 'sample' ? this.#pace.takeAnnouncement() : null
+    if (wait !== null) this.#say(describeWait(wait) + (wait.maySample || wait.isSample ? '' : fewerTrials(wait)))
+    if (this.#stage !== null) return this.#line.say(() => STAGES[this.#stage!])
     if (this.#progress !== null) return this.#line.show(this.#progress)
     this.#line.say(() => {
       const seconds = this.#pace.secondsLeft()

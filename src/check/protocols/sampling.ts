@@ -78,7 +78,7 @@ export function* advance(
     if (search.runs === 0) return `${name}: doing the first runs`
     return `${name}: ${search.runs} runs, ${rate} a second, ${search.visits.size} states, ${search.newStates} new`
   }
-  const { outcomes, end } = yield { describe, begins, batch: { target, subject, chunks } }
+  const { outcomes, end } = yield { describe, begins, progress: search.progress, batch: { target, subject, chunks } }
   search.add(chunks, outcomes)
   return end
 }

@@ -22,6 +22,8 @@ export interface Found {
 export interface Pause {
   /** The progress in words, given the seconds since this search began. */
   describe(seconds: number): string
+  /** The part of its limit of runs or states that a search has used. */
+  readonly progress?: number
   /** True at the first pause of a search, and of the shortening of its failure. The time limit counts from here. */
   readonly begins?: boolean
   /** A failure whose shortening may take long. */

@@ -13,12 +13,17 @@ export interface SearchPoolOptions {
   readonly time?: number
   readonly stop: { readonly requested: boolean }
   readonly onProgress: (describe: () => string) => void
+  /** Called once for each search that has run for a while, with the seconds until it would reach its limit. */
+  readonly onEstimate?: (seconds: number) => void
 }
 
 const turn = (): Promise<void> => new Promise(resolve => setImmediate(resolve))
 
 /** Seconds after the end of a search in which its last runs may still finish. */
 const OVERTIME = 3
+/** The pace of a search is measured for half a second, after a first second in which the compiler is still at work. */
+const WARM_UP = 1
+const LEAST_MEASURED = 0.5
 /** Most bugs are found before a thread has loaded. */
 const BATCHES_ALONE = 2
 /** Milliseconds between two looks at the clock while the main thread waits for the others. */
@@ -31,6 +36,8 @@ export class SearchPool {
   #isReady = false
   #batches = 0
   #began = 0
+  #isEstimated = false
+  #warm: { readonly elapsed: number; readonly progress: number } | null = null
   /** The time, by the clock of the guard, at which runs that are under way are stopped. */
   #stopsAt = Infinity
   readonly #stopFlag = new Int32Array(new SharedArrayBuffer(4))
@@ -46,8 +53,9 @@ export class SearchPool {
     stopWhen(() => this.#mustStop())
     let pause = work.next()
     while (!pause.done) {
-      const { batch, begins, found, describe } = pause.value
+      const { batch, begins, found, describe, progress } = pause.value
       if (begins) this.#begin()
+      if (progress !== undefined) this.#estimate(progress)
       if (found) await onFound?.(found)
       onProgress(() => describe(Math.max(0, now() - this.#began)))
       await turn()
@@ -61,6 +69,20 @@ export class SearchPool {
     const { now, time = Infinity } = this.#options
     this.#began = now()
     this.#stopsAt = seconds() + time + OVERTIME
+    this.#isEstimated = false
+    this.#warm = null
+  }
+
+  #estimate(progress: number): void {
+    const { now, time = Infinity, onEstimate } = this.#options
+    if (this.#isEstimated || onEstimate === undefined) return
+    const elapsed = now() - this.#began
+    if (elapsed < WARM_UP) return
+    const warm = (this.#warm ??= { elapsed, progress })
+    const measured = elapsed - warm.elapsed
+    const left = Math.min(time - elapsed, (measured * (1 - progress)) / (progress - warm.progress))
+    this.#isEstimated = measured >= LEAST_MEASURED && Number.isFinite(left)
+    if (this.#isEstimated) onEstimate(left)
   }
 
   async close(): Promise<void> {

@@ -8,7 +8,7 @@ import { calledBy } from './fallbacks.js'
 import { peakFactor } from './retries.js'
 
 /** An answered request or call has at least its start, two messages and the end of its work. */
-const EVENTS_PER_REQUEST = 4
+export const EVENTS_PER_REQUEST = 4
 
 /** The events of all requests and calls in a microsecond, without retries and faults. */
 export const leastEventRate = ({ workloads }: Scenario): number =>

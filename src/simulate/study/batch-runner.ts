@@ -207,7 +207,8 @@ export class BatchRunner {
 
   #passOf(variant: number, stop: PassContext['stop']): PassContext {
     const known = (this.#sideRuns[variant] ??= new Map())
-    return { pool: this.#pool, plans: this.plans, variant, seed: this.#options.seed, stop, known }
+    const { seed, onPlan } = this.#options
+    return { pool: this.#pool, plans: this.plans, variant, seed, stop, known, onPlan }
   }
 
   close(): Promise<void> {

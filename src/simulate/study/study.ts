@@ -181,7 +181,7 @@ async function runAsAsked(written: Scenario, options: StudyOptions): Promise<Run
       if (stopped !== 'count' || (count < usual && isPlain({ plan, trials: run.trials.all, trialsOnly }, early.length)))
         break
     }
-    const pass = { pool, plans, variant: 0, seed, stop, onStage: options.onStage }
+    const pass = { pool, plans, variant: 0, seed, stop, onStage: options.onStage, onPlan: options.onPlan }
     const first = { plan, trials: run.trials.all, trialsOnly }
     const sideRuns = stopped === 'interrupted' ? null : await sideRunsAfter(pass, first, precision)
     const isOpenEnded = isUnstated && asked === usual && mayContinue(scenario)

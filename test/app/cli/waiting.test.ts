@@ -64,6 +64,37 @@ it.each([
   expect(said + out).toMatch(end)
 })
 
+it('a long sample of requests says how long it takes, and Ctrl-C drops its running simulation', async () => {
+  const busy = DAY.replace('500/s', '20000/s').replace('concurrency: 50', 'concurrency: 500')
+  const text = `${busy}\ntrials: 2\ntraffic: { sampled: { quiet: 1m } }`
+  let said = ''
+  const { code } = await folder({ 'a.yaml': text }).nines('run a.yaml', { tick: 150 }, ({ environment, interrupt }) => {
+    environment.stderr.write = piece => {
+      said += piece
+      if (piece.includes('will take')) interrupt()
+    }
+  })
+  expect(code).toBe(130)
+  expect(said).toContain('note: the sample of requests will take at least')
+})
+
+it('a long search says how long it takes', async () => {
+  const text = `version: 1
+name: Raft
+horizon: 1h
+nodes: { db: { count: 3 } }
+services: { store: { on: db, protocol: { raft: {} } } }`
+  let said = ''
+  const line = 'check a.yaml --runs 1000000 --workers 1'
+  await folder({ 'a.yaml': text }).nines(line, { tick: 150 }, ({ environment, interrupt }) => {
+    environment.stderr.write = piece => {
+      said += piece
+      if (piece.includes('will take')) interrupt()
+    }
+  })
+  expect(said).toMatch(/note: the search will take about \d+[mh]/)
+})
+
 it('nothing listens for Ctrl-C between trials, so that it ends any other work', async () => {
   const on = fake()
   const stop = stopAtInterrupt(on.environment, () => {})

@@ -3,8 +3,8 @@ import { loadScenario } from '../../../src/scenario/index.js'
 import { compile } from '../../../src/simulate/cluster/index.js'
 import { runStudy } from '../../../src/simulate/study/index.js'
 import { pilots, SampledClass } from '../../../src/simulate/study/sampled/allocation.js'
-import { perform } from '../../../src/simulate/study/sampled/index.js'
 import { canonicalPath, symmetryOfMembers } from '../../../src/simulate/study/sampled/symmetry.js'
+import { perform } from '../../support/sampled-task.js'
 
 function baseOf(balancer: string, users: string, sampled = '') {
   const text = `version: 1

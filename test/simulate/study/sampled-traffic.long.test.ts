@@ -6,7 +6,6 @@ import { compile, runTrial } from '../../../src/simulate/cluster/index.js'
 import { LoadProfile } from '../../../src/simulate/cluster/sampling/load-profile.js'
 import { runStudy } from '../../../src/simulate/study/index.js'
 import {
-  perform,
   type RunTasks,
   type SampledTask,
   sampleTraffic,
@@ -16,6 +15,7 @@ import { walk } from '../../../src/simulate/study/sampled/paths.js'
 import { staged } from '../../../src/simulate/study/sampled/staged.js'
 import { canonicalPath } from '../../../src/simulate/study/sampled/symmetry.js'
 import { costly } from '../../support/costly.js'
+import { perform } from '../../support/sampled-task.js'
 import { mmck } from '../support/queues.js'
 
 function scenarioOf(text: string): Scenario {

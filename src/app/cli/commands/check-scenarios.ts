@@ -30,6 +30,7 @@ import { type InputFile, showProblems } from '../input.js'
 import { EXIT } from '../io.js'
 import { type RunnableFile, reportLoaded, scenarioFrom, type UnusableFile, withoutRefused } from '../load.js'
 import { announce, checkOutput, emit, lookFor, renderPage } from '../output.js'
+import { LONG_WAIT, roughTime } from '../pace.js'
 import { type CheckCommandOptions, refuseUnused } from './check-options.js'
 import { refitted, saveStory } from './check-stories.js'
 
@@ -72,7 +73,14 @@ export async function checkScenarios(
   const refused: UnusableFile[] = [...files.refused]
   const errors: (() => void)[] = []
   const interrupted = await execute(environment, options, async (execution, say) => {
-    const pool = new SearchPool({ ...execution, now: () => environment.now() / 1000, time: time && time / 1_000_000 })
+    const pool = new SearchPool({
+      ...execution,
+      now: () => environment.now() / 1000,
+      time: time && time / 1_000_000,
+      onEstimate(seconds) {
+        if (seconds >= LONG_WAIT) say(`note: the search will take about ${roughTime(seconds)}, unless it ends early`)
+      },
+    })
     try {
       const { stop } = execution
       await stop.during(async () => {

@@ -81,7 +81,9 @@ export function* searchExhaustively(of: Case, { scope: given, symmetry = true }:
   let terminatedAt = -1
   const describe = (seconds: number): string =>
     `${explorer.states} states, ${Math.round(explorer.states / (seconds || 1))} a second, depth ${explorer.depth}`
-  for (let begins = true; !explorer.isOver && (yield { describe, begins }).end === null; begins = false) {
+  for (let begins = true; !explorer.isOver; begins = false) {
+    const { end } = yield { describe, begins, progress: explorer.states / scope.states }
+    if (end !== null) break
     const stepsBefore = explorer.steps
     if (!guardedOnce(() => explorer.expand(256), stepsBefore === terminatedAt)) {
       // A state that is half recorded could hide its successors, so the search begins again.

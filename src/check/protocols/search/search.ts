@@ -64,6 +64,10 @@ export class Search {
     this.#random = new RandomChoices(new SeedTree(options.seed).stream('check', 'guide'))
   }
 
+  get progress(): number {
+    return this.runs / this.#options.runs
+  }
+
   get isOver(): boolean {
     return this.failure !== null || this.runs >= this.#options.runs
   }

@@ -8,12 +8,14 @@ export interface PlannedWork {
   /** The events of all of them, and whether that is an estimate or a bound. */
   readonly events: number
   readonly bound: 'about' | 'least' | 'most'
-  /** The trials that follow at most before the usual number is reached, if these leave a target undecided. */
+  /** The trials that follow at most before the usual number is reached, if these leave a target inconclusive. */
   readonly later?: number
   /** Whether earlier trials have left the question open. */
-  readonly isFurther: boolean
+  readonly isFurther?: boolean
   /** Whether sampled traffic would save most of the work. */
-  readonly maySample: boolean
+  readonly maySample?: boolean
+  /** Present if these are the short simulations of a sample of requests, which follow the trials. */
+  readonly isSample?: true
 }
 
 /** The work after the trials of a study. */

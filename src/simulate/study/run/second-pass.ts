@@ -1,7 +1,9 @@
+import { sum } from '../../../base/numerics/index.js'
 import type { Plan } from '../../cluster/index.js'
 import type { TrialSummary } from '../../tallies/index.js'
 import {
   countedWorkloads,
+  leastEventsOf,
   type RunTasks,
   sampleOfConfigurations,
   sampleOfWindows,
@@ -9,7 +11,7 @@ import {
   weighTrials,
   withSampledCounts,
 } from '../sampled/index.js'
-import type { Stage } from './planned-work.js'
+import type { PlannedWork, Stage } from './planned-work.js'
 import type { Plans } from './plans.js'
 import type { StudyTrials } from './study-trials.js'
 import type { PassResult, PassTask } from './tasks.js'
@@ -26,6 +28,7 @@ export interface PassContext {
   readonly stop: { readonly requested: boolean }
   /** Called before tasks are simulated. */
   readonly onStage?: (stage: Stage) => void
+  readonly onPlan?: (work: PlannedWork) => void
   /** The share of the usual work that side runs may take; by default all. */
   readonly workShare?: number
   /** The results of earlier side runs of this variant, by task. New ones are added. */
@@ -48,7 +51,12 @@ export async function secondPass(pass: PassContext, trials: readonly TrialSummar
   if (plan.sampling !== null)
     return { plan, ...withSampledCounts(plan, pass.seed, trials, w => sampleOfWindows(plan, trials, w)) }
   try {
-    const sample = await sampleTraffic(base, pass.seed, trials, workOf(pass) as RunTasks)
+    const work = workOf(pass) as RunTasks
+    const sample = await sampleTraffic(base, pass.seed, trials, tasks => {
+      const events = sum(tasks.map(task => leastEventsOf(base, task)))
+      if (tasks.length > 0) pass.onPlan?.({ trials: tasks.length, events, bound: 'least', isSample: true })
+      return work(tasks)
+    })
     const weighed = weighTrials(base, trials, sample)
     return {
       plan,
@@ -75,7 +83,9 @@ export function workOf({ pool, variant, seed, stop, known, onStage }: PassContex
       const place = next++
       const task = tasks[place]
       const key = known && task.kind === 'forced' ? JSON.stringify({ ...task, partOf: null }) : ''
-      done[place] = (known?.get(key) as PassResult<T> | undefined) ?? (await runner.sample(variant, seed, task))
+      const result = (known?.get(key) as PassResult<T> | undefined) ?? (await runner.sample(variant, seed, task))
+      if (result === null) throw new Stopped()
+      done[place] = result
       if (key !== '') known?.set(key, done[place])
       return true
     }, left)

@@ -6,7 +6,7 @@ import { type FirstTrialProgress, stepsOf, stride } from './event-budget.js'
 import type { Plans, TrialRange } from './plans.js'
 import { sharedTrials } from './shared-trials.js'
 import { mustDrop, type Stop } from './stop.js'
-import { type PassResult, type PassTask, runTask } from './tasks.js'
+import { type PassResult, type PassTask, taskInSteps } from './tasks.js'
 
 /** The sum of a range of trials. */
 export interface SummedRange {
@@ -42,8 +42,8 @@ export interface TrialRunner {
   sum(range: RangeToSum): Promise<SummedRange>
   /** Like `run`, for ranges of variants that share subsystems. */
   share(ranges: readonly TrialRange[]): Promise<TrialSummary[][]>
-  /** Runs a task of sampled traffic or of side runs. */
-  sample<T extends PassTask>(variant: number, seed: string, task: T): Promise<PassResult<T>>
+  /** Runs a task of sampled traffic or of side runs; null if it was dropped. */
+  sample<T extends PassTask>(variant: number, seed: string, task: T): Promise<PassResult<T> | null>
 }
 
 export interface RunningStudy {
@@ -80,6 +80,15 @@ export function localRunner({ plans, stop, begun, onTurn }: RunningStudy): Trial
       await turn()
     }
   }
+  /** Null if the work was dropped. */
+  async function inTurns<T>(steps: Iterator<unknown, T>): Promise<T | null> {
+    for (let step = steps.next(); ; step = steps.next()) {
+      onTurn?.(step.done ? 0 : stride)
+      await turn()
+      if (step.done) return step.value
+      if (mustDrop(stop)) return null
+    }
+  }
   return {
     async run(range) {
       const summaries: TrialSummary[] = []
@@ -91,20 +100,8 @@ export function localRunner({ plans, stop, begun, onTurn }: RunningStudy): Trial
       await runEach(range, add)
       return sum
     },
-    async share(ranges) {
-      const steps = sharedTrials(plans, ranges)
-      for (let step = steps.next(); ; step = steps.next()) {
-        onTurn?.(step.done ? 0 : stride)
-        await turn()
-        if (step.done) return step.value
-        if (mustDrop(stop)) return ranges.map(() => [])
-      }
-    },
-    async sample(variant, seed, task) {
-      onTurn?.(0)
-      await turn()
-      return runTask(plans.of(variant), seed, task)
-    },
+    share: async ranges => (await inTurns(sharedTrials(plans, ranges))) ?? ranges.map(() => []),
+    sample: (variant, seed, task) => inTurns(taskInSteps(plans.of(variant), seed, task)),
   }
 }
 

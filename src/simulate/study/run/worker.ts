@@ -8,7 +8,7 @@ import type { TrialSummary } from '../../tallies/index.js'
 import { stepsOf } from './event-budget.js'
 import { Plans, type TrialRange } from './plans.js'
 import { sharedTrials } from './shared-trials.js'
-import { type PassResult, type PassTask, runTask } from './tasks.js'
+import { type PassResult, type PassTask, taskInSteps } from './tasks.js'
 import { openSum, type RangeToSum, type SummedRange } from './trials.js'
 
 /** The data that a worker thread starts with. */
@@ -103,8 +103,8 @@ export async function ready(): Promise<void> {
 
 /** Runs a task of sampled traffic or of side runs. */
 export async function sample<T extends PassTask>([variant, seed, task]: readonly [number, string, T]): Promise<
-  WorkerReply<PassResult<T>>
+  WorkerReply<PassResult<T> | null>
 > {
   await loaded
-  return replyOf(() => runTask(plans.of(variant), seed, task))
+  return replyOf(() => finished(taskInSteps(plans.of(variant), seed, task)))
 }

@@ -13,6 +13,7 @@ import { BatchMeans, mostBatches } from './batch-means.js'
 import { hasPanicked } from './panics.js'
 import { minutesOf, recordMinutes, type SettledMinutes } from './slas/records.js'
 import { type BaseScenario, staged } from './staged.js'
+import { runInSteps, type Steps } from './steps.js'
 import { takeTally } from './tallies.js'
 
 /** A service in a configuration under a load, after both have lasted for some time. */
@@ -75,7 +76,7 @@ const MEMORIES_IN_RUN = 4
  * requests, until balancers know their members. Then it continues with requests until the start has no influence. After
  * that it measures batch by batch until the failed share has the requested precision.
  */
-export function measureSettled(base: BaseScenario, seed: string, task: SettledTask): SettledMeasure {
+export function* measureSettled(base: BaseScenario, seed: string, task: SettledTask): Steps<SettledMeasure> {
   const { service: s, configuration, rates } = task
   const { scenario } = base
   const { most = sampling(scenario).requests, timeShare = 1 } = task
@@ -105,9 +106,9 @@ export function measureSettled(base: BaseScenario, seed: string, task: SettledTa
   let next = mostBatches
   let unsettled = ''
   try {
-    run.begin(from)
+    yield* run.begin(from)
     for (let b = 1; !precise && run.simulated < most && from + b * batch <= horizon; b++) {
-      run.runBatch(from + b * batch)
+      yield* run.runBatch(from + b * batch)
       // The precision is tested rarely, each time after twice as many batches. Frequent tests would stop when the
       // variance is small by chance.
       if (b === next) {
@@ -160,13 +161,13 @@ class BatchedRun {
   }
 
   /** Drops everything that was counted before. */
-  begin(from: number): void {
-    this.#world.run(from)
+  *begin(from: number): Steps {
+    yield* runInSteps(this.#world, from)
     for (const { tally } of this.#world.state.workloads) this.simulated += takeTally(tally).requests
   }
 
-  runBatch(until: number): void {
-    this.#world.run(until)
+  *runBatch(until: number): Steps {
+    yield* runInSteps(this.#world, until)
     for (const [w, { tally, open }] of this.#world.state.workloads.entries()) {
       const taken = takeTally(tally)
       this.#counts[w].add(taken, open)

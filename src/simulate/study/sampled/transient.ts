@@ -7,6 +7,7 @@ import { hasPanicked } from './panics.js'
 import { sampling, stationary } from './settled.js'
 import { recordChange, recordsOf } from './slas/records.js'
 import { type BaseScenario, staged } from './staged.js'
+import { runInSteps, type Steps } from './steps.js'
 import { joined, noRequests, takeTally } from './tallies.js'
 
 /** A change as it happened in a trial, or several that followed each other before the service settled. */
@@ -66,7 +67,7 @@ export interface TransientOutcome {
  * their times. It ends when the behaviour is normal for the last configuration, after the balancer must have detected
  * it. If that never happens, the whole time is simulated.
  */
-export function simulateTransient(base: BaseScenario, seed: string, task: TransientTask): TransientOutcome {
+export function* simulateTransient(base: BaseScenario, seed: string, task: TransientTask): Steps<TransientOutcome> {
   const { service: s, start, owned, length } = task
   const { scenario } = base
   const load = new LoadProfile(scenario, s)
@@ -90,15 +91,15 @@ export function simulateTransient(base: BaseScenario, seed: string, task: Transi
   let cut = false
   let looks = 0
   try {
-    watch.begin(before)
+    yield* watch.begin(before)
     // In steps, so that the limit is checked.
     for (let step = span; step < at - span / 2 && !cut; step += span) {
-      watch.run(before + step)
+      yield* watch.run(before + step)
       cut = watch.simulated >= most
     }
     while (!cut) {
-      watch.run(before + at - Math.min(at, span / 2))
-      watch.run(before + at)
+      yield* watch.run(before + at - Math.min(at, span / 2))
+      yield* watch.run(before + at)
       looks++
       if (at >= owned || watch.back(start + at)) break
       cut = watch.simulated >= most
@@ -130,16 +131,16 @@ class TransientRun {
     this.#load = load
   }
 
-  begin(at: number): void {
-    this.#world.run(at - 1)
+  *begin(at: number): Steps {
+    yield* runInSteps(this.#world, at - 1)
     for (const { tally } of this.#world.state.workloads) this.simulated += takeTally(tally).requests
     this.#at = at
   }
 
-  run(until: number): void {
+  *run(until: number): Steps {
     const to = Math.round(until)
     if (to <= this.#at) return
-    this.#world.run(to)
+    yield* runInSteps(this.#world, to)
     const parts = this.#world.state.workloads.map(({ tally }) => takeTally(tally))
     for (const { requests } of parts) this.simulated += requests
     this.#stretches.push({ from: this.#at, to, parts })
