@@ -54,7 +54,7 @@ export const withoutEffectPages: readonly CodePage[] = [
   warningPage(
     'R532',
     'the first leader decides the figure',
-    'Every trial begins on the first member, also with `start: steady`, and without `failback` it serves until it fails. If that is rare and the members differ, the horizon shows mostly that member. The verdict holds for the horizon of a system that starts there. For the long run, write a longer `horizon`, or use `nines solve`. If you return to the first member after a failover, write `failback: true`. The figure for the long run is an estimate by formulas.',
+    'Every trial begins on the first member, also with `start: steady`, and without `failback` it serves until it fails. If that is rare and the members differ, the horizon shows mostly that member. The verdict holds for the horizon of a system that starts there. For the long run, write a longer `horizon`, or use `nines solve`. If you return to the first member after a failover, write `failback: true`. The value for the long run is an estimate by formulas. The warning comes if the two differ by more than 20%, or lie on different sides of a target.',
   ),
   warningPage(
     'R533',

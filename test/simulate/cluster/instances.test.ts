@@ -20,6 +20,15 @@ workload: { users: { to: web, arrivals: 100/s, service: { exponential: 10ms }, t
     expect(Math.abs(shareOfLast(result) - share)).toBeLessThan(0.005)
   })
 
+  // The p99 of an independent simulation with twenty balancers. For least connections it depends on how ties are broken.
+  it.each([
+    ['power-of-two', 255_000],
+    ['round-robin', 300_000],
+  ])('twenty of %s have a p99 of about %i µs', async (policy, p99) => {
+    const { workloads } = await runOf(slowServer(policy, 20, '20m'))
+    expect(Math.abs(workloads[0].latency.p99 / p99 - 1)).toBeLessThan(0.1)
+  })
+
   it('of the plain rule choose as those of nginx do', async () => {
     const [plain, nginx] = await Promise.all(
       ['least-connections', '{ nginx: { method: least-conn } }'].map(policy => runOf(slowServer(policy, 20, '20s'))),

@@ -67,5 +67,7 @@ it('warns if a change lacks the requested precision at its limit of simulations'
   const { scenario } = baseOf('policy: random', 'arrivals: 20/s', 'floor: 0.02%')
   const { sampled, notes } = await runStudy(scenario, { workers: 1, file: 'test.yaml' })
   expect(sampled.fine).toBe(false)
-  expect(notes.find(({ code }) => code === 'R412').message).toBe('shop: changes are less precise than requested')
+  expect(notes.find(({ code }) => code === 'R412').message).toBe(
+    'shop: the sample of requests after faults reached its limit',
+  )
 })

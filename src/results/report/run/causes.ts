@@ -157,7 +157,7 @@ function faultWords(fault: CausingFault): Word[] {
   return [...subjectOf(fault), ` ${verb}`, ...inBrackets([...named, ...whichOf(fault)])]
 }
 
-function subjectOf({ strikes, parts, kind, victims }: CausingFault): Word[] {
+function subjectOf({ strikes, parts, kind, victims, isOfPods }: CausingFault): Word[] {
   if (victims !== undefined)
     return [`${victims === null ? 'some' : grouped(victims)} of ${grouped(parts.length)} nodes`]
   const first = { name: parts[0] }
@@ -167,14 +167,15 @@ function subjectOf({ strikes, parts, kind, victims }: CausingFault): Word[] {
   if (parts.length === 1)
     return strikes === 'node' || strikes === 'service' || parts[0].startsWith(kind) ? [first] : [`${kind} `, first]
   if (strikes !== 'node') return [`${articleOf(kind)} ${inSingular(kind)}`]
+  if (isOfPods) return ['a pod of ', { name: kind }]
   if (/(^|\W)nodes?$/i.test(kind)) return [`${articleOf(kind)} `, { name: kind.replace(/s$/, '') }]
   return kind.length < 2 ? ['a node of ', { name: kind }] : [`${articleOf(kind)} `, { name: kind }, ' node']
 }
 
-/** The parts of which any one fails. A whole group of nodes needs no list. */
-function whichOf({ strikes, parts, ofKind }: CausingFault): Word[][] {
+/** The parts of which any one fails. A whole group of nodes needs no list, and pods change their names. */
+function whichOf({ strikes, parts, ofKind, isOfPods }: CausingFault): Word[][] {
   const isAll = parts.length === ofKind
-  if (parts.length < 2 || strikes === 'nodes' || (strikes === 'node' && isAll)) return []
+  if (parts.length < 2 || strikes === 'nodes' || (strikes === 'node' && (isAll || isOfPods))) return []
   if (parts.length <= MOST_LISTED) {
     return [
       separated(

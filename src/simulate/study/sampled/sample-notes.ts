@@ -14,7 +14,7 @@ export function sampleNotes({ services: written }: Scenario, { services, classes
       notes.push(
         note(
           'R411',
-          `${id}: ${unsettled} of ${measures.length} configurations do not settle and were simulated in full`,
+          `${id}: ${unsettled} of its ${measures.length} states never settle, so each request in them was simulated`,
         ),
       )
     }
@@ -22,11 +22,15 @@ export function sampleNotes({ services: written }: Scenario, { services, classes
     const own = classes.filter(c => c.traffic === service)
     const cut = sum(own.map(({ outcomes }) => outcomes.filter(outcome => outcome.cut).length))
     const reasons = [
-      ...(coarse > 0 ? [`${coarse} of ${measures.length} configurations are less precise than requested`] : []),
+      ...(coarse > 0
+        ? [
+            `the sample of requests reached its limit in ${coarse} of its ${measures.length} states, which widens the confidence interval`,
+          ]
+        : []),
       ...(cut > 0
         ? [`${cut} simulations of changes were cut short; the rest is assumed to continue as they ended`]
         : []),
-      ...(fine ? [] : ['changes are less precise than requested']),
+      ...(fine ? [] : ['the sample of requests after faults reached its limit']),
     ]
     if (reasons.length > 0) notes.push({ ...note('R412', `${id}: ${reasons.join('; ')}`), severity: 'warning' })
   }
