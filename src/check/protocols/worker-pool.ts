@@ -36,6 +36,8 @@ export class SearchPool {
   #isReady = false
   #batches = 0
   #began = 0
+  /** Seconds since then, at the last look at the clock. */
+  #elapsed = 0
   #isEstimated = false
   #warm: { readonly elapsed: number; readonly progress: number } | null = null
   /** The time, by the clock of the guard, at which runs that are under way are stopped. */
@@ -69,14 +71,15 @@ export class SearchPool {
     const { now, time = Infinity } = this.#options
     this.#began = now()
     this.#stopsAt = seconds() + time + OVERTIME
+    this.#elapsed = 0
     this.#isEstimated = false
     this.#warm = null
   }
 
   #estimate(progress: number): void {
-    const { now, time = Infinity, onEstimate } = this.#options
+    const { time = Infinity, onEstimate } = this.#options
     if (this.#isEstimated || onEstimate === undefined) return
-    const elapsed = now() - this.#began
+    const elapsed = this.#elapsed
     if (elapsed < WARM_UP) return
     const warm = (this.#warm ??= { elapsed, progress })
     const measured = elapsed - warm.elapsed
@@ -93,7 +96,9 @@ export class SearchPool {
 
   #end(): Resumption['end'] {
     const { stop, now, time = Infinity } = this.#options
-    return stop.requested ? 'interrupt' : now() - this.#began >= time ? 'time' : null
+    if (stop.requested) return 'interrupt'
+    this.#elapsed = now() - this.#began
+    return this.#elapsed >= time ? 'time' : null
   }
 
   /** Whether runs that are under way must stop. The worker threads are told. */

@@ -86,6 +86,7 @@ export {
   restoreWorld,
   runTrial,
   startWorld,
+  stride,
   summarise,
   trialInSteps,
   trialWithPauses,

@@ -121,6 +121,12 @@ export function* trialInSteps(
   }
 }
 
+/**
+ * Number of events between two turns of the event loop. They take a few milliseconds, the maximum delay for an
+ * interrupt or another thread.
+ */
+export const stride = 20_000
+
 /** Closes all open ledgers and tallies at the end of the measured time. */
 export function endMeasuring(world: World): void {
   if (world.state.stage === 'closed') return

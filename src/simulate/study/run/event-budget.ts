@@ -8,6 +8,7 @@ import {
   expectedEvents,
   LoadProfile,
   type Plan,
+  stride,
   trialInSteps,
   trialWithPauses,
   type World,
@@ -16,12 +17,6 @@ import { KernelLimitError } from '../../kernel/index.js'
 import type { TrialSummary } from '../../tallies/index.js'
 import { BusyFaults } from './busy-faults.js'
 import { leapObstacles, mayLeap } from './fidelity.js'
-
-/**
- * Number of events between two turns of the event loop. They take a few milliseconds, the maximum delay for an
- * interrupt or another thread.
- */
-export const stride = 20_000
 
 /** The event rate may fall after a busy start, but a trial that exceeds the limit by this factor will not recover. */
 const excessFactor = 3

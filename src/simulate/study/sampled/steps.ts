@@ -1,5 +1,4 @@
-import type { World } from '../../cluster/index.js'
-import { stride } from '../run/event-budget.js'
+import { stride, type World } from '../../cluster/index.js'
 
 /** Work that pauses every few milliseconds, so that its caller can report progress or drop it. */
 export type Steps<T = void> = Generator<void, T>

@@ -1,7 +1,6 @@
 import type { Scenario } from '../../../scenario/index.js'
-import { compileWithMessages, startWorld, type World } from '../../cluster/index.js'
+import { compileWithMessages, startWorld, stride, type World } from '../../cluster/index.js'
 import { Trace, type TraceRecord } from '../../kernel/index.js'
-import { stride } from '../run/event-budget.js'
 import { turn } from '../run/trials.js'
 import { type Variation, vary } from '../run/variation.js'
 
