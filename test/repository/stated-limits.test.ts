@@ -67,7 +67,6 @@ const STATED = {
   'model/calls.md': [
     ['`hedge` is not supported', 'S235', service('standby: {}') + users('hedge: 30ms')],
     ['in a cycle', 'S223', calling('calls: [t]', 'calls: [s]') + users()],
-    ['100,000 attempts', 'S225', calling('calls: [{ to: t, count: 1000, retries: 100 }]') + users()],
   ],
   'model/balancers.md': [
     ['| not supported |', 'S222', weight('jump', 5)],
@@ -79,12 +78,12 @@ const STATED = {
   'systems/README.md': [
     ['takes no `balancer`', 'S110', service('protocol: kafka, balancer: { policy: random }') + users()],
     ['can make `calls`', 'S224', calling('protocol: etcd, calls: [t]') + users()],
-    ['S330', 'S330', preset('etcd: { election-timeout: 40s, heartbeat-interval: 4s }')],
-    ['S260', 'S260', preset('consul-lock: { release: 1.19, store: web, ttl: 2s }')],
-    ['S265', 'S265', preset('patroni: { release: 2.1, store: web, failsafe_mode: true }')],
-    ['S264', 'S264', preset('patroni: { release: 1.6, store: web }')],
-    ['S336', 'S336', preset('patroni: { release: 9.0, store: web }')],
-    ['S335', 'S335', preset('etcd: {}')],
+    ['outside the recorded range', 'S330', preset('etcd: { election-timeout: 40s, heartbeat-interval: 4s }')],
+    ['would change or refuse', 'S260', preset('consul-lock: { release: 1.19, store: web, ttl: 2s }')],
+    ['would change or refuse', 'S265', preset('patroni: { release: 2.1, store: web, failsafe_mode: true }')],
+    ['before the known ones', 'S264', preset('patroni: { release: 1.6, store: web }')],
+    ['the last known one applies', 'S336', preset('patroni: { release: 9.0, store: web }')],
+    ['Without `release`', 'S335', preset('etcd: {}')],
   ],
   'systems/postgresql.md': [
     ['must not exceed `ttl`', 'S331', preset('patroni: { store: web, ttl: 20s }')],
@@ -128,6 +127,7 @@ const STATED = {
     ['`protocol` or `standby` | 31', 'S207', service('protocol: raft', '', 32)],
     ['`replication` | 31', 'S149', service('replication: {}', '', 32)],
     ['a set of pods | 500', 'S107', pods('replicas: 501')],
+    ['at all levels | 100,000', 'S225', calling('calls: [{ to: t, count: 1000, retries: 100 }]') + users()],
     ['workload or call | 100', 'S107', service() + users('retries: 101')],
     ['in a trial | 1,000,000', 'S246', fault('at: 0s, every: 1ms, for: 1us, crash: db')],
   ],
