@@ -59,7 +59,7 @@ function serviceText(service: ServiceResult, subjects: RunSubjects): Content {
   const { id, unavailability: u, budget, failover } = service
   if (u.value === 0 && qualifierOf(service) !== '') return html`${named(id)} had no unplanned outage`
   if (u.value === 0)
-    return u.high === 0 ? html`Nothing in this scenario can take ${named(id)} down` : html`${named(id)} had no outage`
+    return u.high === 0 ? html`Nothing that is modelled can take ${named(id)} down` : html`${named(id)} had no outage`
   if (subjects.result.scripted && budget === null) {
     return failover === null || !isDownForFailovers(service)
       ? html`${named(id)} is down for ${downtimeText(service, subjects)} ${subjects.period.text}`

@@ -65,7 +65,7 @@ export function availabilityText(service: ServiceResult, { scenario, trials }: R
   if (u.value > 0)
     return availabilityInterval(u) + (service.withoutRepair ? ` of the first ${formatDuration(scenario.horizon)}` : '')
   if (u.high === 0)
-    return `100%: nothing ${qualifierOf(service) === '' ? 'in this scenario' : 'but maintenance'} can take it down`
+    return `100%: nothing ${qualifierOf(service) === '' ? 'that is modelled' : 'but maintenance'} can take it down`
   if (service.weakBound) return `no outage in ${counted(trials.done, 'trial')}`
   const time = simulatedTime(service.measured / shareCounted(service), scenario.calendar)
   return `no outage in ${time}; at least ${atLeast(u.high)} (${levelText(u.level)} bound)`

@@ -162,7 +162,7 @@ function availabilityFacts(service: SolvedService): Fact[] {
   if (total === 0 && qualifierOf(service) !== '')
     return [{ label, value: '100%: nothing but maintenance takes it down' }]
   if (total === 0) {
-    const never = 'nothing in this scenario can take it down'
+    const never = 'nothing that is modelled can take it down'
     return [{ label, value: mayUnderflow(components) ? UNDERFLOW : `100%: ${never}` }]
   }
   if (total === unavailability) {

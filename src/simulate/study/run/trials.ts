@@ -1,5 +1,4 @@
-import type { Plan } from '../../cluster/index.js'
-import { stride } from '../../cluster/index.js'
+import { type Plan, stride } from '../../cluster/index.js'
 import type { TrialSummary } from '../../tallies/index.js'
 import { adderOf } from '../batches/counting.js'
 import type { TrialOrBatch } from '../estimates/batch.js'

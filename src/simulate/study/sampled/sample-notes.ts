@@ -14,7 +14,7 @@ export function sampleNotes({ services: written }: Scenario, { services, classes
       notes.push(
         note(
           'R411',
-          `${id}: ${unsettled} of its ${measures.length} states never settle, so each request in them was simulated`,
+          `${id}: ${unsettled} of its ${measures.length} states never settle, so they were simulated request by request`,
         ),
       )
     }
