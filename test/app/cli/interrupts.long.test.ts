@@ -43,7 +43,8 @@ describe.each(moments.slice(0, sized(1, 2)))('Ctrl-C %s', (_, interrupt) => {
     expect(here.files).toEqual(before)
   })
 
-  it.each(['run one.yaml', compare].flatMap(command => ['text', 'markdown', 'json'].map(format => [command, format])))(
+  const reporting = interrupt === interruptMidway ? ['run one.yaml', compare] : ['run one.yaml']
+  it.each(reporting.flatMap(command => ['text', 'markdown', 'json'].map(format => [command, format])))(
     'writes a report that is marked: %s as %s',
     async (command, format) => {
       const here = folder(given)
@@ -52,6 +53,13 @@ describe.each(moments.slice(0, sized(1, 2)))('Ctrl-C %s', (_, interrupt) => {
       expect(here.files['old.json']).toMatch(/interrupted|"incomplete": true/)
     },
   )
+})
+
+it('a comparison that is interrupted before its first trials says so, and changes no file', async () => {
+  const here = folder(given)
+  const { code, err } = await interruptAtOnce(here, `${compare} --trials 9000 --output old.json`)
+  expect([code, here.files]).toEqual([130, given])
+  expect(err).toContain('there is no report')
 })
 
 it.each(['run one.yaml', ...sized([], ['run one.yaml --shard 1/1', compare])])(
