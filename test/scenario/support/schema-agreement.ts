@@ -96,6 +96,7 @@ const beyondSchema: { readonly [kind: string]: RegExp } = {
     /^S107 .*(the rate must be above zero|the number of hot keys must be|phase `\d|`every` must be longer|must be a prime)/,
   'a share of a dependency, which only `soft: false` allows': /^S107 a soft dependency fails no request/,
   'an availability and a repair time of `never`': /^S110 a part without repair has no /,
+  'two keys for the number of copies': /^S177 `replicas` is .*, but `replication_factor` is /,
   'the limits of a back-off': /^S263 .* is below /,
   'a heartbeat and its session': /^S217 a heartbeat interval of .* must be shorter than the session/,
   'the digits of a release that is written as a number': /^S106 this is not the number of a release/,
