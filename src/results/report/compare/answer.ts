@@ -13,7 +13,7 @@ import { money } from '../format/money.js'
 import { shareText } from '../format/percent-text.js'
 import { hasOtherWorkloads } from './causes.js'
 import { dataLossText, losesData, lossPeriodOf } from './data.js'
-import { cheapestOf, crossingOf, leadOf, whyNegligible } from './findings.js'
+import { cheapestOf, crossingOf, isRoughTie, leadOf, roughlyTiedOf, whyNegligible } from './findings.js'
 import {
   downtimeText,
   estimateText,
@@ -129,8 +129,7 @@ function figureOf(
 }
 
 /** The figure of a variant beside that of the next one that differs, or that meets the targets if it does not. */
-function contrastOf(result: CompareResult, variant: ComparedVariant): Sentence {
-  const other = rivalOf(result)
+function contrastOf(result: CompareResult, variant: ComparedVariant, other = rivalOf(result)): Sentence {
   // Pairing finds differences that are smaller than the digits of either figure.
   if (other && pointText(other.estimate, result.by) === pointText(variant.estimate, result.by))
     return figureOf(result, variant)
@@ -176,6 +175,13 @@ function rankingOf(result: CompareResult): Answer {
       hasTarget: true,
     }
   }
+  const farthest = roughlyTiedOf(result)
+  if (farthest !== undefined) {
+    return {
+      finding: sentence`too few trials to tell ${namesIn([best, ...tied])} apart`,
+      figures: contrastOf(result, variants[0], farthest),
+    }
+  }
   const but = result.notes.some(({ code }) => code === 'R548') ? ' by this metric, but their requests differ' : ''
   if (tied.length > 0)
     return { finding: sentence`no difference found between ${namesIn([best, ...tied])}${but}`, figures }
@@ -204,9 +210,12 @@ function againstBaseline(result: CompareResult): Answer {
       finding: sentence`${worse} of ${variants.length} variants found worse than the baseline by ${nameIn(by.text)}`,
     }
   }
-  const [{ difference }] = variants
+  const [{ difference, estimate }] = variants
   const figures = figureOf(result, variants[0])
   if (difference === null) return { finding: figures }
+  const inBaseline = (estimate?.value ?? 0) - difference.estimate.value
+  if (difference.finding === 'none' && isRoughTie(result, variants[0], inBaseline))
+    return { finding: ['too few trials to tell it from the baseline'], figures }
   const than = `${whyNegligible(result, variants[0]) === null ? '' : 'negligibly '}${difference.finding} than`
   const words = { unknown: 'not ranked against', none: 'no difference found to', better: than, worse: than }
   return { finding: [`${words[difference.finding]} the baseline`], figures }

@@ -24,10 +24,14 @@ const WHOLES: { readonly [metric: string]: string } = {
 
 /** Why the whole interval of a variant's difference is negligible, such as `0.07% of the downtime`; null if it is not. */
 export function whyNegligible(result: CompareResult, variant: ComparedVariant): string | null {
+  const finding = variant.difference?.finding
+  return finding === 'better' || finding === 'worse' ? whySmall(result, variant) : null
+}
+
+function whySmall(result: CompareResult, variant: ComparedVariant): string | null {
   const { by, matters, variants } = result
   const { difference, estimate } = variant
   if (difference === null || estimate === null || !isBounded(estimate.high)) return null
-  if (difference.finding !== 'better' && difference.finding !== 'worse') return null
   const other = variants.find(({ name }) => name === difference.to)
   if (other !== undefined && standingOf(result, other) !== standingOf(result, variant)) return null
   const { low, value, high } = difference.estimate
@@ -44,6 +48,25 @@ export function whyNegligible(result: CompareResult, variant: ComparedVariant): 
   const name = whole === estimate.value ? (WHOLES[by.metric] ?? 'the value') : 'the chance of an outage'
   const own = by.unit === 'nines' ? null : share(whole, name)
   return own ?? (budget === undefined ? null : share(budget, 'the error budget'))
+}
+
+/** A heuristic: a reader who is told of no difference does not expect two figures with this factor between them. */
+const FAR_APART = 1.5
+
+/** Whether a variant ties with another only for want of trials: their figures lie far apart, and that may matter. */
+export function isRoughTie(result: CompareResult, variant: ComparedVariant, otherValue: number): boolean {
+  if (variant.estimate === null) return false
+  const [least, most] = [variant.estimate.value, otherValue].sort((a, b) => a - b)
+  if (most <= FAR_APART * least) return false
+  // The reference has no difference of its own.
+  return whySmall(result, variant.difference === null ? result.variants[0] : variant) === null
+}
+
+/** Of the variants that tie with the best one in that way, the one that lies farthest from it. */
+export function roughlyTiedOf(result: CompareResult): ComparedVariant | undefined {
+  const [{ estimate }, ...rest] = result.variants
+  if (estimate === null) return undefined
+  return rest.findLast(variant => result.tied.includes(variant.name) && isRoughTie(result, variant, estimate.value))
 }
 
 /** The best variant against the next one. */
