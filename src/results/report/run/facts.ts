@@ -27,7 +27,7 @@ import { countedPeriod, shareCounted } from '../format/service-hours.js'
 import { momentCommand, traceCommand } from '../format/trace-command.js'
 import { failoverFacts } from './failover-facts.js'
 import { forcingFacts } from './forcing-facts.js'
-import { maintenanceFacts, qualifierOf } from './maintenance.js'
+import { maintenanceFacts, neverDownText } from './maintenance.js'
 import type { CountPeriod } from './request-counts.js'
 import { warningFacts } from './warning-facts.js'
 
@@ -64,8 +64,7 @@ export function availabilityText(service: ServiceResult, { scenario, trials }: R
   const u = service.unavailability
   if (u.value > 0)
     return availabilityInterval(u) + (service.withoutRepair ? ` of the first ${formatDuration(scenario.horizon)}` : '')
-  if (u.high === 0)
-    return `100%: nothing ${qualifierOf(service) === '' ? 'that is modelled' : 'but maintenance'} can take it down`
+  if (u.high === 0) return neverDownText(service)
   if (service.weakBound) return `no outage in ${counted(trials.done, 'trial')}`
   const time = simulatedTime(service.measured / shareCounted(service), scenario.calendar)
   return `no outage in ${time}; at least ${atLeast(u.high)} (${levelText(u.level)} bound)`

@@ -43,6 +43,10 @@ export function withLeadingFigures(result: RunResult): RunResult {
 /** ` without maintenance` if the figures of a service leave it out. */
 export const qualifierOf = (service: object): string => ('whole' in service ? ' without maintenance' : '')
 
+/** The availability of a service that cannot fail. A preset may leave out faults, so it speaks of the model alone. */
+export const neverDownText = (service: object): string =>
+  `100%: ${qualifierOf(service) === '' ? 'nothing that is modelled' : 'in the model, only maintenance'} can take it down`
+
 /** The figure that the others of a service are not about; none if nothing is planned. */
 export function maintenanceFacts(
   service: ShownService,

@@ -20,7 +20,7 @@ import { availabilityAfter, exactly, hedged, manyNines } from '../format/exact.j
 import { factor } from '../format/expectation.js'
 import { availabilityInterval, counted, duration, grouped, numberInterval, shareInterval } from '../format/numbers.js'
 import { chanceValue, percent } from '../format/percent-text.js'
-import { qualifierOf } from '../run/maintenance.js'
+import { neverDownText, qualifierOf } from '../run/maintenance.js'
 import { lossFacts } from './losses.js'
 import { chanceText, digitsOf, overTimeFacts } from './over-time.js'
 
@@ -159,11 +159,9 @@ function availabilityFacts(service: SolvedService): Fact[] {
       { label: '', value: total > unavailability ? `${bounds}, without failovers` : bounds },
     ]
   }
-  if (total === 0 && qualifierOf(service) !== '')
-    return [{ label, value: '100%: nothing but maintenance takes it down' }]
   if (total === 0) {
-    const never = 'nothing that is modelled can take it down'
-    return [{ label, value: mayUnderflow(components) ? UNDERFLOW : `100%: ${never}` }]
+    const isUnderflow = qualifierOf(service) === '' && mayUnderflow(components)
+    return [{ label, value: isUnderflow ? UNDERFLOW : neverDownText(service) }]
   }
   if (total === unavailability) {
     const exact = nines(total) > mostNines ? '' : ' · exact'
