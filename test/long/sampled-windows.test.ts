@@ -25,7 +25,7 @@ function scenarioOf(text: string) {
 const users = (of: string) => `workload: { users: { to: shop, ${of} } }`
 const watched = 'health-check: { heartbeat: 500ms, detector: { timeout: 1500ms } }'
 const sum = (values: readonly number[]) => values.reduce((all, value) => all + value, 0)
-const percent = (share: number) => `${(100 * share).toFixed(1)}%`
+const percent = (share: number) => `${Number((100 * share).toFixed(1)).toFixed(1)}%`
 
 const kinds = Object.entries({
   calls: `
