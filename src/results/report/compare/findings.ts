@@ -53,7 +53,7 @@ function whySmall(result: CompareResult, variant: ComparedVariant): string | nul
 /** A heuristic: a reader who is told of no difference does not expect two figures with this factor between them. */
 const FAR_APART = 1.5
 
-/** Whether a variant ties with another only for want of trials: their figures lie far apart, and that may matter. */
+/** Whether a tie of two variants comes from too few trials: their figures lie far apart, and that may matter. */
 export function isRoughTie(result: CompareResult, variant: ComparedVariant, otherValue: number): boolean {
   if (variant.estimate === null) return false
   const [least, most] = [variant.estimate.value, otherValue].sort((a, b) => a - b)
