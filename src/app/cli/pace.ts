@@ -52,10 +52,12 @@ export class Pace {
   secondsLeft(): number | null {
     if (this.#plan === null || this.#start === null) return null
     const elapsed = this.#now() - this.#start.time
-    if (elapsed < LEAST_MEASURED) return null
+    const counted = this.#events - this.#start.events
+    // Work without events, such as that of formulas, has no pace.
+    if (elapsed < LEAST_MEASURED || counted === 0) return null
     const { events, trials, eventsBefore } = this.#plan
     const left = events / Math.min(this.#threads, trials) - (this.#events - eventsBefore)
-    return left > 0 ? (left * elapsed) / (this.#events - this.#start.events) / 1000 : null
+    return left > 0 ? (left * elapsed) / counted / 1000 : null
   }
 
   /** Returns a long wait once for each plan, unless an earlier announcement has covered half of it. */

@@ -43,6 +43,14 @@ describe('the pace', () => {
     expect([8e6, 1e8].map(announcements)).toEqual([0, 1])
   })
 
+  it('is unknown while no event is counted', () => {
+    let time = 0
+    const pace = new Pace(() => time, 1)
+    pace.plan(plan)
+    for (; time < 5000; time += 100) pace.count(0)
+    expect([pace.secondsLeft(), pace.takeAnnouncement()]).toEqual([null, null])
+  })
+
   it('is given roughly', () =>
     expect([0.2, 14, 47, 170, 4000].map(roughTime)).toEqual(['1s', '14s', '50s', '3m', '1h 10m']))
 })
