@@ -19,6 +19,13 @@ it('a marked key is found wherever it has a value, however deep', () => {
   ])
 })
 
+it('a key that is marked for one kind is not found in another', () => {
+  const byKind = { errors: { after: simulatedOnly }, 'crash-loop': knownToAll('after') }
+  const faults = Object.keys(byKind).map(kind => ({ id: kind, effect: { kind, after: 1 } }))
+  const found = findSimulatedOnly({ faults, nodes: [] }, markedPaths({ faults: { effect: { byKind } } }))
+  expect(found.map(({ reason }) => reason)).toEqual(['only the simulation knows `after` of errors'])
+})
+
 it('every method declines it', () => {
   expect(new Set(neededBy['known-keys'])).toEqual(new Set(Object.values(neededBy).flat()))
 })
@@ -34,7 +41,7 @@ describe('the upper end of 0.1% from 1,000 trials of a year', () => {
   }
 
   it.each([
-    ['stays under a scripted fault', 'at: 1d', 'availability', 0.001],
+    ['grows under a scripted fault too, because the key may be random', 'at: 1d', 'availability', 0.004],
     ['allows for three trials that are lost whole', 'mtbf: 1d', 'availability', 0.004],
     ['is 100% if a trial has the fault under ten times', 'mtbf: 40d', 'availability', 1],
     ['has no bound for a metric that is no share', 'mtbf: 1d', 'outages', Number.MAX_VALUE],

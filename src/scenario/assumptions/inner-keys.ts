@@ -15,23 +15,32 @@ export const ofTimetable: KeyTable<Timetable> = {
 
 export const ofMonitor: KeyTable<Monitor> = {
   heartbeat: null,
-  detector: knownToAll('kind', 'timeout', 'beats', 'grace', 'threshold', 'window', 'minStdDev', 'pause', 'tail'),
+  detector: {
+    byKind: {
+      timeout: knownToAll('timeout'),
+      missed: knownToAll('beats', 'grace'),
+      phi: knownToAll('threshold', 'window', 'minStdDev', 'pause', 'tail'),
+    },
+  },
 }
 
-export const ofKeys: KeyTable<Workload['keys']> = knownToAll(
-  'kind',
-  'count',
-  'exponent',
-  'hot',
-  'share',
-  'active',
-  'requests',
-)
+export const ofKeys: KeyTable<Workload['keys']> = {
+  byKind: {
+    uniform: knownToAll('count'),
+    zipf: knownToAll('count', 'exponent'),
+    hot: knownToAll('count', 'hot', 'share'),
+    sessions: knownToAll('active', 'requests'),
+  },
+}
 
 export const ofArrivals: KeyTable<Workload['arrivals']> = {
-  ...knownToAll('kind', 'period', 'times', 'work', 'keys', 'classes', 'every', 'count', 'think'),
-  phases: knownToAll('rate', 'mean', 'next', 'share'),
-  pieces: knownToAll('at', 'rate', 'end'),
+  byKind: {
+    regular: {},
+    phases: { phases: knownToAll('rate', 'mean', 'next', 'share') },
+    profile: { period: null, pieces: knownToAll('at', 'rate', 'end') },
+    replay: knownToAll('times', 'work', 'keys', 'classes', 'every'),
+    clients: knownToAll('count', 'think'),
+  },
 }
 
 const ofDataLoad = { ...knownToAll('workload', 'rate', 'reads', 'timeout', 'work'), keys: ofKeys, arrivals: ofArrivals }
@@ -114,7 +123,14 @@ export const ofKubernetes: KeyTable<Scenario['kubernetes']> = {
   orders: {
     id: null,
     ...ofTimetable,
-    order: { ...knownToAll('kind', 'set', 'nodes', 'atOnce', 'down'), sizes: knownToAll('set', 'replicas') },
+    order: {
+      byKind: {
+        rollout: knownToAll('set'),
+        scale: { sizes: knownToAll('set', 'replicas') },
+        'delete-node': knownToAll('nodes'),
+        'drain-nodes': knownToAll('nodes', 'atOnce', 'down'),
+      },
+    },
   },
 }
 

@@ -3,11 +3,12 @@
  * entry, however deep it lies. If only the simulation knows it, its entry is `simulatedOnly`.
  */
 
+import { type BuiltInKind, builtIn } from '../../algorithms/protocols/index.js'
 import type { ClusterNode, FailureMode, Fault, Operation, Scenario, Service, Workload } from '../scenario.js'
 import type { ProcessSettings } from '../services/processes.js'
 import { type Breach, type Method, neededBy } from './assumptions.js'
 import * as inner from './inner-keys.js'
-import { type Entry, findersIn, type KeyTable, knownToAll } from './key-table.js'
+import { findersIn, forKinds, type KeyTable, knownToAll } from './key-table.js'
 import { hiddenFailures, pagedRepairs, silentFailures } from './pagers.js'
 import { backups, unreadableBlocks } from './recovery.js'
 import {
@@ -85,7 +86,13 @@ const ofService: KeyTable<Service> = {
   },
   dormancy: [dormantMembers],
   manual: { $: [manualFailovers], ...knownToAll('fails', 'time', 'crew') },
-  redundancy: { ...knownToAll('kind', 'needs', 'name', 'digest', 'config'), monitor: inner.ofMonitor },
+  redundancy: {
+    byKind: {
+      'k-of-n': knownToAll('needs'),
+      own: { ...knownToAll('name', 'digest'), config: knownToAll('members') },
+      ...forKinds(Object.keys(builtIn) as BuiltInKind[], { config: null, monitor: inner.ofMonitor }),
+    },
+  },
   dependsOn: knownToAll('service', 'kind', 'share'),
   balancer: inner.ofBalancer,
   cache: knownToAll('entries', 'miss'),
@@ -109,27 +116,45 @@ const ofFault: KeyTable<Fault> = {
   // `noticed` is refused without a backup, and changes only what restores lose.
   ...knownToAll('id', 'planned', 'erases', 'noticed', 'duration'),
   probability: [uncertainFaults],
-  hits: { $: [uncertainFaults, lastingShocks], ...knownToAll('kind', 'probability', 'count') },
+  hits: {
+    $: [uncertainFaults, lastingShocks],
+    byKind: { each: knownToAll('probability'), count: knownToAll('count') },
+  },
   when: {
     $: [scheduledFaults, periodicFaults, faultsWithHours],
-    ...knownToAll('kind', 'law', 'waits'),
-    ...inner.ofTimetable,
-    hours: inner.ofHours,
+    byKind: { at: inner.ofTimetable, law: { ...knownToAll('law', 'waits'), hours: inner.ofHours } },
   },
   page: ofPage,
   crew: [waitingRepairs],
   repair: inner.ofRepair,
   effect: {
     $: [strikesOnLeaders, hangsEndedEarly],
-    ...knownToAll('kind', 'nodes', 'leaderOf', 'after', 'domain', 'factor', 'groups', 'domains', 'from', 'to', 'both'),
-    ...knownToAll('loss', 'by', 'service', 'share', 'set'),
+    byKind: {
+      ...forKinds(['crash', 'pause', 'kill-process', 'stop-process', 'hang-process'], knownToAll('nodes', 'leaderOf')),
+      'crash-loop': knownToAll('nodes', 'leaderOf', 'after'),
+      ...forKinds(['power', 'network'], knownToAll('domain')),
+      slow: knownToAll('nodes', 'factor'),
+      partition: knownToAll('groups', 'domains'),
+      'one-way': knownToAll('from', 'to', 'domains'),
+      loss: knownToAll('from', 'to', 'domains', 'both', 'loss'),
+      delay: knownToAll('from', 'to', 'domains', 'both', 'by'),
+      'clock-step': knownToAll('nodes', 'by'),
+      'disk-stall': knownToAll('nodes'),
+      errors: knownToAll('service', 'share'),
+      'bad-release': knownToAll('set', 'nodes'),
+    },
   },
 }
 
-const ofOrderKinds: Record<Operation['order']['kind'], Entry> = {
-  transfer: [transfers],
-  members: [changedVoters],
-  ...knownToAll('snapshot', 'propose', 'drain', 'maintenance', 'ready', 'weight'),
+const ofOrder: KeyTable<Operation['order']> = {
+  byKind: {
+    transfer: { to: [transfers] },
+    members: { members: [changedVoters] },
+    snapshot: {},
+    propose: knownToAll('value', 'by'),
+    ...forKinds(['drain', 'maintenance', 'ready'], knownToAll('members')),
+    weight: { weights: knownToAll('member', 'weight') },
+  },
 }
 
 const ofWorkload: KeyTable<Workload> = {
@@ -161,11 +186,7 @@ const ofScenario: KeyTable<Scenario> = {
   operations: {
     ...knownToAll('id', 'service'),
     ...inner.ofTimetable,
-    order: {
-      ...knownToAll('to', 'members', 'value', 'by'),
-      kind: findersIn(ofOrderKinds),
-      weights: knownToAll('member', 'weight'),
-    },
+    order: ofOrder,
   },
   restarts: {
     $: [rollingRestarts, hangsEndedEarly],

@@ -17,6 +17,7 @@ function findOwners(value: unknown, path: Path, owner: string): string[] {
   if (value === undefined || value === null) return []
   if (Array.isArray(value)) return value.flatMap(item => findOwners(item, path, owner))
   if (path.length === 0) return [owner]
+  if (path[0] === 'byKind') return (value as Part).kind === path[1] ? findOwners(value, path.slice(2), owner) : []
   const { id = owner, [path[0]]: inner } = value as Part
   return findOwners(inner, path.slice(1), String(id))
 }

@@ -61,7 +61,6 @@ export function simulatedOnlyDoubt(
 ): RunDoubt | null {
   if (key === undefined) return null
   const faults = faultProcessesOf(plan)
-  if (faults.every(isCertain)) return null
   const doubt = { ...before, ...worstEnd(target), kind: 'unknown-key' } as const
   const rare = findRareInTrial(plan, faults)
   if (rare !== null) return { ...doubt, why: `${rare} is too rare within a trial, and ${key.reason}; ${REMEDY}` }
