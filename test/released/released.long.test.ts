@@ -15,6 +15,7 @@ describe.each([
   ['1.0.0', '1.0.0/'],
   ['1.1.1', '1.1.1/'],
   ['1.2.3', '1.2.3/'],
+  ['1.3.0', '1.3.0/'],
 ])('the interface of version %s', (_, at) => {
   it('exports of the package are there', () => {
     const now = new Set(exportsIn(readFileSync(new URL('../repository/public-exports.txt', import.meta.url), 'utf8')))

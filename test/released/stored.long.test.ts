@@ -27,7 +27,7 @@ describe('files of version 0.23.0', () => {
   })
 })
 
-describe.each(['1.0.0', '1.1.1', '1.2.3'])('files of version %s', version => {
+describe.each(['1.0.0', '1.1.1', '1.2.3', '1.3.0'])('files of version %s', version => {
   const files = filesOf(version)
   const simulatedBy = [{ version, trials: 2 }]
 
@@ -46,4 +46,19 @@ describe.each(['1.0.0', '1.1.1', '1.2.3'])('files of version %s', version => {
     const { variants } = await folder(files).json('compare shop.yaml --baseline stored/baseline.json')
     expect(variants).toMatchObject([{ trials: 2, difference: { to: 'baseline' } }])
   })
+})
+
+describe.each(['calls', 'pool'])('the sampled requests of version 1.3.0 in %s', name => {
+  const files = filesOf('1.3.0')
+  const run = JSON.parse(files[`results/run-${name}.json`])
+
+  it.each([`merge stored/${name}.json`, `run ${name}.yaml --resume stored/${name}.resume`])(
+    'keep their trials in `%s`',
+    async command => {
+      const result = await folder(files).json(command)
+      expect(result.simulatedBy).toEqual([{ version: '1.3.0', trials: 2 }])
+      expect(result.services).toMatchObject(run.services.map(({ downtime }) => ({ downtime })))
+      expect(result.expectations[0].observed.value / run.expectations[0].observed.value).toBeCloseTo(1, 1)
+    },
+  )
 })
