@@ -48,14 +48,27 @@ const needsStandby = draft => needsDatabase(draft) || draft.has('cold') || draft
 const maybeCrew = ({ has, chance }, p) => has('crew') && chance(p) && { crew: 'ops' }
 
 /** The lowest tier gets the features that concern nodes. */
-function failuresOf(draft, isLowest) {
-  const { has, pick, chance } = draft
+/** A time whose rare long value is a large part of its mean. */
+function rarelyLong({ pick }, usual) {
+  const [percent, long] = pick([1, '10d'], [0.2, '30d'], [0.1, '60d'])
+  const part = (weight, constant) => ({ weight: `${weight}%`, law: { constant } })
+  return { mixture: [part(100 - percent, usual), part(percent, long)] }
+}
+
+function repairOf(draft, isLowest) {
+  const { pick, chance } = draft
   const mean = pick('1h', '2h', '4h', '8h', '24h')
   const tail = pick({ median: '1h', p99: '24h' }, { median: '30m', p99: '12h' }, { median: '2h', p99: '24h' })
+  if (isLowest && chance(0.3)) return pick({ lognormal: tail }, rarelyLong(draft, mean))
+  return chance(0.15) ? { constant: mean } : mean
+}
+
+function failuresOf(draft, isLowest) {
+  const { has, pick, chance } = draft
   return {
     mtbf: pick('30d', '60d', '90d', '180d', '1y'),
-    mttr: isLowest && chance(0.2) ? { lognormal: tail } : chance(0.15) ? { constant: mean } : mean,
-    ...(chance(0.25) && { boot: pick('1m', '5m') }),
+    mttr: repairOf(draft, isLowest),
+    ...(chance(0.25) && { boot: pick('1m', '5m', rarelyLong(draft, '5m')) }),
     ...maybeCrew(draft, isLowest ? 1 : 0.6),
     ...(has('spares') && isLowest && { spares: { count: pick(1, 1, 2), restock: pick('2d', '5d', '14d') } }),
   }

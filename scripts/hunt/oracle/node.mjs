@@ -21,7 +21,7 @@ export class Node {
   constructor({ clock, random, crewOf }, group, stock) {
     Object.assign(this, { clock, random, stock, crew: crewOf(group.crew), mtbf: hoursOf(group.mtbf) })
     this.work = distributionOf(group.mttr, 'exponential', random)
-    this.bootTime = hoursOf(group.boot)
+    this.bootTime = group.boot === undefined ? null : distributionOf(group.boot, 'constant', random)
     this.warnedShare = shareOf(group.warning?.share, 0)
     this.lead = hoursOf(group.warning?.lead)
     this.failure = clock.timer(() => this.#fail())
@@ -79,7 +79,7 @@ export class Node {
   }
 
   powerOn() {
-    if (!this.#isOff && this.bootTime > 0) this.booted.at = this.clock.now + this.bootTime
+    if (!this.#isOff && this.bootTime !== null) this.booted.at = this.clock.now + this.bootTime()
   }
 
   settle() {

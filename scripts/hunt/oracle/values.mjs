@@ -15,6 +15,10 @@ export const exponential = (mean, random) => -mean * Math.log(random())
 /** A function that draws a time. The key decides whether a bare duration is `constant` or `exponential`. */
 export function distributionOf(written, bare, random) {
   const [[kind, value]] = Object.entries(typeof written === 'string' ? { [bare]: written } : written)
+  if (kind === 'mixture') {
+    const [usual, rare] = value
+    return () => hoursOf((random() < shareOf(rare.weight) ? rare : usual).law.constant)
+  }
   if (kind === 'lognormal') {
     const median = hoursOf(value.median)
     const sigma = Math.log(hoursOf(value.p99) / median) / Z_99
