@@ -2,7 +2,7 @@ import { type CodePage, errorPage, notePage, warningPage } from './page.js'
 
 const shop = 'services: { shop: { on: web } }'
 const longRepairs = (trials: number) =>
-  `horizon: 1y\ntrials: ${trials}\nnodes: { web: { mtbf: 60d, mttr: { lognormal: { mean: 1h, cv: 2.5 } } } }\n${shop}`
+  `horizon: 1y\ntrials: ${trials}\nnodes: { web: { mtbf: 60d, mttr: { mixture: [{ weight: 99%, law: 1h }, { weight: 1%, law: 200h }] } } }\n${shop}`
 const patched = `horizon: 30d\ntrials: 400\n${shop}\nfaults: { patching: { every: 30d, for: 1h, crash: web } }\nexpect: [availability(shop) >= 99.9%]`
 const pair = 'nodes: { db: { count: 2, mtbf: 90d, mttr: 20m } }'
 const three = 'nodes: { db: { count: 3, mtbf: 90d, mttr: 20m } }'
@@ -20,8 +20,8 @@ const probed = (rate: string): string =>
 export const runningPages: readonly CodePage[] = [
   warningPage(
     'R401',
-    'outage lengths have a heavy tail',
-    'Repair times vary widely (a squared coefficient of variation above 3), or the failovers that were seen do, and the run has too few outages for that. A few long outages make up much of the downtime, and most runs lack them. The true downtime is then above the confidence interval more often than its level says, so the interval of a target is widened. Run more trials or a longer horizon; with a very heavy tail that helps slowly. `nines solve` needs only the mean of the repair times, so its answer is not affected.',
+    'the trials may lack rare long outages',
+    'A repair, a boot or another random time is rarely very long, and the run has too few draws of it to have seen that. Or the lengths of its few failovers vary widely. A few long outages then make up much of the downtime, and most runs lack them. So the estimate is probably too low, and the confidence interval is widened by the missing time. Run more trials or a longer horizon; with a very heavy tail that helps slowly. `nines solve` needs only the mean of the repair times, so its answer is not affected.',
     longRepairs(20),
     longRepairs(400),
   ),

@@ -49,7 +49,7 @@ describe('the first screen', () => {
 
   it.each(['calls.yaml', 'soft.yaml'])('of %s has a heavy tail of another service in its interval', async file => {
     const [{ observed }] = JSON.parse((await nines(`run ${file} --format json`)).out).expectations
-    expect(observed.method).toContain('heavy tail')
+    expect(observed.method).toContain('longer waits')
   })
 
   it('leaves out a warning that concerns no target', async () => {

@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { parse, stringify } from 'yaml'
 import { constant, exponential, mixture, quantile, uniform } from '../../../src/base/distributions/index.js'
@@ -6,26 +5,8 @@ import { HOUR } from '../../../src/base/units/index.js'
 import { compile } from '../../../src/simulate/cluster/index.js'
 import { longestDrawn, meanExcess, meanShortfall, randomTimesOf } from '../../../src/simulate/study/unseen/index.js'
 import { scenarioOf } from '../../support/durability.js'
+import { keysOf, merged, withKey } from '../../support/schema-keys.js'
 import { studyOf } from '../../support/studies.js'
-
-const schema = JSON.parse(readFileSync(new URL('../../../scenario.schema.json', import.meta.url), 'utf8'))
-
-/** The paths of all keys whose value is of this definition. A name or an item of a list is `*`. */
-function keysOf(definition, node = schema, path = [], above = []) {
-  const name = node.$ref?.split('/').at(-1)
-  if (name === definition) return [path.join('.')]
-  if (name !== undefined)
-    return [...above, 'law'].includes(name) ? [] : keysOf(definition, schema.definitions[name], path, [...above, name])
-  const inner = [
-    ...[...(node.anyOf ?? []), ...(node.oneOf ?? []), ...(node.allOf ?? [])].map(form => [form, path]),
-    ...Object.entries(node.properties ?? {}).map(([key, value]) => [value, [...path, key]]),
-    ...[node.additionalProperties, node.items].filter(Boolean).map(value => [value, [...path, '*']]),
-  ]
-  const isNested = path.filter(key => ['regions', 'zones', 'racks', 'domains'].includes(key)).length > 1
-  return isNested || path[0] === 'variants'
-    ? []
-    : [...new Set(inner.flatMap(([form, at]) => keysOf(definition, form, at, above)))]
-}
 
 const BASE = `
 nodes: { x: { count: 3, mtbf: 1d, mttr: 1m }, other: { count: 3 } }
@@ -82,28 +63,12 @@ const SETTINGS = [
   [/classes/, () => '{ workload: { x: { classes: { x: { share: 100% } } } } }'],
 ]
 
-function merged(into, more) {
-  if (typeof more !== 'object' || Array.isArray(more) || typeof into !== 'object') return more
-  const entries = Object.entries(more).map(([key, value]) => [key, value && merged(into[key], value)])
-  return Object.fromEntries(
-    Object.entries({ ...into, ...Object.fromEntries(entries) }).filter(([, value]) => value !== null),
-  )
-}
-
 const RARE = '{ mixture: [{ weight: 99%, law: 2s }, { weight: 1%, law: 7h }] }'
 
 function scenarioWith(key) {
   const settings = SETTINGS.flatMap(([pattern, make]) => (pattern.test(key) ? [parse(make(key.match(pattern)))] : []))
   const file = settings.reduce(merged, parse(BASE))
-  const steps = key.split('.')
-  let owner = file
-  for (const [i, step] of steps.entries()) {
-    const name = step !== '*' ? step : Array.isArray(owner) ? 0 : 'p' in owner ? 'p' : 'x'
-    // Phases of a repair take the place of its length.
-    if (step === 'repair') for (const length of ['mttr', 'for']) delete owner[length]
-    owner = owner[name] = i === steps.length - 1 ? parse(RARE) : (owner[name] ?? {})
-  }
-  return scenarioOf(stringify(file))
+  return scenarioOf(stringify(withKey(file, key, parse(RARE))))
 }
 
 /** The keys that are not counted by their draws, each with what covers it instead. */

@@ -270,14 +270,14 @@ services: { cache: { on: cache }, shop: { on: cache } }`
   it('of a heavy tail follow the distributions, and name a cause once', async () => {
     for (const seed of ['a', 'b', 'c', 'd', 'e']) {
       expect(said(await study(repaired('5m'), { seed }), 'R401')).toBe('')
-      expect(said(await study(repaired('{ lognormal: { median: 5m, p99: 5h } }'), { seed }), 'R401')).toBe(
-        'cache, shop: the repair times of cache (crash) have a heavy tail, so the true downtime may be above the confidence interval',
+      expect(said(await study(repaired('{ lognormal: { median: 5m, p99: 50h } }'), { seed }), 'R401')).toBe(
+        'cache, shop: the trials may lack rare long values of the repair time of cache, so the true downtime may be above the estimate',
       )
     }
   })
 
   it('of a heavy tail end when the run has enough outages for it', async () => {
-    const text = repaired('{ lognormal: { mean: 4h, cv: 2.5 } }')
+    const text = repaired('{ mixture: [{ weight: 99%, law: 1h }, { weight: 1%, law: 200h }] }')
     expect((await study(text, { trials: 5 })).notes).toContainEqual(
       expect.objectContaining({ code: 'R401', services: ['cache', 'shop'] }),
     )

@@ -101,7 +101,7 @@ describe('a doubt', () => {
       part === 'db' ? '' : `zones: { a: { ${times} } }`,
     )
     const { observed } = await byTrials(text, { trials: 100 })
-    expect(observed!.method).toContain('heavy tail')
+    expect(observed!.method).toContain('longer waits')
     expect(observed!.high).toBeGreaterThan(1.633 / 17_521.6)
   })
 
@@ -111,7 +111,7 @@ describe('a doubt', () => {
       'goodput(users) >= 1',
       'workload: { users: { to: s, arrivals: 2/s } }',
     ).replace('1y', '10m')
-    expect((await byTrials(text, { trials: 10 })).observed!.method).toContain('heavy tail')
+    expect((await byTrials(text, { trials: 10 })).observed!.method).toContain('longer waits')
   })
 
   it('about five weekly windows in 30 days keeps a node from failing', async () => {

@@ -1,13 +1,14 @@
 import { log, pow } from '../../../base/numerics/index.js'
 import type { Estimate } from '../../../results/index.js'
 import { hasUncertainFaults } from '../../../scenario/index.js'
+import { neededBy } from '../../../solve/model/outage-kinds/index.js'
 import { aroundTheClock } from '../../tallies/index.js'
 import { areEqual, type ServiceOrBatch, trialCount } from '../estimates/batch.js'
 import * as estimates from '../estimates/index.js'
 import { meanOutageOf } from '../estimates/objectives.js'
 import { forcedOf, forcedShare } from '../forced/index.js'
 import { type StudyTrials, summariesOf, total } from '../run/study-trials.js'
-import { causes, hasUnevenHours, outagesAtAllHours, outagesOf } from '../unseen/index.js'
+import { causes, hasUnevenHours, outagesAtAllHours, outagesOf, randomTimesOf } from '../unseen/index.js'
 import { type Failing, failingOfDomain, failingOfNode, failingOfService, leastCertain } from './determined.js'
 import { kindsOfDomains, kindsOfNodes } from './equivalent-nodes.js'
 import { type RareCauses, rareAmong, withoutRare, withRare } from './rare.js'
@@ -81,19 +82,16 @@ export function downShare(study: StudyTrials, s: number, level: number): Estimat
 }
 
 /**
- * A fault that nearly always happens may give all trials the same downtime. They then show only that so large a share of
- * all trials has it as the Clopper–Pearson interval allows.
+ * A fault that nearly always happens, or a duration that nearly always has one value, may give all trials the same
+ * downtime. They then show only that so large a share of all trials has it as the Clopper–Pearson interval allows.
  */
 function withEqualTrials({ plan, trials }: StudyTrials, s: number, seen: Estimate): Estimate {
-  const summaries = hasUncertainFaults(plan.scenario) && seen.value > 0 ? summariesOf(trials, s) : []
-  if (
-    summaries.length < 2 ||
-    !areEqual(
-      summaries,
-      summaries.map(t => t.downtime),
-    )
-  )
-    return seen
+  const summaries = summariesOf(trials, s)
+  const downtimes = summaries.map(t => t.downtime)
+  if (seen.value === 0 || summaries.length < 2 || !areEqual(summaries, downtimes)) return seen
+  const times = randomTimesOf(plan, neededBy(plan.scenario, s))
+  const hasRandomTimes = failingOfService(plan, s) === 'random' && times.some(time => time.drawnFor !== 'request')
+  if (!hasRandomTimes && !hasUncertainFaults(plan.scenario)) return seen
   const share = pow((1 - seen.level) / 2, 1 / trialCount(summaries))
   const low = Math.min(seen.low, seen.value * share)
   const high = Math.max(seen.high, Math.min(1, seen.value / share))

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/numerics/index.js'
 import { formatDuration, inPercent } from '../../../base/units/index.js'
 import { isAbout, type Note, notesOnComparing, notesOnErrors } from '../../../results/index.js'
 import {
@@ -17,7 +16,6 @@ import { initialTransientOf } from '../estimates/initial-transient.js'
 import { meanOutageOf } from '../estimates/objectives.js'
 import { forcedOf } from '../forced/index.js'
 import { failingOfService } from '../metrics/determined.js'
-import { heavyTailOf } from '../metrics/heavy-tails.js'
 import { strikesByChance } from '../metrics/timing-of-faults.js'
 import { fidelityNotes } from '../run/fidelity.js'
 import { type StudyTrials, summariesOf } from '../run/study-trials.js'
@@ -33,6 +31,7 @@ import { panicNotes } from './panic-notes.js'
 import { probeNotes } from './probe-notes.js'
 import { recoveryNotes } from './recovery-notes.js'
 import { requestNotes } from './request-notes.js'
+import { tailNotes } from './tail-notes.js'
 import { unansweredNotes } from './unanswered-notes.js'
 import { unseenNotes } from './unseen-notes.js'
 import { askedSubjects, capacityNotes, serviceTimeNotes } from './work-notes.js'
@@ -59,7 +58,7 @@ export function notesOf(
     ...unansweredNotes(study, judged),
     ...recoveryNotes(study),
     ...unrepairedNotes(study),
-    ...heavyTails(study),
+    ...tailNotes(study, level),
     ...scenario.services.flatMap((service, s) => serviceNotes(study, service, s)),
     ...probeNotes(scenario, study.trials),
     ...withoutOutage(study),
@@ -95,19 +94,6 @@ function subjectsOfUptime({ expectations, services }: Scenario): string[] {
   return expectations.flatMap(({ metric, subject }) =>
     isAbout(metric, 'uptime', 'outages', 'periods') ? [subject] : [],
   )
-}
-
-/** One warning for each heavy tail, with the services that it takes down. */
-function heavyTails(study: StudyTrials): Note[] {
-  const all = study.plan.scenario.services.flatMap(({ id }, s) => {
-    const tail = heavyTailOf(study, s)
-    return tail === null ? [] : [{ id, what: tail.what }]
-  })
-  return [...groupBy(all, ({ what }) => what)].map(([what, alike]) => {
-    const services = alike.map(({ id }) => id)
-    const message = `${services.join(', ')}: ${what} have a heavy tail, so the true downtime may be above the confidence interval`
-    return { ...warning('R401', message), services }
-  })
 }
 
 function roughBounds({ plan }: StudyTrials): Note[] {

@@ -21,6 +21,7 @@ import { decisionsOf, failoversOf, numberOf, pooled, tableOf } from '../estimate
 import * as estimates from '../estimates/index.js'
 import { initialTransientOf } from '../estimates/initial-transient.js'
 import { objectiveOf } from '../estimates/objectives.js'
+import { withLongDraws } from '../metrics/long-draws.js'
 import { shardsDown } from '../metrics/shards.js'
 import { hasRandomOutages, variesOverTime } from '../metrics/timing-of-faults.js'
 import { degradedShare, exactForService, exactMeanForService, unavailability } from '../metrics/unavailability.js'
@@ -43,7 +44,7 @@ import { waitsOfCauses } from './waits-of-causes.js'
 export function serviceResult(study: StudyTrials, s: number, level: number): ServiceResult {
   const { scenario } = study.plan
   const summaries = summariesOf(study.trials, s)
-  const u = unavailability(study, s, level)
+  const u = withLongDraws(study, s, unavailability(study, s, level))
   const stored = u.low === u.high ? unavailability({ ...study, asRandom: true }, s, level) : u
   const objective = objectiveOf(scenario, s)
   const traffic = trafficOf(study, s, level)

@@ -81,14 +81,22 @@ function ofIndependentParts(plan: Plan, choose: Choice): MissedCause[] {
       ? never
       : { rate: kind.rate, share: kind.unavailability + (kind.failover ? kind.rate * longestFailover : 0) }
   const missedOfPair = (inTrials: OutageKind | undefined, inLongRun: OutageKind): MissedCause[] => {
-    const { label, parts, longest, failover, failing } = inTrials ?? inLongRun
+    const { label, parts, awaits, longest, failover, failing } = inTrials ?? inLongRun
     const trials = chance(inTrials)
     const longRun = chance(inLongRun)
     const begun = trials.rate * horizon
     const ended = trials.share * longRun.rate >= WHOLE_LENGTH_SHARE * longRun.share * trials.rate ? begun : 0
     const assumed = failover ? longestFailover : 0
     const figures = { trials, longRun, begun, ended, assumed, longest: longest + assumed }
-    return missedOf({ label, parts, events: 1, exact: true, ...figures, ...(failing !== undefined && { failing }) })
+    return missedOf({
+      label,
+      parts,
+      awaits,
+      events: 1,
+      exact: true,
+      ...figures,
+      ...(failing !== undefined && { failing }),
+    })
   }
 
   const known = missedOfKinds(plan, '', () => new Map())
@@ -134,6 +142,16 @@ const restoresOfServices = (plan: Plan, places: readonly number[]): MissedCause[
 /** The services that a service needs. What stops a primary stops the reads that depend on it. */
 const servicesBehind = ({ scenario }: Plan, s: number): number[] =>
   neededBy(scenario, followsPrimary(scenario, s) ? writtenIndex(scenario, s) : s)
+
+const unexplained = remembered<ReadonlySet<Plan['sources'][number]>>()
+
+/** The sources that may take a service down in a way that formulas do not know. */
+export const sourcesWithoutFormula = (plan: Plan, s: number): ReadonlySet<Plan['sources'][number]> =>
+  unexplained(plan, `${s}`, () => {
+    const behind = servicesBehind(plan, s)
+    const isAnyUnknown = withoutFormula(plan, behind).length > 0
+    return new Set(isAnyUnknown ? plan.sources : faultsWith(plan, 'downtime', behind).flatMap(group => group.sources))
+  })
 
 /** Outages of all services that requests need, and faults that fail or delay them while those are up. */
 function ofRequests(plan: Plan, s: number): MissedCause[] {

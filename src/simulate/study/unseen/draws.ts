@@ -8,14 +8,18 @@ import { SECOND } from '../../../base/units/index.js'
 import {
   type ClusterNode,
   connectedTo,
+  hasPrimary,
   meanRestoreOf,
+  natureOf,
   type RepairNeeds,
   type Scenario,
   type Service,
+  strikesProcess,
 } from '../../../scenario/index.js'
 import { chanceOf } from '../../../solve/model/outage-kinds/index.js'
 import type { Plan } from '../../cluster/index.js'
 import { remembered } from './missed.js'
+import { hasLightTail } from './rare-draws.js'
 
 type Source = Plan['sources'][number]
 
@@ -23,9 +27,14 @@ export interface RandomTime {
   /** Its key in the scenario, and the name of the part that has that key. */
   readonly label: string
   readonly law: Distribution
-  /** `repair`: a step of a fault. `reaction`: it follows a fault or an operation. `request`: each request draws it. */
+  /**
+   * `repair`: it only keeps the victims of a fault down, as a step of the repair or a boot does. `reaction`: it follows a
+   * fault or an operation, and may do anything. `request`: each request draws it.
+   */
   readonly drawnFor: 'repair' | 'reaction' | 'request'
   readonly perTrial: number
+  /** Of a repair: the sources whose faults it prolongs, each with its draws for one fault. */
+  readonly prolongs?: ReadonlyMap<Source, number>
   /** Whether `perTrial` is only an upper bound, as for a promotion, which follows some faults and not others. */
   readonly isAtMost?: boolean
   /** Whether a draw can do harm by being short, as a warning can. */
@@ -38,8 +47,12 @@ export interface RandomTime {
 const BETWEEN_FAULTS = ['lifetime', 'stallEvery']
 /** Each request draws these, and holds one slot of a member for so long. */
 const OF_WORK = ['serviceTime', 'work', 'miss', 'after', 'think']
-/** Each message or write draws these. The later ones of the same link or disk wait behind it. */
-const OF_MESSAGES = ['latency', 'by', 'lag', 'sync', 'timerSlack']
+/** Each message, write or health check draws these. The later ones of the same link or disk wait behind it. */
+const OF_MESSAGES = ['latency', 'by', 'lag', 'sync', 'timerSlack', 'healthCheck']
+/** A change of leader waits for these. It does not wait for the `lag` of a replica. */
+const OF_ELECTIONS = ['latency', 'by', 'sync', 'timerSlack']
+/** A heuristic: a change of leader waits for at most so many messages, syncs and timers of each member. */
+const WAITS_PER_MEMBER = 10
 /** Requests wait for these to end, so a short one does no harm. */
 const WAITS = ['boot', 'start', 'down', 'endpointLag', 'promotion', 'resync', 'restore', 'time', 'response', 'restock']
 
@@ -92,7 +105,10 @@ const distributionsOf = (part: unknown): Map<Distribution, string> =>
   new Map(distributionsIn(part).map(([field, distribution]) => [distribution, field]))
 
 /** The expected number of faults of a source in a trial. */
-function occurrencesOf({ scenario }: Plan, { lifetime, times, repair, begins, probability = 1 }: Source): number {
+export function occurrencesOf(
+  { scenario }: Plan,
+  { lifetime, times, repair, begins, probability = 1 }: Source,
+): number {
   if (lifetime === null) return probability * times.filter(time => time < scenario.horizon).length
   const cycle = { life: lifetime, repair: repair.map(({ law: distribution }) => distribution), hours: begins?.hours }
   return probability * chanceOf(scenario, cycle, 'trials').rate * scenario.horizon
@@ -111,14 +127,22 @@ const withChance = (chance: number, distribution: Distribution): Distribution =>
 function timesOfService({ manual, backup, ...rest }: Service): object {
   return {
     ...rest,
+    healthCheck: rest.balancer?.check?.work,
     ...(manual && { manual: withChance(manual.fails, manual.time) }),
     ...(backup && { restore: backup.restore }),
     ...(backup?.fails && { failedBackup: withChance(backup.fails, constant(meanRestoreOf(backup))) }),
   }
 }
 
-/** A node without its failures and stalls, which are sources. */
-const timesOfNode = ({ failures: _, disk, ...rest }: ClusterNode): object => ({ ...rest, sync: disk.sync })
+/** A node without its failures and stalls, which are sources, and without its boot, which counts with them. */
+const timesOfNode = ({ failures: _failures, boot: _boot, disk, ...rest }: ClusterNode): object => ({
+  ...rest,
+  sync: disk.sync,
+})
+
+/** The nodes that boot when a fault ends. */
+export const bootingAfter = ({ effect, nodes }: Source): readonly number[] =>
+  natureOf(effect.kind) === 'stop' && !strikesProcess(effect.kind) ? nodes : []
 
 /** How often the operations of a trial stop a member of service `s`, with the operations themselves. */
 function operationsOn({ services, restarts = [], operations = [], kubernetes, horizon }: Scenario, s: number) {
@@ -144,23 +168,58 @@ const labelOf = (field: string, owner: string): string =>
 
 /** Collects random times. The draws of equal nodes add up, because those share their distributions. */
 class RandomTimes {
-  readonly found = new Map<Distribution, RandomTime>()
+  readonly #repairs = new Map<Distribution, RandomTime & { perTrial: number; prolongs: Map<Source, number> }>()
+  readonly #others = new Map<Distribution, RandomTime>()
+  readonly #inElections = new Map<Distribution, RandomTime>()
+
+  get all(): RandomTime[] {
+    return [...this.#repairs.values(), ...this.#others.values(), ...this.#inElections.values()]
+  }
 
   add(time: RandomTime): void {
-    const known = this.found.get(time.law)
+    const known = this.#others.get(time.law)
     const perTrial = time.perTrial + (known?.perTrial ?? 0)
     // Two services may count the same draw, on a node that they share.
     const isAtMost = time.isAtMost === true || (known !== undefined && time.drawnFor === 'reaction')
-    if (perTrial > 0) this.found.set(time.law, { ...time, perTrial, isAtMost })
+    if (perTrial > 0) this.#others.set(time.law, { ...time, perTrial, isAtMost })
+  }
+
+  /** Adds one draw to each of so many faults of a source. */
+  addRepair(label: string, law: Distribution, source: Source, faults: number): void {
+    if (law.kind === 'constant' || faults === 0) return
+    const time = this.#repairs.get(law) ?? { label, law, drawnFor: 'repair', perTrial: 0, prolongs: new Map() }
+    time.perTrial += faults
+    time.prolongs.set(source, 1 + (time.prolongs.get(source) ?? 0))
+    this.#repairs.set(law, time)
   }
 
   /** Adds those in one part of the scenario. A time that no list names is drawn `stops` times, and may harm either way. */
-  addAll(owner: string, part: unknown, { stops, isAtMost, requests, members, concurrency }: Occasions): void {
+  addAll(owner: string, part: unknown, occasions: Occasions): void {
+    const { stops, isAtMost, requests, checks = 0, members, concurrency, waitsOfElections = 0 } = occasions
     for (const [distribution, field] of distributionsOf(part)) {
       const label = labelOf(field, owner)
+      if (waitsOfElections > 0 && OF_ELECTIONS.includes(field) && !hasLightTail(distribution)) {
+        const perTrial = waitsOfElections + (this.#inElections.get(distribution)?.perTrial ?? 0)
+        this.#inElections.set(distribution, {
+          label,
+          law: distribution,
+          drawnFor: 'reaction',
+          perTrial,
+          isAtMost: true,
+        })
+      }
       const holds = OF_WORK.includes(field) ? 1 / (members * concurrency) : 1 / members
       if (OF_WORK.includes(field) || OF_MESSAGES.includes(field)) {
-        this.add({ label, law: distribution, drawnFor: 'request', perTrial: requests, holds })
+        // Only some requests may draw it, such as those that miss a cache.
+        const perTrial = field === 'healthCheck' ? checks : requests
+        this.add({
+          label,
+          law: distribution,
+          drawnFor: 'request',
+          perTrial,
+          holds,
+          isAtMost: !hasLightTail(distribution),
+        })
       } else {
         this.add({
           label,
@@ -181,8 +240,12 @@ interface Occasions {
   readonly stops: number
   readonly isAtMost: boolean
   readonly requests: number
+  /** The health checks of its members, if there is one a second. */
+  readonly checks?: number
   readonly members: number
   readonly concurrency: number
+  /** An upper bound on the messages, syncs and timers that its changes of leader wait for. */
+  readonly waitsOfElections?: number
 }
 
 const lists = remembered<readonly RandomTime[]>()
@@ -193,38 +256,97 @@ export const randomTimesOf = (plan: Plan, asked: readonly number[]): readonly Ra
     const times = new RandomTimes()
     const faults = new Map(asked.map(s => [s, new Map<Source, number>()]))
     const sources = plan.sources.filter(({ services }) => services.some(s => faults.has(s)))
-    // Equal nodes share their distribution of lifetimes.
-    for (const equal of groupBy(sources, source => source.lifetime ?? source).values()) {
-      const each = occurrencesOf(plan, equal[0])
-      addOfFaults(times, plan.scenario, equal[0], each * equal.length)
-      for (const source of equal) for (const s of source.services) faults.get(s)?.set(source, each)
-    }
+    const { services, kubernetes } = plan.scenario
+    const hostsOf = ({ pods }: Service): readonly number[] => (pods ? kubernetes!.sets[pods.set].hosts : [])
+    const nodes = new Set(asked.flatMap(s => [...services[s].members, ...hostsOf(services[s])]))
+    for (const [source, each] of addOfSources(times, plan, sources, nodes))
+      for (const s of source.services) faults.get(s)?.set(source, each)
     for (const s of asked) addOfService(times, plan.scenario, s, faults.get(s)!)
-    return [...times.found.values()]
+    return times.all
   })
 
-function addOfFaults(times: RandomTimes, { nodes }: Scenario, { id, node, repair }: Source, perTrial: number): void {
-  const owner = nodes[node]?.group ?? id
-  for (const distribution of distributionsOf(repair).keys())
-    times.add({ label: `the repair time of ${owner}`, law: distribution, drawnFor: 'repair', perTrial })
+/** The random times for which these sources keep a domain down, or one node. */
+export function randomTimesOfPart(plan: Plan, sources: readonly Source[], node?: number): RandomTime[] {
+  const times = new RandomTimes()
+  const faults = addOfSources(times, plan, sources, new Set(node === undefined ? [] : [node]))
+  const anyStop = { stops: sum([...faults.values()]), isAtMost: true, requests: 0, members: 1, concurrency: 1 }
+  addOfCrews(times, plan.scenario, sources, anyStop)
+  if (node !== undefined) times.addAll(plan.scenario.nodes[node].group, timesOfNode(plan.scenario.nodes[node]), anyStop)
+  return times.all
+}
+
+/**
+ * Returns the expected faults of each source in a trial.
+ *
+ * @param needed the nodes whose boots count
+ */
+function addOfSources(
+  times: RandomTimes,
+  plan: Plan,
+  sources: readonly Source[],
+  needed: ReadonlySet<number>,
+): Map<Source, number> {
+  const counts = new Map<Source, number>()
+  // Equal nodes share their distribution of lifetimes.
+  for (const equal of groupBy(sources, source => source.lifetime ?? source).values()) {
+    const each = occurrencesOf(plan, equal[0])
+    addOfWarning(times, plan.scenario, equal[0], each * equal.length)
+    for (const source of equal) {
+      addOfRepair(times, plan.scenario, source, each, needed)
+      counts.set(source, each)
+    }
+  }
+  return counts
+}
+
+function addOfRepair(
+  times: RandomTimes,
+  { nodes, domains }: Scenario,
+  source: Source,
+  perTrial: number,
+  needed: ReadonlySet<number>,
+): void {
+  const owner = nodes[source.node]?.group ?? domains[source.domain]?.kind ?? source.id
+  for (const { law } of source.repair) times.addRepair(`the repair time of ${owner}`, law, source, perTrial)
+  // A shock strikes only some of its nodes, so fewer of their boots are drawn.
+  const boots = source.hits === undefined ? perTrial : perTrial / source.nodes.length
+  for (const n of bootingAfter(source))
+    if (needed.has(n)) times.addRepair(`\`boot\` of ${nodes[n].group}`, nodes[n].boot, source, boots)
+}
+
+/** A failure that comes without its warning is a kind of fault of its own, which `causes` bounds. */
+function addOfWarning(times: RandomTimes, { nodes }: Scenario, { id, node }: Source, perTrial: number): void {
   const mode = nodes[node]?.failures.find(({ name }) => id === `${nodes[node].id}/${name}`)
-  // A failure that comes without its warning is a kind of fault of its own, which `causes` bounds.
-  for (const distribution of distributionsOf(mode?.warning).keys())
-    times.add({ label: labelOf('lead', owner), law: distribution, drawnFor: 'reaction', perTrial, mayBeTooShort: true })
+  for (const law of distributionsOf(mode?.warning).keys())
+    times.add({ label: labelOf('lead', nodes[node].group), law, drawnFor: 'reaction', perTrial, mayBeTooShort: true })
+}
+
+function addOfCrews(
+  times: RandomTimes,
+  { crews, spares }: Scenario,
+  awaited: readonly RepairNeeds[],
+  anyStop: Occasions,
+): void {
+  for (const c of new Set(awaited.flatMap(({ crew }) => crew ?? []))) times.addAll(crews![c].id, crews![c], anyStop)
+  for (const k of new Set(awaited.flatMap(needs => needs.spares ?? [])))
+    times.addAll(spares![k].id, spares![k], anyStop)
 }
 
 /** @param faults the sources that strike the service, each with its faults in a trial */
 function addOfService(times: RandomTimes, scenario: Scenario, s: number, faults: ReadonlyMap<Source, number>): void {
-  const { services, nodes, workloads, network, kubernetes, crews, spares, horizon } = scenario
+  const { services, nodes, workloads, network, kubernetes, horizon } = scenario
   const service = services[s]
   const operations = operationsOn(scenario, s)
   const asking = workloads.filter(workload => workload.service === s)
   const oneOfEachGroup = (among: readonly number[]) => [...new Map(among.map(n => [nodes[n].group, nodes[n]])).values()]
   const groups = oneOfEachGroup(service.members)
+  const allStops = sum([...faults.values(), ...operations.map(({ stops }) => stops)])
   const anyStop: Occasions = {
-    stops: sum([...faults.values(), ...operations.map(({ stops }) => stops)]),
+    stops: allStops,
+    waitsOfElections: hasPrimary(service) ? allStops * service.members.length * WAITS_PER_MEMBER : 0,
     isAtMost: true,
     requests: (sum(asking.map(({ rate }) => rate)) * horizon) / SECOND,
+    checks: (service.members.length * horizon) / SECOND,
     // One member may hold all connections.
     members: connectedTo(scenario, s).length > 0 ? 1 : Math.max(1, service.pods?.replicas ?? service.members.length),
     concurrency: service.concurrency,
@@ -237,15 +359,16 @@ function addOfService(times: RandomTimes, scenario: Scenario, s: number, faults:
   for (const workload of asking) times.addAll(workload.id, workload, anyStop)
   times.addAll(service.id, timesOfService(service), anyStop)
   times.addAll('the network', network, anyStop)
-  const awaited = [...faults.keys(), service.manual ?? {}] as RepairNeeds[]
-  for (const c of new Set(awaited.flatMap(({ crew }) => crew ?? []))) times.addAll(crews![c].id, crews![c], anyStop)
-  for (const k of new Set(awaited.flatMap(needs => needs.spares ?? [])))
-    times.addAll(spares![k].id, spares![k], anyStop)
+  addOfCrews(times, scenario, [...faults.keys(), service.manual ?? {}], anyStop)
+  // Operations and replacements boot nodes too, without a fault.
+  if (operations.length > 0 || service.replacement !== undefined)
+    for (const { group, boot } of groups) times.addAll(group, { boot }, processStop)
   if (service.pods === undefined) return
   const { sets, orders, endpointLag, podGc, ...others } = kubernetes!
   const set = sets[service.pods.set]
   times.addAll('kubernetes', { endpointLag }, processStop)
   const deletesNodes = others.deleteLostNode !== null || orders.some(({ order }) => order.kind === 'delete-node')
   times.addAll('kubernetes', { ...others, set, ...(deletesNodes && { podGc }) }, anyStop)
-  for (const { group, boot } of oneOfEachGroup(set.hosts)) times.addAll(group, { boot }, anyStop)
+  if (operations.length > 0)
+    for (const { group, boot } of oneOfEachGroup(set.hosts)) times.addAll(group, { boot }, anyStop)
 }

@@ -1,7 +1,15 @@
 /** Faults whose rates the scenario states and which trials cannot have seen often enough, and what they could change. */
-export { causes } from './causes.js'
+export { causes, sourcesWithoutFormula } from './causes.js'
 export { type UnseenFaults, unseenFaultsOf } from './changes.js'
-export { longestTimerOf, type RandomTime, randomTimesOf } from './draws.js'
+export {
+  bootingAfter,
+  longestTimerOf,
+  occurrencesOf,
+  type RandomTime,
+  randomTimesOf,
+  randomTimesOfPart,
+} from './draws.js'
+export { failoverBound } from './failover-bound.js'
 export { faultProcessesOf, scheduledFaultsOf } from './fault-timings.js'
 export { largestOf, rangeWith } from './metric-range.js'
 export {
@@ -13,6 +21,7 @@ export {
   outageKindsOf,
   remembered,
   trialsToSee,
+  unknownEffect,
 } from './missed.js'
 export { ofPlacedClients } from './of-clients.js'
 export {
@@ -27,7 +36,7 @@ export {
 export { outagesAtAllHours, outagesOf } from './of-replicas.js'
 export { durabilityByFormula } from './of-restores.js'
 export { operationsTaking } from './operations.js'
-export { longestDrawn, meanExcess, meanShortfall, missedShare } from './rare-draws.js'
+export { hasLightTail, longestDrawn, meanExcess, meanShortfall, missedShare, WIDEST_SPREAD } from './rare-draws.js'
 export { maySuspectWrongly } from './silences.js'
 export { type TimedCause, timedCauses } from './timed-causes.js'
 export { hasUnevenHours } from './within-hours.js'

@@ -41,6 +41,8 @@ export interface MissedCause extends ShareAndRate {
   readonly exact: boolean
   /** Kinds of the parts that must be down, as in `OutageKind`. */
   readonly parts: readonly number[]
+  /** The kind of each part whose repair would end it, as in `OutageKind`. */
+  readonly awaits?: readonly number[] | undefined
   /** Present if repairs that wait for a crew or a spare add it to a kind of outage. */
   readonly waits?: true
   /** The length that `share` assumes for a failover without a formula; otherwise 0. */
@@ -61,7 +63,7 @@ export const trialsToSee = ({ perTrial }: MissedCause): number => Math.ceil(enou
 export interface OutageCause
   extends Pick<
     MissedCause,
-    'label' | 'events' | 'longest' | 'exact' | 'parts' | 'assumed' | 'failing' | 'leftOut' | 'waits'
+    'label' | 'events' | 'longest' | 'exact' | 'parts' | 'awaits' | 'assumed' | 'failing' | 'leftOut' | 'waits'
   > {
   readonly trials: ShareAndRate
   readonly longRun: ShareAndRate

@@ -177,7 +177,9 @@ export const stalledMembers: ConsequenceRule = impact => {
   const chance = outlasts(impact, slack)
   const bound = boundOfLeaderChanges(impact, chance * mostLeaderChanges(impact))
   if (bound === null) return null
-  return { ...bound, chance, part: shareOfLongOccurrences(impact, chance, slack), ofLeader: true }
+  // A pair needs the votes of both members.
+  const ofLeader = serviceOf(impact).members.length > 2
+  return { ...bound, chance, part: shareOfLongOccurrences(impact, chance, slack), ofLeader }
 }
 
 /**

@@ -5,6 +5,7 @@
  */
 import {
   cdf,
+  coefficientOfVariation,
   type Distribution,
   equilibriumSurvival,
   mean,
@@ -46,4 +47,32 @@ export function meanShortfall(distribution: Distribution, draws: number, level: 
   const shortest = quantile(distribution, missedShare(draws, level))
   if (!Number.isFinite(mean(distribution))) return cdf(distribution, shortest) * shortest
   return Math.max(0, shortest - mean(distribution) + meanExcess(distribution, shortest))
+}
+
+/**
+ * With a smaller squared coefficient of variation, confidence intervals of downtime covered their level at every number
+ * of outages (reports/measured/interval-coverage.md).
+ */
+export const WIDEST_SPREAD = 3
+
+/**
+ * Whether a sample shows enough of a distribution for a confidence interval. That is known only of smooth distributions
+ * with one peak. A mixture or a list of values may have a rare long one whatever its spread.
+ */
+export function hasLightTail(distribution: Distribution): boolean {
+  switch (distribution.kind) {
+    case 'constant':
+    case 'uniform':
+    case 'exponential':
+      return true
+    case 'weibull':
+    case 'gamma':
+    case 'lognormal':
+      return coefficientOfVariation(distribution) <= Math.sqrt(WIDEST_SPREAD)
+    case 'shifted':
+    case 'truncated':
+      return hasLightTail(distribution.law)
+    default:
+      return false
+  }
 }

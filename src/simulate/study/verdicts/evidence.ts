@@ -17,7 +17,7 @@ import { rareDrawDoubt } from './rare-draw-doubt.js'
 import { retryStormDoubt } from './retry-storm.js'
 import type { AskedMetric, RunDoubt } from './run-doubt.js'
 import { sampleMemoryDoubt } from './sample-memory.js'
-import { tailDoubt } from './tail-doubts.js'
+import { unevenFailoversDoubt } from './uneven-failovers.js'
 import { unfinishedDoubt } from './unfinished.js'
 import { policyMemoryDoubt, simulatedOnlyDoubt } from './unknown-effects.js'
 import { luckyBalanceDoubt } from './unlucky-connections.js'
@@ -33,7 +33,7 @@ type DoubtFinder = (study: StudyTrials, target: AskedMetric, before: Estimate) =
 /** Every doubt about a run. More trials close the first five. */
 const DOUBTS: readonly DoubtFinder[] = [
   rareFaults,
-  alsoForGoodput(tailDoubt),
+  alsoForGoodput(unevenFailoversDoubt),
   alsoForGoodput(rareDrawDoubt),
   alsoForGoodput(chanceOpeningDoubt),
   luckyBalanceDoubt,

@@ -6,7 +6,8 @@ import { subjectOf } from '../estimates/subject.js'
 import { measured } from '../metrics/metric-values.js'
 import type { StudyTrials } from '../run/study-trials.js'
 import { remembered } from '../unseen/index.js'
-import { heavyTailFor } from './tail-doubts.js'
+import { rareDrawDoubt } from './rare-draw-doubt.js'
+import { hasUnevenFailovers } from './uneven-failovers.js'
 
 /** Trials contradict a formula if their interval at this level excludes it. */
 export const CERTAIN = 1 - 1e-6
@@ -24,9 +25,12 @@ export function formulaOn(study: StudyTrials, target: Expectation): FormulaEvide
   const key = `${target.metric} ${target.subject} ${target.unplanned}`
   const formula = formulas(plan, key, () => exactBoundsOf(plan.scenario, target))
   if (formula === null) return {}
-  const { kind } = subjectOf(plan.scenario, target)
-  // The interval of trials is not that of the long run on the calendar, and too narrow on a heavy tail.
-  const isComparable = !formula.followsCalendar && kind === 'service' && heavyTailFor(study, target) === null
-  const seen = isComparable ? measured({ ...study, asRandom: true }, { ...target, level: CERTAIN }) : null
+  const { kind, place } = subjectOf(plan.scenario, target)
+  // The interval of trials is not that of the long run on the calendar.
+  if (formula.followsCalendar || kind !== 'service' || hasUnevenFailovers(study, place))
+    return { formula, isContradicted: false }
+  const certain = { ...target, level: CERTAIN }
+  const shown = measured({ ...study, asRandom: true }, certain)
+  const seen = shown && (rareDrawDoubt(study, certain, shown) ?? shown)
   return { formula, isContradicted: seen !== null && (seen.low > formula.high || seen.high < formula.low) }
 }

@@ -6,6 +6,8 @@ export interface OutageKind {
   readonly key: string
   /** Kinds of the parts that must be down, ascending, without scheduled faults. */
   readonly parts: readonly number[]
+  /** The kind of each part whose repair would end it, scheduled faults too; absent if something else ends it. */
+  readonly awaits?: readonly number[]
   /** Outages per microsecond. */
   readonly rate: number
   readonly unavailability: number

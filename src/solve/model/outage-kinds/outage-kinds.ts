@@ -19,7 +19,7 @@ import { overlapFactor } from './calendar.js'
 import type { ShareAndRate } from './chance.js'
 import { countedCuts } from './counted.js'
 import type { CutFinder } from './cut-kinds.js'
-import { namesOf } from './cut-names.js'
+import { namesOf, partsDownIn } from './cut-names.js'
 import { failedFailovers, type Loss, lossesOnNodes } from './failed-failovers.js'
 import { type FailingParts, failingPartsOf } from './failures.js'
 import { inStep, type JoinedComponents } from './in-step.js'
@@ -143,8 +143,13 @@ export class OutageKinds {
 
   /** The kind of a part, by the id of its failure in the simulator's causes. */
   partKind(cause: string): number | undefined {
-    const kind = this.#partKinds.ofCause.get(this.#joined.joint.get(cause) ?? cause)
+    const kind = this.awaitedKind(cause)
     return kind === undefined || this.#scheduled.has(kind) ? undefined : kind
+  }
+
+  /** The same, also for a scheduled fault, as in `OutageKind.awaits`. */
+  awaitedKind(cause: string): number | undefined {
+    return this.#partKinds.ofCause.get(this.#joined.joint.get(cause) ?? cause)
   }
 
   /** Outages of a service and its hard dependencies, the largest unavailability first. */
@@ -198,7 +203,8 @@ export class OutageKinds {
     const planned = part.kind === 'fault' && this.#scenario.faults[part.index].planned && { planned: true as const }
     const { share, rate } = this.#chances[c]
     const longest = this.#longOfFailing[c]
-    return { ...names, parts: [this.partKind(id)!], rate, unavailability: share, longest, failover: false, ...planned }
+    const parts = [this.partKind(id)!]
+    return { ...names, parts, awaits: parts, rate, unavailability: share, longest, failover: false, ...planned }
   }
 
   /** The changes of leader of a service alone. */
@@ -358,6 +364,7 @@ export class OutageKinds {
           label,
           key,
           parts,
+          awaits: partsDownIn(cut),
           rate: rate + often * cut.rate,
           unavailability: unavailability + often * cut.share,
           // An outage ends with the first repair.

@@ -1,0 +1,109 @@
+/**
+ * One long wait fails many requests together, so a million requests prove no more than the few draws of that wait. This
+ * is the rule of `metrics/long-draws.ts` for requests. They also fail while their service is up, so every wait counts,
+ * also one with a light tail, until the trials have seen it settle.
+ */
+import { mean } from '../../../base/distributions/index.js'
+import {
+  connectedTo,
+  countedShare,
+  isProtocol,
+  keepsUpWith,
+  longestRequest,
+  type Scenario,
+  serviceWithHours,
+} from '../../../scenario/index.js'
+import { askedBy } from '../../../solve/model/outage-kinds/index.js'
+import type { Plan } from '../../cluster/index.js'
+import { trialCount } from '../estimates/batch.js'
+import { subjectOf } from '../estimates/subject.js'
+import { atWorstCount } from '../metrics/long-draws.js'
+import { measured } from '../metrics/metric-values.js'
+import type { StudyTrials } from '../run/study-trials.js'
+import {
+  hasLightTail,
+  longestDrawn,
+  longestTimerOf,
+  meanExcess,
+  meanShortfall,
+  type RandomTime,
+  randomTimesOf,
+} from '../unseen/index.js'
+import type { AskedMetric } from './run-doubt.js'
+import { unluckyShare } from './unlucky-connections.js'
+
+/** The share of the requests, or of the time, that the unseen values of one random time can fail. */
+export interface UnseenShare {
+  readonly label: string
+  readonly share: number
+}
+
+/** A request's own draws up to this many times their mean are the ordinary variation that queues are made for. */
+const ORDINARY = 20
+/** Requests take this many of their longest waits to settle after a change. */
+const SETTLING = 10
+
+/** Empty unless the target is about a workload. */
+export function findUnseenWaits(study: StudyTrials, target: AskedMetric): UnseenShare[] {
+  const { scenario } = study.plan
+  const { kind, place } = subjectOf(scenario, target)
+  if (kind !== 'workload') return []
+  const counted = countedShare(scenario.services[serviceWithHours(scenario, target)])
+  const all = [...ofRequests(study, place, target.level), ...ofPlacements(study, place, target.level)]
+  return all.flatMap(({ label, share }) => (share > 0 ? [{ label, share: share / counted }] : []))
+}
+
+function ofRequests(study: StudyTrials, w: number, level: number): UnseenShare[] {
+  const { plan, sample } = study
+  const { workloads, traffic, horizon } = plan.scenario
+  const asked = askedBy(plan.scenario, workloads[w].service)
+  const keepsUp = sample !== undefined || asked.every(s => keepsUpWith(plan.scenario, s, remainingOf(plan, s)))
+  // A timer may start another, as the grace period of a node starts the toleration of its pods.
+  const timers = asked.map(s => Math.max(plan.settle[s], 2 * longestTimerOf(plan.scenario, s)))
+  const settling = Math.max(SETTLING * longestRequest(workloads[w]), ...timers)
+  const failed = measured(study, { metric: 'request-availability', subject: workloads[w].id, quantile: 0, level })
+
+  const harmOf = ({ law, drawnFor, mayBeTooShort, holds = 1 }: RandomTime, draws: number): number => {
+    if (drawnFor === 'request') {
+      const simulated = Math.min(draws, sample?.simulated ?? traffic?.requests ?? Infinity)
+      return holds * meanExcess(law, Math.max(ORDINARY * mean(law), longestDrawn(law, simulated, level)), horizon)
+    }
+    const longest = longestDrawn(law, draws, level)
+    const shortfall = mayBeTooShort ? meanShortfall(law, draws, level) : 0
+    const excess = meanExcess(law, longest, horizon)
+    if (!keepsUp || longest < settling) return shortfall + excess
+    // The trials have seen this wait settle, so a longer one fails no higher share of requests. That share is at
+    // most all failures over the time in such waits. With a light tail, the interval over trials covers the rest.
+    if (hasLightTail(law)) return shortfall
+    const waiting = (draws / trialCount(study.trials)) * ((mean(law) - meanExcess(law, longest)) / horizon)
+    return shortfall + excess * (waiting > 0 ? Math.min(1, (failed?.high ?? 1) / waiting) : 1)
+  }
+  return randomTimesOf(plan, asked).map(time => ({
+    label: time.label,
+    share: atWorstCount(study, time, draws => harmOf(time, draws)),
+  }))
+}
+
+function ofPlacements(study: StudyTrials, w: number, level: number): UnseenShare[] {
+  const { scenario } = study.plan
+  return askedBy(scenario, scenario.workloads[w].service)
+    .flatMap(s => connectedTo(scenario, s))
+    .map(one => ({
+      label: `the number of connections of ${one.id} on one member`,
+      share: unluckyShare(study, one, level),
+    }))
+}
+
+/** The members that serve while the largest fault or operation lasts that leaves any. Pods can share a node, and connections a member. */
+function remainingOf({ scenario, sources }: Plan, s: number): number {
+  const { members, pods, redundancy, sharding } = scenario.services[s]
+  if (pods !== undefined || sharding !== undefined || isProtocol(redundancy) || connectedTo(scenario, s).length > 0)
+    return 1
+  const own = new Set(members)
+  const struck = sources.map(({ nodes, services }) => (services.includes(s) ? nodes.filter(n => own.has(n)).length : 0))
+  const away = [...struck, ...restartsOf(scenario, s)].filter(count => count < members.length)
+  return Math.max(1, members.length - away.reduce((most, count) => Math.max(most, count), 1))
+}
+
+const restartsOf = ({ restarts = [] }: Scenario, s: number): number[] =>
+  restarts.filter(({ service }) => service === s).map(({ atOnce }) => atOnce)
