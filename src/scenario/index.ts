@@ -243,6 +243,7 @@ export { type Decoded, decodeScenario, mostBytes } from './text/decode.js'
 export { editedText } from './text/edit-text.js'
 export { DRAFT_OPENING, looksLikeDraft, PLACEHOLDER_MARK, placeholdersIn } from './text/placeholders.js'
 export { printText } from './text/print-tree.js'
+export { busySlotsPerRequest } from './traffic/autoscaled-load.js'
 export { checkDuration, detectionTime, exclusionTime, policyMemory } from './traffic/balancer-times.js'
 export {
   breakerMemories,
@@ -250,6 +251,7 @@ export {
   NEGLIGIBLE_OPEN_SHARE,
   openShareByChance,
   openShareOfCall,
+  ordinaryFailureBounds,
 } from './traffic/breakers.js'
 export { ratesByZone, zoneOfDomain, zoneOfNode } from './traffic/client-zones.js'
 export { type ConnectedWorkload, chanceInPlacement, connectedTo } from './traffic/connections.js'
@@ -285,17 +287,17 @@ export {
   waitBefore,
 } from './traffic/retries.js'
 export {
+  arrivalCycle,
   cycleOfPhases,
   growthOfEjections,
   hasLongMemory,
-  needsWindows,
+  LONGEST_CYCLE,
   sampledTraffic,
-  samplesConfigurations,
-  samplesWindows,
+  samplesWithoutLoss,
   unsampled,
 } from './traffic/sampled-traffic.js'
 export { describeShortRun, EVENTS_PER_REQUEST, exceedsEventLimit, leastEventRate } from './traffic/short-run.js'
-export { concurrencyOf, gainByLargerMembers, servingSlots, usableSlots } from './traffic/slots.js'
+export { concurrencyOf, countServing, gainByLargerMembers, servingSlots, usableSlots } from './traffic/slots.js'
 export { sendsAgain, stormOf } from './traffic/storms.js'
 export { hasTooManyRequests, requestExpectations, timeOnly, withoutNeedlessRequests } from './traffic/time-only.js'
 export { attemptTimes } from './traffic/usual-times.js'

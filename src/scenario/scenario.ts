@@ -101,15 +101,15 @@ export interface Scenario {
  * configuration.
  */
 export interface SampledTraffic {
-  /** Relative half-width to which the failed share of a configuration is estimated. */
+  /** Relative half-width that the sample may add to the failed share. */
   readonly precision: number
   /** Absolute half-width at which sampling stops. */
   readonly floor: number
-  /** Time without a change after which a configuration counts as settled; null for the default. */
+  /** Time without a change after which the system counts as settled; null for the default. */
   readonly quiet: number | null
-  /** Maximum number of requests for one configuration, or one change. */
+  /** The scale of the sample. Its limits are multiples of this number. */
   readonly requests: number
-  /** Whether rare configurations get fewer requests. It has no key: `--balancers` and sparse minutes set it. */
+  /** It has no key and no effect. `--balancers` and sparse minutes set it, and the digests of stored trials contain it. */
   readonly byShare?: true
 }
 

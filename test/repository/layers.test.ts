@@ -28,9 +28,9 @@ const LAYERS = Object.entries({
 
 /** The parts of a study, in the same sense. They need no index. The loose files of the folder come last. */
 const STUDY = [
-  'sampled',
   'estimates',
   'unseen',
+  'sampled',
   'forced',
   'batches',
   'run',

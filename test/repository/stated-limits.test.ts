@@ -56,7 +56,6 @@ const STATED = {
   ],
   'model/requests.md': [
     ['closed loops', 'S230', service() + sampled('arrivals: { clients: { count: 5 } }')],
-    ['instances that cache', 'S230', service('cache: { entries: 10, miss: 1ms }') + sampled()],
     ['more than 10 minutes', 'S230', service() + sampled('retries: 2, back-off: 20m')],
     ['keep the service overloaded', 'S230', service() + sampled(`${STORM}, back-off: 10ms`)],
     ['the metric `imbalance`', 'S230', `${service() + sampled()}expect: ["imbalance(s) <= 2"]`],

@@ -98,11 +98,10 @@ const FIGURES: Record<string, () => string[]> = {
     `means within ${Math.ceil(10 * largest(columnOf('real-latencies', 'difference', 'Latency at'))) / 10}%`,
   ],
   'sampled-traffic'() {
-    // The validation has a sentence of its own on the retry storm.
-    const rows = rowsOf('sampled-traffic', 'every request').filter(row => !row['scenario'].includes('metastable'))
-    const [sampled, full] = ['sampled', 'every request'].map(column => numbersIn(rows, column))
-    return [`within ${Math.ceil(largest(sampled.map((share, i) => 100 * (share / full[i] - 1))))}% in four scenarios`]
+    const differences = columnOf('sampled-traffic', 'difference of the sample', 'Against every request')
+    return [`within ${Math.ceil(largest(differences))}% in ${differences.length} scenarios`]
   },
+  'sampled-coverage': () => [/\d+ of \d+ intervals/.exec(measuredText('sampled-coverage'))[0]],
   'false-verdicts'() {
     const [judged, passes, fails] = rowsOf('false-verdicts', 'solve')
     const of = (command: string): string => `${passes[command]} false PASS and ${fails[command]} false FAIL`

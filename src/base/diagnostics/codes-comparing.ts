@@ -74,7 +74,7 @@ export const winnerPages: readonly CodePage[] = [
   notePage(
     'R446',
     'requests were sampled',
-    'A trial with every request would exceed the limit of events, and the file does not state `traffic`. So requests are simulated around faults and in a sample of the other time. The confidence intervals include the error of the sample. `compare --balancers` samples from a million requests in a trial on. A sample has no results for single instances, so its imbalance comes from four short trials with every request. `traffic: sampled` in the file ends this note, and `traffic: full` turns sampling off.',
+    'The file does not state `traffic`, and with every request a trial would exceed the limit of events, or the run would have over 300 million events. So requests are simulated around faults and in a sample of the other time. The confidence intervals include the error of the sample. `compare --balancers` samples from a million requests in a trial on. A sample gives no interval for the imbalance, so that comes from four short trials with every request. `traffic: sampled` in the file ends this note, and `traffic: full` turns sampling off.',
   ),
   warningPage(
     'R554',

@@ -14,7 +14,7 @@ export const partialOutagePages: readonly CodePage[] = [
   errorPage(
     'S237',
     'a service that nothing can take down',
-    'The service has no `on`, no hard dependency and no fault with `errors`. It would be available 100% of the time and meet every target. Probably `on` was forgotten.',
+    'The service has no `on`, no `errors`, no hard dependency and no fault with `errors`. It would be available 100% of the time and meet every target. Probably `on` was forgotten.',
     'services: { site: {} }',
     'services: { site: { on: web } }',
   ),

@@ -94,12 +94,12 @@ export const runningPages: readonly CodePage[] = [
   notePage(
     'R411',
     'states that never settle',
-    'With sampled traffic each state of the cluster is simulated once, after it has settled, and weighted by the time spent in it. Some states never settle: their queues grow, or retries sustain an overload that began with a change. Time in these states is simulated request by request, up to `requests` for one change. The report lists the states. They lack capacity.',
+    'With sampled traffic, requests in a state of the cluster count once its queues have settled. Some states lack capacity, and their queues keep growing. All time in such a state belongs to the change that began it, and is simulated from there. `--details` lists the states.',
   ),
   warningPage(
     'R412',
     'the sample of requests reached its limit',
-    'The limit `requests`, or the fixed limit of simulations for one kind of change, was reached before the share of failed requests in a state, or after a change, had the requested precision. The interval shows the precision that was reached. If a simulation was cut short, its last part was extrapolated, and the interval does not cover the error of that. Raise `traffic: { sampled: { requests: … } }`, or request a lower precision with `precision` or `floor`.',
+    'The sample has used up what `requests` allows while a target was open, or a simulation ended before the system had recovered. The interval shows the precision that was reached, and its upper end allows for all requests after such an end to fail. Raise `traffic: { sampled: { requests: … } }`.',
     sampled('{ sampled: { requests: 10000, floor: 0.001% } }'),
     sampled('sampled'),
   ),

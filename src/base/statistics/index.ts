@@ -27,7 +27,7 @@ export { peakInterval } from './peak.js'
 export { poissonRateBound, poissonRateInterval } from './poisson.js'
 export { clopperPearson, clusteredProportion, wilson } from './proportion.js'
 export { type QuantileTable, quantileInterval, quantileTable, rankOf, sampleQuantile } from './quantile.js'
-export { logInterval, logRatioSpread, ratioInterval, type Share, type Spread, spreadOf } from './ratio.js'
+export { halfWidth, logInterval, logRatioSpread, ratioInterval, type Share, type Spread, spreadOf } from './ratio.js'
 export {
   looksOf,
   relativeHalfWidth,

@@ -4,7 +4,7 @@ import { z } from 'zod'
 export interface SampledTrafficResult {
   /** Always `sampled`. */
   readonly obtained: 'sampled'
-  /** Requested relative half-width of the failed share in each configuration. */
+  /** Requested relative half-width of the failed share. */
   readonly precision: number
   /** Absolute half-width at which sampling stops. */
   readonly floor: number
@@ -12,13 +12,13 @@ export interface SampledTrafficResult {
   readonly simulated: number
   /** Number of requests that the simulated ones represent, over all trials. */
   readonly represented: number
-  /** Whether the failures after changes reach the requested precision. */
+  /** Whether the sample has the requested precision. */
   readonly fine: boolean
   /** Figures by target service. */
   readonly services: readonly SampledService[]
   /** Sources of the failures of each workload. */
   readonly workloads: readonly SampledWorkload[]
-  /** Present if requests were simulated in windows within the trials. `services` is then empty. */
+  /** Counts of the simulations. Results of versions up to 1.3 have either these or `services`. */
   readonly windows?: SampledWindows
 }
 
@@ -35,36 +35,36 @@ export interface SampledWindows {
 export interface SampledService {
   /** Id in the file. */
   readonly id: string
-  /** A configuration counts as settled after this much time without a change. */
+  /** The time after which a change has no further effect, unless queues remain. */
   readonly quiet: number
-  /** Number of measured configurations, each under one load. */
+  /** Number of simulated states of the cluster, each under one level of the load. */
   readonly measures: number
-  /** Number of classes of changes. */
+  /** Number of kinds of changes. */
   readonly classes: number
   /** Number of changes over all trials. */
   readonly changes: number
-  /** The configurations with the most failures, and those that do not settle. */
+  /** The states with the most failures, and those that do not settle. */
   readonly configurations: readonly SampledConfiguration[]
   /** Failures after changes, most failures first. */
   readonly transients: readonly SampledTransient[]
 }
 
 export interface SampledConfiguration {
-  /** What is down or slow in the configuration. */
+  /** What is down or slow in the state. */
   readonly label: string
   /** Requests per second of each workload that calls the service. */
   readonly rates: readonly number[]
-  /** Share of all measured time in which the configuration was settled. */
+  /** Share of all measured time that the cluster was in this state. */
   readonly time: number
   /** Share of requests that fail, over all workloads. */
   readonly share: number
   /** Failures over all trials. */
   readonly failed: number
-  /** Number of requests simulated for the configuration. */
+  /** Number of requests simulated for the state. */
   readonly simulated: number
   /** Whether the share reaches the requested precision. */
   readonly precise: boolean
-  /** Why the configuration does not settle and was simulated in full, or empty. */
+  /** Why the state does not settle and was simulated from its start, or empty. */
   readonly unsettled: string
 }
 
@@ -73,7 +73,7 @@ export interface SampledTransient {
   readonly label: string
   /** Requests per second of each workload that calls the service. */
   readonly rates: readonly number[]
-  /** Number of changes of this class, over all trials. */
+  /** Number of changes of this kind, over all trials. */
   readonly changes: number
   /** Number of simulations of such a change. */
   readonly simulations: number
@@ -83,18 +83,18 @@ export interface SampledTransient {
   readonly failed: number
   /** Simulations that did not settle before the next change or the end. */
   readonly stayed: number
-  /** Simulations that reached the limit of requests. Their last part was extrapolated to the rest of the time. */
+  /** Simulations that reached their limit of requests. The upper bound allows for all later requests to fail. */
   readonly cut: number
 }
 
 export interface SampledWorkload {
   /** Id in the file. */
   readonly id: string
-  /** Failures in settled configurations, over all trials. */
+  /** Failures in settled states, over all trials. */
   readonly settled: number
   /** Failures after changes, over all trials. */
   readonly changes: number
-  /** Contributions to the variance of the failed share: trials, settled configurations, changes. They sum to 1. */
+  /** Contributions to the variance of the failed share: trials, settled states, changes. They sum to 1. */
   readonly variance: { readonly trials: number; readonly settled: number; readonly changes: number }
 }
 

@@ -46,7 +46,6 @@ const aboutMembers: readonly string[] = [
   'warm-up',
   'cache',
   'calls',
-  'errors',
   'concurrency',
   'queue',
   'when-full',

@@ -13,11 +13,7 @@ export interface SampledBody {
 }
 
 const options = object({
-  precision: preset(
-    share,
-    '5%',
-    'relative half-width, at 95%, to which the failed share of requests is estimated in every state of the cluster',
-  ),
+  precision: preset(share, '5%', 'relative half-width, at 95%, to which the failed share of requests is estimated'),
   floor: maybe(
     share,
     'absolute half-width at which sampling stops; by default `precision` times the failed share that the strictest target allows, or times 0.1%',
@@ -29,7 +25,7 @@ const options = object({
   requests: preset(
     count(10_000, 1_000_000_000),
     1_000_000,
-    'maximum number of requests for one state of the cluster, and for one change',
+    'size of the sample: it takes about 1.5 times as many events, or 12 times while a target is open, and one simulation has at most a fifth of these requests',
   ),
 })
 

@@ -209,7 +209,7 @@ const service = object(
     ),
     errors: maybe(
       located(errorShares),
-      'share of attempts that a running member answers with an error at once, also by node or group; the service stays up',
+      'share of attempts that a running member or a provider answers with an error at once, also by node or group; the service stays up',
       { misspellings: ['error-rate', 'error-share', 'failure-rate'] },
     ),
     'warm-up': maybe(warmUp, 'slower work after a boot'),

@@ -14,7 +14,7 @@ export function retryingOf(written: WrittenRetries): Pick<Workload, 'backOff' | 
     : { ...(backOff !== null && { backOff: backOff.value }), ...(budget !== null && { retryBudget: budget.value }) }
 }
 
-/** The share of errors of each member; absent if no member has any. */
+/** The share of errors of each member, or the one share of a service without members; absent if there are none. */
 export function errorsOf(
   written: ServiceEntry['value']['errors'],
   members: readonly number[],
@@ -24,6 +24,8 @@ export function errorsOf(
   if (written === null) return {}
   const { value } = written
   const told = typeof value === 'number' ? null : settingsByNode(value, new Set(members), machines, reading)
-  const errors = members.map(n => (typeof value === 'number' ? value : (told?.get(n) ?? 0)))
+  const errors = (members.length === 0 ? [-1] : members).map(n =>
+    typeof value === 'number' ? value : (told?.get(n) ?? 0),
+  )
   return errors.some(share => share > 0) ? { errors } : {}
 }

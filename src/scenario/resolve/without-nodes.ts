@@ -16,7 +16,8 @@ export function checkServicesWithoutNodes(root: Root, scenario: Scenario, readin
     if (!hasNoNodes(service)) continue
     const { id, dependsOn } = service
     const place = root.services[s].namePlace
-    if (!struck.has(s) && service.provider === undefined && dependsOn.every(({ kind }) => kind === 'soft')) {
+    const canFail = struck.has(s) || service.provider !== undefined || service.errors !== undefined
+    if (!canFail && dependsOn.every(({ kind }) => kind === 'soft')) {
       report(reading, 'S237', place, say`${id} has no ${'on'}, and nothing can take it down`, {
         help: [
           words('name the nodes that it runs on with `on`, or write the `availability` of a service that you rent'),

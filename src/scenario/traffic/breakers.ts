@@ -62,14 +62,14 @@ const TAILS = [1e-12, 1e-9, 1e-6, 1e-4, 1e-3, 1e-2, 0.03, 0.1]
  * For each workload, the chance that an attempt fails without a fault or a queue. It is a union bound over errors, lost
  * messages, a timeout, and the attempts that follow from it. A run adds a doubt for the failures that it sees.
  */
-function ordinaryFailureBounds(scenario: Scenario): number[] {
+export function ordinaryFailureBounds(scenario: Scenario): number[] {
   const { workloads, services, network } = scenario
   const lost = 2 * Math.max(0, ...network.classes.map(({ loss }) => loss))
   const times = TAILS.map(tail => attemptTimes(scenario, tail))
   const steps = foldCalls(scenario, (_, onward) => 1 + sum(onward))
   return foldCalls(scenario, (workload, onward) => {
     const w = workloads.indexOf(workload)
-    const tail = TAILS.find((_, t) => times[t][w] <= workload.timeout) ?? 1
+    const tail = TAILS.find((_, t) => times[t][w] <= Math.min(workload.timeout, workload.deadline ?? Infinity)) ?? 1
     const errors = Math.max(0, ...(services[workload.service]?.errors ?? []))
     return Math.min(1, errors + lost + tail * steps[w] + sum(onward))
   })

@@ -2,15 +2,14 @@ import { detectorFor } from '../../algorithms/detectors/index.js'
 import { sum } from '../../base/numerics/index.js'
 import { MINUTE, SECOND } from '../../base/units/index.js'
 import { isAbout, withMetric } from '../../results/index.js'
-import { type Breach, breaches, touches } from '../assumptions/index.js'
-import { processFaultsOn } from '../faults/fault-kinds.js'
+import { type Breach, breaches } from '../assumptions/index.js'
 import type { SampledTraffic, Scenario, Service, Workload } from '../scenario.js'
-import { hasPartialDependency } from '../services/nesting.js'
 import { findOwnPolicy } from '../services/own-modules.js'
-import { isProtocol } from '../services/service-shape.js'
+import { followsReplication } from '../services/replication.js'
 import { sharesForMinutes, unsampledSlas } from '../targets/slas.js'
+import { unsampledAutoscalers } from './autoscaled-load.js'
 import { unsampledBreakers } from './breakers.js'
-import { whyRetriesUnsampled } from './storms.js'
+import { sendsAgain, stormOf, whyRetriesUnsampled } from './storms.js'
 
 /** Default settings. */
 export const usualSampling = { precision: 0.05, floor: null, quiet: null, requests: 1_000_000 } as const
@@ -28,19 +27,24 @@ export function sampledTraffic(
     .map(({ threshold }) => threshold)
   const strictest = promised.length === 0 ? usual : Math.min(...promised)
   const ofMinutes = Math.min(...sharesForMinutes(expectations, workloads))
-  // So small a share takes many requests, and matters only in the configurations that have most of the minutes.
   if (body.floor === null && ofMinutes < strictest) return { ...body, floor: body.precision * ofMinutes, byShare: true }
   return { ...body, floor: body.floor ?? body.precision * strictest }
 }
 
-/** Windows of requests must show every phase of the arrivals, so each must recur within this time on average. */
-const LONGEST_CYCLE = 10 * MINUTE
+/** A window of requests is at most this long for the sake of showing every phase of the arrivals. */
+export const LONGEST_CYCLE = 10 * MINUTE
 
 /** Mean time between two visits to the rarest phase of a workload's arrivals; 0 if they have no phases. */
 export function cycleOfPhases({ arrivals }: Workload): number {
   if (arrivals?.kind !== 'phases') return 0
   const all = sum(arrivals.phases.map(({ share, mean }) => share ?? mean))
   return Math.max(...arrivals.phases.map(({ share, mean }) => (share === 0 ? 0 : (mean * all) / (share ?? mean))))
+}
+
+/** The longest time in which bursts recur, at random or with a short period. It is 0 without bursts. */
+export function arrivalCycle({ workloads }: Scenario): number {
+  const periods = workloads.map(({ arrivals }) => (arrivals?.kind === 'profile' ? arrivals.period : 0))
+  return Math.max(0, ...workloads.map(cycleOfPhases), ...periods.filter(period => period <= LONGEST_CYCLE))
 }
 
 /**
@@ -77,24 +81,22 @@ export function unsampled(scenario: Scenario): { readonly of: string; readonly w
       refused.push({ of: id, why: 'its arrivals come from a file, each at its own time' })
     if (arrivals?.kind === 'clients')
       refused.push({ of: id, why: 'its clients wait for answers, so it has no fixed rate' })
-    if (cycleOfPhases(workload) > LONGEST_CYCLE && needsWindows(scenario))
-      refused.push({ of: id, why: 'a phase of its arrivals recurs after more than 10m, so a sample could miss it' })
     if (keys?.kind === 'sessions')
       refused.push({ of: id, why: 'its visitors make several requests, so it depends on earlier ones' })
     const ofRetries = whyRetriesUnsampled(scenario, workload)
     if (ofRetries !== null) refused.push({ of: id, why: ofRetries })
     if (findOwnPolicy(service)?.hasState)
       refused.push({ of: id, why: `the policy of ${service.id} has a state, which depends on earlier requests` })
-    if (service.cache !== undefined)
-      refused.push({ of: id, why: `members of ${service.id} have a cache, which depends on earlier requests` })
   }
   for (const { assumption, of, reason } of breaches(scenario, 'sampled-traffic'))
     if (!WINDOWS_DO_WITHOUT.includes(assumption)) refused.push({ of, why: reason })
-  for (const { of, reason } of breaches(scenario, 'time-only'))
-    if (!refused.some(({ why }) => why === reason)) refused.push({ of, why: reason })
+  for (const { assumption, of, reason } of breaches(scenario, 'time-only')) {
+    if (assumption !== 'passive-traffic' && !refused.some(({ why }) => why === reason))
+      refused.push({ of, why: reason })
+  }
   for (const { text, metric } of expectations)
     if (isAbout(metric, 'balance')) refused.push({ of: text, why: 'a sample has no figures of single members' })
-  return [...refused, ...unsampledBreakers(scenario), ...unsampledSlas(scenario)]
+  return [...refused, ...unsampledAutoscalers(scenario), ...unsampledBreakers(scenario), ...unsampledSlas(scenario)]
 }
 
 type Ejections = { readonly baseEjection?: number; readonly maxEjection?: number } | undefined
@@ -120,36 +122,10 @@ export const hasLongMemory = (service: Service): boolean =>
   Boolean(ejectionsOf(service)) || learnsFromHeartbeats(service)
 
 /**
- * Whether the fate of a request depends on more than the configuration of its service: which members run, and which
- * dependencies are up. Requests must then be sampled within the trials.
+ * Whether a sample can decide what all requests would. It leaves open what a balancer remembers for long, a rare burst,
+ * and a retry storm that chance starts. It has no stale reads or lost writes of single requests either.
  */
-export function needsWindows(scenario: Scenario): boolean {
-  const { workloads, services, operations = [], faults } = scenario
-  const broken = breaches(scenario, 'sampled-traffic')
-  const hasRarePhase = workloads.some(workload => cycleOfPhases(workload) > LONGEST_CYCLE)
-  return workloads.some(({ service: s }) => {
-    const service = services[s]
-    if (service === undefined) return false
-    const { members, calls } = service
-    return (
-      isProtocol(service.redundancy) ||
-      calls !== undefined ||
-      members.length === 0 ||
-      // Windows could miss a rare phase. Configurations still give an estimate, which decides no target.
-      (hasLongMemory(service) && !hasRarePhase) ||
-      faults.some(({ effect }) => effect.kind === 'errors') ||
-      services.some(hasPartialDependency) ||
-      // Any restart would be repeated in each simulation of a configuration.
-      broken.some(breach => breach.assumption === 'no-restarts' || touches(breach, members)) ||
-      processFaultsOn(scenario, members).length > 0 ||
-      operations.some(operation => operation.service === s)
-    )
-  })
-}
-
-/** Whether the trials have requests in windows of time. */
-export const samplesWindows = (scenario: Scenario): boolean => scenario.traffic !== undefined && needsWindows(scenario)
-
-/** Whether the trials run without requests, which are then simulated for each configuration of a service. */
-export const samplesConfigurations = (scenario: Scenario): boolean =>
-  scenario.traffic !== undefined && !needsWindows(scenario)
+export const samplesWithoutLoss = (scenario: Scenario): boolean =>
+  arrivalCycle(scenario) <= LONGEST_CYCLE &&
+  !scenario.services.some(service => growthOfEjections(service) > 1 || followsReplication(service)) &&
+  !scenario.workloads.some(workload => sendsAgain(workload) && stormOf(scenario, workload.service) !== undefined)

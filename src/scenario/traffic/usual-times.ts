@@ -25,8 +25,10 @@ export function foldCalls(scenario: Scenario, combine: (workload: Workload, onwa
 /**
  * For each workload, the time of an attempt in which every random step takes as long as it does with the chance `tail`.
  * Calls that are made at once count as if they followed each other. The commit of a replicated log is left out.
+ *
+ * @param byShares true for a usual time instead of a bound: of many calls that are each seldom made, a request makes few
  */
-export function attemptTimes(scenario: Scenario, tail: number): number[] {
+export function attemptTimes(scenario: Scenario, tail: number, byShares = false): number[] {
   const { services, nodes, network } = scenario
   const long = (time: Distribution | null | undefined): number => (time ? survivalQuantile(time, tail) : 0)
   const roundTrip = 2 * Math.max(0, ...network.classes.map(({ latency }) => long(latency)))
@@ -34,6 +36,9 @@ export function attemptTimes(scenario: Scenario, tail: number): number[] {
     const { work = [], members = [], calls } = services[service] ?? {}
     const times = [serviceTime, ...classes.map(one => one.serviceTime), ...new Set(work)].map(long)
     const slowest = members.reduce((least, n) => Math.min(least, nodes[n].speed), 1)
-    return roundTrip + (Math.max(...times) + long(calls?.after)) / slowest + sum(onward)
+    const shares = calls?.stages.flat().map(({ share }) => share) ?? []
+    const likely = sum(onward.map((time, i) => time * (shares[i] ?? 1))) + 2 * Math.max(0, ...onward)
+    const ofCalls = byShares ? Math.min(likely, sum(onward)) : sum(onward)
+    return roundTrip + (Math.max(...times) + long(calls?.after)) / slowest + ofCalls
   })
 }

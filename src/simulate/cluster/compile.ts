@@ -1,9 +1,8 @@
-import { hasLongMemory, plannedCauses, type Scenario, samplesConfigurations } from '../../scenario/index.js'
+import { hasLongMemory, plannedCauses, type Scenario } from '../../scenario/index.js'
 import { runInScenarioOf } from './crews/run-in.js'
 import { parts } from './parts.js'
 import { processesOf } from './processes/plan.js'
 import { standbysOf } from './standby-eligibility.js'
-import { withoutBalancers } from './traffic/plan.js'
 import { merged } from './world/merged.js'
 import type { Cause, ChannelName, Plan } from './world/plan.js'
 
@@ -26,14 +25,13 @@ export function compileWithMessages(scenario: Scenario): Plan {
   return planOf(scenario, past === null ? undefined : planOf(past))
 }
 
-function planOf(written: Scenario, runIn?: Plan): Plan {
-  const scenario = samplesConfigurations(written) ? withoutBalancers(written) : written
+function planOf(scenario: Scenario, runIn?: Plan): Plan {
   const causes: Cause[] = []
   const channels: ChannelName[] = []
   const firstCause: { [part: string]: number } = {}
   const firstChannel: { [part: string]: number } = {}
   const { warmup, horizon } = scenario
-  const forgetful = written.traffic ? written.services.flatMap((one, s) => (hasLongMemory(one) ? [s] : [])) : []
+  const forgetful = scenario.traffic ? scenario.services.flatMap((one, s) => (hasLongMemory(one) ? [s] : [])) : []
   const base = { scenario, forgetful, from: warmup, to: warmup + horizon, causes, firstCause, channels, firstChannel }
   const plan = base as unknown as Plan
   for (const part of parts.list) {

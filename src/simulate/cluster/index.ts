@@ -24,7 +24,7 @@
  * - `kubernetes`: pods, probes, endpoints, evictions, rollouts, autoscaling
  * - `pagers`: alert rules that watch a service, and their pages
  * - `leap`: quiet time between heartbeats
- * - `sampling`: windows in which requests arrive, and their weights
+ * - `sampling`: the survey of a trial without requests, and replays with them
  * - `first-outages`: times from a new system to its first outage
  * - `durability`: erased shards, years with a loss, and restores from a backup
  *
@@ -36,7 +36,8 @@
  * Result bytes depend on the numbers of event kinds, the order of calls of `schedule`, the names of streams and the
  * priorities. They do not depend on where state is stored. Code relies on three assumptions:
  *
- * - Requests change no state of a node. Sampled traffic and `--time-only` rely on it, and refuse an autoscaler.
+ * - Requests change no state of a node. Sampled traffic and `--time-only` rely on it. An autoscaler is the exception:
+ *   the first gives it the load by formula, and the second refuses it.
  * - The end of a repair step is known when it begins, and a step that waits (`faults/waits.ts`) has a lower bound on
  *   its end. The leap relies on it.
  * - Every source of faults is independent of the others, and is a renewal process or follows the calendar.
@@ -72,16 +73,27 @@ export { divisionToReplay, keepingHistory, recordingPlanOf } from './replay/plan
 export { type Recording, recordingOf } from './replay/recording.js'
 export { Replay } from './replay/replay.js'
 export type { Division, Subsystem } from './replay/subsystems.js'
-export { bandKey, type LoadBand, LoadProfile, type Rates } from './sampling/load-profile.js'
-export { expectedEvents, showRequests } from './sampling/part.js'
-export { type StateTiming, timingOf } from './sampling/timing.js'
-export { failuresOverTime } from './sampling/weights.js'
+export { busySlots, type Gauges, keysHeldByAll, QueueWatch, readGauges } from './sampling/gauges.js'
+export {
+  closeRequests,
+  expectRequests,
+  firstSummaries,
+  mayCopyForRequests,
+  openRequests,
+  openSessions,
+  type PoolFigures,
+  skippedUntil,
+  takeOutcomes,
+  takePoolFigures,
+} from './sampling/replay.js'
+export { timingOf } from './sampling/timing.js'
 export { failingShare } from './services/partial-outages.js'
 export type { HostedService } from './services/protocols.js'
-export { type MemberCondition, readConfiguration, type ServiceConfiguration } from './traffic/configuration.js'
+export { LoadProfile, type Rates } from './traffic/load-profile.js'
 export { policyOf, seesClosedPorts } from './traffic/policy-of.js'
 export { causeOfRequest } from './traffic/request-causes.js'
 export {
+  copyForRequests,
   endMeasuring,
   restoreWorld,
   runTrial,

@@ -12,7 +12,7 @@ import { durabilityOf } from './durability/part.js'
 import { fastTrial } from './fast-path/trial.js'
 import { checkNow } from './leap/leap.js'
 import { parts } from './parts.js'
-import { weighRequests } from './sampling/weights.js'
+import { closeSurvey, withoutSurvey } from './sampling/replay.js'
 import { END, FAULTS_FIRST, LAST, MEASURE } from './world/events.js'
 import { mergedForTrial } from './world/merged.js'
 import type { Plan } from './world/plan.js'
@@ -48,6 +48,14 @@ export function restoreWorld(plan: Plan, seed: string, snapshot: WorldSnapshot, 
 export function forkWorld(world: World, seed: string, name: string): World {
   const copy = new World(parts, world.plan, seed, world.sim.fork(), copyOf(world.state), NO_TRACE)
   copy.streams.branchOff(name)
+  return copy
+}
+
+/** Returns a copy of a world of sampled traffic that goes on with the same faults. */
+export function copyForRequests(world: World, seed: string): World {
+  const copy = new World(parts, world.plan, seed, world.sim.fork(), copyOf(withoutSurvey(world.state)), NO_TRACE)
+  // A policy takes its stream when it is first told something, and each replay needs choices of its own.
+  copy.streams.restore(world.streams.snapshot().filter(([[first]]) => first !== 'service'))
   return copy
 }
 
@@ -145,7 +153,7 @@ export function summarise(world: World): TrialSummary {
     events: sim.dispatched - state.looks,
     fingerprint: sim.fingerprint(),
     services: state.services.map(({ ledger, failovers, failoverSteps, data, decisions, dual, firstDual }, s) => {
-      // Balancers have seen only a part of sampled traffic.
+      // With sampled traffic, balancers have seen no request and only some of their checks.
       const { attempts, health } = plan.sampling === null ? state.pools[s] : { attempts: null, health: undefined }
       const { shards, maintenance, failoversCutShort } = state.services[s]
       const first = state.firstOutages?.[plan.firstOutages.findIndex(({ service }) => service === s)]
@@ -185,17 +193,14 @@ export function summarise(world: World): TrialSummary {
       ),
       ...(state.pagers ?? []).map(({ detection, tally }) => ({ ...summariseDetection(detection, 0), paging: tally })),
     ],
-    workloads:
-      plan.sampling === null
-        ? state.workloads.map(({ tally, slots }) => summariseRequests(tally, slots))
-        : weighRequests(world),
+    workloads: state.workloads.map(({ tally, slots }) => summariseRequests(tally, slots)),
     groups: state.groups.map(({ leapt, leaps }) => ({ leapt, leaps })),
     ...(state.workshop !== undefined && {
       crews: state.workshop.crews.map(({ tally }) => tally),
       spares: state.workshop.stocks.map(({ tally }) => tally),
     }),
     ...(state.kube !== null && state.kube.orders.length > 0 && { orders: state.kube.orders.map(({ tally }) => tally) }),
-    ...(world.tools.exposure !== null && { exposures: world.tools.exposure.exposures }),
+    ...(state.sampling !== undefined && { survey: closeSurvey(world) }),
     ...(world.tools.history !== null && { history: world.tools.history }),
   }
 }

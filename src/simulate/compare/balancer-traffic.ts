@@ -1,13 +1,6 @@
 import { formatDuration, grouped, MINUTE, SECOND } from '../../base/units/index.js'
 import { isAbout, type Note } from '../../results/index.js'
-import {
-  hashesKeys,
-  type Measure,
-  needsWindows,
-  type Scenario,
-  sampledTraffic,
-  unsampled,
-} from '../../scenario/index.js'
+import { hashesKeys, type Measure, type Scenario, sampledTraffic, unsampled } from '../../scenario/index.js'
 import { pathOf } from './changes.js'
 import { CannotCompare, type ComparisonInput } from './request.js'
 import type { Variant } from './variants.js'
@@ -49,8 +42,6 @@ export function samplingNote(
   const obstacle = asked.some(({ metric }) => isAbout(metric, 'balance'))
     ? 'a sample has no imbalance'
     : variants.flatMap(one => unsampled(one.scenario))[0]?.why
-  // Windows are simulated in each trial, so they save less.
-  if (requests <= MOST_SIMULATED && variants.some(one => needsWindows(one.scenario))) return null
   if (obstacle === undefined) {
     const message = `${many}, so a sample of them is simulated; the imbalance is that of the first ${short}`
     return { code: 'R446', severity: 'note', message }
@@ -59,10 +50,7 @@ export function samplingNote(
   throw new CannotCompare(`${many}, and they cannot be sampled: ${obstacle}`, `add --vary horizon=${short}`)
 }
 
-/**
- * Most policies tell members apart, so each member that can fail adds rare configurations. Only these get small samples:
- * overload fails requests in bursts, and a small sample of the usual configuration may contain none.
- */
+/** Stored comparisons have `byShare` in the digests of their variants. */
 export const withSampling = (variant: Variant): Variant => ({
   ...variant,
   scenario: { ...variant.scenario, traffic: { ...sampledTraffic(variant.scenario), byShare: true } },

@@ -16,8 +16,16 @@ import {
   needsRequests,
   type TrialRow,
 } from '../../results/index.js'
-import { type Measure, needsCounting } from '../../scenario/index.js'
-import { BatchRunner, measured, mustDrop, needsSecondPass, rowsOf, type Stop } from '../study/index.js'
+import type { Measure } from '../../scenario/index.js'
+import {
+  BatchRunner,
+  halfWidthOfSample,
+  measured,
+  mustDrop,
+  needsSecondPass,
+  rowsOf,
+  type Stop,
+} from '../study/index.js'
 import type { TrialSummary } from '../tallies/index.js'
 import type { ComparisonDesign } from './design.js'
 import { roughnessOf } from './failed-requests.js'
@@ -233,17 +241,16 @@ class ComparisonRunner {
   }
 
   #count(v: number, trials: readonly TrialSummary[]): void {
-    const { runs, stored, rules } = this.#design
+    const { runs, stored } = this.#design
     const { plan } = this.batches.plans.of(v)
     // A baseline has single trials.
     const adds = stored.save === undefined && stored.against === undefined
-    const levelAfter = (count: number): number => levelOfOne(LEVEL, runs.length, count, rules)
-    const tally = this.tallies.get(v) ?? new Tally(runs[v], plan, runs.length, adds, levelAfter)
+    const tally = this.tallies.get(v) ?? new Tally(runs[v], plan, runs.length, adds)
     this.tallies.set(v, tally)
     for (const trial of trials) tally.add(trial, next => this.#execution.onRows?.(v, rowsOf(runs[v].name, plan, next)))
   }
 
-  /** The samples of two variants are not paired. So the whole interval of each counts as an error of the difference. */
+  /** The trials of two variants are paired, but their samples are not. So the error of each adds to that of the difference. */
   async #addRequests(v: number): Promise<void> {
     const { runs, rules } = this.#design
     this.#execution.onProgress?.(() => `sampling the requests of ${runs[v].name}`)
@@ -253,11 +260,13 @@ class ComparisonRunner {
     this.tallies.get(v)!.weighted = study
     const level = levelOfOne(LEVEL, runs.length, study.trials.length, rules)
     const seen = (measure: Measure): Estimate | null => measured({ ...study, seenOnly: true }, { ...measure, level })
-    // Windows differ from trial to trial, so only what is drawn from all of them has an error in common.
-    const common = runs[v].measures.filter(
-      one => needsRequests(one) && (study.sample !== undefined || needsCounting(one)),
-    )
-    for (const measure of common) runs[v].evidence(measure).error = samplingError(measure, seen)
+    for (const measure of runs[v].measures.filter(needsRequests)) {
+      const w = study.plan.scenario.workloads.findIndex(({ id }) => id === measure.subject)
+      runs[v].evidence(measure).error =
+        measure.metric === 'request-availability'
+          ? halfWidthOfSample(study.sample!, w, level)
+          : samplingError(measure, seen)
+    }
   }
 
   async #addImbalance(v: number): Promise<void> {

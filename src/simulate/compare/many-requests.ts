@@ -13,12 +13,15 @@ export function needsSampling(
   runs: readonly VariantRun[],
   variants: readonly Variant[],
   asked: readonly Measure[],
-  { fidelity, traffic, seed }: CompareRequest & { readonly seed: string },
+  { fidelity, traffic, seed, trials }: CompareRequest & { readonly seed: string },
 ): boolean {
   const withRequests = runs.filter(({ simulated }) => simulated.workloads.length > 0 && simulated.traffic === undefined)
   if (withRequests.length === 0 || asked.some(({ metric }) => isAbout(metric, 'balance'))) return false
   const maySample = ({ scenario }: Variant): boolean =>
     scenario.traffic !== undefined || maySampleUnasked(scenario, { fidelity, traffic })
   const isAtEnd = (_: unknown, v: number): boolean => Math.min(v, withRequests.length - 1 - v) < MOST_TRIED / 2
-  return variants.every(maySample) && withRequests.filter(isAtEnd).some(({ simulated }) => isTooLarge(simulated, seed))
+  return (
+    variants.every(maySample) &&
+    withRequests.filter(isAtEnd).some(({ simulated }) => isTooLarge(simulated, seed, trials ?? simulated.trials))
+  )
 }

@@ -1,7 +1,7 @@
-import { isAbout, withMetric } from '../../results/index.js'
+import { isAbout } from '../../results/index.js'
 import type { Plan } from '../cluster/index.js'
-import { intervalOn, type StudyTrials, TrialBatches, unseenFailures } from '../study/index.js'
-import type { SampleSummary, TrialSummary } from '../tallies/index.js'
+import { intervalOn, type StudyTrials, TrialBatches } from '../study/index.js'
+import type { TrialSummary } from '../tallies/index.js'
 import { doubtsOf, isAsInRun } from './doubts.js'
 import type { Evidence } from './evidence.js'
 import { isRatioOfSums, type Observer, observerOf } from './observing.js'
@@ -19,37 +19,19 @@ export class Tally {
   /** The trials with their sampled requests, once those are known. */
   weighted: StudyTrials | null = null
   readonly #plan: Plan
-  readonly #levelAfter: (trials: number) => number
   readonly #trials: TrialBatches
   readonly #observers: readonly (readonly [evidence: Evidence, observe: Observer, adds: boolean])[]
-  /** The evidence of the failed share, by workload. */
-  readonly #failures: readonly (readonly [number, Evidence])[]
-  readonly #samples: { readonly samples: SampleSummary[]; requests: number }[] = []
   readonly #early = new Map<number, TrialSummary>()
 
-  /**
-   * @param adds whether observations are added up to batches where the metric allows it
-   * @param levelAfter the confidence level of one variant's interval after a number of trials
-   */
-  constructor(
-    { measures, evidence }: VariantRun,
-    plan: Plan,
-    variants: number,
-    adds: boolean,
-    levelAfter: (trials: number) => number,
-  ) {
+  /** @param adds whether observations are added up to batches where the metric allows it */
+  constructor({ measures, evidence }: VariantRun, plan: Plan, variants: number, adds: boolean) {
     this.#plan = plan
-    this.#levelAfter = levelAfter
     this.#trials =
       variants > FEW_VARIANTS ? new TrialBatches(plan, OF_MANY.single, OF_MANY.batches) : new TrialBatches(plan)
     this.#observers = measures.map(measure => [
       evidence(measure),
       observerOf(plan, measure),
       adds && isRatioOfSums(measure),
-    ])
-    this.#failures = withMetric(measures, 'request-availability').map(measure => [
-      plan.scenario.workloads.findIndex(({ id }) => id === measure.subject),
-      evidence(measure),
     ])
     for (const measure of measures) {
       // A sample has no imbalance. `measureImbalance` has trials of its own for that.
@@ -78,22 +60,7 @@ export class Tally {
       this.#early.delete(next.trial)
       onCounted(next)
       for (const [evidence, observe, adds] of this.#observers) evidence.add(observe(next), adds)
-      if (this.#plan.sampling !== null) this.#addSamples(next)
       this.#trials.add(next)
-    }
-  }
-
-  /**
-   * Where requests are simulated only in windows of time, the spread between trials includes the error of the windows,
-   * but not failures that no window saw. A bound on these, as a share of all requests, becomes the `error`.
-   */
-  #addSamples({ workloads, trial }: TrialSummary): void {
-    for (const [w, evidence] of this.#failures) {
-      const { sample, requests } = workloads[w]
-      const seen = (this.#samples[w] ??= { samples: [], requests: 0 })
-      if (sample !== undefined) seen.samples.push(sample)
-      seen.requests += requests
-      if (seen.requests > 0) evidence.error = unseenFailures(seen.samples, this.#levelAfter(trial)) / seen.requests
     }
   }
 }

@@ -4,7 +4,7 @@ import type { TrialSummary } from '../tallies/index.js'
 import { forceMeasure } from './passes/forced-measures.js'
 import type { Effort } from './passes/forcing-pass.js'
 import { type SideRunResults, sideRunsAfter } from './passes/side-runs.js'
-import { beginStudy, type FirstTrialProgress } from './run/event-budget.js'
+import { beginStudy } from './run/event-budget.js'
 import { gainsBySampling, type PlannedWork } from './run/planned-work.js'
 import { Plans, type TrialRange } from './run/plans.js'
 import { type PassContext, Stopped, secondPass } from './run/second-pass.js'
@@ -54,7 +54,7 @@ export class BatchRunner {
   readonly #pool: WorkerPool
   readonly #sideRuns: PassContext['known'][] = []
   readonly #stop: Stop
-  #first: Pick<FirstTrialProgress, 'events' | 'leastEvents'> | null = null
+  #eventsPerTrial: number | null = null
   #announced = 0
 
   constructor(scenarios: readonly Scenario[], options: BatchOptions) {
@@ -148,10 +148,8 @@ export class BatchRunner {
   /** An estimate from the variant that is asked for first. */
   eventsPerTrial(variant: number): number {
     try {
-      const { events, leastEvents } =
-        this.#first ?? beginStudy(this.plans.of(variant).plan, this.#options.seed, this.#options.onTurn)
-      this.#first = { events, leastEvents }
-      return events
+      this.#eventsPerTrial ??= beginStudy(this.plans.of(variant).plan, this.#options.seed, this.#options.onTurn).events
+      return this.#eventsPerTrial
     } catch (error) {
       return this.#refuse(error, variant)
     }
@@ -164,12 +162,10 @@ export class BatchRunner {
   }
 
   #plan(trials: number): void {
-    const events = this.eventsPerTrial(0)
-    const { leastEvents } = this.#first!
     this.#options.onPlan?.({
       trials,
-      events: trials * ((leastEvents ?? events) + EVENTS_OF_START),
-      bound: leastEvents === undefined ? 'about' : 'least',
+      events: trials * (this.eventsPerTrial(0) + EVENTS_OF_START),
+      bound: 'about',
       isFurther: this.#announced > 0,
       maySample: gainsBySampling(this.plans.scenarios[0]),
     })

@@ -2,7 +2,7 @@ import { sum } from '../../base/numerics/index.js'
 import type { Forecast, Note } from '../../results/index.js'
 import { leadService, type Scenario } from '../../scenario/index.js'
 import type { OutageKind } from '../../solve/model/outage-kinds/index.js'
-import { compile, expectedEvents, type Plan, startWorld, stride, type World } from '../cluster/index.js'
+import { compile, type Plan, startWorld, stride, type World } from '../cluster/index.js'
 import type { OutageRecord } from '../tallies/index.js'
 import { watchedServices } from './estimates/objectives.js'
 import { sideRunNotes } from './forecast-side-runs.js'
@@ -10,12 +10,12 @@ import { commonLengths } from './metrics/rare.js'
 import { leftOutNote } from './result/notes.js'
 import { overloadNotes } from './result/work-notes.js'
 import { BusyFaults } from './run/busy-faults.js'
-import { burstEvents, refuseWatching } from './run/event-budget.js'
+import { burstEvents, expectedEvents, refuseWatching } from './run/event-budget.js'
 import { fidelityNotes, mayLeap } from './run/fidelity.js'
 import { gainsBySampling } from './run/planned-work.js'
+import type { StudyOptions } from './run/study-options.js'
 import { withTrafficOfRun } from './run/too-large.js'
 import { type Variation, vary } from './run/variation.js'
-import type { StudyOptions } from './study.js'
 import { enoughOutages, outageKindsOf } from './unseen/index.js'
 import { firstTrialsOf } from './verdicts/first-trials.js'
 import { neverFails } from './verdicts/precision.js'
@@ -60,7 +60,7 @@ export function forecast(written: Scenario, asked: ForecastOptions): Forecast {
   const looked = [...new Set(lead < 0 ? watched : [lead, ...watched])]
   const probe = look(plan, seed, options.trials ?? scenario.trials, looked, busy)
   const trials = options.trials ?? (precision === 0 ? firstTrialsOf(plan, probe.first) : scenario.trials)
-  const eventsPerTrial = plan.sampling === null ? probe.events * (plan.to / probe.time) : probe.first
+  const eventsPerTrial = probe.events * (plan.to / probe.time)
   const own = lead < 0 ? null : varianceOf(plan, probe, lead)
   const wanted = watched.filter(s => !neverFails(plan, s)).map(s => varianceOf(plan, probe, s).perTrial)
   const root = 1.96 / (precision > 0 ? precision : 1)
@@ -84,7 +84,7 @@ export function forecast(written: Scenario, asked: ForecastOptions): Forecast {
       ...(busy.isSlow(trials, eventsPerTrial) ? busy.notes() : []),
       ...(leftOut.byItself || leftOut.isSampledUnasked ? leftOutNote(leftOut) : []),
       ...samplingNotes(scenario, eventsPerTrial * trials),
-      ...(plan.exposed.length > 0 ? [WITHOUT_SAMPLE] : []),
+      ...(plan.sampling !== null ? [WITHOUT_SAMPLE] : []),
       ...sideRunNotes(plan, trials),
     ],
   }

@@ -13,83 +13,22 @@ import { overloadNotes } from './result/work-notes.js'
 import { BusyFaults } from './run/busy-faults.js'
 import { beginStudy } from './run/event-budget.js'
 import { obstacleNotes } from './run/fidelity.js'
-import type { PlannedWork, Stage } from './run/planned-work.js'
 import { Plans } from './run/plans.js'
-import { beginRecording } from './run/recorded-run.js'
-import { needsSecondPass, secondPass } from './run/second-pass.js'
-import type { Stop } from './run/stop.js'
+import { beginRecording, type RecordedRun } from './run/recorded-run.js'
+import { needsSecondPass, type PassContext, secondPass } from './run/second-pass.js'
+import type { Downtimes, Progress, StudyOptions } from './run/study-options.js'
 import type { StudyTrials } from './run/study-trials.js'
-import { hasTooManyEvents, maySampleUnasked, sampledUnasked, withOffers } from './run/too-large.js'
+import { hasTooManyEvents, withOffers, withTrafficOfRun } from './run/too-large.js'
 import { TrialSequence } from './run/trial-sequence.js'
-import type { TrialStore } from './run/trial-store.js'
 import { localRunner } from './run/trials.js'
-import { type Variation, vary } from './run/variation.js'
+import { type VariedScenario, vary } from './run/variation.js'
 import { VersionCount } from './run/version-count.js'
 import { WorkerPool } from './run/worker-pool.js'
+import { withBalancerFigures } from './sampled/index.js'
 import { worstOutageIn } from './trace/trace-outage.js'
 import { type Looks, looksAfter, mayContinue, needsTrials, withNarrowerEstimates } from './verdicts/continuation.js'
-import { earlyLooksOf, firstTrialsOf, isPlain } from './verdicts/first-trials.js'
+import { firstTrialsOf, isPlain } from './verdicts/first-trials.js'
 import { isPrecise } from './verdicts/precision.js'
-
-export interface StudyOptions extends Variation {
-  /** By default that of the scenario, like the next two options. */
-  readonly seed?: string
-  /** If the file states none either, their number follows from the work of a trial, and from whether a target is open. */
-  readonly trials?: number
-  /**
-   * Relative half-width of unavailability at which to stop, for every service in an expectation; 0 for a fixed number
-   * of trials.
-   */
-  readonly precision?: number
-  /** True to judge by the trials alone, also where a formula is exact. */
-  readonly trialsOnly?: boolean
-  /** Number of threads. The result does not depend on it. */
-  readonly workers: number
-  /** The file as given on the command line, for the command that reproduces the result. Default: `<scenario>`. */
-  readonly file?: string
-  /** The text of the file. The result then stores it, and the events of the worst outage, whose trial runs again. */
-  readonly text?: string
-  /** Trials that need not run again. */
-  readonly store?: TrialStore
-  /** Called once with the figures of every service in every trial. */
-  readonly onRows?: (rows: readonly TrialRow[]) => void
-  /** Called with those of each trial in turn, so that they need not stay in memory. */
-  readonly onTrialRows?: (rows: readonly TrialRow[]) => void
-  /** Called before the trials, with the number of events that they will probably have. If they take long, `slow` says where no time is skipped, and names an overload. */
-  readonly onStart?: (events: number, slow: readonly Note[]) => void
-  /** Called before each series of trials, and before each kind of work after them. */
-  readonly onPlan?: (work: PlannedWork) => void
-  readonly onStage?: (stage: Stage) => void
-  readonly onProgress?: (progress: Progress) => void
-  /** Called once with the downtimes of every trial, for `comparePaired` and other statistics. */
-  readonly onDowntimes?: (downtimes: Downtimes) => void
-  /**
-   * Called every few milliseconds of work on this thread, also within a trial, with the events since its last call. An
-   * error that it throws ends the study.
-   */
-  readonly onTurn?: (events: number) => void
-  /** Set `requested` to end the study after the running trials. */
-  readonly stop?: Stop & { requested: boolean }
-}
-
-/** Downtimes by service, one entry for each trial in order of number. */
-export type Downtimes = { readonly [service: string]: readonly TrialDowntime[] }
-
-export interface Progress {
-  readonly done: number
-  readonly asked: number
-  /** Simulated time so far over all trials, in microseconds. */
-  readonly simulated: number
-  /** Relative half-width that ends the study early; 0 if none was requested. */
-  readonly precision: number
-  /** True while the run goes on for an open target. It may then end before `asked`. */
-  readonly isContinued?: boolean
-  /**
-   * Unavailability of the main service. With a precision it is that of the service with the widest interval. It is
-   * computed on access.
-   */
-  readonly unavailability: Estimate | null
-}
 
 /** Maximum number of trials with a precision, as a multiple of the scenario's. */
 const precisionCap = 100
@@ -103,120 +42,176 @@ const batch = 20
  * @throws RangeError when traffic is to be left out of a scenario with expectations about requests
  * @throws KernelLimitError when a trial exceeds the scenario's limit of events
  */
-export async function runStudy(written: Scenario, options: StudyOptions): Promise<RunResult> {
-  let hasRows = false
-  const onTrialRows = (rows: readonly TrialRow[]): void => {
-    hasRows = true
-    options.onTrialRows!(rows)
-  }
+export async function runStudy(written: Scenario, asked: StudyOptions): Promise<RunResult> {
+  const options = withTrafficOfRun(written, asked)
+  const varied = vary(written, options)
+  let study: Study | null = null
   try {
-    return await runAsAsked(written, { ...options, ...(options.onTrialRows && { onTrialRows }) })
+    study = new Study(varied, options)
+    const first = await study.runFirstTrials()
+    const forced = await study.addSideRuns(first)
+    const ending = await study.continueOpenTargets(forced)
+    const sampled = await study.sampleRequests()
+    return study.collectResult(ending, sampled)
   } catch (error) {
     if (!hasTooManyEvents(error)) throw error
-    // Rows that have been handed out cannot be taken back.
-    if (!hasRows && maySampleUnasked(written, options)) return runStudy(written, sampledUnasked(options))
-    throw withOffers(error, vary(written, options).scenario, options.seed ?? written.seed, 'nothing')
+    throw withOffers(error, varied.scenario, options.seed ?? written.seed, 'nothing')
+  } finally {
+    await study?.close()
   }
 }
 
-async function runAsAsked(written: Scenario, options: StudyOptions): Promise<RunResult> {
-  const { scenario, ...variation } = vary(written, options)
-  const { file = '<scenario>' } = options
-  const stop = options.stop ?? { requested: false }
-  const seed = options.seed ?? scenario.seed
-  const precision = options.precision ?? scenario.precision
-  const usual = options.trials ?? (precision > 0 ? precisionCap * scenario.trials : scenario.trials)
-  const plans = new Plans([scenario])
-  const { plan } = plans.of(0)
-  // A store must not get the histories of trials.
-  const recorded = options.store === undefined ? beginRecording(plan) : null
-  const busy = new BusyFaults(plan)
-  const begun = beginStudy(recorded === null ? plan : keepingHistory(plan), seed, options.onTurn, busy)
-  const here = localRunner({ plans, stop, begun, onTurn: options.onTurn })
-  const pool = new WorkerPool(here, [scenario], options.workers, stop, options.store)
-  const aim = scenario.services.length > 0 ? precision : 0
-  const rows: TrialRow[] = []
-  const wantsRows = (options.onRows ?? options.onTrialRows) !== undefined
-  const report = (trial: TrialSummary): void => {
-    const own = rowsOf(file, plan, trial)
-    options.onTrialRows?.(own)
-    if (options.onRows !== undefined) rows.push(...own)
-  }
-  const versions = new VersionCount()
-  const onTrial = (trial: TrialSummary): void => {
-    versions.add([trial])
-    if (wantsRows && !needsSecondPass(plan)) report(trial)
-  }
-  const isUnstated = options.trials === undefined && precision === 0
-  let asked = isUnstated ? firstTrialsOf(plan, begun.events) : usual
-  let most = asked
-  const run = new TrialSequence(pool, {
-    plan,
-    seed,
-    stop,
-    recorded,
-    firstTrial: begun,
-    onPlan: options.onPlan,
-    withDowntimes: options.onDowntimes !== undefined,
-    ...((wantsRows || options.store !== undefined) && { onTrial }),
-    onRange: done =>
-      options.onProgress?.(
-        progressOf(plan, scenario.expectations, run.trials, {
-          done,
-          asked: most,
-          precision: aim,
-          isContinued: most > asked,
-        }),
-      ),
-  })
-  try {
-    options.onStart?.(asked * begun.events, notesBeforeRun(plan, scenario, busy, asked, begun.events))
-    const { trialsOnly } = options
-    const early = isUnstated ? earlyLooksOf(plan, asked, usual) : []
-    let stopped: StudyContext['stopped'] = 'count'
-    for (const count of [...early, usual]) {
-      most = asked = count
-      run.announce(asked, aim > 0, usual - asked)
-      stopped = await runTrials(run, { plan, trialsOnly }, asked, aim)
-      if (stopped !== 'count' || (count < usual && isPlain({ plan, trials: run.trials.all, trialsOnly }, early.length)))
-        break
-    }
-    const pass = { pool, plans, variant: 0, seed, stop, onStage: options.onStage, onPlan: options.onPlan }
-    const first = { plan, trials: run.trials.all, trialsOnly }
-    const sideRuns = stopped === 'interrupted' ? null : await sideRunsAfter(pass, first, precision)
-    const isOpenEnded = isUnstated && asked === usual && mayContinue(scenario)
-    const looks = sideRuns && isOpenEnded ? looksAfter({ ...first, ...sideRuns }) : null
-    const ending = sideRuns ? { stopped, ...sideRuns } : { stopped: 'interrupted' as const }
-    most = looks?.counts.at(-1) ?? asked
-    const later = looks && (await continueTrials(run, { ...first, ...ending }, looks))
-    const trials = run.trials.all
-    options.onDowntimes?.(downtimesOf(scenario, run.downtimes))
-    const context: StudyContext = {
+/** How the trials of a study ended, with what its stages have added so far. */
+type Ending = Pick<StudyContext, 'stopped' | 'asked' | 'forced' | 'firsts' | 'continued'>
+
+/** What the stages of `runStudy` share. */
+class Study {
+  readonly #options: StudyOptions
+  readonly #varied: VariedScenario
+  readonly #plan: Plan
+  readonly #pass: PassContext
+  readonly #run: TrialSequence
+  readonly #recorded: RecordedRun | null
+  readonly #busy: BusyFaults
+  readonly #eventsOfTrial: number
+  readonly #precision: number
+  /** The number of trials at the first look, and the number that the study has unless that look ends it. */
+  readonly #first: number
+  readonly #usual: number
+  readonly #versions = new VersionCount()
+  readonly #rows: TrialRow[] = []
+  /** What progress is measured against. */
+  #goal = { asked: 0, isContinued: false }
+
+  constructor(varied: VariedScenario, options: StudyOptions) {
+    const { scenario } = varied
+    const { seed = scenario.seed, precision = scenario.precision, stop = { requested: false } } = options
+    const { store, onTurn, onPlan, onStage } = options
+    const plans = new Plans([scenario])
+    const { plan } = plans.of(0)
+    this.#options = options
+    this.#varied = varied
+    this.#plan = plan
+    this.#precision = precision
+    // A store must not get the histories of trials.
+    this.#recorded = store === undefined ? beginRecording(plan) : null
+    this.#busy = new BusyFaults(plan)
+    const begun = beginStudy(this.#recorded === null ? plan : keepingHistory(plan), seed, onTurn, this.#busy)
+    this.#eventsOfTrial = begun.events
+    const stated = options.trials ?? (precision > 0 ? precisionCap * scenario.trials : scenario.trials)
+    this.#first = this.#isUnstated ? firstTrialsOf(plan, begun.events) : stated
+    this.#usual = needsSecondPass(plan) ? this.#first : stated
+    const pool = new WorkerPool(localRunner({ plans, stop, begun, onTurn }), [scenario], options.workers, stop, store)
+    this.#pass = { pool, plans, variant: 0, seed, stop, onStage, onPlan }
+    this.#run = new TrialSequence(pool, {
+      plan,
       seed,
-      asked,
-      ...ending,
-      ...later,
+      stop,
+      onPlan,
+      recorded: this.#recorded,
+      firstTrial: begun,
+      withDowntimes: options.onDowntimes !== undefined,
+      ...((this.#wantsRows || store !== undefined) && { onTrial: trial => this.#noteTrial(trial) }),
+      onRange: done =>
+        options.onProgress?.(progressOf(plan, this.#run.trials, { ...this.#goal, done, precision: this.#aim })),
+    })
+  }
+
+  get #isUnstated(): boolean {
+    return this.#options.trials === undefined && this.#precision === 0
+  }
+
+  /** The precision that may end the trials. It is about services. */
+  get #aim(): number {
+    return this.#plan.scenario.services.length > 0 ? this.#precision : 0
+  }
+
+  get #wantsRows(): boolean {
+    return (this.#options.onRows ?? this.#options.onTrialRows) !== undefined
+  }
+
+  get #trials(): StudyTrials {
+    return { plan: this.#plan, trials: this.#run.trials.all, trialsOnly: this.#options.trialsOnly }
+  }
+
+  /** Runs the usual number of trials, or fewer if their verdicts are plain or they reach the precision. */
+  async runFirstTrials(): Promise<Ending> {
+    const notes = notesBeforeRun(this.#plan, this.#busy, this.#first, this.#eventsOfTrial)
+    this.#options.onStart?.(this.#first * this.#eventsOfTrial, notes)
+    const first = await this.#runUpTo(this.#first)
+    const isOver = first.stopped !== 'count' || this.#first === this.#usual || isPlain(this.#trials)
+    return isOver ? first : this.#runUpTo(this.#usual)
+  }
+
+  async #runUpTo(asked: number): Promise<Ending> {
+    this.#goal = { asked, isContinued: false }
+    this.#run.announce(asked, this.#aim > 0, this.#usual - asked)
+    return { asked, stopped: await runTrials(this.#run, this.#trials, asked, this.#aim) }
+  }
+
+  /** Estimates by importance sampling what is too rare for the trials. */
+  async addSideRuns(ending: Ending): Promise<Ending> {
+    const sideRuns =
+      ending.stopped === 'interrupted' ? null : await sideRunsAfter(this.#pass, this.#trials, this.#precision)
+    return sideRuns === null ? { ...ending, stopped: 'interrupted' } : { ...ending, ...sideRuns }
+  }
+
+  /** Adds trials where nothing states their number, and more of them could decide a target. */
+  async continueOpenTargets(ending: Ending): Promise<Ending> {
+    const isOpenEnded = this.#isUnstated && ending.asked === this.#usual && mayContinue(this.#plan.scenario)
+    const study = { ...this.#trials, ...ending }
+    const looks = isOpenEnded && ending.stopped !== 'interrupted' ? looksAfter(study) : null
+    if (looks === null) return ending
+    this.#goal = { asked: looks.counts.at(-1)!, isContinued: true }
+    return { ...ending, ...(await continueTrials(this.#run, study, looks)) }
+  }
+
+  /** Returns the trials with their requests; null if it was interrupted before those of sampled traffic were known. */
+  async sampleRequests(): Promise<StudyTrials | null> {
+    const study = this.#trials
+    this.#options.onDowntimes?.(downtimesOf(this.#plan.scenario, this.#run.downtimes))
+    if (!needsSecondPass(this.#plan) || study.trials.length === 0) return study
+    const sampled = await secondPass(this.#pass, study.trials)
+    if (this.#wantsRows) for (const trial of (sampled ?? study).trials) this.#reportRows(trial)
+    if (sampled === null || !this.#varied.leftOut.isSampledUnasked) return sampled
+    return { ...sampled, trials: withBalancerFigures(sampled.sample!.strata, sampled.trials) }
+  }
+
+  collectResult(ending: Ending, sampled: StudyTrials | null): RunResult {
+    const { file = '<scenario>', text, trialsOnly, onRows, onStage } = this.#options
+    const { scenario, ...variation } = this.#varied
+    onRows?.(this.#rows)
+    onStage?.('result')
+    const context: StudyContext = {
+      seed: this.#pass.seed,
       file,
-      precision,
+      precision: this.#precision,
       trialsOnly,
+      ...ending,
       ...variation,
+      ...(sampled === null && { stopped: 'interrupted' }),
     }
-    const sampled = needsSecondPass(plan) && trials.length > 0
-    const weighed = sampled ? await secondPass(pass, trials) : null
-    if (wantsRows && sampled) for (const trial of weighed?.trials ?? trials) report(trial)
-    options.onRows?.(rows)
-    options.onStage?.('result')
-    const result = versions.stated(
-      weighed === null
-        ? collect(plan, trials, sampled ? { ...context, stopped: 'interrupted' } : context)
-        : collect(plan, weighed.trials, context, { ...weighed, scenario }),
-    )
-    const { text } = options
+    const { trials, sample, drawn } = sampled ?? this.#trials
+    const result = this.#versions.stated(collect(this.#plan, trials, context, { sample, drawn }))
     const whole = text === undefined ? result : { ...result, text, ...worstOutageOf(scenario, result) }
-    recorded?.keepFor(whole)
+    this.#recorded?.keepFor(whole)
     return whole
-  } finally {
-    await pool.close()
+  }
+
+  close(): Promise<void> {
+    return this.#pass.pool.close()
+  }
+
+  #noteTrial(trial: TrialSummary): void {
+    this.#versions.add([trial])
+    if (this.#wantsRows && !needsSecondPass(this.#plan)) this.#reportRows(trial)
+  }
+
+  #reportRows(trial: TrialSummary): void {
+    const { file = '<scenario>', onTrialRows, onRows } = this.#options
+    const rows = rowsOf(file, this.#plan, trial)
+    onTrialRows?.(rows)
+    if (onRows !== undefined) this.#rows.push(...rows)
   }
 }
 
@@ -224,7 +219,8 @@ async function runAsAsked(written: Scenario, options: StudyOptions): Promise<Run
 const EVENTS_OF_WAIT = 5_000_000
 
 /** What a user should know before a long wait. The report of a short run comes soon enough. */
-function notesBeforeRun(plan: Plan, scenario: Scenario, busy: BusyFaults, trials: number, events: number): Note[] {
+function notesBeforeRun(plan: Plan, busy: BusyFaults, trials: number, events: number): Note[] {
+  const { scenario } = plan
   const isLong = trials * events > EVENTS_OF_WAIT || scenario.traffic !== undefined
   return [
     ...(isLong ? overloadNotes(scenario) : []),
@@ -283,7 +279,6 @@ async function continueTrials(run: TrialSequence, first: StudyTrials, { counts, 
 /** Progress is never part of a result. */
 function progressOf(
   plan: Plan,
-  asked: Scenario['expectations'],
   trials: TrialBatches,
   counts: Pick<Progress, 'done' | 'asked' | 'precision' | 'isContinued'>,
 ): Progress {
@@ -293,7 +288,7 @@ function progressOf(
     simulated: counts.done * scenario.horizon,
     get unavailability() {
       // A service may be up while most of its requests fail.
-      if (asked.length > 0 && asked.every(needsRequests)) return null
+      if (scenario.expectations.length > 0 && scenario.expectations.every(needsRequests)) return null
       const services = counts.precision > 0 ? watchedServices(scenario) : [leadService(scenario)].filter(s => s >= 0)
       if (services.length === 0 || trials.count === 0) return null
       const study = { plan, trials: trials.all }

@@ -13,30 +13,8 @@ export interface ChangeRecord {
   /** The requests before each time. */
   readonly answered: readonly number[]
   readonly failed: readonly number[]
-  /** If the limit of requests ended the simulation: the time that it left out, and the share that failed last. */
+  /** If the simulation ended early: the time that it left out, and the share that failed last. */
   readonly rest?: { readonly length: number; readonly share: number }
-}
-
-/** The requests that were simulated in steady time of one kind. */
-export interface SteadyRecord {
-  /** By window. */
-  readonly total: number[]
-  readonly failed: number[]
-  /** The whole minutes in the windows, and the bad ones by threshold. */
-  readonly minutes: { all: number; readonly bad: number[] }
-}
-
-/** A trial whose requests were simulated in windows, as far as the months and minutes of a workload need it. */
-export interface SampledPath {
-  /** Kinds of time. Their names are the same in all trials. Only steady ones have a record. */
-  readonly strata: readonly { readonly name: string; readonly isOutage: boolean; readonly steady?: SteadyRecord }[]
-  /** In order, and without gaps. A change has a record if it was simulated, and `changes` if it is several in a row. */
-  readonly spans: readonly {
-    readonly to: number
-    readonly stratum: number
-    readonly changes?: number
-    readonly record?: ChangeRecord
-  }[]
 }
 
 /** Requests that are further apart keep their own times. */

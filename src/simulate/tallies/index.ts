@@ -17,8 +17,6 @@ export {
   type ChangeRecord,
   changeRecordOf,
   requestsBetween,
-  type SampledPath,
-  type SteadyRecord,
 } from './change-record.js'
 export {
   areSameSets,
@@ -34,7 +32,6 @@ export { closeComponent, observeComponent, openComponent } from './component-led
 export type { DetectionTally, PairCondition, PairTally } from './detection.js'
 export { closePair, observePair, openDetection, openPair } from './detection.js'
 export type { DurabilityTally, RestoreTally } from './durability.js'
-export type { Exposure } from './exposure.js'
 export { extendFailureRun } from './failure-runs.js'
 export {
   closeFirstOutage,
@@ -76,6 +73,7 @@ export {
   summariseUnplanned,
   timeInOutages,
 } from './summarise.js'
+export { type ClusterCondition, NO_FAULT, type Survey, type SurveyMark } from './survey.js'
 export type {
   AllHoursSummary,
   ByProbe,
@@ -85,7 +83,6 @@ export type {
   GroupSummary,
   LedgerSummary,
   QueueSummary,
-  SampleSummary,
   ScalingTally,
   ServiceSummary,
   TrialSummary,

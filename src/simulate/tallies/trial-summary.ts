@@ -1,9 +1,7 @@
 import type { Histogram } from '../../base/statistics/index.js'
 import type { ChargePhase } from '../../base/units/index.js'
 import type { BalancerTally } from './balancing.js'
-import type { SampledPath } from './change-record.js'
 import type { DurabilityTally } from './durability.js'
-import type { Exposure } from './exposure.js'
 import type { RecoverySummary } from './failure-runs.js'
 import type { FirstOutageCounts } from './first-outage.js'
 import type { HealthTally } from './health.js'
@@ -13,6 +11,7 @@ import type { OrderTally } from './orders.js'
 import type { PagingTally } from './paging.js'
 import type { ReplicationTally } from './replication.js'
 import type { BreakerTally, ClassTally, RetryTally } from './requests.js'
+import type { Survey } from './survey.js'
 
 /**
  * The report of one trial: plain, JSON-safe data that crosses threads and processes. `services`, `nodes`, `domains`,
@@ -43,8 +42,8 @@ export interface TrialSummary {
   readonly spares?: readonly QueueSummary[]
   /** In the order of the orders to Kubernetes; absent without any. */
   readonly orders?: readonly OrderTally[]
-  /** Configurations of every called service, where traffic is sampled and this trial has no requests. */
-  readonly exposures?: readonly Exposure[]
+  /** Where traffic is sampled, so that this trial has no requests. Versions before 1.4 stored other fields in its place. */
+  readonly survey?: Survey
   /** The version that simulated a stored trial; absent if it is this one. */
   readonly simulatedBy?: string
 }
@@ -231,29 +230,4 @@ export interface WorkloadSummary {
   readonly recovery?: RecoverySummary
   /** Requests by the month and minute in which they began; absent unless a target counts them. */
   readonly byWindow?: WindowCounts
-  /** Present if requests were simulated only in windows. The counts above are then weighted, and rounded. */
-  readonly sample?: SampleSummary
-  /** With `sample`, in place of `byWindow`: that is drawn from the paths of all trials. */
-  readonly path?: SampledPath
-}
-
-/** How well the windows of a trial stand for all requests of a workload. */
-export interface SampleSummary {
-  /** Requests of all clients that were simulated, those before a window included. */
-  readonly simulated: number
-  /** Number of windows in steady time. */
-  readonly windows: number
-  /** Number of changes, and of those that were simulated with requests. */
-  readonly changes: number
-  readonly simulatedChanges: number
-  /** Overloads that had not settled at the limit of requests. */
-  readonly cut: number
-  /** The part of `failed` that belongs to changes. */
-  readonly failedInChanges: number
-  /** The largest number of other requests that a simulated one stands for. */
-  readonly weight: number
-  /** Requests in outages of a kind for which none was simulated. All of them may have failed. */
-  readonly unknown: number
-  /** Rough variance of `failed`, for a run that has no second trial to go by. */
-  readonly variance: number
 }

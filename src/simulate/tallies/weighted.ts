@@ -1,46 +1,66 @@
 import { byText } from '../../base/numerics/index.js'
 import { emptyHistogram, type Histogram } from '../../base/statistics/index.js'
+import type { BreakerTally, RetryTally } from './requests.js'
 import type { WorkloadSummary } from './trial-summary.js'
 
 /** A weighted sum of tallies. A count in a sample represents more than one request. */
 export class WeightedTally {
-  failed = 0
+  #requests = 0
+  #failed = 0
+  #cancelled = 0
+  #hedged = 0
+  #retrying: RetryTally | null = null
+  #breaker: BreakerTally | null = null
   readonly #errors = new Map<string, number>()
+  readonly #charges = new Map<number, number>()
   readonly #latency = new WeightedHistogram()
   readonly #classes: { answered: number; failed: number; readonly latency: WeightedHistogram }[] = []
 
-  add({ failed, errors, latency, classes = [] }: WorkloadSummary, weight: number): void {
-    if (weight === 0) return
-    this.failed += weight * failed
+  add(summary: WorkloadSummary, weight: number): this {
+    const { errors, charges = [], classes = [], retrying, breaker } = summary
+    this.#requests += weight * summary.requests
+    this.#failed += weight * summary.failed
+    this.#cancelled += weight * (summary.cancelled ?? 0)
+    this.#hedged += weight * (summary.hedged ?? 0)
     for (const { kind, count } of errors) this.#errors.set(kind, (this.#errors.get(kind) ?? 0) + weight * count)
-    this.#latency.add(latency, weight)
+    for (const { cause, count } of charges) this.#charges.set(cause, (this.#charges.get(cause) ?? 0) + weight * count)
+    this.#latency.add(summary.latency, weight)
     for (const [c, tally] of classes.entries()) {
       const own = (this.#classes[c] ??= { answered: 0, failed: 0, latency: new WeightedHistogram() })
       own.answered += weight * tally.answered
       own.failed += weight * tally.failed
       own.latency.add(tally.latency, weight)
     }
+    if (retrying !== undefined) {
+      this.#retrying ??= { retries: 0, denied: 0, openBefore: 0, openAfter: 0 }
+      this.#retrying.retries += weight * retrying.retries
+      this.#retrying.denied += weight * retrying.denied
+    }
+    if (breaker !== undefined) {
+      this.#breaker ??= { opened: 0, rejected: 0, withoutFault: { attempts: 0, failed: 0, opened: 0 } }
+      this.#breaker.opened += weight * breaker.opened
+      this.#breaker.rejected += weight * breaker.rejected
+      for (const field of ['attempts', 'failed', 'opened'] as const)
+        this.#breaker.withoutFault[field] += weight * breaker.withoutFault[field]
+    }
+    return this
   }
 
-  /**
-   * The sum as a summary. Counts of latencies are rounded to whole numbers. Other counts are not, and none is below
-   * zero.
-   */
-  summary(requests: number): WorkloadSummary {
-    const failed = Math.min(requests, Math.max(0, this.failed))
-    const errors = [...this.#errors].sort(([a], [b]) => byText(a, b))
+  /** The sum as a summary. Counts of latencies are rounded to whole numbers, and other counts are not. */
+  summary(requests = this.#requests): WorkloadSummary {
     return {
-      requests,
-      failed,
-      errors: errors.map(([kind, count]) => ({ kind, count: Math.max(0, count) })),
+      requests: Math.max(requests, this.#failed),
+      failed: this.#failed,
+      errors: [...this.#errors].sort(([a], [b]) => byText(a, b)).map(([kind, count]) => ({ kind, count })),
       latency: this.#latency.whole(),
+      charges: [...this.#charges].sort(([a], [b]) => a - b).map(([cause, count]) => ({ cause, count })),
       ...(this.#classes.length > 0 && {
-        classes: this.#classes.map(({ answered, failed: lost, latency }) => ({
-          answered: Math.max(0, answered),
-          failed: Math.max(0, lost),
-          latency: latency.whole(),
-        })),
+        classes: this.#classes.map(({ answered, failed, latency }) => ({ answered, failed, latency: latency.whole() })),
       }),
+      ...(this.#cancelled > 0 && { cancelled: this.#cancelled }),
+      ...(this.#hedged > 0 && { hedged: this.#hedged }),
+      ...(this.#retrying !== null && { retrying: { ...this.#retrying } }),
+      ...(this.#breaker !== null && { breaker: structuredClone(this.#breaker) }),
     }
   }
 }
@@ -58,7 +78,7 @@ export class WeightedHistogram {
 
   add(histogram: Histogram, weight: number): void {
     const { count, counts, first, min, max, sumHigh, sumLow } = histogram
-    if (count === 0) return
+    if (count === 0 || weight === 0) return
     if (!this.#any) this.#first = first
     if (first < this.#first) {
       this.#counts.unshift(...new Array<number>(this.#first - first).fill(0))

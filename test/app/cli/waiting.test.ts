@@ -56,7 +56,7 @@ describe('the pace', () => {
 })
 
 it.each([
-  ['run a.yaml --trials 50', 'note: 50 trials will take about', /interrupted/i],
+  ['run a.yaml --trials 50 --traffic full', 'note: 50 trials will take about', /interrupted/i],
   ['compare a.yaml --vary nodes.web.count=3,4 --traffic full', 'trials will take about', /there is no report/],
 ])('`%s` says how long it takes within its first trial, which Ctrl-C then drops', async (line, note, end) => {
   let said = ''

@@ -29,11 +29,11 @@ it('the links of heartbeats are numbered by receiver, then by sender', () => {
   expect(links).toEqual(['1: 1 to 0', '7: 1 to 2'])
 })
 
-it('sampled traffic counts the times of configurations from the end of the warm-up', () => {
+it('sampled traffic counts the times of changes from the end of the warm-up', () => {
   const world = worldOf(`services: { s: { on: n } }
 workload: { w: { to: s, arrivals: { poisson: 10/s }, service: 1ms, timeout: 1s } }
 traffic: sampled
 faults: [ { at: 10m, for: { constant: 5m }, crash: n-1 } ]`)
   world.run()
-  expect(world.tools.exposure?.exposures[0].times).toEqual([0, 10 * MINUTE, 15 * MINUTE])
+  expect(world.state.sampling.survey.marks.map(([at]) => at)).toEqual([0, 10 * MINUTE, 15 * MINUTE])
 })

@@ -62,7 +62,7 @@ describe('a write to a primary', () => {
     const rest = 'faults: { crash: { at: 2s, for: 1h, crash-leader: db } }'
     const { users, charges, downtime, data } = run({ service, workload: TEN, replication: 'lag: 500ms', rest })
     expect(Math.abs(users.failed - downtime / 100_000)).toBeLessThanOrEqual(1)
-    expect(Object.keys(charges)).toEqual(['crash'])
+    expect(Object.keys(charges)).toEqual(['db/failover'])
     expect(data.lost).toBe(5)
   })
 })

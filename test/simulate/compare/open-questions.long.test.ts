@@ -88,14 +88,15 @@ it('requests are simulated for availability only where they load a log', () => {
   expect(designOf(inputOf(text)).runs.map(({ simulated }) => simulated.workloads.length)).toEqual([0, 1])
 })
 
-it('a difference of sampled traffic allows for the intervals of both samples', async () => {
+it('a difference of sampled traffic allows for the errors of both samples', async () => {
   const text = server(
     `${users}\ntraffic: { sampled: { floor: 1% } }\nexpect: ["request-availability(users) >= 9% at 97.5%"]`,
   )
   const design = designOf(inputOf(text, { vary: ['mttr=1h,9h'], trials: 5 }))
   const { low, high } = (await compare(design, { workers: 1 })).variants[1].difference.estimate
   const [{ observed }] = (await folder({ a: text }).json('run a --trials 5')).expectations
-  expect(design.runs[0].evidence(design.by).error).toBeCloseTo(observed.high - observed.value, 9)
+  const { error } = design.runs[0].evidence(design.by)
+  expect([error > 0, error < observed.high - observed.value]).toEqual([true, true])
   expect([low < 9 / 729 - 1 / 721, high > 9 / 729 - 1 / 721]).toEqual([true, true])
 })
 

@@ -4,7 +4,7 @@ import { runStudy } from '../../../src/simulate/study/index.js'
 
 it('an interrupt drops the running trials of all threads', async () => {
   // A trial has 130 billion events, so the study would never end otherwise.
-  const text = `version: 1\nname: Endless\nhorizon: 1y\nlimits: { events-per-trial: 1000000000000 }\nnodes: { web: {} }
+  const text = `version: 1\nname: Endless\ntraffic: full\nhorizon: 1y\nlimits: { events-per-trial: 1000000000000 }\nnodes: { web: {} }
 services: { shop: { on: web, concurrency: 50 } }\nworkload: { users: { to: shop, arrivals: 1000/s } }`
   const stop = { requested: false, dropsTrials: true }
   let events = 0

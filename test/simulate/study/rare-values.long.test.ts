@@ -77,7 +77,7 @@ faults: { x: { at: 1m, for: 6h, crash-leader: x } }`
     ['mysql.fails', failover('protocol: { mysql: { manual: { constant: 5h }, fails: 3% } }')],
   ])('in %s passes a missed target for at most one seed', async (_, file) => {
     expect(await countPasses(file, 'availability(x) >= 98.1%', { trials: 20 })).toBeLessThanOrEqual(1)
-    expect(await countPasses(file, 'availability(x) >= 50%', { trials: 200 })).toBe(20)
+    expect(await countPasses(file, 'availability(x) >= 50%', { trials: 400 })).toBe(20)
   })
 
   // A restore takes 1 h / 0.97 on average, which is 4.296% of a day. Without a useless copy it takes 4.167%.

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { timingOf } from '../../../src/simulate/cluster/index.js'
+import { compile } from '../../../src/simulate/cluster/index.js'
 import { scenarioOf } from '../../support/durability.js'
 import { runText } from './support/run-text.js'
 
@@ -19,9 +19,9 @@ it.each([
   ['{ envoy: { interval: 5s, jitter: 2s, timeout: 3s, unhealthy-threshold: 4 } }', 4 * (5 + 2 + 3)],
   ['kubernetes', 3 * 10 + 1],
   ['aws-alb', 2 * 30 + 5],
-])('a change is simulated beyond the slowest detection of %s, which takes %d s', (check, seconds) => {
-  const { afterChange } = timingOf(scenarioOf(system(`health-check: ${check}`)), 0)
-  expect(afterChange / 1e6).toBeGreaterThan(seconds + 1)
+])('health checks run beyond the slowest detection of %s, which takes %d s', (check, seconds) => {
+  const { detections } = compile(scenarioOf(system(`health-check: ${check}`))).sampling
+  expect(detections[0] / 1e6).toBeGreaterThan(seconds + 1)
 })
 
 /** Both runs have the same faults. At these low rates a dead member fails too few requests to prolong a simulation. */
@@ -84,7 +84,7 @@ it('a target on months stays open although no month of the sample is broken', as
 it.each([
   ['p50', 'pass'],
   ['p95', 'forgotten'],
-  ['p99.5', 'forgotten'],
+  ['p99.8', 'forgotten'],
   ['p99.99', 'fail'],
 ])('a latency at %s allows for the longest ejection although retries hide the failures', async (quantile, verdict) => {
   const text = system('policy: { envoy: { outliers: { max-ejected: 100% } } }').replace('2/s', '2/s, retries: 9')
@@ -95,7 +95,7 @@ it.each([
   'policy: { envoy: { outliers: {} } }',
   'policy: { grpc: { outliers: { failure-percentage: true } } }',
   'health-check: { heartbeat: 10s, detector: { phi: { threshold: 8 } } }',
-])('a sample with rare bursts and %s runs, and decides nothing', async balancer => {
+])('a sample with rare bursts and %s finds a missed target', async balancer => {
   const text = system(balancer).replace('2/s', '{ mmpp: [{ rate: 1/s, for: 30m }, { rate: 3/s, for: 1m }] }')
-  expect(await verdictsOf(text, ['50%', '99.999%'])).toEqual(['forgotten', 'forgotten'])
+  expect(await verdictsOf(text, ['99.999%'])).toEqual(['fail'])
 })

@@ -1,235 +1,223 @@
 import { describe, expect, it } from 'vitest'
-import { normalQuantile } from '../../../src/base/numerics/index.js'
-import type { RunResult } from '../../../src/results/index.js'
-import { loadScenario, type Scenario } from '../../../src/scenario/index.js'
-import { compile, runTrial } from '../../../src/simulate/cluster/index.js'
-import { LoadProfile } from '../../../src/simulate/cluster/sampling/load-profile.js'
-import { runStudy } from '../../../src/simulate/study/index.js'
-import {
-  type RunTasks,
-  type SampledTask,
-  sampleTraffic,
-  type TaskResult,
-} from '../../../src/simulate/study/sampled/index.js'
-import { walk } from '../../../src/simulate/study/sampled/paths.js'
-import { staged } from '../../../src/simulate/study/sampled/staged.js'
-import { canonicalPath } from '../../../src/simulate/study/sampled/symmetry.js'
+import { SECOND } from '../../../src/base/units/index.js'
+import { loadScenario } from '../../../src/scenario/index.js'
+import { compile, startWorld } from '../../../src/simulate/cluster/index.js'
+import { forecast } from '../../../src/simulate/study/index.js'
+import { recordTraffic } from '../../../src/simulate/study/traffic-over-time/record.js'
 import { costly } from '../../support/costly.js'
-import { perform } from '../../support/sampled-task.js'
-import { mmck } from '../support/queues.js'
+import { scenarioOf } from '../../support/durability.js'
+import { blamedIn, codesOf, runOf } from '../../support/request-runs.js'
+import { snapshotsHold } from '../cluster/support/leap-promises.js'
+import { runText } from './support/run-text.js'
 
-function scenarioOf(text: string): Scenario {
-  const { scenario, problems } = loadScenario(text, 'test.yaml')
-  if (scenario === null) throw new Error(problems.map(p => p.code).join(' '))
-  return scenario
-}
+const SMALL = 'traffic: { sampled: { requests: 30000 } }'
 
-/** Half an hour in which members crash every few minutes, and a third of which is busier. */
-const compressed = scenarioOf(`
-version: 1
-name: compressed
-horizon: 30m
-trials: 6
-start: steady
-nodes: { web: { count: 3, mtbf: 6m, mttr: 40s } }
+const tiers = (faults: string, { arrivals = '50/s', horizon = '30d', traffic = SMALL } = {}) => `
+horizon: ${horizon}
+nodes: { web: {}, data: {} }
 services:
-  shop:
-    on: web
-    concurrency: 2
-    queue: 8
-    balancer: { policy: random, health-check: { heartbeat: 500ms, detector: { timeout: 1500ms } } }
-workload:
-  users:
-    to: shop
-    arrivals: { flash: { rate: 6/s, peak: 18/s, at: 10m, for: 10m } }
-    service: { exponential: 100ms }
-    timeout: 1s
-traffic: { sampled: { precision: 10%, floor: 0.5% } }
-`)
+  db: { on: data, concurrency: 50 }
+  shop: { on: web, concurrency: 200, calls: [{ to: db, share: 20%, timeout: 100ms }] }
+workload: { users: { to: shop, arrivals: ${arrivals}, service: 20ms, timeout: 200ms } }
+faults: [${faults}]
+${traffic}`
 
-const plainText = `
-version: 1
-name: plain
+const usersIn = async (text: string) => (await runText(text, { trials: 1 })).workloads[0]
+
+describe('sampled requests', () => {
+  it('fail as a sum by hand says, and are charged to the fault', async () => {
+    const users = await usersIn(tiers('{ at: 3d, for: 1h, crash: data }', { traffic: 'traffic: sampled' }))
+    expect(users.requests / (50 * 30 * 86_400)).toBeCloseTo(1, 4)
+    const { low, high } = users.unavailability
+    // One in five of an hour's requests.
+    expect([low < 0.2 / 720, high > 0.2 / 720, high / low < 1.5]).toEqual([true, true, true])
+    expect(users.charges).toHaveLength(1)
+  })
+
+  it('follow the load: an outage at the peak costs ten times as much', async () => {
+    const arrivals = '{ flash: { rate: 10/s, peak: 100/s, at: 2d, for: 1d } }'
+    const calm = await usersIn(tiers('{ at: 1d, for: 1h, crash: web }', { arrivals }))
+    const peak = await usersIn(tiers('{ at: 60h, for: 1h, crash: web }', { arrivals }))
+    expect(calm.failed / 36_000).toBeCloseTo(1, 2)
+    expect(peak.failed / 360_000).toBeCloseTo(1, 2)
+    expect(peak.requests / (86_400 * (29 * 10 + 100))).toBeCloseTo(1, 4)
+  })
+
+  it('allow for an overload that outlasts its trigger', async () => {
+    const text = `horizon: 10d
+nodes: { web: {}, data: {} }
+services:
+  db: { on: data, concurrency: 1, queue: 100 }
+  shop: { on: web, concurrency: 500, calls: [{ to: db, service: 20ms, timeout: 500ms, retries: 2 }] }
+workload: { users: { to: shop, arrivals: 20/s, timeout: 2s } }
+faults: [{ at: 6d, for: 20s, slow: data, factor: 5 }]
+${SMALL}
+expect: [request-availability(users) >= 90%]`
+    const { verdict, workloads } = await runText(text, { trials: 1 })
+    expect(verdict).not.toBe('pass')
+    expect(workloads[0].unavailability.value).toBeCloseTo(0.4, 2)
+    expect(workloads[0].unavailability.low).toBeLessThan(0.1)
+    expect(workloads[0].unrecovered.failing).toBeGreaterThan(0.9)
+  })
+
+  it('leave the outages of services as they are with every request', async () => {
+    const text = traffic =>
+      tiers('{ mtbf: 10m, for: 1m, kill-process: data }', { horizon: '1h', arrivals: '2/s', traffic })
+    const [sampled, full] = [await runText(text(SMALL)), await runText(text('traffic: full'))]
+    expect(sampled.services[0].outages.count).toBeGreaterThan(10)
+    expect(sampled.services[0].unavailability).toEqual(full.services[0].unavailability)
+  })
+
+  it('do not pass a target that is stricter than the sample can show', async () => {
+    const busy = tiers('').replace('concurrency: 200', 'concurrency: 3')
+    const { expectations, workloads } = await runText(`${busy}\nexpect: [request-availability(users) >= 99.99999%]`)
+    expect([workloads[0].failed, expectations[0].verdict]).toEqual([0, 'unknown'])
+  })
+
+  it('do not pass a target that a fault could break which no trial saw', async () => {
+    const run = (faults: string) =>
+      runText(`${tiers(faults)}\nexpect: [request-availability(users) >= 99.5%]`, { trials: 2 })
+    expect((await run('')).verdict).toBe('pass')
+    const { workloads, verdict } = await run('{ mtbf: 10y, for: 300d, crash: web }')
+    expect([workloads[0].failed, verdict]).toEqual([0, 'unknown'])
+  })
+
+  it('never pass workers whose queue takes minutes to fill', async () => {
+    // By the waiting time of M/M/2 at a load of 95%, 1.9% of these jobs are late.
+    const text = `horizon: 30d
+nodes: { web: {} }
+services: { shop: { on: web, concurrency: 2, queue: 1000 } }
+workload: { users: { to: shop, arrivals: 38/s, service: { exponential: 50ms }, timeout: 2s } }
+traffic: { sampled: { requests: 30000 } }
+expect: [request-availability(users) >= 99.9%]`
+    for (const seed of ['0', '1', '2', '3']) expect((await runText(text, { seed })).verdict).not.toBe('pass')
+  })
+
+  it('are drawn around the worst fault', () => {
+    const scenario = scenarioOf(tiers('{ at: 1d, for: 30s, crash: data }, { at: 2d, for: 30s, crash: web }'))
+    const subject = { scenario, workloads: [{ name: 'users', id: 'users' }] }
+    const request = { seed: '0', trial: 1, worstFor: 'users', omitted: 0, events: 1 }
+    const { extent, from, to, series } = recordTraffic([subject], request)
+    const [start, end] = [from, to].map(time => time / SECOND - 2 * 86_400)
+    expect([extent, start < 0, end > 30]).toEqual(['episode', true, true])
+    const failed = series[0].failed.reduce((sum, count) => sum + count)
+    expect(Math.abs(failed - 1500)).toBeLessThan(4 * Math.sqrt(1500))
+  })
+
+  costly('have the same bytes with one worker and with two', async () => {
+    const text = tiers('{ mtbf: 5d, for: { exponential: 10m }, crash: data }')
+    const [one, two] = [await runText(text), await runText(text, { workers: 2 })]
+    expect(JSON.stringify(two)).toBe(JSON.stringify(one))
+  })
+
+  costly('let a log that is called skip its quiet time, and continue from any snapshot', () => {
+    const scenario = scenarioOf(`
 horizon: 1h
-nodes: { web: { count: 2 } }
+nodes: { web: {}, data: { count: 3 } }
+services:
+  db: { on: data, protocol: raft }
+  shop: { on: web, calls: [{ to: db, share: 10% }], balancer: { health-check: haproxy } }
+workload: { users: { to: shop, arrivals: 30/s } }
+faults: [{ at: 20m, for: 1s, crash-leader: db }]
+${SMALL}`)
+    const world = startWorld(compile(scenario), '0', 1)
+    while (world.run(undefined, 2000) === 'events') world.check()
+    expect(world.state.groups[0].leapt / scenario.horizon).toBeGreaterThan(0.9)
+    expect(snapshotsHold(scenario, 'sampled', 1)).toBe(1)
+  })
+})
+
+describe.each(['full', 'sampled'])('with %s traffic', traffic => {
+  const calling = (service: string, more = '') => `horizon: 20m
+nodes: { web: {}, pg: { count: 2 } }
+services: { shop: { on: web, concurrency: 100, calls: [{ to: other, timeout: 300ms }] }, other: { ${service} } }
+workload: { users: { to: shop, arrivals: 20/s } }
+traffic: ${traffic}
+${more}`
+
+  it('requests that meet a failover are charged to it', async () => {
+    const text = calling(
+      'on: pg, concurrency: 20, standby: { promotion: 30s }',
+      'faults: [{ at: 5m, for: 10m, crash: pg-1 }]',
+    )
+    expect(blamedIn(await runText(text, { trials: 2 }))).toEqual(['other/failover'])
+  })
+
+  it('a provider fails the share of its `errors`', async () => {
+    const result = await runText(calling('availability: 99.999999%, errors: 2%'), { trials: 4 })
+    expect(result.workloads[0].unavailability.value / 0.02).toBeCloseTo(1, 0.6)
+    expect(blamedIn(result)).toEqual([expect.stringMatching(/^other\b.*errors/)])
+  })
+})
+
+describe('a cache in a sample', () => {
+  const cached = (database: string) => `horizon: 30d
+nodes: { web: {}, redis: {}, pg: {} }
+services:
+  shop: { on: web, concurrency: 5000, calls: [{ to: cache, service: 0.3ms, timeout: 50ms, fallback: { to: db, service: 20ms, timeout: 300ms } }] }
+  cache: { on: redis, concurrency: 50, cache: { entries: 2000 } }
+  db: { on: pg, ${database} }
+workload: { users: { to: shop, arrivals: 200/s, service: 1ms, timeout: 3s, keys: { zipf: { keys: 2000 } } } }
+faults: [{ at: 10d, for: 10s, crash: redis }]
+traffic: { sampled: { requests: 100000 } }
+expect: [request-availability(users) >= 99.9%]`
+
+  it('passes if the database bears its loss', async () => {
+    expect((await runText(cached('concurrency: 50'), { trials: 2 })).verdict).toBe('pass')
+  })
+
+  it('keeps the target open if it cannot fill again', async () => {
+    // Every answer of the database comes after its timeout, so no key is ever stored.
+    const { verdict, workloads } = await runText(cached('concurrency: 1, queue: 200'), { trials: 2 })
+    expect(verdict).not.toBe('pass')
+    expect(workloads[0].unavailability.high).toBeGreaterThan(0.6)
+  })
+})
+
+describe('the choice of the method', () => {
+  const samples = (text: string, trials: number) => codesOf(forecast(scenarioOf(text), { trials })).includes('R446')
+  const day = tiers('', { horizon: '1d', traffic: '' })
+
+  it('goes by the events of the whole run', () => {
+    expect([samples(day, 1), samples(day, 100)]).toEqual([false, true])
+  })
+
+  it('keeps every request if the file says so, or needs what a sample lacks', () => {
+    expect(samples(`${day}traffic: full`, 100)).toBe(false)
+    expect(samples(`${day}expect: [imbalance(shop) <= 2]`.replace('200, calls', '200, balancer: {}, calls'), 100)).toBe(
+      false,
+    )
+  })
+
+  it('keeps the figures of a balancer in a run that samples unasked', async () => {
+    const { services, sampled } = await runOf(`horizon: 30d
+trials: 20
+nodes: { web: { count: 2, mtbf: 10d, mttr: 1h } }
+services: { shop: { on: web, concurrency: 50, balancer: { health-check: haproxy } } }
+workload: { users: { to: shop, arrivals: 100/s } }`)
+    const sent = services[0].traffic.members.map(member => member.attempts / sampled.represented)
+    for (const share of sent) expect(share).toBeCloseTo(0.5, 1)
+    expect(services[0].health).toBeDefined()
+  })
+
+  const autoscaled = (arrivals: string) => `horizon: 1h
+nodes: { worker: {} }
+kubernetes: { deployments: { web: { on: worker, replicas: 1, autoscaler: { max-replicas: 3, target: 50% } } } }
 services: { shop: { on: web } }
-workload: { users: { to: shop, arrivals: { poisson: 10/s } } }
-`
-
-/** The trials of a scenario, and a way to work that remembers what came of each task. */
-function asked(scenario: Scenario, count: number) {
-  const plan = compile(scenario)
-  const ground = { scenario, plan }
-  const trials = Array.from({ length: count }, (_, i) => runTrial(plan, 'seed', i + 1))
-  const work =
-    (results: Map<string, string>, order: <T>(tasks: readonly T[]) => T[] | readonly T[]): RunTasks =>
-    async <T extends SampledTask>(tasks: readonly T[]) => {
-      const found = new Map<T, TaskResult<T>>()
-      for (const task of order(tasks)) {
-        const done = perform(ground, 'seed', task)
-        results.set(JSON.stringify(task), JSON.stringify(done))
-        found.set(task, done)
-      }
-      return tasks.map(task => found.get(task)!)
-    }
-  return { ground, trials, work }
-}
-
-const full = (scenario: Scenario): Scenario => {
-  const { traffic: _, ...rest } = scenario
-  return rest
-}
-
-const study = (scenario: Scenario, trials?: number): Promise<RunResult> =>
-  runStudy(scenario, { workers: 1, file: 'test.yaml', ...(trials !== undefined && { trials }) })
-
-/** From an interval on the logarithm: its standard deviation there. */
-const deviation = ({ low, high }: { low: number; high: number }): number =>
-  Math.log(high / low) / 2 / normalQuantile(0.975)
-
-describe('sampled traffic', () => {
-  costly(
-    'agrees with the simulation of every request: two-sample z on the logarithm of the failed share, at 0.1 %',
-    async () => {
-      const [sampled, simulated] = [await study(compressed), await study(full(compressed))]
-      const [a, b] = [sampled.workloads[0].unavailability, simulated.workloads[0].unavailability]
-      const z = Math.log(a.value / b.value) / Math.hypot(deviation(a), deviation(b))
-      expect(Math.abs(z)).toBeLessThan(normalQuantile(0.9995))
-      // The faults are the same, so that time availability is too.
-      expect(sampled.services[0].unavailability).toEqual(simulated.services[0].unavailability)
-      expect(sampled.sampled?.obtained).toBe('sampled')
-      // Six trials of 20 minutes at 6/s and ten at 18/s.
-      expect(sampled.sampled!.represented).toBeCloseTo(6 * (1200 * 6 + 600 * 18), 3)
-    },
-  )
-
-  costly('measures a configuration as a pure function of scenario, seed, configuration and load', async () => {
-    const { ground, trials, work } = asked(compressed, 2)
-    const all = new Map<string, string>()
-    await sampleTraffic(
-      ground,
-      'seed',
-      trials,
-      work(all, tasks => tasks),
-    )
-    const few = new Map<string, string>()
-    // With fewer trials, and from the last task to the first.
-    await sampleTraffic(
-      ground,
-      'seed',
-      trials.slice(0, 2),
-      work(few, tasks => [...tasks].reverse()),
-    )
-    const common = [...few.keys()].filter(key => all.has(key) && key.includes('"settled"'))
-    expect(common.length).toBeGreaterThan(4)
-    for (const key of common) expect(few.get(key)).toBe(all.get(key))
-    const other = perform(ground, 'another seed', JSON.parse(common[0]) as SampledTask)
-    expect(JSON.stringify(other)).not.toBe(all.get(common[0]))
-  })
+workload: { users: { to: shop, arrivals: ${arrivals}, service: 1s } }`
 
   it.each([
-    { up: 1, words: 'up down down' },
-    { up: 2, words: 'up up down' },
-    { up: 3, words: 'up up up' },
-  ])('finds in a configuration with $up of 3 up the loss of M/M/2/10 queues, to three half-widths', ({ up, words }) => {
-    const { ground } = asked(compressed, 0)
-    const rate = 50
-    const { parts, precise, unsettled } = perform(ground, 'erlang', {
-      kind: 'settled',
-      service: 0,
-      configuration: `${words} |`,
-      rates: [rate],
-    })
-    // Drawing lots splits a Poisson stream into Poisson streams. Time-outs are none: the queue holds half a second of work.
-    const { loss } = mmck(rate / up, 10, 2, 10)
-    const [{ share, variance }] = parts
-    expect(precise).toBe(true)
-    expect(unsettled).toBe('')
-    expect(Math.abs(share - loss)).toBeLessThan(3 * 1.96 * Math.sqrt(variance) + 0.002)
-  })
-
-  it('sorts the histories of equal members, and no others', () => {
-    const equal = { kinds: [0, 0, 0] }
-    const path = ['up up up |', 'up down up |', 'down down up |']
-    expect(canonicalPath(path, equal)).toEqual(['up up up |', 'down up up |', 'down down up |'])
-    // Who came back is another matter than who went.
-    const back = ['down up up |', 'down down up |', 'up down up |']
-    const same = ['up up down |', 'up down down |', 'up down up |']
-    expect(canonicalPath(back, equal)).toEqual(canonicalPath(same, equal))
-    expect(canonicalPath(back, equal)).not.toEqual(canonicalPath([...path.slice(1), path[1]], equal))
-    expect(canonicalPath(path, { kinds: [0, 1, 2] })).toEqual(path)
-  })
-})
-
-describe('a staged scenario', () => {
-  it('goes through the configurations it was told, at their times', () => {
-    const { ground } = asked(compressed, 0)
-    const stages = [
-      [0, 'up down slow=3 |'],
-      [1000, 'paused up up |'],
-      [3000, 'paused,slow=2 cut-out loss-in=0.5,loss-out=0.25 |'],
-      [7000, 'down down down |'],
-      [9000, 'up up up |'],
-    ] as const
-    const told = stages.map(([at, configuration]) => ({ at, configuration }))
-    const made = staged(ground, 0, told, { workloads: compressed.workloads, horizon: 20_000 })
-    const { exposures = [] } = runTrial(compile({ ...made, traffic: compressed.traffic }), 'seed', 1)
-    const [{ times, places, configurations }] = exposures
-    // Faults that begin or end at one moment follow each other: what counts is what that moment leaves behind.
-    const left = new Map(times.map((time, i) => [time, configurations[places[i]]]))
-    expect([...left]).toEqual(stages)
-  })
-})
-
-describe('the cutting of a trial', () => {
-  const load = new LoadProfile(full(scenarioOf(plainText)), 0)
-  const ways = { load, horizon: 1000, quiet: 100, settles: () => true, alwaysSettles: () => true }
-  const exposure = (times: number[], places: number[]) => ({
-    service: 0,
-    configurations: ['a', 'b', 'c'],
-    times,
-    places,
-  })
-
-  it('ends a path when nothing has changed for longer than the quiet length', () => {
-    const { occurrences, settled } = walk(1, exposure([0, 300, 350, 600, 950], [0, 1, 0, 2, 0]), ways)
-    expect(occurrences).toEqual([
-      { trial: 1, start: 300, configurations: ['a', 'b', 'a'], offsets: [0, 50], owned: 300, length: 50 },
-      { trial: 1, start: 600, configurations: ['a', 'c'], offsets: [0], owned: 350, length: 0 },
-      // The end of the trial cuts the last one short: all of it is to be simulated.
-      { trial: 1, start: 950, configurations: ['c', 'a'], offsets: [0], owned: 50, length: 50 },
-    ])
-    expect(settled.map(({ configuration, time }) => [configuration, time])).toEqual([
-      ['a', 300 + 250],
-      ['c', 350],
-    ])
-  })
-
-  it('ends none with what does not settle, however long that lasts', () => {
-    const unsettled = { ...ways, settles: (c: string) => c !== 'b', alwaysSettles: (c: string) => c !== 'b' }
-    const { occurrences, settled } = walk(1, exposure([0, 300, 700], [0, 1, 0]), unsettled)
-    expect(occurrences).toEqual([
-      { trial: 1, start: 300, configurations: ['a', 'b', 'a'], offsets: [0, 400], owned: 700, length: 400 },
-    ])
-    expect(settled).toEqual([{ configuration: 'a', band: '10', time: 600 }])
-  })
-})
-
-describe('what cannot be sampled', () => {
-  it.each([
-    { what: 'a cache', services: 'shop: { on: web, cache: { entries: 9, miss: 5ms } }', arrivals: 'poisson: 10/s' },
-    { what: 'a closed loop', services: 'shop: { on: web }', arrivals: 'clients: { count: 5 }' },
-  ])('is refused with a reason: $what', ({ services, arrivals }) => {
-    const text = `version: 1
-name: x
-horizon: 1h
-nodes: { web: { count: 3 } }
-services: { ${services} }
-workload: { users: { to: shop, arrivals: { ${arrivals} } } }
-traffic: sampled
-`
-    const { problems } = loadScenario(text, 'test.yaml')
-    expect(problems.map(problem => problem.code)).toContain('S230')
-    expect(loadScenario(text.replace('traffic: sampled', 'traffic: full'), 'test.yaml').scenario).not.toBeNull()
+    ['a closed loop', tiers('', { arrivals: '{ clients: { count: 5 } }', traffic: '' }), 'wait for answers'],
+    ['an autoscaler with few requests', autoscaled('1/s'), 'chance moves it'],
+    [
+      'an autoscaler with bursts',
+      autoscaled('{ mmpp: [{ rate: 5/s, for: 1m }, { rate: 50/s, for: 1m }] }'),
+      'random bursts',
+    ],
+  ])('refuses %s with its reason', (_, text, reason) => {
+    const { problems } = loadScenario(`version: 1\nname: x\n${text}\n${SMALL}`, 'test.yaml')
+    const errors = problems.filter(({ severity }) => severity === 'error')
+    expect(errors.map(({ code }) => code)).toEqual(['S230'])
+    expect(JSON.stringify(errors[0].message)).toContain(reason)
   })
 })

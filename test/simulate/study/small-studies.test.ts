@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest'
 import { MINUTE } from '../../../src/base/units/index.js'
 import { loadScenario, type Scenario } from '../../../src/scenario/index.js'
 import { compile, runTrial } from '../../../src/simulate/cluster/index.js'
-import { bandKey } from '../../../src/simulate/cluster/sampling/load-profile.js'
 import { meanUp } from '../../../src/simulate/study/estimates/up-times.js'
 import { forecast, runStudy, traceOutage } from '../../../src/simulate/study/index.js'
 import { beginStudy } from '../../../src/simulate/study/run/event-budget.js'
@@ -90,10 +89,6 @@ faults: [ { at: 1h, for: { constant: 1h }, crash: d } ]`)
   expect(down.time).toBeCloseTo(0.1)
   expect(up.time).toBeCloseTo(0.9)
   expect(down.failed).toBeGreaterThan(up.failed)
-})
-
-it('loads with the same digits are different bands', () => {
-  expect(bandKey([1, 12])).not.toBe(bandKey([11, 2]))
 })
 
 it('a rare loss of messages raises the bound of false suspicions by the chance that it causes one', async () => {

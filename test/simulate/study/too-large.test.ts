@@ -72,9 +72,8 @@ it.each(['--what-matters', '--vary nodes.web.count=3,4 --by imbalance'])(
 
 const OBSTACLES = {
   'nothing, but `traffic: full`': { more: 'traffic: full' },
-  'a cache': { service: 'cache: { entries: 10 }', load: 'keys: { uniform: 100 }' },
   connections: { load: 'connections: 10' },
-  'a cache, with `traffic: sampled`': { service: 'cache: { entries: 10 }', more: 'traffic: sampled' },
+  'connections, with `traffic: sampled`': { load: 'connections: 10', more: 'traffic: sampled' },
 }
 const REFUSED = Object.entries(OBSTACLES).flatMap(([name, parts]) =>
   ['request-availability(users)', 'availability(shop)'].map(target => [name, target, shop({ ...parts, target })]),

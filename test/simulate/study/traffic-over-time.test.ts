@@ -108,7 +108,7 @@ describe('the traffic of a long trial', () => {
     expect([from, to]).toEqual([20 * HOUR - 15 * SECOND, 20 * HOUR + 45 * SECOND])
   })
 
-  const unsampleable = `${late}\noperations: { leave: { at: 1h, service: blind, drain: web-4 } }`
+  const unsampleable = late.replace('cancel: true', 'connections: 8')
 
   it('is its beginning, if requests cannot be sampled', () => {
     const { extent, from, to, series } = recorded(unsampleable, 3e7)

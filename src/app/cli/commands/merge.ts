@@ -75,6 +75,7 @@ function storeOf(known: KnownTrials, version: string, environment: Environment):
       )
       return undefined
     },
+    has: (digest, trial, scenario) => known.get(digest, trial, scenario) !== undefined,
     put() {},
   }
 }

@@ -1,22 +1,23 @@
 import type { RunResult, SampledService, SampledTrafficResult } from '../../index.js'
 import type { Fact } from '../document/blocks.js'
-import { counted, duration, grouped, threeDigits } from '../format/numbers.js'
+import { counted, grouped, threeDigits } from '../format/numbers.js'
 import { percent, shareText } from '../format/percent-text.js'
 
-/** Number of configurations and changes printed in text. The JSON has all of them. */
+/** Number of states and changes printed in text. The JSON has all of them. */
 const MOST_SHOWN = 4
 
 /** How request figures were obtained, where not all requests were simulated. */
 export function sampledFacts({ sampled }: RunResult): Fact[] {
   if (sampled === undefined) return []
-  if (sampled.windows !== undefined)
+  // Earlier versions stored some results without states and changes.
+  if (sampled.services.length === 0 && sampled.windows !== undefined)
     return [methodFact(sampled), windowsFact(sampled.windows), ...sampled.workloads.map(failures)]
   return [methodFact(sampled), ...sampled.workloads.map(variance), ...sampled.services.flatMap(parts)]
 }
 
 function methodFact({ simulated, represented, fine }: SampledTrafficResult): Fact {
   const value = `sampled: ${counted(simulated, 'request')} simulated, which stand for ${grouped(Math.round(represented))}`
-  return { label: 'method', value: fine ? value : `${value}; changes are less precise than asked` }
+  return { label: 'method', value: fine ? value : `${value}; less precise than asked` }
 }
 
 function windowsFact({ steady, changes, simulatedChanges }: NonNullable<SampledTrafficResult['windows']>): Fact {
@@ -36,12 +37,12 @@ const failures = ({ id, settled, changes }: Workload): Fact => ({
 
 function variance(workload: Workload): Fact {
   const of = workload.variance
-  const shares = `variance: trials ${percent(of.trials, 1)}, configurations ${percent(of.settled, 1)}, changes ${percent(of.changes, 1)}`
+  const shares = `variance: trials ${percent(of.trials, 1)}, steady state ${percent(of.settled, 1)}, changes ${percent(of.changes, 1)}`
   return { ...failures(workload), aside: shares }
 }
 
-function parts({ id, quiet, measures, classes, changes, configurations, transients }: SampledService): Fact[] {
-  const value = `${counted(measures, 'configuration')} · ${counted(changes, 'change')} in ${grouped(classes)} ${classes === 1 ? 'class' : 'classes'} · settled after ${duration(quiet)} without a change`
+function parts({ id, measures, classes, changes, configurations, transients }: SampledService): Fact[] {
+  const value = `${counted(measures, 'state')} · ${counted(changes, 'change')} of ${counted(classes, 'kind')}`
   return [
     { label: id, value },
     ...configurations.slice(0, MOST_SHOWN).map(({ label, rates, time, share, unsettled, precise }): Fact => {
@@ -53,7 +54,10 @@ function parts({ id, quiet, measures, classes, changes, configurations, transien
       }
     }),
     ...transients.slice(0, MOST_SHOWN).map(({ label, rates, changes: many, simulations, each, stayed, cut }): Fact => {
-      const odd = [...(stayed > 0 ? [`${stayed} did not settle again`] : []), ...(cut > 0 ? [`${cut} cut short`] : [])]
+      const odd = [
+        ...(stayed > 0 ? [`${stayed} had not recovered at their end`] : []),
+        ...(cut > 0 ? [`${cut} cut short`] : []),
+      ]
       const remark = odd.length === 0 ? '' : ` (${odd.join(', ')})`
       const value = `${label} at ${load(rates)}, ${counted(many, 'time')}: ${amount(each)} requests fail each time, by ${counted(simulations, 'simulation')}${remark}`
       return { label: 'change', value }

@@ -131,6 +131,7 @@ export class FastService {
   ledger: ServiceLedger
   nodeStandby: NodeStandbyState | undefined = undefined
   failoverSince = -0.5
+  failedOverAt = -0.5
   failovers: number[] = []
   failoversCutShort: number[] | undefined = undefined
   step: FailoverTally['step'] = { index: 0, since: 0.5, spent: [] }

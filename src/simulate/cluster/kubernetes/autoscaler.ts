@@ -2,6 +2,7 @@
 import { type Autoscaler, concurrencyOf } from '../../../scenario/index.js'
 import { memberOn, servicesOn } from '../fleet/placement.js'
 import type { World } from '../world/world.js'
+import { beginRest, endRest, expectBusyShare } from './expected-load.js'
 import { changeSet } from './orders.js'
 import { isDue, requeue } from './requeue.js'
 import {
@@ -22,7 +23,9 @@ const leastLimit = 4
 
 export function autoscale(world: World, set: SetState): void {
   const { id, autoscaler } = specOf(world, set.index)
-  if (autoscaler === null || !isDue(world, set.decideAt)) return
+  if (autoscaler === null) return
+  endRest(world, set, autoscaler)
+  if (!isDue(world, set.decideAt)) return
   const { now, plan } = world
   const { period, min, max } = autoscaler
   const slots = slotsOf(world, set.index)
@@ -32,7 +35,8 @@ export function autoscale(world: World, set: SetState): void {
   set.decideAt += now === plan.from ? 1 + Math.floor(world.streams.of('autoscaler', id).unit() * period) : period
   requeue(world)
   const isMeasured = (pod: Pod): boolean => isReady(pod) && !isLost(world, hostOf(world, pod))
-  const shares = slots.flatMap((pod, i) => (isMeasured(pod) ? [(set.busy[i] - before[i]) / period] : []))
+  const expected = plan.scenario.traffic && expectBusyShare(world, set, period)
+  const shares = slots.flatMap((pod, i) => (isMeasured(pod) ? [expected ?? (set.busy[i] - before[i]) / period] : []))
   if (now < plan.from + period || set.replicas === 0 || isControlPlaneDown(world)) return
   const pods = { all: slots.filter(isActive).length, silent: slots.filter(isReady).length - shares.length }
   // A size outside the range is corrected first, and that needs no measurement.
@@ -41,7 +45,10 @@ export function autoscale(world: World, set: SetState): void {
     ? stabilise(set, now, autoscaler, recommend(autoscaler, shares, pods, set.replicas))
     : set.replicas
   const replicas = Math.max(min, Math.min(max, wanted))
-  if (replicas === set.replicas) return
+  if (replicas === set.replicas) {
+    if (expected !== undefined) beginRest(world, set, autoscaler)
+    return
+  }
   const { up, down, fewest, most } = set.scaling!
   set.scaling = {
     ...(replicas > set.replicas ? { up: up + 1, down } : { up, down: down + 1 }),

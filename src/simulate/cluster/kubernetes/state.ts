@@ -120,6 +120,8 @@ export interface SetState {
   decideAt: number
   busy: number[]
   advice: { readonly at: number; readonly replicas: number }[]
+  /** With sampled traffic: its last decision, while it leaves out those that would be the same. */
+  restsSince?: number
   /** Its steps so far; absent without an autoscaler. */
   scaling?: ScalingTally
 }

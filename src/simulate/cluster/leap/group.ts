@@ -7,7 +7,6 @@ import {
   type Monitor,
   type Scenario,
   type Service,
-  samplesWindows,
   type Workload,
 } from '../../../scenario/index.js'
 import type { Source } from '../faults/source.js'
@@ -198,8 +197,8 @@ function withStepDowns({ scenario, domainsOfNode }: Compiled, service: Service, 
 
 /** Marks a group as simulated when its requests leave no quiet time to leap over. */
 function withRequests({ scenario }: Compiled, s: ServiceIndex, group: LeapGroup): LeapGroup {
-  // Sampled requests leave quiet time between their windows.
-  if (samplesWindows(scenario)) return group
+  // The trials of sampled traffic have no requests.
+  if (scenario.traffic !== undefined) return group
   // With `replication`, requests pass the protocol by. Only calls from its own nodes share its links.
   const { services, workloads } = scenario
   const isAmong = ({ service, caller }: Workload): boolean =>

@@ -1,123 +1,107 @@
 import { sum } from '../../../base/numerics/index.js'
-import { HOUR, SECOND } from '../../../base/units/index.js'
-import {
-  breakerMemories,
-  cycleOfPhases,
-  logsRequests,
-  longestRequest,
-  samplesWindows,
-} from '../../../scenario/index.js'
+import { breakerMemories, logsRequests, longestRequest, type Scenario } from '../../../scenario/index.js'
 import type { Plan } from '../world/plan.js'
-import { LoadProfile } from './load-profile.js'
+import { nameCauses } from './kinds.js'
 import { calmTimingOf, type StateTiming, timingOf } from './timing.js'
 
 declare module '../world/plan.js' {
   interface Plan {
-    /** Null unless requests arrive only in windows of time. */
+    /** Null unless traffic is sampled. */
     readonly sampling: SamplingPlan | null
   }
 }
 
-export interface WindowTimes {
+export interface RequestTimes {
   /** The longest time that a request is open. */
   readonly longestOpen: number
-  /** Requests arrive for this long before they count, so that queues and policies are in their usual state. */
+  /** After requests have arrived for this long, queues and policies are in their usual state. */
   readonly leadIn: number
-  /** Time until a change has no further effect, from the moment at which the balancers know the state of every member. */
-  readonly aftermath: number
-  /** Length of a window in steady time. */
-  readonly window: number
 }
 
 /** Times are in whole microseconds. */
 export interface SamplingPlan {
-  /** The load of all clients. */
-  readonly load: LoadProfile
-  readonly peaks: readonly number[]
-  /** The services that get requests. */
+  /** The services that get requests, and whether each service is among them. */
   readonly services: readonly number[]
+  readonly isCalled: readonly boolean[]
+  /** For each service, about the share of the clients' requests that reach it. */
+  readonly reach: readonly number[]
   /** Those among them that cannot answer while their heartbeats are skipped. */
   readonly needingHeartbeats: readonly number[]
+  /** For each service, the time until its balancer knows of a change. */
+  readonly detections: readonly number[]
   /** The times that allow for every timeout and a full queue. */
-  readonly full: WindowTimes
-  /** The times that suffice while no request meets trouble (see `trouble.ts`); `full` if they would save little. */
-  readonly brief: WindowTimes
+  readonly full: RequestTimes
+  /** The times that suffice while no request waits or fails. They are `full` itself if they would save little. */
+  readonly brief: RequestTimes
   /** Time after a change until it has no further effect, unless queues remain. */
   readonly quiet: number
-  /** The requests that a trial simulates in windows which are spread evenly over it. */
-  readonly steadyRequests: number
-  /** The mean number of requests of all clients in a microsecond. */
-  readonly rate: number
-  /** Number of changes of each kind that a trial simulates. */
-  readonly quota: number
-  /** Maximum number of requests until an overload counts as settled. */
-  readonly most: number
-  /** A name for each cause, which is the same for the equal parts of a group. */
+  /** Marks with less time between them are one change: a balancer has not noticed the first, or requests still feel it. */
+  readonly gap: number
+  /** The time in which requests to a log open as many sessions as an election leaves behind; 0 without a log. */
+  readonly forSessions: number
+  /** A name for each cause, which is the same for parts that are alike. */
   readonly kinds: readonly string[]
 }
 
-export const REQUESTS_IN_WINDOW = 1000
-/** At low rates a window has fewer requests, because health checks and heartbeats take most of the work. */
-const LONGEST_WINDOW = HOUR
-/** This many requests divided by `floor` put the Poisson bound on unseen failures at a quarter of `floor`. */
-const REQUESTS_FOR_FLOOR = 15
 /** Brief times are used only if their lead-in is at most this share of the full one. */
 const WORTHWHILE = 1 / 2
 
 export function samplingOf(plan: Plan): SamplingPlan | null {
   const { scenario } = plan
-  if (!samplesWindows(scenario)) return null
-  const { workloads, trials, horizon } = scenario
-  const { precision, floor, requests, quiet: asked } = scenario.traffic!
-  const load = new LoadProfile(scenario, null)
-  const services = [...new Set(workloads.map(({ service }) => service))]
-  const timings = services.map(s => timingOf(scenario, s))
-  const rate = sum(load.workloads.map(w => workloads[w].rate)) / SECOND
+  const { workloads, horizon, traffic } = scenario
+  if (traffic === undefined || workloads.length === 0) return null
+  const services = [...new Set(workloads.flatMap(({ service }) => withMembers(scenario, service)))]
+  const timings = new Map(services.map(s => [s, timingOf(scenario, s)]))
   const bounded = (time: number): number => Math.max(1, Math.ceil(Math.min(time, horizon)))
   const memory = Math.max(...breakerMemories(scenario))
-  const longest = (pick: (timing: StateTiming) => number): number => Math.max(...timings.map(pick)) + memory
-  const windowFor = (leadIn: number): number =>
-    bounded(Math.max(leadIn, Math.min(LONGEST_WINDOW, REQUESTS_IN_WINDOW / rate), ...workloads.map(cycleOfPhases)))
-  const quiet = bounded(asked ?? longest(one => one.quiet))
-  const leadIn = Math.min(quiet, bounded(longest(one => one.traffic)))
+  const longest = (pick: (timing: StateTiming) => number): number =>
+    Math.max(...[...timings.values()].map(pick)) + memory
+  const quiet = bounded(traffic.quiet ?? longest(one => one.quiet))
   const full = {
     longestOpen: bounded(Math.min(quiet, Math.max(...workloads.map(longestRequest)))),
-    leadIn,
-    aftermath: bounded(asked ?? longest(one => one.quiet - one.detect)),
-    window: windowFor(leadIn),
+    leadIn: Math.min(quiet, bounded(longest(one => one.traffic))),
   }
   const calm = calmTimingOf(scenario)
   const brief =
-    calm === null || calm.traffic > WORTHWHILE * leadIn
+    calm === null || calm.traffic > WORTHWHILE * full.leadIn
       ? full
-      : {
-          longestOpen: Math.min(full.longestOpen, bounded(calm.usual)),
-          leadIn: bounded(calm.traffic),
-          aftermath: bounded(calm.traffic + calm.warmUp),
-          window: windowFor(calm.traffic),
-        }
-  const changes = Math.min(1 / (precision * precision), requests / (rate * (leadIn + quiet))) / trials
+      : { longestOpen: Math.min(full.longestOpen, bounded(calm.usual)), leadIn: bounded(calm.traffic) }
+  // Requests reset the timers of a log, so a replay has other elections than its trial. None may be split between two replays.
+  const elections = services.map(s => (logsRequests(scenario.services[s]) ? Math.ceil(plan.settle[s] / 4) : 0))
   return {
-    load,
-    peaks: load.peaks,
     services,
+    isCalled: scenario.services.map((_, s) => timings.has(s)),
+    reach: scenario.services.map((_, s) => shareReaching(scenario, s)),
     needingHeartbeats: services.filter(
       s => logsRequests(scenario.services[s]) || workloads.some(w => w.service === s && w.caller !== undefined),
     ),
+    detections: scenario.services.map((_, s) => timings.get(s)?.detect ?? 0),
     full,
     brief,
     quiet,
-    steadyRequests: Math.min(requests, REQUESTS_FOR_FLOOR / floor) / trials,
-    rate,
-    quota: Math.max(1, changes),
-    most: requests,
-    kinds: plan.causes.map(({ id }, cause) => kindOf(plan, cause) ?? id),
+    gap:
+      traffic.quiet === null
+        ? bounded(
+            Math.max(
+              full.leadIn,
+              longest(one => one.detect / 2),
+              ...elections,
+            ),
+          )
+        : quiet,
+    forSessions: Math.min(2 * full.longestOpen, Math.max(...elections)),
+    kinds: nameCauses(plan, services),
   }
 }
 
-function kindOf({ sources, scenario: { nodes, domains } }: Plan, cause: number): string | null {
-  if (cause >= sources.length) return null
-  const { failure, node, domain } = sources[cause]
-  const mode = `/${failure}`
-  return node >= 0 ? nodes[node].group + mode : domain >= 0 ? domains[domain].kind + mode : null
+/** A member of a service of services has no workload of its own, and may get all requests. */
+function shareReaching({ workloads }: Scenario, s: number): number {
+  const own = sum(workloads.map(({ service, rate }) => (service === s ? rate : 0)))
+  const ofClients = sum(workloads.map(({ caller, rate }) => (caller === undefined ? rate : 0)))
+  return Math.min(1, own / ofClients || 1)
 }
+
+const withMembers = (scenario: Scenario, s: number): number[] => [
+  s,
+  ...(scenario.services[s].of ?? []).flatMap(member => withMembers(scenario, member)),
+]

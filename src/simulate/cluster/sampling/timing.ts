@@ -4,7 +4,6 @@ import { SECOND } from '../../../base/units/index.js'
 import {
   attemptTimes,
   breakerWindowTime,
-  checkDuration,
   detectionTime,
   longestBackOff,
   longestRequest,
@@ -21,10 +20,8 @@ export interface StateTiming {
   readonly detect: number
   /** Time until earlier requests have ended, and the balancer has forgotten their outcomes. */
   readonly traffic: number
-  /** Time without a change after which a configuration counts as settled. */
+  /** Time without a change after which the service counts as settled. */
   readonly quiet: number
-  /** The least time for which the last of several changes is simulated. */
-  readonly afterChange: number
 }
 
 /** Allowance for round trips and other short times. */
@@ -43,10 +40,7 @@ export function timingOf(scenario: Scenario, s: number): StateTiming {
   const memory = balancer === null ? 0 : (balancer.connectTimeout ?? 0) + policyMemory(balancer)
   const traffic = Math.ceil(attempts + queueOf(service, callers) + memory + learningTime(service, callers) + slack)
   const quiet = scenario.traffic?.quiet ?? Math.ceil(2 * detect + traffic + (warmUp?.window ?? 0))
-  // One detection is enough for an active check, whose duration has a bound. That of a heartbeat detector is only typical.
-  const spare = balancer?.check === undefined ? 0 : checkDuration(balancer.check)
-  const afterChange = scenario.traffic?.quiet ?? Math.ceil(quiet - spare)
-  return { detect: Math.ceil(2 * detect), traffic, quiet, afterChange }
+  return { detect: Math.ceil(2 * detect), traffic, quiet }
 }
 
 /** The same times for requests that meet no timeout and no queue. */
@@ -54,36 +48,28 @@ export interface CalmTiming {
   /** The time within which nearly all of them end. */
   readonly usual: number
   readonly traffic: number
-  readonly warmUp: number
 }
 
 /** Each step of a request takes longer than its usual time with this chance. */
 const UNUSUAL = 1e-4
-/** A lead-in has at least this many requests of each workload, so that it shows trouble which 5% of them meet with a chance of 99%. */
-const REQUESTS_TO_JUDGE = 100
 
-/**
- * Null where trouble can come without a fault, too seldom for a short lead-in to show it, and where the file states `quiet`.
- * `traffic` has the usual time twice, so that a request from its first half can be seen to be late.
- */
+/** Null where trouble can come without a fault, too seldom for a short run to show it, and where the file states `quiet`. */
 export function calmTimingOf(scenario: Scenario): CalmTiming | null {
   const { workloads, services, network, traffic } = scenario
   const hasBursts = workloads.some(({ arrivals }) => arrivals?.kind === 'phases')
   if (hasBursts || network.classes.some(({ loss }) => loss > 0) || traffic!.quiet !== null) return null
   const hasErrors = services.some(({ errors }) => errors !== undefined)
-  const usual = greatest(attemptTimes(scenario, UNUSUAL)) + (hasErrors ? sum(workloads.map(longestBackOff)) : 0)
+  const usual = greatest(attemptTimes(scenario, UNUSUAL, true)) + (hasErrors ? sum(workloads.map(longestBackOff)) : 0)
   const ofWorkload = (workload: Workload): number => {
     const service = services[workload.service]
     const callers = workloads.filter(other => other.service === workload.service)
     const ofPolicy = service.balancer === null ? 0 : policyMemory(service.balancer) + learningTime(service, callers)
     const memory = ofPolicy + refillTime(workload) + breakerWindowTime(scenario, workload)
-    const requests = Math.max(REQUESTS_TO_JUDGE, ATTEMPTS_TO_LEARN * service.members.length)
-    return Math.max(2 * usual + memory + slack, workload.rate > 0 ? (requests * SECOND) / workload.rate : 0)
+    return 2 * usual + memory + slack
   }
   return {
     usual: usual + slack,
     traffic: greatest(workloads.map(ofWorkload)),
-    warmUp: greatest(services.map(({ warmUp }) => warmUp?.window ?? 0)),
   }
 }
 
@@ -92,11 +78,11 @@ const greatest = (values: readonly number[]): number => values.reduce((most, val
 /** A heuristic: policies act after a few failures of a member. By default that is one in nginx, and five in Envoy and Finagle. */
 const ATTEMPTS_TO_LEARN = 10
 
-/** Several instances of a balancer each learn from their own requests, so together they need more of them. */
+/** The policies of products learn from requests. Several instances each learn from their own, so together they need more. */
 function learningTime({ balancer, members }: Service, callers: readonly Workload[]): number {
-  if (balancer?.instances === undefined || 'policy' in balancer.config) return 0
-  const attempts = ATTEMPTS_TO_LEARN * balancer.instances * members.length
-  return (attempts * SECOND) / sum(callers.map(({ rate }) => rate))
+  const rate = sum(callers.map(one => one.rate))
+  if (balancer === null || 'policy' in balancer.config || rate === 0) return 0
+  return (ATTEMPTS_TO_LEARN * (balancer.instances ?? 1) * members.length * SECOND) / rate
 }
 
 /** Time to work off a full queue. */

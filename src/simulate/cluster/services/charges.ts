@@ -6,6 +6,13 @@ import type { Plan } from '../world/plan.js'
 import type { World } from '../world/world.js'
 import type { ConditionWorld } from './service-world.js'
 
+declare module '../world/part.js' {
+  interface Hooks {
+    /** A fault, an order or a controller disturbs a service. */
+    disturbed(world: World, service: ServiceIndex, cause: number): void
+  }
+}
+
 /**
  * The condition of a service without its dependencies. `sets` has the causes of an outage and is empty when the service
  * is up.
@@ -48,4 +55,5 @@ export function noteDisturbance(world: World, service: ServiceIndex, cause: numb
   const state = world.state.services[service]
   state.lastDisturbance = cause
   state.disturbedAt = world.now
+  world.hooks.disturbed?.(world, service, cause)
 }

@@ -18,6 +18,7 @@ export function endFailover(world: ServiceWorld, state: FailoverTally): void {
   const since = state.failoverSince
   enterStep(world, state, 'detect')
   state.failoverSince = -1
+  state.failedOverAt = world.now
   const kept = state.failovers.length
   keep(world, state.failovers, since)
   if (state.failovers.length > kept) state.failoverSteps.push(...state.step.spent)

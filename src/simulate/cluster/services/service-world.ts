@@ -5,7 +5,7 @@ import type { ServiceState } from './state.js'
 /** What the failovers of a service are measured in. */
 export type FailoverTally = Pick<
   ServiceState,
-  'failoverSince' | 'failovers' | 'failoversCutShort' | 'step' | 'failoverSteps' | 'lostAt'
+  'failoverSince' | 'failedOverAt' | 'failovers' | 'failoversCutShort' | 'step' | 'failoverSteps' | 'lostAt'
 >
 
 /** What the rules for dependencies, partial outages and maintenance use of a world. A replay has this much too. */

@@ -60,6 +60,8 @@ export interface ServiceState {
   elects: Quorum | null
   /** Start of the current failover, or -1. */
   failoverSince: number
+  /** When the last one ended, or -1. */
+  failedOverAt: number
   failovers: number[]
   /** The lengths of the waits for a failover that the return of the lost member ended. */
   failoversCutShort?: number[]
@@ -127,6 +129,7 @@ export function firstService(plan: Plan, service: Service): ServiceState {
     quorum: quorums?.commit ?? null,
     elects: quorums?.elect ?? null,
     failoverSince: -1,
+    failedOverAt: -1,
     failovers: [],
     step: { index: 0, since: 0, spent: [] },
     failoverSteps: [],

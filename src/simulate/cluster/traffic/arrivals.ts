@@ -21,8 +21,8 @@ export function startWorkloads(world: World): void {
   }
 }
 
-/** Lets the requests of a workload arrive from now on, the first `burst` of them at once. */
-export function resumeArrivals(world: World, w: WorkloadIndex, burst: number): void {
+/** Lets the requests of a workload arrive from now on. */
+export function resumeArrivals(world: World, w: WorkloadIndex): void {
   const route = routeOf(world, w)
   const { clients } = route
   clients.due = clients.until = clients.dormantAfter = 0
@@ -30,7 +30,6 @@ export function resumeArrivals(world: World, w: WorkloadIndex, burst: number): v
   clients.due += world.now
   clients.until += world.now
   schedule(world, route)
-  for (let i = 0; i < burst; i++) send(world, route, newRequest(world, route))
 }
 
 /** Ends the arrivals of a workload. Its open requests run to their end. */
@@ -58,12 +57,8 @@ function startClient(world: World, w: WorkloadIndex, client: number): void {
 /** Creates a request of a client. */
 export function onArrival(world: World, event: EventView): void {
   const route = routeOf(world, event.target)
-  const { sampler } = world.tools
-  if (sampler !== null) {
-    // The event remains in the queue when arrivals are stopped.
-    if (wholeTime(route.clients.due) > world.now) return
-    sampler.noteArrival()
-  }
+  // The event remains in the queue when arrivals are stopped.
+  if (route.clients.due === Number.MAX_SAFE_INTEGER) return
   const { arrivals } = route.workload
   if (arrivals?.kind === 'replay') return replayLine(world, route, arrivals)
   const r = newRequest(world, route)

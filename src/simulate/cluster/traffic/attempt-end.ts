@@ -37,7 +37,6 @@ import { balancersRetry, plainRuleFor } from './policy-host.js'
 import { countAccess } from './replicated/access.js'
 import { afterAttempt, type RetryDecision } from './retrying.js'
 import { routeOf } from './routes.js'
-import { tallyOf } from './sampler.js'
 import type { CallFailure, RequestState } from './state.js'
 import { hasTimer, startTimer, stopTimer } from './timeouts.js'
 
@@ -312,7 +311,7 @@ export function drop(world: World, r: RequestIndex, request: RequestState, notif
     close(world, t, twin)
   }
   endAttemptOf(world, r, request, notifyMember)
-  if (counts(world, request)) countCancelled(tallyOf(world, request))
+  if (counts(world, request)) countCancelled(world.state.workloads[request.workload].tally)
   close(world, r, request)
 }
 

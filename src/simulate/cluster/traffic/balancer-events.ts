@@ -10,6 +10,13 @@ import { faultsAffecting } from './member-faults.js'
 import { hostOf } from './policy-host.js'
 import type { RequestState } from './state.js'
 
+declare module '../world/part.js' {
+  interface Hooks {
+    /** A balancer has begun or ceased to use a member. */
+    eligibilityChanged(world: World, s: ServiceIndex, member: MemberIndex): void
+  }
+}
+
 /** Notifications to balancers about health, load and time. */
 
 /** Sets whether health checks allow the balancer of a service to send requests to a member. */
@@ -21,6 +28,7 @@ export function setEligible(world: World, s: ServiceIndex, member: MemberIndex, 
     const present = faultsAffecting(world, nodeOf(world, s, member), -1)
     members[member].ejectedBy = present.length > 0 ? present : (members[member].failedChecksBy ?? [])
   }
+  world.hooks.eligibilityChanged?.(world, s, member)
   notifyBalancer(world, s, { kind: eligible ? 'up' : 'down', server: member, now: world.now })
 }
 
@@ -31,6 +39,7 @@ export function setMembership(world: World, s: ServiceIndex, member: MemberIndex
   countAbsence(world, s, member)
   state.removedAt = isMember ? -1 : world.now
   state.eligible = isMember
+  world.hooks.eligibilityChanged?.(world, s, member)
   notifyBalancer(world, s, { kind: isMember ? 'up' : 'down', server: member, now: world.now, membership: true })
 }
 
@@ -67,6 +76,6 @@ export function onBalancerClock(world: World, s: ServiceIndex): void {
   const { balancing } = world.state.pools[s]
   balancing.handle = -1
   // Policies make up for the calls that they missed.
-  if (world.tools.sampler?.isIdle() === true) return
+  if (world.tools.sampler?.hasRequests() === false) return
   notifyBalancer(world, s, { kind: 'clock', now: world.now })
 }

@@ -8,7 +8,7 @@ import type { World } from '../world/world.js'
 import { copyOfCache, emptyCache, lookUp } from './member-cache.js'
 import type { CacheMiss, PoolState } from './state.js'
 
-const keysHeld = ({ members }: PoolState): number =>
+export const keysHeld = ({ members }: PoolState): number =>
   members.reduce((all, { cache }) => all + (cache?.names.length ?? 0), 0)
 
 /** Stores a key that node `from` has fetched, in the member that missed it and in its replicas. */

@@ -4,7 +4,6 @@ import type { World } from '../world/world.js'
 import { admit, closedBreaker, recordAttempt } from './breaker.js'
 import { explainFailure } from './charging.js'
 import { isOfFault } from './request-causes.js'
-import { tallyOf } from './sampler.js'
 import type { CallBreaker, RequestState } from './state.js'
 
 function breakerOf({ state }: World, { workload, call }: RequestState): CallBreaker {
@@ -23,7 +22,7 @@ export function askBreaker(world: World, request: RequestState): boolean {
     return true
   }
   request.failure = { kind: 'failed-call', workload, late: false, sets: breaker.causes }
-  if (world.now >= world.plan.from) tallyOf(world, request).breaker!.rejected++
+  if (world.now >= world.plan.from) world.state.workloads[request.workload].tally.breaker!.rejected++
   return false
 }
 
@@ -45,7 +44,7 @@ export function tellBreaker(world: World, request: RequestState, error: string):
   if (hasFailed) breaker.causes = explainFailure(world, request, error)
   const opens = recordAttempt(breaker, plan.scenario.workloads[request.workload].breaker!, now, hasFailed)
   if (now < plan.from) return
-  const tally = tallyOf(world, request).breaker!
+  const tally = world.state.workloads[request.workload].tally.breaker!
   if (opens) tally.opened++
   if ((hasFailed || opens) && isOfFault(plan, breaker.causes)) return
   tally.withoutFault.attempts++

@@ -4,6 +4,7 @@ import { nodeOf, nodesOf } from '../fleet/placement.js'
 import { falseSuspicion } from '../services/charges.js'
 import type { MemberIndex, NodeIndex, RequestIndex, ServiceIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
+import { causesOfFailover, causesOfOutage } from './failover-causes.js'
 import { childOf } from './forwarded.js'
 import { faultsAffecting, faultsBehindWarmUp, faultsOfMembers } from './member-faults.js'
 import { callerOf } from './place.js'
@@ -18,24 +19,22 @@ import {
   sharedBy,
   unionOf,
 } from './request-causes.js'
-import { tallyOf } from './sampler.js'
 import type { MemberState, RequestState } from './state.js'
 import { aftermathFor, explainOverload, explainSymptom, noteAftermath } from './symptoms.js'
 
 /**
- * Charges a failed request to the most direct cause. The order is: faults that affect the member it was last sent to;
+ * Charges a failed request to the most direct cause. The order is: a failover of its service; faults that affect the member it was last sent to;
  * the causes of an outage of its service or of a dependency; faults of other members, whose work this member had to do;
  * a lost message; and otherwise what took the time. If a call to another service made it fail or delayed it, the cause of that
  * call counts. `symptoms.ts` looks for a fault behind an overload.
  */
 export function chargeFailure(world: World, request: RequestState, error: string): void {
-  const tally = tallyOf(world, request)
+  const tally = world.state.workloads[request.workload].tally
   if (tally.charges === null) return
   const sets = explainFailure(world, request, error)
   chargeRequest(tally, sets)
-  if (!isOfFault(world.plan, sets)) return
-  world.tools.sampler?.noteFailure(request)
-  if (tally.runs !== undefined) extendFailureRun(tally.runs, world.now, tally.answered + tally.failed - 1)
+  if (tally.runs !== undefined && isOfFault(world.plan, sets))
+    extendFailureRun(tally.runs, world.now, tally.answered + tally.failed - 1)
 }
 
 /** The causes of a request that needed two failures. Both are necessary, so they share the charge. */
@@ -62,8 +61,8 @@ function findCauses(world: World, request: RequestState, error: string): ChargeS
   const { service: s } = world.plan.scenario.workloads[request.workload]
   const service = world.plan.scenario.services[s]
   const state = world.state.services[s]
-  const ofReplicas = followsReplication(service) ? causesOfRound(world, request, error) : null
-  if (ofReplicas !== null) return ofReplicas
+  const direct = causesInProtocol(world, request, error)
+  if (direct !== null) return direct
   if (service.members.length === 0) {
     const child = childOf(world, request)
     if (child !== null) return explainFailure(world, child, error)
@@ -71,10 +70,10 @@ function findCauses(world: World, request: RequestState, error: string): ChargeS
   }
   if (error === 'dependency') {
     const down = service.dependsOn.find(d => isAlwaysNeeded(d) && !world.state.services[d.service].up)
-    if (down !== undefined) return world.state.services[down.service].charges
+    if (down !== undefined) return causesOfOutage(world, down.service)
     if (state.restoring !== undefined) return state.charges
   }
-  if (ofOutages.has(error) && !state.up) return state.charges
+  if (ofOutages.has(error) && !state.up) return causesOfOutage(world, s)
   const { failedBy = -1 } = request
   if (error === 'error' && failedBy >= 0) return sharedBy([failedBy])
   if (error === 'error') return sharedBy([ownErrors(world.plan, s, lastMemberOf(request))])
@@ -104,10 +103,20 @@ function findCauses(world: World, request: RequestState, error: string): ChargeS
     // A healthy call that has just begun is not why the request is late.
     if (isOfFault(world.plan, ofCall) || awaited.started - request.sentAt < world.now - awaited.started) return ofCall
   }
-  if (!state.up && state.charges.length > 0) return state.charges
+  if (!state.up && state.charges.length > 0) return causesOfOutage(world, s)
   const elsewhere = [...faultsOfMembers(world, s, caller), ...ordered]
   if (elsewhere.length > 0) return sharedBy(elsewhere)
   return causesAtHealthyMembers(world, request, error)
+}
+
+/** The failover that a request has met, or the replicas that it has waited for; null if it failed for another reason. */
+function causesInProtocol(world: World, request: RequestState, error: string): ChargeSets | null {
+  const { service: s } = world.plan.scenario.workloads[request.workload]
+  const isAnswer = error === 'error' || error === 'dependency' || error.startsWith('call-')
+  const ofFailover = isAnswer ? null : causesOfFailover(world, s, request.sentAt)
+  return (
+    ofFailover ?? (followsReplication(world.plan.scenario.services[s]) ? causesOfRound(world, request, error) : null)
+  )
 }
 
 /** The causes of a failure while no fault acts on any member of its service. */

@@ -2,7 +2,7 @@ import type { HealthTally, HealthWatch } from '../../tallies/index.js'
 
 /** State and measurements of a balancer's health checks. */
 export interface HealthState {
-  readonly tally: HealthTally
+  tally: HealthTally
   readonly members: CheckState[]
 }
 

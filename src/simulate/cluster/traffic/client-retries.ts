@@ -3,7 +3,6 @@ import { RETRY } from '../world/events.js'
 import type { RequestIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
 import { counts } from './finishing.js'
-import { tallyOf } from './sampler.js'
 import type { RequestState, WorkloadState } from './state.js'
 
 /** The back-off and the retry budget of clients and callers. */
@@ -33,7 +32,7 @@ export function claimRetry(world: World, request: RequestState): number {
     const clients = world.state.workloads[request.workload]
     const spent = (clients.spent ?? 0) + TOKEN
     if (spent > retryBudget.burst * TOKEN) {
-      if (counts(world, request)) tallyOf(world, request).retrying!.denied++
+      if (counts(world, request)) world.state.workloads[request.workload].tally.retrying!.denied++
       return -1
     }
     clients.spent = spent

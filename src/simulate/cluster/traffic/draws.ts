@@ -30,7 +30,7 @@ export class Draws {
   readonly #connections: Stream[] = []
   readonly #errors: Stream[][] = []
   readonly #seeds: Stream[] = []
-  readonly #abandoned: Stream[] = []
+  readonly #ofServices: Stream[] = []
   readonly #faultSalts: number[] = []
   readonly #serviceSalts: number[] = []
   readonly #dependencySalts: number[][] = []
@@ -109,9 +109,9 @@ export class Draws {
     return (this.#seeds[w] ??= this.#world.streams.of('workload', this.#id(w), 'seeds'))
   }
 
-  /** Returns the stream of such seeds for attempts at service `s` whose request is gone. */
-  abandoned(s: ServiceIndex): Stream {
-    return (this.#abandoned[s] ??= this.#world.streams.of('errors', this.#world.plan.scenario.services[s].id))
+  /** Returns the stream of such seeds for attempts at service `s` whose request is gone, and of the errors of a service without nodes. */
+  ofService(s: ServiceIndex): Stream {
+    return (this.#ofServices[s] ??= this.#world.streams.of('errors', this.#world.plan.scenario.services[s].id))
   }
 
   /** Returns the word with which a fault hashes those seeds. It is the same throughout a trial. */

@@ -14,7 +14,7 @@ import type { RequestState } from './state.js'
  */
 export function drawError(world: World, s: ServiceIndex, member: MemberIndex, request: RequestState | null): boolean {
   if (world.plan.errorSources.length > 0) {
-    const fault = faultThatHits(world, s, request?.seed ?? world.tools.draws.abandoned(s).uint32())
+    const fault = faultThatHits(world, s, request?.seed ?? world.tools.draws.ofService(s).uint32())
     if (request !== null) request.failedBy = fault
     if (fault >= 0) return true
   }

@@ -8,7 +8,6 @@ import { isForwarded } from './forwarded.js'
 import { noteForwardedOver } from './forwarded-end.js'
 import { noteCallOver } from './joins.js'
 import { freeSession } from './log-clients.js'
-import { tallyOf } from './sampler.js'
 import type { RequestState } from './state.js'
 
 declare module '../world/part.js' {
@@ -28,7 +27,7 @@ export function finish(world: World, r: RequestIndex, request: RequestState, err
   if (hasTwin(request)) return world.hooks.twinEnded?.(world, r, request, error)
   tellBreaker(world, request, error)
   if (counts(world, request)) {
-    const tally = tallyOf(world, request)
+    const tally = world.state.workloads[request.workload].tally
     countRetries(world, tally, request)
     if (error === '') {
       countAnswered(tally, world.now - request.started, request.class)

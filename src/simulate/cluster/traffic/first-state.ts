@@ -98,7 +98,7 @@ export function firstWorkload(workload: Workload, w: number, plan: Plan): Worklo
   // Calls and closed loops have no next arrival that could wake a timeout.
   const dormantAfter = caller === undefined && arrivals?.kind !== 'clients' ? 0 : Number.MAX_SAFE_INTEGER
   return {
-    due: 0,
+    due: plan.scenario.traffic === undefined ? 0 : Number.MAX_SAFE_INTEGER,
     next: 0,
     until: 0,
     visitors: [],
@@ -112,6 +112,6 @@ export function firstWorkload(workload: Workload, w: number, plan: Plan): Worklo
     dormantAfter,
     ...(workload.breaker !== undefined && { breakers: {} }),
     ...(connections !== undefined && { connections: firstConnections(connections, w) }),
-    ...(errorShares !== null && plan.exposed.length === 0 && { slots: firstSlots(plan, errorShares) }),
+    ...(errorShares !== null && { slots: firstSlots(plan, errorShares) }),
   }
 }

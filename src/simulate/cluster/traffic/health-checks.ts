@@ -76,22 +76,25 @@ export function startChecks(world: World): void {
   }
 }
 
-/** Continues the checks that have stopped for lack of requests, each in its old phase. */
 export function resumeChecks(world: World, s: ServiceIndex): void {
-  for (const [m, state] of world.state.pools[s].health?.members.entries() ?? []) {
-    if (state.idleSince === undefined || state.idleSince < 0) continue
-    const { check, config } = hostedOf(world, s)
-    const period = check.period(config)
-    scheduleCheck(world, s, m, Math.ceil(period - ((world.now - state.idleSince) % period)))
-    state.idleSince = -1
-  }
+  for (const m of world.state.pools[s].health?.members.keys() ?? []) resumeCheck(world, s, m)
+}
+
+/** Continues the checks of a member in their old phase, if they have stopped for lack of requests. */
+export function resumeCheck(world: World, s: ServiceIndex, m: MemberIndex): void {
+  const state = checkOf(world, s, m)
+  if (state?.idleSince === undefined || state.idleSince < 0) return
+  const { check, config } = hostedOf(world, s)
+  const period = check.period(config)
+  scheduleCheck(world, s, m, Math.ceil(period - ((world.now - state.idleSince) % period)))
+  state.idleSince = -1
 }
 
 /** Begins the next check of a member. */
 export function onCheckDue(world: World, s: ServiceIndex, m: MemberIndex): void {
   const { check, config } = hostedOf(world, s)
   const state = checkOf(world, s, m) as CheckState
-  if (world.tools.sampler?.isIdle() === true) {
+  if (world.tools.sampler?.needsCheck(s, m) === false) {
     state.handle = -1
     state.idleSince = world.now
     return

@@ -16,7 +16,6 @@ import { forwardTo } from './forwarding.js'
 import { callerOf } from './place.js'
 import { openEntry } from './request-start.js'
 import { type Route, routeOf } from './routes.js'
-import { tallyOf } from './sampler.js'
 import type { RequestState } from './state.js'
 import { startTimer } from './timeouts.js'
 
@@ -30,7 +29,7 @@ export function onHedge(world: World, r: RequestIndex): void {
   const member = caller >= 0 && isPaused(world, caller) ? -1 : otherMember(world, route, request)
   if (member < 0) return
   if (counts(world, request)) {
-    const tally = tallyOf(world, request)
+    const tally = world.state.workloads[request.workload].tally
     tally.hedged = (tally.hedged ?? 0) + 1
   }
   request.awaitsCopy = false

@@ -37,7 +37,7 @@ export function noteBusy(
   tally: BalancerTally,
   { concurrency, slots }: Service,
   members: readonly MemberState[],
-  { from, to }: Plan,
+  { from, to }: Pick<Plan, 'from' | 'to'>,
 ): void {
   for (const [m, { meter, working }] of members.entries()) {
     const open = working.reduce((sum, { began }) => sum + to - Math.max(began, from), 0)

@@ -32,7 +32,8 @@ export function drawOrder(world: World, request: RequestState): void {
   const w = request.workload
   const { orders } = world.plan.scenario.workloads[w]
   request.reads = orders !== undefined && orders.reads > 0 && world.tools.draws.orders(w).unit() < orders.reads
-  request.session = request.reads ? null : (world.state.workloads[w].sessions.pop() ?? null)
+  const { sessions, opensSessionsUntil = 0 } = world.state.workloads[w]
+  request.session = request.reads || world.now < opensSessionsUntil ? null : (sessions.pop() ?? null)
 }
 
 /** Sends a request to the member that the clients of this workload believe to be the leader. */

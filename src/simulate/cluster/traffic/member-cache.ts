@@ -4,7 +4,7 @@
  */
 export interface MemberCache {
   /** The slot of each key, by the name from `nameOf`. */
-  readonly slots: { [name: string]: number }
+  readonly slots: { [name: string]: number | undefined }
   readonly names: string[]
   /** For each slot, the slots used immediately before and after it, or -1. */
   readonly older: number[]
@@ -39,7 +39,13 @@ export const touch = (cache: MemberCache, key: number | string, entries: number)
   cache.slots[nameOf(key)] !== undefined && lookUp(cache, key, entries)
 
 export function copyOfCache({ slots, names, older, newer, oldest, newest }: MemberCache): MemberCache {
-  return { slots: { ...slots }, names: [...names], older: [...older], newer: [...newer], oldest, newest }
+  const own = Object.assign(Object.create(Object.getPrototypeOf(slots)), slots)
+  return { slots: own, names: [...names], older: [...older], newer: [...newer], oldest, newest }
+}
+
+/** Like a copy, but it inherits the slots of a cache that never changes. Copying a million of them would take a second. */
+export function inheritCache({ slots, names, older, newer, oldest, newest }: MemberCache): MemberCache {
+  return { slots: Object.create(slots), names: [...names], older: [...older], newer: [...newer], oldest, newest }
 }
 
 export function isHeldByAny(members: readonly { readonly cache?: MemberCache }[], key: number | string): boolean {
@@ -55,7 +61,10 @@ function freeSlot(cache: MemberCache, entries: number): number {
   if (cache.names.length < entries) return cache.names.length
   const slot = cache.oldest
   unlink(cache, slot)
-  delete cache.slots[cache.names[slot]]
+  const name = cache.names[slot]
+  delete cache.slots[name]
+  // An inherited key cannot be deleted, so it is hidden.
+  if (cache.slots[name] !== undefined) cache.slots[name] = undefined
   return slot
 }
 

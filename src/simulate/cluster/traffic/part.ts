@@ -38,7 +38,6 @@ import { resetRequests } from './closed-ports.js'
 import { countConnections, endConnectionsOn, openUnusedConnections, watchAllConnections } from './connections.js'
 import { checkRequests } from './consistency.js'
 import { Draws } from './draws.js'
-import { recordExposure } from './exposure.js'
 import { firstPool, firstWorkload } from './first-state.js'
 import { forward } from './forwarding.js'
 import {
@@ -85,7 +84,6 @@ export const traffic: Part = {
   }),
   tools: world => ({
     draws: new Draws(world),
-    exposure: recordExposure(world),
     routes: Array.from(world.plan.scenario.workloads, () => null),
     policyHosts: Array.from(world.plan.scenario.services, () => null),
     spareJobs: [],
@@ -122,8 +120,9 @@ export const traffic: Part = {
     start(world) {
       startBalancers(world)
       startChecks(world)
+      if (world.plan.scenario.traffic !== undefined) return
       warmCaches(world)
-      if (world.plan.scenario.traffic === undefined) startWorkloads(world)
+      startWorkloads(world)
     },
     measure(world) {
       noteOpenRequests(world, 'openBefore')

@@ -1,5 +1,4 @@
-import { type Scenario, type Service, samplesConfigurations } from '../../../scenario/index.js'
-import { ascending } from '../../tallies/index.js'
+import type { Service } from '../../../scenario/index.js'
 import type { ChannelName, Plan } from '../world/plan.js'
 import { sendsProbes } from './policy-of.js'
 
@@ -12,8 +11,6 @@ interface Traffic {
   readonly checkChannels: readonly number[]
   /** For each service, the channel of its balancer's load probes, or -1. */
   readonly probeChannels: readonly number[]
-  /** The services whose configurations are recorded because traffic is sampled. Empty when requests are simulated. */
-  readonly exposed: readonly number[]
   /** The workloads that hold connections. */
   readonly connected: readonly number[]
 }
@@ -32,13 +29,6 @@ export function trafficOf({ scenario, channels }: Plan): Traffic {
   return {
     checkChannels: services.map(service => (makesChecks(service) ? next++ : -1)),
     probeChannels: services.map(service => (sendsProbes(service) ? next++ : -1)),
-    exposed: !samplesConfigurations(scenario) ? [] : ascending(workloads.map(w => w.service)),
     connected: [...workloads.keys()].filter(w => workloads[w].connections !== undefined),
   }
 }
-
-/** Removes the balancers from a scenario whose requests are not simulated. */
-export const withoutBalancers = (scenario: Scenario): Scenario => ({
-  ...scenario,
-  services: scenario.services.map(({ needsMajority: _, ...service }) => ({ ...service, balancer: null })),
-})

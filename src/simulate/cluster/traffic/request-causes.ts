@@ -21,7 +21,7 @@ export function ownErrors({ causes, scenario: { services } }: Plan, s: ServiceIn
   return causes.length + requestCauses.length + s + (standsOut ? (member + 1) * services.length : 0)
 }
 
-/** Causes of timeouts in which no queue was long. Stored trials name causes by number, so these come after all others. */
+/** Causes of timeouts in which no queue was long. Stored trials name causes by number, so these came after all others, and failovers after them. */
 const slowCauses: readonly Cause[] = [
   { id: 'service-time', label: 'long service times' },
   { id: 'network-latency', label: 'network latency' },
@@ -35,8 +35,15 @@ function firstSlowCause(plan: Plan): number {
 export const longServiceTime = (plan: Plan): number => firstSlowCause(plan)
 export const networkLatency = (plan: Plan): number => firstSlowCause(plan) + 1
 
+/** The cause number of the failovers of a service. */
+export const failoversAt = (plan: Plan, s: ServiceIndex): number => firstSlowCause(plan) + slowCauses.length + s
+
 /** Returns the cause of a failed request by its number. */
 export function causeOfRequest(plan: Plan, cause: number): Cause {
+  if (cause >= failoversAt(plan, 0)) {
+    const { id } = plan.scenario.services[cause - failoversAt(plan, 0)]
+    return { id: `${id}/failover`, label: `failovers of ${id}` }
+  }
   if (cause >= firstSlowCause(plan)) return slowCauses[cause - firstSlowCause(plan)]
   if (cause < ownErrors(plan, 0)) return plan.causes[cause] ?? requestCauses[cause - plan.causes.length]
   const { services, nodes } = plan.scenario
@@ -49,7 +56,7 @@ export function causeOfRequest(plan: Plan, cause: number): Cause {
 
 /** Whether a fault or an operation is among these causes, and not only load or ordinary errors. */
 export const isOfFault = (plan: Plan, sets: ChargeSets): boolean =>
-  sets.some(set => set.some(({ cause }) => cause < plan.causes.length))
+  sets.some(set => set.some(({ cause }) => cause < plan.causes.length || cause >= failoversAt(plan, 0)))
 
 /** Returns the causes of all lists once each, ascending. Most lists are empty. */
 export function unionOf(lists: readonly (readonly number[])[]): readonly number[] {

@@ -1,25 +1,15 @@
-import type { RequestTally } from '../../tallies/index.js'
-import type { World } from '../world/world.js'
-import type { RequestState } from './state.js'
+import type { MemberIndex, ServiceIndex } from '../world/indices.js'
 
 declare module '../world/state.js' {
   interface Tools {
-    /** Null unless requests arrive only in windows of time. */
+    /** Null unless traffic is sampled. */
     readonly sampler: Sampler | null
   }
 }
 
-/** What requests and balancers need to know of sampled traffic. */
+/** What balancers need to know of sampled traffic, so that they rest while nothing happens. */
 export interface Sampler {
-  noteArrival(): void
-  /** A fault has failed this request. */
-  noteFailure(request: RequestState): void
-  /** The tally of a request that began in a window; otherwise null. */
-  tallyOf(request: RequestState): RequestTally | null
-  /** Whether no request arrives and nothing changes, so that balancers need no checks and no clock. */
-  isIdle(): boolean
+  hasRequests(): boolean
+  /** Whether a health check of this member could find something new. */
+  needsCheck(s: ServiceIndex, m: MemberIndex): boolean
 }
-
-/** The tally that counts a request. */
-export const tallyOf = ({ tools: { sampler }, state }: World, request: RequestState): RequestTally =>
-  (sampler === null ? null : sampler.tallyOf(request)) ?? state.workloads[request.workload].tally

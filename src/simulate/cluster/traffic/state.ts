@@ -27,7 +27,7 @@ export interface PoolState {
   balancer: Plain
   readonly balancing: Balancing
   /** Measured attempts by member, or null without a balancer. */
-  readonly attempts: BalancerTally | null
+  attempts: BalancerTally | null
   readonly members: MemberState[]
   /** State of health checks, if the balancer has any. */
   readonly health?: HealthState
@@ -208,7 +208,7 @@ export interface CallOf {
 }
 
 export interface WorkloadState {
-  /** Unrounded time of the next arrival. */
+  /** Unrounded time of the next arrival. It is beyond any trial while sampled requests do not arrive. */
   due: number
   /** The current phase and its end. For a file of arrivals: the next line, and the start of the current repetition. */
   next: number
@@ -216,7 +216,7 @@ export interface WorkloadState {
   /** Keys of the active visitors, and the number of visitors that have arrived since the start. */
   readonly visitors: number[]
   lastVisitor: number
-  readonly tally: RequestTally
+  tally: RequestTally
   /** Requests by the time at which they began; absent unless a target counts months or minutes. */
   slots?: SlotTally
   /** Number of open requests. */
@@ -227,6 +227,8 @@ export interface WorkloadState {
   leader: number
   /** Free sessions. The one used last is at the end. */
   readonly sessions: Session[]
+  /** In a replay: up to this time, every write opens a new session. */
+  opensSessionsUntil?: number
   /** The requests whose timeouts have no event yet. */
   readonly dormant: number[]
   /** Timeouts after this time are dormant. It is not before the next arrival. */

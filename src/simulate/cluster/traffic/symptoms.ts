@@ -18,6 +18,7 @@ import { nodesOf } from '../fleet/placement.js'
 import type { ServiceIndex, WorkloadIndex } from '../world/indices.js'
 import type { Plan } from '../world/plan.js'
 import type { World } from '../world/world.js'
+import { causesOfOutage } from './failover-causes.js'
 import { faultsInRecovery, faultsOfMembers } from './member-faults.js'
 import { isOfFault, overload, sharedBy, unionOf } from './request-causes.js'
 import type { LastingCauses } from './state.js'
@@ -105,7 +106,7 @@ function faultsAddingLoad(world: World, s: ServiceIndex): ChargeSets | null {
 /** The faults that act on service `s`, or from which it is recovering. */
 function presentFaults(world: World, s: ServiceIndex): ChargeSets | null {
   const { up, charges, partial } = world.state.services[s]
-  if (!up && charges.length > 0) return charges
+  if (!up && charges.length > 0) return causesOfOutage(world, s)
   if (partial?.failing !== undefined) return [partial.failing]
   const { keyLoss } = world.state.pools[s]
   const causes = unionOf([faultsOfMembers(world, s, -1), faultsInRecovery(world, s), keyLoss?.causes ?? []])

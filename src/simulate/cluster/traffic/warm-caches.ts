@@ -3,7 +3,7 @@
  * fault. It holds the most recent different keys. Requests are independent, so those can be drawn backwards in time.
  */
 import { sum } from '../../../base/numerics/index.js'
-import type { Stream } from '../../../base/random/index.js'
+import { SeedTree, type Stream } from '../../../base/random/index.js'
 import {
   balancerInUse,
   calledBy,
@@ -12,14 +12,18 @@ import {
   hashesKeys,
   hasLeader,
   keySourcesOf,
+  type Scenario,
   type Workload,
 } from '../../../scenario/index.js'
+import { blockersOf } from '../fleet/nodes.js'
 import type { MemberIndex, ServiceIndex, WorkloadIndex } from '../world/indices.js'
 import type { Plan } from '../world/plan.js'
 import type { World } from '../world/world.js'
+import { keysHeld } from './cache-keys.js'
 import { drawIndependentKey, numberOfKeys } from './keys.js'
-import { emptyCache, lookUp } from './member-cache.js'
+import { emptyCache, inheritCache, lookUp, type MemberCache } from './member-cache.js'
 import { askOf, hostOf } from './policy-host.js'
+import { unionOf } from './request-causes.js'
 
 /** Limits the work where the last keys are very rare, or where the hash gives a member hardly any. */
 const DRAWS_PER_ENTRY = 10
@@ -50,35 +54,81 @@ function hasFailedFromStart({ scenario, sources, from }: Plan, s: ServiceIndex):
 function warmCache(world: World, s: ServiceIndex, readers: readonly WorkloadIndex[]): void {
   const { scenario } = world.plan
   const service = scenario.services[s]
-  const { entries } = service.cache!
   const running = [...service.members.keys()].filter(m => world.state.nodes[service.members[m]].running)
-  const sources = [...new Set(readers.flatMap(w => keySourcesOf(scenario, w)))].map(w => scenario.workloads[w])
   // Without `keys` no key recurs, or they come from a file.
-  if (running.length === 0 || sources.every(({ keys }) => keys === undefined)) return
-  const stream = world.streams.unkept('service', service.id, 'warm')
+  if (sourcesOfKeys(scenario, readers).every(({ keys }) => keys === undefined)) return
+  const { leader } = world.state.services[s]
+  const isReplay = scenario.traffic !== undefined
+  // A standby that gets neither requests nor copies has no keys.
+  const onlyLeader = running.filter(m => !isReplay || leader < 0 || m === leader).slice(0, 1)
+  const holders = hasLeader(service) && !copiesCache(service) ? onlyLeader : running
+  const pool = world.state.pools[s]
+  if (holders.length > 0) {
+    const cached = { s, readers, running: running.length, holders }
+    const caches = isReplay
+      ? cachesOfReplay(world, cached)
+      : fillCaches(world, cached, world.streams.unkept('service', service.id, 'warm'))
+    for (const [i, m] of holders.entries()) pool.members[m].cache = caches[i]
+  }
+  // A member that is down has lost its keys, and will return without them.
+  const causes = isReplay ? unionOf(service.members.map(n => blockersOf(world, n))) : []
+  if (causes.length > 0) pool.keyLoss = { causes, heldBefore: keysHeld(pool) + service.cache!.entries }
+}
+
+const sourcesOfKeys = (scenario: Scenario, readers: readonly WorkloadIndex[]): Workload[] =>
+  [...new Set(readers.flatMap(w => keySourcesOf(scenario, w)))].map(w => scenario.workloads[w])
+
+interface CachedService {
+  readonly s: ServiceIndex
+  readonly readers: readonly WorkloadIndex[]
+  /** The number of members that run, and those of them that have keys. */
+  readonly running: number
+  readonly holders: readonly MemberIndex[]
+}
+
+/** A run of sampled traffic has hundreds of replays, so the caches of its last few conditions are kept. */
+const MOST_KEPT = 6
+const keptCaches = new WeakMap<Plan, Map<string, readonly MemberCache[]>>()
+
+/** The keys depend on neither seed nor trial, so a replay is the same whichever ran before it. */
+function cachesOfReplay(world: World, cached: CachedService): MemberCache[] {
+  const { plan, state } = world
+  const kept = keptCaches.get(plan) ?? new Map<string, readonly MemberCache[]>()
+  keptCaches.set(plan, kept)
+  const name = JSON.stringify([cached, state.pools[cached.s].members.map(({ eligible }) => eligible)])
+  const caches = kept.get(name) ?? fillCaches(world, cached, new SeedTree('warm caches').stream())
+  kept.delete(name)
+  kept.set(name, caches)
+  if (kept.size > MOST_KEPT) kept.delete(kept.keys().next().value!)
+  return caches.map(inheritCache)
+}
+
+/** The cache of each holder. */
+function fillCaches(world: World, { s, readers, running, holders }: CachedService, stream: Stream): MemberCache[] {
+  const { scenario } = world.plan
+  const service = scenario.services[s]
+  const { entries } = service.cache!
+  const sources = sourcesOfKeys(scenario, readers)
   const memberOf =
     copiesCache(service) || balancerInUse(service) === null ? null : memberByKey(world, s, readers[0], stream)
   const isDivided = memberOf !== null && (findOwnPolicy(service) === null ? hashesKeys(service) : followsKeys(memberOf))
   // Members that do not divide the keys all get the first list.
   const listOf = isDivided ? memberOf : (): number => 0
   const lists = service.members.map((): number[] => [])
-  let room = entries * (isDivided ? running.length : 1)
+  let room = entries * (isDivided ? running : 1)
   for (const key of recentKeys(sources, stream, DRAWS_PER_ENTRY * room)) {
     const list = lists[listOf(key)]
     if (list === undefined || list.length === entries) continue
     list.push(key)
     if (--room === 0) break
   }
-  const unknown = shareOfNewVisitors(
-    sources,
-    isDivided || hasLeader(service) || copiesCache(service) ? 1 : running.length,
-  )
-  // A standby that gets neither requests nor copies has no keys.
-  for (const m of hasLeader(service) && !copiesCache(service) ? running.slice(0, 1) : running) {
-    const cache = (world.state.pools[s].members[m].cache = emptyCache())
+  const unknown = shareOfNewVisitors(sources, isDivided || hasLeader(service) || copiesCache(service) ? 1 : running)
+  return holders.map(m => {
+    const cache = emptyCache()
     for (const key of lists[isDivided ? m : 0].toReversed())
       if (unknown === 0 || stream.unit() >= unknown) lookUp(cache, key, entries)
-  }
+    return cache
+  })
 }
 
 /**
@@ -128,9 +178,12 @@ function memberByKey(
   stream: Stream,
 ): (key: number) => MemberIndex {
   const { policy, config } = hostOf(world, s)
-  const { nodes, services } = world.plan.scenario
+  const { nodes, services, traffic } = world.plan.scenario
   const state = policy.init(config)
-  for (const [server, n] of services[s].members.entries())
-    if (nodes[n].pod?.vacant) policy.tell(config, state, { kind: 'down', server, now: 0, membership: true })
+  for (const [server, n] of services[s].members.entries()) {
+    const { pod } = nodes[n]
+    const isAbsent = traffic === undefined ? pod?.vacant : !world.state.pools[s].members[server].eligible
+    if (isAbsent) policy.tell(config, state, { kind: 'down', server, now: 0, ...(pod && { membership: true }) })
+  }
   return key => policy.pick(config, state, askOf(world, { id: 1, tried: [], key, workload, call: null }), stream).server
 }

@@ -156,9 +156,6 @@ export const ALARM_ENDS = 86
 /** Services act on the warnings of their members. */
 export const PREVENT = 87
 
-/** Sampled traffic decides whether requests arrive from now on. */
-export const WINDOW = 90
-
 /** A replica of service `target` leaves the in-sync set, or has caught up. */
 export const DATA_DUE = 100
 

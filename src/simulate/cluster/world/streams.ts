@@ -44,6 +44,20 @@ export class Streams {
     this.#seedRoot(this.#tree.branch('copy', name))
   }
 
+  /** Moves the streams below `first` in the same way, as far as they have not been used. */
+  branchBelow(first: string, name: string): void {
+    const unseed = ({ branches }: StreamName): void => {
+      for (const branch of branches?.values() ?? []) {
+        branch.isSeeded = false
+        unseed(branch)
+      }
+    }
+    const top = this.name([first])
+    Object.assign(top.seed, this.#tree.stream('copy', name, first).state())
+    top.isSeeded = true
+    unseed(top)
+  }
+
   /** Returns the stream `trial/<n>/<path…>`. */
   of(...path: string[]): Stream {
     return streamOf(this.name(path))

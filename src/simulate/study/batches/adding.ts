@@ -276,9 +276,6 @@ const workload = fields<WorkloadOrBatch>({
   retrying: fields({ retries: plus, denied: plus, openBefore: plus, openAfter: plus }),
   byWindow: windows,
   worst: greatest((more, than) => more.failed > than.failed),
-  // Trials with sampled traffic are not added up.
-  sample: null,
-  path: null,
 })
 
 const queues = each(
@@ -302,7 +299,8 @@ const whole = fields<TrialOrBatch>({
   crews: queues,
   spares: queues,
   orders: each(fields({ begun: plus, ended: plus, time: plus, longest: most, fewest: fewerReady })),
-  exposures: null,
+  // Trials with sampled traffic are not added up.
+  survey: null,
   simulatedBy: null,
 })
 

@@ -93,7 +93,7 @@ export class TrialBatches {
 
   #isFull(): boolean {
     // Sampled traffic needs every trial again after the last one.
-    if (this.count < LEAST_SINGLE || this.#plan.exposed.length > 0 || this.#plan.sampling !== null) return false
+    if (this.count < LEAST_SINGLE || this.#plan.sampling !== null) return false
     const { single, areShort } = (this.#sizes ??= this.#sizesByFirstTrials())
     return this.count >= single || (areShort && this.#expected > single)
   }

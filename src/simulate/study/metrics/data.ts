@@ -27,6 +27,7 @@ import { sumOfAmounts } from '../estimates/amounts.js'
 import { areBatches, evened, trialCount } from '../estimates/batch.js'
 import { asLengths, type Durations, lossWindowsOf, numberOf, pooled, quantilesOf } from '../estimates/durations.js'
 import { exactly, quantileOf } from '../estimates/index.js'
+import { strikesByChance } from '../estimates/random-faults.js'
 import { joined, type StudyTrials, summariesOf } from '../run/study-trials.js'
 import {
   isRare,
@@ -37,7 +38,7 @@ import {
   whyNoStaleRead,
   writesAffectedBy,
 } from '../unseen/index.js'
-import { isScripted, strikesByChance } from './timing-of-faults.js'
+import { isScripted } from './timing-of-faults.js'
 
 /** Null for trials that were stored without them. */
 export function talliesOf({ trials }: StudyTrials, s: number): ReplicationTally[] | null {

@@ -93,6 +93,9 @@ function lackingShare({ study, law, prolongs, level }: Repair, source: Source, d
   return excess === 0 ? 0 : excess / (excess + sum(steps.map(shownOf)))
 }
 
+/** Side runs draw a repair by the downtime that it brings (`cluster/forcing/guide.ts`), so they reach as far as this many draws. */
+const REACH_OF_SIDE_RUNS = 1e12
+
 /**
  * An outage of the share u that awaits c such repairs has u ∝ (time down)ᶜ, so the draws lack u (1 − (1 − b)ᶜ). For
  * example, a pair has u = 0.001% and b = 0.5. It lacks 0.00075%, and not the half of all its repair time.
@@ -101,7 +104,10 @@ function lackingShare({ study, law, prolongs, level }: Repair, source: Source, d
  * larger of the two counts. Rare outages are left out, because the interval already has their whole share.
  */
 function byFormula(repair: Repair, { causes, times, services }: Exposed): Omit<Lack, 'longest'> & { isLong: boolean } {
-  const { study, prolongs, draws } = repair
+  const { study, law, prolongs } = repair
+  const forced = services?.length === 1 ? forcedOf(study, services[0]) : null
+  const isSought = forced !== null && [...prolongs.keys()].every(source => source.repair.some(step => step.law === law))
+  const draws = isSought ? REACH_OF_SIDE_RUNS : repair.draws
   const kinds = outageKindsOf(study.plan)
   const kindOf = ({ id }: Source): number | undefined => kinds.awaitedKind(id)
   const sourceOfKind = new Map([...prolongs.keys()].map(source => [kindOf(source), source]))
@@ -109,7 +115,6 @@ function byFormula(repair: Repair, { causes, times, services }: Exposed): Omit<L
   const longKinds = new Set(times.flatMap(time => [...(time.prolongs?.keys() ?? [])].map(kindOf)))
 
   const trials = trialCount(study.trials)
-  const forced = services?.length === 1 ? forcedOf(study, services[0]) : null
   const awaiting = causes.filter(
     cause => !cause.cutOff && cause.awaits?.some(kind => lacking.has(kind)) && (forced || !isRare(cause, trials)),
   )
@@ -119,7 +124,8 @@ function byFormula(repair: Repair, { causes, times, services }: Exposed): Omit<L
   // An outage ends with its first repair, so it is long only if each of them can be.
   const long = awaiting.filter(({ awaits }) => awaits!.every(kind => longKinds.has(kind)))
   const ofOutages = total([...groupBy(long, ({ awaits }) => awaits!.length)], ([parts, alike]) => {
-    const outages = forced ? totalOf(forced.sample, 'sideRuns') : trials * total(alike, cause => cause.perTrial)
+    const seen = forced ? totalOf(forced.sample, 'sideRuns') : trials * total(alike, cause => cause.perTrial)
+    const outages = isSought ? draws : seen
     const source = sourceOfKind.get(alike[0].awaits!.find(kind => lacking.has(kind)))!
     return total(alike, cause => cause.share) * inOutages(repair, source, outages, parts)
   })

@@ -1,14 +1,11 @@
-import { isUncertain, type Scenario, serviceStruck } from '../../../scenario/index.js'
+import { type Scenario, serviceStruck } from '../../../scenario/index.js'
 import type { Plan } from '../../cluster/index.js'
 import { anyAmongSources } from '../estimates/needed-services.js'
+import { strikesByChance } from '../estimates/random-faults.js'
 import { stopsServing } from './determined.js'
 
 const hasOperations = ({ operations = [], restarts = [], kubernetes }: Scenario): boolean =>
   operations.length + restarts.length + (kubernetes?.orders.length ?? 0) > 0
-
-/** Whether chance decides when a source strikes, or where. */
-export const strikesByChance = (source: Plan['sources'][number]): boolean =>
-  source.lifetime !== null || isUncertain(source)
 
 /** Whether the scenario has faults or operations, and all of them happen at given times. */
 export function isScripted({ scenario, sources }: Plan): boolean {

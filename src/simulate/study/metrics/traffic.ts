@@ -2,37 +2,29 @@
 import { clopperPearson, peakInterval, ratioInterval } from '../../../base/statistics/index.js'
 import { SECOND } from '../../../base/units/index.js'
 import type { Estimate } from '../../../results/index.js'
-import { aroundTheClock, type BalancerTally, type WorkloadSummary } from '../../tallies/index.js'
+import { aroundTheClock, type BalancerTally } from '../../tallies/index.js'
 import * as estimates from '../estimates/index.js'
-import { type StudyTrials, summariesOf, timesOf } from '../run/study-trials.js'
-import { sampledLatency, sampledUnavailability, withErrorOfWindows } from '../sampled/index.js'
+import { type StudyTrials, summariesOf, timesOf, total } from '../run/study-trials.js'
+import { sampledLatency, sampledUnavailability } from '../sampled/index.js'
 import { causes, ofPlacedClients } from '../unseen/index.js'
 import { rareAmong, withRare } from './rare.js'
 import { ofAllHours } from './unavailability.js'
 
-/** Share of requests of a workload that were not answered in time. */
-export function requestUnavailability(study: StudyTrials, w: number, level: number): Estimate | null {
+/** Share of the requests of workload `w`, or of its class `c`, that were not answered in time. */
+export function requestUnavailability(study: StudyTrials, w: number, level: number, c?: number): Estimate | null {
   const { trials, sample, plan } = study
-  const summaries = trials.map(t => t.workloads[w])
-  const { service } = plan.scenario.workloads[w]
-  const services = trials.map(t => t.services[service])
-  if (sample === undefined) return failedShare(study, w, summaries, level)
-  return failedTogether(study, w, sampledUnavailability(summaries, services, sample, w, level).estimate)
-}
-
-/** @param counts those of workload `w` in each trial, or of one of its classes */
-export function failedShare(
-  study: StudyTrials,
-  w: number,
-  counts: readonly Pick<WorkloadSummary, 'requests' | 'failed'>[],
-  level: number,
-): Estimate | null {
-  const { service: s } = study.plan.scenario.workloads[w]
-  const services = summariesOf(study.trials, s).map(aroundTheClock)
-  const seen = estimates.requestUnavailability(counts, level, services)
-  if (seen === null) return null
-  const samples = study.plan.sampling === null ? [] : study.trials.flatMap(t => t.workloads[w].sample ?? [])
-  return failedTogether(study, w, samples.length === 0 ? seen : withErrorOfWindows(seen, counts, samples))
+  const counts = trials.map(({ workloads }) => {
+    if (c === undefined) return workloads[w]
+    const { answered, failed } = workloads[w].classes![c]
+    return { requests: answered + failed, failed }
+  })
+  const requests = total(counts, one => one.requests)
+  const services = summariesOf(trials, plan.scenario.workloads[w].service).map(aroundTheClock)
+  const seen =
+    sample === undefined
+      ? estimates.requestUnavailability(counts, level, services)
+      : sampledUnavailability(sample, { workload: w, class: c }, requests, level)
+  return seen && failedTogether(study, w, seen)
 }
 
 /**

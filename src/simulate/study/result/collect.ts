@@ -16,7 +16,7 @@ import {
   withShare,
   worst,
 } from '../../../results/index.js'
-import { allDetectors, machinesOf, pagerAt, type Scenario, type Workload } from '../../../scenario/index.js'
+import { allDetectors, machinesOf, pagerAt, type Workload } from '../../../scenario/index.js'
 import { Model } from '../../../solve/model/index.js'
 import type { Plan } from '../../cluster/index.js'
 import { fingerprintOf } from '../../kernel/index.js'
@@ -28,7 +28,7 @@ import { domainUnavailabilities, nodeUnavailabilities } from '../metrics/unavail
 import { fidelityOf } from '../run/fidelity.js'
 import { type StudyTrials, total } from '../run/study-trials.js'
 import type { VariedScenario } from '../run/variation.js'
-import { sampledResult, windowsResult } from '../sampled/index.js'
+import { sampledResult } from '../sampled/index.js'
 import { levelAt } from '../verdicts/continuation.js'
 import { formulaOn } from '../verdicts/exact-formula.js'
 import { hasPrecision } from '../verdicts/precision.js'
@@ -65,14 +65,13 @@ export function collect(
   plan: Plan,
   trials: readonly TrialOrBatch[],
   context: StudyContext,
-  sampled?: { readonly scenario: Scenario } & Pick<StudyTrials, 'sample' | 'drawn'>,
+  sampled?: Pick<StudyTrials, 'sample' | 'drawn'>,
 ): RunResult {
   const { forced, firsts, trialsOnly, continued } = context
   const study: StudyTrials = { ...sampled, plan, trials, forced, firsts, trialsOnly }
   const atLook = (level: number): number => (continued ? levelAt(level, continued.errorShare) : level)
   const level = atLook(LEVEL)
   const { scenario } = plan
-  const written = sampled?.scenario ?? scenario
   const seen = trials.length > 0
   const judged = scenario.expectations.map(target => verdictOn(study, { ...target, level: atLook(target.level) }))
   const expectations = judged.map(({ result }) => withShare(result, scenario.certainty))
@@ -110,7 +109,7 @@ export function collect(
   const result: RunResult = {
     format: 'nines.run/1',
     version,
-    scenario: summaryOf(written, context),
+    scenario: summaryOf(scenario, context),
     trials: {
       asked: context.asked,
       done: trialCount(trials),
@@ -132,12 +131,13 @@ export function collect(
       : [],
     detectors: seen ? allDetectors(scenario).map((_, d) => detection(study, d)) : [],
     workloads,
-    ...(sampled?.sample !== undefined && { sampled: sampledResult(sampled.scenario, trials, sampled.sample, level) }),
-    ...(plan.sampling !== null && seen && { sampled: windowsResult(scenario, trials) }),
+    ...(sampled?.sample !== undefined && { sampled: sampledResult(sampled.sample, trials) }),
     ...(calls.length > 0 && { calls }),
     ...(seen && queueResults(study)),
     ...operationResults(study),
-    notes: seen ? notesOf(study, LEVEL, { leftOut: context.leftOut, precision: missed, judged, written }) : [],
+    notes: seen
+      ? notesOf(study, LEVEL, { leftOut: context.leftOut, precision: missed, judged, written: scenario })
+      : [],
     events: trials.reduce((sum, t) => sum + t.events, 0),
     fingerprint: fingerprintOf(trials.map(t => t.fingerprints ?? t.fingerprint)),
     reproduce: reproductionCommand(context, trialCount(trials)),

@@ -14,13 +14,13 @@ import { trialCount } from '../estimates/batch.js'
 import * as estimates from '../estimates/index.js'
 import { initialTransientOf } from '../estimates/initial-transient.js'
 import { meanOutageOf } from '../estimates/objectives.js'
+import { strikesByChance } from '../estimates/random-faults.js'
 import { forcedOf } from '../forced/index.js'
 import { failingOfService } from '../metrics/determined.js'
-import { strikesByChance } from '../metrics/timing-of-faults.js'
 import { fidelityNotes } from '../run/fidelity.js'
 import { type StudyTrials, summariesOf } from '../run/study-trials.js'
 import type { VariedScenario } from '../run/variation.js'
-import { sampleNotes, windowNotes } from '../sampled/index.js'
+import { sampleNotes } from '../sampled/index.js'
 import { precisionNotes } from '../verdicts/precision.js'
 import type { JudgedExpectation } from '../verdicts/reasons.js'
 import { defaultNotes } from './default-notes.js'
@@ -83,8 +83,7 @@ export function notesOf(
     ...notesOnProtocols(scenario),
     ...notesOnUnmodelledFaults(written),
     ...notesOnComparing(scenario),
-    ...(study.sample === undefined ? [] : sampleNotes(scenario, study.sample)),
-    ...(study.plan.sampling === null ? [] : windowNotes(study.trials)),
+    ...(study.sample === undefined ? [] : sampleNotes(study.sample)),
   ]
 }
 

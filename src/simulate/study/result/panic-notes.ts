@@ -5,26 +5,18 @@ import { talliesOf } from '../metrics/traffic.js'
 import { type StudyTrials, total } from '../run/study-trials.js'
 
 /** A note for each service whose balancer was in panic. */
-export function panicNotes({ plan, trials, sample }: StudyTrials): Note[] {
+export function panicNotes({ plan, trials }: StudyTrials): Note[] {
   return plan.scenario.services.flatMap((service, s): Note[] => {
     const panics = total(trials, one => one.services[s].panics ?? 0)
-    if (panics === 0 && !isPanicInSample(sample, s)) return []
+    if (panics === 0) return []
     const choices = total(talliesOf(trials, s), tally => tally.refused + total(tally.members, one => one.sent))
     const message = `Envoy was in panic for ${shareText(panics, choices)} of the attempts at ${service.id}: too few hosts were healthy, so it ${describeEffect(service)}; \`panic-threshold: 0%\` keeps to the healthy ones`
     return [{ code: 'R533', severity: 'warning', message, services: [service.id] }]
   })
 }
 
-function isPanicInSample(sample: StudyTrials['sample'], s: number): boolean {
-  const settled = sample?.services.flatMap(({ service, measures }) => (service === s ? [...measures.values()] : []))
-  const changes = sample?.classes.flatMap(({ traffic, outcomes }) => (traffic.service === s ? outcomes : []))
-  return [...(settled ?? []), ...(changes ?? [])].some(({ hadPanic }) => hadPanic === true)
-}
-
 function describeEffect({ balancer }: Service): string {
-  // The plan of sampled traffic has no balancers.
-  if (balancer === null) return 'no longer chose hosts by their health'
-  const use = balancer.config
+  const use = balancer!.config
   const refuses = 'config' in use && 'failOnPanic' in use.config && use.config.failOnPanic === true
   return refuses ? 'refused them' : 'sent them to unhealthy hosts too'
 }

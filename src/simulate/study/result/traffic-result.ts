@@ -6,7 +6,7 @@ import { causeOfRequest } from '../../cluster/index.js'
 import type { ClassTally, MemberTally, PeakTally, WorkloadSummary } from '../../tallies/index.js'
 import { trialCount } from '../estimates/batch.js'
 import * as estimates from '../estimates/index.js'
-import { failedShare, goodput, imbalanceOfWork, requestUnavailability, talliesOf } from '../metrics/traffic.js'
+import { goodput, imbalanceOfWork, requestUnavailability, talliesOf } from '../metrics/traffic.js'
 import { type StudyTrials, total } from '../run/study-trials.js'
 import { unrecoveredOf } from '../verdicts/overload-doubts.js'
 import { equalCausesOfRequests } from './equal-causes.js'
@@ -41,12 +41,11 @@ export function workloadResult(study: StudyTrials, w: number, level: number): Wo
     failed: whole(total(summaries, s => s.failed)),
     unavailability: requestUnavailability(study, w, level) ?? estimates.exactly(0, level, 'no request'),
     latency: merged(summaries.map(s => s.latency)),
-    errors: [...errors].sort(([a], [b]) => byText(a, b)).map(([kind, count]) => ({ kind, count: whole(count) })),
-    ...((closely || study.sample !== undefined) && { goodput: goodput(study, w, level) }),
-    ...((closely || study.sample !== undefined) &&
-      classes !== undefined && { classes: classes.map((_, c) => classResult(study, w, c, level)) }),
+    errors: rounded([...errors].sort(([a], [b]) => byText(a, b))).map(([kind, count]) => ({ kind, count })),
+    ...(closely && { goodput: goodput(study, w, level) }),
+    ...(closely && classes !== undefined && { classes: classes.map((_, c) => classResult(study, w, c, level)) }),
     ...(closely && { charges: chargesOf(study, summaries) }),
-    ...(hedge !== undefined && study.plan.sampling === null && { hedged: total(summaries, s => s.hedged ?? 0) }),
+    ...(hedge !== undefined && { hedged: whole(total(summaries, s => s.hedged ?? 0)) }),
     ...retriesOf(scenario.workloads[w], summaries),
     ...(unrecovered !== null && { unrecovered }),
     ...(worst.failed > 0 && { worstTrial: worst.trial }),
@@ -65,9 +64,12 @@ function retriesOf({ retryBudget }: Workload, summaries: readonly WorkloadSummar
 export function callResult(study: StudyTrials, w: number, level: number): CallResult {
   const { services, workloads } = study.plan.scenario
   const caller = services[workloads[w].caller ?? 0].id
-  const cancelled = total(study.trials, ({ workloads: all }) => all[w].cancelled ?? 0)
+  const cancelled = whole(total(study.trials, ({ workloads: all }) => all[w].cancelled ?? 0))
   const tallies = study.trials.flatMap(({ workloads: all }) => all[w].breaker ?? [])
-  const breaker = { opened: total(tallies, one => one.opened), rejected: total(tallies, one => one.rejected) }
+  const breaker = {
+    opened: whole(total(tallies, one => one.opened)),
+    rejected: whole(total(tallies, one => one.rejected)),
+  }
   return { ...workloadResult(study, w, level), caller, cancelled, ...(tallies.length > 0 && { breaker }) }
 }
 
@@ -80,7 +82,7 @@ function classResult(study: StudyTrials, w: number, c: number, level: number): C
     id: classes[c].id,
     requests: whole(total(summaries, s => s.requests)),
     failed: whole(total(summaries, s => s.failed)),
-    unavailability: failedShare(study, w, summaries, level) ?? estimates.exactly(0, level, 'no request'),
+    unavailability: requestUnavailability(study, w, level, c) ?? estimates.exactly(0, level, 'no request'),
     latency: merged(tallies.map(tally => tally.latency)),
   }
 }
@@ -92,7 +94,7 @@ function chargesOf(
   const counts = new Map<number, number>()
   for (const { charges = [] } of summaries)
     for (const { cause, count } of charges) counts.set(cause, (counts.get(cause) ?? 0) + count)
-  return [...counts]
+  return rounded([...counts])
     .sort(([a, m], [b, n]) => n - m || a - b)
     .map(([cause, requests]) => ({ ...causeOfRequest(plan, cause), requests }))
 }
@@ -126,7 +128,8 @@ export function trafficOf({ plan, trials }: StudyTrials, s: number, level: numbe
   })
   const presence = present.map(({ time }) => time / measured)
   const areAllPresent = presence.length === members.length && presence.every(share => share === 1)
-  const interval = areAllPresent || busiest.length > 0 ? imbalanceOfWork(tallies, level) : null
+  const hasInterval = plan.sampling === null && (areAllPresent || busiest.length > 0)
+  const interval = hasInterval ? imbalanceOfWork(tallies, level) : null
   const ratios =
     busiest.length > 0
       ? { attempts: peakRatio(busiest.map(one => one.attempts)), work: peakRatio(busiest.map(one => one.work)) }
@@ -165,6 +168,16 @@ function peakRatio(tallies: readonly PeakTally[]): number {
 
 /** Counts of a weighted sample are not whole. */
 const whole = Math.round
+
+/** Rounds counts such that each running total is within a half of the exact one. Zeros are dropped. */
+function rounded<Key>(counts: readonly (readonly [Key, number])[]): (readonly [Key, number])[] {
+  let exact = 0
+  return counts.flatMap(([key, count]) => {
+    const own = whole(exact + count) - whole(exact)
+    exact += count
+    return own > 0 ? [[key, own] as const] : []
+  })
+}
 
 const merged = (histograms: readonly Histogram[]): QuantileTable | null =>
   histogramTable(estimates.mergedHistogram(histograms))

@@ -4,15 +4,7 @@ import { mean } from '../../../base/distributions/index.js'
 import { sum } from '../../../base/numerics/index.js'
 import { grouped } from '../../../base/units/index.js'
 import { leastEventRate } from '../../../scenario/index.js'
-import {
-  expectedEvents,
-  LoadProfile,
-  type Plan,
-  stride,
-  trialInSteps,
-  trialWithPauses,
-  type World,
-} from '../../cluster/index.js'
+import { LoadProfile, type Plan, stride, trialInSteps, trialWithPauses, type World } from '../../cluster/index.js'
 import { KernelLimitError } from '../../kernel/index.js'
 import type { TrialSummary } from '../../tallies/index.js'
 import { BusyFaults } from './busy-faults.js'
@@ -36,13 +28,14 @@ const ROUNDS_AT_START = 20
 const largestWatch = ({ watches }: Plan): number =>
   watches.reduce((most, { members, observers }) => Math.max(most, members.length * observers.length), 0)
 
+/** The events of a whole trial, extrapolated from those so far. */
+export const expectedEvents = ({ sim, plan, now }: World): number => sim.dispatched * (plan.to / Math.max(1, now))
+
 /** The first trial of a study so far, and the number of events in a trial that it suggests. */
 export interface FirstTrialProgress {
   /** Runs to the next pause, or to the end. */
   next(): IteratorResult<unknown, TrialSummary>
   readonly events: number
-  /** Set while a trial with windows of requests has not ended. `events` may then be many times too high, but it has these. */
-  readonly leastEvents?: number
 }
 
 /**
@@ -73,8 +66,7 @@ export function beginStudy(
     if (limit <= burstEvents && expected > limit && expected < excessFactor * limit) continue
     const ofRequests = limit > burstEvents ? leastEventsOfRequests(step.value) : 0
     if (ofRequests > limit) throw tooManyEvents(plan, Math.max(expected, ofRequests), busy)
-    if (expected < excessFactor * limit)
-      return { next: () => steps.next(), events: expected, ...(plan.sampling !== null && { leastEvents: events }) }
+    if (expected < excessFactor * limit) return { next: () => steps.next(), events: expected }
     if (events + paceEvents > Math.min(limit, most)) throw tooManyEvents(plan, expected, busy)
   }
 }
@@ -102,7 +94,7 @@ function leastEventsOfRequests({ plan, now, sim }: World): number {
   const { workloads, faults, horizon } = scenario
   const isOpenLoop = workloads.every(({ arrivals }) => arrivals?.kind !== 'clients' && arrivals?.kind !== 'replay')
   if (plan.sampling !== null || workloads.length === 0 || !isOpenLoop) return 0
-  const load = new LoadProfile(scenario, null)
+  const load = new LoadProfile(scenario)
   const periods = workloads.map(({ arrivals }) => (arrivals?.kind === 'profile' && arrivals.period) || Infinity)
   const meanRateUntil = (time: number): number => {
     const end = Math.max(1, Math.min(time, MOST_PERIODS * Math.min(...periods)))

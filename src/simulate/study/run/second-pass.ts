@@ -1,12 +1,10 @@
 import { sum } from '../../../base/numerics/index.js'
-import type { Plan } from '../../cluster/index.js'
+import { type Plan, stride, trialWithPauses } from '../../cluster/index.js'
 import type { TrialSummary } from '../../tallies/index.js'
 import {
-  countedWorkloads,
   leastEventsOf,
   type RunTasks,
-  sampleOfConfigurations,
-  sampleOfWindows,
+  sampleOfWorkload,
   sampleTraffic,
   weighTrials,
   withSampledCounts,
@@ -15,6 +13,7 @@ import type { PlannedWork, Stage } from './planned-work.js'
 import type { Plans } from './plans.js'
 import type { StudyTrials } from './study-trials.js'
 import type { PassResult, PassTask } from './tasks.js'
+import { turn } from './trials.js'
 import type { WorkerPool } from './worker-pool.js'
 
 /** A task of sampled traffic takes about as long as this many events. */
@@ -38,34 +37,39 @@ export interface PassContext {
 export class Stopped extends Error {}
 
 /** Whether the figures of a trial's requests are known only after the last trial. */
-export const needsSecondPass = (plan: Plan): boolean =>
-  plan.exposed.length > 0 || (plan.sampling !== null && countedWorkloads(plan).length > 0)
+export const needsSecondPass = (plan: Plan): boolean => plan.sampling !== null
 
 /**
  * Adds sampled requests to trials that ran without them, and draws their months and minutes. Null if it was stopped: a
  * part of a sample cannot be weighted.
  */
 export async function secondPass(pass: PassContext, trials: readonly TrialSummary[]): Promise<StudyTrials | null> {
-  const base = pass.plans.of(pass.variant)
-  const { plan } = base
-  if (plan.sampling !== null)
-    return { plan, ...withSampledCounts(plan, pass.seed, trials, w => sampleOfWindows(plan, trials, w)) }
+  const { plan } = pass.plans.of(pass.variant)
+  const work: RunTasks = tasks => {
+    const events = sum(tasks.map(task => leastEventsOf(plan, task)))
+    if (tasks.length > 0) pass.onPlan?.({ trials: tasks.length, events, bound: 'least', isSample: true })
+    return workOf(pass)(tasks)
+  }
   try {
-    const work = workOf(pass) as RunTasks
-    const sample = await sampleTraffic(base, pass.seed, trials, tasks => {
-      const events = sum(tasks.map(task => leastEventsOf(base, task)))
-      if (tasks.length > 0) pass.onPlan?.({ trials: tasks.length, events, bound: 'least', isSample: true })
-      return work(tasks)
-    })
-    const weighed = weighTrials(base, trials, sample)
-    return {
-      plan,
-      sample,
-      ...withSampledCounts(plan, pass.seed, weighed, w => sampleOfConfigurations(base, trials, sample, w)),
-    }
+    const surveyed: TrialSummary[] = []
+    for (const trial of trials) surveyed.push(await withSurvey(pass, trial))
+    const sample = await sampleTraffic(plan, pass.seed, surveyed, work)
+    const weighed = weighTrials(sample.strata, surveyed)
+    return { plan, sample, ...withSampledCounts(plan, pass.seed, weighed, w => sampleOfWorkload(sample.strata, w)) }
   } catch (error) {
     if (error instanceof Stopped) return null
     throw error
+  }
+}
+
+/** Replays must meet what the survey says. So a trial that another version has stored gets the survey of this one. */
+async function withSurvey({ plans, variant, seed, stop }: PassContext, trial: TrialSummary): Promise<TrialSummary> {
+  if (trial.survey !== undefined && trial.simulatedBy === undefined) return trial
+  const steps = trialWithPauses(plans.of(variant).plan, seed, trial.trial, stride)
+  for (let step = steps.next(); ; step = steps.next()) {
+    await turn()
+    if (step.done) return { ...trial, survey: step.value.survey }
+    if (stop.requested) throw new Stopped()
   }
 }
 

@@ -1,13 +1,19 @@
+import type { Scenario } from '../../../scenario/index.js'
+import type { Plan } from '../../cluster/index.js'
 import { type ForcedTask, type ForcedTrials, runForced } from '../forced/index.js'
-import { type BaseScenario, performInSteps, type SampledTask, type Steps, type TaskResult } from '../sampled/index.js'
+import { type ReplayResult, type ReplayTask, runReplays, type Steps } from '../sampled/index.js'
 
 /** Work after the trials: sampled traffic, or side runs. It can run on any thread and in any order. */
-export type PassTask = SampledTask | ForcedTask
+export type PassTask = ReplayTask | ForcedTask
 
-export type PassResult<T extends PassTask> = T extends SampledTask ? TaskResult<T> : ForcedTrials
+export type PassResult<T extends PassTask> = T extends ReplayTask ? ReplayResult[] : ForcedTrials
 
 /** Side runs are short, and make no pause. */
-export function* taskInSteps<T extends PassTask>(base: BaseScenario, seed: string, task: T): Steps<PassResult<T>> {
+export function* taskInSteps<T extends PassTask>(
+  base: { readonly scenario: Scenario; readonly plan: Plan },
+  seed: string,
+  task: T,
+): Steps<PassResult<T>> {
   const own: PassTask = task
-  return (own.kind === 'forced' ? runForced(base, seed, own) : yield* performInSteps(base, seed, own)) as PassResult<T>
+  return (own.kind === 'forced' ? runForced(base, seed, own) : yield* runReplays(base.plan, seed, own)) as PassResult<T>
 }

@@ -1,4 +1,4 @@
-/** What happens when a trial would exceed its limit of events: a run samples its requests, or offers what does work. */
+/** What happens when a run has too many events: it samples its requests, or offers what does work. */
 import {
   breaches,
   describeShortRun,
@@ -6,12 +6,14 @@ import {
   leastEventRate,
   requestExpectations,
   type Scenario,
+  samplesWithoutLoss,
   unsampled,
 } from '../../../scenario/index.js'
 import { compile } from '../../cluster/index.js'
 import { KernelLimitError } from '../../kernel/index.js'
 import { beginStudy, isWithinLimit } from './event-budget.js'
 import { maySample } from './fidelity.js'
+import { hasFirstTrial, type TrialStore } from './trial-store.js'
 import { type Variation, vary } from './variation.js'
 
 export const hasTooManyEvents = (error: unknown): error is KernelLimitError =>
@@ -21,31 +23,60 @@ export const hasTooManyEvents = (error: unknown): error is KernelLimitError =>
 export const maySampleUnasked = (written: Scenario, asked: Variation): boolean =>
   asked.traffic === undefined && !isStated(written, '', 'traffic') && maySample(vary(written, asked).scenario)
 
-export const sampledUnasked = <T extends Variation>(asked: T): T => ({ ...asked, traffic: 'sampled', isUnasked: true })
-
 /** Retries, hedging and health checks are assumed to multiply the events of requests by at most this. */
 const MOST_GROWTH = 25
 /** A generous number of checks and heartbeats of one node in a microsecond: 100 a second. */
 const EVENT_RATE_OF_NODE = 1e-4
 
-/** Whether a run would refuse this scenario at its beginning. Small scenarios are not simulated for that. */
-export function isTooLarge(scenario: Scenario, seed: string): boolean {
+/** The events of a run that take a minute or two. Beyond them, a sample is taken where it can answer as much. */
+const EVENTS_OF_RUN = 300_000_000
+
+/**
+ * Whether a trial would exceed its limit of events, or so many trials would take long and a sample would do. Small
+ * scenarios are not simulated for that.
+ */
+export function isTooLarge(scenario: Scenario, seed: string, trials: number): boolean {
+  const ofRun = samplesWithoutLoss(scenario) ? EVENTS_OF_RUN / trials : Infinity
+  const most = Math.min(scenario.limits.eventsPerTrial, ofRun)
   const rate = MOST_GROWTH * leastEventRate(scenario) + EVENT_RATE_OF_NODE * scenario.nodes.length
-  if (rate * (scenario.warmup + scenario.horizon) < scenario.limits.eventsPerTrial) return false
+  if (rate * (scenario.warmup + scenario.horizon) < most) return false
+  // Failed requests may have fewer events, and the profile of a load may be low in the time of a trial.
+  const isSteady = scenario.workloads.every(
+    ({ arrivals }) => arrivals?.kind !== 'profile' || (arrivals.period > 0 && arrivals.period <= scenario.horizon),
+  )
+  if (isSteady && leastEventRate(scenario) * scenario.horizon > 2 * most) return true
   try {
-    beginStudy(compile(scenario), seed)
-    return false
+    const { events } = beginStudy(compile(scenario), seed)
+    return events > scenario.limits.eventsPerTrial || (events > ofRun && savesBySampling(scenario, seed, events))
   } catch (error) {
     if (hasTooManyEvents(error)) return true
     throw error
   }
 }
 
-/** The options with the traffic that a run would choose, for commands that simulate the same trials in another way. */
-export function withTrafficOfRun<T extends Variation & { readonly seed?: string }>(written: Scenario, asked: T): T {
-  const isNeeded =
-    maySampleUnasked(written, asked) && isTooLarge(vary(written, asked).scenario, asked.seed ?? written.seed)
-  return isNeeded ? sampledUnasked(asked) : asked
+/** Trials may be long for other reasons than their requests and health checks. */
+const savesBySampling = (scenario: Scenario, seed: string, events: number): boolean =>
+  beginStudy(compile(vary(scenario, { traffic: 'sampled' }).scenario), seed).events < events / 4
+
+interface RunOptions extends Variation {
+  readonly seed?: string
+  readonly trials?: number
+  readonly precision?: number
+  readonly store?: TrialStore
+}
+
+/**
+ * The options with the traffic that a run chooses. The choice depends on events and never on a clock. Stored trials with
+ * all their requests are used as they are.
+ */
+export function withTrafficOfRun<T extends RunOptions>(written: Scenario, asked: T): T {
+  if (!maySampleUnasked(written, asked)) return asked
+  const { scenario } = vary(written, asked)
+  // With a precision, `trials` is only the most.
+  const trials = (asked.precision ?? scenario.precision) > 0 ? scenario.trials : (asked.trials ?? scenario.trials)
+  const isStored = asked.store !== undefined && hasFirstTrial(asked.store, scenario)
+  const isNeeded = !isStored && isTooLarge(scenario, asked.seed ?? written.seed, trials)
+  return isNeeded ? { ...asked, traffic: 'sampled', isUnasked: true } : asked
 }
 
 /**

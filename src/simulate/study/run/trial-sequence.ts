@@ -39,7 +39,6 @@ export class TrialSequence {
   /** Ranges that wait for an earlier one, by the number of trials before them. */
   readonly #early = new Map<number, FinishedRange>()
   #done = 0
-  #plan = { until: 0, trials: 0, mayEndEarly: false, isFurther: false, later: 0 }
 
   constructor(pool: WorkerPool, options: SequenceOptions) {
     this.trials = new TrialBatches(options.plan)
@@ -49,22 +48,14 @@ export class TrialSequence {
 
   /** Says how much work is left up to trial number `until`. With `mayEndEarly`, a precision may end it before. */
   announce(until: number, mayEndEarly: boolean, later = 0): void {
-    const isFurther = this.trials.count > 0
-    this.#plan = { until, trials: until - this.trials.count, mayEndEarly, isFurther, later }
-    this.#estimate()
-  }
-
-  #estimate(): void {
     const { plan, firstTrial, onPlan } = this.#options
-    const { until, trials, mayEndEarly, isFurther, later } = this.#plan
     const { count, events } = this.trials
-    const each = count > 0 ? events / count : (firstTrial.leastEvents ?? firstTrial.events)
-    const isLeast = count === 0 && firstTrial.leastEvents !== undefined
+    const each = count > 0 ? events / count : firstTrial.events
     onPlan?.({
-      trials,
+      trials: until - count,
       events: (until - count) * (each + EVENTS_OF_START),
-      bound: mayEndEarly ? 'most' : isLeast ? 'least' : 'about',
-      isFurther,
+      bound: mayEndEarly ? 'most' : 'about',
+      isFurther: count > 0,
       later,
       maySample: gainsBySampling(plan.scenario),
     })
@@ -93,7 +84,6 @@ export class TrialSequence {
       } catch (error) {
         failures.push({ before, error })
       }
-      if (before === 0 && firstTrial.leastEvents !== undefined) this.#estimate()
       onRange(this.#done)
       return true
     }, left)

@@ -6,7 +6,14 @@ import type { TrialRunner } from './trials.js'
 export interface TrialStore {
   /** @param scenario the one with this digest. An earlier version may have stored its trials under another. */
   get(digest: string, trial: number, scenario: Scenario): TrialSummary | undefined
+  /** Whether it has a trial. A store needs this only if `get` takes a missing trial for a mistake. */
+  has?(digest: string, trial: number, scenario: Scenario): boolean
   put(digest: string, trials: readonly TrialSummary[]): void
+}
+
+export function hasFirstTrial(store: TrialStore, scenario: Scenario): boolean {
+  const digest = scenarioDigest(scenario)
+  return store.has?.(digest, 1, scenario) ?? store.get(digest, 1, scenario) !== undefined
 }
 
 /** Returns a function that makes a runner use the store. */

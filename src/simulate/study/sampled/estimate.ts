@@ -1,7 +1,6 @@
 /**
- * Confidence intervals for the failed share and the latency of a workload whose requests were sampled by
- * configurations. Both have two errors, which are treated as independent: the trials differ in their faults, and all
- * trials share one finite sample of requests (`weigh.ts`).
+ * Confidence intervals for the failed share and the latency of sampled requests. Both have two errors, which are treated
+ * as independent: the trials differ in their faults, and all trials share one finite sample.
  *
  * The failed share is F / R, the failed requests of all trials over all their requests. Its interval is Student's t on
  * ln(F / R), with the variance V = Vt + Vs:
@@ -10,91 +9,89 @@
  * - Vs = Var F / F² is the variance from the sample, moved to the log scale by the delta method, with νs degrees of
  *   freedom.
  *
- * V has V² / (Vt² / νt + Vs² / νs) degrees of freedom (Welch–Satterthwaite).
+ * V has V² / (Vt² / νt + Vs² / νs) degrees of freedom (Welch–Satterthwaite). What the sample may have missed, and what it
+ * has not simulated, raises the upper end. The lower end lacks the failures that are only assumed.
  */
 import { exp, log, studentQuantile, sum } from '../../../base/numerics/index.js'
-import { histogramQuantile, logInterval, logRatioSpread, type Spread } from '../../../base/statistics/index.js'
+import {
+  halfWidth,
+  histogramQuantile,
+  logInterval,
+  logRatioSpread,
+  type Spread,
+} from '../../../base/statistics/index.js'
 import type { Estimate } from '../../../results/index.js'
-import { type AllHoursSummary, aroundTheClock, type ServiceSummary, type WorkloadSummary } from '../../tallies/index.js'
-import type { TrafficSample } from './sample-traffic.js'
-import { latencySections, type SampleSpread, spreadOfSample } from './weigh.js'
+import { hasRandomFaults } from '../estimates/random-faults.js'
+import { addUpErrors, boundUnseen, type RequestGroup, type SampleError } from './errors.js'
+import type { Strata, TrafficSample } from './strata.js'
+import { StateStratum } from './stratum.js'
+import { latencySections } from './weigh.js'
 
-/** The sources of the variance of a workload's failed share, on the logarithm of the share. */
-export interface VarianceParts {
-  readonly trials: number
-  readonly settled: number
-  readonly changes: number
-}
-
-export interface SampledEstimate {
-  readonly estimate: Estimate
-  readonly parts: VarianceParts
-  readonly spread: SampleSpread
-}
-
-/** The service of a workload in the sample, and the index of the workload among those that call the service. */
-function placeOf(sample: TrafficSample, w: number): { readonly place: number; readonly part: number } {
-  const place = sample.services.findIndex(({ load }) => load.workloads.includes(w))
-  return { place, part: sample.services[place].load.workloads.indexOf(w) }
+/** Vt. */
+export function spreadBetweenTrials(strata: Strata, { parts, failed }: SampleError): Spread {
+  if (!(failed > 0)) return { variance: 0, dof: 1 }
+  if (strata.courses.length === 1) return spreadOfOneTrial(strata, parts, failed)
+  const shares = strata.courses.map(() => ({ numerator: 0, denominator: 1 }))
+  for (const { stratum, failed: ofStratum } of parts)
+    for (const [t, size] of stratum.sizes) shares[t].numerator += (ofStratum * size) / stratum.size
+  return logRatioSpread(shares)
 }
 
 /**
- * The share of the requests of workload `w` that fail. Each of `summaries` has the requests that are expected from the
- * configurations and changes of one trial.
+ * Vt for a single trial. A Poisson number n of faults with exponential lengths has a sum with the relative variance
+ * 2 / n. So a stratum with n places and the share s of the failures adds 2 s² / n.
  */
+function spreadOfOneTrial({ plan }: Strata, parts: SampleError['parts'], failed: number): Spread {
+  const isOfFault = ({ stratum }: SampleError['parts'][number]): boolean =>
+    !(stratum instanceof StateStratum) || stratum.condition.harm > 0
+  const ofFaults = hasRandomFaults(plan) ? parts.filter(one => one.failed > 0 && isOfFault(one)) : []
+  const variance = sum(ofFaults.map(one => (2 * (one.failed / failed) * (one.failed / failed)) / one.stratum.count))
+  return { variance, dof: Math.max(1, sum(ofFaults.map(({ stratum }) => stratum.count))) }
+}
+
+const known = new WeakMap<TrafficSample, Map<string, SampleError>>()
+
+export function errorInSample(sample: TrafficSample, group: RequestGroup): SampleError {
+  const errors = known.get(sample) ?? new Map<string, SampleError>()
+  known.set(sample, errors)
+  const key = `${group.workload} ${group.class}`
+  if (!errors.has(key)) errors.set(key, addUpErrors(sample.strata, group))
+  return errors.get(key)!
+}
+
+/** The share of a group of requests that fail, of `requests` in all trials. */
 export function sampledUnavailability(
-  summaries: readonly WorkloadSummary[],
-  services: readonly ServiceSummary[],
   sample: TrafficSample,
-  w: number,
+  group: RequestGroup,
+  requests: number,
   level: number,
-): SampledEstimate {
-  const { place, part } = placeOf(sample, w)
-  const spread = spreadOfSample(sample, place, part)
-  const shares = summaries.map(({ failed, requests }) => ({ numerator: failed, denominator: requests }))
-  const failed = sum(shares.map(share => share.numerator))
-  const requests = sum(shares.map(share => share.denominator))
-  // Parts of the sample without a failure have no variance, so a Poisson bound on their failures raises the upper end.
-  // See `SampleSpread.unseen`.
-  const unseenBound = -log((1 - level) / 2) * spread.unseen
-  const none = { trials: 0, settled: 0, changes: 0 }
+): Estimate {
+  const error = errorInSample(sample, group)
+  const { failed, parts, unknown } = error
+  const beyond = requests > 0 ? boundUnseen(parts, level) / requests + unknown : 1
+  const basis = `sampled, ${sample.simulated} requests simulated in ${parts.length} strata`
   if (!(failed > 0)) {
-    const high = requests > 0 ? Math.min(1, unseenBound / requests) : 1
-    const method = `sampled, ${sample.simulated} requests simulated: none failed, exact Poisson bound`
-    return { estimate: { value: 0, low: 0, high, level, method }, parts: none, spread }
+    const method = `${basis}: none failed, Poisson bound`
+    return { value: 0, low: 0, high: Math.min(1, beyond), level, method }
   }
-  const toLogScale = 1 / (failed * failed)
-  const betweenTrials =
-    shares.length > 1 ? logRatioSpread(shares) : spreadOfOne(aroundTheClock(services[0]), failed / requests)
-  const parts = {
-    trials: betweenTrials.variance,
-    settled: spread.settled * toLogScale,
-    changes: spread.changes * toLogScale,
-  }
-  const sampleVariance = parts.settled + parts.changes
-  const variance = betweenTrials.variance + sampleVariance
-  const welchDenominator =
-    (betweenTrials.variance * betweenTrials.variance) / betweenTrials.dof +
-    (sampleVariance * sampleVariance) / spread.dof
-  const dof = welchDenominator > 0 ? (variance * variance) / welchDenominator : 1
-  const trials =
-    shares.length > 1
-      ? `jackknife over ${shares.length} trials`
-      : `the ${aroundTheClock(services[0]).outages} outages of one trial`
-  const method = `sampled, ${sample.simulated} requests simulated: on the log of the ratio, variance of the ${trials} plus W² var p of ${sample.services[place].measures.size} settled configurations plus N² var x of ${sample.classes.filter(c => c.traffic === sample.services[place]).length} classes of changes; a Poisson bound for those where none failed`
-  const interval = logInterval(failed / requests, { variance, dof }, level, method)
-  return { estimate: { ...interval, high: Math.min(1, interval.high + unseenBound / requests) }, parts, spread }
+  const ofTrials = spreadBetweenTrials(sample.strata, error)
+  const ofSample = error.variance / (failed * failed)
+  const variance = ofTrials.variance + ofSample
+  const denominator = (ofTrials.variance * ofTrials.variance) / ofTrials.dof + (ofSample * ofSample) / error.dof
+  const dof = denominator > 0 ? (variance * variance) / denominator : 1
+  const trials = sample.strata.courses.length
+  const between = trials > 1 ? `jackknife over ${trials} trials` : 'faults of one trial'
+  const method = `${basis}: on the log of the ratio, variance of the ${between} plus that of the sample; a Poisson bound where few failed`
+  const interval = logInterval(Math.min(1, failed / requests), { variance, dof }, level, method)
+  const seenShare = Math.max(0, 1 - sum(parts.map(({ assumed }) => assumed)) / failed)
+  return { ...interval, low: seenShare * interval.low, high: Math.min(1, interval.high + beyond) }
 }
 
-/**
- * Vt for a single trial, from its n outages. With a Poisson number of exponential outages, the downtime has the
- * relative variance 2 / n. If a share s of the failed requests falls in outages, the failures therefore have the
- * relative variance 2 s² / n. The error of the other failures is left to Vs.
- */
-function spreadOfOne({ outages, downtime, measured }: AllHoursSummary, failedShare: number): Spread {
-  if (outages === 0) return { variance: 0, dof: 1 }
-  const shareInOutages = Math.min(1, downtime / measured / failedShare)
-  return { variance: (shareInOutages * shareInOutages * 2) / outages, dof: outages }
+/** The part of that interval's half-width which comes from the sample alone. More trials do not reduce it. */
+export function halfWidthOfSample(sample: TrafficSample, workload: number, level: number): number {
+  const error = errorInSample(sample, { workload })
+  if (error.requests === 0) return 1
+  return (halfWidth(error, level) + boundUnseen(error.parts, level)) / error.requests + error.unknown
 }
 
 /**
@@ -107,11 +104,8 @@ function spreadOfOne({ outages, downtime, measured }: AllHoursSummary, failedSha
  * scale, where high quantiles are less skewed.
  */
 export function sampledLatency(betweenTrials: Estimate, sample: TrafficSample, w: number, p: number): Estimate {
-  const { place, part } = placeOf(sample, w)
   const { value, low, high, level } = betweenTrials
-  const quantiles = latencySections(sample, place, part).flatMap(one =>
-    one.count > 0 ? [histogramQuantile(one, p)] : [],
-  )
+  const quantiles = latencySections(sample.strata, w).flatMap(one => (one.count > 0 ? [histogramQuantile(one, p)] : []))
   const n = quantiles.length
   if (n < 2 || !(value > 0)) return betweenTrials
   const logDeviations = quantiles.map(quantile => log(Math.max(1, quantile) / value))

@@ -1,15 +1,22 @@
-/** Simulates requests for a sample of the time, and weights them by the time in each configuration. */
-export { episodeOf, type TrialSpan, worstChange } from './episode.js'
-export { sampledLatency, sampledUnavailability } from './estimate.js'
-export { sampleNotes } from './sample-notes.js'
-export { type RunTasks, sampleTraffic, type TrafficSample } from './sample-traffic.js'
+/**
+ * Estimates the requests of trials that ran without them, by stratified sampling.
+ *
+ * 1. `course.ts` divides the survey of each trial into changes and the time between them, and `strata.ts` sorts both by
+ *    their kind and the level of the load.
+ * 2. `settling.ts` finds for each state how long requests must arrive before they count.
+ * 3. `draws.ts` picks windows and changes from all trials. `replays.ts` repeats their trials up to there, and
+ *    `counting.ts` counts their requests. `allocation.ts` asks for more where the error is.
+ * 4. `weigh.ts` gives each trial its share of each stratum, and `estimate.ts` adds the errors of `errors.ts`.
+ */
+export { withBalancerFigures } from './balancer-figures.js'
+export { simulatedStrata } from './errors.js'
+export { halfWidthOfSample, sampledLatency, sampledUnavailability } from './estimate.js'
+export { leastEventsOf, type ReplayResult, type ReplayTask, type RunTasks, runReplays } from './replays.js'
+export { findCollapses, sampleNotes } from './sample-notes.js'
+export { sampleTraffic } from './sample-traffic.js'
 export { sampledResult } from './sampled-result.js'
-export { sampleOfConfigurations } from './slas/of-configurations.js'
-export { sampleOfWindows } from './slas/of-windows.js'
+export { sampleOfWorkload } from './slas/of-strata.js'
 export { countedWorkloads, type SampledCounts, withSampledCounts } from './slas/sampled-counts.js'
-export type { BaseScenario } from './staged.js'
 export type { Steps } from './steps.js'
-export { takeTally } from './tallies.js'
-export { leastEventsOf, performInSteps, type SampledTask, type TaskResult } from './tasks.js'
+export type { TrafficSample } from './strata.js'
 export { weighTrials } from './weigh.js'
-export { unseenFailures, windowNotes, windowsResult, withErrorOfWindows } from './windows.js'

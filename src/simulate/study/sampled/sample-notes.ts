@@ -1,40 +1,52 @@
+/** What a sample has seen of overloads that do not end, and the notes on its reliability. */
 import { sum } from '../../../base/numerics/index.js'
-import type { Note } from '../../../results/index.js'
-import type { Scenario } from '../../../scenario/index.js'
-import type { TrafficSample } from './sample-traffic.js'
+import { grouped } from '../../../base/units/index.js'
+import type { Note, WorkloadResult } from '../../../results/index.js'
+import type { TrafficSample } from './strata.js'
 
-/** Notes that concern the reliability of sampled requests. */
-export function sampleNotes({ services: written }: Scenario, { services, classes, fine }: TrafficSample): Note[] {
-  const notes: Note[] = []
-  for (const service of services) {
-    const { id } = written[service.service]
-    const measures = [...service.measures.values()]
-    const unsettled = measures.filter(measure => measure.unsettled !== '').length
-    if (unsettled > 0) {
-      notes.push(
-        note(
-          'R411',
-          `${id}: ${unsettled} of its ${measures.length} states never settle, so they were simulated request by request`,
-        ),
-      )
+/**
+ * The trials with a kind of change after which requests of workload `w` were still failing when a simulation was cut short or its trial
+ * ended, although the state after it has settled without such trouble. Null if the system always recovered.
+ */
+export function findCollapses({ strata }: TrafficSample, w: number): NonNullable<WorkloadResult['unrecovered']> | null {
+  const trials = new Set<number>()
+  let failing = 0
+  for (const { draws, sizes } of strata.changes.values()) {
+    for (const { replay, counted } of draws) {
+      const { unrecovered } = counted
+      if (replay.aim !== 'change' || replay.next === null || !unrecovered?.failing[w]) continue
+      const isAtEnd =
+        replay.until === strata.plan.scenario.horizon && unrecovered.at > replay.to + strata.plan.sampling!.quiet
+      if (!unrecovered.isCut && !isAtEnd) continue
+      failing = Math.max(failing, unrecovered.failing[w])
+      for (const t of sizes.keys()) trials.add(t)
     }
-    const coarse = measures.filter(({ precise, unsettled: why }) => !precise && why === '').length
-    const own = classes.filter(c => c.traffic === service)
-    const cut = sum(own.map(({ outcomes }) => outcomes.filter(outcome => outcome.cut).length))
-    const reasons = [
-      ...(coarse > 0
-        ? [
-            `the sample of requests reached its limit in ${coarse} of its ${measures.length} states, which widens the confidence interval`,
-          ]
-        : []),
-      ...(cut > 0
-        ? [`${cut} simulations of changes were cut short; the rest is assumed to continue as they ended`]
-        : []),
-      ...(fine ? [] : ['the sample of requests after faults reached its limit']),
-    ]
-    if (reasons.length > 0) notes.push({ ...note('R412', `${id}: ${reasons.join('; ')}`), severity: 'warning' })
+  }
+  return trials.size === 0 ? null : { trials: trials.size, failing }
+}
+
+export function sampleNotes({ strata, isTooSmall }: TrafficSample): Note[] {
+  const unsettled = strata.states.filter(({ settling }) => settling?.leadIn === Infinity)
+  const cut = sum(
+    [...strata.changes.values()].map(({ draws }) => draws.filter(one => one.counted.unrecovered?.isCut).length),
+  )
+  const reasons = [
+    ...(isTooSmall ? ['the sample reached its limit before it had the requested precision'] : []),
+    ...(cut > 0
+      ? [`${grouped(cut)} of its simulations ended before their queues had settled, so all later requests may fail`]
+      : []),
+  ]
+  const notes: Note[] = []
+  if (unsettled.length > 0) {
+    const message = `queues do not settle in ${unsettled.length} of ${strata.states.length} states, such as "${unsettled[0].label}", so each is simulated from its start`
+    notes.push({ code: 'R411', severity: 'note', message })
+  }
+  if (reasons.length > 0) {
+    notes.push({
+      code: 'R412',
+      severity: 'warning',
+      message: `${reasons.join('; ')}; a higher \`requests\` under \`traffic\` allows more`,
+    })
   }
   return notes
 }
-
-const note = (code: string, message: string): Note => ({ code, severity: 'note', message })

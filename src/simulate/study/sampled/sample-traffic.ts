@@ -1,152 +1,115 @@
 import { sum } from '../../../base/numerics/index.js'
+import { SeedTree } from '../../../base/random/index.js'
+import type { Plan } from '../../cluster/index.js'
 import type { TrialSummary } from '../../tallies/index.js'
-import { allocate, meetsTarget, type PrecisionTarget, pilots, SampledClass } from './allocation.js'
-import { Classes } from './classes.js'
-import { ServiceTraffic } from './measures-of-traffic.js'
-import { walk } from './paths.js'
-import { type SettledMeasure, sampling } from './settled.js'
-import { simulationsForMonths } from './slas/of-configurations.js'
-import type { BaseScenario } from './staged.js'
-import type { SampledTask, TaskResult } from './tasks.js'
-import type { TransientOutcome } from './transient.js'
+import { workOfEvent } from '../estimates/work-of-event.js'
+import { allocate, judgePrecision } from './allocation.js'
+import { type ChangeAim, type CountedRequests, requestsOfClients } from './counting.js'
+import { drawChange, drawWindow, type PlannedDraw } from './draws.js'
+import { type AnyStratum, weighDraws } from './errors.js'
+import { type Replay, type ReplayResult, type RunTasks, runAll } from './replays.js'
+import { Strata, type TrafficSample } from './strata.js'
+import { StateStratum } from './stratum.js'
 
-/** Runs tasks, several at a time, and returns their results in order. */
-export type RunTasks = <T extends SampledTask>(tasks: readonly T[]) => Promise<TaskResult<T>[]>
+/** The rarest states, which have this share of `floor` of the requests together, are bounded without a look. */
+const NEGLIGIBLE = 1e-3
+/** So are those beyond this number. */
+const MOST_STATES = 400
+const MOST_ROUNDS = 40
 
-/** The measurements of requests, before they are weighted by the trials. */
-export interface TrafficSample {
-  readonly services: readonly ServiceTraffic[]
-  readonly classes: readonly SampledClass[]
-  /** Settled time by measurement, for each trial and each service in `services`. */
-  readonly settled: readonly (readonly ReadonlyMap<SettledMeasure, number>[])[]
-  /** Number of simulated requests. */
-  readonly simulated: number
-  /** Whether changes have the requested precision. */
-  readonly fine: boolean
-}
-
-const mostRounds = 16
-/** Maximum number of requests for changes, as a multiple of that for one configuration. */
-const budget = 20
-
-/**
- * Simulates a sample of the requests that the trials would have had: in configurations after they have settled, and
- * after changes. If the behaviour after a change does not match the settled one, the configuration does not settle, and
- * the paths are computed again.
- */
+/** Simulates a sample of the requests that the trials would have had. */
 export async function sampleTraffic(
-  base: BaseScenario,
+  plan: Plan,
   seed: string,
   trials: readonly TrialSummary[],
   work: RunTasks,
 ): Promise<TrafficSample> {
-  const { scenario, plan } = base
-  const services = plan.exposed.map(s => new ServiceTraffic(base, s))
-  const tasks = services.flatMap(service => service.needed(trials, scenario.horizon))
-  for (const measure of await work(tasks)) services.find(one => one.service === measure.service)?.keep(measure)
-  const done = new Map<string, TransientOutcome>()
-  for (let round = 0; ; round++) {
-    const found = new Classes(plan, seed)
-    const settled = trials.map(trial => services.map(service => timesOf(trial, service, scenario.horizon, found)))
-    const classes = found.sorted().map(of => new SampledClass(of, services.find(one => one.service === of.service)!))
-    const byService = (): { own: SampledClass[]; targets: PrecisionTarget[] }[] =>
-      services.map((service, place) => {
-        const own = classes.filter(c => c.traffic === service)
-        return { own, targets: targetsOf(base, service, own, settled, place) }
-      })
-    const wantedBy = (rule: typeof allocate): Map<SampledClass, number> =>
-      new Map(byService().flatMap(({ own, targets }) => [...rule(own, targets)]))
-    await extend(new Map(classes.map(c => [c, 1])), work, done)
-    await extend(wantedBy(pilots), work, done)
-    if (round < mostRounds && markUnsettled(classes)) continue
-    for (let step = 0; step < mostRounds; step++) {
-      const wanted = wantedBy(allocate)
-      const spent = sum(classes.map(c => c.cost * c.outcomes.length))
-      if (wanted.size === 0 || spent > budget * sampling(scenario).requests) break
-      await extend(wanted, work, done)
+  const workOfTrial = (workOfEvent(plan.scenario) * sum(trials.map(({ events }) => events))) / trials.length
+  const sampler = new TrafficSampler(new Strata(plan, trials), seed, workOfTrial, work)
+  const { strata } = sampler
+  await sampler.settleStates()
+  strata.fill()
+  for (let round = 0; round < MOST_ROUNDS; round++) if (!(await sampler.draw(allocate(strata, sampler.events)))) break
+  return { strata, simulated: sampler.simulated, ...judgePrecision(strata) }
+}
+
+class TrafficSampler {
+  readonly strata: Strata
+  simulated = 0
+  events = 0
+  readonly #seeds: SeedTree
+  readonly #eventsOfTrial: number
+  readonly #work: RunTasks
+
+  constructor(strata: Strata, seed: string, eventsOfTrial: number, work: RunTasks) {
+    this.strata = strata
+    this.#seeds = new SeedTree(seed)
+    this.#eventsOfTrial = eventsOfTrial
+    this.#work = work
+  }
+
+  async settleStates(): Promise<void> {
+    const { plan, found } = this.strata
+    const all = [...found.values()].filter(({ requests }) => requests > 0).sort((a, b) => a.requests - b.requests)
+    let room = NEGLIGIBLE * plan.scenario.traffic!.floor * sum(all.map(({ requests }) => requests))
+    const chosen = all.filter(({ requests }) => (room -= requests) < 0).slice(-MOST_STATES)
+    const settlings = await this.#run(chosen.map(state => this.strata.settlingReplay(state)))
+    for (const [i, { stratum }] of chosen.entries()) stratum.settling = settlings[i]
+  }
+
+  /** Raises the numbers of draws, and repeats those whose lead-in has turned out too short. False if nothing was to do. */
+  async draw(counts: ReadonlyMap<AnyStratum, number>): Promise<boolean> {
+    const { states, changes } = this.strata
+    const open = [...states, ...changes.values()].flatMap(stratum =>
+      Array.from({ length: counts.get(stratum) ?? stratum.draws.length }, (_, k) => ({
+        stratum,
+        k,
+        ...this.#plan(stratum, k),
+      })).filter(({ k, replay }) => replay.start !== stratum.draws[k]?.replay.start),
+    )
+    if (open.length === 0) return false
+    const results = await this.#run(open.map(({ replay }) => replay))
+    for (const [i, { stratum, k, replay, size }] of open.entries())
+      stratum.draws[k] = { replay, size, counted: results[i] as CountedRequests }
+    this.#noteAftermaths()
+    return true
+  }
+
+  #plan(stratum: AnyStratum, k: number): PlannedDraw {
+    const start = this.#startOf(stratum)
+    return stratum instanceof StateStratum
+      ? drawWindow(this.strata, stratum, k, start)
+      : drawChange(this.strata, stratum, k, start)
+  }
+
+  #startOf({ key }: AnyStratum): number {
+    return this.#seeds.stream('sampled', key).unit()
+  }
+
+  async #run<T extends Replay>(replays: readonly T[]): Promise<ReplayResult<T>[]> {
+    const results = await runAll(replays, this.#eventsOfTrial, this.#work)
+    this.simulated += sum(results.map(({ simulated }) => simulated))
+    this.events += sum(results.map(({ events }) => events))
+    return results
+  }
+
+  /** A change that has outlasted its usual time takes that time from the next state, and may reach the next change. */
+  #noteAftermaths(): void {
+    const { states, changes, levels, plan } = this.strata
+    for (const state of states) state.taken = 0
+    for (const stratum of changes.values()) {
+      const weights = weighDraws(this.strata, stratum)
+      for (const [k, { replay, counted }] of stratum.draws.entries()) {
+        const { to, owns } = replay as ChangeAim
+        const { next } = stratum.placeOfDraw(k, this.#startOf(stratum)).place
+        const assumed = requestsOfClients(plan, counted.assumed ?? [])
+        if (next !== null) next.taken += weights[k] * (levels.requestsBetween(owns, counted.end) + assumed)
+        if (counted.end <= owns && counted.unrecovered === undefined) continue
+        // Each new reach may repeat other draws, so it grows in large steps.
+        const seen = (counted.end - to) * (counted.unrecovered === undefined ? 1 : 2)
+        stratum.reach ||= plan.sampling!.quiet
+        while (stratum.reach < seen) stratum.reach *= 2
+      }
     }
-    const fine = byService().every(({ own, targets }) => targets.every(target => meetsTarget(own, target)))
-    await extend(simulationsForMonths(base, classes), work, done)
-    const measured = services.flatMap(({ measures }) => [...measures.values()].map(measure => measure.simulated))
-    const simulated = sum([...measured, ...[...done.values()].map(outcome => outcome.simulated)])
-    return { services, classes, settled, simulated, fine }
   }
-}
-
-/** Marks configurations to which changes do not return as not settled. Returns whether there were any. */
-function markUnsettled(classes: readonly SampledClass[]): boolean {
-  const before = classes.map(({ traffic }) => traffic.trusted)
-  for (const { traffic, outcomes, last } of classes) {
-    for (const { stuck, settled } of outcomes)
-      if (stuck) for (const { band } of settled) traffic.markUnsettled(last, band)
-  }
-  return classes.some(({ traffic }, i) => traffic.trusted < before[i])
-}
-
-function timesOf(
-  trial: TrialSummary,
-  service: ServiceTraffic,
-  horizon: number,
-  classes: Classes,
-): Map<SettledMeasure, number> {
-  const exposure = trial.exposures?.find(one => one.service === service.service)
-  const times = new Map<SettledMeasure, number>()
-  if (exposure === undefined) return times
-  const { load, symmetry, timing } = service
-  const { occurrences, settled } = walk(trial.trial, exposure, {
-    load,
-    horizon,
-    quiet: timing.quiet,
-    settles: (configuration, band) => service.settles(configuration, band),
-    alwaysSettles: configuration => service.alwaysSettles(configuration),
-  })
-  for (const occurrence of occurrences) classes.add(service.service, symmetry, load, occurrence)
-  for (const { configuration, band, time } of settled) {
-    const measure = service.measureOf(configuration, band)
-    if (measure !== undefined) times.set(measure, (times.get(measure) ?? 0) + time)
-  }
-  return times
-}
-
-/** Runs only tasks without a result, because tasks are pure functions. */
-async function extend(
-  wanted: ReadonlyMap<SampledClass, number>,
-  work: RunTasks,
-  done: Map<string, TransientOutcome>,
-): Promise<void> {
-  const all = [...wanted].flatMap(([c, n]) => c.upTo(n).map(task => ({ c, task, key: JSON.stringify(task) })))
-  const open = all.filter(({ key }) => !done.has(key))
-  const outcomes = await work(open.map(({ task }) => task))
-  for (const [i, { key }] of open.entries()) done.set(key, outcomes[i])
-  for (const { c, key } of all) {
-    const outcome = done.get(key)
-    if (outcome !== undefined) c.outcomes.push(outcome)
-  }
-}
-
-/**
- * The variance that changes may add to the failures of each workload. The requested half-width is `precision` times the
- * expected failures of all trials, or `floor` times their requests if that is more. Changes may use half of it, and a
- * 95 % half-width h corresponds to the variance (h / 1.96)².
- */
-function targetsOf(
-  { scenario }: BaseScenario,
-  service: ServiceTraffic,
-  classes: readonly SampledClass[],
-  settled: TrafficSample['settled'],
-  place: number,
-): PrecisionTarget[] {
-  const { precision, floor } = sampling(scenario)
-  return service.load.workloads.map((_, part) => {
-    let failed = 0
-    for (const trial of settled) {
-      for (const [measure, time] of trial[place])
-        failed += (measure.parts[part].share * measure.rates[part] * time) / 1e6
-    }
-    for (const c of classes) failed += c.of.count * c.moments(part).mean
-    let requests = 0
-    service.load.walk(0, scenario.horizon, (rates, from, to) => (requests += (rates[part] * (to - from)) / 1e6))
-    const halfWidth = Math.max(precision * failed, floor * requests * settled.length) / 2
-    return { part, failed, variance: (halfWidth / 1.96) * (halfWidth / 1.96) }
-  })
 }

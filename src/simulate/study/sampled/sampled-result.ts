@@ -1,133 +1,140 @@
 import { sum } from '../../../base/numerics/index.js'
+import { halfWidth } from '../../../base/statistics/index.js'
 import type {
   SampledConfiguration,
   SampledService,
   SampledTrafficResult,
   SampledTransient,
+  SampledWorkload,
 } from '../../../results/index.js'
-import type { Scenario } from '../../../scenario/index.js'
-import { readConfiguration } from '../../cluster/index.js'
 import type { TrialSummary } from '../../tallies/index.js'
-import type { SampledClass } from './allocation.js'
-import { sampledUnavailability } from './estimate.js'
-import type { ServiceTraffic } from './measures-of-traffic.js'
-import type { TrafficSample } from './sample-traffic.js'
-import { type SettledMeasure, sampling } from './settled.js'
+import { shareOfRequests } from './draws.js'
+import type { AnyStratum, StratumError } from './errors.js'
+import { errorInSample, spreadBetweenTrials } from './estimate.js'
+import type { TrafficSample } from './strata.js'
+import { type ChangeStratum, StateStratum } from './stratum.js'
 
-/** Maximum number of configurations and changes listed for each service. */
-const mostTold = 20
-const SECOND = 1e6
+/** Maximum number of states and changes listed for each service. */
+const MOST_LISTED = 20
 
 /** How the request figures of a study were obtained. */
-export function sampledResult(
-  scenario: Scenario,
-  trials: readonly TrialSummary[],
-  sample: TrafficSample,
-  level: number,
-): SampledTrafficResult {
-  const { precision, floor } = sampling(scenario)
-  const workloads = scenario.workloads.map(({ id, service }, w) => {
-    const { parts, spread } = sampledUnavailability(
-      trials.map(trial => trial.workloads[w]),
-      trials.map(trial => trial.services[service]),
-      sample,
-      w,
-      level,
-    )
-    const all = parts.trials + parts.settled + parts.changes
-    const of = (part: number): number => (all > 0 ? part / all : 0)
-    const variance = { trials: of(parts.trials), settled: of(parts.settled), changes: of(parts.changes) }
-    return { id, settled: spread.failedSettled, changes: spread.failedChanges, variance }
-  })
-  const requests = trials.flatMap(trial => trial.workloads.map(workload => workload.requests))
+export function sampledResult(sample: TrafficSample, trials: readonly TrialSummary[]): SampledTrafficResult {
+  const { strata, simulated, fine } = sample
+  const { traffic, workloads } = strata.plan.scenario
+  const clients = strata.levels.profile.workloads
+  const changes = [...strata.changes.values()]
   return {
     obtained: 'sampled',
-    precision,
-    floor,
-    simulated: sample.simulated,
-    represented: sum(requests),
-    fine: sample.fine,
-    services: sample.services.map((service, place) => serviceOf(scenario, service, sample, place)),
-    workloads,
+    precision: traffic!.precision,
+    floor: traffic!.floor,
+    simulated,
+    represented: sum(trials.flatMap(trial => clients.map(w => trial.workloads[w].requests))),
+    fine,
+    services: [...new Set(clients.map(w => workloads[w].service))]
+      .sort((a, b) => a - b)
+      .map(s => describeService(sample, s)),
+    workloads: clients.map(w => describeWorkload(sample, w)),
+    windows: {
+      steady: sum(strata.states.map(({ draws }) => draws.length)),
+      changes: sum(changes.map(({ count }) => count)),
+      simulatedChanges: sum(changes.map(({ draws, count }) => Math.min(count, draws.length))),
+    },
   }
 }
 
-function serviceOf(scenario: Scenario, service: ServiceTraffic, sample: TrafficSample, place: number): SampledService {
-  const times = new Map<SettledMeasure, number>()
-  for (const trial of sample.settled)
-    for (const [measure, time] of trial[place]) times.set(measure, (times.get(measure) ?? 0) + time)
-  const classes = sample.classes.filter(c => c.traffic === service)
-  const whole = scenario.horizon * sample.settled.length
-  const label = labelOf(scenario, service)
-  const configurations = [...service.measures.values()].map(measure =>
-    configurationResult(measure, times.get(measure) ?? 0, whole, label),
-  )
-  const transients = classes.map(c => transientResult(c, label))
-  const importance = (one: { readonly failed: number; readonly unsettled?: string }): number =>
-    (one.unsettled ?? '') === '' ? one.failed : Number.POSITIVE_INFINITY
+const isOfState = ({ stratum }: StratumError): boolean => stratum instanceof StateStratum
+
+function describeWorkload(sample: TrafficSample, w: number): SampledWorkload {
+  const error = errorInSample(sample, { workload: w })
+  const ofStates = error.parts.filter(isOfState)
+  const ofChanges = error.parts.filter(one => !isOfState(one))
+  const trials = spreadBetweenTrials(sample.strata, error).variance * error.failed * error.failed
+  const shareIn = (variance: number): number => variance / (trials + error.variance || 1)
   return {
-    id: scenario.services[service.service].id,
-    quiet: service.timing.quiet,
-    measures: service.measures.size,
-    classes: classes.length,
-    changes: sum(classes.map(c => c.of.count)),
-    configurations: largest(configurations, importance),
-    transients: largest(transients, importance),
+    id: sample.strata.plan.scenario.workloads[w].id,
+    settled: sum(ofStates.map(({ failed }) => failed)),
+    changes: sum(ofChanges.map(({ failed }) => failed)),
+    variance: {
+      trials: shareIn(trials),
+      settled: shareIn(sum(ofStates.map(({ variance }) => variance))),
+      changes: shareIn(sum(ofChanges.map(({ variance }) => variance))),
+    },
   }
 }
 
-function largest<T>(all: readonly T[], importance: (one: T) => number): T[] {
-  const ranked = all.map((one, i) => ({ one, i, rank: importance(one) }))
-  ranked.sort((a, b) => (a.rank === b.rank ? a.i - b.i : b.rank - a.rank))
-  return ranked.slice(0, mostTold).map(({ one }) => one)
+/** The figures of one stratum for the clients of a service. */
+interface Figures {
+  readonly rates: readonly number[]
+  readonly errors: readonly StratumError[]
+  readonly failed: number
 }
 
-type Labels = (configuration: string) => string
+function describeService(sample: TrafficSample, s: number): SampledService {
+  const { strata } = sample
+  const { scenario, sampling } = strata.plan
+  const clients = strata.levels.profile.workloads
+  const isOwn = (_: unknown, i: number): boolean => scenario.workloads[clients[i]].service === s
+  const byWorkload = clients
+    .filter(isOwn)
+    .map(w => new Map(errorInSample(sample, { workload: w }).parts.map(one => [one.stratum, one])))
+  const figuresFor = (stratum: AnyStratum): Figures => {
+    const errors = byWorkload.flatMap(all => all.get(stratum) ?? [])
+    return { rates: stratum.rates.filter(isOwn), errors, failed: sum(errors.map(({ failed }) => failed)) }
+  }
+  const states = strata.states.filter(({ draws, settling }) => draws.length > 0 || settling?.leadIn === Infinity)
+  const changes = [...strata.changes.values()]
+  const rank = (one: SampledConfiguration): number => (one.unsettled === '' ? one.failed : Number.MAX_VALUE)
+  return {
+    id: scenario.services[s].id,
+    quiet: sampling!.quiet,
+    measures: states.length,
+    classes: changes.length,
+    changes: sum(changes.map(({ count }) => count)),
+    configurations: states
+      .map(state => describeState(sample, state, figuresFor(state)))
+      .sort((a, b) => rank(b) - rank(a) || b.time - a.time)
+      .slice(0, MOST_LISTED),
+    transients: changes
+      .filter(({ draws }) => draws.length > 0)
+      .map(change => describeChange(change, figuresFor(change)))
+      .sort((a, b) => b.failed - a.failed)
+      .slice(0, MOST_LISTED),
+  }
+}
 
-function configurationResult(
-  measure: SettledMeasure,
-  time: number,
-  whole: number,
-  label: Labels,
+function describeState(
+  { strata }: TrafficSample,
+  state: StateStratum,
+  { rates, errors, failed }: Figures,
 ): SampledConfiguration {
-  const { configuration, rates, parts, simulated, precise, unsettled } = measure
-  const asked = sum(rates)
-  const share = asked > 0 ? sum(parts.map((part, i) => (part.share * rates[i]) / asked)) : 0
-  const failed = (share * asked * time) / SECOND
-  return { label: label(configuration), rates, time: time / whole, share, failed, simulated, precise, unsettled }
-}
-
-function transientResult(c: SampledClass, label: Labels): SampledTransient {
-  const each = sum(c.outcomes.flatMap(({ parts }) => parts.map(part => part.failed))) / c.outcomes.length
+  const { precision, floor } = strata.plan.scenario.traffic!
+  const requests = sum(errors.map(one => one.requests))
+  const spread = { variance: sum(errors.map(one => one.variance)), dof: Math.max(1, state.draws.length - 1) }
   return {
-    label: c.of.configurations.map(label).join(', then '),
-    rates: c.traffic.bands.get(c.of.band) ?? [],
-    changes: c.of.count,
-    simulations: c.outcomes.length,
-    each,
-    failed: each * c.of.count,
-    stayed: c.outcomes.filter(outcome => !outcome.back).length,
-    cut: c.outcomes.filter(outcome => outcome.cut).length,
+    label: state.label,
+    rates,
+    time: state.time / (strata.courses.length * strata.plan.scenario.horizon),
+    share: failed / (requests || 1),
+    failed,
+    simulated: state.settling!.simulated + sum(state.draws.map(({ counted }) => counted.simulated)),
+    precise:
+      halfWidth(spread, 0.95) <=
+      Math.max(precision * failed, (floor * requests) / (shareOfRequests(strata, state) || 1)),
+    unsettled: state.settling!.leadIn === Infinity ? 'ever more requests are under way' : '',
   }
 }
 
-/** `2 of web down, db down`: the parts that are not in their normal state. Interchangeable members are counted. */
-function labelOf({ services, nodes }: Scenario, { service: s, symmetry: { kinds } }: ServiceTraffic): Labels {
-  const { members, dependsOn } = services[s]
-  const needed = dependsOn.filter(d => d.kind === 'hard').map(d => services[d.service].id)
-  const alone = kinds.map(kind => kinds.filter(other => other === kind).length === 1)
-  return configuration => {
-    const counts = new Map<string, number>()
-    const words = configuration.slice(0, configuration.lastIndexOf(' |')).split(' ')
-    for (const [m, word] of words.entries()) {
-      if (word === 'up') continue
-      const { id, group } = nodes[members[m]]
-      const what = alone[m] ? `${id} ${word}` : `of ${group} ${word}`
-      counts.set(what, alone[m] ? 0 : (counts.get(what) ?? 0) + 1)
-    }
-    const parts = [...counts].map(([what, count]) => (count > 0 ? `${count} ${what}` : what))
-    const { dependencies } = readConfiguration(configuration)
-    const down = dependencies.flatMap((up, d) => (up ? [] : [`${needed[d]} down`]))
-    return [...parts, ...down].join(', ') || 'all up'
+function describeChange({ label, count, draws }: ChangeStratum, { rates, failed }: Figures): SampledTransient {
+  const ends = draws.flatMap(({ counted }) => counted.unrecovered ?? [])
+  const cut = ends.filter(({ isCut }) => isCut).length
+  return {
+    label,
+    rates,
+    changes: count,
+    simulations: draws.length,
+    each: failed / count,
+    failed,
+    stayed: ends.length,
+    cut,
   }
 }

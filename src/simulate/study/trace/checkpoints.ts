@@ -10,8 +10,6 @@ export interface TrialCheckpoint {
 
 const mostSnapshots = 32
 const firstStride = 1000
-/** A snapshot of sampled traffic copies the tallies of all strata, which takes as long as 20,000 events. */
-const firstStrideWithWindows = 100_000
 /** A snapshot copies every node. Large fleets therefore get fewer snapshots, at a longer stride. */
 const mostNodeCopies = 200_000
 const eventsPerNode = 10
@@ -34,7 +32,7 @@ export function runWithCheckpoints(
   let checkpoints: TrialCheckpoint[] = [{ time: world.now, snapshot: world.snapshot() }]
   const { length } = plan.scenario.nodes
   const most = Math.max(3, Math.min(mostSnapshots, mostNodeCopies / length))
-  let stride = Math.max(plan.sampling === null ? firstStride : firstStrideWithWindows, eventsPerNode * length)
+  let stride = Math.max(firstStride, eventsPerNode * length)
   while (world.run(plan.to, stride) === 'events') {
     checkpoints.push({ time: world.now, snapshot: world.snapshot() })
     if (checkpoints.length < most) continue

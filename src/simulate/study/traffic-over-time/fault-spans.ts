@@ -2,7 +2,12 @@ import type { FaultSpan } from '../../../results/index.js'
 import { type FaultEffect, type Scenario, servicesUsed } from '../../../scenario/index.js'
 import { isKind, type Plan } from '../../cluster/index.js'
 import { Trace } from '../../kernel/index.js'
-import type { TrialSpan } from '../sampled/index.js'
+
+/** A part of a trial, from the start of measuring. */
+export interface TrialSpan {
+  readonly from: number
+  readonly to: number
+}
 
 const MOST_SPANS = 40
 /** A fault of more nodes names none of them. */

@@ -1,8 +1,8 @@
 import { emptyHistogram, type Histogram, histogramQuantile, mergeHistogram } from '../../../base/statistics/index.js'
 import type { World } from '../../cluster/index.js'
 import type { MemberTally, RequestTally } from '../../tallies/index.js'
-import { takeTally } from '../sampled/index.js'
 import { roundLengthFrom } from '../trace/round-length.js'
+import { takeTally } from './take-tally.js'
 
 /** Numbers of intervals, each with the requests that an interval then needs. With too few, its figures are noise. */
 const RESOLUTIONS = [

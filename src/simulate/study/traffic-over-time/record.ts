@@ -1,5 +1,5 @@
 import { sum } from '../../../base/numerics/index.js'
-import { MINUTE, SECOND } from '../../../base/units/index.js'
+import { SECOND } from '../../../base/units/index.js'
 import {
   demandsGood,
   type FaultSpan,
@@ -7,12 +7,10 @@ import {
   type TrafficSeries,
   withMetric,
 } from '../../../results/index.js'
-import { needsWindows, type Scenario, unsampled } from '../../../scenario/index.js'
-import { compile, failuresOverTime, type Plan, showRequests, startWorld } from '../../cluster/index.js'
-import type { Exposure } from '../../tallies/index.js'
+import { type Scenario, samplesWithoutLoss, unsampled } from '../../../scenario/index.js'
+import { compile, expectRequests, LoadProfile, openRequests, type Plan, startWorld } from '../../cluster/index.js'
 import { vary } from '../run/variation.js'
-import { type BaseScenario, episodeOf, type TrialSpan, worstChange } from '../sampled/index.js'
-import { FaultSpans } from './fault-spans.js'
+import { FaultSpans, type TrialSpan } from './fault-spans.js'
 import { type Counts, countIntervals, intervalFor } from './intervals.js'
 
 /** More series do not fit side by side, and their lines cannot be told apart. */
@@ -54,7 +52,7 @@ export function recordTraffic(subjects: readonly TrafficSubject[], request: Traf
   const isSampled = scenarios.some(({ traffic }) => traffic !== undefined)
   const isLong = request.events > affordable
   const isEpisode =
-    (isSampled || (isLong && !scenarios.some(needsWindows))) &&
+    (isSampled || (isLong && scenarios.every(samplesWithoutLoss))) &&
     scenarios.every(one => unsampled({ ...one, expectations: [] }).length === 0)
   const rates = subjects.flatMap(subject => indicesOf(subject).map(w => subject.scenario.workloads[w].rate / SECOND))
   const { warmup } = scenarios[0]
@@ -91,31 +89,6 @@ function trialSeries(subject: TrafficSubject, replay: Replay): TrafficSeries[] {
   return all.map((counted, i) => seriesOf(subject, i, counted, faults.of(services[i], end)))
 }
 
-interface FaultReplay {
-  readonly base: BaseScenario
-  readonly faults: FaultSpans
-  /** The time that it reached within its limit of events. */
-  readonly end: number
-  readonly exposureOf: (service: number) => Exposure
-}
-
-/** Runs a trial without requests up to `shown.to`. Requests change no node, so it has the same faults as with them. */
-function withoutRequests(
-  subject: TrafficSubject,
-  { seed, trial, events }: Omit<Replay, 'from' | 'to' | 'interval'>,
-  shown: TrialSpan,
-): FaultReplay {
-  const { scenario } = vary({ ...subject.scenario, expectations: [] }, { traffic: 'sampled' })
-  const plan = compile(scenario)
-  const faults = new FaultSpans(plan, servicesOf(subject), shown)
-  const world = startWorld(plan, seed, trial, faults.trace)
-  const isCut = world.run(plan.from + shown.to, Math.min(events, scenario.limits.eventsPerTrial)) === 'events'
-  const end = isCut ? Math.max(0, world.now - plan.from) : shown.to
-  const exposures = world.tools.exposure?.exposures ?? []
-  const exposureOf = (s: number): Exposure => exposures.find(({ service }) => service === s)!
-  return { base: { scenario, plan }, faults, end, exposureOf }
-}
-
 /** A part of at most `longest` that shows the worst disturbance begin, and end if it is short enough. */
 function worstSpan(
   subjects: readonly TrafficSubject[],
@@ -125,9 +98,7 @@ function worstSpan(
 ): TrialSpan {
   const isWorst = ({ name }: { readonly name: string }): boolean => name === request.worstFor
   const subject = subjects.find(({ workloads }) => workloads.some(isWorst)) ?? subjects[0]
-  const place = Math.max(0, subject.workloads.findIndex(isWorst))
-  const find = needsWindows(subject.scenario) ? worstOfWindows : worstOfConfigurations
-  const { worst, end } = find(subject, place, { ...request, events })
+  const { worst, end } = findWorstChange(subject, { ...request, events })
   const length = Math.floor(Math.min(longest, end, Math.max(60 * SECOND, 2 * (worst.to - worst.from))))
   const from = Math.max(0, Math.min(worst.from - Math.floor(length / 4), end - length))
   return { from, to: from + length }
@@ -141,58 +112,48 @@ interface Disturbance {
   readonly end: number
 }
 
-function worstOfConfigurations(subject: TrafficSubject, place: number, search: Search): Disturbance {
-  const { end, exposureOf } = withoutRequests(subject, search, { from: 0, to: subject.scenario.horizon })
-  return { worst: worstChange(exposureOf(servicesOf(subject)[place]), end), end }
-}
-
 const sampledPlan = ({ scenario }: TrafficSubject): Plan =>
-  compile(
-    scenario.traffic === undefined
-      ? vary({ ...scenario, expectations: [] }, { traffic: 'sampled' }).scenario
-      : scenario,
-  )
+  compile(vary({ ...scenario, expectations: [] }, { traffic: 'sampled' }).scenario)
 
-/** The span that fails the largest share of a minute's requests, and those around it that fail at least half as much. */
-function worstOfWindows(subject: TrafficSubject, place: number, { seed, trial, events }: Search): Disturbance {
+/**
+ * The change that raises the harm most, until half of that is gone. Among equal changes it is the one whose harm meets
+ * the most requests. Requests change no node, so a trial without them has the same changes.
+ */
+function findWorstChange(subject: TrafficSubject, { seed, trial, events }: Search): Disturbance {
   const plan = sampledPlan(subject)
   const world = startWorld(plan, seed, trial)
   world.run(plan.to, Math.min(events, plan.scenario.limits.eventsPerTrial))
-  const spans = failuresOverTime(world, indicesOf(subject)[place]).map(({ from, to, share }) => {
-    return { from: from - plan.from, to: to - plan.from, share, harm: share * Math.min(to - from, MINUTE) }
-  })
   const end = Math.max(0, world.now - plan.from)
-  const worst = spans.reduce((most, span) => (span.harm > most.harm ? span : most), { from: 0, share: 0, harm: 0 })
-  const relief = spans.find(({ from, share }) => from >= worst.from && share <= worst.share / 2)
-  const calm = spans.findLast(({ to, share }) => to <= worst.from && share <= worst.share / 2)
-  return { worst: { from: calm?.to ?? 0, to: relief?.from ?? end }, end }
+  const { marks, conditions } = world.state.sampling!.survey
+  const load = new LoadProfile(plan.scenario)
+  const stages = marks.map(([from, , condition], i) => {
+    const { harm } = conditions[condition]
+    const requests = ((marks[i + 1]?.[0] ?? end) - from) * sum(load.at(from).rates)
+    return { from, harm, requests, rise: harm - (i > 0 ? conditions[marks[i - 1][2]].harm : 0) }
+  })
+  const worst = stages.reduce(
+    (most, one) => ((one.rise - most.rise || one.harm - most.harm || one.requests - most.requests) > 0 ? one : most),
+    { from: 0, harm: 0, requests: 0, rise: -1 },
+  )
+  const relief = stages.find(({ from, harm }) => from > worst.from && harm <= worst.harm - worst.rise / 2)
+  return { worst: { from: worst.from, to: relief?.from ?? end }, end }
 }
 
-/** Repeats the trial with its windows up to the part that is shown. From then on, every request arrives. */
-function windowSeries(subject: TrafficSubject, replay: Replay): TrafficSeries[] {
+/** Repeats the trial without requests up to the lead-in of the part that is shown. From then on, every request arrives. */
+function episodeSeries(subject: TrafficSubject, replay: Replay): TrafficSeries[] {
   const plan = sampledPlan(subject)
   const services = servicesOf(subject)
   const faults = new FaultSpans(plan, services, replay)
   const world = startWorld(plan, replay.seed, replay.trial, faults.trace)
   const start = plan.from + replay.from
-  const end = plan.from + replay.to
-  showRequests(world, start)
+  const opensAt = Math.max(0, start - plan.sampling!.full.leadIn)
+  expectRequests(world, opensAt)
   // The way there may take as many events as the search did.
-  const all = countIntervals(world, indicesOf(subject), { ...replay, start, end, events: 2 * replay.events })
+  if (world.run(opensAt, Math.min(replay.events, plan.scenario.limits.eventsPerTrial)) === 'events') return []
+  openRequests(world, 'chart')
+  const counting = { ...replay, start, end: plan.from + replay.to, events: world.sim.dispatched + replay.events }
+  const all = countIntervals(world, indicesOf(subject), counting)
   return all.map((counted, i) => seriesOf(subject, i, counted, faults.of(services[i], replay.to)))
-}
-
-function episodeSeries(subject: TrafficSubject, replay: Replay): TrafficSeries[] {
-  if (needsWindows(subject.scenario)) return windowSeries(subject, replay)
-  const { base, faults, end, exposureOf } = withoutRequests(subject, replay, replay)
-  if (end < replay.to || replay.to <= replay.from) return []
-  return servicesOf(subject).flatMap((service, i, all) => {
-    const { scenario, start } = episodeOf(base, exposureOf(service), replay)
-    const world = startWorld(compile(scenario), replay.seed, replay.trial)
-    const w = scenario.workloads.findIndex(({ id }) => id === subject.workloads[i].id)
-    const counting = { ...replay, start, end: scenario.horizon, events: Math.ceil(replay.events / all.length) }
-    return countIntervals(world, [w], counting).map(counted => seriesOf(subject, i, counted, faults.of(service, end)))
-  })
 }
 
 function seriesOf(subject: TrafficSubject, i: number, counted: Counts, faults: readonly FaultSpan[]): TrafficSeries {

@@ -14,6 +14,7 @@ import {
   type ShareAndRate,
 } from '../../../solve/model/outage-kinds/index.js'
 import type { Plan } from '../../cluster/index.js'
+import { withoutRepair, withoutRepairs } from './calm-bound.js'
 import type { FaultImpact } from './consequence.js'
 import type { Consequences } from './consequences.js'
 import { withDormancy } from './dormancy.js'
@@ -175,8 +176,12 @@ function ofRequests(plan: Plan, s: number): MissedCause[] {
         ofFormulas(plan, kinds => kinds.ofRequests(s)),
       ),
     ),
-    ...missedOfGroups(plan, [...groups, ...afterOutages, ...faultsWith(plan, 'downtime', uncalled)]),
-    ...overlaps(plan, groups),
+    ...missedOfGroups(plan, [
+      ...groups.map(group => withoutRepair(plan, s, group)),
+      ...afterOutages,
+      ...faultsWith(plan, 'downtime', uncalled),
+    ]),
+    ...overlaps(plan, groups, (cause, count) => withoutRepairs(plan, s, groups, cause, count)),
     ...lateOperations(plan, asked, 'requests'),
     ...withoutFormula(plan, asked),
     ...restoresOfServices(plan, asked),

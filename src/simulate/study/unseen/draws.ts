@@ -185,12 +185,18 @@ class RandomTimes {
   }
 
   /** Adds one draw to each of so many faults of a source. */
-  addRepair(label: string, law: Distribution, source: Source, faults: number): void {
-    if (law.kind === 'constant' || faults === 0) return
-    const time = this.#repairs.get(law) ?? { label, law, drawnFor: 'repair', perTrial: 0, prolongs: new Map() }
+  addRepair(label: string, distribution: Distribution, source: Source, faults: number): void {
+    if (distribution.kind === 'constant' || faults === 0) return
+    const time = this.#repairs.get(distribution) ?? {
+      label,
+      law: distribution,
+      drawnFor: 'repair',
+      perTrial: 0,
+      prolongs: new Map(),
+    }
     time.perTrial += faults
     time.prolongs.set(source, 1 + (time.prolongs.get(source) ?? 0))
-    this.#repairs.set(law, time)
+    this.#repairs.set(distribution, time)
   }
 
   /** Adds those in one part of the scenario. A time that no list names is drawn `stops` times, and may harm either way. */
@@ -317,8 +323,14 @@ function addOfRepair(
 /** A failure that comes without its warning is a kind of fault of its own, which `causes` bounds. */
 function addOfWarning(times: RandomTimes, { nodes }: Scenario, { id, node }: Source, perTrial: number): void {
   const mode = nodes[node]?.failures.find(({ name }) => id === `${nodes[node].id}/${name}`)
-  for (const law of distributionsOf(mode?.warning).keys())
-    times.add({ label: labelOf('lead', nodes[node].group), law, drawnFor: 'reaction', perTrial, mayBeTooShort: true })
+  for (const distribution of distributionsOf(mode?.warning).keys())
+    times.add({
+      label: labelOf('lead', nodes[node].group),
+      law: distribution,
+      drawnFor: 'reaction',
+      perTrial,
+      mayBeTooShort: true,
+    })
 }
 
 function addOfCrews(

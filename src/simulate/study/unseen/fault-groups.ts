@@ -180,7 +180,11 @@ const ALWAYS_RARE = 1e-7
  * while k or more are under way, until trials have seen that. Faults are independent, so the share of that time is
  * binomial. For example, two or more of three faults that each take 1% of the time are under way for 0.0298% of it.
  */
-export function overlaps({ scenario }: Plan, groups: readonly FaultGroup[]): MissedCause[] {
+export function overlaps(
+  { scenario }: Plan,
+  groups: readonly FaultGroup[],
+  narrow: (cause: MissedCause, count: number) => MissedCause,
+): MissedCause[] {
   const chances = groups.map(({ timed: { trials }, sources }) => ({ chance: trials, count: sources.length }))
   // The sum is the mean number of faults under way. One more than that is either common, or rare only because a single
   // fault is, and single faults have their own bound. So the overlaps begin two above the mean.
@@ -194,7 +198,9 @@ export function overlaps({ scenario }: Plan, groups: readonly FaultGroup[]): Mis
     const longest = trials.rate > 0 ? trials.share / trials.rate : 0
     const label = `${['two', 'three'][count - 2] ?? count} faults at once`
     const figures = { trials, longRun: trials, begun, ended: 0, longest }
-    causes.push(...missedOf({ label, events: 1, exact: false, parts: [], assumed: 0, ...figures }))
+    causes.push(
+      ...missedOf({ label, events: 1, exact: false, parts: [], assumed: 0, ...figures }).map(one => narrow(one, count)),
+    )
   }
   return causes
 }

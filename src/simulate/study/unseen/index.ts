@@ -1,4 +1,5 @@
 /** Faults whose rates the scenario states and which trials cannot have seen often enough, and what they could change. */
+export { boundCalmShare, boundChanceOfWait } from './calm-bound.js'
 export { causes, sourcesWithoutFormula } from './causes.js'
 export { type UnseenFaults, unseenFaultsOf } from './changes.js'
 export {

@@ -61,8 +61,8 @@ function mostTrials({ plan, trials, forced = new Map(), firsts = new Map() }: St
   return first * Math.floor(Math.min(affordable / first, mostFactorOf(plan)))
 }
 
-function mostFactorOf({ exposed, sampling, groups }: Plan): number {
-  if (exposed.length > 0 || sampling !== null) return MOST_FACTOR.inMemory
+function mostFactorOf({ sampling, groups }: Plan): number {
+  if (sampling !== null) return MOST_FACTOR.inMemory
   return groups.some(({ neglected }) => neglected > 0) ? MOST_FACTOR.neglecting : Infinity
 }
 

@@ -7,6 +7,7 @@ import { calledBy, NEGLIGIBLE_OPEN_SHARE, openShareOfCall, peakFactor } from '..
 import { trialCount } from '../estimates/batch.js'
 import { subjectOf } from '../estimates/subject.js'
 import { type StudyTrials, total } from '../run/study-trials.js'
+import { findCollapses, simulatedStrata } from '../sampled/index.js'
 import { enoughOutages } from '../unseen/index.js'
 import type { AskedMetric, RunDoubt } from './run-doubt.js'
 
@@ -14,7 +15,11 @@ import type { AskedMetric, RunDoubt } from './run-doubt.js'
  * The trials of workload `w` that end while requests still fail; null if the system is known to recover. Among many
  * trials, a few end within an ordinary fault. Those do not count if others have shown the end of a longer run.
  */
-export function unrecoveredOf({ trials }: StudyTrials, w: number): NonNullable<WorkloadResult['unrecovered']> | null {
+export function unrecoveredOf(
+  { trials, sample }: StudyTrials,
+  w: number,
+): NonNullable<WorkloadResult['unrecovered']> | null {
+  if (sample !== undefined) return findCollapses(sample, w)
   const all = trials.flatMap(({ workloads }) => workloads[w].recovery ?? [])
   const open = total(all, one => one.open)
   const longestEnded = all.reduce((most, one) => Math.max(most, one.longestEnded), 0)
@@ -56,9 +61,18 @@ export function chanceOpeningDoubt(study: StudyTrials, target: AskedMetric, befo
   }
 }
 
-function unseenOpenShare({ plan: { scenario, sampling }, trials }: StudyTrials, w: number, level: number): number {
+function unseenOpenShare(
+  { plan: { scenario, sampling }, trials, sample }: StudyTrials,
+  w: number,
+  level: number,
+): number {
   const call = scenario.workloads[w]
-  const tallies = trials.flatMap(({ workloads }) => workloads[w].breaker?.withoutFault ?? [])
+  // The evidence is the attempts that were simulated, without their weights.
+  const simulated =
+    sample === undefined
+      ? trials.map(({ workloads }) => workloads[w])
+      : simulatedStrata(sample.strata).flatMap(({ draws }) => draws.map(({ counted }) => counted.parts[w]))
+  const tallies = simulated.flatMap(({ breaker }) => breaker?.withoutFault ?? [])
   const attempts = total(tallies, one => one.attempts)
   if (call.breaker === undefined || attempts === 0) return 0
   // Windows are too short to measure openings by chance, however many they show.
@@ -68,5 +82,5 @@ function unseenOpenShare({ plan: { scenario, sampling }, trials }: StudyTrials, 
     sampling === null
       ? (attempts * SECOND) / total(trials, one => one.measured)
       : call.rate * peakFactor(scenario) * (1 + call.retries)
-  return openShareOfCall(scenario, call, clopperPearson(failed, attempts, level).high, rate)
+  return openShareOfCall(scenario, call, clopperPearson(Math.round(failed), Math.ceil(attempts), level).high, rate)
 }

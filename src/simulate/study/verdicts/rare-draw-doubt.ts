@@ -61,8 +61,13 @@ function widenedByOutages(study: StudyTrials, target: AskedMetric, before: Estim
   const trials = trialCount(study.trials)
   const asCause = ({ label, share, rate, longest }: LongDraws): MissedCause => ({
     ...unknownEffect,
-    ...{ label, share, rate, longest: Math.min(FOREVER, longest) },
-    ...{ cutOff: false, perTrial: 0, growth: 0 },
+    label,
+    share,
+    rate,
+    longest: Math.min(FOREVER, longest),
+    cutOff: false,
+    perTrial: 0,
+    growth: 0,
   })
   const summaries = summariesOf(study.trials, subjectOf(study.plan.scenario, target).place)
   const { low, high } = rangeWith(unseenFaultsOf(study.plan, target), draws.map(asCause), {

@@ -1,12 +1,10 @@
 /**
  * What a sample of requests may lack because its balancers begin without a past.
  *
- * In a window, each ejection is a first one. Real ones are up to k times as long, where k is the longest ejection over
+ * In a sample, each ejection is a first one. Real ones are up to k times as long, where k is the longest ejection over
  * the first. So a dead member may return k times too often, and a repaired one k times too early. The share of failed or
  * slow requests is therefore taken to be known only within a factor of k. That is an estimate and not a proved bound.
  * Other metrics have no such bound: a few more failures can spoil every minute or month that was just good enough.
- *
- * A sample of configurations does not have the first ejections either, nor what a detector has learnt. It has no bound.
  */
 import {
   type Estimate,
@@ -23,7 +21,7 @@ import type { StudyTrials } from '../run/study-trials.js'
 import type { AskedMetric, RunDoubt } from './run-doubt.js'
 
 export function sampleMemoryDoubt(study: StudyTrials, target: AskedMetric, before: Estimate): RunDoubt | null {
-  const { scenario, forgetful, exposed } = study.plan
+  const { scenario, forgetful } = study.plan
   if (forgetful.length === 0 || !needsRequests(target) || isAboutData(target)) return null
   const { kind, place } = subjectOf(scenario, target)
   const called = calledBy(scenario, kind === 'workload' ? scenario.workloads[place].service : place)
@@ -32,7 +30,6 @@ export function sampleMemoryDoubt(study: StudyTrials, target: AskedMetric, befor
   const why = `a sample lacks what the balancer of ${services[0].id} remembers; use \`--traffic full\` and a shorter horizon`
   const doubt = { ...before, kind: 'policy-memory', why } as const
   const unbounded = { ...doubt, low: 0, high: largestValueOf(target.metric) }
-  if (exposed.length > 0) return unbounded
   const factor = Math.max(...services.map(growthOfEjections))
   if (factor === 1) return null
   if (target.metric === 'latency') return { ...doubt, ...latencyWithin(factor, study, target, before) }

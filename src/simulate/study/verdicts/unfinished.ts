@@ -18,7 +18,7 @@ const SHORT = 0.25
 
 /** Requests without an outcome can only make a metric worse. Nothing bounds how much, unless they are few. */
 export function unfinishedDoubt(study: StudyTrials, target: AskedMetric, before: Estimate): RunDoubt | null {
-  if (study.sample !== undefined) return null
+  if (study.plan.sampling !== null) return null
   const { scenario } = study.plan
   const { place } = subjectOf(scenario, target)
   const share = unfinishedShare(study, target, place)

@@ -118,12 +118,8 @@ export class OutageKinds {
     this.#partKinds = partKindsOf(scenario, this.#joined.components, longOfJoined)
     this.#parts = failingPartsOf(scenario, this.#joined.components, this.#partKinds)
     this.#scheduled = new Set(this.#partKinds.ofComponent.slice(joined.components.length + overlaps.length))
-    for (const { id, uncertain } of coincidences) {
-      this.#coinciding.set(
-        this.partKind(id)!,
-        uncertain.flatMap(cause => this.partKind(cause) ?? []),
-      )
-    }
+    const kindsAmong = (causes: readonly string[]): number[] => causes.flatMap(cause => this.partKind(cause) ?? [])
+    for (const { id, uncertain } of coincidences) this.#coinciding.set(this.partKind(id)!, kindsAmong(uncertain))
     this.#longOfFailing = longRepairs(ageing)
     for (const [c, length] of longOfJoined.entries()) {
       const kind = this.#partKinds.ofComponent[c]

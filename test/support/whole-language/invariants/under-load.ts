@@ -32,11 +32,11 @@ const total = charges => charges.reduce((sum, { count }) => sum + count, 0)
 /** A fault changes all later draws. So a system that fails a request now and then may do so after it, and not without it. */
 const HEALTHY_TRIALS = 10
 
-/** If no request fails without a scripted fault, the failures with it are charged to that fault. */
+/** If no request fails without a scripted fault, the failures with it are charged to that fault or to its failover. */
 export function causeIsCause(subject, system = drawLoadedSystem(subject.file.name)): string[] | null {
   if (chargesIn(subject, system.healthy).length > 0) return null
   const charges = chargesIn(subject, system.scripted)
-  const others = charges.filter(({ id }) => !id.includes('trouble'))
+  const others = charges.filter(({ id }) => !id.includes('trouble') && !id.endsWith('/failover'))
   if (others.length === 0) return []
   for (let trial = 2; trial <= HEALTHY_TRIALS; trial++)
     if (chargesIn(subject, system.healthy, trial).length > 0) return null

@@ -22,7 +22,6 @@ import {
 } from '../../../../base/numerics/index.js'
 import { clopperPearson } from '../../../../base/statistics/index.js'
 import { ROUNDING } from '../../../tallies/index.js'
-import type { SettledMinutes } from './records.js'
 
 /** An estimate, or one end of its confidence interval. */
 export type End = 'value' | 'low' | 'high'
@@ -37,11 +36,14 @@ export interface MinuteLoad {
 export interface SettledShare {
   readonly requests: number
   readonly failed: number
-  /** The share that fails, its variance over batches, and the degrees of freedom of that. */
+  /** The share that fails, its variance over windows, and the degrees of freedom of that. */
   readonly share: number
   readonly variance: number
   readonly dof: number
-  readonly minutes?: SettledMinutes
+  /** The share that the sample may have missed. */
+  unseen(level: number): number
+  /** The whole minutes that were simulated, and the bad ones by threshold. */
+  readonly minutes?: { readonly all: number; readonly bad: readonly number[] }
 }
 
 /** What a settled configuration does to requests. */
@@ -89,15 +91,12 @@ export function chanceOfBadMinute({ mean, isRegular }: MinuteLoad, p: number, er
 /** Independence is given up only on strong evidence, because the bounds without it are wide. */
 const EVIDENCE = 0.999
 
-/** The share, or one end of its interval: the wider of the Clopper–Pearson end and the t end from batch means. */
-function shareAt({ requests, failed, share, variance, dof }: SettledShare, end: End, level: number): number {
+/** The share, or one end of its interval. */
+function shareAt({ requests, share, variance, dof, unseen }: SettledShare, end: End, level: number): number {
   if (end === 'value') return share
   if (requests === 0) return end === 'low' ? 0 : 1
-  const exact = clopperPearson(failed, requests, level)
   const half = studentQuantile((1 + level) / 2, dof) * Math.sqrt(variance)
-  return end === 'low'
-    ? Math.max(0, Math.min(exact.low, share - half))
-    : Math.min(1, Math.max(exact.high, share + half))
+  return end === 'low' ? Math.max(0, share - half) : Math.min(1, share + half + unseen(level))
 }
 
 /**

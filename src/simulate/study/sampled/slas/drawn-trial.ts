@@ -2,7 +2,7 @@ import { lowerBound } from '../../../../base/numerics/index.js'
 import type { Stream } from '../../../../base/random/index.js'
 import { MINUTE, SECOND } from '../../../../base/units/index.js'
 import type { Scenario } from '../../../../scenario/index.js'
-import { bandKey, type LoadProfile } from '../../../cluster/index.js'
+import type { LoadProfile, Rates } from '../../../cluster/index.js'
 import {
   type ChangeRecord,
   closeMinutes,
@@ -20,8 +20,8 @@ export interface LoadSteps {
   readonly ends: readonly number[]
   readonly places: readonly number[]
   readonly loads: readonly MinuteLoad[]
-  /** The key of each load. */
-  readonly bands: readonly string[]
+  /** The rates of all clients under each load. */
+  readonly rates: readonly Rates[]
 }
 
 export function loadStepsOf({ horizon, workloads }: Scenario, profile: LoadProfile, w: number): LoadSteps {
@@ -29,15 +29,19 @@ export function loadStepsOf({ horizon, workloads }: Scenario, profile: LoadProfi
   const places: number[] = []
   const loads: MinuteLoad[] = []
   const bands = new Map<string, number>()
+  const all: Rates[] = []
   const part = profile.workloads.indexOf(w)
   const isRegular = workloads[w].arrivals?.kind === 'regular'
   profile.walk(0, horizon, (rates, _, to) => {
-    const band = bandKey(rates)
-    if (!bands.has(band)) bands.set(band, loads.push({ mean: (rates[part] * MINUTE) / SECOND, isRegular }) - 1)
+    const band = rates.join()
+    if (!bands.has(band)) {
+      bands.set(band, all.push(rates) - 1)
+      loads.push({ mean: (rates[part] * MINUTE) / SECOND, isRegular })
+    }
     ends.push(to)
     places.push(bands.get(band)!)
   })
-  return { ends, places, loads, bands: [...bands.keys()] }
+  return { ends, places, loads, rates: all }
 }
 
 /** What a configuration does under each load; undefined where it has no requests. */

@@ -29,8 +29,8 @@ export interface ChangePool {
 /** A trial is a sequence of these. */
 export type Piece =
   | { readonly configuration: string; readonly until: number }
-  /** `own` is the change's own record in the pool, or -1. The first `skip` of the record is before the trial. */
-  | { readonly pool: ChangePool; readonly own: number; readonly skip: number }
+  /** The first `skip` of the record is before the trial. */
+  | { readonly pool: ChangePool; readonly skip: number }
 
 /** What a sample says about the requests of one workload. */
 export interface WorkloadSample {
@@ -47,7 +47,7 @@ const RESAMPLES = 8
 
 /**
  * The months and minutes of one workload, drawn for each trial. A settled configuration fails requests at random by its
- * measured share. A change has the requests of its own simulation, or else of a random one that is like it.
+ * measured share. A change has the requests of a random simulation of its kind.
  */
 export class SampledCounts {
   readonly #plan: Plan
@@ -84,7 +84,7 @@ export class SampledCounts {
       0,
     )
     const bootstrapDeviations = Array.from(
-      { length: unsimulatedPerRecord > 0 ? RESAMPLES : 0 },
+      { length: this.#sample.pools.some(({ records }) => records.length > 1) ? RESAMPLES : 0 },
       (_, r) => figure(this.#draw('value', 0, r + 1)) - value,
     )
     const bootstrapHalfWidth =
@@ -141,8 +141,7 @@ export class SampledCounts {
       }
       // The record of another change may be longer or shorter. The next settled time makes up for that.
       const others = donors.get(piece.pool)!
-      const other = others[Math.floor(stream.unit() * others.length)]
-      const record = piece.own < 0 ? other : piece.pool.records[piece.own]
+      const record = others[Math.floor(stream.unit() * others.length)]
       drawn.replay(record, drawn.at - piece.skip)
       if (record.rest !== undefined) drawn.settle(this.#failing(record.rest.share), drawn.at + record.rest.length)
     }

@@ -1,0 +1,61 @@
+/** The load that an autoscaler measures, by formula. Trials of sampled traffic have no requests that it could measure. */
+import { coefficientOfVariation } from '../../base/distributions/index.js'
+import { sum } from '../../base/numerics/index.js'
+import type { Scenario, Workload } from '../scenario.js'
+import { isAutoscaled } from '../services/controllers.js'
+import { calledBy, timeAt } from './fallbacks.js'
+
+/** The time for which one request of workload `w` occupies all slots of a pod of a set, with all its calls. */
+export function busySlotsPerRequest(scenario: Scenario, set: number, w: number): number {
+  const workload = scenario.workloads[w]
+  const { pods, concurrency, calls } = scenario.services[workload.service]
+  const own = pods?.set === set ? timeAt(scenario, workload, 'slot') / concurrency : 0
+  const onward = calls?.stages.flat() ?? []
+  return own + sum(onward.map(call => call.share * call.requests * busySlotsPerRequest(scenario, set, call.workload)))
+}
+
+/** The autoscalers whose decisions the formula cannot foresee, with the reasons. */
+export function unsampledAutoscalers(scenario: Scenario): { readonly of: string; readonly why: string }[] {
+  return (scenario.kubernetes?.sets ?? []).flatMap(({ id }, set) => {
+    const why = isAutoscaled(scenario, set) ? whyUnforeseen(scenario, set) : null
+    return why === null ? [] : [{ of: id, why: `its autoscaler ${why}` }]
+  })
+}
+
+function whyUnforeseen(scenario: Scenario, set: number): string | null {
+  const { workloads, services } = scenario
+  const isOnSet = (s: number): boolean => services[s].pods?.set === set
+  const reaches = ({ service }: Workload): boolean => calledBy(scenario, service).some(isOnSet)
+  const leading = workloads.filter(reaches)
+  if (leading.some(({ arrivals }) => arrivals?.kind === 'phases')) return 'reacts to random bursts'
+
+  // Calls that hold a slot of a pod count for its load too.
+  const asking = workloads.filter(({ service }) => isOnSet(service))
+  const held = asking.flatMap(({ service }) => (services[service].calls?.blocking ? calledBy(scenario, service) : []))
+  const isUneven = (s: number): boolean => {
+    const { cache, of, calls } = services[s]
+    const isOdd = calls?.stages.some(stage =>
+      stage.some(call => call.isFallback || call.each || (held.includes(s) && (stage.length > 1 || call.requests > 1))),
+    )
+    return cache !== undefined || of !== undefined || isOdd === true
+  }
+  if (
+    [...leading.map(({ service }) => service), ...held].some(isUneven) ||
+    leading.some(({ hedge }) => hedge !== undefined)
+  )
+    return 'measures a load that depends on caches, fallbacks or parallel calls'
+  return isNoisy(scenario, set, asking) ? 'has so few requests in a period that chance moves it' : null
+}
+
+/**
+ * The work of n requests whose lengths have the coefficient of variation c has the relative deviation √((1 + c²) / n).
+ * It matters from the load on at which the fewest pods reach the target, and must there be within half the tolerance.
+ */
+function isNoisy(scenario: Scenario, set: number, asking: readonly Workload[]): boolean {
+  const { min, target, tolerance, period } = scenario.kubernetes!.sets[set].autoscaler!
+  const slots = Math.min(...asking.map(({ service }) => scenario.services[service].concurrency))
+  const longest = Math.max(...asking.map(one => timeAt(scenario, one, 'slot')))
+  const requests = (Math.max(1, min) * target * slots * period) / longest
+  const variation = Math.max(...asking.map(({ serviceTime }) => coefficientOfVariation(serviceTime)))
+  return !((1 + variation * variation) / requests <= (tolerance / 2) * (tolerance / 2))
+}

@@ -1,0 +1,124 @@
+import { lowerBound, sum } from '../../../base/numerics/index.js'
+import type { Rates } from '../../cluster/index.js'
+import type { ClusterCondition } from '../../tallies/index.js'
+import type { CountedRequests } from './counting.js'
+import type { Change } from './course.js'
+import type { Replay } from './replays.js'
+import type { Settling } from './settling.js'
+
+/** One simulation of a stratum. */
+export interface Draw {
+  readonly replay: Replay
+  /** The size of what it simulates, in the unit of its stratum. */
+  readonly size: number
+  readonly counted: CountedRequests
+}
+
+/** The fractional parts of its multiples are spread evenly, however many are taken (Knuth, TAOCP 3, section 6.4). */
+const GOLDEN_RATIO = (Math.sqrt(5) - 1) / 2
+
+/**
+ * Parts of the trials in which requests should fare alike. Each is drawn with a chance in proportion to its size. So the
+ * mean of x / size over the draws, times the size of the stratum, estimates the sum of x without bias (Hansen and
+ * Hurwitz; Cochran, Sampling Techniques, 1977, section 9A.3).
+ */
+export abstract class Stratum<Place = unknown> {
+  /** It tells strata apart, and names the random streams of their draws. */
+  readonly key: string
+  readonly label: string
+  /** Those of its first place. */
+  readonly rates: Rates
+  readonly hasOutage: boolean
+  size = 0
+  /** The size in each trial that has any, by the index of the trial. */
+  readonly sizes = new Map<number, number>()
+  count = 0
+  /** The requests of clients that it can fail at most. */
+  requests = 0
+  readonly draws: Draw[] = []
+  /** The places that draws are made from, and the sum of their sizes up to each. */
+  readonly places: Place[] = []
+  readonly #ends: number[] = []
+  #isFull = false
+
+  constructor(key: string, label: string, rates: Rates, hasOutage: boolean) {
+    this.key = key
+    this.label = label
+    this.rates = rates
+    this.hasOutage = hasOutage
+  }
+
+  /**
+   * Adds a place of trial `t`. Trials are independent, so the first of them are a fair sample of all.
+   *
+   * @param mostPlaces no further trial joins that sample once it has so many places
+   */
+  add(t: number, place: Place, size: number, requests: number, mostPlaces: number): void {
+    const before = this.sizes.get(t)
+    this.#isFull ||= before === undefined && this.places.length >= mostPlaces
+    this.sizes.set(t, (before ?? 0) + size)
+    this.size += size
+    this.requests += requests
+    this.count++
+    if (this.#isFull) return
+    this.places.push(place)
+    this.#ends.push(this.size)
+  }
+
+  /** The place of draw `k`, and a position in it from 0 to below 1. `start` is uniform between 0 and 1. */
+  placeOfDraw(k: number, start: number): { readonly place: Place; readonly position: number } {
+    const ends = this.#ends
+    const point = ((start + k * GOLDEN_RATIO) % 1) * ends[ends.length - 1]
+    const i = Math.min(ends.length - 1, lowerBound(ends, point))
+    const from = ends[i - 1] ?? 0
+    return { place: this.places[i], position: Math.min(1 - 1e-9, (point - from) / (ends[i] - from) || 0) }
+  }
+
+  /** The mean number of events in a draw. */
+  get cost(): number {
+    return 1 + sum(this.draws.map(({ counted }) => counted.events)) / Math.max(1, this.draws.length)
+  }
+}
+
+/** Time in a trial without a change of the state or of the level of the load. */
+export interface Stretch {
+  readonly trial: number
+  readonly from: number
+  readonly to: number
+  /** The change that it follows. */
+  readonly change: Change
+}
+
+/** One condition under one level of the load. Its size is the number of requests that clients are expected to make. */
+export class StateStratum extends Stratum<Stretch> {
+  readonly condition: ClusterCondition
+  /** Null if the state is too rare to be simulated. */
+  settling: Settling | null = null
+  /** Its time in all trials, with that which belongs to changes. */
+  time = 0
+  /** The requests in it that changes count, because the system had not recovered from them. */
+  taken = 0
+
+  constructor(key: string, label: string, rates: Rates, condition: ClusterCondition) {
+    super(key, label, rates, condition.isOutage)
+    this.condition = condition
+  }
+}
+
+/** A change in its trial. */
+export interface Occurrence {
+  readonly trial: number
+  readonly change: Change
+  readonly stratum: ChangeStratum
+  readonly previous: Occurrence | null
+  /** The state that follows; null if the next change begins at once. */
+  readonly next: StateStratum | null
+  /** The change counts all requests up to this time, and windows lie after it. */
+  readonly owns: number
+}
+
+/** One kind of change under one level of the load. The size of an occurrence is the rate of requests at its time. */
+export class ChangeStratum extends Stratum<Occurrence> {
+  /** The longest time for which one has been seen to act after its end, if that exceeds the usual lead-in. */
+  reach = 0
+}
