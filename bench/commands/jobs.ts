@@ -38,6 +38,13 @@ const busierTiers = (): string =>
       .replaceAll(/(concurrency|queue): 100/g, '$1: 1000'),
   )
 
+/** Slower failovers miss 99.999%. */
+const missedTiers = (): string =>
+  written(
+    'missed-tiers',
+    readFileSync(THREE_TIERS, 'utf8').replace('promotion: 30s', 'promotion: 5m').replace('99.9%', '99.999%'),
+  )
+
 /** A front, and 29 services that it calls for a tenth of its requests each. */
 function thirtyServices(): string {
   const ids = Array.from({ length: 29 }, (_, i) => `s${i + 1}`)
@@ -68,6 +75,7 @@ const JOBS: readonly (readonly [job: string, command: string])[] = [
   ['a year of 50 nodes that watch each other', 'run bench/commands/fifty-nodes.yaml --workers 1'],
   ['20 years at 10,000 requests a second, sampled', 'run bench/commands/busy-years.yaml --workers 1'],
   ['months at 500 requests a second through three tiers', `run ${THREE_TIERS} --workers 1`],
+  ['the same with a missed target, and its advice', `run ${missedTiers()} --workers 1`],
   ['the same with ten times the requests', `run ${busierTiers()} --workers 1`],
   ['the same through 30 services', `run ${thirtyServices()} --workers 1`],
   ['months of 50 pods with a daily rollout', 'run bench/commands/fifty-pods.yaml --workers 1'],

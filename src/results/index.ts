@@ -64,6 +64,7 @@ export {
   isAbout,
   isAboutData,
   isAboutFirstOutage,
+  isJudgedByRuns,
   isMaximum,
   isOfWorkload,
   isShownAsDowntime,
@@ -88,6 +89,7 @@ export { parseOutageRecord } from './outage-record.js'
 export type { HealthResult, MemberResult, TrafficResult } from './run/balancing.js'
 export {
   type ClassedCause,
+  FALSE_SUSPICION,
   failingOverIn,
   isProviderFault,
   kindsOf,

@@ -43,14 +43,20 @@ interface AdvisedService {
   readonly unplanned?: { readonly advice?: Advice }
 }
 
+interface AdvisedResult {
+  readonly services: readonly AdvisedService[]
+  readonly expectations: readonly { readonly text: string; readonly advice?: Advice }[]
+}
+
 /** Writes the file, and returns the result with its name in the advice. Without advice it writes nothing, and says so. */
-export async function withSavedAdvice<Result extends { readonly services: readonly AdvisedService[] }>(
+export async function withSavedAdvice<Result extends AdvisedResult>(
   environment: Environment,
   path: string,
   file: RunnableFile,
   result: Result,
 ): Promise<Result> {
-  const advised = result.services.filter(service => variantsFor(service, '').length > 0)
+  const targets = result.expectations.map(({ advice }, t) => ({ id: `target-${t + 1}`, advice }))
+  const advised = [...result.services, ...targets].filter(one => variantsFor(one, '').length > 0)
   if (advised.length === 0) {
     environment.stderr.write(`note: there is no advice to save, so ${escapeControls(path)} was not written\n`)
     return result
@@ -69,7 +75,8 @@ export async function withSavedAdvice<Result extends { readonly services: readon
       ? { ...saved(service), ...(service.unplanned && { unplanned: saved(service.unplanned) }) }
       : service,
   )
-  return { ...result, services }
+  const expectations = result.expectations.map((target, t) => (advised.includes(targets[t]) ? saved(target) : target))
+  return { ...result, services, expectations }
 }
 
 function variantsFor({ advice, unplanned, lossAdvice }: AdvisedService, prefix: string): ChangedFile[] {

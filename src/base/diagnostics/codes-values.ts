@@ -70,4 +70,9 @@ export const valuePages: readonly CodePage[] = [
     'the record has time without data',
     'The log of `--against` has pauses in its checks, or states that are neither up nor down. That time is left out, and the model is simulated for the rest. A record that agrees says nothing about the missing time. If an outage stopped the checks, the record is too good.',
   ),
+  notePage(
+    'R571',
+    'jitter decides a suspicion',
+    'The detector waits for a whole number of heartbeats and no longer. After one lost heartbeat fewer than that, the next one is due just when the wait ends, and it is late half of the time. With 1% loss that makes false suspicions 50 times as frequent. Give `missed` a `grace` above the jitter, or add half a heartbeat to a `timeout`.',
+  ),
 ]

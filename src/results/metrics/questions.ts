@@ -72,3 +72,8 @@ export const limitsDowntime = (target: Target): boolean => isAbout(target.metric
 
 /** Whether fewer lost writes help to meet a target. */
 export const limitsLosses = (target: Target): boolean => isAbout(target.metric, 'lost-data') && demandsGood(target)
+
+/** Whether advice for a target comes from short runs of the changed file. Its figure depends on more than downtime. */
+export const isJudgedByRuns = (target: Target): boolean =>
+  (target.metric === 'request-availability' || isAbout(target.metric, 'latency', 'periods', 'minutes')) &&
+  demandsGood(target)

@@ -6,6 +6,9 @@ import type { CauseShare, ServiceResult } from './result.js'
 
 type Causes = Pick<ServiceResult, 'causes' | 'equalCauses'>
 
+/** The id of the cause of failovers that replace a member which was alive. */
+export const FALSE_SUSPICION = 'false-suspicion'
+
 const OF_LINKS = ['partition', 'one-way', 'loss', 'delay']
 
 export { failingOverIn, isProviderFault }

@@ -28,7 +28,7 @@ import type { ReplicationResult } from './replication.js'
 import type { SampledTrafficResult } from './sampled-traffic.js'
 import type { SimulatedBy } from './simulated-by.js'
 import type { PeriodsBroken, SlaResult } from './sla.js'
-import type { CallResult, WorkloadResult } from './workload.js'
+import type { CallResult, TrialRange, WorkloadResult } from './workload.js'
 
 /**
  * The result of a run as plain, versioned data. JSON output contains it, and every renderer reads it. Durations are
@@ -231,6 +231,8 @@ export interface ServiceResult {
   readonly warnings?: WarningCounts
   /** Time from the first proposal for an epoch of a lock to the first process that knows the decision. */
   readonly decision: QuantileTable | null
+  /** Where all faults are scripted: the least and the most downtime of a trial. */
+  readonly inTrials?: TrialRange
   /** Time in which two members served at once, summed over all trials. */
   readonly dual: number
   /**
@@ -383,4 +385,6 @@ export interface ExpectationResult {
   readonly ranges?: RangeShare
   /** The verdict of the model itself, if `certainty` or a record has made it `unknown`. */
   readonly withdrawn?: Verdict
+  /** What would meet a missed target on requests, latency, months or minutes. Advice on downtime stands with its service. */
+  readonly advice?: Advice
 }

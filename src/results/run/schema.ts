@@ -80,7 +80,10 @@ const expectation = z.strictObject({
   formula: number.optional(),
   ranges: rangeShareSchema.optional(),
   withdrawn: verdict.optional(),
+  advice: adviceSchema.optional(),
 })
+
+const trialRange = z.strictObject({ least: number, most: number })
 
 const phases = z.strictObject({ ...byPhase(() => time), crew: time.optional(), spare: time.optional() })
 
@@ -184,6 +187,7 @@ const wholeService = z.strictObject({
   ...failoverFields,
   replication: replicationSchema(estimate, quantiles).optional(),
   decision: quantiles.nullable(),
+  inTrials: trialRange.optional(),
   dual: time,
   advice: adviceSchema.optional(),
   worstDual: z.strictObject({ trial: count, start: time }).optional(),
@@ -268,6 +272,7 @@ const workload = {
   retries: z.strictObject({ made: count, denied: count.optional() }).optional(),
   unrecovered: z.strictObject({ trials: count, failing: number }).optional(),
   worstTrial: count.optional(),
+  inTrials: trialRange.optional(),
   slas: z.array(sla).optional(),
   equalCauses: equalCausesSchema.optional(),
 }

@@ -2,6 +2,12 @@ import type { Interval as Estimate, QuantileTable } from '../../base/statistics/
 import type { EqualCauses } from './equal-causes.js'
 import type { SlaResult } from './sla.js'
 
+/** The smallest and the largest figure of a single trial. */
+export interface TrialRange {
+  readonly least: number
+  readonly most: number
+}
+
 export interface WorkloadResult {
   /** Id in the file. */
   readonly id: string
@@ -44,6 +50,8 @@ export interface WorkloadResult {
   readonly unrecovered?: { readonly trials: number; readonly failing: number }
   /** The trial with the most failed requests. Absent if none failed, and in results of earlier versions. */
   readonly worstTrial?: number
+  /** Where all faults are scripted and every request is simulated: the range of the failed requests of a trial. */
+  readonly inTrials?: TrialRange
   /** Its months by failed requests, then by each threshold of bad minutes. Absent unless a target counts them. */
   readonly slas?: readonly SlaResult[]
 }

@@ -8,6 +8,7 @@ const change = z.strictObject({
   instruction: z.string(),
   names: z.array(z.string()).optional(),
   unavailability: share,
+  latency: z.strictObject({ value: z.number(), margin: z.number(), high: z.number() }).optional(),
   meets: z.boolean(),
   isEstimate: z.literal(true).optional(),
   margin: z.number().nonnegative().optional(),
@@ -19,6 +20,8 @@ const change = z.strictObject({
 })
 
 export const adviceSchema = z.strictObject({
+  metric: z.string().optional(),
+  latency: z.strictObject({ target: z.number(), before: z.number() }).optional(),
   target: z.number(),
   before: share.nullable(),
   steps: z.array(change),

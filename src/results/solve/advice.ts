@@ -1,5 +1,12 @@
-/** What would bring a service to its target. Probabilities are unavailabilities. */
+/**
+ * What would bring a service or a workload to its target. Probabilities are unavailabilities. With `metric` they are the
+ * shares of the requests that fail or are too slow, of the minutes that are bad, or of the periods that are broken.
+ */
 export interface Advice {
+  /** Present if the advice stands with a target that is not on downtime. */
+  readonly metric?: string
+  /** For a target on latency: its limit, and the quantile without a change, in microseconds. */
+  readonly latency?: { readonly target: number; readonly before: number }
   /** Unavailability that the strictest missed target of the service allows. */
   readonly target: number
   /** Unavailability without a change; null if the search did not begin. */
@@ -35,6 +42,8 @@ export interface AdvisedChange {
   readonly names?: readonly string[]
   /** Unavailability of the service after the change. */
   readonly unavailability: number
+  /** For a target on latency: the quantile after the change in microseconds, with its `margin` and `high`. */
+  readonly latency?: { readonly value: number; readonly margin: number; readonly high: number }
   /** Whether the upper bound of the unavailability meets the target, and not only its estimate. */
   readonly meets: boolean
   /** Present if the figure depends on hours, distributions or manual failovers that the formulas only estimate, or on few outages. */

@@ -2,9 +2,8 @@
  * Studies of a scenario: run and evaluate its trials, forecast them, trace them, and measure the cost of a bug. Each
  * job has a folder:
  *
- * - `sampled`: sampled traffic (docs/method/simulation.md#sampled-traffic). Its tasks are plain scenarios with scripted
- *   faults, so nothing is modelled twice. Where requests depend on more than a configuration, the part `sampling` takes
- *   over. `slas` draws months and minutes from either sample.
+ * - `sampled`: sampled traffic (docs/method/simulation.md#sampled-traffic). It lets requests arrive in copies
+ *   of real trials, so nothing is modelled twice. `slas` draws months and minutes from the sample.
  * - `estimates`: estimates and intervals (docs/method/intervals.md) from the summaries of trials
  * - `unseen`: faults that the trials cannot have seen often enough, and how they could move each metric. `draws.ts`
  *   finds every random time by walking the scenario, so a new key counts by its draws. `of-recoveries.ts` has the time
@@ -29,8 +28,9 @@ export { TrialBatches } from './batches/trial-batches.js'
 export { type BugCostOptions, bugCost } from './bug-cost/bug-cost.js'
 export { type Disasters, findDisasters } from './disasters/disasters.js'
 export { doubtsBesideDisasters, highWithDoubts } from './disasters/doubts.js'
-export { trialCount } from './estimates/batch.js'
+export { areBatches, trialCount } from './estimates/batch.js'
 export { byPeriod } from './estimates/by-period.js'
+export { mergedHistogram } from './estimates/index.js'
 export { objectiveOf } from './estimates/objectives.js'
 export { subjectOf } from './estimates/subject.js'
 export { unplannedOf, unplannedPlanOf } from './estimates/unplanned-plan.js'
@@ -57,7 +57,7 @@ export { workloadResult } from './result/traffic-result.js'
 export { rowsOf } from './result/trial-rows.js'
 export { capacityNotes } from './result/work-notes.js'
 export type { PlannedWork, Stage } from './run/planned-work.js'
-export { MOST_RECORDED, type RecordedRun, takeRecordings } from './run/recorded-run.js'
+export { MOST_RECORDED, type RecordedRun, takeRecordings, takeStudy } from './run/recorded-run.js'
 export { needsSecondPass } from './run/second-pass.js'
 export { mustDrop, type Stop, whileStoppable } from './run/stop.js'
 export type { Downtimes, Progress, StudyOptions } from './run/study-options.js'
@@ -69,6 +69,7 @@ export { type TrafficMode, type Variation, variationIn, vary } from './run/varia
 export { VersionCount } from './run/version-count.js'
 export { eventsOfPiece } from './run/worker-pool.js'
 export { halfWidthOfSample } from './sampled/index.js'
+export { countEvents, runShortStudy } from './short-study.js'
 export { runStudy } from './study.js'
 export type { RecordedSeries } from './trace/probes.js'
 export { MOST_SAMPLES, recordSeries, type SeriesRecording } from './trace/record-series.js'

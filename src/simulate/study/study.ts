@@ -1,5 +1,12 @@
 import { looksOf, relativeHalfWidth, type TrialDowntime } from '../../base/statistics/index.js'
-import { type Estimate, type Note, needsRequests, type RunResult, type TrialRow } from '../../results/index.js'
+import {
+  type Estimate,
+  isJudgedByRuns,
+  type Note,
+  needsRequests,
+  type RunResult,
+  type TrialRow,
+} from '../../results/index.js'
 import { leadService, type Scenario } from '../../scenario/index.js'
 import { keepingHistory, type Plan } from '../cluster/index.js'
 import type { TrialSummary } from '../tallies/index.js'
@@ -14,7 +21,7 @@ import { BusyFaults } from './run/busy-faults.js'
 import { beginStudy } from './run/event-budget.js'
 import { obstacleNotes } from './run/fidelity.js'
 import { Plans } from './run/plans.js'
-import { beginRecording, type RecordedRun } from './run/recorded-run.js'
+import { beginRecording, keepStudyFor, type RecordedRun } from './run/recorded-run.js'
 import { needsSecondPass, type PassContext, secondPass } from './run/second-pass.js'
 import type { Downtimes, Progress, StudyOptions } from './run/study-options.js'
 import type { StudyTrials } from './run/study-trials.js'
@@ -195,6 +202,7 @@ class Study {
     const result = this.#versions.stated(collect(this.#plan, trials, context, { sample, drawn }))
     const whole = text === undefined ? result : { ...result, text, ...worstOutageOf(scenario, result) }
     this.#recorded?.keepFor(whole)
+    if (sampled !== null && whole.expectations.some(isJudgedByRuns)) keepStudyFor(whole, sampled)
     return whole
   }
 

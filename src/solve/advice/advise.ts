@@ -4,7 +4,7 @@ import { hasOnlyRange, leavesCausesOut, needsTrials } from './bounded.js'
 import { blamesByFormula, FormulaJudge } from './by-formula.js'
 import { type JudgeKind, uncheckedTargets } from './checked-targets.js'
 import { isOfProviders, type SolvedDesign } from './design.js'
-import { whyNotLargest } from './largest-cause.js'
+import { whyNoChange, whyNotLargest } from './largest-cause.js'
 import { providersAlone, SLAS } from './providers.js'
 import { removableBy } from './remedies.js'
 import type { Search } from './search.js'
@@ -41,9 +41,25 @@ export function adviceByFormula(solved: SolvedDesign, s: number, startSearch: ()
   const found = changesToTarget(start, goal, judge)
   if (found.steps.length === 0 && found.truncated) return adviceByShares(start, goal, unavailability)
   const advice = adviceOf(scenario, goal, unavailability, found, 'formulas')
-  return found.steps.length > 0 && leavesCausesOut(solved, s)
-    ? { ...advice, why: 'the best case ignores the causes that are left out' }
-    : advice
+  if (!leavesCausesOut(solved, s)) return advice
+  return {
+    ...advice,
+    why: found.steps.length > 0 ? 'the best case ignores the causes that are left out' : NEEDS_TRIALS,
+  }
+}
+
+/** What a search has found for a target that is not on downtime. */
+export function adviceOnTarget({ target, causes }: Goal, before: number, found: Found<Judged>): Advice {
+  const { steps, alternatives, truncated } = found
+  const remedies = [...steps, ...alternatives].map(({ remedy }) => remedy)
+  const notLargest = whyNotLargest(causes, { remedies, truncated })
+  return {
+    ...noAdvice(target, steps.length > 0 ? '' : whyNoChange(causes, found, 'of what misses the target'), before),
+    steps: steps.map(advisedChange),
+    alternatives: alternatives.map(advisedChange),
+    truncated,
+    ...(notLargest !== undefined && { notLargest }),
+  }
 }
 
 /**
@@ -70,7 +86,7 @@ export function adviceOf(
   const unchecked = pieces.length > 0 || judge === null ? uncheckedTargets(scenario, s, judge) : []
   const notLargest = whyNotLargest(causes, { remedies: pieces.map(({ remedy }) => remedy), truncated })
   return {
-    ...noAdvice(target, steps.length > 0 ? '' : 'no known change removes 5% of the downtime', before),
+    ...noAdvice(target, steps.length > 0 ? '' : whyNoChange(causes, found, 'of the downtime'), before),
     steps: steps.map(advisedChange),
     alternatives: alternatives.map(advisedChange),
     truncated,
@@ -109,6 +125,12 @@ export function adviceByShares(from: ReadDraft, goal: Goal, before: number): Adv
       edits: draft.edits,
     })
   }
-  const advice = adviceOf(from.scenario, goal, before, { steps: [], alternatives: [], truncated: true }, null)
+  const advice = adviceOf(
+    from.scenario,
+    goal,
+    before,
+    { steps: [], alternatives: [], truncated: true, tried: [] },
+    null,
+  )
   return { ...advice, alternatives, why: alternatives.length > 0 ? '' : advice.why }
 }

@@ -22,8 +22,9 @@ export interface SolvedDesign {
  * or a setting comes before machines, and those before people. A halved time names no way to get there, so it is the last
  * resort, and a team can seldom halve a failure rate.
  */
-// biome-ignore format: a line each for settings, machines and people, providers, and halved numbers
+// biome-ignore format: a line each for requests, settings, machines and people, providers, and halved numbers
 export const WEIGHTS = {
+  drain: 1.06, retry: 1.03, check: 1.02, policy: 0.95,
   timeout: 1.1, restart: 1.05, failover: 1, rollback: 1, canary: 0.99, restore: 1, pods: 1, pager: 1, alert: 0.95, alarms: 0.95,
   members: 0.9, domains: 0.9, spare: 0.9, days: 0.89, crew: 0.88, hours: 0.87,
   sla: 0.55, region: 0.5, provider: 0.25, soft: 0.2,

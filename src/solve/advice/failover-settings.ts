@@ -48,12 +48,12 @@ export function fasterFailover(service: Service): Setting[] {
       names: [id],
       instruction: cuttingFailover(id, keys),
       together: { name: id, plurals: ['services'], instruction: parts => `Halve the failover time of ${parts}` },
-      edits: draft => lowered.flatMap(({ owner, value }) => lowering(draft, service, owner, value)),
+      edits: draft => lowered.flatMap(({ owner, value }) => changing(draft, service, owner, value)),
     },
   ]
 }
 
-function lowering(draft: Draft, service: Service, owner: Owner, value: number): ScenarioEdit[] {
+function changing(draft: Draft, service: Service, owner: Owner, value: number): ScenarioEdit[] {
   const set = (key: string, text: string): ScenarioEdit => ({ path: [...blockOf(service), key], value: text })
   const factor = value / owner.value
   const monitor = monitorOf(service)
@@ -95,6 +95,42 @@ export function longerTimeout(scenario: Scenario, service: Service): Setting[] {
       edits: () => [{ path: [...blockOf(service), 'detector'], value: `{ timeout: ${asWritten(timeout)} }` }],
     },
   ]
+}
+
+/** A detector that bears one more lost heartbeat, or a timeout of a protocol that is twice as long. */
+export function patientDetector(service: Service): Setting[] {
+  const { id } = service
+  const { detect } = ownersOf(service)
+  const monitor = monitorOf(service)
+  const setting = (figure: string, edits: Setting['edits']): Setting[] => [
+    {
+      kind: 'timeout',
+      what: `${id}: a more patient detector`,
+      names: [id],
+      instruction: `Make the detector of ${id} more patient (${figure})`,
+      edits,
+    },
+  ]
+  if (detect === undefined) return []
+  if (detect.setting !== 'detector' || monitor === undefined) {
+    const value = 2 * detect.value
+    const figure = `${detect.setting} ${detect.isCount ? value : formatRounded(value)}`
+    return setting(figure, draft => changing(draft, service, detect, value))
+  }
+  const { heartbeat, detector } = monitor
+  const path = [...blockOf(service), 'detector']
+  if (detector.kind === 'phi') {
+    const value = `${2 * detector.threshold}`
+    return setting(`threshold ${value}`, () => [{ path: [...path, 'phi', 'threshold'], value }])
+  }
+  // Half a heartbeat more keeps jitter from deciding whether the last one counts.
+  if (detector.kind === 'missed') {
+    const grace = detector.grace || heartbeat / 2
+    const value = `{ missed: ${detector.beats + 1}, grace: ${asWritten(grace)} }`
+    return setting(`missed ${detector.beats + 1}, grace ${formatRounded(grace)}`, () => [{ path, value }])
+  }
+  const timeout = (Math.floor(detect.value / heartbeat) + 1.5) * heartbeat
+  return setting(`timeout ${formatRounded(timeout)}`, () => [{ path, value: `{ timeout: ${asWritten(timeout)} }` }])
 }
 
 export function fasterByHand({ id, manual }: Service): Setting[] {

@@ -34,3 +34,21 @@ export function whyNotLargest(causes: readonly Blame[], { remedies, truncated }:
     ? 'no change for the largest cause was found in time'
     : 'no known change removes much of the largest cause'
 }
+
+/**
+ * Why a search has found nothing. That no change helps is known only if some were tried against the largest cause.
+ *
+ * @param figure what the changes should have removed
+ */
+export function whyNoChange(
+  causes: readonly Blame[],
+  { tried, truncated }: { readonly tried: readonly Remedy[]; readonly truncated: boolean },
+  figure: string,
+): string {
+  const [row] = rowsOf(causes)
+  const wasTried = row?.members.some(({ blame }) => tried.some(remedy => remedy.causes.includes(blame)))
+  if (wasTried) return `no known change removes 5% ${figure}`
+  return truncated
+    ? 'no change for the largest cause was found in time'
+    : 'nines has no change to try against the largest cause'
+}

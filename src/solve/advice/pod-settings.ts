@@ -115,6 +115,20 @@ export function podSettings(scenario: Scenario, service: Service): Setting[] {
   return [...settings, deleting]
 }
 
+/** Further replicas for the load. An autoscaler gets a higher minimum. */
+export function morePods({ kubernetes }: Scenario, { pods, redundancy }: Service, more: number): Setting[] {
+  if (pods === undefined || isProtocol(redundancy)) return []
+  const set = kubernetes!.sets[pods.set]
+  const { autoscaler, replicas } = set
+  const now = autoscaler?.min ?? replicas
+  const count = Math.min(autoscaler?.max ?? Infinity, now + more)
+  const keys: PodChange['keys'] = autoscaler
+    ? { 'autoscaler.min-replicas': `${count}`, replicas: `${Math.max(count, replicas)}` }
+    : { replicas: `${count}` }
+  const text = `Run % with ${autoscaler ? 'at least ' : ''}${count} replicas instead of ${now}`
+  return count > now ? [settingOf(set, { kind: 'members', text, keys })] : []
+}
+
 function mayHang({ nodes, faults }: Scenario, { slots }: PodSet): boolean {
   const effects = [...nodes[slots[0]].failures.map(({ effect }) => effect), ...faults.map(({ effect }) => effect.kind)]
   return effects.some(effect => effect === 'hang-process' || effect === 'pause')

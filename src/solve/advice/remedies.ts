@@ -2,14 +2,14 @@
 
 import { mean } from '../../base/distributions/index.js'
 import { groupBy, sum } from '../../base/numerics/index.js'
-import { type EqualCauses, failingOverIn, isProviderFault, LARGE_CAUSE } from '../../results/index.js'
+import { type EqualCauses, FALSE_SUSPICION, failingOverIn, isProviderFault, LARGE_CAUSE } from '../../results/index.js'
 import { readMechanism } from '../../results/stored-text/index.js'
-import { type ReadDraft, type RepairNeeds, type Service, writtenIndex } from '../../scenario/index.js'
+import { calledBy, type ReadDraft, type RepairNeeds, type Service, writtenIndex } from '../../scenario/index.js'
 import { layoutOf, type Model } from '../model/index.js'
 import { overAnotherDomain } from './another-domain.js'
 import { type ChangeKind, type Described, isHalving, isMechanism, type Revision } from './design.js'
 import { survivingDomainLoss } from './domain-loss.js'
-import { fasterByHand, fasterFailover, longerTimeout } from './failover-settings.js'
+import { fasterByHand, fasterFailover, longerTimeout, patientDetector } from './failover-settings.js'
 import { failureOf, failureSettings, fasterRestore, nodeNamed, operationSettings } from './failure-settings.js'
 import { namedAmong, partsText } from './instructions.js'
 import { mechanismsFor } from './mechanisms.js'
@@ -17,6 +17,7 @@ import { isSingleNode, moreMembers, secondNodes } from './more-members.js'
 import { podSettings, rolloutSettings } from './pod-settings.js'
 import { processSettings, replacementSettings } from './process-settings.js'
 import { providerSettings, secondRegion } from './providers.js'
+import { busiestServices, LOAD, lackingMembers, requestSettings } from './request-settings.js'
 import { failingLess, switchoverSettings, warningSettings } from './safer-failover.js'
 import type { Setting } from './settings.js'
 import { stallSettings } from './shorter-stalls.js'
@@ -44,6 +45,8 @@ export interface Remedy {
 export interface Design extends ReadDraft {
   readonly model: Model
   readonly s: number
+  /** As in `Goal`. */
+  readonly workload?: number
   /** The unavailability that the target allows. */
   readonly allowed: number
   /** The share of the unavailability that must go. */
@@ -79,12 +82,16 @@ function triedTogether(all: readonly Aimed[], whole: number): readonly Aimed[] {
 /** @param causes the largest first */
 export function remediesFor(design: Design, causes: readonly Blame[]): Remedy[] {
   const { scenario, model, s } = design
-  const needed = new Set(model.needed(s).map(n => writtenIndex(model.scenario, n)))
+  const entries = design.workload === undefined ? [s] : calledBy(scenario, s)
+  const needed = new Set(entries.flatMap(entry => model.needed(entry)).map(n => writtenIndex(model.scenario, n)))
   const services = new Map([...needed].map(n => [scenario.services[n].id, n]))
   const whole = unavailabilityOf(causes)
   const struckBy = servicesStruck(design, needed)
   const settings = causes.flatMap(cause =>
-    settingsFor(design, cause, struckBy(cause), services, whole).map(setting => ({ setting, cause })),
+    [
+      ...(design.workload === undefined ? [] : requestSettings(scenario, design.workload, cause, struckBy(cause))),
+      ...settingsFor(design, cause, struckBy(cause), services, whole),
+    ].map(setting => ({ setting, cause })),
   )
   const single = [...groupBy(settings, ({ setting }) => setting.what).values()].map(same => ({
     setting: same[0].setting,
@@ -112,7 +119,17 @@ export function remediesFor(design: Design, causes: readonly Blame[]): Remedy[] 
       ),
     ),
     revising('members', ofNodes, () => survivingDomainLoss(design.draft, model, s)),
+    ...moreCapacity(design, causes),
   ]
+}
+
+/** Enough further members for the busiest services, where requests wait or are refused without a fault. */
+function moreCapacity({ draft, scenario, model, s }: Design, causes: readonly Blame[]): Remedy[] {
+  const ofLoad = causes.filter(({ ids }) => ids[0] === LOAD)
+  const busy = ofLoad.length === 0 ? [] : busiestServices(scenario, s)
+  return busy
+    .filter(n => scenario.services[n].pods === undefined)
+    .map(n => revising('members', ofLoad, () => moreMembers(draft, model, n, lackingMembers(scenario, n))))
 }
 
 function ofAllProviders({ scenario, s, allowed }: Design, causes: readonly Blame[]): Aimed[] {
@@ -134,6 +151,8 @@ function settingsFor(
   if (fault === undefined) {
     const n = services.get(failingOverIn(id) ?? '')
     if (n !== undefined) return ofFailovers(design, scenario.services[n])
+    if (id === FALSE_SUSPICION)
+      return [...services.values()].flatMap(other => patientDetector(scenario.services[other]))
     if (id.startsWith(OPERATION)) {
       const ofPods = operation?.kind === 'rollout' ? rolloutSettings : podSettings
       const pods = struck.flatMap(other => ofPods(scenario, scenario.services[other]))

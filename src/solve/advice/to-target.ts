@@ -30,18 +30,20 @@ export interface Judged
 }
 
 /** Formulas, or paired trials. Both count their work, not time, so every machine gives the same advice. */
-export interface Judge<J extends Judged> {
+export interface Judge<J extends Judged, Answer = J | null> {
   /** The share of its work that is used. */
   readonly spent: number
   countRead(scenario: Scenario): void
   /** Null if it has no figure for the changed file. */
-  judge(read: ReadDraft, from: J, kind: ChangeKind): J | null
+  judge(read: ReadDraft, from: J, kind: ChangeKind): Answer
   /** Whether the change makes another target worse, and miss. */
   harms(after: J, before: J): boolean
 }
 
 export interface Goal {
   readonly s: number
+  /** Present for a target on the requests of this workload, which go to service `s`. */
+  readonly workload?: number
   readonly target: DowntimeTarget
   /** The largest first. */
   readonly causes: readonly Blame[]
@@ -56,6 +58,8 @@ export interface Found<J> {
   readonly steps: readonly Piece<J>[]
   readonly alternatives: readonly Piece<J>[]
   readonly truncated: boolean
+  /** The remedies that got a figure for the file as it is, whether they helped or not. */
+  readonly tried: readonly Remedy[]
 }
 
 const MOST_STEPS = 3
@@ -80,9 +84,16 @@ const OWN_FIRST = 0.1
 const OF_LARGEST = 2
 
 /** The remedies that may gain enough, the most promising first. */
-export function promising(from: ReadDraft, { s, target, causes }: Goal, unavailability: number): Remedy[] {
+export function promising(from: ReadDraft, { s, workload, target, causes }: Goal, unavailability: number): Remedy[] {
   const { allowed } = target
-  const design = { ...from, model: new Model(from.scenario), s, allowed, excess: 1 - allowed / unavailability }
+  const design = {
+    ...from,
+    model: new Model(from.scenario),
+    s,
+    workload,
+    allowed,
+    excess: 1 - allowed / unavailability,
+  }
   const promise = ({ kind, causes }: Remedy): number => nearly(WEIGHTS[kind] * removableBy(causes))
   // Causes that must meet share their downtime, and the end of either removes all of it.
   const mostGain = ({ kind, causes }: Remedy): number => (isStructural(kind) ? 2 : 1) * removableBy(causes)
@@ -100,10 +111,31 @@ const halves = ({ remedy }: { readonly remedy: Remedy }): boolean => isHalving(r
 
 /** Up to three steps to the target, each the best after those before it, and other single changes. */
 export function changesToTarget<J extends Judged>(start: J, goal: Goal, judge: Judge<J>): Found<J> {
+  const steps = search(start, goal, judge)
+  for (let step = steps.next(); ; step = steps.next(step.value)) if (step.done) return step.value
+}
+
+/** The same with a judge that answers later. */
+export async function awaitChangesToTarget<J extends Judged>(
+  start: J,
+  goal: Goal,
+  judge: Judge<J, Promise<J | null>>,
+): Promise<Found<J>> {
+  const steps = search(start, goal, judge)
+  for (let step = steps.next(); ; step = steps.next(await step.value)) if (step.done) return step.value
+}
+
+/** It yields each answer of the judge, and goes on with the figure in it. */
+function* search<J extends Judged, Answer>(
+  start: J,
+  goal: Goal,
+  judge: Judge<J, Answer>,
+): Generator<Answer, Found<J>, J | null> {
   const steps: Piece<J>[] = []
   const made = new Set<string>()
   let { causes } = goal
   let singles: Piece<J>[] = []
+  let tried: Remedy[] = []
   let times = 0
   let truncated = false
   for (let round = 0; round < MOST_ROUNDS; round++) {
@@ -114,13 +146,13 @@ export function changesToTarget<J extends Judged>(start: J, goal: Goal, judge: J
     const remedies = promising(from, { ...goal, causes }, from.unavailability).filter(
       ({ kind, keys }) => !keys.some(key => made.has(key)) && (steps.length < MOST_STEPS || kind === last?.remedy.kind),
     )
-    const { found, isCut } = tried(remedies, from, judge, round)
+    const { found, judged, isCut } = yield* tryRemedies(remedies, from, judge, round)
     // Where providers alone miss the target, no step of the team's own can be the last one.
     const needsProviders =
       steps.length === MOST_STEPS - 1 && !goal.target.isMetBy(providersAlone(from.scenario, goal.s))
     const pieces = ranked(found, from, goal.target, needsProviders)
     truncated ||= isCut
-    if (round === 0) singles = pieces
+    if (round === 0) [singles, tried] = [pieces, judged]
     const next = round === 0 ? firstStep(pieces, goal) : pieces[0]
     const isRepeated = last?.repeated !== undefined && next !== undefined && repeats(next, last)
     if (next === undefined || (steps.length === MOST_STEPS && !isRepeated)) break
@@ -134,7 +166,7 @@ export function changesToTarget<J extends Judged>(start: J, goal: Goal, judge: J
   // A step is not needed if a later one is enough by itself, unless that one only halves a number.
   const alone = singles.find(({ what, judged }) => judged.isEnough && steps.slice(1).some(step => step.what === what))
   const series = alone !== undefined && isOwn(alone) && (!halves(alone) || halves(steps[0])) ? [alone] : steps
-  return { steps: series, alternatives: alternativesTo(series, singles, goal), truncated }
+  return { steps: series, alternatives: alternativesTo(series, singles, goal), truncated, tried }
 }
 
 /** Whether a change adds as many nodes, spares or people to the same thing as the one before it. */
@@ -166,15 +198,16 @@ function alternativesTo<J extends Judged>(
 }
 
 /** The changes that help and harm no other target, as far as the work reaches. */
-function tried<J extends Judged>(
+function* tryRemedies<J extends Judged, Answer>(
   remedies: readonly Remedy[],
   from: J,
-  judge: Judge<J>,
+  judge: Judge<J, Answer>,
   round: number,
-): { found: Piece<J>[]; isCut: boolean } {
+): Generator<Answer, { found: Piece<J>[]; judged: Remedy[]; isCut: boolean }, J | null> {
   const own = remedies.filter(remedy => isOwn({ remedy })).slice(0, MOST_TRIED[round === 0 ? 'first' : 'later'])
   const rented = remedies.filter(remedy => !isOwn({ remedy })).slice(0, MOST_TRIED.later)
   const pieces: Piece<J>[] = []
+  const withFigures: Remedy[] = []
   let isCut = false
   for (const remedy of [...own, ...rented]) {
     const isAnswered = pieces.some(piece => piece.judged.isEnough && !halves(piece))
@@ -187,7 +220,8 @@ function tried<J extends Judged>(
       // An additional domain is the same change for every service with `spread`.
       const isKnown = pieces.some(({ instruction }) => instruction === described.instruction)
       if (isKnown || !isSafe(scenario, from.scenario)) continue
-      const judged = judge.judge({ draft, scenario }, from, remedy.kind)
+      const judged = yield judge.judge({ draft, scenario }, from, remedy.kind)
+      if (judged !== null) withFigures.push(remedy)
       if (
         judged !== null &&
         judged.unavailability <= (1 - LEAST_GAIN) * from.unavailability &&
@@ -196,7 +230,7 @@ function tried<J extends Judged>(
         pieces.push({ ...described, remedy, judged })
     }
   }
-  return { found: pieces, isCut }
+  return { found: pieces, judged: withFigures, isCut }
 }
 
 /** The best first. The team's own large gains come before changes of providers, unless only those can reach the target. */

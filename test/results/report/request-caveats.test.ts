@@ -28,8 +28,8 @@ workload: { users: { to: api, arrivals: 40/s, service: 50ms, timeout: 1s } }
 expect: [request-availability(users) >= 99.5%]`
 
   it.each([
-    ['crash: web-1', 'with `retries`', '--balancers'],
-    ['slow: web-1, factor: 10', '--balancers', 'with `retries`'],
+    ['crash: web-1', 'retry the requests of users once', 'least-connections'],
+    ['slow: web-1, factor: 10', 'least-connections', 'etry the requests'],
   ])('after a %s is %s', async (fault, advice, other) => {
     const printed = await printedBy('run a.yaml', pool(fault))
     expect(printed).toContain(advice)

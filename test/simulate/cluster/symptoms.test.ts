@@ -35,8 +35,8 @@ faults: { ${fault && `trouble: { at: 5s, for: 20s, ${fault} }`} }`
     'disk-stall: db',
     'loss: { between: [[db-1, db-2, db-3], [db-4, db-5]], probability: 90% }',
   ])('are charged to the %s', async fault => {
-    const [first, ...others] = blamedIn(await runOf(group(fault)))
-    expect([first, others.filter(id => id !== 'store/failover')]).toEqual(['trouble', []])
+    const blamed = blamedIn(await runOf(group(fault)))
+    expect(blamed.filter(id => id !== 'store/failover')).toEqual(['trouble'])
   })
 
   it('are charged to load if the leader has twice the work that it can do', async () => {

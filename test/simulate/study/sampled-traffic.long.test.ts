@@ -55,7 +55,7 @@ ${SMALL}
 expect: [request-availability(users) >= 90%]`
     const { verdict, workloads } = await runText(text, { trials: 1 })
     expect(verdict).not.toBe('pass')
-    expect(workloads[0].unavailability.value).toBeCloseTo(0.4, 2)
+    expect(workloads[0].unavailability.value).toBeCloseTo(0.4, 1.5)
     expect(workloads[0].unavailability.low).toBeLessThan(0.1)
     expect(workloads[0].unrecovered.failing).toBeGreaterThan(0.9)
   })

@@ -1,9 +1,15 @@
 /** The causes of a run, as the search for advice takes them. */
 import { groupBy, sum } from '../../../base/numerics/index.js'
-import { type ServiceResult, withFailoversApart } from '../../../results/index.js'
+import {
+  isAbout,
+  isOfWorkload,
+  type RunResult,
+  type ServiceResult,
+  withFailoversApart,
+} from '../../../results/index.js'
 import type { Scenario } from '../../../scenario/index.js'
 import type { Disasters } from '../../../simulate/study/index.js'
-import type { Blame } from '../../../solve/advice/index.js'
+import { type Blame, LOAD } from '../../../solve/advice/index.js'
 
 interface CountedCauses extends Pick<ServiceResult, 'equalCauses' | 'downtime'> {
   readonly causes: readonly Omit<ServiceResult['causes'][number], 'outages'>[]
@@ -33,6 +39,40 @@ export function blamesOf(figures: CountedCauses, unavailability: number, { servi
       planned: equal[0].planned,
       unavailability: shareIn(equal.map(({ own }) => own)),
       inFailovers: shareIn(equal.map(({ started }) => started)),
+    })),
+  )
+}
+
+/** The causes behind target `t`, which share its figure as they share the failed requests or the downtime. */
+export function blamesOfTarget(result: RunResult, scenario: Scenario, t: number): Blame[] {
+  const { metric, subject, observed } = result.expectations[t]
+  const { value } = observed!
+  if (!isOfWorkload(scenario.expectations[t])) {
+    const service = result.services.find(({ id }) => id === subject)!
+    return service.downtime > 0 ? blamesOf(service, value, scenario) : []
+  }
+  const workload = [...result.workloads, ...(result.calls ?? [])].find(({ id }) => id === subject)!
+  const { charges = [], equalCauses, failed, service } = workload
+  const causes = charges.map(({ id, label, requests }) => ({ id, label, downtime: requests }))
+  if (!isAbout(metric, 'latency')) {
+    const own = result.services.find(({ id }) => id === service)!
+    // Without a balancer a request fails when its service is down.
+    if (causes.length === 0) return own.downtime > 0 ? blamesOf(own, value, scenario) : []
+    return blamesOf({ causes, equalCauses, downtime: failed }, value, scenario)
+  }
+  // Nothing records why an answer was slow. What fails requests delays others, and so do queues and failures of nodes.
+  const ofFailures = blamesOf({ causes, equalCauses, downtime: failed }, value / 2, scenario)
+  const known = new Set(ofFailures.flatMap(({ ids }) => ids))
+  const others = [{ ids: [LOAD] }, ...slowingFaults(scenario)].filter(({ ids }) => !known.has(ids[0]))
+  return largestFirst([...ofFailures, ...others.map(one => ({ ...one, unavailability: value / 2 / others.length }))])
+}
+
+/** For each group of nodes, its failures, which may delay requests and fail none. */
+function slowingFaults({ nodes }: Scenario): Pick<Blame, 'ids' | 'fault'>[] {
+  return [...groupBy(nodes, ({ group }) => group)].flatMap(([kind, alike]) =>
+    alike[0].failures.map(({ name, effect }) => ({
+      ids: alike.map(({ id }) => `${id}/${name}`),
+      fault: { effect, name, strikes: 'node' as const, parts: alike.map(({ id }) => id), kind, ofKind: alike.length },
     })),
   )
 }

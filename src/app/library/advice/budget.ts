@@ -3,6 +3,9 @@ import type { RunResult } from '../../../results/index.js'
 import type { Scenario } from '../../../scenario/index.js'
 import { workOfEvent } from '../../../simulate/study/index.js'
 
+/** Events in the time of a unit of `readWork`. */
+export const EVENTS_PER_WORK = 4
+
 /** The work of a trial by its events. A trial also builds its nodes and services. */
 export function workOfTrials(scenario: Scenario): (events: number) => number {
   const ofEvent = workOfEvent(scenario)

@@ -21,7 +21,7 @@ import {
 } from '../../../solve/advice/index.js'
 import { hasUnmodelledFault, isLargeSystem } from '../../../solve/model/index.js'
 import { withDisasters, withoutDisasters } from './blames.js'
-import type { Budget } from './budget.js'
+import { type Budget, EVENTS_PER_WORK } from './budget.js'
 import { boundsWithoutTrials, withDoubts } from './doubted.js'
 import { harms, lossTargetsOf } from './other-targets.js'
 import { extendForChoice, type Mean, type Pairing, refine, sizeForChoice, Trials } from './paired-trials.js'
@@ -33,8 +33,6 @@ interface Tried extends Judged {
 
 /** The share of the budget for the choice. The rest makes the figures precise, which takes less work with replays. */
 const TO_CHOOSE = { simulated: 0.7, replayed: 0.85 }
-/** Events in the time of a unit of `readWork`. */
-const EVENTS_PER_WORK = 4
 
 /** The upper end of a 95% interval. The term of the rule of three allows for outages that these trials did not have. */
 function highOf({ value, error }: Mean, { values }: Trials, unseen: number): number {

@@ -1,8 +1,8 @@
 /** Adds advice to the result of a run. This folder needs no module of Node, so the studio uses it too. */
-import { isAbout, limitsDowntime, limitsLosses, type RunResult } from '../../../results/index.js'
+import { isAbout, isJudgedByRuns, limitsDowntime, limitsLosses, type RunResult } from '../../../results/index.js'
 import type { Draft, Scenario } from '../../../scenario/index.js'
 
-/** The result with advice for the services that miss a target on their downtime, losses or durability. An interrupted run gets none. */
+/** The result with advice for the targets that it misses. An interrupted run gets none. */
 export async function withAdvice(
   result: RunResult,
   { scenario, draft }: { readonly scenario: Scenario; readonly draft: Draft | null },
@@ -10,9 +10,11 @@ export async function withAdvice(
 ): Promise<RunResult> {
   const missed = result.trials.incomplete ? [] : result.expectations.filter(({ verdict }) => verdict !== 'pass')
   const isFragile = missed.some(({ metric, verdict }) => isAbout(metric, 'durability') && verdict === 'fail')
-  if (!isFragile && !missed.some(target => limitsDowntime(target) || limitsLosses(target))) return result
+  const isOfServices = isFragile || missed.some(target => limitsDowntime(target) || limitsLosses(target))
+  if (!isOfServices && !missed.some(isJudgedByRuns)) return result
   onSearch?.()
   // A run that passes does not load the search.
-  const { advisedRun } = await import('./advise-run.js')
-  return advisedRun(result, scenario, draft)
+  const advised = isOfServices ? (await import('./advise-run.js')).advisedRun(result, scenario, draft) : result
+  if (!missed.some(isJudgedByRuns)) return advised
+  return (await import('./by-runs.js')).withAdviceByRuns(advised, scenario, draft)
 }

@@ -4,6 +4,7 @@ import {
   type ComparedVariant,
   type CompareResult,
   type Estimate,
+  FALSE_SUSPICION,
   isAbout,
   isShownAsDowntime,
   type PhaseTimes,
@@ -95,6 +96,7 @@ function paysOff({ low, high }: Estimate): string {
 /** A part of the figure that causes divide, in the variant behind and in the one ahead. */
 interface Part {
   readonly words: Sentence
+  readonly isOfFalseFailovers?: boolean
   readonly before: Estimate
   readonly after: Estimate
 }
@@ -127,6 +129,7 @@ function byCause(result: CompareResult, { ahead, behind }: Pair): Part[] {
   }
   const partFor = ({ words, members }: ShownRow): Part => ({
     words: sentence`"${words}"`,
+    isOfFalseFailovers: members.every(({ id }) => id === FALSE_SUSPICION),
     before: amountOf(result, behind, sum(members.map(({ downtime }) => downtime))),
     after: amountOf(result, ahead, sum(members.map(shareAhead))),
   })
@@ -191,8 +194,11 @@ function sourceOf(result: CompareResult, pair: Pair): Sentence | null {
   const isShared = isMain && (ofBehind === ofAhead || after.value > before.value / SMALL)
   const phase =
     isAbout(result.causesOf?.metric, 'uptime') && !isUnplanned(result) ? largestOf(byPhase(pair)) : undefined
-  const part =
+  // False failovers may differ in their number alone, and the phases then differ too.
+  const isByNumber = cause?.isOfFalseFailovers && isMost(cause)
+  const usual =
     phase && isMost(phase) && (cause === undefined || isShared || !isMost(cause)) ? phase : isShared ? undefined : cause
+  const part = isByNumber ? cause : usual
   if (part === undefined || !(gainOf(part) > 0)) return null
   const none = after.high === 0 ? 'none' : after.value === 0 ? 'none seen' : 'hardly any'
   const left = part.after.value < part.before.value / SMALL ? none : causeAmount(result, part.after)

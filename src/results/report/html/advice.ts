@@ -1,4 +1,3 @@
-import { formatAvailability } from '../../../base/units/index.js'
 import type { Advice, LossAdvice } from '../../index.js'
 import { capitalized } from '../document/blocks.js'
 import { aside, named, table } from '../document/html-elements.js'
@@ -9,12 +8,13 @@ import {
   adviceRemark,
   adviceRows,
   effectOfRow,
+  goalText,
   isUnconfirmed,
   MOST_ROWS,
   methodOf,
   providersText,
 } from '../run/advice.js'
-import { outcomeText } from '../run/advice-figure.js'
+import { asShown, type InMetric, outcomeText, wordsOfAdvice } from '../run/advice-figure.js'
 import { keptText, priceText } from '../run/loss-advice.js'
 
 /**
@@ -27,22 +27,24 @@ import { keptText, priceText } from '../run/loss-advice.js'
  *
  * @param measured the unavailability at the top of the page, if that comes from other trials than the advice
  */
-export function adviceFigure(advice: Advice, most?: number, measured?: number): Content {
+export function adviceFigure(stored: Advice, most?: number, measured?: number): Content {
+  const advice = asShown(stored)
+  const inMetric = wordsOfAdvice(advice)
   const { before, target, steps, why } = advice
   const rows = adviceRows(advice, most).map(row => ({ ...row, text: row.text.replace(' (--details)', '') }))
   if (rows.length === 0 || before === null) return aside(`There is no advice: ${why || 'no single change gains much'}.`)
-  const goal = formatAvailability(Math.min(1, target))
+  const goal = goalText(advice)
   const byEstimate = steps.slice(-1).some(step => isUnconfirmed(step, target)) ? ', by the estimate' : ''
   const finding =
     steps.at(-1)?.meets || byEstimate !== ''
       ? `${steps.length === 1 ? 'One change reaches' : `${counted(steps.length, 'change')} together reach`} the target of ${goal}${byEstimate}`
-      : `These changes ${rows.some(row => row.isBound) ? 'may ' : ''}bring the service closer to the target of ${goal}`
+      : `These changes ${rows.some(row => row.isBound) ? 'may ' : ''}bring ${inMetric ? 'it' : 'the service'} closer to the target of ${goal}`
   const providers = providersText(advice)
   // The advice has its own figure for the unchanged system. The page names it only where a gain would look like harm.
   const looksWorse = measured !== undefined && rows.some(({ unavailability }) => unavailability >= measured)
   const remark =
     adviceRemark(advice, rows, looksWorse ? measured : before) + (providers === null ? '' : `. Providers ${providers}`)
-  return changesFigure(rows, { finding, before, target, remark })
+  return changesFigure(rows, { finding, before, target, remark, inMetric })
 }
 
 /** Whether the overview of a page leaves out some advice. */
@@ -57,21 +59,22 @@ interface Changes {
   readonly before: number
   readonly target?: number
   readonly remark: string
+  readonly inMetric?: InMetric
 }
 
 /** Changes as a table, with the availability after each and its effect on the downtime. */
 export function changesFigure(
   rows: readonly (AdviceRow & { readonly price?: string })[],
-  { finding, before, target, remark }: Changes,
+  { finding, before, target, remark, inMetric }: Changes,
 ): Content {
   const cells = rows.map(row => [
     withNames(row.text, row.names),
-    row.meets ? html`<b class="met">${outcomeText(row, target)}</b>` : outcomeText(row, target),
-    effectOfRow(row, before),
+    row.meets ? html`<b class="met">${outcomeText(row, target, inMetric)}</b>` : outcomeText(row, target, inMetric),
+    effectOfRow(row, before, inMetric),
     row.price ?? '',
     applyButton(row),
   ])
-  const titles = ['change', 'availability', 'effect', 'price', '']
+  const titles = ['change', inMetric?.title ?? 'availability', 'effect', 'price', '']
   return html`<figure class="advice"><figcaption>${finding}</figcaption>${table({ titles, rows: cells })}
     ${remark !== 'by formulas' && aside(`${capitalized(remark)}.`)}</figure>`
 }

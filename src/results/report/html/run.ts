@@ -53,7 +53,7 @@ export function runSections(result: RunResult, entry: PageExtras = {}): Content 
   ]
   const charts = [
     section('Traffic', requestFigures(result, traffic)),
-    section('More changes', hasMoreChanges(services) && adviceFigures(subjects)),
+    section('More changes', hasMoreChanges([...services, ...subjects.targets]) && adviceFigures(subjects)),
     !isAboutLoss && durability,
     section('All services', allServices(subjects)),
     section('Side by side', sideBySide(subjects)),
@@ -129,14 +129,19 @@ function allServices({ system, services }: RunSubjects): Content {
   return serviceTable(system, measuredShares(services[0]), figures)
 }
 
-function adviceFigures({ services }: RunSubjects, most?: number): Content {
-  const all = services.flatMap(({ id, advice, unavailability }) =>
-    advice === undefined ? [] : [{ id, advice, unavailability }],
+function adviceFigures({ services, targets }: RunSubjects, most?: number): Content {
+  const ofTargets = targets.flatMap(({ text, advice, observed }) =>
+    advice === undefined ? [] : [{ title: text, advice, measured: observed?.value }],
   )
+  const ofServices = services.flatMap(({ id, advice, unavailability }) =>
+    advice === undefined ? [] : [{ title: id, advice, measured: unavailability.value }],
+  )
+  // The first target leads the page.
+  const all = targets[0]?.advice === undefined ? [...ofServices, ...ofTargets] : [...ofTargets, ...ofServices]
   return [
-    (most === undefined ? all : all.slice(0, 1)).map(({ id, advice, unavailability }) => [
-      all.length > 1 && html`<h3>${named(id)}</h3>`,
-      adviceFigure(advice, most, unavailability.value),
+    (most === undefined ? all : all.slice(0, 1)).map(({ title, advice, measured }) => [
+      all.length > 1 && html`<h3>${named(title)}</h3>`,
+      adviceFigure(advice, most, measured),
     ]),
     services.map(lossAdviceFigure),
   ]

@@ -1,8 +1,9 @@
 /** The figure of an advised change, with as much doubt as it has. */
 import { formatNines } from '../../../base/units/index.js'
-import type { AdvisedChange, MetricBounds } from '../../index.js'
+import { type Advice, type AdvisedChange, INFINITE_LATENCY, isAbout, type MetricBounds, traitsOf } from '../../index.js'
 import { availabilityAfter, hedged } from '../format/exact.js'
 import { duration } from '../format/numbers.js'
+import { shareText } from '../format/percent-text.js'
 
 /** An unavailability in the words of a target, such as `down`, `4m` and `a year`. */
 export interface InMetric {
@@ -10,6 +11,33 @@ export interface InMetric {
   figure(unavailability: number): string
   readonly after: string
   readonly isDowntime: boolean
+  /** What a change leaves less of, if that is not downtime: `fewer` and `failed requests`. */
+  readonly effect?: readonly [less: string, noun: string]
+  /** The title of the column of figures. */
+  readonly title?: string
+}
+
+/** The words for advice that stands with a target. Undefined for advice on downtime. */
+export function wordsOfAdvice({ metric, target }: Pick<Advice, 'metric' | 'target'>): InMetric | undefined {
+  const plain = { before: '', after: '', isDowntime: false }
+  const good = (u: number): string => availabilityAfter(u, target)
+  if (metric === undefined) return undefined
+  if (isAbout(metric, 'latency')) return { ...plain, figure: duration, effect: ['less', 'latency'], title: 'latency' }
+  if (isAbout(metric, 'minutes'))
+    return { ...plain, figure: good, effect: ['fewer', 'bad minutes'], title: 'good minutes' }
+  if (!isAbout(metric, 'periods'))
+    return { ...plain, figure: good, effect: ['fewer', 'failed requests'], title: 'requests in time' }
+  const periods = `${traitsOf(metric).counts}s`
+  const title = `broken ${periods}`
+  return { ...plain, figure: shareText, after: ` of ${periods}`, effect: ['fewer', title], title }
+}
+
+/** Advice on a latency with the quantiles in place of its shares, which is how reports show it. */
+export function asShown(advice: Advice): Advice {
+  if (advice.latency === undefined) return advice
+  const shown = (all: readonly AdvisedChange[]): AdvisedChange[] =>
+    all.map(one => ({ ...one, ...one.latency, unavailability: one.latency!.value }))
+  return { ...advice, ...advice.latency, steps: shown(advice.steps), alternatives: shown(advice.alternatives) }
 }
 
 /** Undefined under a target on availability. Under one on another metric, a bare percentage would be taken for that. */
@@ -48,7 +76,7 @@ export function outcomeText(row: Figures, target?: number, inMetric?: InMetric):
   const lacksTick = !row.meets && target !== undefined && unavailability + margin <= target && high > target
   const isOneSided = spread === null || margin >= unavailability || lacksTick || isDoubted
   if (row.margin !== undefined && isOneSided) {
-    const worst = high >= 1 ? 'no bound' : hedged('at worst ', words.figure(high))
+    const worst = high >= (row.latency ? INFINITE_LATENCY : 1) ? 'no bound' : hedged('at worst ', words.figure(high))
     return `${words.before}${hedged('about ', figure)}${words.after} (${worst})${tick}`
   }
   const qualifier = isEstimate && !spread ? 'about ' : ''

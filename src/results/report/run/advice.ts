@@ -1,7 +1,7 @@
 import { displayWidth, operand, shellCommand } from '../../../base/diagnostics/index.js'
 import { groupBy } from '../../../base/numerics/index.js'
 import { formatAvailability } from '../../../base/units/index.js'
-import { type Advice, type AdvisedChange, LARGE_GAIN } from '../../index.js'
+import { type Advice, type AdvisedChange, LARGE_GAIN, traitsOf } from '../../index.js'
 import { type Block, type Fact, factsBlock, type ReportFormat } from '../document/blocks.js'
 import { COLUMNS, LABEL } from '../document/page.js'
 import { availabilityAfter } from '../format/exact.js'
@@ -9,7 +9,7 @@ import { factor } from '../format/expectation.js'
 import { chanceNextYear } from '../format/next-year.js'
 import { counted, grouped } from '../format/numbers.js'
 import { percent } from '../format/percent-text.js'
-import { type InMetric, outcomeText } from './advice-figure.js'
+import { asShown, type InMetric, outcomeText, wordsOfAdvice } from './advice-figure.js'
 
 const TITLE = 'would help'
 export const MOST_ROWS = 3
@@ -77,19 +77,31 @@ function rowsOf(
 }
 
 /** `41% less downtime`, `1/30 of the downtime`. */
-export function effectText(before: number, after: number): string {
-  if (after === 0) return 'no downtime'
+export function effectText(before: number, after: number, inMetric?: InMetric): string {
+  const [less, noun] = inMetric?.effect ?? ['less', 'downtime']
+  if (after === 0) return `no ${noun}${inMetric?.effect ? ' seen' : ''}`
   const ratio = before / after
   if (ratio < 1.005) return 'no gain by itself'
-  if (ratio >= 1e6) return 'almost no downtime'
-  if (ratio >= 10) return `1/${grouped(Number(ratio.toPrecision(2)))} of the downtime`
-  return `${percent(before - after, before)} less downtime`
+  if (ratio >= 1e6) return `almost no ${noun}`
+  if (ratio >= 10) return `1/${grouped(Number(ratio.toPrecision(2)))} of the ${noun}`
+  return `${percent(before - after, before)} ${less} ${noun}`
 }
 
 /** Empty where formulas have only a range, and for a change that was not tried. */
-export function effectOfRow(row: Omit<AdviceRow, 'instruction' | 'meets' | 'text'>, before: number): string {
-  const effect = row.isBound || row.wideBounds ? '' : effectText(before, row.unavailability)
+export function effectOfRow(
+  row: Omit<AdviceRow, 'instruction' | 'meets' | 'text'>,
+  before: number,
+  inMetric?: InMetric,
+): string {
+  const effect = row.isBound || row.wideBounds ? '' : effectText(before, row.unavailability, inMetric)
   return [effect, row.chance].filter(Boolean).join('; ')
+}
+
+/** The target of some advice as a figure. */
+export function goalText(advice: Advice): string {
+  const words = wordsOfAdvice(advice)
+  const isShare = words === undefined || traitsOf(advice.metric).unit === 'unavailability'
+  return isShare ? formatAvailability(Math.min(1, advice.target)) : words.figure(advice.target)
 }
 
 /** Whether one of the rows changes a crew or a stock of spares. */
@@ -135,7 +147,8 @@ export function adviceRemark(advice: Advice, rows = adviceRows(advice), measured
       .join('; ')
   }
   const isNear = all.some(({ unavailability }) => unavailability <= target)
-  const goal = formatAvailability(Math.min(1, target))
+  const goal = goalText(advice)
+  const figure = wordsOfAdvice(advice)?.figure ?? ((u: number) => availabilityAfter(u, target))
   const outcome = isNear ? `only a run can confirm ${goal}` : `none of these changes reaches ${goal}`
   const ofPromise =
     promise === undefined
@@ -145,9 +158,7 @@ export function adviceRemark(advice: Advice, rows = adviceRows(advice), measured
   const caveat = rows.some(row => isUnconfirmed(row, target)) ? TO_CONFIRM : unmet
   const isApart = before !== null && measured !== null && Math.abs(measured - before) > (NOTABLE / 2) * before
   const judge = methodOf(trials)
-  const method = isApart
-    ? `${judge}; by that method the unchanged system has ${availabilityAfter(before, target)}`
-    : judge
+  const method = isApart ? `${judge}; by that method the unchanged system has ${figure(before)}` : judge
   const parts = [...assumedBy(rows), method, why, caveat, notLargest, untried, truncated ? CUT_SHORT : '']
   return parts.filter(part => part !== '').join('; ')
 }
@@ -174,13 +185,16 @@ function uncheckedText(targets: readonly string[]): string {
  * @param measured the unavailability that stands above the advice
  */
 export function adviceBlock(
-  advice: Advice,
+  stored: Advice,
   format: ReportFormat,
   details = false,
-  measured = advice.before,
-  inMetric?: InMetric,
+  measured = stored.before,
+  ofDowntime?: InMetric,
   modules: readonly string[] = [],
 ): Block {
+  const advice = asShown(stored)
+  const own = wordsOfAdvice(advice)
+  const inMetric = own ?? ofDowntime
   const { before, target, why } = advice
   const rows = adviceRows(advice, format === 'text' && !details ? MOST_ROWS : Infinity)
   const ofProviders = providersText(advice)
@@ -196,8 +210,8 @@ export function adviceBlock(
   }
   return {
     kind: 'ranking',
-    titles: [TITLE, 'availability', 'effect'],
-    rows: rows.map(row => [row.text, outcomeText(row, target), effectOfRow(row, before)]),
+    titles: [TITLE, own?.title ?? 'availability', 'effect'],
+    rows: rows.map(row => [row.text, outcomeText(row, target, own), effectOfRow(row, before, own)]),
     remarks: [
       ...facts.map(({ value }) => `providers ${value}`),
       remark,
@@ -218,7 +232,7 @@ function sentenceFacts(
 ): Fact[] {
   return rows.map((row, i) => {
     const short = `${row.text}: ${outcomeText(row, target, inMetric)}${row.chance === undefined ? '' : `, ${row.chance}`}`
-    const long = `${short}, ${effectText(before, row.unavailability)}`
+    const long = `${short}, ${effectText(before, row.unavailability, inMetric)}`
     const hasEffect = !row.meets && !row.isBound && !row.wideBounds && row.chance === undefined
     const value = hasEffect && displayWidth(long) <= COLUMNS - LABEL - 3 ? long : short
     return {

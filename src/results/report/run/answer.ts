@@ -37,7 +37,7 @@ import {
 } from './brief.js'
 import { explainData, holderOf, isReplicated, losesWrites } from './data-facts.js'
 import { explainDurability, lossRisks } from './durability-facts.js'
-import { type Explained, type Explanation, explainService, explainWorkload } from './explanations.js'
+import { adviceUnder, type Explained, type Explanation, explainService, explainWorkload } from './explanations.js'
 import { availabilityText, downtimeIn, periodOf } from './facts.js'
 import { dataRisks, failoverDataOf } from './failover-facts.js'
 import { pagerAnswer, pagersOf } from './paging.js'
@@ -158,7 +158,7 @@ export function mainSubjects(result: RunResult): Subject[] {
   return [...new Set([...worstFirst(workloads), ...entry, ...worstFirst(outermost), ...worstFirst(others)])]
 }
 
-/** Faults at given times make an availability depend on the horizon, so the failover or the downtime stands for it. */
+/** Faults at given times make an availability depend on the horizon, so the downtime stands for it, or the failover that is most of that. */
 export function figureOf(subject: Subject, result: RunResult): { text: string; value: string } {
   const { id, unavailability: u } = subject
   if (isWorkload(subject)) {
@@ -167,7 +167,9 @@ export function figureOf(subject: Subject, result: RunResult): { text: string; v
   }
   if (!result.scripted || u.value === 0)
     return { text: `availability(${id})`, value: availabilityText(subject, result) }
-  if (subject.failover !== null) return { text: `failover(${id}, p50)`, value: duration(subject.failover.p50) }
+  const ofFailovers = subject.kinds?.find(({ kind }) => kind === 'failovers')?.share ?? 0
+  if (subject.failover !== null && ofFailovers > 1 / 2)
+    return { text: `failover(${id}, p50)`, value: duration(subject.failover.p50) }
   const period = periodOf(result)
   return { text: `downtime of ${id}`, value: durationInterval(downtimeIn(subject, period), period.text) }
 }
@@ -212,7 +214,10 @@ function explained(entries: readonly Entry[], context: Omit<Explained, 'target'>
     // The error budget belongs under the target that sets it.
     const waits =
       !hasMiss && !hasBudget(entry) && entries.slice(i).some(later => later.subject === subject && hasBudget(later))
-    if (done.has(subject) || waits) return ofSla.length === 0 ? row : { ...row, lines: ofSla }
+    if (done.has(subject) || waits) {
+      const blocks = target?.advice && [adviceUnder({ ...context, target })]
+      return { ...row, ...(ofSla.length > 0 && { lines: ofSla }), ...(blocks && { blocks }) }
+    }
     const explanation: Explanation = isWorkload(subject)
       ? explainWorkload(subject, { ...context, target })
       : explainService(subject, { ...context, target })

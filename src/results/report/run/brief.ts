@@ -36,6 +36,7 @@ export const QUALIFYING = [
   'R534',
   'R536',
   'R540',
+  'R571',
 ]
 
 /** The end of a report on a file in which nothing fails. An availability of 100% would be no finding. */

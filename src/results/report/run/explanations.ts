@@ -4,6 +4,7 @@ import {
   type Advice,
   demandsGood,
   type ExpectationResult,
+  FALSE_SUSPICION,
   isAbout,
   isContradicted,
   limitsDowntime,
@@ -53,6 +54,8 @@ export interface Explained {
 
 const MOST_CAUSES = 3
 const FEW_OUTAGES = 5
+/** Trials whose downtimes differ by a smaller factor need no range. */
+const NOTABLE_RANGE = 1.1
 /** A phase with a smaller share of the downtime is left to the details. */
 const MINOR_PHASE = 0.05
 /** Beside fewer outages, a reader would wonder how the causes are known. */
@@ -61,6 +64,15 @@ const FEW_TO_RANK = 30
 const UNEVEN = 1.1
 /** Exponential times have a p99 of 6.6 times their median, so this ratio points to another cause. */
 const SLOW_TAIL = 10
+
+/** The advice that stands with a target itself. */
+export function adviceUnder({ result, target, format, details }: Explained): Block | false {
+  const advice = target?.advice
+  if (advice === undefined) return false
+  return adviceBlock(advice, format, details, target!.observed?.value, undefined, moduleWords(result.scenario))
+}
+
+const hasChanges = (advice: Advice | undefined): boolean => advice !== undefined && adviceRows(advice).length > 0
 
 export function explainService(service: ServiceResult, context: Explained): Explanation {
   const { result, target, format, details } = context
@@ -102,6 +114,7 @@ export function explainService(service: ServiceResult, context: Explained): Expl
   return {
     lines: [
       ...(joined.length <= COLUMNS - 6 ? [joined] : lines),
+      ...rangeLines(service),
       ...warningLines(service, countedPeriod(service, periodOf(result))),
       ...(service.shardsDown?.value ? [shardsText(service.shardsDown.value, periodOf(result))] : []),
     ],
@@ -114,7 +127,9 @@ export function explainService(service: ServiceResult, context: Explained): Expl
       ...(isBrief && target?.verdict !== 'pass' ? [] : survives),
       ...maintenance,
       waits !== '' && factsBlock([{ label: TIME_SPENT, value: waits }, ...queues]),
+      adviceUnder(context),
       advice !== undefined &&
+        target?.advice === undefined &&
         adviceBlock(
           advice,
           format,
@@ -124,11 +139,17 @@ export function explainService(service: ServiceResult, context: Explained): Expl
           moduleWords(result.scenario),
         ),
       target?.verdict === 'fail' &&
-        (advice === undefined || adviceRows(advice).length === 0 || ignoresWaits(service, advice)) &&
+        target.advice === undefined &&
+        (!hasChanges(advice) || ignoresWaits(service, advice!)) &&
         remedyOf(service, target),
       factsBlock(longestFact(service, result)),
     ],
   }
+}
+
+function rangeLines({ inTrials }: ServiceResult): string[] {
+  if (inTrials === undefined || inTrials.most < NOTABLE_RANGE * inTrials.least) return []
+  return [`single trials were down for ${duration(inTrials.least)} to ${duration(inTrials.most)}`]
 }
 
 /** `24m down a month, 5.6 times the error budget of 4m 19s` */
@@ -210,6 +231,8 @@ const ignoresWaits = (service: ServiceResult, advice: Advice): boolean =>
 /** Without advice from formulas: the setting that owns a slow failover, or else the remedy for the longest phase. */
 function remedyOf(service: ServiceResult, { metric, op }: ExpectationResult): Block | false {
   if (isAbout(metric, 'first-outage')) return false
+  // A shorter timeout would bring more false failovers, and a provider's repairs are not the customer's to change.
+  if (service.causes[0]?.id === FALSE_SUSPICION || service.kinds?.[0]?.kind === 'providers') return false
   // A target may also demand that a design is bad, and no remedy helps with that.
   if (!demandsGood({ metric, op })) return false
   // Formulas give causes, but no phases.
@@ -269,8 +292,11 @@ const DEAD_MEMBER = {
     'Attempts fail at a member that does not serve. Send them to another one with `retries`, or take it out sooner with a faster `health-check`',
 } as const
 
-export function explainWorkload(workload: WorkloadResult, { result, target }: Explained): Explanation {
-  const { requests, failed, errors, latency } = workload
+export function explainWorkload(workload: WorkloadResult, context: Explained): Explanation {
+  const { result, target } = context
+  // General hints stand only where no change has a figure.
+  const needsHint = target?.verdict === 'fail' && !(hasChanges(target.advice) && target.advice!.steps.length > 0)
+  const { requests, failed, errors, latency, inTrials } = workload
   const ofLatency = latency === null ? [] : [`latency p50 ${duration(latency.p50)}, p99 ${duration(latency.p99)}`]
   if (requests === 0 || (failed === 0 && target?.verdict === 'pass')) {
     // Retries and long timeouts turn failures into waits, which a bare tick would hide.
@@ -306,6 +332,7 @@ export function explainWorkload(workload: WorkloadResult, { result, target }: Ex
     lines: [
       ...ofSla,
       lost,
+      ...(inTrials ? [`single trials lost ${grouped(inTrials.least)} to ${grouped(inTrials.most)}`] : []),
       ...(budget === '' ? [] : [budget]),
       ...retryLines(workload, result),
       ...breakerLines(workload, result),
@@ -317,20 +344,17 @@ export function explainWorkload(workload: WorkloadResult, { result, target }: Ex
         kind: 'ranking',
         ...(ranking.rows.length === 0 && failed > 0 && service ? causeRanking(service, MOST_CAUSES) : ranking),
       },
-      target?.verdict === 'fail' &&
+      adviceUnder(context),
+      needsHint &&
         isRetryStorm(workload, result) &&
         factsBlock([
           { kind: 'remedy', label: 'would help', value: 'Retries add to the overload; limit them: retry-budget: 10%' },
         ]),
       target?.verdict === 'fail' && ejectsAll(workload, service) && factsBlock([ALL_EJECTED]),
-      target?.verdict === 'fail' &&
-        hasDeadMember &&
-        !hasConnections(service) &&
-        !isOnPods(service) &&
-        factsBlock([DEAD_MEMBER]),
+      needsHint && hasDeadMember && !hasConnections(service) && !isOnPods(service) && factsBlock([DEAD_MEMBER]),
       isUneven && hasConnections(service) && connectionBlock(service!, target?.verdict === 'fail'),
       // Pods that come for a peak work more than the mean under any policy.
-      target?.verdict === 'fail' &&
+      needsHint &&
         isUneven &&
         mayGainByPolicy &&
         !hasConnections(service) &&

@@ -26,6 +26,7 @@ import type { JudgedExpectation } from '../verdicts/reasons.js'
 import { defaultNotes } from './default-notes.js'
 import { firstLeaderNotes } from './first-leader.js'
 import { firstEventNotes, forcingNotes } from './forcing-result.js'
+import { jitterNotes } from './jitter-notes.js'
 import { unrepairedNotes } from './paging-result.js'
 import { panicNotes } from './panic-notes.js'
 import { probeNotes } from './probe-notes.js'
@@ -70,6 +71,7 @@ export function notesOf(
     ...freshStart(study, level),
     ...firstLeaderNotes(study, subjectsOfUptime(scenario)),
     ...panicNotes(study),
+    ...jitterNotes(study),
     ...requestNotes(study, written),
     ...capacityNotes(study, written, askedSubjects(written)),
     ...serviceTimeNotes(written, judged),

@@ -38,6 +38,7 @@ import { reactionsOf } from './reactions.js'
 import { replicationFields } from './replication-result.js'
 import { slasOf } from './sla-results.js'
 import { trafficOf } from './traffic-result.js'
+import { rangeInTrials } from './trial-range.js'
 import { waitsOfCauses } from './waits-of-causes.js'
 
 /** The figures of one service over all trials. */
@@ -93,6 +94,10 @@ export function serviceResult(study: StudyTrials, s: number, level: number): Ser
     ...(scenario.services[s].forecastFactor && { forecastFactor: scenario.services[s].forecastFactor }),
     ...replicationFields(study, s, level),
     decision: tableOf(pooled(summaries.map(decisionsOf))),
+    ...rangeInTrials(
+      study,
+      summaries.map(t => t.downtime),
+    ),
     dual: total(summaries, t => t.dual),
     ...worstDualOf(study, s),
     ...(traffic !== undefined && { traffic }),

@@ -11,6 +11,7 @@ import { type StudyTrials, total } from '../run/study-trials.js'
 import { unrecoveredOf } from '../verdicts/overload-doubts.js'
 import { equalCausesOfRequests } from './equal-causes.js'
 import { slasOf } from './sla-results.js'
+import { rangeInTrials } from './trial-range.js'
 
 function keysOf(members: readonly MemberTally[]): Pick<MemberResult, 'keys'> {
   if (members.every(({ hits }) => hits === undefined)) return {}
@@ -49,6 +50,11 @@ export function workloadResult(study: StudyTrials, w: number, level: number): Wo
     ...retriesOf(scenario.workloads[w], summaries),
     ...(unrecovered !== null && { unrecovered }),
     ...(worst.failed > 0 && { worstTrial: worst.trial }),
+    ...(study.sample === undefined &&
+      rangeInTrials(
+        study,
+        summaries.map(s => s.failed),
+      )),
     ...(equalCauses.length > 0 && { equalCauses }),
     ...slasOf(study, { subject: id, ofWorkload: true }, level),
   }

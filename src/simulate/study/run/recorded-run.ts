@@ -1,12 +1,25 @@
 import type { RunResult } from '../../../results/index.js'
 import { type Division, divisionToReplay, type Plan, type Recording, recordingOf } from '../../cluster/index.js'
 import type { TrialSummary } from '../../tallies/index.js'
+import type { StudyTrials } from './study-trials.js'
 
 /** A run records at most so many of its first trials, and at most this many entries, which take about 50 MB. */
 export const MOST_RECORDED = { trials: 200, entries: 500_000 }
 
-/** A result is public data, so its recordings are kept beside it. */
-const ofResults = new WeakMap<RunResult, RecordedRun>()
+/** A result is public data, so what its advice needs is kept beside it. Copies with further notes share the key. */
+const ofResults = new WeakMap<RunResult['trials'], RecordedRun>()
+const studies = new WeakMap<RunResult['trials'], StudyTrials>()
+
+export function keepStudyFor({ verdict, trials }: RunResult, study: StudyTrials): void {
+  if (verdict !== 'pass') studies.set(trials, study)
+}
+
+/** Hands the trials of a run that has not passed over, once. */
+export function takeStudy({ trials }: RunResult): StudyTrials | undefined {
+  const study = studies.get(trials)
+  studies.delete(trials)
+  return study
+}
 
 /** Null if no advice would replay them. */
 export function beginRecording(plan: Plan): RecordedRun | null {
@@ -16,8 +29,8 @@ export function beginRecording(plan: Plan): RecordedRun | null {
 
 /** Hands the recordings of a run over, once. */
 export function takeRecordings(result: RunResult): RecordedRun | undefined {
-  const recorded = ofResults.get(result)
-  ofResults.delete(result)
+  const recorded = ofResults.get(result.trials)
+  ofResults.delete(result.trials)
   return recorded
 }
 
@@ -51,6 +64,6 @@ export class RecordedRun {
   }
 
   keepFor(result: RunResult): void {
-    if (result.verdict !== 'pass') ofResults.set(result, this)
+    if (result.verdict !== 'pass') ofResults.set(result.trials, this)
   }
 }

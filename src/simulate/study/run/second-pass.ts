@@ -4,6 +4,7 @@ import type { TrialSummary } from '../../tallies/index.js'
 import {
   leastEventsOf,
   type RunTasks,
+  type SampleOptions,
   sampleOfWorkload,
   sampleTraffic,
   weighTrials,
@@ -53,13 +54,23 @@ export async function secondPass(pass: PassContext, trials: readonly TrialSummar
   try {
     const surveyed: TrialSummary[] = []
     for (const trial of trials) surveyed.push(await withSurvey(pass, trial))
-    const sample = await sampleTraffic(plan, pass.seed, surveyed, work)
-    const weighed = weighTrials(sample.strata, surveyed)
-    return { plan, sample, ...withSampledCounts(plan, pass.seed, weighed, w => sampleOfWorkload(sample.strata, w)) }
+    return await withSampledRequests(plan, pass.seed, surveyed, work)
   } catch (error) {
     if (error instanceof Stopped) return null
     throw error
   }
+}
+
+export async function withSampledRequests(
+  plan: Plan,
+  seed: string,
+  trials: readonly TrialSummary[],
+  work: RunTasks,
+  options?: SampleOptions,
+): Promise<StudyTrials> {
+  const sample = await sampleTraffic(plan, seed, trials, work, options)
+  const weighed = weighTrials(sample.strata, trials)
+  return { plan, sample, ...withSampledCounts(plan, seed, weighed, w => sampleOfWorkload(sample.strata, w)) }
 }
 
 /** Replays must meet what the survey says. So a trial that another version has stored gets the survey of this one. */

@@ -38,9 +38,12 @@ const LARGE = { share: 0.1, draws: 3, cost: 1 / 3 }
 const RESERVE = 1 / 4
 /** The requests in windows that give quantiles of the latency, and the least number of them above a target's quantile. */
 const FOR_LATENCY = { usual: 20_000, withTarget: 100_000, above: 400 }
-/** A mean needs few draws of a change, but months and minutes depend on how single changes differ. */
-const FOR_MONTHS = 512
+/** A mean needs few draws of a change, but months and minutes depend on how single changes differ. They get at least these events. */
+const FOR_MONTHS = { draws: 512, events: 1_000_000 }
 const MOST_DRAWS = 1024
+
+const usualBudget = ({ plan, size }: Strata): number =>
+  Math.max(BUDGET.usual * size, countedWorkloads(plan).length > 0 ? FOR_MONTHS.events : 0)
 
 /** The errors that the sample may add to the failures of one workload, in requests. */
 interface Goal {
@@ -54,7 +57,7 @@ interface Goal {
 
 /** Within its usual budget a sample aims at half of a small estimate too, so that the figure says something. */
 function findGoal(strata: Strata, w: number, spent: number): Goal {
-  const { precision, floor, requests: limit } = strata.plan.scenario.traffic!
+  const { precision, floor } = strata.plan.scenario.traffic!
   const error = addUpErrors(strata, { workload: w })
   const { failed, requests, unknown } = error
   const ofTrials = failed * halfWidth(spreadBetweenTrials(strata, error), LEVEL)
@@ -66,9 +69,9 @@ function findGoal(strata: Strata, w: number, spent: number): Goal {
   const distance = Math.min(...distances)
   const isOpen = distance < ofTrials + 2 * ofSample + beyond
   const tight = failed > 0 ? Math.max(needed, Math.min(floor * requests, failed / 2)) : asked
-  const tolerance = spent < BUDGET.usual * limit ? tight : Math.max(asked, distance / 4)
+  const tolerance = spent < usualBudget(strata) ? tight : Math.max(asked, distance / 4)
   // Failures that are missed count against the budget of every month.
-  const isCounted = countedWorkloads(strata.plan).includes(w) && spent < BUDGET.usual * limit
+  const isCounted = countedWorkloads(strata.plan).includes(w) && spent < usualBudget(strata)
   const ofUnseen = Math.min(2 * tolerance, isCounted ? (floor * requests) / 4 : Infinity)
   return { error, tolerance, ofUnseen, isPrecise: Math.max(ofSample, beyond / 2) <= asked, isOpen }
 }
@@ -95,8 +98,7 @@ export function judgePrecision(strata: Strata): { readonly fine: boolean; readon
 
 /** The new number of draws for each stratum that needs more, after `spent` events. Empty when the sample is complete. */
 export function allocate(strata: Strata, spent: number): Map<AnyStratum, number> {
-  const limit = strata.plan.scenario.traffic!.requests
-  const usual = BUDGET.usual * limit
+  const usual = usualBudget(strata)
   const goals = findGoals(strata, spent)
   const needed = new Map<AnyStratum, number>()
   const wanted = new Map<AnyStratum, number>()
@@ -107,15 +109,17 @@ export function allocate(strata: Strata, spent: number): Map<AnyStratum, number>
   for (const stratum of firstToSimulate(strata, goals, spent / usual))
     raise(needed, stratum, leastDraws(strata, stratum))
   for (const { error } of goals) {
-    for (const { stratum, variance } of error.parts)
+    for (const { stratum, variance } of error.parts) {
       if (Math.sqrt(variance) > LARGE.share * error.failed && stratum.cost <= LARGE.cost * usual)
         raise(needed, stratum, LARGE.draws)
+    }
   }
+  for (const [stratum, n] of drawsForMonths(strata)) raise(needed, stratum, n)
   if (needed.size > 0) return needed
 
   const isUsual = spent < usual
   const repeated = sum(simulatedStrata(strata).map(one => one.cost * (one.draws.length - leastDraws(strata, one))))
-  const mayGoOn = repeated < BUDGET.most * limit && goals.some(({ isOpen }) => isOpen)
+  const mayGoOn = repeated < BUDGET.most * strata.size && goals.some(({ isOpen }) => isOpen)
   const reserve = RESERVE * usual - repeated
   if (isUsual) for (const [stratum, n] of pilots(strata)) raise(wanted, stratum, n)
   for (const goal of goals) {
@@ -126,7 +130,7 @@ export function allocate(strata: Strata, spent: number): Map<AnyStratum, number>
     }
   }
   if (isUsual) return withinBudget(wanted, usual - spent)
-  return withinBudget(wanted, mayGoOn ? BUDGET.most * limit - repeated : reserve)
+  return withinBudget(wanted, mayGoOn ? BUDGET.most * strata.size - repeated : reserve)
 }
 
 const leastDraws = (strata: Strata, stratum: AnyStratum): number =>
@@ -169,29 +173,35 @@ function firstToSimulate(strata: Strata, goals: readonly Goal[], budgets: number
 }
 
 function leastWindows(strata: Strata, state: StateStratum): number {
-  const { expectations, traffic } = strata.plan.scenario
+  const { expectations } = strata.plan.scenario
   const forTargets = withMetric(expectations, 'latency').map(({ quantile }) =>
     Math.max(FOR_LATENCY.withTarget, quantile < 1 ? FOR_LATENCY.above / (1 - quantile) : 0),
   )
   const share = shareOfRequests(strata, state)
-  const requests = share * Math.min(traffic!.requests, Math.max(FOR_LATENCY.usual, ...forTargets))
+  const requests = share * Math.min(strata.size, Math.max(FOR_LATENCY.usual, ...forTargets))
   const inWindow = (sum(state.rates) * lengthOfWindows(strata, state)) / SECOND
   return Math.max(share >= COMMON ? SECTIONS : 1, Math.min(SECTIONS * SECTIONS, requests / inWindow))
 }
 
 /** Repetitions that do not depend on the failures so far. Those that do would keep results that are low by chance. */
 function pilots(strata: Strata): (readonly [AnyStratum, number])[] {
-  const { plan } = strata
   const changes = [...strata.changes.values()].filter(({ draws }) => draws.length > 0)
   const requests = sum(changes.map(one => one.requests))
-  const occurrences = sum(changes.map(one => one.count))
-  const events = SHARE_OF_PILOTS * BUDGET.usual * plan.scenario.traffic!.requests
-  const forMonths = countedWorkloads(plan).length > 0 ? Math.min(1, FOR_MONTHS / occurrences) : 0
+  const events = SHARE_OF_PILOTS * usualBudget(strata)
   return changes.map(one => {
     const affordable = Math.floor(((one.requests / requests) * events) / one.cost)
     const isNegligible = one.requests < requests / 100
-    return [one, Math.max(Math.min(MOST_PILOTS, (isNegligible ? 1 : 2) + affordable), forMonths * one.count)]
+    return [one, Math.min(MOST_PILOTS, (isNegligible ? 1 : 2) + affordable)]
   })
+}
+
+/** The same share of each kind of change, as far as half of the usual budget reaches. */
+function drawsForMonths(strata: Strata): (readonly [AnyStratum, number])[] {
+  if (countedWorkloads(strata.plan).length === 0) return []
+  const changes = [...strata.changes.values()].filter(({ draws }) => draws.length > 0)
+  const affordable = usualBudget(strata) / 2 / sum(changes.map(one => one.count * one.cost))
+  const share = Math.min(1, affordable, FOR_MONTHS.draws / sum(changes.map(one => one.count)))
+  return changes.map(one => [one, Math.floor(share * one.count)])
 }
 
 function drawsFor({ error, tolerance, ofUnseen }: Goal): (readonly [AnyStratum, number])[] {

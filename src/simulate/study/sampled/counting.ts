@@ -40,7 +40,7 @@ export interface ChangeAim {
   readonly next: { readonly usual: Gauges; readonly keys: number } | null
   /** The requests after which it is cut short, beyond those of its usual length. */
   readonly most: number
-  /** The mean load up to `until`, over that at the end of the change. */
+  /** The requests that follow such a change on average, over those up to `until` at the load of its end. */
   readonly laterLoad: number
 }
 
@@ -124,7 +124,7 @@ export function* countChange(world: World, aim: ChangeAim): Steps<CountedRequest
   // Time that no window stands for must be counted here.
   run.extrapolateTo(owns)
   if (run.failing.some(share => share >= COLLAPSED))
-    run.assumeFailuresFor((until - Math.max(run.at, owns)) * aim.laterLoad)
+    run.assumeFailuresFor(Math.max(0, (until - to) * aim.laterLoad - (Math.max(run.at, owns) - to)))
   return yield* finish(Math.max(run.at, owns), stopped(true))
 }
 

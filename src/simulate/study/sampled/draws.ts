@@ -68,10 +68,25 @@ export function drawChange(strata: Strata, stratum: ChangeStratum, k: number, st
     until,
     isUncaused,
     most,
-    laterLoad: strata.levels.requestsBetween(to, until) / ((until - to) * strata.levels.rateAt(to) || Infinity),
+    laterLoad: meanLaterRequests(strata, stratum, most) / ((until - to) * strata.levels.rateAt(to) || Infinity),
     next: settled ? { usual: settled.usual, keys: settled.keys } : null,
   }
   return { replay, size: strata.sizeOfChange(change) }
+}
+
+const laterRequests = new WeakMap<ChangeStratum, number>()
+
+/**
+ * The mean number of requests up to the next change, where those are too many to simulate. A collapse is assumed to fail
+ * that many, because the time of a single draw varies widely.
+ */
+function meanLaterRequests({ levels }: Strata, stratum: ChangeStratum, most: number): number {
+  if (!laterRequests.has(stratum)) {
+    const all = stratum.places.map(({ change }) => levels.requestsBetween(change.to, change.until))
+    const many = all.filter(requests => requests > most)
+    laterRequests.set(stratum, sum(many) / (many.length || 1))
+  }
+  return laterRequests.get(stratum)!
 }
 
 /**

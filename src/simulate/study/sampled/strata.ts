@@ -40,6 +40,7 @@ export interface TrafficSample {
   readonly strata: Strata
   /** The requests of clients that were simulated, with those of lead-ins. */
   readonly simulated: number
+  readonly events: number
   /** Whether it has the requested precision, and whether a lack of that may leave a target open. */
   readonly fine: boolean
   readonly isTooSmall: boolean
@@ -54,6 +55,8 @@ export interface FoundState {
 
 export class Strata {
   readonly plan: Plan
+  /** The size of the sample, as `requests` states it. */
+  readonly size: number
   readonly levels: LoadLevels
   readonly changes = new Map<string, ChangeStratum>()
   readonly found = new Map<string, FoundState>()
@@ -68,8 +71,9 @@ export class Strata {
   readonly #mayCollapse: boolean
   readonly #labels = new Map<ClusterCondition, string>()
 
-  constructor(plan: Plan, trials: readonly TrialSummary[]) {
+  constructor(plan: Plan, trials: readonly TrialSummary[], size = plan.scenario.traffic!.requests) {
     this.plan = plan
+    this.size = size
     this.levels = new LoadLevels(plan.scenario)
     this.#mayCollapse = loadShiftsOf(plan.scenario).some(shift => overloadedBy(plan.scenario, shift) !== null)
     let spent = 0
@@ -116,6 +120,7 @@ export class Strata {
         course.push(occurrence)
         const most = this.levels.requestsBetween(change.from, this.endOfHarm(occurrence))
         stratum.add(t, occurrence, this.sizeOfChange(change), most, mostPlaces)
+        stratum.length += change.to - change.from
         this.levels.walk(owns, change.until, (level, from, to) => {
           const requests = this.levels.requestsBetween(from, to)
           if (requests > 0)

@@ -36,6 +36,8 @@ export abstract class Stratum<Place = unknown> {
   /** The requests of clients that it can fail at most. */
   requests = 0
   readonly draws: Draw[] = []
+  /** So many of the first draws come from the sample of another design. */
+  borrowed = 0
   /** The places that draws are made from, and the sum of their sizes up to each. */
   readonly places: Place[] = []
   readonly #ends: number[] = []
@@ -121,4 +123,6 @@ export interface Occurrence {
 export class ChangeStratum extends Stratum<Occurrence> {
   /** The longest time for which one has been seen to act after its end, if that exceeds the usual lead-in. */
   reach = 0
+  /** The sum of the lengths of its occurrences. */
+  length = 0
 }

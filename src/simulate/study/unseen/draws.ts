@@ -323,7 +323,7 @@ function addOfRepair(
 /** A failure that comes without its warning is a kind of fault of its own, which `causes` bounds. */
 function addOfWarning(times: RandomTimes, { nodes }: Scenario, { id, node }: Source, perTrial: number): void {
   const mode = nodes[node]?.failures.find(({ name }) => id === `${nodes[node].id}/${name}`)
-  for (const distribution of distributionsOf(mode?.warning).keys())
+  for (const distribution of distributionsOf(mode?.warning).keys()) {
     times.add({
       label: labelOf('lead', nodes[node].group),
       law: distribution,
@@ -331,6 +331,7 @@ function addOfWarning(times: RandomTimes, { nodes }: Scenario, { id, node }: Sou
       perTrial,
       mayBeTooShort: true,
     })
+  }
 }
 
 function addOfCrews(
