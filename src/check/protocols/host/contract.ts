@@ -28,8 +28,24 @@ export function requireDistribution(call: string, distribution: Distribution): v
   if (Number.isFinite(average) || (average > 0 && distribution.kind !== 'constant')) return
   throw new CheckError(
     `\`${call}\` was given ${shown(distribution)} as a distribution`,
-    "give a distribution in microseconds, such as { kind: 'constant', value: 1000 }",
+    helpOnDistribution(distribution?.kind),
   )
+}
+
+const FIELDS: Readonly<Partial<Record<Distribution['kind'], string>>> = {
+  constant: 'value: 1000',
+  uniform: 'low: 150_000, high: 300_000',
+  exponential: 'mean: 1000',
+  weibull: 'shape: 2, scale: 1000',
+  lognormal: 'mu: 7, sigma: 0.5',
+  gamma: 'shape: 2, scale: 1000',
+  pareto: 'minimum: 1000, shape: 2',
+  empirical: 'values: [1000, 2000]',
+}
+
+function helpOnDistribution(kind: Distribution['kind']): string {
+  const kinds = Object.hasOwn(FIELDS, kind) ? [kind] : (['constant', 'uniform'] as const)
+  return `give a distribution in microseconds, such as ${kinds.map(one => `{ kind: '${one}', ${FIELDS[one]} }`).join(' or ')}`
 }
 
 export function requireWrites(writes: readonly Write[]): void {

@@ -189,10 +189,10 @@ export class Network {
   }
 
   #carry(envelope: Envelope): void {
-    if (this.carrier !== null) return this.carrier(envelope)
     const line = this.#line
     const { random, host } = line
     if (envelope.from === envelope.to) return line.deliverInOrder(envelope, line.moment())
+    if (this.carrier !== null) return this.carrier(envelope)
     let delay = this.latency > host.subject.tick ? 1 + random.exponential(this.latency) : line.moment()
     if (random.chance(this.#overtakes ? this.#late : this.#late / 8)) {
       this.#swarm.count('delay')

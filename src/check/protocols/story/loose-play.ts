@@ -52,7 +52,8 @@ export function playLoosely(subject: Subject, story: Story, settles: boolean): P
       step.envelope =
         replacements.get(given.envelope) ?? replacementOf(player, given.envelope, indices.get(given.envelope.origin))
     }
-    if ((given.envelope !== null && !mayArrive(player, step.envelope, at)) || obstacle(host, step, at) !== null) {
+    const isLost = given.envelope !== null && !mayArrive(player, step.envelope, at)
+    if (isLost || (story.keepsOwnMessages && isOutOfTurn(player, step.envelope)) || obstacle(host, step, at) !== null) {
       skipped.push(given)
       continue
     }
@@ -103,6 +104,13 @@ function replacementOf(player: Player, old: Envelope, origin = Infinity): Envelo
   return (
     sent.find(envelope => envelope.origin === origin && envelope.deliveries === 0 && isSegment(host, envelope)) ?? null
   )
+}
+
+/** Whether it is a message of a member to itself that has arrived already, or that a later one has overtaken. */
+function isOutOfTurn(player: Player, envelope: Envelope | null): boolean {
+  if (envelope === null || envelope.from !== envelope.to) return false
+  const sent = player.sentOn(envelope.from, envelope.to)
+  return sent.slice(sent.lastIndexOf(envelope)).some(({ deliveries }) => deliveries > 0)
 }
 
 /** A changed story must not need a fault that the search was not allowed to inject. */

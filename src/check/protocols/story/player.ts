@@ -13,6 +13,8 @@ export interface Setting {
   readonly draws: readonly number[]
   readonly lateTimers: boolean
   readonly loses: boolean
+  /** True if a member's messages to itself arrive once and in time, as in the search. Stored stories may lack some. */
+  readonly keepsOwnMessages?: boolean
   /** The first ones say which members start late. */
   readonly steps?: Parameters<typeof lateMembers>[0]
 }
@@ -48,7 +50,8 @@ export class Player {
       draw: distribution => this.#draw(distribution),
       sent: envelope => {
         this.sentOn(envelope.from, envelope.to).push(envelope)
-        if (!lateMessages) this.#prompt.push({ ...receiving(envelope), at: envelope.at })
+        const isKept = !lateMessages || (setting.keepsOwnMessages === true && envelope.from === envelope.to)
+        if (isKept) this.#prompt.push({ ...receiving(envelope), at: envelope.at })
       },
       persisted: m => {
         if (!lateSyncs) this.#prompt.push(stepOf('sync', m, { at: this.host.now }))

@@ -38,7 +38,9 @@ export class Shrinker {
     this.#property = property
     this.#mayBeLate = subject.faults.has('pause')
     this.#settles = playLoosely(subject, story, false).violation === null
-    this.best = playLoosely(subject, story, this.#settles)
+    // A story that was not found by a timed search may need more than that allows.
+    const strict = playLoosely(subject, { ...story, keepsOwnMessages: true }, this.#settles)
+    this.best = strict.violation?.property === property ? strict : playLoosely(subject, story, this.#settles)
   }
 
   get #steps(): readonly Step[] {

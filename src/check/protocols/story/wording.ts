@@ -13,12 +13,19 @@ import { firstSentAt } from './delays.js'
 export function messageText(host: Host, envelope: Envelope): string {
   try {
     const text = host.subject.traits.inWords?.(envelope.message)
-    if (typeof text === 'string' && text !== '') return text.slice(0, 200)
+    if (typeof text === 'string' && text !== '') return cutVisibly(text)
   } catch {
     // An error in the wording must not cost the counterexample.
   }
-  return host.describe(envelope)
+  const described = host.describe(envelope)
+  const json = host.subject.protocol.describe === undefined ? JSON.stringify(envelope.message) : undefined
+  // Without `describe`, a schedule has only the beginning of the JSON, and its end may be what matters.
+  return json?.startsWith(described) ? cutVisibly(json) : described
 }
+
+const LONGEST_TEXT = 200
+
+const cutVisibly = (text: string): string => (text.length > LONGEST_TEXT ? `${text.slice(0, LONGEST_TEXT - 1)}…` : text)
 
 /** What happens in a step, to follow the name of its member. */
 export function eventText(host: Host, step: Step): string {

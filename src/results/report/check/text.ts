@@ -183,7 +183,14 @@ export function exploredFacts(result: CheckResult): Fact[] {
         .map(([kind, count]) => `${kind}×${grouped(count)}`)
         .join(', ') || 'none',
   })
-  return facts
+  return result.verdict === 'pass' && strategy !== 'replay' ? [...facts, missableFact(result.explored.runs)] : facts
+}
+
+/** By the rule of three, n runs miss a bug that shows in 3 of n with a chance of 5%. */
+function missableFact(runs: number): Fact {
+  const oneIn = Number((runs / 3).toPrecision(1))
+  const bug = oneIn < 2 ? 'even a frequent bug' : `a bug that shows in fewer than about 1 of ${grouped(oneIn)} runs`
+  return { label: 'can miss', value: `${bug}; to search longer, raise --runs or give --time 10m` }
 }
 
 export function renderMutantsText(result: MutantsResult, options: TextOptions): string {

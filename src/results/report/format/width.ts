@@ -58,9 +58,14 @@ function breakWord(word: string, columns: number): string[] {
   let width = 0
   for (const char of word) {
     width += displayWidth(char)
-    if (width > columns && pieces[pieces.length - 1] !== '') {
-      pieces.push('')
-      width = displayWidth(char)
+    const last = pieces[pieces.length - 1]
+    if (width > columns && last !== '') {
+      // A number moves to the next line as a whole, unless it fills half of this one.
+      const digits = /\d/.test(char) ? /\d*$/.exec(last)![0] : ''
+      const moved = 2 * digits.length < last.length ? digits : ''
+      pieces[pieces.length - 1] = last.slice(0, last.length - moved.length)
+      pieces.push(moved)
+      width = moved.length + displayWidth(char)
     }
     pieces[pieces.length - 1] += char
   }

@@ -153,7 +153,12 @@ export class CostTrials {
       plan.scenario.services[this.#s].members.every(n => state.nodes[n].running)
     const unrecovered = !up && repaired && plan.to - disturbedAt > Math.max(plan.from, plan.settle[this.#s])
     const service = summarise(world).services[this.#s]
-    const { downtime, measured, outages } = aroundTheClock(service)
+    const { measured, ...all } = aroundTheClock(service)
+    // A group starts once in its life, and not once in each trial.
+    const [first] = service.records
+    const isStart = served && first?.start === 0 && first.charges.every(({ cause }) => cause >= plan.sources.length)
+    const downtime = all.downtime - (isStart ? Math.min(all.downtime, first.length) : 0)
+    const outages = Math.max(0, all.outages - Number(isStart))
     const { dual } = service
     return { kind: 'finished', downtime, measured, outages, dual, ...this.#book.tally(), struck, served, unrecovered }
   }
