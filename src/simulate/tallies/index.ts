@@ -49,7 +49,6 @@ export type { MinuteTally, SlotTally, WindowCounts } from './minutes.js'
 export {
   closeMinutes,
   isBadMinute,
-  isMinuteTally,
   noteRequestBegun,
   noteRequestEnded,
   openMinutes,
@@ -60,7 +59,7 @@ export {
 export { fewerReady, type OrderTally } from './orders.js'
 export { countIncident, type Incident, type IncidentTally, type PageOutcome, type PagingTally } from './paging.js'
 export type { LossRecord, ReplicationTally } from './replication.js'
-export type { BreakerTally, ClassTally, RequestTally, RetryTally } from './requests.js'
+export type { ClassTally, RequestTally, RetryTally } from './requests.js'
 export { chargeRequest, countAnswered, countCancelled, countFailed, openRequests } from './requests.js'
 export { splitDowntime } from './split.js'
 export {
@@ -73,7 +72,7 @@ export {
   summariseUnplanned,
   timeInOutages,
 } from './summarise.js'
-export { type ClusterCondition, NO_FAULT, type Survey, type SurveyMark } from './survey.js'
+export { type ClusterCondition, NO_FAULT, type Survey } from './survey.js'
 export type {
   AllHoursSummary,
   ByProbe,

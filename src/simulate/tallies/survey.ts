@@ -2,9 +2,11 @@ import type { DetectionTally } from './detection.js'
 
 /** What requests would meet in a trial that ran without them. */
 export interface Survey {
-  /** The conditions and the causes that occurred, each once. */
+  /** The conditions, the kinds of causes and the suspects that occurred, each once. */
   readonly conditions: ClusterCondition[]
   readonly causes: string[]
+  /** The causes of the plan that a failed request would be charged to. A condition names only their kinds. */
+  readonly suspects: (readonly number[])[]
   /** In order. The first is at the start of measuring. */
   readonly marks: SurveyMark[]
   /** By service, once the trial has ended: the time of each member outside its balancer, and what its checks noticed. */
@@ -27,9 +29,9 @@ export interface ClusterCondition {
 
 /**
  * A change: its time from the start of measuring, the end of a warm-up that it begins or else the same time, and the
- * indices of the condition after it and of its cause.
+ * indices of the condition after it, of its cause, and of the suspects after it.
  */
-export type SurveyMark = readonly [at: number, until: number, condition: number, cause: number]
+export type SurveyMark = readonly [at: number, until: number, condition: number, cause: number, suspects: number]
 
 /** The cause of an outage or a change of leader that nothing else explains. */
 export const NO_FAULT = 'no fault'

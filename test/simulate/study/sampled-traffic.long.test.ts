@@ -34,6 +34,29 @@ describe('sampled requests', () => {
     expect(users.charges).toHaveLength(1)
   })
 
+  it('are charged to each cause of an outage by its downtime, although few outages are simulated', async () => {
+    const { workloads, services } = await runText(
+      `horizon: 30d
+zones: { a: { mtbf: 30d, mttr: 2h }, b: { mtbf: 30d, mttr: 2h } }
+nodes: { lb: { in: a, mtbf: 20d, mttr: 1h }, web: { count: 2, spread: zones } }
+services:
+  edge: { on: lb }
+  payments: { availability: 99.9% }
+  shop: { on: web, concurrency: 50, depends-on: [edge, payments], balancer: { health-check: haproxy } }
+workload: { users: { to: shop, arrivals: 50/s, service: 20ms, timeout: 1s } }
+${SMALL}`,
+      { trials: 20 },
+    )
+    const [{ charges, failed }] = workloads
+    const { causes } = services.find(({ id }) => id === 'shop')
+    const downtime = causes.reduce((all, one) => all + one.downtime, 0)
+    expect(causes.length).toBeGreaterThanOrEqual(3)
+    for (const cause of causes) {
+      const { requests = 0 } = charges.find(({ id }) => id === cause.id) ?? {}
+      expect(Math.abs(requests / failed - cause.downtime / downtime), cause.id).toBeLessThan(0.02)
+    }
+  })
+
   it('follow the load: an outage at the peak costs ten times as much', async () => {
     const arrivals = '{ flash: { rate: 10/s, peak: 100/s, at: 2d, for: 1d } }'
     const calm = await usersIn(tiers('{ at: 1d, for: 1h, crash: web }', { arrivals }))

@@ -1,11 +1,12 @@
 /** Describes the state of the cluster. Whatever the words leave out varies among the simulations of one condition. */
 import { byText } from '../../../base/numerics/index.js'
 import { inPercent } from '../../../base/units/index.js'
-import type { ClusterCondition } from '../../tallies/index.js'
+import { ascending, type ClusterCondition } from '../../tallies/index.js'
 import type { Source } from '../faults/source.js'
 import { hasFault } from '../faults/state.js'
 import { nodeOf } from '../fleet/placement.js'
 import { failingShare } from '../services/partial-outages.js'
+import { causesOfOutage } from '../traffic/failover-causes.js'
 import { faultsAffecting } from '../traffic/member-faults.js'
 import type { ServiceIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
@@ -40,6 +41,17 @@ export function describeCondition(world: World): ClusterCondition {
 /** Whether a fault can reach a request. What it does to a dependency shows in the services that need that. */
 export const reachesRequests = (world: World, { services, link }: Source): boolean =>
   link !== null || services.some(s => planOf(world).isCalled[s])
+
+/** The causes of an outage of a service with requests, or else all faults that requests may meet. */
+export function findSuspects(world: World): readonly number[] {
+  const { services } = planOf(world)
+  const { sources } = world.plan
+  const down = services.filter(s => !world.state.services[s].up)
+  if (down.length > 0) return ascending(down.flatMap(s => causesOfOutage(world, s).flat()).map(({ cause }) => cause))
+  const active = [...sources.keys()].filter(s => hasFault(world.state.sources[s]) && reachesRequests(world, sources[s]))
+  const failing = services.flatMap(s => world.state.services[s].partial?.failing ?? [])
+  return ascending([...active, ...failing.map(({ cause }) => cause)])
+}
 
 function describeFaults(world: World, words: Words): void {
   const { sources } = world.plan

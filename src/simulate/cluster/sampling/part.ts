@@ -6,7 +6,7 @@ import type { Sampler } from '../traffic/sampler.js'
 import type { MemberIndex, NodeIndex, ServiceIndex, SourceIndex } from '../world/indices.js'
 import type { Part } from '../world/part.js'
 import type { World } from '../world/world.js'
-import { describeCondition, reachesRequests } from './condition.js'
+import { describeCondition, findSuspects, reachesRequests } from './condition.js'
 import { samplingOf } from './plan.js'
 import { firstSampling, LONG_AGO, planOf, stateOf } from './state.js'
 
@@ -140,7 +140,7 @@ function addMark(world: World): void {
   const isUnexplained = followServices(world) && !wasChanged
   if (!state.hasChanged || world.state.stage !== 'measuring') return
   state.hasChanged = false
-  const { conditions, causes, marks } = state.survey
+  const { conditions, causes, suspects, marks } = state.survey
   const at = world.now - world.plan.from
   const earlier = marks.at(-1)?.[0] === at ? marks.pop() : undefined
   const condition = describeCondition(world)
@@ -148,5 +148,7 @@ function addMark(world: World): void {
   const named = state.causedAt === world.now ? state.cause : ''
   const cause = named || (isUnexplained && earlier === undefined ? NO_FAULT : causes[earlier?.[3] ?? -1]) || ''
   const causePlace = (state.indices[`cause ${cause}`] ??= causes.push(cause) - 1)
-  marks.push([at, Math.max(at, Math.ceil(state.warmUntil) - world.plan.from), place, causePlace])
+  const present = findSuspects(world)
+  const suspectsPlace = (state.indices[`suspects ${present}`] ??= suspects.push(present) - 1)
+  marks.push([at, Math.max(at, Math.ceil(state.warmUntil) - world.plan.from), place, causePlace, suspectsPlace])
 }

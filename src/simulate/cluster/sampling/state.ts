@@ -12,7 +12,7 @@ declare module '../world/state.js' {
 
 export interface SamplingState {
   readonly survey: Survey
-  /** The place of each condition and cause in the survey. */
+  /** The place of each condition, cause and list of suspects in the survey. */
   readonly indices: { [name: string]: number }
   /** Whether the current event has changed something that requests would notice. */
   hasChanged: boolean
@@ -38,7 +38,7 @@ export interface SamplingState {
 
 export const LONG_AGO = -Number.MAX_SAFE_INTEGER
 
-export const emptySurvey = (): Survey => ({ conditions: [], causes: [], marks: [] })
+export const emptySurvey = (): Survey => ({ conditions: [], causes: [], suspects: [], marks: [] })
 
 export const firstSampling = ({ scenario, sampling }: Plan): SamplingState => ({
   survey: emptySurvey(),

@@ -1,6 +1,6 @@
 /** Divides the survey of a trial into changes, each with the time after it in which nothing changes. */
 import type { Plan } from '../../cluster/index.js'
-import { type ClusterCondition, NO_FAULT, type Survey } from '../../tallies/index.js'
+import { ascending, type ClusterCondition, NO_FAULT, type Survey } from '../../tallies/index.js'
 
 /** Marks that follow each other before the system has settled. Times are from the start of measuring. */
 export interface Change {
@@ -12,6 +12,9 @@ export interface Change {
   readonly until: number
   readonly before: ClusterCondition
   readonly after: ClusterCondition
+  /** The causes that failures may be charged to, around the change and after it. */
+  readonly suspects: readonly number[]
+  readonly laterSuspects: readonly number[]
   readonly hasOutage: boolean
   readonly isUncaused: boolean
 }
@@ -20,7 +23,7 @@ export const describeCondition = ({ grave, mild }: ClusterCondition): string =>
   [...grave, ...mild].join(', ') || 'all up'
 
 /** The first change is the start of the trial. */
-export function divideSurvey({ scenario, sampling }: Plan, { conditions, causes, marks }: Survey): Change[] {
+export function divideSurvey({ scenario, sampling }: Plan, { conditions, causes, suspects, marks }: Survey): Change[] {
   const { gap, full } = sampling!
   // Each part needs a lead-in of its own, so a shorter one would save nothing.
   const partLength = 2 * Math.max(gap, full.leadIn)
@@ -46,6 +49,8 @@ export function divideSurvey({ scenario, sampling }: Plan, { conditions, causes,
       until,
       before,
       after: during[during.length - 1],
+      suspects: ascending(marks.slice(Math.max(0, first - 1), last + 1).flatMap(mark => suspects[mark[4]])),
+      laterSuspects: suspects[marks[last][4]],
       hasOutage: during.some(({ isOutage }) => isOutage),
       isUncaused: first === chainStart && cause === NO_FAULT,
     })

@@ -172,8 +172,8 @@ export class Strata {
       const state = this.stateAt(change.after, level)!
       if (earlier !== null && (earlier.settling?.isCongested || state.settling?.isCongested)) {
         const label = `the load changes from ${earlier.key} to ${level}`
-        const condition = { before: change.after, after: change.after, hasOutage: state.hasOutage, isUncaused: false }
-        parts.push({ ...parts.pop()!, until: from }, { label, from, to: from, until: change.until, ...condition })
+        const same = { ...change, before: change.after, suspects: change.laterSuspects, hasOutage: state.hasOutage }
+        parts.push({ ...parts.pop()!, until: from }, { ...same, label, from, to: from, isUncaused: false })
       }
       earlier = state
     })

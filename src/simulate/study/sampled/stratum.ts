@@ -32,6 +32,8 @@ export abstract class Stratum<Place = unknown> {
   size = 0
   /** The size in each trial that has any, by the index of the trial. */
   readonly sizes = new Map<number, number>()
+  /** Its size by the causes that failures may be charged to. The suspects of one place share it equally. */
+  readonly bySuspect = new Map<number, number>()
   count = 0
   /** The requests of clients that it can fail at most. */
   requests = 0
@@ -57,6 +59,8 @@ export abstract class Stratum<Place = unknown> {
    */
   add(t: number, place: Place, size: number, requests: number, mostPlaces: number): void {
     const before = this.sizes.get(t)
+    const suspects = this.suspectsAt(place)
+    for (const cause of suspects) this.bySuspect.set(cause, (this.bySuspect.get(cause) ?? 0) + size / suspects.length)
     this.#isFull ||= before === undefined && this.places.length >= mostPlaces
     this.sizes.set(t, (before ?? 0) + size)
     this.size += size
@@ -66,6 +70,8 @@ export abstract class Stratum<Place = unknown> {
     this.places.push(place)
     this.#ends.push(this.size)
   }
+
+  protected abstract suspectsAt(place: Place): readonly number[]
 
   /** The place of draw `k`, and a position in it from 0 to below 1. `start` is uniform between 0 and 1. */
   placeOfDraw(k: number, start: number): { readonly place: Place; readonly position: number } {
@@ -105,6 +111,10 @@ export class StateStratum extends Stratum<Stretch> {
     super(key, label, rates, condition.isOutage)
     this.condition = condition
   }
+
+  protected suspectsAt({ change }: Stretch): readonly number[] {
+    return change.laterSuspects
+  }
 }
 
 /** A change in its trial. */
@@ -125,4 +135,8 @@ export class ChangeStratum extends Stratum<Occurrence> {
   reach = 0
   /** The sum of the lengths of its occurrences. */
   length = 0
+
+  protected suspectsAt({ change }: Occurrence): readonly number[] {
+    return change.suspects
+  }
 }

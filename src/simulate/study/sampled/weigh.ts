@@ -1,16 +1,16 @@
 /** Scales the sample up to the trials. Each trial gets the share of each stratum that it has. */
-import { groupBy } from '../../../base/numerics/index.js'
+import { groupBy, sum } from '../../../base/numerics/index.js'
 import type { Histogram } from '../../../base/statistics/index.js'
 import { firstSummaries, type Plan, type PoolFigures } from '../../cluster/index.js'
 import { type TrialSummary, WeightedHistogram, WeightedTally, type WorkloadSummary } from '../../tallies/index.js'
-import { simulatedStrata, weighDraws } from './errors.js'
+import { type AnyStratum, simulatedStrata, weighDraws } from './errors.js'
 import type { Strata } from './strata.js'
+import { StateStratum } from './stratum.js'
 
 /** The trials with the expected numbers of their requests. */
 export function weighTrials(strata: Strata, trials: readonly TrialSummary[]): TrialSummary[] {
   const { plan, levels } = strata
   const ofTrials = trials.map((): (readonly [readonly WorkloadSummary[], number])[] => [[firstSummaries(plan), 1]])
-  const alike = findAlikeCauses(plan)
   for (const stratum of simulatedStrata(strata)) {
     const weights = weighDraws(strata, stratum)
     const whole = plan.scenario.workloads
@@ -19,7 +19,7 @@ export function weighTrials(strata: Strata, trials: readonly TrialSummary[]): Tr
           .reduce((all, { counted }, i) => all.add(counted.parts[w], weights[i]), new WeightedTally())
           .summary(),
       )
-      .map(summary => spreadCharges(summary, alike))
+      .map(summary => spreadCharges(plan, stratum, summary))
     for (const [t, size] of stratum.sizes) ofTrials[t].push([whole, size / stratum.size])
   }
   return trials.map((trial, t) => ({
@@ -34,19 +34,20 @@ export function weighTrials(strata: Strata, trials: readonly TrialSummary[]): Tr
   }))
 }
 
-/** For each source of faults, those of its kind that strike as often and for as long. */
-function findAlikeCauses({ sources, sampling }: Plan): Map<number, readonly number[]> {
-  const groups = groupBy([...sources.keys()], s =>
-    JSON.stringify([sampling!.kinds[s], sources[s].lifetime, sources[s].repair]),
-  )
-  return new Map([...groups.values()].flatMap(group => group.map(s => [s, group] as const)))
-}
-
-/** The few members that the draws happened to strike stand for all that are like them. */
-function spreadCharges(summary: WorkloadSummary, alike: ReadonlyMap<number, readonly number[]>): WorkloadSummary {
+/**
+ * The draws met only a few of the causes of a stratum, and the trials tell how often each of them acts. So the failures
+ * that are charged to a suspect go to all suspects of its kind in those proportions. In an outage the kind does not matter.
+ */
+function spreadCharges({ sampling }: Plan, stratum: AnyStratum, summary: WorkloadSummary): WorkloadSummary {
+  const { bySuspect } = stratum
+  const isOutage = stratum instanceof StateStratum && stratum.hasOutage
+  const kindFor = (cause: number): string => (isOutage ? '' : sampling!.kinds[cause])
+  const alike = groupBy([...bySuspect], ([cause]) => kindFor(cause))
   const charges = summary.charges!.flatMap(({ cause, count }) => {
-    const causes = alike.get(cause) ?? [cause]
-    return causes.map(one => ({ cause: one, count: count / causes.length }))
+    const suspects = isOutage && !bySuspect.has(cause) ? undefined : alike.get(kindFor(cause))
+    if (suspects === undefined) return [{ cause, count }]
+    const whole = sum(suspects.map(([, size]) => size))
+    return suspects.map(([one, size]) => ({ cause: one, count: (count * size) / whole }))
   })
   return { ...summary, charges }
 }

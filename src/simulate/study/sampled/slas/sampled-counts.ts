@@ -43,7 +43,7 @@ export interface WorkloadSample {
 }
 
 /** Number of times that the records of changes are resampled. */
-const RESAMPLES = 10
+const RESAMPLES = 8
 
 /**
  * The months and minutes of one workload, drawn for each trial. A settled configuration fails requests at random by its
