@@ -244,7 +244,7 @@ export { editedText } from './text/edit-text.js'
 export { DRAFT_OPENING, looksLikeDraft, PLACEHOLDER_MARK, placeholdersIn } from './text/placeholders.js'
 export { printText } from './text/print-tree.js'
 export { busySlotsPerRequest } from './traffic/autoscaled-load.js'
-export { checkDuration, detectionTime, exclusionTime, policyMemory } from './traffic/balancer-times.js'
+export { detectionTime, exclusionTime, policyMemory } from './traffic/balancer-times.js'
 export {
   breakerMemories,
   breakerWindowTime,
@@ -288,7 +288,6 @@ export {
 } from './traffic/retries.js'
 export {
   arrivalCycle,
-  cycleOfPhases,
   growthOfEjections,
   hasLongMemory,
   LONGEST_CYCLE,
@@ -296,7 +295,7 @@ export {
   samplesWithoutLoss,
   unsampled,
 } from './traffic/sampled-traffic.js'
-export { describeShortRun, EVENTS_PER_REQUEST, exceedsEventLimit, leastEventRate } from './traffic/short-run.js'
+export { describeShortRun, exceedsEventLimit, leastEventRate } from './traffic/short-run.js'
 export { concurrencyOf, countServing, gainByLargerMembers, servingSlots, usableSlots } from './traffic/slots.js'
 export { sendsAgain, stormOf } from './traffic/storms.js'
 export { hasTooManyRequests, requestExpectations, timeOnly, withoutNeedlessRequests } from './traffic/time-only.js'

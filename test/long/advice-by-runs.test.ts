@@ -1,5 +1,5 @@
 // Applies each ticked change for a target on requests, latency, months or minutes, and runs the file with a new seed.
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import { afterAll, expect, it } from 'vitest'
 import { missesTarget } from '../../src/app/library/advice/by-runs.js'
 import { withAdvice } from '../../src/app/library/advice/index.js'
@@ -108,17 +108,18 @@ it.each(sized(seededShare(10, SEEDS), SEEDS))(
   },
 )
 
-const loadShipped = (name: string) => loadScenario(readFileSync(`scenarios/${name}`, 'utf8'), `scenarios/${name}`)
+const loadShipped = (name: string, variant?: string) =>
+  loadScenario(readFileSync(`scenarios/${name}`, 'utf8'), `scenarios/${name}`, { variant })
 
-/** Those whose report has a missed target of this kind. */
-const SHIPPED = readdirSync('scenarios').filter(name => {
-  const report = `reports/${name.replace('.yaml', '.md')}`
-  const missed = /(✗|FAIL).*(request-availability|latency|months-broken|years-broken|good-minutes)\(/
-  return FULL_SIZE && name.endsWith('.yaml') && existsSync(report) && missed.test(readFileSync(report, 'utf8'))
-})
+const SHIPPED = readdirSync('scenarios').filter(
+  name => FULL_SIZE && name.endsWith('.yaml') && loadShipped(name).scenario?.expectations.some(isJudgedByRuns),
+)
 
 it.runIf(FULL_SIZE).each(SHIPPED)('the ticks for %s hold', { timeout: 300_000 }, async name => {
-  await applyTicks(loadShipped(name), counts.shipped)
+  // An example meets its own targets, and its variants show the designs that miss them.
+  for (const variant of loadShipped(name).scenario.variants ?? [undefined]) {
+    await applyTicks(loadShipped(name, variant), counts.shipped)
+  }
 })
 
 afterAll(() => {

@@ -100,7 +100,7 @@ traffic: { sampled: { requests: 100000 } }
 nodes: { web: { count: 3, mtbf: 2h, mttr: 10m } }
 services: { shop: { on: web, balancer: { policy: haproxy, health-check: haproxy } } }
 ${users('2/s')}${expecting(minutes('users', ['2%', '3%']))}`
-    const [full, sampled] = [await observed(text, sized(10, 20), 'full'), await observed(text, 20, 'sampled')]
+    const [full, sampled] = [await observed(text, sized(10, 20), 'full'), await observed(text, 40, 'sampled')]
     for (const [i, estimate] of sampled.entries()) expectToHold(estimate, full[i].value, 0.7)
   })
 })

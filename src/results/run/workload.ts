@@ -4,7 +4,9 @@ import type { SlaResult } from './sla.js'
 
 /** The smallest and the largest figure of a single trial. */
 export interface TrialRange {
+  /** The figure of the trial that has the smallest. */
   readonly least: number
+  /** The figure of the trial that has the largest. */
   readonly most: number
 }
 

@@ -90,7 +90,7 @@ export { timingOf } from './sampling/timing.js'
 export { failingShare } from './services/partial-outages.js'
 export type { HostedService } from './services/protocols.js'
 export { LoadProfile, type Rates } from './traffic/load-profile.js'
-export { policyOf, seesClosedPorts } from './traffic/policy-of.js'
+export { seesClosedPorts } from './traffic/policy-of.js'
 export { causeOfRequest } from './traffic/request-causes.js'
 export {
   copyForRequests,

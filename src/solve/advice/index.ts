@@ -21,7 +21,6 @@ export { downtimeTarget } from './targets.js'
 export {
   awaitChangesToTarget,
   changesToTarget,
-  type Found,
   type Goal,
   type Judge,
   type Judged,

@@ -17,7 +17,7 @@ services:
   checkout: { on: api, needs: 2, depends-on: [edge, sessions] }
 `
 const many = Array.from({ length: 30 }, (_, i) => `outages(checkout) <= ${100 + i}`)
-const { nines } = folder({
+const { nines, json } = folder({
   'open.yaml': system,
   'missed.yaml': `${system}expect: [outages(sessions) <= 99, availability(checkout) >= 99.99%]`,
   'yearly.yaml': `${system}expect: [availability(checkout) >= 99.9%, downtime(checkout) <= 1h]`,
@@ -103,8 +103,10 @@ describe('the answer of a run', () => {
     expect((await nines('run many.yaml')).out).toMatch(/would help +Repair sooner/)
   })
 
-  costly('suggests a comparison of balancers that works', async () => {
-    const [, command] = /nines (compare .*)/.exec((await nines('run slow.yaml')).out)!
+  costly('suggests a comparison of balancers that works, where a result has no advice', async () => {
+    const result = await json('run slow.yaml')
+    const expectations = result.expectations.map(({ advice: _, ...target }) => target)
+    const [, command] = /nines (compare .*)/.exec(renderText({ ...result, expectations }))!
     expect(await nines(`${command} --dry-run`)).toMatchObject({ code: 0, err: '' })
   })
 
