@@ -13,7 +13,7 @@ const varianceOf = (values: number[]) => sum(values.map(x => (x - meanOf(values)
 /** `count` changes of size 1 that can fail 100 requests each, and the failures in some simulations of them. */
 function stratumWith({ count, failed }) {
   const stratum = new ChangeStratum('key', 'label', [1], false)
-  for (let i = 0; i < count; i++) stratum.add(0, {}, 1, 100, Infinity)
+  for (let i = 0; i < count; i++) stratum.add(0, { change: { suspects: [] } }, 1, 100, Infinity)
   for (const n of failed)
     stratum.draws.push({ replay: {}, size: 1, counted: { parts: [{ failed: n, requests: 100 }] } })
   return stratum
@@ -56,8 +56,9 @@ it('all requests of a stratum without a simulation may fail', () => {
 
 it('places are drawn in proportion to their sizes, from all trials', () => {
   const stratum = new ChangeStratum('key', 'label', [1], false)
-  for (const [trial, size] of [1, 6, 3].entries()) stratum.add(trial, trial, size, 0, Infinity)
+  for (const [trial, size] of [1, 6, 3].entries())
+    stratum.add(trial, { trial, change: { suspects: [] } }, size, 0, Infinity)
   const counts = [0, 0, 0]
-  for (let k = 0; k < 100; k++) counts[stratum.placeOfDraw(k, 0.3).place]++
+  for (let k = 0; k < 100; k++) counts[stratum.placeOfDraw(k, 0.3).place.trial]++
   for (const [trial, expected] of [10, 60, 30].entries()) expect(Math.abs(counts[trial] - expected)).toBeLessThan(3)
 })
