@@ -155,11 +155,12 @@ function firstToSimulate(strata: Strata, goals: readonly Goal[], budgets: number
   const all = [...strata.states.filter(({ settling }) => settling !== null), ...strata.changes.values()]
   const harm = (one: AnyStratum): number => shareOfRequests(strata, one) * (one.hasOutage ? UNKNOWN.weightOfOutage : 1)
   const left = all.filter(one => one.draws.length === 0 && one.requests > 0).sort((a, b) => harm(a) - harm(b))
+  const drawnChanges = [...strata.changes.values()].filter(({ draws }) => draws.length > 0).length
   const tolerances = goals.map(({ error: { failed, requests, parts } }) => {
     const share = failed / (requests || 1)
     const ofBudget = budgets >= 1 ? UNKNOWN.overBudget * budgets * budgets * share || floor : share
-    // While the simulated strata may hide far more, further draws of those come first.
-    const unseen = budgets >= 1 ? boundUnseen(parts, LEVEL) / (requests || 1) : 0
+    // While the simulated strata may hide far more, further draws of those come first. But the estimate needs the largest changes.
+    const unseen = budgets >= 1 && drawnChanges >= FIRST_BATCH ? boundUnseen(parts, LEVEL) / (requests || 1) : 0
     return Math.max(precision * share, Math.min(floor, ofBudget), unseen)
   })
   let room = UNKNOWN.share * Math.min(...tolerances)
