@@ -49,7 +49,7 @@ const examples = withExamples.filter(({ code }) => /^[FS]/.test(code))
 
 /** What the command line says of an example that has to be run or solved. */
 async function ran({ text }: Example, code: string): Promise<string> {
-  const command = code >= 'R420' && !/^R(48[07]|516|53[47-9]|54[0459]|555)/.test(code) ? 'solve' : 'run'
+  const command = code >= 'R420' && !/^R(48[07]|516|53[47-9]|54[0459]|555|571)/.test(code) ? 'solve' : 'run'
   const files = { 'example.yaml': complete({ text }) }
   return played(`$ nines ${command} example.yaml --details`, files, {
     runStudy: (scenario, options) => runStudy(scenario, { ...options, workers: 1 }),

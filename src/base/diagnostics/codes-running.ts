@@ -9,8 +9,8 @@ const three = 'nodes: { db: { count: 3, mtbf: 90d, mttr: 20m } }'
 const raft = 'services: { store: { on: db, protocol: { raft: { election-timeout: 1s..2s } } } }'
 const wearingOut = `nodes: { web: { mtbf: { weibull: { mean: 2y, shape: 3 } }, mttr: 1h } }\n${shop}`
 const busy = `${shop}\nworkload: { users: { to: shop, arrivals: { poisson: 10/s } } }`
-const sampled = (how: string) =>
-  `horizon: 30d\ntrials: 20\nnodes: { web: { count: 2, mtbf: 10d, mttr: 1h } }\n${shop}\nworkload: { users: { to: shop, arrivals: { poisson: 50/s } } }\ntraffic: ${how}`
+const sampled = (requests: number): string =>
+  `horizon: 30d\ntrials: 2\nnodes: { web: {} }\nservices: { shop: { on: web, errors: 1% } }\nworkload: { users: { to: shop, arrivals: { poisson: 50/s } } }\ntraffic: { sampled: { requests: ${requests}, precision: 5% } }\nexpect: [request-availability(users) >= 98.9%]`
 const rare = (promise: string) =>
   `horizon: 1y\ntrials: 20\nfidelity: full\nzones: { a: { mtbf: 1000y, mttr: 100d } }\nnodes: { web: { in: a, mtbf: 60d, mttr: 5m } }\n${shop}\nexpect: [availability(shop) >= ${promise}]`
 const probed = (rate: string): string =>
@@ -100,8 +100,8 @@ export const runningPages: readonly CodePage[] = [
     'R412',
     'the sample of requests reached its limit',
     'The sample has used up what `requests` allows while a target was open, or a simulation ended before the system had recovered. The interval shows the precision that was reached, and its upper end allows for all requests after such an end to fail. Raise `traffic: { sampled: { requests: … } }`.',
-    sampled('{ sampled: { requests: 10000, floor: 0.001% } }'),
-    sampled('sampled'),
+    sampled(10_000),
+    sampled(200_000),
   ),
   warningPage(
     'R413',

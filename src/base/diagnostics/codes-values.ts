@@ -2,6 +2,8 @@ import { type CodePage, errorPage, notePage, warningPage } from './page.js'
 
 const web = (values: string, mttr = '$restart'): string =>
   `values: { ${values} }\nnodes: { web: { mtbf: 60d, mttr: ${mttr} } }`
+const lossy = (detector: string): string =>
+  `horizon: 2h\ntrials: 4\nnetwork: { default: { latency: 1ms..5ms, loss: 3% } }\nnodes: { db: { count: 2 } }\nservices:\n  orders: { on: db, standby: { heartbeat: 1s, detector: { ${detector} }, promotion: 10s } }`
 
 /** Problems of named values, of ranges, and of a model beside its record. */
 export const valuePages: readonly CodePage[] = [
@@ -74,5 +76,7 @@ export const valuePages: readonly CodePage[] = [
     'R571',
     'jitter decides a suspicion',
     'The detector waits for a whole number of heartbeats and no longer. After one lost heartbeat fewer than that, the next one is due just when the wait ends, and it is late half of the time. With 1% loss that makes false suspicions 50 times as frequent. Give `missed` a `grace` above the jitter, or add half a heartbeat to a `timeout`.',
+    lossy('missed: 3'),
+    lossy('missed: 3, grace: 500ms'),
   ),
 ]

@@ -97,7 +97,7 @@ export function longerTimeout(scenario: Scenario, service: Service): Setting[] {
   ]
 }
 
-/** A detector that bears one more lost heartbeat, or a timeout of a protocol that is twice as long. */
+/** A detector that tolerates one more lost heartbeat, or a timeout of a protocol that is twice as long. */
 export function patientDetector(service: Service): Setting[] {
   const { id } = service
   const { detect } = ownersOf(service)

@@ -191,10 +191,11 @@ function quickerCheck({ id, balancer, pods }: Service): Setting[] {
   }
   // Pods have their probes.
   if (pods !== undefined) return []
-  if (config !== undefined && 'name' in config && monitor === null)
+  if (config !== undefined && 'name' in config && monitor === null) {
     return Object.hasOwn(INTERVALS, config.name)
       ? setting(`Give ${id} the health check of ${config.name}`, [], config.name)
       : []
+  }
   const { period, timeout } = HEARTBEATS
   if (monitor?.detector.kind === 'timeout' && monitor.detector.timeout <= timeout) return []
   const value = `{ heartbeat: ${printDuration(period)}, detector: { timeout: ${printDuration(timeout)} } }`

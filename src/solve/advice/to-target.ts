@@ -152,7 +152,10 @@ function* search<J extends Judged, Answer>(
       steps.length === MOST_STEPS - 1 && !goal.target.isMetBy(providersAlone(from.scenario, goal.s))
     const pieces = ranked(found, from, goal.target, needsProviders)
     truncated ||= isCut
-    if (round === 0) [singles, tried] = [pieces, judged]
+    if (round === 0) {
+      singles = pieces
+      tried = judged
+    }
     const next = round === 0 ? firstStep(pieces, goal) : pieces[0]
     const isRepeated = last?.repeated !== undefined && next !== undefined && repeats(next, last)
     if (next === undefined || (steps.length === MOST_STEPS && !isRepeated)) break

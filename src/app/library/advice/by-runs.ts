@@ -164,15 +164,17 @@ const opensTarget = (after: ShortRun, before: ShortRun): boolean =>
 /** Whether the estimate for a target misses it, and has moved away from it. */
 function isHarmed(after: ExpectationResult, before: ExpectationResult): boolean {
   if (!missesTarget(after)) return false
-  const [now, then] = [after.observed!.value, before.observed?.value ?? 0]
+  const now = after.observed!.value
+  const then = before.observed?.value ?? 0
   return !missesTarget(before) || (now > after.threshold ? now > WORSE * then : now < then / WORSE)
 }
 
 /** The share of the answered requests of workload `w` that took longer than a limit. */
 function shareSlowerThan({ trials }: StudyTrials, w: number, limit: number): number {
   const histogram = mergedHistogram(trials.map(({ workloads }) => workloads[w].latency))
-  let [low, high] = [0, 1]
   if (histogram.max <= limit) return 0
+  let low = 0
+  let high = 1
   for (let step = 0; step < 40; step++) {
     const middle = (low + high) / 2
     if (histogramQuantile(histogram, middle) <= limit) low = middle
