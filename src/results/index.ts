@@ -101,7 +101,7 @@ export { type CauseRow, causeRows, LARGE_CAUSE, shownCauseRows } from './run/cau
 export type { CauseKind, KindShare } from './run/cause-shares.js'
 export { CONTRADICTED, isContradicted } from './run/contradiction.js'
 export type { DataLayout, DurabilityResult, ErasureCause, SolvedDurability } from './run/durability.js'
-export type { CausingFault, EqualCauses, SolvedCause } from './run/equal-causes.js'
+export { type CausingFault, type EqualCauses, type SolvedCause, singleFaultIn } from './run/equal-causes.js'
 export { notesOnErrors } from './run/error-notes.js'
 export type {
   FailoverData,

@@ -91,7 +91,7 @@ export interface RunResult {
   readonly record?: RecordCheck
   /** Notes that concern the use of the figures. */
   readonly notes: readonly Note[]
-  /** Number of events over all trials. */
+  /** Number of events over all trials, with those of a sample of requests. */
   readonly events: number
   /** Hexadecimal digest that changes when any event of any trial changes. */
   readonly fingerprint: string

@@ -24,7 +24,7 @@ export interface SampledTrafficResult {
 
 /** Counts over all trials. */
 export interface SampledWindows {
-  /** Number of windows in the time between changes. */
+  /** Number of simulations in the time between changes, with those that find how a state settles. */
   readonly steady: number
   /** Number of changes. */
   readonly changes: number

@@ -91,7 +91,7 @@ export { failingShare } from './services/partial-outages.js'
 export type { HostedService } from './services/protocols.js'
 export { LoadProfile, type Rates } from './traffic/load-profile.js'
 export { seesClosedPorts } from './traffic/policy-of.js'
-export { causeOfRequest } from './traffic/request-causes.js'
+export { causeOfRequest, failoversAt } from './traffic/request-causes.js'
 export {
   copyForRequests,
   endMeasuring,

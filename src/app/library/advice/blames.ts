@@ -5,6 +5,7 @@ import {
   isOfWorkload,
   type RunResult,
   type ServiceResult,
+  singleFaultIn,
   withFailoversApart,
 } from '../../../results/index.js'
 import type { Scenario } from '../../../scenario/index.js'
@@ -34,7 +35,7 @@ export function blamesOf(figures: CountedCauses, unavailability: number, { servi
   return largestFirst(
     [...groupBy(all, ({ id }) => entries.get(id) ?? id).values()].map(equal => ({
       ids: [...new Set(equal.map(({ id }) => id))],
-      fault: entries.get(equal[0].id)?.fault,
+      fault: singleFaultIn(entries.get(equal[0].id)),
       operation: entries.get(equal[0].id)?.operation,
       planned: equal[0].planned,
       unavailability: shareIn(equal.map(({ own }) => own)),

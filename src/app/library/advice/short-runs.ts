@@ -62,8 +62,9 @@ export class ShortRuns {
     this.#ofRun = takeStudy(result)
     if (this.#ofRun === undefined) return
     const { done } = result.trials
-    const ofTrial = workOfTrials(this.#ofRun.plan.scenario)(result.events / done)
-    this.#whole = Math.max(WORK.least, WORK.ofRun * (done * ofTrial + countEvents(this.#ofRun).ofSample))
+    const { ofTrials, ofSample } = countEvents(this.#ofRun)
+    const ofTrial = workOfTrials(this.#ofRun.plan.scenario)(ofTrials / done)
+    this.#whole = Math.max(WORK.least, WORK.ofRun * (done * ofTrial + ofSample))
     const share = OF_TRIALS[result.sampled === undefined ? 'full' : 'sampled']
     const trials = Math.min(done, Math.max(FEWEST_TRIALS, Math.floor((share * this.#whole) / ofTrial)))
     this.#trials = trials * ofTrial <= this.#whole / 2 ? trials : 0
@@ -119,10 +120,10 @@ export class ShortRuns {
   }
 
   async #run(written: Scenario, trials: number, like?: StudyTrials): Promise<ShortRun | null> {
-    const { scenario: summary, sampled, events, trials: ofRun } = this.#result
+    const { scenario: summary, sampled, trials: ofRun } = this.#result
     if (sampled !== undefined && unsampled(written).length > 0) return null
     const { scenario } = vary(written, variationIn(summary.options))
-    const most = Math.ceil(MOST_GROWTH * (events / ofRun.done) + this.#whole / 10)
+    const most = Math.ceil(MOST_GROWTH * (countEvents(this.#ofRun!).ofTrials / ofRun.done) + this.#whole / 10)
     const limits = { ...scenario.limits, eventsPerTrial: sampled === undefined ? most : scenario.limits.eventsPerTrial }
     const size = Math.min(scenario.traffic?.requests ?? 0, OF_SAMPLE * this.#whole)
     try {

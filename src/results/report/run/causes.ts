@@ -7,6 +7,7 @@ import {
   isProviderFault,
   type OutageDetail,
   type ServiceResult,
+  singleFaultIn,
   type WorkloadResult,
   withFailoversApart,
 } from '../../index.js'
@@ -83,7 +84,9 @@ function groupsOf<C extends Named>(
     if (!found.has(entry)) found.set(entry, [])
     found.get(entry)!.push(cause)
   }
-  return [...found].map(([{ ids, singlePoint, fault, operation }, members]) => {
+  return [...found].map(([entry, members]) => {
+    const { ids, singlePoint, operation } = entry
+    const fault = singleFaultIn(entry)
     const [{ id, planned }] = members
     const plain = fault === undefined ? otherWords(members[0], operation) : faultWords(fault)
     const words = planned ? ['planned: ', ...plain] : plain

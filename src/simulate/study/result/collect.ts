@@ -138,7 +138,7 @@ export function collect(
     notes: seen
       ? notesOf(study, LEVEL, { leftOut: context.leftOut, precision: missed, judged, written: scenario })
       : [],
-    events: trials.reduce((sum, t) => sum + t.events, 0),
+    events: trials.reduce((sum, t) => sum + t.events, sampled?.sample?.events ?? 0),
     fingerprint: fingerprintOf(trials.map(t => t.fingerprints ?? t.fingerprint)),
     reproduce: reproductionCommand(context, trialCount(trials)),
   }

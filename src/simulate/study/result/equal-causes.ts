@@ -33,7 +33,7 @@ import {
   type SinglePoints,
   singlePointsOfAny,
 } from '../../../solve/model/outage-kinds/index.js'
-import { causeOfRequest, type Plan } from '../../cluster/index.js'
+import { causeOfRequest, failoversAt, type Plan } from '../../cluster/index.js'
 import type { ServiceSummary, WorkloadSummary } from '../../tallies/index.js'
 import { manyTrials } from '../estimates/index.js'
 import { modeOf } from '../estimates/needed-services.js'
@@ -122,10 +122,21 @@ function equalCauses(plan: Plan, needed: readonly number[], samples: Iterable<Am
     ...causesWithoutSource.map(cause => {
       const { id } = causeOfRequest(plan, cause)
       const operation = operationOf(scenario, id)
-      return { ids: [id], singlePoint: false, ...(operation && { operation }) }
+      const failingOver = scenario.services[cause - failoversAt(plan, 0)]
+      const fault = failingOver && failoverFault(failingOver.id)
+      return { ids: [id], singlePoint: false, ...(fault && { fault }), ...(operation && { operation }) }
     }),
   ]
 }
+
+const failoverFault = (service: string): EqualCauses['fault'] => ({
+  effect: 'failover',
+  name: 'failover',
+  strikes: 'leader',
+  parts: [service],
+  kind: '',
+  ofKind: 0,
+})
 
 function operationOf({ kubernetes, restarts, services }: Plan['scenario'], cause: string): EqualCauses['operation'] {
   const isMeant = ({ id }: { readonly id: string }): boolean => cause === `operations/${id}`

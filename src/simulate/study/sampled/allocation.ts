@@ -164,7 +164,9 @@ function firstToSimulate(strata: Strata, goals: readonly Goal[], budgets: number
     return Math.max(precision * share, Math.min(floor, ofBudget), unseen)
   })
   let room = UNKNOWN.share * Math.min(...tolerances)
-  const large = left.filter(one => (room -= harm(one)) < 0).reverse()
+  // One change is always simulated, so that the report can show what it does.
+  const shown = drawnChanges === 0 ? left.findLast(one => !(one instanceof StateStratum)) : undefined
+  const large = left.filter(one => (room -= harm(one)) < 0 || one === shown).reverse()
   // States are cheap, and their failures may make most changes negligible.
   const states = large.filter(one => one instanceof StateStratum)
   return (left.length === all.length && states.length > 0 ? states : large).slice(

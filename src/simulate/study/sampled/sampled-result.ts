@@ -35,7 +35,7 @@ export function sampledResult(sample: TrafficSample, trials: readonly TrialSumma
       .map(s => describeService(sample, s)),
     workloads: clients.map(w => describeWorkload(sample, w)),
     windows: {
-      steady: sum(strata.states.map(({ draws }) => draws.length)),
+      steady: sum(strata.states.map(({ draws, settling }) => draws.length + Number(settling !== null))),
       changes: sum(changes.map(({ count }) => count)),
       simulatedChanges: sum(changes.map(({ draws, count }) => Math.min(count, draws.length))),
     },
