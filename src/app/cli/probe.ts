@@ -59,7 +59,7 @@ export async function secondsFor(
     }
     const short = affordable > PROBE_TRIALS
     if (!short && result.events === 0) return null
-    // The events of a sampled result include those of its sample, which does not grow with the trials.
+    // The events of a sampled result may include those of its sample, which does not grow with the trials.
     const planned = whole ? trials * forecast.eventsPerTrial : events
     const probed = result.sampled === undefined ? result.events : planned
     const times = short ? forecast.trials / trials : forecast.events / probed

@@ -91,7 +91,7 @@ export interface RunResult {
   readonly record?: RecordCheck
   /** Notes that concern the use of the figures. */
   readonly notes: readonly Note[]
-  /** Number of events over all trials, with those of a sample of requests. */
+  /** Number of events over all trials. Those of a sample of requests count only where these meet calls or a protocol. */
   readonly events: number
   /** Hexadecimal digest that changes when any event of any trial changes. */
   readonly fingerprint: string

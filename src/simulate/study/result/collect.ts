@@ -28,7 +28,7 @@ import { domainUnavailabilities, nodeUnavailabilities } from '../metrics/unavail
 import { fidelityOf } from '../run/fidelity.js'
 import { type StudyTrials, total } from '../run/study-trials.js'
 import type { VariedScenario } from '../run/variation.js'
-import { sampledResult } from '../sampled/index.js'
+import { eventsOfSample, sampledResult } from '../sampled/index.js'
 import { levelAt } from '../verdicts/continuation.js'
 import { formulaOn } from '../verdicts/exact-formula.js'
 import { hasPrecision } from '../verdicts/precision.js'
@@ -138,7 +138,7 @@ export function collect(
     notes: seen
       ? notesOf(study, LEVEL, { leftOut: context.leftOut, precision: missed, judged, written: scenario })
       : [],
-    events: trials.reduce((sum, t) => sum + t.events, sampled?.sample?.events ?? 0),
+    events: trials.reduce((sum, t) => sum + t.events, eventsOfSample(study)),
     fingerprint: fingerprintOf(trials.map(t => t.fingerprints ?? t.fingerprint)),
     reproduce: reproductionCommand(context, trialCount(trials)),
   }

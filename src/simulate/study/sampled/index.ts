@@ -14,7 +14,7 @@ export { halfWidthOfSample, sampledLatency, sampledUnavailability } from './esti
 export { leastEventsOf, type ReplayResult, type ReplayTask, type RunTasks, runReplays } from './replays.js'
 export { findCollapses, sampleNotes } from './sample-notes.js'
 export { type SampleOptions, sampleTraffic } from './sample-traffic.js'
-export { sampledResult } from './sampled-result.js'
+export { eventsOfSample, sampledResult } from './sampled-result.js'
 export { sampleOfWorkload } from './slas/of-strata.js'
 export { type SampledCounts, withSampledCounts } from './slas/sampled-counts.js'
 export type { Steps } from './steps.js'

@@ -7,6 +7,7 @@ import type {
   SampledTransient,
   SampledWorkload,
 } from '../../../results/index.js'
+import { isProtocol } from '../../../scenario/index.js'
 import type { TrialSummary } from '../../tallies/index.js'
 import { shareOfRequests } from './draws.js'
 import type { AnyStratum, StratumError } from './errors.js'
@@ -40,6 +41,17 @@ export function sampledResult(sample: TrafficSample, trials: readonly TrialSumma
       simulatedChanges: sum(changes.map(({ draws, count }) => Math.min(count, draws.length))),
     },
   }
+}
+
+/**
+ * The events of the sample that a result counts. Version 1.3 had the requests in the trials where they met calls or a
+ * protocol, and otherwise counted none of their events. Programs may rely on the size of that figure.
+ */
+export function eventsOfSample({ sample }: { readonly sample?: TrafficSample }): number {
+  if (sample === undefined) return 0
+  const { workloads, services } = sample.strata.plan.scenario
+  const asked = workloads.map(({ service }) => services[service])
+  return asked.some(({ calls, redundancy }) => calls !== undefined || isProtocol(redundancy)) ? sample.events : 0
 }
 
 const isOfState = ({ stratum }: StratumError): boolean => stratum instanceof StateStratum
