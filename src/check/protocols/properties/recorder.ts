@@ -21,12 +21,15 @@ export class HistoryRecorder {
   readonly #verdicts: Verdicts
   /** Null if it is not checked, or once the judge has given up on this run. */
   #linearization: Linearization | null
+  /** Spares most writes a search of the history. An exhaustive search continues histories, whose values are not known. */
+  #highestValue: number
 
   constructor(subject: Subject, history: OpenCall[], verdicts: Verdicts) {
     const { workload, properties } = subject
     this.#subject = subject
     this.#history = history
     this.#verdicts = verdicts
+    this.#highestValue = history.length === 0 ? 0 : Infinity
     this.#linearization =
       workload !== null && properties.has('linearizable') ? new Linearization(workload, history) : null
   }
@@ -34,7 +37,9 @@ export class HistoryRecorder {
   /** Returns the place of the operation. A write that is repeated in a session is one operation. */
   begin(member: number, asked: Asked, start: number): number {
     const history = this.#history
-    const known = asked.value > 0 ? history.findLastIndex(({ value }) => value === asked.value) : -1
+    const mayRepeat = asked.value > 0 && asked.value <= this.#highestValue
+    const known = mayRepeat ? history.findLastIndex(({ value }) => value === asked.value) : -1
+    this.#highestValue = Math.max(this.#highestValue, asked.value)
     if (known >= 0) {
       if (history[known].outcome === 'ok') return known
       history[known].outcome = 'open'
