@@ -152,7 +152,8 @@ export function checkProtocol<C, S, M>(
   adoptProtocol(own)
   try {
     const [file, of] = caseOf(own, options as CheckProtocolOptions<unknown, unknown>)
-    const result = finish(check(of, { ...options, file, runs: options.budget?.runs ?? RUNS }))
+    const runs = options.budget?.runs
+    const result = finish(check(of, { ...options, file, runs: runs ?? RUNS, savesTime: runs === undefined }))
     if (result.verdict === 'pass') return result
     if (result.counterexample === null) throw new CheckFailure(result)
     const story = options.story ?? join(mkdtempSync(join(tmpdir(), 'nines-')), `${own.name}.story.yaml`)

@@ -39,8 +39,8 @@ const TOO_HARD = 'in some runs, too many operations had no answer to judge `line
 export function* check(of: Case, options: CheckOptions): Work<CheckResult> {
   const { scenario } = of
   const { schedule } = scenario
-  const { strategy = 'guided', seed = scenario.seed, runs = DEFAULT_RUNS, depth, file } = options
-  const search = { strategy: strategy === 'exhaustive' ? 'guided' : strategy, seed, runs, depth } as const
+  const { strategy = 'guided', seed = scenario.seed, runs = DEFAULT_RUNS, savesTime, depth, file } = options
+  const search = { strategy: strategy === 'exhaustive' ? 'guided' : strategy, seed, runs, savesTime, depth } as const
   const answer = yield* schedule !== undefined
     ? replaySchedule(of, schedule, search, options.shorten === true)
     : strategy === 'exhaustive'

@@ -23,12 +23,12 @@ export function* searchRandomly(of: Case, options: SearchOptions): Work<Answer> 
     const finding = yield* findingWithoutFaults(of, subject, options.seed)
     return { subject, explored, finding, events: 0, isComplete: true, notes: [] }
   }
-  const search = new Search(options)
+  const search = new Search(options, subject)
   let end: Resumption['end'] = prepared === null ? (yield { describe: () => 'stopping' }).end : null
   while (prepared !== null && !search.isOver && end === null)
     end = yield* advance(of, subject, search, search.runs === 0 && !isOwn, census?.isSlow ? census.summary() : null)
   refuseKeptState(subject, search)
-  const { runs, steps, visits, lastNew, overlaps, events } = search
+  const { runs, walks, steps, visits, lastNew, overlaps, events } = search
   const unfelt = (kind: FaultKind): string | null => whyUnfelt(kind, events, subject)
   const faults = Object.fromEntries(
     [...subject.faults].map(kind => [kind, unfelt(kind) === null ? search.faults[faultKinds.indexOf(kind)] : 0]),
@@ -37,7 +37,7 @@ export function* searchRandomly(of: Case, options: SearchOptions): Work<Answer> 
   const slowness = isSlow ? (census?.explanation() ?? null) : null
   return {
     subject,
-    explored: { runs, steps, states: visits.size, lastNew, faults },
+    explored: { runs, ...(walks > 0 && { walks }), steps, states: visits.size, lastNew, faults },
     finding: search.failure && (yield* findingOf(of, subject, search.failure)),
     events,
     reached: [...search.reached],
@@ -70,7 +70,7 @@ export function* advance(
   begins: boolean,
   slowness: string | null = null,
 ): Work<Resumption['end']> {
-  const chunks = search.batch(subject.module !== null)
+  const chunks = search.batch()
   const name = target.mutant ?? target.scenario.services[target.service].id
   const describe = (seconds: number): string => {
     const rate = Math.round(search.runs / (seconds || 1))

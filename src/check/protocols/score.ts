@@ -42,7 +42,10 @@ export function* searchMutant(
   cases: readonly Case[],
   options: SearchOptions,
 ): Work<Partial<MutantScore> & Pick<MutantScore, 'outcome'>> {
-  const searches = cases.map(of => ({ of, subject: prepare(of), search: new Search(options) }))
+  const searches = cases.map(of => {
+    const subject = prepare(of)
+    return { of, subject, search: new Search(options, subject) }
+  })
   const runs = (): number => searches.reduce((sum, { search }) => sum + search.runs, 0)
   let end: Resumption['end'] = null
   for (let turn = 0; end === null && !searches.at(-1)!.search.isOver; turn++) {

@@ -4,7 +4,8 @@ import { importModule } from '../../base/modules/index.js'
 import { CheckError } from './check-error.js'
 import { stoppable, stopWhen, watched, watchThisThread } from './host/guard.js'
 import { prepare, type Target } from './prepare.js'
-import { type Outcome, outcomesOf, type Recipe } from './search/run.js'
+import type { Outcome, Recipe } from './search/recipe.js'
+import { outcomesOf } from './search/run.js'
 import type { Subject } from './subject.js'
 
 export interface WorkerData {

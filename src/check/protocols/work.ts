@@ -1,7 +1,8 @@
 import { stopWhen } from './host/guard.js'
 import type { Violation } from './host/step.js'
 import type { Target } from './prepare.js'
-import { type Outcome, outcomesOf, type Recipe } from './search/run.js'
+import type { Outcome, Recipe } from './search/recipe.js'
+import { outcomesOf } from './search/run.js'
 import type { Subject } from './subject.js'
 
 /** Runs that can be done on any thread. */

@@ -87,6 +87,8 @@ export interface Risk {
 export interface Explored {
   /** Runs up to the first failure; 0 in an exhaustive search. A replay counts the runs of its search too. */
   readonly runs: number
+  /** The short walks between those runs; absent for none. */
+  readonly walks?: number
   /** Steps of members. */
   readonly steps: number
   /** Distinct states: exact ones in an exhaustive search, else abstract ones. */

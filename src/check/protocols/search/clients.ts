@@ -53,7 +53,6 @@ export class Clients {
     if (traits.orders.snapshot !== undefined && random.chance(0.2))
       deeds.push(() => line.offer(stepOf('snapshot', this.#target())))
     if (swarm.has('membership') && random.chance(0.5)) deeds.push(() => this.reconfigure(this.#target()))
-    this.#next()
   }
 
   /** The members that believe to lead. */
@@ -106,11 +105,12 @@ export class Clients {
       this.#swarm.count('membership')
   }
 
-  #next(): void {
+  /** Begins the requests and orders that come at random times. */
+  start(): void {
     const line = this.#line
     line.after(1 + line.random.exponential(this.#gap), () => {
       line.random.pick(this.#deeds)()
-      this.#next()
+      this.start()
     })
   }
 

@@ -4,7 +4,7 @@ import { audit } from '../host/audit.js'
 import { guarded, stoppable, terminations } from '../host/guard.js'
 import { Host } from '../host/host.js'
 import { START_LATE } from '../host/runtime.js'
-import { receiving, stepOf, type Violation } from '../host/step.js'
+import { receiving, stepOf } from '../host/step.js'
 import { PERSISTED, READ_CLOCK, READ_WALL_CLOCK, SENT } from '../properties/exercise.js'
 import { Monitor } from '../properties/monitor.js'
 import { decidesOnce, losesMessages, type Subject } from '../subject.js'
@@ -18,42 +18,11 @@ import { Priorities } from './priorities.js'
 import { ProcessFaults } from './process-faults.js'
 import { Races } from './races.js'
 import { RandomChoices } from './random-choices.js'
+import type { Outcome, Recipe, Run } from './recipe.js'
 import { settle } from './settle.js'
 import { Swarm } from './swarm.js'
 import { START_WINDOW, Timeline } from './timeline.js'
-
-/** Everything that decides a run. */
-export interface Recipe {
-  readonly seed: string
-  /** From this step on, the run takes its random numbers from the stream of this number. The last number is its own. */
-  readonly streams: readonly (readonly [step: number, number: number])[]
-  /** The depth of probabilistic concurrency testing; 0 for a run that is ordered by time. */
-  readonly depth: number
-  /** Steps before the faults end; drawn unless given. */
-  readonly steps?: number
-}
-
-/** What a search keeps of a run. */
-export interface Outcome {
-  readonly steps: number
-  /** Each abstract state, followed by the step that first reached it. */
-  readonly states: readonly number[]
-  readonly faults: readonly number[]
-  readonly overlapped: boolean
-  /** The events that exercise properties. */
-  readonly events: number
-  /** The conditions of `sometimes` that came true. */
-  readonly reached: readonly string[]
-  readonly violation: Violation | null
-  /** What the protocol was checked without, as far as the thread of this run knows. */
-  readonly omissions?: readonly string[]
-}
-
-export interface Run extends Outcome {
-  readonly host: Host
-  /** The number of steps that belong to the story. */
-  readonly told: number
-}
+import { walk } from './walk.js'
 
 /** Faults last for at most so many steps for each member. A run gets more if six time-outs need them. */
 const STEPS = 1000
@@ -64,7 +33,10 @@ const SLOW_SYNCS = [0.02, 0.1, 0.3]
 const SLOW_DISK_CHANCE = 0.7
 
 /** An audit takes as long as dozens of runs. */
-const isAudited = (number: number): boolean => number <= 4 || number % 256 === 0
+function isAudited({ streams, isWalk }: Recipe): boolean {
+  const [, number] = streams.at(-1)!
+  return !isWalk && (number <= 4 || number % 256 === 0)
+}
 
 /** The outcomes up to the first failure. If the search is stopped, the last runs are missing. */
 export function outcomesOf(subject: Subject, recipes: readonly Recipe[], mayStop = true): Outcome[] {
@@ -74,11 +46,7 @@ export function outcomesOf(subject: Subject, recipes: readonly Recipe[], mayStop
     for (const recipe of recipes.slice(outcomes.length)) {
       if (outcomes.at(-1)?.violation) return
       const run = (of: Subject): Run => execute(of, recipe)
-      const {
-        host: _,
-        told: __,
-        ...outcome
-      } = isAudited(recipe.streams.at(-1)![1]) ? audit(subject, run) : run(subject)
+      const { host: _, told: __, ...outcome } = isAudited(recipe) ? audit(subject, run) : run(subject)
       const omissions = subject.protocol.omissions?.()
       outcomes.push(omissions === undefined ? outcome : { ...outcome, omissions })
     }
@@ -97,6 +65,7 @@ export function outcomesOf(subject: Subject, recipes: readonly Recipe[], mayStop
 
 /** One run with faults, and the liveness phase after it. */
 export function execute(given: Subject, recipe: Recipe): Run {
+  if (recipe.isWalk) return walk(given, recipe)
   // Some faults must outlast a wait that is far longer than the detection, such as a promotion.
   const isSlow = given.longestWait > 10 * given.timeout && recipe.streams[0][1] % 4 === 3
   const subject = isSlow ? { ...given, timeout: given.longestWait } : given
@@ -161,6 +130,7 @@ function installScheduler(
   const { members, subject } = host
   const network = new Network(line, swarm)
   const clients = new Clients(line, swarm, network.latency)
+  clients.start()
   const processes = host.runtime === undefined ? null : new ProcessFaults(line, swarm)
   const nemesis = new Nemesis(line, swarm, network, clients, processes)
   const races = swarm.aims ? new Races(line, swarm, network, clients, nemesis) : null

@@ -1,12 +1,16 @@
 import { SeedTree } from '../../../base/random/index.js'
-import { faultKinds } from '../subject.js'
+import { faultKinds, type Subject } from '../subject.js'
 import { RandomChoices } from './random-choices.js'
-import type { Outcome, Recipe } from './run.js'
+import type { Outcome, Recipe } from './recipe.js'
+import { allowsWalks } from './walk.js'
+import { WalkGuide } from './walk-guide.js'
 
 export interface SearchOptions {
   readonly strategy: 'random' | 'pct' | 'guided'
   readonly seed: string
   readonly runs: number
+  /** Whether walks take the place of some of these runs, so that they add no time. */
+  readonly savesTime?: boolean
   /** Of probabilistic concurrency testing. */
   readonly depth?: number
 }
@@ -15,6 +19,8 @@ export interface SearchOptions {
 const BATCH = 128
 /** Runs that a thread takes at once. */
 const CHUNK = 8
+/** After each batch, walks take this share of its steps. Their batches have this many chunks of this size. */
+const WALKS = { share: 0.5, chunks: 4, chunk: 32 }
 /** Limits of what guided search continues: longer beginnings take more time than they save. */
 const MOST_FORKS = 6
 const MOST_STEPS_BEFORE = 2000
@@ -30,9 +36,13 @@ interface CorpusEntry {
   readonly state: number
 }
 
+const inChunks = (recipes: readonly Recipe[], size: number): Recipe[][] =>
+  Array.from({ length: Math.ceil(recipes.length / size) }, (_, i) => recipes.slice(i * size, (i + 1) * size))
+
 /** Plans batches of runs and adds up their outcomes. Run n is the same for any number of runs and threads. */
 export class Search {
   runs = 0
+  walks = 0
   steps = 0
   overlaps = 0
   events = 0
@@ -58,49 +68,71 @@ export class Search {
   #leadCount = 0
   /** Runs that continued a lead. */
   #continued = 0
+  readonly #isModule: boolean
+  readonly #lastRun: number
+  /** Null for a search without walks. */
+  readonly #guide: WalkGuide | null
+  #stepsOfWalks = 0
 
-  constructor(options: SearchOptions) {
+  constructor(options: SearchOptions, subject: Subject) {
+    const { strategy, seed, runs, savesTime } = options
     this.#options = options
+    this.#isModule = subject.module !== null
+    this.#guide = strategy === 'guided' && allowsWalks(subject) ? new WalkGuide(seed) : null
+    this.#lastRun = this.#guide !== null && savesTime ? Math.ceil(runs / (1 + WALKS.share)) : runs
     this.#random = new RandomChoices(new SeedTree(options.seed).stream('check', 'guide'))
   }
 
   get progress(): number {
-    return this.runs / this.#options.runs
+    return this.runs / this.#lastRun
   }
 
   get isOver(): boolean {
-    return this.failure !== null || this.runs >= this.#options.runs
+    return this.failure !== null || (this.runs >= this.#lastRun && this.#stepsOwed <= 0)
+  }
+
+  /** The steps that walks may take before the next runs. */
+  get #stepsOwed(): number {
+    return this.#guide === null ? 0 : WALKS.share * (this.steps - this.#stepsOfWalks) - this.#stepsOfWalks
   }
 
   /**
    * The next runs, in chunks. A module may have very few abstract states. So no more of its runs continue a lead than
    * there are leads: they would repeat the faults of a few early runs.
    */
-  batch(isModule = false): Recipe[][] {
-    const recipes = Array.from({ length: Math.min(BATCH, this.#options.runs - this.runs) }, (_, i) =>
-      this.#recipe(this.runs + 1 + i, isModule ? this.#continued : 0),
+  batch(): Recipe[][] {
+    if (this.#stepsOwed > 0) return this.#batchOfWalks()
+    const recipes = Array.from({ length: Math.min(BATCH, this.#lastRun - this.runs) }, (_, i) =>
+      this.#recipe(this.runs + 1 + i, this.#isModule ? this.#continued : 0),
     )
-    return Array.from({ length: Math.ceil(recipes.length / CHUNK) }, (_, i) =>
-      recipes.slice(i * CHUNK, (i + 1) * CHUNK),
+    return inChunks(recipes, CHUNK)
+  }
+
+  #batchOfWalks(): Recipe[][] {
+    const affordable = this.walks === 0 ? CHUNK : Math.ceil((this.#stepsOwed * this.walks) / (1 + this.#stepsOfWalks))
+    const length = Math.min(WALKS.chunks * WALKS.chunk, affordable)
+    return inChunks(
+      Array.from({ length }, (_, i) => this.#guide!.recipe(this.walks + 1 + i)),
+      WALKS.chunk,
     )
   }
 
   /** Adds the outcomes of a batch. Runs after the first failure do not count. */
   add(chunks: readonly (readonly Recipe[])[], outcomes: readonly (readonly Outcome[])[]): void {
     const recipes = chunks.flat()
-    this.newStates = 0
-    this.isCutShort = outcomes.some((ofChunk, i) => ofChunk.length < chunks[i].length)
+    const areWalks = recipes[0]?.isWalk === true
+    if (!areWalks) this.newStates = 0
+    this.isCutShort = !areWalks && outcomes.some((ofChunk, i) => ofChunk.length < chunks[i].length)
     for (const [i, outcome] of outcomes.flat().entries()) {
-      const { steps, faults, states, overlapped, events, reached, violation, omissions = [] } = outcome
+      const { steps, faults, events, reached, violation, omissions = [] } = outcome
       if (this.failure !== null) return
-      this.runs += 1
       this.steps += steps
       this.events |= events
       for (const name of reached) this.reached.add(name)
       for (const omission of omissions) this.omissions.add(omission)
-      if (overlapped) this.overlaps += 1
       for (const [kind, count] of faults.entries()) this.faults[kind] += count
-      for (let s = 0; s < states.length; s += 2) this.#visit(recipes[i], states[s], states[s + 1])
+      if (areWalks) this.#addWalk(recipes[i], outcome)
+      else this.#addRun(recipes[i], outcome)
       if (violation === null) {
         if (this.passed.push(recipes[i]) > MOST_PASSED) this.passed.shift()
         continue
@@ -108,6 +140,19 @@ export class Search {
       this.failure = recipes[i]
       this.failingOutcome = outcome
     }
+  }
+
+  #addRun(recipe: Recipe, { states, overlapped }: Outcome): void {
+    this.runs += 1
+    if (overlapped) this.overlaps += 1
+    for (let s = 0; s < states.length; s += 2) this.#visit(recipe, states[s], states[s + 1])
+  }
+
+  /** A walk without a step counts as one, so that the walks end. */
+  #addWalk(recipe: Recipe, outcome: Outcome): void {
+    this.walks += 1
+    this.#stepsOfWalks += Math.max(1, outcome.steps)
+    this.#guide!.add(recipe, outcome)
   }
 
   #visit({ streams }: Recipe, state: number, step: number): void {

@@ -5,7 +5,8 @@ import type { Host } from '../host/host.js'
 import { runtimeOf } from '../host/runtime.js'
 import { CONTRACT, type Violation } from '../host/step.js'
 import type { Prepared } from '../prepare.js'
-import { execute, type Recipe } from '../search/run.js'
+import type { Recipe } from '../search/recipe.js'
+import { execute } from '../search/run.js'
 import { losesMessages, type Subject } from '../subject.js'
 import type { Work } from '../work.js'
 import { type Case, type Finding, failingFile, shrink } from './counterexample.js'
@@ -160,7 +161,7 @@ function repeat(subject: Subject, recipe: Recipe): FailingRun {
   }
   if (audited.message !== violation?.message)
     throw new CheckError(audited.message, audited.help ?? determinismHelp(subject.protocol))
-  return { subject, recipe, story: storyOf(subject, host, told), violation }
+  return { subject, recipe, story: { ...storyOf(subject, host, told), lateTimers: recipe.isWalk === true }, violation }
 }
 
 const storyOf = (subject: Subject, { drift, draws, steps }: Host, length: number): Story => ({

@@ -56,11 +56,12 @@ function gapsOf({ untried = [], sometimes = [], mutant, counterexample }: CheckR
 export const unexercised = ({ properties }: CheckResult): CheckedProperty[] =>
   properties.filter(({ exercised, applies }) => exercised === false && applies !== false)
 
-function extentOf({ strategy, explored: { runs, steps, states, depth } }: CheckResult): string {
+function extentOf({ strategy, explored: { runs, walks, steps, states, depth } }: CheckResult): string {
   if (strategy === 'replay')
     return runs > 1 ? `the counterexample and ${counted(runs - 1, 'further run')}` : counted(steps, 'step')
   if (depth !== undefined) return `${counted(states, 'distinct state')}, ${counted(steps, 'step')}, depth ${depth}`
-  return `${counted(runs, 'run')}, ${counted(steps, 'step')}, ${counted(states, 'distinct state')}`
+  const ofWalks = walks === undefined ? '' : ` and ${counted(walks, 'walk')}`
+  return `${counted(runs, 'run')}${ofWalks}, ${counted(steps, 'step')}, ${counted(states, 'distinct state')}`
 }
 
 export function renderCheckText(result: CheckResult, options: TextOptions = {}): string {

@@ -1,0 +1,77 @@
+import { execFileSync } from 'node:child_process'
+import { describe, expect, it } from 'vitest'
+import { adoptProtocol, readOwnProtocol } from '../../../src/algorithms/protocols/index.js'
+import { prepare } from '../../../src/check/protocols/prepare.js'
+import { execute } from '../../../src/check/protocols/search/run.js'
+import { caseOf, group, toy } from '../../support/checking.js'
+import { costly } from '../../support/costly.js'
+import { invariants, paxos } from './support/one-value.mjs'
+import { resultOf } from './support/workloads.js'
+
+const right = { protocol: paxos(false), invariants }
+const wrong = { protocol: paxos(true), invariants }
+
+describe('walks', () => {
+  it('find an old promise that counts, and their counterexample passes after the fix', () => {
+    const { counterexample, explored } = resultOf(wrong, { budget: { runs: 500 } })
+    expect([counterexample.property, explored.walks > 0]).toEqual(['one-decision', true])
+    const kept = { scenario: counterexample.scenario, budget: { runs: 20 } }
+    expect(resultOf(wrong, kept).reproduction.foundBy).toBe('schedule')
+    expect(resultOf(right, kept).verdict).toBe('pass')
+  })
+
+  it('take a third of the default budget of a test, and add to a stated one', () => {
+    expect(resultOf(right)).toMatchObject({ verdict: 'pass', explored: { runs: 200, walks: expect.any(Number) } })
+    expect(resultOf(right, { budget: { runs: 30 } }).explored).toMatchObject({ runs: 30, walks: expect.any(Number) })
+  })
+
+  it.each([
+    ['without pauses', { faults: ['crash', 'delay', 'reorder'] }],
+    ['without delays', { faults: ['crash', 'pause'] }],
+    ['in a random search', { strategy: 'random' }],
+  ])('are left out %s', (_, options) => {
+    expect(resultOf(right, { ...options, budget: { runs: 10 } }).explored.walks).toBeUndefined()
+  })
+
+  it('have only the selected faults', () => {
+    adoptProtocol(readOwnProtocol(right, { digest: '', file: 'one-value.mjs', url: '' }))
+    const subject = prepare(caseOf(group('{ own: { name: one-value } }'), { faults: ['delay', 'reorder', 'pause'] }))
+    for (let number = 1; number <= 100; number++) {
+      const { host } = execute(subject, { seed: '', streams: [[0, number]], depth: 0, isWalk: true })
+      expect(host.steps.filter(({ kind }) => kind === 'crash')).toEqual([])
+      expect(host.envelopes.filter(({ deliveries }) => deliveries > 1)).toEqual([])
+    }
+  })
+
+  it('keep the order of the timers of one member', () => {
+    const protocol = toy((state, { kind, name }, out) => {
+      if (kind === 'start') out.after('late', { kind: 'constant', value: 2e6 })
+      if (kind === 'start') out.after('early', { kind: 'constant', value: 1e6 })
+      if (name === 'early' || name === 'late') state.list.push(name)
+    })
+    const inOrder = members => members.every(({ state }) => state?.list[0] !== 'late')
+    const { verdict, explored } = resultOf({ protocol, invariants: { inOrder } }, { budget: { runs: 100 } })
+    expect([verdict, explored.walks > 50]).toEqual(['pass', true])
+  })
+
+  it('end although messages never do', () => {
+    const protocol = toy((state, { kind, from, message }, out) => {
+      if (kind === 'start' && state.self === 1) for (const to of [1, 2]) out.send(to, { type: 'echo' })
+      if (message?.type === 'echo') out.send(from, message)
+    })
+    const options = { faults: ['delay', 'reorder', 'pause'], budget: { runs: 2 } }
+    expect(resultOf({ protocol }, options).explored.walks).toBeGreaterThan(0)
+  })
+
+  costly('give the same bytes on one thread and on two', () => {
+    const words = 'check - --protocol test/check/protocols/support/one-value.mjs --runs 200 --format json'.split(' ')
+    const [one, two] = ['1', '2'].map(workers =>
+      execFileSync(process.execPath, ['dist/cli/main.js', ...words, '--workers', workers], {
+        input: group('{ own: { name: one-value } }'),
+        encoding: 'utf8',
+      }),
+    )
+    expect(JSON.parse(one).explored.walks).toBeGreaterThan(100)
+    expect(two).toBe(one)
+  })
+})
