@@ -191,7 +191,7 @@ export function exploredFacts(result: CheckResult): Fact[] {
 function missableFact(runs: number): Fact {
   const oneIn = Number((runs / 3).toPrecision(1))
   const bug = oneIn < 2 ? 'even a frequent bug' : `a bug that shows in fewer than about 1 of ${grouped(oneIn)} runs`
-  return { label: 'can miss', value: `${bug}; to search longer, raise --runs or give --time 10m` }
+  return { label: 'can miss', value: `${bug}; to search longer, raise --runs or give --time` }
 }
 
 export function renderMutantsText(result: MutantsResult, options: TextOptions): string {
