@@ -243,6 +243,7 @@ export { type Decoded, decodeScenario, mostBytes } from './text/decode.js'
 export { editedText } from './text/edit-text.js'
 export { DRAFT_OPENING, looksLikeDraft, PLACEHOLDER_MARK, placeholdersIn } from './text/placeholders.js'
 export { printText } from './text/print-tree.js'
+export { failsAlikeAnywhere } from './traffic/any-member.js'
 export { busySlotsPerRequest } from './traffic/autoscaled-load.js'
 export { detectionTime, exclusionTime, policyMemory } from './traffic/balancer-times.js'
 export {
@@ -269,8 +270,8 @@ export {
   overloadedBy,
   timeAt,
 } from './traffic/fallbacks.js'
-export { copiesCache, hashesKeys, keepsKeys } from './traffic/key-use.js'
-export { policyTraits } from './traffic/policy-traits.js'
+export { copiesCache, dividesKeys, hashesKeys, keepsKeys } from './traffic/key-use.js'
+export { namedPolicy, policyTraits, retryRule } from './traffic/policy-traits.js'
 export type * from './traffic/requests.js'
 export { DEFAULT_QUEUE } from './traffic/requests.js'
 export {
@@ -297,6 +298,7 @@ export {
 } from './traffic/sampled-traffic.js'
 export { describeShortRun, exceedsEventLimit, leastEventRate } from './traffic/short-run.js'
 export { concurrencyOf, countServing, gainByLargerMembers, servingSlots, usableSlots } from './traffic/slots.js'
+export { usersOfBalancer } from './traffic/sticky.js'
 export { sendsAgain, stormOf } from './traffic/storms.js'
 export { hasTooManyRequests, requestExpectations, timeOnly, withoutNeedlessRequests } from './traffic/time-only.js'
 export { attemptTimes } from './traffic/usual-times.js'

@@ -56,6 +56,7 @@ const ANSWERS = {
   'sentinel-stale-replica': 'min-replicas',
   sidecars: 'one-least-connections',
   'slow-node': 'ejection',
+  'sticky-sessions': 'not-sticky',
   'synchronous-or-not': 'any-of-two',
   'third-zone-cost': 'three-zones',
   'three-continents': 'three-regions',

@@ -60,6 +60,8 @@ export interface RequestOrigin {
 export interface Choice {
   readonly server: number
   readonly wait: boolean
+  /** Present if it waits before the balancer has accepted it, where the timeout of the balancer's queues does not apply. */
+  readonly isUnaccepted?: true
 }
 
 /** A request that leaves a queue. It counts as sent to `server`. Where that is -1, the request must ask again. */
@@ -105,6 +107,8 @@ export type PolicyEvent =
       readonly now: number
       readonly ending: Ending
       readonly again: boolean
+      /** Present if the client has left, and the proxy still waits for the server. A `gone` follows when that ends. */
+      readonly isAwaited?: true
     }
   /** A request ended that was not sent: it left a queue, or was refused. */
   | { readonly kind: 'gone'; readonly id: number; readonly now: number }
@@ -147,6 +151,11 @@ export interface Policy<C, S> {
   readonly name: string
   init(config: C): S
   pick(config: C, state: S, request: Request, stream: Stream): Choice
+  /**
+   * In place of `pick`, for a request whose cookie names a server. Returns null if the policy takes that server to be down.
+   * The host then calls `pick`.
+   */
+  keep?(config: C, state: S, request: Request, server: number, stream: Stream): Choice | null
   /** Returns the requests that leave a queue because of this event. */
   tell(config: C, state: S, event: PolicyEvent): readonly Release[]
   /**

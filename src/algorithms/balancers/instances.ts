@@ -76,6 +76,12 @@ export function withInstances<C, S>(one: Policy<C, S>, count: number): Policy<C,
       noteCall(state, instance)
       return choice
     },
+    keep(config, state, request, server, stream) {
+      const instance = instanceOf(state, request.id)
+      const choice = one.keep?.(config, state.each[instance], request, server, stream) ?? null
+      noteCall(state, instance)
+      return choice
+    },
     tell(config, state, event) {
       const instance = addresseeOf(state, event)
       if (instance < 0) return tellAll(config, state, event)

@@ -18,19 +18,23 @@ interface PlainBackend {
   standing?: { up: boolean; away: boolean; weightless: boolean }
 }
 
-/**
- * A plain rule as a policy. It knows which servers are eligible and their requests in flight, and no earlier attempts.
- */
+/** The released policies ignore earlier attempts, so the host has to ask for the other rule. */
+interface PlainConfig extends GenericConfig {
+  readonly avoidsTried?: boolean
+}
+
+/** A plain rule as a policy. It knows which servers are eligible, and their requests in flight. */
 export function plainPolicy(name: BalancerPolicy): Policy<GenericConfig, PlainState> {
   const balancer = balancerFor({ policy: name })
   return {
     name,
     init: ({ servers }) => ({ own: balancer.init(servers.length), backends: servers.map(backendOf) }),
-    pick(_config, { own, backends }, request, stream): Choice {
+    pick({ avoidsTried }: PlainConfig, { own, backends }, request, stream): Choice {
       const key = name === 'hash' ? numberOf(request.key) : 0
-      const server = balancer.pick(own, backends as readonly Backend[], key, stream)
-      return { server, wait: false }
+      const offered = avoidsTried ? withoutTried(backends, request.tried) : backends
+      return { server: balancer.pick(own, offered, key, stream), wait: false }
     },
+    keep: (_config, { backends }, _request, server) => (backends[server].eligible ? { server, wait: false } : null),
     tell(_config, { backends }, event) {
       if (event.kind === 'sent') backends[event.server].inFlight++
       else if (event.kind === 'ended') backends[event.server].inFlight--
@@ -38,6 +42,13 @@ export function plainPolicy(name: BalancerPolicy): Policy<GenericConfig, PlainSt
       return noReleases
     },
   }
+}
+
+/** Makes the servers that a request has tried ineligible, unless none would be left. */
+export function withoutTried(backends: readonly Backend[], tried: readonly number[]): readonly Backend[] {
+  if (tried.length === 0) return backends
+  const untried = backends.map((backend, i) => (tried.includes(i) ? { ...backend, eligible: false } : backend))
+  return untried.some(({ eligible }) => eligible) ? untried : backends
 }
 
 function backendOf({ weight }: ServerConfig): PlainBackend {

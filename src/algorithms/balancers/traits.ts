@@ -24,6 +24,11 @@ export interface PolicyTraits {
   readonly usesLoadReports: boolean
   /** Whether it is part of the client, and so knows of its deadline. Any other is a proxy. */
   readonly runsInClient: boolean
+  /**
+   * Where a retry goes. To a textbook policy it is a new request (`anywhere`), or it avoids the servers that it has tried
+   * (`elsewhere`), and a scenario may choose the other rule. A product has a rule of its `own`.
+   */
+  readonly retries: 'anywhere' | 'elsewhere' | 'own'
   /** Null if it sends a server any number of requests. */
   readonly limit: RequestLimit | null
 }
@@ -54,6 +59,8 @@ export interface RequestLimit {
   readonly queues: boolean
   /** The longest wait at the proxy, in microseconds. Without it, the timeout of an attempt includes the wait. */
   readonly timeout?: number | undefined
+  /** Present if a request whose client has left counts until its server answers. */
+  readonly outlastsClients?: true
 }
 
 /** The limit of servers that each have their own, where 0 stands for none. */
@@ -75,6 +82,7 @@ export const BLIND: PolicyTraits = {
   symmetry: 'none',
   usesLoadReports: false,
   runsInClient: false,
+  retries: 'anywhere',
   limit: null,
 }
 

@@ -33,7 +33,7 @@ export const backupPages: readonly CodePage[] = [
   errorPage(
     'S235',
     'no member to choose',
-    '`hedge` and `policy: nearest` choose among members that can all answer a request. A service with one member has no choice. Neither has a standby of services, a replicated log, or a service with `replication`.',
+    '`hedge`, `sticky`, `retry-elsewhere` and `policy: nearest` choose among members that can all answer a request. A standby, a replicated log and a service with `replication` have no such choice, and `hedge` needs a second member. A request on one of the `connections` goes where that leads.',
     hedged(1),
     hedged(2),
   ),

@@ -81,9 +81,21 @@ export const retryWarningPages: readonly CodePage[] = [
     sidecars('least-connections'),
     sidecars('{ policy: least-connections, instances: 20 }'),
   ),
+  warningPage(
+    'S367',
+    'a rule for retries that a product does not follow',
+    '`retry-elsewhere` is the rule of the textbook policies. A product decides by its own options where a retry goes, such as `redispatch` of `haproxy`, `next-on` of `nginx` and `reselections` of `envoy`.',
+    sidecars('{ policy: haproxy, retry-elsewhere: true }'),
+    sidecars('{ policy: round-robin, retry-elsewhere: true }'),
+  ),
 ]
 
 export const retryNotePages: readonly CodePage[] = [
+  warningPage(
+    'R556',
+    'policies whose retries go to different members',
+    'A retry that avoids the members that its request has tried saves the request from a broken member. One that may return there often does not. That can decide a comparison, whatever else the policies do. `retry-elsewhere` gives all textbook policies one rule, and products keep their own.',
+  ),
   warningPage(
     'R450',
     'failures that had not ended',

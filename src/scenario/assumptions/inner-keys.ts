@@ -77,6 +77,8 @@ export const ofBalancer: KeyTable<Service['balancer']> = {
   connectTimeout: null,
   // It changes only requests. A sample of them waits until each instance has had some (`simulate/cluster/sampling/timing.ts`).
   instances: null,
+  // These change only requests too. `scenario/traffic/sticky.ts` says when a sample represents cookies.
+  ...knownToAll('sticky', 'retryElsewhere'),
   config: knownToAll('policy', 'weights', 'name', 'config'),
   monitor: ofMonitor,
   check: knownToAll('name', 'work', 'connectOnly', 'config'),

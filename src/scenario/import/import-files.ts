@@ -30,7 +30,7 @@ import {
 import { type JoinedSystem, join } from './writing/join.js'
 import { namesOf } from './writing/named-values.js'
 import { type Printed, print } from './writing/print.js'
-import { scenarioOf } from './writing/scenario.js'
+import { scenarioOf, withoutSampling } from './writing/scenario.js'
 import { entriesOf } from './writing/targets.js'
 import { type TracedDraft, tracedDraftOf } from './writing/traced.js'
 
@@ -77,13 +77,11 @@ export async function importFiles(
         ? scenarioOfRecord(record, incidents)
         : scenarioOf(joined, system, draft, incidents?.faults ?? [])
     const remarks = incidents === null ? [WITHOUT_INCIDENTS] : incidents.remarks
-    const printed = print(
-      incidents ? withIncidentKeys(entries, struck, incidents) : entries,
-      system,
-      sources,
-      draft,
-      remarks,
-    )
+    const whole = incidents ? withIncidentKeys(entries, struck, incidents) : entries
+    const usual = print(whole, system, sources, draft, remarks)
+    const printed = isSamplingRefused(system, usual)
+      ? print(withoutSampling(whole), system, sources, draft, remarks)
+      : usual
     const warning = validate(printed, sources[0]).find(({ code }) => code === LONE_ENTRY)
     const { services } = joined
     const guessed = services.flatMap(({ dependencies }) => [...dependencies.values()]).filter(one => one.guessed)
@@ -151,6 +149,11 @@ async function systemOf(sources: readonly SourceText[], find: FindFiles): Promis
     ...[...new Set(system.omissions.map(({ text }) => text))].slice(0, 5),
   )
 }
+
+/** Of all that a draft has, only sticky users can keep its requests from being sampled. */
+const isSamplingRefused = ({ pools }: System, { text }: Printed): boolean =>
+  pools.some(({ balancer }) => balancer.some(({ key }) => key === 'sticky')) &&
+  loadScenario(text, 'imported.yaml').problems.some(({ code }) => code === 'S230')
 
 /** The scenario language knows the ranges of values. Its errors are reported at the imported setting. Returns its warnings. */
 function validate({ text, origins }: Printed, source: SourceText): readonly Problem[] {

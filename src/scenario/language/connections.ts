@@ -55,5 +55,5 @@ const longForm = refine(
 export const connectionsKey = maybe(
   located(withShortForm(longForm, 'count', connectionCount, count => ({ count }))),
   'long-lived connections, as with gRPC or keep-alive: the balancer picks a member when one opens, and all its requests go there. A number alone is the `count`',
-  { misspellings: ['keep-alive', 'keepalive', 'connection-pool', 'pool', 'channels', 'persistent', 'sticky'] },
+  { misspellings: ['keep-alive', 'keepalive', 'connection-pool', 'pool', 'channels', 'persistent'] },
 )

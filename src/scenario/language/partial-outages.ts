@@ -49,6 +49,7 @@ const aboutMembers: readonly string[] = [
   'concurrency',
   'queue',
   'when-full',
+  'error-status',
   'shards',
   'replication',
 ]

@@ -40,6 +40,26 @@ const balancer = object({
     'number of balancers, such as sidecars or workers; each sees only its own requests, and all share the health checks; 1 by default',
     { misspellings: ['workers', 'replicas', 'count', 'sidecars'] },
   ),
+  sticky: maybe(
+    located(flag),
+    'whether a cookie keeps each user with a member until that is marked down. Users are the `keys` of a workload, or 1,000 without them',
+    {
+      misspellings: [
+        'sticky-sessions',
+        'session-affinity',
+        'affinity',
+        'stickiness',
+        'cookie',
+        'cookies',
+        'persistence',
+      ],
+    },
+  ),
+  'retry-elsewhere': maybe(
+    located(flag),
+    'whether a retry avoids the members that its request has tried; by default only with `smooth-weighted` and `weighted-random`. Products have their own rules',
+    { misspellings: ['retry-other', 'retry-next', 'retry-next-server', 'avoid-tried', 'previous-hosts'] },
+  ),
   'connect-timeout': maybe(
     located(positiveDuration),
     'timeout for connecting to a member; by default that of the whole attempt',
@@ -211,6 +231,11 @@ const service = object(
       located(errorShares),
       'share of attempts that a running member or a provider answers with an error at once, also by node or group; the service stays up',
       { misspellings: ['error-rate', 'error-share', 'failure-rate'] },
+    ),
+    'error-status': maybe(
+      count(400, 599),
+      'HTTP status with which it answers a failed call, a full queue or its `errors`; 503 by default. Only proxies read it',
+      { misspellings: ['status', 'status-code', 'error-code', 'http-status'] },
     ),
     'warm-up': maybe(warmUp, 'slower work after a boot'),
     cache: maybe(cache, 'a cache of request keys in each member, which a crash clears'),

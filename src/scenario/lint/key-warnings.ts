@@ -3,7 +3,7 @@ import { say } from '../../base/diagnostics/index.js'
 import type { Root } from '../language/root.js'
 import type { Scenario, Workload } from '../scenario.js'
 import { keySourcesOf } from '../traffic/fallbacks.js'
-import { hashesKeys } from '../traffic/key-use.js'
+import { dividesKeys } from '../traffic/key-use.js'
 import type { Warn } from './warn.js'
 
 const hasRecordedKeys = ({ arrivals }: Workload): boolean => arrivals?.kind === 'replay' && arrivals.keys !== null
@@ -17,7 +17,7 @@ export function warnOfKeys(root: Root, scenario: Scenario, warn: Warn): void {
       .flatMap(({ service }, w) => (service === s ? keySourcesOf(scenario, w) : []))
       .map(w => workloads[w])
     const isDivided = sharding !== undefined && sharding.replicas < members.length && replication === undefined
-    if (isDivided && !hashesKeys(services[s]) && sources.some(one => one.keys !== undefined || hasRecordedKeys(one))) {
+    if (isDivided && !dividesKeys(services[s]) && sources.some(one => one.keys !== undefined || hasRecordedKeys(one))) {
       warn(
         'S352',
         namePlace,

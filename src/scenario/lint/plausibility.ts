@@ -23,6 +23,7 @@ import { type Reading, report } from '../shape/reading.js'
 import { warnOfShortTrials } from '../targets/periods.js'
 import { type Place, spanOf } from '../text/tree.js'
 import { requestExpectations } from '../traffic/time-only.js'
+import { warnOfRetryRules } from './balancer-keys.js'
 import { warnOfExceededBudget } from './beyond-budget.js'
 import { warnOfCalendar } from './calendar-warnings.js'
 import { warnOfCallTimeouts } from './call-timeouts.js'
@@ -76,6 +77,7 @@ export function warnOfImplausible(root: Root, scenario: Scenario, reading: Readi
   warnOfUncountedCalls(root, scenario, warn)
   warnOfFallbacks(root, scenario, warn)
   warnOfSharedBalancers(root, scenario, warn)
+  warnOfRetryRules(root, scenario, warn)
   warnOfKeys(root, scenario, warn)
   warnOfCallTimeouts(root, scenario, warn)
   warnOfIdleWarnings(root, scenario, warn)

@@ -25,6 +25,7 @@ export function balancerOf(
 ): BalancerUse {
   const check = body?.['health-check'] ?? null
   const connect = body?.['connect-timeout'] ?? null
+  const elsewhere = body?.['retry-elsewhere'] ?? null
   const instances = body?.instances?.value ?? 1
   // With `nearest`, round robin only keeps the state of the members.
   const policy =
@@ -32,6 +33,8 @@ export function balancerOf(
   return {
     config: useOf(policy, members, machines, reading),
     ...(instances > 1 && { instances }),
+    ...(body?.sticky?.value && { sticky: true }),
+    ...(elsewhere !== null && { retryElsewhere: elsewhere.value }),
     ...(connect !== null && { connectTimeout: connect.value }),
     monitor: check?.kind === 'heartbeats' ? monitorOf(check.watch) : null,
     ...(check?.kind === 'active' && {

@@ -10,6 +10,8 @@ import { followsReplication } from '../services/replication.js'
 import { standbyOf } from '../services/standby.js'
 import { type Reading, report } from '../shape/reading.js'
 
+type WrittenBalancer = NonNullable<ServiceEntry['value']['balancer']>
+
 /** Why the client of a service cannot choose its member; null if it can. */
 export function whyNoChoice(service: Service): string | null {
   if (standbyOf(service) !== null) return 'has one active member'
@@ -57,6 +59,7 @@ export function checkChoices(root: Root, scenario: Scenario, reading: Reading): 
       })
     }
     checkInstances(balancer, reading)
+    checkPicking(balancer, scenario, s, reading)
     const why = isNearest && (of !== null || keepsData(services[s])) ? whyNoChoice(services[s]) : null
     if (why !== null) {
       report(reading, 'S235', namePlace, say`${'nearest'} needs a choice of members, and ${name} ${words(why)}`, {
@@ -66,8 +69,25 @@ export function checkChoices(root: Root, scenario: Scenario, reading: Reading): 
   }
 }
 
+/** Why no balancer picks a member for each request to a service; null if one does. */
+function whyNoPicks({ services, workloads }: Scenario, s: number): string | null {
+  if (services[s].of !== undefined) return 'passes each request to other services'
+  const hasConnections = workloads.some(({ service, connections }) => service === s && connections !== undefined)
+  return hasConnections ? 'has `connections`, which stay with their members' : whyNoChoice(services[s])
+}
+
+function checkPicking(balancer: WrittenBalancer, scenario: Scenario, s: number, reading: Reading): void {
+  for (const key of ['sticky', 'retry-elsewhere'] as const) {
+    const written = balancer[key]
+    const why = written?.value ? whyNoPicks(scenario, s) : null
+    if (written === null || why === null) continue
+    const message = say`${key} needs a balancer that picks a member for each request, and ${scenario.services[s].id} ${words(why)}`
+    report(reading, 'S235', written.place, message, { help: [say`remove ${key}`] })
+  }
+}
+
 /** Instances share their health checks, and `nearest` has one order of turns. Either would see the requests of all. */
-function checkInstances(balancer: NonNullable<ServiceEntry['value']['balancer']>, reading: Reading): void {
+function checkInstances(balancer: WrittenBalancer, reading: Reading): void {
   const { instances, policy, 'health-check': check } = balancer
   if (instances === null || instances.value === 1) return
   const observes = check?.kind === 'active' && check.options['observe'] !== undefined

@@ -63,7 +63,6 @@ function readMemberOrder(
     const [by] = placesOf([value.by], group)
     return by === undefined ? null : { kind: 'propose', value: value.propose, by }
   }
-  if (Object.keys(orders).every(order => order === 'propose')) return unable('operations other than `propose`')
   if (value.transfer !== null) return orders.transfer === undefined ? unable('`transfer`') : transferTo(value.transfer)
   if (value.members !== null) {
     if (orders.change === undefined) return unable('changes of `members`')

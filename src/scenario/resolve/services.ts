@@ -74,6 +74,7 @@ export function resolveServices(
       ...(value['when-full'] === 'refuse' && { whenFull: 'refuse' as const }),
       ...resolveWork(entry, members ?? [], machines, reading),
       ...errorsOf(value.errors, members ?? [], machines, reading),
+      ...(value['error-status'] !== null && { errorStatus: value['error-status'] }),
       ...providerFieldsOf(value),
       ...(value.stateful !== null && { stateful: value.stateful }),
       ...(value['forecast-factor'] !== null && { forecastFactor: value['forecast-factor'] }),

@@ -57,6 +57,8 @@ export interface Service {
   readonly calls?: Calls
   readonly pods?: OnPods
   readonly replacement?: Replacement
+  /** The HTTP status of its errors; absent for 503. */
+  readonly errorStatus?: number
   readonly sharding?: Sharding
   readonly replication?: Replication
   readonly provider?: Provider
@@ -158,6 +160,10 @@ export interface BalancerUse {
   readonly config: BalancerConfig | PolicyUse
   /** Number of balancers, each with its own state of the policy; absent for one. */
   readonly instances?: number
+  /** Present if a cookie keeps each user with a member. */
+  readonly sticky?: true
+  /** Whether a retry avoids the members that its request has tried; absent for the default of the policy. */
+  readonly retryElsewhere?: boolean
   /** Time-out for connecting to a member; absent for that of the whole attempt. */
   readonly connectTimeout?: number
   /** Heartbeats from members to the balancer. If null and there is no `check`, the balancer never detects a failure. */

@@ -7,6 +7,9 @@ import { policyTraits } from './policy-traits.js'
 /** Whether the balancer of a service chooses a member by the key of a request. */
 export const hashesKeys = ({ balancer }: Service): boolean => balancer !== null && policyTraits(balancer).hashesKeys
 
+/** Whether the requests with one key go to one member, by a hash or by a cookie. */
+export const dividesKeys = (service: Service): boolean => hashesKeys(service) || service.balancer?.sticky === true
+
 /** Whether the members of a service may keep something for a key. */
 export const keepsKeys = ({ cache, sharding, replication, redundancy }: Service): boolean =>
   (cache ?? sharding ?? replication) !== undefined || isProtocol(redundancy)

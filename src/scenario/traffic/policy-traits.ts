@@ -5,6 +5,13 @@ import type { BalancerUse, PolicyUse } from '../services/services.js'
 export const namedPolicy = ({ config }: BalancerUse): PolicyUse =>
   'policy' in config ? { name: config.policy, config: { servers: [] } } : config
 
+/** Where the retries of a balancer go. */
+export function retryRule(balancer: BalancerUse): PolicyTraits['retries'] {
+  const { retries } = policyTraits(balancer)
+  if (retries === 'own' || balancer.retryElsewhere === undefined) return retries
+  return balancer.retryElsewhere ? 'elsewhere' : 'anywhere'
+}
+
 /** @throws Error if this thread has not loaded the module of a custom policy */
 export function policyTraits(balancer: BalancerUse): PolicyTraits {
   const { name, config } = namedPolicy(balancer)

@@ -9,6 +9,7 @@ import { followsReplication } from '../services/replication.js'
 import { sharesForMinutes, unsampledSlas } from '../targets/slas.js'
 import { unsampledAutoscalers } from './autoscaled-load.js'
 import { unsampledBreakers } from './breakers.js'
+import { whyStickyUnsampled } from './sticky.js'
 import { sendsAgain, stormOf, whyRetriesUnsampled } from './storms.js'
 
 /** Default settings. */
@@ -85,6 +86,8 @@ export function unsampled(scenario: Scenario): { readonly of: string; readonly w
       refused.push({ of: id, why: 'its visitors make several requests, so it depends on earlier ones' })
     const ofRetries = whyRetriesUnsampled(scenario, workload)
     if (ofRetries !== null) refused.push({ of: id, why: ofRetries })
+    const ofCookies = whyStickyUnsampled(scenario, s)
+    if (ofCookies !== null) refused.push({ of: id, why: ofCookies })
     if (findOwnPolicy(service)?.hasState)
       refused.push({ of: id, why: `the policy of ${service.id} has a state, which depends on earlier requests` })
   }

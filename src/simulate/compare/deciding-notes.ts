@@ -20,6 +20,7 @@ import {
 import { called, differ, policyOf, reached } from './changes.js'
 import type { ComparisonDesign } from './design.js'
 import { some } from './notes.js'
+import { noteRetryRules } from './retry-rules.js'
 import type { Tally } from './tally.js'
 import type { VariantRun } from './variant-run.js'
 
@@ -28,6 +29,7 @@ export function decidingNotesOf({ runs, by, input }: ComparisonDesign, tallies: 
     return [
       ...onHealthChecks(runs, by, tallies),
       ...onCaches(runs, by),
+      ...noteRetryRules(runs, tallies),
       // A file with a target on latency has this warning already.
       ...(input.problems.some(({ code }) => code === 'S397') ? [] : onLinks(runs, by)),
       ...onPanics(runs, tallies),

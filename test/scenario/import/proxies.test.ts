@@ -200,3 +200,48 @@ describe('what proxies do by default', () => {
     })
   })
 })
+
+describe('sticky sessions and limits', () => {
+  const backend = (lines, options = 'check') =>
+    `backend app\n ${lines}\n server a h:1 ${options}\n server b i:1 ${options}`
+
+  it.each([
+    ['cookie WHO insert', 'check cookie x', true],
+    ['cookie WHO insert dynamic', 'check', true],
+    ['cookie WHO insert', 'check', undefined],
+    ['stick-table type ip size 1k\n stick on src', 'check', true],
+    ['stick on req.cook(ID)', 'check', true],
+    ['stick on dst', 'check', undefined],
+    ['stick on src if is_admin', 'check', undefined],
+    ['option httpchk GET /primary\n stick on src', 'check', undefined],
+  ])('`%s` with servers that have `%s` gives sticky: %s', async (lines, options, sticky) => {
+    const { said, comments } = await imported({ a: backend(lines, options) })
+    expect(said.services.app.balancer.sticky).toBe(sticky)
+    expect(/`cookie`|`stick`|its users/.test(comments)).toBe(sticky === undefined)
+  })
+
+  it('writes a short horizon where the users cannot be sampled', async () => {
+    const draftWith = async options => (await imported({ a: backend('cookie WHO insert', options) })).said
+    expect(await draftWith('cookie x')).toMatchObject({ horizon: '1h', traffic: 'full' })
+    expect((await draftWith('cookie x check')).horizon).toBe('1y')
+  })
+
+  it.each([
+    ['', 'frontend f\n default_backend app', undefined],
+    ['global\n maxconn 50', '', 50],
+    ['global\n maxconn 50', 'frontend f\n maxconn 20\n default_backend app', 20],
+    ['global\n maxconn 50', 'frontend f\n maxconn 90\n default_backend app', 50],
+    ['defaults\n maxconn 20', 'frontend f\n default_backend app\nfrontend g\n use_backend app if x', 40],
+    ['defaults one\n maxconn 20\ndefaults two\n maxconn 70', 'frontend f from one\n default_backend app', 20],
+  ])('%j and %j limit all requests to %s', async (head, frontends, limit) => {
+    const { said } = await imported({ a: `${head}\n${frontends}\n${backend('')}` })
+    expect(said.services.app.balancer.policy.haproxy['total-maxconn']).toBe(limit)
+  })
+
+  it('takes `sticky` of nginx, and asks for the status that it retries', async () => {
+    const { said } = await imported({
+      a: 'upstream app { sticky cookie id; server a; server b; }\nserver { location / { proxy_pass http://app; proxy_next_upstream error http_502; } }',
+    })
+    expect(said.services.app).toMatchObject({ 'error-status': 503, balancer: { sticky: true } })
+  })
+})

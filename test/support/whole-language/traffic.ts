@@ -160,7 +160,11 @@ export function addTraffic(system) {
     shop,
     maybe(system.aim === 'pods' ? 1 : 0.85, { balancer: balancer(system, shop.on) }),
     maybe(0.4, { concurrency: pick(4, 4, twoSizes(system, shop.on)) }),
-    maybe(0.15, { queue: 2, 'when-full': pick('error', 'refuse') }),
+    maybe(0.15, {
+      queue: 2,
+      'when-full': pick('error', 'refuse'),
+      ...maybe(0.5, { 'error-status': pick(429, 500, 502) }),
+    }),
     maybe(0.15, { errors: '1%' }),
     maybe(0.1, { 'warm-up': { for: '20s' } }),
     maybe(0.1, { cache: { entries: 50, miss: '20ms' } }),

@@ -8,9 +8,10 @@ import {
   type Request,
   refused,
 } from '../contract.js'
-import { newRoster, note } from '../generic/roster.js'
+import { isUsable, newRoster, note } from '../generic/roster.js'
 import { bytesOf } from '../hashes/bytes.js'
 import { xxh64 } from '../hashes/xxh64.js'
+import { sharedTables } from '../shared-tables.js'
 import { boundedLookup } from './bounded-load.js'
 import { connect, countConnections, newPools, wait } from './breakers.js'
 import type { EnvoyConfig } from './config.js'
@@ -39,6 +40,7 @@ export const envoy: Policy<EnvoyConfig, EnvoyState> = {
     schedules: {},
   }),
   pick,
+  keep,
   tell,
   begun: (config, { outliers }, share) => {
     if (config.outliers !== undefined) outliers.due = (1 - share) * intervalOf(config.outliers)
@@ -63,10 +65,20 @@ function pick(config: EnvoyConfig, state: EnvoyState, request: Request, stream: 
     server = hashed ? byHash(config, state, set, hash, attempt) : choose(config, state, set, request.now, stream)
     if (!request.tried.includes(server)) break
   }
-  if (server === -1) return refused
+  return server === -1 ? refused : sendTo(config, state, server, request.id)
+}
+
+/** A stateful session keeps its host while that passes its checks and is not ejected. */
+function keep(config: EnvoyConfig, state: EnvoyState, request: Request, server: number): Choice | null {
+  pass(config, state, request.now)
+  const isHealthy = isUsable(state.roster, server) && !state.outliers.hosts[server].ejected
+  return isHealthy ? sendTo(config, state, server, request.id) : null
+}
+
+function sendTo(config: EnvoyConfig, state: EnvoyState, server: number, id: number): Choice {
   if (config.breakers === undefined) return { server, wait: false }
   const choice = connect(config.breakers, state.pools, server)
-  if (choice.wait) wait(state.pools, server, request.id)
+  if (choice.wait) wait(state.pools, server, id)
   return choice
 }
 
@@ -98,6 +110,7 @@ interface Table {
 }
 
 const tables = new WeakMap<EnvoyState, Record<string, Table>>()
+const findLookup = sharedTables<Lookup>()
 
 function byHash(config: EnvoyConfig, state: EnvoyState, set: HostSet, hash: bigint, attempt: number): number {
   const { members, hosts, lookup } = tableOf(config, state, set)
@@ -113,7 +126,7 @@ function byHash(config: EnvoyConfig, state: EnvoyState, set: HostSet, hash: bigi
 
 /** These tables depend only on the hosts in the set, and are cached outside of the state. */
 function tableOf(config: EnvoyConfig, state: EnvoyState, { name, hosts: candidates }: HostSet): Table {
-  const { servers, policy } = config
+  const { servers } = config
   const { changes, weight } = state.roster
   let known = tables.get(state)
   if (known === undefined) tables.set(state, (known = {}))
@@ -122,14 +135,15 @@ function tableOf(config: EnvoyConfig, state: EnvoyState, { name, hosts: candidat
   const shares = hashShares(config, weight, candidates, all)
   const members = candidates.filter((_, k) => shares[k] > 0)
   const hosts = members.map(i => ({ key: servers[i].name, share: shares[candidates.indexOf(i)] }))
-  const lookup =
-    policy.by === 'maglev'
-      ? maglevLookup(hosts, policy.size ?? 65537)
-      : policy.by === 'ring-hash'
-        ? ringLookup(hosts, policy.minimum ?? 1024, policy.maximum ?? 8 * 1024 * 1024)
-        : () => 0
+  const lookup = findLookup(config, JSON.stringify(hosts), () => buildLookup(config, hosts))
   known[name] = { changes, members, hosts, lookup }
   return known[name]
+}
+
+function buildLookup({ policy }: EnvoyConfig, hosts: readonly HashHost[]): Lookup {
+  if (policy.by === 'maglev') return maglevLookup(hosts, policy.size ?? 65537)
+  if (policy.by === 'ring-hash') return ringLookup(hosts, policy.minimum ?? 1024, policy.maximum ?? 8 * 1024 * 1024)
+  return () => 0
 }
 
 function tell(config: EnvoyConfig, state: EnvoyState, event: PolicyEvent): readonly Release[] {

@@ -28,6 +28,7 @@ export function envoyTraits({
 }: Partial<EnvoyConfig>): PolicyTraits {
   return {
     ...BLIND,
+    retries: 'own',
     ...traitsOfPolicy(policy),
     ...(breakers && {
       watchesRequests: true,

@@ -9,7 +9,7 @@ import {
   refused,
 } from '../contract.js'
 import { drawTwo } from '../generic/draws.js'
-import { currentMembers, newRoster, note, type Roster } from '../generic/roster.js'
+import { currentMembers, isUsable, newRoster, note, preferUntried, type Roster } from '../generic/roster.js'
 import { newCosts, observe, type PeakCosts, resetCost } from '../peak-costs.js'
 import { type Accrual, beginProbe, newAccrual, recordEnding, wake } from './accrual.js'
 import {
@@ -57,16 +57,23 @@ export const finagle: Policy<FinagleConfig, FinagleState> = {
     const listed: number[] = []
     for (const i of currentMembers(state.roster)) if (!away[i] && weight[i] !== 0) listed.push(i)
     const server = listed.length === 0 ? -1 : choose(config, state, listed, request, stream)
-    if (server === -1) return refused
-    state.luck[server] = stream.unit()
-    beginProbe(state.accruals[server])
-    return { server, wait: false }
+    return server === -1 ? refused : sendTo(state, server, stream)
+  },
+  keep(_config, state, { now }, server, stream) {
+    wake(state.accruals[server], now)
+    return isUsable(state.roster, server) && statusOf(state, server) === 2 ? sendTo(state, server, stream) : null
   },
   tell(config, state, event) {
     note(state.roster, event)
     recordEvent(config, state, event)
     return noReleases
   },
+}
+
+function sendTo(state: FinagleState, server: number, stream: Stream): Choice {
+  state.luck[server] = stream.unit()
+  beginProbe(state.accruals[server])
+  return { server, wait: false }
 }
 
 function choose(
@@ -80,8 +87,7 @@ function choose(
   if (isOutdated(config, state, listed)) arrange(config, state, listed, stream)
   if (maxEffort === 0) {
     const open = listed.filter(i => statusOf(state, i) === 2)
-    const fresh = open.filter(i => !request.tried.includes(i))
-    const from = fresh.length > 0 ? fresh : open
+    const from = preferUntried(open, request.tried)
     return from.length === 0 ? -1 : pickOne(config, state, from, request, stream)
   }
   for (let effort = 0; effort < maxEffort; effort++) {

@@ -36,9 +36,9 @@ export function drawTwo(candidates: readonly number[], stream: Stream): [number,
 }
 
 export const describedWeightedRandom = described(weightedRandom, {
-  about: 'a random server, by weight; a retry goes to a server that was not tried yet',
+  about: 'a random server, by weight; `retry-elsewhere` is on by default',
   source: 'textbook',
-  traits: { ...BLIND, symmetry: 'any' },
+  traits: { ...BLIND, symmetry: 'any', retries: 'elsewhere' },
   options: {},
   server: {},
 })

@@ -8,7 +8,7 @@ import {
   refused,
   type ServerConfig,
 } from '../contract.js'
-import { newRoster, note, type Roster, usable } from './roster.js'
+import { keepUsable, newRoster, note, preferUntried, type Roster, usable } from './roster.js'
 
 export interface GenericConfig {
   readonly servers: readonly ServerConfig[]
@@ -51,10 +51,10 @@ export function genericPolicy<C extends GenericConfig, X>(rule: PickRule<C, X>):
     pick(config, { roster, own }, request, stream): Choice {
       const all = usable(roster)
       if (all.length === 0) return refused
-      const fresh = request.tried.length === 0 ? all : all.filter(i => !request.tried.includes(i))
-      const candidates = fresh.length > 0 ? fresh : all
+      const candidates = preferUntried(all, request.tried)
       return { server: rule.choose({ config, own, roster, candidates, request, stream }), wait: false }
     },
+    keep: keepUsable,
     tell(config, { roster, own }, event) {
       note(roster, event)
       rule.observe?.(config, own, event, roster)

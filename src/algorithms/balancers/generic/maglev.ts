@@ -2,11 +2,12 @@ import { whole } from '../../../base/options/index.js'
 import { described } from '../description.js'
 import { bytesOf } from '../hashes/bytes.js'
 import { murmur3 } from '../hashes/murmur3.js'
+import { sharedTables } from '../shared-tables.js'
 import { BY_KEY } from '../traits.js'
 import { genericPolicy } from './generic-policy.js'
 import { type HashConfig, hashOptions, requestHash } from './hashed-text.js'
 import { maglevTable } from './maglev-table.js'
-import { type Roster, usable } from './roster.js'
+import { describeUsable, type Roster, usable } from './roster.js'
 
 export interface MaglevConfig extends HashConfig {
   /** Places in the table, a prime far above the number of servers; 65537 by default. */
@@ -20,6 +21,7 @@ interface Table {
 }
 
 const tables = new WeakMap<Roster, Table>()
+const findPlaces = sharedTables<Int32Array>()
 
 /** Maglev hashing (Eisenbud et al., NSDI 2016). The load is almost even, and few keys move. */
 export const maglev = genericPolicy<MaglevConfig, Record<string, never>>({
@@ -35,17 +37,22 @@ export const maglev = genericPolicy<MaglevConfig, Record<string, never>>({
   },
 })
 
-function tableOf({ servers, size = 65537 }: MaglevConfig, roster: Roster): Table {
+function tableOf(config: MaglevConfig, roster: Roster): Table {
   const known = tables.get(roster)
   if (known !== undefined && known.changes === roster.changes) return known
   const members = usable(roster)
+  const places = findPlaces(config, describeUsable(roster), () => fillPlaces(config, roster, members))
+  const table = { changes: roster.changes, members, places }
+  tables.set(roster, table)
+  return table
+}
+
+function fillPlaces({ servers, size = 65537 }: MaglevConfig, roster: Roster, members: readonly number[]): Int32Array {
   const entries = members.map(i => {
     const name = bytesOf(servers[i].name)
     return { offset: murmur3(name, 0) % size, skip: (murmur3(name, 1) % (size - 1)) + 1, weight: roster.weight[i] }
   })
-  const table = { changes: roster.changes, members, places: maglevTable(entries, size) }
-  tables.set(roster, table)
-  return table
+  return maglevTable(entries, size)
 }
 
 export const describedMaglev = described(maglev, {

@@ -5,7 +5,7 @@ import { described } from '../description.js'
 import { BY_RESPONSES } from '../traits.js'
 import type { GenericConfig } from './generic-policy.js'
 import { bestOf, hotAbove, newPool, type ProbePool, recordProbe, removeOne, use, usesOf } from './probe-pool.js'
-import { currentMembers, isUsable, newRoster, note, type Roster, usable } from './roster.js'
+import { currentMembers, isUsable, keepUsable, newRoster, note, preferUntried, type Roster, usable } from './roster.js'
 
 /**
  * Prequal (Wydrowski et al., NSDI 2024, arXiv 2312.10172). Rules are those of its section 4, defaults those of section
@@ -74,6 +74,7 @@ export const prequal: Policy<PrequalConfig, PrequalState> = {
     askProbes(config, state, request.now)
     return { server: best === null ? anyOf(candidates, request.tried, stream) : best.server, wait: false }
   },
+  keep: keepUsable,
   tell(config, state, event) {
     const { roster, pool } = state
     note(roster, event)
@@ -113,8 +114,7 @@ function drawn(servers: number[], count: number, stream: Stream): number[] {
 }
 
 function anyOf(candidates: readonly number[], tried: readonly number[], stream: Stream): number {
-  const fresh = candidates.filter(i => !tried.includes(i))
-  const from = fresh.length > 0 ? fresh : candidates
+  const from = preferUntried(candidates, tried)
   return from[stream.below(from.length)]
 }
 

@@ -3,10 +3,11 @@ import { real, whole } from '../../../base/options/index.js'
 import { described } from '../description.js'
 import { bytesOf } from '../hashes/bytes.js'
 import { murmur3 } from '../hashes/murmur3.js'
+import { sharedTables } from '../shared-tables.js'
 import { BY_KEY } from '../traits.js'
 import { genericPolicy, type PickContext, totalWeight } from './generic-policy.js'
 import { type HashConfig, hashOptions, requestHash } from './hashed-text.js'
-import { isUsable, type Roster } from './roster.js'
+import { describeUsable, isUsable, type Roster } from './roster.js'
 
 export interface RingConfig extends HashConfig {
   /** Points for each unit of weight; 100 by default. */
@@ -45,12 +46,12 @@ export const boundedLoads = genericPolicy<BoundedConfig, None>({
 })
 
 interface Ring {
-  readonly changes: number
   readonly points: readonly number[]
   readonly owners: readonly number[]
 }
 
-const rings = new WeakMap<Roster, Ring>()
+const rings = new WeakMap<Roster, { readonly changes: number; readonly ring: Ring }>()
+const findRing = sharedTables<Ring>()
 
 /** The first server along the ring from the hash for which `will` holds. */
 function along(
@@ -70,18 +71,22 @@ function along(
  * The ring depends only on the usable servers and their weights. It is cached outside of the state, and built again
  * when these change.
  */
-function ringOf({ servers, points: each = 100 }: RingConfig, roster: Roster): Ring {
+function ringOf(config: RingConfig, roster: Roster): Ring {
   const known = rings.get(roster)
-  if (known !== undefined && known.changes === roster.changes) return known
+  if (known !== undefined && known.changes === roster.changes) return known.ring
+  const ring = findRing(config, describeUsable(roster), () => buildRing(config, roster))
+  rings.set(roster, { changes: roster.changes, ring })
+  return ring
+}
+
+function buildRing({ servers, points: each = 100 }: RingConfig, roster: Roster): Ring {
   const all: [number, number][] = []
   for (const [i, { name }] of servers.entries()) {
     if (!isUsable(roster, i)) continue
     for (let j = 0; j < each * roster.weight[i]; j++) all.push([murmur3(bytesOf(`${name}#${j}`)), i])
   }
   all.sort((a, b) => a[0] - b[0] || a[1] - b[1])
-  const ring = { changes: roster.changes, points: all.map(([point]) => point), owners: all.map(([, owner]) => owner) }
-  rings.set(roster, ring)
-  return ring
+  return { points: all.map(([point]) => point), owners: all.map(([, owner]) => owner) }
 }
 
 const points = whole('points', [1, 10_000], 100, 'points on the ring for each unit of weight', 'Karger et al. 1997')

@@ -1,4 +1,4 @@
-import type { PolicyEvent, ServerConfig } from '../contract.js'
+import type { Choice, PolicyEvent, ServerConfig } from '../contract.js'
 
 /** What every policy records about its servers. */
 export interface Roster {
@@ -56,6 +56,25 @@ export function note(roster: Roster, event: PolicyEvent): void {
 
 export function isUsable(roster: Roster, i: number): boolean {
   return roster.up[i] && !roster.away[i] && roster.weight[i] > 0
+}
+
+/** The `keep` of a policy that knows no more of its servers than the roster does. */
+export const keepUsable = (
+  _config: unknown,
+  state: { readonly roster: Roster },
+  _request: unknown,
+  server: number,
+): Choice | null => (isUsable(state.roster, server) ? { server, wait: false } : null)
+
+/** A text that is equal for two rosters if their usable servers and those servers' weights are. */
+export const describeUsable = (roster: Roster): string =>
+  roster.weight.map((weight, i) => (isUsable(roster, i) ? weight : 0)).join()
+
+/** The servers that a request has not tried, or all if it has tried each. */
+export function preferUntried(servers: readonly number[], tried: readonly number[]): readonly number[] {
+  if (tried.length === 0) return servers
+  const untried = servers.filter(i => !tried.includes(i))
+  return untried.length > 0 ? untried : servers
 }
 
 /** Whether service discovery lists the server, whatever its health and the orders of operators. */

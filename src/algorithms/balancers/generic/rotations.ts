@@ -36,9 +36,9 @@ export function smoothest(current: number[], weight: readonly number[], candidat
 }
 
 export const describedSmoothWeighted = described(smoothWeighted, {
-  about: 'round robin by weight; a retry goes to a server that was not tried yet',
+  about: 'round robin by weight; `retry-elsewhere` is on by default',
   source: 'nginx 52327e062',
-  traits: { ...BLIND, placement: 'in-turn' },
+  traits: { ...BLIND, placement: 'in-turn', retries: 'elsewhere' },
   options: {},
   server: {},
 })

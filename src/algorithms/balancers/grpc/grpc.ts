@@ -21,6 +21,7 @@ export const grpc: Policy<GrpcConfig, GrpcState> = {
     taken: null,
   }),
   pick,
+  keep,
   tell,
   listening,
   begun: (config, { outliers }, share) => {
@@ -50,6 +51,11 @@ function pick(config: GrpcConfig, state: GrpcState, request: Request, stream: St
   const members = ready(state)
   if (members.length === 0) return refused
   return { server: choose(config, state, members, request, stream), wait: false }
+}
+
+function keep(config: GrpcConfig, state: GrpcState, request: Request, server: number): Choice | null {
+  pass(config, state, request.now)
+  return ready(state).includes(server) ? { server, wait: false } : null
 }
 
 function choose(config: GrpcConfig, state: GrpcState, members: number[], request: Request, stream: Stream): number {

@@ -4,22 +4,25 @@ import { type Lookup, ringLookup } from '../envoy/hash-tables.js'
 import { currentMembers } from '../generic/roster.js'
 import { bytesOf } from '../hashes/bytes.js'
 import { xxh64 } from '../hashes/xxh64.js'
+import { sharedTables } from '../shared-tables.js'
 import type { GrpcConfig } from './config.js'
 import type { GrpcState } from './state.js'
 
 const rings = new WeakMap<GrpcState, { changes: number; members: number[]; lookup: Lookup }>()
+const findLookup = sharedTables<Lookup>()
 
 /**
  * A42: the ring contains all addresses, healthy or not, and a request goes along the ring until it reaches a healthy
  * one. Envoy's ring contains only healthy hosts.
  */
 export function byRing(
-  { servers, policy }: GrpcConfig,
+  config: GrpcConfig,
   state: GrpcState,
   well: readonly number[],
   { key }: Request,
   stream: Stream,
 ): number {
+  const { servers, policy } = config
   if (policy.by !== 'ring_hash') return -1
   const { roster } = state
   let known = rings.get(state)
@@ -27,7 +30,9 @@ export function byRing(
     const members = currentMembers(roster).filter(i => roster.weight[i] > 0 && !roster.away[i])
     const total = members.reduce((sum, i) => sum + roster.weight[i], 0)
     const hosts = members.map(i => ({ key: servers[i].name, share: roster.weight[i] / total }))
-    const lookup = ringLookup(hosts, Math.min(policy.minimum ?? 1024, 4096), Math.min(policy.maximum ?? 4096, 4096))
+    const lookup = findLookup(config, JSON.stringify(hosts), () =>
+      ringLookup(hosts, Math.min(policy.minimum ?? 1024, 4096), Math.min(policy.maximum ?? 4096, 4096)),
+    )
     known = { changes: roster.changes, members, lookup }
     rings.set(state, known)
   }

@@ -103,6 +103,8 @@ export interface HaproxyConfig {
   readonly connectTimeout?: number
   /** `timeout queue` in µs. The host keeps that time, and reports the request as `gone`. */
   readonly queueTimeout?: number
+  /** The `maxconn` of the process or of the frontend, which limits all requests together; 0 (the default) means no limit. */
+  readonly totalMaxconn?: number
 }
 
 /** Fixed-point scale of weights (`BE_WEIGHT_SCALE`, include/haproxy/backend-t.h). */

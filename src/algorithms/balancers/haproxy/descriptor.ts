@@ -135,6 +135,13 @@ export const describedHaproxy = described(haproxy, {
       'the longest wait for a server below its `maxconn`; by default the wait is part of the `timeout` of the workload',
       manual('timeout queue'),
     ),
+    totalMaxconn: whole(
+      'requests',
+      [0, null],
+      0,
+      'the `maxconn` of the process or its frontend: further requests wait, whichever server they would go to; 0: no limit',
+      manual('maxconn'),
+    ),
   },
   server: {
     id: whole(

@@ -8,6 +8,7 @@ import {
   type Request,
   refused,
 } from '../contract.js'
+import { admit, newAdmission, updateAdmission } from './admission.js'
 import { type Algorithm, recountServers, updateWeight } from './algorithm.js'
 import type { HaproxyConfig } from './config.js'
 import { firstAvailable, firstWithRoom } from './first-available.js'
@@ -20,7 +21,7 @@ import { nearest, nextPoint, ring } from './ring.js'
 import { nextInTurn, weightedRoundRobin } from './round-robin.js'
 import { mapped, nextSlot, serverMap } from './server-map.js'
 import { changeServer, recalculate, warmUp } from './server-states.js'
-import { commit, type HaproxyState } from './state.js'
+import { commit, type HaproxyState, type Open } from './state.js'
 
 /**
  * A backend of HAProxy 2.6 on one thread. It determines the server of a request, whether the request waits, which
@@ -31,9 +32,15 @@ export const haproxy: Policy<HaproxyConfig, HaproxyState> = {
   name: 'haproxy',
   init,
   pick,
+  keep,
   tell,
   retry: retryAfter,
-  due: state => state.servers.reduce((at, { warmup }) => (warmup >= 0 ? Math.min(at, warmup) : at), Infinity),
+  due,
+}
+
+function due({ servers, admission }: HaproxyState): number {
+  const ofBacklog = admission === undefined || admission.due < 0 ? Infinity : admission.due
+  return servers.reduce((at, { warmup }) => (warmup >= 0 ? Math.min(at, warmup) : at), ofBacklog)
 }
 
 function algorithmOf({ balance }: HaproxyConfig): Algorithm {
@@ -91,6 +98,7 @@ function init(config: HaproxyConfig): HaproxyState {
     slot: 0,
     lastPoint: -1,
     ring: 0,
+    ...(Boolean(config.totalMaxconn) && { admission: newAdmission() }),
   }
   const algorithm = algorithmOf(config)
   for (let i = 0; i < state.servers.length; i++) {
@@ -103,19 +111,47 @@ function init(config: HaproxyConfig): HaproxyState {
   return state
 }
 
-/** `assign_server_and_queue` (backend.c). */
-function pick(config: HaproxyConfig, state: HaproxyState, request: Request, stream: Stream): Choice {
-  const { id, now } = request
+const unaccepted: Choice = Object.freeze({ server: -1, wait: true, isUnaccepted: true })
+
+/** Returns the state of a request, or null if it has to wait until HAProxy accepts it. */
+function accept(config: HaproxyConfig, state: HaproxyState, id: number): Open | null {
   let open = state.open[id]
   if (open === undefined) {
+    if (state.admission !== undefined && !admit(config, state.admission, id)) return null
     open = { server: -1, retries: 0, stay: false, slot: false }
     state.open[id] = open
     state.opened++
   }
+  return open
+}
+
+function pick(config: HaproxyConfig, state: HaproxyState, request: Request, stream: Stream): Choice {
+  const open = accept(config, state, request.id)
+  if (open === null) return unaccepted
   if (open.stay) return { server: open.server, wait: false }
+  if (open.isDirect) open.isDirect = false
   if (state.usedWeight === 0) return refused
-  const i = commonQueueOnly(config, state) ? -1 : assign(config, state, request, open.server, stream)
-  open.server = i
+  open.server = commonQueueOnly(config, state) ? -1 : assign(config, state, request, open.server, stream)
+  return sendOrQueue(config, state, request, open.server)
+}
+
+/**
+ * A cookie keeps its server until that is down or in maintenance. A drain and a weight of 0 stop only new users. So does a
+ * full queue (configuration.txt, `weight` and `maxqueue`).
+ */
+function keep(config: HaproxyConfig, state: HaproxyState, request: Request, server: number): Choice | null {
+  const open = accept(config, state, request.id)
+  if (open === null) return unaccepted
+  const { up, maintenance } = state.servers[server].now
+  if (up === 'stopped' || maintenance) return null
+  open.server = server
+  open.isDirect = true
+  const choice = sendOrQueue(config, state, request, server)
+  return choice === refused ? null : choice
+}
+
+/** `assign_server_and_queue` (backend.c), once the server is known. */
+function sendOrQueue(config: HaproxyConfig, state: HaproxyState, { id, now }: Request, i: number): Choice {
   const since = Math.floor(now / 1000)
   if (i === -1) {
     state.queue.push({ id, since })
@@ -186,7 +222,8 @@ function tell(config: HaproxyConfig, state: HaproxyState, event: PolicyEvent): r
   const algorithm = algorithmOf(config)
   const warmed = warmUp(algorithm, config, state, event.now)
   const released = react(algorithm, config, state, event)
-  return warmed.length === 0 ? released : [...warmed, ...released]
+  const accepted = state.admission === undefined ? noReleases : updateAdmission(config, state.admission, event)
+  return warmed.length + accepted.length === 0 ? released : [...warmed, ...released, ...accepted]
 }
 
 function react(

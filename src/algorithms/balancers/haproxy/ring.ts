@@ -1,5 +1,6 @@
 import { lowerBound } from '../../../base/numerics/index.js'
 import { haproxyFullHash } from '../hashes/integer-mix.js'
+import { sharedTables } from '../shared-tables.js'
 import { type Algorithm, inUse } from './algorithm.js'
 import { type HaproxyConfig, heaviest } from './config.js'
 import { hasRoom } from './limits.js'
@@ -77,6 +78,7 @@ interface Ring {
 }
 
 const rings = new WeakMap<HaproxyState, Record<'active' | 'backup', Ring | null>>()
+const findPoints = sharedTables<Omit<Ring, 'version'>>()
 
 function ringOf(config: HaproxyConfig, state: HaproxyState, backups: boolean): Ring {
   const which = backups ? 'backup' : 'active'
@@ -84,12 +86,13 @@ function ringOf(config: HaproxyConfig, state: HaproxyState, backups: boolean): R
   if (built === undefined) rings.set(state, (built = { active: null, backup: null }))
   const known = built[which]
   if (known !== null && known.version === state.ring) return known
-  const made = build(config, state, backups)
+  const inputs = `${which} ${state.servers.map(({ points }) => points)}`
+  const made = { version: state.ring, ...findPoints(config, inputs, () => build(config, state, backups)) }
   built[which] = made
   return made
 }
 
-function build(config: HaproxyConfig, state: HaproxyState, backups: boolean): Ring {
+function build(config: HaproxyConfig, state: HaproxyState, backups: boolean): Omit<Ring, 'version'> {
   const points: [number, number][] = []
   for (const [i, server] of state.servers.entries()) {
     if ((config.servers[i].backup ?? false) !== backups) continue
@@ -97,7 +100,6 @@ function build(config: HaproxyConfig, state: HaproxyState, backups: boolean): Ri
   }
   points.sort((a, b) => a[0] - b[0])
   return {
-    version: state.ring,
     keys: Float64Array.from(points, point => point[0]),
     owners: Int32Array.from(points, point => point[1]),
   }

@@ -1,3 +1,5 @@
+import type { Admission } from './admission.js'
+
 /** The state of one server, as in HAProxy's `struct server` (include/haproxy/server-t.h). */
 export interface HaproxyServer {
   /** The weight in the configuration, and the weight that was set last. */
@@ -72,6 +74,8 @@ export interface Open {
   stay: boolean
   /** Whether it counts as served by its server. */
   slot: boolean
+  /** Whether a cookie chose its present server (`SF_DIRECT`). */
+  isDirect?: boolean
 }
 
 export interface HaproxyState {
@@ -100,6 +104,8 @@ export interface HaproxyState {
   lastPoint: number
   /** Counts changes of the ring. */
   ring: number
+  /** Absent without `totalMaxconn`. */
+  readonly admission?: Admission
 }
 
 export function isUsable(standing: ServerMode): boolean {

@@ -29,19 +29,31 @@ function traitsOfAlgorithm(balance: HaproxyBalance): Partial<PolicyTraits> {
   }
 }
 
-export function haproxyTraits({
-  balance = { by: 'roundrobin' },
-  servers = [],
-  queueTimeout,
-}: Partial<HaproxyConfig>): PolicyTraits {
-  const traits = { ...BLIND, ...traitsOfAlgorithm(balance) }
+function traitsOfServers({ servers = [], queueTimeout }: Partial<HaproxyConfig>): Partial<PolicyTraits> {
   const limited = servers.find(server => mostAtOnce(server) > 0)
-  if (limited === undefined) return traits
+  if (limited === undefined) return {}
   return {
-    ...traits,
     watchesRequests: true,
     obstacleToConnections: { kind: 'queues', option: limited.maxconn ? 'maxconn' : 'minconn' },
     // A server may have its `maxconn` only from `fullconn` requests in the whole backend. Those are reached as a queue grows.
     limit: limitOfServers(servers.map(mostAtOnce), { queues: true, timeout: queueTimeout }),
+  }
+}
+
+export function haproxyTraits(config: Partial<HaproxyConfig>): PolicyTraits {
+  const { balance = { by: 'roundrobin' }, totalMaxconn = 0 } = config
+  const traits: PolicyTraits = { ...BLIND, retries: 'own', ...traitsOfAlgorithm(balance), ...traitsOfServers(config) }
+  if (totalMaxconn === 0) return traits
+  const { limit, obstacleToConnections } = traits
+  return {
+    ...traits,
+    obstacleToConnections: obstacleToConnections ?? { kind: 'queues', option: 'total-maxconn' },
+    limit: {
+      ...limit,
+      perServer: serving => Math.min(totalMaxconn / serving, limit?.perServer(serving) ?? Infinity),
+      queues: true,
+      // Without `option abortonclose`, HAProxy takes a closed connection for a client that has only finished sending.
+      outlastsClients: true,
+    },
   }
 }

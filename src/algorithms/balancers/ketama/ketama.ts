@@ -1,8 +1,9 @@
 import { described } from '../description.js'
 import { type GenericConfig, genericPolicy } from '../generic/generic-policy.js'
-import { type Roster, usable } from '../generic/roster.js'
+import { describeUsable, type Roster, usable } from '../generic/roster.js'
 import { bytesOf } from '../hashes/bytes.js'
 import { md5 } from '../hashes/md5.js'
+import { sharedTables } from '../shared-tables.js'
 import { BY_KEY } from '../traits.js'
 
 interface Continuum {
@@ -13,6 +14,7 @@ interface Continuum {
 type Point = readonly [point: number, server: number]
 
 const continua = new WeakMap<Roster, Continuum>()
+const findPoints = sharedTables<readonly Point[]>()
 
 /**
  * ketama (RJ/ketama, libketama/ketama.c), the consistent hashing of memcached clients. A server has 160 points on
@@ -36,7 +38,8 @@ export const ketama = genericPolicy<GenericConfig, Record<string, never>>({
 function pointsOf(config: GenericConfig, roster: Roster): readonly Point[] {
   let known = continua.get(roster)
   if (known?.changes !== roster.changes) {
-    known = { changes: roster.changes, points: continuum(config, roster, usable(roster)) }
+    const points = findPoints(config, describeUsable(roster), () => continuum(config, roster, usable(roster)))
+    known = { changes: roster.changes, points }
     continua.set(roster, known)
   }
   return known.points

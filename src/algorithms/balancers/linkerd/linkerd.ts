@@ -2,7 +2,7 @@ import type { Stream } from '../../../base/random/index.js'
 import { type Choice, isJoining, noReleases, type Policy, refused } from '../contract.js'
 import { drawTwo } from '../generic/draws.js'
 import type { GenericConfig } from '../generic/generic-policy.js'
-import { newRoster, note, type Roster, usable } from '../generic/roster.js'
+import { isUsable, newRoster, note, preferUntried, type Roster, usable } from '../generic/roster.js'
 import { newCosts, observe, type PeakCosts, resetCost } from '../peak-costs.js'
 import {
   type BreakerGate,
@@ -49,11 +49,11 @@ export const linkerd: Policy<LinkerdConfig, LinkerdState> = {
     for (const gate of state.gates) wake(gate, now)
     const ready = usable(state.roster).filter(i => isReady(state.gates[i]))
     if (ready.length === 0) return refused
-    const fresh = ready.filter(i => !tried.includes(i))
-    const server = lessCostly(config, state, fresh.length > 0 ? fresh : ready, now, stream)
-    if (config.breaker !== undefined) state.luck[server] = stream.unit()
-    letThrough(state.gates[server])
-    return { server, wait: false }
+    return sendTo(config, state, lessCostly(config, state, preferUntried(ready, tried), now, stream), stream)
+  },
+  keep(config, state, { now }, server, stream) {
+    wake(state.gates[server], now)
+    return isUsable(state.roster, server) && isReady(state.gates[server]) ? sendTo(config, state, server, stream) : null
   },
   tell(config, state, event) {
     note(state.roster, event)
@@ -70,6 +70,12 @@ export const linkerd: Policy<LinkerdConfig, LinkerdState> = {
     }
     return noReleases
   },
+}
+
+function sendTo(config: LinkerdConfig, state: LinkerdState, server: number, stream: Stream): Choice {
+  if (config.breaker !== undefined) state.luck[server] = stream.unit()
+  letThrough(state.gates[server])
+  return { server, wait: false }
 }
 
 function lessCostly(

@@ -26,7 +26,8 @@ export function nginxConfig(text: string, upstream?: string, location?: string):
       else method = methodOf(words) ?? method
     })
   }
-  return { servers, method, ...nextOf(top, block, location) }
+  const isStream = top.some(({ words, block: inner }) => words[0] === 'stream' && inner?.includes(block))
+  return { servers, method, ...nextOf(top, block, location), ...(isStream && { stream: true }) }
 }
 
 function upstreamIn(directives: readonly Directive[], wanted: string | undefined): Directive | null {

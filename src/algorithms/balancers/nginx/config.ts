@@ -32,6 +32,8 @@ export interface NginxConfig {
   readonly nextTimeout?: number
   /** Requests that are not idempotent, such as POST, are not repeated after they were sent (`non_idempotent`). */
   readonly idempotent?: boolean
+  /** An upstream of the stream module: only a refused or timed-out connection counts against a server, or is tried again. */
+  readonly stream?: boolean
 }
 
 /** `error` means a refused or reset connection, and a number an answer of that status. */

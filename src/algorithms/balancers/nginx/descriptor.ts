@@ -42,6 +42,11 @@ export const describedNginx = described(nginx, {
       source: proxy('proxy_next_upstream_timeout'),
     },
     idempotent: flag(true, 'whether a request that was sent may be sent again', proxy('proxy_next_upstream')),
+    stream: flag(
+      false,
+      'whether it is in a `stream` block, where only a refused or timed-out connection counts against a server',
+      'nginx 1.22, ngx_stream_proxy_module, proxy_next_upstream',
+    ),
   },
   server: {
     maxFails: whole(

@@ -2,6 +2,7 @@ import { lowerBound } from '../../../base/numerics/index.js'
 import type { Request } from '../contract.js'
 import { bytesOf } from '../hashes/bytes.js'
 import { crc32, crc32Feed, crc32Start } from '../hashes/crc32.js'
+import { sharedTables } from '../shared-tables.js'
 import type { NginxConfig } from './config.js'
 import { mostMisses } from './random.js'
 import { byRoundRobin, smoothest } from './round-robin.js'
@@ -99,13 +100,21 @@ interface Ring {
 }
 
 const rings = new WeakMap<NginxConfig | readonly number[], Ring>()
+const findRing = sharedTables<Ring>()
 
 /** The ring depends only on the configuration, and on the list of members if that has changed. */
 function ringOf(config: NginxConfig, state: NginxState): Ring {
   const known = rings.get(state.members ?? config)
   if (known !== undefined) return known
+  const members = groupOf(config, state, false)
+  const ring = findRing(config, members.join(), () => buildRing(config, members))
+  rings.set(state.members ?? config, ring)
+  return ring
+}
+
+function buildRing(config: NginxConfig, members: readonly number[]): Ring {
   const all: [number, string][] = []
-  for (const i of groupOf(config, state, false)) {
+  for (const i of members) {
     const { name, weight } = config.servers[i]
     const base = crc32Feed(crc32Start, hostAndPort(name))
     let previous = 0
@@ -118,9 +127,7 @@ function ringOf(config: NginxConfig, state: NginxState): Ring {
   // nginx sorts by insertion, and this sort is stable. Of two points at the same place, the one declared first stays.
   all.sort((a, b) => a[0] - b[0])
   const kept = all.filter(([point], at) => at === 0 || point !== all[at - 1][0])
-  const ring = { points: Float64Array.from(kept, point => point[0]), names: kept.map(point => point[1]) }
-  rings.set(state.members ?? config, ring)
-  return ring
+  return { points: Float64Array.from(kept, point => point[0]), names: kept.map(point => point[1]) }
 }
 
 /** Host, a zero byte, port. The port is the part after the last colon if it consists of digits. */

@@ -13,24 +13,44 @@ import type { NginxConfig } from './config.js'
 import { byAddress, byKey, byRing } from './hash.js'
 import { byRandom, byRandomTwo } from './random.js'
 import { byLeastConnections, byRoundRobin } from './round-robin.js'
-import { initState, isSingle, type NginxOpen, type NginxState, setMembership } from './state.js'
+import { give, initState, isSingle, mayHave, type NginxOpen, type NginxState, setMembership } from './state.js'
 
 /**
  * An `upstream` of nginx 1.22, with one worker or a shared `zone`. It has no health checks: a server counts as
  * unavailable after failed requests (`max_fails`, `fail_timeout`). Requests never wait. `up` and `down` work like
  * `down` in the configuration.
  */
-export const nginx: Policy<NginxConfig, NginxState> = { name: 'nginx', init: initState, pick, tell, retry, connected }
+export const nginx: Policy<NginxConfig, NginxState> = {
+  name: 'nginx',
+  init: initState,
+  pick,
+  keep,
+  tell,
+  retry,
+  connected,
+}
 
 function pick(config: NginxConfig, state: NginxState, request: Request, stream: Stream): Choice {
-  let open = state.open[request.id]
-  if (open === undefined) {
-    open = { backups: false, tried: [], current: -1, tries: triesOf(config, state), misses: 0, hash: 0, rehash: 0 }
-    if (config.nextTimeout) open.since = request.now
-    state.open[request.id] = open
-  }
+  const open = openRequest(config, state, request)
   const server = choose(config, state, open, Math.floor(request.now / 1e6), request, stream)
   return server === -1 ? refused : { server, wait: false }
+}
+
+function keep(config: NginxConfig, state: NginxState, request: Request, server: number): Choice | null {
+  const open = openRequest(config, state, request)
+  const second = Math.floor(request.now / 1e6)
+  if (!mayHave(config, state, open, server, second)) return null
+  return { server: give(config, state, open, server, second), wait: false }
+}
+
+function openRequest(config: NginxConfig, state: NginxState, { id, now }: Request): NginxOpen {
+  let open = state.open[id]
+  if (open === undefined) {
+    open = { backups: false, tried: [], current: -1, tries: triesOf(config, state), misses: 0, hash: 0, rehash: 0 }
+    if (config.nextTimeout) open.since = now
+    state.open[id] = open
+  }
+  return open
 }
 
 const isDrawn = ({ backup, weight }: NginxConfig['servers'][number]): boolean => backup !== true && weight > 0
@@ -124,7 +144,7 @@ function endAttempt(config: NginxConfig, state: NginxState, event: Extract<Polic
     if (open !== undefined) open.tries = 0
     return
   }
-  if (isFailure(ending, again)) {
+  if (config.stream ? hasNotConnected(ending) : isFailure(ending, again)) {
     peer.fails++
     peer.accessed = second
     peer.checked = second
@@ -152,16 +172,22 @@ function isFailure(ending: Ending, again: boolean): boolean {
   return again && ending.status !== 403 && ending.status !== 404
 }
 
+/**
+ * A timeout without a status is one of the connection. The stream module blames a server and tries the next one only in
+ * `ngx_stream_proxy_next_upstream`, which it calls only before it is connected.
+ */
+const hasNotConnected = ({ outcome, status }: Ending): boolean =>
+  outcome === 'refused' || (outcome === 'timeout' && status === 0)
+
 /** `ngx_http_upstream_next`: tries another server at once, if attempts are left and the kind of failure allows it. */
 function retry(config: NginxConfig, state: NginxState, request: Request, ending: Ending): Retry {
   const { nextOn = ['error', 'timeout'], idempotent = true } = config
   const reason = ending.outcome === 'ok' ? ending.status : ending.outcome === 'timeout' ? 'timeout' : 'error'
-  // A timeout without a status is one of the connection.
-  const wasSent = ending.outcome === 'timeout' ? ending.status !== 0 : ending.outcome !== 'refused'
+  const mayRepeat = hasNotConnected(ending) || (idempotent && !config.stream)
   const open = state.open[request.id]
   // The failed attempt is not counted yet. With only one server there is no other to try.
   const left = isSingle(state) || open === undefined ? 0 : open.tries - 1
   const late = open?.since !== undefined && request.now - open.since >= (config.nextTimeout ?? 0)
-  const again = left > 0 && !late && nextOn.some(one => one === reason) && (idempotent || !wasSent)
+  const again = left > 0 && !late && nextOn.some(one => one === reason) && mayRepeat
   return { again, delay: 0 }
 }

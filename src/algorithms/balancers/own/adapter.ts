@@ -1,7 +1,7 @@
 /** A user's policy under the contract of the built-in ones. The roster keeps health, drains, weights and open requests. */
 import { type Choice, noReleases, type Policy, type Release, refused } from '../contract.js'
 import type { GenericConfig } from '../generic/generic-policy.js'
-import { newRoster, note, type Roster, usable } from '../generic/roster.js'
+import { keepUsable, newRoster, note, preferUntried, type Roster, usable } from '../generic/roster.js'
 import { type OwnPolicy, PolicyError, type PolicyMember, type PolicySource } from './contract.js'
 import { callGuarded, findUncopyable } from './guard.js'
 
@@ -17,10 +17,11 @@ interface AdapterState {
   picks: number
 }
 
-/** What `pick` is told of a request. */
+/** What `pick` is told of a request, and the members that it is not offered. */
 interface Asked {
   readonly key: string
   readonly now: number
+  readonly tried: readonly number[]
 }
 
 function updateMember({ members }: UserData, roster: Roster, m: number): PolicyMember {
@@ -47,8 +48,8 @@ export function adaptPolicy(own: OwnPolicy<unknown>, source: PolicySource): Poli
   }
 
   /** Returns the index of the member, or -1 if none may be chosen. */
-  function choose(user: UserData, roster: Roster, asked: Asked, random: () => number): number {
-    const candidates = usable(roster)
+  function choose(user: UserData, roster: Roster, { tried, ...asked }: Asked, random: () => number): number {
+    const candidates = preferUntried(usable(roster), tried)
     if (candidates.length === 0) return refused.server
     const members = candidates.map(m => updateMember(user, roster, m))
     const picked = callGuarded(source, 'pick', () => own.pick(members, { state: user.state, random, ...asked }))
@@ -84,12 +85,16 @@ export function adaptPolicy(own: OwnPolicy<unknown>, source: PolicySource): Poli
       // Fingerprints refuse maps and sets. They skip the properties of an array, which snapshots still copy.
       return { roster: newRoster(servers), user: Object.assign([], { members, state }), picks: 0 }
     },
-    pick(_config, state, { key, now }, stream): Choice {
+    pick(_config, state, { key, now, tried }, stream): Choice {
       const count = ++state.picks
       // Copies are slow, so only the choices 1, 2, 4, 8 and so on are repeated.
       const chooser = (count & (count - 1)) === 0 ? chooseTwice : choose
-      return { server: chooser(state.user, state.roster, { key: key ?? '', now }, () => stream.unit()), wait: false }
+      return {
+        server: chooser(state.user, state.roster, { key: key ?? '', now, tried }, () => stream.unit()),
+        wait: false,
+      }
     },
+    keep: keepUsable,
     tell(_config, { roster, user }, event): readonly Release[] {
       note(roster, event)
       if (event.kind !== 'ended' || own.ended === undefined) return noReleases

@@ -5,17 +5,18 @@ import { atMost, entry, guess, type OutputEntry, quoted } from '../entry.js'
 import { type System, vocabulary } from '../system.js'
 import { attempt, count, taken, takenIfSet, type ValueForm } from '../values.js'
 import { checkOf } from './checks.js'
-import { fullconnOf, queueTimeoutOf } from './queues.js'
+import { readPersistence } from './persistence.js'
+import { fullconnOf, queueTimeoutOf, readTotalMaxconn } from './queues.js'
 import { type ImportedSection, isBackend, last, partsOf } from './sections.js'
 import { duration, inService, serversOf } from './servers.js'
 
 const MOST_RETRIES = 100
 
 const used =
-  /^(balance|hash-(type|balance-factor)|(default-)?server|server-template|fullconn|retries|retry-on|spread-checks|(dis|en)abled|option (redispatch|allbackups)|timeout (connect|server|check|queue))$/
+  /^(balance|hash-(type|balance-factor)|(default-)?server|server-template|fullconn|maxconn|cookie|appsession|stick(-table)?|dynamic-cookie-key|retries|retry-on|spread-checks|(dis|en)abled|option (redispatch|allbackups)|timeout (connect|server|check|queue))$/
 
 const known = vocabulary(
-  `cookie appsession stick stick-table use-server use_backend dispatch maxconn rate-limit *persist
+  `use-server use_backend dispatch rate-limit *persist
   option+prefer-last-server option+abortonclose max*rate`,
   `bind mode log* stats acl default_backend description id http-* tcp-* option+* timeout+* error* capture compression
   redirect req* rsp* monitor* unique-id-* filter source daemon user group uid gid chroot pidfile nb* cpu-map tune.* ssl-*
@@ -52,12 +53,17 @@ function readBackend(system: System, parts: readonly ImportedSection[], backend:
     ...(allBackups === undefined ? [] : [entry('all-backups', true, allBackups.place)]),
     ...fullconnOf(parts, backend, servers),
     ...queueTimeoutOf(backend, servers),
+    ...readTotalMaxconn(system, parts, backend),
     ...retrying(system, backend),
     ...takenIfSet('redispatch', last(backend, 'option redispatch'), signed, -1),
     ...connect,
   ]
   const checked = checkOf(system, parts, backend, servers)
-  const balancer = checked === null ? connect : [...connect, checked.check]
+  const balancer = [
+    ...readPersistence(system, backend, servers),
+    ...connect,
+    ...(checked === null ? [] : [checked.check]),
+  ]
   const [timeout = guess('timeout', '30s', 'the file sets no limit')] = limit('timeout', 'timeout server')
   system.pools.push({ product: 'haproxy', name, place, servers, policy, balancer, timeout, standby: checked?.standby })
 }

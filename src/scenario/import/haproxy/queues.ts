@@ -1,9 +1,10 @@
-/** The settings of a backend that concern requests which wait for a server. Both have defaults that follow from other lines. */
+/** The settings of a backend that concern requests which wait. They follow from several lines. */
 import { sum } from '../../../base/numerics/index.js'
 import { SECOND } from '../../../base/units/index.js'
 import { entry, guess, type OutputEntry } from '../entry.js'
-import { count, read, takenIfSet } from '../values.js'
-import { type ImportedSection, last } from './sections.js'
+import type { System } from '../system.js'
+import { count, isVariable, read, takenIfSet } from '../values.js'
+import { type HaproxyStatement, type ImportedSection, isBackend, last } from './sections.js'
 import { duration, type ImportedHaproxyServer } from './servers.js'
 
 const hasLimit = (servers: readonly ImportedHaproxyServer[], key: 'maxconn' | 'minconn'): boolean =>
@@ -38,14 +39,37 @@ function leadsTo(part: ImportedSection, backend: ImportedSection): boolean {
   return part === backend || names.some(({ text }) => text === backend.name)
 }
 
-/** That of the frontend, of its `defaults`, or of the process; 0 if the files do not tell. */
-function maxconnOf(parts: readonly ImportedSection[], frontend: ImportedSection): number {
-  const defaults = parts.slice(0, parts.indexOf(frontend)).findLast(({ kind }) => kind === 'defaults')
-  const sections = [
-    frontend,
-    ...(defaults === undefined ? [] : [defaults]),
-    ...parts.filter(({ kind }) => kind === 'global'),
-  ]
-  const line = sections.flatMap(section => last(section, 'maxconn') ?? []).at(0)
-  return read(line, count, 0)
+/** That of the frontend or its `defaults`, or else of the process; 0 if the files do not tell. */
+const maxconnOf = (parts: readonly ImportedSection[], frontend: ImportedSection): number =>
+  read(last(frontend, 'maxconn'), count, 0) || read(findGlobalMaxconn(parts), count, 0)
+
+const findGlobalMaxconn = (parts: readonly ImportedSection[]): HaproxyStatement | undefined =>
+  parts.flatMap(part => (part.kind === 'global' ? (last(part, 'maxconn') ?? []) : [])).at(-1)
+
+/** The limit on all requests of a backend: that of its frontends together, or that of the process if it is lower. */
+export function readTotalMaxconn(
+  system: System,
+  parts: readonly ImportedSection[],
+  backend: ImportedSection,
+): OutputEntry[] {
+  const frontends = parts.filter(part => leadsTo(part, backend))
+  const lines = frontends.map(frontend => last(frontend, 'maxconn'))
+  const global = findGlobalMaxconn(parts)
+  const unknown = [global, ...lines].find(line => line !== undefined && isVariable(line.text))
+  if (unknown !== undefined) system.omit(unknown.place, '`maxconn` is in a variable, so it limits nothing here')
+  const limitIn = (line: HaproxyStatement | undefined): number => read(line, count, 0) || Infinity
+  const ofFrontends = lines.length === 0 ? Infinity : sum(lines.map(limitIn))
+  const total = Math.min(ofFrontends, limitIn(global))
+  if (total === Infinity) return []
+  const isOfProcess = total < ofFrontends
+  const { place } = (isOfProcess ? global : lines[0])!
+  const sharesIt = (other: ImportedSection): boolean =>
+    other !== backend &&
+    isBackend(other.kind) &&
+    hasServers(other) &&
+    (isOfProcess || frontends.some(one => leadsTo(one, other)))
+  const note = parts.some(sharesIt) ? 'other backends take places too, which is left out' : undefined
+  return [entry('total-maxconn', total, place, note)]
 }
+
+const hasServers = ({ statements }: ImportedSection): boolean => statements.some(({ key }) => key.startsWith('server'))

@@ -19,7 +19,7 @@ export interface HaproxyStatement extends WrittenSetting {
 
 export interface ImportedSection extends Pick<HaproxySection, 'kind' | 'name'> {
   readonly place: ImportPlace
-  /** For a backend, those of its `defaults` come first. */
+  /** For a backend or a frontend, those of its `defaults` come first. */
   readonly statements: readonly HaproxyStatement[]
 }
 
@@ -42,7 +42,7 @@ export function partsOf(system: System, sources: readonly SourceText[]): Importe
     const lines = linesOf(sources.map(({ text }) => text).join('\n')).map(withVariables)
     const sections = sectionsOf(firstBranches(system, lines, places))
     return sections.map(section => {
-      const own = isBackend(section.kind) ? inherited(sections, section) : section.lines
+      const own = isBackend(section.kind) || section.kind === 'frontend' ? inherited(sections, section) : section.lines
       const statements = own.map(({ words, number }) => statementOf(words, places[number - 1]))
       return { kind: section.kind, name: section.name, place: places[section.number - 1], statements }
     })

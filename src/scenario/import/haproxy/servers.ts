@@ -16,9 +16,9 @@ export interface ImportedHaproxyServer extends ImportedServer {
 export const duration = time(microseconds)
 
 const used =
-  /^(weight|id|backup|disabled|m(ax|in)conn|maxqueue|slowstart|check|(fast|down)?inter|fall|rise|track|observe|on-error|error-limit)$/
+  /^(weight|id|cookie|backup|disabled|m(ax|in)conn|maxqueue|slowstart|check|(fast|down)?inter|fall|rise|track|observe|on-error|error-limit)$/
 const known = vocabulary(
-  'agent-* on-marked-* redir cookie hash-key init-state',
+  'agent-* on-marked-* redir hash-key init-state',
   `port addr ssl* verify* ca-file crt crl-file sni alpn npn proto cipher* check-* send-proxy* proxy-v2-options force-*
   resolve* init-addr source usesrc pool-* max-reuse tfo tls* allow-0rtt stick non-stick socks4 ws guid tcp-ut`,
 )

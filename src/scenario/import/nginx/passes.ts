@@ -57,7 +57,7 @@ export function rulesAt(
     policy: [
       ...retries,
       ...takenIfSet('next-timeout', setting('next_upstream_timeout'), duration, 0),
-      ...(isStream ? [entry('idempotent', false, undefined, 'a stream is not sent again')] : []),
+      ...(isStream ? [entry('stream', true, statement.place)] : []),
       ...(dependsOnMethod
         ? [guess('idempotent', 'true', 'false for POST and PATCH, which nginx does not send again')]
         : []),

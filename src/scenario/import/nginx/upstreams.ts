@@ -12,9 +12,9 @@ import { inStream, type NginxStatement, parametersOf, statementsOf } from './sta
 
 const isMethod = (key: string): boolean => /^(ip_hash|least_conn|least_time|random|hash|fair)$/.test(key)
 const used =
-  /^(http|stream|server|upstream|location|include|set|map|zone|worker_processes|proxy_timeout|(health_)?check)$|_(next_upstream\w*|(connect|read)_timeout)$/
+  /^(http|stream|server|upstream|location|include|set|map|zone|sticky|worker_processes|proxy_timeout|(health_)?check)$|_(next_upstream\w*|(connect|read)_timeout)$/
 const known = vocabulary(
-  `health_check_timeout sticky queue slow_start resolve service route state limit_req limit_conn proxy_cache
+  `health_check_timeout queue slow_start resolve service route state limit_req limit_conn proxy_cache
   fastcgi_cache *_cache_use_stale mirror auth_request *_by_lua* js_* split_clients`,
   `user worker_* *_log log_* pid events use multi_accept accept_mutex daemon load_module env default_type types* sendfile*
   tcp_* keepalive* listen server_* client_* large_client_* proxy_* fastcgi_* uwsgi_* scgi_* grpc_* ssl* gzip* brotli* root
@@ -49,7 +49,13 @@ export async function readNginx(system: System, sources: readonly SourceText[], 
       system.omit(pass.place, `this location has other retries or timeouts for \`${name}\``)
     }
     const rules = rulesAt(main, http, servers.length)
-    const balancer = [...instancesOf(upstream, servers, all), ...rules.balancer, ...checkOf(upstream, passes, http)]
+    const sticky = upstream.inner.filter(({ key }) => key === 'sticky').map(line => entry('sticky', true, line.place))
+    const balancer = [
+      ...instancesOf(upstream, servers, all),
+      ...sticky.slice(-1),
+      ...rules.balancer,
+      ...checkOf(upstream, passes, http),
+    ]
     system.pools.push({ product: 'nginx', name, place, servers, ...rules, balancer, policy: [method, ...rules.policy] })
   }
 }

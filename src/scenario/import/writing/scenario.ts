@@ -59,6 +59,15 @@ export function scenarioOf(
   ]
 }
 
+/** The same scenario for requests that cannot be sampled. Each is simulated then, so the horizon must be short. */
+export function withoutSampling(entries: readonly OutputEntry[]): OutputEntry[] {
+  const changed = [
+    entry('horizon', '1h', undefined, 'short, because each request is simulated'),
+    entry('traffic', 'full', undefined, 'these sticky sessions cannot be sampled'),
+  ]
+  return entries.map(one => changed.find(({ key }) => key === one.key) ?? one)
+}
+
 /** Many replicas fail often, and protocols send many messages. Both are slow to simulate, so they get fewer trials. */
 function trialsFor({ units }: System, services: readonly JoinedService[]): number {
   if (units.length === 0 && services.length === 0) return 200
@@ -81,7 +90,11 @@ function serviceOf(joined: JoinedSystem, system: System, service: JoinedService)
     ...unlessEmpty('depends-on', needed).map(one => ({ ...one, off: needed.every(({ off }) => off) })),
     ...(pool === undefined
       ? []
-      : [guess('concurrency', 100, 'requests at once in a member'), balancerOf(system, service, pool)]),
+      : [
+          guess('concurrency', 100, 'requests at once in a member'),
+          ...askErrorStatus(pool),
+          balancerOf(system, service, pool),
+        ]),
   ]
   return entry(name, settings, place, sizeOf(service) > 1 ? product?.note : undefined)
 }
@@ -143,13 +156,26 @@ function withControllers(
   return [protocolOf(key, [...(value as readonly OutputEntry[]), entry('controllers', quoted(quorum.name))])]
 }
 
+/** The files of a proxy say which statuses it retries, but not which one the application answers. */
+function askErrorStatus({ policy }: ImportedPool): OutputEntry[] {
+  const retriesStatuses = policy.some(
+    ({ key, value }) => ['next-on', 'retry-on'].includes(key) && /\d/.test(String(value)),
+  )
+  return retriesStatuses ? [guess('error-status', 503, 'what a member answers when it fails')] : []
+}
+
 function balancerOf(
   system: System,
   service: JoinedService,
-  { product, policy, balancer, place }: ImportedPool,
+  { product, policy, balancer, standby, place }: ImportedPool,
 ): OutputEntry {
-  const kept = balancer.filter(({ key }) => key !== 'health-check' || !hasPods(service))
-  if (kept.length < balancer.length) system.omit(place, 'checks of pods by a proxy are not modelled; readiness decides')
+  const hasPrimary = (standby ?? service.product?.rule) !== undefined
+  const reasons: Record<string, string | false> = {
+    'health-check': hasPods(service) && 'checks of pods by a proxy are not modelled; readiness decides',
+    sticky: hasPrimary && 'its users are not kept with a server, because the primary takes all requests',
+  }
+  for (const why of balancer.flatMap(({ key }) => reasons[key] || [])) system.omit(place, why)
+  const kept = balancer.filter(({ key }) => !reasons[key])
   return entry('balancer', [entry('policy', [entry(product, [...policy, entry('servers', service.servers)])]), ...kept])
 }
 

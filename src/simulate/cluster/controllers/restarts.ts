@@ -39,7 +39,7 @@ function leaveWhenReady(world: World, restart: Restart, cause: number, turn: Tur
 function advance(world: World, restart: Restart, cause: number, turn: Turn): void {
   const { control, nodes } = world.state
   const n = nodeOf(world, restart.service, turn.member)
-  const tellBalancer = (kind: 'drain' | 'ready'): void => {
+  const tellBalancer = (kind: 'drain' | 'maintenance' | 'ready'): void => {
     markDisturbed(world, n, cause)
     if (restart.drain !== false) carryOutOrder(world, restart.service, cause, { kind, members: [turn.member] })
   }
@@ -50,7 +50,8 @@ function advance(world: World, restart: Restart, cause: number, turn: Turn): voi
   }
   if (turn.drainAt >= 0 && hasCome(world, control, turn.drainAt)) {
     turn.drainAt = -1
-    tellBalancer('drain')
+    // A drain of HAProxy keeps the users that have a cookie, and those must leave a member that stops.
+    tellBalancer(world.plan.scenario.services[restart.service].balancer?.sticky ? 'maintenance' : 'drain')
   }
   if (!hasCome(world, control, turn.until)) return
   if (turn.stage === 'switching') {

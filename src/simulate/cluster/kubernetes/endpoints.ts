@@ -41,11 +41,14 @@ function drawUpdateArrival(world: World, set: number): number {
 }
 
 /** Services with a protocol are headless: their clients address the pods by name. */
-export function setListed(world: World, { node }: Pod, listed: boolean): void {
+export function setListed(world: World, { node, createdAt }: Pod, listed: boolean): void {
   world.state.nodes[node].unlisted = !listed
   refreshServing(world, node)
   for (const s of servicesOn(world, node)) {
     const { balancer, redundancy } = world.plan.scenario.services[s]
-    if (balancer !== null && !isProtocol(redundancy)) setMembership(world, s, memberOn(world, s, node), listed)
+    if (balancer === null || isProtocol(redundancy)) continue
+    const member = memberOn(world, s, node)
+    if (balancer.sticky && listed) world.state.pools[s].members[member].createdAt = createdAt
+    setMembership(world, s, member, listed)
   }
 }

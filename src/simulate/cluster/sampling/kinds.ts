@@ -3,7 +3,7 @@
  * much in their harm must not share one.
  */
 import { groupBy } from '../../../base/numerics/index.js'
-import { findOwnPolicy, hashesKeys, type Scenario } from '../../../scenario/index.js'
+import { dividesKeys, findOwnPolicy, type Scenario } from '../../../scenario/index.js'
 import type { Plan } from '../world/plan.js'
 
 /** Keys load members unequally. With more members than this, none has so much that it needs a kind of its own. */
@@ -42,7 +42,7 @@ function describeMember({ services }: Scenario, s: number, m: number): string {
   const { balancer, members, work, errors, slots, sharding } = service
   const config = balancer?.config ?? { policy: 'round-robin' }
   const told = 'policy' in config ? { weight: config.weights?.[m] } : { ...config.config.servers[m], name: '' }
-  const goesByKeys = hashesKeys(service) || sharding !== undefined || findOwnPolicy(service) !== null
+  const goesByKeys = dividesKeys(service) || sharding !== undefined || findOwnPolicy(service) !== null
   const place = goesByKeys && members.length <= FEW_MEMBERS ? m : null
   return JSON.stringify([s, told, work?.[m], errors?.[m], slots?.[m], place])
 }

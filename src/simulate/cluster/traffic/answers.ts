@@ -53,14 +53,18 @@ const errors: readonly string[] = [
   'too-few-replicas',
   'no-quorum',
 ]
-const statuses: readonly number[] = [200, 503, 503, 0, 0, 504, 502, 504, 0, 0, 503, 503, 200, 503, 503, 503]
+/** The status of an error, unless its service has an `error-status`. */
+const UNAVAILABLE = 503
+/** HTTP statuses, by code; 0 where no process answers. */
+const statuses: readonly number[] = [200, 503, 503, 0, 0, 504, 503, 503, 0, 0, 503, 503, 200, 503, 503, 503]
 
 export const errorOf = (code: number): string => errors[code]
 
 /** Returns an answer as the balancer sees it. `latency` is in microseconds. */
-export function endingOf(code: number, latency: number): Ending {
-  const outcome = statuses[code] > 0 || code === OF_PROCESS ? 'ok' : code === RESET ? 'reset' : 'refused'
-  return { outcome, status: statuses[code], latency }
+export function endingOf(code: number, latency: number, errorStatus = UNAVAILABLE): Ending {
+  const status = statuses[code] === UNAVAILABLE ? errorStatus : statuses[code]
+  if (status > 0 || code === OF_PROCESS) return { outcome: 'ok', status, latency }
+  return { outcome: code === RESET ? 'reset' : 'refused', status, latency }
 }
 
 /**

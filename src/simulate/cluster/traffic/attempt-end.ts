@@ -23,10 +23,12 @@ import {
   silenceOf,
 } from './answers.js'
 import { attempt, leave, notifyBalancer, notifyPolicy, stopConnecting } from './attempts.js'
+import { awaitAnswer, endAwaited } from './awaited.js'
 import { reportLoad } from './balancer-events.js'
 import { tellBreaker } from './call-breakers.js'
 import { backOff, claimRetry } from './client-retries.js'
 import { closeConnection, connectionUnder, endOnConnection, leaveConnection } from './connections.js'
+import { setCookie } from './cookies.js'
 import { close, counts, finish, hasTwin } from './finishing.js'
 import { childOf, isForwarded } from './forwarded.js'
 import { observeAttempt } from './health-checks.js'
@@ -45,7 +47,8 @@ import { hasTimer, startTimer, stopTimer } from './timeouts.js'
 /** Handles an answer that reaches the caller. Answers to abandoned attempts are dropped. */
 export function onResponse(world: World, { target: r, a: what, b: serial, payload }: EventView): void {
   const request = world.state.requests[r]
-  if (request === undefined || request.serial === 0 || (request.serial !== serial && request.ask !== serial)) return
+  if (request === undefined || request.serial === 0 || (request.serial !== serial && request.ask !== serial))
+    return endAwaited(world, serial)
   // The network may duplicate an answer. The first copy has ended the attempt, and the balancer is about to make
   // another.
   if (request.member < 0) return
@@ -54,7 +57,7 @@ export function onResponse(world: World, { target: r, a: what, b: serial, payloa
     return receive(world, r, request, what, serial, payload as Plain)
   const { call } = request
   const isUnusualCall = call !== null && (call.pinned >= 0 || isPaused(world, call.node))
-  if (isUnusualCall || isForwarded(request) || hasTwin(request) || connections !== null)
+  if (isUnusualCall || isForwarded(request) || hasTwin(request) || connections !== null || host.isSticky)
     return receive(world, r, request, what, serial, null)
   // The common case of `receive`: a good answer comes through a balancer, so there is no retry to decide.
   const { member: server, id } = request
@@ -94,22 +97,16 @@ function receive(
         : { kind: 'again', error: errorOf(what) }
     return continueAfterAsk(world, r, request, outcome as AskOutcome)
   }
+  const ending = endingOf(what, world.now - request.sentAt, world.plan.scenario.services[s].errorStatus)
   if (what >= CALL_FAILED && what < CLOSED) {
     request.failure = reply as unknown as CallFailure
     stopTimer(world, request)
-    return endAttempt(
-      world,
-      s,
-      r,
-      request,
-      endingOf(what, world.now - request.sentAt),
-      errorOfCall(world, request.failure),
-    )
+    return endAttempt(world, s, r, request, ending, errorOfCall(world, request.failure))
   }
   if (reply !== null && reply !== undefined) reportLoad(world, s, request, reply as unknown as LoadReport)
   if (what === REPLICATED) countAccess(world, request)
   stopTimer(world, request)
-  endAttempt(world, s, r, request, endingOf(what, world.now - request.sentAt), errorOf(what))
+  endAttempt(world, s, r, request, ending, errorOf(what))
 }
 
 /** Continues a request to a service with a log, which has no balancer to notify. */
@@ -124,7 +121,8 @@ function continueAfterAsk(world: World, r: RequestIndex, request: RequestState, 
 /** Handles the timeout of an attempt. `held` is 1 when a pause of the caller delayed it. */
 export function onTimeout(world: World, r: RequestIndex, held: number, serial: number): void {
   const request = world.state.requests[r]
-  if (request === undefined || request.serial !== serial || (held === 1 && hasTimer(request))) return
+  if (request === undefined || request.serial !== serial) return endAwaited(world, serial)
+  if (held === 1 && hasTimer(request)) return
   const route = routeOf(world, request.workload)
   const { s } = route
   request.timeout = -1
@@ -252,7 +250,16 @@ function endAttempt(
   const balancer = error === '' ? null : balancersRetry(world, s, request, ending)
   const next = decideNext(world, request, error, balancer)
   const again = next.kind === 'balancer-repeats' || (balancer === null && next.kind === 'client-retries')
-  notifyBalancer(world, s, { kind: 'ended', server, id, now, ending, again })
+  const route = routeOf(world, request.workload)
+  const hasClientLeft = ending.outcome === 'ok' && error === 'timeout'
+  if (route.host!.isSticky && ending.outcome === 'ok' && !hasClientLeft && next.kind !== 'balancer-repeats')
+    setCookie(world, route, request.key, server)
+  if (hasClientLeft && route.host!.outlastsClients && route.workload.cancel !== true) {
+    awaitAnswer(world, route, r, request)
+    notifyBalancer(world, s, { kind: 'ended', server, id, now, ending, again, isAwaited: true })
+  } else {
+    notifyBalancer(world, s, { kind: 'ended', server, id, now, ending, again })
+  }
   if (next.kind === 'balancer-repeats') {
     if (measured !== null) measured.repeated++
   } else if (balancer !== null) {

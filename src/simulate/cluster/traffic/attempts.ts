@@ -1,4 +1,10 @@
-import type { PolicyEvent, Release } from '../../../algorithms/balancers/index.js'
+import {
+  type Choice,
+  type PlainState,
+  type PolicyEvent,
+  type Release,
+  withoutTried,
+} from '../../../algorithms/balancers/index.js'
 import { countSent, countWait } from '../../tallies/index.js'
 import { transmit, transmitOn } from '../network/sending.js'
 import { CONNECT, REQUEST, RETRY } from '../world/events.js'
@@ -8,6 +14,7 @@ import { askBreaker, tellBreaker } from './call-breakers.js'
 import { nextAble } from './choosing.js'
 import { backOff, claimRetry } from './client-retries.js'
 import { takeConnection } from './connections.js'
+import { followCookie } from './cookies.js'
 import { counts, finish } from './finishing.js'
 import { ask } from './log-clients.js'
 import { placeOf } from './place.js'
@@ -91,9 +98,9 @@ function attemptOnConnection(
 
 /** Asks the balancer for a server. The request is then sent, waits at the balancer, or fails. */
 function balance(world: World, route: Route, host: PolicyHost, r: RequestIndex, request: RequestState): void {
-  const { server, wait } = choose(world, host, request)
+  const { server, wait, isUnaccepted } = pickMember(world, route, host, request)
   if (server < 0 && !wait) return refuse(world, route, r, request)
-  if (wait && route.workload.queueTimeout !== undefined) {
+  if (wait && !isUnaccepted && route.workload.queueTimeout !== undefined) {
     stopTimer(world, request)
     startTimer(world, route, r, request, route.workload.queueTimeout)
   }
@@ -106,6 +113,15 @@ function balance(world: World, route: Route, host: PolicyHost, r: RequestIndex, 
   }
   notifyPolicy(world, host, { kind: 'sent', server, id: request.id, now: world.now })
   send(world, route, r, request, server)
+}
+
+/** A retry that remembers where the request has been does not follow the cookie. */
+function pickMember(world: World, route: Route, host: PolicyHost, request: RequestState): Choice {
+  const kept = host.isSticky && request.tried.length === 0 ? followCookie(world, route, request) : null
+  if (kept !== null) return kept
+  if (route.byLatency === null) return choose(world, host, request)
+  const offered = withoutTried((host.state as PlainState).backends, request.tried)
+  return { server: nextAble(world, route, request, m => offered[m].eligible), wait: false }
 }
 
 function refuse(world: World, route: Route, r: RequestIndex, request: RequestState): void {
@@ -150,7 +166,7 @@ export function send(world: World, route: Route, r: RequestIndex, request: Reque
   target.backend.inFlight++
   request.member = server
   request.last = server
-  if (route.host?.plain === null) request.tried.push(server)
+  if (route.host?.remembersTried) request.tried.push(server)
   const { attempts, health } = route.pool
   if (attempts !== null && counts(world, request)) attempts.members[server].sent++
   if (health !== undefined) countSent(health.tally, health.members[server].watch, now)

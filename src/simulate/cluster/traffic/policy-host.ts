@@ -43,7 +43,7 @@ export interface PolicyHost extends HostedPolicy {
   readonly picks: Stream
   /** Whether the policy may ask for calls or probes. */
   readonly active: boolean
-  /** Null unless the policy is a plain rule that ignores keys. With several instances, it is that of the first. */
+  /** Null unless the policy is a plain rule that ignores keys, cookies and earlier attempts. With several instances, it is that of the first. */
   readonly plain: PlainRule | null
   /** The same for each instance; null for one instance. */
   readonly plainInstances: readonly (PlainRule | null)[] | null
@@ -65,22 +65,22 @@ export const hostOf = (world: World, s: ServiceIndex): PolicyHost => (world.tool
 
 function newHost(world: World, s: ServiceIndex): PolicyHost {
   const service = world.plan.scenario.services[s]
-  const { policy, config, reports, runsInClient, probes } = policyOf(service)
+  const hosted = policyOf(service)
+  const { policy, config, probes, isSticky, remembersTried } = hosted
   const state = world.state.pools[s].balancer as object
   const active = policy.due !== undefined || probes !== null
   const each = service.balancer!.instances === undefined ? null : (state as InstancesState<object>).each
+  const findPlain = (own: object): PlainRule | null =>
+    isSticky || remembersTried ? null : plainRuleOf(policy.name, own)
   return {
-    policy,
+    ...hosted,
     config: withZonesOfPods(world.plan.scenario, s, config),
-    reports,
-    runsInClient,
-    probes,
     s,
     state,
     picks: world.tools.draws.picks(s),
     active,
-    plain: plainRuleOf(policy.name, each?.[0] ?? state),
-    plainInstances: each?.map(own => plainRuleOf(policy.name, own)) ?? null,
+    plain: findPlain(each?.[0] ?? state),
+    plainInstances: each?.map(findPlain) ?? null,
   }
 }
 

@@ -8,7 +8,7 @@ import {
   withInstances,
 } from '../../../algorithms/balancers/index.js'
 import type { Stream } from '../../../base/random/index.js'
-import type { BalancerUse, PolicyUse, Service } from '../../../scenario/index.js'
+import { type BalancerUse, type PolicyUse, retryRule, type Service } from '../../../scenario/index.js'
 
 /** A balancing policy with its configuration. The world does not inspect the configuration. */
 export interface HostedPolicy {
@@ -18,6 +18,11 @@ export interface HostedPolicy {
   readonly reports: boolean
   /** Whether the policy is part of the client, and so knows of its deadline. Any other is a proxy. */
   readonly runsInClient: boolean
+  readonly isSticky: boolean
+  /** Whether the policy is told where a request has been. To any other, a retry is a new request. */
+  readonly remembersTried: boolean
+  /** Whether a request whose client has left keeps its place in the proxy's limit. */
+  readonly outlastsClients: boolean
   /** Returns the load probes to send now. Null for a policy that sends none. */
   readonly probes: ((state: object, stream: Stream) => readonly Probe[]) | null
 }
@@ -46,11 +51,13 @@ export const sendsProbes = (service: Service): boolean => service.balancer !== n
 export const seesClosedPorts = (service: Service): boolean =>
   service.balancer !== null && policyOf(service).policy.listening !== undefined
 
-function hostedOf({ config: use, instances }: BalancerUse, members: number): HostedPolicy {
-  const { name, config } = 'policy' in use ? plainUse(use, members) : use
+function hostedOf(balancer: BalancerUse, members: number): HostedPolicy {
+  const { config: use, instances, sticky } = balancer
+  const remembersTried = retryRule(balancer) !== 'anywhere'
+  const { name, config } = 'policy' in use ? plainUse(use, members, remembersTried) : use
   const described = policyNamed(name)
   if (described === null) throw new Error(`there is no policy ${name}`)
-  const { usesLoadReports, runsInClient } = described.traitsOf(config)
+  const { usesLoadReports, runsInClient, limit } = described.traitsOf(config)
   const one: Policy<object, object> = described.policy
   const probes: HostedPolicy['probes'] = (state, stream) =>
     instances === undefined
@@ -61,12 +68,15 @@ function hostedOf({ config: use, instances }: BalancerUse, members: number): Hos
     config,
     reports: usesLoadReports,
     runsInClient,
+    isSticky: sticky === true,
+    remembersTried,
+    outlastsClients: limit?.outlastsClients === true,
     probes: one.probes === undefined ? null : probes,
   }
 }
 
 /** Converts a simple rule to a policy whose servers have weights and no other settings. */
-function plainUse({ policy, weights }: BalancerConfig, members: number): PolicyUse {
+function plainUse({ policy, weights }: BalancerConfig, members: number, avoidsTried: boolean): PolicyUse {
   const servers = Array.from({ length: members }, (_, m) => ({ name: String(m), weight: weights?.[m] ?? 1 }))
-  return { name: policy, config: { servers } }
+  return { name: policy, config: { servers, avoidsTried } }
 }

@@ -3,6 +3,7 @@ import type { BalancerTally, ByProbe, ChargeSets, RequestTally, SlotTally } from
 import type { BreakerState } from './breaker.js'
 import type { HealthState } from './check-state.js'
 import type { ConnectionTable } from './connection-state.js'
+import type { Cookies } from './cookies.js'
 import type { Order } from './log-orders.js'
 import type { MemberCache } from './member-cache.js'
 import type { Access } from './replicated/state.js'
@@ -74,6 +75,8 @@ export interface MemberState {
   eligible: boolean
   /** When the slot of a pod left the endpoints, or -1 while it is in them. Absent until it first leaves. */
   removedAt?: number
+  /** Under a sticky balancer: when the pod in this slot was created. */
+  createdAt?: number
   /** Number of requests that the balancer has sent and that have not ended. */
   inFlight: number
   readonly working: Job[]
@@ -216,6 +219,8 @@ export interface WorkloadState {
   /** Keys of the active visitors, and the number of visitors that have arrived since the start. */
   readonly visitors: number[]
   lastVisitor: number
+  /** Absent until a request reaches a sticky balancer. */
+  cookies?: Cookies
   tally: RequestTally
   /** Requests by the time at which they began; absent unless a target counts months or minutes. */
   slots?: SlotTally

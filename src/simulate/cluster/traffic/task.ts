@@ -22,7 +22,7 @@ export function taskOf(workload: Workload, service: Service, request: RequestSta
 function taskWithKey({ calls, cache }: Service, request: RequestState, deadline: number): RequestTask {
   const { class: of, work, key } = request
   if (calls === undefined) return { kind: 'task', class: of, work, deadline, key }
-  const context = { key, deadline: request.deadline }
+  const context = { key, deadline }
   if (cache === undefined) return { kind: 'task', class: of, work, deadline, context }
   return { kind: 'task', class: of, work, deadline, context, key }
 }

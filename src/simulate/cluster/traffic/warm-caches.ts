@@ -8,8 +8,8 @@ import {
   balancerInUse,
   calledBy,
   copiesCache,
+  dividesKeys,
   findOwnPolicy,
-  hashesKeys,
   hasLeader,
   keySourcesOf,
   type Scenario,
@@ -20,10 +20,13 @@ import type { MemberIndex, ServiceIndex, WorkloadIndex } from '../world/indices.
 import type { Plan } from '../world/plan.js'
 import type { World } from '../world/world.js'
 import { keysHeld } from './cache-keys.js'
+import { readCookie } from './cookies.js'
+import { followsKeys } from './first-members.js'
 import { drawIndependentKey, numberOfKeys } from './keys.js'
 import { emptyCache, inheritCache, lookUp, type MemberCache } from './member-cache.js'
 import { askOf, hostOf } from './policy-host.js'
 import { unionOf } from './request-causes.js'
+import { routeOf } from './routes.js'
 
 /** Limits the work where the last keys are very rare, or where the hash gives a member hardly any. */
 const DRAWS_PER_ENTRY = 10
@@ -111,7 +114,8 @@ function fillCaches(world: World, { s, readers, running, holders }: CachedServic
   const sources = sourcesOfKeys(scenario, readers)
   const memberOf =
     copiesCache(service) || balancerInUse(service) === null ? null : memberByKey(world, s, readers[0], stream)
-  const isDivided = memberOf !== null && (findOwnPolicy(service) === null ? hashesKeys(service) : followsKeys(memberOf))
+  const isDivided =
+    memberOf !== null && (findOwnPolicy(service) === null ? dividesKeys(service) : followsKeys(memberOf))
   // Members that do not divide the keys all get the first list.
   const listOf = isDivided ? memberOf : (): number => 0
   const lists = service.members.map((): number[] => [])
@@ -162,14 +166,6 @@ function* recentKeys(sources: readonly Workload[], stream: Stream, draws: number
   for (let key = 0; key < Math.min(count, draws); key++) if (!seen.has(key)) yield key
 }
 
-const TRIED_KEYS = 64
-
-/** A user's policy is taken to hash if it gives each key the same member twice, and not one member to all. */
-function followsKeys(memberOf: (key: number) => MemberIndex): boolean {
-  const pairs = Array.from({ length: TRIED_KEYS }, (_, key) => [memberOf(key), memberOf(key)])
-  return pairs.every(([first, second]) => first === second) && new Set(pairs.flat()).size > 1
-}
-
 /** Asks a new instance of the policy, so that the one of the trial keeps its state. */
 function memberByKey(
   world: World,
@@ -177,7 +173,8 @@ function memberByKey(
   workload: WorkloadIndex,
   stream: Stream,
 ): (key: number) => MemberIndex {
-  const { policy, config } = hostOf(world, s)
+  const { policy, config, isSticky } = hostOf(world, s)
+  if (isSticky) return key => readCookie(world, routeOf(world, workload), key)
   const { nodes, services, traffic } = world.plan.scenario
   const state = policy.init(config)
   for (const [server, n] of services[s].members.entries()) {

@@ -13,8 +13,8 @@
 import { isAbout, type Note, needsRequests } from '../../../results/index.js'
 import {
   balancerInUse,
+  dividesKeys,
   findOwnPolicy,
-  hashesKeys,
   isProtocol,
   keepsKeys,
   type Measure,
@@ -142,7 +142,7 @@ export function requestNotes(study: StudyTrials, scenario: Scenario): Note[] {
     services.some(
       (service, s) =>
         keepsKeys(service) ||
-        ((hashesKeys(service) || findOwnPolicy(service) !== null) && (s !== first || connections === undefined)),
+        ((dividesKeys(service) || findOwnPolicy(service) !== null) && (s !== first || connections === undefined)),
     )
   const keyed = workloads.find(workload => workload.keys !== undefined && !areKeysUsed(workload))
   if (keyed === undefined) return notes

@@ -34,7 +34,12 @@ function isPlain(service: Service): boolean {
   const callsSingly = calls?.stages.flat().every(({ requests, each }) => requests === 1 && !each) ?? true
   const hasData = (cache ?? sharding ?? of) !== undefined || keepsLog(service) || followsReplication(service)
   return (
-    isEven && callsSingly && !hasData && balancer?.check?.work === undefined && balancer?.connectTimeout === undefined
+    isEven &&
+    !balancer?.sticky &&
+    callsSingly &&
+    !hasData &&
+    balancer?.check?.work === undefined &&
+    balancer?.connectTimeout === undefined
   )
 }
 

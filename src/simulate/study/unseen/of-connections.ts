@@ -12,9 +12,11 @@ import {
   type ConnectedWorkload,
   chanceInPlacement,
   connectedTo,
-  keepsUpWith,
+  failsAlikeAnywhere,
+  keySourcesOf,
   rateOf,
   type Scenario,
+  usersOfBalancer,
 } from '../../../scenario/index.js'
 import type { Plan } from '../../cluster/index.js'
 import { labelOfEqual } from './fault-process.js'
@@ -29,39 +31,6 @@ const LEFT_OVER = 0.05
 /** A heuristic: after each member has failed so often, connections lie as they do in the long run. */
 const FAULTS_TO_MIX = 3
 
-/**
- * At under half of its capacity, a member with exponential times finds a queue of 30 full, or takes 40 times the mean
- * work, for fewer than one request in a billion: 0.45³⁰ and e^(−0.55 × 40), by the formulas of M/M/1.
- */
-const SPARE = 2
-const LONG_QUEUE = 30
-const LONG_TIMEOUT = 40
-
-/** Whether it is known that no more requests fail if any one member has all connections. */
-function failsAlikeAnywhere(scenario: Scenario, s: number): boolean {
-  const { nodes, workloads, network } = scenario
-  const { members, queue, errors = [], work, warmUp } = scenario.services[s]
-  const hasLongTimeouts = ({
-    timeout,
-    deadline = timeout,
-    serviceTime,
-    classes = [],
-  }: (typeof workloads)[number]): boolean =>
-    [serviceTime, ...classes.flatMap(one => one.serviceTime ?? [])].every(
-      distribution => Math.min(timeout, deadline) >= LONG_TIMEOUT * mean(distribution),
-    )
-
-  // One member has the capacity and the queue for all requests, no member is worse than another, and no timeout is near.
-  return (
-    keepsUpWith(scenario, s, 1 / SPARE) &&
-    queue >= LONG_QUEUE &&
-    (work ?? warmUp ?? network.links) === undefined &&
-    errors.every(share => share === errors[0]) &&
-    members.every(n => nodes[n].speed >= 1) &&
-    workloads.every(one => one.service !== s || hasLongTimeouts(one))
-  )
-}
-
 /** Faults or operations of one kind that can move connections. Rates are those of all `count` together. */
 interface Disturbance {
   readonly label: string
@@ -71,6 +40,13 @@ interface Disturbance {
   readonly inLongRun: number | null
   /** Whether every trial has it. */
   readonly isCertain: boolean
+}
+
+/** For how long a fault matters, what remembers it, and what the user can do about that. */
+interface Memory {
+  readonly memory: number
+  readonly of: string
+  readonly remedy: string
 }
 
 function disturbancesOn(plan: Plan, s: number): Disturbance[] {
@@ -107,7 +83,11 @@ function disturbancesOn(plan: Plan, s: number): Disturbance[] {
  * For example, three nodes that each fail every 30 days and a memory of 90 minutes give 0.62% of the long run, and
  * 0.21% of a trial of one hour.
  */
-function afterDisturbance({ horizon }: Scenario, disturbance: Disturbance, memory: number): MissedCause[] {
+function afterDisturbance(
+  { horizon }: Scenario,
+  disturbance: Disturbance,
+  { memory, of, remedy }: Memory,
+): MissedCause[] {
   const { label, count, inTrials: rate, inLongRun, isCertain } = disturbance
   assertThat(rate >= 0 && memory >= 0 && horizon > 0, 'a disturbance with a rate and a memory')
 
@@ -124,8 +104,8 @@ function afterDisturbance({ horizon }: Scenario, disturbance: Disturbance, memor
   const showsAll = memory <= horizon || (rate / count) * horizon >= FAULTS_TO_MIX
   return missedOf({
     ...unknownEffect,
-    label: `${label} with its effect on connections`,
-    leftOut: `the effect of ${label} on connections outlasts the trials; give them a shorter \`lifetime\`, or use a longer horizon`,
+    label: `${label} with its effect on ${of}`,
+    leftOut: `the effect of ${label} on ${of} outlasts the trials; ${remedy}, or use a longer horizon`,
     trials,
     longRun: inLongRun === null ? trials : { rate, share: -expm1(-inLongRun * memory) },
     begun,
@@ -157,13 +137,39 @@ function silenceOfLostPods({ services }: Scenario, { service, connections: { dea
   return deadAfter === 'never' ? FOREVER : survivalQuantile(deadAfter, LEFT_OVER)
 }
 
+/** A visitor leaves at the rate λ / (n k), where n are active and each makes k requests. Then e⁻³ = 5% are left after three means. */
+const MEANS_TO_LEAVE = 3
+
+/** The time until the users of a workload have been replaced. Only visitors ever are. */
+function timeToReplaceUsers(scenario: Scenario, w: number): number {
+  if (usersOfBalancer(scenario, w).kind !== 'visitors') return FOREVER
+  const stays = keySourcesOf(scenario, w).map(source => {
+    const { keys, rate } = scenario.workloads[source]
+    return keys?.kind === 'sessions' ? (keys.active * keys.requests * SECOND) / rate : FOREVER
+  })
+  return Math.min(FOREVER, MEANS_TO_LEAVE * Math.max(...stays))
+}
+
+/** A cookie keeps a user away from a member that has returned, as a connection does. Sampling refuses all files in which that matters. */
+function ofStickyUsers(plan: Plan, s: number, metric: 'failures' | 'load'): MissedCause[] {
+  const { scenario } = plan
+  const byPlace = failsAlikeAnywhere(scenario, s) ? 'load' : 'failures'
+  if (scenario.services[s].members.length < 2 || metric !== byPlace || scenario.traffic !== undefined) return []
+  const times = scenario.workloads.flatMap(({ service }, w) => (service === s ? [timeToReplaceUsers(scenario, w)] : []))
+  const remedy = 'let users come and go with `keys: { sessions: … }`'
+  return disturbancesOn(plan, s).flatMap(one =>
+    afterDisturbance(scenario, one, { memory: Math.max(0, ...times), of: 'sticky users', remedy }),
+  )
+}
+
 /**
- * What trials may lack because of the connections to service `s`.
+ * What trials may lack because of the connections or the sticky users of service `s`.
  *
  * @param metric with `failures`, the causes that may fail requests; with `load`, the others, which only shift work
  */
 export function ofConnections(plan: Plan, s: number, metric: 'failures' | 'load'): MissedCause[] {
   const { scenario } = plan
+  if (scenario.services[s].balancer?.sticky) return ofStickyUsers(plan, s, metric)
   return connectedTo(scenario, s).flatMap(workload => {
     const { count, lifetime } = workload.connections
     const byPlace = failsAlikeAnywhere(scenario, s) ? 'load' : 'failures'
@@ -173,8 +179,9 @@ export function ofConnections(plan: Plan, s: number, metric: 'failures' | 'load'
     const untilReplaced = lifetime === undefined ? FOREVER : survivalQuantile(lifetime, LEFT_OVER)
     const untilGivenUp = Math.min(untilReplaced, silenceOfLostPods(scenario, workload))
     const memory = Math.min(FOREVER, untilAllUsed + (placeMatters ? untilReplaced : untilGivenUp))
+    const remedy = 'give them a shorter `lifetime`'
     return [
-      ...disturbancesOn(plan, s).flatMap(one => afterDisturbance(scenario, one, memory)),
+      ...disturbancesOn(plan, s).flatMap(one => afterDisturbance(scenario, one, { memory, of: 'connections', remedy })),
       ...(placeMatters ? ofEvenStart(scenario, workload) : []),
     ]
   })

@@ -8,8 +8,8 @@ import {
   BUSY_SHARE,
   calledBy,
   detectionTime,
+  dividesKeys,
   exclusionTime,
-  hashesKeys,
   hasLeader,
   highestUtilization,
   keySourcesOf,
@@ -186,7 +186,7 @@ function countMisses(impact: FaultImpact, members: number): number {
   const service = scenario.services[impact.place]
   const { entries } = service.cache!
   const keys = countKeys(scenario, impact.place)
-  if (hashesKeys(service)) return Math.min(service.members.length * entries, keys)
+  if (dividesKeys(service)) return Math.min(service.members.length * entries, keys)
   if (hasLeader(service)) return Math.min(entries, keys)
   return mayRestart(impact) ? members * Math.min(entries, keys) : 0
 }

@@ -65,6 +65,7 @@ const lengthenings: { readonly [Key in keyof Service]-?: Lengthening | null } = 
   whenFull: null,
   work: null,
   errors: null,
+  errorStatus: null,
   cache: null,
   warmUp: null,
   calls: null,
