@@ -22,7 +22,7 @@ services:
     balancer:
       policy: { haproxy: { balance: leastconn } }
       health-check: { haproxy: {}, connect-only: false }
-      sticky: true
+      sticky: false
 
 workload:
   users: { to: shop, arrivals: 60/s, service: { exponential: 50ms }, timeout: 5s, keys: { uniform: 300 } }
@@ -31,9 +31,11 @@ faults:
   hang: { at: 30s, for: 1m, hang-process: web-1 }
 
 variants:
-  sticky: {}
-  short-visits: { workload.users.keys: { sessions: { active: 300, requests: 10 } } }
-  not-sticky: { services.shop.balancer.sticky: false }
+  not-sticky: {}
+  sticky: { services.shop.balancer.sticky: true }
+  sticky-short-visits:
+    services.shop.balancer.sticky: true
+    workload.users.keys: { sessions: { active: 300, requests: 10 } }
 
 expect:
   - request-availability(users) >= 99.5%

@@ -3,6 +3,12 @@
 //   npm run release               all steps that have not yet passed with this code
 //   npm run release -- STEP...    only these
 //   npm run release -- --list     the steps, and which have passed
+//
+// A step that has passed runs again only after a change:
+// - of a test, a benchmark or one of their helpers, if the step imports it;
+// - of a page, if the step names its path;
+// - in `scripts/release`, if the command of the step changes;
+// - of any other file. So the gate does not begin while a file is untracked.
 import { rmSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'

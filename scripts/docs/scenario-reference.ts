@@ -194,7 +194,7 @@ function ruleSentences(rules: readonly JsonSchema[]): string[] {
     for (const [key, others] of Object.entries((rule.dependencies ?? {}) as Schemas)) {
       const allowed = (others.propertyNames as { enum: string[] } | undefined)?.enum
       if (allowed !== undefined) {
-        lines.push(`Beside ${name(key)} stand only ${listed(allowed.filter(other => other !== key))}.`)
+        lines.push(`With ${name(key)}, only these keys are allowed: ${listed(allowed.filter(other => other !== key))}.`)
         continue
       }
       const beside = Array.isArray(others) ? listed(others) : keysOf(others.anyOf).map(name).join(' or ')

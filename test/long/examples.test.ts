@@ -10,12 +10,12 @@ import { exampleNames, exampleText } from '../support/pinned.js'
 import { ROOT } from '../support/sources.js'
 import { examples, examplesInTurn, resultFileOf } from './support/examples.js'
 
-function nines(line: string): string {
+function nines(line: string, code = 0): string {
   const { status, stdout } = spawnSync(process.execPath, ['dist/cli/main.js', ...line.split(' ')], {
     cwd: ROOT,
     encoding: 'utf8',
   })
-  expect(status, line).toBe(0)
+  expect(status, line).toBe(code)
   return stdout
 }
 const json = (line: string) => JSON.parse(nines(`${line} --format json`))
@@ -115,4 +115,10 @@ costly('separate runs cannot decide between detection and repair', async () => {
   )
   const [best, next] = runs.map(({ services }) => services[0].unavailability)
   expect(best.high).toBeGreaterThan(next.low)
+})
+
+it('the README quotes lines that a run prints', () => {
+  const readme = readFileSync(new URL('../../README.md', import.meta.url), 'utf8')
+  const [, line, quoted] = /lines of `nines ([^`]*)`:\n\n```text\n([^`]*)\n```/.exec(readme)
+  expect(nines(line, 1).split('\n')).toEqual(expect.arrayContaining(quoted.split('\n')))
 })

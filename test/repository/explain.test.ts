@@ -114,6 +114,7 @@ describe('every code has a page whose examples are true', () => {
         'R552',
         'R553',
         'R554',
+        'R556',
         'S228',
         'S353',
         'X900',

@@ -24,11 +24,10 @@ export interface PolicyTraits {
   readonly usesLoadReports: boolean
   /** Whether it is part of the client, and so knows of its deadline. Any other is a proxy. */
   readonly runsInClient: boolean
-  /**
-   * Where a retry goes. To a textbook policy it is a new request (`anywhere`), or it avoids the servers that it has tried
-   * (`elsewhere`), and a scenario may choose the other rule. A product has a rule of its `own`.
-   */
+  /** Where a retry goes: `anywhere`, as a new request would, or `elsewhere` than it has been. Some proxies retry by their `own` rules. */
   readonly retries: 'anywhere' | 'elsewhere' | 'own'
+  /** Whether it is the model of a product. A scenario may change the rule for retries only of other policies. */
+  readonly isProduct: boolean
   /** Null if it sends a server any number of requests. */
   readonly limit: RequestLimit | null
 }
@@ -83,6 +82,7 @@ export const BLIND: PolicyTraits = {
   usesLoadReports: false,
   runsInClient: false,
   retries: 'anywhere',
+  isProduct: false,
   limit: null,
 }
 

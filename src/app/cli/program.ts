@@ -99,7 +99,7 @@ standard output, everything else to standard error.`
 type Report = (code: number) => void
 
 function commandLine(args: readonly string[], environment: Environment, report: Report): Command {
-  const program = new Command('nines')
+  const program: Command = new Command('nines')
     .description('Simulates a cluster from a scenario file: its availability, and the causes of its downtime.')
     .version(environment.version)
     .addOption(
@@ -114,7 +114,7 @@ function commandLine(args: readonly string[], environment: Environment, report: 
     .configureOutput({
       writeOut: text => environment.stdout.write(text),
       writeErr: text => environment.stderr.write(text),
-      outputError: (text, write) => write(withMeant(text, args)),
+      outputError: (text, write) => write(withMeant(text, args, program)),
       getOutHelpWidth: () => 80,
       getErrHelpWidth: () => 80,
     })

@@ -24,6 +24,8 @@ export class SystemState {
 
   private constructor(viewer: HTMLElement, template: HTMLTemplateElement) {
     this.#root = document.importNode(template.content.firstElementChild as HTMLElement, true)
+    const unused = matchMedia('screen and (max-width: 600px)').matches ? 'screen' : 'phone'
+    this.#root.querySelector(`[data-for="${unused}"]`)!.remove()
     const shapes = this.#root.querySelector('g')!
     this.#tags = shapes.appendChild(document.createElementNS('http://www.w3.org/2000/svg', 'g'))
     // It stands beside the turning points, and so directly above the lanes.

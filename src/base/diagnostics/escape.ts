@@ -5,9 +5,21 @@
  */
 export function escapeControls(text: string): string {
   let out = ''
-  for (const character of text)
-    out += isControl(character.codePointAt(0)!) ? escaped(character.codePointAt(0)!) : character
+  let at = 0
+  for (const character of text) {
+    const code = character.codePointAt(0)!
+    out += isControl(code) && !joinsEmoji(text, at) ? escaped(code) : character
+    at += character.length
+  }
   return out
+}
+
+const JOINER_OF_EMOJI = /(?<=[\p{Extended_Pictographic}\p{Emoji_Modifier}]\uFE0F?)\u200D(?=\p{Extended_Pictographic})/uy
+
+/** A joiner between two emoji makes one picture of them, and hides nothing. */
+function joinsEmoji(text: string, at: number): boolean {
+  JOINER_OF_EMOJI.lastIndex = at
+  return JOINER_OF_EMOJI.test(text)
 }
 
 export function isControl(code: number): boolean {

@@ -15,8 +15,9 @@ const any = (alternatives: string): RegExp => new RegExp(`(?:^| )(?:${alternativ
 const just = (alternatives: string): RegExp =>
   new RegExp(`^(?:fields )?(?:${alternatives})(?: name| summary| display value)?$`)
 
-const BEGINS = 'start\\w*|begin\\w*|\\w+beginn|began|anfang|debut|inicio|inizio'
-const ENDS = 'end|ends|ended|ending|end(?:time|date|zeit|datum)|(?:ausfall|storungs)?ende|fin|fim|fine'
+const BEGINS = 'start\\w*|begin\\w*|\\w+beginn|began|anfang|debut|inicio|inizio|开始(?:时间|日期)?'
+const ENDS =
+  'end|ends|ended|ending|end(?:time|date|zeit|datum)|(?:ausfall|storungs)?ende|fin|fim|fine|结束(?:时间|日期)?'
 const OUTAGE = '(?:impact|outage|downtime|incident|actual)'
 
 /** For each role the patterns of its names, the best first. */

@@ -19,7 +19,10 @@ const targetOf = (service: string, share: string): string => `availability(${ser
 /** `99.9%`, or `{ shop: 99.9% }`. */
 function targetsIn({ root, tree, text }: Written): string | null {
   if (tree.kind === 'list') return null
-  if (tree.kind === 'scalar') return /^[\d.]+%$/.test(text) ? targetOf(mainService(root), text) : null
+  if (tree.kind === 'scalar') {
+    const share = /^([\d.]+%)(?: (?:per month|a month|monthly))?$/.exec(text)?.[1]
+    return share === undefined ? null : targetOf(mainService(root), share)
+  }
   const serviceIn = (key: string): string =>
     key === 'availability' ? mainService(root) : key.replace(/^availability\((.*)\)$/, '$1')
   const isShare = tree.entries.length > 0 && tree.entries.every(({ value }) => /^[\d.]+%$/.test(flowOf(value)))
@@ -27,6 +30,9 @@ function targetsIn({ root, tree, text }: Written): string | null {
 }
 
 const isService = ({ root, text }: Written): boolean => isNameIn(root, 'services', text)
+
+const IN_EACH_MONTH =
+  'a target is judged over all simulated time; to judge each month, add `months-broken` to a target on the availability'
 
 const PER_YEAR = { day: 365, week: 52, month: 12, quarter: 4, year: 1 }
 
@@ -65,7 +71,8 @@ export const ofPlans: readonly Guess[] = [
     /^(expect|slos?|sla|targets?)$/,
     written => {
       const targets = targetsIn(written)
-      return targets === null ? null : { instead: `expect: [${targets}]` }
+      if (targets === null) return null
+      return { instead: `expect: [${targets}]`, ...(/month/.test(written.text) && { note: IN_EACH_MONTH }) }
     },
   ],
   [
@@ -76,8 +83,14 @@ export const ofPlans: readonly Guess[] = [
         []
       const service = /^(availability|uptime)$/.test(subject) ? mainService(written.root) : subject
       const target = share === undefined ? (inOtherWords(written.text) ?? targetsIn(written)) : targetOf(service, share)
-      return target === null || target === written.text || target.includes(',') ? null : { instead: target }
+      if (target === null || target === written.text || target.includes(',')) return null
+      return { instead: target, ...(/month/.test(written.text) && { note: IN_EACH_MONTH }) }
     },
+  ],
+  [/^expect - (window|period|per|over|interval|timeframe|monthly)$/, () => ({ note: IN_EACH_MONTH })],
+  [
+    /^expect - (hours|during|business-hours)$/,
+    ({ value }) => ({ note: `hours belong to the service, so give it \`hours: ${value}\`` }),
   ],
   [/^(duration|period|simulate)$/, ({ value }) => ({ instead: `horizon: ${value}` })],
   [

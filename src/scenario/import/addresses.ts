@@ -131,6 +131,8 @@ function addressesIn(text: string): string[] {
 /** The hosts in a file that a unit reads. Such a file also names clients and optional peers. */
 export function mentionsIn({ key, text, place }: WrittenSetting): ImportedCall[] {
   const isScript = /\.(sh|py|lua|js|sql)$/.test(key) || text.startsWith('#!')
+  // The name of an upstream of nginx stands for its servers, which have lines of their own.
+  const upstreams = [...text.matchAll(/^[ \t]*upstream[ \t]+([\w.-]+)\s*\{/gm)].map(([, name]) => name.toLowerCase())
   return withoutComments(text)
     .split('\n', MOST_LINES)
     .flatMap(line => {
@@ -141,6 +143,7 @@ export function mentionsIn({ key, text, place }: WrittenSetting): ImportedCall[]
           ? []
           : callsIn({ key: name, text: value, place }).filter(({ strength }) => strength === 'address')
       const hosts = new Set([...stated.map(({ host }) => host), ...addressesIn(line).filter(isRemote)])
+      if (/_pass\s/.test(line)) for (const upstream of upstreams) hosts.delete(upstream)
       const own = hosts.size === 0 ? place : placeOf(line.trim(), place)
       return [...hosts].map((host): ImportedCall => {
         const call = stated.find(one => one.host === host)

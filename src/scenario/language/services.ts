@@ -213,7 +213,7 @@ const service = object(
       },
     ),
     balancer: maybe(balancerOrPolicy, 'how requests find a member; a word is its policy', {
-      misspellings: ['load-balancer', 'lb'],
+      misspellings: ['load-balancer', 'lb', 'algorithm', 'strategy', 'balancing', 'load-balancing', 'balance'],
     }),
     concurrency: preset(concurrency, 1, 'number of requests that a member handles at once, also by node or group'),
     queue: preset(count(0, 1_000_000), DEFAULT_QUEUE, 'maximum number of requests that wait at a member'),

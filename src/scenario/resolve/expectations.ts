@@ -28,6 +28,7 @@ import { exampleAbout, metricOf } from './metric-name.js'
 import { readsMeasureOf, reportNoReads } from './read-targets.js'
 import { reportHoursInTarget } from './service-hours.js'
 import { fittingSubject, SUBJECT_KINDS, type Subjects } from './subjects.js'
+import { reportPeriodAfterThreshold, reportPeriodInArgument } from './target-periods.js'
 
 const mostExpectations = 1000
 
@@ -271,6 +272,9 @@ function subjectOf(line: Line, metric: Metric, subjects: Subjects, broken: boole
   const elsewhere = SUBJECT_KINDS.find(kind => subjects[kind].has(piece.text))
   if (elsewhere !== undefined) {
     const message = say`${metric.name} needs a ${words(kinds)}, but ${piece.text} is a ${words(elsewhere)}`
+    // The availability of the service would be another figure, which no failed request lowers.
+    if (metric.name === 'availability' && elsewhere === 'workload')
+      return reportPiece(line, 'S209', line.piece('metric')!, message, 'request-availability')
     return reportPiece(line, 'S209', piece, message, fittingSubject(subjects, metric, piece.text))
   }
   const known = metric.subjects.flatMap(kind => [...subjects[kind]])
@@ -286,20 +290,17 @@ function subjectOf(line: Line, metric: Metric, subjects: Subjects, broken: boole
   )
 }
 
+function refuseArgument(line: Line, metric: Metric, piece: Piece): null {
+  if (reportPeriodInArgument(line, piece)) return null
+  const help = /hours/.test(piece.text) ? [say`hours belong to the service: ${'hours: Mon-Fri 09:00-17:00'}`] : []
+  const message = say`${metric.name} does not support ${piece.text}, because it is a single number`
+  return reportPiece(line, 'S209', piece, message, null, help)
+}
+
 /** 0.99 for `p99`, 1 for `max`, 0 for a metric without a quantile. */
 function quantileOf(line: Line, metric: Metric): number | null {
   const piece = line.piece('argument')
-  if (!metric.quantile) {
-    return piece === null
-      ? 0
-      : reportPiece(
-          line,
-          'S209',
-          piece,
-          say`${metric.name} does not support ${piece.text}, because it is a single number`,
-          null,
-        )
-  }
+  if (!metric.quantile) return piece === null ? 0 : refuseArgument(line, metric, piece)
   const form = [say`write ${exampleAbout(metric, line.piece('subject')?.text)}`]
   if (piece === null)
     return reportPiece(line, 'S209', line.piece('metric')!, say`${metric.name} needs a quantile`, null, form)
@@ -316,7 +317,8 @@ function thresholdOf(line: Line, metric: Metric, read: typeof readThreshold): nu
     : piece.text
   const parsed = read(metric, perYear)
   if (parsed.ok) return parsed.value
-  if (reportHoursInTarget(line)) return null
+  // A downtime in a month has a guess of its own, which converts it.
+  if ((metric.name !== 'downtime' && reportPeriodAfterThreshold(line)) || reportHoursInTarget(line)) return null
   const shifted: Refusal = { ...parsed, at: piece.at + (parsed.at ?? 0) }
   const part: ScalarTree = {
     ...line.tree,

@@ -2,6 +2,7 @@ import { findTopics, type Phrase, say, suggest, topicHint, words } from '../../b
 import { COST, type Metric, metrics } from '../targets/metrics.js'
 import { type Line, reportPiece } from './expectation-line.js'
 import { fittingSubject, type Subjects } from './subjects.js'
+import { adviseOnPeriod } from './target-periods.js'
 
 const OTHER_NAMES: ReadonlyMap<string, string> = new Map([
   ...['mttff', 'first-failure', 'time-to-first-outage'].map(name => [name, 'first-outage'] as const),
@@ -28,7 +29,10 @@ export function metricOf(line: Line, subjects: Subjects): Metric | null {
   const subject = line.piece('subject')?.text ?? ''
   const known = OTHER_NAMES.has(name)
     ? null
-    : (percentileHint(name, subject, subjects) ?? falseFailoverHint(name) ?? termHint(name, subject, subjects))
+    : (percentileHint(name, subject, subjects) ??
+      falseFailoverHint(name) ??
+      periodHint(name, subject, subjects) ??
+      termHint(name, subject, subjects))
   const names = metrics.map(metric => metric.name)
   const meant = known === null ? (OTHER_NAMES.get(name) ?? suggest(name, names)) : null
   const usual = say`the usual metrics are ${'availability'}, ${'downtime'}, ${'outages'} and ${'latency'}; ${'nines explain metrics'} lists all`
@@ -39,6 +43,14 @@ const falseFailoverHint = (name: string): Phrase | null =>
   /^(false|spurious|needless)[-_]failovers?$/.test(name)
     ? say`false failovers count in ${'outages'} and ${'downtime'} of their service; ${'false-suspicions'} counts the mistakes of a detector under ${'detectors'}`
     : null
+
+/** `monthly-availability(shop)` and `uptime-per-month(shop)`. */
+function periodHint(name: string, subject: string, subjects: Subjects): Phrase | null {
+  const period = /month|year|annual/.exec(name)?.[0]
+  if (period === undefined || !/availab|uptime|sl[oa]|success/.test(name)) return null
+  const metric = subjects.workload.has(subject) ? 'request-availability' : 'availability'
+  return say`write ${`${metric}(${subject})`}; ${adviseOnPeriod(metric, subject, period)}`
+}
 
 /** `p99(users)`, `median(users)` and `p99-failover(db)` have the percentile in the place of the metric. */
 function percentileHint(name: string, typed: string, subjects: Subjects): Phrase | null {

@@ -85,6 +85,7 @@ export function resolvePager({ name, value }: Named<PagerEntry>, scenario: Scena
   }
 }
 
+const MOST_NAMED = 8
 const PAGE = /^(page|critical)/i
 const TICKET = /^(ticket|warn|info|notice|minor|low|none|debug)/i
 
@@ -128,7 +129,10 @@ function pagingAlerts({ rules, page }: PrometheusEntry, reading: Reading): PromR
   )
   if (paging.length > 0) return paging
   const message = words(chosen === undefined ? 'all alerts have the severity of a ticket' : 'no alert has these labels')
-  return refuse(say`${message}, so none pages`, say`name those that do, as in ${`page: ${names[0]}`}`)
+  return refuse(
+    say`${message}, so none pages`,
+    say`name those that do with ${'page'}; the alerts are ${listing(names.slice(0, MOST_NAMED), 'and')}${words(names.length > MOST_NAMED ? ', among others' : '')}`,
+  )
 }
 
 interface Scraped {

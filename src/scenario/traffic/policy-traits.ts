@@ -7,8 +7,8 @@ export const namedPolicy = ({ config }: BalancerUse): PolicyUse =>
 
 /** Where the retries of a balancer go. */
 export function retryRule(balancer: BalancerUse): PolicyTraits['retries'] {
-  const { retries } = policyTraits(balancer)
-  if (retries === 'own' || balancer.retryElsewhere === undefined) return retries
+  const { retries, isProduct } = policyTraits(balancer)
+  if (isProduct || balancer.retryElsewhere === undefined) return retries
   return balancer.retryElsewhere ? 'elsewhere' : 'anywhere'
 }
 

@@ -55,7 +55,7 @@ function failEqually(scenario: Scenario, s: number): boolean {
 /** Whether a health check finds every failure, and nothing else moves users away from a member for long. */
 function leavesItToChecks(scenario: Scenario, { balancer, members }: Service): boolean {
   const { check, monitor } = balancer!
-  const isPassive = policyTraits(balancer!).retries === 'own' && namedPolicy(balancer!).name !== 'haproxy'
+  const isPassive = policyTraits(balancer!).isProduct && namedPolicy(balancer!).name !== 'haproxy'
   const isFound = ({ effect }: FailureMode): boolean =>
     effect !== 'slow' && !(effect === 'hang-process' && check?.connectOnly)
   return (check ?? monitor) !== null && !isPassive && listFailures(scenario, members[0]).every(isFound)

@@ -9,6 +9,7 @@ import {
   withShare,
   worst,
 } from '../../results/index.js'
+import type { Scenario } from '../../scenario/index.js'
 import { type Measure, moduleOptions } from '../../scenario/index.js'
 import { differingKeys } from '../../scenario/variants/index.js'
 import type { StudyTrials } from '../study/index.js'
@@ -69,8 +70,7 @@ export function resultOf(
   return {
     format: 'nines.compare/1',
     version,
-    name: runs[0].scenario.name,
-    ...(runs[0].scenario.question && { scenarioQuestion: runs[0].scenario.question }),
+    ...titleComparison(design.input.files.map(({ scenario }) => scenario)),
     ...(placeholders > 0 && { placeholders }),
     seed,
     question,
@@ -202,4 +202,16 @@ function commandOf({ input, seed, simulate, runs, stored }: ComparisonDesign, { 
     ...(stored.save === undefined ? [] : ['--save-baseline', stored.save]),
     ...moduleOptions([...runs, ...input.files].map(({ scenario }) => scenario)),
   ])
+}
+
+/** More names than this make a title too long. */
+const MOST_IN_TITLE = 3
+
+/** The name and the question of one file would stand above the figures of the others, so they hold only if all share them. */
+function titleComparison(scenarios: readonly Scenario[]): Pick<CompareResult, 'name' | 'scenarioQuestion'> {
+  const names = [...new Set(scenarios.map(({ name }) => name))]
+  const [{ question }] = scenarios
+  const isShared = question && scenarios.every(one => one.question === question)
+  const name = names.length > MOST_IN_TITLE ? `A comparison of ${scenarios.length} designs` : names.join(' against ')
+  return { name, ...(isShared && { scenarioQuestion: question }) }
 }

@@ -93,7 +93,7 @@ describe('a chain of 10, 20 and 30 ms', () => {
   const chain = (workload: object, last: object = {}) =>
     calling(
       [
-        { asks: [[{ to: 1, work: constant(20 * MS) }]] },
+        { asks: [[{ to: 1, work: constant(20 * MS), more: 'cancel' in workload ? { cancel: true } : {} }]] },
         { asks: [[{ to: 2, work: constant(30 * MS), more: last }]] },
         {},
       ],
@@ -118,16 +118,13 @@ describe('a chain of 10, 20 and 30 ms', () => {
     }
   })
 
-  it('is given up at its deadline wherever it is, and calls nobody after it', () => {
-    // At 50 ms the third is at work: all three who wait give up, each at that very moment.
-    expect(ofWorkloads(chain({ deadline: 50 * MS }))).toEqual([
-      [1, 'timeout 1'],
-      [1, 'timeout 1'],
-      [1, 'timeout 1'],
-    ])
-    // The second has done its work at 30 ms, and the first at 10.
-    expect(ofWorkloads(chain({ deadline: 25 * MS }))).toEqual([[1, 'timeout 1'], [1, 'timeout 1'], [0]])
-    expect(ofWorkloads(chain({ deadline: 5 * MS }))).toEqual([[1, 'timeout 1'], [0], [0]])
+  it('stops at its deadline wherever it is with `cancel`, and runs to its end without', () => {
+    const answered = (workload: object) => ofWorkloads(chain(workload)).map(([count, failure]) => (failure ? 0 : count))
+    // At 50 ms the third is at work. The second has done its work at 30 ms, and the first at 10.
+    for (const deadline of [50 * MS, 25 * MS, 5 * MS]) {
+      expect(answered({ deadline, cancel: true })).toEqual([0, 0, 0])
+      expect(answered({ deadline })).toEqual([0, 1, 1])
+    }
     // A time-out is no deadline: nobody else hears of it.
     expect(ofWorkloads(chain({ timeout: 25 * MS }))).toEqual([[1, 'timeout 1'], [1], [1]])
   })
@@ -141,7 +138,11 @@ describe('a chain of 10, 20 and 30 ms', () => {
           {},
         ],
         {
-          ...{ rate: 1, work: constant(10 * MS), workload: { ...requests(1, SECOND), deadline: 100 * MS } },
+          ...{
+            rate: 1,
+            work: constant(10 * MS),
+            workload: { ...requests(1, SECOND), deadline: 100 * MS, cancel: true },
+          },
           more: { horizon: horizon * MS, faults: [dead] },
         },
       )

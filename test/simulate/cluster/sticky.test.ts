@@ -142,7 +142,8 @@ describe('the place of a retry', () => {
 
   it.each([
     ['random,weighted-random', broken, true],
-    ['random,envoy', broken, true],
+    ['random,nginx', broken, true],
+    ['random,envoy', broken, false],
     ['random,ring', broken, false],
     ['random,weighted-random', { ...broken, service: '' }, false],
   ])('a comparison of %s with %j warns of different rules: %s', async (names, options, warns) => {

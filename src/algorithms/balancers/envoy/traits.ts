@@ -25,10 +25,12 @@ export function envoyTraits({
   policy = { by: 'round-robin' },
   breakers,
   outliers,
+  reselections = 0,
 }: Partial<EnvoyConfig>): PolicyTraits {
   return {
     ...BLIND,
-    retries: 'own',
+    retries: reselections > 0 ? 'elsewhere' : 'anywhere',
+    isProduct: true,
     ...traitsOfPolicy(policy),
     ...(breakers && {
       watchesRequests: true,

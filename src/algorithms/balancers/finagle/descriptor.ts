@@ -10,7 +10,13 @@ const slice = 'Finagle, loadbalancer/aperture/DeterministicAperture.scala'
 export const describedFinagle = described(finagle, {
   about: 'Finagle’s power of two choices',
   source: 'Finagle, finagle-core/src/main/scala/com/twitter/finagle/loadbalancer',
-  traits: { ...BY_RESPONSES, runTimeWeights: 'ignored', runsInClient: true, retries: 'own' },
+  traits: ({ maxEffort }) => ({
+    ...BY_RESPONSES,
+    runTimeWeights: 'ignored',
+    runsInClient: true,
+    retries: maxEffort === 0 ? 'elsewhere' : 'anywhere',
+    isProduct: true,
+  }),
   options: {
     load: choice(['least-loaded', 'peak-ewma'], 'least-loaded', 'what is compared', 'Finagle, LoadBalancerFactory'),
     decay: time(

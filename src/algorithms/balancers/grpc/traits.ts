@@ -12,7 +12,7 @@ const OF_POLICY: Record<GrpcConfig['policy']['by'], Partial<PolicyTraits>> = {
 export function grpcTraits({ policy, outliers }: Partial<GrpcConfig>): PolicyTraits {
   return {
     ...BLIND,
-    retries: 'own',
+    isProduct: true,
     runTimeWeights: 'ignored',
     obstacleToConnections: { kind: 'picks-each-call', option: null },
     runsInClient: true,

@@ -138,8 +138,8 @@ export const describedHaproxy = described(haproxy, {
     totalMaxconn: whole(
       'requests',
       [0, null],
-      0,
-      'the `maxconn` of the process or its frontend: further requests wait, whichever server they would go to; 0: no limit',
+      null,
+      'the `maxconn` of the process or its frontend: further requests wait, whichever server they would go to; no limit by default, or with 0',
       manual('maxconn'),
     ),
   },

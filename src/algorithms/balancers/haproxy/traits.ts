@@ -42,7 +42,13 @@ function traitsOfServers({ servers = [], queueTimeout }: Partial<HaproxyConfig>)
 
 export function haproxyTraits(config: Partial<HaproxyConfig>): PolicyTraits {
   const { balance = { by: 'roundrobin' }, totalMaxconn = 0 } = config
-  const traits: PolicyTraits = { ...BLIND, retries: 'own', ...traitsOfAlgorithm(balance), ...traitsOfServers(config) }
+  const traits: PolicyTraits = {
+    ...BLIND,
+    retries: 'own',
+    isProduct: true,
+    ...traitsOfAlgorithm(balance),
+    ...traitsOfServers(config),
+  }
   if (totalMaxconn === 0) return traits
   const { limit, obstacleToConnections } = traits
   return {

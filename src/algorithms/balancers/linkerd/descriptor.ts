@@ -8,7 +8,7 @@ const annotation = (name: string) => `Linkerd, balancer.linkerd.io/failure-accru
 export const describedLinkerd = described(linkerd, {
   about: 'Linkerd’s power of two choices by latency',
   source: 'linkerd2-proxy, linkerd/proxy/balance/src/pool/p2c.rs; tower, load/peak_ewma.rs',
-  traits: { ...BY_RESPONSES, runTimeWeights: 'ignored', retries: 'own' },
+  traits: { ...BY_RESPONSES, runTimeWeights: 'ignored', retries: 'elsewhere', isProduct: true },
   options: {
     decay: time(
       10_000_000,

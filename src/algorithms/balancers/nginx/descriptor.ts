@@ -43,8 +43,8 @@ export const describedNginx = described(nginx, {
     },
     idempotent: flag(true, 'whether a request that was sent may be sent again', proxy('proxy_next_upstream')),
     stream: flag(
-      false,
-      'whether it is in a `stream` block, where only a refused or timed-out connection counts against a server',
+      null,
+      'whether it is in a `stream` block, where only a refused or timed-out connection counts against a server; not by default',
       'nginx 1.22, ngx_stream_proxy_module, proxy_next_upstream',
     ),
   },

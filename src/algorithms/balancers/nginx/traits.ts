@@ -15,5 +15,11 @@ const OF_METHOD: Record<NginxConfig['method'], Partial<PolicyTraits>> = {
 /** Under every method, nginx counts the failures of its requests. */
 export function nginxTraits({ method = 'round-robin', servers = [] }: Partial<NginxConfig>): PolicyTraits {
   const limits = servers.map(({ maxConns = 0 }) => maxConns)
-  return { ...BY_OPEN_REQUESTS, ...OF_METHOD[method], retries: 'own', limit: limitOfServers(limits, { queues: false }) }
+  return {
+    ...BY_OPEN_REQUESTS,
+    ...OF_METHOD[method],
+    retries: 'own',
+    isProduct: true,
+    limit: limitOfServers(limits, { queues: false }),
+  }
 }

@@ -60,8 +60,10 @@ const traits: Traits<PrimaryBackupConfig> = {
 const notes: NoteTexts = {
   'hand-over': () => action('begins to hand over'),
   // The note of the promotion says more than that of its role.
-  role: role =>
-    role === 'promoting' ? null : action(role === 'waiting' ? 'is ready to take over' : `becomes ${role}`),
+  role(role) {
+    if (role === 'promoting') return null
+    return action(role === 'waiting' ? 'is ready to take over' : `becomes ${role}`)
+  },
   'election-started': term => action(`starts its promotion for term ${term}`),
 }
 

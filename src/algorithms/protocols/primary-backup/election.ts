@@ -10,7 +10,7 @@
  */
 import type { Effects, Write } from '../contract.js'
 import type { PrimaryBackupMessage } from './messages.js'
-import { type Election, type PrimaryBackupState, UNKNOWN } from './state.js'
+import { type Election, NO, type PrimaryBackupState, UNKNOWN, YES } from './state.js'
 
 type Out = Effects<PrimaryBackupMessage>
 
@@ -23,9 +23,9 @@ export function comesFirst({ election, self }: PrimaryBackupState, peer: number)
 /** Whether a peer may still follow the primary. Its copy could then become the best one, even if it is not ready yet. */
 export const awaitsRanks = ({ election, self, suspected }: PrimaryBackupState): boolean =>
   election?.rule === 'newest' &&
-  election.peerRank.some((rank, peer) => rank === UNKNOWN && peer !== self && suspected[peer] === 0)
+  election.peerRank.some((rank, peer) => rank === UNKNOWN && peer !== self && suspected[peer] === NO)
 
-export const rankToSend = ({ follows, rank }: Election): number => (follows === 1 ? UNKNOWN : rank)
+export const rankToSend = ({ follows, rank }: Election): number => (follows === YES ? UNKNOWN : rank)
 
 /** Draws the lot for a new epoch, and returns the write that keeps it. */
 export function drawLot(election: Election | undefined, out: Out): Write[] {
@@ -38,9 +38,9 @@ export function drawLot(election: Election | undefined, out: Out): Write[] {
 export function followLeader(state: PrimaryBackupState, out: Out, { rank = 0 }: PrimaryBackupMessage): void {
   const { election } = state
   if (election?.rule !== 'newest' || state.part !== 'backup') return
-  election.follows = 1
+  election.follows = YES
   election.peerRank.fill(UNKNOWN)
-  if (state.ready === 1) moveCopy(state, election, out, rank)
+  if (state.ready === YES) moveCopy(state, election, out, rank)
 }
 
 /** A host that follows the writes knows the position better than heartbeats do. */

@@ -6,7 +6,7 @@ import type { Effects, Reply } from '../contract.js'
 import type { PrimaryBackupConfig } from './config.js'
 import type { PrimaryBackupMessage } from './messages.js'
 import { broadcastHeartbeat } from './send.js'
-import { isServing, isWarned, type PrimaryBackupState } from './state.js'
+import { isServing, isWarned, NO, type PrimaryBackupState, YES } from './state.js'
 
 type Out = Effects<PrimaryBackupMessage>
 
@@ -50,14 +50,15 @@ export function onWarning(config: PrimaryBackupConfig, state: PrimaryBackupState
 }
 
 const isReady = (state: PrimaryBackupState, peer: number): boolean =>
-  state.suspected[peer] === 0 && state.peerReady[peer] === 1 && state.peerEpoch[peer] === state.epoch
+  state.suspected[peer] === NO && state.peerReady[peer] === YES && state.peerEpoch[peer] === state.epoch
 
 /** Whether the host lets this primary hand over to a peer. */
 export const mayInherit = (out: Out, peer: number): boolean => ((out.candidates?.() ?? -1) & (1 << peer)) !== 0
 
 /** The member that should replace this primary, or -1. */
-function heirOf(config: PrimaryBackupConfig, state: PrimaryBackupState, out: Out): number {
-  const among = isWarned(state, state.self) ? config.members : config.failback === true ? state.self : 0
+function chooseHeir(config: PrimaryBackupConfig, state: PrimaryBackupState, out: Out): number {
+  const preferred = config.failback === true ? state.self : 0
+  const among = isWarned(state, state.self) ? config.members : preferred
   const rankOf = (peer: number): number => state.election?.peerRank[peer] ?? 0
   let heir = -1
   for (let peer = 0; peer < among; peer++) {
@@ -75,7 +76,7 @@ export function considerHandOver(config: PrimaryBackupConfig, state: PrimaryBack
     endHandOver(state, out)
     out.note('serving', state.epoch)
   }
-  const heir = heirOf(config, state, out)
+  const heir = chooseHeir(config, state, out)
   if (heir >= 0) beginHandOver(config, state, out, heir)
 }
 

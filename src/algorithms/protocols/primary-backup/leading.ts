@@ -4,9 +4,18 @@ import { type Deferred, deferOwn, persist } from '../outbox.js'
 import type { PrimaryBackupConfig } from './config.js'
 import { drawLot, readPosition } from './election.js'
 import { endHandOver } from './hand-over.js'
-import type { Copy, Part, PrimaryBackupMessage } from './messages.js'
+import { type Copy, OUTDATED, type Part, PRIMARYS_OWN, type PrimaryBackupMessage } from './messages.js'
 import { broadcastHeartbeat } from './send.js'
-import { epochWrites, INTERVALS_TO_LISTEN, leaderOfEpoch, nextEpoch, type PrimaryBackupState } from './state.js'
+import {
+  epochWrites,
+  INTERVALS_TO_LISTEN,
+  leaderOfEpoch,
+  NO,
+  NOT_COPYING,
+  nextEpoch,
+  type PrimaryBackupState,
+  YES,
+} from './state.js'
 import { hearsOfNewerLeader, isFirstOf, isNext, lacksPrimary, mayBeStale } from './succession.js'
 
 type Out = Effects<PrimaryBackupMessage>
@@ -15,8 +24,8 @@ type Out = Effects<PrimaryBackupMessage>
 export function considerTakeOver(config: PrimaryBackupConfig, state: PrimaryBackupState, out: Out): void {
   if (!lacksPrimary(state) || hearsOfNewerLeader(state)) return setWaiting(state, out, false)
   readPosition(state, out)
-  if (state.election?.follows === 1) {
-    state.election.follows = 0
+  if (state.election?.follows === YES) {
+    state.election.follows = NO
     broadcastHeartbeat(config, state, out)
   }
   const candidates = out.candidates?.() ?? null
@@ -44,11 +53,11 @@ export function promote(
   if (mayBeStale(state) && (out.candidates?.() ?? null) === null) out.note('stale-promotion', epoch)
   setPart(state, out, 'promoting')
   state.leader = state.self
-  state.promoted = 0
-  state.announced = 0
+  state.promoted = NO
+  state.announced = NO
   state.raising = 0
   state.base = state.epoch
-  adopt(state, out, epoch, 2)
+  adopt(state, out, epoch, PRIMARYS_OWN)
   out.after('promote', time)
 }
 
@@ -58,8 +67,8 @@ export function onSynced(config: PrimaryBackupConfig, state: PrimaryBackupState,
   state.syncedEpoch = state.epoch
   if (state.election?.rule === 'random') state.election.rank = state.epoch + state.election.lot
   if (state.part !== 'promoting') return
-  state.announced = 1
-  if (state.promoted === 1) serve(config, state, out)
+  state.announced = YES
+  if (state.promoted === YES) serve(config, state, out)
   else broadcastHeartbeat(config, state, out)
 }
 
@@ -70,7 +79,8 @@ export function onSynced(config: PrimaryBackupConfig, state: PrimaryBackupState,
 export function considerRaise(config: PrimaryBackupConfig, state: PrimaryBackupState, out: Out, above: number): void {
   if (hearsOfNewerLeader(state)) return stopListening(state, out)
   const former = leaderOfEpoch(above, config.members)
-  const hasResigned = state.peerEpoch[former] >= above && state.peerLeads[former] === 0 && state.suspected[former] === 0
+  const hasResigned =
+    state.peerEpoch[former] >= above && state.peerLeads[former] === NO && state.suspected[former] === NO
   if (hasResigned) return raise(config, state, out, above)
   if (state.listens === true || state.raising > above) return
   state.listens = true
@@ -81,7 +91,7 @@ export function considerRaise(config: PrimaryBackupConfig, state: PrimaryBackupS
 export function onListened(config: PrimaryBackupConfig, state: PrimaryBackupState, out: Out): void {
   if (state.listens !== true) return
   state.listens = false
-  const above = Math.max(...state.peerEpoch.filter((_, peer) => state.suspected[peer] === 0))
+  const above = Math.max(...state.peerEpoch.filter((_, peer) => state.suspected[peer] === NO))
   if (above > state.epoch && !hearsOfNewerLeader(state)) raise(config, state, out, above)
 }
 
@@ -112,9 +122,9 @@ export function onRaised(
   state.base = state.epoch
   state.epoch = step.term
   state.syncedEpoch = step.term
-  state.announced = 1
+  state.announced = YES
   out.note('epoch', state.epoch)
-  if (state.part === 'promoting' && state.promoted === 1) {
+  if (state.part === 'promoting' && state.promoted === YES) {
     serve(config, state, out)
     return
   }
@@ -123,19 +133,13 @@ export function onRaised(
 }
 
 export function serve(config: PrimaryBackupConfig, state: PrimaryBackupState, out: Out): void {
-  state.ready = 1
+  state.ready = YES
   setPart(state, out, 'primary')
   out.note('serving', state.epoch)
   broadcastHeartbeat(config, state, out)
 }
 
-export function stepDown(
-  config: PrimaryBackupConfig,
-  state: PrimaryBackupState,
-  out: Out,
-  ready: 0 | 1,
-  copy: Copy,
-): void {
+export function stepDown(config: PrimaryBackupConfig, state: PrimaryBackupState, out: Out, copy: Copy): void {
   out.cancel('promote')
   if (state.awaitsClients === true) {
     state.awaitsClients = false
@@ -144,9 +148,9 @@ export function stepDown(
   stopListening(state, out)
   endHandOver(state, out)
   setPart(state, out, 'backup')
-  state.announced = 0
+  state.announced = NO
   state.raising = 0
-  state.ready = ready
+  state.ready = copy === OUTDATED ? NO : YES
   state.leader = -1
   adopt(state, out, state.epoch, copy)
   broadcastHeartbeat(config, state, out)
@@ -161,8 +165,8 @@ export function adopt(state: PrimaryBackupState, out: Out, epoch: number, copy: 
 }
 
 export function cancelResync(state: PrimaryBackupState, out: Out): void {
-  if (state.resyncing === 0) return
-  state.resyncing = 0
+  if (state.resyncing === NOT_COPYING) return
+  state.resyncing = NOT_COPYING
   out.cancel('resync')
 }
 

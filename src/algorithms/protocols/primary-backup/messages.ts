@@ -1,11 +1,12 @@
 /** Role of a member. `promoting`: about to become primary. `backup`: all others. */
 export type Part = 'primary' | 'promoting' | 'backup'
 
-/**
- * Rank of a member's copy in its epoch: 2 is the primary's own, 1 an up-to-date copy, 0 an outdated one. It is on disk,
- * because it decides which copy is best after all members went down together.
- */
-export type Copy = 0 | 1 | 2
+export const OUTDATED = 0
+export const UP_TO_DATE = 1
+export const PRIMARYS_OWN = 2
+
+/** Rank of a member's copy in its epoch. It is on disk, because it decides which copy is best after all members went down together. */
+export type Copy = typeof OUTDATED | typeof UP_TO_DATE | typeof PRIMARYS_OWN
 
 /** Sent by every member to all others. A change of role is sent at once. */
 export interface PrimaryBackupMessage {

@@ -7,7 +7,7 @@ import { considerTakeOver, onListened, onRaised, onSynced, serve } from './leadi
 import { describe, type PrimaryBackupMessage } from './messages.js'
 import { onHeartbeat, onSuspect } from './receive.js'
 import { broadcastHeartbeat } from './send.js'
-import { init, isServing, type PrimaryBackupState } from './state.js'
+import { COPIED, COPYING, init, isServing, NO, NOT_COPYING, type PrimaryBackupState, YES } from './state.js'
 import { lacksPrimary } from './succession.js'
 
 type Out = Effects<PrimaryBackupMessage>
@@ -55,7 +55,7 @@ function step(
       onSuspect(config, state, out, input.peer)
       break
     case 'trust':
-      state.suspected[input.peer] = 0
+      state.suspected[input.peer] = NO
       break
     case 'request':
       if (isServing(state)) out.reply(input.id, { kind: 'done', epoch: state.epoch })
@@ -98,14 +98,14 @@ function onTimer(config: PrimaryBackupConfig, state: PrimaryBackupState, out: Ou
     out.after('learn', config.clientsLearn)
   } else if ((name === 'promote' || name === 'learn') && state.part === 'promoting') {
     if (state.awaitsClients === true) state.awaitsClients = false
-    state.promoted = 1
+    state.promoted = YES
     if (state.syncedEpoch === state.epoch) serve(config, state, out)
   } else if (name === 'hand-over') {
     onHandOverDone(config, state, out)
   } else if (name === 'listen') {
     onListened(config, state, out)
-  } else if (name === 'resync' && state.resyncing === 1) {
-    state.resyncing = 2
+  } else if (name === 'resync' && state.resyncing === COPYING) {
+    state.resyncing = COPIED
   }
 }
 
@@ -120,9 +120,9 @@ function status(config: PrimaryBackupConfig, state: PrimaryBackupState): Status 
     pending:
       (isSynced(state.outbox) ? 0 : 1) +
       (state.part === 'promoting' || state.handOver !== undefined ? 1 : 0) +
-      (state.resyncing === 0 ? 0 : 1) +
+      (state.resyncing === NOT_COPYING ? 0 : 1) +
       (state.listens === true ? 1 : 0),
     ...(state.awaitsClients === true && { step: 'learn' as const }),
-    ...(config.stale === 'refuse' && state.part === 'backup' && state.ready === 0 && { awaitsAll: true }),
+    ...(config.stale === 'refuse' && state.part === 'backup' && state.ready === NO && { awaitsAll: true }),
   }
 }

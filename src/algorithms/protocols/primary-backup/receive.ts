@@ -4,9 +4,9 @@ import type { PrimaryBackupConfig } from './config.js'
 import { followLeader } from './election.js'
 import { considerHandOver, mayInherit, setWarned } from './hand-over.js'
 import { adopt, cancelResync, considerRaise, considerTakeOver, promote, stepDown } from './leading.js'
-import type { PrimaryBackupMessage } from './messages.js'
+import { OUTDATED, PRIMARYS_OWN, type PrimaryBackupMessage, UP_TO_DATE } from './messages.js'
 import { broadcastHeartbeat, sendHeartbeat } from './send.js'
-import { isServing, type PrimaryBackupState } from './state.js'
+import { COPIED, COPYING, isServing, NO, NOT_COPYING, type PrimaryBackupState, YES } from './state.js'
 
 type Out = Effects<PrimaryBackupMessage>
 
@@ -19,10 +19,10 @@ export function onHeartbeat(
 ): void {
   if (message.epoch < state.peerEpoch[from]) return
   state.peerEpoch[from] = message.epoch
-  state.peerReady[from] = message.ready ? 1 : 0
+  state.peerReady[from] = message.ready ? YES : NO
   state.peerCopy[from] = message.copy
   state.peerFollows[from] = message.follows ?? 0
-  state.peerLeads[from] = message.part === 'backup' ? 0 : 1
+  state.peerLeads[from] = message.part === 'backup' ? NO : YES
   if (state.election !== undefined) state.election.peerRank[from] = message.rank ?? 0
   setWarned(state, from, message.warned === true)
   if (message.part === 'backup') onBackup(config, state, out, from, message)
@@ -47,9 +47,9 @@ function onPrimary(
     return
   }
   if (message.epoch > state.epoch) {
-    const copy = isInStep(state, message) ? 1 : 0
-    state.ready = copy
-    if (state.part !== 'backup') stepDown(config, state, out, copy, copy)
+    const copy = isInStep(state, message) ? UP_TO_DATE : OUTDATED
+    state.ready = copy === UP_TO_DATE ? YES : NO
+    if (state.part !== 'backup') stepDown(config, state, out, copy)
     adopt(state, out, message.epoch, copy)
   }
   if (state.leader !== from) {
@@ -57,9 +57,9 @@ function onPrimary(
     cancelResync(state, out)
     out.note('leader', from)
   }
-  if (message.part === 'primary' && state.ready === 0) resync(config, state, out)
+  if (message.part === 'primary' && state.ready === NO) resync(config, state, out)
   followLeader(state, out, message)
-  if (message.heir === state.self && state.ready === 1) promote(config, state, out, constant(0))
+  if (message.heir === state.self && state.ready === YES) promote(config, state, out, constant(0))
 }
 
 /**
@@ -67,14 +67,14 @@ function onPrimary(
  * until its end.
  */
 function resync(config: PrimaryBackupConfig, state: PrimaryBackupState, out: Out): void {
-  if (state.resyncing === 0) {
-    state.resyncing = 1
+  if (state.resyncing === NOT_COPYING) {
+    state.resyncing = COPYING
     const time = out.copyTime?.() ?? null
     out.after('resync', time === null ? config.resync : constant(time))
-  } else if (state.resyncing === 2) {
-    state.resyncing = 0
-    state.ready = 1
-    adopt(state, out, state.epoch, 1)
+  } else if (state.resyncing === COPIED) {
+    state.resyncing = NOT_COPYING
+    state.ready = YES
+    adopt(state, out, state.epoch, UP_TO_DATE)
     out.note('resynced', state.epoch)
     broadcastHeartbeat(config, state, out)
   }
@@ -88,7 +88,7 @@ function isInStep(state: PrimaryBackupState, message: PrimaryBackupMessage): boo
   // When two members promote themselves at the same time, the copy of the one that yields is as up to date as before.
   const epoch = state.part === 'promoting' ? state.base : state.epoch
   const hasOwnWrites = state.part === 'primary' && state.handOver?.isDone !== true
-  if (state.ready === 0 || hasOwnWrites || epoch !== message.base) return false
+  if (state.ready === NO || hasOwnWrites || epoch !== message.base) return false
   return epoch > 0 || message.part === 'promoting'
 }
 
@@ -105,25 +105,23 @@ function onBackup(
     cancelResync(state, out)
   }
   if (state.part !== 'backup' && message.epoch > state.epoch) considerRaise(config, state, out, message.epoch)
-  const caughtUp = message.ready && message.epoch === state.epoch
-  if ((config.handOver ?? state.warned ?? state.handOver) !== undefined) {
-    considerHandOver(config, state, out)
-  } else if (
-    config.failback === true &&
-    state.part === 'primary' &&
-    from < state.self &&
-    caughtUp &&
-    mayInherit(out, from)
-  ) {
+  const handsOverInTime = (config.handOver ?? state.warned ?? state.handOver) !== undefined
+  if (handsOverInTime) considerHandOver(config, state, out)
+  else if (config.failback === true && isReadyToFailBack(state, out, from, message)) {
     out.note('hand-over', from)
-    stepDown(config, state, out, 1, 2)
-    return
+    return stepDown(config, state, out, PRIMARYS_OWN)
   }
   considerTakeOver(config, state, out)
 }
 
+/** Whether this member is the primary, and a member that is preferred to it has caught up. */
+function isReadyToFailBack(state: PrimaryBackupState, out: Out, from: number, message: PrimaryBackupMessage): boolean {
+  const hasCaughtUp = message.ready && message.epoch === state.epoch
+  return state.part === 'primary' && from < state.self && hasCaughtUp && mayInherit(out, from)
+}
+
 export function onSuspect(config: PrimaryBackupConfig, state: PrimaryBackupState, out: Out, peer: number): void {
-  state.suspected[peer] = 1
+  state.suspected[peer] = YES
   if (peer === state.leader) cancelResync(state, out)
   if (state.handOver !== undefined) considerHandOver(config, state, out)
   considerTakeOver(config, state, out)

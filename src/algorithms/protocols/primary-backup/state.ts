@@ -1,7 +1,19 @@
 import type { Stored, Write } from '../contract.js'
 import { newOutbox, type Outbox } from '../outbox.js'
 import type { ElectionRule, PrimaryBackupConfig } from './config.js'
-import type { Copy, Part, PrimaryBackupMessage } from './messages.js'
+import { type Copy, OUTDATED, type Part, type PrimaryBackupMessage, UP_TO_DATE } from './messages.js'
+
+/** Flags are numbers, because the fingerprints of runs contain them. */
+export const NO = 0
+export const YES = 1
+
+/** The stages of a copy from the primary. A copy that is `COPIED` waits for a sign that the primary is still alive. */
+export const NOT_COPYING = 0
+export const COPYING = 1
+export const COPIED = 2
+
+/** The epoch of a peer before its first heartbeat. */
+export const UNHEARD = -1
 
 export interface PrimaryBackupState {
   self: number
@@ -13,26 +25,23 @@ export interface PrimaryBackupState {
   syncedEpoch: number
   /** As a leader: the epoch of its copy before this one. */
   base: number
-  /** 1 when the epoch of the present promotion is on disk. From then on heartbeats carry it. */
+  /** `YES` when the epoch of the present promotion is on disk. From then on heartbeats carry it. */
   announced: number
   /** The epoch in which a primary will continue, while it is being written; 0 for none. */
   raising: number
   /** True while a leader listens for the leader of a higher epoch, before it raises its own. */
   listens?: boolean
-  /** 1 while this member's copy allows a promotion. */
+  /** `YES` while this member's copy allows a promotion. */
   ready: number
   /** Peer believed to be primary or promoting, or -1. */
   leader: number
-  /**
-   * 1 during a copy from the primary, 2 when the copy is complete and the primary has not yet confirmed that it is
-   * alive.
-   */
+  /** The stage of its copy from the primary. */
   resyncing: number
-  /** 1 once the promotion time has passed; serving begins when the epoch is synced too. */
+  /** `YES` once the promotion time has passed; serving begins when the epoch is synced too. */
   promoted: number
-  /** By peer: 1 while the failure detector suspects it. */
+  /** By peer: `YES` while the failure detector suspects it. */
   suspected: number[]
-  /** By peer, from its last heartbeat: epoch (-1 before the first), 1 if primary or promoting, 1 if ready, its copy. */
+  /** By peer, from its last heartbeat: its epoch, whether it is primary or promoting, whether it is ready, and its copy. */
   peerEpoch: number[]
   peerLeads: number[]
   peerReady: number[]
@@ -65,7 +74,7 @@ export interface Election {
   rank: number
   /** Of `random`: the lot for `epoch`, which may not be on disk yet. */
   lot: number
-  /** Of `newest`: 1 while this member follows a primary, so that its rank is not final. */
+  /** Of `newest`: `YES` while this member follows a primary, so that its rank is not final. */
   follows: number
   /** By peer, from its last heartbeat. */
   peerRank: number[]
@@ -78,11 +87,11 @@ function firstElection({ members, elect: rule }: PrimaryBackupConfig, { values }
   if (rule === undefined) return null
   const { epoch = 0, lot = 0, position = 0 } = values as { epoch?: number; lot?: number; position?: number }
   const rank = rule === 'random' ? epoch + lot : 0 - position
-  return { rule, rank, lot, follows: 0, peerRank: Array.from({ length: members }, () => UNKNOWN) }
+  return { rule, rank, lot, follows: NO, peerRank: Array.from({ length: members }, () => UNKNOWN) }
 }
 
 export function init(config: PrimaryBackupConfig, self: number, stored: Stored): PrimaryBackupState {
-  const { epoch = 0, copy = 1 } = stored.values as { epoch?: number; copy?: Copy }
+  const { epoch = 0, copy = UP_TO_DATE } = stored.values as { epoch?: number; copy?: Copy }
   const all = (value: number): number[] => {
     // `Array.from` and `fill` would take longer than the rest of a restart.
     const list: number[] = []
@@ -97,18 +106,18 @@ export function init(config: PrimaryBackupConfig, self: number, stored: Stored):
     copy,
     syncedEpoch: epoch,
     base: 0,
-    announced: 0,
+    announced: NO,
     raising: 0,
     // Before the first epoch there are no writes that a copy could lack.
-    ready: epoch === 0 ? 1 : 0,
+    ready: epoch === 0 ? YES : NO,
     leader: -1,
-    resyncing: 0,
-    promoted: 0,
-    suspected: all(0),
-    peerEpoch: all(-1),
-    peerLeads: all(0),
-    peerReady: all(0),
-    peerCopy: all(0),
+    resyncing: NOT_COPYING,
+    promoted: NO,
+    suspected: all(NO),
+    peerEpoch: all(UNHEARD),
+    peerLeads: all(NO),
+    peerReady: all(NO),
+    peerCopy: all(OUTDATED),
     peerFollows: all(0),
     outbox: newOutbox(),
     ...(election !== null && { election }),

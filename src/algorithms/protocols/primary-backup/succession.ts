@@ -1,12 +1,13 @@
 import type { PrimaryBackupConfig } from './config.js'
 import { awaitsRanks, comesFirst } from './election.js'
-import type { PrimaryBackupState } from './state.js'
+import { PRIMARYS_OWN } from './messages.js'
+import { NO, type PrimaryBackupState, UNHEARD, YES } from './state.js'
 
 /** Whether this member is a backup that knows of no live primary. */
 export function lacksPrimary(state: PrimaryBackupState): boolean {
   if (state.part !== 'backup') return false
   for (let peer = 0; peer < state.peerLeads.length; peer++) {
-    if (peer !== state.self && state.peerLeads[peer] === 1 && state.suspected[peer] === 0) return false
+    if (peer !== state.self && state.peerLeads[peer] === YES && state.suspected[peer] === NO) return false
   }
   return true
 }
@@ -15,7 +16,7 @@ export function lacksPrimary(state: PrimaryBackupState): boolean {
 export function epochOfLiveLeader({ peerLeads, peerEpoch, suspected }: PrimaryBackupState): number {
   let epoch = 0
   for (let peer = 0; peer < peerLeads.length; peer++)
-    if (peerLeads[peer] === 1 && suspected[peer] === 0) epoch = Math.max(epoch, peerEpoch[peer])
+    if (peerLeads[peer] === YES && suspected[peer] === NO) epoch = Math.max(epoch, peerEpoch[peer])
   return epoch
 }
 
@@ -25,7 +26,7 @@ export function epochOfLiveLeader({ peerLeads, peerEpoch, suspected }: PrimaryBa
  */
 export function hearsOfNewerLeader({ peerFollows, suspected, epoch }: PrimaryBackupState): boolean {
   for (let peer = 0; peer < peerFollows.length; peer++)
-    if (peerFollows[peer] > epoch && suspected[peer] === 0) return true
+    if (peerFollows[peer] > epoch && suspected[peer] === NO) return true
   return false
 }
 
@@ -33,7 +34,7 @@ export function hearsOfNewerLeader({ peerFollows, suspected, epoch }: PrimaryBac
 export function isNext(config: PrimaryBackupConfig, state: PrimaryBackupState): boolean {
   if (state.epoch === 0 && !knowsOfAll(state)) return false
   if (awaitsRanks(state)) return false
-  return state.ready === 1 ? isPreferred(state) : isBestLeft(config, state)
+  return state.ready === YES ? isPreferred(state) : isBestLeft(config, state)
 }
 
 /** Whether this member comes first among the candidates that its host has named, as a bit mask. */
@@ -46,7 +47,7 @@ export function isFirstOf(candidates: number, state: PrimaryBackupState): boolea
 /** The most preferred member that can be promoted and is not suspected. */
 function isPreferred(state: PrimaryBackupState): boolean {
   for (let peer = 0; peer < state.peerReady.length; peer++) {
-    if (state.suspected[peer] === 0 && state.peerReady[peer] === 1 && comesFirst(state, peer)) return false
+    if (state.suspected[peer] === NO && state.peerReady[peer] === YES && comesFirst(state, peer)) return false
   }
   return true
 }
@@ -61,8 +62,8 @@ function isBestLeft(config: PrimaryBackupConfig, state: PrimaryBackupState): boo
   const refuse = config.stale === 'refuse'
   for (let peer = 0; peer < config.members; peer++) {
     if (peer === state.self) continue
-    if (state.suspected[peer] === 1 && !refuse) continue
-    if (state.peerEpoch[peer] === -1 || state.peerReady[peer] === 1) return false
+    if (state.suspected[peer] === YES && !refuse) continue
+    if (state.peerEpoch[peer] === UNHEARD || state.peerReady[peer] === YES) return false
     if (isBetterCopy(state, peer)) return false
   }
   return true
@@ -80,7 +81,7 @@ function isBetterCopy(state: PrimaryBackupState, peer: number): boolean {
  */
 function knowsOfAll(state: PrimaryBackupState): boolean {
   for (let peer = 0; peer < state.peerEpoch.length; peer++) {
-    if (peer !== state.self && state.peerEpoch[peer] === -1 && state.suspected[peer] === 0) return false
+    if (peer !== state.self && state.peerEpoch[peer] === UNHEARD && state.suspected[peer] === NO) return false
   }
   return true
 }
@@ -90,8 +91,8 @@ function knowsOfAll(state: PrimaryBackupState): boolean {
  * was the last primary and all others have answered.
  */
 export function mayBeStale(state: PrimaryBackupState): boolean {
-  if (state.ready === 1) return false
-  if (state.copy !== 2) return true
-  for (let peer = 0; peer < state.suspected.length; peer++) if (state.suspected[peer] === 1) return true
+  if (state.ready === YES) return false
+  if (state.copy !== PRIMARYS_OWN) return true
+  for (let peer = 0; peer < state.suspected.length; peer++) if (state.suspected[peer] === YES) return true
   return false
 }

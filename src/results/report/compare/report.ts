@@ -11,6 +11,7 @@ import { duringText, hoursLines } from '../format/service-hours.js'
 import { answerOf, notesBeside, quietAnswer, shownVerdict } from './answer.js'
 import { areCausesOfMetric, causeFacts, causeTable } from './causes.js'
 import { addCurve, addGrid } from './curve-text.js'
+import { describeDesignNames } from './design-names.js'
 import { cheapestOf, featuredVariant } from './findings.js'
 import { briefMethod, methodFacts } from './method.js'
 import { briefNotes, notesForPage } from './notes.js'
@@ -75,7 +76,8 @@ export function renderCompareMarkdown(result: CompareResult, quiet = false): str
 /** A comparison: the answer, the variants, then the method and the command that repeats it. */
 export function compareReport(result: CompareResult, format: ReportFormat, variants: Blocks): Report {
   const { name, stopped, expectations, notes, reproduce } = result
-  const lines = hoursLines([{ id: result.service ?? '', hours: result.serviceHours }]).map(text => ({ text }))
+  const hours = hoursLines([{ id: result.service ?? '', hours: result.serviceHours }])
+  const lines = [...describeDesignNames(result), ...hours].map(text => ({ text }))
   const rows = expectations.map(e => ({
     ...e,
     text: targetText(e),
@@ -123,7 +125,9 @@ const plotOf = (result: CompareResult, height?: number): Blocks[number] =>
 export function unansweredLines(result: CompareResult): string[] {
   const { variants, columns } = mainTable(result)
   const isShown = columns.some(({ cell }) => variants.some(variant => cell(variant) === NO_LATENCY))
-  return isShown ? [`${NO_LATENCY}: too many requests failed, such as over 1% for a p99`] : []
+  // A note on the variants without a value says the same, with their names.
+  const isExplained = result.notes.some(({ code, severity }) => code === 'R438' && severity === 'note')
+  return isShown && !isExplained ? [`${NO_LATENCY}: too many requests failed, such as over 1% for a p99`] : []
 }
 
 /** Variants whose causes fit the screen. */
@@ -143,7 +147,9 @@ function briefBlocks(result: CompareResult): Blocks {
   const chosen = cheapestOf(result)?.variant
   // The rows end with the cheapest variant that meets the target, if that is further down.
   const from = chosen === undefined ? 0 : Math.max(0, variants.indexOf(chosen) + 1 - MOST_BRIEF)
-  const shown = variants.slice(from, from + MOST_BRIEF)
+  // The last line must not cite a variant that the table hides.
+  const cited = answerOf(result).flatMap(part => (typeof part === 'string' ? [] : [part.name]))
+  const shown = variants.filter(({ name }, i) => (i >= from && i < from + MOST_BRIEF) || cited.includes(name))
   const hidden = variants.length - shown.length
   const tables = [0, 1, 2, 3, 4].map(step =>
     tableOf(result, { variants: shown, columns: narrowed(columns, step) }, true),

@@ -31,6 +31,12 @@ export const aside = (text: Content): Content => text !== '' && html`<p class="a
 /** A duration such as `21m 36s` must not break at the end of a line. */
 export const unbroken = (text: string): string => text.replace(/(?<=\d[a-z]) (?=\d+[a-z]\b)/g, '\u00a0')
 
+/** Nor must an interval such as `6–9`. */
+export const keepIntervalsWhole = (text: string): Content =>
+  text
+    .split(/(\d[\w.,%]*–\d[\w.,%]*)/)
+    .map((part, i) => (i % 2 === 0 ? part : html`<span class="whole">${part}</span>`))
+
 /** A name from the user's file, in code type. */
 export const named = (id: string): Markup => html`<code>${id}</code>`
 
@@ -65,7 +71,7 @@ export function folded(summary: Content, ...content: readonly Content[]): Conten
 }
 
 /** A figure with at most a few words around it: `about 99.9%`, `21m 36s`, `+3 to +5`. */
-const FIGURE = /^(about |[≥≤<>+–-] ?)?\d[^;]{0,18}$|^(–|inf|never|none seen)$/
+const FIGURE = /^(about |[≥≤<>+–-] ?)?\d[^;]{0,18}$|^(–|inf|never|none seen|no response)$/
 
 /** Empty columns are left out, and figures end below each other. On a phone, the rows of a wide table become cards. */
 export function table({ titles, rows }: Table<Content>): Content {

@@ -23,6 +23,7 @@ import {
   folded,
   grid,
   header,
+  keepIntervalsWhole,
   method,
   named,
   notes,
@@ -148,7 +149,7 @@ const OPENING_WORD = /^(the|a|an|each|at|undecided|without|in|with|no)\b(?!-)/
 const asSentence = (line: string): string => `${line.replace(OPENING_WORD, capitalized).replace(/\.$/, '')}.`
 
 export const withCode = (text: string): Content =>
-  text.split(/`([^`]*)`/).map((part, i) => (i % 2 === 0 ? part : named(part)))
+  text.split(/`([^`]*)`/).map((part, i) => (i % 2 === 0 ? keepIntervalsWhole(part) : named(part)))
 
 /** Rankings with charts come last, side by side. */
 export function contentOf(blocks: Blocks): Content {

@@ -38,13 +38,19 @@ export function adviceFigure(stored: Advice, most?: number, measured?: number): 
   const finding =
     steps.at(-1)?.meets || byEstimate !== ''
       ? `${steps.length === 1 ? 'One change reaches' : `${counted(steps.length, 'change')} together reach`} the target of ${goal}${byEstimate}`
-      : `These changes ${rows.some(row => row.isBound) ? 'may ' : ''}bring ${inMetric ? 'it' : 'the service'} closer to the target of ${goal}`
+      : `${describeEffect(rows)} ${inMetric ? 'it' : 'the service'} closer to the target of ${goal}`
   const providers = providersText(advice)
   // The advice has its own figure for the unchanged system. The page names it only where a gain would look like harm.
   const looksWorse = measured !== undefined && rows.some(({ unavailability }) => unavailability >= measured)
   const remark =
     adviceRemark(advice, rows, looksWorse ? measured : before) + (providers === null ? '' : `. Providers ${providers}`)
   return changesFigure(rows, { finding, before, target, remark, inMetric })
+}
+
+function describeEffect(rows: readonly AdviceRow[]): string {
+  const subject = rows.length === 1 ? 'This change' : 'These changes'
+  if (rows.some(row => row.isBound)) return `${subject} may bring`
+  return `${subject} ${rows.length === 1 ? 'brings' : 'bring'}`
 }
 
 /** Whether the overview of a page leaves out some advice. */

@@ -2,6 +2,7 @@
 import { sum } from '../../../base/numerics/index.js'
 import { type ComparedVariant, type CompareResult, isAbout, type SystemView } from '../../index.js'
 import { causesOf, totalOf } from '../compare/causes.js'
+import { findDesignName } from '../compare/design-names.js'
 import { estimateText, periodOfValue, withPeriod } from '../compare/numbers.js'
 import { type Review, recommendationOf } from '../compare/recommendation.js'
 import { folded, named } from '../document/html-elements.js'
@@ -47,13 +48,16 @@ function headOf(result: CompareResult, variant: ComparedVariant, isChosen: boole
   const { name, cost } = variant
   const value = decidingFigure(result, variant, estimate => withPeriod(estimateText(estimate, by), periodOfValue(by)))
   const price = cost !== null && html`<p>It costs ${money(cost.running, cost.currency)} a month.</p>`
-  return html`<h3>${named(name)} ${standingBadge(result, variant)}
+  const title = findDesignName(variant)
+  return html`<h3>${title === null ? named(name) : html`${title} (${named(name)})`} ${standingBadge(result, variant)}
     ${isChosen && html` <span class="badge advised">recommended</span>`}</h3>
     <p>${named(by.text)} ${value}</p>${price}`
 }
 
 const changedPaths = ({ settings = {} }: ComparedVariant, { settings: old = {} }: ComparedVariant): string[] =>
-  [...new Set([...Object.keys(settings), ...Object.keys(old)])].filter(path => settings[path] !== old[path])
+  [...new Set([...Object.keys(settings), ...Object.keys(old)])].filter(
+    path => path !== 'name' && settings[path] !== old[path],
+  )
 
 function changesOf(variant: ComparedVariant, reference: ComparedVariant): Content {
   const paths = changedPaths(variant, reference)

@@ -1,5 +1,6 @@
 import type { CompareResult, TrafficOverTime } from '../../index.js'
 import { answerOf, tradeOffOf } from '../compare/answer.js'
+import { describeDesignNames } from '../compare/design-names.js'
 import { cheapestOf, featuredVariant } from '../compare/findings.js'
 import { briefMethod } from '../compare/method.js'
 import { methodNotes, notesForPage } from '../compare/notes.js'
@@ -61,6 +62,7 @@ export function compareSections(
   const servers = serverFigure(result, traffic)
   const variants = [
     isListed && variantTable(result),
+    describeDesignNames(result).map(line => aside(line)),
     unansweredLines(result).map(line => aside(line)),
     targetLines(result).map(line => aside(sentenceContent(line))),
   ]

@@ -44,6 +44,11 @@ export function runSections(result: RunResult, entry: PageExtras = {}): Content 
   const durability = durabilitySection(durabilitySections(result.services, 'html'))
   const isAboutLoss = isAbout(subjects.targets[0]?.metric, 'durability')
   const overTime = section('Errors and latency over time', outcomeFigures(traffic))
+  const months = section('Month by month', monthFigures(subjects))
+  // A mean that is within the budget does not show why single months are not.
+  const isAboutMonths = isAbout(subjects.targets[0]?.metric, 'periods')
+  // The charts of a sample show one fault of many, which need not be the largest cause.
+  const opensWithCharts = isAboutRequests && result.sampled === undefined
   const overview = [
     isAboutLoss && durability,
     isAboutRequests && section('What users get', requestOverview(subjects)),
@@ -71,7 +76,7 @@ export function runSections(result: RunResult, entry: PageExtras = {}): Content 
     ),
     section('Rollouts, drains and scaling', contentOf(report.summary.filter(isOfOperations))),
     section('Pages', pagerFigures(result)),
-    section('Month by month', monthFigures(subjects)),
+    !isAboutMonths && months,
     section(
       'The worst outage',
       timelines.length > 0 ? watching.figures : storedOutage(result.worstOutage),
@@ -102,10 +107,10 @@ export function runSections(result: RunResult, entry: PageExtras = {}): Content 
       tiles: tilesOfRun(subjects),
       remarks: remarksOfRun(subjects),
       figures: [riskNotes(subjects), rangeNotes(result.expectations), recordFigures(result)],
-      opening: isAboutRequests && overTime,
+      opening: isAboutMonths ? months : opensWithCharts && overTime,
       system: system !== undefined && systemFigure(system, services[0] && sharesOf(services[0], result)),
       overview,
-      links: [watching.links, !isAboutRequests && overTime],
+      links: [watching.links, (isAboutMonths || !opensWithCharts) && overTime],
       charts,
       appendix: folded('The scenario', code(result.text)),
     },

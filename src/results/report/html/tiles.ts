@@ -1,5 +1,5 @@
 import type { Verdict } from '../../index.js'
-import { unbroken } from '../document/html-elements.js'
+import { keepIntervalsWhole, unbroken } from '../document/html-elements.js'
 import { type Content, html } from '../drawing/markup.js'
 
 /** A key figure at the top of a page. */
@@ -23,7 +23,7 @@ export function tiles(all: readonly (Tile | false | null)[]): Content {
     .slice(0, MOST_TILES)
     .map(
       ({ label, value, note = null, verdict }) =>
-        html`<li class="${verdict ?? ''}"><span>${label}</span> <b class="${value.length > LONGEST_LARGE && 'long'}">${value}</b> <small>${typeof note === 'string' ? unbroken(note) : note}</small></li>`,
+        html`<li class="${verdict ?? ''}"><span>${label}</span> <b class="${value.length > LONGEST_LARGE && 'long'}">${value}</b> <small>${typeof note === 'string' ? keepIntervalsWhole(unbroken(note)) : note}</small></li>`,
     )
   return items.length > 0 && html`<ul class="tiles">${items}</ul>`
 }

@@ -124,9 +124,15 @@ function latencyFigure(traffic: TrafficOverTime): Content {
   const [lowest, highest] = [best, worst].map(({ p99 }) => peakOf(p99))
   const overall = ({ latency }: TrafficSeries, p: number): string => duration(histogramQuantile(latency, p))
   const isFlat = all.every(({ p99 }) => p99.every(value => value === null || value > 0.9 * highest.value))
-  const other = lowest.value < 0.9 * highest.value && html`, and ${duration(lowest.value)}${withName(traffic, best)}`
-  const caveat =
-    all.length > 1 && all.some(series => failedShareOf(series) > 0.01) && ' Slow requests that fail are missing here.'
+  // Where over 1% fail, the p99 of the others flatters, because the slow requests are those that fail.
+  const isFlattered = (series: TrafficSeries): boolean => failedShareOf(series) > 0.01
+  const isLower = lowest.value < 0.9 * highest.value && !isFlattered(best)
+  const other = isLower && html`, and ${duration(lowest.value)}${withName(traffic, best)}`
+  const caveat = all.length > 1 && all.some(isFlattered) && ' Slow requests that fail are missing here.'
+  const summarize = (series: TrafficSeries): string =>
+    isFlattered(series)
+      ? `${shareText(failedShareOf(series))} fail · p99 of the rest ${overall(series, 0.99)}`
+      : `p50 ${overall(series, 0.5)} · p99 ${overall(series, 0.99)}`
   return panelsFigure(
     traffic,
     {
@@ -135,11 +141,12 @@ function latencyFigure(traffic: TrafficOverTime): Content {
         : html`p99 reaches ${duration(highest.value)}${withName(traffic, worst)}${whenText(traffic, worst, highest.at)}${other}`,
       measure: 'latency',
       key: html`The charts show the latency of successful requests.${caveat} ${keyEntry('line p99', 'p99')}${keyEntry('line p50', 'p50')}`,
-      titles: ['', 'p50', 'p99', 'highest p99', 'at'],
+      titles: ['', 'failed', 'p50', 'p99', 'highest p99', 'at'],
       rows: all.map(series => {
         const { value, at } = peakOf(series.p99)
         return [
           named(series.name),
+          shareText(failedShareOf(series)),
           overall(series, 0.5),
           overall(series, 0.99),
           duration(value),
@@ -149,7 +156,7 @@ function latencyFigure(traffic: TrafficOverTime): Content {
     },
     all.map(series => ({
       series,
-      summary: `p50 ${overall(series, 0.5)} · p99 ${overall(series, 0.99)}`,
+      summary: summarize(series),
       layers: [
         { style: 'line p50', values: series.p50 },
         { style: 'line p99', values: series.p99 },

@@ -5,7 +5,6 @@ import {
   isAboutScenario,
   isContradicted,
   isDecidedByFormula,
-  limitsDowntime,
   type Note,
   operand,
   promisesAvailability,
@@ -14,48 +13,36 @@ import {
   shellCommand,
   type WorkloadResult,
 } from '../../index.js'
-import {
-  type Blocks,
-  type Brief,
-  type ExpectationRow,
-  type Fact,
-  factsBlock,
-  type ReportFormat,
-} from '../document/blocks.js'
+import { type Blocks, type Brief, type Fact, factsBlock, type ReportFormat } from '../document/blocks.js'
 import { formulaLines, observed, shortfall } from '../format/expectation.js'
 import { firstOutageLines } from '../format/first-outage.js'
 import { availabilityInterval, availabilityValue, counted, duration, durationInterval } from '../format/numbers.js'
-import {
-  byUrgency,
-  FOR_CHECK,
-  firstOf,
-  LIST_COLUMNS,
-  MOST_UNTARGETED,
-  QUALIFYING,
-  targetsText,
-  withFewPasses,
-} from './brief.js'
+import { byUrgency, FOR_CHECK, MOST_UNTARGETED, QUALIFYING, targetsText } from './brief.js'
 import { explainData, holderOf, isReplicated, losesWrites } from './data-facts.js'
 import { explainDurability, lossRisks } from './durability-facts.js'
 import { adviceUnder, type Explained, type Explanation, explainService, explainWorkload } from './explanations.js'
 import { availabilityText, downtimeIn, periodOf } from './facts.js'
 import { dataRisks, failoverDataOf } from './failover-facts.js'
+import {
+  type ExplainedData,
+  type Explainer,
+  explainEntries,
+  listOthers,
+  listRows,
+  type ScreenEntry,
+} from './first-screen.js'
 import { pagerAnswer, pagersOf } from './paging.js'
 import { rangesLines } from './range-lines.js'
 import { operationFacts, reactionFacts } from './reaction-facts.js'
 import { missedText, recordFacts } from './record-facts.js'
 import { explainRestores, isMostlyOfFailovers } from './restore-facts.js'
 import { slaLines } from './sla-facts.js'
-import { linesFor, scopeOfRun } from './verdict-scope.js'
+import { scopeOfRun } from './verdict-scope.js'
 
 type Subject = ServiceResult | WorkloadResult
 
-/** A line of the answer. Its subject is absent for nodes, domains and detectors. */
-interface Entry {
-  readonly row: ExpectationRow
-  readonly subject?: Subject
-  readonly target?: ExpectationResult
-}
+/** Nodes, domains and detectors are no subjects. */
+type Entry = ScreenEntry<Subject, ExpectationResult>
 
 const isWorkload = (subject: Subject): subject is WorkloadResult => 'requests' in subject
 
@@ -65,15 +52,10 @@ export function answerOf(result: RunResult, format: ReportFormat, details: boole
   if (result.scenario.forCheck && isIdle)
     return { blocks: [], brief: { ...FOR_CHECK, notes: result.notes.filter(isAboutScenario) } }
   const entries = result.expectations.length > 0 ? targetEntries(result) : figureEntries(result)
-  const scope = scopeOfRun(result)
-  const rows = explained(entries, { result, format, details }).map((row, i) => {
-    const { target } = entries[i]
-    // A cross-check is about the method. A formula beside an estimate is a second opinion on an open or missed target.
-    const isChecked = details || (target !== undefined && target.verdict !== 'pass' && !isDecidedByFormula(target))
-    const own = target === undefined ? [] : [...(isChecked ? formulaLines(target) : []), ...firstOutageLines(target)]
-    const lines = target === undefined ? [] : [...rangesLines(target, format), ...own]
-    const all = [...lines, ...(row.lines ?? []), ...linesFor(scope, target)]
-    return all.length === 0 ? row : { ...row, lines: all }
+  const targets = entries.map(({ target }) => target)
+  const rows = explainEntries(entries, newExplainer(entries, { result, format, details })).map((row, i) => {
+    const lines = targets[i] === undefined ? [] : describeTarget(targets[i], format, details)
+    return lines.length === 0 ? row : { ...row, lines: [...lines, ...(row.lines ?? [])] }
   })
   const shown = new Set(entries.flatMap(({ subject }) => subject ?? []))
   // A target on data says nothing of the availability.
@@ -82,23 +64,24 @@ export function answerOf(result: RunResult, format: ReportFormat, details: boole
       subject && !isAboutData(target) && !isAbout(target?.metric, 'durability') ? [subject] : [],
     ),
   )
-  const others = format === 'text' && !details ? firstOf(othersOf(result, timed), LIST_COLUMNS) : ''
   return {
     blocks: [
-      {
-        kind: 'expectations',
-        valueTitle: 'observed',
-        rows: format === 'text' && !details ? withFewPasses(rows) : rows,
-      },
+      listRows(rows, targets, { valueTitle: 'observed', scope: scopeOfRun(result), format, details }),
       format !== 'html' && factsBlock(recordFacts(result, details)),
       format !== 'html' &&
         factsBlock(pagersOf(result).flatMap((pager, _, all) => pagerAnswer(pager, !details && all.length < 3))),
       factsBlock([...operationFacts(result), ...reactionFacts(result)]),
-      others !== '' && factsBlock([{ label: 'no target for', value: others }]),
+      format === 'text' && !details && listOthers('no target for', othersOf(result, timed)),
       format === 'text' && factsBlock(decidingCommand(result)),
     ],
     brief: { notes: result.notes.filter(note => isUrgent(note, shown, result)), closing: closingOf(result) },
   }
+}
+
+function describeTarget(target: ExpectationResult, format: ReportFormat, details: boolean): string[] {
+  // A cross-check is about the method. A formula beside an estimate is a second opinion on an open or missed target.
+  const isChecked = details || (target.verdict !== 'pass' && !isDecidedByFormula(target))
+  return [...rangesLines(target, format), ...(isChecked ? formulaLines(target) : []), ...firstOutageLines(target)]
 }
 
 /** The one command that would decide all targets that more trials can decide. */
@@ -174,61 +157,73 @@ export function figureOf(subject: Subject, result: RunResult): { text: string; v
   return { text: `downtime of ${id}`, value: durationInterval(downtimeIn(subject, period), period.text) }
 }
 
-/** Explains each subject that misses a target, once. If none does, explains the first that has something to explain. */
-function explained(entries: readonly Entry[], context: Omit<Explained, 'target'>): ExpectationRow[] {
+/** Explains each subject that misses a target. If none does, explains the first that has something to explain. */
+function newExplainer(
+  entries: readonly Entry[],
+  context: Omit<Explained, 'target'>,
+): Explainer<Subject, ExpectationResult> {
   const hasMiss = entries.some(({ target }) => target !== undefined && target.verdict !== 'pass')
-  const done = new Set<Subject>()
+  const explainItsData = newDataExplainer(context)
   const printed = new Set<string>()
+  /** The causes of a subject are shown once, but each way of counting has its own figures. */
+  function takeSlaLines(subject: Subject, target: Entry['target']): string[] {
+    const lines = slaLines(subject, target, context.result).filter(line => !printed.has(line))
+    for (const line of lines) printed.add(line)
+    return lines
+  }
+  return {
+    wants: ({ verdict }, isFirst) => (hasMiss ? verdict !== 'pass' : isFirst),
+    explainData: (entry, isWanted) => (isWanted ? explainItsData(entry) : null),
+    explain({ row, target }, subject) {
+      // The explanation has these lines itself.
+      takeSlaLines(subject, target)
+      const explanation: Explanation = isWorkload(subject)
+        ? explainWorkload(subject, { ...context, target })
+        : explainService(subject, { ...context, target })
+      if (explanation.lines.length + explanation.blocks.length === 0) return null
+      // The line with the error budget has the same ratio, and the line on a split brain the same words.
+      const isRepeated =
+        row.verdict === 'fail' &&
+        (target?.metric === 'two-at-once' || (target !== undefined && promisesAvailability(target)))
+      return { ...row, ...explanation, why: isRepeated ? '' : row.why }
+    },
+    refer({ row, target }, subject) {
+      const lines = takeSlaLines(subject, target)
+      const blocks = target?.advice && [adviceUnder({ ...context, target })]
+      return { ...row, ...(lines.length > 0 && { lines }), ...(blocks && { blocks }) }
+    },
+  }
+}
+
+/** Explains the durability of each service once, and its lost data once. */
+function newDataExplainer({
+  result,
+  format,
+  details,
+}: Omit<Explained, 'target'>): (entry: Entry) => ExplainedData | null {
   const ofData = new Set<Subject>()
   const ofDurability = new Set<Subject>()
-  const hasBudget = ({ target }: Entry): boolean => target !== undefined && limitsDowntime(target)
-  /** The explanation of a target on data. It is empty if it has been given, and null for any other target. */
-  function explainItsData(subject: ServiceResult, target: Entry['target']): Partial<Explanation> | null {
-    if (isAbout(target?.metric, 'durability')) {
-      if (subject.durability === undefined || ofDurability.has(subject)) return {}
+  return ({ row, subject, target }) => {
+    if (subject === undefined || target === undefined || isWorkload(subject)) return null
+    const bare = { row, isMain: false }
+    if (isAbout(target.metric, 'durability')) {
+      if (subject.durability === undefined || ofDurability.has(subject)) return bare
       ofDurability.add(subject)
-      return explainDurability(subject.durability, context.format === 'text' && !context.details)
+      return { row: { ...row, ...explainDurability(subject.durability, format === 'text' && !details) }, isMain: true }
     }
     const restores = subject.durability?.restores
-    if (restores && isAbout(target?.metric, 'lost-data') && !isMostlyOfFailovers(subject, restores, target!.metric)) {
-      if (ofData.has(subject)) return {}
+    if (restores && isAbout(target.metric, 'lost-data') && !isMostlyOfFailovers(subject, restores, target.metric)) {
+      if (ofData.has(subject)) return bare
       ofData.add(subject)
-      return explainRestores(restores, target!, subject.lossAdvice)
+      return { row: { ...row, ...explainRestores(restores, target, subject.lossAdvice) }, isMain: true }
     }
     if (!isAboutData(target) || !isReplicated(subject)) return null
-    const explanation = ofData.has(subject) ? null : explainData(subject, context.result, target!)
-    if (explanation === null || explanation.lines.length + explanation.blocks.length === 0) return {}
-    if (!isAbout(target!.metric, 'stale-reads')) ofData.add(subject)
-    return explanation
+    const explanation = ofData.has(subject) ? null : explainData(subject, result, target)
+    if (explanation === null || explanation.lines.length + explanation.blocks.length === 0) return bare
+    const isMain = !isAbout(target.metric, 'stale-reads')
+    if (isMain) ofData.add(subject)
+    return { row: { ...row, ...explanation }, isMain }
   }
-  return entries.map((entry, i) => {
-    const { row, subject, target } = entry
-    const isFirst = done.size + ofData.size + ofDurability.size === 0
-    const isWanted = hasMiss ? row.verdict !== 'pass' : isFirst
-    if (subject === undefined || !isWanted) return row
-    const ofItsData = isWorkload(subject) ? null : explainItsData(subject, target)
-    if (ofItsData !== null) return { ...row, ...ofItsData }
-    // Its causes are shown once, but each way of counting has its own figures.
-    const ofSla = slaLines(subject, target, context.result).filter(line => !printed.has(line))
-    for (const line of ofSla) printed.add(line)
-    // The error budget belongs under the target that sets it.
-    const waits =
-      !hasMiss && !hasBudget(entry) && entries.slice(i).some(later => later.subject === subject && hasBudget(later))
-    if (done.has(subject) || waits) {
-      const blocks = target?.advice && [adviceUnder({ ...context, target })]
-      return { ...row, ...(ofSla.length > 0 && { lines: ofSla }), ...(blocks && { blocks }) }
-    }
-    const explanation: Explanation = isWorkload(subject)
-      ? explainWorkload(subject, { ...context, target })
-      : explainService(subject, { ...context, target })
-    if (explanation.lines.length + explanation.blocks.length === 0) return row
-    done.add(subject)
-    // The line with the error budget has the same ratio, and the line on a split brain the same words.
-    const isRepeated =
-      row.verdict === 'fail' &&
-      (target?.metric === 'two-at-once' || (target !== undefined && promisesAvailability(target)))
-    return { ...row, ...explanation, why: isRepeated ? '' : row.why }
-  })
 }
 
 /** The figures of everything else. A service that is never down is left out where a workload speaks for it. */

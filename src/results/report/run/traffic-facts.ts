@@ -1,13 +1,17 @@
+import { groupBy, sum } from '../../../base/numerics/index.js'
 import type { CallResult, ServiceResult, TrafficResult, WorkloadResult } from '../../index.js'
 import type { Fact, Table } from '../document/blocks.js'
 import { quantileText } from '../format/durations.js'
 import { availabilityInterval, duration, threeDigits, withInterval } from '../format/numbers.js'
 import { percent } from '../format/percent-text.js'
+import { firstOf, LIST_COLUMNS } from './brief.js'
 import { connectionFacts, connectionsText, hasConnections, isOnPods } from './connection-facts.js'
 import type { CountPeriod } from './request-counts.js'
 
 /** Number of members printed in text. The other formats have all of them. */
 const MOST_SHOWN = 3
+/** Latencies within this factor count as equal. */
+const ALIKE = 1.1
 
 /** Goodput, and the share of each class of requests that was answered in time. */
 export function goodputFacts({ goodput, classes }: WorkloadResult, period: CountPeriod): Fact[] {
@@ -68,11 +72,20 @@ export function trafficFacts(service: ServiceResult, period: CountPeriod): Fact[
 export function slowestFacts(service: ServiceResult): Fact[] {
   const { traffic } = service
   if (traffic === undefined || traffic.attempts === 0) return []
-  return slowest(traffic).map(({ id, attempts, utilization, latency }) => {
+  const ofMembers = slowest(traffic).map(({ id, attempts, utilization, latency }) => {
     const quantiles = latency === null ? 'no response' : `p50 ${duration(latency.p50)} · p99 ${duration(latency.p99)}`
     const value = `${id}: ${percent(attempts, traffic.attempts)} of attempts · ${percent(utilization, 1)} busy · ${quantiles}`
     return { label: 'slowest', value }
   })
+  return [...listGroups(traffic), ...ofMembers]
+}
+
+/** The share of each group of nodes, where a service has several and one has several members. Its members are numbered. */
+function listGroups({ members, attempts }: TrafficResult): Fact[] {
+  const groups = [...groupBy(members, ({ id }) => id.replace(/-\d+$/, ''))]
+  if (groups.length < 2 || groups.length === members.length) return []
+  const shares = groups.map(([name, own]) => `${name} ${percent(sum(own.map(one => one.attempts)), attempts)}`)
+  return [{ label: 'by group', value: `${firstOf(shares, LIST_COLUMNS)} of attempts` }]
 }
 
 function imbalanceFacts(service: ServiceResult, { imbalance, members }: TrafficResult): Fact[] {
@@ -107,11 +120,11 @@ function idOfHighest(
 
 /** How often the caches of members had the key of a request. */
 function keyFacts({ members }: TrafficResult, period: CountPeriod): Fact[] {
-  const lookUps = members.reduce((sum, { keys }) => sum + (keys?.lookUps ?? 0), 0)
-  const hits = members.reduce((sum, { keys }) => sum + (keys?.hits ?? 0), 0)
+  const lookUps = sum(members.map(({ keys }) => keys?.lookUps ?? 0))
+  const hits = sum(members.map(({ keys }) => keys?.hits ?? 0))
   if (lookUps === 0) return []
   const missed = `${period.mean(lookUps - hits)} of ${period.counted(lookUps, 'look-up')} in ${period.text}`
-  const moved = members.reduce((sum, { keys }) => sum + (keys?.moved ?? 0), 0)
+  const moved = sum(members.map(({ keys }) => keys?.moved ?? 0))
   const elsewhere = moved > 0 ? `; another member held the key of ${period.mean(moved)}` : ''
   return [{ label: 'cache misses', value: `${percent(lookUps - hits, lookUps)}, ${missed}${elsewhere}` }]
 }
@@ -119,10 +132,12 @@ function keyFacts({ members }: TrafficResult, period: CountPeriod): Fact[] {
 /** The members with the slowest answers in the tail, and those without answers. */
 function slowest({ members }: TrafficResult): TrafficResult['members'] {
   const tail = ({ latency }: TrafficResult['members'][number]): number => latency?.p99 ?? Number.POSITIVE_INFINITY
-  return members
+  const ranked = members
     .filter(({ attempts }) => attempts > 0)
     .sort((a, b) => (tail(a) === tail(b) ? 0 : tail(b) - tail(a)))
-    .slice(0, MOST_SHOWN)
+  // Among members that are as fast as each other, chance decides which is the slowest. So one stands for them.
+  const areAlike = ranked.length > 1 && tail(ranked[0]) < ALIKE * tail(ranked.at(-1)!)
+  return ranked.slice(0, areAlike ? 1 : MOST_SHOWN)
 }
 
 export function memberTable(service: ServiceResult): Table {

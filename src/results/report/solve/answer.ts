@@ -21,23 +21,15 @@ import { countedPeriod, countedYearIn } from '../format/service-hours.js'
 import { shardsText } from '../format/shards.js'
 import { adviceBlock } from '../run/advice.js'
 import { inMetricOf } from '../run/advice-figure.js'
-import {
-  byUrgency,
-  FOR_CHECK,
-  firstOf,
-  LIST_COLUMNS,
-  MOST_UNTARGETED,
-  QUALIFYING,
-  targetsText,
-  withFewPasses,
-} from '../run/brief.js'
+import { byUrgency, FOR_CHECK, firstOf, LIST_COLUMNS, MOST_UNTARGETED, QUALIFYING, targetsText } from '../run/brief.js'
 import { explainSolvedDurability, untargetedDurability } from '../run/durability-facts.js'
+import { type Explainer, explainEntries, listOthers, listRows, type ScreenEntry } from '../run/first-screen.js'
 import { shownTargets } from '../run/maintenance.js'
 import { withProviderRemark } from '../run/provider-remark.js'
 import { rangesLines } from '../run/range-lines.js'
 import { riskRanking, riskTableOf } from '../run/risks.js'
 import { survivalFacts } from '../run/survival.js'
-import { linesFor, scopeOfSolution } from '../run/verdict-scope.js'
+import { scopeOfSolution } from '../run/verdict-scope.js'
 import { asCausesOfRun, causesBlock } from './causes.js'
 import { changesBlock } from './changes.js'
 import {
@@ -105,84 +97,27 @@ export function answerOf(
 ): { blocks: Blocks; brief: Brief } {
   if (result.scenario.forCheck)
     return { blocks: [], brief: { ...FOR_CHECK, notes: result.notes.filter(isAboutScenario) } }
-  const main = mainServices(result)
   const targets = targetsOf(result)
-  const isJudged = (id: string): boolean =>
-    targets.some(e => e.subject === id && e.verdict !== 'not-solved' && !limitsLosses(e))
-  const figures = main
-    .filter(({ id }) => !isJudged(id))
-    .map(service => ({ row: figureRow(service), target: undefined, service, durability: undefined, isOfLosses: false }))
-  const hasLosses = targets.some(target => limitsLosses(target) && target.verdict !== 'not-solved')
-  const entries = [
-    ...(hasLosses ? [] : figures),
-    ...targets.map(target => ({
-      row: targetRow(target, format),
-      target,
-      isOfLosses: limitsLosses(target),
-      durability:
-        isAbout(target.metric, 'durability') && result.services.find(({ id }) => id === target.subject)?.durability,
-      service:
-        target.verdict === 'not-solved' || isAbout(target.metric, 'durability')
-          ? undefined
-          : main.find(({ id }) => id === target.subject),
-    })),
-    ...(hasLosses ? figures : []),
-  ]
-  const done = new Set<SolvedService>()
-  const advised = new Set<SolvedService>()
-  const explained = entries.map(({ row, service, durability, isOfLosses }, i): ExpectationRow => {
-    if (isOfLosses) {
-      if (service === undefined || advised.has(service) || row.verdict === 'pass') return row
-      advised.add(service)
-      return { ...row, ...explainLosses(service) }
-    }
-    const isFirst = entries.findIndex(other => other.durability === durability) === i
-    if (durability && isFirst && format !== 'html' && (row.verdict === 'fail' || i === 0))
-      return { ...row, ...explainSolvedDurability(durability, format === 'text' && !details) }
-    // Formulas leave many targets undecided, and explaining each would fill the screen.
-    const isWanted = row.verdict === 'fail' || done.size + advised.size === 0
-    // The error budget belongs under the target that sets it.
-    const hasBudget = ({ target }: (typeof entries)[number]): boolean => target !== undefined && limitsDowntime(target)
-    const isLater = (other: (typeof entries)[number]): boolean => other.service === service && hasBudget(other)
-    if (row.verdict === 'pass' && !hasBudget(entries[i]) && entries.slice(i).some(isLater)) return row
-    if (service === undefined || service.total === 0 || service.withoutRepair || done.has(service) || !isWanted)
-      return row
-    done.add(service)
-    const { lines = [], blocks } = explanationOf(
-      service,
-      result,
-      format,
-      details,
-      'metric' in row ? (row as SolvedExpectation & ExpectationRow) : undefined,
-    )
-    return { ...row, lines: [...(row.lines ?? []), ...lines], blocks }
-  })
-  const scope = scopeOfSolution(result)
-  const rows = explained.map((row, i) => ({
-    ...row,
-    lines: [...(row.lines ?? []), ...linesFor(scope, entries[i].target)],
-  }))
-  const others = result.services
-    .filter(service => !entries.some(entry => entry.service === service))
-    .sort((a, b) => b.total - a.total)
-  const list = firstOf(
-    others.map(one => `${one.id} ${one.withoutRepair ? firstOutageText(one) : shortAvailability(one)}`),
-    LIST_COLUMNS,
+  const entries = listEntries(result, format)
+  const rows = explainEntries(entries, newExplainer(entries, result, format, details))
+  const screen = { valueTitle: 'by formulas', scope: scopeOfSolution(result), format, details }
+  const table = listRows(
+    rows,
+    entries.map(({ target }) => target),
+    screen,
   )
-  const label =
-    targets.length === 0 ||
-    others.some(({ id }) => targets.some(e => e.subject === id && !isAbout(e.metric, 'durability')))
-      ? 'others'
-      : 'no target for'
+  const others = result.services
+    .filter(service => !entries.some(({ subject }) => subject === service))
+    .sort((a, b) => b.total - a.total)
+  const figures = others.map(one => `${one.id} ${one.withoutRepair ? firstOutageText(one) : shortAvailability(one)}`)
+  const hasTarget = ({ id }: SolvedService): boolean =>
+    targets.some(e => e.subject === id && !isAbout(e.metric, 'durability'))
   return {
     blocks: [
-      {
-        kind: 'expectations',
-        valueTitle: 'by formulas',
-        rows: format === 'text' && !details ? withFewUnsolved(withFewPasses(rows)) : rows,
-      },
+      format === 'text' && !details ? { ...table, rows: withFewUnsolved(table.rows) } : table,
       format !== 'html' && factsBlock(untargetedDurability(result)),
-      format !== 'html' && list !== '' && factsBlock([{ label, value: list }]),
+      format !== 'html' &&
+        listOthers(targets.length === 0 || others.some(hasTarget) ? 'others' : 'no target for', figures),
     ],
     brief: {
       notes: [
@@ -193,6 +128,60 @@ export function answerOf(
       ],
       closing: targetsText(targets),
     },
+  }
+}
+
+type Entry = ScreenEntry<SolvedService, SolvedExpectation>
+
+/** The targets, and a figure for each main service that none of them judges. Targets on lost data come before those figures. */
+function listEntries(result: SolveResult, format: ReportFormat): Entry[] {
+  const main = mainServices(result)
+  const targets = targetsOf(result)
+  const solved = targets.filter(({ verdict }) => verdict !== 'not-solved')
+  const figures = main
+    .filter(({ id }) => !solved.some(target => target.subject === id && !limitsLosses(target)))
+    .map(subject => ({ row: figureRow(subject), subject }))
+  const ofTargets = targets.map(target => {
+    const hasCauses = solved.includes(target) && !isAbout(target.metric, 'durability')
+    const subject = hasCauses ? main.find(({ id }) => id === target.subject) : undefined
+    return { row: targetRow(target, format), target, subject }
+  })
+  return solved.some(limitsLosses) ? [...ofTargets, ...figures] : [...figures, ...ofTargets]
+}
+
+function newExplainer(
+  entries: readonly Entry[],
+  result: SolveResult,
+  format: ReportFormat,
+  details: boolean,
+): Explainer<SolvedService, SolvedExpectation> {
+  const advised = new Set<SolvedService>()
+  const findDurability = ({ target }: Entry): SolvedService['durability'] =>
+    isAbout(target?.metric, 'durability')
+      ? result.services.find(({ id }) => id === target!.subject)?.durability
+      : undefined
+  return {
+    // Formulas leave many targets undecided, and explaining each would fill the screen.
+    wants: ({ verdict }, isFirst) => verdict === 'fail' || isFirst,
+    explainData(entry) {
+      const { row, subject, target } = entry
+      if (target !== undefined && limitsLosses(target)) {
+        if (subject === undefined || advised.has(subject) || row.verdict === 'pass') return { row, isMain: false }
+        advised.add(subject)
+        return { row: { ...row, ...explainLosses(subject) }, isMain: true }
+      }
+      const durability = findDurability(entry)
+      if (durability === undefined || format === 'html') return null
+      const isFirst = entries.find(other => findDurability(other) === durability) === entry
+      if (!isFirst || (row.verdict !== 'fail' && entry !== entries[0])) return null
+      return { row: { ...row, ...explainSolvedDurability(durability, format === 'text' && !details) }, isMain: false }
+    },
+    explain({ row, target }, service) {
+      if (service.total === 0 || service.withoutRepair) return null
+      const { lines = [], blocks } = explanationOf(service, result, format, details, target)
+      return { ...row, lines: [...(row.lines ?? []), ...lines], blocks }
+    },
+    refer: ({ row }) => row,
   }
 }
 

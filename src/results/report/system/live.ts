@@ -1,7 +1,7 @@
 import type { SystemView, Timeline } from '../../index.js'
 import { type Content, html } from '../drawing/markup.js'
 import { groupedBy } from './geometry.js'
-import { systemPicture } from './picture.js'
+import { fitToPhone, systemPicture } from './picture.js'
 
 /** More services would not fit above the lanes. */
 const MOST_SERVICES = 5
@@ -13,8 +13,11 @@ export function systemTemplates(system: SystemView, timelines: readonly Timeline
     const view = reducedTo(system, servicesToShow(some))
     // The reads of a service have no box of their own.
     if (view.services.length === 0) return null
-    const picture = systemPicture(view, undefined, { hasLegend: false, margin: 9, scale: 1 })
-    return html`<template data-system-of="${service}"><div class="system-state"><div class="scroll" tabindex="0">${picture.svg}</div><p class="aside"></p></div></template>`
+    const draw = (isNarrow: boolean): ReturnType<typeof systemPicture> =>
+      systemPicture(view, undefined, { hasLegend: false, margin: 9, scale: 1, isNarrow })
+    const small = fitToPhone(draw)
+    const pictures = html`<div data-for="screen">${draw(false).svg}</div><div data-for="phone" class="${small.fits && 'fitted'}">${small.svg}</div>`
+    return html`<template data-system-of="${service}"><div class="system-state"><div class="scroll" tabindex="0">${pictures}</div><p class="aside"></p></div></template>`
   })
 }
 

@@ -21,6 +21,8 @@ const PHONE = 345
 const FITTED = 0.68
 /** The widest picture that is legible in half of a page. */
 const BESIDE = 760
+/** The same for the card of a design, which has margins. */
+const IN_CARD = 600
 /** With more boxes and arrows of services, a picture leaves the first screen. */
 const MOST_DRAWN = 18
 
@@ -69,6 +71,12 @@ export function systemPicture(
   return { svg, width }
 }
 
+/** The picture for a phone, and whether it is legible when it is fitted into the screen. */
+export function fitToPhone(draw: (isNarrow: boolean) => Picture): Picture & { readonly fits: boolean } {
+  const [picture] = [draw(false), draw(true)].sort((a, b) => a.width - b.width)
+  return { ...picture, fits: picture.width * FITTED <= PHONE }
+}
+
 const isLarge = (system: SystemView): boolean =>
   sum(cardsOf(system, new Marks(system)).map(({ links }) => 1 + links.length)) > MOST_DRAWN
 
@@ -87,7 +95,7 @@ export function systemFigure(system: SystemView, shares?: SystemShares, changed?
   const onPhone = outline !== false && narrowest.width * FITTED > PHONE ? outline : narrowest.svg
   const both = html`<div class="if-wide">${wide.svg}</div><div class="if-narrow">${onPhone}</div>`
   // A picture that would be illegible beside the causes takes the whole width.
-  return html`<figure class="system${wide.width > BESIDE && ' broad'}">${caption}${onPhone === wide.svg ? wide.svg : both}</figure>`
+  return html`<figure class="system${wide.width > BESIDE && ' broad'}${wide.width > IN_CARD && ' needs-row'}">${caption}${onPhone === wide.svg ? wide.svg : both}</figure>`
 }
 
 /** The picture without caption and legend. It shrinks to the size of its container. */

@@ -3,27 +3,11 @@ import type { Choice } from '../../../algorithms/balancers/index.js'
 import { usersOfBalancer } from '../../../scenario/index.js'
 import type { MemberIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
-import { type FirstMembers, findFirstMember, placeUsers } from './first-members.js'
+import type { Cookie, Cookies } from './cookie-state.js'
+import { findFirstMember, placeUsers } from './first-members.js'
 import { askOf, servePolicy } from './policy-host.js'
 import type { Route } from './routes.js'
 import type { RequestState } from './state.js'
-
-/** The cookies of the users of one workload. */
-export interface Cookies {
-  /** Without `keys`, the fixed number of users. A request has a random key then, which picks one of them. */
-  readonly fixedUsers: number | null
-  /** Users whose keys are below this number have a cookie from the start. Null if all do. */
-  readonly firstUsers: number | null
-  readonly first: FirstMembers
-  /** Only the cookies that were set later are stored, by user. */
-  later: Record<string, Cookie>
-  laterCount: number
-}
-
-interface Cookie {
-  readonly member: MemberIndex
-  readonly setAt: number
-}
 
 function openCookies(world: World, route: Route): Cookies {
   if (route.clients.cookies === undefined) {

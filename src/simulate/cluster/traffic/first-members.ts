@@ -6,16 +6,9 @@ import { findOwnPolicy, hashesKeys } from '../../../scenario/index.js'
 import type { MemberIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
 import { nextAble } from './choosing.js'
+import type { FirstMembers } from './cookie-state.js'
 import { askOf } from './policy-host.js'
 import type { Route } from './routes.js'
-
-export interface FirstMembers {
-  readonly placedAt: number
-  /** The member of each user, by the user's number modulo its length. Null for a policy that goes by keys. */
-  readonly table: readonly MemberIndex[] | null
-  /** The state of the policy that placed them. */
-  readonly policy: object
-}
 
 /** Further users repeat the table, which is this long for each member at most, and no shorter than the second number. */
 const PLACES = { perMember: 20, least: 1000 }

@@ -3,7 +3,7 @@ import type { BalancerTally, ByProbe, ChargeSets, RequestTally, SlotTally } from
 import type { BreakerState } from './breaker.js'
 import type { HealthState } from './check-state.js'
 import type { ConnectionTable } from './connection-state.js'
-import type { Cookies } from './cookies.js'
+import type { Cookies } from './cookie-state.js'
 import type { Order } from './log-orders.js'
 import type { MemberCache } from './member-cache.js'
 import type { Access } from './replicated/state.js'

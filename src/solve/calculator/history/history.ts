@@ -232,8 +232,10 @@ const groupColumnOf = ({ labels }: IncidentList): number | null => labels.group 
 function groupsIn(list: IncidentList, counted: readonly Counted[], { from, to }: TimeSpan): RecordedGroup[] {
   const column = groupColumnOf(list)
   if (column === null) return []
-  const groups = groupBy(counted, ({ incident }) => (list.table.rows[incident.row][column] ?? '').trim())
-  return measureGroups([...groups].map(([name, own]) => ({ name, own, known: to - from })))
+  const nameIn = ({ incident }: Counted): string => (list.table.rows[incident.row][column] ?? '').trim()
+  // People spell one cause in several ways. Its first spelling names it.
+  const groups = groupBy(counted, one => nameIn(one).normalize().toLowerCase().replace(/\s+/g, ' '))
+  return measureGroups([...groups.values()].map(own => ({ name: nameIn(own[0]), own, known: to - from })))
 }
 
 function measureGroups(groups: readonly { name: string; own: readonly Counted[]; known: number }[]): RecordedGroup[] {

@@ -88,6 +88,15 @@ function sharesOfSides({ members }: Service, { effect }: Component, needed: numb
 
 /**
  * A member that was away for T lacks the last write of a key with the chance 1 − e^(−wT), and keeps lacking it for 1/w.
+ * Absences come at the rate λ, and hints cover their first h. A key also goes out of use at the rate u, so with v = w + u
+ * the share of time in which the member lacks a key that is read is
+ *
+ *     L(h) = λ w E[1 − e^(−v max(0, T − h))] / v²
+ *
+ * An absence of m of n members makes L(h) m / n of the reads stale, if a read may ask only those. During a cut, which takes
+ * the share of time λ E[T], reads across it lack the keys written since it began: λ E[T] w / v − L(0), and L(h) afterwards.
+ * The upper bounds add 2 d L(0), for a second absence at either end. For example, one of three members that is away once a day
+ * for long, without hints, and a key that is written hourly, give 1 / 24 / 3 = 1.4%.
  *
  * @param down the share of time in which some member is away
  */
@@ -130,7 +139,16 @@ export function staleAfter(service: Service, absences: readonly Absence[], asked
   )
 }
 
-/** Conflicts need two sets of `acks` replicas that are apart: by a cut, or by absences that overlap. */
+/**
+ * Conflicts need two sets of `acks` replicas that are apart: by a cut, or by absences that overlap. Cuts of length T come at
+ * the rate λ, and their sides get the shares p and q of the writes. With B(x, y) as the keys that are written both in a time x
+ * and in a time y, conflicts come at the rate
+ *
+ *     λ E[B(p T, q T)]
+ *
+ * Another absence is under way with the chance d, or begins within T with at most Λ T, where Λ is the rate of all. With K(T)
+ * as the keys written in T, overlaps add at most λ E[(d + Λ T) K(T)] for each kind of absence.
+ */
 export function conflictsAfter(service: Service, absences: readonly Absence[], { steady }: Asked): Addition {
   const { acks, copies } = replicationOf(service)
   const { classes } = steady

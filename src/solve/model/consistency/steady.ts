@@ -94,7 +94,10 @@ function copysetsOf({ scenario: { nodes, network } }: Model, service: Service): 
   return [...chosen.values()].filter(some => some.length === sharding.replicas)
 }
 
-/** Whichever members are up, at most this share of the requests meets a write that is on its way (Little's law). */
+/**
+ * Whichever members are up, at most this share of the requests meets a write that is on its way.
+ * By Little's law, a key that is written at the rate w has w × delay writes on their way, which bounds the chance of any.
+ */
 export function mostOnItsWay({ scenario }: Model, s: number, { steady, shares }: Asked): number {
   const latency = Math.max(...scenario.network.classes.map(link => mean(link.latency)))
   const delay = mean(replicationOf(scenario.services[s]).lag) + latency

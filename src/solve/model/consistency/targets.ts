@@ -61,31 +61,53 @@ export function consistencyFor(model: Model, measure: Measure): BoundedEstimate 
   const keepsWrites = destroying === null && (!isLed || guaranteeOf(scenario, s) !== null)
   const overlaps = (ofReads ? quorumsOverlap : writesOverlap)(replicationOf(service))
   if (keepsWrites && (overlaps || service.members.length === 1)) return exactly(0)
-  const asked = askedOf(model, subject, ofReads)
+  return boundConsistency(model, subject, metric, destroying)
+}
+
+/**
+ * A figure has a part while all members are up, and a part that their absences add. With
+ *
+ * - s₁ … sₙ as the first part under each primary or kind of copyset, as a share of the requests,
+ * - A as the number of requests: 1 for a share of the reads, or the writes of a year,
+ * - a as the second part, with its bounds a₋ and a₊, in the same unit,
+ * - d as the share of time in which some member is away, and b as that in which the service takes no writes,
+ * - w as the most requests that meet a write on its way, and e ≥ 1 as the factor for failures that come early in a life:
+ *
+ *       estimate = A mean(s) + a
+ *       low      = (A min(s) + a₋) (1 − 3 d − b)       b counts only for writes
+ *       high     = (A (max(s) + d w) + e² a₊) / (1 − d)   the divisor only for reads, of which those in an absence may fail
+ *
+ * The factor e is squared because a₊ has terms with two failures. For example, s = 1%, a = a₋ = a₊ = 0.1%, d = 0.1%, w = 2%
+ * and e = 1 give 1.097% to 1.103% of the reads.
+ *
+ * @param destroying what can take away writes, for which there is no upper bound
+ */
+function boundConsistency(
+  model: Model,
+  subject: DataSubject,
+  metric: string,
+  destroying: string | null,
+): BoundedEstimate | string {
+  const { scenario } = model
+  const s = subject.service
+  const service = scenario.services[s]
+  const ofReads = isAbout(metric, 'stale-reads')
+  const nodes = nodesByMember(scenario.services, s).flat()
+  const asked = describeRequests(model, subject, ofReads)
   const steady = steadySharesOf(model, s, asked)
   if (steady === null) return 'its shards have too many different links between their replicas; use `nines run`'
+
   const absences = absencesOf(model, nodes)
-  const left = destroying ?? whatIsLeftOut(model, s, nodes, absences)
-  const early = Math.max(
-    1,
-    ...earlyFactors(
-      scenario,
-      absences.map(({ component }) => component),
-    ),
-  )
+  const leftOut = destroying ?? whatIsLeftOut(model, s, nodes, absences)
+  const failing = absences.map(({ component }) => component)
+  const early = Math.max(1, ...earlyFactors(scenario, failing))
   const down = Math.min(1, early * sum(absences.map(({ share }) => share)))
   const blocked = service.dependsOn.length + scenario.faults.length > 0 ? (serviceBounds(model, s).high ?? 1) : 0
-  const writes = writeRateOf(replicationOf(service)) / SECOND
-  const added =
-    left !== null
-      ? { estimate: 0, least: 0, most: Infinity }
-      : isLed
-        ? behindPrimary(model, s, absences, asked)
-        : ofReads
-          ? staleAfter(service, absences, asked, down)
-          : conflictsAfter(service, absences, asked)
-  // A share of the reads, or the writes of a year.
-  const [all, scale] = ofReads ? [1, 1] : [writes * yearLength(scenario.calendar), yearLength(scenario.calendar)]
+  const added = leftOut === null ? addAbsences(model, s, absences, asked, down) : UNBOUNDED
+
+  // Conflicts are added as a rate, so they are scaled to a year.
+  const scale = ofReads ? 1 : yearLength(scenario.calendar)
+  const all = ofReads ? 1 : (writeRateOf(replicationOf(service)) / SECOND) * scale
   const least = Math.min(...steady)
   const most = Math.max(...steady)
   const undisturbed = Math.max(0, 1 - MOMENTS * down - (ofReads ? 0 : blocked))
@@ -100,12 +122,23 @@ export function consistencyFor(model: Model, measure: Measure): BoundedEstimate 
     [Math.min(observed, low), Math.min(all, high / answered || 0)],
     all,
   )
-  const own = left ?? (down > 0 || blocked > 0 ? 'failures' : least < most ? 'the places of the replicas' : '')
+
+  // The reason names whatever makes the bounds widest.
+  const ofPlaces = least < most ? 'the places of the replicas' : ''
+  const own = leftOut ?? (down > 0 || blocked > 0 ? 'failures' : ofPlaces)
   const because = (found.high - found.low > 2 * (high - low) && found.because) || own || found.because
-  return { observed, low: found.low, high: left === null ? Math.max(observed, found.high) : null, because }
+  return { observed, low: found.low, high: leftOut === null ? Math.max(observed, found.high) : null, because }
 }
 
-function askedOf({ scenario }: Model, { service: s, loads }: DataSubject, ofReads: boolean): Asked {
+const UNBOUNDED: Addition = { estimate: 0, least: 0, most: Infinity }
+
+function addAbsences(model: Model, s: number, absences: readonly Absence[], asked: Asked, down: number): Addition {
+  const service = model.scenario.services[s]
+  if (hasPrimary(service)) return behindPrimary(model, s, absences, asked)
+  return asked.reads === null ? conflictsAfter(service, absences, asked) : staleAfter(service, absences, asked, down)
+}
+
+function describeRequests({ scenario }: Model, { service: s, loads }: DataSubject, ofReads: boolean): Asked {
   const steady = new SteadyRates(scenario, s)
   if (!ofReads) return { steady, reads: null, shares: writeSharesOf(steady.classes) }
   const rates = replicationOf(scenario.services[s]).load.map(({ rate, reads }, l) =>
@@ -140,7 +173,12 @@ function whatIsLeftOut(model: Model, s: number, nodes: readonly number[], absenc
 
 /**
  * A replica that answers reads is behind while writes are down, while it is cut off, and while it catches up. A lost
- * write is missed for no longer than it took to write it.
+ * write is missed for no longer than it took to write it. The upper bound adds up all these shares of time.
+ *
+ * The estimate counts only the catching up. Members return at the rate λ, each copies for the time c, and one that was away
+ * for T lacks a key that is written at the rate w with the chance 1 − e^(−wT). It gets one of n reads, so the share is
+ *
+ *     λ c E[1 − e^(−wT)] / n
  */
 function behindPrimary(model: Model, s: number, absences: readonly Absence[], { steady, shares }: Asked): Addition {
   const service = model.scenario.services[s]
@@ -148,7 +186,7 @@ function behindPrimary(model: Model, s: number, absences: readonly Absence[], { 
   const lost = lossFor(model, s, { metric: 'lost-writes', subject: service.id, quantile: 0 })
   const failover = model.failover(s)
   if (lost === null || typeof lost === 'string' || lost.high === null || failover === null || 'why' in failover)
-    return { estimate: 0, least: 0, most: Infinity }
+    return UNBOUNDED
   const ofLost = (lost.high * SECOND) / writeRateOf(replication) / yearLength(model.scenario.calendar)
   if (replication.readFrom === 'primary') return { estimate: 0, least: 0, most: ofLost }
   const apart = sum(absences.map(({ members, share }) => (members === null ? share : 0)))

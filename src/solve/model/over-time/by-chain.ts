@@ -71,7 +71,10 @@ const poissonCutoff = (mean: number): number => Math.ceil(mean + 12 * Math.sqrt(
 /** The work for a state in one step of the uniformization, beside that for its transitions. */
 const WORK_OF_ROW = 10
 
-/** For each state, the chance that the service stays down for `length`, by uniformization; null for too much work. */
+/**
+ * For each state, the chance that the service stays down for t = `length`; null for too much work. By uniformization with the
+ * pace q it is Σ e^(−q t) (q t)ᵏ / k! × Pᵏ 1, where P = I + Q / q holds the moves among the states that are down.
+ */
 function chancesToLast(chain: Chain, isDown: readonly boolean[], length: number, work: number): Float64Array | null {
   let chances = Float64Array.from(isDown, Number)
   const pace = chain.reduce((most, { rates }, i) => Math.max(most, isDown[i] ? sum(rates) : 0), 0)

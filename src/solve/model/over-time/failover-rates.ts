@@ -29,7 +29,13 @@ function mayReach(scenario: Scenario, { most, isKnown, service }: FailoverStream
   return isKnown ? most.length.reaches(LATE * length) : Math.min(1, exp(1 - length / most.length.mean))
 }
 
-/** At most the rate of failovers without the loss of a leader, and of those of redundant members. */
+/**
+ * At most the rate of failovers without the loss of a leader, and of those of redundant members. A share of time u that
+ * consists of outages of at least the length x has a rate of at most u / x. So with p as the chance that a failover is long
+ * enough, f as the shortest failover and λ as the rate of cuts that depose a leader:
+ *
+ *     p (u of usual failovers / f + λ) + u of the others / max(`minLength`, f)
+ */
 export function rateOfOtherFailovers(model: Model, s: number, minLength: number): number {
   const { scenario, components } = model
   // Callers allow for the order of leaders themselves.

@@ -233,7 +233,12 @@ function withoutDependence(model: Model): Parts {
 /** Longer chains of outages that overlap are bounded together. */
 const MOST_JOINED = 16
 
-/** At most the rate of outages that are long enough only with others that they overlap, or with an election at their end. */
+/**
+ * At most the rate of outages that are long enough only with others that they overlap, or with an election at their end.
+ * With ν(x) as the rate of outages that last from x to below L = `minLength`, U as the unavailability and e as the election:
+ *
+ *     ν(L − e) + Σ (2 U)ⁿ⁻¹ ν(L / n)        for n = 2, 3, …
+ */
 function rateOfJoined(model: Model, s: number, lengths: OutageLengths, minLength: number): number {
   const long = lengths.rateOf(minLength)
   const beyond = (length: number): number => Math.max(0, lengths.rateOf(Math.max(0, length)) - long)

@@ -1,4 +1,8 @@
-/** The chance that a month has more downtime than a target allows. */
+/**
+ * The chance that a month has more downtime than a target allows. Outages that come as a Poisson process, with independent
+ * lengths, make the downtime D of a month a compound Poisson sum, whose distribution `downtime-in-period.ts` computes.
+ * The estimate is P(D > allowance) with all outages taken to be such. The bounds take only those that are known to be.
+ */
 
 import { exponential, mean, quantile } from '../../../base/distributions/index.js'
 import { groupBy, sum } from '../../../base/numerics/index.js'
@@ -30,7 +34,7 @@ interface Outages {
   readonly failovers: readonly FailoverStream[]
 }
 
-interface Known {
+interface ClassifiedOutages {
   readonly all: Outages
   /** Those for which the bounds may assume it. */
   readonly plain: Outages
@@ -67,16 +71,13 @@ export function monthsBroken(model: Model, s: number, allowed: number, work: num
   if (cells < CELLS.least) return 'the system is too large for its formula; use `nines run`'
   const u = serviceBounds(model, s, topEvent)
   if (u.high === 0 || allowed >= 1) return exactly(0)
-  const known = knownOf(model, s, u)
+  const known = classifyOutages(model, s, u)
   const found = lengths.map(({ length, weight }) => ({ weight, ...brokenIn(known, length, allowed * length, cells) }))
   const [low, usual, high] = (['low', 'usual', 'high'] as const).map(end =>
     sum(found.map(one => one.weight * one[end])),
   )
-  const because = found.some(one => one.isOfOthers)
-    ? known.other.because
-    : known.plain.failovers.length > 0
-      ? 'failovers'
-      : 'rounding and overlaps of outages'
+  const ofPlain = known.plain.failovers.length > 0 ? 'failovers' : 'rounding and overlaps of outages'
+  const because = found.some(one => one.isOfOthers) ? known.other.because : ofPlain
   if (low < NEARLY_NO_MONTH && (high > NEARLY_ALL_MONTHS || u.high === null))
     return `${u.high === null ? u.because : because} decide; use \`nines run\``
   return {
@@ -100,7 +101,20 @@ function lengthsOf({ scenario }: Model): { readonly length: number; readonly wei
 const SMALL_MARGIN = 0.1
 const NEGLIGIBLE_UNCOUNTED = 1e-3
 
-function knownOf(model: Model, s: number, u: BoundedEstimate): Known {
+/**
+ * Divides the downtime u into the plain outages, for which the bounds may assume a Poisson process, and the others.
+ *
+ * The upper bound of u exceeds what the streams explain by a margin: u₊ − structural share − error of the failovers. A large margin
+ * counts as further downtime in outages of unknown number. A small one counts as doubt about the rates, like overlaps do:
+ *
+ *     overlaps = U (1 − ν₁ / ν) + 2 Σ λ E[T]
+ *     more     = overlaps + margin / u
+ *     fewer    = more + repeated
+ *
+ * Here U and ν are the share and the rate of plain outages, and ν₁ the rate of their largest source, which cannot overlap itself.
+ * The sum is over partial outages, which can meet another at either end. These are first-order terms, and not proved to be bounds.
+ */
+function classifyOutages(model: Model, s: number, u: BoundedEstimate): ClassifiedOutages {
   const { scenario, components, structure, probabilities } = model
   const series = model.inSeries(s)
   const [weighted, topEvent] = [structure.serviceDown(s), structure.totalOutage(s)].map(top => model.ask(top))
@@ -174,15 +188,9 @@ function dependentOutages(model: Model, topEvent: CompiledTopEvent, others: Outa
   if (topEvent.components.every(c => isIndependent(components[c]))) return []
   const rate = sum(componentImportances(topEvent, components, probabilities).map(one => one.rate)) - others.rate
   const share = topEvent.probability(probabilities) - others.share
-  return share > 0
-    ? [
-        {
-          rate: Math.max(rate, share / LONGEST),
-          length: new TotalLength([exponential(Math.min(LONGEST, share / Math.max(0, rate)))]),
-          share: 1,
-        },
-      ]
-    : []
+  if (!(share > 0)) return []
+  const length = new TotalLength([exponential(Math.min(LONGEST, share / Math.max(0, rate)))])
+  return [{ rate: Math.max(rate, share / LONGEST), length, share: 1 }]
 }
 
 const LONGEST = 1000 * YEAR
@@ -217,8 +225,17 @@ interface Grid {
 /** Every split of the budget gives a valid bound, so this only trades its tightness for time. */
 const GROWTH_OF_SPLIT = 1.3
 
+/**
+ * The chance of more downtime than the allowance a in a period t. With D as the downtime of the plain outages and O as that of
+ * the others, whose share is s and whose rate is λ:
+ *
+ *     P(D > a) ≤ P(D + O > a) ≤ P(D > a − x) + s t / x        for every x > 0
+ *
+ * That is Markov's inequality for O. Without a split, O is above 0 with a chance of at most s + λ t. The lower end rounds
+ * lengths down and takes the rates times 1 − `fewer`, and the upper end rounds up and takes them times 1 + `more`.
+ */
 function brokenIn(
-  { all, plain, other, fewer, more, after, repeated }: Known,
+  { all, plain, other, fewer, more, after, repeated }: ClassifiedOutages,
   period: number,
   allowance: number,
   cells: number,
@@ -255,7 +272,10 @@ const totalOn = (total: OutageLengths, { cell, cells }: Grid): Float64Array => t
 
 /**
  * With at most the allowance of downtime, the service is up for the rest of the period, and total outages begin in that
- * time. A partial outage counts with the part that is within the period.
+ * time. A partial outage counts with the part that is within the period. With G(x) as the share of time in outages beyond
+ * their first x, those that are longer than x come at the rate −G′(x). So the period has this many of over k cells:
+ *
+ *     (period − allowance) / (1 − U) × (G(k) − G(k + 1)) / cell
  *
  * @param round −1 and 1 round every length down and up. 0 rounds it either way, and keeps its mean.
  * @param after cells that follow each total outage

@@ -123,7 +123,7 @@ export class OutageLengths {
   }
 }
 
-/** The mean rest of a repair that is under way. */
+/** The mean rest of a repair T that is under way, which is E[T²] / (2 E[T]) by renewal theory. */
 function restOf(steps: readonly Distribution[]): number {
   const length = sum(steps.map(mean))
   return length === 0 ? 0 : (length + sum(steps.map(variance)) / length) / 2
