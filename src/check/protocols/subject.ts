@@ -86,6 +86,9 @@ export interface Subject {
 /** Whether one value is ever decided, so that an answer may be about the value of another client. */
 export const decidesOnce = ({ traits }: Subject): boolean => traits.decisions?.many === false
 
+export const servesClients = ({ behaviour }: Subject): boolean =>
+  behaviour.isStore || behaviour.keepsValues || behaviour.answersWrites || behaviour.answersReads
+
 /** Whether reads may miss acknowledged writes. Without a workload, an unclaimed `linearizable` can mean that there are no reads. */
 export const allowsStaleReads = ({ traits, workload }: Subject): boolean =>
   traits.staleReads === true || (workload !== null && traits.unclaimed?.['linearizable'] !== undefined)

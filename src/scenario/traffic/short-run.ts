@@ -29,6 +29,8 @@ export interface ShortRun {
   /** The group of the node that crashes, and the failures of all its nodes in 30 days. */
   readonly group: string
   readonly failuresPerMonth: number
+  /** The other groups that requests need, and that fail. */
+  readonly others: readonly string[]
 }
 
 const MONTH = 30 * 24 * 60 * MINUTE
@@ -63,18 +65,27 @@ export function shortRunOf(scenario: Scenario, obstacle: string): ShortRun | nul
     ],
     group,
     failuresPerMonth: rateOfGroup.get(group)!,
+    others: [...new Set(needed.filter(n => rateOf(n) > 0).map(n => nodes[n].group))].filter(other => other !== group),
   }
 }
+
+const MOST_NAMED = 4
 
 /** The same as advice, with a line of text before and after the lines of the file. */
 export function describeShortRun(scenario: Scenario, obstacle: string): string[] {
   const run = shortRunOf(scenario, obstacle)
   if (run === null) return ['use a `horizon` of minutes, with a scripted fault']
-  const { lines, group, failuresPerMonth } = run
+  const { lines, group, failuresPerMonth, others } = run
   const often = Number(failuresPerMonth.toPrecision(2))
+  const named = others.slice(0, MOST_NAMED).map(other => `\`${other}\``)
   const scaling = [
     `Nodes of \`${group}\` fail ${often} times a month. Multiply the failed requests of a trial by that.`,
     'If requests fail until the node is back, also multiply by its MTTR over `for`.',
+    ...(others.length === 0
+      ? []
+      : [
+          `Do the same for ${named.join(', ')}${others.length > MOST_NAMED ? ' and the other groups' : ''}, which may cost far more.`,
+        ]),
     `Add those of other faults, and compare the sum with the error budget${describeBudget(scenario)}.`,
   ]
   return [

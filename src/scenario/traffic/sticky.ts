@@ -1,7 +1,7 @@
 /** The users of a sticky balancer, and when it does not matter where earlier faults have left them. */
 import { isAbout } from '../../results/index.js'
 import type { FailureMode, Scenario, Service, Workload } from '../scenario.js'
-import { failsAlikeAnywhere } from './any-member.js'
+import { failsAlikeWithCalls } from './any-member.js'
 import { keySourcesOf } from './fallbacks.js'
 import { namedPolicy, policyTraits } from './policy-traits.js'
 
@@ -70,7 +70,8 @@ export function whyStickyUnsampled(scenario: Scenario, s: number): string | null
   const service = scenario.services[s]
   if (service.balancer?.sticky === undefined || service.members.length < 2) return null
   const lead = `the \`sticky\` users of ${service.id} stay where earlier faults have left them, and`
-  if (!failsAlikeAnywhere(scenario, s)) return `${lead} one member may not serve them all`
+  if (!failsAlikeWithCalls(scenario, s))
+    return `${lead} one member may not serve them all with half of its slots, or its queue or timeouts are short`
   if (!failEqually(scenario, s)) return `${lead} its members do not all fail at random and equally often`
   if (!leavesItToChecks(scenario, service)) return `${lead} not only a health check moves them`
   const asksLatency = scenario.expectations.some(({ metric }) => isAbout(metric, 'latency'))

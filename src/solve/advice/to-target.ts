@@ -158,10 +158,12 @@ function* search<J extends Judged, Answer>(
     }
     const next = round === 0 ? firstStep(pieces, goal) : pieces[0]
     const isRepeated = last?.repeated !== undefined && next !== undefined && repeats(next, last)
-    if (next === undefined || (steps.length === MOST_STEPS && !isRepeated)) break
+    const isReplacement = last !== undefined && next !== undefined && replaces(next, last)
+    if (next === undefined || (steps.length === MOST_STEPS && !isRepeated && !isReplacement)) break
     // A second, a third and a fourth spare are one step.
     times = isRepeated ? times + 1 : 1
     if (isRepeated) steps[steps.length - 1] = { ...next, repeated: last.repeated, instruction: last.repeated(times) }
+    else if (isReplacement) steps[steps.length - 1] = next
     else steps.push(next)
     for (const key of next.remedy.keys) made.add(key)
     causes = lessened(causes, next, from.unavailability)
@@ -178,6 +180,10 @@ const repeats = (next: Piece<unknown>, last: Piece<unknown>): boolean =>
   next.remedy.kind === last.remedy.kind &&
   next.added === last.added &&
   next.names[0] === last.names[0]
+
+/** A better SLA takes the place of the one that the step before has bought from the same provider. */
+const replaces = (next: Piece<unknown>, last: Piece<unknown>): boolean =>
+  next.remedy.kind === 'sla' && last.remedy.kind === 'sla' && next.names[0] === last.names[0]
 
 /** First one for the largest cause if the steps leave that alone, then those that are enough, and last what providers can do. */
 function alternativesTo<J extends Judged>(

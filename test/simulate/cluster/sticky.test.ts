@@ -88,6 +88,17 @@ workload: { users: { to: api, arrivals: 30/s, service: 20ms } }`
   })
 
   it.each([
+    ['db: {}', 'web: 5', true],
+    ['db: { count: 2 }', 'web: 5', false],
+    ['db: { count: 2 }', 'web: 99', true],
+  ])('with calls to `%s` and the slots `%s`, are sampled: %s', async (db, slots, isSampled) => {
+    const text = monthly(`concurrency: { ${slots} }, calls: [{ to: db, service: 5ms }]`)
+      .replace('mttr: 1h }', `mttr: 1h }, ${db}`)
+      .replace('services: {', 'services: { db: { on: db },')
+    expect((await printedBy('validate a.yaml', text)).includes('S230')).toBe(!isSampled)
+  })
+
+  it.each([
     ['one member may not serve them all', monthly('concurrency: 1')],
     ['its members do not all fail at random and equally often', monthly(undefined, ', old: { mtbf: 1d, mttr: 1h }')],
     ['not only a health check moves them', monthly().replace('sticky: true', 'sticky: true, policy: nginx')],

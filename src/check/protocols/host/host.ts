@@ -4,6 +4,7 @@ import type { Distribution } from '../../../base/distributions/index.js'
 import { CheckError } from '../check-error.js'
 import type { Subject } from '../subject.js'
 import { requireStatus, shown } from './contract.js'
+import { copyData } from './copy-data.js'
 import { describe } from './describe.js'
 import { type EffectsHost, effectsOf } from './effects.js'
 import { activity, isTooSlow } from './guard.js'
@@ -383,5 +384,5 @@ export class Host implements EffectsHost {
 
 /** A user's protocol gets a copy. If it changed the values on its disk, they would survive a crash without a write. */
 function storedOf({ module }: Subject, { storage }: Member): Stored {
-  return module === null ? storage.stored() : JSON.parse(JSON.stringify(storage.stored()))
+  return module === null ? storage.stored() : copyData(storage.stored())
 }

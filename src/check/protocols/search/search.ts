@@ -1,5 +1,5 @@
 import { SeedTree } from '../../../base/random/index.js'
-import { faultKinds, type Subject } from '../subject.js'
+import { faultKinds, type Subject, servesClients } from '../subject.js'
 import { RandomChoices } from './random-choices.js'
 import type { Outcome, Recipe } from './recipe.js'
 import { allowsWalks } from './walk.js'
@@ -19,8 +19,14 @@ export interface SearchOptions {
 const BATCH = 128
 /** Runs that a thread takes at once. */
 const CHUNK = 8
-/** After each batch, walks take this share of its steps. Their batches have this many chunks of this size. */
-const WALKS = { share: 0.5, chunks: 4, chunk: 32 }
+/** A batch of walks has this many chunks of this size. */
+const WALKS = { chunks: 4, chunk: 32 }
+/**
+ * After each batch of runs, walks take this share of its steps, which adds at most `MOST_TIME` to the search. Without clients a
+ * step of a walk takes less than half the time of a step of a run, because it makes no requests that stay open.
+ */
+const SHARE_OF_WALKS = { withClients: 0.45, without: 1 }
+const MOST_TIME = 0.5
 /** Limits of what guided search continues: longer beginnings take more time than they save. */
 const MOST_FORKS = 6
 const MOST_STEPS_BEFORE = 2000
@@ -72,6 +78,7 @@ export class Search {
   readonly #lastRun: number
   /** Null for a search without walks. */
   readonly #guide: WalkGuide | null
+  readonly #shareOfWalks: number
   #stepsOfWalks = 0
 
   constructor(options: SearchOptions, subject: Subject) {
@@ -79,7 +86,8 @@ export class Search {
     this.#options = options
     this.#isModule = subject.module !== null
     this.#guide = strategy === 'guided' && allowsWalks(subject) ? new WalkGuide(seed) : null
-    this.#lastRun = this.#guide !== null && savesTime ? Math.ceil(runs / (1 + WALKS.share)) : runs
+    this.#lastRun = this.#guide !== null && savesTime ? Math.ceil(runs / (1 + MOST_TIME)) : runs
+    this.#shareOfWalks = SHARE_OF_WALKS[servesClients(subject) ? 'withClients' : 'without']
     this.#random = new RandomChoices(new SeedTree(options.seed).stream('check', 'guide'))
   }
 
@@ -93,7 +101,7 @@ export class Search {
 
   /** The steps that walks may take before the next runs. */
   get #stepsOwed(): number {
-    return this.#guide === null ? 0 : WALKS.share * (this.steps - this.#stepsOfWalks) - this.#stepsOfWalks
+    return this.#guide === null ? 0 : this.#shareOfWalks * (this.steps - this.#stepsOfWalks) - this.#stepsOfWalks
   }
 
   /**

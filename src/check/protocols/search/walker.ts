@@ -1,5 +1,6 @@
 import { earliest, latest } from '../host/member.js'
 import { type Envelope, receiving, stepOf } from '../host/step.js'
+import { servesClients } from '../subject.js'
 import type { Clients } from './clients.js'
 import { typeOf } from './network.js'
 import type { Swarm } from './swarm.js'
@@ -30,6 +31,10 @@ const REPLACE_CHANCE = 0.25
 const NEWEST_CHANCE = 0.6
 /** The probability that a message which an earlier life has sent too gets the answer of that life again. */
 const OLD_ANSWER_CHANCE = 0.7
+/** The probabilities that a timed turn leaves out a member that serves, and that any other has all members. */
+const TIMED = { withoutLeader: 0.5, withAll: 0.5 }
+/** The most timers of a timed turn: until another member serves, and otherwise. */
+const MOST_TIMERS = { withoutLeader: 24, others: 6 }
 /** A protocol that keeps sending to itself could take any number of steps while time passes. */
 const MOST_ACTIONS = 200
 
@@ -52,21 +57,23 @@ export class Walker {
   #apart: readonly number[] = []
   #deliveryChance = 0
   #deliveriesLeft = 0
+  #timersLeft = 0
   /** The member that the next turn leaves out, and the one that has just sent a message; -1 for none. */
   #hidden = -1
   #sender = -1
 
   constructor(line: Timeline, swarm: Swarm, clients: Clients) {
     const { random, host } = line
-    const { behaviour, faults } = host.subject
+    const { faults } = host.subject
     this.#line = line
     this.#swarm = swarm
     const crashes = faults.has('crash') && random.chance(CRASH_CHANCE)
-    const hasClients = behaviour.isStore || behaviour.keepsValues || behaviour.answersWrites || behaviour.answersReads
+    const hasClients = servesClients(host.subject)
     this.#duplicates = faults.has('duplicate') && random.chance(DUPLICATE_CHANCE)
     this.#senderCrashChance = crashes ? random.pick(SENDER_CRASH_CHANCES) : 0
     const table: readonly (readonly [weight: number, open: () => void])[] = [
       [4, () => this.#fireTimer(this.#anyMemberOfTurn())],
+      [hasClients ? 3 : 0, () => this.#beginTimedTurn()],
       [6, () => this.#deliverWaiting()],
       [crashes ? 1 : 0, () => this.#restart(random.below(host.members.length))],
       [this.#duplicates ? 1 : 0, () => this.#deliverAgain()],
@@ -88,7 +95,7 @@ export class Walker {
   /** Called where a walk leaves the one that it continues. */
   branch(): void {
     const { random, host } = this.#line
-    if (random.chance(BRANCH.endsTurn)) this.#deliveriesLeft = 0
+    if (random.chance(BRANCH.endsTurn)) this.#deliveriesLeft = this.#timersLeft = 0
     this.#hidden = random.chance(BRANCH.hides) ? (host.steps.at(-1)?.member ?? -1) : -1
   }
 
@@ -102,6 +109,7 @@ export class Walker {
     if (line.advance(host.now + 1)) return
     if (this.#current.length > 0 && this.#deliveriesLeft-- > 0 && random.chance(this.#deliveryChance))
       return this.#deliverNext()
+    if (this.#timersLeft > 0) return this.#fireEarliestTimer()
     this.#beginTurn()
   }
 
@@ -119,6 +127,38 @@ export class Walker {
     if (!random.chance(KEEP_HIDDEN_CHANCE)) this.#hidden = -1
     host.now += 1
     random.pick(this.#openings)()
+  }
+
+  /**
+   * Lets the members of the turn run on time. An election or the return of a replica takes several timers in the right order,
+   * which single turns seldom hit, and a bug of a log may need several elections.
+   */
+  #beginTimedTurn(): void {
+    const { host, random } = this.#line
+    const serving = [...host.members.keys()].filter(m => host.members[m].status?.serving)
+    const isFailover = random.chance(TIMED.withoutLeader)
+    if (isFailover && serving.length > 0) this.#apart = [random.pick(serving)]
+    else if (random.chance(TIMED.withAll)) this.#apart = []
+    this.#timersLeft = isFailover ? MOST_TIMERS.withoutLeader : 1 + random.below(MOST_TIMERS.others)
+    this.#deliveryChance = 1
+    this.#fireEarliestTimer()
+  }
+
+  #fireEarliestTimer(): void {
+    const { members } = this.#line.host
+    let first = { m: -1, name: '', at: Infinity }
+    for (const [m, member] of members.entries()) {
+      if (this.#apart.includes(m)) continue
+      for (const timer of member.timers) {
+        const at = timer.since < 0 ? Infinity : earliest(member, timer)
+        if (at < first.at) first = { m, name: timer.name, at }
+      }
+    }
+    this.#timersLeft = first.m < 0 ? 0 : this.#timersLeft - 1
+    if (first.m < 0) return
+    this.#deliveriesLeft = MOST_DELIVERIES * members.length
+    this.#passTime(first.at)
+    this.#line.attempt(stepOf('timer', first.m, { text: first.name }))
   }
 
   /** Old answers were only added to the turn, and do not wait. */
@@ -145,6 +185,7 @@ export class Walker {
     if (older.length > 0 && next.deliveries === 0) this.#waiting.push(next)
     this.#deliver(older.length > 0 ? random.pick(older) : next)
     const hasChanged = member.status?.role !== before?.role || member.status?.serving !== before?.serving
+    if (member.status?.serving && !before?.serving) this.#timersLeft = 0
     if (!hasChanged || !random.chance(STOP_CHANCE)) return
     this.#deliveriesLeft = 0
     if (random.chance(HIDE_CHANCE)) this.#hidden = next.to

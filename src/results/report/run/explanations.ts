@@ -307,7 +307,9 @@ export function explainWorkload(workload: WorkloadResult, context: Explained): E
   const kinds = errors.filter(({ count }) => count > 0).sort((a, b) => b.count - a.count)
   const how = kinds.slice(0, 2).map(({ kind, count }) => `${kind} ${percent(count, failed)}`)
   const period = countPeriodOf(result)
-  const lost = `${period.mean(failed)} of ${period.counted(requests, 'request')} failed in ${period.text}${failed > 0 ? `: ${how.join(', ')}` : ''}`
+  // A sample is only as precise as the target needs, so its count can be far off where little fails.
+  const about = result.sampled !== undefined && failed > 0 ? 'about ' : ''
+  const lost = `${about}${period.mean(failed)} of ${period.counted(requests, 'request')} failed in ${period.text}${failed > 0 ? `: ${how.join(', ')}` : ''}`
   const budget = failed > 0 ? requestBudgetText(workload, target, result) : ''
   const service = result.services.find(({ id }) => id === workload.service)
   const ranking = requestCauseRanking(workload, MOST_CAUSES)

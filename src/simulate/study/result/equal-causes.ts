@@ -60,12 +60,20 @@ export const equalCausesOfSamples = (plan: Plan, s: number, samples: Iterable<Am
 
 /** The causes of the failed requests of workload `w`, with equal ones together. Each trial is a sample. */
 export function equalCausesOfRequests(plan: Plan, w: number, summaries: readonly WorkloadSummary[]): EqualCauses[] {
-  const samples = summaries.map(({ charges = [] }): Amounts => charges.map(({ cause, count }) => [cause, count]))
+  const ofTrials = summaries.map(({ charges = [] }): Amounts => charges.map(({ cause, count }) => [cause, count]))
   const { scenario } = plan
+  // Trials share the requests of a sample, so its chance repeats in all of them. As one sample they split no class.
+  const samples = scenario.traffic === undefined ? ofTrials : [addUp(ofTrials)]
   const { service } = scenario.workloads[w]
   // Neither a call nor its fallback is a single point of failure.
   const alone = askedBy(scenario, service, call => !isInChain(scenario, call))
   return equalCauses(plan, askedBy(scenario, service), samples, alone)
+}
+
+function addUp(samples: readonly Amounts[]): Amounts {
+  const totals = new Map<number, number>()
+  for (const [cause, amount] of samples.flat()) totals.set(cause, (totals.get(cause) ?? 0) + amount)
+  return [...totals]
 }
 
 /** A few trials are too few samples for any test, so they are cut into about this many stretches of time. */
