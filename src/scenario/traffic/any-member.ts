@@ -3,7 +3,7 @@ import { mean } from '../../base/distributions/index.js'
 import { sum } from '../../base/numerics/index.js'
 import { SECOND } from '../../base/units/index.js'
 import type { Scenario } from '../scenario.js'
-import type { Call } from './calls.js'
+import type { Call } from '../services/calls.js'
 import { BUSY_SHARE, keepsUpWith, longestRequest, peakFactor, slowestWork } from './retries.js'
 import { countServing, usableSlots } from './slots.js'
 
