@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs'
 import { measuredPages, stampOf, VERSION } from './stamp.mjs'
 
-/** One needs another program, and one takes longer than the gate may. They keep the version that was last measured. */
-const BY_HAND = ['reports/measured/porcupine.md', 'reports/measured/mutants.md']
+/** Two need other programs, and one takes longer than the gate may. They keep the version that was last measured. */
+const BY_HAND = ['porcupine', 'part-speed', 'mutants'].map(name => `reports/measured/${name}.md`)
 
 for (const page of measuredPages()) {
   const stamp = stampOf(readFileSync(page, 'utf8'))

@@ -140,7 +140,6 @@ const fileIn = (page: string, name: string): string => blocks(read(page).split(`
 const own: Readonly<Record<string, string>> = {
   'shop.yaml': templateFor('shop.yaml'),
   'review.yaml': read('scenarios/two-zones-or-three.yaml'),
-  'year.yaml': fileIn('docs/model/requests.md', 'year.yaml'),
   'incidents.csv': fileIn('docs/model/nodes.md', 'incidents.csv'),
   'alerts.yaml': fileIn('docs/model/on-call.md', 'alerts.yaml'),
   'traces.jsonl': FORMATS['OTLP lines'](request(server('web', '/'))),

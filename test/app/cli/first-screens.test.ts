@@ -49,7 +49,7 @@ it.each([
   ['run pool.yaml --duration 1y', /The `horizon` of the file/],
   ['solve pool.yaml --target 99%', /under `expect`/],
   ['compare pool.yaml other.yaml --trials 2', /^DONE x against Another design .*other: Another design/],
-  ['calc history causes.csv', /Bad release \D*\d[^B]* network (?!.*release)/],
+  ['calc history causes.csv', /of downtime Bad release \S+ 2 1h 20m \S+ network \S+ 1 1h \S+ largest/],
 ])('nines %s', async (line, expected) => {
   const on = fake({ files })
   await nines(line, on)

@@ -42,24 +42,25 @@ interface Row {
   readonly isSum?: boolean
 }
 
-/** A cause that is nearly all of the rest would be hidden by a mere count. */
+/** A mere count would hide a cause that is nearly all of the rest, and a notable share of the whole. */
 const NEARLY_ALL = 0.8
+const NOTABLE = 0.05
 
-function labelOthers(rest: readonly Row[]): string {
-  const whole = rest.reduce((total, { amount }) => total + amount, 0)
-  const isOneCause = rest.length > 1 && rest[0].amount > NEARLY_ALL * whole
+const sum = (rows: readonly Row[], key: 'amount' | 'count'): number => rows.reduce((n, row) => n + row[key], 0)
+
+function labelOthers(rest: readonly Row[], whole: number): string {
+  const isOneCause = rest.length > 1 && rest[0].amount > Math.max(NEARLY_ALL * sum(rest, 'amount'), NOTABLE * whole)
   return isOneCause ? `${rest[0].label}, and ${grouped(rest.length - 1)} more` : `${grouped(rest.length)} others`
 }
 
 /** The last row adds up the causes that have none, so that the shares sum to 100%. */
 function rankingOf(all: readonly Row[], most: number, countTitle: string): Ranking {
-  const sum = (rows: readonly Row[], key: 'amount' | 'count'): number => rows.reduce((n, row) => n + row[key], 0)
+  const whole = sum(all, 'amount')
   const amounts = all.map(({ amount }) => amount)
   const shown = rowsShown(amounts, most - 1)
   const rest = all.slice(shown)
-  const others = { label: labelOthers(rest), amount: sum(rest, 'amount'), count: sum(rest, 'count') }
+  const others = { label: labelOthers(rest, whole), amount: sum(rest, 'amount'), count: sum(rest, 'count') }
   const rows: readonly Row[] = rest.length === 0 ? all : [...all.slice(0, shown), { ...others, singlePoint: false }]
-  const whole = sum(all, 'amount')
   return {
     titles: ['caused by', 'share', countTitle],
     rows: rows.map(({ label, amount, count }) => [label, percent(amount, whole), grouped(count)]),
