@@ -40,7 +40,7 @@ const OPTIONS: Guesses = [
   ['no-color no-colour plain', '--color never'],
 ]
 
-/** What is no option of the command, because the scenario says it. */
+/** Guessed options for what the scenario states. */
 const IN_FILES: Guesses = [
   ['duration horizon length period years months days', 'The `horizon` of the file is the simulated time of a trial'],
   ['target slo sla expect threshold', 'Targets stand under `expect` in the file'],

@@ -31,6 +31,8 @@ export interface FaultFreeBehaviour {
   readonly offersReads: boolean
   readonly answersWrites: boolean
   readonly answersReads: boolean
+  /** True for a module in which no request has changed a state, or has had any other effect than a refusal. */
+  readonly ignoresRequests?: boolean
   /** For a store that does not work even without faults: how its author can state that this is intended. */
   readonly help?: string
   /** By member: whether it applied a write. */

@@ -1,6 +1,7 @@
+import type { AnyProtocol } from '../../algorithms/protocols/index.js'
 import { quantile } from '../../base/distributions/index.js'
 import { CheckError } from './check-error.js'
-import { audit } from './host/audit.js'
+import { audit, withStep } from './host/audit.js'
 import { Host } from './host/host.js'
 import { isRuntimeTimer } from './host/runtime.js'
 import { UNCAUGHT_EXCEPTION, type Violation } from './host/step.js'
@@ -112,11 +113,32 @@ export function behaviourOf(subject: Subject, seen: Survey, stated: boolean | un
     offersReads,
     answersWrites: liveness.wrote || isStore,
     answersReads,
+    ignoresRequests: isOwn && !liveness.wrote && !isStore && !answersReads && ignoresRequests(subject, seen),
     help: isStore && !keepsValues ? NOT_A_STORE : isOwn && lacksReads ? NO_READS : undefined,
     applies,
     pace,
     term,
   }
+}
+
+function ignoresRequests(subject: Subject, { host }: Survey): boolean {
+  const { protocol } = subject
+  if (protocol.opaque === true || host.runtime !== undefined) return false
+  let hasReacted = false
+  const step: AnyProtocol['step'] = (config, state, input, out) => {
+    if (input.kind !== 'request' && input.kind !== 'read') return protocol.step(config, state, input, out)
+    const before = JSON.stringify(state)
+    const watched = new Proxy(out, {
+      get(effects, name) {
+        hasReacted ||= name !== 'reply'
+        return Reflect.get(effects, name)
+      },
+    })
+    protocol.step(config, state, input, watched)
+    hasReacted ||= JSON.stringify(state) !== before
+  }
+  survey({ ...subject, config: structuredClone(subject.config), protocol: withStep(protocol, step) }, false)
+  return !hasReacted
 }
 
 /** A protocol is deterministic. So if the same run with other values ends differently, it has kept a value. */

@@ -1,5 +1,6 @@
 import { execFileSync } from 'node:child_process'
 import { describe, expect, it } from 'vitest'
+import * as twoPhase from '../../../docs/own-protocol/two-phase-commit.mjs'
 import { adoptProtocol, readOwnProtocol } from '../../../src/algorithms/protocols/index.js'
 import { prepare } from '../../../src/check/protocols/prepare.js'
 import { execute } from '../../../src/check/protocols/search/run.js'
@@ -52,6 +53,31 @@ describe('walks', () => {
     const inOrder = members => members.every(({ state }) => state?.list[0] !== 'late')
     const { verdict, explored } = resultOf({ protocol, invariants: { inOrder } }, { budget: { runs: 100 } })
     expect([verdict, explored.walks > 50]).toEqual(['pass', true])
+  })
+
+  it('find that two-phase commit blocks while its manager is down', () => {
+    for (const seed of ['1', '2', '3']) {
+      const { counterexample } = resultOf(twoPhase, { seed, budget: { runs: 128 } })
+      expect(counterexample?.property).toBe('nobody-blocks')
+    }
+  })
+
+  it.each([
+    ['does nothing', () => {}, true],
+    ['refuses', (_, { id }, out) => out.reply(id, { kind: 'unsupported' }), true],
+    ['changes its state', state => (state.isAsked = true), false],
+    ['sends a message', (_, __, out) => out.send(0, { type: 'asked' }), false],
+  ])('get the time of the requests only if a module ignores them: it %s', (_, react, isIgnored) => {
+    const protocol = toy((state, input, out) => {
+      if (input.kind === 'start') out.every('tick', 100_000)
+      if (input.kind === 'request') react(state, input, out)
+    })
+    adoptProtocol(readOwnProtocol({ protocol, traits: { hasLeader: false } }, { digest: '', file: 'toy.mjs', url: '' }))
+    const subject = prepare(caseOf(group(`{ own: { name: ${protocol.name} } }`)))
+    const runs = isWalk => [1, 2, 3, 4, 5].map(n => execute(subject, { seed: '', streams: [[0, n]], depth: 0, isWalk }))
+    const asks = ({ host }) => host.steps.some(({ kind }) => kind === 'write')
+    expect(runs().some(({ sparedRequests }) => sparedRequests > 0)).toBe(isIgnored)
+    expect([runs().some(asks), runs(true).some(asks)]).toEqual([true, !isIgnored])
   })
 
   it('end although messages never do', () => {

@@ -139,6 +139,20 @@ workload: { users: { to: shop, arrivals: 20/s, service: 10ms, timeout: 1s } }
     const [, fast, slow] = /round-robin.*?server.*?fast 50% ([\d.]+)ms slow 50% ([\d.]+)ms/.exec(wordsIn(first))
     expect(Number(slow)).toBeGreaterThan(4 * Number(fast))
   })
+
+  it('gives no latency for a server that answers few of its requests', async () => {
+    const { nines } = folder({
+      'slow.yaml': `version: 1
+name: One slow server in two
+horizon: 20s
+nodes: { web: { count: 2 } }
+services: { shop: { on: web, concurrency: 50 } }
+workload: { users: { to: shop, arrivals: 20/s, service: { exponential: 20ms }, timeout: 300ms } }
+faults: { noisy: { at: 0s, for: 20s, slow: web-1, factor: 30 } }`,
+    })
+    const { out } = await nines('compare slow.yaml --balancers round-robin,random --trials 3 --format html')
+    expect(wordsIn(out)).toMatch(/web-1 50% [5-7]\d% unanswered web-2 50% [\d.]+ms/)
+  })
 })
 
 it('the page of a history fits overlapping incidents into its downtime', async () => {

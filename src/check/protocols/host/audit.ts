@@ -117,10 +117,15 @@ function audited(protocol: AnyProtocol, digests: number[]): AnyProtocol {
       )
     }
   }
-  const { status, describe, aloneUntil } = protocol
+  return { ...withStep(protocol, step), init }
+}
+
+/** The protocol with another `step`. It may be an object of a class, whose methods need it as `this`. */
+export function withStep(protocol: AnyProtocol, step: AnyProtocol['step']): AnyProtocol {
+  const { init, status, describe, aloneUntil } = protocol
   return {
     ...protocol,
-    init,
+    init: init.bind(protocol),
     step,
     status: status.bind(protocol),
     describe: describe?.bind(protocol),

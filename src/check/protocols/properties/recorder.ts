@@ -21,15 +21,16 @@ export class HistoryRecorder {
   readonly #verdicts: Verdicts
   /** Null if it is not checked, or once the judge has given up on this run. */
   #linearization: Linearization | null
-  /** Spares most writes a search of the history. An exhaustive search continues histories, whose values are not known. */
-  #highestValue: number
+  /** By written value: its place in the history. */
+  readonly #places: Map<number, number>
 
   constructor(subject: Subject, history: OpenCall[], verdicts: Verdicts) {
     const { workload, properties } = subject
     this.#subject = subject
     this.#history = history
     this.#verdicts = verdicts
-    this.#highestValue = history.length === 0 ? 0 : Infinity
+    // An exhaustive search continues histories.
+    this.#places = new Map(history.map(({ value }, place) => [value, place]))
     this.#linearization =
       workload !== null && properties.has('linearizable') ? new Linearization(workload, history) : null
   }
@@ -37,10 +38,8 @@ export class HistoryRecorder {
   /** Returns the place of the operation. A write that is repeated in a session is one operation. */
   begin(member: number, asked: Asked, start: number): number {
     const history = this.#history
-    const mayRepeat = asked.value > 0 && asked.value <= this.#highestValue
-    const known = mayRepeat ? history.findLastIndex(({ value }) => value === asked.value) : -1
-    this.#highestValue = Math.max(this.#highestValue, asked.value)
-    if (known >= 0) {
+    const known = asked.value > 0 ? this.#places.get(asked.value) : undefined
+    if (known !== undefined) {
       if (history[known].outcome === 'ok') return known
       history[known].outcome = 'open'
       if (history[known].member !== member) history[known].member = -1
@@ -48,6 +47,7 @@ export class HistoryRecorder {
     }
     const { op, key, client } = operationOf(asked)
     const command = op === 'read' ? { op, key, value: 0 } : commandFor(this.#subject.workload ?? { keys: [KEY] }, asked)
+    this.#places.set(command.value, history.length)
     return history.push({ ...command, member, client, outcome: 'open', result: null, start, end: null }) - 1
   }
 

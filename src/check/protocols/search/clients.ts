@@ -6,6 +6,9 @@ import { OperationSource } from './operations.js'
 import type { Swarm } from './swarm.js'
 import type { Timeline } from './timeline.js'
 
+/** The share of requests that a protocol still gets if it seems to ignore them. It may take them in some rare state. */
+const KEPT_REQUESTS = 0.1
+
 /** The clients and the operator of one run. They prefer members that believe to lead, because some are mistaken. */
 export class Clients {
   readonly #line: Timeline
@@ -127,7 +130,9 @@ export class Clients {
   }
 
   #write(m: number): void {
-    if (this.#isTaken('write', m)) this.#line.offer(stepOf('write', m, this.#newWrite()))
+    const { host, random } = this.#line
+    if (host.subject.behaviour.ignoresRequests && !random.chance(KEPT_REQUESTS)) this.#swarm.sparedRequests += 1
+    else if (this.#isTaken('write', m)) this.#line.offer(stepOf('write', m, this.#newWrite()))
   }
 
   #newWrite(): Asked {

@@ -16,6 +16,7 @@ export interface Recipe {
 /** What a search keeps of a run. */
 export interface Outcome {
   readonly steps: number
+  readonly sparedRequests?: number
   /** Each abstract state or feature, followed by the step that first reached it. */
   readonly states: readonly number[]
   readonly faults: readonly number[]

@@ -19,7 +19,7 @@ import { ProcessFaults } from './process-faults.js'
 import { Races } from './races.js'
 import { RandomChoices } from './random-choices.js'
 import type { Outcome, Recipe, Run } from './recipe.js'
-import { settle } from './settle.js'
+import { leaveOneDown, settle } from './settle.js'
 import { Swarm } from './swarm.js'
 import { START_WINDOW, Timeline } from './timeline.js'
 import { walk } from './walk.js'
@@ -104,9 +104,7 @@ export function execute(given: Subject, recipe: Recipe): Run {
         : () => priorities.step(starves && line.actions.next <= until() ? passTime : null) || passTime()
     while (monitor.violation === null && host.steps.length < last && advance());
   }
-  // Few runs would end with a member down by themselves.
-  if (subject.traits.whileDown?.length && subject.faults.has('crash') && random.chance(0.5))
-    if (line.attempt(stepOf('crash', random.below(size)))) swarm.count('crash')
+  leaveOneDown(line, swarm)
   // A replay does not know the scale of this run.
   host.subject = given
   const told = settle(host, monitor, losesMessages(subject))
@@ -116,7 +114,19 @@ export function execute(given: Subject, recipe: Recipe): Run {
   const events =
     monitor.events | (sent ? SENT : 0) | (host.usesDisk ? PERSISTED : 0) | ofClocks | (longPauses?.events ?? 0)
   const { reached } = monitor.conditions
-  return { host, told, reached, steps: host.steps.length, states, faults: swarm.counts, overlapped, events, violation }
+  const { counts: faults, sparedRequests } = swarm
+  return {
+    host,
+    told,
+    reached,
+    steps: host.steps.length,
+    sparedRequests,
+    states,
+    faults,
+    overlapped,
+    events,
+    violation,
+  }
 }
 
 /** Gives the host a hostile scheduler. Returns the list that receives the abstract states. */

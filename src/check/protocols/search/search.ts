@@ -1,9 +1,9 @@
 import { SeedTree } from '../../../base/random/index.js'
-import { faultKinds, type Subject, servesClients } from '../subject.js'
+import { faultKinds, type Subject } from '../subject.js'
 import { RandomChoices } from './random-choices.js'
 import type { Outcome, Recipe } from './recipe.js'
 import { allowsWalks } from './walk.js'
-import { WalkGuide } from './walk-guide.js'
+import { STEPS_OF_OVERHEAD, WalkGuide } from './walk-guide.js'
 
 export interface SearchOptions {
   readonly strategy: 'random' | 'pct' | 'guided'
@@ -21,12 +21,10 @@ const BATCH = 128
 const CHUNK = 8
 /** A batch of walks has this many chunks of this size. */
 const WALKS = { chunks: 4, chunk: 32 }
-/**
- * After each batch of runs, walks take this share of its steps, which adds at most `MOST_TIME` to the search. Without clients a
- * step of a walk takes less than half the time of a step of a run, because it makes no requests that stay open.
- */
-const SHARE_OF_WALKS = { withClients: 0.45, without: 1 }
-const MOST_TIME = 0.5
+/** After each batch of runs, walks take this share of its steps, and also the time that spared requests would have taken. */
+const SHARE_OF_WALKS = 0.5
+/** A request takes as long as this many steps of a walk if it is recorded, because each later step copies the history. */
+const STEPS_OF_RECORDED_REQUEST = 3
 /** Limits of what guided search continues: longer beginnings take more time than they save. */
 const MOST_FORKS = 6
 const MOST_STEPS_BEFORE = 2000
@@ -78,7 +76,9 @@ export class Search {
   readonly #lastRun: number
   /** Null for a search without walks. */
   readonly #guide: WalkGuide | null
-  readonly #shareOfWalks: number
+  readonly #stepsOfRequest: number
+  /** The steps that walks may still take before the next runs, and those that they have taken, with their overhead. */
+  #stepsOwed = 0
   #stepsOfWalks = 0
 
   constructor(options: SearchOptions, subject: Subject) {
@@ -86,8 +86,8 @@ export class Search {
     this.#options = options
     this.#isModule = subject.module !== null
     this.#guide = strategy === 'guided' && allowsWalks(subject) ? new WalkGuide(seed) : null
-    this.#lastRun = this.#guide !== null && savesTime ? Math.ceil(runs / (1 + MOST_TIME)) : runs
-    this.#shareOfWalks = SHARE_OF_WALKS[servesClients(subject) ? 'withClients' : 'without']
+    this.#lastRun = this.#guide !== null && savesTime ? Math.ceil(runs / (1 + SHARE_OF_WALKS)) : runs
+    this.#stepsOfRequest = subject.keepsHistory ? STEPS_OF_RECORDED_REQUEST : 1
     this.#random = new RandomChoices(new SeedTree(options.seed).stream('check', 'guide'))
   }
 
@@ -97,11 +97,6 @@ export class Search {
 
   get isOver(): boolean {
     return this.failure !== null || (this.runs >= this.#lastRun && this.#stepsOwed <= 0)
-  }
-
-  /** The steps that walks may take before the next runs. */
-  get #stepsOwed(): number {
-    return this.#guide === null ? 0 : this.#shareOfWalks * (this.steps - this.#stepsOfWalks) - this.#stepsOfWalks
   }
 
   /**
@@ -117,7 +112,7 @@ export class Search {
   }
 
   #batchOfWalks(): Recipe[][] {
-    const affordable = this.walks === 0 ? CHUNK : Math.ceil((this.#stepsOwed * this.walks) / (1 + this.#stepsOfWalks))
+    const affordable = this.walks === 0 ? CHUNK : Math.ceil((this.#stepsOwed * this.walks) / this.#stepsOfWalks)
     const length = Math.min(WALKS.chunks * WALKS.chunk, affordable)
     return inChunks(
       Array.from({ length }, (_, i) => this.#guide!.recipe(this.walks + 1 + i)),
@@ -150,16 +145,18 @@ export class Search {
     }
   }
 
-  #addRun(recipe: Recipe, { states, overlapped }: Outcome): void {
+  #addRun(recipe: Recipe, { states, overlapped, steps, sparedRequests = 0 }: Outcome): void {
     this.runs += 1
+    const spared = sparedRequests * this.#stepsOfRequest
+    if (this.#guide !== null) this.#stepsOwed += SHARE_OF_WALKS * (steps + spared) + spared
     if (overlapped) this.overlaps += 1
     for (let s = 0; s < states.length; s += 2) this.#visit(recipe, states[s], states[s + 1])
   }
 
-  /** A walk without a step counts as one, so that the walks end. */
   #addWalk(recipe: Recipe, outcome: Outcome): void {
     this.walks += 1
-    this.#stepsOfWalks += Math.max(1, outcome.steps)
+    this.#stepsOfWalks += outcome.steps + STEPS_OF_OVERHEAD
+    this.#stepsOwed -= outcome.steps + STEPS_OF_OVERHEAD
     this.#guide!.add(recipe, outcome)
   }
 

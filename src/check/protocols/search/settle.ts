@@ -1,17 +1,27 @@
 import { formatDuration } from '../../../base/units/index.js'
 import type { Host } from '../host/host.js'
+import { stepOf } from '../host/step.js'
 import { forgotten, neverApplied, showsLastWrite } from '../properties/durability.js'
 import { AWAITED_CLOCK, CUT_SHORT, RECOVERED, WRITE_UNSHOWN } from '../properties/exercise.js'
 import type { Monitor } from '../properties/monitor.js'
 import { allowsStaleReads, decidesOnce } from '../subject.js'
 import { LivenessPhase, RECOVERY } from './liveness-phase.js'
 import { awaitQuiet } from './quiet-phase.js'
+import type { Swarm } from './swarm.js'
+import type { Timeline } from './timeline.js'
 
 /**
  * Parts per million. Drift does not end with the other faults, and progress depends on timing. In Raft, a fast member
  * with an old log can forestall a slow one in every election.
  */
 const MOST_DRIFT = 10_000
+
+/** For conditions that must hold while members are down. Few runs would end with a member down by themselves. */
+export function leaveOneDown(line: Timeline, swarm: Swarm): void {
+  const { subject, members } = line.host
+  if (!(subject.traits.whileDown?.length && subject.faults.has('crash') && line.random.chance(0.5))) return
+  if (line.attempt(stepOf('crash', line.random.below(members.length)))) swarm.count('crash')
+}
 
 /**
  * Ends all faults, and requires that the group works and has kept its writes. Returns the number of steps that belong

@@ -22,6 +22,8 @@ export class Swarm {
   /** Whether the run starts races. They may use every selected kind of fault. */
   readonly aims: boolean
   readonly background: (typeof BACKGROUNDS)[number]
+  /** The requests that were left out, because the protocol ignores them. */
+  sparedRequests = 0
   readonly #kinds: ReadonlySet<FaultKind>
 
   constructor({ faults, budget, names, module }: Subject, random: RandomChoices, run: number) {

@@ -6,7 +6,7 @@ import type { Outcome, Recipe } from './recipe.js'
 const CONTINUED = 0.75
 const CANDIDATES = 4
 /** Beginning a walk and its liveness phase take as long as this many steps. */
-const STEPS_OF_OVERHEAD = 20
+export const STEPS_OF_OVERHEAD = 20
 /** A newer way to a feature replaces the known one if it has at most this many steps more than the shortest. */
 const DETOUR = 12
 const MOST_FORKS = 12

@@ -8,7 +8,7 @@ import { Clients } from './clients.js'
 import { Features } from './features.js'
 import { RandomChoices } from './random-choices.js'
 import type { Recipe, Run } from './recipe.js'
-import { settle } from './settle.js'
+import { leaveOneDown, settle } from './settle.js'
 import { Swarm } from './swarm.js'
 import { Timeline } from './timeline.js'
 import { Walker } from './walker.js'
@@ -55,6 +55,7 @@ export function walk(subject: Subject, { seed, streams }: Recipe): Run {
     const lastStep = streams[part + 1]?.[0] ?? host.steps.length + turns * MOST_STEPS * host.members.length
     while (monitor.violation === null && host.steps.length < lastStep && walker.turns <= lastTurn) walker.advance()
   }
+  leaveOneDown(line, swarm)
   const told = settle(host, monitor, losesMessages(subject))
   const { violation, overlapped, events, conditions } = monitor
   return {

@@ -68,16 +68,15 @@ export class Walker {
     this.#line = line
     this.#swarm = swarm
     const crashes = faults.has('crash') && random.chance(CRASH_CHANCE)
-    const hasClients = servesClients(host.subject)
     this.#duplicates = faults.has('duplicate') && random.chance(DUPLICATE_CHANCE)
     this.#senderCrashChance = crashes ? random.pick(SENDER_CRASH_CHANCES) : 0
     const table: readonly (readonly [weight: number, open: () => void])[] = [
       [4, () => this.#fireTimer(this.#anyMemberOfTurn())],
-      [hasClients ? 3 : 0, () => this.#beginTimedTurn()],
+      [servesClients(host.subject) ? 3 : 0, () => this.#beginTimedTurn()],
       [6, () => this.#deliverWaiting()],
       [crashes ? 1 : 0, () => this.#restart(random.below(host.members.length))],
       [this.#duplicates ? 1 : 0, () => this.#deliverAgain()],
-      [hasClients ? 4 : 0, () => clients.request(this.#anyMemberOfTurn())],
+      [host.subject.behaviour.ignoresRequests ? 0 : 4, () => clients.request(this.#anyMemberOfTurn())],
     ]
     this.#openings = table.flatMap(([weight, open]) => new Array(weight).fill(open))
   }

@@ -41,7 +41,7 @@ import { scopeOfRun } from './verdict-scope.js'
 
 type Subject = ServiceResult | WorkloadResult
 
-/** Nodes, domains and detectors are no subjects. */
+/** The subject of an entry is a service or a workload. */
 type Entry = ScreenEntry<Subject, ExpectationResult>
 
 const isWorkload = (subject: Subject): subject is WorkloadResult => 'requests' in subject
