@@ -51,8 +51,10 @@ async function exampleBugs(file: string, scenarioFile: string, repair?: string):
     ? (await import(`data:text/javascript,${encodeURIComponent(repaired)}`)).protocol
     : module.protocol
   const install = (protocol: AnyProtocol | null): Partial<Case> => {
+    // Two-phase commit blocks by design while its manager is down, which would count as a bug that no repair ends.
+    const traits = { ...module.traits, whileDown: [] }
     const own = readOwnProtocol(
-      { ...module, protocol: { ...protocol, name: right.name } },
+      { ...module, traits, protocol: { ...protocol, name: right.name } },
       { file, url: '', digest: '' },
     )
     if (typeof own === 'string') throw new Error(own)

@@ -299,6 +299,6 @@ export {
 export { describeShortRun, exceedsEventLimit, leastEventRate } from './traffic/short-run.js'
 export { concurrencyOf, countServing, gainByLargerMembers, servingSlots, usableSlots } from './traffic/slots.js'
 export { usersOfBalancer } from './traffic/sticky.js'
-export { sendsAgain, stormOf } from './traffic/storms.js'
+export { sendsAgain, stormOf, timeToDrain } from './traffic/storms.js'
 export { hasTooManyRequests, requestExpectations, timeOnly, withoutNeedlessRequests } from './traffic/time-only.js'
 export { attemptTimes } from './traffic/usual-times.js'

@@ -132,14 +132,14 @@ function loadUntried(text: string, file: string, options: LoadOptions, triesLine
     ...found,
     scenario,
     tree: made.tree,
-    draft: draftOf(made.parsed, asked, readTable),
+    draft: makeDraft(made.parsed, asked, readTable),
     original,
     placeholders: marked,
   }
 }
 
 /** Its values are written out, so an edit changes one use of a `$name` and leaves the others. */
-function draftOf(parsed: Root, written: MapTree, readFile: ReadFile): Draft {
+function makeDraft(parsed: Root, written: MapTree, readFile: ReadFile): Draft {
   const tree = withValuesWrittenOut(written, [])
   return new Draft(parsed, { tree, edits: [] }, (edited, problems) => readTree(edited, readFile, problems))
 }
@@ -166,21 +166,22 @@ export function readTree(
   problems: Problem[],
 ): { readonly scenario: Scenario; readonly parsed: Root; readonly tree: MapTree } {
   const reading: Reading = { problems, where: [], readFile, broken: new WeakSet() }
-  const ofNames: Problem[] = []
-  checkValues(written, ofNames)
+  const nameProblems: Problem[] = []
+  checkValues(written, nameProblems)
   // The middles come first, so that a named range is listed once.
   const { tree: withNames, uncertain } = withMiddles(written, problems)
-  const tree = withValuesWrittenOut(withNames, ofNames)
+  const tree = withValuesWrittenOut(withNames, nameProblems)
   const parsed = withTimesInTrial(root.read(tree, reading), reading)
-  const ofReading = [...problems]
+  const readingProblems = [...problems]
   const scenario = resolve(parsed, reading)
-  problems.push(...withoutErrorsOfPlaceholders(ofReading, problems.splice(ofReading.length)))
+  problems.push(...withoutErrorsOfPlaceholders(readingProblems, problems.splice(readingProblems.length)))
   const expect = parsed.expect.filter(line => !isDifference(line))
   if (!hasErrors(problems)) warnOfImplausible({ ...parsed, expect }, scenario, reading)
   const subjects = [...scenario.expectations, ...(scenario.differences ?? [])].map(({ subject }) => subject)
   const whole = withReads(scenario, subjects)
   // A name that was not replaced would be reported again as a wrong value.
-  if (ofNames.length > 0) problems.splice(0, problems.length, ...ofNames, ...problems.filter(isApartFrom(ofNames)))
+  if (nameProblems.length > 0)
+    problems.splice(0, problems.length, ...nameProblems, ...problems.filter(isApartFrom(nameProblems)))
   const { certainty } = parsed
   const statedSettings = hasErrors(problems) ? [] : statedSettingsIn(tree, scenario)
   const guessed = uncertain.length > 0 && { uncertain, ...(certainty !== null && { certainty }) }

@@ -2,7 +2,7 @@
 import { sum } from '../../base/numerics/index.js'
 import { MINUTE, SECOND } from '../../base/units/index.js'
 import type { Scenario, Service, Workload } from '../scenario.js'
-import { timeAt } from './fallbacks.js'
+import { highestUtilization, timeAt } from './fallbacks.js'
 import { BUSY_SHARE, longestBackOff, measuresRetries, peakRate, refillTime, slowestWork, workOf } from './retries.js'
 import { longestQueue, usableSlots } from './slots.js'
 
@@ -17,6 +17,12 @@ export function stormOf(scenario: Scenario, first: number): Service | undefined 
   const { services, workloads } = scenario
   const reached = new Set([first])
   for (const s of reached) for (const { caller, service } of workloads) if (caller === s) reached.add(service)
+  const pressureOf = pressuresIn(scenario, workload => peakRate(workload) / workload.rate)
+  return services[[...reached].find(s => canKeepStorm(scenario, s, pressureOf)) ?? -1]
+}
+
+/** @param peak the factor by which clients raise their rate without any retry */
+function pressuresIn({ workloads }: Scenario, peak: (workload: Workload) => number): (workload: Workload) => Pressure {
   const known = new Map<number, Pressure>()
   const ofCaller = (s: number): Pressure => {
     if (!known.has(s)) {
@@ -32,14 +38,38 @@ export function stormOf(scenario: Scenario, first: number): Service | undefined 
     return known.get(s)!
   }
   const pressureOf = (workload: Workload): Pressure => {
-    const { caller, rate, timeout } = workload
-    const above = caller === undefined ? { factor: peakRate(workload) / rate, timeout } : ofCaller(caller)
+    const { caller, timeout } = workload
+    const above = caller === undefined ? { factor: peak(workload), timeout } : ofCaller(caller)
     return {
       factor: above.factor * mostAttempts(workload),
       timeout: Math.min(timeout, workload.hedge ?? Infinity, above.timeout),
     }
   }
-  return services[[...reached].find(s => canKeepStorm(scenario, s, pressureOf)) ?? -1]
+  return pressureOf
+}
+
+/** Heuristics. The margin is for the network and the queues of called services, which the time in a slot leaves out. */
+const RETRIED_LOAD = { margin: 1.25, most: 0.99 }
+
+/**
+ * The time in which service `s` works off a full queue. New requests go on arriving, so at the utilization ρ only the share 1 − ρ
+ * of the slots works on it. ρ takes every request for a miss of its caches, so it counts for at most `BUSY_SHARE`.
+ * If requests time out in that queue, ρ includes all their retries, and may come close to 1. `stormOf` finds a queue that never empties.
+ *
+ * For example, 1,000 requests before 4 slots of 80 ms take 20 s. At ρ = 0.2 that becomes 25 s, and with three attempts 80 s.
+ */
+export function timeToDrain(scenario: Scenario, s: number): number {
+  const service = scenario.services[s]
+  const asking = scenario.workloads.filter(one => one.service === s)
+  const times = asking.map(one =>
+    service.calls?.blocking ? timeAt(scenario, one, 'slot') : slowestWork(scenario, one),
+  )
+  const wait = (service.queue / usableSlots(service)) * Math.max(0, ...times)
+  const timingOut = asking.map(pressuresIn(scenario, () => 1)).filter(({ timeout }) => wait > timeout / 2)
+  const attempts = Math.max(1, ...timingOut.map(({ factor }) => factor))
+  const utilization = highestUtilization(scenario, s)
+  if (attempts === 1) return wait / (1 - Math.min(BUSY_SHARE, utilization))
+  return wait / (1 - Math.min(RETRIED_LOAD.most, RETRIED_LOAD.margin * attempts * utilization))
 }
 
 /** The most by which peaks and the retries of all levels multiply the rate of a workload, and the shortest time after which one is sent again. */

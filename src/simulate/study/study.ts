@@ -120,7 +120,7 @@ class Study {
       withDowntimes: options.onDowntimes !== undefined,
       ...((this.#wantsRows || store !== undefined) && { onTrial: trial => this.#noteTrial(trial) }),
       onRange: done =>
-        options.onProgress?.(progressOf(plan, this.#run.trials, { ...this.#goal, done, precision: this.#aim })),
+        options.onProgress?.(describeProgress(plan, this.#run.trials, { ...this.#goal, done, precision: this.#aim })),
     })
   }
 
@@ -176,7 +176,7 @@ class Study {
   /** Returns the trials with their requests; null if it was interrupted before those of sampled traffic were known. */
   async sampleRequests(): Promise<StudyTrials | null> {
     const study = this.#trials
-    this.#options.onDowntimes?.(downtimesOf(this.#plan.scenario, this.#run.downtimes))
+    this.#options.onDowntimes?.(groupDowntimesByService(this.#plan.scenario, this.#run.downtimes))
     if (!needsSecondPass(this.#plan) || study.trials.length === 0) return study
     const sampled = await secondPass(this.#pass, study.trials)
     if (this.#wantsRows) for (const trial of (sampled ?? study).trials) this.#reportRows(trial)
@@ -200,7 +200,7 @@ class Study {
     }
     const { trials, sample, drawn } = sampled ?? this.#trials
     const result = this.#versions.stated(collect(this.#plan, trials, context, { sample, drawn }))
-    const whole = text === undefined ? result : { ...result, text, ...worstOutageOf(scenario, result) }
+    const whole = text === undefined ? result : { ...result, text, ...findWorstOutage(scenario, result) }
     this.#recorded?.keepFor(whole)
     if (sampled !== null && whole.expectations.some(isJudgedByRuns)) keepStudyFor(whole, sampled)
     return whole
@@ -236,7 +236,7 @@ function notesBeforeRun(plan: Plan, busy: BusyFaults, trials: number, events: nu
   ]
 }
 
-function worstOutageOf(scenario: Scenario, result: RunResult): Pick<RunResult, 'worstOutage'> {
+function findWorstOutage(scenario: Scenario, result: RunResult): Pick<RunResult, 'worstOutage'> {
   const { services } = result
   if (result.trials.incomplete || services.length === 0) return {}
   for (const { id, outages } of [services[leadService(scenario)], ...services]) {
@@ -246,7 +246,7 @@ function worstOutageOf(scenario: Scenario, result: RunResult): Pick<RunResult, '
   return {}
 }
 
-function downtimesOf({ services }: Scenario, figures: readonly number[]): Downtimes {
+function groupDowntimesByService({ services }: Scenario, figures: readonly number[]): Downtimes {
   const all = services.map((): TrialDowntime[] => [])
   for (let i = 0; i < figures.length; i += 3)
     all[(i / 3) % all.length].push({ downtime: figures[i], measured: figures[i + 1], outages: figures[i + 2] })
@@ -285,7 +285,7 @@ async function continueTrials(run: TrialSequence, first: StudyTrials, { counts, 
 }
 
 /** Progress is never part of a result. */
-function progressOf(
+function describeProgress(
   plan: Plan,
   trials: TrialBatches,
   counts: Pick<Progress, 'done' | 'asked' | 'precision' | 'isContinued'>,

@@ -57,6 +57,19 @@ ${SMALL}`,
     }
   })
 
+  it('allow for the elections of a scripted restart, which differ between trials', async () => {
+    const restart = traffic => `horizon: 480s
+nodes: { db: { count: 3 }, store: { count: 3 }, disk: {} }
+services: { db: { on: db, protocol: { consul-lock: { store: store, resource: disk, fencing: false, ttl: 15s } } } }
+workload: { users: { to: db, arrivals: { regular: 2/s }, service: 5ms, timeout: 400ms } }
+operations: { patch: { at: 30s, service: db, restart: { down: 15s } } }
+traffic: ${traffic}`
+    const failedIn = async (traffic, trials) =>
+      (await runText(restart(traffic), { trials, seed: 'one fault' })).workloads[0].unavailability
+    const [{ low, high }, { value }] = [await failedIn('sampled', 3), await failedIn('full', 30)]
+    expect([low < value, value < high]).toEqual([true, true])
+  })
+
   it('follow the load: an outage at the peak costs ten times as much', async () => {
     const arrivals = '{ flash: { rate: 10/s, peak: 100/s, at: 2d, for: 1d } }'
     const calm = await usersIn(tiers('{ at: 1d, for: 1h, crash: web }', { arrivals }))

@@ -130,14 +130,17 @@ describe('failed requests', () => {
     expect(labelled(found, 'three faults')).toEqual([figures({ share: 0.01 ** 3 })])
   })
 
-  it('after a fault end with a trial that is shorter than the aftermath', () => {
+  it('after a fault end with a short trial, and the long run has the rest of the aftermath', () => {
     const plan = steadyPlanOf(
       '',
       'concurrency: 1, queue: 36000',
       `horizon: 1h\nwarmup: 0s\n${LOAD}\nfaults: { f: { ${HOUR_IN_1000}, slow: n, factor: 10 } }`,
     )
     // The fault of 1 h overlaps the trials that begin in it or in the hour before it.
-    expect(causes.requests(plan, 0)[0].share).toEqual(about((1 + 1) / 1000))
+    const found = causes.requests(plan, 0)
+    expect(found.find(({ cutOff }) => !cutOff).share).toEqual(about((1 + 1) / 1000))
+    // A tenth of the slot works off a queue of 10 h.
+    expect(found.find(({ cutOff }) => cutOff).share).toEqual(about(100 / 1000))
   })
 
   it('of a peak are its share of all requests', () => {

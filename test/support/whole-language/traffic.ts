@@ -138,7 +138,7 @@ function arrivals({ maybe, pick }) {
 export function connectionKeys({ maybe, pick }, policy = 'round-robin') {
   const name = typeof policy === 'string' ? policy : Object.keys(policy)[0]
   const isRefused = name !== 'nearest' && policyNamed(name).traitsOf({ servers: [] }).obstacleToConnections !== null
-  if (isRefused || hasKey({ policy }, 'maxconn', 'minconn', 'outliers', 'breakers')) return {}
+  if (isRefused || hasKey({ policy }, 'maxconn', 'minconn', 'total-maxconn', 'outliers', 'breakers')) return {}
   const lifetime = pick('20s', { exponential: '1m' }, '10s..3m')
   const deadAfter = maybe(0.5, { 'dead-after': pick('never', '2s..12s', '5s', 'timeout') })
   return { connections: pick(3, { count: pick(1, 5, 40), ...maybe(0.7, { lifetime }), ...deadAfter }) }

@@ -47,11 +47,11 @@ export function exactMeanForService(study: StudyTrials, s: number, estimate: Est
 /** Time unavailability of a service, with the contribution of outages that are too rare for this number of trials. */
 export function unavailability(study: StudyTrials, s: number, level: number): Estimate {
   const share = downShare(study, s, level)
-  return study.plan.withoutMaintenance ? ofShorterPeriod(share, summariesOf(study.trials, s)) : share
+  return study.plan.withoutMaintenance ? scaleToTimeOutsideMaintenance(share, summariesOf(study.trials, s)) : share
 }
 
 /** A share of all time as one of the time outside maintenance, whose length may vary from trial to trial. */
-function ofShorterPeriod(share: Estimate, summaries: readonly ServiceOrBatch[]): Estimate {
+function scaleToTimeOutsideMaintenance(share: Estimate, summaries: readonly ServiceOrBatch[]): Estimate {
   const trials = summaries.map(({ measured, excluded }) => ({
     measured,
     downtime: excluded?.downtime ?? 0,
@@ -64,8 +64,8 @@ function ofShorterPeriod(share: Estimate, summaries: readonly ServiceOrBatch[]):
   )
     ? estimates.exactly(downtime / measured, share.level, '')
     : estimates.componentUnavailability(trials, share.level)
-  const of = (end: 'value' | 'low' | 'high'): number => share[end] && Math.min(1, share[end] / (1 - excluded[end]))
-  return { ...share, value: of('value'), low: of('low'), high: of('high') }
+  const scaled = (end: 'value' | 'low' | 'high'): number => share[end] && Math.min(1, share[end] / (1 - excluded[end]))
+  return { ...share, value: scaled('value'), low: scaled('low'), high: scaled('high') }
 }
 
 /** The downtime of a service as a share of all time. */
@@ -124,7 +124,7 @@ export function ofAllHours(study: StudyTrials, s: number, level: number): Estima
   const all = summariesOf(study.trials, s).map(aroundTheClock)
   const parts = all.map(({ measured, downtime, outages }) => ({ measured, downtime, failures: outages }))
   const seen = estimates.componentUnavailability(parts, level, trialCount(study.trials))
-  return ofPart(seen, rareAmong(study, outagesAtAllHours(study.plan, s), s))
+  return widenForRareCauses(seen, rareAmong(study, outagesAtAllHours(study.plan, s), s))
 }
 
 /** The share of `downShare` without rare outages. */
@@ -139,21 +139,21 @@ export function commonUnavailability(study: StudyTrials, s: number, rare: RareCa
 
 export function nodeUnavailability(study: StudyTrials, n: number, level: number): Estimate {
   const summaries = study.trials.map(t => t.nodes[n])
-  return ofNode(study, n, estimates.componentUnavailability(summaries, level, trialCount(study.trials)))
+  return completeNodeEstimate(study, n, estimates.componentUnavailability(summaries, level, trialCount(study.trials)))
 }
 
 export function domainUnavailability(study: StudyTrials, d: number, level: number): Estimate {
   const summaries = study.trials.map(t => t.domains[d])
-  return ofDomain(study, d, estimates.componentUnavailability(summaries, level, trialCount(study.trials)))
+  return completeDomainEstimate(study, d, estimates.componentUnavailability(summaries, level, trialCount(study.trials)))
 }
 
-const ofNode = (study: StudyTrials, n: number, seen: Estimate): Estimate =>
+const completeNodeEstimate = (study: StudyTrials, n: number, seen: Estimate): Estimate =>
   exactIfDetermined(study, failingOfNode(study.plan, n), seen, () => study.trials.map(t => t.nodes[n].downtime)) ??
-  ofPart(seen, rareOfNode(study, n))
+  widenForRareCauses(seen, rareOfNode(study, n))
 
-const ofDomain = (study: StudyTrials, d: number, seen: Estimate): Estimate =>
+const completeDomainEstimate = (study: StudyTrials, d: number, seen: Estimate): Estimate =>
   exactIfDetermined(study, failingOfDomain(study.plan, d), seen, () => study.trials.map(t => t.domains[d].downtime)) ??
-  ofPart(seen, rareOfDomain(study, d))
+  widenForRareCauses(seen, rareOfDomain(study, d))
 
 /**
  * Unavailabilities of all nodes, for comparison with each other. A node that an expectation names has an interval of
@@ -162,13 +162,13 @@ const ofDomain = (study: StudyTrials, d: number, seen: Estimate): Estimate =>
 export function nodeUnavailabilities(study: StudyTrials, level: number): Estimate[] {
   return estimates
     .unavailabilities(study.trials, t => t.nodes, kindsOfNodes(study.plan), level, trialCount(study.trials))
-    .map((estimate, n) => ofNode(study, n, estimate))
+    .map((estimate, n) => completeNodeEstimate(study, n, estimate))
 }
 
 export function domainUnavailabilities(study: StudyTrials, level: number): Estimate[] {
   return estimates
     .unavailabilities(study.trials, t => t.domains, kindsOfDomains(study.plan), level, trialCount(study.trials))
-    .map((estimate, d) => ofDomain(study, d, estimate))
+    .map((estimate, d) => completeDomainEstimate(study, d, estimate))
 }
 
 /** Share of time in which the service is up but lacks a soft dependency. */
@@ -180,9 +180,9 @@ export function degradedShare(study: StudyTrials, s: number, level: number): Est
   const exact = exactIfDetermined(study, failing, seen, () => summaries.map(t => t.degraded))
   if (exact !== null) return exact
   const rare = rareAmong(study, causes.degrading(study.plan, s))
-  return ofPart(withOverruns(study, s, seen, rare), rare)
+  return widenForRareCauses(withOverruns(study, s, seen, rare), rare)
 }
 
 /** Such time is not recorded by cause. If there are common failures, rare ones are added to the whole observed time. */
-const ofPart = (seen: Estimate, rare: RareCauses): Estimate =>
+const widenForRareCauses = (seen: Estimate, rare: RareCauses): Estimate =>
   withRare(seen, rare.common.length === 0 ? 0 : seen.high, rare)

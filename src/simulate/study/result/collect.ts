@@ -75,19 +75,19 @@ export function collect(
   const seen = trials.length > 0
   const judged = scenario.expectations.map(target => verdictOn(study, { ...target, level: atLook(target.level) }))
   const expectations = judged.map(({ result }) => withShare(result, scenario.certainty))
-  const ofWorkloads = (which: (workload: Workload) => boolean): number[] =>
+  const findWorkloads = (which: (workload: Workload) => boolean): number[] =>
     scenario.workloads.flatMap((workload, w) => (which(workload) ? [w] : []))
   const isLeftToForcing = context.stopped === 'precision' && (context.forced?.size ?? 0) > 0
   const stopped = isLeftToForcing && !hasPrecision(study, context.precision) ? 'count' : context.stopped
   const missed = stopped === 'precision' ? 0 : context.precision
-  const ofNodes = seen ? nodeUnavailabilities(study, level) : []
-  const ofDomains = seen ? domainUnavailabilities(study, level) : []
+  const nodeEstimates = seen ? nodeUnavailabilities(study, level) : []
+  const domainEstimates = seen ? domainUnavailabilities(study, level) : []
   const nodeFailures = failuresOf(trials, 'nodes')
   const domainFailures = failuresOf(trials, 'domains')
   const workloads = seen
-    ? ofWorkloads(({ caller }) => caller === undefined).map(w => workloadResult(study, w, level))
+    ? findWorkloads(({ caller }) => caller === undefined).map(w => workloadResult(study, w, level))
     : []
-  const calls = seen ? ofWorkloads(({ caller }) => caller !== undefined).map(w => callResult(study, w, level)) : []
+  const calls = seen ? findWorkloads(({ caller }) => caller !== undefined).map(w => callResult(study, w, level)) : []
   const withFailed = (e: ExpectationResult): ExpectationResult => {
     const load = countsFailed(e.metric) ? [...workloads, ...calls].find(({ id }) => id === e.subject) : undefined
     return load === undefined ? e : { ...e, failedShare: load.unavailability.value }
@@ -124,10 +124,10 @@ export function collect(
     expectations: expectations.map(withFailed),
     services: seen ? scenario.services.map((_, s) => withFormula(serviceResult(study, s, level))) : [],
     nodes: seen
-      ? machinesOf(scenario).map(({ id, group }, n) => component(id, group, ofNodes[n], nodeFailures[n]))
+      ? machinesOf(scenario).map(({ id, group }, n) => component(id, group, nodeEstimates[n], nodeFailures[n]))
       : [],
     domains: seen
-      ? scenario.domains.map(({ id, kind }, d) => component(id, kind, ofDomains[d], domainFailures[d]))
+      ? scenario.domains.map(({ id, kind }, d) => component(id, kind, domainEstimates[d], domainFailures[d]))
       : [],
     detectors: seen ? allDetectors(scenario).map((_, d) => detection(study, d)) : [],
     workloads,

@@ -1,6 +1,6 @@
 /** What the draws of a stratum say about the failed requests in all its time, and how far that can be trusted. */
 import { coefficientOfVariation } from '../../../base/distributions/index.js'
-import { log, sum } from '../../../base/numerics/index.js'
+import { groupBy, log, sum } from '../../../base/numerics/index.js'
 import { SECOND } from '../../../base/units/index.js'
 import { arrivalCycle, LONGEST_CYCLE } from '../../../scenario/index.js'
 import type { ClassTally, WorkloadSummary } from '../../tallies/index.js'
@@ -47,6 +47,7 @@ export interface StratumError {
   readonly requests: number
   readonly failed: number
   readonly variance: number
+  readonly dof: number
   /** Those of the failures that are only assumed. */
   readonly assumed: number
   /** The failures that one unseen burst of them would stand for; 0 once enough were seen. */
@@ -88,10 +89,16 @@ export function findError(strata: Strata, stratum: AnyStratum, group: RequestGro
   const isState = stratum instanceof StateStratum
   const rarer = (isState ? Math.min(failed, requests - failed) : failed) / n
   const spread = (sum(deviations.map(x => x * x)) + rarer * rarer) / Math.max(1, n - 1)
-  const independent = isState || !hasRandomFaults(strata.plan) ? n : Math.min(n, stratum.places.length)
+  const isScripted = !isState && !hasRandomFaults(strata.plan)
+  const independent = isState || isScripted ? n : Math.min(n, stratum.places.length)
   const answeredShare = ratios === null ? 1 : 1 - failed / (requests || 1)
   const ofSingles = answeredShare * sum(counts.map((one, i) => weights[i] * weights[i] * one.failed))
-  const variance = Math.max(spread / independent, Math.min(ofSingles, failed * failed))
+  const ofDraws = {
+    variance: Math.max(spread / independent, Math.min(ofSingles, failed * failed)),
+    dof: Math.max(1, n - 1),
+  }
+  const ofTrials = isScripted ? findVarianceBetweenTrials(stratum, deviations) : null
+  const { variance, dof } = ofTrials !== null && ofTrials.variance > ofDraws.variance ? ofTrials : ofDraws
 
   const burst = isState ? sizeOfBursts(strata, stratum) : 1
   const seen = sum(counts.map(one => one.failed))
@@ -109,7 +116,22 @@ export function findError(strata: Strata, stratum: AnyStratum, group: RequestGro
     stratum.draws.map(({ counted }, i) => (counted.assumed ? weights[i] * countsIn(counted.assumed, group).failed : 0)),
   )
   const bounds = byFormula ? { unseen: 0, bounded } : { unseen, bounded: 0 }
-  return { stratum, requests, failed, variance, assumed, ...bounds }
+  return { stratum, requests, failed, variance, dof, assumed, ...bounds }
+}
+
+/**
+ * A scripted change differs between trials too, by their heartbeats and elections, and all its draws in one trial share those.
+ * So the g trials are clusters, whose sums D of the deviations give the variance g / (g − 1) · Σ D² / n².
+ */
+function findVarianceBetweenTrials(
+  { draws }: AnyStratum,
+  deviations: readonly number[],
+): Pick<StratumError, 'variance' | 'dof'> | null {
+  const byTrial = [...groupBy([...deviations.keys()], i => draws[i].replay.trial).values()]
+  const dof = byTrial.length - 1
+  if (dof === 0) return null
+  const means = byTrial.map(own => sum(own.map(i => deviations[i])) / draws.length)
+  return { variance: (byTrial.length / dof) * sum(means.map(x => x * x)), dof }
 }
 
 function boundByFormula({ plan }: Strata, { settling, condition }: StateStratum, { workload }: RequestGroup): number {
@@ -159,7 +181,7 @@ export function addUpErrors(strata: Strata, group: RequestGroup): SampleError {
   const total = (pick: (one: StratumError) => number): number => sum(parts.map(pick))
   const variance = total(one => one.variance)
   // Welch–Satterthwaite: a sum of variances v with ν degrees of freedom each has (Σ v)² / Σ (v² / ν) of them.
-  const denominator = total(one => (one.variance * one.variance) / Math.max(1, one.stratum.draws.length - 1))
+  const denominator = total(one => (one.variance * one.variance) / one.dof)
   const unknown = sum(all.map(stratum => unknownRequests(strata, stratum)))
   return {
     parts,

@@ -40,16 +40,16 @@ const WHOLE_LENGTH_SHARE = 0.9
 type Choice = (kinds: OutageKinds) => readonly OutageKind[]
 
 /** Outages by formula. */
-const ofFormulas = (plan: Plan, choose: Choice): MissedCause[] => [
-  ...ofIndependentParts(plan, choose),
+const listFormulaCauses = (plan: Plan, choose: Choice): MissedCause[] => [
+  ...listIndependentOutages(plan, choose),
   ...ofLongWaits(plan, choose),
 ]
 
 /** The outages of a node or domain. Each needs only one fault, so its long waits need no further formulas. */
-function ofPart(plan: Plan, choose: Choice): MissedCause[] {
+function listCausesOfPart(plan: Plan, choose: Choice): MissedCause[] {
   const kinds = hasQueues(plan) ? choose(longRunKindsOf(plan)) : []
   const waits = kinds.flatMap(({ parts: [part], label, rate }) => ofWaitingPart(plan, part, label, rate))
-  return [...ofIndependentParts(plan, choose), ...waits]
+  return [...listIndependentOutages(plan, choose), ...waits]
 }
 
 const commonTerms = remembered<{ readonly differs: boolean; readonly longestFailover: number }>()
@@ -70,7 +70,7 @@ const commonTermsOf = (plan: Plan) =>
 const missedOfKinds =
   remembered<Map<OutageKind, { readonly inTrials?: OutageKind | undefined; readonly missed: MissedCause[] }>>()
 
-function ofIndependentParts(plan: Plan, choose: Choice): MissedCause[] {
+function listIndependentOutages(plan: Plan, choose: Choice): MissedCause[] {
   const { horizon } = plan.scenario
   const { differs, longestFailover } = commonTermsOf(plan)
   const trialKinds = choose(outageKindsOf(plan))
@@ -132,7 +132,7 @@ const listed =
   (plan: Plan, place: number): readonly MissedCause[] =>
     lists(plan, `${name} ${place}`, () => compute(plan, place).sort((a, b) => b.share - a.share))
 
-const ofConsequence = (consequence: keyof Consequences) =>
+const causesWithConsequence = (consequence: keyof Consequences) =>
   listed(consequence, (plan, place) => missedOfGroups(plan, faultsWith(plan, consequence, [place])))
 
 const restoresOfServices = (plan: Plan, places: readonly number[]): MissedCause[] =>
@@ -155,7 +155,7 @@ export const sourcesWithoutFormula = (plan: Plan, s: number): ReadonlySet<Plan['
   })
 
 /** Outages of all services that requests need, and faults that fail or delay them while those are up. */
-function ofRequests(plan: Plan, s: number): MissedCause[] {
+function listRequestCauses(plan: Plan, s: number): MissedCause[] {
   const asked = askedBy(plan.scenario, s)
   const called = calledBy(plan.scenario, s)
   const series = inSeries(plan.scenario, asked)
@@ -173,7 +173,7 @@ function ofRequests(plan: Plan, s: number): MissedCause[] {
       asked,
       withDormancy(
         plan,
-        ofFormulas(plan, kinds => kinds.ofRequests(s)),
+        listFormulaCauses(plan, kinds => kinds.ofRequests(s)),
       ),
     ),
     ...missedOfGroups(plan, [
@@ -192,8 +192,8 @@ function ofRequests(plan: Plan, s: number): MissedCause[] {
 
 /** The causes behind each kind of subject, by its index. The largest share of time is first. */
 export const causes = {
-  node: listed('node', (plan, n) => ofPart(plan, kinds => kinds.ofNode(n))),
-  domain: listed('domain', (plan, d) => ofPart(plan, kinds => kinds.ofDomain(d))),
+  node: listed('node', (plan, n) => listCausesOfPart(plan, kinds => kinds.ofNode(n))),
+  domain: listed('domain', (plan, d) => listCausesOfPart(plan, kinds => kinds.ofDomain(d))),
   /** Outages of a service and its hard dependencies. */
   outages: listed('outages', (plan, s) => [
     ...withPlacements(
@@ -201,7 +201,7 @@ export const causes = {
       neededBy(plan.scenario, s),
       withDormancy(
         plan,
-        ofFormulas(plan, kinds => kinds.of(s).filter(({ planned }) => !(planned && plan.withoutMaintenance))),
+        listFormulaCauses(plan, kinds => kinds.of(s).filter(({ planned }) => !(planned && plan.withoutMaintenance))),
       ),
     ),
     ...missedOfGroups(plan, faultsWith(plan, 'downtime', servicesBehind(plan, s))),
@@ -214,12 +214,12 @@ export const causes = {
     withPlacements(
       plan,
       [s],
-      ofFormulas(plan, kinds => kinds.ofShards(s)),
+      listFormulaCauses(plan, kinds => kinds.ofShards(s)),
     ),
   ),
   /** Changes of the leader of a service. */
   failovers: listed('failovers', (plan, s) => [
-    ...ofFormulas(plan, kinds => kinds.failoversOf(s)),
+    ...listFormulaCauses(plan, kinds => kinds.failoversOf(s)),
     ...missedOfGroups(plan, faultsWith(plan, 'downtime', [s])),
     ...(mayLackSuccessor(plan.scenario.services[s]) ? ofCombinations(plan, [s]) : []),
     ...ofSplitVotes(plan, s),
@@ -235,12 +235,12 @@ export const causes = {
     ),
   ]),
   requests: listed('requests', (plan, s) => [
-    ...withFallbacks(plan, s, one => ofRequests(plan, one)),
+    ...withFallbacks(plan, s, one => listRequestCauses(plan, one)),
     ...ofRecoveries(plan, s),
     ...ofStorms(plan, s),
   ]),
-  twoLeaders: ofConsequence('twoLeaders'),
-  decisions: ofConsequence('decisions'),
-  suspicions: ofConsequence('suspicions'),
-  detection: ofConsequence('detection'),
+  twoLeaders: causesWithConsequence('twoLeaders'),
+  decisions: causesWithConsequence('decisions'),
+  suspicions: causesWithConsequence('suspicions'),
+  detection: causesWithConsequence('detection'),
 }

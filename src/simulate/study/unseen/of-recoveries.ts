@@ -29,7 +29,7 @@ import { type FaultGroup, faultsWith, impactOf, missedOfGroups } from './fault-g
 import { labelOfEqual } from './fault-process.js'
 import { FOREVER, type MissedCause, missedOf, unknownEffect } from './missed.js'
 import { unending } from './of-fallbacks.js'
-import { takesDown } from './of-requests.js'
+import { takesDown, timeToDrainAll } from './of-requests.js'
 
 /** After each fault, this `part` of the requests may be affected for the time `length`. */
 interface Recovery {
@@ -128,6 +128,15 @@ function returnTime(impact: FaultImpact): number {
   return start + Math.max(readmission, warmUp?.window ?? 0) + overloadByMisses(scenario, impact.place)
 }
 
+/** Trials lack under 5% of a recovery that takes at most this share of their length, by `meanExcess`. */
+const SHORT_SHARE = 0.1
+
+/** The bound of the fault itself has the time to empty the queues, but only as far as a trial reaches. */
+function longDrainTime({ plan, place }: FaultImpact): number {
+  const time = timeToDrainAll(plan, place)
+  return time > SHORT_SHARE * plan.scenario.horizon ? time : 0
+}
+
 /** Every request to service `s` may fail during a recovery. Policies on its way also avoid members whose calls have failed. */
 export function ofRecoveries(plan: Plan, s: number): MissedCause[] {
   const { scenario } = plan
@@ -135,7 +144,7 @@ export function ofRecoveries(plan: Plan, s: number): MissedCause[] {
   const balancers = called.flatMap(one => scenario.services[one].balancer ?? [])
   return missedRecoveries(plan, [...new Set([...called, ...askedBy(scenario, s)])], impact => {
     const exclusion = Math.max(0, ...balancers.map(balancer => exclusionTime(balancer, impact.length)))
-    const length = exclusion + (called.includes(impact.place) ? returnTime(impact) : 0)
+    const length = exclusion + (called.includes(impact.place) ? returnTime(impact) + longDrainTime(impact) : 0)
     return { length: Math.min(FOREVER, length), part: 1 }
   })
 }

@@ -4,20 +4,18 @@
  * the clients.
  */
 import {
-  BUSY_SHARE,
-  highestUtilization,
   isProtocol,
   leaderStruck,
   longestBackOff,
   messagesHit,
   natureOf,
-  type Service,
-  slowestWork,
-  usableSlots,
+  timeToDrain,
   type Workload,
 } from '../../../scenario/index.js'
+import type { Plan } from '../../cluster/index.js'
 import { type ConsequenceRule, type FaultImpact, throughout } from './consequence.js'
 import { failoverBound } from './failover-bound.js'
+import { remembered } from './missed.js'
 import { onMembers } from './of-protocols.js'
 
 /** Whether the requests of a workload go to service `s`, also through services of services. */
@@ -52,10 +50,10 @@ function membersHit(impact: FaultImpact): number {
 
 /** Every request may fail while a fault lasts, and until the queues have emptied. */
 export const requestsHit: ConsequenceRule = impact => {
-  const { plan, effect, place } = impact
+  const { effect } = impact
   const members = membersHit(impact)
   if (members === 0 || (effect.kind === 'slow' && effect.factor === 1)) return null
-  return { ...throughout, members, after: aftermath(impact, plan.scenario.services[place]) }
+  return { ...throughout, members, after: aftermath(impact) }
 }
 
 /** Errors of a service that requests can do without may still delay them, by retries. */
@@ -70,25 +68,34 @@ export const TIMEOUTS = 10
 /**
  * The time after a fault in which requests may still fail:
  *
- *     10 timeouts + the longest back-off + the time to work off a full queue + one failover
+ *     10 timeouts + the longest back-off + the time to work off full queues + one failover
  *
- * New requests go on arriving, so at the utilization ρ only the share 1 − ρ of the slots works off the queue. For example, a timeout
- * of 1 s, no retries, and a queue of 100 before 10 slots of 50 ms that are half busy give 11 s. ρ takes every request for
- * a miss of its caches, so it can exceed 1 in a service that keeps up. It counts for at most `BUSY_SHARE`.
+ * For example, a timeout of 1 s, no retries, and a queue of 100 before 10 slots of 50 ms that are half busy give 11 s.
  * `of-recoveries.ts` has the time until a member serves in full again.
  */
-function aftermath({ plan, place }: FaultImpact, service: Service): number {
+function aftermath({ plan, place }: FaultImpact): number {
   const { scenario } = plan
-  const spareSlots = usableSlots(service) * (1 - Math.min(BUSY_SHARE, highestUtilization(scenario, place)))
-  const drainTimes = scenario.workloads
+  const waits = scenario.workloads
     .filter(w => w.service === place)
-    .map(
-      w =>
-        TIMEOUTS * (w.timeout + (w.queueTimeout ?? 0)) +
-        longestBackOff(w) +
-        (service.queue / spareSlots) * slowestWork(scenario, w),
-    )
-  return Math.max(0, ...drainTimes) + failoverBound(plan, place)
+    .map(w => TIMEOUTS * (w.timeout + (w.queueTimeout ?? 0)) + longestBackOff(w))
+  return Math.max(0, ...waits) + timeToDrainAll(plan, place) + failoverBound(plan, place)
+}
+
+/** The time until the queues of service `s` and of its callers are empty again. */
+export const timeToDrainAll = (plan: Plan, s: number): number =>
+  timeToDrain(plan.scenario, s) + timeToDrainCallers(plan, s)
+
+const timesOfCallers = remembered<number>()
+
+/** A call that blocks holds its slot, so a fault also fills the queues of the callers, and of theirs. They may empty one after the other. */
+function timeToDrainCallers(plan: Plan, s: number): number {
+  const { services, workloads } = plan.scenario
+  return timesOfCallers(plan, `${s}`, () => {
+    const callers = workloads.flatMap(w => (w.caller !== undefined && reaches(workloads, w, s) ? [w.caller] : []))
+    const ownTime = (caller: number): number =>
+      services[caller].calls?.blocking ? timeToDrain(plan.scenario, caller) : 0
+    return Math.max(0, ...callers.map(caller => ownTime(caller) + timeToDrainCallers(plan, caller)))
+  })
 }
 
 const knownSets = new WeakMap<readonly number[], ReadonlySet<number>>()

@@ -32,19 +32,19 @@ type DoubtFinder = (study: StudyTrials, target: AskedMetric, before: Estimate) =
 
 /** Every doubt about a run. More trials close the first five. */
 const DOUBTS: readonly DoubtFinder[] = [
-  rareFaults,
+  rareFaultsDoubt,
   alsoForGoodput(unevenFailoversDoubt),
   alsoForGoodput(rareDrawDoubt),
   alsoForGoodput(chanceOpeningDoubt),
   luckyBalanceDoubt,
-  faultsCutOff,
+  cutOffFaultsDoubt,
   endOfTrialsDoubt,
   alsoForGoodput(extraOccurrencesDoubt),
   hoursDoubt,
   unfinishedDoubt,
   alsoForGoodput(collapseDoubt),
-  ofScenario(presetDoubt),
-  ofScenario(retryStormDoubt),
+  fromScenario(presetDoubt),
+  fromScenario(retryStormDoubt),
   policyMemoryDoubt,
   simulatedOnlyDoubt,
   alsoForGoodput(sampleMemoryDoubt),
@@ -77,9 +77,9 @@ export function intervalOn(whole: StudyTrials, asked: Measure, level: number): E
 function alsoForGoodput(find: DoubtFinder): DoubtFinder {
   return (study, target, before) => {
     if (target.metric !== 'goodput') return find(study, target, before)
-    const ofFailures = { ...target, metric: 'request-availability' }
-    const failed = measured(study, ofFailures)
-    const doubt = failed !== null && failed.value < 1 ? find(study, ofFailures, failed) : null
+    const failuresTarget = { ...target, metric: 'request-availability' }
+    const failed = measured(study, failuresTarget)
+    const doubt = failed !== null && failed.value < 1 ? find(study, failuresTarget, failed) : null
     if (failed === null || doubt === null) return null
     const offered = before.value / (1 - failed.value)
     const low = Math.max(0, before.low - offered * (doubt.high - failed.high))
@@ -104,7 +104,7 @@ export function sideRunsFor(study: StudyTrials, target: Measure) {
 export const rareCausesOf = ({ plan, trials }: StudyTrials, target: Measure): MissedCause[] =>
   unseenFaultsOf(plan, target).missed.filter(cause => !cause.cutOff && isRare(cause, trialCount(trials)))
 
-function rareFaults(study: StudyTrials, target: AskedMetric): RunDoubt {
+function rareFaultsDoubt(study: StudyTrials, target: AskedMetric): RunDoubt {
   const widened = { ...measured(study, target)!, kind: 'rare-fault' } as const
   const unreached = sideRunsFor(study, target)?.unreached
   const rare = unreached ?? rareCausesOf(study, target)
@@ -115,14 +115,14 @@ function rareFaults(study: StudyTrials, target: AskedMetric): RunDoubt {
 }
 
 /** A doubt that follows from the scenario, whatever the trials have seen. */
-function ofScenario(find: typeof presetDoubt): DoubtFinder {
+function fromScenario(find: typeof presetDoubt): DoubtFinder {
   return ({ plan }, target, before) => {
     const doubt = find(plan.scenario, target, before)
     return doubt && { ...before, ...doubt }
   }
 }
 
-function faultsCutOff(study: StudyTrials, target: AskedMetric, before: Estimate): RunDoubt | null {
+function cutOffFaultsDoubt(study: StudyTrials, target: AskedMetric, before: Estimate): RunDoubt | null {
   const unseen = unseenFaultsOf(study.plan, target)
   const cutOff = unseen.missed.filter(cause => cause.cutOff)
   if (cutOff.length === 0) return null

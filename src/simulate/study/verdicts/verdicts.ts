@@ -33,7 +33,7 @@ export function verdictOn(study: StudyTrials, target: Expectation): JudgedExpect
     verdictOn({ ...study, trialsOnly: true }, { ...target, level: CERTAIN }).result.verdict !== 'unknown'
   const byFormula = isClear ? {} : formulaOn(study, target)
   const own = withoutMaintenanceFor(study, target)
-  const { result, open } = judged(own.study, own.measure, byFormula)
+  const { result, open } = judgeTarget(own.study, own.measure, byFormula)
   return { result: { ...result, ...unplannedMark(target) }, open }
 }
 
@@ -51,28 +51,28 @@ export function verdictByFormula(
 
 const TOO_NEAR = 'too near the threshold for the runs with forced failures; try --precision 1%'
 
-function judged(study: StudyTrials, target: Expectation, byFormula: FormulaEvidence): JudgedExpectation {
+/** These doubts say themselves why a target is open. For the others, the metric may know a better reason. */
+const SELF_EXPLAINING = ['preset-limit', 'retry-storm', 'collapse', 'policy-memory', 'unknown-key']
+
+function judgeTarget(study: StudyTrials, target: Expectation, byFormula: FormulaEvidence): JudgedExpectation {
   const limit = { ...target, unit: metricNamed(target.metric).unit }
   const evidence = evidenceWithFewValues(study, target, limit)
   const decision = decide(limit, { ...evidence, ...byFormula })
   const isOpen = decision.verdict === 'unknown'
   const doubt = isOpen && !byFormula.isContradicted ? mainDoubt(study, target, evidence, decision) : undefined
-  // A verdict shows what more trials would narrow. An open one also shows the rest, if that matters.
-  const lasting = evidence.doubts.find(
-    one => one.kind === 'horizon' && decide(limit, { interval: one }).verdict === 'unknown',
-  )
-  const shown = (isOpen && lasting) || evidence.doubts.findLast(isClosedByTrials)
-  const observed = shown === undefined ? null : estimateOf(shown)
+  const observed = intervalToShow(evidence, limit, isOpen)
   const isForced = sideRunsFor(study, target) !== null
-  const isFutile = isForced || byFormula.isContradicted || (doubt !== undefined && !isClosedByTrials(doubt))
+  const areTrialsUseless = isForced || byFormula.isContradicted || (doubt !== undefined && !isClosedByTrials(doubt))
+  const countMoreTrials = (): number | null | undefined => {
+    if (areTrialsUseless) return null
+    // Without a number, the width of the interval gives it.
+    return isOpen && observed !== null ? trialsForRareFaults(study, target, doubt) : undefined
+  }
   const context = {
     unit: limit.unit,
     trials: trialCount(study.trials),
     why: whyNoData(study, target),
-    // Without this field, the width of the interval gives the number.
-    ...(isFutile
-      ? { moreTrials: null }
-      : isOpen && observed !== null && { moreTrials: trialsForRareFaults(study, target, doubt) }),
+    moreTrials: countMoreTrials(),
   }
   const blamed: Decision = doubt === undefined ? decision : { verdict: 'unknown', by: 'doubt', doubt }
   const plain = judgedTarget(target, observed, blamed, context)
@@ -84,11 +84,16 @@ function judged(study: StudyTrials, target: Expectation, byFormula: FormulaEvide
     ...((decision.by === 'formula' || byFormula.isContradicted) && { formula: byFormula.formula!.value }),
   }
   const found = { result, open: doubt?.cause ?? null }
-  return isForced ||
-    decision.by === 'formula' ||
-    ['preset-limit', 'retry-storm', 'collapse', 'policy-memory', 'unknown-key'].includes(doubt?.kind ?? '')
-    ? found
-    : withReasonOfMetric(study, target, found)
+  const hasReason = isForced || decision.by === 'formula' || SELF_EXPLAINING.includes(doubt?.kind ?? '')
+  return hasReason ? found : withReasonOfMetric(study, target, found)
+}
+
+/** A verdict shows what more trials would narrow. An open one also shows what the horizon cuts off, if that matters. */
+function intervalToShow({ doubts }: RunEvidence, limit: TargetLimit, isOpen: boolean): Estimate | null {
+  const keepsOpen = (doubt: RunDoubt): boolean =>
+    isOpen && doubt.kind === 'horizon' && decide(limit, { interval: doubt }).verdict === 'unknown'
+  const shown = doubts.find(keepsOpen) ?? doubts.findLast(isClosedByTrials)
+  return shown === undefined ? null : estimateOf(shown)
 }
 
 function evidenceWithFewValues(study: StudyTrials, target: Expectation, limit: TargetLimit): RunEvidence {

@@ -49,10 +49,9 @@ export async function requestsAgreeWithTime(subject, design = drawDesign(subject
   const sampled = { ...direct, traffic: 'sampled' }
   const request = { workers: 1, seed: 'one fault', trials: FEW_TRIALS, precision: 0, trialsOnly: true }
   const { services, workloads } = await subject.product.runStudy(scenarioOf(sampled), { ...request, file: 'a.yaml' })
-  const ofSample = {
-    down: services[0].unavailability.value * design.horizon,
-    failing: workloads[0].unavailability.value * design.horizon,
-  }
+  // A sample has its own elections, so it is compared by the point of its interval that is nearest to the downtime.
+  const [{ value }, { low, high }] = [services[0].unavailability, workloads[0].unavailability]
+  const ofSample = { down: value * design.horizon, failing: Math.min(high, Math.max(low, value)) * design.horizon }
   const ways = [
     [direct, figuresOf(subject, direct)],
     [called, figuresOf(subject, called, FEW_TRIALS)],
