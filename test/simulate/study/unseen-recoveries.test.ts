@@ -30,8 +30,9 @@ describe('the recovery after a fault', () => {
 
   it('lasts while the misses of a lost cache overload its member', () => {
     // Hits keep the one slot 10% busy. A miss holds it for 1.05 s, so 300 of them are done within 315 s / 0.9.
+    // A tenth of the slot then works off 100 requests of 50 ms.
     const causes = ofRecoveries(planWith('count: 1', 'cache: { entries: 300, miss: 1s }'), 0)
-    expect(longestOf(causes)).toEqual(about(350))
+    expect(longestOf(causes)).toEqual(about(350 + 50))
   })
 
   it('has no boot if the member was only slow', () => {
