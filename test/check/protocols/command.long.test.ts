@@ -129,11 +129,10 @@ describe('nines check', () => {
       const timed = await json(line, { tick: 1000 })
       expect(timed.reproduce).toMatch(/--runs \d{3}$|states=\d+$/)
       const again = await json(timed.reproduce.replace('nines check ', ''))
-      expect([again.verdict, again.explored.states, again.explored.faults]).toEqual([
-        timed.verdict,
-        timed.explored.states,
-        timed.explored.faults,
-      ])
+      const ofRuns = ({ verdict, explored: { runs, states, faults } }) => [verdict, runs, states, faults?.partition]
+      expect(ofRuns(again)).toEqual(ofRuns(timed))
+      // The time may have ended before the walks that follow the last runs. Those have no partitions.
+      expect(again.explored.walks ?? 0).toBeGreaterThanOrEqual(timed.explored.walks ?? 0)
     },
   )
 
@@ -153,7 +152,8 @@ describe('nines check', () => {
 
   costly('scores the mutants of a module, but not those of a broken protocol', async () => {
     const { json } = project()
-    const { mutants } = await json('commit.yaml --protocol commit.mjs --mutants --runs 30')
+    // Two-phase commit itself breaks `nobody-blocks`.
+    const { mutants } = await json('commit.yaml --protocol commit.mjs --mutants --runs 30 --properties consistent')
     expect(mutants[0]).toMatchObject({
       id: 'commits-after-one-vote',
       outcome: 'found',
