@@ -25,11 +25,11 @@ describe('an expectation', () => {
   const atMost15 = promise('<=', 15)
   const duration = { unit: 'duration', trials: 100 } as const
 
-  it('passes when the whole interval keeps it', () => {
+  it('passes when the whole interval meets it', () => {
     expect(judge(atMost15, estimate(10, 12, 15), duration).verdict).toBe('pass')
   })
 
-  it('fails when no point of the interval does', () => {
+  it('fails when no point of the interval meets it', () => {
     expect(judge(atMost15, estimate(15.01, 17, 20), duration).verdict).toBe('fail')
   })
 
@@ -52,7 +52,7 @@ describe('an expectation', () => {
     expect(judge(promise('<=', 5e-4), estimate(1e-4, 2e-4, 3e-4), unavailability).verdict).toBe('fail')
   })
 
-  it('of an availability also stands in its own terms, for programs that compare', () => {
+  it('of an availability is also given as an availability, for programs that compare', () => {
     const unavailability = { unit: 'unavailability', trials: 100 } as const
     const { asWritten } = judge(promise('>=', 5e-4), estimate(1e-4, 2e-4, 3e-4), unavailability)
     expect(asWritten).toEqual({ value: 0.9998, low: 0.9997, high: 0.9999, op: '>=', threshold: 0.9995 })
@@ -60,7 +60,7 @@ describe('an expectation', () => {
     expect(plain.asWritten).toEqual({ value: 12, low: 10, high: 15, op: '<=', threshold: 15 })
   })
 
-  it('tells strict from weak at the threshold itself', () => {
+  it('distinguishes < from <= at the threshold itself', () => {
     const exact = estimate(15, 15, 15)
     expect(judge(promise('<=', 15), exact, duration).verdict).toBe('pass')
     expect(judge(promise('<', 15), exact, duration).verdict).toBe('fail')
@@ -68,7 +68,7 @@ describe('an expectation', () => {
     expect(judge(promise('>', 15), exact, duration).verdict).toBe('fail')
   })
 
-  it('never passes and fails by moving the ends of its interval apart', () => {
+  it('never turns from pass to fail, or back, when its interval widens', () => {
     const sorted = fc.array(fc.double({ min: 0, max: 1, noNaN: true }), { minLength: 5, maxLength: 5 })
     fc.assert(
       fc.property(

@@ -35,7 +35,7 @@ function pair(more: Partial<PrimaryBackupConfig> = {}) {
 }
 
 describe('primary-backup', () => {
-  it('begins with the preferred member, everyone else ready', () => {
+  it('begins with the preferred member as primary, and all others ready', () => {
     const { network, serving } = pair({ members: 3 })
     expect(serving()).toEqual([true, false, false])
     expect(network.members.map(({ state }) => [state.leader, state.ready])).toEqual([
@@ -83,7 +83,7 @@ describe('primary-backup', () => {
     expect(notes).not.toContain('0 stale-promotion')
   })
 
-  it('without anyone caught up, waits for word from all or promotes a stale copy, as configured', () => {
+  it('if no member is up to date, waits for all members or promotes a stale one, as configured', () => {
     for (const [stale, expected] of [
       ['allow', [true, false]],
       ['refuse', [false, false]],
@@ -113,7 +113,7 @@ describe('primary-backup', () => {
     expect(serving()).toEqual([false, true])
   })
 
-  it('a primary restarted before anyone missed it is missed when it says so', () => {
+  it('the backup takes over from a primary that restarts before it is suspected', () => {
     const { network, serving } = pair()
     network.crash(0)
     network.restart(0)
@@ -132,7 +132,7 @@ describe('primary-backup', () => {
     }
   })
 
-  it('lets two serve under a partition, in different epochs; healed, the lower one steps down and copies anew', () => {
+  it('has two primaries in a partition; afterwards the one with the lower epoch steps down and copies again', () => {
     const { network, serving, notes } = pair()
     network.partition([0], [1])
     network.run(network.now + 20 * second)
@@ -147,7 +147,7 @@ describe('primary-backup', () => {
     expect(network.state(0).ready).toBe(1)
   })
 
-  it('answers requests at the primary, and points to it elsewhere', () => {
+  it('the primary answers requests, and a backup redirects them to it', () => {
     const { network } = pair()
     const replies: unknown[] = []
     network.observers.push({ replied: reply => replies.push(reply.result) })

@@ -4,7 +4,7 @@ import { emptyHistogram, type Histogram, record } from '../../../src/base/statis
 import { histogramEstimate } from '../../../src/simulate/study/estimates/index.js'
 import { costly } from '../../support/costly.js'
 
-describe('a quantile of what was counted in trials', () => {
+describe('the interval of a quantile from histograms', () => {
   // Three exponential values in a trial: the largest of three says little of a quantile at 0.95.
   const mean = 1e6
   const stream = new SeedTree('estimates').stream('quantile')
@@ -26,7 +26,7 @@ describe('a quantile of what was counted in trials', () => {
     expect(covered).toBeGreaterThanOrEqual(86)
   })
 
-  it('reaches further up than down, as the distribution does', () => {
+  it('reaches further up than down for exponential values', () => {
     // A single interval may lean either way, so that the sum over many counts.
     let lean = 0
     for (let study = 0; study < 50; study++) {
@@ -36,7 +36,7 @@ describe('a quantile of what was counted in trials', () => {
     expect(lean / 50 / mean).toBeGreaterThan(0.02)
   })
 
-  it('allows for values that hang together in their trial', () => {
+  it('allows for values that are correlated within a trial', () => {
     // Half of the trials are three times as slow.
     const slow = (slower: number): Histogram => {
       const histogram = emptyHistogram()
@@ -55,7 +55,7 @@ describe('a quantile of what was counted in trials', () => {
     expect(covered).toBeGreaterThanOrEqual(86)
   })
 
-  it('is none from a single trial that saw anything', () => {
+  it('is not given if only one trial has values', () => {
     expect(histogramEstimate([emptyHistogram(), trial()], 0.5, 0.95)).toBeNull()
   })
 })

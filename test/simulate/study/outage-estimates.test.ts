@@ -81,11 +81,11 @@ describe('a part that ages and began new', () => {
   const life = weibull({ shape: 3, mean: 20 * DAY })
   const aging = (stream: Stream) => newUnit(life, exponential(DAY), 40 * DAY, stream)
 
-  it('has a mean time up that is not told longer, as its first life is', () => {
+  it('has its mean uptime in the interval, although its first life is longer', () => {
     expect(held(20 * DAY, aging, of => meanUp(of, 0.95, { kind: 'renewal' })!)).toBeGreaterThanOrEqual(50)
   })
 
-  it('gives its period when it breaks by the clock', () => {
+  it('has an exact mean uptime if its lifetime is constant', () => {
     const trials = Array.from({ length: 10 }, (_, i) =>
       newUnit(constant(20 * DAY), constant(DAY), 70 * DAY, tree.stream('clock', `${i}`)),
     )
@@ -93,7 +93,7 @@ describe('a part that ages and began new', () => {
     expect(meanBetweenStarts(trials, 0.95, { kind: 'renewal' })).toMatchObject({ low: 21 * DAY, high: 21 * DAY })
   })
 
-  it('says nothing where most lives outlast the trials', () => {
+  it('gets no mean uptime if most lives outlast the trials', () => {
     const trials = Array.from({ length: 20 }, (_, i) =>
       newUnit(life, constant(DAY), 16 * DAY, tree.stream('short', `${i}`)),
     )

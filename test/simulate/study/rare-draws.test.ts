@@ -115,12 +115,12 @@ it('a constant is no random time', () => {
   expect(randomTimesOf(compile(scenarioOf(text)), [0])).toEqual([])
 })
 
-describe('what draws may lack', () => {
-  it('begins where all of them fall short with the chance 1 − level', () => {
+describe('the tail that draws may have missed', () => {
+  it('begins at the value that no draw exceeds with the chance 1 − level', () => {
     expect((longestDrawn(uniform(0, 1000), 20, 0.95) / 1000) ** 20).toBeCloseTo(0.05, 9)
   })
 
-  it('is the area beyond that, by hand', () => {
+  it('adds the mean excess over that value', () => {
     expect(meanExcess(uniform(0, 1000), 900)).toBeCloseTo(5, 9)
     expect(meanExcess(exponential(10), 20)).toBeCloseTo(10 * Math.exp(-2), 9)
     expect(meanExcess(exponential(1e9), 20, 100)).toBeCloseTo(80, 4)

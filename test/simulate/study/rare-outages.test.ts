@@ -26,7 +26,7 @@ describe('an outage too rare to be seen', () => {
   const lost = 3 / (25 * 365 + 3)
   const truth = lost + ((1 - lost) * 10) / (30 * 1440 + 10)
 
-  it('is in the interval, so that a promise does not pass by luck', async () => {
+  it('is in the interval, so that a target does not pass by luck', async () => {
     for (let i = 0; i < 10; i++) {
       const result = await study(`${site}expect: [availability(web) >= 99.95%]`, 20, `seed ${i}`)
       const { low, high } = result.services[0].unavailability
@@ -41,13 +41,13 @@ describe('an outage too rare to be seen', () => {
     }
   })
 
-  it('leaves a promise alone that holds all the same', async () => {
+  it('does not change the verdict of a target that holds even with it', async () => {
     const result = await study(`${site}expect: [availability(web) >= 99.9%, downtime(web) <= 8h]`, 20, 'a')
     expect(result.verdict).toBe('pass')
     expect(noteOf(result, 'R413')).toBe('')
   })
 
-  it('keeps promises on lengths open that it could break', async () => {
+  it('keeps those targets on outage lengths open that it could break', async () => {
     // The mean outage is (3 d / 25 y + 10 min / 30 d) / (1 / 25 y + 1 / 30 d) = 24 min.
     const promises = 'longest-outage(web) <= 1d, mean-outage(web) <= 20m, longest-outage(web) <= 30d'
     const result = await study(`${site}expect: [${promises}]`, 4, 'quiet')
@@ -57,13 +57,13 @@ describe('an outage too rare to be seen', () => {
     )
   })
 
-  it('of a node or a domain counts for them as well', async () => {
+  it('of a node or a domain counts for a target on that node or domain', async () => {
     const result = await study(`${site}expect: [availability(web) >= 99.95%, availability(a) >= 99.99%]`, 20, 'seed 0')
     expect(result.expectations.map(({ verdict }) => verdict)).toEqual(['unknown', 'unknown'])
     expect(result.nodes[0].unavailability.high).toBeGreaterThan(truth)
   })
 
-  it('takes as many trials to settle for a node as for the service on it, and many for a domain', async () => {
+  it('asks for as many more trials for a node as for its service, and for many more for a domain', async () => {
     const named = site.replace('services: { web:', 'services: { shop:')
     const promises = 'availability(shop) >= 99.95%, availability(web) >= 99.95%, availability(a) >= 99.95%'
     const result = await study(`${named}expect: [${promises}]`, 20, 'seed 2')
@@ -74,7 +74,7 @@ describe('an outage too rare to be seen', () => {
     for (const trials of [service, domain]) expect(trials).toBeGreaterThan(250)
   })
 
-  it('degrades a service by each of those that it would like to have', async () => {
+  it('counts as degraded time for each soft dependency of a service', async () => {
     const shop = `horizon: 1y
 start: steady
 nodes: { web: {}, mail: { mtbf: 100y, mttr: 10d }, search: { mtbf: 100y, mttr: 10d } }

@@ -112,7 +112,7 @@ describe('the bound on unseen downtime', () => {
     ],
   ])('has the wait for %s', (_, text, figure) => expectUpperEnd(text, 'availability(s)', figure, 2))
 
-  it('has ten to twenty faults that may meet, however many the trials had', () => {
+  it('counts ten to twenty faults that could overlap, however many the trials had', () => {
     const text = file(
       'count: 2, mtbf: 999h, mttr: { constant: 1h }',
       pair('stale: refuse'),

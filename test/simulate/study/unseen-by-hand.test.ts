@@ -116,7 +116,7 @@ it.each([
   ['at: 1d, for: 1h', false],
   ['at: 1d, for: { exponential: 1h }', true],
   ['mtbf: 1y, for: { constant: 1h }', true],
-])('whether trials can lack the meeting of two faults with %s', (timing, canLack) => {
+])('the timing of two faults decides whether trials can miss their overlap: %s', (timing, canLack) => {
   const faults = `faults: { a: { ${timing}, crash: n-1 }, b: { ${timing}, crash: n-2 } }`
   const found = ofCombinations(planOf('count: 2', 'standby: { resync: 1h, stale: refuse }', faults), [0])
   expect(found.some(({ cutOff }) => !cutOff)).toBe(canLack)
@@ -185,7 +185,7 @@ it('a delayed write has what is left of its limit after the lag, both latencies 
 it.each([
   ['each disk', ', failures: { f: { mtbf: 1y, mttr: 1h, effect: slow, factor: 20 } }', '', true],
   ['one disk', '', 'faults: { f: { mtbf: 1y, for: 1h, slow: n-2, factor: 20 } }', false],
-])('whether a slowdown of %s can make both replicas late', (_, modes, faults, canHoldUp) => {
+])('a slowdown of %s counts only if it can make both replicas late', (_, modes, faults, canHoldUp) => {
   const nodes = `count: 3, disk: { sync: { exponential: 10ms } }${modes}`
   const plan = planOf(nodes, 'standby: {}, replication: { acks: 2, fall-back: 1s }', faults)
   expect(outagesOf(plan, 0).some(({ leftOut }) => leftOut?.includes('holds up the replicas'))).toBe(canHoldUp)

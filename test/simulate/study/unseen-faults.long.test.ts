@@ -103,7 +103,7 @@ expect: [${promises}]`
     expect(verdicts(result)).toEqual([verdict, verdict])
   })
 
-  it('may bring so many failovers that their median and the number of outages are open', async () => {
+  it('keeps targets on the median failover and on the number of outages open, if it can cause many failovers', async () => {
     const promises = '"failover(db, p50) <= 3s", outages(db) <= 25000'
     expect(verdicts(await study(store(raft, 'loss: { from: db, to: db, probability: 80% }', promises)))).toEqual([
       'unknown',

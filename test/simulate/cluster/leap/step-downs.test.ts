@@ -47,7 +47,7 @@ const groups: [string, number, Quorum, number, number][] = [
 ]
 
 describe('how often a leader that hears too few steps down in quiet time', () => {
-  it.each(groups)('is told from above, and not from far above: %s', (_, members, quorum, answers, loss) => {
+  it.each(groups)('has an upper bound that is not loose: %s', (_, members, quorum, answers, loss) => {
     const rounds = 300_000
     const counted = stepDowns(members - 1, answers, loss, rounds)
     const told = expectedStepDowns([link({ loss })], members, quorum, listening, 0, rounds)
