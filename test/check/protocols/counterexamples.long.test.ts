@@ -4,7 +4,7 @@ import { check, finish, matters, mutantsFor } from '../../../src/check/protocols
 import { renderCheckText } from '../../../src/results/report/check/index.js'
 import { caseOf } from '../../support/checking.js'
 import { seededShare } from '../../support/costly.js'
-import { sized } from '../../support/effort.js'
+import { FULL_SIZE, sized } from '../../support/effort.js'
 import { resultOf } from './support/workloads.js'
 
 const STATUS = { role: 'member', term: 0, leader: -1, serving: true, lastIndex: 0, commitIndex: 0, pending: 0 }
@@ -74,12 +74,22 @@ const MUTANTS = [...new Set(cases.flatMap(of => mutantsFor(of)))].map(mutant => 
   service: cases.findIndex(of => mutantsFor(of).includes(mutant) && matters(mutant, of)),
 }))
 
-it.for(sized(seededShare(40, MUTANTS), MUTANTS))(
-  'the counterexample of $mutant passes without the bug',
-  { timeout: 120_000 },
-  (planted, { skip }) => {
-    const { counterexample } = finish(check({ ...shipped, ...planted }, { file: '', runs: sized(40, 200) }))
-    skip(counterexample === null, 'these runs do not find the bug')
-    expect(finish(check(caseOf(counterexample.scenario), { file: '', runs: 1 })).counterexample).toBeNull()
+const GROUPS = [0, 1, 2, 3, 4, 5, 6, 7]
+const FEWEST_FOUND = 3
+
+// A short search does not find every bug, so a test takes a group of mutants and needs some counterexamples.
+it.each(sized(seededShare(GROUPS.length, GROUPS), GROUPS))(
+  'the counterexamples of the mutants in group %i pass without their bugs',
+  { timeout: 600_000 },
+  group => {
+    let found = 0
+    for (const planted of MUTANTS.filter((_, i) => i % GROUPS.length === group)) {
+      const { counterexample } = finish(check({ ...shipped, ...planted }, { file: '', runs: sized(40, 200) }))
+      if (counterexample === null) continue
+      const replay = finish(check(caseOf(counterexample.scenario), { file: '', runs: 1 }))
+      expect(replay.counterexample, planted.mutant).toBeNull()
+      if (++found === FEWEST_FOUND && !FULL_SIZE) break
+    }
+    expect(found).toBeGreaterThanOrEqual(FEWEST_FOUND)
   },
 )
