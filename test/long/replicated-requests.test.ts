@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { histogramQuantile } from '../../src/base/statistics/index.js'
 import { timeOnly } from '../../src/scenario/index.js'
 import { compile, startWorld, summarise } from '../../src/simulate/cluster/index.js'
+import { runStudy } from '../../src/simulate/study/index.js'
 import { costly } from '../support/costly.js'
 import { sized } from '../support/effort.js'
 import {
@@ -130,18 +131,16 @@ describe('requests to a replicated service', () => {
 })
 
 describe('sampled requests', () => {
-  costly('fail while writes are down, and are not counted', () => {
+  costly('fail while writes are down, and are not counted', async () => {
     const rest = 'faults: { a: { mtbf: 5d, for: 10m, crash: db-1 }, b: { mtbf: 5d, for: 10m, crash: db-2 } }'
     const scenario = store({
       ...{ service: STANDBY, members: 2, horizon: '30d', replication: 'acks: 2, fall-back: 1m' },
       ...{ workload: 'arrivals: 50/s', rest: `${rest}\ntraffic: { sampled: { precision: 30% } }` },
     })
-    const trials = [1, 2, 3].map(trial => outcomeOf(scenario, trial))
-    const failed = trials.reduce((sum, { users }) => sum + users.failed, 0)
-    const downtime = trials.reduce((sum, one) => sum + one.downtime, 0) / 1e6
-    // The last second of each stall is released. The sample has some thousands of failed requests.
-    expect(Math.abs(failed / (50 * downtime) - 59 / 60)).toBeLessThan(0.06)
-    expect(trials[0].data.counted).toBeUndefined()
-    expect(Math.round(histogramQuantile(trials[0].users.latency, 0.5) / 1000)).toBe(6)
+    const { workloads, services } = await runStudy(scenario, { workers: 1, trials: 3 })
+    // The last second of each stall is released.
+    expect(Math.abs(workloads[0].unavailability.value / services[0].unavailability.value - 59 / 60)).toBeLessThan(0.06)
+    expect(services[0].replication.counted).toBeUndefined()
+    expect(Math.round(workloads[0].latency.p50 / 1000)).toBe(6)
   })
 })

@@ -12,9 +12,14 @@ nodes: { web: { count: 3, mtbf: 5m, mttr: 10s } }
 services: { shop: { on: web, concurrency: 10, queue: 20, ${service} }, ${more} }
 workload: { users: { to: shop, arrivals: 20/s, service: 10ms, timeout: 200ms, ${users} } }`
 
-async function failedShare(text: string) {
-  const result = await runStudy(loadScenario(text, 'test.yaml').scenario!, { workers: 1, file: 'test.yaml' })
-  return result.workloads[0].unavailability
+/** With one seed, chance alone makes the two runs differ by up to 15%. */
+const SEEDS = Array.from({ length: sized(3, 10) }, (_, i) => `${i + 1}`)
+
+async function failedShare(text: string): Promise<number> {
+  const { scenario } = loadScenario(text, 'test.yaml')
+  let sum = 0
+  for (const seed of SEEDS) sum += (await runStudy(scenario!, { workers: 1, seed })).workloads[0].unavailability.value
+  return sum / SEEDS.length
 }
 
 // Both runs have the same faults, so they differ by less than their intervals suggest.
@@ -33,6 +38,6 @@ describe('sampled traffic gives the failed share of all requests', () => {
     const text = textOf(service, users, more)
     const full = await failedShare(text)
     const sampled = await failedShare(`${text}\ntraffic: { sampled: { precision: 5%, floor: 0.01% } }`)
-    expect(Math.abs(sampled.value / full.value - 1)).toBeLessThan(0.15)
+    expect(Math.abs(sampled / full - 1)).toBeLessThan(0.15)
   })
 })
