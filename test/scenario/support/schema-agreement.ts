@@ -104,6 +104,7 @@ const beyondSchema: { readonly [kind: string]: RegExp } = {
   'the settings that a release has': /^S265 /,
   'the limits of a release': /^S260 .* refuses this/,
   'a share of one, in any notation without a percent sign': /^S107 a share of .* is ambiguous/,
+  'a share of zero, in any notation': /^S224 a breaker would open without any failure/,
   'the grammar of hours': /^S106 .* in `hours`/,
   'the range of a time in a text': /^S107 this time must be from \w+ to \w+ in /,
   'the range of a certainty, in any notation': /^S184 /,
