@@ -64,6 +64,22 @@ describe.skipIf(process.platform === 'win32').concurrent('code that blocks', { t
     })
   })
 
+  it('ends `nines check` only after a further thread has come to rest', async () => {
+    // The thread begins to fill its heap when the error is printed.
+    const thread = `Atomics.wait(require('worker_threads').workerData, 0, 0)
+      const kept = []
+      for (let i = 0, end = Date.now() + 300; Date.now() < end; i++) kept[i % 100000] = new Array(50).fill(i)
+      require('fs').writeSync(2, 'at rest')`
+    const load = `const told = new Int32Array(new SharedArrayBuffer(4))
+      new Worker(${JSON.stringify(thread)}, { eval: true, workerData: told })
+      const write = process.stderr.write.bind(process.stderr)
+      process.stderr.write = (...parts) => { Atomics.store(told, 0, 1); Atomics.notify(told, 0); return write(...parts) }`
+    expect(await check('rest', { load, request: 'wait()' }, '--workers', '1', '-q')).toEqual({
+      code: 2,
+      err: expect.stringMatching(/does not return.*at rest$/s),
+    })
+  })
+
   it('ends a program that calls `checkProtocol`', async () => {
     const testing = pathToFileURL(join(ROOT, 'dist/app/api/testing.js'))
     const call = `;(await import('${testing}')).checkProtocol(protocol)`

@@ -22,9 +22,15 @@ const IDLE = 5
 /** Milliseconds for which a call may be blocked, however long it may compute. */
 const MOST_BLOCKED = 12_000
 
+/** The most periods for which the end of the process waits for its other threads. */
+const MOST_TO_REST = 6
+
 const HELP = 'look for a call that waits, such as a read from a pipe or a socket, or for another process'
 
-/** Plain text, so that it needs no file in a bundle. Only WASI lets a thread end its process with an exit code. */
+/**
+ * Plain text, so that it needs no file in a bundle. Only WASI lets a thread end its process with an exit code. That frees
+ * what the threads of Node share, and one that still runs can then crash. So they get time to come to rest first.
+ */
 const SOURCE = `
 const { parentPort } = require('node:worker_threads')
 const watched = new Map()
@@ -32,9 +38,23 @@ function end(code) {
   try {
     const wasi = new (require('node:wasi').WASI)({ version: 'preview1', returnOnExit: false })
     wasi.initialize({ exports: { memory: new WebAssembly.Memory({ initial: 0 }) } })
+    for (let period = 0; period < ${MOST_TO_REST}; period++) if (restsForPeriod()) break
     wasi.wasiImport.proc_exit(code)
   } finally {
     process.kill(process.pid, 'SIGKILL')
+  }
+}
+function restsForPeriod() {
+  const before = process.cpuUsage()
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ${PERIOD})
+  const { user, system } = process.cpuUsage(before)
+  return (user + system) / 1000 <= ${IDLE} && !othersWaitForProcessor()
+}
+function othersWaitForProcessor() {
+  try {
+    return require('node:fs').readdirSync('/proc/self/task').filter(waitsForProcessor).length > 1
+  } catch {
+    return false
   }
 }
 let used = 0
@@ -149,6 +169,6 @@ export class Watchdog {
   /** Ends the process, also if some of its threads wait in a system call. */
   exit(code: number): void {
     this.#thread.postMessage({ code })
-    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 10 * PERIOD)
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, (MOST_TO_REST + 10) * PERIOD)
   }
 }
