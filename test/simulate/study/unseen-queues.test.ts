@@ -36,4 +36,19 @@ expect: ['request-availability(users) >= ${(100 - 100 * allowed).toFixed(3)}%']`
     expect((await judge('10s', 'mtbf: 2000s', 0.95 * share)).verdict).toBe('unknown')
     expect((await judge('10s', 'mtbf: 200000s', 0.95 * share)).verdict).toBe('pass')
   })
+
+  // With three attempts, 45 ms of work need 90% of the slots. Above that, the queue counts as one that never empties.
+  it.each([30, 44.5, 45.5])('bounds what one fault costs near a retry storm, with %d ms of work', async work => {
+    const observe = async (horizon: string, start: string) => {
+      const text = `horizon: ${horizon}
+nodes: { back: {} }
+services: { shop: { on: back, ${LONG_QUEUE} } }
+workload: { users: { to: shop, arrivals: 20/s, service: { exponential: ${work}ms }, timeout: 1s, retries: 2 } }
+faults: { trouble: { ${start}, for: { constant: 30s }, slow: back, factor: 1000 } }
+expect: ['request-availability(users) >= 99.999%']`
+      return (await runText(text, { trials: 2 })).expectations[0].observed
+    }
+    const share = (600 * (await observe('600s', 'at: 10s')).value) / 2e6
+    expect((await observe('2000s', 'mtbf: 2000000s')).high).toBeGreaterThan(share)
+  })
 })
