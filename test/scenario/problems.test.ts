@@ -182,6 +182,7 @@ expect:
     expect(about('outages(s) <= 3h')[0]).toContain(
       '8:19 S106 the value of this metric must be a number without a unit: `3h`',
     )
+    expect(about('outages(s) <= 0.30000000000000004')).toEqual([])
     expect(about('failover(s, p99) <= 3h')).toEqual([
       '8:5 S209 `failover(s)` applies only to services with a `standby` or a `protocol` with a leader',
     ])

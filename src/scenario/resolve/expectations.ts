@@ -364,7 +364,7 @@ export function readThreshold(metric: Metric, text: string): Parsed<number> {
       return parsed.ok ? { ok: true, value: parsed.value.value } : parsed
     }
     default: {
-      const value = /^\d{1,15}(\.\d{1,15})?$/.test(text) ? Number(text) : Number.NaN
+      const value = /^\d+(\.\d+)?$/.test(text) ? Number(text) : Number.NaN
       return Number.isFinite(value)
         ? { ok: true, value }
         : { ok: false, reason: 'the value of this metric must be a number without a unit' }
