@@ -15,9 +15,8 @@ beforeAll(() => {
   // A pair that heartbeats: long enough to be interrupted, cheap enough to be left.
   const nodes = 'nodes: { db: { count: 2, mtbf: 1h, mttr: 1m } }'
   const services = 'services: { ledger: { on: db, standby: { heartbeat: 100ms, detector: { timeout: 1s } } } }'
-  const slow = `version: 1\nname: slow\nhorizon: 1h\ntrials: 100000\n${nodes}\n${services}\n`
-  writeFileSync(join(dir, 'slow.yaml'), slow)
-  writeFileSync(join(dir, 'long.yaml'), slow.replace('horizon: 1h', 'horizon: 10d'))
+  const long = `version: 1\nname: slow\nhorizon: 10d\ntrials: 100000\n${nodes}\n${services}\n`
+  writeFileSync(join(dir, 'long.yaml'), long)
   const one = 'version: 1\nname: one\nhorizon: 10y\ntrials: 20\nnodes: { web: { mtbf: 60d, mttr: 10m } }\n'
   const expect99 = 'services: { site: { on: web } }\nexpect: [ availability(site) >= 99% ]\n'
   writeFileSync(join(dir, 'one.yaml'), one + expect99)
@@ -149,7 +148,7 @@ describe('the built program', () => {
     let code: number | null = null
     // A signal that comes while the program is still loading ends it: on a busy machine it is given more time.
     for (let wait = 1500; code === null && wait < 30_000; wait *= 2) {
-      const child = spawn(process.execPath, [main, 'run', 'slow.yaml', '--workers', '1'], { cwd: dir })
+      const child = spawn(process.execPath, [main, 'run', 'long.yaml', '--workers', '1'], { cwd: dir })
       child.stdout.on('data', chunk => {
         out += chunk
       })
