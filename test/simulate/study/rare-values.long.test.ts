@@ -26,9 +26,7 @@ function missedTarget(metric, { low, high }, offered) {
     return { text: `${metric} >= ${least}`, isMetBy: value => value >= least }
   }
   const most = low / 1.3
-  const text = metric.startsWith('lost')
-    ? `${metric} <= ${most.toFixed(10)}`
-    : `${metric} >= ${(100 * (1 - most)).toFixed(10)}%`
+  const text = metric.startsWith('lost') ? `${metric} <= ${most}` : `${metric} >= ${(100 * (1 - most)).toFixed(10)}%`
   return { text, isMetBy: value => value <= most }
 }
 
