@@ -13,6 +13,7 @@ const EXCEPTIONS = {
   certainty: 'changes no trial, only the verdicts of a file with ranges',
   'services.stateful': 'changes no trial, only advice',
   'services.forecast-factor': 'changes no trial, only the chance that a report gives for next year',
+  'not-modelled': 'changes no trial, only verdicts',
   'costs.per-pod-month': 'is a price',
   schedule: 'only `nines check` reads it',
 }

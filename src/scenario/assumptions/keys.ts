@@ -79,7 +79,7 @@ const ofNode: KeyTable<ClusterNode> = {
 
 const ofService: KeyTable<Service> = {
   ...knownToAll('id', 'members', 'of', 'needsMajority', 'concurrency', 'slots', 'queue', 'whenFull', 'work', 'errors'),
-  ...knownToAll('errorStatus', 'stateful', 'forecastFactor', 'readsOf', 'readsFrom'),
+  ...knownToAll('errorStatus', 'stateful', 'forecastFactor', 'notModelled', 'readsOf', 'readsFrom'),
   standby: {
     ...knownToAll('promotion', 'clientsLearn', 'resync', 'failback', 'stale', 'elect'),
     monitor: inner.ofMonitor,

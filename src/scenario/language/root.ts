@@ -2,7 +2,7 @@ import { say, words } from '../../base/diagnostics/index.js'
 import { byForm, isScalarTree, listOf, mapOf, refine } from '../shape/collection.js'
 import { type FieldsOf, maybe, object, preset, required } from '../shape/object.js'
 import { inWhere, report } from '../shape/reading.js'
-import { choice, count, date, duration, positiveDuration, share, text } from '../shape/scalar.js'
+import { choice, count, date, duration, positiveDuration, share, text, textAs } from '../shape/scalar.js'
 import { defined, located, rejectType, type Shape } from '../shape/shape.js'
 import type { MapTree } from '../text/tree.js'
 import { costs } from './costs.js'
@@ -127,6 +127,11 @@ export const fields = {
   nodes: preset(nodes, {}, 'the machines; only services without `on` need none'),
   kubernetes: maybe(kubernetes, 'pods on the nodes, and their controllers', { misspellings: ['k8s'] }),
   services: preset(services, {}, 'the services whose availability is measured'),
+  'not-modelled': maybe(
+    mapOf('list', listOf(textAs('a sentence in quotes'))),
+    'by service, facts of the real system that the file lacks and that could make it less available; no target that depends on such a service passes',
+    { misspellings: ['not-modeled', 'unmodelled', 'unmodeled'] },
+  ),
   detectors: preset(detectors, {}, 'failure detectors that are measured, and alert rules that page'),
   workload: preset(workload, {}, 'requests of clients', { misspellings: ['workloads', 'load'] }),
   faults: preset(faults, {}, 'scheduled and random faults, in addition to the failures of nodes and domains'),

@@ -33,6 +33,7 @@ import { resolveKubernetes } from './kubernetes.js'
 import { monitorOf } from './monitor.js'
 import { resolveNetwork } from './network.js'
 import { resolveNodes } from './nodes.js'
+import { withNotModelled } from './not-modelled.js'
 import { resolveOperations, resolveRestarts } from './operations.js'
 import { withPagers } from './page-waits.js'
 import { withPods } from './pods.js'
@@ -103,7 +104,8 @@ export function resolve(root: Root, reading: Reading): Scenario {
     { names, services: uncalling, workloads: written },
     reading,
   )
-  const services = withServiceHours(withLoads(calling, sent), root.services, calendar, reading)
+  const modelled = withServiceHours(withLoads(calling, sent), root.services, calendar, reading)
+  const services = withNotModelled(modelled, root['not-modelled'], names, reading)
   const workloads = withoutObservedOrders(sent, services)
   const led = (service: number) => hasLeader(services[service])
   const inside = nodesInside({ domains, nodes })

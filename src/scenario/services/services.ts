@@ -66,6 +66,8 @@ export interface Service {
   readonly stateful?: boolean
   /** 8 of 10 real years have a downtime within this factor of the model's. No figure depends on it. */
   readonly forecastFactor?: number
+  /** Facts of the real system that the file lacks, so that no target passes; absent for none. No figure depends on it. */
+  readonly notModelled?: readonly string[]
   /** Its SLO counts only these hours, whose time 0 is the start of measuring. They change nothing that happens. */
   readonly hours?: Hours
   readonly backup?: Backup

@@ -48,6 +48,7 @@ const ofService: Keys<Service> = [
   'queue',
   'stateful',
   'forecastFactor',
+  'notModelled',
   'hours',
 ]
 const ofNode: Keys<ClusterNode> = ['id', 'group', 'domain', 'failures', 'disk', 'clock', 'boot', 'speed']

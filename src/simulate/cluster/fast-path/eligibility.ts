@@ -44,6 +44,7 @@ const ofFault: Keys<Fault> = ['id', 'when', 'duration', 'repair', 'effect', 'pro
 // biome-ignore format: as above
 const ofService: Keys<Service> = [
   'id', 'members', 'of', 'redundancy', 'dependsOn', 'concurrency', 'slots', 'queue', 'provider', 'stateful', 'forecastFactor', 'hours',
+  'notModelled',
 ]
 const ofEffect = ['kind', 'nodes', 'domain', 'factor', 'service', 'share']
 

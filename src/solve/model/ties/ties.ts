@@ -74,6 +74,7 @@ const lengthenings: { readonly [Key in keyof Service]-?: Lengthening | null } = 
   // These change nothing that happens.
   stateful: null,
   forecastFactor: null,
+  notModelled: null,
   hours: null,
 }
 
