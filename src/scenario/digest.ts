@@ -4,7 +4,7 @@ import type { Scenario } from './scenario.js'
 /**
  * SHA-256 in hex of everything in a scenario that affects its trials. It is the same for two files that resolve to
  * equal scenarios. It leaves out the question, the description, the schedule, whether `trials`, `lag`, `drain` and settings are stated, the
- * marks of placeholders, `certainty`, the warm-ups of earlier releases and the places of expectations in their file.
+ * marks of placeholders, `certainty`, why a call is not counted, the warm-ups of earlier releases and the places of expectations in their file.
  */
 export function scenarioDigest(scenario: Scenario): string {
   const {
@@ -24,6 +24,7 @@ export function scenarioDigest(scenario: Scenario): string {
   const expectations = rest.expectations.map(({ span: _span, ...expectation }) => expectation)
   const services = rest.services.map(service => ({
     ...service,
+    uncountedCall: undefined,
     replication: service.replication && { ...service.replication, lacksLag: undefined, writers: undefined },
   }))
   const restarts = rest.restarts?.map(restart => ({ ...restart, drain: restart.drain === false ? false : undefined }))

@@ -295,10 +295,10 @@ function byName<T extends { readonly name: string }>(entries: readonly T[]): Rea
   return indices.get(entries) as ReadonlyMap<string, T>
 }
 
-/** Removes the settings that concern requests, because they do not affect whether a service is up. */
+/** Removes the settings that concern requests, because they do not affect whether a service is up. Calls do. */
 const withoutRequests = (entry: ServiceEntry): ServiceEntry => ({
   ...entry,
-  value: { ...entry.value, balancer: null, calls: null, 'service-time': { byName: [] }, errors: null },
+  value: { ...entry.value, balancer: null, 'service-time': { byName: [] }, errors: null },
 })
 
 const levels = ['regions', 'zones', 'racks', 'domains'] as const

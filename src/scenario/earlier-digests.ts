@@ -14,6 +14,7 @@ import { readIdOf } from './services/reads.js'
  * absent unless the file has its key needs none. `test/released/stored.test.ts` fails where one is missing.
  */
 const UNDO: readonly ((scenario: Scenario) => Scenario)[] = [
+  withoutDependenciesOfCalls,
   withEarlierMainService,
   withoutMajorities,
   withRulesOfTargets,
@@ -29,6 +30,15 @@ export function digestsOfReleases(scenario: Scenario): string[] {
   for (const undo of UNDO) forms.push(undo(forms[forms.length - 1]))
   const digests = new Map([...new Set(forms)].map(form => [form, scenarioDigest(form)]))
   return forms.map(form => digests.get(form)!)
+}
+
+/** Until version 1.4.0 a needed call was no dependency. Only the services of reads come after those of fallbacks, and nothing names them. */
+function withoutDependenciesOfCalls(scenario: Scenario): Scenario {
+  if (!scenario.services.some(({ dependsOn }) => dependsOn.some(({ ofCall }) => ofCall))) return scenario
+  const services = scenario.services
+    .filter(({ ofFallbacks }) => !ofFallbacks)
+    .map(service => ({ ...service, dependsOn: service.dependsOn.filter(({ ofCall }) => !ofCall) }))
+  return { ...scenario, services }
 }
 
 /** Until version 1.2.3 a bare `per-outage-hour` went to the first service that a target names, or else by the order of the file. */

@@ -259,7 +259,6 @@ export { type ConnectedWorkload, chanceInPlacement, connectedTo } from './traffi
 export {
   callChainsOf,
   calledBy,
-  callsOfMisses,
   highestUtilization,
   isCacheAside,
   isInChain,
@@ -271,6 +270,7 @@ export {
   timeAt,
 } from './traffic/fallbacks.js'
 export { copiesCache, dividesKeys, hashesKeys, keepsKeys } from './traffic/key-use.js'
+export { uncalledDependencies } from './traffic/needed-calls.js'
 export { namedPolicy, policyTraits, retryRule } from './traffic/policy-traits.js'
 export type * from './traffic/requests.js'
 export { DEFAULT_QUEUE } from './traffic/requests.js'
@@ -301,4 +301,5 @@ export { concurrencyOf, countServing, gainByLargerMembers, servingSlots, usableS
 export { usersOfBalancer } from './traffic/sticky.js'
 export { sendsAgain, stormOf, timeToDrain } from './traffic/storms.js'
 export { hasTooManyRequests, requestExpectations, timeOnly, withoutNeedlessRequests } from './traffic/time-only.js'
+export { callsThatTimeCannotCount } from './traffic/uncounted-calls.js'
 export { attemptTimes } from './traffic/usual-times.js'

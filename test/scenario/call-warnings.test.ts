@@ -11,57 +11,6 @@ function warningsOf(code: string, services: string, rest: string): string[] {
     .map(({ message }) => message.replaceAll('`', ''))
 }
 
-describe('a needed call that is no dependency', () => {
-  const warnings = (services: string, target = 'availability(top) >= 99%', rest = ''): string[] =>
-    warningsOf('S347', `db: { on: n }, ${services}`, `expect: ["${target}"]\n${rest}`)
-  const caller = 'web: { on: n, calls: [db] }'
-
-  it.each([
-    'availability(top) >= 99%',
-    'nines(top) >= 3',
-    'downtime(top) <= 1h',
-    'outages(top) <= 3',
-    'longest-outage(top) <= 1h',
-    'reliability(top) >= 90%',
-    'good-minutes(top, 5%) >= 99%',
-  ])('is ignored by %s', target => {
-    expect(warnings('top: { on: n, calls: [db, db] }', target)).toEqual([
-      'top needs its call to db, but targets count top as up while db is down',
-    ])
-  })
-
-  it.each(['availability(db) >= 99%', 'request-availability(users) >= 99%', 'good-minutes(users, 5%) >= 99%'])(
-    'does not concern %s',
-    target => {
-      const users = 'workload: { users: { to: top, arrivals: 1/s } }'
-      expect(warnings('top: { on: n, calls: [db] }', target, users)).toEqual([])
-    },
-  )
-
-  it('concerns the reads of a service', () => {
-    const top = 'top: { on: n, standby: {}, replication: { acks: 2 }, calls: [db] }'
-    expect(warnings(top, 'availability(top, reads) >= 99%')).toHaveLength(1)
-  })
-
-  it.each([
-    ['top: { on: n, calls: [db], depends-on: db }', 0],
-    ['top: { on: n, calls: [db], depends-on: { db: soft } }', 1],
-    ['top: { on: n, calls: [{ to: db, optional: true }] }', 0],
-    ['top: { on: n, calls: [{ to: db, share: 0% }] }', 0],
-    ['top: { on: n, calls: [{ to: db, share: 1% }] }', 1],
-    ['top: { on: n, calls: [db], depends-on: mid }, mid: { on: n, depends-on: db }', 0],
-    [`top: { on: n, depends-on: web }, ${caller}`, 1],
-    [`top: { on: n, depends-on: { web: soft } }, ${caller}`, 0],
-    [`top: { on: n, depends-on: [web, db] }, ${caller}`, 0],
-    [`top: { of: [web, db], needs: all }, ${caller}`, 0],
-    [`top: { of: [web, db], needs: any }, ${caller}`, 1],
-    [`top: { of: [web, west], standby: {} }, west: { on: n }, ${caller}`, 1],
-    [`top: { of: [east, west], needs: any }, east: { on: n, depends-on: [web, db] }, west: { on: n }, ${caller}`, 0],
-  ])('%s has %i warnings', (services, count) => {
-    expect(warnings(services)).toHaveLength(count)
-  })
-})
-
 describe('a call that outlasts its caller', () => {
   const warnings = (call: string, users = 'service: 0s', web = 'on: n'): string[] =>
     warningsOf(

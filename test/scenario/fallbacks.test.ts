@@ -3,9 +3,7 @@ import { scenarioOf } from '../support/durability.js'
 import { cached, calling } from '../support/overload.js'
 import { codesOf } from '../support/studies.js'
 
-const top = 'horizon: 20s\nexpect: [availability(web) >= 99%]'
 const TWO = '{ to: first, fallback: second }'
-const onDb = 'concurrency: 1000, depends-on: db'
 
 it.each([
   ['a fallback beside count', calling('{ to: pay, count: 2, fallback: first }'), ['S110']],
@@ -25,15 +23,8 @@ it.each([
     ['S348'],
   ],
   ['a cache without keys', cached({ users: 'arrivals: 10/s' }), ['S349']],
-  ['a fallback from a hard dependency', calling(TWO, { web: 'depends-on: first' }), ['S349']],
-  ['uptime without the two providers', calling(TWO, { top }), ['S347']],
-  ['uptime with either provider', calling(TWO, { top, web: 'depends-on: either' }), []],
-  ['uptime without the database', cached({ top, db: 'concurrency: 12' }), ['S347']],
-  // 100 queries a second of 100 ms keep 10 slots busy, which is over 90% of 11.
-  ['uptime with a small database', cached({ top, web: onDb, db: 'concurrency: 11' }), ['S347']],
-  ['uptime with a large database', cached({ top, web: onDb, db: 'concurrency: 12' }), []],
 ])('%s', (_, text, codes) => {
-  expect(codesOf(text).filter(code => /^S([12]|34[789])/.test(code))).toEqual(codes)
+  expect(codesOf(text).filter(code => /^S([12]|34[89])/.test(code))).toEqual(codes)
 })
 
 it('a bare window counts attempts, and caps the minimum', () => {

@@ -35,6 +35,8 @@ export class KnownTrials {
       const json = this.#trials.get(`${stored} ${trial}`)
       if (json === undefined) continue
       const { simulatedBy = this.#writer, ...summary }: TrialSummary = JSON.parse(json.toString())
+      // An earlier release had no services for fallbacks, and the numbers of causes follow from those of services.
+      if (summary.services.length !== scenario.services.length) continue
       return simulatedBy === this.#reader ? summary : { ...summary, simulatedBy }
     }
     return undefined

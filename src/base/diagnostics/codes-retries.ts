@@ -9,8 +9,6 @@ const twoSizes = (concurrency: string): string =>
   `nodes: { big: {}, small: {} }\n${users('service: 100ms', `on: [big, small], concurrency: ${concurrency}`)}`
 const sidecars = (balancer: string): string =>
   `nodes: { app: { count: 20 }, web: { count: 4 } }\nservices:\n  shop: { on: app, calls: [{ to: stock, timeout: 200ms }] }\n  stock: { on: web, balancer: ${balancer} }\n${WORKLOAD}`
-const TARGET = 'expect: [availability(shop) >= 99.9%]'
-const FALLING_BACK = 'calls: [{ to: stock, timeout: 200ms, fallback: spare }]'
 const WORKLOAD = 'workload: { users: { to: shop, arrivals: 5/s } }'
 
 /** Errors in the retries of workloads and calls. */
@@ -54,13 +52,6 @@ export const retryWarningPages: readonly CodePage[] = [
     users('retries: 3, back-off: 100ms, deadline: 1s'),
   ),
   warningPage(
-    'S347',
-    'a needed call that a target on time ignores',
-    '`calls` decide which requests fail, and `depends-on` decides when a service is down. Targets such as `availability`, `downtime` and `outages` know only the second, so they can be met while every request fails. Write both keys. If only some requests make the call, `depends-on` overstates the downtime: put the target on `request-availability` instead. A call with a `fallback` needs one of its services, which a service with `of` expresses. It also gets this warning if the whole load would keep over 90% of the slots of the fallback busy.',
-    calling('calls: [stock]', TARGET),
-    calling('calls: [stock], depends-on: stock', TARGET),
-  ),
-  warningPage(
     'S348',
     'a call that outlasts its caller',
     'A member that is down or cut off does not answer. Only the timeout of the call ends the wait for it, and starts a retry. If a workload or a call further up has given up by then, the request has failed in spite of `optional`, `fallback` and `retries`. They still help against errors that come at once. All timeouts are 1 s by default, so set shorter ones further down. An optional call must end in time with all its retries.',
@@ -69,10 +60,8 @@ export const retryWarningPages: readonly CodePage[] = [
   ),
   warningPage(
     'S349',
-    'a fallback that is always taken, or never',
-    'Without `keys`, every request has a key of its own, so none hits a cache. And a service whose hard dependency is down fails its requests before it makes any call, so the fallback of a call to that dependency does not help.',
-    calling(`${FALLING_BACK}, depends-on: stock`, `  spare: { on: web }\n${WORKLOAD}`),
-    calling(FALLING_BACK, `  spare: { on: web }\n${WORKLOAD}`),
+    'a fallback that is always taken',
+    'Without `keys`, every request has a key of its own, so none hits a cache.',
   ),
   warningPage(
     'S366',

@@ -80,6 +80,7 @@ const ofNode: KeyTable<ClusterNode> = {
 const ofService: KeyTable<Service> = {
   ...knownToAll('id', 'members', 'of', 'needsMajority', 'concurrency', 'slots', 'queue', 'whenFull', 'work', 'errors'),
   ...knownToAll('errorStatus', 'stateful', 'forecastFactor', 'notModelled', 'readsOf', 'readsFrom'),
+  ...knownToAll('uncountedCall', 'ofFallbacks'),
   standby: {
     ...knownToAll('promotion', 'clientsLearn', 'resync', 'failback', 'stale', 'elect'),
     monitor: inner.ofMonitor,
@@ -93,7 +94,7 @@ const ofService: KeyTable<Service> = {
       ...forKinds(Object.keys(builtIn) as BuiltInKind[], { config: null, monitor: inner.ofMonitor }),
     },
   },
-  dependsOn: knownToAll('service', 'kind', 'share'),
+  dependsOn: knownToAll('service', 'kind', 'share', 'ofCall'),
   balancer: inner.ofBalancer,
   cache: knownToAll('entries', 'miss'),
   warmUp: knownToAll('window', 'factor'),

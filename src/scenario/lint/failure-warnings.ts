@@ -32,7 +32,7 @@ export function warnOfIdleWarnings(root: Root, scenario: Scenario, warn: Warn): 
   }
   for (const [s, service] of scenario.services.entries()) {
     const { redundancy } = service
-    const place = root.services[s].value.standby?.settings['hand-over']?.place
+    const place = root.services[s]?.value.standby?.settings['hand-over']?.place
     if (place === undefined || redundancy.kind !== 'standby' || redundancy.config.failback === true) continue
     if (preventionOf(scenario, service) === null && !hasSwitchovers(scenario, s)) {
       warn('S356', place, say`${'hand-over'} has no effect: the primary of ${service.id} never hands over`, [

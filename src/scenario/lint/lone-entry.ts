@@ -24,7 +24,7 @@ export function loneEntry(root: Root, scenario: Scenario): Problem[] {
   const isStore = hasPrimary(services[entry]) || services[entry].stateful === true
   if (services.length <= SOME || hasNoNodes(services[entry])) return []
   const reached = new Set([entry])
-  for (const s of reached) for (const used of servicesUsed(services[s])) reached.add(used)
+  for (const s of reached) for (const used of servicesUsed(scenario.services[s])) reached.add(used)
   const needed = reached.size - 1
   const others = services.length - 1
   if (needed > 0 && (others < MANY || needed >= FEW * others)) return []

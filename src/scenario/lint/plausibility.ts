@@ -41,7 +41,6 @@ import { warnOfRetries } from './retry-warnings.js'
 import { warnOfSharedBalancers } from './shared-balancers.js'
 import { warnOfStandbys } from './standby-warnings.js'
 import { warnOfStores } from './store-warnings.js'
-import { warnOfUncountedCalls } from './uncounted-calls.js'
 import { warnOfUnstatedLinks } from './unstated-links.js'
 import type { Warn } from './warn.js'
 import { warnOfIneffective } from './without-effect.js'
@@ -74,7 +73,6 @@ export function warnOfImplausible(root: Root, scenario: Scenario, reading: Readi
   warnOfCrews(root, scenario, warn)
   warnOfDurability(root, scenario, warn)
   warnOfRetries(root, scenario, warn)
-  warnOfUncountedCalls(root, scenario, warn)
   warnOfFallbacks(root, scenario, warn)
   warnOfSharedBalancers(root, scenario, warn)
   warnOfRetryRules(root, scenario, warn)

@@ -42,7 +42,17 @@ export function checkChainsOfShares(
   services: readonly Service[],
   reading: Reading,
 ): void {
-  if (!services.some(hasPartialDependency)) return
+  const s = findTooManyChains(services)
+  if (s === null) return
+  const { name, namePlace } = entries[s]
+  report(reading, 'S204', namePlace, say`${name} has more than ${MOST_CHAINS} chains of shares below it`, {
+    help: [words('name all that a route reaches in its own `depends-on`, each with its share of the requests')],
+  })
+}
+
+/** The first service with more chains of shares than the simulator follows; null if there is none. */
+export function findTooManyChains(services: readonly Service[]): number | null {
+  if (!services.some(hasPartialDependency)) return null
   const chains = services.map(() => 0)
   for (const s of dependenciesFirst(services)) {
     const reached = new Set([s])
@@ -50,11 +60,7 @@ export function checkChainsOfShares(
       for (const next of [...(services[user].of ?? []), ...alwaysNeeded(services[user])]) reached.add(next)
       for (const { service } of partialDependencies(services[user])) chains[s] += 1 + chains[service]
     }
-    if (chains[s] <= MOST_CHAINS) continue
-    const { name, namePlace } = entries[s]
-    report(reading, 'S204', namePlace, say`${name} has more than ${MOST_CHAINS} chains of shares below it`, {
-      help: [words('name all that a route reaches in its own `depends-on`, each with its share of the requests')],
-    })
-    return
+    if (chains[s] > MOST_CHAINS) return s
   }
+  return null
 }

@@ -15,6 +15,7 @@ import { describeShortRun, exceedsEventLimit } from '../traffic/short-run.js'
 import { checkBackups } from './backups.js'
 import { withQueueTimeouts } from './balancer.js'
 import { timeOperations, trialCalendarOf } from './calendar.js'
+import { withDependenciesOfCalls } from './call-dependencies.js'
 import { resolveCalls, servicesCalled } from './calls.js'
 import { checkChoices } from './choices.js'
 import { checkConnections } from './connections.js'
@@ -184,8 +185,9 @@ export function resolve(root: Root, reading: Reading): Scenario {
     checkStores(root.services, scenario, reading)
   }
   if (root.traffic !== null && sampled !== null) refuseUnsampled(scenario, root.traffic, reading)
-  if (root.costs === null || hasErrors(reading.problems)) return scenario
-  return { ...scenario, costs: resolveCosts(root.costs, scenario, ofMachines, reading) }
+  if (hasErrors(reading.problems)) return scenario
+  const costs = root.costs && resolveCosts(root.costs, scenario, ofMachines, reading)
+  return withDependenciesOfCalls(costs === null ? scenario : { ...scenario, costs })
 }
 
 function checkTimes(root: Root, warmup: number, reading: Reading): void {

@@ -8,13 +8,13 @@ export const dependenciesOf = ({ dependsOn }: Service, kind: 'hard' | 'soft'): n
 export const isAlwaysNeeded = ({ kind, share }: ServiceDependency): boolean => kind === 'hard' && share === undefined
 
 /** The dependencies without which a service is down. */
-export const alwaysNeeded = ({ dependsOn }: Service): number[] =>
+export const alwaysNeeded = ({ dependsOn }: Pick<Service, 'dependsOn'>): number[] =>
   dependsOn.filter(isAlwaysNeeded).map(({ service }) => service)
 
-export type PartialDependency = Required<ServiceDependency>
+export type PartialDependency = ServiceDependency & { readonly share: number }
 
 /** The dependencies that only some requests need. */
-export const partialDependencies = ({ dependsOn }: Service): PartialDependency[] =>
+export const partialDependencies = ({ dependsOn }: Pick<Service, 'dependsOn'>): PartialDependency[] =>
   dependsOn.filter((dependency): dependency is PartialDependency => dependency.share !== undefined)
 
 export const hasPartialDependency = ({ dependsOn }: Service): boolean =>

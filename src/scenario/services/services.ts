@@ -55,6 +55,10 @@ export interface Service {
   readonly warmUp?: { readonly window: number; readonly factor: number }
   /** Calls to other services after the work of a request; absent for none. */
   readonly calls?: Calls
+  /** Why figures on time leave out a needed call, and what to write. It stays in a scenario without requests. */
+  readonly uncountedCall?: string
+  /** Present if it stands for a call with fallbacks, which needs any service in `of`. The file does not name it. */
+  readonly ofFallbacks?: true
   readonly pods?: OnPods
   readonly replacement?: Replacement
   /** The HTTP status of its errors; absent for 503. */
@@ -89,6 +93,8 @@ export interface ServiceDependency {
    * the service to be worse than it is.
    */
   readonly share?: number
+  /** Present if it stands for a needed call, and the file has no `depends-on` for it. Simulated requests ignore it. */
+  readonly ofCall?: true
 }
 
 /** Where the data of a service is. */

@@ -49,6 +49,7 @@ const ofService: Keys<Service> = [
   'stateful',
   'forecastFactor',
   'notModelled',
+  'uncountedCall',
   'hours',
 ]
 const ofNode: Keys<ClusterNode> = ['id', 'group', 'domain', 'failures', 'disk', 'clock', 'boot', 'speed']

@@ -127,7 +127,9 @@ function secondProvider({ services }: Scenario, p: number): Setting[] {
 }
 
 function softDependency({ services }: Scenario, user: number, p: number): Setting[] {
-  const { id, dependsOn } = services[user]
+  const { id } = services[user]
+  // Requests would still fail by a needed call.
+  const dependsOn = services[user].dependsOn.filter(({ ofCall }) => !ofCall)
   if (services[p].stateful || !dependsOn.some(({ service, kind }) => service === p && kind === 'hard')) return []
   const kinds = dependsOn.map(
     ({ service, kind, share }) =>

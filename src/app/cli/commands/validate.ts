@@ -74,7 +74,7 @@ function showRead(environment: Environment, read: ScenarioFile, color: ColorChoi
   const { nodes, services, expectations, faults } = read.scenario
   const parts = [
     counted(nodes.length, 'node'),
-    counted(writtenServices({ services }).length, 'service'),
+    counted(writtenServices({ services }).filter(({ ofFallbacks }) => !ofFallbacks).length, 'service'),
     ...(faults.length > 0 ? [counted(faults.length, 'fault')] : []),
     counted(expectations.length, 'expectation'),
   ]

@@ -160,10 +160,9 @@ function balancerOf(service: Service): string | undefined {
 /** One link for each service. A hard dependency says more than a call, and a call more than a soft dependency. A fallback is shown even where it is a dependency too. */
 function linksOf({ workloads }: Scenario, { dependsOn, calls, of = [] }: Service): SystemLink[] {
   const links = new Map<number, SystemLink>(
-    dependsOn.map(({ service: to, kind, share }) => [
-      to,
-      share === undefined ? { to, kind } : { to, kind: 'partial', share },
-    ]),
+    dependsOn
+      .filter(({ ofCall }) => !ofCall)
+      .map(({ service: to, kind, share }) => [to, share === undefined ? { to, kind } : { to, kind: 'partial', share }]),
   )
   for (const { workload, optional, isFallback } of calls?.stages.flat() ?? []) {
     const to = workloads[workload].service

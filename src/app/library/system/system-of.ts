@@ -22,7 +22,9 @@ export function systemOf(scenario: Scenario): SystemView {
     for (const slot of set.slots.slice(0, set.replicas).map(n => scenario.nodes[n]))
       pods[slot.pod!.home].push({ id: slot.id, group: set.id, profile: profileOf(nodeFailures(slot)) })
   }
-  const services = writtenServices(scenario).map((_, s) => serviceOf(scenario, s))
+  const services = writtenServices(scenario)
+    .filter(({ ofFallbacks }) => !ofFallbacks)
+    .map((_, s) => serviceOf(scenario, s))
   const roles = rolesOf(scenario)
   return {
     name: scenario.name,

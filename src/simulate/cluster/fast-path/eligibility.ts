@@ -29,7 +29,7 @@ const ofPlan: Keys<Plan> = [
   'scenario', 'from', 'to', 'causes', 'firstCause', 'channels', 'firstChannel', 'domainsOfNode', 'domainsOfDomain',
   'domainsInside', 'nodesOfDomain', 'servicesOfNode', 'sources', 'nodeSources', 'domainSources', 'ageingGroups',
   'serviceOrder', 'placeInOrder', 'dependents', 'settle', 'months', 'years', 'windows', 'firstProcess', 'beatsOfNode',
-  'checkChannels', 'probeChannels', 'groupOfService', 'errorSources', 'meetsShares', 'standbys', 'groups',
+  'checkChannels', 'probeChannels', 'groupOfService', 'errorSources', 'meetsShares', 'uncalled', 'standbys', 'groups',
   'sourcesOfNode', 'managed', 'keepsHistory',
 ]
 // biome-ignore format: as above
@@ -44,7 +44,7 @@ const ofFault: Keys<Fault> = ['id', 'when', 'duration', 'repair', 'effect', 'pro
 // biome-ignore format: as above
 const ofService: Keys<Service> = [
   'id', 'members', 'of', 'redundancy', 'dependsOn', 'concurrency', 'slots', 'queue', 'provider', 'stateful', 'forecastFactor', 'hours',
-  'notModelled',
+  'notModelled', 'uncountedCall', 'ofFallbacks',
 ]
 const ofEffect = ['kind', 'nodes', 'domain', 'factor', 'service', 'share']
 

@@ -39,7 +39,7 @@ const ofFault: Keys<Fault> = ['id', 'when', 'planned', 'duration', 'repair', 'cr
 const ofService: Keys<Service> = [
   'id', 'members', 'of', 'standby', 'dormancy', 'manual', 'redundancy', 'dependsOn', 'concurrency', 'slots', 'queue', 'whenFull',
   'work', 'errors', 'cache', 'warmUp', 'pods', 'replacement', 'sharding', 'replication', 'provider', 'nearest',
-  'readsOf', 'readsFrom', 'stateful', 'forecastFactor', 'notModelled', 'hours',
+  'readsOf', 'readsFrom', 'stateful', 'forecastFactor', 'notModelled', 'hours', 'uncountedCall', 'ofFallbacks',
 ]
 /** Faults of links are missing, because they also concern the nodes that they do not name. */
 // biome-ignore format: as above

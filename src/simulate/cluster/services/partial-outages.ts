@@ -2,8 +2,6 @@
 
 import {
   alwaysNeeded,
-  type Call,
-  callsOfMisses,
   dependenciesOf,
   isInChain,
   needsAll,
@@ -115,16 +113,12 @@ export function pathsOfRequests(world: ConditionWorld, s: ServiceIndex, member?:
   const { calls, cache, of = [] } = service
   if (up && partial?.failing === undefined) return faultFree
   if (up && calls === undefined && of.length === 0) return pathsOf(world, s)
-  const required = calls?.stages.flat().filter(call => !call.optional) ?? []
-  const calleeOf = ({ workload }: Call): ServiceIndex => workloads[workload].service
-  const unchained = required.filter(call => !isInChain(world.plan.scenario, call))
-  const always = cache === undefined ? unchained.filter(call => call.share === 1) : []
-  const visited = member === undefined ? always.map(calleeOf) : [member]
-  // A dependency on any of several services states the same as a call that falls back from one to the next.
-  const alternatives = required.filter(call => !unchained.includes(call)).map(calleeOf)
-  const isChain = (other: ServiceIndex): boolean =>
-    services[other].of?.every(one => alternatives.includes(one)) === true && !needsAll(services[other])
-  const needed = [...alwaysNeeded(service).filter(other => !isChain(other)), ...(needsAll(service) ? of : [])]
+  const always = (cache === undefined ? (calls?.stages.flat() ?? []) : []).filter(
+    call => !call.optional && call.share === 1 && !isInChain(world.plan.scenario, call),
+  )
+  const visited = member === undefined ? always.map(({ workload }) => workloads[workload].service) : [member]
+  const uncalled = { dependsOn: world.plan.uncalled[s] }
+  const needed = [...alwaysNeeded(uncalled), ...(needsAll(service) ? of : [])]
   const isMetLater = (fault: SourceIndex): boolean =>
     visited.some(other => pathsOf(world, other).every(({ faults }) => faults.includes(fault)))
   const paths = pathsFrom(
@@ -132,10 +126,7 @@ export function pathsOfRequests(world: ConditionWorld, s: ServiceIndex, member?:
     s,
     needed.filter(other => !visited.includes(other)),
   )
-  // A call that is made at least as often stands for such a dependency. With both, requests would need it twice.
-  const standIns = [...unchained, ...callsOfMisses(world.plan.scenario, service).filter(call => !call.optional)]
-  const uncalled = partialDependencies(service).filter(
-    ({ service: other, share }) => !standIns.some(call => calleeOf(call) === other && call.share >= share),
+  return throughBranches(world, paths, s, partialDependencies(uncalled)).map(path =>
+    keeping(path, fault => !isMetLater(fault)),
   )
-  return throughBranches(world, paths, s, uncalled).map(path => keeping(path, fault => !isMetLater(fault)))
 }

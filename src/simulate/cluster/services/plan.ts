@@ -9,6 +9,7 @@ import {
   type Service,
   serviceStruck,
   servicesUsed,
+  uncalledDependencies,
   withItsReads,
 } from '../../../scenario/index.js'
 import { ascending } from '../../tallies/index.js'
@@ -27,6 +28,8 @@ interface Services {
   readonly serviceOrder: readonly ServiceIndex[]
   /** For each service, its index in that order. */
   readonly placeInOrder: readonly number[]
+  /** For each service, the hard dependencies that its requests need without calling them. */
+  readonly uncalled: readonly Service['dependsOn'][]
   readonly dependents: readonly (readonly ServiceIndex[])[]
   /** For each service, the faults with `errors` on it. Empty if the scenario has no partial outages. */
   readonly errorSources: readonly (readonly SourceIndex[])[]
@@ -68,6 +71,7 @@ export function servicesOf({ scenario, sources }: Plan): Services {
       serviceOrder.map(s => [s]),
       services.length,
     ).flat(),
+    uncalled: services.map(service => uncalledDependencies(scenario, service)),
     dependents: invert(services.map(servicesUsed), services.length),
     settle: services.map(settleTime),
     months,

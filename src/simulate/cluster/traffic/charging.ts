@@ -1,9 +1,10 @@
-import { followsReplication, isAlwaysNeeded, keepsLog } from '../../../scenario/index.js'
+import { followsReplication, keepsLog } from '../../../scenario/index.js'
 import { ascending, type ChargeSets, chargeRequest, extendFailureRun, minimalSets } from '../../tallies/index.js'
 import { nodeOf, nodesOf } from '../fleet/placement.js'
 import { falseSuspicion } from '../services/charges.js'
 import type { MemberIndex, NodeIndex, RequestIndex, ServiceIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
+import { findDependencyDown } from './dependencies.js'
 import { causesOfFailover, causesOfOutage } from './failover-causes.js'
 import { childOf } from './forwarded.js'
 import { faultsAffecting, faultsBehindWarmUp, faultsOfMembers } from './member-faults.js'
@@ -69,8 +70,8 @@ function findCauses(world: World, request: RequestState, error: string): ChargeS
     return request.failure?.sets ?? sharedBy([overload(world.plan)])
   }
   if (error === 'dependency') {
-    const down = service.dependsOn.find(d => isAlwaysNeeded(d) && !world.state.services[d.service].up)
-    if (down !== undefined) return causesOfOutage(world, down.service)
+    const down = findDependencyDown(world, s)
+    if (down >= 0) return causesOfOutage(world, down)
     if (state.restoring !== undefined) return state.charges
   }
   if (ofOutages.has(error) && !state.up) return causesOfOutage(world, s)

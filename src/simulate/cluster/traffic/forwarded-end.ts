@@ -36,10 +36,10 @@ function errorOfService(world: World, s: ServiceIndex): string {
   const service = world.plan.scenario.services[s]
   const { up, ownUp, standby } = world.state.services[s]
   if (up) return ''
-  if (service.replication !== undefined) return areDependenciesUp(world, service) ? '' : 'dependency'
+  if (service.replication !== undefined) return areDependenciesUp(world, s) ? '' : 'dependency'
   if (standby?.promoting === true) return 'failover'
   if (!ownUp && service.needsMajority === true) return 'no-quorum'
   // Members that are too few still answer, as the nodes of a service do.
   const lacksMembers = !ownUp && !needsAll(service)
-  return lacksMembers && areDependenciesUp(world, service) ? '' : 'dependency'
+  return lacksMembers && areDependenciesUp(world, s) ? '' : 'dependency'
 }

@@ -137,7 +137,7 @@ export function onServed(world: World, { target: r, a: where, b: serial }: Event
     return answer(world, where, r, serial, refusal)
   }
   const hasData = service.backup === undefined || world.state.services[s].restoring === undefined
-  const isAble = hasData && (service.dependsOn.length === 0 || areDependenciesUp(world, service))
+  const isAble = hasData && (service.dependsOn.length === 0 || areDependenciesUp(world, s))
   if (isAble && service.calls !== undefined && job.called === undefined && job.held !== true) {
     if (service.calls.blocking) backend.working[done] = slotHolderOf(world, job)
     else free(world, target, done)

@@ -17,11 +17,11 @@ import { startTimer } from './timeouts.js'
 
 /** Makes an attempt. The state of the service now decides its answer, which comes after the service time, or at once for its `errors`. */
 export function attemptWithoutNodes(world: World, route: Route, r: RequestIndex, request: RequestState): void {
-  const { s, w, service, workload } = route
+  const { s, w, workload } = route
   const isRefused = drawOwnError(world, s)
   const sets = findFaults(world, s, request) ?? (isRefused ? sharedBy([ownErrors(world.plan, s)]) : null)
   request.failure = sets && { kind: 'failed-call', workload: w, late: false, sets }
-  const answer = sets === null ? OK : areDependenciesUp(world, service) ? ERROR : DEPENDENCY
+  const answer = sets === null ? OK : areDependenciesUp(world, s) ? ERROR : DEPENDENCY
   const distribution = workload.classes?.[request.class]?.serviceTime ?? workload.serviceTime
   const work =
     request.work >= 0 ? request.work : request.demand >= 0 ? request.demand : sample(distribution, route.demands)

@@ -46,6 +46,8 @@ const lengthenings: { readonly [Key in keyof Service]-?: Lengthening | null } = 
   members: null,
   of: null,
   dependsOn: null,
+  ofFallbacks: null,
+  uncountedCall: null,
   sharding: null,
   readsOf: null,
   readsFrom: null,
