@@ -64,9 +64,9 @@ expect: [availability(web) >= 99%]`),
   })
 
   it.each([
-    ['calls: [db]', 'DIGEST1'],
-    ['calls: [{ to: db, fallback: spare }]', 'DIGEST2'],
-    ['calls: [db], cache: { entries: 10 }', 'DIGEST3'],
+    ['calls: [db]', 'e2aa349a76f1'],
+    ['calls: [{ to: db, fallback: spare }]', '023d27209087'],
+    ['calls: [db], cache: { entries: 10 }', 'b8507cbffd8c'],
   ])('and the digest of version 1.4.0 is still known: %s', (web, digest) => {
     expect(digestsOfReleases(scenarioOf(system(web))).map(one => one.slice(0, 12))).toContain(digest)
   })
