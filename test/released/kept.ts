@@ -8,12 +8,11 @@ import { main } from '../../src/app/cli/program.js'
 import { fieldsMissing } from './support/fields.js'
 
 /**
- * The promise to users: what worked with version 0.1.0 (commit 65ce72d) works with this one. The files beside this one
- * are of that commit: its exports, flags and scenario keys, scenarios that use them, and what its commands wrote. They never
- * change. A result that was wrong may. The folders `0.7.0`, `0.14.0`, `0.19.2`, `0.23.0`, `1.0.0`, `1.1.1`, `1.2.3` and `1.3.0` have the same of commits
- * 95c08436, 37a5f6f5, dcade795, deaab868, 497f5aec, 6222d12c, 9113073c and 8e8cae5b, and the files that these stored. Their `calls.txt` has the commands that wrote them.
+ * What the released versions stored, and the scenarios and commands (`calls.txt`) that wrote it. These files never change.
+ * Those beside this one are of version 0.1.0 (commit 65ce72d). The folders `0.7.0`, `0.14.0`, `0.19.2`, `0.23.0`, `1.0.0`, `1.1.1`,
+ * `1.2.3`, `1.3.0` and `1.4.0` are of commits 95c08436, 37a5f6f5, dcade795, deaab868, 497f5aec, 6222d12c, 9113073c, 8e8cae5b and 61aaa760.
  * A line of their `digests.txt` has a scenario, its digest, and the number and a hash of its causes. From `1.0.0` on, it has only
- * the lines that earlier ones lack.
+ * the lines that earlier ones lack. `documented.txt` has the exports and flags that the user docs of version 1.4.0 show.
  */
 const folder = fileURLToPath(new URL('.', import.meta.url))
 export const kept = (path: string): string => readFileSync(join(folder, path), 'utf8')

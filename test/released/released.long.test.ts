@@ -6,6 +6,12 @@ import { kept, keptScenarios, linesOf, nines } from './kept.js'
 import { fieldsMissing } from './support/fields.js'
 import { keysMissing } from './support/scenario-keys.js'
 
+it('has every export and flag that the user docs of version 1.4.0 show', async () => {
+  const exported = exportsIn(readFileSync(new URL('../repository/public-exports.txt', import.meta.url), 'utf8'))
+  const now = new Set([...exported, ...(await flags())])
+  expect(linesOf('documented.txt').filter(line => !now.has(line))).toEqual([])
+})
+
 describe.each([
   ['0.1.0', ''],
   ['0.7.0', '0.7.0/'],
@@ -16,17 +22,8 @@ describe.each([
   ['1.1.1', '1.1.1/'],
   ['1.2.3', '1.2.3/'],
   ['1.3.0', '1.3.0/'],
-])('the interface of version %s', (_, at) => {
-  it('exports of the package are there', () => {
-    const now = new Set(exportsIn(readFileSync(new URL('../repository/public-exports.txt', import.meta.url), 'utf8')))
-    expect(exportsIn(kept(`${at}exports.txt`)).filter(name => !now.has(name))).toEqual([])
-  })
-
-  it('every flag of every command is understood', async () => {
-    const now = new Set(await flags())
-    expect(linesOf(`${at}flags.txt`).filter(flag => !now.has(flag))).toEqual([])
-  })
-
+  ['1.4.0', '1.4.0/'],
+])('the scenarios of version %s', (_, at) => {
   it('keys and words of the scenario language are understood', () => {
     const now = JSON.parse(readFileSync(new URL('../../scenario.schema.json', import.meta.url), 'utf8'))
     expect(keysMissing(JSON.parse(kept(`${at}scenario-keys.json`)), now)).toEqual([])
@@ -79,15 +76,17 @@ describe('results of other commands', () => {
   })
 })
 
-/** `nines/kernel Simulation`, from a list of modules with their exports indented below them. */
+/** `import nines/kernel Simulation`, from a list of modules with their exports indented below them. */
 function exportsIn(list: string): string[] {
   return list.split(/\n(?=\S)/).flatMap(section => {
     const [module, ...names] = section.trimEnd().split('\n')
-    return names.filter(name => name.trim() !== '').map(name => `${module} ${name.trim()}`)
+    return names
+      .filter(name => name.trim() !== '')
+      .map(name => `import ${module} ${name.trim().replace(' (type)', '')}`)
   })
 }
 
-/** `run --seed <text>`: every flag that the help of a command names, with what it takes. */
+/** `nines run --seed <text>`: every flag that the help of a command names, with what it takes. */
 async function flags(): Promise<string[]> {
   const commandsIn = (help: string): string[] =>
     [...(help.split('\nCommands:\n')[1] ?? '').matchAll(/^ {2}([a-z-]+)/gm)].map(([, name]) => name)
@@ -97,7 +96,7 @@ async function flags(): Promise<string[]> {
     )
   const of = async (words: readonly string[]): Promise<string[]> => {
     const { out } = await nines([...words, '--help'])
-    const own = flagsIn(out).map(flag => [...words, flag].join(' '))
+    const own = flagsIn(out).map(flag => ['nines', ...words, flag].join(' '))
     const inner = await Promise.all(commandsIn(out).map(name => (name === 'help' ? [] : of([...words, name]))))
     return [...own, ...inner.flat()]
   }

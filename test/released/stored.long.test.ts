@@ -27,7 +27,7 @@ describe('files of version 0.23.0', () => {
   })
 })
 
-describe.each(['1.0.0', '1.1.1', '1.2.3', '1.3.0'])('files of version %s', version => {
+describe.each(['1.0.0', '1.1.1', '1.2.3', '1.3.0', '1.4.0'])('files of version %s', version => {
   const files = filesOf(version)
   const simulatedBy = [{ version, trials: 2 }]
 
@@ -48,17 +48,47 @@ describe.each(['1.0.0', '1.1.1', '1.2.3', '1.3.0'])('files of version %s', versi
   })
 })
 
-describe.each(['calls', 'pool'])('the sampled requests of version 1.3.0 in %s', name => {
-  const files = filesOf('1.3.0')
+describe.each([
+  ['1.3.0', 'calls'],
+  ['1.3.0', 'pool'],
+  ['1.4.0', 'calls'],
+])('the sampled requests of version %s in %s', (version, name) => {
+  const files = filesOf(version)
   const run = JSON.parse(files[`results/run-${name}.json`])
 
   it.each([`merge stored/${name}.json`, `run ${name}.yaml --resume stored/${name}.resume`])(
     'keep their trials in `%s`',
     async command => {
       const result = await folder(files).json(command)
-      expect(result.simulatedBy).toEqual([{ version: '1.3.0', trials: 2 }])
+      expect(result.simulatedBy).toEqual([{ version, trials: 2 }])
       expect(result.services).toMatchObject(run.services.map(({ downtime }) => ({ downtime })))
       expect(result.expectations[0].observed.value / run.expectations[0].observed.value).toBeCloseTo(1, 1)
     },
   )
+})
+
+describe('files of version 1.4.0', () => {
+  const files = filesOf('1.4.0')
+  const run = JSON.parse(files['results/run-tables.json'])
+  const only = (file: string) => folder({ [file]: files[file] })
+
+  it.each([
+    ['merge stored/tables.json', only('stored/tables.json')],
+    ['run tables.yaml --resume stored/tables.resume', folder(files)],
+  ])('keep their trials on whole CSV files with keys in `%s`', async (command, { json }) => {
+    const result = await json(command)
+    expect(result).toMatchObject({ simulatedBy: [{ version: '1.4.0', trials: 2 }], fingerprint: run.fingerprint })
+    expect(result.expectations[0].observed.value).toBe(run.expectations[0].observed.value)
+  })
+
+  it('a page with whole CSV files is drawn again with its whole result', async () => {
+    expect(files['stored/tables.html']).toContain('private-token-23')
+    const { out, err } = await only('stored/tables.html').nines('report stored/tables.html --light')
+    expect(JSON.parse(/(?<=data-name="result">)[^<]*/.exec(out)?.[0] ?? 'null'), err).toEqual(run)
+  })
+
+  it.each(['calls', 'tables'])('the baseline of %s is compared with', async name => {
+    const { variants } = await folder(files).json(`compare ${name}.yaml --baseline stored/baseline-${name}.json`)
+    expect(variants).toMatchObject([{ trials: 2, difference: { to: 'baseline' } }])
+  })
 })

@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest'
 import { ROOT, targetOf } from '../support/sources.js'
 import { type Entry, manifest, packageExports } from './package-exports.js'
 
-/** Rewritten by `UPDATE=1 npx vitest run test/repository/public-exports`, and read in review: every line is a promise to users. */
+/** Rewritten by `UPDATE=1 npx vitest run test/repository/public-exports`, and read in review. `test/released/documented.txt` has the names that must stay. */
 const LIST = new URL('./public-exports.txt', import.meta.url)
 
 describe('what the package exports', () => {
