@@ -6,7 +6,6 @@ import { makeLineTrial } from './guesses/tried-lines.js'
 import { withLinesToWrite } from './guesses/with-lines.js'
 import { isDifference } from './language/expectations.js'
 import { type Root, root } from './language/root.js'
-import { loneEntry } from './lint/lone-entry.js'
 import { warnOfImplausible } from './lint/plausibility.js'
 import { withTimesInTrial } from './resolve/calendar.js'
 import { resolve } from './resolve/resolve.js'
@@ -104,7 +103,6 @@ function loadUntried(text: string, file: string, options: LoadOptions, triesLine
   if (tree !== null && !hasErrors(problems)) warnOfUnusedValues(tree, problems)
   const marked = asked === null ? [] : placeholdersLeftIn(withoutUnusedValues(asked), sources.values())
   const placeholders = marked.length
-  if (made !== null && placeholders > 0 && !hasErrors(problems)) problems.push(...loneEntry(made.parsed, made.scenario))
   const readAgain = (edited: MapTree): Problem[] => {
     const found: Problem[] = []
     if (triesLines) readTree(edited, readTable, found)

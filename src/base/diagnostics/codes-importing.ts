@@ -1,13 +1,6 @@
-import { type CodePage, errorPage, warningPage } from './page.js'
+import { type CodePage, errorPage } from './page.js'
 
-const imported = (needs: string): string => `nodes:
-  n: { count: 2, mtbf: 90d, mttr: 1h } # FILL IN
-services:
-  web: { on: n${needs} }
-  api: { on: n }
-  db: { on: n }`
-
-/** S27x: files that `nines init --import` rejects. S391: what its scenarios lack. */
+/** S27x: files that `nines init --import` rejects. */
 export const importingPages: readonly CodePage[] = [
   errorPage(
     'S270',
@@ -38,12 +31,5 @@ export const importingPages: readonly CodePage[] = [
     'S279',
     'no traces to import',
     'A route is found by following whole traces from span to span. A graph of services, the metrics of a mesh and a search result have no such traces. Export them as OTLP JSON, Jaeger JSON or Zipkin v2 JSON: at most 3 million spans, in batches of at most 128 MiB.',
-  ),
-  warningPage(
-    'S391',
-    'an imported entry service that depends on few others',
-    'Manifests show a call only where its address is in a variable or a ConfigMap. The figure of a service without its dependencies is far too good. Import traces too, or write `depends-on`. The warning ends when no value is marked `FILL IN`.',
-    imported(''),
-    imported(', depends-on: [api, db]'),
   ),
 ]

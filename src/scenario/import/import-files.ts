@@ -1,14 +1,6 @@
-import {
-  escapeControls,
-  helpOf,
-  makeSource,
-  messageOf,
-  type Problem,
-  type SourceText,
-  words,
-} from '../../base/diagnostics/index.js'
+import { escapeControls, makeSource, type Problem, type SourceText, words } from '../../base/diagnostics/index.js'
 import type { OutageRecord } from '../../results/index.js'
-import { LONE_ENTRY, loadScenario } from '../index.js'
+import { loadScenario } from '../index.js'
 import { readCompose } from './compose/services.js'
 import { readHaproxy } from './haproxy/backends.js'
 import { readKubernetes } from './kubernetes/workloads.js'
@@ -28,7 +20,9 @@ import {
   withIncidentKeys,
 } from './writing/incidents.js'
 import { type JoinedSystem, join } from './writing/join.js'
+import { findMissingCalls } from './writing/missing-calls.js'
 import { namesOf } from './writing/named-values.js'
+import { gapsOf } from './writing/not-modelled.js'
 import { type Printed, print } from './writing/print.js'
 import { scenarioOf, withoutSampling } from './writing/scenario.js'
 import { entriesOf } from './writing/targets.js'
@@ -42,8 +36,6 @@ export interface Imported extends Printed {
   readonly traced: TracesUsed | null
   /** Null without a record of outages. */
   readonly incidents: IncidentDraft | null
-  /** What makes the figure of the entry service too good, or null. */
-  readonly warning: string | null
 }
 
 export interface TracesUsed extends Pick<TracedDraft, 'dependencies' | 'decided' | 'omissions' | 'usedSpans'> {
@@ -68,7 +60,7 @@ export async function importFiles(
     const isAlone = configurations.length + traces.sources.length === 0
     const sources = [...configurations, ...traces.sources, ...(record === null ? [] : [place.source])]
     const system = configurations.length === 0 ? new System() : await systemOf(configurations, find)
-    const joined = join(system)
+    const joined = join(system, traces.sources.length > 0)
     const draft = traces.sources.length === 0 ? null : draftOfTraces(traces, joined, system)
     const struck = draft?.entry ?? entriesOf(joined.services).at(0)?.name ?? LONE_SERVICE
     const incidents = record && draftIncidents(record, place, struck, isAlone)
@@ -78,11 +70,15 @@ export async function importFiles(
         : scenarioOf(joined, system, draft, incidents?.faults ?? [])
     const remarks = incidents === null ? [WITHOUT_INCIDENTS] : incidents.remarks
     const whole = incidents ? withIncidentKeys(entries, struck, incidents) : entries
-    const usual = print(whole, system, sources, draft, remarks)
+    const ofCalls =
+      draft?.gaps.map(gap => ({ ...gap, place: { source: traces.sources[0], offset: 0 } })) ??
+      findMissingCalls(joined.services)
+    const lacking = { gaps: [...gapsOf(system.omissions, joined), ...ofCalls], ignored: system.ignored }
+    const usual = print(whole, lacking, sources, draft, remarks)
     const printed = isSamplingRefused(system, usual)
-      ? print(withoutSampling(whole), system, sources, draft, remarks)
+      ? print(withoutSampling(whole), lacking, sources, draft, remarks)
       : usual
-    const warning = validate(printed, sources[0]).find(({ code }) => code === LONE_ENTRY)
+    validate(printed, sources[0])
     const { services } = joined
     const guessed = services.flatMap(({ dependencies }) => [...dependencies.values()]).filter(one => one.guessed)
     const nameOf = namesOf(guessed)
@@ -103,7 +99,6 @@ export async function importFiles(
         omissions: draft.omissions.map(text => escapeControls(text)),
       },
       incidents,
-      warning: warning === undefined ? null : [messageOf(warning), ...helpOf(warning)].join('; '),
     }
   } catch (error) {
     if (error instanceof Rejection) return error.problem
@@ -155,11 +150,11 @@ const isSamplingRefused = ({ pools }: System, { text }: Printed): boolean =>
   pools.some(({ balancer }) => balancer.some(({ key }) => key === 'sticky')) &&
   loadScenario(text, 'imported.yaml').problems.some(({ code }) => code === 'S230')
 
-/** The scenario language knows the ranges of values. Its errors are reported at the imported setting. Returns its warnings. */
-function validate({ text, origins }: Printed, source: SourceText): readonly Problem[] {
+/** The scenario language knows the ranges of values. Its errors are reported at the imported setting. */
+function validate({ text, origins }: Printed, source: SourceText): void {
   const { problems } = loadScenario(text, 'imported.yaml')
   const error = problems.find(({ severity }) => severity === 'error')
-  if (error === undefined) return problems
+  if (error === undefined) return
   const place = origins[(error.span?.line ?? 0) - 1] ?? { source, offset: 0 }
   throw unsupported(place, error.message)
 }

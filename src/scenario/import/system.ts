@@ -81,8 +81,10 @@ export interface ImportedUnit {
   readonly machines: number
   /** The number of zones that its rules ask for. */
   readonly zones?: number
-  /** Of Swarm: the name of the one host that it is bound to. */
+  /** The name of the one host that it is bound to. */
   readonly pinnedTo?: string
+  /** Of Kubernetes: the name of the one zone that it is bound to. */
+  readonly pinnedZone?: string
   /** Whether it has one replica on each machine. */
   readonly isDaemon?: boolean
   /** Whether it can be reached from outside. */
@@ -104,8 +106,11 @@ export interface ImportedUnit {
 export interface ImportOmission {
   readonly place: ImportPlace
   readonly text: string
-  /** Whether it is an address. Those come first, because a missing dependency makes results too good. */
-  readonly isAddress: boolean
+  /**
+   * The places of the units and pools that it could make less available. It is harmless if the list is empty, and
+   * concerns every service if there is no list.
+   */
+  readonly concerns?: readonly ImportPlace[]
 }
 
 /** A Service of Kubernetes that is another name for a host. */
@@ -127,9 +132,27 @@ export class System {
   readonly omissions: ImportOmission[] = []
   /** Keywords that are known to have no effect on a scenario. */
   readonly ignored = new Set<string>()
+  /** The hosts of workloads that the files scale to 0. */
+  readonly stoppedHosts = new Set<string>()
+  #concerned: readonly ImportPlace[] | undefined
 
-  omit(place: ImportPlace, text: string, isAddress = false): void {
-    this.omissions.push({ place, text, isAddress })
+  /** Records a fact that the scenario lacks. It becomes an entry under `not-modelled`. */
+  omit(place: ImportPlace, text: string, concerns = this.#concerned): void {
+    this.omissions.push({ place, text, concerns })
+  }
+
+  /** Records an omission that is known not to make the scenario more available. It becomes a comment. */
+  note(place: ImportPlace, text: string): void {
+    this.omit(place, text, [])
+  }
+
+  /** What is omitted during `read` concerns these units and pools. */
+  concerning<T>(subjects: readonly { readonly place: ImportPlace }[], read: () => T): T {
+    const outer = this.#concerned
+    this.#concerned = subjects.map(({ place }) => place)
+    const result = read()
+    this.#concerned = outer
+    return result
   }
 
   /** Records a keyword that is not taken over. */

@@ -38,8 +38,10 @@ export function skipOthers(system: System, field: YamlField | undefined, used: s
     throw new Rejection('S272', field.place, say`${field.key} must be a map`, 'write `key: value` lines below it')
   }
   const keys = used.split(/\s+/)
-  for (const { key, kind, place } of field.inner)
-    if (kind !== 'null' && !keys.includes(key)) system.skip(place, key, known)
+  for (const { key, kind, inner, place } of field.inner) {
+    const isEmpty = kind !== 'text' && inner.length === 0
+    if (!isEmpty && !keys.includes(key)) system.skip(place, key, known)
+  }
 }
 
 /** Applies an override. Maps merge by key, items with a `name` by that name, and other items are appended. */

@@ -57,7 +57,7 @@ it.each([
   ['server a 10.0.0.1\n server b 10.0.0.2', ['web-1', 'web-2']],
 ])('joins replicas with %j', async (servers, on) => {
   const { said } = await imported({ a: 'services: { web: { scale: 2 } }', b: `backend web\n ${servers}` })
-  expect(said.services).toEqual({ web: expect.objectContaining({ on }) })
+  expect(said.services).toEqual({ web: expect.objectContaining({ on }), haproxy: { on: 'haproxy' } })
 })
 
 it('spreads a stack over hosts, and updates it', async () => {

@@ -11,11 +11,9 @@ const formats = {
 
 /** Whether `web` depends on `cache`, and the dependencies that are only listed. */
 async function outcome(a: string) {
-  const { said, comments, text, err } = await imported({ a })
+  const { said, facts, text, err } = await imported({ a })
   expect(text + err).not.toContain('hunter2')
-  const listed = [
-    ...comments.matchAll(/: ((?:`web` (?:refers|names)|an address|a service).*?)(?= - a:| Ignored|\n)/g),
-  ].map(([, line]) => line)
+  const listed = facts.filter(fact => /: (`web` (refers|names)|an address|a service)/.test(fact))
   return { depends: said.services.web['depends-on']?.cache === 'hard', listed }
 }
 
@@ -47,16 +45,11 @@ describe.each(Object.entries(formats))('a variable of %s', (_, file) => {
   it.each([
     ['CACHE_DRIVER', 'cache', 'names `cache`'],
     ['CORS_ORIGIN', 'http://cache', 'names `cache`'],
-    ['STORE_ADDR', 'gone:6379', '`gone`, which is not in the files'],
     ['LOGIN', 'hunter2:6379', 'a host that is not in the files'],
     ['JAVA_OPTS', '-Xmx1g -Dstore.host=gone', 'a host that is not in the files'],
     ['DB_HOST', '10.0.0.5', '`10.0.0.5`, which'],
     ['DB_URL', 'postgres://u:hunter2@db.example.org:5432/shop', '`db.example.org`, which'],
-    ['VALKEY_ADDR', 'gone:6379', '`gone`, which'],
-    ['DB_URL', 'jdbc:mysql://gone/shop?password=hunter2', '`gone`, which'],
-    ['SQL', 'Server=gone;Password=hunter2', '`gone`, which'],
     ['SENTRY_DSN', 'hunter2', 'in `SENTRY_DSN` to a host that'],
-    ['PGPOOL_BACKEND_NODES', '0:gone:5432', '`gone`, which'],
     ['PAYMENTS', 'api.example.com', '`api.example.com`, which'],
     ['DB_URL', 'postgres://hunter2:12/34@gone/shop', 'in `DB_URL` to a host that'],
     ['DB_HOST', 'db-$STAGE.internal', 'a variable without a value'],
@@ -64,6 +57,18 @@ describe.each(Object.entries(formats))('a variable of %s', (_, file) => {
     ['DB_URL', 'postgres://$UNSET/db', 'a variable without a value'],
   ])('%s: %s is listed', async (name, value, text) => {
     expect(await outcome(file(name, value))).toEqual(listed(text))
+  })
+
+  it.each([
+    ['STORE_ADDR', 'gone:6379'],
+    ['VALKEY_ADDR', 'gone.shop.svc:6379'],
+    ['DB_URL', 'jdbc:mysql://gone/shop?password=hunter2'],
+    ['SQL', 'Server=gone;Password=hunter2'],
+    ['PGPOOL_BACKEND_NODES', '0:gone:5432'],
+  ])('%s: %s is a dependency on a provider', async (name, value) => {
+    const { said, text } = await imported({ a: file(name, value) })
+    expect(text).not.toContain('hunter2')
+    expect(said.services).toMatchObject({ web: { 'depends-on': { gone: 'hard' } }, gone: { availability: '99.95%' } })
   })
 
   it.each([

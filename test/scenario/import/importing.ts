@@ -11,11 +11,13 @@ export async function tried(given: Files, beside: Files = {}) {
   return { code, text: on.out(), err: on.err() }
 }
 
-/** The scenario as text and as data, and its comments in one line. The command validates what it writes. */
+/** The scenario as text and as data, its comments in one line, and its entries under `not-modelled`. The command validates what it writes. */
 export async function imported(given: Files, beside: Files = {}) {
   const { code, text, err } = await tried(given, beside)
   expect(code, err).toBe(0)
-  return { text, err, said: withValuesWrittenOut(parse(text)), comments: text.replace(/\n *# +/g, ' ') }
+  const said = withValuesWrittenOut(parse(text))
+  const facts: string[] = Object.values<string[]>(said['not-modelled'] ?? {}).flat()
+  return { text, err, said, facts, comments: text.replace(/\n *# +/g, ' ') }
 }
 
 const withValuesWrittenOut = ({ values = {}, ...draft }) =>

@@ -45,7 +45,7 @@ it.each([
     `image: spilo-17, ${env({ SPILO_CONFIGURATION: 'dcs:\n  # ttl: 99\n  ttl: 40\n  synchronous_mode: true' })}`,
     { protocol: { patroni: { store: 'kubernetes-api', ttl: '40s', synchronous_mode: true } } },
   ],
-  ['image: postgres', { standby: { manual: '30m' }, replication: { acks: 1 } }],
+  ['image: postgres', { standby: { manual: '30m', promotion: '10s' }, replication: { acks: 1 } }],
   [
     `image: spilo-17, ${env({ SPILO_CONFIGURATION: 'dcs: { maximum_lag_on_failover: 5000 }' })}`,
     { protocol: { patroni: { store: 'kubernetes-api', maximum_lag_on_failover: '5000B' } } },
@@ -58,7 +58,7 @@ it.each([
   ['image: redis-exporter', { needs: 'any' }],
   ['image: kafka-ui', { needs: 'any' }],
   ['image: redis, command: [redis-cli, monitor]', { needs: 'any' }],
-  ['image: consul, args: [agent, -retry-join=x]', { needs: 'any' }],
+  ['image: consul, args: [agent, -retry-join=10.0.0.1]', { needs: 'any' }],
   ['image: shop }, { image: redis', { needs: 'any' }],
 ])('writes three pods with %s', async (container, rule) => {
   expect(await services(workload('db', 3, `{ ${container} }`))).toEqual({ db: { on: 'db', ...rule } })
@@ -122,7 +122,8 @@ it('gives every backend the dependencies of its containers', async () => {
     a: `services:\n${numbered('app', 2, 'image: x, environment: [DB_HOST=db]')}  db: { image: postgres }`,
     b: 'backend one\n server a app1:1\n server b app2:1\nbackend two\n server a app1:2\n server b app2:2\nbackend part\n server a app1:3',
   })
-  for (const name of ['one', 'two', 'part']) expect(said.services[name]['depends-on']).toEqual({ db: 'hard' })
+  for (const name of ['one', 'two', 'part'])
+    expect(said.services[name]['depends-on']).toEqual({ db: 'hard', haproxy: 'hard' })
 })
 
 it.each([

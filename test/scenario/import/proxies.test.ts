@@ -132,7 +132,7 @@ describe('nginx', () => {
           location /a { proxy_pass $api; } location /b { proxy_pass http://$to; proxy_next_upstream off; }
           location /c { fastcgi_pass unix:/run/php.sock; } location /d { proxy_pass http://$host; } } }`,
     })
-    expect(Object.keys(said.services)).toEqual(['db', 'api', 'blue', 'green', 'local-php.sock'])
+    expect(Object.keys(said.services)).toEqual(['db', 'api', 'blue', 'green', 'local-php.sock', 'nginx'])
     expect(said.services.db.on).toHaveLength(2)
     expect(err).toContain('a:4: the address of `proxy_pass` depends on the request')
   })
@@ -203,7 +203,7 @@ describe('what proxies do by default', () => {
 
 describe('sticky sessions and limits', () => {
   const backend = (lines, options = 'check') =>
-    `backend app\n ${lines}\n server a h:1 ${options}\n server b i:1 ${options}`
+    `backend app\n mode http\n ${lines}\n server a h:1 ${options}\n server b i:1 ${options}`
 
   it.each([
     ['cookie WHO insert', 'check cookie x', true],

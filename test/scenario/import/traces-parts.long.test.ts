@@ -12,16 +12,11 @@ const word = i => `zq${String.fromCharCode(97 + (i % 26), 97 + Math.floor(i / 26
 describe('replicas', () => {
   it.each([
     ['pods', i => ({ 'k8s.pod.name': `web-${i % 2}`, 'process.pid': i % 4 }), 2, ''],
-    ['containers', i => ({ 'container.id': `c${i % 2}`, 'host.name': 'a' }), 2, 'they share 1 host'],
+    ['containers', i => ({ 'container.id': `c${i % 2}`, 'host.name': 'a' }), 2, ''],
     ['the hosts of processes', i => ({ 'host.name': `h${i % 2}`, 'process.pid': i % 4 }), 2, ''],
     ['ids on hosts of their own', i => ({ 'host.name': `h${i % 4}` }), 4, ''],
     ['ids alone, with a mark', () => ({}), 4, 'FILL IN: these may be workers of one replica'],
-    [
-      'ids on one host, with a mark',
-      () => ({ 'host.name': 'a' }),
-      4,
-      'FILL IN: these may be workers of one replica; they share 1 host',
-    ],
+    ['ids on one host, with a mark', () => ({ 'host.name': 'a' }), 4, 'FILL IN: these may be workers of one replica'],
   ])('are %s', async (_, resourceOf, count, remark) => {
     const { said, text } = await draftOf(
       many(16, i => ({ ...cart(200), instance: String(i % 4), resource: resourceOf(i) })),
@@ -115,7 +110,7 @@ describe('many rare values', () => {
     ['databases of tenants', 210, i => query('mysql', `${word(i)}.db.internal`)],
   ])('among %s are one provider', async (_, count, callOf) => {
     const draft = await draftOf(many(count, i => cart(200, untraced('pay.example.com'), callOf(i))))
-    expect(needsIn(draft)).toEqual({ web: 'hard', 'pay.example.com': 'hard', 'web-other-hosts': 'hard' })
+    expect(needsIn(draft)).toEqual({ web: 'hard', 'pay-1': 'hard', 'web-other-hosts': 'hard' })
     expect(draft.text + draft.err).not.toContain('zq')
     expect(draft.err).toContain(`${count} rarely called hosts`)
   })
@@ -145,7 +140,10 @@ describe('many rare values', () => {
 
   it('are not found in a single trace', async () => {
     const hosts = Array.from({ length: 12 }, (_, i) => `${word(i)}.example`)
-    expect(Object.keys(await needsOf(request(cart(200, ...hosts.map(untraced)))))).toEqual(['web', ...hosts])
+    expect(Object.keys(await needsOf(request(cart(200, ...hosts.map(untraced)))))).toEqual([
+      'web',
+      ...hosts.map((_, i) => `external-${i + 1}`),
+    ])
   })
 })
 
@@ -159,7 +157,7 @@ describe('nothing vanishes:', () => {
   it('a server whose client is lost does not replace another host with the same path', async () => {
     const other = having(untraced('pay.example.com'), { 'url.full': 'https://pay.example.com/' })
     const spans = request(cart(200, other, call('stock'))).toSpliced(2, 1)
-    expect(await needsOf(spans)).toEqual({ web: 'hard', 'pay.example.com': 'hard', stock: 'hard' })
+    expect(await needsOf(spans)).toEqual({ web: 'hard', 'pay-1': 'hard', stock: 'hard' })
   })
 
   it('routes that only resemble probes or ids stay', async () => {
@@ -192,7 +190,7 @@ describe('nothing vanishes:', () => {
     ]
     const { err } = await draftOf(spans)
     const [, used, read] = /in (\d+) of (\d+) spans/.exec(err).map(Number)
-    const leftOut = [...err.matchAll(/^- (\d+) spans? /gm)].map(([, count]) => Number(count))
+    const leftOut = [...err.matchAll(/^- (?:traces\.json: )?(\d+) spans? /gm)].map(([, count]) => Number(count))
     expect(leftOut).toHaveLength(9)
     expect([read, leftOut.reduce((sum, count) => sum + count, used)]).toEqual([spans.length, spans.length])
   })

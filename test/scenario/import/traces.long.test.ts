@@ -141,8 +141,8 @@ describe('a route', () => {
   it('rents hosts in the internet, whatever services have like names', async () => {
     const outside = { ...call('api.example.com'), below: [] }
     const { said } = await draftOf(request(cart(200, call('api'), outside, query('sqlite', ''))))
-    expect(Object.keys(said.services)).toEqual(['get-cart', 'web', 'api', 'api.example.com'])
-    expect(said.services['api.example.com']).toEqual({ availability: '99.95%' })
+    expect(Object.keys(said.services)).toEqual(['get-cart', 'web', 'api', 'api-1'])
+    expect(said.services['api-1']).toEqual({ availability: '99.95%' })
   })
 
   it('has no value of a request in its name', async () => {
@@ -222,15 +222,6 @@ describe('a file is refused', () => {
 })
 
 describe('an import of manifests', () => {
-  it('warns of an entry without dependencies, and so does each later command', async () => {
-    const compose = 'services:\n  shop: { image: a, ports: ["80:80"] }\n  b: { image: b }\n  c: { image: c }'
-    const { text, err } = await imported({ 'compose.yaml': compose })
-    expect(err.replace(/\s+/g, ' ')).toMatch(/depends on none of the 2 other services.*traces/)
-    const codesOf = scenario => loadScenario(scenario, 'x.yaml').problems.map(({ code }) => code)
-    expect(codesOf(text)).toContain('S391')
-    expect(codesOf(text.replace('shop: { on: shop }', 'shop: { on: shop, depends-on: b }'))).not.toContain('S391')
-  })
-
   it.each([
     ['a1.store', 'a2.store', 'a3.store', 'discovery.seed_hosts'],
     ['red', 'green', 'blue', 'CLUSTER_PEERS'],

@@ -73,7 +73,7 @@ export async function imported(
     showProblems(environment, { problems: [result], sources: () => undefined }, color)
     throw new CliExit(EXIT.usage)
   }
-  const { text, services, guesses, guessedDependencies, omissions, traced, incidents, warning } = result
+  const { text, services, guesses, guessedDependencies, omissions, notModelled, traced, incidents } = result
   const values = `${guesses - guessedDependencies} values`
   const marked =
     guessedDependencies === 0
@@ -81,13 +81,15 @@ export async function imported(
       : `${values} and ${guessedDependencies} guessed ${guessedDependencies === 1 ? 'dependency' : 'dependencies'}`
   // What is left out of traces is already summed up, so all of it is shown.
   const omitted = [...(traced?.omissions ?? []), ...shortened(omissions, ' at the end of the scenario')]
+  const facts = notModelled.map(fact => `${fact.text} (${shortened(fact.services, '').join(', ')})`)
   const lines = [
     ...(services.length === 0
       ? []
       : [`imported ${counted(services.length, 'service')}: ${shortened(services, '').join(', ')}`]),
     ...(incidents === null ? [] : [`imported ${incidents.summary}`]),
     ...(traced === null ? [] : linesOfTraces(traced)),
-    ...(warning === null ? [] : [warning]),
+    ...(facts.length === 0 ? [] : ['listed under `not-modelled`, which keeps targets from passing:']),
+    ...shortened(facts, ' in the scenario').map(one => `- ${one}`),
     ...(omitted.length === 0 ? [] : ['not taken over:']),
     ...omitted.map(one => `- ${one}`),
     ...(incidents === null ? [WITHOUT_INCIDENTS] : incidents.remarks),

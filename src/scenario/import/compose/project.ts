@@ -20,13 +20,15 @@ export async function projectOf(
   sources: readonly SourceText[],
   find: FindFiles,
 ): Promise<ComposeProject> {
-  const variables = variablesIn((await find('.env', sources[0].file))[0]?.text ?? '')
+  const [env] = await find('.env', sources[0].file)
+  const variables = variablesIn(env?.text ?? '')
   const documents = (source: SourceText): YamlField[] =>
     documentsOf(source, text => interpolated(text, variables)).filter(({ kind }) => kind === 'map')
   const services = new Map<string, YamlField>()
   const all: YamlField[] = []
   const seen = new Set<string>()
   for (const source of sources) await add(source)
+  await listUnreadFiles(system, { sources, env, seen }, find)
   const present = [...services.values()].filter(({ kind }) => kind !== 'null')
   const filled: YamlField[] = []
   for (const service of present) filled.push(passedThrough(await withEnvFiles(service), variables))
@@ -37,7 +39,8 @@ export async function projectOf(
     const inner: YamlField[] = []
     for (const item of itemsAt(service, 'env_file')) {
       const [source] = await find(item.text || textAt(item, 'path'), item.place.source.file, true)
-      if (source === undefined) system.omit(item.place, 'this `env_file` was not found; it may name dependencies')
+      if (source === undefined)
+        system.omit(item.place, 'this `env_file` was not found; it may name dependencies', [service.place])
       for (const [key, text] of variablesIn(source?.text ?? '', variables)) {
         const offset = Math.max(0, source.text.search(new RegExp(`^[ \\t]*(export +)?${key}[ \\t]*=`, 'm')))
         inner.push({ key, text, kind: 'text', inner: [], size: 1, place: { source, offset } })
@@ -57,6 +60,10 @@ export async function projectOf(
       if (at(document, 'services') !== undefined) skipOthers(system, document, 'services include', known)
       const paths = itemsAt(document, 'include').flatMap(one => (one.kind === 'map' ? itemsAt(one, 'path') : [one]))
       for (const path of paths) for (const other of await named(path)) await add(other)
+      for (const { place } of itemsAt(document, 'include').flatMap(
+        one => at(one, 'env_file') ?? at(one, 'project_directory') ?? [],
+      ))
+        system.omit(place, 'the variables that this line gives an included file are not applied')
       const own = declared(document)
       for (const one of own) services.set(one.key, merged(services.get(one.key), await extended(one, own, [])))
     }
@@ -90,6 +97,30 @@ export async function projectOf(
       key: service.key,
       place: service.place,
     }
+  }
+}
+
+interface ReadFiles {
+  readonly sources: readonly SourceText[]
+  readonly env: SourceText | undefined
+  /** The names of the sources, and of the files that they include. */
+  readonly seen: ReadonlySet<string>
+}
+
+/** Lists the files and variables that Compose would apply, and the import does not. */
+async function listUnreadFiles(system: System, { sources, env, seen }: ReadFiles, find: FindFiles): Promise<void> {
+  for (const { index } of env?.text.matchAll(/^[ \t]*(COMPOSE_FILE\b|\w+[ \t]*:)/gm) ?? [])
+    system.omit({ source: env!, offset: index }, 'Compose applies this line, and the import does not')
+  const [, name] = /(?:^|\/)((?:docker-)?compose)\.ya?ml$/.exec(sources[0].file) ?? []
+  const overrides =
+    name === undefined || sources.length > 1 ? [] : ['yaml', 'yml'].map(end => `${name}.override.${end}`)
+  for (const path of overrides) {
+    for (const source of await find(path, sources[0].file, true))
+      system.omit({ source, offset: 0 }, 'Compose applies this file too; add it with --import')
+  }
+  for (const file of [...seen].filter(one => !sources.some(source => source.file === one))) {
+    for (const source of await find('.env', file, true))
+      if (source.file !== env?.file) system.omit({ source, offset: 0 }, 'the `.env` of an included file is not applied')
   }
 }
 

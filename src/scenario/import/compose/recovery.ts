@@ -68,7 +68,7 @@ const hasVariable = (field: YamlField | undefined): boolean =>
   itemsAt(field).some(({ key, text }) => key !== 'test' && isVariable(text))
 
 /** Docker starts an interval when a check has ended, and each check of a hung container runs into its time-out. */
-function detectionOf(check: YamlField | undefined): OutputEntry | null {
+export function detectionOf(check: YamlField | undefined): OutputEntry | null {
   if (
     check === undefined ||
     /^(true|yes|on)$/.test(textAt(check, 'disable')) ||

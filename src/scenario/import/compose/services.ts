@@ -6,16 +6,17 @@ import { type FindFiles, type ImportedCall, type ImportedContainer, type System,
 import { count, joinedWords, oneOf, read, taken, takenIfSet, type WrittenSetting } from '../values.js'
 import { at, itemsAt, skipOthers, textAt, type YamlField } from '../yaml-fields.js'
 import { type ComposeProject, projectOf } from './project.js'
-import { duration, recoveryOf } from './recovery.js'
+import { detectionOf, duration, recoveryOf } from './recovery.js'
 import { isStack, placementOf, publishesPort, SWARM_MACHINES } from './swarm.js'
-import { findDataVolume } from './volumes.js'
+import { findDataVolume, findRemoteVolumes } from './volumes.js'
 
+/** The harmless ones include limits, whose kills are exits of a container, and what acts only on a bad release. */
 const known = vocabulary(
-  `resources rollback_config max_attempts window failure_action monitor max_failure_ratio start_interval
-  external_links stop_grace_period pre_stop post_start cpus mem_limit`,
-  `ports expose volumes* labels logging log_* user working_dir secrets configs cap_* privileged tty stdin_open ulimits
+  'max_attempts window external_links pre_stop post_start volumes_from endpoint_mode net',
+  `ports expose volumes labels logging log_* user working_dir secrets configs cap_* privileged tty stdin_open ulimits
   sysctls dns* extra_hosts security_opt tmpfs shm_size init platform pull_policy read_only devices develop stop_signal
-  pid* ipc group_add runtime gpus domainname endpoint_mode cpu* mem* oom_* net x-*`,
+  pid* ipc group_add runtime gpus domainname cpu* mem* oom_* x-* resources stop_grace_period start_interval
+  rollback_config failure_action monitor max_failure_ratio`,
 )
 
 /** Adds a unit for each service that keeps running. */
@@ -25,7 +26,7 @@ export async function readCompose(system: System, sources: readonly SourceText[]
   const { services, profiles } = project
   const isSwarm = isStack(project)
   if (isSwarm)
-    system.omit(project.documents[0].place, 'Swarm moves the containers of a lost host; here they wait for its repair')
+    system.note(project.documents[0].place, 'Swarm moves the containers of a lost host; here they wait for its repair')
   const awaited = services.flatMap(one => itemsAt(one, 'depends_on'))
   const jobs = awaited.filter(one => textAt(one, 'condition') === 'service_completed_successfully').map(one => one.key)
   const isOff = (service: YamlField): boolean =>
@@ -33,7 +34,7 @@ export async function readCompose(system: System, sources: readonly SourceText[]
     !itemsAt(service, 'profiles').some(({ text }) => profiles.includes(text) || profiles.includes('*'))
   const running = services.filter(service => {
     const leave = (why: string): false => {
-      system.omit(service.place, `service \`${service.key}\` ${why}`)
+      system.note(service.place, `service \`${service.key}\` ${why}`)
       return false
     }
     if (jobs.includes(service.key) || textAt(service, 'deploy', 'mode').endsWith('-job')) return leave('runs once')
@@ -44,7 +45,7 @@ export async function readCompose(system: System, sources: readonly SourceText[]
   const absent = new Set(services.filter(one => !running.includes(one)).map(({ key }) => key.toLowerCase()))
   const links = services.flatMap(one => itemsAt(one, 'links')).map(({ text }) => text.split(':'))
   for (const service of running) {
-    skipUnused(system, service)
+    system.concerning([service], () => skipUnused(system, service, project))
     const { key: name, place } = service
     const replicas = replicasOf(service)
     const hosts = [
@@ -53,11 +54,11 @@ export async function readCompose(system: System, sources: readonly SourceText[]
       ...itemsAt(service, 'networks').map(network => textAt(network, 'ipv4_address')),
       ...links.flatMap(([target, ...alias]) => (target === name ? alias : [])),
     ]
-    const container = await containerOf(service, project, find)
+    const container = await containerOf(system, service, project, find)
     const calls = [...callsOf(service), ...container.files.flatMap(mentionsIn)]
     for (const { host, place, strength } of calls) {
       if (absent.has(host) && !jobs.includes(host) && strength !== 'mention')
-        system.omit(place, `a service refers to \`${host}\`, which is left out`, true)
+        system.omit(place, `a service refers to \`${host}\`, which is left out`, [service.place])
     }
     system.units.push({
       section: 'nodes',
@@ -65,7 +66,9 @@ export async function readCompose(system: System, sources: readonly SourceText[]
       namespace: '',
       place,
       replicas: Number(replicas.value),
-      ...(isSwarm ? placementOf(system, service, Number(replicas.value)) : { machines: 1 }),
+      ...(isSwarm
+        ? system.concerning([service], () => placementOf(system, service, Number(replicas.value)))
+        : { machines: 1 }),
       isDaemon: textAt(service, 'deploy', 'mode') === 'global',
       isExposed: publishesPort(service),
       dataVolume: findDataVolume(service, project.documents)?.place,
@@ -74,7 +77,7 @@ export async function readCompose(system: System, sources: readonly SourceText[]
       hosts: hosts.map(host => host.toLowerCase()),
       calls: calls.filter(({ host }) => !absent.has(host)),
       settings: [...(replicas.place === undefined ? [] : [replicas]), ...recoveryOf(service, isSwarm)],
-      update: updateOf(system, at(service, 'deploy', 'update_config'), Number(replicas.value)),
+      update: updateOf(system, service, Number(replicas.value)),
     })
   }
 }
@@ -83,6 +86,7 @@ const configFile = /^\.{1,2}\/[^:*]*\.(conf|cnf|cfg|ya?ml|json|hcl|properties|in
 
 /** Mounted files are read if they are beside the project, and have the name of a configuration. */
 async function containerOf(
+  system: System,
   service: YamlField,
   { documents }: ComposeProject,
   find: FindFiles,
@@ -94,6 +98,10 @@ async function containerOf(
   for (const mount of [...itemsAt(service, 'volumes'), ...configs]) {
     const [path] = configFile.exec(mount.text || textAt(mount, 'source') || textAt(mount, 'file')) ?? []
     const found = path === undefined ? [] : await find(path, mount.place.source.file, true)
+    if (path !== undefined && found.length === 0)
+      system.omit(mount.place, 'this mounted file was not found; it may name dependencies and settings', [
+        service.place,
+      ])
     files.push(...found.map(source => ({ key: path!, text: source.text, place: { source, offset: 0 } })))
   }
   const { text: image, place } =
@@ -113,7 +121,7 @@ function replicasOf(service: YamlField): OutputEntry {
   return taken('count', at(service, 'deploy', 'replicas') ?? at(service, 'scale'), count, 1)
 }
 
-function skipUnused(system: System, service: YamlField): void {
+function skipUnused(system: System, service: YamlField, { documents }: ComposeProject): void {
   const own = `image build command entrypoint environment hostname container_name networks network_mode links depends_on
     env_file extends profiles restart scale deploy healthcheck`
   skipOthers(system, service, own, known)
@@ -123,6 +131,10 @@ function skipUnused(system: System, service: YamlField): void {
   skipOthers(system, at(service, 'healthcheck'), 'test interval timeout retries start_period disable', known)
   const restart = at(service, 'restart')
   if (restart?.text.startsWith('on-failure:')) system.omit(restart.place, 'the limit on restarts is not modelled')
+  for (const { key, text, place } of service.inner)
+    if (/^(pid|ipc)$/.test(key) && text.includes(':')) system.omit(place, `\`${key}\` ties it to another container`)
+  for (const { place } of findRemoteVolumes(service, documents))
+    system.omit(place, 'this volume needs a server or a driver that is not modelled')
 }
 
 function callsOf(service: YamlField): ImportedCall[] {
@@ -145,10 +157,13 @@ function callsOf(service: YamlField): ImportedCall[] {
   ]
 }
 
-function updateOf(system: System, config: YamlField | undefined, replicas: number): OutputEntry[] | undefined {
+function updateOf(system: System, service: YamlField, replicas: number): OutputEntry[] | undefined {
+  const config = at(service, 'deploy', 'update_config')
   if (config === undefined) return undefined
   if (read(at(config, 'order'), oneOf('stop-first', 'start-first'), '') === 'start-first') {
-    system.omit(config.place, 'an update with `order: start-first` is assumed to cause no downtime')
+    // Without a check, Swarm stops the old container as soon as the new one has started, before it serves.
+    const concerns = detectionOf(at(service, 'healthcheck')) === null ? [service.place] : []
+    system.omit(config.place, 'an update with `order: start-first` is assumed to cause no downtime', concerns)
     return undefined
   }
   const atOnce = taken('at-once', at(config, 'parallelism'), count, 1)

@@ -46,9 +46,13 @@ export function placementOf(
   const most = read(at(placement, 'max_replicas_per_node'), count, 0)
   const machines = Math.max(SWARM_MACHINES, most === 0 ? 0 : Math.ceil(replicas / most))
   const constraints = itemsAt(placement, 'constraints')
-  const pin = constraints.find(({ text }) => /^node\.(hostname|id) *==|^node\.role *== *manager/.test(text))
-  for (const { place } of [...constraints.filter(one => one !== pin), ...itemsAt(placement, 'preferences')])
+  // Several replicas on managers suggest several managers.
+  const pin = constraints.find(
+    ({ text }) => /^node\.(hostname|id) *==/.test(text) || (replicas === 1 && /^node\.role *== *manager/.test(text)),
+  )
+  // The hosts of a draft are those that can run its images.
+  const others = constraints.filter(one => one !== pin && !one.text.startsWith('node.platform.'))
+  for (const { place } of [...others, ...itemsAt(placement, 'preferences')])
     system.omit(place, 'this rule of placement is not modelled')
-  if (pin === undefined || (pin.text.startsWith('node.role') && replicas > 1)) return { machines }
-  return { machines, pinnedTo: pin.text.replace(/.*== */, '') }
+  return { machines, pinnedTo: pin?.text.replace(/.*== */, '') }
 }

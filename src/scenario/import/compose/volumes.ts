@@ -39,5 +39,15 @@ export function findDataVolume(service: YamlField, documents: readonly YamlField
   })
 }
 
+/** The mounts of volumes that are not on the disk or in the memory of the host, such as those of NFS. */
+export function findRemoteVolumes(service: YamlField, documents: readonly YamlField[]): YamlField[] {
+  const isRemote = (volume: YamlField | undefined): boolean =>
+    !/^(local|)$/.test(textAt(volume, 'driver')) ||
+    !/^(none|bind|tmpfs|ext\d|xfs|btrfs|)$/.test(textAt(volume, 'driver_opts', 'type'))
+  return itemsAt(service, 'volumes').filter(mount =>
+    documents.some(document => isRemote(at(document, 'volumes', readMount(mount).source))),
+  )
+}
+
 /** `app` for `./app/`, and an empty text for the folder of the project. */
 const trimmed = (path: string): string => path.replace(/^\.(\/|$)/, '').replace(/\/$/, '')

@@ -6,8 +6,8 @@ import { type System, vocabulary } from '../system.js'
 import { attempt, count, taken, takenIfSet, type ValueForm } from '../values.js'
 import { checkOf } from './checks.js'
 import { readPersistence } from './persistence.js'
-import { fullconnOf, queueTimeoutOf, readTotalMaxconn } from './queues.js'
-import { type ImportedSection, isBackend, last, partsOf } from './sections.js'
+import { fullconnOf, leadsTo, queueTimeoutOf, readTotalMaxconn } from './queues.js'
+import { type HaproxyStatement, type ImportedSection, isBackend, isHttp, last, partsOf } from './sections.js'
 import { duration, inService, serversOf } from './servers.js'
 
 const MOST_RETRIES = 100
@@ -16,33 +16,61 @@ const used =
   /^(balance|hash-(type|balance-factor)|(default-)?server|server-template|fullconn|maxconn|cookie|appsession|stick(-table)?|dynamic-cookie-key|retries|retry-on|spread-checks|(dis|en)abled|option (redispatch|allbackups)|timeout (connect|server|check|queue))$/
 
 const known = vocabulary(
-  `use-server use_backend dispatch rate-limit *persist
-  option+prefer-last-server option+abortonclose max*rate`,
-  `bind mode log* stats acl default_backend description id http-* tcp-* option+* timeout+* error* capture compression
-  redirect req* rsp* monitor* unique-id-* filter source daemon user group uid gid chroot pidfile nb* cpu-map tune.* ssl-*
-  *-base *env master-worker lua-* ulimit-n node debug quiet *server-state* external-check email-alert backlog
-  hard-stop-after default-path zero-warning`,
+  `use-server dispatch rate-limit *persist option+prefer-last-server option+abortonclose max*rate nbproc filter
+  *+deny *+tarpit *+reject *+silent-drop *+disable-l7-retry *+set-timeout req*deny req*tarpit rsp*deny`,
+  `bind mode log* stats acl default_backend use_backend description id error* capture compression redirect req* rsp*
+  monitor* unique-id-* source daemon user group uid gid chroot pidfile nbthread cpu-map tune.* ssl-* *-base *env
+  master-worker lua-* ulimit-n node debug quiet *server-state* external-check email-alert backlog hard-stop-after
+  default-path zero-warning http-check tcp-check http-reuse http-error http-send-name-header
+  *+set-header *+add-header *+del-header *+replace-* *+set-path *+set-query *+set-uri *+set-var* *+unset-var* *+capture
+  *+redirect *+set-log-level *+auth *+allow *+accept *+inspect-delay *+track-sc* *+cache-* *+use-service
+  option+*log* option+forward* option+originalto option+*close option+http-*alive option+http-buffer-request
+  option+http-ignore-probes option+http-use-* option+http-no-delay option+*tcpka option+tcp-smart-* option+splice-*
+  option+*stats option+*chk option+*-check option+accept-* option+independent-streams option+h1-case-*
+  timeout+client* timeout+server-fin timeout+http-* timeout+tunnel timeout+tarpit`,
 )
+
+/** A rule is known by its action, such as `http-request deny`. */
+function keywordOf({ key, rest }: HaproxyStatement): string {
+  if (!/^(http|tcp)-(request|response|after-response)$/.test(key)) return key
+  const action = key.startsWith('tcp') && rest[0] !== 'inspect-delay' ? rest[1] : rest[0]
+  return `${key} ${/^[a-z\d-]*/.exec(action ?? '')![0]}`
+}
 
 const signed: ValueForm<number> = { ...count, parse: text => (/^(-?\d+)?$/.test(text) ? Number(text || -1) : null) }
 
 /** Adds a pool for each `backend` and `listen` section with servers. */
 export function readHaproxy(system: System, sources: readonly SourceText[]): void {
   const parts = partsOf(system, sources)
+  const backends = parts.filter(({ kind }) => isBackend(kind))
   for (const part of parts) {
-    if (!/^(global|defaults|frontend|backend|listen)$/.test(part.kind)) system.ignored.add(part.kind)
-    else for (const { key, place } of part.statements) if (!used.test(key)) system.skip(place, key, known)
-    if (isBackend(part.kind)) readBackend(system, parts, part)
+    if (!/^(global|defaults|frontend|backend|listen)$/.test(part.kind)) {
+      system.ignored.add(part.kind)
+      continue
+    }
+    system.concerning(concernedBy(part, backends), () => {
+      for (const statement of part.statements)
+        if (!used.test(statement.key) && !statement.negated) system.skip(statement.place, keywordOf(statement), known)
+    })
+    if (isBackend(part.kind)) system.concerning([part], () => readBackend(system, parts, part))
   }
+}
+
+/** The backends that the lines of a section act on. A name with `%` is computed from the request. */
+function concernedBy(part: ImportedSection, backends: readonly ImportedSection[]): readonly ImportedSection[] {
+  const reachesAll = part.statements.some(({ key, text }) => key === 'use_backend' && text.includes('%'))
+  if (part.kind === 'global' || reachesAll) return backends
+  // The sections that inherit from `defaults` have its lines among their own.
+  return backends.filter(backend => backend === part || leadsTo(part, backend))
 }
 
 function readBackend(system: System, parts: readonly ImportedSection[], backend: ImportedSection): void {
   const { kind, name, place, statements } = backend
   if (statements.findLast(({ key }) => key === 'disabled' || key === 'enabled')?.key === 'disabled') {
-    return system.omit(place, `${kind} \`${name}\` is disabled`)
+    return system.note(place, `${kind} \`${name}\` is disabled`)
   }
   const servers = inService(system, serversOf(system, backend))
-  if (servers.length === 0) return system.omit(place, `${kind} \`${name}\` has no servers`)
+  if (servers.length === 0) return system.note(place, `${kind} \`${name}\` has no servers`)
   // A time-out of 0 means none.
   const limit = (key: string, keyword: string): OutputEntry[] =>
     takenIfSet(key, last(backend, keyword), duration, 5 * SECOND).filter(({ value }) => value !== '0s')
@@ -59,6 +87,9 @@ function readBackend(system: System, parts: readonly ImportedSection[], backend:
     ...connect,
   ]
   const checked = checkOf(system, parts, backend, servers)
+  // The sessions of a server that is no longer the primary could not go on anyway.
+  for (const line of servers.flatMap(({ options }) => options.get('on-marked-down') ?? []))
+    system.omit(line.place, '`on-marked-down` is not modelled', checked?.standby === undefined ? [place] : [])
   const balancer = [
     ...readPersistence(system, backend, servers),
     ...connect,
@@ -74,6 +105,8 @@ function retrying(system: System, backend: ImportedSection): OutputEntry[] {
   if (line === undefined) return [retries]
   const reasons = line.rest.map(word => attempt(() => retriesOf(word)))
   if (reasons.includes(null)) system.omit(line.place, 'a reason of `retry-on` is not modelled')
+  if (!isHttp(backend) && line.rest.some(word => word !== 'conn-failure' && word !== 'none'))
+    system.omit(line.place, 'outside `mode http`, HAProxy retries only failed connections, but here `retry-on` applies')
   const modelled = new Set(reasons.flatMap(some => some ?? []))
   if (modelled.size === 0) return [entry('retries', 0, line.place)]
   return [retries, entry('retry-on', `[${[...modelled].join(', ')}]`, line.place)]

@@ -1,7 +1,7 @@
 /** The settings of a backend that keep a user with a server: cookies and stick tables. */
 import { entry, type OutputEntry } from '../entry.js'
 import type { System } from '../system.js'
-import { type HaproxyStatement, type ImportedSection, last } from './sections.js'
+import { type HaproxyStatement, type ImportedSection, isHttp, last } from './sections.js'
 import type { ImportedHaproxyServer } from './servers.js'
 
 /** The samples that differ from user to user. Others, such as `dst`, keep all users on one server. */
@@ -13,10 +13,12 @@ function findCookie(
   servers: readonly ImportedHaproxyServer[],
 ): HaproxyStatement | undefined {
   const cookie = last(backend, 'cookie')
+  if (cookie !== undefined && !isHttp(backend))
+    system.omit(cookie.place, 'outside `mode http`, `cookie` keeps no user, but here it does')
   if (cookie === undefined || cookie.rest.includes('dynamic')) return cookie
   const lacking = servers.filter(({ options }) => !options.has('cookie'))
   if (lacking.length === servers.length) {
-    system.omit(cookie.place, '`cookie` keeps no user, because no server has a value for it')
+    system.note(cookie.place, '`cookie` keeps no user, because no server has a value for it')
     return undefined
   }
   for (const { name, place } of lacking)
@@ -30,7 +32,10 @@ function findStickRule(system: System, { statements }: ImportedSection): Haproxy
     OF_USER.test(rest[1] ?? '') && !rest.includes('if') && !rest.includes('unless')
   for (const { place } of rules.filter(rule => !holdsForAll(rule)))
     system.omit(place, 'this rule of `stick` is not modelled')
-  return rules.find(holdsForAll)
+  const rule = rules.find(holdsForAll)
+  if (rule?.text === 'match' && !statements.some(({ key, text }) => key === 'stick' && text !== 'match'))
+    system.omit(rule.place, 'without a rule that stores, `stick match` keeps no user, but here it does')
+  return rule
 }
 
 /** The key `sticky`, or nothing if the backend picks a server for each request. */

@@ -33,7 +33,7 @@ export function fullconnOf(
   return [entry('fullconn', Math.ceil(sum(limits) / 10), undefined, note)]
 }
 
-function leadsTo(part: ImportedSection, backend: ImportedSection): boolean {
+export function leadsTo(part: ImportedSection, backend: ImportedSection): boolean {
   if (part.kind !== 'frontend' && part.kind !== 'listen') return false
   const names = part.statements.filter(({ key }) => key === 'default_backend' || key === 'use_backend')
   return part === backend || names.some(({ text }) => text === backend.name)
@@ -68,8 +68,8 @@ export function readTotalMaxconn(
     isBackend(other.kind) &&
     hasServers(other) &&
     (isOfProcess || frontends.some(one => leadsTo(one, other)))
-  const note = parts.some(sharesIt) ? 'other backends take places too, which is left out' : undefined
-  return [entry('total-maxconn', total, place, note)]
+  if (parts.some(sharesIt)) system.omit(place, 'other backends take places of this `maxconn` too')
+  return [entry('total-maxconn', total, place)]
 }
 
 const hasServers = ({ statements }: ImportedSection): boolean => statements.some(({ key }) => key.startsWith('server'))

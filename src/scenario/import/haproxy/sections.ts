@@ -85,3 +85,5 @@ export function last({ statements }: ImportedSection, key: string): HaproxyState
   const found = statements.findLast(one => one.key === key)
   return found?.negated ? undefined : found
 }
+
+export const isHttp = (section: ImportedSection): boolean => last(section, 'mode')?.text === 'http'

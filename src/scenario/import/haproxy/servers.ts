@@ -16,11 +16,11 @@ export interface ImportedHaproxyServer extends ImportedServer {
 export const duration = time(microseconds)
 
 const used =
-  /^(weight|id|cookie|backup|disabled|m(ax|in)conn|maxqueue|slowstart|check|(fast|down)?inter|fall|rise|track|observe|on-error|error-limit)$/
+  /^(weight|id|cookie|backup|disabled|m(ax|in)conn|maxqueue|slowstart|check|(fast|down)?inter|fall|rise|track|observe|on-error|error-limit|on-marked-down)$/
 const known = vocabulary(
-  'agent-* on-marked-* redir hash-key init-state',
+  'agent-* on-marked-* redir hash-key init-state non-stick socks4',
   `port addr ssl* verify* ca-file crt crl-file sni alpn npn proto cipher* check-* send-proxy* proxy-v2-options force-*
-  resolve* init-addr source usesrc pool-* max-reuse tfo tls* allow-0rtt stick non-stick socks4 ws guid tcp-ut`,
+  resolve* init-addr source usesrc pool-* max-reuse tfo tls* allow-0rtt stick ws guid tcp-ut`,
 )
 
 const range: ValueForm<number> = {
@@ -92,7 +92,7 @@ export function inService(system: System, servers: readonly ImportedHaproxyServe
   const kept = enabled.length > 0 ? enabled : weighted
   for (const server of servers) {
     const { name, place } = server
-    if (!kept.includes(server)) system.omit(place, `server \`${name}\` is disabled or has weight 0`)
+    if (!kept.includes(server)) system.note(place, `server \`${name}\` is disabled or has weight 0`)
     else if (enabled.length === 0) system.omit(place, '`disabled` on all servers: they are assumed to be enabled later')
   }
   return kept

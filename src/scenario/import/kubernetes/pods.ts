@@ -7,6 +7,7 @@ import { at, itemsAt, skipOthers, textAt, type YamlField } from '../yaml-fields.
 
 const GREATEST_THRESHOLD = 1000
 const USUAL_START = 5
+const START_WITH_INIT = 30
 
 export const seconds: ValueForm<number> = {
   ...count,
@@ -15,12 +16,21 @@ export const seconds: ValueForm<number> = {
 }
 
 const known = vocabulary(
-  `nodeSelector nodeName priorityClassName resources
-  readinessGates initContainers postStart terminationGracePeriodSeconds activeDeadlineSeconds`,
-  `serviceAccount* automountServiceAccountToken securityContext volume* imagePull* dns* host* subdomain restartPolicy ports
-  schedulerName enableServiceLinks shareProcessNamespace runtimeClassName workingDir terminationMessage* stdin* tty os
-  priority preemptionPolicy resizePolicy httpGet tcpSocket exec grpc`,
+  `priorityClassName schedulerName runtimeClassName hostNetwork hostPort readinessGates postStart
+  terminationGracePeriodSeconds activeDeadlineSeconds`,
+  `serviceAccount* automountServiceAccountToken securityContext volume* imagePull* dns* hostname hostAliases hostPID hostIPC
+  hostUsers setHostnameAsFQDN subdomain restartPolicy ports resources enableServiceLinks shareProcessNamespace workingDir
+  terminationMessage* stdin* tty os priority preemptionPolicy resizePolicy httpGet tcpSocket exec grpc`,
 )
+
+/** The default scheduler, and the highest priorities. */
+const HARMLESS_VALUE = /^(false|default-scheduler|system-(node|cluster)-critical|)$/
+
+/** Every node has these. A kill at a limit is one of the exits that `container-mtbf` counts. */
+const USUAL_RESOURCES = /^(cpu|memory|ephemeral-storage)$/
+
+/** These taints mark no nodes that fail more often than others, as those of spot instances do. */
+const USUAL_TAINTS = /^(|CriticalAddonsOnly|node(-role)?\.kubernetes\.io\/.*|kubernetes\.io\/(arch|os))$/
 
 /** The keys of a probe, its fields, their forms and their defaults. */
 const probeFields = [
@@ -52,14 +62,9 @@ export const containersOf = (pod: YamlField): YamlField[] => [
 export const containerFailures = entry('failures', [entry('exit', [figures.exit])])
 
 /** The settings of a workload that come from the specification of its pods. */
-export function podSettings(system: System, pod: YamlField): OutputEntry[] {
+export function podSettings(system: System, pod: YamlField, isDaemon: boolean): OutputEntry[] {
   const containers = containersOf(pod)
-  skipOthers(
-    system,
-    pod,
-    'containers affinity topologySpreadConstraints tolerations terminationGracePeriodSeconds',
-    known,
-  )
+  listPlacement(system, pod, isDaemon)
   for (const container of containers) {
     skipOthers(
       system,
@@ -74,9 +79,10 @@ export function podSettings(system: System, pod: YamlField): OutputEntry[] {
   )
   // The guess must not make a probe end every start.
   const first = startup ?? liveness
-  const start = first === undefined ? USUAL_START : Math.floor(timeLimitOf(first).starting / 2)
+  const start = first === undefined ? Infinity : Math.floor(timeLimitOf(first).starting / 2)
+  listSidecarSettings(system, containers)
   return [
-    start >= USUAL_START ? figures.start : guess('start', seconds.print(start), 'its probe allows twice this'),
+    startOf(pod, start),
     containerFailures,
     ...preStopOf(containers),
     taken('termination-grace-period', at(pod, 'terminationGracePeriodSeconds'), seconds, 30),
@@ -85,6 +91,46 @@ export function podSettings(system: System, pod: YamlField): OutputEntry[] {
     ...(liveness === undefined ? [] : [entry('liveness-probe', probeOf(liveness).slice(0, -1), liveness.place)]),
     ...(startup === undefined ? [] : [entry('startup-probe', probeOf(startup).slice(0, -1), startup.place)]),
   ]
+}
+
+/** @param longest in seconds */
+function startOf(pod: YamlField, longest: number): OutputEntry {
+  const init = itemsAt(pod, 'initContainers').find(one => !containersOf(pod).includes(one))
+  if (init !== undefined)
+    return guess('start', seconds.print(Math.min(longest, START_WITH_INIT)), 'with its init containers', init.place)
+  return longest >= USUAL_START ? figures.start : guess('start', seconds.print(longest), 'its probe allows twice this')
+}
+
+/** Lists the other keys of a pod, and what limits it to fewer nodes or lets it run on worse ones. */
+function listPlacement(system: System, pod: YamlField, isDaemon: boolean): void {
+  const used = `containers initContainers affinity nodeSelector nodeName topologySpreadConstraints tolerations
+    terminationGracePeriodSeconds${isDaemon ? ' hostNetwork' : ''}`
+  const stated = pod.inner.filter(({ kind, text }) => kind !== 'text' || !HARMLESS_VALUE.test(text))
+  skipOthers(system, { ...pod, inner: stated }, used, known)
+  // A DaemonSet has one pod on every node anyway.
+  if (isDaemon) return
+  for (const container of containersOf(pod)) {
+    for (const port of itemsAt(container, 'ports').flatMap(one => at(one, 'hostPort') ?? []))
+      system.skip(port.place, port.key, known)
+    for (const { key, place } of itemsAt(container, 'resources').flatMap(({ inner }) => inner))
+      if (!USUAL_RESOURCES.test(key))
+        system.omit(place, 'only some nodes have this resource, but here any node will do')
+  }
+  for (const toleration of itemsAt(pod, 'tolerations'))
+    if (!USUAL_TAINTS.test(textAt(toleration, 'key')))
+      system.omit(toleration.place, 'this toleration lets the pods run on special nodes, which are not modelled')
+}
+
+/** The pod gets the longest hook and the strictest probe of any container, but they protect only that container. */
+function listSidecarSettings(system: System, containers: readonly YamlField[]): void {
+  const serving = containers.find(one => itemsAt(one, 'ports').length > 0) ?? containers[0]
+  for (const path of [['lifecycle', 'preStop'], ['readinessProbe'], ['livenessProbe'], ['startupProbe']]) {
+    for (const { key, place } of containers.flatMap(one => (one === serving ? [] : (at(one, ...path) ?? []))))
+      system.omit(
+        place,
+        `\`${key}\` of a further container; here a pod has one container, with the longest hook and the strictest probes`,
+      )
+  }
 }
 
 const probeOf = (probe: YamlField): OutputEntry[] =>
@@ -96,9 +142,7 @@ const probeOf = (probe: YamlField): OutputEntry[] =>
 function strictest(system: System, containers: readonly YamlField[], key: string): YamlField | undefined {
   const probes = containers.flatMap(container => at(container, key) ?? [])
   for (const probe of probes) skipOthers(system, probe, probeFields.map(([, name]) => name).join(' '), known)
-  const [first, ...others] = probes.sort((a, b) => timeLimitOf(a).running - timeLimitOf(b).running)
-  for (const { place } of others) system.omit(place, `\`${key}\` of a further container; the strictest one is used`)
-  return first
+  return probes.sort((a, b) => timeLimitOf(a).running - timeLimitOf(b).running)[0]
 }
 
 /** The hooks of all containers run at the same time, so the longest counts. */

@@ -4,12 +4,12 @@ import { count, oneOf, read, takenIfSet, type ValueForm } from '../values.js'
 import { at, itemsAt, skipOthers, textAt, type YamlField } from '../yaml-fields.js'
 import type { KubeObject } from './objects.js'
 
-const USUAL_ZONES = 3
+export const USUAL_ZONES = 3
 
-const REQUIRED = 'requiredDuringSchedulingIgnoredDuringExecution'
+export const REQUIRED = 'requiredDuringSchedulingIgnoredDuringExecution'
 const PREFERRED = 'preferredDuringSchedulingIgnoredDuringExecution'
 
-const known = vocabulary('nodeAffinity podAffinity', 'nodeAffinityPolicy')
+const known = vocabulary('podAffinity', 'nodeAffinityPolicy')
 
 /** Keys of a set of pods, and what they ask of the cluster. */
 export interface PodRules {
@@ -41,7 +41,7 @@ export function antiAffinityOf(
   replicas: number,
   byOperator?: TopologyKind,
 ): PodRules {
-  skipOthers(system, at(pod, 'affinity'), 'podAntiAffinity', known)
+  skipOthers(system, at(pod, 'affinity'), 'podAntiAffinity nodeAffinity', known)
   const rules = at(pod, 'affinity', 'podAntiAffinity')
   skipOthers(system, rules, `${REQUIRED} ${PREFERRED}`, known)
   const widest = (terms: readonly YamlField[]): TopologyKind | undefined => {

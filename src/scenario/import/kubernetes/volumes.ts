@@ -1,5 +1,6 @@
 /** The volumes of a pod that outlive it. */
 import { isDataBind, isDataTarget } from '../data-mounts.js'
+import type { System } from '../system.js'
 import { at, itemsAt, textAt, type YamlField } from '../yaml-fields.js'
 import type { KubeObject } from './objects.js'
 import { containersOf } from './pods.js'
@@ -52,4 +53,31 @@ export function findDataVolume(
 function isWritable(claim: YamlField | undefined): boolean {
   const modes = itemsAt(claim, 'accessModes')
   return modes.length === 0 || modes.some(({ text }) => text !== 'ReadOnlyMany')
+}
+
+/** Lists the volumes that tie a pod to a node or a server in a way that `volume` does not describe. */
+export function listVolumes(
+  system: System,
+  { kind, spec }: KubeObject,
+  pod: YamlField,
+  claims: readonly KubeObject[],
+): void {
+  for (const volume of itemsAt(pod, 'volumes')) {
+    const source = volume.inner.find(({ key, kind }) => key !== 'name' && kind === 'map')
+    if (source === undefined || (TRANSIENT.includes(source.key) && source.key !== 'csi')) continue
+    if (source.key === 'persistentVolumeClaim') {
+      const modes = itemsAt(claims.find(({ name }) => name === textAt(source, 'claimName'))?.spec, 'accessModes')
+      // The single pod of a StatefulSet waits for its lost node anyway.
+      const waits = /^(StatefulSet|Pod)$/.test(kind) && (textAt(spec, 'replicas') || '1') === '1'
+      if (!waits && !modes.some(({ text }) => text.endsWith('Many')))
+        system.omit(
+          source.place,
+          'a `ReadWriteOnce` volume attaches to one node, and stays there until its pods are gone',
+        )
+    } else if (source.key !== 'hostPath') {
+      system.omit(source.place, 'this volume needs a disk, a server or a driver that is not modelled')
+    } else if (kind !== 'DaemonSet' && findDataVolume(undefined, pod, claims) === volume) {
+      system.omit(source.place, 'the data in a `hostPath` stays on its node, but here the pods move')
+    }
+  }
 }

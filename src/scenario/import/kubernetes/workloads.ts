@@ -12,9 +12,11 @@ import { nodeCountOf } from './cluster.js'
 import { autoscalerOf, budgetOf, MOST_REPLICAS, replicasOf, strategyOf } from './controllers.js'
 import { beside, byKind, hasLabels, type KubeObject, laterLabels, mayReferTo, objectsOf, selects } from './objects.js'
 import { readOperated } from './operators.js'
+import { isRoute, listUnused, namesIn, runsOnce } from './other-objects.js'
+import { pinsOf } from './pins.js'
 import { podSettings, seconds } from './pods.js'
 import { antiAffinityOf, claimsOf, type IsOwn, joinedRules, keptApart, spreadOf, volumeOf } from './scheduling.js'
-import { findDataVolume } from './volumes.js'
+import { findDataVolume, listVolumes } from './volumes.js'
 
 const sections = new Map<string, ImportedUnit['section']>([
   ['Deployment', 'deployments'],
@@ -28,11 +30,12 @@ const sections = new Map<string, ImportedUnit['section']>([
 ])
 
 const known = vocabulary(
-  'paused triggers progressDeadlineSeconds',
-  'selector serviceName revisionHistoryLimit persistentVolumeClaimRetentionPolicy ordinals',
+  'paused',
+  'selector serviceName revisionHistoryLimit persistentVolumeClaimRetentionPolicy ordinals triggers progressDeadlineSeconds',
 )
-const harmlessKinds =
-  /^(Namespace|ServiceAccount|(Cluster)?Role(Binding)?|ConfigMap|Secret|\w+Class|CustomResourceDefinition|\w+Monitor)$/
+
+const PLAIN_ROUTING = /^(selector|type|ports|clusterIPs?|ipFamil\w+|externalIPs|loadBalancer\w+|\w+NodePorts?)$/
+const ofService = vocabulary('session* *TrafficPolicy trafficDistribution publishNotReadyAddresses', '')
 
 const management: ValueForm<string> = {
   ...oneOf('OrderedReady', 'Parallel'),
@@ -59,7 +62,7 @@ export function readKubernetes(system: System, documents: readonly YamlField[]):
   let slots = 0
   for (const object of objects) {
     const known = system.units.length
-    read(object)
+    system.concerning([object.body], () => read(object))
     // The finished scenario is validated too, but writing one for thousands of workloads takes long.
     for (const unit of system.units.slice(known)) slots += leastSlotsOf(unit)
     if (slots > mostSlots) throw unsupported(object.body.place, say`this needs room for more than ${mostSlots} pods`)
@@ -71,25 +74,13 @@ export function readKubernetes(system: System, documents: readonly YamlField[]):
     const host = textAt(spec, 'externalName').toLowerCase()
     const isCalled = system.units.some(({ calls }) => calls.some(call => call.host.split('.')[0] === name))
     if (isCalled && managedServiceAt(host) !== null) system.externalNames.push({ name, namespace, host })
-    else if (harmlessKinds.test(object.kind)) system.ignored.add(object.kind)
-    else system.omit(object.body.place, whyUnused(object))
+    else listUnused(system, object)
   }
 }
 
 /** A rollout needs a second slot for each pod, except in a StatefulSet. The workload of a product may become one. */
 const leastSlotsOf = (unit: ImportedUnit): number =>
   unit.section === 'stateful-sets' || productOf(unit) !== null ? unit.replicas : 2 * unit.replicas
-
-const runsOnce = ({ kind, spec }: KubeObject): boolean =>
-  /^(Cron)?Job$/.test(kind) || (kind === 'Pod' && /^(Never|OnFailure)$/.test(textAt(spec, 'restartPolicy')))
-
-function whyUnused(object: KubeObject): string {
-  const { kind, name } = object
-  if (kind === 'Kustomization') return 'render a Kustomization: kubectl kustomize DIR | nines init --import -'
-  if (runsOnce(object)) return `${kind} \`${name}\` does not keep running`
-  const refers = /^(Service|PodDisruptionBudget|HorizontalPodAutoscaler)$/.test(kind)
-  return `${kind} \`${name}\` ${refers ? 'is not applied to an imported workload' : 'is not modelled'}`
-}
 
 /** Returns the other objects that were taken over with the workload. */
 function readWorkload(
@@ -111,8 +102,11 @@ function readWorkload(
   const isDaemon = kind === 'DaemonSet'
   const replicas = isDaemon ? entry('replicas', 1) : atMost(MOST_REPLICAS, replicasOf(spec, scaler))
   const size = Number(replicas.value)
+  const services = servicesOf(system, referring('Service'), workload, labels)
+  const hosts = (services.length > 0 ? services : [workload]).map(one => one.name.toLowerCase())
   if (pod === undefined || size === 0) {
-    system.omit(place, `${kind} \`${name}\` has ${size === 0 ? '0 replicas' : 'no `spec.template.spec`'}`)
+    system.note(place, `${kind} \`${name}\` has ${size === 0 ? '0 replicas' : 'no `spec.template.spec`'}`)
+    for (const host of hosts) system.stoppedHosts.add(host)
     return []
   }
   if (kind === 'Pod') {
@@ -125,8 +119,7 @@ function readWorkload(
       known,
     )
   }
-  if (kind === 'DaemonSet') system.omit(place, 'a DaemonSet is written as a Deployment with one pod a node')
-  const services = servicesOf(system, referring('Service'), workload, labels)
+  if (kind === 'DaemonSet') system.note(place, 'a DaemonSet is written as a Deployment with one pod a node')
   const budgets = referring('PodDisruptionBudget')
     .filter(one => selects(at(one.spec, 'selector'), labels))
     .slice(0, 1)
@@ -136,6 +129,7 @@ function readWorkload(
   const rules = isDaemon
     ? keptApart({ required: 'nodes' }, 0, body)
     : joinedRules(antiAffinityOf(system, pod, isOwn, size), spreadOf(system, pod, isOwn), volumeOf(claims))
+  listVolumes(system, workload, pod, volumes)
   const { containers, calls } = contentOf(workload, pod, beside(objects, workload, 'ConfigMap'))
   const strategy = strategyOf(system, workload)
   const settings: OutputEntry[] = [
@@ -144,7 +138,7 @@ function readWorkload(
     ...(strategy ?? []),
     ...takenIfSet('pod-management', at(spec, 'podManagementPolicy'), management, 'OrderedReady'),
     ...takenIfSet('min-ready', at(spec, 'minReadySeconds'), seconds, 0),
-    ...podSettings(system, pod),
+    ...podSettings(system, pod, isDaemon),
     ...budgets.flatMap(budget => budgetOf(system, budget)),
     ...scalers.map(one => autoscalerOf(system, one, size)),
   ]
@@ -156,12 +150,13 @@ function readWorkload(
     replicas: size,
     machines: rules.machines,
     zones: rules.zones,
+    ...pinsOf(system, pod, rules, isDaemon),
     isDaemon,
     isExposed: services.some(service => isExposed(service, objects)),
     dataVolume: findDataVolume(spec, pod, volumes)?.place,
     image: containers[0]?.image ?? '',
     containers,
-    hosts: (services.length > 0 ? services : [workload]).map(one => one.name.toLowerCase()),
+    hosts,
     calls,
     settings,
     update: strategy === null ? undefined : [],
@@ -169,17 +164,11 @@ function readWorkload(
   return [...services, ...budgets, ...scalers, ...volumes]
 }
 
-const namesService = (field: YamlField, name: string): boolean =>
-  field.kind === 'text'
-    ? /^(name|serviceName|host)$/.test(field.key) && field.text.split('.')[0] === name
-    : field.inner.some(one => namesService(one, name))
-
 const isExposed = ({ name, spec }: KubeObject, objects: readonly KubeObject[]): boolean =>
   /^(LoadBalancer|NodePort)$/.test(textAt(spec, 'type')) ||
   [...byKind(objects)].some(
     ([kind, routes]) =>
-      /^(Ingress|\w*Route|VirtualService)$/.test(kind) &&
-      routes.some(route => route.spec !== undefined && namesService(route.spec, name)),
+      isRoute(kind) && routes.some(route => route.spec !== undefined && namesIn(route.spec).includes(name)),
   )
 
 const POD_LABEL = 'statefulset.kubernetes.io/pod-name'
@@ -201,9 +190,18 @@ function servicesOf(
     const fixed = selector.filter(({ key }) => !isStateful || at(labels, key) !== undefined || !laterLabels.test(key))
     return (pod === '' ? fixed.length > 0 : pod.replace(/-\d+$/, '') === name) && hasLabels(fixed, labels)
   })
-  for (const { key, text, place } of services.flatMap(({ spec }) => itemsAt(spec))) {
-    const routes = /^(sessionAffinity|\w+TrafficPolicy|trafficDistribution|publishNotReadyAddresses)$/.test(key)
-    if (routes && !/^(None|Cluster|false)$/.test(text)) system.omit(place, `\`${key}\` is not modelled`)
-  }
+  // Beside another Service, a headless one serves the peers, and one for a single pod those who want that pod.
+  const ofCallers = services.filter(
+    ({ spec }) => textAt(spec, 'clusterIP') !== 'None' && !at(spec, 'selector', POD_LABEL),
+  )
+  for (const { spec } of ofCallers.length > 0 ? ofCallers : services) listRouting(system, spec)
   return services
+}
+
+function listRouting(system: System, spec: YamlField | undefined): void {
+  const pod = at(spec, 'selector', POD_LABEL)
+  if (pod !== undefined) system.omit(pod.place, 'this Service selects one pod, but here any pod serves its callers')
+  for (const { key, text, kind, place } of itemsAt(spec))
+    if (kind !== 'null' && !PLAIN_ROUTING.test(key) && !/^(None|Cluster|false)$/.test(text))
+      system.skip(place, key, ofService)
 }

@@ -17,7 +17,7 @@ export function checkOf(
 ): OutputEntry[] {
   const check = (line: NginxStatement, connectOnly: boolean, settings: OutputEntry[]): OutputEntry[] => {
     const model = entry('envoy', settings, undefined, 'the nearest model')
-    return [entry('health-check', connectOnly ? [model, entry('connect-only', true)] : [model], line.place)]
+    return [entry('health-check', [model, entry('connect-only', connectOnly)], line.place)]
   }
   const own = upstream.inner.find(({ key }) => key === 'check')
   if (own !== undefined) {

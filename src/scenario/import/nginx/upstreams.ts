@@ -8,56 +8,93 @@ import { type FindFiles, type ImportedServer, type System, vocabulary } from '..
 import { attempt, count, taken, takenIfSet } from '../values.js'
 import { checkOf } from './checks.js'
 import { addressesOf, duration, isPass, rulesAt } from './passes.js'
-import { inStream, type NginxStatement, parametersOf, statementsOf } from './statements.js'
+import { around, inStream, type NginxStatement, parametersOf, statementsOf } from './statements.js'
 
 const isMethod = (key: string): boolean => /^(ip_hash|least_conn|least_time|random|hash|fair)$/.test(key)
 const used =
   /^(http|stream|server|upstream|location|include|set|map|zone|sticky|worker_processes|proxy_timeout|(health_)?check)$|_(next_upstream\w*|(connect|read)_timeout)$/
 const known = vocabulary(
-  `health_check_timeout queue slow_start resolve service route state limit_req limit_conn proxy_cache
-  fastcgi_cache *_cache_use_stale mirror auth_request *_by_lua* js_* split_clients`,
+  `health_check_timeout queue slow_start resolve service route state limit_req limit_conn limit_rate mirror auth_request
+  *_by_lua* js_* split_clients`,
   `user worker_* *_log log_* pid events use multi_accept accept_mutex daemon load_module env default_type types* sendfile*
-  tcp_* keepalive* listen server_* client_* large_client_* proxy_* fastcgi_* uwsgi_* scgi_* grpc_* ssl* gzip* brotli* root
+  tcp_* keepalive* listen server_* client_* large_client_* ssl* gzip* brotli* root
   alias index try_files return rewrite if break add_* more_* expires etag charset* error_page allow deny auth_basic*
   resolver* *real_ip* ignore_invalid_headers underscores_in_headers chunked_transfer_encoding http2* http3* internal
-  autoindex* stub_status status_zone send_timeout open_file_cache* limit_* geo* sub_filter* *_hash_* *_redirect match
-  reset_timedout_connection ntlm check_* lua_* pcre_jit`,
+  autoindex* stub_status status_zone send_timeout open_file_cache* limit_*_* limit_except geo* sub_filter* *_hash_*
+  *_redirect match reset_timedout_connection ntlm check_* lua_* pcre_jit
+  *_header *_headers *_body *_buffer* *_http_version *_cookie_* *_ssl* *_param *_index *_split_path_info *_intercept_errors
+  *_ignore_client_abort *_temp_* *_cache *_cache_* *_send_timeout *_socket_keepalive *_keep_conn *_protocol *_method`,
 )
+
+/** A higher limit than nginx's default is no worse than a file without the directive. */
+const DEFAULT_CONNECTIONS = 512
 
 /** Adds a pool for each `upstream`, and for each other address that requests are passed to. */
 export async function readNginx(system: System, sources: readonly SourceText[], find: FindFiles): Promise<void> {
   const all = await statementsOf(system, sources, find)
-  for (const { key, place } of all)
-    if (!used.test(key) && !isPass(key) && !isMethod(key)) system.skip(place, key, known)
-  const http = all.filter(({ key }) => key === 'http').slice(0, 1)
-  for (const [upstream, passes] of upstreamsOf(system, all)) {
-    const { text: name, place } = upstream
-    rejectUnended(upstream)
-    const method = methodIn(system, upstream)
-    const servers = upstream.inner.filter(({ key }) => key === 'server').flatMap(one => serverOf(system, one, method))
-    if (servers.length === 0) {
-      system.omit(place, `upstream \`${name}\` has no servers`)
-      continue
-    }
-    const main = passes.find(({ parent }) => parent?.text === '/') ?? passes[0] ?? upstream
-    const signature = (pass: NginxStatement): string =>
-      Object.values(rulesAt(pass, http, servers.length))
-        .flat()
-        .map(({ key, value }) => `${key} ${value}`)
-        .join()
-    for (const pass of passes.filter(one => signature(one) !== signature(main))) {
-      system.omit(pass.place, `this location has other retries or timeouts for \`${name}\``)
-    }
-    const rules = rulesAt(main, http, servers.length)
-    const sticky = upstream.inner.filter(({ key }) => key === 'sticky').map(line => entry('sticky', true, line.place))
-    const balancer = [
-      ...instancesOf(upstream, servers, all),
-      ...sticky.slice(-1),
-      ...rules.balancer,
-      ...checkOf(upstream, passes, http),
-    ]
-    system.pools.push({ product: 'nginx', name, place, servers, ...rules, balancer, policy: [method, ...rules.policy] })
+  const upstreams = upstreamsOf(system, all)
+  const concernedBy = upstreamsByBlock(upstreams)
+  for (const statement of all) {
+    const { key, text, place } = statement
+    if (used.test(key) || isPass(key) || isMethod(key)) continue
+    const block = around(statement).find(({ key }) => /^(location|server|upstream)$/.test(key))
+    system.concerning(block === undefined ? [...upstreams.keys()] : (concernedBy.get(block) ?? []), () => {
+      if (key === 'worker_connections' && !(Number(text) >= DEFAULT_CONNECTIONS))
+        system.omit(place, '`worker_connections` is not modelled')
+      else system.skip(place, key, known)
+    })
   }
+  const http = all.filter(({ key }) => key === 'http').slice(0, 1)
+  for (const [upstream, passes] of upstreams)
+    system.concerning([upstream], () => readUpstream(system, upstream, passes, { all, http }))
+}
+
+/** For each block, the upstreams that it is or that it passes requests to. */
+function upstreamsByBlock(
+  upstreams: ReadonlyMap<NginxStatement, readonly NginxStatement[]>,
+): Map<NginxStatement, NginxStatement[]> {
+  const byBlock = new Map<NginxStatement, NginxStatement[]>()
+  for (const [upstream, passes] of upstreams) {
+    for (const block of new Set([upstream, ...passes.flatMap(around)])) {
+      if (!byBlock.has(block)) byBlock.set(block, [])
+      byBlock.get(block)!.push(upstream)
+    }
+  }
+  return byBlock
+}
+
+function readUpstream(
+  system: System,
+  upstream: NginxStatement,
+  passes: readonly NginxStatement[],
+  { all, http }: Record<'all' | 'http', readonly NginxStatement[]>,
+): void {
+  const { text: name, place } = upstream
+  rejectUnended(upstream)
+  const method = methodIn(system, upstream)
+  const lines = upstream.inner.filter(({ key }) => key === 'server')
+  const servers = lines.flatMap(one => serverOf(system, one, method))
+  if (servers.length === 0) return system.note(place, `upstream \`${name}\` has no servers`)
+  if (servers.length === 1 && lines.length > 1)
+    system.omit(place, 'nginx bans the last server after a failure, because the others still count; here it does not')
+  const main = passes.find(({ parent }) => parent?.text === '/') ?? passes[0] ?? upstream
+  const signature = (pass: NginxStatement): string =>
+    Object.values(rulesAt(pass, http, servers.length))
+      .flat()
+      .map(({ key, value }) => `${key} ${value}`)
+      .join()
+  for (const pass of passes.filter(one => signature(one) !== signature(main))) {
+    system.omit(pass.place, `this location has other retries or timeouts for \`${name}\``)
+  }
+  const rules = rulesAt(main, http, servers.length)
+  const sticky = upstream.inner.filter(({ key }) => key === 'sticky').map(line => entry('sticky', true, line.place))
+  const balancer = [
+    ...instancesOf(upstream, servers, all),
+    ...sticky.slice(-1),
+    ...rules.balancer,
+    ...checkOf(upstream, passes, http),
+  ]
+  system.pools.push({ product: 'nginx', name, place, servers, ...rules, balancer, policy: [method, ...rules.policy] })
 }
 
 const MOST_INSTANCES = 1000
@@ -131,7 +168,7 @@ function serverOf(system: System, line: NginxStatement, method: OutputEntry): Im
     if (!/^(weight|max_fails|fail_timeout|max_conns|backup|down|drain)$/.test(key)) system.skip(place, key, known)
   }
   if (options.has('down') || options.has('drain')) {
-    system.omit(place, `server \`${whole}\` is marked \`${options.has('down') ? 'down' : 'drain'}\``)
+    system.note(place, `server \`${whole}\` is marked \`${options.has('down') ? 'down' : 'drain'}\``)
     return []
   }
   const settings = [

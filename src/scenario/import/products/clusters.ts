@@ -95,8 +95,9 @@ export function productServicesOf(system: System, members: MemberLookup): Produc
       system,
       addNodes: (name, settings, note) => members.add(name, settings, note),
     }
-    const services = cluster[0].product.servicesOf(found)
-    listLossSettings(found, services)
+    const units = cluster.map(({ unit }) => unit)
+    const services = system.concerning(units, () => cluster[0].product.servicesOf(found))
+    system.concerning(units, () => listLossSettings(found, services))
     return services
   })
 }

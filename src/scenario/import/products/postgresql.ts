@@ -3,7 +3,7 @@ import { SECOND } from '../../../base/units/index.js'
 import { entry, guess, listOf, type OutputEntry } from '../entry.js'
 import { figures } from '../figures.js'
 import { printTime, type ValueForm } from '../values.js'
-import { withoutFailover } from './primaries.js'
+import { manualStandby, withoutFailover } from './primaries.js'
 import {
   hasImage,
   hasPods,
@@ -38,7 +38,7 @@ export const postgresql: Product = {
       (hasImage(servers[0].container, 'repmgr') || settings.has(/^REPMGR_/)) &&
       settings.find('failover', word)?.value !== 'manual'
     if (length === 1 || length > LARGEST_GROUP || !(byOperator || byRepmgr))
-      return withoutFailover(servers, 'PostgreSQL', [entry('standby', [figures.manualFailover]), replication])
+      return withoutFailover(servers, 'PostgreSQL', [manualStandby, replication])
     const detector = byOperator ? operatorDetectorOf(cluster) : repmgrDetectorOf(cluster)
     const stale = byOperator ? operatorStaleOf(cluster) : []
     const standby = entry('standby', [detector, figures.promotion, entry('elect', 'newest'), ...stale])

@@ -1,7 +1,10 @@
 /** What Redis, PostgreSQL and MySQL have in common: a primary with replicas. */
-import { guess, type OutputEntry } from '../entry.js'
+import { entry, guess, type OutputEntry } from '../entry.js'
+import { figures } from '../figures.js'
 import { LARGEST_GROUP, type ProductServer, type ProductService, replicasOf } from './product.js'
 import { word } from './settings.js'
+
+export const manualStandby = entry('standby', [figures.manualFailover, figures.promotion])
 
 function isReplica({ own, unit }: ProductServer): boolean {
   const mode = own.find('replication mode', word)?.value

@@ -1,9 +1,8 @@
 import { redisReleases } from '../../../algorithms/protocols/index.js'
 import { entry, guess, listOf, type OutputEntry } from '../entry.js'
-import { figures } from '../figures.js'
 import type { ImportedContainer } from '../system.js'
 import { count } from '../values.js'
-import { primaryFirst, withoutFailover } from './primaries.js'
+import { manualStandby, primaryFirst, withoutFailover } from './primaries.js'
 import {
   hasImage,
   LARGEST_GROUP,
@@ -49,7 +48,7 @@ export const redis: Product = {
     if (settings.find('cluster enabled', flag)?.value || hasImage(data[0].container, 'cluster'))
       return [clusterOf(cluster)]
     if (sentinels.length === 0 || replicasOf(data).length === 1 || replicasOf(servers).length > LARGEST_GROUP)
-      return withoutFailover(data, 'Redis', [entry('standby', [figures.manualFailover])])
+      return withoutFailover(data, 'Redis', [manualStandby])
     return [withSentinels(cluster, data, sentinels)]
   },
 }

@@ -1,7 +1,7 @@
 /** What the attributes of a span and of its process mean. */
 import { type Attributes, stated, type WrittenSpan } from './attributes.js'
 import { graphqlOf, isUnreachable, outcomeOf } from './outcomes.js'
-import { methodIn, routeOfName, routeOfPath, routeOfTemplate, withoutIds } from './route-names.js'
+import { methodIn, RPC_NAME, routeOfName, routeOfPath, routeOfTemplate, withoutIds } from './route-names.js'
 import type { Peer, Sender, SpanKind, SpanStore } from './spans.js'
 
 export function senderOf(store: SpanStore, resource: Attributes, name = stated(resource, 'service')): Sender | null {
@@ -57,6 +57,9 @@ export function addSpan(store: SpanStore, sender: Sender | null, written: Writte
     isUnreachable: outcome === 'failed' && isUnreachable(written),
     route: isCall ? '' : store.shared(routeOf(written)),
     hasRoute: attributes.has('http.route'),
+    isRouteDeclared:
+      stated(attributes, 'route') + stated(attributes, 'rpcMethod') !== '' ||
+      (rpc !== '' && stated(attributes, 'path') === ''),
     operation: store.shared(operationOf(written, peer, rpc)),
     rpc: store.shared(rpc),
     graphql: isCall ? null : graphqlOf(written),
@@ -88,8 +91,6 @@ function routeOf({ name, attributes }: WrittenSpan): string {
   const path = stated(attributes, 'path')
   return `${method} ${path === '' ? routeOfName(name) : routeOfPath(path.replace(/^(?=[\w-]*(\/|$))/, '/'))}`.trim()
 }
-
-const RPC_NAME = /^(?:grpc\.|\/)?(\w+(?:\.\w+)+)\/\w+$/
 
 function interfaceOf({ name, attributes }: WrittenSpan): string {
   const [, named = ''] = RPC_NAME.exec(stated(attributes, 'rpcMethod') || name) ?? []

@@ -88,19 +88,16 @@ export class Workloads implements KnownParts {
     const entries = new Set(routes.map(({ needs }) => this.ofPart.get(needs[0].part)))
     for (const service of this.#joined.services) {
       const isTraced = this.#isTraced(service)
-      for (const [other, { place = service.place }] of service.dependencies) {
+      for (const [other, { place = service.place, value }] of service.dependencies) {
+        const omit = (concerned: JoinedService, text: string): void =>
+          system.concerning(value === 'soft' ? [] : unitsOf(concerned), () => system.omit(place, text))
         if (isTraced && !this.#firstPart.has(other)) {
-          system.omit(
-            place,
+          omit(
+            service,
             `\`${service.name}\` names \`${other.name}\`, but no trace shows a call; add it to the routes that need it`,
-            true,
           )
         } else if (!isTraced && entries.has(other)) {
-          system.omit(
-            place,
-            `\`${service.name}\` calls \`${other.name}\` without spans; add it to the routes that pass it`,
-            true,
-          )
+          omit(other, `\`${service.name}\` calls \`${other.name}\` without spans; add it to the routes that pass it`)
         }
       }
       if (isTraced) service.dependencies.clear()

@@ -10,6 +10,14 @@ export interface LeftOut {
   readonly spans: number
   /** It follows the number of spans. */
   readonly text: string
+  /** The parts whose shares may be too low without these spans. */
+  readonly undercounts?: readonly TracedPart[]
+}
+
+export interface TracedDoubt {
+  readonly text: string
+  /** The parts that may need more than the traces show; absent if any may. */
+  readonly parts?: readonly TracedPart[]
 }
 
 const MOST_NAMED = 5
@@ -40,6 +48,7 @@ export function leftOutOf(forest: SpanForest, environment: ChosenEnvironment, fo
     {
       spans: sizeOfAll(fragments),
       text: `below lost spans: the callers of ${counted(fragments.length, 'request')} are not in the files, so shares may be too low`,
+      undercounts: [...new Set(fragments.map(({ to }) => to))],
     },
     { spans: found.straySpans, text: 'whose requests are not in the files' },
     { spans: requests.length > 0 ? sizeOfAll(jobs) : 0, text: 'of work outside requests, such as jobs and consumers' },
@@ -60,7 +69,7 @@ export function doubtsOf(
   { adopted }: SpanForest,
   { requests, unnamed, untraced }: FoundRequests,
   unread: number,
-): string[] {
+): TracedDoubt[] {
   const callsOf = (counts: ReadonlyMap<TracedPart, number>): string =>
     counted(
       [...counts.values()].reduce((sum, count) => sum + count, 0),
@@ -68,13 +77,24 @@ export function doubtsOf(
     )
   const partsOf = (counts: ReadonlyMap<TracedPart, number>): string =>
     namesOf([...counts.keys()].map(({ name }) => name))
-  return [
-    unnamed.size > 0 && `the peer of ${callsOf(unnamed)} by ${partsOf(unnamed)} has no name; add its dependency`,
-    untraced.size > 0 &&
-      `the server's span is missing for ${callsOf(untraced)} to ${partsOf(untraced)}, so dependencies behind it may be missing or have too low a share`,
-    adopted > 0 &&
-      `the parents of ${counted(adopted, 'span')} are missing; each counts for the nearest request of its trace`,
-    requests.length === 0 && 'no trace begins with a request, so jobs and consumers stand for the routes',
-    unread > 0 && `${counted(unread, 'item')} in the files could not be read as spans of a trace`,
-  ].filter(text => text !== false)
+  const all: (TracedDoubt | false)[] = [
+    unnamed.size > 0 && {
+      text: `the peer of ${callsOf(unnamed)} by ${partsOf(unnamed)} has no name; add its dependency`,
+      parts: [...unnamed.keys()],
+    },
+    untraced.size > 0 && {
+      text: `the server's span is missing for ${callsOf(untraced)} to ${partsOf(untraced)}, so dependencies behind it may be missing or have too low a share`,
+      parts: [...untraced.keys()],
+    },
+    adopted > 0 && {
+      text: `the parents of ${counted(adopted, 'span')} are missing; each counts for the nearest request of its trace`,
+      parts: [],
+    },
+    requests.length === 0 && {
+      text: 'no trace begins with a request, so jobs and consumers stand for the routes',
+      parts: [],
+    },
+    unread > 0 && { text: `${counted(unread, 'item')} in the files could not be read as spans of a trace` },
+  ]
+  return all.filter(doubt => doubt !== false)
 }

@@ -1,6 +1,7 @@
 /** The services that send spans, and what their clients reach without a span of the other side. */
 import { managedServiceAt } from '../managed-services.js'
 import { Callees } from './callees.js'
+import { masked } from './common-words.js'
 import { HostNames, isNamed } from './hosts.js'
 import { type RareHosts, rareHostsOf } from './rare-hosts.js'
 import { NO_REPLICAS, type Replicas, replicasOf } from './replicas.js'
@@ -66,6 +67,7 @@ export class PartLookup {
   readonly #withHost = new Map<string, SeenCall>()
   /** For the id of a group, the members that clients name. */
   readonly #members = new Map<string, Set<string>>()
+  #numbered = 0
 
   constructor(survey: Survey, known: KnownParts, environment: string, traces: number) {
     this.#survey = survey
@@ -156,15 +158,29 @@ export class PartLookup {
 
   /** Stores on one host differ by their products. */
   #ofStated({ kind, system, host }: Peer, id: string, own: Partial<TracedPart> & { name: string }): TracedPart {
+    const isManaged = managedServiceAt(host) !== null
+    // A host in the internet may be that of a customer, such as the target of a webhook.
+    const mayNameUser = this.#hosts.isOutside(host) && !isManaged && masked(host) !== host
     return this.#once(`${kind} ${system} ${id}`, () => ({
       ...PART_DEFAULTS,
       ...own,
       name: kind !== 'host' && this.#callees.has(own.name) ? `${own.name}-${system || kind}` : own.name,
+      ...(mayNameUser && this.#anonymous(host, system)),
       kind,
       system,
       isRented: RENTED.test(system) || this.#hosts.isOutside(host),
-      isManaged: managedServiceAt(host) !== null,
+      isManaged,
     }))
+  }
+
+  /** `api-cards-1` for `api.cards.acme.com`. */
+  #anonymous(host: string, system: string): Pick<TracedPart, 'name' | 'address'> {
+    const address = masked(host)
+    const words = address
+      .split('.')
+      .slice(0, -1)
+      .filter(label => label !== '*')
+    return { name: `${words.join('-') || system || 'external'}-${++this.#numbered}`, address }
   }
 
   #once(key: TracedService | string, make: () => TracedPart): TracedPart {

@@ -22,6 +22,7 @@ export interface TracedCall {
 
 export interface TracedRequest extends TracedCall {
   readonly route: string
+  readonly isRouteDeclared: boolean
   /** The number of its spans. */
   readonly size: number
 }
@@ -101,9 +102,9 @@ class Walk {
     const call = this.#callOf(root, root)
     const size = root.size - (this.#assigned - before)
     this.#assigned += size
-    const { route, operation } = routeSpanOf(root)
+    const { route, isRouteDeclared, operation } = routeSpanOf(root)
     const outcome = call.outcome === 'ok' && mayHideErrors(root) ? 'unknown' : call.outcome
-    const request = { ...call, route, operation, outcome, size }
+    const request = { ...call, route, isRouteDeclared, operation, outcome, size }
     if (isEntry) this.requests.push(request)
     else if (!isOrphan || span.kind === 'consumer') this.jobs.push(request)
     else this.straySpans += size

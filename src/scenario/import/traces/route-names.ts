@@ -1,5 +1,6 @@
 /** Names of routes. Paths and span names may hold values of a request, so only what is known to be safe is kept. */
 import { groupBy } from '../../../base/numerics/index.js'
+import { masked } from './common-words.js'
 import { FEW_TIMES, rareAmongMany } from './rare-values.js'
 
 const WORD = /^[a-z][a-z_-]{0,23}$/i
@@ -11,6 +12,9 @@ const LONGEST_WORD_WITH_DIGITS = 12
 const ID = /^\d+$|^(\D*\d){4}/
 const PREFIX = /^(api|rest|public|internal|v\d{1,2})$/i
 const PARAMETER = /^(?::\w{1,24}|\{\w{1,24}(?::.*)?\}|<(?:\w+:)?\w{1,24}>|\[\w{1,24}\]|\*)$/
+const PEOPLE = /^(u|people|(user|customer|member|profile|account|author|tenant|org|team)s?)$/i
+/** `shop.Checkout/PlaceOrder`. The capital tells the service of an RPC from a host with a path, as in `example.com/alice`. */
+export const RPC_NAME = /^(?:grpc\.|\/)?((?:\w+\.)+[A-Z]\w*)\/(\w+)$/
 const METHOD = /^(?:HTTP )?(GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS)\b/i
 
 /** The segments of the path of a URL or of a target. */
@@ -27,7 +31,11 @@ const wordOrStar = (segment: string): string =>
   isKnownWord(segment) || (segment.length <= LONGEST_WORD_WITH_DIGITS && WORD_WITH_DIGITS.test(segment)) ? segment : '*'
 
 /** A template has no values by the conventions, but some instrumentations write the path in its place. */
-export const routeOfTemplate = (template: string): string => `/${segmentsOf(`/${template}`).map(wordOrStar).join('/')}`
+export function routeOfTemplate(template: string): string {
+  const segments = segmentsOf(`/${template}`).map(wordOrStar)
+  const mayNameUser = (i: number): boolean => PEOPLE.test(segments[i - 1] ?? '') && !PARAMETER.test(segments[i])
+  return `/${segments.map((segment, i) => (mayNameUser(i) ? masked(segment) : segment)).join('/')}`
+}
 
 /** The same text for `/orders/:id` and `http://shop/orders/7`. */
 export const withoutIds = (url: string): string =>
@@ -48,8 +56,8 @@ export const methodIn = (text: string): string => METHOD.exec(text)?.[1].toUpper
 
 /** `PlaceOrder` for the RPC `shop.Checkout/PlaceOrder`; of any other name, the words that it begins with. */
 export function routeOfName(name: string): string {
-  const method = /^\/?\w+(?:\.\w+)+\/([a-z]{1,40})$/i.exec(name)?.[1]
-  if (method !== undefined) return method
+  const method = RPC_NAME.exec(name)?.[2] ?? ''
+  if (/^[a-z]{1,40}$/i.test(method)) return method
   const rest = name.replace(METHOD, '').trim()
   if (rest.includes('/')) return routeOfPath(rest.slice(rest.indexOf('/')))
   // No word of a mail address is kept.
@@ -90,6 +98,12 @@ export function foldedRoutes(routes: readonly string[], traces: number): Map<str
   return new Map(distinct.map(({ route, method, words }) => [route, method + words.join('')]))
 }
 
+/** A route that was taken from a path or the name of a span, without the words that may name a user. */
+export function maskedRoute(route: string): string {
+  const method = route.slice(0, methodIn(route).length)
+  return method + masked(route.slice(method.length))
+}
+
 /** These words name a probe wherever they stand. */
 const PROBE = /(?:^|[ /])_?(healthz|healthcheck|readyz|readiness|livez|liveness|actuator)(?:$|\/)/i
 /** Users ask for these too, as in `/api/live/:id` or `/teams/:id/metrics`, so they count only as the whole path. */
@@ -97,7 +111,7 @@ const PLAIN_PROBE =
   /^(?:(?:GET|HEAD) )?(?:\/(?:api|internal|management|q|v\d+|\*))*\/?_?(health(?=$|\/)|(?:ready|live|ping|metrics|favicon)$)/i
 /** The RPCs of health checks and of the export of telemetry. */
 const TOOLING = /^(?:grpc\.)?(health|reflection)\.v1|^(opentelemetry)\./
-const PREFLIGHT_OR_STREAM = /^(OPTIONS\b|Watch$|\w*Stream$)/
+const PREFLIGHT_OR_STREAM = /^(OPTIONS\b|Watch$)|^\w*(Stream)$/
 
 /** The word that marks a probe, a scrape, a stream or the preflight of a browser; null for a request of a user. */
 export function probeWordOf(route: string, operation: string): string | null {

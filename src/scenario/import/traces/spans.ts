@@ -73,6 +73,8 @@ export interface TraceSpan {
   readonly route: string
   /** Whether the route is stated, and not made from a path or a name. */
   readonly hasRoute: boolean
+  /** Whether `route` is a template or the method of an RPC. Any other may hold values of the request. */
+  readonly isRouteDeclared: boolean
   /** What it asks for or serves, or empty. It may have values of the request, so it is compared and never written. */
   readonly operation: string
   /** The interface of an RPC, or empty. */

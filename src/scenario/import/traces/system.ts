@@ -1,11 +1,11 @@
 import { groupBy } from '../../../base/numerics/index.js'
 import { chooseEnvironment } from './environments.js'
 import { needsOf, type TracedNeed } from './evidence.js'
-import { doubtsOf, type LeftOut, leftOutOf } from './omissions.js'
+import { doubtsOf, type LeftOut, leftOutOf, type TracedDoubt } from './omissions.js'
 import { type KnownParts, PartLookup, type TracedPart } from './parts.js'
 import type { TraceReader } from './reader.js'
 import { requestsOf, type TracedRequest } from './requests.js'
-import { foldedRoutes } from './route-names.js'
+import { foldedRoutes, maskedRoute } from './route-names.js'
 import { servicesOf } from './services.js'
 import { sizeOfAll } from './span-node.js'
 import { forestOf } from './span-tree.js'
@@ -15,6 +15,8 @@ import { Survey } from './survey.js'
 export interface TracedRoute {
   /** Such as `GET /orders/:id`; empty if the spans name none. */
   readonly label: string
+  /** Whether the label lacks words that may name a user. The route then gets a number. */
+  readonly isMasked: boolean
   readonly requests: number
   /** The number of their spans. */
   readonly size: number
@@ -39,7 +41,7 @@ export interface TracedSystem {
   /** The spans that belong to no route. */
   readonly leftOut: readonly LeftOut[]
   /** What else may be missing or wrong, in sentences. */
-  readonly doubts: readonly string[]
+  readonly doubts: readonly TracedDoubt[]
 }
 
 const MOST_ROUTES = 10
@@ -72,9 +74,11 @@ export function tracedSystemOf({ store, unread }: TraceReader, known: KnownParts
   }
 }
 
-function routeOf(label: string, requests: readonly TracedRequest[]): TracedRoute {
+function routeOf(written: string, requests: readonly TracedRequest[]): TracedRoute {
+  const label = requests.some(({ isRouteDeclared }) => isRouteDeclared) ? written : maskedRoute(written)
   return {
     label,
+    isMasked: label !== written,
     requests: requests.length,
     size: sizeOfAll(requests),
     hasSuccess: requests.some(({ outcome }) => outcome === 'ok'),

@@ -24,18 +24,19 @@ export function linkCalls(system: System, members: MemberLookup, homes: Homes, p
       const covered = new Set([...[service, ...needed].flatMap(unitsOf), ...(service.joined ?? [])])
       for (const call of unit.calls.filter(one => passOf(one) === pass)) {
         const isUsedStore = pass !== 'mention' || (call.inFile && !isTool(unit))
-        const provider = isUsedStore ? providers.add(call, unit.namespace) : undefined
+        const isAbsent = call.strength === 'address' && members.at(call.host, unit.namespace).length === 0
+        const provider = isUsedStore ? providers.add(call, unit.namespace, isAbsent) : undefined
         if (provider !== undefined) {
           addDependency(system, service, provider, call)
           continue
         }
-        const targets = targetsOf(system, members, homes, unit, call)
+        const targets = system.concerning([unit], () => targetsOf(system, members, homes, unit, call))
         for (const target of targets.filter(one => !covered.has(one)).flatMap(one => homes.get(one) ?? [])) {
           // The configuration of a proxy names its servers, and that of an application its stores.
           const isUsed = call.inFile && (isProxy(unit) || (target.product !== undefined && !isTool(unit)))
           if (pass !== 'mention' || isUsed) addDependency(system, service, target, call)
           else if (!service.dependencies.has(target))
-            system.omit(call.place, `\`${unit.name}\` names \`${target.name}\`, but may not depend on it`)
+            system.omit(call.place, `\`${unit.name}\` names \`${target.name}\`, but may not depend on it`, [unit.place])
         }
       }
     }
@@ -65,17 +66,13 @@ function targetsOf(
   const { host, place, unread, variable } = call
   const where = variable === undefined ? '' : ` in \`${variable}\``
   if (unread !== undefined) {
-    system.omit(place, `an address${where} may come from ${unread}; add its dependency`, true)
+    system.omit(place, `an address${where} may come from ${unread}; add its dependency`)
     return []
   }
   const all = unitsOf({ members: members.at(host, caller.namespace) })
   if (all.length === 0 && (call.declared || call.strength === 'address' || call.inFile || call.isListed)) {
     const which = call.confidential ? 'a host that' : `\`${host}\`, which`
-    system.omit(
-      place,
-      `\`${caller.name}\` refers${call.confidential ? where : ''} to ${which} is not in the files`,
-      true,
-    )
+    system.omit(place, `\`${caller.name}\` refers${call.confidential ? where : ''} to ${which} is not in the files`)
   }
   const largest = largestWorkload(all)
   if (largest === undefined || all.includes(caller)) return all.includes(caller) ? [] : all
@@ -93,11 +90,13 @@ export function addDependency(
   const earlier = from.dependencies.get(to)
   // An address says more than an order of starts.
   if (from === to || (earlier !== undefined && (declared || earlier.group === undefined))) return
-  if (reachedFrom(to).has(from))
-    return system.omit(place, `the dependency of \`${from.name}\` on \`${to.name}\` would close a circle`)
+  if (reachedFrom(to).has(from)) {
+    const text = `the dependency of \`${from.name}\` on \`${to.name}\` would close a circle`
+    return system.concerning(unitsOf(from), () => system.omit(place, text))
+  }
   if (declared === 'needed' || declared === 'optional')
     return void from.dependencies.set(to, entry(to.name, declared === 'needed' ? 'hard' : 'soft', place))
-  const units = unitsOf(to)
+  const units = to.provider === undefined ? unitsOf(to) : [{ name: to.name, image: '' }]
   const [kind, other] =
     to.product === undefined && units.length > 0 && units.every(isOptional) ? ['soft', 'hard'] : ['hard', 'soft']
   if (!declared) return void from.dependencies.set(to, guess(to.name, kind, `or ${other}`, place))

@@ -1,4 +1,7 @@
+import { groupBy } from '../../../base/numerics/index.js'
 import { entry } from '../entry.js'
+import { figures } from '../figures.js'
+import type { ImportPlace } from '../place.js'
 import { productServicesOf } from '../products/clusters.js'
 import { hasPods, type ProductService } from '../products/product.js'
 import type { ImportedPool, ImportedUnit, System } from '../system.js'
@@ -6,13 +9,15 @@ import { addDependency, type Homes, linkCalls, shareDependencies } from './depen
 import { MemberLookup } from './members.js'
 import { NameAllocator } from './names.js'
 import { Providers } from './providers.js'
-import { type JoinedService, sizeOf, unitsOf } from './service.js'
+import { allUnitsOf, type JoinedService, sizeOf, unitsOf } from './service.js'
 import { hasClusterSettings } from './unknown-cluster.js'
 
 export interface JoinedSystem {
   readonly members: MemberLookup
   readonly services: readonly JoinedService[]
   readonly homes: Homes
+  /** For the place of a unit or a pool, the services that it belongs to. */
+  readonly servicesAt: ReadonlyMap<ImportPlace, readonly JoinedService[]>
   readonly providers: Providers
   /** Of services. */
   readonly names: NameAllocator
@@ -28,10 +33,12 @@ interface UnitGroup {
 const withoutNumber = (name: string): string => name.replace(/[-_.]?\d+(?=$|\.\D*$)/, '') || name
 
 /** The services of the scenario: one for each pool, and one for each group of units that no pool stands for. */
-export function join(system: System): JoinedSystem {
+export function join(system: System, hasTraces: boolean): JoinedSystem {
   const members = new MemberLookup(system)
   const names = new NameAllocator()
-  const pools = new Map(system.pools.map(pool => [pool, serviceOfPool(pool, members, names)]))
+  const pools = new Map(
+    system.pools.map(pool => [pool, system.concerning([pool], () => serviceOfPool(pool, members, names))]),
+  )
   const homes = new Map<ImportedUnit, JoinedService>()
   const services = groupsOf(system, members).map(({ units, product }): JoinedService => {
     const own = units.map(unit => members.groups.get(unit)!)
@@ -59,7 +66,8 @@ export function join(system: System): JoinedSystem {
     if (product?.rule !== undefined) {
       for (const unit of [...units, ...(joined ?? [])]) members.keepNames(unit)
       for (const { pool } of same.filter(({ name }) => !/replica|read|standby|slave|secondar/i.test(name))) {
-        system.omit(pool!.place, `the balancer of \`${pool!.name}\` is left out; clients follow \`${service.name}\``)
+        const text = `the balancer of \`${pool!.name}\` is left out; clients follow \`${service.name}\``
+        system.omit(pool!.place, text, [pool!.place])
         pools.set(pool!, service)
       }
     }
@@ -73,17 +81,19 @@ export function join(system: System): JoinedSystem {
     if (reached !== undefined) for (const unit of unitsOf(service)) homes.set(unit, homes.get(reached.unit)!)
   }
   for (const service of services) linkProduct(system, service, services, homes)
-  for (const pool of pools.keys()) linkProxy(system, pool, pools, homes)
-  const providers = new Providers(system, names)
+  const proxies = [...groupBy(system.pools, ({ product }) => product)].flatMap(([product, own]) => {
+    const behind = new Map(own.map(pool => [pool, pools.get(pool)!]))
+    return linkProxy(system, product, behind, { members, homes, names })
+  })
+  const providers = new Providers(system, names, hasTraces)
   linkCalls(system, members, homes, providers)
   for (const service of pools.values()) shareDependencies(service, homes)
-  return {
-    members,
-    homes,
-    providers,
-    names,
-    services: [...new Set([...services, ...pools.values(), ...providers.all()])],
-  }
+  const all = [...new Set([...services, ...pools.values(), ...proxies, ...providers.all()])]
+  const servicesAt = new Map<ImportPlace, JoinedService[]>()
+  const ofUnits = all.flatMap(service => allUnitsOf(service).map(unit => [unit, service] as const))
+  for (const [{ place }, service] of [...ofUnits, ...pools])
+    servicesAt.set(place, [...(servicesAt.get(place) ?? []), service])
+  return { members, homes, servicesAt, providers, names, services: all }
 }
 
 function serviceOfPool(pool: ImportedPool, members: MemberLookup, names: NameAllocator): JoinedService {
@@ -131,19 +141,41 @@ function linkProduct(system: System, service: JoinedService, services: readonly 
   }
 }
 
-/** Makes the container that runs a proxy depend on a pool of that proxy. */
+/**
+ * The container that runs a proxy depends on its pools. If the files have none, the pools depend on one further server,
+ * whose service is returned.
+ */
 function linkProxy(
   system: System,
-  pool: ImportedPool,
+  product: ImportedPool['product'],
   pools: ReadonlyMap<ImportedPool, JoinedService>,
-  homes: Homes,
-): void {
-  const { product, place } = pool
-  const behind = new Set([...pools].filter(([other]) => other.product === product).flatMap(([, one]) => unitsOf(one)))
+  { members, homes, names }: Pick<JoinedSystem, 'members' | 'homes' | 'names'>,
+): JoinedService[] {
+  const behind = new Set([...pools.values()].flatMap(unitsOf))
   const candidates = system.units.filter(
     unit => !behind.has(unit) && `${unit.name} ${unit.image}`.includes(product) && !unit.image.includes('exporter'),
   )
-  const proxies = new Set(candidates.flatMap(unit => homes.get(unit) ?? []))
-  if (proxies.size !== 1) return system.omit(place, 'failures of the proxy itself are not modelled')
-  for (const proxy of proxies) addDependency(system, proxy, pools.get(pool)!, { place, declared: 'needed' })
+  const proxies = [...new Set(candidates.flatMap(unit => homes.get(unit) ?? []))]
+  if (proxies.length > 0) {
+    for (const [{ place }, service] of pools) {
+      if (proxies.length === 1) addDependency(system, proxies[0], service, { place, declared: 'needed' })
+      else system.omit(place, 'failures of the proxy itself are not modelled; several containers may run it', [place])
+    }
+    return []
+  }
+  const node = members.add(
+    product,
+    [figures.serverMtbf, figures.repair],
+    'the proxy itself; add `count` if several servers run it',
+  )
+  const [{ place }] = pools.keys()
+  const proxy = {
+    name: names.take(product),
+    place,
+    members: [{ name: node, size: 1 }],
+    servers: [],
+    dependencies: new Map(),
+  }
+  for (const { dependencies } of pools.values()) dependencies.set(proxy, entry(proxy.name, 'hard'))
+  return [proxy]
 }

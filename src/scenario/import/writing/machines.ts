@@ -1,7 +1,7 @@
 import { placeholders } from '../../../base/diagnostics/index.js'
 import { entry, guess, listOf, type OutputEntry, quoted, unlessEmpty } from '../entry.js'
 import { figures } from '../figures.js'
-import { nodeCountOf, zoneCountOf } from '../kubernetes/cluster.js'
+import { nodeCountOf, pinsIn, zoneCountOf } from '../kubernetes/cluster.js'
 import type { ImportedUnit } from '../system.js'
 import type { MemberLookup } from './members.js'
 
@@ -62,6 +62,12 @@ function serversOf({ machines }: MemberLookup): Hosted {
 
 const ONLY_OF_DEPLOYMENTS = /^(strategy|max-surge|max-unavailable|autoscaler)$/
 
+/** Without the key, a StatefulSet might have the usual disks, which are bound to a zone. */
+const unboundVolumeOf = ({ settings }: ImportedUnit): OutputEntry[] =>
+  settings.some(({ key }) => key === 'volume')
+    ? []
+    : [entry('volume', 'regional', undefined, 'no claim binds its pods')]
+
 function clusterOf({
   groups,
   names,
@@ -74,6 +80,23 @@ function clusterOf({
   const zones = zoneCountOf(units)
   const node = names.take('node', count)
   const nodeCount = { ...guess('count', count, placeholders['node-count'].about), name: 'node-count' }
+  const zoneName = zones === 0 ? '' : names.take('zone', zones)
+  const pinnedHosts = pinsIn(units, 'pinnedTo')
+  // `on` cannot name those nodes of a group that are in one zone, so such a zone gets a group of its own.
+  const pools = new Map(
+    pinsIn(units, 'pinnedZone').map((pin, i) => {
+      const size = nodeCountOf(units.filter(unit => unit.pinnedZone === pin))
+      const place = entry('in', `${zoneName}-${i + 1}`)
+      const settings = [guess('count', size, 'nodes in this zone'), place, figures.nodeMtbf, figures.repair]
+      return [pin, entry(names.take(`nodes-in-${pin}`, size), settings)]
+    }),
+  )
+  const hostsOf = ({ pinnedTo, pinnedZone }: ImportedUnit): OutputEntry => {
+    const pool = pools.get(pinnedZone ?? '')?.key
+    if (pinnedTo === undefined)
+      return pool === undefined ? entry('on', node) : entry('on', pool, undefined, 'bound to one zone')
+    return entry('on', `${node}-${pinnedHosts.indexOf(pinnedTo) + 1}`, undefined, 'bound to one host')
+  }
   const settingsOf = (unit: ImportedUnit): readonly OutputEntry[] => {
     const all = unit.settings.map(one =>
       unit.isDaemon && one.key === 'replicas' ? { ...nodeCount, key: one.key } : one,
@@ -85,7 +108,17 @@ function clusterOf({
     const own = workloads.filter(([unit]) => (withNames.has(unit) ? 'stateful-sets' : unit.section) === section)
     return unlessEmpty(
       section,
-      own.map(([unit, { name }]) => entry(name, [entry('on', node), ...settingsOf(unit)], unit.place)),
+      own.map(([unit, { name }]) =>
+        entry(
+          name,
+          [
+            hostsOf(unit),
+            ...settingsOf(unit),
+            ...(section === 'stateful-sets' && zones > 0 ? unboundVolumeOf(unit) : []),
+          ],
+          unit.place,
+        ),
+      ),
     )
   })
   if (kubernetes.some(({ key }) => key === 'stateful-sets')) {
@@ -94,8 +127,8 @@ function clusterOf({
   const zone = [guess('count', zones, 'zones of the cluster'), figures.zoneMtbf, figures.zoneRepair]
   const spread = zones === 0 ? [] : [entry('spread', 'zones')]
   return {
-    zones: zones === 0 ? [] : [entry(names.take('zone', zones), zone)],
-    nodes: [entry(node, [nodeCount, ...spread, figures.nodeMtbf, figures.repair])],
+    zones: zones === 0 ? [] : [entry(zoneName, zone)],
+    nodes: [entry(node, [nodeCount, ...spread, figures.nodeMtbf, figures.repair]), ...pools.values()],
     kubernetes,
   }
 }

@@ -53,7 +53,9 @@ export class MemberLookup {
   keepNames(unit: ImportedUnit): void {
     if (unit.section === 'nodes' || unit.section === 'stateful-sets') return
     this.withNames.add(unit)
-    this.#system.omit(unit.place, `\`${unit.name}\` is written as a StatefulSet, whose pods keep their names`)
+    this.#system.omit(unit.place, `\`${unit.name}\` is written as a StatefulSet, whose pods keep their names`, [
+      unit.place,
+    ])
   }
 
   /** The groups or replicas that a host name reaches from a namespace. */
@@ -88,7 +90,7 @@ export class MemberLookup {
     for (const [i, server] of pool.servers.entries()) {
       for (const member of matched[i]?.length > 0 ? matched[i] : [this.#machine(server)]) {
         if (!members.has(member.name)) members.set(member.name, { member, server })
-        else this.#system.omit(server.place, `\`${member.name}\` is a server of \`${pool.name}\` already`)
+        else this.#system.note(server.place, `\`${member.name}\` is a server of \`${pool.name}\` already`)
       }
     }
     return [...members.values()]

@@ -1,9 +1,9 @@
-import { escapeControls, lineAt, type SourceText, wrap } from '../../../base/diagnostics/index.js'
+import { escapeControls, type SourceText, wrap } from '../../../base/diagnostics/index.js'
 import { DRAFT_OPENING, PLACEHOLDER_MARK as MARK, placeholdersIn } from '../../index.js'
 import { type OutputEntry, quoted } from '../entry.js'
 import type { ImportPlace } from '../place.js'
-import type { ImportOmission, System } from '../system.js'
 import { withNamedValues } from './named-values.js'
+import { byService, type DraftGap, lineOf, listed, type PlacedGap } from './not-modelled.js'
 import type { TracedDraft } from './traced.js'
 
 export interface Printed {
@@ -12,17 +12,22 @@ export interface Printed {
   readonly origins: readonly (ImportPlace | undefined)[]
   /** The number of values to fill in. */
   readonly guesses: number
-  /** What the scenario lacks of the configurations, each with its places. */
+  /** The harmless omissions of the configurations, each with its places. */
   readonly omissions: readonly string[]
+  /** The entries under `not-modelled`. */
+  readonly notModelled: readonly DraftGap[]
 }
 
 const WIDTH = 80
 const COMMENT_COLUMN = 34
 
+const NOT_MODELLED =
+  'The draft lacks these facts, which could make a service less available. No target that depends on such a service passes. Model each fact or judge it harmless, and then set the service to `null` here, in your own file.'
+
 /** The scenario as YAML with comments. */
 export function print(
   entries: readonly OutputEntry[],
-  system: System,
+  { gaps, ignored }: { readonly gaps: readonly PlacedGap[]; readonly ignored: ReadonlySet<string> },
   sources: readonly SourceText[],
   traced: TracedDraft | null,
   remarks: readonly string[],
@@ -48,43 +53,32 @@ export function print(
     if (typeof entry.value !== 'string') page.add('')
     page.addEntry(entry, '', undefined)
   }
-  const ofFiles = (isAddress: boolean): string[] =>
-    listed(
-      system.omissions.filter(one => one.isAddress === isAddress),
-      page,
-    )
-  const omissions = [...ofFiles(true), ...ofFiles(false)]
+  const nameOf = (source: SourceText): string => page.nameOf(source)
+  const harmful = gaps.filter(({ services }) => services.length > 0)
+  if (harmful.length > 0) {
+    page.add('')
+    page.addComment(NOT_MODELLED)
+    page.add('not-modelled:')
+    for (const [service, own] of byService(harmful)) page.addFacts(service, listed(own, nameOf))
+  }
+  const harmless = gaps.filter(({ services }) => services.length === 0)
+  const omissions = listed(harmless, nameOf).map(({ text }) => text)
   const all = [...(traced?.omissions ?? []), ...omissions]
   if (all.length > 0) {
     page.add('')
     page.addComment('Not taken over:')
     for (const omission of all) page.addComment(`- ${omission}`, '', 2)
   }
-  if (system.ignored.size > 0) {
+  if (ignored.size > 0) {
     page.add('')
-    page.addComment(`Ignored, because a scenario has no use for them: ${[...system.ignored].join(', ')}.`)
+    page.addComment(`Ignored, because a scenario has no use for them: ${[...ignored].join(', ')}.`)
   }
   const text = `${page.lines.join('\n')}\n`
-  return { text, origins: page.origins, guesses: placeholdersIn(text), omissions }
+  return { text, origins: page.origins, guesses: placeholdersIn(text), omissions, notModelled: listed(harmful, nameOf) }
 }
 
 const hasGuesses = (entries: readonly OutputEntry[]): boolean =>
   entries.some(({ guessed, value }) => guessed === true || (typeof value !== 'string' && hasGuesses(value)))
-
-const lineOf = ({ source, offset }: ImportPlace): number => lineAt(source, offset) + 1
-
-/** One item for each text and file, in the order of lines. */
-function listed(omissions: readonly ImportOmission[], page: Page): string[] {
-  const files = [...new Set(omissions.map(({ place }) => page.nameOf(place.source)))]
-  return files.flatMap(file => {
-    const own = omissions.filter(({ place }) => page.nameOf(place.source) === file)
-    const lines = new Map<string, Set<number>>()
-    for (const { text, place } of own.sort((a, b) => a.place.offset - b.place.offset)) {
-      lines.set(text, (lines.get(text) ?? new Set<number>()).add(lineOf(place)))
-    }
-    return [...lines].map(([text, numbers]) => escapeControls(`${file}:${[...numbers].join(', ')}: ${text}`))
-  })
-}
 
 class Page {
   readonly lines: string[] = []
@@ -135,6 +129,13 @@ class Page {
     }
     if (inline === null && typeof value !== 'string')
       for (const inner of value) this.addEntry(inner, `${indent}  `, place)
+  }
+
+  /** YAML reads a line break between quotes as a blank. */
+  addFacts(service: string, facts: readonly DraftGap[]): void {
+    this.add(`  ${quoted(service)}:`)
+    for (const { text } of facts)
+      for (const line of wrap(`- ${JSON.stringify(text)}`, WIDTH - 4, 2)) this.add(`    ${line}`)
   }
 
   #commentOf({ place, note, guessed }: OutputEntry): string {

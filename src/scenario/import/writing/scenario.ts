@@ -1,12 +1,14 @@
 import { placeholders } from '../../../base/diagnostics/index.js'
 import { entry, guess, listOf, type OutputEntry, quoted, unlessEmpty } from '../entry.js'
+import { figures } from '../figures.js'
 import { MANAGED_AVAILABILITY } from '../managed-services.js'
 import { mongos } from '../products/mongodb.js'
 import { LARGEST_GROUP, type ProductServer, protocolOf } from '../products/product.js'
 import type { ImportedPool, System } from '../system.js'
 import type { JoinedSystem } from './join.js'
 import { machinesOf } from './machines.js'
-import { type JoinedService, sizeOf, unitsOf } from './service.js'
+import { ABSENT } from './providers.js'
+import { allUnitsOf, type JoinedService, sizeOf, unitsOf } from './service.js'
 import { detachTools, entriesOf } from './targets.js'
 import type { TracedDraft } from './traced.js'
 import { signOfCluster } from './unknown-cluster.js'
@@ -79,7 +81,8 @@ function trialsFor({ units }: System, services: readonly JoinedService[]): numbe
 
 function serviceOf(joined: JoinedSystem, system: System, service: JoinedService): OutputEntry {
   const { name, place, members, pool, dependencies, product, parts, provider } = service
-  if (provider !== undefined) return entry(name, [MANAGED_AVAILABILITY], place, provider)
+  if (provider !== undefined)
+    return entry(name, [provider === ABSENT ? figures.provider : MANAGED_AVAILABILITY], place, provider)
   const needed = [...dependencies.values()]
   const settings = [
     parts === undefined
@@ -174,7 +177,7 @@ function balancerOf(
     'health-check': hasPods(service) && 'checks of pods by a proxy are not modelled; readiness decides',
     sticky: hasPrimary && 'its users are not kept with a server, because the primary takes all requests',
   }
-  for (const why of balancer.flatMap(({ key }) => reasons[key] || [])) system.omit(place, why)
+  for (const why of balancer.flatMap(({ key }) => reasons[key] || [])) system.omit(place, why, [place])
   const kept = balancer.filter(({ key }) => !reasons[key])
   return entry('balancer', [entry('policy', [entry(product, [...policy, entry('servers', service.servers)])]), ...kept])
 }
@@ -183,7 +186,7 @@ function balancerOf(
 function updatesOf({ members, services }: JoinedSystem): OutputEntry[] {
   return [...members.groups].flatMap(([unit, { name }], i) => {
     if (unit.update === undefined) return []
-    const home = services.find(service => [...unitsOf(service), ...(service.joined ?? [])].includes(unit))!
+    const home = services.find(service => allUnitsOf(service).includes(unit))!
     const when = [
       entry('at', `${24 * (i % 5) + 9 + (Math.floor(i / 5) % 8)}h`),
       entry('every', home.product === undefined ? '7d' : '730h'),
@@ -194,7 +197,11 @@ function updatesOf({ members, services }: JoinedSystem): OutputEntry[] {
       return [{ ...entry(`update-${name}`, [...when, ...settings], undefined, note), off }]
     }
     if (unit.section !== 'nodes') return updateOf(entry('rollout', quoted(name)))
-    const restart = entry('restart', [entry('members', quoted(name)), ...unit.update])
+    const drain =
+      home.pool === undefined
+        ? entry('drain', true, undefined, 'Swarm stops routing to a container first')
+        : guess('drain', 'false', 'true if you tell the proxy first')
+    const restart = entry('restart', [entry('members', quoted(name)), ...unit.update, drain])
     return updateOf(entry('service', quoted(home.name)), restart)
   })
 }
@@ -207,7 +214,7 @@ function trafficOf(services: readonly JoinedService[], system: System): OutputEn
     const { name, pool } = service
     if (pool === undefined) return []
     const off = sizeOf(service) > room
-    if (off) system.omit(pool.place, 'the balancer has no effect until its workload is uncommented')
+    if (off) system.omit(pool.place, 'the balancer has no effect until its workload is uncommented', [pool.place])
     else room -= sizeOf(service)
     const settings = [
       entry('to', quoted(name)),

@@ -15,7 +15,7 @@ export interface JoinedService {
   readonly product?: ProductService
   /** A service for each member, because one that counts its members has the pods of one workload. */
   readonly parts?: readonly string[]
-  /** Of a managed service, which has no members: what it is. */
+  /** Of a managed service or one that the files lack, which has no members: what it is. */
   readonly provider?: string
   /** Units that only the protocol names. */
   readonly joined?: readonly ImportedUnit[]
@@ -24,6 +24,8 @@ export interface JoinedService {
 export const unitsOf = ({ members }: Pick<JoinedService, 'members'>): ImportedUnit[] => [
   ...new Set(members.flatMap(({ unit }) => unit ?? [])),
 ]
+
+export const allUnitsOf = (service: JoinedService): ImportedUnit[] => [...unitsOf(service), ...(service.joined ?? [])]
 
 export const sizeOf = ({ members }: Pick<JoinedService, 'members'>): number =>
   members.reduce((sum, { size }) => sum + size, 0)

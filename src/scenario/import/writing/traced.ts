@@ -8,6 +8,7 @@ import type { TracedPart } from '../traces/parts.js'
 import { sizeOfAll } from '../traces/span-node.js'
 import type { TracedRoute, TracedSystem } from '../traces/system.js'
 import type { JoinedSystem } from './join.js'
+import type { DraftGap } from './not-modelled.js'
 import { type Question, questionsOf, type Replicated } from './questions.js'
 import { isDecided, routeOf } from './routes.js'
 import { type JoinedService, sizeOf, unitsOf } from './service.js'
@@ -19,7 +20,9 @@ export interface TracedDraft {
   readonly routes: readonly OutputEntry[]
   readonly services: readonly OutputEntry[]
   readonly questions: readonly Question[]
+  /** The harmless ones. */
   readonly omissions: readonly string[]
+  readonly gaps: readonly DraftGap[]
   /** The number of spans of the routes. The omissions count all others. */
   readonly usedSpans: number
   /** The dependencies of the routes, without their entries, and how many of them failures have decided. */
@@ -48,7 +51,9 @@ export function tracedDraftOf(
     own.filter(({ isRented }) => !isRented).map(part => [part, members.names.take(nameOf(part), countOf(part))]),
   )
   const mainEntry = traced.routes[0].needs[0].part
-  const routeNames = traced.routes.map(({ label, needs }) => {
+  let numbered = 0
+  const routeNames = traced.routes.map(({ label, isMasked, needs }) => {
+    if (isMasked) return names.take(`route-${++numbered}`)
     const words = `${needs[0].part === mainEntry && /[^A-Z]/.test(label) ? '' : nameOf(needs[0].part)} ${label.replace(/\/$/, '/root').replace(/\*$/, 'any') || 'requests'}`
     return names.take(words.toLowerCase().replace(/[^\p{L}\p{N}]+/gu, '-'))
   })
@@ -72,6 +77,7 @@ export function tracedDraftOf(
     .flatMap(replicatedOf)
     .sort((a, b) => a.count - b.count)
   const hosts = traced.parts.filter(part => !isKept(part) && !workloads.has(part)).length
+  const gaps = [...gapsOfRoutes(traced, kept, routeNames), ...own.flatMap(part => sharedHostsOf(part, nameOf(part)))]
   return {
     entry: nameOf(mainEntry),
     nodes: [...nodeNames].map(([part, name]) => nodeOf(name, part)),
@@ -88,14 +94,13 @@ export function tracedDraftOf(
     ),
     questions: questionsOf(traced, nameOf, { undecided, replicated, hasUnplaced: nodeNames.size > 0 }),
     omissions: [
-      ...[...traced.leftOut, ...rareRoutes(traced, kept)].map(leftOutText),
-      ...traced.doubts,
-      ...doubtsOfRoutes(kept, routeNames),
+      ...gaps.flatMap(({ text, services }) => (services.length === 0 ? text : [])),
       ...own
         .filter(({ foldedHosts }) => foldedHosts > 0)
         .map(part => `${part.foldedHosts} rarely called hosts are one provider, \`${nameOf(part)}\``),
       ...(hosts > 0 ? [`${counted(hosts, 'host')} that these routes do not reach`] : []),
     ],
+    gaps: gaps.filter(({ services }) => services.length > 0),
     usedSpans: sizeOfAll(kept),
     dependencies: needs.length,
     decided: needs.length - undecided.length,
@@ -109,7 +114,7 @@ const linesOf = (entries: readonly OutputEntry[]): number =>
 const countOf = ({ replicas }: TracedPart): number => (replicas.alive > 1 ? replicas.alive : 0)
 
 function nodeOf(name: string, { kind, replicas }: TracedPart): OutputEntry {
-  const { alive, seen, hosts, mayBeWorkers } = replicas
+  const { alive, seen, mayBeWorkers } = replicas
   const isStore = kind !== 'service' && kind !== 'host'
   const settings = [
     ...(alive > 1 ? [entry('count', alive)] : []),
@@ -119,7 +124,6 @@ function nodeOf(name: string, { kind, replicas }: TracedPart): OutputEntry {
   if (kind !== 'service') return guess(name, settings, 'the members that clients name')
   const notes = [
     ...(mayBeWorkers ? ['these may be workers of one replica'] : []),
-    ...(hosts > 0 && hosts < alive ? [`they share ${counted(hosts, 'host')}`] : []),
     ...(seen > alive ? [`${seen} ids seen`] : []),
   ]
   return { ...entry(name, settings, undefined, notes.join('; ') || undefined), guessed: mayBeWorkers }
@@ -140,15 +144,34 @@ function noteOf({ kind, system, address, foldedHosts }: TracedPart): string | un
     : `${system || kind}${address && ` at ${address}`}`
 }
 
-function doubtsOfRoutes(routes: readonly TracedRoute[], names: readonly string[]): string[] {
-  const merged = routes.flatMap(({ spellings }, r) =>
-    spellings > 1 ? `${spellings} paths or names are merged into the route \`${names[r]}\`` : [],
-  )
-  const withoutSuccess = routes.flatMap(({ hasSuccess }, r) => (hasSuccess ? [] : names[r]))
-  if (withoutSuccess.length === 0) return merged
+function sharedHostsOf({ replicas: { alive, hosts } }: TracedPart, name: string): DraftGap[] {
+  const text = `the ${alive} replicas of \`${name}\` share ${counted(hosts, 'host')}, but here they fail independently`
+  return hosts > 0 && hosts < alive ? [{ text, services: [name] }] : []
+}
+
+/** What the traces leave out or leave open, each with the routes that may need more than the draft says. */
+function gapsOfRoutes(traced: TracedSystem, routes: readonly TracedRoute[], names: readonly string[]): DraftGap[] {
+  const where = (test: (route: TracedRoute) => boolean): string[] =>
+    routes.flatMap((route, r) => (test(route) ? names[r] : []))
+  const shareOf = ({ needs }: TracedRoute, part: TracedPart): number =>
+    needs.find(need => need.part === part)?.share ?? 0
+  const withoutSuccess = where(({ hasSuccess }) => !hasSuccess)
+  const unfinished = `no request is known to have succeeded for ${namesOf(withoutSuccess)}, so later calls may be missing`
   return [
-    ...merged,
-    `no request is known to have succeeded for ${namesOf(withoutSuccess)}, so later calls may be missing`,
+    ...[...traced.leftOut, ...rareRoutes(traced, routes)].map(one => ({
+      text: leftOutText(one),
+      services: where(route => (one.undercounts ?? []).some(part => shareOf(route, part) < 1)),
+    })),
+    ...traced.doubts.map(({ text, parts }) => ({
+      text,
+      services: where(route => parts?.some(part => shareOf(route, part) > 0) ?? true),
+    })),
+    ...routes.flatMap(({ spellings }, r) =>
+      spellings > 1
+        ? { text: `${spellings} paths or names are merged into the route \`${names[r]}\``, services: [] }
+        : [],
+    ),
+    ...(withoutSuccess.length === 0 ? [] : [{ text: unfinished, services: withoutSuccess }]),
   ]
 }
 
