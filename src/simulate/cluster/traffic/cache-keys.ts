@@ -1,15 +1,27 @@
 /** How the caches of members gain keys from their fetches and from replicas, and how they lose them. */
-import { copiesCache } from '../../../scenario/index.js'
+import { copiesCache, isCacheAside } from '../../../scenario/index.js'
 import { blockersOf, isLive } from '../fleet/nodes.js'
 import { memberOn, nodeOf, servicesOn } from '../fleet/placement.js'
 import { areLinked } from '../network/cuts.js'
 import type { MemberIndex, NodeIndex, ServiceIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
 import { copyOfCache, emptyCache, lookUp } from './member-cache.js'
-import type { CacheMiss, PoolState } from './state.js'
+import type { CacheMiss, PoolState, RequestState } from './state.js'
 
 export const keysHeld = ({ members }: PoolState): number =>
   members.reduce((all, { cache }) => all + (cache?.names.length ?? 0), 0)
+
+/**
+ * Where the fallback of a failed request will store its key; null if it did not go to a cache. An open breaker would
+ * reject that write too. Without a healthy member to ask, the first one stands for the one that returns.
+ */
+export function findUnansweredCache({ plan }: World, request: RequestState, error: string): CacheMiss | null {
+  const workload = plan.scenario.workloads[request.workload]
+  if (error === 'circuit-open') return null
+  if (workload.forwards !== undefined) return request.miss ?? null
+  if (!isCacheAside(workload, plan.scenario.services[workload.service])) return null
+  return { service: workload.service, member: Math.max(0, request.last), key: request.key }
+}
 
 /** Stores a key that node `from` has fetched, in the member that missed it and in its replicas. */
 export function storeKey(world: World, { service: s, member, key }: CacheMiss, from: NodeIndex): void {

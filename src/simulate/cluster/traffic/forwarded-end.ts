@@ -3,6 +3,7 @@ import type { ChargeSets } from '../../tallies/index.js'
 import { FORWARDED } from '../world/events.js'
 import type { ServiceIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
+import { findUnansweredCache } from './cache-keys.js'
 import { explainFailure } from './charging.js'
 import { areDependenciesUp } from './dependencies.js'
 import { faultThatHits } from './errors.js'
@@ -16,7 +17,8 @@ import type { RequestState } from './state.js'
 export function noteForwardedOver(world: World, child: RequestState, error: string): void {
   const request = world.state.requests[child.parent!]
   const { service: s } = world.plan.scenario.workloads[request.workload]
-  if (child.miss || request.miss) request.miss = child.miss ?? null
+  const miss = error === '' ? child.miss : findUnansweredCache(world, child, error)
+  if (miss || request.miss) request.miss = miss ?? null
   const own = error === '' ? errorOfService(world, s) : ''
   const { up, charges } = world.state.services[s]
   const { service: member } = world.plan.scenario.workloads[child.workload]

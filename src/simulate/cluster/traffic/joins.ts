@@ -1,9 +1,9 @@
 import type { ChargeSets } from '../../tallies/index.js'
 import { JOINED } from '../world/events.js'
 import type { World } from '../world/world.js'
-import { storeKey } from './cache-keys.js'
+import { findUnansweredCache, storeKey } from './cache-keys.js'
 import { causesOfMiss, explainFailure, jointCauses } from './charging.js'
-import type { CallFailure, Calling, Callings, CallOf, Join, RequestState } from './state.js'
+import type { CacheMiss, CallFailure, Calling, Callings, CallOf, Join, RequestState } from './state.js'
 import { noteHeldWorker } from './symptoms.js'
 
 /** The end of requests that belong to a call between services. */
@@ -42,12 +42,19 @@ function followChain(world: World, request: RequestState, of: CallOf, error: str
   if (world.plan.scenario.workloads[join.workload].hasFallback && (failed || miss !== null)) {
     const own = miss === null ? ofFailure : causesOfMiss(world, miss.service, of.node)
     const sets = jointCauses(earlier, own)
-    join.chain = { isDue: true, key: request.key, sets, misses: miss === null ? misses : [...misses, miss] }
+    const lacking = failed ? findUnansweredCache(world, request, error) : miss
+    join.chain = { isDue: true, key: request.key, sets, misses: lacking === null ? misses : [...misses, lacking] }
   } else if (failed) {
     failCall(calling, join, isLate(request, error), jointCauses(earlier, ofFailure))
   } else {
-    for (const missed of misses) storeKey(world, missed, of.node)
+    for (const missed of misses) storeKey(world, atLeader(world, missed), of.node)
   }
+}
+
+/** Clients write to the member that leads by now. */
+function atLeader(world: World, miss: CacheMiss): CacheMiss {
+  const { leader } = world.state.services[miss.service]
+  return leader < 0 ? miss : { ...miss, member: leader }
 }
 
 /** Records that a call has failed with all its fallbacks. The first such call fails its job, unless it is optional. */
