@@ -47,9 +47,9 @@ export class WeightedTally {
   }
 
   /** The sum as a summary. Counts of latencies are rounded to whole numbers, and other counts are not. */
-  summary(requests = this.#requests): WorkloadSummary {
+  summary(): WorkloadSummary {
     return {
-      requests: Math.max(requests, this.#failed),
+      requests: Math.max(this.#requests, this.#failed),
       failed: this.#failed,
       errors: [...this.#errors].sort(([a], [b]) => byText(a, b)).map(([kind, count]) => ({ kind, count })),
       latency: this.#latency.whole(),

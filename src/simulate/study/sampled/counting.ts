@@ -42,6 +42,8 @@ export interface ChangeAim {
   readonly most: number
   /** The requests that follow such a change on average, over those up to `until` at the load of its end. */
   readonly laterLoad: number
+  /** The requests of all clients in a microsecond, at its end. */
+  readonly rate: number
 }
 
 export interface ReplayCost {
@@ -124,7 +126,7 @@ export function* countChange(world: World, aim: ChangeAim): Steps<CountedRequest
   // Time that no window stands for must be counted here.
   run.extrapolateTo(owns)
   if (run.failing.some(share => share >= COLLAPSED))
-    run.assumeFailuresFor(Math.max(0, (until - to) * aim.laterLoad - (Math.max(run.at, owns) - to)))
+    run.assumeFailuresOf(aim.rate * Math.max(0, (until - to) * aim.laterLoad - (Math.max(run.at, owns) - to)))
   return yield* finish(Math.max(run.at, owns), stopped(true))
 }
 
@@ -227,9 +229,13 @@ class CountedRun {
     for (const [w, part] of this.#last.entries()) this.#sums[w].add(part, (time - this.at) / this.lastStep)
   }
 
-  /** Adds the failures of the last step for a further time. Its latencies are left out, because they would count as measured. */
-  assumeFailuresFor(time: number): void {
-    this.#assumed = this.#last.map(part => new WeightedTally().add(onlyFailures(part), time / this.lastStep).summary())
+  /**
+   * Lets so many further requests of clients fail as those of the last step did. More may have ended in that step than
+   * arrived, so its length is no measure. Its latencies are left out, because they would count as measured.
+   */
+  assumeFailuresOf(requests: number): void {
+    const weight = requests / Math.max(1, requestsOfClients(this.#world.plan, this.#last))
+    this.#assumed = this.#last.map(part => new WeightedTally().add(onlyFailures(part), weight).summary())
     for (const [w, part] of this.#assumed.entries()) this.#sums[w].add(part, 1)
   }
 

@@ -69,6 +69,7 @@ export function drawChange(strata: Strata, stratum: ChangeStratum, k: number, st
     isUncaused,
     most,
     laterLoad: meanLaterRequests(strata, stratum, most) / ((until - to) * strata.levels.rateAt(to) || Infinity),
+    rate: strata.levels.rateAt(to),
     next: settled ? { usual: settled.usual, keys: settled.keys } : null,
   }
   return { replay, size: strata.sizeOfChange(change) }

@@ -56,6 +56,14 @@ export function eventsOfSample({ sample }: { readonly sample?: TrafficSample }):
 
 const isOfState = ({ stratum }: StratumError): boolean => stratum instanceof StateStratum
 
+/** Shrinks the failures of some strata as `weighTrials` does, where those of all exceed the requests that were sent. */
+function withinSent(sample: TrafficSample, w: number, parts: readonly StratumError[]): StratumError[] {
+  const { levels, courses } = sample.strata
+  const sent = courses.length * levels.ofWorkloads[levels.profile.workloads.indexOf(w)]
+  const { failed } = errorInSample(sample, { workload: w })
+  return parts.map(part => (failed > sent ? { ...part, failed: (part.failed / failed) * sent } : part))
+}
+
 function describeWorkload(sample: TrafficSample, w: number): SampledWorkload {
   const error = errorInSample(sample, { workload: w })
   const ofStates = error.parts.filter(isOfState)
@@ -64,8 +72,8 @@ function describeWorkload(sample: TrafficSample, w: number): SampledWorkload {
   const shareIn = (variance: number): number => variance / (trials + error.variance || 1)
   return {
     id: sample.strata.plan.scenario.workloads[w].id,
-    settled: sum(ofStates.map(({ failed }) => failed)),
-    changes: sum(ofChanges.map(({ failed }) => failed)),
+    settled: sum(withinSent(sample, w, ofStates).map(({ failed }) => failed)),
+    changes: sum(withinSent(sample, w, ofChanges).map(({ failed }) => failed)),
     variance: {
       trials: shareIn(trials),
       settled: shareIn(sum(ofStates.map(({ variance }) => variance))),
@@ -88,7 +96,9 @@ function describeService(sample: TrafficSample, s: number): SampledService {
   const isOwn = (_: unknown, i: number): boolean => scenario.workloads[clients[i]].service === s
   const byWorkload = clients
     .filter(isOwn)
-    .map(w => new Map(errorInSample(sample, { workload: w }).parts.map(one => [one.stratum, one])))
+    .map(
+      w => new Map(withinSent(sample, w, errorInSample(sample, { workload: w }).parts).map(one => [one.stratum, one])),
+    )
   const figuresFor = (stratum: AnyStratum): Figures => {
     const errors = byWorkload.flatMap(all => all.get(stratum) ?? [])
     return { rates: stratum.rates.filter(isOwn), errors, failed: sum(errors.map(({ failed }) => failed)) }

@@ -25,13 +25,21 @@ export function weighTrials(strata: Strata, trials: readonly TrialSummary[]): Tr
   return trials.map((trial, t) => ({
     ...trial,
     services: t === 0 ? withStrains(strata, trial) : trial.services,
-    workloads: plan.scenario.workloads.map((_, w) =>
-      ofTrials[t]
-        .reduce((all, [whole, share]) => all.add(whole[w], share), new WeightedTally())
-        // The requests of clients are known, also where strata have no simulation.
-        .summary(levels.ofWorkloads[levels.profile.workloads.indexOf(w)]),
-    ),
+    workloads: plan.scenario.workloads.map((_, w) => {
+      const all = ofTrials[t]
+        .reduce((tally, [whole, share]) => tally.add(whole[w], share), new WeightedTally())
+        .summary()
+      // The requests of clients are known, also where strata have no simulation.
+      const sent = levels.ofWorkloads[levels.profile.workloads.indexOf(w)]
+      return sent === undefined ? all : withRequests(all, sent)
+    }),
   }))
+}
+
+/** By the error of the sample, more requests may seem to fail than were sent. All counts then shrink alike. */
+function withRequests(summary: WorkloadSummary, requests: number): WorkloadSummary {
+  if (summary.failed <= requests) return { ...summary, requests }
+  return { ...new WeightedTally().add(summary, requests / summary.failed).summary(), requests, failed: requests }
 }
 
 /**

@@ -1,0 +1,13 @@
+import { expect, it } from 'vitest'
+import { cached, figuresOf } from '../../support/overload.js'
+
+it.each([1, 2, 3])('a sampled collapse fails no more requests than are sent, with seed %i', async seed => {
+  const top = `seed: ${seed}\nhorizon: 30d\ntrials: 1\ntraffic: { sampled: { requests: 100000 } }`
+  const { result, requests, failed } = await figuresOf(cached({ top }))
+  const sent = 100 * 30 * 86_400
+  expect(requests).toBe(sent)
+  expect(failed).toBeGreaterThan(0.99 * sent)
+  const { workloads, services } = result.sampled
+  for (const count of [failed, workloads[0].changes, services[0].transients[0].failed])
+    expect(Math.round(count)).toBeLessThanOrEqual(sent)
+})
