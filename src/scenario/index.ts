@@ -268,7 +268,7 @@ export {
   overloadedBy,
   timeAt,
 } from './traffic/fallbacks.js'
-export { copiesCache, dividesKeys, hashesKeys, keepsKeys } from './traffic/key-use.js'
+export { copiesCache, dividesKeys, hashesKeys, keepsKeys, routesByShard } from './traffic/key-use.js'
 export { uncalledDependencies } from './traffic/needed-calls.js'
 export { namedPolicy, policyTraits, retryRule } from './traffic/policy-traits.js'
 export type * from './traffic/requests.js'

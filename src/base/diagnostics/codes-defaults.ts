@@ -97,13 +97,6 @@ export const defaultPages: readonly CodePage[] = [
     'The policy takes its weights from `servers`, and not from the `speed` of the nodes. With equal weights it is plain round robin. Write the weights in the file, and `--balancers` keeps them for every policy.',
   ),
   warningPage(
-    'S352',
-    'requests ignore shards',
-    'Without `replication`, `shards` only says when a key is unavailable. The balancer still sends a request to any member. So every cache must hold all keys, and a hot key overloads no member. With `balancer: consistent-hashing`, each key goes to one member.',
-    served(', shards: 8, replicas: 1', ', keys: 1000', ANSWERED),
-    served(', shards: 8, replicas: 1, balancer: consistent-hashing', ', keys: 1000', ANSWERED),
-  ),
-  warningPage(
     'S353',
     'a cache begins empty',
     'A cache begins with the keys that earlier requests would have left in it. Those are not known where the keys come from a file of arrivals. So the first requests all miss, which can overload a system that has no fault. Write a `warmup` in which the cache fills. Stating `warmup: 0s` ends the warning too.',

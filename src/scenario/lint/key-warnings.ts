@@ -3,7 +3,6 @@ import { say } from '../../base/diagnostics/index.js'
 import type { Root } from '../language/root.js'
 import type { Scenario, Workload } from '../scenario.js'
 import { keySourcesOf } from '../traffic/fallbacks.js'
-import { dividesKeys } from '../traffic/key-use.js'
 import type { Warn } from './warn.js'
 
 const hasRecordedKeys = ({ arrivals }: Workload): boolean => arrivals?.kind === 'replay' && arrivals.keys !== null
@@ -11,21 +10,11 @@ const hasRecordedKeys = ({ arrivals }: Workload): boolean => arrivals?.kind === 
 export function warnOfKeys(root: Root, scenario: Scenario, warn: Warn): void {
   const { services, workloads } = scenario
   for (const [s, { name, namePlace }] of root.services.entries()) {
-    const { sharding, replication, cache, members } = services[s]
-    if (sharding === undefined && cache === undefined) continue
+    if (services[s].cache === undefined) continue
     const sources = workloads
       .flatMap(({ service }, w) => (service === s ? keySourcesOf(scenario, w) : []))
       .map(w => workloads[w])
-    const isDivided = sharding !== undefined && sharding.replicas < members.length && replication === undefined
-    if (isDivided && !dividesKeys(services[s]) && sources.some(one => one.keys !== undefined || hasRecordedKeys(one))) {
-      warn(
-        'S352',
-        namePlace,
-        say`requests ignore the ${'shards'} of ${name}: any member gets any key, so caches and hot keys are not divided`,
-        [say`write ${'balancer: consistent-hashing'} to send each key to one member`],
-      )
-    }
-    if (cache !== undefined && root.warmup === null && sources.some(hasRecordedKeys)) {
+    if (root.warmup === null && sources.some(hasRecordedKeys)) {
       warn('S353', namePlace, say`the cache of ${name} begins without the keys that come from a file of arrivals`, [
         say`write a ${'warmup'} in which it fills`,
       ])

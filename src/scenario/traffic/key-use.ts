@@ -10,6 +10,10 @@ export const hashesKeys = ({ balancer }: Service): boolean => balancer !== null 
 /** Whether the requests with one key go to one member, by a hash or by a cookie. */
 export const dividesKeys = (service: Service): boolean => hashesKeys(service) || service.balancer?.sticky === true
 
+/** Whether a request goes only to the members that hold its key. With `replication`, any member coordinates it. */
+export const routesByShard = ({ sharding, replication, members }: Service): boolean =>
+  sharding !== undefined && sharding.replicas < members.length && replication === undefined
+
 /** Whether the members of a service may keep something for a key. */
 export const keepsKeys = ({ cache, sharding, replication, redundancy }: Service): boolean =>
   (cache ?? sharding ?? replication) !== undefined || isProtocol(redundancy)

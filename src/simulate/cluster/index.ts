@@ -92,6 +92,7 @@ export type { HostedService } from './services/protocols.js'
 export { LoadProfile, type Rates } from './traffic/load-profile.js'
 export { seesClosedPorts } from './traffic/policy-of.js'
 export { causeOfRequest, failoversAt } from './traffic/request-causes.js'
+export { sharesOfShards } from './traffic/shard-shares.js'
 export {
   copyForRequests,
   endMeasuring,

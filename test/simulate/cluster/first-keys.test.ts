@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { codesOf, failedShareOf, printedBy, runOf } from '../../support/request-runs.js'
+import { failedShareOf, runOf } from '../../support/request-runs.js'
 
 describe('a cache begins warm', () => {
   // A miss needs the database for 50 ms, and that can do 40 of the 100 requests a second.
@@ -44,18 +44,4 @@ expect: [availability(shop) >= 90%]`
   it.each(['', 'depends-on: [{ db: 10% }],'])('fails 5% of the requests in half of the time: %s', async dependency => {
     expect(failedShareOf(await runOf(shop(dependency)))).toBeCloseTo(0.05, 1.7)
   })
-
-  it('is advised as a dependency with a share', async () => {
-    expect(await printedBy('validate a.yaml', shop(''))).toContain('depends-on: { db: 10% }')
-  })
-})
-
-it.each([
-  ['', ['S352']],
-  ['balancer: consistent-hashing', []],
-])('shards that do not divide the keys of requests get a warning: %s', async (balancer, codes) => {
-  const result = await runOf(`horizon: 1s\ntrials: 1\nnodes: { n: { count: 3 } }
-services: { s: { on: n, shards: 48, replicas: 1, ${balancer} } }
-workload: { users: { to: s, arrivals: 5/s, keys: 100 } }`)
-  expect(codesOf(result).filter(code => code === 'S352')).toEqual(codes)
 })

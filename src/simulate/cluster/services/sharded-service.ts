@@ -165,7 +165,11 @@ export function replicasOfKey(world: World, s: ServiceIndex, sharding: Sharding,
 }
 
 function copysetOfKey({ shared }: Placed, sharding: Sharding, key: number | string): number {
-  const number = typeof key === 'number' ? key : [...key].reduce((h, c) => Math.imul(h, 31) + c.codePointAt(0)!, 0)
-  const shard = tokenOf(number) % sharding.shards
+  const shard = shardOfKey(sharding, key)
   return shared?.copysetOf[shard] ?? shard
 }
+
+export const shardOfKey = ({ shards }: Sharding, key: number | string): number => tokenOf(numberOfKey(key)) % shards
+
+export const numberOfKey = (key: number | string): number =>
+  typeof key === 'number' ? key : [...key].reduce((h, c) => Math.imul(h, 31) + c.codePointAt(0)!, 0)

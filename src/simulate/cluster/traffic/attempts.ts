@@ -5,6 +5,7 @@ import {
   type Release,
   withoutTried,
 } from '../../../algorithms/balancers/index.js'
+import { routesByShard } from '../../../scenario/index.js'
 import { countSent, countWait } from '../../tallies/index.js'
 import { transmit, transmitOn } from '../network/sending.js'
 import { CONNECT, REQUEST, RETRY } from '../world/events.js'
@@ -22,6 +23,7 @@ import { choose, hostOf, type PolicyHost, plainRuleFor, servePolicy } from './po
 import { memberFor } from './replicated/access.js'
 import { leaderFor } from './roles.js'
 import { type Route, routeOf, targetOf } from './routes.js'
+import { pickReplica } from './shard-routing.js'
 import type { RequestState } from './state.js'
 import { taskOf } from './task.js'
 import { hasTimer, startTimer, stopTimer } from './timeouts.js'
@@ -117,6 +119,7 @@ function balance(world: World, route: Route, host: PolicyHost, r: RequestIndex, 
 
 /** A retry that remembers where the request has been does not follow the cookie. */
 function pickMember(world: World, route: Route, host: PolicyHost, request: RequestState): Choice {
+  if (routesByShard(route.service)) return pickReplica(world, route, host, request)
   const kept = host.isSticky && request.tried.length === 0 ? followCookie(world, route, request) : null
   if (kept !== null) return kept
   if (route.byLatency === null) return choose(world, host, request)

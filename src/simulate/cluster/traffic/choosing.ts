@@ -5,7 +5,11 @@ import type { MemberIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
 import { callerOf } from './place.js'
 import type { Route } from './routes.js'
-import type { Routed } from './state.js'
+import type { MemberState, Routed } from './state.js'
+
+/** Whether neither a health check nor an operator keeps new requests from a member. */
+export const isOffered = ({ eligible, drainedBy = -1, weightlessBy = -1 }: MemberState): boolean =>
+  eligible && drainedBy < 0 && weightlessBy < 0
 
 /** The next member in turn that `isAble` accepts, among the nearest such ones if the service asks for that; -1 if there is none. */
 export function nextAble(

@@ -3,19 +3,21 @@
  * the original is counted. It ends with the first good answer, or with its own error once both have failed.
  */
 
+import { routesByShard } from '../../../scenario/index.js'
 import { isPaused } from '../fleet/nodes.js'
 import type { RequestIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
 import { endAttemptOf } from './attempt-end.js'
 import { send } from './attempts.js'
 import { isBreakerClosed } from './call-breakers.js'
-import { nextAble } from './choosing.js'
+import { isOffered, nextAble } from './choosing.js'
 import { close, counts, finish, hasTwin } from './finishing.js'
 import { childOf } from './forwarded.js'
 import { forwardTo } from './forwarding.js'
 import { callerOf } from './place.js'
 import { openEntry } from './request-start.js'
 import { type Route, routeOf } from './routes.js'
+import { replicasByKey } from './shard-routing.js'
 import type { RequestState } from './state.js'
 import { startTimer } from './timeouts.js'
 
@@ -55,10 +57,9 @@ function otherMember(world: World, route: Route, request: RequestState): number 
       m => workload.forwards![m] !== asked && world.state.services[service.of![m]].up,
     )
   }
-  return nextAble(world, route, request, m => {
-    const { eligible, drainedBy = -1, weightlessBy = -1 } = pool.members[m]
-    return m !== request.last && eligible && drainedBy < 0 && weightlessBy < 0
-  })
+  const holders = routesByShard(service) ? replicasByKey(world, route.s, request.key) : null
+  const isAble = (m: number): boolean => m !== request.last && isOffered(pool.members[m])
+  return holders === null ? nextAble(world, route, request, isAble) : (holders.find(isAble) ?? -1)
 }
 
 export function endTwin(world: World, r: RequestIndex, request: RequestState, error: string): void {

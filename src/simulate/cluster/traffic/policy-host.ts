@@ -12,7 +12,7 @@ import {
   type Retry,
 } from '../../../algorithms/balancers/index.js'
 import type { Stream } from '../../../base/random/index.js'
-import { ratesByZone, type Scenario, zoneOfDomain, zoneOfNode } from '../../../scenario/index.js'
+import { ratesByZone, routesByShard, type Scenario, zoneOfDomain, zoneOfNode } from '../../../scenario/index.js'
 import { nodeOf } from '../fleet/placement.js'
 import { domainOfEndpoint } from '../network/links.js'
 import { transmit } from '../network/sending.js'
@@ -43,7 +43,7 @@ export interface PolicyHost extends HostedPolicy {
   readonly picks: Stream
   /** Whether the policy may ask for calls or probes. */
   readonly active: boolean
-  /** Null unless the policy is a plain rule that ignores keys, cookies and earlier attempts. With several instances, it is that of the first. */
+  /** Null unless the policy is a plain rule that ignores keys, shards, cookies and earlier attempts. With several instances, it is that of the first. */
   readonly plain: PlainRule | null
   /** The same for each instance; null for one instance. */
   readonly plainInstances: readonly (PlainRule | null)[] | null
@@ -71,7 +71,7 @@ function newHost(world: World, s: ServiceIndex): PolicyHost {
   const active = policy.due !== undefined || probes !== null
   const each = service.balancer!.instances === undefined ? null : (state as InstancesState<object>).each
   const findPlain = (own: object): PlainRule | null =>
-    isSticky || remembersTried ? null : plainRuleOf(policy.name, own)
+    isSticky || remembersTried || routesByShard(service) ? null : plainRuleOf(policy.name, own)
   return {
     ...hosted,
     config: withZonesOfPods(world.plan.scenario, s, config),

@@ -12,6 +12,7 @@ import {
   findOwnPolicy,
   hasLeader,
   keySourcesOf,
+  routesByShard,
   type Scenario,
   type Workload,
 } from '../../../scenario/index.js'
@@ -27,6 +28,7 @@ import { emptyCache, inheritCache, lookUp, type MemberCache } from './member-cac
 import { askOf, hostOf } from './policy-host.js'
 import { unionOf } from './request-causes.js'
 import { routeOf } from './routes.js'
+import { replicasByKey } from './shard-routing.js'
 
 /** Limits the work where the last keys are very rare, or where the hash gives a member hardly any. */
 const DRAWS_PER_ENTRY = 10
@@ -68,9 +70,11 @@ function warmCache(world: World, s: ServiceIndex, readers: readonly WorkloadInde
   const pool = world.state.pools[s]
   if (holders.length > 0) {
     const cached = { s, readers, running: running.length, holders }
-    const caches = isReplay
-      ? cachesOfReplay(world, cached)
-      : fillCaches(world, cached, world.streams.unkept('service', service.id, 'warm'))
+    // The shards of each trial are elsewhere, so their caches cannot be kept.
+    const caches =
+      isReplay && !routesByShard(service)
+        ? cachesOfReplay(world, cached)
+        : fillCaches(world, cached, world.streams.unkept('service', service.id, 'warm'))
     for (const [i, m] of holders.entries()) pool.members[m].cache = caches[i]
   }
   // A member that is down has lost its keys, and will return without them.
@@ -112,19 +116,18 @@ function fillCaches(world: World, { s, readers, running, holders }: CachedServic
   const service = scenario.services[s]
   const { entries } = service.cache!
   const sources = sourcesOfKeys(scenario, readers)
-  const memberOf =
-    copiesCache(service) || balancerInUse(service) === null ? null : memberByKey(world, s, readers[0], stream)
-  const isDivided =
-    memberOf !== null && (findOwnPolicy(service) === null ? dividesKeys(service) : followsKeys(memberOf))
-  // Members that do not divide the keys all get the first list.
-  const listOf = isDivided ? memberOf : (): number => 0
+  const holdersOf = holdersByKey(world, s, readers[0], stream)
+  const isDivided = holdersOf !== null
   const lists = service.members.map((): number[] => [])
   let room = entries * (isDivided ? running : 1)
   for (const key of recentKeys(sources, stream, DRAWS_PER_ENTRY * room)) {
-    const list = lists[listOf(key)]
-    if (list === undefined || list.length === entries) continue
-    list.push(key)
-    if (--room === 0) break
+    // Members that do not divide the keys all get the first list.
+    for (const m of holdersOf?.(key) ?? [0]) {
+      if (lists[m] === undefined || lists[m].length === entries) continue
+      lists[m].push(key)
+      room--
+    }
+    if (room <= 0) break
   }
   const unknown = shareOfNewVisitors(sources, isDivided || hasLeader(service) || copiesCache(service) ? 1 : running)
   return holders.map(m => {
@@ -133,6 +136,21 @@ function fillCaches(world: World, { s, readers, running, holders }: CachedServic
       if (unknown === 0 || stream.unit() >= unknown) lookUp(cache, key, entries)
     return cache
   })
+}
+
+/** The members that get the requests for a key; null if all do. */
+function holdersByKey(
+  world: World,
+  s: ServiceIndex,
+  reader: WorkloadIndex,
+  stream: Stream,
+): ((key: number) => MemberIndex[]) | null {
+  const service = world.plan.scenario.services[s]
+  if (routesByShard(service)) return key => replicasByKey(world, s, key).slice(0, dividesKeys(service) ? 1 : undefined)
+  if (copiesCache(service) || balancerInUse(service) === null) return null
+  const memberOf = memberByKey(world, s, reader, stream)
+  const isDivided = findOwnPolicy(service) === null ? dividesKeys(service) : followsKeys(memberOf)
+  return isDivided ? key => [memberOf(key)] : null
 }
 
 /**

@@ -31,6 +31,7 @@ import {
 } from '../unseen/index.js'
 import type { AskedMetric } from './run-doubt.js'
 import { unluckyShare } from './unlucky-connections.js'
+import { unluckyShareOfShards } from './unlucky-shards.js'
 
 /** The share of the requests, or of the time, that the unseen values of one random time can fail. */
 export interface UnseenShare {
@@ -49,7 +50,11 @@ export function findUnseenWaits(study: StudyTrials, target: AskedMetric): Unseen
   const { kind, place } = subjectOf(scenario, target)
   if (kind !== 'workload') return []
   const counted = countedShare(scenario.services[serviceWithHours(scenario, target)])
-  const all = [...ofRequests(study, place, target.level), ...ofPlacements(study, place, target.level)]
+  const all = [
+    ...ofRequests(study, place, target.level),
+    ...ofPlacements(study, place, target.level),
+    ...ofShards(study, place, target.level),
+  ]
   return all.flatMap(({ label, share }) => (share > 0 ? [{ label, share: share / counted }] : []))
 }
 
@@ -92,6 +97,14 @@ function ofPlacements(study: StudyTrials, w: number, level: number): UnseenShare
       label: `the number of connections of ${one.id} on one member`,
       share: unluckyShare(study, one, level),
     }))
+}
+
+function ofShards(study: StudyTrials, w: number, level: number): UnseenShare[] {
+  const { scenario } = study.plan
+  return askedBy(scenario, scenario.workloads[w].service).map(s => ({
+    label: `the load of the shards of ${scenario.services[s].id} on one member`,
+    share: unluckyShareOfShards(study, s, level),
+  }))
 }
 
 /** The members that serve while the largest fault or operation lasts that leaves any. Pods can share a node, and connections a member. */
