@@ -67,7 +67,7 @@ export const defaultPages: readonly CodePage[] = [
   warningPage(
     'R546',
     'variants tie because the model lacks what they change',
-    'The comparison found no difference, and the changed setting cannot act in the model as it would in your system. A health check passes a member that answers errors, and a slow one unless it has `work`. The scheduler always spreads pods. A probe never asks a dependency. A fault with `errors` fails every attempt of a request that it hits. A domain without `mtbf` never fails. So the tie is no evidence against the setting.',
+    'The comparison found no difference, and the changed setting cannot act in the model as it would in your system. A health check passes a member that answers only some requests with errors, and a slow one unless it has `work`. The scheduler always spreads pods. A probe never asks a dependency. A fault with `errors` fails every attempt of a request that it hits. A domain without `mtbf` never fails. So the tie is no evidence against the setting.',
   ),
   warningPage(
     'R547',
