@@ -98,10 +98,11 @@ async function containerOf(
   for (const mount of [...itemsAt(service, 'volumes'), ...configs]) {
     const [path] = configFile.exec(mount.text || textAt(mount, 'source') || textAt(mount, 'file')) ?? []
     const found = path === undefined ? [] : await find(path, mount.place.source.file, true)
-    if (path !== undefined && found.length === 0)
+    if (path !== undefined && found.length === 0) {
       system.omit(mount.place, 'this mounted file was not found; it may name dependencies and settings', [
         service.place,
       ])
+    }
     files.push(...found.map(source => ({ key: path!, text: source.text, place: { source, offset: 0 } })))
   }
   const { text: image, place } =

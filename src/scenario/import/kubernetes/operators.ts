@@ -76,7 +76,7 @@ export function readOperated(system: System, objects: readonly KubeObject[], res
     })
   }
   if (sets.length === 0) return []
-  // Like bad releases, these are no facts of the file. What it states about them is listed.
+  // The file does not describe these, just as it does not describe bad releases. What it states about them is listed.
   system.note(body.place, `${kind} \`${name}\`: its operator, proxies, probes and updates are not modelled`)
   const parts = ['kafka', 'zookeeper', 'pxc'].flatMap(key => at(spec, key) ?? [])
   for (const part of [spec, ...parts, ...itemsAt(spec, 'instances')]) {

@@ -112,24 +112,27 @@ function listPlacement(system: System, pod: YamlField, isDaemon: boolean): void 
   for (const container of containersOf(pod)) {
     for (const port of itemsAt(container, 'ports').flatMap(one => at(one, 'hostPort') ?? []))
       system.skip(port.place, port.key, known)
-    for (const { key, place } of itemsAt(container, 'resources').flatMap(({ inner }) => inner))
+    for (const { key, place } of itemsAt(container, 'resources').flatMap(({ inner }) => inner)) {
       if (!USUAL_RESOURCES.test(key))
         system.omit(place, 'only some nodes have this resource, but here any node will do')
+    }
   }
-  for (const toleration of itemsAt(pod, 'tolerations'))
+  for (const toleration of itemsAt(pod, 'tolerations')) {
     if (!USUAL_TAINTS.test(textAt(toleration, 'key')))
       system.omit(toleration.place, 'this toleration lets the pods run on special nodes, which are not modelled')
+  }
 }
 
 /** The pod gets the longest hook and the strictest probe of any container, but they protect only that container. */
 function listSidecarSettings(system: System, containers: readonly YamlField[]): void {
   const serving = containers.find(one => itemsAt(one, 'ports').length > 0) ?? containers[0]
   for (const path of [['lifecycle', 'preStop'], ['readinessProbe'], ['livenessProbe'], ['startupProbe']]) {
-    for (const { key, place } of containers.flatMap(one => (one === serving ? [] : (at(one, ...path) ?? []))))
+    for (const { key, place } of containers.flatMap(one => (one === serving ? [] : (at(one, ...path) ?? [])))) {
       system.omit(
         place,
         `\`${key}\` of a further container; here a pod has one container, with the longest hook and the strictest probes`,
       )
+    }
   }
 }
 

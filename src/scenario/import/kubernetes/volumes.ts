@@ -69,11 +69,12 @@ export function listVolumes(
       const modes = itemsAt(claims.find(({ name }) => name === textAt(source, 'claimName'))?.spec, 'accessModes')
       // The single pod of a StatefulSet waits for its lost node anyway.
       const waits = /^(StatefulSet|Pod)$/.test(kind) && (textAt(spec, 'replicas') || '1') === '1'
-      if (!waits && !modes.some(({ text }) => text.endsWith('Many')))
+      if (!waits && !modes.some(({ text }) => text.endsWith('Many'))) {
         system.omit(
           source.place,
           'a `ReadWriteOnce` volume attaches to one node, and stays there until its pods are gone',
         )
+      }
     } else if (source.key !== 'hostPath') {
       system.omit(source.place, 'this volume needs a disk, a server or a driver that is not modelled')
     } else if (kind !== 'DaemonSet' && findDataVolume(undefined, pod, claims) === volume) {

@@ -201,7 +201,8 @@ function servicesOf(
 function listRouting(system: System, spec: YamlField | undefined): void {
   const pod = at(spec, 'selector', POD_LABEL)
   if (pod !== undefined) system.omit(pod.place, 'this Service selects one pod, but here any pod serves its callers')
-  for (const { key, text, kind, place } of itemsAt(spec))
+  for (const { key, text, kind, place } of itemsAt(spec)) {
     if (kind !== 'null' && !PLAIN_ROUTING.test(key) && !/^(None|Cluster|false)$/.test(text))
       system.skip(place, key, ofService)
+  }
 }

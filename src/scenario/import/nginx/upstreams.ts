@@ -26,7 +26,7 @@ const known = vocabulary(
   *_ignore_client_abort *_temp_* *_cache *_cache_* *_send_timeout *_socket_keepalive *_keep_conn *_protocol *_method`,
 )
 
-/** A higher limit than nginx's default is no worse than a file without the directive. */
+/** nginx's default. A higher limit only improves on a file without the directive. */
 const DEFAULT_CONNECTIONS = 512
 
 /** Adds a pool for each `upstream`, and for each other address that requests are passed to. */

@@ -32,7 +32,7 @@ export function findMissingCalls(all: readonly JoinedService[]): PlacedGap[] {
   })
 }
 
-/** Servers of one product count together, because nobody calls its controllers or replicas by name. */
+/** Servers of one product count together, because clients do not name its controllers or replicas. */
 function unusedStoresOf(services: readonly JoinedService[]): JoinedService[] {
   const called = new Set(services.flatMap(({ dependencies }) => [...dependencies.keys()]))
   const stores = services.filter(({ product }) => product !== undefined)
