@@ -23,6 +23,12 @@ describe('the bound on an unseen fault', () => {
     )
   })
 
+  it('has all requests of a partial outage of a service that each of them calls twice', () => {
+    expect(totalOf(causesIn(calling('first, first', { top, faults: errors('first', '60%') })), 'share')).toEqual(
+      about(0.001, 0.01),
+    )
+  })
+
   it.each([
     ['two random faults', HOUR_IN_1000, { share: 1e-6, rate: 1 / (500_000 * HOUR) }],
     // The scheduled one takes a tenth of a trial: 0.001 / 10 h + 0.1 / 1,000 h.
@@ -30,7 +36,8 @@ describe('the bound on an unseen fault', () => {
   ])('has the time in which %s fail a call and its fallback', (_, when, expected) => {
     const faults = `${errors('first', '100%', when)}, ${errors('second')}`
     const found = causesIn(calling('{ to: first, fallback: second }', { top, faults }))
-    expect(labelled(found, ' with ')).toEqual([figures(expected, 0.01)])
+    // Such a meeting counts for the call, and again as an outage of the dependency that stands for it.
+    expect(labelled(found, ' with ')).toEqual([figures(expected, 0.01), figures(expected, 0.01)])
   })
 
   it('has a whole trial for a fault of a database that is too small', () => {
@@ -70,7 +77,7 @@ describe('failures at the end of trials', () => {
     ['request-availability(users) >= 20%', 2, 'pass'],
   ])('give %s with a queue of %i the verdict %s', async (target, queue, verdict) => {
     const keys = { db: `concurrency: 1, queue: ${queue}`, users: 'arrivals: { regular: 30/s }, keys: 10' }
-    const faults = 'lost: { at: 6s, for: 2s, crash: memory }'
+    const faults = 'lost: { at: 4s, for: 4s, crash: memory }'
     expect(
       (await figuresOf(cached({ ...keys, faults, top: `horizon: 14s\ntrials: 3\nexpect: ["${target}"]` }))).verdict,
     ).toBe(verdict)

@@ -12,7 +12,7 @@ import { componentsOf } from '../components/components.js'
 import type { ShardMeasure } from '../shards/shard-gate.js'
 import { shockComponents } from '../shocks/components.js'
 import { type Layout, layoutOf } from '../structure/layout.js'
-import { askedBy, hasSpareServices, neededBy, outermostOf } from '../structure/needed.js'
+import { askedBy, hasSpareServices, neededBy, neededWithoutCalls, outermostOf } from '../structure/needed.js'
 import type { CompiledTopEvent } from '../structure/top-event.js'
 import { coincidencesOf, withRandomTimes } from './by-chance.js'
 import { overlapFactor } from './calendar.js'
@@ -156,7 +156,7 @@ export class OutageKinds {
 
   /** The same, with those of all services that its requests need. */
   ofRequests(s: number): readonly OutageKind[] {
-    this.#ofRequests[s] ??= this.#kindsAmong(askedBy(this.#scenario, s), neededBy(this.#scenario, s))
+    this.#ofRequests[s] ??= this.#kindsAmong(askedBy(this.#scenario, s), neededWithoutCalls(this.#scenario, s))
     return this.#ofRequests[s]
   }
 

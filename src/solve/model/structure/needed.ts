@@ -61,6 +61,10 @@ export function askedBy(
   })
 }
 
+/** The same as `neededBy`, without the services that are only called. A request may call those several times. */
+export const neededWithoutCalls = ({ services }: Pick<Scenario, 'services'>, s: number): number[] =>
+  closure(s, n => servicesNeeded({ ...services[n], dependsOn: services[n].dependsOn.filter(({ ofCall }) => !ofCall) }))
+
 /** Those of `needed` that no other one has as a member or a hard dependency. */
 export function outermostOf({ services }: Pick<Scenario, 'services'>, needed: readonly number[]): number[] {
   const direct = directlyNeeded(services)
