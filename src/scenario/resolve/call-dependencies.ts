@@ -51,7 +51,8 @@ function withCallsCounted(scenario: Scenario, s: number, anyOf: (callees: readon
     }
     // Calls are drawn independently, so a request makes at least one of two with the chance a + b − ab.
     const needed = anyOf(callees)
-    const [a, b] = [shares.get(needed) ?? 0, chain[0].share]
+    const a = shares.get(needed) ?? 0
+    const b = chain[0].share
     shares.set(needed, a === 1 || b === 1 ? 1 : a + b - a * b)
   }
   const added = [...shares].map(

@@ -94,8 +94,8 @@ export function whyFallbackMayFail(scenario: Scenario, s: number, callees: reado
     if (caller !== s || !callees.includes(from) || !callees.includes(to)) continue
     const overloaded = alwaysNeeded(services[s]).includes(from) ? null : overloadedBy(scenario, shift)
     if (overloaded === null) continue
-    const [{ id }, lost] = [overloaded, services[from].id]
-    return `${id} may not carry the load without ${lost}: give it more \`concurrency\`, give ${services[s].id} \`depends-on: ${lost}\`, ${OR_REQUESTS}`
+    const lost = services[from].id
+    return `${overloaded.id} may not carry the load without ${lost}: give it more \`concurrency\`, give ${services[s].id} \`depends-on: ${lost}\`, ${OR_REQUESTS}`
   }
   return null
 }

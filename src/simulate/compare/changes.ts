@@ -30,6 +30,13 @@ type Edges = (service: Service, scenario: Scenario) => readonly number[]
 
 const needed: Edges = servicesNeeded
 
+/** A called service that is never down can change only the requests of its caller. */
+const mayTakeDown: Edges = (service, scenario) => {
+  const matters = ({ ofCall, service: s }: Service['dependsOn'][number]): boolean =>
+    !ofCall || !isNeverDown(scenario, scenario.services[s].id)
+  return servicesNeeded({ ...service, dependsOn: service.dependsOn.filter(matters) })
+}
+
 export const called: Edges = (service, { workloads }) => [
   ...(service.calls?.stages.flat().map(call => workloads[call.workload].service) ?? []),
   ...receiversOf(service),
@@ -83,8 +90,8 @@ const dormanciesOn = (scenario: Scenario, nodes: readonly number[]): number[] =>
 
 const ownSystems = once(() => new Map<Service, string>())
 
-/** What the availability of a service follows from. Balancers, requests and calls do not affect it. */
-export const systemOf = (scenario: Scenario, id: string, edges = needed): string[] =>
+/** What the availability of a service follows from. Balancers and requests do not affect it. */
+export const systemOf = (scenario: Scenario, id: string, edges = mayTakeDown): string[] =>
   reached(scenario, readIdOf(id) ?? id, edges).map(service => ownTextOf(scenario, service))
 
 /** The same for many services. Each that they need is described once, with its direct dependencies. */
@@ -92,9 +99,12 @@ export function systemOfAll(scenario: Scenario, ids: readonly string[]): unknown
   const all = reachedFromAny(
     scenario,
     ids.flatMap(id => byId(scenario).get(readIdOf(id) ?? id) ?? []),
-    needed,
+    mayTakeDown,
   )
-  return all.map(service => [ownTextOf(scenario, service), needed(service, scenario).map(s => scenario.services[s].id)])
+  return all.map(service => [
+    ownTextOf(scenario, service),
+    mayTakeDown(service, scenario).map(s => scenario.services[s].id),
+  ])
 }
 
 function ownTextOf(scenario: Scenario, service: Service): string {

@@ -95,6 +95,7 @@ describe('without --by', () => {
     [`b.yaml --vary db.count=1,2 ${promising('downtime(store) <= 1h')}`, 'downtime(store)'],
     [`b.yaml --vary db.count=1,2 ${promising('downtime(store) <= 1h', 'downtime(shop) <= 1h')}`, 'downtime(shop)'],
     ['c.yaml --vary web.count=1,2', 'availability(shop)'],
+    ['c.yaml --vary db.count=1,2 --vary nodes.db.mtbf=1d --vary nodes.db.mttr=1h', 'availability(shop)'],
   ])('%s is decided by %s', async (line, metric) => {
     expect(await metricOf(line)).toBe(metric)
   })
