@@ -15,6 +15,7 @@ import { readIdOf } from './services/reads.js'
  */
 const UNDO: readonly ((scenario: Scenario) => Scenario)[] = [
   withoutDependenciesOfCalls,
+  withMajoritiesOfRequests,
   withEarlierMainService,
   withoutMajorities,
   withRulesOfTargets,
@@ -38,6 +39,18 @@ function withoutDependenciesOfCalls(scenario: Scenario): Scenario {
   const services = scenario.services
     .filter(({ ofFallbacks }) => !ofFallbacks)
     .map(service => ({ ...service, dependsOn: service.dependsOn.filter(({ ofCall }) => !ofCall) }))
+  return { ...scenario, services }
+}
+
+/** Until version 1.4.0 `needs: majority` was only a number for a service without requests. */
+function withMajoritiesOfRequests(scenario: Scenario): Scenario {
+  const isNew = ({ needsMajority }: Service, s: number): boolean =>
+    needsMajority === true && !scenario.workloads.some(({ service }) => service === s)
+  if (!scenario.services.some(isNew)) return scenario
+  const services = scenario.services.map((service, s) => {
+    const { needsMajority: _, ...earlier } = service
+    return isNew(service, s) ? earlier : service
+  })
   return { ...scenario, services }
 }
 

@@ -1,7 +1,5 @@
 import { type CodePage, warningPage } from './page.js'
 
-const stalling = (service: string): string =>
-  `nodes: { db: { count: 3, mtbf: 90d, mttr: 20m } }\nservices: { store: { on: db, ${service} } }\nfaults: { hang: { at: 1d, for: 1m, disk-stall: db-1 } }`
 const shopAndStore = (needs: string): string =>
   `nodes: { web: { mtbf: 60d, mttr: 5m }, db: {} }\nservices: { shop: { on: web${needs} }, store: { on: db } }\nfaults: { lost: { at: 1d, for: 1h, crash: db } }\nexpect: [availability(shop) >= 99.9%]`
 const checked = 'services: { shop: { on: web, balancer: { health-check: haproxy } } }'
@@ -60,13 +58,6 @@ export const withoutEffectPages: readonly CodePage[] = [
     'R533',
     'Envoy in panic',
     'If the share of healthy hosts falls below `panic-threshold`, 50% by default, Envoy ignores health checks and outlier detection, and balances over all hosts. That protects the last healthy hosts from overload, but the requests to dead hosts fail. With `fail-on-panic` it refuses all requests instead. Add hosts, or write `panic-threshold: 0%` if the remaining ones can carry the load. A pod outside the endpoints is no host, and causes no panic.',
-  ),
-  warningPage(
-    'S393',
-    'a fault without effect',
-    'The answer is the same without this fault, so it does not show that the system tolerates it. A service with `needs` only counts the members that are up and reach the clients. It has no disk, no clock and no messages between its members. Give it a `protocol`, a `standby`, `replication` or a `workload`.',
-    stalling('needs: majority'),
-    stalling('protocol: { raft: {} }'),
   ),
   warningPage(
     'S394',

@@ -1,13 +1,6 @@
 import type { Scenario } from '../scenario.js'
-import { machinesBehind } from '../services/controllers.js'
 import { servicesUsed } from '../services/nesting.js'
 import { readIdOf } from '../services/reads.js'
-
-/** The nodes of a service, with the machines and the control plane of its pods. */
-export function nodesBehind(scenario: Scenario, s: number): number[] {
-  const { members, pods } = scenario.services[s]
-  return [...members, ...machinesBehind(scenario, pods?.set ?? -1)]
-}
 
 /**
  * The services whose state can reach a target; all of them without targets. Null if a target is about anything but a

@@ -6,6 +6,7 @@ import type { Root } from '../language/root.js'
 import { pagersIn, watchersIn } from '../language/watchers.js'
 import type { DetectorGroup, Scenario } from '../scenario.js'
 import { hasLeader } from '../services/keeps-log.js'
+import { linkFaultKinds } from '../services/needed-links.js'
 import { hasNoNodes } from '../services/service-kind.js'
 import { type Reading, report } from '../shape/reading.js'
 import type { Located } from '../shape/shape.js'
@@ -86,7 +87,13 @@ export function resolve(root: Root, reading: Reading): Scenario {
   )
   const entries = withImpliedReplication(root, reading)
   const durable = erasesData(root, [...machines, ...domains]) ? durableIn(root) : null
-  const uncalling = resolveServices(entries, { names, nodes, domains, kubernetes, durable }, called, reading)
+  const hasLinkFaults = root.faults.some(({ value }) => linkFaultKinds.some(key => value[key] !== null))
+  const uncalling = resolveServices(
+    entries,
+    { names, nodes, domains, kubernetes, durable, hasLinkFaults },
+    called,
+    reading,
+  )
   const detectors = watchersIn(root).map(({ name, namePlace, value }): DetectorGroup => {
     const members = membersOf(reading, names, value.on, nodeIds)
     if ((members?.length ?? 0) > mostWatchers) {

@@ -33,7 +33,11 @@ const mostMembers = 31
 
 export function resolveServices(
   entries: readonly ServiceEntry[],
-  machines: Machines & { readonly kubernetes: Kubernetes | null; readonly durable: readonly string[] | null },
+  machines: Machines & {
+    readonly kubernetes: Kubernetes | null
+    readonly durable: readonly string[] | null
+    readonly hasLinkFaults: boolean
+  },
   called: ReadonlySet<string>,
   reading: Reading,
 ): readonly Service[] {
@@ -41,7 +45,10 @@ export function resolveServices(
   const nodeIds = machines.nodes.map(({ id }) => id)
   const services = entries.map((written): Service => {
     if (written.value.of !== null) {
-      const nested = { ...nestedService(written, names, reading), ...majorityFieldOf(written, called) }
+      const nested = {
+        ...nestedService(written, names, reading),
+        ...majorityFieldOf(written, machines.hasLinkFaults || called.has(written.name)),
+      }
       return withReplication(nested, written, nested.of?.length ?? 0, reading)
     }
     const own = membersOf(reading, names, written.value.on ?? [], nodeIds)
@@ -63,7 +70,7 @@ export function resolveServices(
       members: members ?? [],
       ...standbyFieldsOf(value.standby, names, reading),
       redundancy,
-      ...majorityFieldOf(entry, called),
+      ...majorityFieldOf(entry, machines.hasLinkFaults || called.has(name)),
       dependsOn: dependenciesOf(entry, names, reading),
       balancer:
         called.has(name) && !led && value.on !== null
@@ -106,9 +113,9 @@ export function resolveServices(
   return checkNesting(entries, routed, names, reading)
 }
 
-function majorityFieldOf({ name, value }: ServiceEntry, called: ReadonlySet<string>): Pick<Service, 'needsMajority'> {
+function majorityFieldOf({ value }: ServiceEntry, matters: boolean): Pick<Service, 'needsMajority'> {
   const isQuorum = value.needs?.value.kind === 'majority' && value.shards === null
-  return isQuorum && called.has(name) ? { needsMajority: true } : {}
+  return isQuorum && matters ? { needsMajority: true } : {}
 }
 
 function providerFieldsOf({ availability, mttr }: ServiceEntry['value']): Pick<Service, 'provider'> {

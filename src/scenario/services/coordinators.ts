@@ -1,16 +1,24 @@
 /** Without a primary, any member that clients reach coordinates a request, and must reach enough replicas. */
 import type { Hits } from '../faults/fault-kinds.js'
-import type { Scenario } from '../scenario.js'
+import type { Scenario, Service } from '../scenario.js'
 import { hasPrimary, isProtocol } from './service-shape.js'
 
 /** The number of replicas that a coordinator of service `s` must reach; null if it needs no other member. */
 export function replicasNeeded({ services }: Pick<Scenario, 'services'>, s: number): number | null {
   const { sharding, readsOf } = services[s]
   const written = services[readsOf ?? s]
-  if (written.replication === undefined || hasPrimary(written)) return null
+  if (hasPrimary(written)) return null
+  if (written.replication === undefined) return plainQuorumOf(written)
   const { acks, readFrom } = written.replication
   const needed = readsOf === undefined ? acks : (readFrom as number)
   return sharding?.needs ?? (needed > 1 ? needed : null)
+}
+
+/** The size of a quorum of nodes that no block `replication` describes: a majority, or the replicas that a shard needs. */
+function plainQuorumOf({ redundancy, sharding, needsMajority, of }: Service): number | null {
+  const isMajority = needsMajority === true && of === undefined && !isProtocol(redundancy)
+  const needed = sharding?.needs ?? (isMajority ? redundancy.needs : 1)
+  return needed > 1 ? needed : null
 }
 
 /** Whether it matters to a service which of its members reach each other. */

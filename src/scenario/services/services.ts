@@ -27,8 +27,9 @@ export interface Service {
   readonly manual?: ManualFailover
   readonly redundancy: Redundancy
   /**
-   * Present if it gets requests and states `needs: majority`. That is a quorum, without which it answers none. Any other
-   * `needs` is a capacity. A service with shards has a quorum for each.
+   * Present if it states `needs: majority`, and gets requests or the file has faults of links. That is a quorum, whose
+   * members must reach each other, and without which it answers no request. Any other `needs` is a capacity. A service
+   * with shards has a quorum for each.
    */
   readonly needsMajority?: true
   readonly dependsOn: readonly ServiceDependency[]

@@ -2,6 +2,7 @@ import { SECOND } from '../../base/units/index.js'
 import { isOfWorkload, needsRequests } from '../../results/index.js'
 import { breaches } from '../assumptions/index.js'
 import type { Expectation, Scenario } from '../scenario.js'
+import { hasLinkFaults } from '../services/needed-links.js'
 import { followsReplication } from '../services/replication.js'
 
 /** The expectations about requests. They cannot be checked without requests. */
@@ -43,8 +44,9 @@ export function timeOnly(scenario: Scenario): Scenario {
   if (judged !== undefined) throw new RangeError(`without requests ${judged.text} cannot be checked`)
   const [breach] = breaches(scenario, 'time-only')
   if (breach !== undefined) throw new RangeError(breach.reason)
-  const services = scenario.services.map(({ calls: _, needsMajority: _majority, ...service }) => ({
+  const services = scenario.services.map(({ calls: _, needsMajority, ...service }) => ({
     ...service,
+    ...(needsMajority && hasLinkFaults(scenario) && { needsMajority }),
     balancer: null,
   }))
   const { operations = [], ...rest } = scenario
