@@ -4,7 +4,7 @@ import { SECOND } from '../base/units/index.js'
 import { scenarioDigest } from './digest.js'
 import { patroniDefaults } from './language/patroni.js'
 import { defaultPause } from './resolve/workload.js'
-import type { Scenario, Service, Workload } from './scenario.js'
+import type { Arrivals, Scenario, Service, Workload } from './scenario.js'
 import type { PodSet } from './services/kubernetes.js'
 import { readIdOf } from './services/reads.js'
 
@@ -14,6 +14,7 @@ import { readIdOf } from './services/reads.js'
  * absent unless the file has its key needs none. `test/released/stored.test.ts` fails where one is missing.
  */
 const UNDO: readonly ((scenario: Scenario) => Scenario)[] = [
+  withWrittenKeys,
   withoutDependenciesOfCalls,
   withMajoritiesOfRequests,
   withEarlierMainService,
@@ -52,6 +53,23 @@ function withMajoritiesOfRequests(scenario: Scenario): Scenario {
     return isNew(service, s) ? earlier : service
   })
   return { ...scenario, services }
+}
+
+/** Until version 1.4.0 the keys of a CSV file kept their text. */
+function withWrittenKeys(scenario: Scenario): Scenario {
+  let hasKeys = false
+  const restore = <T extends { readonly arrivals?: Arrivals }>(load: T): T => {
+    if (load.arrivals?.kind !== 'replay' || load.arrivals.writtenKeys === undefined) return load
+    hasKeys = true
+    return { ...load, arrivals: { ...load.arrivals, keys: load.arrivals.writtenKeys } }
+  }
+  const services = scenario.services.map(({ replication, backup, ...service }) => ({
+    ...service,
+    ...(replication && { replication: { ...replication, load: replication.load.map(restore) } }),
+    ...(backup && { backup: { ...backup, load: backup.load.map(restore) } }),
+  }))
+  const workloads = scenario.workloads.map(restore)
+  return hasKeys ? { ...scenario, services, workloads } : scenario
 }
 
 /** Until version 1.2.3 a bare `per-outage-hour` went to the first service that a target names, or else by the order of the file. */

@@ -12,7 +12,7 @@ import { resolve } from './resolve/resolve.js'
 import type { Scenario } from './scenario.js'
 import { withReads } from './services/reads.js'
 import { statedSettingsIn } from './services/stated-settings.js'
-import type { ReadFile, Reading } from './shape/reading.js'
+import type { AskedColumns, ReadFile, Reading } from './shape/reading.js'
 import { extend } from './text/extend.js'
 import { otherFormat } from './text/other-format.js'
 import { parseTree } from './text/parse.js'
@@ -58,8 +58,10 @@ export interface Original {
   readonly text: string
   readonly tree: MapTree
   readonly readFile: ReadFile
-  /** Texts of the CSV and rule files that were read so far, by their paths in the scenario. */
+  /** Texts of the CSV and rule files that were read so far, by their paths in the scenario. Only `storedTables` is for storing. */
   readonly tables: ReadonlyMap<string, string>
+  /** For each of those CSV files, the different sets of columns that were read, by their JSON. */
+  readonly columns: ReadonlyMap<string, ReadonlyMap<string, AskedColumns>>
 }
 
 /**
@@ -97,8 +99,8 @@ function loadUntried(text: string, file: string, options: LoadOptions, triesLine
   const { variant } = options
   const chosen = tree === null || variant === undefined ? tree : variantTree(tree, variant, problems)
   const asked = chosen === null ? null : override(chosen, options)
-  const tables = new Map<string, string>()
-  const readTable = cachedReader(readFile, tables)
+  const reader = cachedReader(readFile)
+  const readTable = reader.readFile
   const made = asked === null ? null : readTree(asked, readTable, problems)
   if (tree !== null && !hasErrors(problems)) warnOfUnusedValues(tree, problems)
   const marked = asked === null ? [] : placeholdersLeftIn(withoutUnusedValues(asked), sources.values())
@@ -123,7 +125,7 @@ function loadUntried(text: string, file: string, options: LoadOptions, triesLine
   if (asked === null || made === null || hasErrors(problems))
     return { ...found, scenario: null, tree: null, draft: null }
   const whole = asked === parsed ? text.replace(/\r\n?/g, '\n') : printTree(asked)
-  const original = { text: whole, tree: asked, readFile: readTable, tables }
+  const original = { text: whole, tree: asked, ...reader }
   const names = variant === undefined ? variantNamesIn(asked) : { variant }
   const scenario = { ...made.scenario, ...names, ...(placeholders > 0 && { placeholders }) }
   return {
@@ -163,7 +165,7 @@ export function readTree(
   readFile: ReadFile,
   problems: Problem[],
 ): { readonly scenario: Scenario; readonly parsed: Root; readonly tree: MapTree } {
-  const reading: Reading = { problems, where: [], readFile, broken: new WeakSet() }
+  const reading: Reading = { problems, where: [], readFile, broken: new WeakSet(), keyNumbers: new Map() }
   const nameProblems: Problem[] = []
   checkValues(written, nameProblems)
   // The middles come first, so that a named range is listed once.
@@ -194,15 +196,20 @@ const isApartFrom =
     )
 
 /** Variants of a file name the same CSV files, which are read once. */
-function cachedReader(readFile: ReadFile, tables: Map<string, string>): ReadFile {
+function cachedReader(read: ReadFile): Pick<Original, 'readFile' | 'tables' | 'columns'> {
   const known = new Map<string, ReturnType<ReadFile>>()
-  return (path, from) => {
+  const tables = new Map<string, string>()
+  const columns = new Map<string, Map<string, AskedColumns>>()
+  const readFile: ReadFile = (path, from, asked) => {
     const key = JSON.stringify([path, from])
-    const found = known.get(key) ?? readFile(path, from)
+    const found = known.get(key) ?? read(path, from)
     known.set(key, found)
-    if ('text' in found) tables.set(path, found.text)
+    if ('reason' in found) return found
+    tables.set(path, found.text)
+    if (asked !== undefined) columns.set(path, (columns.get(path) ?? new Map()).set(JSON.stringify(asked), asked))
     return found
   }
+  return { readFile, tables, columns }
 }
 
 /** The stored text of a chosen variant has no `variants`, so its name is added again after reading it. */

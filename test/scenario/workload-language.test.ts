@@ -72,7 +72,7 @@ describe('arrivals', () => {
       rate: 0.2,
       arrivals: {
         ...{ kind: 'replay', times: [0, 1.5 * SECOND], work: [3 * MS, 4.5 * MS] },
-        ...{ keys: ['x', 'y'], every: 10 * SECOND },
+        ...{ keys: ['4294967296', '4294967297'], every: 10 * SECOND },
       },
     })
     expect(arrivalsOf('{ replay: { csv: times.csv, unit: m } }')?.arrivals).toMatchObject({

@@ -13,6 +13,7 @@ import {
 } from '../../results/report/html/index.js'
 import type { Answer } from '../../results/report/index.js'
 import { moduleOptions } from '../../scenario/index.js'
+import { storedTables } from '../../scenario/variants/index.js'
 import type { ComparedFile } from '../../simulate/compare/index.js'
 import { systemOf } from '../library/system/index.js'
 import type { Environment } from './environment.js'
@@ -40,10 +41,7 @@ export function carriedOf(
     environment.stderr.write('note: the page has no simulator, because it cannot load a module of your own\n')
     return undefined
   }
-  // An export of incidents may have columns that the readers of a report should not see.
-  const files = scenario.pagers === undefined ? 'the CSV files with all columns' : 'the whole rule and CSV files'
-  if (original.tables.size > 0) environment.stderr.write(`note: the page contains ${files}; --light leaves them out\n`)
-  const tables = [...original.tables].map(([path, text]) => ({ path, file: path, text }))
+  const tables = [...storedTables(original)].map(([path, text]) => ({ path, file: path, text }))
   return { file, text: original.text, files: tables, variant: chosenVariant(scenario) }
 }
 

@@ -1,5 +1,6 @@
 import { type Part, partOptions } from '../../results/index.js'
 import { type Scenario, scenarioDigest } from '../../scenario/index.js'
+import { storedTables } from '../../scenario/variants/index.js'
 import { BatchRunner, type TrialStore } from '../../simulate/study/index.js'
 import type { TrialSummary } from '../../simulate/tallies/index.js'
 import type { Environment } from './environment.js'
@@ -44,7 +45,11 @@ export async function writePart(share: ShardOfStudy, options: ShardOptions, envi
     return EXIT.interrupted
   }
   const digests = scenarios.map(scenarioDigest)
-  const files = share.files.map(({ file, original }) => ({ file, text: original.text, tables: [...original.tables] }))
+  const files = share.files.map(({ file, original }) => ({
+    file,
+    text: original.text,
+    tables: [...storedTables(original)],
+  }))
   const study = { command, options: partOptions(options), files, digests }
   const trials = done.flatMap((all, v) => all.map((trial): Part['trials'][number] => [digests[v], { ...trial }]))
   await emit(

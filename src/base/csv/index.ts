@@ -18,3 +18,4 @@ export {
   readTable,
 } from './table.js'
 export { refuseTotal } from './total-row.js'
+export { writeColumns } from './write-columns.js'

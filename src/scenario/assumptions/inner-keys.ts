@@ -38,7 +38,7 @@ export const ofArrivals: KeyTable<Workload['arrivals']> = {
     regular: {},
     phases: { phases: knownToAll('rate', 'mean', 'next', 'share') },
     profile: { period: null, pieces: knownToAll('at', 'rate', 'end') },
-    replay: knownToAll('times', 'work', 'keys', 'classes', 'every'),
+    replay: knownToAll('times', 'work', 'keys', 'writtenKeys', 'classes', 'every'),
     clients: knownToAll('count', 'think'),
   },
 }

@@ -119,14 +119,14 @@ const replay: Shape<ArrivalBody> = refine(
     unit: preset(unit, 's', 'unit of the times, which count from the start of measuring; dates count from the first'),
     work: maybe(text, 'name of a column with the work in each request'),
     'work-unit': preset(unit, 'ms', 'unit of the work'),
-    key: maybe(text, 'name of a column with the key of each request'),
+    key: maybe(text, 'name of a column with the key of each request; keys are numbered before they are hashed'),
     class: maybe(text, 'name of a column with the class of each request, one of the `classes` of the workload'),
     format: maybe(choice(FORMATS), csvFormat),
     every: maybe(positiveDuration, 'the file repeats after this time; unless given, it is played once'),
   }),
   (body, tree, reading) => {
     const read = readArrivals({ ...body, workUnit: body['work-unit'] }, tree, reading)
-    const { times, work, keys } = read ?? { times: [0], work: null, keys: null }
+    const { times, work, keys, writtenKeys } = read ?? { times: [0], work: null, keys: null }
     // The file was refused already, so missing shares of its classes are not reported.
     const unread = { csv: body.csv, place: tree.place, names: [], lines: [] }
     const named = read === null && body.class !== null ? unread : (read?.named ?? null)
@@ -141,7 +141,8 @@ const replay: Shape<ArrivalBody> = refine(
       )
     }
     const rate = (times.length * 1e6) / span
-    return { rate, arrivals: { kind: 'replay', times, work, keys, every }, ...(named !== null && { named }) }
+    const arrivals: Arrivals = { kind: 'replay', times, work, keys, ...(writtenKeys && { writtenKeys }), every }
+    return { rate, arrivals, ...(named !== null && { named }) }
   },
 )
 

@@ -36,6 +36,7 @@ interface ArrivalsRead {
   readonly times: readonly number[]
   readonly work: readonly number[] | null
   readonly keys: readonly string[] | null
+  readonly writtenKeys?: readonly string[]
   readonly named: NamedClasses | null
 }
 
@@ -74,12 +75,26 @@ export function readArrivals(file: ArrivalsFile, tree: Tree, reading: Reading): 
   if (keyed >= 0) warnOfEmpty({ table, column: keyed, key: 'key' }, 'these requests all share one key', tree, reading)
   const namesIn = (column: number) => everyCell(table, column).map(({ text }) => text)
   const place = entryOf(tree, 'class')?.value.place ?? tree.place
+  const writtenKeys = keyed < 0 ? undefined : namesIn(keyed)
   return {
     times,
     work,
-    keys: keyed < 0 ? null : namesIn(keyed),
+    keys: writtenKeys?.map(key => assignNumber(key, reading)) ?? null,
+    writtenKeys,
     named: classed < 0 ? null : { csv: table.file, place, names: namesIn(classed), lines: table.lines },
   }
+}
+
+/** Drawn keys are below this number, so no key of a file equals one of them. */
+const FIRST_KEY = 2 ** 32
+
+/**
+ * Numbers the keys of all files in the order in which they first occur. Pages and parts do not store the text of a key,
+ * and must simulate the same events, so no hash may depend on it.
+ */
+function assignNumber(key: string, { keyNumbers }: Reading): string {
+  if (!keyNumbers.has(key)) keyNumbers.set(key, `${FIRST_KEY + keyNumbers.size}`)
+  return keyNumbers.get(key)!
 }
 
 function workOf(

@@ -14,7 +14,7 @@ import {
 import { type Phrase, say, words } from '../../base/diagnostics/index.js'
 import { DURATION_UNITS, unitLength } from '../../base/units/index.js'
 import { entryOf, type Tree } from '../text/tree.js'
-import { inWhere, type Reading, report } from './reading.js'
+import { type AskedColumns, inWhere, type Reading, report } from './reading.js'
 
 interface Samples {
   readonly csv: string
@@ -29,17 +29,12 @@ export const csvFormat = 'format of the values, if they are ambiguous, such as `
  * Reads the CSV file that a map names under `csv`. Returns null after a report. `columns` has the columns that its
  * other keys name.
  */
-export function fetchTable(
-  csv: string,
-  columns: Readonly<Record<string, string | null>>,
-  tree: Tree,
-  reading: Reading,
-): CsvTable | null {
+export function fetchTable(csv: string, columns: AskedColumns, tree: Tree, reading: Reading): CsvTable | null {
   const entry = entryOf(tree, 'csv')
   // The missing key was reported already.
   if (entry === undefined && csv === '') return null
   const place = entry?.value.place ?? tree.place
-  const file = reading.readFile(csv, tree.place.source.file)
+  const file = reading.readFile(csv, tree.place.source.file, columns)
   if ('reason' in file) {
     report(reading, 'S121', place, say`cannot read ${csv}: ${words(file.reason)}${inWhere(reading)}`)
     return null

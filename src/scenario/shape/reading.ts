@@ -1,10 +1,14 @@
 import { type Details, type Phrase, type Problem, problem, say } from '../../base/diagnostics/index.js'
 import { type Place, spanOf } from '../text/tree.js'
 
-/** Reads a file named in a scenario, relative to the file that names it. */
+/** The names of the columns that a map reads from its CSV file, by its keys; null for a key that is left out. */
+export type AskedColumns = Readonly<Record<string, string | null>>
+
+/** Reads a file named in a scenario, relative to the file that names it. Only a CSV file has `columns`. */
 export type ReadFile = (
   path: string,
   from: string,
+  columns?: AskedColumns,
 ) =>
   | {
       readonly file: string
@@ -22,6 +26,8 @@ export interface Reading {
   readonly readFile: ReadFile
   /** Placeholders for values that could not be read. They cause no further reports. */
   readonly broken: WeakSet<object>
+  /** The number of each key that the CSV files have had so far. */
+  readonly keyNumbers: Map<string, string>
 }
 
 /**
@@ -29,7 +35,7 @@ export interface Reading {
  * no files.
  */
 export function readingAside(problems: Problem[] = []): Reading {
-  return { problems, where: [], readFile: () => ({ reason: '' }), broken: new WeakSet() }
+  return { problems, where: [], readFile: () => ({ reason: '' }), broken: new WeakSet(), keyNumbers: new Map() }
 }
 
 /** Maximum number of problems. More do not help a reader, and would take long to report. */

@@ -20,6 +20,8 @@ export type Arrivals =
       readonly times: readonly number[]
       readonly work: readonly number[] | null
       readonly keys: readonly string[] | null
+      /** The keys before they were numbered. They serve only to find the trials which version 1.4.0 stored. */
+      readonly writtenKeys?: readonly string[]
       /** Indices into the classes of the workload. */
       readonly classes?: readonly number[]
       readonly every: number

@@ -78,17 +78,6 @@ describe('--format html', () => {
     expect(out).not.toContain('<div class="chart')
   })
 
-  it('says when the page contains a CSV file', async () => {
-    const { nines } = place({
-      'b.yaml': server('', 'mtbf: 30d, mttr: { empirical: { csv: t.csv, column: repair } }'),
-      't.csv': 'repair,remark\n10m,confidential\n1h,\n25m,\n',
-    })
-    for (const light of ['', '--light']) {
-      const { code, out, err } = await nines(`run b.yaml --format html ${light}`)
-      expect([code, out.includes('confidential'), err.includes('all columns')]).toEqual([0, !light, !light])
-    }
-  })
-
   it('of a history names the operation that cannot be placed', async () => {
     const lines = [':write :value 1', ':read :value "<b>"'].flatMap(f =>
       ['invoke', 'ok'].map(type => `{:process 0 :type :${type} :f ${f}}`),
