@@ -31,8 +31,14 @@ describe.each(RELEASES)('version %s', release => {
   )
 
   it.each(calls)('wrote only fields that `%s` still writes', async (call, file) => {
-    const made = JSON.parse((await folder(all).nines(call)).out)
-    expect(fieldsMissing(JSON.parse(all[file]), made)).toEqual([])
+    const missingWith = async (files: Record<string, string>) =>
+      fieldsMissing(JSON.parse(all[file]), JSON.parse((await folder(files).nines(call)).out))
+    const missing = await missingWith(all)
+    if (!['1.3.0', '1.4.0'].includes(release) || !call.startsWith('run pods.yaml')) return expect(missing).toEqual([])
+    // Only a service without outages has `weakBound`. The shop now has those of the service that it calls, unless the call is optional.
+    const optional = all['pods.yaml'].replace('{ to: api,', '{ to: api, optional: true,')
+    const stillMissing = await missingWith({ ...all, 'pods.yaml': optional })
+    expect(missing.filter(field => field !== '.services[].weakBound' || stillMissing.includes(field))).toEqual([])
   })
 
   const drawn = calls.filter(([call]) => !/^(calc|trace) |--dry-run/.test(call)).map(([, file]) => file)
