@@ -1,6 +1,5 @@
 import { extname } from 'node:path'
 import type { Command } from 'commander'
-import { escapeControls } from '../../base/diagnostics/index.js'
 import type { Environment } from './environment.js'
 import { usageError } from './failure.js'
 import { identityOf } from './files.js'
@@ -38,21 +37,6 @@ const FIXED: { readonly [command: string]: readonly string[] | undefined } = {
 
 /** The options that name a file to write, by their flags. */
 const WRITTEN = ['--trace', '--story', '--save-baseline', '--save-advice', '--resume', '--output']
-
-/** Warns of an option that names a file to write and is given twice, as in `-o a.json -o a.html`. The last one counts. */
-export function warnOfRepeatedOutputs(command: Command, environment: Environment): void {
-  for (const option of command.options.filter(({ long = '' }) => WRITTEN.includes(long))) {
-    let earlier: string | undefined
-    command.on(`option:${option.name()}`, (file: string) => {
-      if (earlier !== undefined && earlier !== file) {
-        const text = `${option.long} is given twice, so \`${earlier}\` is not written; only the last one counts`
-        environment.stderr.write(`warning: ${escapeControls(text)}\n`)
-      }
-      earlier = file
-    })
-  }
-  for (const inner of command.commands) warnOfRepeatedOutputs(inner, environment)
-}
 
 /** Sets the format of a command and checks its outputs. This runs before any work, so that a mistake costs no time. */
 export function settleOutputs(command: Command, environment: Environment): void {

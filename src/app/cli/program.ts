@@ -12,7 +12,7 @@ import { CliExit, EXIT } from './io.js'
 import { addManual } from './manual.js'
 import { drawCount, hours, listLength, moment, outageChoice, precision, trialCount } from './options.js'
 import { withMeant } from './other-spellings.js'
-import { settleOutputs, warnOfRepeatedOutputs } from './output-options.js'
+import { settleOutputs } from './output-options.js'
 import {
   details,
   fidelity,
@@ -29,6 +29,7 @@ import {
   variant,
   workers,
 } from './study-options.js'
+import { checkWords, refuseSecondValues } from './words.js'
 
 /**
  * Runs a command line and returns its exit code. Commands are loaded when they are called, so a calculation does not
@@ -43,8 +44,9 @@ export async function main(args: readonly string[], environment: Environment): P
   const program = commandLine(args, environment, result => {
     code = result
   })
-  warnOfRepeatedOutputs(program, environment)
+  refuseSecondValues(program, environment)
   try {
+    checkWords(program, args, environment)
     await program.parseAsync([...args], { from: 'user' })
     return code
   } catch (error) {
@@ -360,7 +362,7 @@ function addScenarioCommands(program: Command, environment: Environment, report:
     .option(
       '--import <file>',
       'start from a list of incidents, traces, or files of Kubernetes, Compose, HAProxy or nginx; several may follow; - for standard input',
-      (file: string, earlier: string[] = []) => [...earlier, file],
+      listed,
     )
     .option('--schema', 'also write nines.schema.json, by which editors complete keys')
     .option('--force', 'replace an existing scenario, and the files that init writes beside it')

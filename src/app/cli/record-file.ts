@@ -12,7 +12,7 @@ import { nameOf } from './input.js'
 /** For a file that cannot be used, prints why and ends the command. */
 export function readRecord(text: string, file: string, flag: string, command: IncidentCommand): OutageRecord {
   const help = say`only ${'nines calc history'} has options for reading a list; with ${'-o record.json'} it writes a file for ${flag}`
-  const document = historyIn(text) ?? answerForList(text, nameOf(file), command, null, [help]).document
+  const document = historyIn(text) ?? answerForList([{ text, file: nameOf(file) }], command, null, [help]).document
   const record = parseOutageRecord(document, file)
   if (typeof record !== 'string') return record
   const again = 'write it again, as in nines calc history incidents.csv -o record.json'

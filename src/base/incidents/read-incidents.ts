@@ -7,11 +7,12 @@ import { columnsNamed, selectRows, valuesIn } from './filters.js'
 import { columnsToChoose } from './first-rows.js'
 import type { IncidentList, IncidentOptions, ReadRows } from './incident-list.js'
 import { readIncidentRows } from './incident-rows.js'
+import { joinSources } from './joined-sources.js'
 import { withoutStatus } from './log-or-list.js'
 import { checkIncidentLengths } from './long-repairs.js'
 import { noteFilteredPlanned, plannedLinesOf } from './planned.js'
 import { readSamples } from './prometheus.js'
-import { addNote, attempt, columnNamed, type Reading, refuse } from './reading.js'
+import { addNote, attempt, columnNamed, type Reading, refuse, type Source } from './reading.js'
 import type { Refusal } from './remedy.js'
 import { sourceOf } from './source.js'
 import { readStateLog } from './state-log.js'
@@ -24,10 +25,29 @@ import { withoutZeroLengths } from './zero-lengths.js'
 /** A text must fit into one string. */
 export const MOST_INCIDENT_BYTES = 400e6
 
+export interface IncidentFile {
+  readonly text: string
+  readonly file: string
+}
+
 /** The incidents in the text of a file, or the reason why it has none to give. */
-export function readIncidents(text: string, file: string, options: IncidentOptions = {}): IncidentList | Refusal {
+export const readIncidents = (text: string, file: string, options: IncidentOptions = {}): IncidentList | Refusal =>
+  readIncidentFiles([{ text, file }], options)
+
+/** The same for one or more files, which are read as one. */
+export function readIncidentFiles(files: readonly IncidentFile[], options: IncidentOptions): IncidentList | Refusal {
+  const source = attempt(() => {
+    const sources = files.map(({ text, file }) => sourceOf(text, file, options))
+    return sources.length === 1 ? sources[0] : joinSources(sources, options)
+  })
+  if ('code' in source) return source
+  const list = readSource(source, options)
+  return 'code' in list && files.length > 1 ? { ...list, help: [...list.help, words(source.notes[0])] } : list
+}
+
+function readSource(source: Source, options: IncidentOptions): IncidentList | Refusal {
   return attempt(() => {
-    const reading = readingOf(text, file, options)
+    const reading = readingOfSource(source, options)
     if (reading.source.samples !== undefined) return samplesOf(reading)
     if (reading.table.rows.length === 0) return emptyList(reading)
     const proposed = columnsOf(reading.table, options)
@@ -40,8 +60,10 @@ export function readIncidents(text: string, file: string, options: IncidentOptio
   })
 }
 
-export function readingOf(text: string, file: string, options: IncidentOptions): Reading {
-  const source = sourceOf(text, file, options)
+export const readingOf = (text: string, file: string, options: IncidentOptions): Reading =>
+  readingOfSource(sourceOf(text, file, options), options)
+
+function readingOfSource(source: Source, options: IncidentOptions): Reading {
   const { notes } = source
   const unmarked: Reading = { source, table: source.table, options, notes, used: new Set(), plannedLines: new Set() }
   const whole: Reading = { ...unmarked, plannedLines: plannedLinesOf(unmarked) }

@@ -11,7 +11,7 @@ const MOST_TOTALS = 3
 const EARLIEST_STAMP = 1e9
 
 /** The word alone does not decide: `Average` is a severity in Zabbix, and an outage may be `total`. */
-export function findTotals({ table, options, source }: Reading): number[] {
+export function findTotals({ table, options, source }: Pick<Reading, 'table' | 'options' | 'source'>): number[] {
   if (source.samples !== undefined) return []
   const first = Math.max(0, table.rows.length - MOST_TOTALS)
   const labelled = table.rows.slice(first).flatMap((cells, i) => {

@@ -10,7 +10,7 @@ const YEAR = `Start,End,Cause
 
 async function page(flags: string): Promise<string> {
   const machine = fake({ files: { 'exports/a.csv': YEAR } })
-  expect(await nines(`calc history exports/a.csv --format html ${flags}`, machine), machine.err()).toBe(0)
+  expect(await nines(`calc history exports/a.csv --format html ${flags}`.trim(), machine), machine.err()).toBe(0)
   return machine.out().slice(machine.out().indexOf('<main>'), machine.out().indexOf('</main>'))
 }
 

@@ -57,11 +57,11 @@ faults: { slow-links: { every: 1d, for: 30m, delay: { from: db, to: db, by: ${de
   },
 )
 
-it('a second -o gets a warning, and counts', async () => {
+it('a second -o is refused, and neither file is written', async () => {
   const here = folder({ 'a.yaml': server() })
   const { err } = await here.nines('solve a.yaml -o first.json -o second.json')
-  expect(err).toContain('`first.json` is not written')
-  expect(Object.keys(here.files)).toEqual(['a.yaml', 'second.json'])
+  expect(err).toContain('`first.json` and `second.json`')
+  expect(Object.keys(here.files)).toEqual(['a.yaml'])
 })
 
 it.each([

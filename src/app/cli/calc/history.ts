@@ -1,5 +1,5 @@
 import type { Phrase } from '../../../base/diagnostics/index.js'
-import { type Refusal, readIncidents } from '../../../base/incidents/index.js'
+import { type IncidentFile, type Refusal, readIncidentFiles } from '../../../base/incidents/index.js'
 import { type HistoryFacts, historyAnswer, historySummary } from '../../../results/report/calc/history/index.js'
 import type { Answer } from '../../../results/report/index.js'
 import { chanceOfMeeting, historyOf } from '../../../solve/calculator/history/index.js'
@@ -19,7 +19,7 @@ export interface HistoryOptions extends IncidentFlags {
 
 /** `nines calc history incidents.csv --target 99.9%` */
 export async function calcHistory(
-  file: string,
+  names: readonly string[],
   flags: HistoryOptions,
   color: ColorChoice,
   environment: Environment,
@@ -27,7 +27,9 @@ export async function calcHistory(
   const command = { form: 'history', flags, color, environment }
   const { target } = flags
   const allowed = target === undefined ? null : readBudget({ before: ' history --target', text: target }, environment)
-  return answerForList(await readIncidentText(file, command), nameOf(file), command, allowed)
+  const files: IncidentFile[] = []
+  for (const name of names) files.push({ text: await readIncidentText(name, command), file: nameOf(name) })
+  return answerForList(files, command, allowed)
 }
 
 /**
@@ -36,15 +38,14 @@ export async function calcHistory(
  * @param help stands before the options that would read a refused list
  */
 export function answerForList(
-  text: string,
-  name: string,
+  files: readonly IncidentFile[],
   command: IncidentCommand & { readonly flags: HistoryOptions },
   allowed: number | null,
   help: readonly Phrase[] = [],
 ): Answer {
   const { flags } = command
   const calculate = (tried: IncidentCommand): HistoryFacts | Refusal => {
-    const list = readIncidents(text, name, incidentOptionsOf(tried))
+    const list = readIncidentFiles(files, incidentOptionsOf(tried))
     if ('code' in list) return { ...list, help: [...list.help, ...help] }
     const period = periodOf(list, tried)
     const hours = (flags.hours ?? []).map(written => readServiceHours(written, list.zone, tried.environment))

@@ -9,8 +9,9 @@ import type { HistoryOptions } from '../calc/history.js'
 import type { QueueOptions } from '../calc/queues.js'
 import type { ReplicasOptions } from '../calc/replicas.js'
 import type { Environment } from '../environment.js'
+import { listed } from '../study-options.js'
 import { ALERT_EXAMPLES, completeAlertForm } from './alert-form.js'
-import { addIncidentOptions, collect } from './incident-options.js'
+import { addIncidentOptions } from './incident-options.js'
 
 interface Formatted {
   readonly format: 'text' | 'json' | 'markdown'
@@ -70,6 +71,7 @@ export function addForms(calc: Command, environment: Environment, color: () => C
   const form = (name: string, summary: string, examples: readonly string[]): Command =>
     calc
       .command(name)
+      .allowExcessArguments(false)
       .summary(summary)
       .description(`${summary.charAt(0).toUpperCase()}${summary.slice(1)}.`)
       .addHelpText('before', `Examples:\n${examples.map(example => `  $ nines calc ${name} ${example}\n`).join('')}`)
@@ -130,24 +132,20 @@ export function addForms(calc: Command, environment: Environment, color: () => C
         'up.json --zone Europe/Berlin',
       ])
         .argument(
-          '<file>',
-          'CSV or JSON of incidents, a log of states, or a range query of Prometheus; - is standard input',
+          '<file...>',
+          'CSV or JSON of incidents, or logs of states, which are read as one; or a range query of Prometheus; - is standard input',
         )
         .option('--target <availability>', 'the SLO: adds the error budget')
         .option(
           '--hours <hours>',
           "count only these service hours, in the zone of --zone: 'Mon-Fri 08:00-18:00'",
-          collect,
+          listed,
         )
-        .option(
-          '--planned <column=values>',
-          'take the time of these rows out of the period: Type=maintenance',
-          collect,
-        ),
+        .option('--planned <column=values>', 'take the time of these rows out of the period: Type=maintenance', listed),
     ),
-    async ([file], options: HistoryOptions) => {
+    async (files, options: HistoryOptions) => {
       const { calcHistory } = await import('../calc/history.js')
-      return calcHistory(file, options, color(), environment)
+      return calcHistory(files, options, color(), environment)
     },
   )
 

@@ -30,6 +30,8 @@ list; 'mtbf 60d mttr 10m' is a part that is repaired; a part with a name ('db:
 30s, fails 1%)' is a standby that takes over. 'and' binds closer than 'or'. A ?
 is solved for --target: an availability, mtbf ?, mttr ? or takes ?.`
 
+const ON_QUOTES = '(A value with a space needs quotes)\n'
+
 /**
  * The command `nines calc`. The code that calculates is loaded when the command runs.
  *
@@ -63,6 +65,7 @@ export function calcCommand(environment: Environment, color: () => ColorChoice):
     .configureOutput({
       writeOut: text => environment.stdout.write(text),
       writeErr: text => environment.stderr.write(text),
+      outputError: (text, write) => write(/too many arguments.*\n$/.test(text) ? `${text}${ON_QUOTES}` : text),
       getOutHelpWidth: () => 80,
       getErrHelpWidth: () => 80,
     })

@@ -1,4 +1,5 @@
 import { type Command, Option } from 'commander'
+import { listed } from '../study-options.js'
 
 /** The options of `addIncidentOptions` as written on the command line. */
 export interface IncidentFlags {
@@ -24,18 +25,16 @@ export interface IncidentFlags {
   readonly to?: string
 }
 
-export const collect = (value: string, earlier: readonly string[] = []): string[] => [...earlier, value]
-
 /** Adds the options of the commands that read a list of incidents. */
 export function addIncidentOptions(command: Command): Command {
   return command
     .option('--from <time>', 'start of the period, e.g. 2025-01-01')
     .option('--to <time>', 'end of the period, not included, e.g. 2025-02-01')
     .option('--zone <zone>', 'time zone of months, and of times without one: Europe/Berlin, +02:00 (default: UTC)')
-    .option('--only <column=values>', 'keep only these rows, e.g. "impact=major,critical"; * is any text', collect)
-    .option('--except <column=values>', 'leave out these rows', collect)
+    .option('--only <column=values>', 'keep only these rows, e.g. "impact=major,critical"; * is any text', listed)
+    .option('--except <column=values>', 'leave out these rows', listed)
     .option('--by <column>', 'the column with the cause, service or host')
-    .option('--ignore <columns>', 'leave out these columns', collect)
+    .option('--ignore <columns>', 'leave out these columns', listed)
     .option('--start-column <name>', 'the column with starts; two columns are Date+Time')
     .option('--end-column <name>', 'the column with ends')
     .option('--duration-column <name>', 'the column with durations')
