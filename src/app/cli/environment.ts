@@ -1,3 +1,4 @@
+import type { Writer } from '../library/outputs/index.js'
 import type { Experiments } from './experiments.js'
 import type { CliIo } from './io.js'
 
@@ -35,6 +36,8 @@ export interface Files {
   readNow(path: string, limit: number): Uint8Array
   /** The same for a file that may be replaced afterwards: it does not become an input. */
   peek(path: string, limit: number): Uint8Array
+  /** At most the first `limit` bytes of such a file. None if it does not exist, or is no regular file. */
+  head(path: string, limit: number): Promise<Uint8Array>
   /**
    * Replaces the file once all of the text is written. Throws the error of the operating system, or EINPUT for a file
    * that was read.
@@ -53,12 +56,4 @@ export interface Files {
   list(folder: string): Promise<readonly string[]>
   /** For output that comes in pieces. Throws the error of the operating system. */
   open(path: string): Promise<Writer>
-}
-
-export interface Writer {
-  write(text: string): void
-  /** Puts the finished file in its place. */
-  close(): void
-  /** Drops what was written. */
-  abandon(): void
 }

@@ -3,12 +3,12 @@
  * new option is safe if it uses `environment.files`. Node loads users' modules itself, so
  * `base/modules/module-files.ts` reads the files that they name beforehand.
  */
-import { appendFileSync, type BigIntStats, fstatSync, type Stats, statSync } from 'node:fs'
+import { appendFileSync, type BigIntStats, createReadStream, fstatSync, type Stats, statSync } from 'node:fs'
 import { access, constants, open, readdir, stat } from 'node:fs/promises'
 import { basename, dirname, resolve } from 'node:path'
 import { readWhole } from '../library/files/index.js'
-import type { Files, Writer } from './environment.js'
-import { linkedFrom, openReplacement } from './replace-file.js'
+import { finish, linkedFrom, openReplacement } from '../library/outputs/index.js'
+import type { Files } from './environment.js'
 import { temporaryTexts } from './set-aside.js'
 
 const CHUNK = 64 * 1024
@@ -56,6 +56,10 @@ export function realFiles(): Files {
     read: (path, limit) => collect(stream(path), limit),
     readNow: (path, limit) => readWhole(path, limit, () => remember(statSync(path, { bigint: true }))),
     peek: (path, limit) => readWhole(path, limit),
+    async head(path, limit) {
+      const isFile = (await stat(path).catch(() => null))?.isFile()
+      return isFile ? collect(createReadStream(path), limit) : new Uint8Array()
+    },
     async write(path, text) {
       finish(openReplacement(path, await target(path)), text)
     },
@@ -103,15 +107,4 @@ export async function collect(stream: AsyncIterable<Uint8Array>, limit: number):
     if (size >= limit) break
   }
   return Buffer.concat(chunks).subarray(0, limit)
-}
-
-/** Writes the rest of a file and puts it in its place. An incomplete file is dropped. */
-export function finish(writer: Writer, rest: string): void {
-  try {
-    writer.write(rest)
-  } catch (error) {
-    writer.abandon()
-    throw error
-  }
-  writer.close()
 }

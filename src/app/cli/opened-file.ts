@@ -8,9 +8,9 @@ import { messageOf, reasonOf } from '../../base/diagnostics/index.js'
 import type { DiskState, SaveRequest } from '../../results/report/html/index.js'
 import { decodeScenario, mostBytes } from '../../scenario/index.js'
 import { readWhole } from '../library/files/index.js'
+import { finish, openReplacement } from '../library/outputs/index.js'
 import { embeddedScenarioOf } from './embed-scenario.js'
-import { finish, identityOf } from './files.js'
-import { openReplacement } from './replace-file.js'
+import { identityOf } from './files.js'
 
 /** The file after a save, the newer file that prevented it, or the reason why it failed. */
 export type SaveOutcome = { readonly saved: DiskState } | { readonly newer: DiskState } | { readonly refused: string }

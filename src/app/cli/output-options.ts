@@ -1,7 +1,8 @@
 import { extname } from 'node:path'
 import type { Command } from 'commander'
+import { type FileKind, HEAD_BYTES, kindOfFormat, mayReplace } from '../library/outputs/index.js'
 import type { Environment } from './environment.js'
-import { usageError } from './failure.js'
+import { fileError, usageError } from './failure.js'
 import { identityOf } from './files.js'
 
 /**
@@ -36,21 +37,34 @@ const FIXED: { readonly [command: string]: readonly string[] | undefined } = {
 }
 
 /** The options that name a file to write, by their flags. */
-const WRITTEN = ['--trace', '--story', '--save-baseline', '--save-advice', '--resume', '--output']
+export const WRITTEN = ['--trace', '--story', '--save-baseline', '--save-advice', '--resume', '--output'] as const
+
+interface Output {
+  readonly flag: (typeof WRITTEN)[number]
+  readonly file: string
+}
 
 /** Sets the format of a command and checks its outputs. This runs before any work, so that a mistake costs no time. */
-export function settleOutputs(command: Command, environment: Environment): void {
+export async function settleOutputs(command: Command, environment: Environment): Promise<void> {
   const format = formatOf(command, environment)
   if (command.getOptionValue('format') !== undefined) command.setOptionValue('format', format)
   const { light, output } = command.opts()
   if (light && format !== 'html') throw usageError(environment, '--light needs --format html')
   if (format === 'html' && output === undefined && environment.stdout.isTTY)
     throw usageError(environment, 'a web page is not written to a terminal', 'add -o report.html')
-  requireDistinct(command, environment)
+  const outputs = WRITTEN.flatMap((flag): Output[] => {
+    const option = command.options.find(({ long }) => long === flag)
+    const file: string | undefined = option && command.getOptionValue(option.attributeName())
+    return file === undefined || file === '/dev/null' ? [] : [{ flag, file }]
+  })
+  requireDistinct(outputs, environment)
+  for (const one of outputs) await requireSameKind(one, kindWritten(one, command, format ?? 'text'), environment)
 }
 
 /** That of `--format`, or else that of the extension of `--output`, or else the default. */
 function formatOf(command: Command, environment: Environment): string | undefined {
+  // `calc` parses this option for its forms.
+  if (command.parent?.getOptionValueSource('format') === 'cli') return command.parent.getOptionValue('format')
   const fixed = FIXED[command.name()]
   const { format = fixed?.[0], output = '' } = command.opts()
   const extension = extname(output)
@@ -64,14 +78,40 @@ function formatOf(command: Command, environment: Environment): string | undefine
 }
 
 /** One output would replace the other. */
-function requireDistinct(command: Command, environment: Environment): void {
+function requireDistinct(outputs: readonly Output[], environment: Environment): void {
   const flags = new Map<string, string>()
-  for (const flag of WRITTEN) {
-    const option = command.options.find(({ long }) => long === flag)
-    const file: string | undefined = option && command.getOptionValue(option.attributeName())
-    if (file === undefined || file === '/dev/null') continue
+  for (const { flag, file } of outputs) {
     const other = flags.get(identityOf(file))
     if (other !== undefined) throw usageError(environment, `${other} and ${flag} name the same file`)
     flags.set(identityOf(file), flag)
   }
+}
+
+/** Null for `--resume`, which only adds to a file, and only to one of its own run. */
+function kindWritten({ flag }: Output, command: Command, format: string): FileKind | null {
+  switch (flag) {
+    case '--resume':
+      return null
+    case '--trace':
+      return 'a trace'
+    case '--story':
+      return 'a counterexample'
+    case '--save-baseline':
+      return 'a baseline'
+    case '--save-advice':
+      return 'saved advice'
+    case '--output':
+      if (command.opts().shard !== undefined) return 'a part'
+      return command.name() === 'schema' ? 'a JSON Schema of scenarios' : kindOfFormat(format)
+  }
+}
+
+async function requireSameKind({ flag, file }: Output, kind: FileKind | null, environment: Environment): Promise<void> {
+  if (kind === null || (file === '-' && flag === '--output')) return
+  const bytes = await environment.files.head(file, HEAD_BYTES).catch((error: unknown) => {
+    throw fileError(environment, 'write', file, error)
+  })
+  if (mayReplace(kind, bytes, file)) return
+  const help = `${flag} takes the name of the file to write; name another one`
+  throw usageError(environment, `${flag} would replace \`${file}\`, which is not ${kind}`, help)
 }

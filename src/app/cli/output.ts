@@ -1,7 +1,8 @@
 import { escapeControls } from '../../base/diagnostics/index.js'
 import type { TextOptions } from '../../results/report/index.js'
+import type { Writer } from '../library/outputs/index.js'
 import { type ColorChoice, glyphsFor, paintFor } from './appearance.js'
-import type { Environment, Writer } from './environment.js'
+import type { Environment } from './environment.js'
 import { fileError } from './failure.js'
 import type { OutputFormat } from './formats.js'
 

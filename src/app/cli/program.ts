@@ -122,7 +122,7 @@ function commandLine(args: readonly string[], environment: Environment, report: 
     })
   const color = (): ColorChoice => program.opts().color
   program.hook('preAction', async (_, command) => {
-    settleOutputs(command, environment)
+    await settleOutputs(command, environment)
     const policies: readonly string[] = program.opts().policy
     if (policies.length > 0) await (await import('./own-modules.js')).adoptPolicies(environment, policies)
     // `nines check` also takes modules as its files.

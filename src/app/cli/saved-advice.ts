@@ -14,26 +14,18 @@ import {
   variantLines,
 } from '../../scenario/variants/index.js'
 import { scenarioIn } from '../library/files/index.js'
+import { ADVICE_MARK } from '../library/outputs/index.js'
 import type { Environment } from './environment.js'
 import { fileError, usageError } from './failure.js'
 import type { RunnableFile } from './load.js'
-
-/** A file that begins with this line may be replaced. */
-const MARK = '# Written by `nines --save-advice`, which replaces this file while it has this line.'
+import { checkOutput } from './output.js'
 
 /** Ends the command, before any work, if the advice could not be saved there. */
 export async function checkAdviceFile(environment: Environment, path: string, files: readonly string[]): Promise<void> {
   if (files.length !== 1) throw usageError(environment, '--save-advice takes a single scenario')
   if (files[0] === '-' || path === '-')
     throw usageError(environment, '--save-advice writes a file that extends the scenario, so both must be files')
-  try {
-    await environment.files.check(path)
-    if (!(await environment.files.exists(path))) return
-    if (new TextDecoder().decode(environment.files.peek(path, mostBytes)).startsWith(MARK)) return
-  } catch (error) {
-    throw fileError(environment, 'write', path, error)
-  }
-  throw usageError(environment, `${path} exists, and --save-advice did not write it`, 'choose another name')
+  await checkOutput(environment, path)
 }
 
 interface AdvisedService {
@@ -107,7 +99,7 @@ function textOf(
   // With --variant, the tree that ran is not that of the file.
   const base = scenarioIn(read(source, mostBytes), source, read).original ?? original
   const extended = withSlashes(relative(dirname(path), source))
-  const lines = [MARK, `extends: ${printText(extended)}`, ...variantLines(base.tree, original.tree, files)]
+  const lines = [ADVICE_MARK, `extends: ${printText(extended)}`, ...variantLines(base.tree, original.tree, files)]
   const text = `${lines.join('\n')}\n`
   // Inherited variants of the same names, and dots in names, could give a variant another meaning.
   const saved = scenarioIn(new TextEncoder().encode(text), path, read).original

@@ -1,4 +1,4 @@
-import { mkdtempSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, readFileSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -28,6 +28,7 @@ import { renderCheckText } from '../../results/report/check/index.js'
 import { mostBytes } from '../../scenario/index.js'
 import { readWhole, scenarioIn } from '../library/files/index.js'
 import { checkOptions, flag, type OptionRule, oneOf, text, wholeFrom } from '../library/options/index.js'
+import { finish as finishFile, mayReplace, openReplacement } from '../library/outputs/index.js'
 
 /** What a module for `--protocol` exports. */
 export interface ProtocolModule<C, S, M> {
@@ -149,6 +150,7 @@ export function checkProtocol<C, S, M>(
       : { ...exported, invariants: options.invariants, sometimes: options.sometimes },
   )
   if (misspelt !== null) throw new TypeError(misspelt)
+  if (options.story !== undefined) protectOtherFile(options.story)
   adoptProtocol(own)
   try {
     const [file, of] = caseOf(own, options as CheckProtocolOptions<unknown, unknown>)
@@ -157,7 +159,10 @@ export function checkProtocol<C, S, M>(
     if (result.verdict === 'pass') return result
     if (result.counterexample === null) throw new CheckFailure(result)
     const story = options.story ?? join(mkdtempSync(join(tmpdir(), 'nines-')), `${own.name}.story.yaml`)
-    writeFileSync(story, result.counterexample.scenario)
+    finishFile(
+      openReplacement(story, statSync(story, { throwIfNoEntry: false }) ?? null),
+      result.counterexample.scenario,
+    )
     throw new CheckFailure({ ...result, ...storyCommands(result, story, { scenario: of.scenario }, [own.file]) })
   } catch (error) {
     if (!(error instanceof CheckError)) throw error
@@ -223,4 +228,12 @@ function joined<C, S>(own: Conditions<C, S> = {}, added: Conditions<C, S> = {}):
     }
   }
   return all
+}
+
+function protectOtherFile(story: string): void {
+  if (
+    statSync(story, { throwIfNoEntry: false })?.isFile() &&
+    !mayReplace('a counterexample', readFileSync(story), story)
+  )
+    throw new TypeError(`story would replace ${story}, which is not a counterexample`)
 }

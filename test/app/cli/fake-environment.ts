@@ -104,6 +104,7 @@ export function fake(options: FakeOptions = {}): Fake {
       },
       readNow: path => new TextEncoder().encode(read(path)),
       peek: path => new TextEncoder().encode(read(path)),
+      head: async path => new TextEncoder().encode(files.get(withSlashes(path)) ?? ''),
       async write(path, text) {
         refuse(path)
         files.set(path, text)

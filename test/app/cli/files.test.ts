@@ -1,4 +1,4 @@
-import {
+import fs, {
   chmodSync,
   closeSync,
   linkSync,
@@ -12,9 +12,10 @@ import {
   symlinkSync,
   writeFileSync,
 } from 'node:fs'
+import { syncBuiltinESMExports } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { saveStory } from '../../../src/app/cli/commands/check-stories.js'
 import { realFiles } from '../../../src/app/cli/files.js'
 import { needSymbolicLinks } from '../../support/abilities.js'
@@ -52,6 +53,36 @@ describe('a file that a command writes', () => {
     writer.abandon()
     expect(readdirSync(dir)).toEqual(['old.json'])
     expect(textOf('old.json')).toBe('old')
+  })
+
+  it.each([3_000_000, 1])('has its %i new bytes under every hard link, but only when they are whole', async size => {
+    const text = '0123456'.repeat(size).slice(0, size)
+    linkSync(at('old.json'), at('second.json'))
+    const writer = await realFiles().open(at('old.json'))
+    writer.write(text)
+    expect(textOf('second.json')).toBe('old')
+    writer.close()
+    expect([readdirSync(dir).length, textOf('second.json') === text]).toEqual([2, true])
+  })
+
+  it('keeps its old content under every hard link if the disk fills up while it is copied', async () => {
+    linkSync(at('old.json'), at('second.json'))
+    const writer = await realFiles().open(at('old.json'))
+    writer.write('x'.repeat(200_000))
+    const { writeSync } = fs
+    // The disk has room for 100 bytes of this file.
+    const spy = vi.spyOn(fs, 'writeSync').mockImplementation((file, bytes, offset, length, position) => {
+      if (position >= 100) throw Object.assign(new Error('full'), { code: 'ENOSPC' })
+      return writeSync(file, bytes, offset, Math.min(length, 100 - position), position)
+    })
+    syncBuiltinESMExports()
+    try {
+      expect(() => writer.close()).toThrow('full')
+    } finally {
+      spy.mockRestore()
+      syncBuiltinESMExports()
+    }
+    expect([readdirSync(dir).length, textOf('old.json')]).toEqual([2, 'old'])
   })
 
   it('may be open in another program', async () => {

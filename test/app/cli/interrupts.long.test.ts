@@ -3,7 +3,7 @@ import { folder, server } from '../../support/comparing.js'
 import { sized } from '../../support/effort.js'
 
 const one = server('', 'mtbf: 120d, mttr: 1h')
-const given = { 'one.yaml': one, 'old.json': 'the result of an earlier command' }
+const given = { 'one.yaml': one }
 const compare = 'compare one.yaml --vary mttr=1h,2h'
 
 /** Runs a command line, and presses Ctrl-C as soon as the command listens for it. */
@@ -37,7 +37,11 @@ describe.each(moments.slice(0, sized(1, 2)))('Ctrl-C %s', (_, interrupt) => {
     'compare one.yaml --what-matters --points 20 --trials 20 --output old.json',
     'trace one.yaml --format svg --output old.json',
   ])('exits with 130 and changes no file: %s', async line => {
-    const before = { ...given, 'one.yaml': one.replace('trials: 30', 'trials: 9000') }
+    // An option replaces only its own kind of file, so the old one comes from a short run of the same command.
+    const earlier = folder(given)
+    await earlier.nines(`${line.replace('9000', '2').replace('new.json', 'old.json')} --seed old`)
+    expect(earlier.files['old.json']).toBeTruthy()
+    const before = { ...earlier.files, 'one.yaml': one.replace('trials: 30', 'trials: 9000') }
     const here = folder(before)
     expect((await interrupt(here, line)).code).toBe(130)
     expect(here.files).toEqual(before)
@@ -48,6 +52,7 @@ describe.each(moments.slice(0, sized(1, 2)))('Ctrl-C %s', (_, interrupt) => {
     'writes a report that is marked: %s as %s',
     async (command, format) => {
       const here = folder(given)
+      await here.nines(`${command} --trials 2 --format ${format} --output old.json`)
       const { code } = await interrupt(here, `${command} --trials 9000 --format ${format} --output old.json`)
       expect(code).toBe(130)
       expect(here.files['old.json']).toMatch(/interrupted|"incomplete": true/)
@@ -57,8 +62,10 @@ describe.each(moments.slice(0, sized(1, 2)))('Ctrl-C %s', (_, interrupt) => {
 
 it('a comparison that is interrupted before its first trials says so, and changes no file', async () => {
   const here = folder(given)
+  await here.nines(`${compare} --trials 2 --output old.json`)
+  const before = { ...here.files }
   const { code, err } = await interruptAtOnce(here, `${compare} --trials 9000 --output old.json`)
-  expect([code, here.files]).toEqual([130, given])
+  expect([code, here.files]).toEqual([130, before])
   expect(err).toContain('there is no report')
 })
 

@@ -96,6 +96,7 @@ describe('on a real disk', () => {
   const texts = {
     'base.yaml': 'version: 1\nname: a\nhorizon: 1y\nservices: { s: { on: n } }\n',
     'shop.yaml': 'extends: base.yaml\nnodes: { n: { mtbf: 9d, mttr: { empirical: { csv: r.csv, unit: m } } } }\n',
+    'printed.yaml': 'version: 1 # a.yaml:1\nname: a\nhorizon: 1y\nnodes: { n: {} }\nservices: { s: { on: n } }\n',
     'r.csv': 'minutes\n5\n7\n',
     'outages.csv': 'start,end\n2025-01-01 10:00,2025-01-01 11:00\n',
     'p.mjs': "import './lib/log'\nexport const entry = new URL('server.cjs', import.meta.url)\n",
@@ -107,6 +108,7 @@ describe('on a real disk', () => {
   mkdirSync(at('lib'))
   for (const [name, text] of Object.entries(texts)) writeFileSync(at(name), text)
   linkSync(at('outages.csv'), at('hard.txt'))
+  linkSync(at('printed.yaml'), at('hard.yaml'))
   if (hasSymbolicLinks) {
     symlinkSync('base.yaml', at('link.txt'))
     symlinkSync('new.txt', at('dangling.txt'))
@@ -115,12 +117,13 @@ describe('on a real disk', () => {
   afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
   it.for([
-    ['run @shop.yaml -o @link.txt', 'this command reads it'],
-    ['run @shop.yaml --trace @here/r.csv', 'this command reads it'],
+    ['run @shop.yaml -o @link.txt', 'would replace'],
+    ['run @shop.yaml --trace @here/r.csv', 'would replace'],
     ['run @shop.yaml --resume @base.yaml', '--resume did not write it'],
-    ['solve @shop.yaml -o @link.txt', 'this command reads it'],
-    ['print @shop.yaml -o @base.yaml', 'this command reads it'],
-    ['calc history @outages.csv -o @hard.txt', 'this command reads it'],
+    ['solve @shop.yaml -o @link.txt', 'would replace'],
+    ['print @shop.yaml -o @base.yaml', 'would replace'],
+    ['calc history @outages.csv -o @hard.txt', 'would replace'],
+    ['print @printed.yaml -o @hard.yaml', 'this command reads it'],
     ['run @shop.yaml --trace @here/new.txt -o @dangling.txt', 'name the same file'],
   ])('`%s` leaves every input as it is', async ([line, reason], context) => {
     if (/@(link|here)/.test(line)) needSymbolicLinks(context)

@@ -206,3 +206,8 @@ describe('a pass', () => {
     expect(() => checked('setTimeout(() => {}, ++starts)', how)).toThrow(/not deterministic.*remove `shareModules`/s)
   })
 })
+
+it('a counterexample replaces no file of another kind', () => {
+  const files = { 'p.story.yaml': 'version: 1\nname: Our own scenario\n' }
+  expect(() => checked("me.wrong = 'always'", { files })).toThrow('which is not a counterexample')
+})

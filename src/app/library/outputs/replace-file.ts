@@ -2,41 +2,57 @@ import {
   closeSync,
   fchmodSync,
   fchownSync,
+  constants as fileConstants,
+  fstatSync,
+  fsyncSync,
+  ftruncateSync,
   openSync,
-  readFileSync,
   readlinkSync,
+  readSync,
   realpathSync,
   renameSync,
   rmSync,
   type Stats,
   writeFileSync,
+  writeSync,
 } from 'node:fs'
-import { constants } from 'node:os'
+import { constants, tmpdir } from 'node:os'
 import { dirname, join, resolve } from 'node:path'
-import type { Writer } from './environment.js'
+
+export interface Writer {
+  write(text: string): void
+  /** Puts the finished file in its place. */
+  close(): void
+  /** Drops what was written. */
+  abandon(): void
+}
 
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const
 let made = 0
 
 /**
  * Writes a file that replaces the old one only when it is complete, so a full disk or an early stop leaves the old
- * file, or none. Devices and pipes are written directly. So are files with several hard links, and files in a folder
- * that accepts no additional file.
+ * file, or none. Devices and pipes are written directly. The complete file is copied over one with several hard links,
+ * or in a folder that accepts no additional file.
  *
  * @param found what exists at the path; null for nothing
  *
  * @throws the error of the operating system
  */
 export function openReplacement(path: string, found: Stats | null): Writer {
-  if (found !== null && (!found.isFile() || found.nlink > 1)) return inPlace(path)
+  if (found !== null && !found.isFile()) return openDevice(path)
   const target = linkedFrom(path)
-  const partial = join(dirname(target), `.nines-${process.pid}-${++made}.partial`)
+  const name = `.nines-${process.pid}-${++made}.partial`
+  let partial = join(dirname(target), name)
+  let isRenamed = found === null || found.nlink <= 1
   let file: number
   try {
     file = openSync(partial, 'wx')
   } catch (error) {
     if (found === null) throw error
-    return inPlace(path)
+    partial = join(tmpdir(), name)
+    isRenamed = false
+    file = openSync(partial, 'wx', 0o600)
   }
   const release = removedAtExit(partial)
   return {
@@ -44,12 +60,13 @@ export function openReplacement(path: string, found: Stats | null): Writer {
     close() {
       try {
         try {
-          if (found !== null) keepRights(file, found)
+          if (found !== null && isRenamed) keepRights(file, found)
         } finally {
           // Some file systems report only here that the data could not be stored.
           closeSync(file)
         }
-        putInPlace(partial, target)
+        if (isRenamed) putInPlace(partial, target)
+        else copyOver(partial, target)
       } finally {
         release()
         rmSync(partial, { force: true })
@@ -63,17 +80,61 @@ export function openReplacement(path: string, found: Stats | null): Writer {
   }
 }
 
+/** Writes the rest of a file and puts it in its place. An incomplete file is dropped. */
+export function finish(writer: Writer, rest: string): void {
+  try {
+    writer.write(rest)
+  } catch (error) {
+    writer.abandon()
+    throw error
+  }
+  writer.close()
+}
+
 /** Windows renames nothing over a file that a program has open, such as a viewer, but it may let it be written. */
 function putInPlace(partial: string, target: string): void {
   try {
     renameSync(partial, target)
   } catch (error) {
     if (!['EPERM', 'EBUSY'].includes((error as NodeJS.ErrnoException).code ?? '')) throw error
-    writeFileSync(target, readFileSync(partial))
+    copyOver(partial, target)
   }
 }
 
-function inPlace(path: string): Writer {
+const CHUNK = 2 ** 20
+
+/**
+ * Gives a file the content of another. The bytes beyond its old end come first, because only they need room on the
+ * disk. If they do not fit, no old byte has changed yet.
+ */
+function copyOver(source: string, target: string): void {
+  const to = openSync(target, fileConstants.O_WRONLY | fileConstants.O_CREAT)
+  const from = openSync(source, 'r')
+  const chunk = Buffer.allocUnsafe(CHUNK)
+  const copy = (start: number, end: number): void => {
+    for (let at = start; at < end; ) {
+      const length = readSync(from, chunk, 0, Math.min(CHUNK, end - at), at)
+      at += writeSync(to, chunk, 0, length, at)
+    }
+  }
+  try {
+    const [oldSize, newSize] = [fstatSync(to).size, fstatSync(from).size]
+    try {
+      copy(oldSize, newSize)
+      fsyncSync(to)
+    } catch (error) {
+      ftruncateSync(to, oldSize)
+      throw error
+    }
+    copy(0, Math.min(oldSize, newSize))
+    ftruncateSync(to, newSize)
+  } finally {
+    closeSync(from)
+    closeSync(to)
+  }
+}
+
+function openDevice(path: string): Writer {
   const file = openSync(path, 'w')
   const close = (): void => closeSync(file)
   const write = (text: string): void => {
