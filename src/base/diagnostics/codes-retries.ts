@@ -9,6 +9,8 @@ const twoSizes = (concurrency: string): string =>
   `nodes: { big: {}, small: {} }\n${users('service: 100ms', `on: [big, small], concurrency: ${concurrency}`)}`
 const sidecars = (balancer: string): string =>
   `nodes: { app: { count: 20 }, web: { count: 4 } }\nservices:\n  shop: { on: app, calls: [{ to: stock, timeout: 200ms }] }\n  stock: { on: web, balancer: ${balancer} }\n${WORKLOAD}`
+const cached = (keys: string): string =>
+  `nodes: { web: {}, memory: {}, db: {} }\nservices:\n  shop: { on: web, calls: [{ to: redis, timeout: 20ms, fallback: stock }] }\n  redis: { on: memory, cache: { entries: 1000 } }\n  stock: { on: db }\nworkload: { users: { to: shop, ${keys} } }`
 const WORKLOAD = 'workload: { users: { to: shop, arrivals: 5/s } }'
 
 /** Errors in the retries of workloads and calls. */
@@ -62,6 +64,8 @@ export const retryWarningPages: readonly CodePage[] = [
     'S349',
     'a fallback that is always taken',
     'Without `keys`, every request has a key of its own, so none hits a cache.',
+    cached('arrivals: 5/s'),
+    cached('arrivals: 5/s, keys: 10000'),
   ),
   warningPage(
     'S366',
