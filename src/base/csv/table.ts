@@ -30,6 +30,8 @@ export interface CsvTable {
   readonly gaps: readonly number[]
   /** Whether the header was found by the requested names. */
   readonly sure: boolean
+  /** Only `readAnyTable` gives it. */
+  readonly separator?: string
 }
 
 const mostRows = 1_000_000
@@ -132,7 +134,7 @@ export function readAnyTable(
     header < 0
       ? below(0, { ...rows, cells: [numbers(), ...rows.cells], lines: [0, ...rows.lines] }, file, most)
       : below(header, rows, file, most)
-  return 'refused' in table ? table : { ...table, sure: header >= 0 }
+  return 'refused' in table ? table : { ...table, sure: header >= 0, separator: mark }
 }
 
 /** The rows below the header of a file. */

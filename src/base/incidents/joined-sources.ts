@@ -54,8 +54,12 @@ function columnsOf({ table: { header } }: Source): Map<string, string> {
   )
 }
 
+/** A number such as `1,500`, or a date such as `03/04/2025`. Files with different separators may come from different countries. */
+const AMBIGUOUS = /^\d{1,3}[.,]\d{3}(?![\d.])|^(?:0?\d|1[0-2])([-/.])(?:0?\d|1[0-2])\1\d/
+
 function requireAlike(first: Source, other: Source, { ignore = [] }: IncidentOptions): void {
-  const [file, otherFile] = [first.table.file, other.table.file]
+  const { file } = first.table
+  const otherFile = other.table.file
   if (other.samples !== undefined) {
     const help = words('ask Prometheus for the whole period in one query')
     refuse('S142', say`${otherFile} is a range query, which cannot be joined with other files`, help)
@@ -67,6 +71,13 @@ function requireAlike(first: Source, other: Source, { ignore = [] }: IncidentOpt
       say`the format of ${file} is ${words(first.format)}, and that of ${otherFile} is ${words(other.format)}`,
       help,
     )
+  }
+  if (other.table.separator !== first.table.separator) {
+    const cell = [first, other].flatMap(({ table }) => table.rows.flat()).find(text => AMBIGUOUS.test(text.trim()))
+    if (cell !== undefined) {
+      const message = say`${file} and ${otherFile} have different separators, so ${cell} may mean something else in each`
+      refuse('S139', message, words('export all files with the same regional settings'))
+    }
   }
   // JSON leaves out the fields that no incident of a file has.
   if (first.format === 'JSON') return

@@ -96,6 +96,13 @@ describe('calc history with several files', () => {
     expect(await minutesIn(january, text)).toMatch(reason)
   })
 
+  it.each([
+    ['Start,Minutes\n2025-01-07 09:00,1.5\n', 'Start;Minutes\n2025-02-07 09:00;1,500\n'],
+    ['Start,Minutes\n01/27/2025 09:00,5\n', 'Start;Minutes\n01/02/2025 09:00;5\n'],
+  ])('lets no file decide what the values of a file from another country mean: %j', async (first, second) => {
+    expect(await minutesIn(first, second)).toContain('have different separators')
+  })
+
   it('needs no column of --ignore in both', async () => {
     const { json } = folder({ ...given, 'short.csv': 'Start,End\n2025-02-11 14:00,2025-02-11 22:00\n' })
     expect((await json('calc history january.csv short.csv --ignore cause')).downtime).toBe(500 * 60e6)
