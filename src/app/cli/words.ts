@@ -51,12 +51,10 @@ export function refuseSecondValues(command: Command, io: CliIo): void {
       // An option that collects its values holds more than the last one would give.
       const isAlone =
         !parseArg || isDeepStrictEqual(command.getOptionValue(option.attributeName()), parseArg(value, undefined))
-      if (earlier !== undefined && earlier !== value && isAlone)
-        throw usageError(
-          io,
-          `${long} takes one value, but has \`${earlier}\` and \`${value}\``,
-          'write the option once',
-        )
+      if (earlier !== undefined && earlier !== value && isAlone) {
+        const message = `${long} takes one value, but has \`${earlier}\` and \`${value}\``
+        throw usageError(io, message, 'write the option once')
+      }
       earlier = value
     })
   }

@@ -15,7 +15,7 @@ export const callsThatTimeCannotCount = (scenario: Scenario): { service: number;
     why === undefined ? [] : withItsReads(scenario, s).map(service => ({ service, why })),
   )
 
-/** Why a call with its fallbacks is no dependency of service `s`; null if it is one. */
+/** Why a call with its fallbacks is not a dependency of service `s`; null if it is one. */
 export function whyUncounted(scenario: Scenario, s: number, chain: readonly Call[]): string | null {
   const { services, workloads } = scenario
   const { id, cache, dependsOn } = services[s]

@@ -1,4 +1,4 @@
-/** An export of incidents or requests has customers and tokens. Whoever gets a page or a part must not get those. */
+/** An export of incidents or requests has customers and tokens. The reader of a page or a part must not get them. */
 import { type CsvTable, everyCell, findColumn, readTable, writeColumns } from '../../base/csv/index.js'
 import type { Original } from '../load.js'
 import type { AskedColumns } from '../shape/reading.js'

@@ -39,7 +39,7 @@ export function moreMembers(draft: Draft, model: Model, s: number, several = 1, 
     const found = withMore({ draft: from, scenario, joined: [] }, model, s, more)
     if (found === null) return []
     const { joined, ...read } = found
-    // A call to each member needs the new one too. It would no longer be counted, which is no gain.
+    // A call to each member needs the new one too. It would no longer be counted, so the gain would be false.
     if (read.scenario.services.some((one, i) => one.dependsOn.length < services[i]?.dependsOn.length)) return []
     const names = joined.join(' and ')
     const where = from.groupsOf(id).length === 1 ? '' : `, in ${joined.length === 1 ? 'group' : 'groups'} ${names}`

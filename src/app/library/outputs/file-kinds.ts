@@ -73,7 +73,7 @@ const TEXT =
 const MARKDOWN = /^#{1,3} (?:PASS|FAIL|UNKNOWN)|^#{1,3} .*\n\|---|^(?:- )?\*\*/s
 /** Its comments look like headings. */
 const YAML = /^(?:(?:#.*|---)?\r?\n)*[a-z][\w-]*:\s/
-/** JSON or XML; rows that begin with a number; a table, also below a title; a log of Jepsen; bytes that are no text. */
+/** JSON or XML; rows that begin with a number; a table, also below a title; a log of Jepsen; binary data. */
 const DATA = [/^\s*[{[<]/, /^\d(?!\d*\. )/m, /^.*([,;\t]).*\n.*\1/, /[,;\t]"?\d.*\n.*[,;\t]"?\d/, /:invoke\b/, /\0/]
 
 /** Prose has no fixed form, so a name that promises prose is enough, unless the file has data. */

@@ -118,7 +118,8 @@ function copyOver(source: string, target: string): void {
     }
   }
   try {
-    const [oldSize, newSize] = [fstatSync(to).size, fstatSync(from).size]
+    const oldSize = fstatSync(to).size
+    const newSize = fstatSync(from).size
     try {
       copy(oldSize, newSize)
       fsyncSync(to)

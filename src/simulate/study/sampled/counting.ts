@@ -231,7 +231,7 @@ class CountedRun {
 
   /**
    * Lets so many further requests of clients fail as those of the last step did. More may have ended in that step than
-   * arrived, so its length is no measure. Its latencies are left out, because they would count as measured.
+   * arrived, so they are not scaled by its length. Its latencies are left out, because they would count as measured.
    */
   assumeFailuresOf(requests: number): void {
     const weight = requests / Math.max(1, requestsOfClients(this.#world.plan, this.#last))

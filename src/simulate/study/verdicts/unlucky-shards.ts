@@ -1,4 +1,4 @@
-/** Each trial places the shards anew, and the few placements that overload a member may not be among those of a run. */
+/** Each trial has its own placement of the shards, and the few placements that overload a member may not be among those of a run. */
 import { exp, log, sum } from '../../../base/numerics/index.js'
 import { connectedTo, offeredLoad, routesByShard, usableSlots } from '../../../scenario/index.js'
 import { type Plan, sharesOfShards } from '../../cluster/index.js'
