@@ -1,8 +1,8 @@
 /** Refuses the command lines of which commander would drop a word, or take it for something else. */
-import { isDeepStrictEqual } from 'node:util'
 import type { Command } from 'commander'
 import { usageError } from './failure.js'
 import type { CliIo } from './io.js'
+import { listed } from './study-options.js'
 
 /**
  * Refuses an option in the place of a value, as in `--seed --strict`, and further words after `help run`. This runs
@@ -41,17 +41,18 @@ export function checkWords(program: Command, args: readonly string[], io: CliIo)
 /** A user may override the values that a script gives these. They say how to work, or choose what to look at. */
 const LAST_COUNTS = ['--seed', '--trials', '--runs', '--time', '--workers', '--outage']
 
+/** These collect their values with a parser of their own. */
+const COLLECTING = ['--with', '--faults', '--properties', '--scope']
+
 /** Refuses two values for an option that takes one. After `--variant a --variant b`, a PASS would seem to be that of both. */
 export function refuseSecondValues(command: Command, io: CliIo): void {
   for (const option of command.options) {
     const { long = '', required, parseArg, argChoices } = option
-    if (!required || argChoices !== undefined || LAST_COUNTS.includes(long)) continue
+    if (!required || parseArg === listed || COLLECTING.includes(long)) continue
+    if (argChoices !== undefined || LAST_COUNTS.includes(long)) continue
     let earlier: string | undefined
     command.on(`option:${option.name()}`, (value: string) => {
-      // An option that collects its values holds more than the last one would give.
-      const isAlone =
-        !parseArg || isDeepStrictEqual(command.getOptionValue(option.attributeName()), parseArg(value, undefined))
-      if (earlier !== undefined && earlier !== value && isAlone) {
+      if (earlier !== undefined && earlier !== value) {
         const message = `${long} takes one value, but has \`${earlier}\` and \`${value}\``
         throw usageError(io, message, 'write the option once')
       }

@@ -46,6 +46,14 @@ describe('a command line', () => {
     expect(await nines(line)).toMatchObject({ code: 2, out: '', err: expect.stringContaining(reason) })
   })
 
+  it('may repeat an option that collects its values', async () => {
+    const { out, err } = await nines(
+      'compare a.yaml --vary mttr=1h,2h --with mtbf=10d,30d --with nodes.web.count=1,2 --trials 2',
+    )
+    expect(out, err).not.toBe('')
+    expect((await nines('check a.yaml --faults crash --faults pause')).err).not.toContain('takes one value')
+  })
+
   it('may override how a script works', async () => {
     const { out } = await nines('run a.yaml --trials 9 --format csv --trials 2 --format text')
     expect(out).toContain('2 trials')
