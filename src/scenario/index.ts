@@ -137,6 +137,8 @@ export { leadService } from './services/lead-service.js'
 export { classOfDomains, nearestFirst } from './services/link-classes.js'
 export { notesOnProtocols } from './services/model-notes.js'
 export { isPromotedFromOutside, reconnectIntervalOf } from './services/mysql.js'
+export { needsDisks } from './services/needed-disks.js'
+export { coordinatorsOf, cutsOfNeededLinks } from './services/needed-links.js'
 export {
   alwaysNeeded,
   dependenciesFirst,

@@ -202,6 +202,19 @@ describe('the invariants of generated scenarios', () => {
     expect((await INVARIANTS[invariant](subjectWith(faulty), design)).join()).toMatch(finding)
   })
 
+  it.each(['disk-stall', 'partition', 'one-way'])('find a product that ignores a fault of the kind %s', async kind => {
+    const file = {
+      ...FILE,
+      nodes: { box: {}, web: {} },
+      services: { db: { on: 'box' }, shop: { on: 'web', 'depends-on': 'db' } },
+    }
+    const runStudy = (scenario, options) =>
+      NINES.runStudy({ ...scenario, faults: scenario.faults.filter(({ effect }) => effect.kind !== kind) }, options)
+    const findingsWith = product => INVARIANTS['faults act'](subjectOf(file, { product }), 'box')
+    expect((await findingsWith({ ...NINES, runStudy })).join()).toContain(`needs box, and passes with {"${kind}"`)
+    expect(await findingsWith(NINES)).toEqual([])
+  })
+
   it('report an internal error once', async () => {
     const product = { ...NINES, ...running(result => result.missing.field) }
     const { findings } = await examine(FILE, { product, invariants })

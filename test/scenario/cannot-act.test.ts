@@ -9,6 +9,7 @@ ${more}
 `
 const pool = system('needs: any')
 const majority = system('needs: majority')
+const replicas = 'replication: { lag: 1ms, acks: 2 }'
 const asked = system('needs: any', 'workload: { users: { to: store, arrivals: 5/s } }')
 const calling = asked.replace('to: store', 'to: shop').replace('[store] }', '[store], calls: [{ to: store }] }')
 
@@ -19,6 +20,14 @@ function servicesInDoubt(text: string, effect: string): string[] {
 
 it.each([
   ['slow: db, factor: 100', pool, asked, ['store', 'shop']],
+  ['slow: db, factor: 100', calling.replace(/workload.*/, ''), calling, ['store', 'shop']],
+  ['slow: db, factor: 100', system(replicas), system(`standby: {}, ${replicas}`), ['store', 'shop']],
+  [
+    'loss: { between: [db-1, db-2], probability: 90% }',
+    system(replicas),
+    asked.replace('needs: any', replicas),
+    ['store', 'shop'],
+  ],
   ['delay: { from: clients, to: db, by: 2s }', pool, asked, ['store', 'shop']],
   ['loss: { between: [web, db], probability: 90% }', asked, calling, ['shop']],
   ['loss: { between: [db-1, db-2], probability: 90% }', majority, system('protocol: raft'), ['store', 'shop']],

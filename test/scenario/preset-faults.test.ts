@@ -61,8 +61,7 @@ describe('a fault that a preset does not model', () => {
   it.each([
     ['etcd: {}', stall, '', false],
     ['raft: {}', stall, '', false],
-    ['raft: {}', 'for: 5s, disk-stall: [db-1, db-2]', '', true],
-    ['raft: {}', `${stall} }, g: { at: 12s, for: 5s, disk-stall: db-2`, '', true],
+    ['raft: {}', 'for: 5s, disk-stall: [db-1, db-2]', '', false],
     ['kafka: {}', '', 'disk: { stall-every: 1d, stall: 5s }', true],
     ['etcd-lock: { store: aux }', stall, '', false],
     ['etcd-lock: { store: aux }', 'for: 5s, disk-stall: aux', '', true],

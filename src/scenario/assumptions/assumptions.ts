@@ -54,6 +54,8 @@ export const neededBy = {
   'certain-faults': ['sampled-traffic', 'forcing'],
   /** The shocks that may still have victims are few enough to be drawn. */
   'brief-shocks': ['steady-start'],
+  /** A member that runs and reaches the clients also reaches its dependencies, and its disk syncs. */
+  'working-members': ['complete-fault-tree', 'sampled-traffic', 'forcing'],
   /** A member stops when its fault begins. */
   'immediate-stops': ['complete-fault-tree', 'pooling', 'forcing'],
   /** Nothing disturbs members at given times. */

@@ -41,6 +41,7 @@ import {
 import { hoursBesideCalendar } from './service-hours.js'
 import { findSimulatedOnly, markedPaths } from './simulated-only.js'
 import { dormantMembers, manualFailovers } from './standby.js'
+import { cutDependencies, stalledDisks } from './working-members.js'
 import { circuitBreakers, heldConnections, placedOrHedged } from './workloads.js'
 
 const ofProcess: KeyTable<ProcessSettings> = {
@@ -71,7 +72,7 @@ const ofNode: KeyTable<ClusterNode> = {
   ...knownToAll('id', 'group', 'domain', 'boot', 'speed', 'timerSlack'),
   process: ofProcess,
   failures: ofFailureMode,
-  disk: knownToAll('sync', 'stallEvery', 'stall'),
+  disk: { ...knownToAll('sync', 'stall'), stallEvery: [stalledDisks] },
   clock: knownToAll('drift'),
   unreadable: [unreadableBlocks],
   pod: { $: [movingPods], ...knownToAll('home', 'vacant') },
@@ -129,7 +130,7 @@ const ofFault: KeyTable<Fault> = {
   crew: [waitingRepairs],
   repair: inner.ofRepair,
   effect: {
-    $: [strikesOnLeaders, hangsEndedEarly],
+    $: [strikesOnLeaders, hangsEndedEarly, cutDependencies, stalledDisks],
     byKind: {
       ...forKinds(['crash', 'pause', 'kill-process', 'stop-process', 'hang-process'], knownToAll('nodes', 'leaderOf')),
       'crash-loop': knownToAll('nodes', 'leaderOf', 'after'),

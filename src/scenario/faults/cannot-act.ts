@@ -4,11 +4,11 @@
  * nothing reads.
  */
 import type { FaultEffect, Scenario, Service } from '../scenario.js'
-import { keepsLog } from '../services/keeps-log.js'
+import { logsRequests } from '../services/keeps-log.js'
 import { comesBetween, isCutting, isOfLinks, machinesRunning, neededLinksOf } from '../services/needed-links.js'
 import { servicesNeeded } from '../services/nesting.js'
 import { writtenServices } from '../services/reads.js'
-import { isProtocol } from '../services/service-shape.js'
+import { hasPrimary, isProtocol } from '../services/service-shape.js'
 import { hasPlainQuorum, holdsData } from '../services/stateful.js'
 
 export interface FaultThatCannotAct {
@@ -60,17 +60,27 @@ function whyCannotAct(scenario: Scenario, effect: FaultEffect, s: number): strin
   return amongMembers ?? (isCutting(effect) ? null : whyNotDisturbed(scenario, effect, s))
 }
 
-const hasRequests = ({ workloads }: Scenario, s: number): boolean => workloads.some(({ service }) => service === s)
+/** A call sends nothing unless requests reach its caller. */
+function hasRequests({ workloads }: Scenario, s: number): boolean {
+  const leading = new Set<number | undefined>([s])
+  for (const one of leading) for (const { service, caller } of workloads) if (service === one) leading.add(caller)
+  return leading.has(undefined)
+}
+
+const awaitsReplicas = (service: Service): boolean => hasPrimary(service) && (service.replication?.acks ?? 1) > 1
 
 const askForRequests = ({ id }: Service): string =>
   `send ${id} requests with a \`workload\` or \`calls\`, and set a target on \`request-availability\``
 
-/** A log and a replica wait for slow disks. Anything else is slow only for its requests. */
+/** A log waits for slow disks, and a primary for its slow replicas. Anything else is slow only for its requests. */
 function whyNotSlowed(scenario: Scenario, nodes: readonly number[], s: number): string | null {
   const service = scenario.services[s]
-  if (service.of !== undefined || hasRequests(scenario, s) || keepsLog(service) || service.replication) return null
+  if (service.of !== undefined || hasRequests(scenario, s) || logsRequests(service)) return null
   const slowed = new Set(nodes)
-  if (!machinesRunning(scenario, s).some(n => slowed.has(n))) return null
+  const machines = machinesRunning(scenario, s)
+  if (!machines.some(n => slowed.has(n))) return null
+  // The first member is the first primary.
+  if (awaitsReplicas(service) && (!slowed.has(machines[0]) || machines.every(n => slowed.has(n)))) return null
   return `slows ${service.id} down, and no simulated request waits for it; ${askForRequests(service)}`
 }
 
@@ -78,7 +88,8 @@ function whyNotSlowed(scenario: Scenario, nodes: readonly number[], s: number): 
 function whyMembersAreUnaffected(scenario: Scenario, effect: FaultEffect, s: number): string | null {
   const service = scenario.services[s]
   const { id, redundancy, replication, sharding, needsMajority, of } = service
-  if (of !== undefined || isProtocol(redundancy) || replication !== undefined) return null
+  if (of !== undefined || isProtocol(redundancy)) return null
+  if (replication !== undefined) return isCutting(effect) ? null : whyReplicasAreUnaffected(scenario, effect, s)
   const isQuorum = needsMajority === true || (sharding?.needs ?? 1) > 1
   const hasCopies = holdsData(service) === true && (sharding?.replicas ?? 2) > 1
   const mayBeQuorum = sharding === undefined && service.stateful !== false && hasPlainQuorum(service)
@@ -90,11 +101,20 @@ function whyMembersAreUnaffected(scenario: Scenario, effect: FaultEffect, s: num
   return `${what}; write \`needs: majority\` if they form a quorum, or \`stateful: false\` if they never talk`
 }
 
+/** Without a primary, only requests wait for the answers of replicas. */
+function whyReplicasAreUnaffected(scenario: Scenario, effect: FaultEffect, s: number): string | null {
+  const service = scenario.services[s]
+  const machines = machinesRunning(scenario, s)
+  if (hasRequests(scenario, s) || !comesBetween(effect, machines, machines)) return null
+  return `strikes the links among the replicas of ${service.id}, which no simulated request uses; ${askForRequests(service)}`
+}
+
 /** A delay or a partial loss takes no member away, so it acts only on the requests that use its links. */
 function whyNotDisturbed(scenario: Scenario, effect: FaultEffect, s: number): string | null {
   const { services, workloads } = scenario
   const service = services[s]
-  const isCalled = (callee: number): boolean => workloads.some(one => one.caller === s && one.service === callee)
+  const isCalled = (callee: number): boolean =>
+    hasRequests(scenario, s) && workloads.some(one => one.caller === s && one.service === callee)
   const unused = neededLinksOf(scenario, s).find(
     ({ from, to, kind, service: callee }) => kind === 'hard' && !isCalled(callee) && comesBetween(effect, from, to),
   )

@@ -180,7 +180,7 @@ const service = object(
     ...shardingFields,
     stateful: maybe(
       flag,
-      'whether its members hold data, so that a further one helps only as a standby or within a quorum. It changes no figure: only advice and notes read it',
+      'whether its members hold data, so that a further one helps only as a standby or within a quorum. With `false`, a stalled disk does not stop a member',
       { misspellings: ['holds-data', 'persistent'] },
     ),
     'forecast-factor': maybe(

@@ -1,6 +1,6 @@
 /** The links between nodes that a service needs because of its dependencies and its member services. */
 import { type Hits, messagesHit, natureOf } from '../faults/fault-kinds.js'
-import type { Fault, FaultEffect, Scenario } from '../scenario.js'
+import type { Fault, FaultEffect, Scenario, Service } from '../scenario.js'
 import { needsAll } from './nesting.js'
 
 /** The faults that name their links. A domain that loses its network is also cut off from the clients, like a crashed one. */
@@ -23,7 +23,7 @@ export function machinesRunning(scenario: Scenario, s: number): readonly number[
 }
 
 /** The machines that the callers of a service talk to. A service without nodes passes them on to its dependencies. */
-export function entriesOf(scenario: Scenario, s: number): readonly number[] {
+function entriesOf(scenario: Scenario, s: number): readonly number[] {
   const passed = new Set([s])
   for (const one of passed) {
     const { members, of, dependsOn } = scenario.services[one]
@@ -42,23 +42,25 @@ export interface NeededLinks {
   readonly kind: 'hard' | 'soft'
 }
 
-/**
- * The links of a service to its dependencies, and those among its member services. Each member of a majority talks to
- * all others. If all are needed, the first is the entry and talks to the others.
- */
+/** The member services that talk to the others: each member of a majority, and the first if all are needed. */
+export function coordinatorsOf(service: Service): readonly number[] {
+  const { of = [], needsMajority } = service
+  return needsMajority ? of : needsAll(service) ? of.slice(0, 1) : []
+}
+
+/** The links of a service to its dependencies, and those among its member services. */
 export function neededLinksOf(scenario: Scenario, s: number): NeededLinks[] {
   const service = scenario.services[s]
-  const { of = [], dependsOn, needsMajority } = service
+  const { of = [], dependsOn } = service
   const links = (from: number, to: number, kind: NeededLinks['kind']): NeededLinks => ({
     from: machinesRunning(scenario, from),
     service: to,
     to: entriesOf(scenario, to),
     kind,
   })
-  const talking = needsMajority ? of : needsAll(service) ? of.slice(0, 1) : []
   return [
     ...dependsOn.map(({ service: to, kind }) => links(s, to, kind)),
-    ...talking.flatMap(from => of.filter(to => to !== from).map(to => links(from, to, 'hard'))),
+    ...coordinatorsOf(service).flatMap(from => of.filter(to => to !== from).map(to => links(from, to, 'hard'))),
   ]
 }
 

@@ -67,7 +67,7 @@ export interface Service {
   readonly sharding?: Sharding
   readonly replication?: Replication
   readonly provider?: Provider
-  /** Whether its members hold data; absent if the file does not say. No figure depends on it. */
+  /** Whether its members hold data; absent if the file does not say. With false, they need no disk. */
   readonly stateful?: boolean
   /** 8 of 10 real years have a downtime within this factor of the model's. No figure depends on it. */
   readonly forecastFactor?: number

@@ -53,6 +53,7 @@ export function arrivalCycle({ workloads }: Scenario): number {
  * breaks one of these assumptions. Sampling refuses any other breach.
  */
 const WINDOWS_DO_WITHOUT: readonly Breach['assumption'][] = [
+  'working-members',
   'fixed-members',
   'independent-repairs',
   'no-waiting',

@@ -14,6 +14,7 @@ import {
 } from '../../results/index.js'
 import {
   countedYear,
+  cutsOfNeededLinks,
   dependsOnUnrepaired,
   type Expectation,
   type Measure,
@@ -177,7 +178,7 @@ const INCOMPLETE: Known = { incomplete: 'failovers and other omitted events caus
 function ofDegraded(model: Model, services: readonly SolvedService[], s: number): Known {
   const { degraded } = services[s]
   if (degraded === null) return 'it has no soft dependency'
-  if (!services.every(isComplete)) return INCOMPLETE
+  if (!services.every(isComplete) || cutsOfNeededLinks(model.scenario, s, 'soft').length > 0) return INCOMPLETE
   const soft = model.scenario.services[s].dependsOn.filter(({ kind }) => kind === 'soft')
   const each = soft.map(({ service }) => serviceBounds(model, service))
   const low = degraded - each.reduce((sum, u) => sum + (u.observed - u.low), 0)

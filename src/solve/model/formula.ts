@@ -4,6 +4,7 @@ import { isAboutFirstOutage, NO_UPPER_BOUND } from '../../results/index.js'
 import { breaches } from '../../scenario/assumptions/index.js'
 import {
   countedYear,
+  cutsOfNeededLinks,
   type Expectation,
   hasPrimary,
   type Measure,
@@ -112,6 +113,7 @@ function metricOf(model: Model, measure: Measure): Formula | null {
   if (metric === 'nines') return { ...u, value: inNines(u.value) }
   if (metric === 'downtime') return { ...u, value: u.value * year * (1 - model.excluded(s).value) }
   if (metric === 'degraded') {
+    if (cutsOfNeededLinks(scenario, s, 'soft').length > 0) return null
     const top = structure.serviceDegraded(s)
     if (!scenario.services.every((_, other) => unavailabilityOf(model, other)?.exact)) return null
     return { value: top === null ? 0 : model.ask(top).probability(probabilities), exact: true }

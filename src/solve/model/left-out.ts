@@ -6,7 +6,7 @@ import { uncountedGroups, waitingShocks } from './dependent/notes.js'
 import { ASSUMED_FAILOVER_ERROR, type OmittedCause } from './failover/failover.js'
 import { omittedBySettings } from './failover/protocol-keys.js'
 import type { Model } from './model.js'
-import { omittedLinks, omittedStalls } from './replication/uncounted.js'
+import { omittedLinks } from './replication/uncounted.js'
 import type { CompiledTopEvent } from './structure/top-event.js'
 import { tiedAbsencesOf } from './ties/ties.js'
 
@@ -103,7 +103,6 @@ function ownOmissionsOf(model: Model, s: number): OwnOmissions {
       .map(({ reason }) => reason),
     ...endlessReasons(model, s),
     ...cutsAmongShards(model, s),
-    ...omittedStalls(model, s),
     ...waitingShocks(model, service.members),
     ...(tied === null ? [] : [`the outages that follow because ${tied.reason}`]),
   ]
@@ -126,10 +125,12 @@ export const isLeftOut = (model: Model, nodes: readonly number[]): boolean =>
   knownOf(model).broken.some(breach => breach.onlyDisturbs !== true && touches(breach, nodes)) ||
   waitingShocks(model, nodes).length > 0
 
-const concerns = (breach: Breach, service: Service): boolean =>
+function concerns(breach: Breach, service: Service): boolean {
+  if (breach.assumption === 'working-members') return breach.of === service.id
   // A provider with a backup has no nodes.
-  (breach.assumption === 'no-restores' && breach.of === service.id) ||
-  (touches(breach, service.members) && (breach.onlyDisturbs !== true || hasLeader(service)))
+  if (breach.assumption === 'no-restores' && breach.of === service.id) return true
+  return touches(breach, service.members) && (breach.onlyDisturbs !== true || hasLeader(service))
+}
 
 const failsRequests = ({ scenario }: Model, { of }: Breach, s: number): boolean =>
   scenario.faults.some(({ id, effect }) => id === of && serviceStruck(effect) === writtenIndex(scenario, s))

@@ -1,5 +1,4 @@
 /** The limits of presets that a scenario meets. Each is on the product's page, and keeps open the targets that it could change. */
-import { isQuorum } from '../../algorithms/quorum/index.js'
 import { mean } from '../../base/distributions/index.js'
 import { log10, pow, sum } from '../../base/numerics/index.js'
 import { SECOND } from '../../base/units/index.js'
@@ -18,9 +17,7 @@ import {
   countedShare,
   dataSubjectOf,
   faultsWithCoverage,
-  firstQuorums,
   followsReplication,
-  keepsLog,
   leaderStruck,
   type Measure,
   mayLead,
@@ -181,25 +178,9 @@ const lateMessages: LimitFinder = (scenario, service) => {
 const isUnmodelled = (scenario: Scenario, s: number): boolean =>
   [unmodelledFault, lateMessages].some(find => find(scenario, scenario.services[s]) !== null)
 
-/** A protocol from the literature counts as up while its leader reaches a quorum, even if that quorum cannot sync. */
-const stalledQuorum: LimitFinder = (scenario, service) => {
-  const quorums = keepsLog(service) && productOf(service) === null ? firstQuorums(service) : null
-  if (quorums === null) return null
-  const stalls = scenario.faults.flatMap(({ id, effect }) =>
-    effect.kind === 'disk-stall' && effect.nodes.some(n => service.members.includes(n)) ? [{ id, ...effect }] : [],
-  )
-  // Any of them may overlap.
-  const isSpared = (m: number): boolean => stalls.every(({ nodes }) => !nodes.includes(service.members[m]))
-  if (isQuorum(quorums.commit, isSpared)) return null
-  const names = stalls.map(({ id }) => id).join(' and ')
-  const why = `${service.id} can count as up while it has too few disks to commit (${names}); a target on requests sees that`
-  return { why, families: ['uptime', 'periods', 'outages', 'first-outage'], product: 'worse' }
-}
-
 const LIMITS: readonly LimitFinder[] = [
   unmodelledFault,
   lateMessages,
-  stalledQuorum,
   unsyncedWrites,
   loadingReplicas,
   shortPartitions,

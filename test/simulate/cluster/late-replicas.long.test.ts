@@ -75,7 +75,8 @@ describe('stalled disks without a primary', () => {
     ['majority', '[db-1]', 0],
     ['majority', '[db-1, db-2]', 120],
     ['all', '[db-1]', 120],
-    ['1', 'db', 0],
+    ['1', '[db-1, db-2]', 0],
+    ['1', 'db', 120],
   ])('with acks: %s and a stall of %s are %i s of downtime', (acks, nodes, downtime) => {
     const text = replicated(`acks: ${acks}`, [`at: 1m, for: 2m, disk-stall: ${nodes}`], { count: 3, host: 'queue: 9' })
     expect(outcomeOf(text).charges).toEqual(downtime === 0 ? {} : { 'f1/repair': downtime })

@@ -35,7 +35,8 @@ describe('the bound on unseen downtime', () => {
 
   it.each([
     ['a cut that formulas do not know', raft(`${RARE}, one-way: { from: clients, to: db-1 }`), U],
-    ['a stalled disk', raft(`${RARE}, disk-stall: db-1`), U],
+    // It counts once for the elections that it may cause, and once for the commits that it may prevent.
+    ['a stalled disk', raft(`${RARE}, disk-stall: db-1`), 2 * U],
     // Four syncs of 210 ms exceed the 800 ms between a heartbeat and the first timeout.
     ['a disk that is too slow for an election', raft(`${RARE}, slow: db-1, factor: 210`), U],
     [
@@ -84,11 +85,16 @@ describe('the bound on unseen downtime', () => {
     ],
   ])('has %s', (_, text, figure) => expectUpperEnd(text, 'availability(s)', figure))
 
-  it.each([
-    ['a stall that ends before a timeout', 'mtbf: 500s, for: { constant: 700ms }, disk-stall: db-1'],
-    ['a disk that is fast enough for an election', `${RARE}, slow: db-1, factor: 190`],
-  ])('has nothing for %s', (_, fault) => {
-    expect(causes.outages(compile(scenarioOf(raft(fault))), 0).filter(({ label }) => label === 'f')).toEqual([])
+  const causesOf = (fault: string) =>
+    causes.outages(compile(scenarioOf(raft(fault))), 0).filter(({ label }) => label === 'f')
+
+  it('has nothing for a disk that is fast enough for an election', () => {
+    expect(causesOf(`${RARE}, slow: db-1, factor: 190`)).toEqual([])
+  })
+
+  it('has no election after a stall that ends before a timeout', () => {
+    const found = causesOf('mtbf: 500s, for: { constant: 700ms }, disk-stall: db-1')
+    expect(found.map(({ longest }) => longest)).toEqual([700_000])
   })
 
   // Waits are rounded up, on a grid and then to levels that differ by a factor of √2.

@@ -38,7 +38,7 @@ ${more}`
     expect(said(result, 'R413')).toMatch(/because of f \(fewer than 0.01 expected in these trials\); about [\d,]+ more/)
   })
 
-  it.each(['slow: other, factor: 100', 'disk-stall: web', 'partition: [[web-1], [web-2]]'])(
+  it.each(['slow: other, factor: 100', 'disk-stall: other', 'partition: [[web-1], [web-2]]'])(
     'changes no verdict that it cannot reach: %s',
     async effect => {
       const result = await study(shop(effect, 'request-availability(u) >= 99.9%, "latency(u, max) <= 500ms"'))

@@ -62,13 +62,15 @@ describe('the general rule', () => {
   })
 })
 
-it('a stall of two services in series counts once, with the failovers of both', () => {
+it('a stall of two services in series counts once with the failovers of both, and once for their writes', () => {
   const plan = wholePlanOf(`start: steady\nnodes: { n: { count: 2 } }
 services: { s: { on: n, ${STANDBY}, depends-on: t }, t: { on: n, ${STANDBY} } }
 faults: { f: { ${HOUR_IN_1000}, disk-stall: n-1 } }`)
   // Each service changes its leader at the start, and then every 3 s for an hour.
   expect(causes.outages(plan, 0)).toEqual([
     figures({ rate, share: rate * (HOUR + 2 * F), longest: HOUR + 2 * F, events: 2 * (1 + 1200) }),
+    // A primary that keeps its role cannot write for that hour.
+    figures({ rate, share: rate * HOUR, longest: HOUR, events: 1 }),
   ])
 })
 

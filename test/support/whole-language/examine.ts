@@ -2,6 +2,7 @@ import { invalidEdits } from '../refused-edits.js'
 import { adviceOfRunApplies, adviceOfSolveApplies } from './invariants/advice-applies.js'
 import { adviceHolds } from './invariants/advice-holds.js'
 import { boundsHold } from './invariants/bounds-hold.js'
+import { faultsAct } from './invariants/faults-act.js'
 import { fewTrialsHold } from './invariants/few-trials-hold.js'
 import { figuresOfRunArePossible, figuresOfSolveArePossible } from './invariants/figures-are-possible.js'
 import { healthySystemFailsNothing } from './invariants/healthy-system.js'
@@ -46,6 +47,7 @@ export const INVARIANTS = {
   'protection does no harm': protectionDoesNoHarm,
   'the system recovers': systemRecovers,
   'settings act': settingsAct,
+  'faults act': faultsAct,
   'nothing leaks': nothingLeaks,
   'a cause is a cause': causeIsCause,
   'the horizon does not decide': horizonDoesNotDecide,

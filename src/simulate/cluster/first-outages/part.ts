@@ -122,8 +122,12 @@ function isAllUp({ plan, state }: World, { needed }: FirstOutagePlan): boolean {
 function awaitsRepair(world: World, s: ServiceIndex): boolean {
   const { up, partial } = world.state.services[s]
   if (!up) return !canServe(world, s)
+  // A branch that is down while its service is up has lost its link.
   const lasts = ({ faults, branches = [] }: Hazards): boolean =>
-    faults.length > 0 || branches.some(branch => (branch.down ? !canServe(world, branch.to) : lasts(branch)))
+    faults.length > 0 ||
+    branches.some(branch =>
+      branch.down ? world.state.services[branch.to].up || !canServe(world, branch.to) : lasts(branch),
+    )
   return partial!.paths.some(lasts)
 }
 
@@ -137,7 +141,7 @@ function canServe(world: World, s: ServiceIndex): boolean {
     hasFault(world.state.sources[source]) && shareOf(world, source) === 1
   if (world.plan.errorSources[s]?.some(failsAll)) return false
   if (alwaysNeeded(service).some(d => !canServe(world, d))) return false
-  if (writesAwaitRepair(world, s)) return false
+  if (state.isHindered || writesAwaitRepair(world, s)) return false
   if (state.ownUp) return true
   if (state.nodeStandby !== undefined) return state.servingMembers > 0
   if (isProtocol(redundancy)) return isElectable(world, s, service)

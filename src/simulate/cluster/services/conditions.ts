@@ -17,7 +17,7 @@ import { updateDormancy } from './dormancy.js'
 import { noteHistory } from './history.js'
 import { observeMaintenance } from './maintenance.js'
 import { nestedCondition } from './nested-service.js'
-import { failingShare, mayFailPartly, partialOutageOf, withTotalErrors } from './partial-outages.js'
+import { failingShare, lacksSoftLink, mayFailPartly, partialOutageOf, withTotalErrors } from './partial-outages.js'
 import { protocolCondition } from './protocol-service.js'
 import { notePrimary, readsCondition } from './reads.js'
 import { withStalls } from './replicated.js'
@@ -25,6 +25,7 @@ import type { ConditionWorld } from './service-world.js'
 import { shardedCondition } from './sharded-service.js'
 import { updateNodeStandby } from './standby/in-world.js'
 import type { ServiceState } from './state.js'
+import { hindrancesOf, mayBeHindered, unreachedBy } from './working-members.js'
 
 /**
  * Updates the condition of every service that may have changed, dependencies first. A change also updates the services
@@ -56,14 +57,17 @@ function refresh(world: World, s: ServiceIndex): void {
   if (service.dormancy !== undefined) updateDormancy(world, s)
   const ownSets = service.replication === undefined ? own.sets : withStalls(world, s, own.sets)
   if (service.replication !== undefined) notePrimary(world, s, own.up ? own.sets : ownSets)
-  const ofData = state.restoring === undefined ? ownSets : [[chargeFor(world, state.restoring)]]
+  const ofMembers = world.plan.hindrances === undefined ? ownSets : withHindrances(world, s, ownSets)
+  const ofData = state.restoring === undefined ? ofMembers : [[chargeFor(world, state.restoring)]]
   if (world.tools.history !== null) noteHistory(world, world.tools.history, s, ofData)
   const condition = conditionWithOthers(world, s, ofData)
   const { up, partial } = condition
   if (service.replication !== undefined) {
     const errors = world.state.errorFaults > 0 ? withTotalErrors(world, s, []) : []
     const isBlocked =
-      state.restoring !== undefined || withDependencies(world.state.services, service, errors).length > 0
+      state.restoring !== undefined ||
+      state.isHindered === true ||
+      withDependencies(world.state.services, service, errors).length > 0
     world.hooks.replicationSettled?.(world, s, isBlocked ? 0 : 1 - (partial?.share ?? 0))
   }
   if (isSameCondition(state, condition)) return
@@ -71,6 +75,22 @@ function refresh(world: World, s: ServiceIndex): void {
   setCondition(state, condition)
   if (world.state.stage === 'measuring') observeNow(world, s)
   for (const dependent of world.plan.dependents[s]) markDirty(world, dependent)
+}
+
+/** Adds the rule for members that run and do not work. */
+function withHindrances(world: World, s: ServiceIndex, own: ChargeSets): ChargeSets {
+  const state = world.state.services[s]
+  // Whether others reach it depends on which members serve, and not only on whether it is up.
+  if (world.state.networkFaults.length > 0)
+    for (const dependent of world.plan.dependents[s]) markDirty(world, dependent)
+  delete state.isHindered
+  delete state.unreached
+  if (own.length > 0 || world.plan.hindrances![s].length === 0) return own
+  const sets = hindrancesOf(world, s)
+  if (sets.length > 0) state.isHindered = true
+  const unreached = unreachedBy(world, s, world.plan.scenario.services[s])
+  if (unreached !== undefined) state.unreached = unreached
+  return sets
 }
 
 type WholeCondition = Pick<ServiceState, 'up' | 'degraded' | 'charges' | 'partial'>
@@ -86,7 +106,8 @@ export function conditionWithOthers(
   const charges = withDependencies(services, service, errorFaults > 0 ? withTotalErrors(world, s, own) : own)
   const up = charges.length === 0
   const partial = up && mayFailPartly(world.plan, s, errorFaults) ? partialOutageOf(world, s) : undefined
-  const degraded = partial === undefined ? up && isDegraded(services, service) : partial.degradedShare !== 0
+  const isWithoutSoft = isDegraded(services, service) || lacksSoftLink(world, s)
+  const degraded = partial === undefined ? up && isWithoutSoft : partial.degradedShare !== 0
   return { up, degraded, charges, partial }
 }
 
@@ -104,7 +125,7 @@ export function setCondition(state: WholeCondition, { up, degraded, charges, par
 
 function ownCondition(world: World, s: ServiceIndex, service: Service): OwnCondition {
   if (service.readsFrom !== undefined) return readsCondition(world, s, service)
-  const mayNeedPeers = world.state.networkFaults.length > 0 || service.replication !== undefined
+  const mayNeedPeers = mayBeHindered(world) || service.replication !== undefined
   const coordinated = mayNeedPeers ? coordinatedCondition(world, s, service) : null
   if (coordinated !== null) return coordinated
   if (service.sharding !== undefined) return shardedCondition(world, s, service, service.sharding)

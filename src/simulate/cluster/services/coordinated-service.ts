@@ -1,6 +1,6 @@
 /** A service without a primary is up while each shard has a coordinator that reaches the clients and enough replicas. */
 import { groupBy } from '../../../base/numerics/index.js'
-import { isProtocol, onlyIsolates, replicasNeeded, type Service } from '../../../scenario/index.js'
+import { isProtocol, needsDisks, onlyIsolates, replicasNeeded, type Service } from '../../../scenario/index.js'
 import { ascending, type ChargeSets, conjunction } from '../../tallies/index.js'
 import { blockersOf } from '../fleet/nodes.js'
 import { nodesOf } from '../fleet/placement.js'
@@ -13,20 +13,24 @@ import { minimalSets } from './minimal-sets.js'
 import { placementOf, tallyShards } from './sharded-service.js'
 import { noFaults } from './views.js'
 
-/** The faults for which a member cannot confirm a write. A single copy counts at once, and reads need no sync. */
-const stallsOf = (world: World, { replication }: Service, n: NodeIndex): readonly SourceIndex[] =>
-  (replication?.acks ?? 1) > 1 ? world.state.nodes[n].stalls : []
+/** The faults for which a member cannot confirm a write. Reads need no sync. */
+export function stallsOf(world: World, service: Service, n: NodeIndex): readonly SourceIndex[] {
+  const { stalls } = world.state.nodes[n]
+  return stalls.length === 0 || needsDisks(service) || (service.replication?.acks ?? 1) > 1 ? stalls : []
+}
 
 /** Null if counting the members that serve gives the same. */
 export function coordinatedCondition(world: World, s: ServiceIndex, service: Service): OwnCondition | null {
-  const needed = replicasNeeded(world.plan.scenario, s)
-  if (needed === null) return null
   const nodes = nodesOf(world, s)
+  const isStalled = nodes.some(n => stallsOf(world, service, n).length > 0)
+  // Shards that need one replica come here for their stalls, so that those count in `shards-down`.
+  const needed = replicasNeeded(world.plan.scenario, s) ?? (isStalled ? service.sharding?.needs : undefined)
+  if (needed === undefined) return null
   const cutting = world.state.networkFaults.filter(
     source => linkFault(world, source).loss === 1 && world.plan.sources[source].services.includes(s),
   )
   const isUsual = cutting.every(source => onlyIsolates(nodes, (a, b) => cuts(world, source, a, b)))
-  if (isUsual && nodes.every(n => stallsOf(world, service, n).length === 0)) return null
+  if (isUsual && !isStalled) return null
   const sets = withoutCoordinator(world, s, service, needed, cutting)
   const { redundancy, sharding } = service
   // A higher `needs` is there for the load.
@@ -55,7 +59,8 @@ function withoutCoordinator(
       a === b ||
       cutting.every(source => without.has(source) || !(cuts(world, source, a, b) || cuts(world, source, b, a)))
     const running = replicas.filter(runs)
-    return [...running, ...kinds.map(([m]) => m).filter(runs)].some(
+    const others = needed > 1 ? kinds.map(([m]) => m).filter(runs) : []
+    return [...running, ...others].some(
       c => exchange(-1, nodes[c]) && running.filter(m => exchange(nodes[c], nodes[m])).length >= needed,
     )
   }

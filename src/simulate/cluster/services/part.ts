@@ -81,6 +81,10 @@ export const services: Part = {
         if (effect.kind !== 'errors') noteDisturbance(world, s, source)
         markDirty(world, s)
       }
+      // A service of services has no nodes for the fault to strike.
+      const { hindrances } = world.plan
+      if (hindrances === undefined) return
+      for (const [s, sources] of hindrances.entries()) if (sources.includes(source)) markDirty(world, s)
     },
     personArrived(world, s, work) {
       work.doneAt = beginManualWork(world, s)

@@ -64,6 +64,12 @@ function throughBranches(
   return dependencies.reduce((paths, { service: to, share }) => {
     const { up, charges, partial } = world.state.services[to]
     if (!up) return inSeries(paths, [{ ...faultFree[0], branches: [{ from, to, share, faults: [], down: charges }] }])
+    const cut = world.state.services[from].unreached?.find(({ service }) => service === to)
+    if (cut !== undefined) {
+      // A branch has one kind of failure, so beside errors of the dependency all members count as cut off.
+      const lost = partial?.failing === undefined ? share * cut.part : share
+      return inSeries(paths, [{ ...faultFree[0], branches: [{ from, to, share: lost, faults: [], down: cut.causes }] }])
+    }
     if (partial?.failing === undefined) return paths
     const below = partial.paths.map(({ choices, ...hazards }) => ({
       faults: [],
@@ -87,6 +93,13 @@ function pathsOfMembers(world: ConditionWorld, s: ServiceIndex, service: Service
   )
 }
 
+/** Whether a cut keeps a member of a service from a soft dependency. */
+export function lacksSoftLink({ plan, state }: ConditionWorld, s: ServiceIndex): boolean {
+  const { unreached } = state.services[s]
+  if (unreached === undefined) return false
+  return unreached.some(({ service }) => dependenciesOf(plan.scenario.services[s], 'soft').includes(service))
+}
+
 /** The partial outage of a service that is up; undefined if no fault concerns it. */
 export function partialOutageOf(world: ConditionWorld, s: ServiceIndex): PartialOutage | undefined {
   const service = world.plan.scenario.services[s]
@@ -94,7 +107,7 @@ export function partialOutageOf(world: ConditionWorld, s: ServiceIndex): Partial
   const paths = throughBranches(world, ofAll, s, partialDependencies(service))
   const share = lostOn(world, paths)
   const soft = dependenciesOf(service, 'soft')
-  const isWithout = soft.some(other => !world.state.services[other].up)
+  const isWithout = soft.some(other => !world.state.services[other].up) || lacksSoftLink(world, s)
   const degradedShare = Math.max(0, (isWithout ? 1 : lostOn(world, through(world, paths, soft))) - share)
   if (share === 0 && (isWithout || degradedShare === 0)) return undefined
   return share > 0 ? { paths, share, degradedShare, failing: chargesOn(world, paths) } : { paths, share, degradedShare }

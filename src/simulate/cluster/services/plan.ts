@@ -1,10 +1,12 @@
 import { traitsFor } from '../../../algorithms/protocols/index.js'
 import {
+  cutsOfNeededLinks,
   dependenciesFirst,
   followsPrimary,
   hasPartialDependency,
   horizonOf,
   isProtocol,
+  needsDisks,
   periodBoundaries,
   type Service,
   serviceStruck,
@@ -42,6 +44,8 @@ interface Services {
   readonly years: readonly number[]
   /** The boundaries of months and years together, ascending. Downtime is counted for each interval between them. */
   readonly windows: readonly number[]
+  /** For each service, the stalls of disks and the cuts of links that it needs. Absent if no service has any. */
+  readonly hindrances?: readonly (readonly SourceIndex[])[]
   /** Absent in a scenario without `dormancy`. */
   readonly dormancy?: DormancyPlan
   /** For each service, its reads if they depend on who its primary is, or -1. Absent if no reads do. */
@@ -60,12 +64,14 @@ export function servicesOf({ scenario, sources }: Plan): Services {
   const following = [...services.keys()].filter(s => followsPrimary(scenario, s))
   const serviceOrder = dependenciesFirst(services)
   const meetsShares = services.map(hasPartialDependency)
+  const hindrances = hindrancesIn({ scenario, sources })
   const hasShares = meetsShares.includes(true)
   if (hasShares)
     for (const s of serviceOrder) meetsShares[s] ||= servicesUsed(services[s]).some(used => meetsShares[used])
   return {
     errorSources: hasShares || struck.some(some => some.length > 0) ? invert(struck, services.length) : [],
     ...(hasShares && { meetsShares }),
+    ...(hindrances.some(some => some.length > 0) && { hindrances }),
     serviceOrder,
     placeInOrder: invert(
       serviceOrder.map(s => [s]),
@@ -82,6 +88,17 @@ export function servicesOf({ scenario, sources }: Plan): Services {
     }),
     ...(services.some(({ dormancy }) => dormancy !== undefined) && { dormancy: dormancyOf(scenario) }),
   }
+}
+
+function hindrancesIn({ scenario, sources }: Pick<Plan, 'scenario' | 'sources'>): SourceIndex[][] {
+  const stalled = sources.map(({ effect, services }) => (effect.kind === 'disk-stall' ? services : []))
+  const stalls = invert(stalled, scenario.services.length)
+  return scenario.services.map((service, s) => [
+    ...(needsDisks(service) ? stalls[s] : []),
+    ...[...cutsOfNeededLinks(scenario, s, 'hard'), ...cutsOfNeededLinks(scenario, s, 'soft')].map(fault =>
+      sources.findIndex(({ effect }) => effect === fault.effect),
+    ),
+  ])
 }
 
 /**

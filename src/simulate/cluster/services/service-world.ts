@@ -12,7 +12,10 @@ export type FailoverTally = Pick<
 export interface ConditionWorld extends Pick<World, 'plan' | 'now'> {
   readonly state: {
     readonly sources: readonly Pick<SourceState, 'stage' | 'step' | 'shock'>[]
-    readonly services: readonly Pick<ServiceState, 'up' | 'charges' | 'partial' | 'standby' | 'maintenance'>[]
+    readonly services: readonly Pick<
+      ServiceState,
+      'up' | 'charges' | 'partial' | 'standby' | 'maintenance' | 'unreached'
+    >[]
   }
 }
 

@@ -2,6 +2,7 @@ import type { Quorum } from '../../../algorithms/quorum/index.js'
 import { errorSharesOf, firstQuorums, type Service } from '../../../scenario/index.js'
 import {
   type Charge,
+  type ChargeSets,
   type DataTally,
   type LedgerOptions,
   openLedger,
@@ -40,6 +41,10 @@ export interface ServiceState {
   partial?: PartialOutage
   /** Whether the service is up without regard to its dependencies. */
   ownUp: boolean
+  /** Present while it is down because running members cannot sync, or cannot reach a dependency. */
+  isHindered?: true
+  /** Its soft dependencies and those with a share, if cuts keep a `part` of its members from them. */
+  unreached?: readonly { readonly service: number; readonly part: number; readonly causes: ChargeSets }[]
   /** The causes of the current outage while no repair is needed. */
   initiators: readonly number[]
   /** Term of the leader when the service was last up. */

@@ -7,6 +7,7 @@ import type { World } from '../world/world.js'
 import { findDependencyDown } from './dependencies.js'
 import { causesOfFailover, causesOfOutage } from './failover-causes.js'
 import { childOf } from './forwarded.js'
+import { hindrancesOn } from './hindrances.js'
 import { faultsAffecting, faultsBehindWarmUp, faultsOfMembers } from './member-faults.js'
 import { callerOf } from './place.js'
 import { causesOfRound, lostCopy } from './replicated/causes.js'
@@ -57,6 +58,16 @@ export function explainFailure(world: World, request: RequestState, error: strin
   return sets
 }
 
+/** Why a member that runs could not do its work; null if it can by now. */
+function causesOfInability(world: World, s: ServiceIndex, request: RequestState): ChargeSets | null {
+  const down = findDependencyDown(world, s)
+  if (down >= 0) return causesOfOutage(world, down)
+  const { restoring, charges } = world.state.services[s]
+  if (restoring !== undefined) return charges
+  const hindrances = request.last < 0 ? [] : hindrancesOn(world, s, nodeOf(world, s, request.last), request)
+  return hindrances.length > 0 ? sharedBy(hindrances) : null
+}
+
 function findCauses(world: World, request: RequestState, error: string): ChargeSets {
   if (error === 'circuit-open' && request.failure !== null) return request.failure.sets
   const { service: s } = world.plan.scenario.workloads[request.workload]
@@ -69,11 +80,8 @@ function findCauses(world: World, request: RequestState, error: string): ChargeS
     if (child !== null) return explainFailure(world, child, error)
     return request.failure?.sets ?? sharedBy([overload(world.plan)])
   }
-  if (error === 'dependency') {
-    const down = findDependencyDown(world, s)
-    if (down >= 0) return causesOfOutage(world, down)
-    if (state.restoring !== undefined) return state.charges
-  }
+  const ofRefusal = error === 'dependency' ? causesOfInability(world, s, request) : null
+  if (ofRefusal !== null) return ofRefusal
   if (ofOutages.has(error) && !state.up) return causesOfOutage(world, s)
   const { failedBy = -1 } = request
   if (error === 'error' && failedBy >= 0) return sharedBy([failedBy])

@@ -1,5 +1,6 @@
 import { needsAll } from '../../../scenario/index.js'
 import type { ChargeSets } from '../../tallies/index.js'
+import { cutsPreventing } from '../services/working-members.js'
 import { FORWARDED } from '../world/events.js'
 import type { ServiceIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
@@ -19,14 +20,21 @@ export function noteForwardedOver(world: World, child: RequestState, error: stri
   const { service: s } = world.plan.scenario.workloads[request.workload]
   const miss = error === '' ? child.miss : findUnansweredCache(world, child, error)
   if (miss || request.miss) request.miss = miss ?? null
-  const own = error === '' ? errorOfService(world, s) : ''
   const { up, charges } = world.state.services[s]
   const { service: member } = world.plan.scenario.workloads[child.workload]
+  const mayBeCutOff = error === '' && world.plan.hindrances !== undefined
+  const cuts = mayBeCutOff ? cutsPreventing(world, members => members.answers(s, member)) : []
+  const own = cuts.length > 0 ? 'dependency' : error === '' ? errorOfService(world, s) : ''
   const fault = error || own ? -1 : faultThatHits(world, s, request.seed, member)
   request.why = fault < 0 ? error || own : 'error'
   if (request.why !== '') {
+    const causes = fault >= 0 ? [fault] : cuts
     const sets: ChargeSets =
-      fault >= 0 ? [[{ cause: fault, phase: 'repair' }]] : up ? explainFailure(world, child, error) : charges
+      causes.length > 0
+        ? [causes.map(cause => ({ cause, phase: 'repair' }))]
+        : up
+          ? explainFailure(world, child, error)
+          : charges
     request.failure = { kind: 'failed-call', workload: child.workload, late: isLate(child, error), sets }
   }
   const waits = request.why === '' && world.plan.scenario.services[s].replication !== undefined

@@ -6,6 +6,7 @@ import { memberOn, nodeOf, servicesOn } from '../fleet/placement.js'
 import { isCut } from '../network/cuts.js'
 import { transmitOn } from '../network/sending.js'
 import { isShardDown } from '../services/sharded-service.js'
+import { mayBeHindered } from '../services/working-members.js'
 import { CANCEL, REQUEST, RESPONSE, SERVED } from '../world/events.js'
 import type { NodeIndex, RequestIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
@@ -19,6 +20,7 @@ import { arriveOnConnection } from './connections.js'
 import { areDependenciesUp } from './dependencies.js'
 import { drawError } from './errors.js'
 import { noteHealth } from './health-checks.js'
+import { hindrancesOn } from './hindrances.js'
 import { noteEnd, noteError } from './load-meter.js'
 import { handOver, recordArrival } from './log-clients.js'
 import type { Order } from './log-orders.js'
@@ -137,7 +139,8 @@ export function onServed(world: World, { target: r, a: where, b: serial }: Event
     return answer(world, where, r, serial, refusal)
   }
   const hasData = service.backup === undefined || world.state.services[s].restoring === undefined
-  const isAble = hasData && (service.dependsOn.length === 0 || areDependenciesUp(world, s))
+  const isHindered = mayBeHindered(world) && hindrancesOn(world, s, target.node, world.state.requests[r]).length > 0
+  const isAble = hasData && !isHindered && (service.dependsOn.length === 0 || areDependenciesUp(world, s))
   if (isAble && service.calls !== undefined && job.called === undefined && job.held !== true) {
     if (service.calls.blocking) backend.working[done] = slotHolderOf(world, job)
     else free(world, target, done)

@@ -13,6 +13,7 @@ import {
   leaderStruck,
   natureOf,
   needsAll,
+  needsDisks,
   type PodSet,
   partialDependencies,
   replicationOf,
@@ -137,7 +138,7 @@ export function sourcesOfPart({ sources, domainsInside }: Plan, { kind, place }:
 /** Each trial draws its own random placement, so scheduled faults too take down other shards each time. */
 export function failingOfShards(plan: Plan, s: number): Failing {
   const service = plan.scenario.services[s]
-  const ofMembers = service.members.map(n => failingOfNode(plan, n))
+  const ofMembers = failingOfMembers(plan, s)
   const failing = new Set([...ofMembers.keys()].filter(m => ofMembers[m] !== 'never'))
   if (new IndependentMembers(service, 'any').spare(failing) > 0) return 'never'
   return service.sharding!.copysets === undefined ? 'random' : leastCertain(ofMembers)
@@ -161,7 +162,7 @@ const awaitsReplicas = ({ scenario }: Plan, s: number): boolean => (scenario.ser
 
 /** The stalls of the disks for which the writes of a service wait. */
 const stallsOf = (plan: Plan, s: number): Source[] =>
-  awaitsReplicas(plan, s)
+  awaitsReplicas(plan, s) || needsDisks(plan.scenario.services[s])
     ? plan.sources.filter(({ effect, services }) => effect.kind === 'disk-stall' && services.includes(s))
     : []
 
@@ -228,6 +229,7 @@ export function failingOfService(plan: Plan, s: number): Failing {
       ofErrors[one] = leastCertain([...errors, ...ofShares, ...needed.map(other => ofErrors[other])])
       inSeries[one] = leastCertain([
         failingAlone(plan, one, found),
+        failingOfHindrances(plan, one),
         failingOfBackup(plan, writtenIndex(plan.scenario, one)),
         ...required.map(other => inSeries[other]),
       ])
@@ -240,6 +242,20 @@ export function failingOfService(plan: Plan, s: number): Failing {
 
 export const hasUnreadableBlocks = ({ scenario: { services, nodes } }: Plan, s: number): boolean =>
   services[s].storage?.holders.some(n => nodes[n].unreadable !== undefined) === true
+
+/** A stall or a cut acts together with whatever takes members away, and with the place of a leader. */
+function failingOfHindrances(plan: Plan, s: number): Failing {
+  const sources = plan.hindrances?.[s] ?? []
+  if (sources.length === 0) return 'never'
+  const isFixed = (service: Service): boolean =>
+    !hasPrimary(service) &&
+    (service.sharding === undefined || service.sharding.copysets !== undefined) &&
+    service.members.every(n => failingOfNode(plan, n) !== 'random')
+  const isScript =
+    sources.every(source => isScheduled(plan, plan.sources[source])) &&
+    neededBy(plan.scenario, s).every(one => isFixed(plan.scenario.services[one]))
+  return isScript ? 'scheduled' : 'random'
+}
 
 /** A restore may follow an erasure that the members alone would survive. */
 function failingOfBackup(plan: Plan, s: number): Failing {

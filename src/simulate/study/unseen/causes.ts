@@ -4,7 +4,7 @@
  * sum of their shares is a union bound.
  */
 import { groupBy } from '../../../base/numerics/index.js'
-import { calledBy, followsPrimary, writtenIndex } from '../../../scenario/index.js'
+import { calledBy, dependenciesOf, followsPrimary, writtenIndex } from '../../../scenario/index.js'
 import {
   askedBy,
   inSeries,
@@ -32,7 +32,7 @@ import { peaksOn } from './peaks.js'
 import { withPlacements } from './placements.js'
 import { hasQueues, ofLongWaits, ofWaitingPart } from './waits/long-waits.js'
 import { withinHours } from './within-hours.js'
-import { mayLackSuccessor, ofCombinations, ofSplitVotes, withoutFormula } from './without-formula.js'
+import { mayLackSuccessor, ofCombinations, ofHindrances, ofSplitVotes, withoutFormula } from './without-formula.js'
 
 /** A heuristic: trials show the whole length of outages if their mean length is this share of that in the long run. */
 const WHOLE_LENGTH_SHARE = 0.9
@@ -210,13 +210,15 @@ export const causes = {
     ...restoresOfServices(plan, servicesBehind(plan, s)),
   ]),
   /** The same for the mean share of a service's shards. */
-  shards: listed('shards', (plan, s) =>
-    withPlacements(
+  shards: listed('shards', (plan, s) => [
+    ...withPlacements(
       plan,
       [s],
       listFormulaCauses(plan, kinds => kinds.ofShards(s)),
     ),
-  ),
+    ...missedOfGroups(plan, faultsWith(plan, 'downtime', [s])),
+    ...ofHindrances(plan, [s], 'hard'),
+  ]),
   /** Changes of the leader of a service. */
   failovers: listed('failovers', (plan, s) => [
     ...listFormulaCauses(plan, kinds => kinds.failoversOf(s)),
@@ -226,13 +228,10 @@ export const causes = {
   ]),
   /** Outages of the soft dependencies of a service. */
   degrading: listed('degrading', (plan, s): MissedCause[] => [
-    ...withinHours(
-      plan,
-      s,
-      plan.scenario.services[s].dependsOn.flatMap(one =>
-        one.kind === 'soft' ? causes.outages(plan, one.service) : [],
-      ),
-    ),
+    ...withinHours(plan, s, [
+      ...dependenciesOf(plan.scenario.services[s], 'soft').flatMap(one => causes.outages(plan, one)),
+      ...ofHindrances(plan, [s], 'soft'),
+    ]),
   ]),
   requests: listed('requests', (plan, s) => [
     ...withFallbacks(plan, s, one => listRequestCauses(plan, one)),

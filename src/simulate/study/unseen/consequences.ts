@@ -4,7 +4,7 @@
  * `of-detectors.ts`.
  */
 import { protocolFor } from '../../../algorithms/protocols/index.js'
-import { type FaultEffect, isProtocol } from '../../../scenario/index.js'
+import { type FaultEffect, isProtocol, needsDisks } from '../../../scenario/index.js'
 import { type ConsequenceRule, type FaultImpact, throughout } from './consequence.js'
 import { failoverBound } from './failover-bound.js'
 import { onHeartbeats, returningNodes, silentLinks } from './of-detectors.js'
@@ -45,8 +45,10 @@ const ifOnMembers: ConsequenceRule = impact =>
 const ifWritesToDisk =
   (rule: ConsequenceRule): ConsequenceRule =>
   impact => {
-    const { redundancy, replication } = impact.plan.scenario.services[impact.place]
-    return !isProtocol(redundancy) && replication === undefined ? null : rule(impact)
+    const service = impact.plan.scenario.services[impact.place]
+    return isProtocol(service.redundancy) || service.replication !== undefined || needsDisks(service)
+      ? rule(impact)
+      : null
   }
 
 const awaitsReplicas = ({ plan, place }: FaultImpact): boolean =>
@@ -102,7 +104,7 @@ export const consequences: { readonly [K in FaultEffect['kind']]: Consequences }
   loss: ofLinks(messageLoss),
   delay: ofLinks(badLinks),
   slow: { ...onNodes, downtime: slowMembers, twoLeaders: ifUnfenced(slowMembers) },
-  // Only protocols and replicas write to disks.
+  // `ofHindrances` has the time in which too few disks sync.
   'disk-stall': {
     ...onNodes,
     downtime: impact => (awaitsReplicas(impact) || seesStalls(impact) ? ifOnMembers(impact) : stalledMembers(impact)),

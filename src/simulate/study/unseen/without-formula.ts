@@ -3,12 +3,13 @@
  * a restart and a failover.
  *
  * `asOutages` has the arithmetic, which is a union bound. Services are given by their indices, `s` or `places`. The
- * rule has three uses:
+ * rule has four uses:
  *
  * - `ofControlledNodes`: one fault decides what a controller does. All faults of a kind count until trials have seen ten.
  * - `ofCombinations`: an outage may need several faults, so ten harmless ones prove little. But a run lacks at most 5 to
  *   10 outages by chance (`largestFirst`). Each may take two faults, so 10 to 20 faults of each kind count in any run.
  * - `ofTiedAbsences`: the same, where members fail together and stay away for longer than their faults.
+ * - `ofHindrances`: the same for stalled disks and cut links to dependencies, which may need a crash beside them.
  *
  * For example, 1,000 trials of a year may lack 10 to 20 faults of 1 h, which adds 36 to 72 s of downtime a year.
  *
@@ -17,15 +18,18 @@
  */
 import { mean, quantile } from '../../../base/distributions/index.js'
 import { longRepair } from '../../../base/distributions/renewal/index.js'
-import { assertThat, groupBy } from '../../../base/numerics/index.js'
+import { assertThat, groupBy, sum } from '../../../base/numerics/index.js'
 import { breaches } from '../../../scenario/assumptions/index.js'
 import {
   type ClusterNode,
   constraintsOf,
+  cutsOfNeededLinks,
   isUncertain,
   type PodSet,
   type Scenario,
   type Service,
+  servicesBehind,
+  servicesUsed,
   standbyOf,
   timeToStart,
 } from '../../../scenario/index.js'
@@ -49,6 +53,7 @@ export function withoutFormula(plan: Plan, places: readonly number[]): MissedCau
     ...ofControlledNodes(plan, others),
     ...ofCombinations(plan, combiningServices),
     ...others.flatMap(s => ofTiedAbsences(plan, s)),
+    ...ofHindrances(plan, places, 'hard'),
     ...places.flatMap(s => ofSplitVotes(plan, s)),
     ...lateOperations(plan, controllers, 'downtime'),
   ]
@@ -186,16 +191,18 @@ export function ofCombinations(plan: Plan, places: readonly number[]): MissedCau
  * all that the horizon cuts off, and long waits for a crew or a spare.
  *
  * @param outages the faults and operations, each counted by `asOutages`
+ * @param meeting all faults that may meet, if those are more than `faults`
  */
 function whenTheyMeet(
   plan: Plan,
   involvedServices: readonly number[],
   faults: readonly (FaultProcess & EqualFaults)[],
   outages: readonly MissedCause[],
+  meeting: readonly FaultProcess[] = faults,
 ): MissedCause[] {
   const { scenario } = plan
   // A script of certain faults has its combinations in every trial.
-  const isScript = faults.every(isScripted) && !involvedServices.some(s => hasRandomRecovery(scenario, s))
+  const isScript = meeting.every(isScripted) && !involvedServices.some(s => hasRandomRecovery(scenario, s))
   return [
     ...(isScript ? [] : inPairs(scenario, outages)),
     ...outages.filter(({ cutOff }) => cutOff),
@@ -232,6 +239,54 @@ function ofTiedAbsences(plan: Plan, s: number): MissedCause[] {
       : asOutages(plan, kind, recovery),
   )
   return whenTheyMeet(plan, involvedServices, faults, outages)
+}
+
+/**
+ * Stalls of the disks that these services need, and cuts of their links to dependencies of this kind. An outage that
+ * formulas lack needs such a hindrance and ends with it, but may need other faults too. For example, a stall of 5 s does
+ * nothing to Raft a thousand times, and then meets a crash.
+ *
+ * Trials may lack either side. So the hindrances count in pairs, and so do the other faults, for the share of the time
+ * in which there is a hindrance: a crash of 10 h beside stalls for 1% of the time counts as 6 min.
+ */
+export function ofHindrances(plan: Plan, places: readonly number[], kind: 'hard' | 'soft'): MissedCause[] {
+  if (plan.hindrances === undefined) return []
+  const { scenario } = plan
+  const processes = [...faultProcessesOf(plan), ...scheduledFaultsOf(plan)]
+  const hindrancesOf = (s: number): FaultProcess[] => {
+    const cuts = cutsOfNeededLinks(scenario, s, kind).map(({ effect }) => effect)
+    const all = plan.hindrances![s].map(source => plan.sources[source])
+    const own = new Set(all.filter(({ link, effect }) => (link ? cuts.includes(effect) : kind === 'hard')))
+    return processes.filter(({ source }) => own.has(source))
+  }
+  const hindered = places.filter(s => plan.hindrances![s].length > 0 && hindrancesOf(s).length > 0)
+  if (hindered.length === 0) return []
+  const hindrances = [...new Set(hindered.flatMap(hindrancesOf))]
+  const faults = byKind(plan, hindrances)
+  const outages = faults.flatMap(one => asOutages(plan, one, 0))
+  const used = hindered.flatMap(s => [s, ...servicesUsed(scenario.services[s])])
+  const involved = servicesBehind(scenario.services, used)
+  // Errors take a member away only if that member is a service.
+  const members = servicesBehind(
+    scenario.services,
+    involved.flatMap(s => scenario.services[s].of ?? []),
+  )
+  const meeting = processes.filter(({ source }) =>
+    source.services.some(s => (source.effect.kind === 'errors' ? members : involved).includes(s)),
+  )
+  const nodes = involved.flatMap(s => scenario.services[s].members)
+  // A fault that has nothing to meet is known after ten occurrences.
+  if (meeting.length === 1 && !isScripted(meeting[0]) && operationsTaking(scenario, nodes).length === 0) return outages
+  const share = Math.min(1, sum(outages.map(cause => cause.share)))
+  const rate = sum(outages.map(cause => cause.rate))
+  const longest = Math.max(0, ...outages.map(cause => cause.longest))
+  const ofOthers = ofCombinations(plan, involved).map(cause => ({
+    ...cause,
+    share: cause.share * share,
+    longest: Math.min(cause.longest, longest),
+    events: Math.max(1, cause.longest * rate),
+  }))
+  return [...whenTheyMeet(plan, involved, faults, outages, meeting), ...ofOthers]
 }
 
 const withoutRepairs = (faults: EqualFaults): EqualFaults => ({

@@ -1,7 +1,7 @@
 /** Where the structure function of a replicated service is not exact, whatever its failovers take. */
 
 import { sum } from '../../../base/numerics/index.js'
-import { hasPrimary, nodesByMember, replicationOf, standbyOf, writtenIndex } from '../../../scenario/index.js'
+import { nodesByMember, replicationOf, standbyOf, writtenIndex } from '../../../scenario/index.js'
 import type { Component } from '../components/component.js'
 import { ASSUMED_FAILOVER_ERROR, type OmittedCause } from '../failover/failover.js'
 import { lengthOf } from '../failover/member-failovers.js'
@@ -28,17 +28,6 @@ export function omittedLinks(model: Model, s: number): OmittedCause[] {
     reason: `${label} cuts links between the replicas of ${service.id}`,
     most: unavailability + rate * resyncOf(service),
   }))
-}
-
-/** The disks whose stalls keep a service without a primary from confirming writes. */
-export function omittedStalls({ scenario }: Model, s: number): string[] {
-  const service = scenario.services[s]
-  if (hasPrimary(service) || (service.replication?.acks ?? 1) === 1) return []
-  const members = new Set(service.members)
-  const stalls =
-    service.members.some(n => scenario.nodes[n].disk.stallEvery !== null) ||
-    scenario.faults.some(({ effect }) => effect.kind === 'disk-stall' && effect.nodes.some(n => members.has(n)))
-  return stalls ? [`disks of ${service.id} stall, and writes wait for them`] : []
 }
 
 /**

@@ -1,5 +1,7 @@
 /** A write waits for its replicas. Each has its own draws of lag, way and sync, so one event is enough. */
+
 import { sample } from '../../../../base/random/index.js'
+import { needsDisks } from '../../../../scenario/index.js'
 import { awaitedOf, isStreaming } from '../../data/queries.js'
 import { hasBit } from '../../services/views.js'
 import type { MemberIndex } from '../../world/indices.js'
@@ -47,7 +49,10 @@ export const boundedTime = ({ world }: Peers, time: number): number =>
 export function whenAcknowledged(peers: Peers, { others, answers, began, where }: Round): number {
   const { world, s, replication } = peers
   const { acks, copies } = replication
-  const hasOwn = others.length < copies && (acks === 1 || !isDiskStalled(peers, memberAt(where)))
+  const isStalled = isDiskStalled(peers, memberAt(where))
+  const lacksDisk = isStalled && needsDisks(peers.service)
+  if (lacksDisk && peers.hasPrimary) return -1
+  const hasOwn = others.length < copies && !(acks === 1 ? lacksDisk : isStalled)
   const { among, count } = peers.hasPrimary ? awaitedOf(world, s) : { among: -1, count: acks - Number(hasOwn) }
   if (count === 0) return began
   const times = answers.filter((time, i) => time >= 0 && hasBit(among, others[i]))
