@@ -73,9 +73,14 @@ export function comesBetween(effect: FaultEffect, from: readonly number[], to: r
   return from.filter(stillServes).some(a => others.some(b => separates(a, b)))
 }
 
+/** Each service asks, and a scenario may have a fault for each of thousands of providers. */
+const knownCuts = new WeakMap<Scenario['faults'], readonly Fault[]>()
+
 /** The faults that cut such links of a service, to a dependency of this kind. */
 export function cutsOfNeededLinks(scenario: Scenario, s: number, kind: NeededLinks['kind']): Fault[] {
-  const cuts = scenario.faults.filter(({ effect }) => isOfLinks(effect) && isCutting(effect))
+  const { faults } = scenario
+  const cuts = knownCuts.get(faults) ?? faults.filter(({ effect }) => isOfLinks(effect) && isCutting(effect))
+  knownCuts.set(faults, cuts)
   if (cuts.length === 0) return []
   const links = neededLinksOf(scenario, s).filter(one => one.kind === kind)
   return cuts.filter(({ effect }) => links.some(({ from, to }) => comesBetween(effect, from, to)))

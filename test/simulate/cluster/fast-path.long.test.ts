@@ -78,6 +78,8 @@ function generated(seed) {
     const members = subset(isNested ? s : nodes.length)
     return service(`s${s}`, isNested ? [] : members, {
       ...(isNested && { of: members }),
+      // A service that needs a disk which stalls is left to the general world.
+      stateful: false,
       redundancy: {
         kind: 'k-of-n',
         needs: 1 + stream.below(isSimple ? Math.ceil(members.length / 2) : members.length),

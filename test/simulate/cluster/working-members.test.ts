@@ -107,6 +107,12 @@ it('degrades a service that is cut from a soft dependency', () => {
   expect(found).toMatchObject({ down: 0, degraded: 100 })
 })
 
+it('cuts pods off with their hosts', () => {
+  const pods = 'kubernetes: { deployments: { pod: { on: web, replicas: 2 } } }'
+  const services = 'it: { on: pod, depends-on: store }, store: { on: db }'
+  expect(figuresOf(services, ['partition: [web, db]'], pods).down).toBe(100)
+})
+
 it('counts a stalled disk against the shards on it', () => {
   const scenario = scenarioOf(`horizon: 200s\n${NODES}
 services: { it: { on: db, shards: 3, replicas: 1, placement: fixed } }
