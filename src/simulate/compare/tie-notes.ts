@@ -21,7 +21,7 @@ const REASONS: readonly Reason[] = [
   {
     key: /\bhealth-check\b/,
     applies: hasSlowOrErringMember,
-    text: 'a health check of the model passes a member that answers only some requests with errors, and a slow one unless the check has `work`; a real check may take them out',
+    text: 'a health check of the model passes a member that answers errors, and a slow one unless the check has `work`; a real check may take them out',
   },
   {
     key: /\b(?:anti-affinity|topology-spread)\b/,

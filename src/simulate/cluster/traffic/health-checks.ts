@@ -155,15 +155,12 @@ export function onChecked(world: World, s: ServiceIndex, m: MemberIndex, serial:
   const { work, connectOnly } = hostedOf(world, s)
   if (connectOnly && !isRefused) return answer(world, s, m, serial)
   if (isPaused(world, node)) return defer(world, node, { kind: CHECKED, target: s, a: m, b: serial, payload: null })
-  if (isRefused || answersOnlyErrors(service, m)) return answer(world, s, m, refusal(serial))
+  if (isRefused) return answer(world, s, m, refusal(serial))
   if (work === undefined) return answer(world, s, m, serial)
   const demand = sample(work, world.tools.draws.checkWork(s, m))
   const length = (demand * slowness(world, node)) / world.plan.scenario.nodes[node].speed
   world.sim.schedule(Math.round(world.now + length), CHECK_WORKED, s, m, serial, incarnation)
 }
-
-/** A check that needs a response gets an error from such a member too. */
-const answersOnlyErrors = ({ errors }: Service, m: MemberIndex): boolean => errors?.[m] === 1
 
 /** Answers a check after the member has done the work for it. */
 export function onCheckWorked(world: World, s: ServiceIndex, m: MemberIndex, serial: number, incarnation: Plain): void {
@@ -175,7 +172,7 @@ export function onCheckWorked(world: World, s: ServiceIndex, m: MemberIndex, ser
   answer(world, s, m, serial)
 }
 
-/** Returns the number that stands for a refusal or an error in its answer. */
+/** Returns the number that stands for a refused check in its answer. */
 const refusal = (serial: number): number => -serial
 
 function answer(world: World, s: ServiceIndex, m: MemberIndex, signedSerial: number): void {
@@ -297,7 +294,6 @@ export function pauseChecks(world: World, s: ServiceIndex, m: MemberIndex, pause
 export function noteHealth(world: World, s: ServiceIndex, m: MemberIndex): void {
   const { health } = world.state.pools[s]
   if (health === undefined || world.state.stage !== 'measuring') return
-  const serving =
-    world.state.nodes[nodeOf(world, s, m)].serving && !answersOnlyErrors(world.plan.scenario.services[s], m)
+  const { serving } = world.state.nodes[nodeOf(world, s, m)]
   observeHealth(health.tally, health.members[m].watch, world.now, { serving, held: isMarkedUp(world, s, m) })
 }
