@@ -99,7 +99,6 @@ export {
 } from './run/cause-kinds.js'
 export { type CauseRow, causeRows, LARGE_CAUSE, shownCauseRows } from './run/cause-rows.js'
 export type { CauseKind, KindShare } from './run/cause-shares.js'
-export { CONTRADICTED, isContradicted } from './run/contradiction.js'
 export type { DataLayout, DurabilityResult, ErasureCause, SolvedDurability } from './run/durability.js'
 export { type CausingFault, type EqualCauses, type SolvedCause, singleFaultIn } from './run/equal-causes.js'
 export { notesOnErrors } from './run/error-notes.js'
@@ -126,7 +125,6 @@ export type { RangeShare } from './run/range-share.js'
 export {
   getsShare,
   type MeetingDraws,
-  notesOnCertainty,
   rangeShareOf,
   withShare,
 } from './run/ranges.js'

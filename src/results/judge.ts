@@ -27,6 +27,7 @@ export interface VerdictDoubt extends MetricBounds {
     | 'collapse'
     | 'policy-memory'
     | 'unknown-key'
+    | 'gap'
   /** One sentence for the reader. No decision depends on its words. */
   readonly why: string
 }

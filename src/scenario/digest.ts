@@ -4,7 +4,7 @@ import type { Scenario } from './scenario.js'
 /**
  * SHA-256 in hex of everything in a scenario that affects its trials. It is the same for two files that resolve to
  * equal scenarios. It leaves out the question, the description, the schedule, whether `trials`, `lag`, `drain` and settings are stated, the
- * marks of placeholders, `certainty`, why a call is not counted, the warm-ups of earlier releases and the places of expectations in their file.
+ * marks of placeholders, `certainty`, what the figures leave out, the warm-ups of earlier releases and the places of expectations in their file.
  */
 export function scenarioDigest(scenario: Scenario): string {
   const {
@@ -16,6 +16,8 @@ export function scenarioDigest(scenario: Scenario): string {
     placeholders: _marks,
     certainty: _certainty,
     statedSettings: _stated,
+    doubts: _doubts,
+    withRequests: _requests,
     schedule: _steps,
     earlierWarmup: _earlier,
     warmupWithoutLockDelay: _undelayed,
@@ -25,6 +27,8 @@ export function scenarioDigest(scenario: Scenario): string {
   const services = rest.services.map(service => ({
     ...service,
     uncountedCall: undefined,
+    checkTime: undefined,
+    stateful: service.of === undefined ? service.stateful : undefined,
     replication: service.replication && { ...service.replication, lacksLag: undefined, writers: undefined },
   }))
   const restarts = rest.restarts?.map(restart => ({ ...restart, drain: restart.drain === false ? false : undefined }))

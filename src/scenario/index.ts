@@ -81,7 +81,6 @@ export { languageSchema, scenarioJsonSchema } from './json-schema.js'
 export { helpAt, type KeyUse, keyUses, usesKey, valuesInText } from './key-help.js'
 export { wrongDefault } from './language/own-protocol.js'
 export { cassandraReleases, kafkaReleases, mysqlReleases } from './language/product-releases.js'
-export { defaultLinkBetweenRegions } from './lint/unstated-links.js'
 export { type LoadedScenario, type LoadOptions, loadScenario, withVariantName } from './load.js'
 export { looksLikeScenario } from './looks-like-scenario.js'
 export type { Pager, PageWait } from './monitoring/pagers.js'
@@ -138,7 +137,7 @@ export { classOfDomains, nearestFirst } from './services/link-classes.js'
 export { notesOnProtocols } from './services/model-notes.js'
 export { isPromotedFromOutside, reconnectIntervalOf } from './services/mysql.js'
 export { needsDisks } from './services/needed-disks.js'
-export { coordinatorsOf, cutsOfNeededLinks } from './services/needed-links.js'
+export { coordinatorsOf, cutsOfNeededLinks, hasLinkFaults } from './services/needed-links.js'
 export {
   alwaysNeeded,
   dependenciesFirst,
@@ -161,7 +160,7 @@ export {
   strikesProcess,
   usualProcess,
 } from './services/processes.js'
-export { notesOnProviders, providerFaultId, providerOf } from './services/providers.js'
+export { providerFaultId, providerOf } from './services/providers.js'
 export {
   followsPrimary,
   readIdOf,
@@ -187,7 +186,7 @@ export { firstQuorums, mayLead } from './services/service-quorums.js'
 export { hasPrimary, isProtocol, replicationOf, shapeOf } from './services/service-shape.js'
 export { type Copyset, fatalLosses, MOST_DRAWN_REPLICAS, placementUnits, type Sharding } from './services/sharding.js'
 export { nodesByMember, standbyOf } from './services/standby.js'
-export { isDefault, isStated } from './services/stated-settings.js'
+export { DEFAULT_LATENCY, isDefault, isStated } from './services/stated-settings.js'
 export { gainsBareMembers, hasBareMembers, hasPlainQuorum, holdsData, memberCountOf } from './services/stateful.js'
 export {
   areErasedOnlyTogether,
@@ -302,6 +301,12 @@ export { describeShortRun, exceedsEventLimit, leastEventRate } from './traffic/s
 export { concurrencyOf, countServing, gainByLargerMembers, servingSlots, usableSlots } from './traffic/slots.js'
 export { usersOfBalancer } from './traffic/sticky.js'
 export { sendsAgain, stormOf, timeToDrain } from './traffic/storms.js'
-export { hasTooManyRequests, requestExpectations, timeOnly, withoutNeedlessRequests } from './traffic/time-only.js'
-export { callsThatTimeCannotCount } from './traffic/uncounted-calls.js'
+export {
+  hasTooManyRequests,
+  hasUncountedFailures,
+  requestExpectations,
+  timeOnly,
+  withoutNeedlessRequests,
+} from './traffic/time-only.js'
+export { callsThatTimeCannotCount, servicesReached } from './traffic/uncounted-calls.js'
 export { attemptTimes } from './traffic/usual-times.js'

@@ -165,7 +165,7 @@ export function readTree(
   readFile: ReadFile,
   problems: Problem[],
 ): { readonly scenario: Scenario; readonly parsed: Root; readonly tree: MapTree } {
-  const reading: Reading = { problems, where: [], readFile, broken: new WeakSet(), keyNumbers: new Map() }
+  const reading: Reading = { problems, doubts: [], where: [], readFile, broken: new WeakSet(), keyNumbers: new Map() }
   const nameProblems: Problem[] = []
   checkValues(written, nameProblems)
   // The middles come first, so that a named range is listed once.
@@ -185,7 +185,9 @@ export function readTree(
   const { certainty } = parsed
   const statedSettings = hasErrors(problems) ? [] : statedSettingsIn(tree, scenario)
   const guessed = uncertain.length > 0 && { uncertain, ...(certainty !== null && { certainty }) }
-  return { scenario: { ...whole, ...guessed, ...(statedSettings.length > 0 && { statedSettings }) }, parsed, tree }
+  const { doubts } = reading
+  const marks = { ...(statedSettings.length > 0 && { statedSettings }), ...(doubts.length > 0 && { doubts }) }
+  return { scenario: { ...whole, ...guessed, ...marks }, parsed, tree }
 }
 
 const isApartFrom =

@@ -1,6 +1,7 @@
 import type { Span } from '../base/diagnostics/index.js'
 import type { Distribution } from '../base/distributions/index.js'
 import type { Calendar } from '../base/units/index.js'
+import type { MetricFamily } from '../results/index.js'
 import type { Crew, RepairNeeds, SpareStock } from './faults/crews.js'
 import type { Fault, Operation, Repair } from './faults/faults.js'
 import type { Pager, PageWait } from './monitoring/pagers.js'
@@ -53,6 +54,10 @@ export interface Scenario {
   readonly placeholders?: number
   /** Settings of failovers, starts and requests that the file states at their default values, each as `part setting`. */
   readonly statedSettings?: readonly string[]
+  /** The warnings about the file that could change a verdict; absent if there are none. */
+  readonly doubts?: readonly FileDoubt[]
+  /** Present if its requests have been left out. It has what the file says about them. */
+  readonly withRequests?: Pick<Scenario, 'services' | 'workloads' | 'expectations'>
   /**
    * Relative half-width at which the study stops, for the unavailability of every service named in an expectation; 0
    * for a fixed number of trials.
@@ -111,6 +116,17 @@ export interface SampledTraffic {
   readonly requests: number
   /** It has no key and no effect. `--balancers` and sparse minutes set it, and the digests of stored trials contain it. */
   readonly byShare?: true
+}
+
+/** A warning that the figures may be better than the system which the file means. */
+export interface FileDoubt {
+  readonly code: string
+  /** One sentence that says what to write. */
+  readonly why: string
+  /** The ids of the services that it is about; absent for the whole file. */
+  readonly services?: readonly string[]
+  /** The metrics that it can change; absent for all. */
+  readonly families?: readonly MetricFamily[]
 }
 
 /** A failure domain. Parents come before children. */

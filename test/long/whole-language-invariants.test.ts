@@ -215,6 +215,21 @@ describe('the invariants of generated scenarios', () => {
     expect(await findingsWith(NINES)).toEqual([])
   })
 
+  it('find a pass that rests on a promotion of no time', async () => {
+    const file = {
+      ...FILE,
+      nodes: { box: { count: 2, mtbf: '2d', mttr: '1m' } },
+      services: { db: { on: 'box', standby: { detector: { timeout: '5s' } } } },
+    }
+    const trusting = running(({ expectations }) => {
+      for (const target of expectations) target.verdict = target.withdrawn ?? target.verdict
+    })
+    const findingsOf = faulty =>
+      INVARIANTS['a pass holds with the starting values'](subjectOf(file, { product: { ...NINES, ...faulty } }))
+    expect(await findingsOf({})).toEqual([])
+    expect((await findingsOf(trusting)).join()).toContain('is missed with the starting values')
+  })
+
   it('report an internal error once', async () => {
     const product = { ...NINES, ...running(result => result.missing.field) }
     const { findings } = await examine(FILE, { product, invariants })

@@ -214,7 +214,7 @@ describe('fields of a later version', () => {
     expect((await json('run shop.yaml --trials 2 --resume log')).simulatedBy).toEqual([old(2)])
   })
 
-  it('are skipped in a story with a warning, unless they look like a slip', async () => {
+  it('are refused in a story, with another message than a slip', async () => {
     const { nines, files } = folder(all)
     const story = all['stored/log.story.yaml']
     files['later.yaml'] = story
@@ -224,7 +224,7 @@ describe('fields of a later version', () => {
     const play = (file: string) => nines(`check ${file} --mutant raft-acts-before-sync --no-cost`)
     expect(await play('stored/log.story.yaml')).toMatchObject({ code: 1, out: expect.stringContaining('durability') })
     const { code, err } = await play('later.yaml')
-    expect([code, err.match(/S130/g)]).toEqual([1, ['S130', 'S130']])
+    expect([code, err.match(/S130/g)]).toEqual([2, ['S130', 'S130']])
     expect(await play('slip.yaml')).toMatchObject({ code: 2, err: expect.stringContaining('S101') })
   })
 })

@@ -110,7 +110,6 @@ describe('every code has a page whose examples are true', () => {
         'R452',
         'R533',
         'R548',
-        'R551',
         'R552',
         'R553',
         'R554',

@@ -21,12 +21,13 @@ describe('a scenario for time availability only', () => {
   const whole = load('expect: [availability(shop) >= 99%]')
 
   it('has no workloads and no balancers, and is otherwise as it was', () => {
-    const { services, workloads, ...rest } = timeOnly(whole)
+    const { services, workloads, withRequests, ...rest } = timeOnly(whole)
     const { services: before, workloads: _, ...others } = whole
     expect(workloads).toEqual([])
     expect(before[0].balancer).not.toBeNull()
     expect(services).toEqual(before.map(service => ({ ...service, balancer: null })))
     expect(rest).toEqual(others)
+    expect(withRequests.workloads).toEqual(whole.workloads)
   })
 
   it('leaves the scenario it is given as it is', () => {

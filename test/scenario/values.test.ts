@@ -67,7 +67,7 @@ describe('named values', () => {
 
   it('suggest the name that an extending file has misspelt', () => {
     const [problem] = load('extends: shop.yaml\nvalues: { mail-mtfb: 1d }').problems
-    expect([problem.code, helpOf(problem)]).toEqual(['S183', ['did you mean `mail-mtbf`?']])
+    expect([problem.code, helpOf(problem)]).toEqual(['S185', ['did you mean `mail-mtbf`?']])
   })
 
   it('are the inputs, of which a target needs those of its hard dependencies', () => {

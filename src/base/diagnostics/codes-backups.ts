@@ -39,6 +39,7 @@ export const backupPages: readonly CodePage[] = [
   ),
   warningPage(
     'S386',
+    'doubt',
     'unreadable sectors without an effect',
     '`unreadable` matters when a service rebuilds an erased node from the others. `needs` alone also describes servers without data, so the service must say that it keeps some. It is the chance for a whole disk: the rate of a data sheet needs `size` and `per-bit`.',
     `${array} }`,

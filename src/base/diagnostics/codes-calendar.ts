@@ -49,6 +49,7 @@ export const calendarErrorPages: readonly CodePage[] = [
 export const calendarWarningPages: readonly CodePage[] = [
   warningPage(
     'S340',
+    'remark',
     'an operation that takes longer than its period',
     'A rolling restart or a drain of nodes that is due during the last one waits for it. If every round is too long, one follows the other without a pause.',
     restart('30m'),
@@ -56,6 +57,7 @@ export const calendarWarningPages: readonly CodePage[] = [
   ),
   warningPage(
     'S341',
+    'doubt',
     'a horizon that does not fit a period',
     'A run measures what happens within the horizon, and scales it to a year. A weekly window occurs twice in eight days, which would be 91 times a year. `nines solve` gives the long run for any horizon.',
     `horizon: 8d\n${fault('at: 2h, every: 7d, for: 5m')}`,
@@ -63,6 +65,7 @@ export const calendarWarningPages: readonly CodePage[] = [
   ),
   warningPage(
     'S342',
+    'remark',
     'nothing is planned',
     'A target with `unplanned` leaves out the downtime of faults and operations with `planned: true`. Without any, it counts all downtime.',
     `${shop}\n${fault('at: 2h, every: 1d, for: 5m')}\nexpect:\n  - availability(shop, unplanned) >= 99%`,
@@ -70,6 +73,7 @@ export const calendarWarningPages: readonly CodePage[] = [
   ),
   warningPage(
     'S344',
+    'remark',
     'a weekday with a period that is not whole weeks',
     'A weekday under `at` gives only the first time, and `every` counts from there. Thirty days are four weeks and two days, so a patch that begins on a Sunday comes next on a Tuesday. For a monthly window on one weekday, write `4w`.',
     fault('at: Sun 02:00, every: 30d, for: 5m'),

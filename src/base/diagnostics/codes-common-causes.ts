@@ -7,6 +7,7 @@ const fault = (keys: string) => `nodes: { web: { count: 5 } }\nfaults: [{ mtbf: 
 export const shockNotePages: readonly CodePage[] = [
   notePage(
     'R458',
+    'doubt',
     'shocks without an exact formula',
     'The number of victims that are down has an exact formula for random shocks with a constant or exponential duration, and for periodic shocks that do not overlap. Own crashes of the same nodes keep it exact if all times are exponential, with one mean for all repairs. Otherwise the figure is an estimate, and targets are checked against the bounds in the note. `nines run` simulates every case.',
     'nodes: { web: { count: 5 } }\nservices: { shop: { on: web, needs: 3 } }\nfaults: [{ mtbf: 1d, for: 1h..3h, crash: web, hits: 30% }]',

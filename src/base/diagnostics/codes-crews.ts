@@ -20,6 +20,7 @@ export const crewPages: readonly CodePage[] = [
   ),
   warningPage(
     'S350',
+    'remark',
     'a crew that nothing uses',
     'Defining a crew changes nothing. Only a repair that names it under `crew` waits for it. All others begin at once, however many there are.',
     `crews: { ops: {} }\n${web('mtbf: 30d, mttr: 1h')}`,
@@ -27,6 +28,7 @@ export const crewPages: readonly CodePage[] = [
   ),
   warningPage(
     'S351',
+    'doubt',
     'a crew that cannot keep up',
     'Failures bring more work than the crew can begin within its hours. A backlog grows until so many parts are down that few are left to fail. Trials that start new may end before it has reached its size.',
     `crews: { ops: { hours: Mon 09:00-10:00 } }\n${web('mtbf: 3d, mttr: 2h, crew: ops')}`,

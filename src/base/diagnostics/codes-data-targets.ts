@@ -15,6 +15,7 @@ const synchronous = (loss: string): string =>
 export const dataTargetPages: readonly CodePage[] = [
   notePage(
     'R487',
+    'remark',
     'requests were left out',
     'A scenario with `replication` and no target on requests runs without them if they are more than 2 million in the `trials` of the file. Availability, lost writes, conflicts and stale reads follow from their rates. The result has no latencies and no failed requests. `--traffic sampled` simulates a sample of the requests, and `--traffic full` all of them.',
     `${replicated}\nworkload: { users: { to: db, arrivals: 200/s } }`,
@@ -22,6 +23,7 @@ export const dataTargetPages: readonly CodePage[] = [
   ),
   notePage(
     'R494',
+    'doubt',
     'waits for replicas are estimated',
     'Enough members may be up while writes still wait: until the `fall-back`, while a member that has returned is in its `resync`, or for the last member in sync. Formulas add these waits for one fault at a time, and count them with the failovers. The verdict uses their bounds. `nines run` simulates them.',
     pair(', replication: { acks: 2, fall-back: 10s, writes: 10/s }'),
@@ -29,6 +31,7 @@ export const dataTargetPages: readonly CodePage[] = [
   ),
   warningPage(
     'R516',
+    'doubt',
     'trials leave out something that replicas do',
     'Trials show a replica that always answers too late. They do not show one that is late by chance, after lost messages or a random delay. They also begin with equal replicas, of which none is in its `resync`. A target passes only if it also holds with the most that these can add. A longer horizon makes the start count less. To decide the worst case of a bad link, write it as a `partition` or a constant `delay`.',
     synchronous('80%'),

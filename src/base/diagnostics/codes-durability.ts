@@ -14,6 +14,7 @@ export const durabilityPages: readonly CodePage[] = [
   ),
   warningPage(
     'S384',
+    'doubt',
     'a target on durability where nothing erases data',
     'A crash or a loss of power keeps what is on the disk. Only a failure with `effect: erase` or a fault with `erase` destroys data, so without one the durability is 100%.',
     `${disks('')}\nexpect: [durability(shop) >= 99%]`,
@@ -21,6 +22,7 @@ export const durabilityPages: readonly CodePage[] = [
   ),
   warningPage(
     'S385',
+    'remark',
     'more replicas than a trial can place',
     'With random placement, each trial draws the nodes of every shard. It stops beyond 20,000,000 replicas. `nines solve` lists no shards, and has no such limit.',
     'nodes: { web: { count: 3, mtbf: 30d, mttr: 1h } }\nservices: { shop: { on: web, shards: 15000000, replicas: 2 } }',

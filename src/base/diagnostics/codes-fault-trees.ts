@@ -156,6 +156,7 @@ export const faultTreePages: readonly CodePage[] = [
   ),
   warningPage(
     'F631',
+    'remark',
     'an ignored part of a model',
     'Event trees, initiating events and consequences are ignored, because only fault trees are solved. This does not change the meaning of the fault trees.',
     good.replace('<opsa-mef>', '<opsa-mef>\n  <define-initiating-event name="I"/>'),

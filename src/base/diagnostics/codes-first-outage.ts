@@ -13,6 +13,7 @@ export const firstOutagePages: readonly CodePage[] = [
   ),
   warningPage(
     'S360',
+    'doubt',
     'trials that are shorter than the period of a reliability',
     'A trial shows whether its own time passes without an outage. For a longer period it gives only an upper bound. The period is a year unless the target names one.',
     `horizon: 30d\n${shop}\nexpect: [reliability(shop) >= 90%]`,

@@ -16,6 +16,7 @@ const tiers = (crew: string): string =>
 export const markovPages: readonly CodePage[] = [
   notePage(
     'R475',
+    'doubt',
     'waits or dormancy without an exact formula',
     "Parts that share a crew, spares or a standby with dormancy are solved as a Markov chain. That is exact for exponential times, for Erlang repairs, and where a theorem says that only means matter. Other distributions and a crew's `hours` change how often parts are down together. The figure is then an estimate, and targets are checked against its bounds. These are wider than those in the note if failovers or other causes are estimated too. `nines run` simulates every case.",
     pair('repair: { repair: 8h }'),
@@ -23,6 +24,7 @@ export const markovPages: readonly CodePage[] = [
   ),
   notePage(
     'R476',
+    'doubt',
     'a Markov chain that is cut short',
     'A queue with unequal repairs has a state for each order of its jobs. Where there are too many, the chain ignores failures beyond a number of open repairs. The bounds in the note allow for them, and targets are checked against these.',
     tiers('ops'),

@@ -52,6 +52,7 @@ export const pagerPages: readonly CodePage[] = [
   ),
   warningPage(
     'S362',
+    'remark',
     'alerts that are left out',
     'An alert is left out if it reads series that are not simulated, uses a function that cannot be evaluated, has too few scrapes in a window, or fires while all is well. The other alerts page as usual. If one that is left out would fire in an outage, the real pages come sooner than the simulated ones.',
     shop(`${errors()}\n${DISK}`),
@@ -59,6 +60,7 @@ export const pagerPages: readonly CodePage[] = [
   ),
   warningPage(
     'S363',
+    'remark',
     'a failure that never pages',
     'The repair waits for a page, and the failure alone sets off no rule. It lasts until something else pages, or to the end of the trial. A service that survives the loss of a member fails no request, so only a rule on `up` pages for the member.',
     shop(errors(), '', PAGED),
@@ -66,6 +68,7 @@ export const pagerPages: readonly CodePage[] = [
   ),
   warningPage(
     'R480',
+    'doubt',
     'repairs that no page began',
     'A repair with `detect: NAME` waits for a page of that detector. These repairs still waited when their trials ended, and no rule was going to page. Their downtime grows with the horizon, so the long run is worse than the figures.',
     shop(errors(), '', PAGED),
@@ -73,6 +76,7 @@ export const pagerPages: readonly CodePage[] = [
   ),
   notePage(
     'R481',
+    'doubt',
     'the time until a page, in formulas',
     'Formulas evaluate the rules for each failure alone, and use the mean time until its page. Verdicts allow for any times of scrapes and evaluations, and for failures that follow each other closely. They assume that further errors never keep an alert from firing. `nines run` simulates every page.',
     shop(DOWN, '', PAGED),

@@ -6,6 +6,7 @@ const db = (count: number) => `nodes: { db: { count: ${count}, mtbf: 90d, mttr: 
 export const plausibilityPages: readonly CodePage[] = [
   page(
     'S301',
+    'remark',
     'a very long latency',
     'No path on Earth has a latency of a second or more. `5m` is five minutes; milliseconds are `5ms`.',
     'network: { default: { latency: 5m } }',
@@ -13,6 +14,7 @@ export const plausibilityPages: readonly CodePage[] = [
   ),
   page(
     'S302',
+    'remark',
     'a repair takes longer than the part lasts',
     'The mean time to repair is above the mean time up, so the part is down more than half of the time. The two values may be swapped.',
     'nodes: { web: { mtbf: 5m, mttr: 60d } }',
@@ -20,6 +22,7 @@ export const plausibilityPages: readonly CodePage[] = [
   ),
   page(
     'S303',
+    'remark',
     'a timeout shorter than the wait for the next heartbeat',
     'A heartbeat arrives once per interval, plus the latency. A detector with a timeout below two intervals and the latency mistakes one lost or late heartbeat for a crash.',
     `${db(3)}\ndetectors: { watch: { on: db, heartbeat: 5s, timeout: 1s } }`,
@@ -27,6 +30,7 @@ export const plausibilityPages: readonly CodePage[] = [
   ),
   page(
     'S304',
+    'remark',
     'an even number of members',
     'A majority of four is three. So four members tolerate one failure, like three members, and have one more member that can fail.',
     `${db(4)}\nservices: { store: { on: db, protocol: { raft: {} } } }`,
@@ -34,6 +38,7 @@ export const plausibilityPages: readonly CodePage[] = [
   ),
   page(
     'S305',
+    'remark',
     'too few failures to say much',
     'The relative half-width of an interval on unavailability is about 1.96 √(2/outages) for exponential distributions: it is 50% with 30 outages, and fewer give an interval too wide to be useful. Parts that start new count with their failures up to the horizon. Scheduled faults do not count, because they happen in every trial.',
     'horizon: 30d\ntrials: 10\nservices: { shop: { on: web } }',
@@ -41,6 +46,7 @@ export const plausibilityPages: readonly CodePage[] = [
   ),
   page(
     'S306',
+    'remark',
     'an election timeout below the round trip',
     'A candidate waits for votes, which take a round trip. If the election timeout is shorter, the next election begins before the votes arrive, and the group may never elect a leader.',
     `${db(3)}\nnetwork: { default: { latency: 200ms } }\nservices: { store: { on: db, protocol: { raft: {} } } }`,
@@ -48,6 +54,7 @@ export const plausibilityPages: readonly CodePage[] = [
   ),
   page(
     'S307',
+    'doubt',
     'a fault after the horizon',
     'The trial ends before the fault begins. Times count from the start of measuring.',
     'horizon: 30d\nfaults: { f: { at: 40d, for: 5m, crash: web } }',
@@ -55,6 +62,7 @@ export const plausibilityPages: readonly CodePage[] = [
   ),
   page(
     'S308',
+    'doubt',
     'a link class that is never used',
     'Link classes are named after kinds of domains: `within-zone`, `between-zones`. This scenario has no domains of the kind in this name.',
     'zones: { a: {}, b: {} }\nnetwork: { between-zons: { latency: 2ms } }',
@@ -62,6 +70,7 @@ export const plausibilityPages: readonly CodePage[] = [
   ),
   page(
     'S392',
+    'doubt',
     'a node in a region, but in none of its zones',
     'The zones of this region fail, and `in` names only the region. The node then survives the failure of every zone, which no real machine does.',
     'regions: { eu: { zones: { a: { mtbf: 30d, mttr: 1h } } } }\nnodes: { db: { in: eu } }',
@@ -69,6 +78,7 @@ export const plausibilityPages: readonly CodePage[] = [
   ),
   page(
     'S309',
+    'remark',
     'unsafe leases',
     "A leader that serves reads by its lease requires that members refuse to vote while they receive its heartbeats. Otherwise two leaders may serve reads at the same time, one of them with old data. etcd's lease also needs `check-quorum`; without it reads ask a quorum.",
     `${db(3)}\nservices: { store: { on: db, protocol: { raft: { reads: lease, sticky: false } } } }`,
@@ -76,6 +86,7 @@ export const plausibilityPages: readonly CodePage[] = [
   ),
   page(
     'S310',
+    'remark',
     'a fault beyond what a protocol tolerates',
     'Every protocol declares how many members may be down at once, whether a crashed member returns with its data, how fast clocks may drift, and whether pauses are safe. A fault beyond that costs either liveness (no member serves until it is over) or safety (acknowledged writes may be lost, or reads answered with old data). The warning says which. If the fault is intended, add `meant: true` to it.',
     `nodes: { db: { count: 3, mtbf: 90d, mttr: 20m, clock: { drift: 5000ppm } } }\nservices: { store: { on: db, protocol: { raft: { reads: lease, drift-bound: 1000ppm } } } }\nfaults: { two: { at: 30d, for: 5m, crash: [db-1, db-2] } }`,
@@ -83,6 +94,7 @@ export const plausibilityPages: readonly CodePage[] = [
   ),
   page(
     'S311',
+    'remark',
     'a change of members that counts when it is applied',
     'In the Raft thesis a change of members takes effect as soon as it is in the log, and in etcd when it is applied. In the second case, the member with the longest log may have applied its own removal while the others do not know of it. They refuse to vote for a member with a shorter log, so after a crash the group may stay without a leader.',
     `${db(5)}\nservices: { store: { on: db, protocol: { raft: { configuration-when: applied } } } }\noperations: { less: { at: 30d, service: store, members: [db-1, db-2, db-3] } }`,
@@ -90,6 +102,7 @@ export const plausibilityPages: readonly CodePage[] = [
   ),
   page(
     'S312',
+    'remark',
     'elections that may never end',
     'With `redraw: each-term` every new term restarts the election timers of all members. A candidate with an old log cannot win, but raises the term. If its longest timeout is at most the shortest timeout of a member with a slower clock, the slower one never becomes a candidate, though its log may be the only one that can win. `pre-vote` prevents this.',
     `nodes: { db: { count: 3, mtbf: 90d, mttr: 20m, clock: { drift: 50000ppm } } }\nservices: { store: { on: db, protocol: { raft: { redraw: each-term, election-timeout: 200ms..210ms } } } }`,
@@ -97,6 +110,7 @@ export const plausibilityPages: readonly CodePage[] = [
   ),
   page(
     'S313',
+    'remark',
     'a lease that outlasts the election timeout',
     'After a heartbeat a member of Multi-Paxos makes no promise to other candidates for the length of the lease. If a member starts an election sooner, all others still refuse. So every failover lasts as long as the lease.',
     `${db(3)}\nservices: { store: { on: db, protocol: { multi-paxos: { reads: lease, lease: 1s, election-timeout: 150ms..300ms } } } }`,
@@ -104,6 +118,7 @@ export const plausibilityPages: readonly CodePage[] = [
   ),
   page(
     'S314',
+    'remark',
     'a recovery that can lose data',
     'A replica without a disk recovers its state from the others. In the recovery of the 2012 report, a late message from before the crash may still count, though the replica has forgotten it. So acknowledged operations can be lost. Crash vectors prevent this (Michael et al. 2017). The older rule exists to demonstrate the problem.',
     `${db(3)}\nservices: { store: { on: db, protocol: { vsr: { recovery: liskov } } } }`,
@@ -111,6 +126,7 @@ export const plausibilityPages: readonly CodePage[] = [
   ),
   page(
     'S315',
+    'remark',
     'a decision without a proposal',
     'Single-decree Paxos decides on a proposed value. Proposals come from an operation at a given time, or from the requests of a workload. Without them no value is decided, and the members ask each other for the decision until the end of the trial. `nines solve` needs no proposals.',
     `${db(3)}\nservices: { colour: { on: db, protocol: { single-paxos: {} } } }`,
@@ -118,6 +134,7 @@ export const plausibilityPages: readonly CodePage[] = [
   ),
   page(
     'S316',
+    'remark',
     'a health check with too short a timeout',
     'A health check fails if no answer arrives in time. An answer takes a round trip and its own work. One in a hundred takes at least as long as the message says. So healthy members fail such checks.',
     `${db(3)}\nservices: { shop: { on: db, balancer: { health-check: { kubernetes: { timeout: 100ms }, work: 200ms } } } }\nworkload: { users: { to: shop, arrivals: { poisson: 5/s } } }`,
@@ -125,6 +142,7 @@ export const plausibilityPages: readonly CodePage[] = [
   ),
   page(
     'S317',
+    'remark',
     'equal election timeouts',
     'After a crash of the leader, members with the same fixed election timeout become candidates at the same time. Each votes for itself, none wins, and all wait equally long again. In the Raft paper such elections consistently took longer than 10 seconds, and ended only because real timers are slightly late. The key `timer-slack` of nodes sets this delay. Without it the elections never end.',
     `${db(3)}\nservices: { store: { on: db, protocol: { raft: { election-timeout: 150ms } } } }`,
@@ -132,6 +150,7 @@ export const plausibilityPages: readonly CodePage[] = [
   ),
   page(
     'S318',
+    'doubt',
     'trials without a whole month or year',
     '`months-broken` and `years-broken` count the whole calendar months or years of a trial, and `good-minutes` its whole minutes. A shorter trial has none, and the verdict stays unknown. Years have 365 days, 365.25 with `calendar: julian`, and 365 or 366 with `calendar: gregorian`.',
     'horizon: 30d\ntrials: 1000\nservices: { shop: { on: web } }\nexpect: [availability(shop) >= 99.9%, years-broken(shop) <= 5%]',

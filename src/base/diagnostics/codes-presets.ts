@@ -45,6 +45,7 @@ export const presetErrorPages: readonly CodePage[] = [
 export const presetWarningPages: readonly CodePage[] = [
   warningPage(
     'S330',
+    'remark',
     'a setting outside the recorded range',
     'A preset was compared with recordings of the real product, for some settings. With others it follows the same rules. Very short times also depend on scheduling delays, which are not part of a preset.',
     runs('{ redis-sentinel: { down-after: 100ms } }'),
@@ -52,6 +53,7 @@ export const presetWarningPages: readonly CodePage[] = [
   ),
   warningPage(
     'S331',
+    'remark',
     "Patroni's ttl is too short for its loop",
     'Patroni requires loop_wait + 2 × retry_timeout ≤ ttl. Otherwise the leader key can expire before a primary without a store has demoted itself. Then two members accept writes.',
     runs('{ patroni: { ttl: 25s } }'),
@@ -59,6 +61,7 @@ export const presetWarningPages: readonly CodePage[] = [
   ),
   warningPage(
     'S332',
+    'remark',
     'half of the voters in one zone',
     'The other zones have no majority, so no leader can be chosen while this zone is down. With two zones this is always true of one of them.',
     inZones('a', 'b'),
@@ -66,6 +69,7 @@ export const presetWarningPages: readonly CodePage[] = [
   ),
   warningPage(
     'S333',
+    'remark',
     'sentinels that are gone leave no tolerance',
     'A sentinel remembers every other one that it has seen, and needs the votes of a majority of them. Sentinels that were replaced under a new address raise this majority until `SENTINEL RESET`.',
     runs('{ redis-sentinel: { gone: 1 } }'),
@@ -73,6 +77,7 @@ export const presetWarningPages: readonly CodePage[] = [
   ),
   warningPage(
     'S334',
+    'remark',
     'the product changes a setting',
     'This release does not take the value, and uses another. So does the preset. Patroni raises a `ttl` below 20s, and lowers `loop_wait` and then `retry_timeout` until they fit into the `ttl`.',
     runs('{ patroni: { release: 3.3, ttl: 25s } }'),
@@ -80,6 +85,7 @@ export const presetWarningPages: readonly CodePage[] = [
   ),
   warningPage(
     'S335',
+    'doubt',
     'current releases behave differently',
     'The file names no `release`, so the preset takes its values as they are written, and has its own defaults. Current releases of the product change one of these values, refuse it, or have another default.',
     runs('{ patroni: { retry_timeout: 2s } }'),
@@ -87,6 +93,7 @@ export const presetWarningPages: readonly CodePage[] = [
   ),
   warningPage(
     'S336',
+    'remark',
     'a release that is newer than the preset knows',
     'The preset uses the defaults and limits of the last release that it knows. If the notes of your release name other defaults, write them as keys.',
     runs('{ patroni: { release: 40.0 } }'),
@@ -106,6 +113,7 @@ faults:\n  slow-links: { at: 10m, for: 30m, delay: { from: db, to: db, by: ${by}
 export const presetNotePages: readonly CodePage[] = [
   notePage(
     'R540',
+    'remark',
     'a new member catches up at almost no cost',
     'A log has no size in the model, so a member that joins has all of it within a few round trips. A real one copies the data first, which can take hours. If another member fails in that time and the quorum needs the new one, nothing commits. The figures hold if the real member copies the data before it gets a vote.',
     changesVoters('db-1, db-2, db-4'),
@@ -113,6 +121,7 @@ export const presetNotePages: readonly CodePage[] = [
   ),
   notePage(
     'R541',
+    'remark',
     'a restarted holder of a Lease has a new identity',
     'client-go takes the identity from its caller, and controller-runtime adds a new UUID at each start. The preset does the same, so a restarted holder waits for `lease-duration` like any candidate. A program that uses only the name of its pod continues at once, and is down for less time than the preset says.',
     `horizon: 1d\n${runs('{ kubernetes-lease: {} }')}`,
@@ -120,6 +129,7 @@ export const presetNotePages: readonly CodePage[] = [
   ),
   warningPage(
     'R555',
+    'doubt',
     'a preset does not model a fault of the scenario',
     'The product has a timeout or a reaction that its preset lacks, so the results for this service may be too good. A target that this could change is inconclusive. The page of the preset lists its limits. To see the worst case, write the fault as a `partition` or a `crash`.',
     slowLinks('6s'),

@@ -54,6 +54,7 @@ export const processPages: readonly CodePage[] = [
 export const rolloutPages: readonly CodePage[] = [
   warningPage(
     'S320',
+    'remark',
     'a disruption budget that allows no eviction',
     'A drain evicts a pod only if enough others are ready, and it starts no additional pod first. With this budget it waits forever. Percentages are rounded up. `meant: true` in the set suppresses the warning.',
     pods('replicas: 2, disruption-budget: { min-available: 2 }'),
@@ -61,6 +62,7 @@ export const rolloutPages: readonly CodePage[] = [
   ),
   warningPage(
     'S321',
+    'remark',
     'a member stops before its balancer knows',
     'The balancer learns after `endpoint-lag` that a member leaves. The member closes its port after `pre-stop`. Requests in between fail. The warning uses the 99th percentile of the lag. In a set of pods, `termination-grace-period` limits `pre-stop`, and `meant: true` suppresses the warning.',
     `${shop('pre-stop: 0s')}\n${rollout}`,
@@ -68,6 +70,7 @@ export const rolloutPages: readonly CodePage[] = [
   ),
   warningPage(
     'S359',
+    'remark',
     'a lag of a message that is not sent',
     '`endpoint-lag` is the time until a balancer is told that a member leaves. With `drain: false` it is never told, and learns from its health check or from failed requests.',
     restarted('drain: false, endpoint-lag: 2s'),
@@ -75,6 +78,7 @@ export const rolloutPages: readonly CodePage[] = [
   ),
   warningPage(
     'S322',
+    'remark',
     'a StatefulSet without a plan for a lost node',
     'A StatefulSet replaces a pod only when the old one is known to have ended. A lost node cannot confirm that. The pod stays down until the node returns or is deleted. `meant: true` in the set suppresses the warning.',
     pods('replicas: 1', 'stateful-sets'),
@@ -82,6 +86,7 @@ export const rolloutPages: readonly CodePage[] = [
   ),
   warningPage(
     'S323',
+    'doubt',
     'an autoscaler without requests',
     'An autoscaler measures how busy its pods are with requests. Without a workload the set keeps its `replicas`.',
     scaled,
@@ -89,6 +94,7 @@ export const rolloutPages: readonly CodePage[] = [
   ),
   warningPage(
     'S324',
+    'remark',
     'a rollout without room for a new pod',
     'The default `max-unavailable` of 25% is rounded down to 0 for up to three replicas. A new pod must then be ready before an old one ends. If `anti-affinity` or `max-pods` leaves no node for it, the old pods stay. The result then lacks the cost of the rollout.',
     `nodes: { web: {} }\n${pods('anti-affinity: true')}\n${rollout}`,
@@ -96,6 +102,7 @@ export const rolloutPages: readonly CodePage[] = [
   ),
   warningPage(
     'S325',
+    'remark',
     'a probe that kills a starting container',
     'Probes fail until a container listens. A startup probe holds back the liveness probe, and then counts in its place. The kubelet can kill it after `initial-delay` + (`failure-threshold` − 1) × `period`. A container that always needs longer may never serve again. The warning uses the 99th percentile of `start`.',
     pods('start: 1m, liveness-probe: {}'),
@@ -103,6 +110,7 @@ export const rolloutPages: readonly CodePage[] = [
   ),
   warningPage(
     'S326',
+    'doubt',
     'a fault that may miss its pod',
     'The first pods of a Deployment or ReplicaSet have the numbers up to `replicas`. A new pod takes a free number. A fault has no effect while no pod has its name. `meant: true` in the set suppresses the warning.',
     `${pods('replicas: 2')}\n${rollout}\nfaults: [{ at: 5m, kill-process: app-1 }]`,
@@ -110,6 +118,7 @@ export const rolloutPages: readonly CodePage[] = [
   ),
   warningPage(
     'S327',
+    'remark',
     'a zonal volume without zones',
     'A zonal volume binds its pod to a domain of the kind `zone`. Nodes that are in none count as one zone, whatever their other domains. `meant: true` in the set suppresses the warning.',
     `racks: { a: {}, b: {} }\nnodes: { web: { count: 2, spread: racks } }\n${pods('volume: zonal')}`,
@@ -117,6 +126,7 @@ export const rolloutPages: readonly CodePage[] = [
   ),
   warningPage(
     'S328',
+    'remark',
     'a bad release that no probe stops',
     'Without a readiness or startup probe, a pod is ready once its container runs. The rollout of a bad release then does not stall, and replaces every pod. `meant: true` in the set suppresses the warning.',
     `${pods('replicas: 2')}\n${badRelease}`,
@@ -135,6 +145,7 @@ export const controllerPages: readonly CodePage[] = [
   ),
   notePage(
     'R441',
+    'doubt',
     'rough bounds on rare outages',
     'The upper end of an interval includes outages that are too rare to be seen, by formula. That formula keeps pods and voters on their first nodes. It includes pods that a volume, a constraint or the control plane keeps from being replaced. It leaves out failures of containers, and counts one restart for each failure of a process. So a kind of fault of which the trials have fewer than ten also counts as an outage by itself. Observed downtime is not affected.',
   ),

@@ -1,7 +1,5 @@
-import { type CodePage, errorPage, notePage } from './page.js'
+import { type CodePage, errorPage } from './page.js'
 
-const shop = (provider: string): string =>
-  `services:\n  payments: { ${provider} }\nexpect: ['longest-outage(payments) <= 2d']`
 const probe = 'nodes: { probe: { mtbf: 4y, mttr: never } }\nservices: { mission: { on: probe } }'
 
 /** Problems of providers, and of parts without repair. */
@@ -19,12 +17,5 @@ export const providerPages: readonly CodePage[] = [
     '`start: steady` begins each trial in the state of the long run. With `mttr: never` or `restock: never`, every such part has failed by then.',
     `start: steady\n${probe}`,
     probe,
-  ),
-  notePage(
-    'R462',
-    'assumed outages of a provider',
-    'An SLA says how much a provider is down, and not for how long at a time. Its outages are assumed to last 30 minutes on average. That changes no availability, but it changes the length and number of outages, and the share of months over the budget. The status page of the provider has its past outages.',
-    shop('availability: 99.9%'),
-    shop('availability: 99.9%, mttr: 1h'),
   ),
 ]

@@ -40,6 +40,7 @@ export const replicationPages: readonly CodePage[] = [
   ),
   warningPage(
     'S370',
+    'remark',
     '`acks: all` that may mean one copy',
     '`all` waits for the members that are in sync, and the fall-back removes silent ones. With `min-acks: 1` the primary can be the only one left. Writes then succeed with a single copy, and its failure loses them or stops the service.',
     withPrimary('acks: all, fall-back: 30s, min-acks: 1'),
@@ -47,6 +48,7 @@ export const replicationPages: readonly CodePage[] = [
   ),
   warningPage(
     'S371',
+    'remark',
     'quorums that do not overlap',
     'A read is sure to meet the last acknowledged write only if `acks` + `read-from` is more than the number of copies. After a fall-back, `min-acks` counts. If stale reads are acceptable, give `stale-reads` a target above zero; that ends this warning.',
     withoutPrimary('acks: majority, read-from: any'),
@@ -54,6 +56,7 @@ export const replicationPages: readonly CodePage[] = [
   ),
   warningPage(
     'S372',
+    'remark',
     'a fall-back shorter than a usual pause',
     'A replica that is silent for longer than `fall-back` is no longer awaited. If a usual pause, stall or `lag` is that long, the service often has fewer copies than `acks`, and no client sees an error.',
     `${withPrimary('acks: 2, fall-back: 1s')}${paused}`,
@@ -61,6 +64,7 @@ export const replicationPages: readonly CodePage[] = [
   ),
   warningPage(
     'S373',
+    'remark',
     'a key of the fall-back that changes nothing',
     '`fall-back` is the time after which an awaited replica is dropped, and `min-acks` limits how many are. With `acks: 1` no replica is awaited. Without `fall-back` none is dropped.',
     withPrimary('acks: all, min-acks: 2'),
@@ -68,6 +72,7 @@ export const replicationPages: readonly CodePage[] = [
   ),
   warningPage(
     'S374',
+    'remark',
     'all writes have the same key',
     'A workload without `keys` has one key, and so have the `writes` of `replication`. Without a primary, two writes of a key conflict if they cross on their way to the replicas. With one key that happens all the time, and `lost-writes` and `conflicts` are far above those of a real store.',
     writing(''),

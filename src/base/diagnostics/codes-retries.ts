@@ -41,6 +41,7 @@ export const retryPages: readonly CodePage[] = [
 export const retryWarningPages: readonly CodePage[] = [
   warningPage(
     'S345',
+    'doubt',
     'errors of a service without requests',
     '`errors` of a service fails attempts of workloads and calls. It is not downtime, and `depends-on` does not pass it on. For an incident in which a share of requests fails, write a fault with `errors`.',
     'services: { shop: { on: web, errors: 1% } }',
@@ -48,6 +49,7 @@ export const retryWarningPages: readonly CodePage[] = [
   ),
   warningPage(
     'S346',
+    'remark',
     'a backoff or a retry budget without effect',
     'Both concern only retries. A request gets none with `retries: 0`, or if its first wait would end after its `deadline`.',
     users('retries: 3, back-off: 2s, deadline: 1s'),
@@ -55,6 +57,7 @@ export const retryWarningPages: readonly CodePage[] = [
   ),
   warningPage(
     'S348',
+    'remark',
     'a call that outlasts its caller',
     'A member that is down or cut off does not answer. Only the timeout of the call ends the wait for it, and starts a retry. If a workload or a call further up has given up by then, the request has failed in spite of `optional`, `fallback` and `retries`. They still help against errors that come at once. All timeouts are 1 s by default, so set shorter ones further down. An optional call must end in time with all its retries.',
     calling('calls: [{ to: stock, optional: true }]', WORKLOAD),
@@ -62,20 +65,15 @@ export const retryWarningPages: readonly CodePage[] = [
   ),
   warningPage(
     'S349',
+    'remark',
     'a fallback that is always taken',
     'Without `keys`, every request has a key of its own, so none hits a cache.',
     cached('arrivals: 5/s'),
     cached('arrivals: 5/s, keys: 10000'),
   ),
   warningPage(
-    'S366',
-    'callers that share one balancer',
-    'By default one balancer sees all requests to a service, as a central proxy does. A sidecar or a client library sees only the requests of its own caller. A policy that counts open requests or failures then knows much less: each instance has to find a slow or broken member by itself.',
-    sidecars('least-connections'),
-    sidecars('{ policy: least-connections, instances: 20 }'),
-  ),
-  warningPage(
     'S367',
+    'remark',
     'a rule for retries that a product does not follow',
     '`retry-elsewhere` is the rule of the textbook policies. A product decides by its own options where a retry goes, such as `redispatch` of `haproxy`, `next-on` of `nginx` and `reselections` of `envoy`.',
     sidecars('{ policy: haproxy, retry-elsewhere: true }'),
@@ -86,21 +84,25 @@ export const retryWarningPages: readonly CodePage[] = [
 export const retryNotePages: readonly CodePage[] = [
   warningPage(
     'R556',
+    'remark',
     'policies whose retries go to different members',
     'A retry that avoids the members that its request has tried saves the request from a broken member. One that may return there often does not. That can decide a comparison, whatever else the policies do. `retry-elsewhere` gives all textbook policies one rule, and products keep their own.',
   ),
   warningPage(
     'R450',
+    'doubt',
     'failures that had not ended',
     'Requests still failed because of a fault when trials ended. A lost cache can keep its database overloaded for ever, so the share of failed requests may grow with the `horizon`. No target passes on such a figure unless it would also hold with a longer one. Use a longer horizon to see whether the system recovers.',
   ),
   warningPage(
     'R451',
+    'remark',
     'requests meet a limit of the model',
     'Real systems often differ from the model in four ways. A bad request fails on every member, while the `errors` of a service are independent. Envoy limits its parallel retries. A server may fail its health checks on purpose before it stops. And a balancer may remember failures for longer than a trial or a sample lasts. The file cannot tell whether yours does, so the verdict stays as it is. Only sampled traffic gets wider bounds, for ejections that grow longer.',
   ),
   notePage(
     'R460',
+    'doubt',
     'errors of members are not downtime',
     'A member that answers with errors is running, so its service counts as up. The failed attempts count in `request-availability` of the workloads that reach it, unless a retry succeeds. A fault with `errors` is a partial outage, and counts as downtime.',
     users('retries: 1', 'on: web, errors: 1%'),
@@ -108,6 +110,7 @@ export const retryNotePages: readonly CodePage[] = [
   ),
   notePage(
     'R461',
+    'remark',
     'formulas do not check retries',
     '`nines solve` computes the time in which services are up. Errors of members, backoffs and retry budgets decide only which requests fail. `nines run` simulates them.',
     users('retries: 1, back-off: 100ms'),

@@ -14,6 +14,7 @@ export const serviceHoursPages: readonly CodePage[] = [
   ),
   notePage(
     'R534',
+    'remark',
     'requests count at all hours',
     'The `hours` of a service limit its own availability, downtime and outages. Requests arrive as their workload says, and each one counts. To have them only by day, give the workload `arrivals` with a daily or weekly profile.',
     `horizon: 8h\n${byDay}\n${users}`,
@@ -21,6 +22,7 @@ export const serviceHoursPages: readonly CodePage[] = [
   ),
   warningPage(
     'R535',
+    'remark',
     'variants that count different hours',
     'Each variant is judged within its own `hours`. A report states an availability as downtime in a month, and takes the month of the first variant for all. `--by "downtime(shop)"` compares the downtime that each one counts.',
   ),

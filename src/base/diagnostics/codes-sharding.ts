@@ -38,6 +38,7 @@ export const shardingPages: readonly CodePage[] = [
 export const shardingNotePages: readonly CodePage[] = [
   notePage(
     'R452',
+    'doubt',
     'the failures of shards are not all counted',
     'Formulas count the failed nodes of each domain, and try the failures that shards share with other services. In a large system they leave out or join the least probable cases. The figure is then an estimate, and verdicts use its bounds. `nines run` needs no such bounds.',
   ),

@@ -17,11 +17,13 @@ export const solvingPages: readonly CodePage[] = [
   ),
   notePage(
     'R421',
+    'doubt',
     'long-run averages',
     'Formulas use only the means of lives and repairs. In the long run a part is down for mean down / (mean up + mean down) of the time, for any distribution. Parts are assumed to fail and to be repaired independently. A common cause (a zone, a rack, a fault in the file) is one component for all parts that it affects. `nines run` begins as `start` says. With distributions that are not exponential, its first years differ from the long run. A target passes only if it also holds with the early failures within the horizon.',
   ),
   notePage(
     'R422',
+    'doubt',
     'parts that do not age while they are down',
     'With `aging: while-up`, a part does not age while something else keeps it down: a domain around it without power, a fault of the file, or its own boot. The answer takes this into account. It is exact for one part if the causes that keep it down have exponential lives. With other distributions, and for a service with several parts that are down together, the downtime of each part may be wrong by at most the share in the note. With `aging: always` there is no such error.',
     inZone('aging: while-up'),
@@ -29,6 +31,7 @@ export const solvingPages: readonly CodePage[] = [
   ),
   notePage(
     'R423',
+    'doubt',
     'boots of random length',
     'When a domain gets its power back, its nodes boot at the same time. For one node the answer is right for boots of any length. For several nodes with random boots, the answer assumes equal boot times. A service that needs one of them is then up slightly earlier than computed, and a service that needs all of them slightly later. The note gives the maximum error. With boots of constant length there is no error.',
     inZone('count: 2, boot: { exponential: 1m }'),
@@ -36,6 +39,7 @@ export const solvingPages: readonly CodePage[] = [
   ),
   notePage(
     'R424',
+    'remark',
     'a distribution without a finite mean',
     'A Pareto distribution with a shape of 1 or less has no finite mean. A part with such a life has a long-run failure rate of zero, and counts as never failing. A repair with such a distribution takes a growing share of the time, and counts as never ending. If both lack a mean, no long-run answer exists, and the output says so for the service.',
     repaired(1),
@@ -43,6 +47,7 @@ export const solvingPages: readonly CodePage[] = [
   ),
   notePage(
     'R425',
+    'doubt',
     'failovers to first order',
     'A structure function describes which members could serve, but not the time to elect a leader. When the leader or primary stops, the service is down until the others have detected this and elected another. The answer adds rate × mean length for these failovers. The rate is how often the member that leads is lost. It follows the order of members, `failback` and preemption. The length is the sum of the terms in the note, or less for a leader that returns before it is suspected. Split votes, simultaneous candidates and second failures during a failover are left out. Targets are checked for failovers between half and twice the estimated length. If the verdict differs between these, the answer is `inconclusive`; use `nines run`.',
     store(3, 'protocol: { raft: {} }'),
@@ -50,6 +55,7 @@ export const solvingPages: readonly CodePage[] = [
   ),
   notePage(
     'R426',
+    'doubt',
     'a leader that cannot be replaced',
     'This group needs more members to elect a leader than to commit (Flexible Paxos). While enough members are up to commit but too few to elect, the group is up only if its leader is still alive. The structure function does not know which member led. The estimate assumes that members fail independently, equally often and with exponential lives. If quorums are not numbers of members, all of that time counts as down. Targets are checked for both extremes: none and all of that time down.',
     store(5, 'protocol: { multi-paxos: { quorums: { elect: 4, commit: 2 } } }'),
@@ -57,6 +63,7 @@ export const solvingPages: readonly CodePage[] = [
   ),
   notePage(
     'R427',
+    'remark',
     'a leader without clients',
     'A fault separates the leader from the clients, while the other members still get its heartbeats. No member suspects it, so there is no failover, and the service is down until the fault ends. The answer includes this time for each member, weighted by the share of time in which that member leads. More members or a faster failover do not help.',
     `${store(2, 'standby: {}')}\nfaults: { uplink: { mtbf: 30d, for: 10m, partition: [[clients], [db-1]] } }`,

@@ -37,14 +37,8 @@ export const storePages: readonly CodePage[] = [
     on(3, 'protocol: { patroni: { maximum_lag_on_failover: 1MiB, write-size: 1KiB } }, replication: { writes: 100/s }'),
   ),
   warningPage(
-    'S388',
-    'MySQL without a description of its failover',
-    'MySQL and MariaDB do not promote a replica by themselves. A tool or a person does, and that decides the downtime. The preset takes the keys of a `standby` for it. Without them it assumes a tool that notices a failure after 5 seconds and promotes at once.',
-    on(2, 'protocol: mysql'),
-    on(2, 'protocol: { mysql: { detector: { timeout: 10s }, promotion: 20s } }'),
-  ),
-  warningPage(
     'S389',
+    'remark',
     'a key of a product that changes nothing',
     'The product ignores this key unless another is set. Kafka ignores `min.insync.replicas` for a producer with `acks=1`. MySQL is asynchronous until semi-synchronous replication is enabled, and so is Patroni without `synchronous_mode`.',
     on(3, 'protocol: { kafka: { acks: 1, min.insync.replicas: 2 } }'),
@@ -52,6 +46,7 @@ export const storePages: readonly CodePage[] = [
   ),
   warningPage(
     'S390',
+    'remark',
     'a lag in bytes without the size of a write',
     "Patroni's `maximum_lag_on_failover` counts bytes of WAL, and is 1 MiB by default. Without `write-size`, a write is assumed to have 1 KiB. Without a rate of writes, no replica is behind by any bytes.",
     on(3, 'protocol: { patroni: { maximum_lag_on_failover: 1MiB } }, replication: { writes: 100/s }'),

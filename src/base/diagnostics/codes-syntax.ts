@@ -196,6 +196,7 @@ export const syntaxPages: readonly CodePage[] = [
   ),
   warningPage(
     'S125',
+    'remark',
     'a CSV file in an old code page',
     'The file is not UTF-8 and does not name its encoding. It is read as Windows-1252, which Excel writes in western Europe. Numbers are the same in every code page, but names of columns, keys and classes may differ.',
     {
@@ -210,20 +211,8 @@ export const syntaxPages: readonly CodePage[] = [
     },
   ),
   warningPage(
-    'S126',
-    'a CSV column named for another unit',
-    'Numbers without a unit are seconds unless `unit` is set. The name of the column does not matter.',
-    {
-      text: 'nodes: { web: { mtbf: 60d, mttr: { empirical: { csv: ./repairs.csv } } } }',
-      files: { './repairs.csv': 'minutes\n5\n7.5\n' },
-    },
-    {
-      text: 'nodes: { web: { mtbf: 60d, mttr: { empirical: { csv: ./repairs.csv, unit: m } } } }',
-      files: { './repairs.csv': 'minutes\n5\n7.5\n' },
-    },
-  ),
-  warningPage(
     'S127',
+    'doubt',
     'requests from a file begin late',
     'Numbers in a file count from the start of measuring. With seconds since 1970, or the day numbers of spreadsheets, the first request comes too late. Dates count from the first one in the file.',
     {
@@ -244,6 +233,7 @@ export const syntaxPages: readonly CodePage[] = [
   ),
   warningPage(
     'S129',
+    'doubt',
     'rows of a CSV file without a value',
     'Rows with an empty cell are left out of measured durations. They are often incidents that were still open at the export, and those tend to be the long ones. Without them repairs look faster than they are. Write at least the duration so far, or remove rows that are no incidents. Requests with an empty `key` all share one key.',
     {
@@ -255,10 +245,10 @@ export const syntaxPages: readonly CodePage[] = [
       files: { './repairs.csv': 'state,took\nclosed,5m\nopen,9h\n' },
     },
   ),
-  warningPage(
+  page(
     'S130',
     'an unknown key in a schedule',
-    '`nines check` writes schedules, and a later version may add keys to them. This version plays the steps without such a key. Use the version that wrote the file, or remove the key. A key that resembles a known one is an error (S101).',
+    '`nines check` writes schedules, and a later version may add keys to them. Without such a key, the steps might play differently. Use the version that wrote the file, or remove the key. A key that resembles a known one is an error (S101).',
     story('at: 1s, on: db-1, do: crash, weather: fine'),
     story('at: 1s, on: db-1, do: crash'),
   ),

@@ -14,6 +14,7 @@ export const failureWarningPages: readonly CodePage[] = [
   ),
   warningPage(
     'S356',
+    'remark',
     'a warning or a hand-over without effect',
     'A warning prevents no failure; it moves the work away first. The primary of a `standby` hands over, and so does the leader of Raft, etcd, Consul or a lock such as Patroni. A member of a service with `needs` is drained from its balancer, which changes only the fate of requests. Other protocols, shards, pods and services of services ignore warnings. `hand-over` applies only after a warning, with `failback`, and in the operations `restart` and `transfer`. With `failback`, the first member undoes a `transfer` at once.',
     pair('lead: 10m', 'needs: any'),
@@ -21,6 +22,7 @@ export const failureWarningPages: readonly CodePage[] = [
   ),
   warningPage(
     'S357',
+    'remark',
     'a warning that comes too late',
     'A hand-over needs the old primary until its end. If that fails first, the others must detect the failure and promote a member as usual. The warning then only makes the outage begin sooner.',
     pair('lead: 2s'),
@@ -28,6 +30,7 @@ export const failureWarningPages: readonly CodePage[] = [
   ),
   notePage(
     'R474',
+    'doubt',
     'hand-overs are added to first order',
     '`nines solve` replaces the failover of an announced failure by a hand-over, and adds one for each false alarm of the leader. If members are warned for much of the time, a leader often finds no heir. The bounds allow for that, and `nines run` simulates it.',
     pair('lead: 10m'),

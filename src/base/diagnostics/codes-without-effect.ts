@@ -6,68 +6,49 @@ const checked = 'services: { shop: { on: web, balancer: { health-check: haproxy 
 const zoned = (place: string): string =>
   `zones: { a: {}, b: {} }\nnodes: { web: { count: 4, spread: zones, mtbf: 60d, mttr: 5m } }\nservices: { shop: { on: web, balancer: zone-aware } }\nworkload: { users: { to: shop, ${place}arrivals: 5/s } }`
 
-const slowJobs = (further: string): string =>
-  `horizon: 2d\nnodes: { worker: {} }\nservices: { work: { on: worker } }\nworkload:\n  jobs: { to: work, arrivals: 1/h, service: 1s..3s, timeout: 2.5s }\nexpect: ["latency(jobs, p90) <= 3s"${further}]`
-
-const deployed = (restart: string): string => `horizon: 1m
-trials: 5
-nodes: { web: { count: 2 } }
-services: { shop: { on: web } }
-workload: { users: { to: shop, arrivals: 5/s, service: 5ms } }
-operations:
-  deploy: { at: 10s, service: shop, restart: { ${restart} } }
-expect: [request-availability(users) >= 95%]`
-
 /** What a file states without effect, and what decides an answer though the file does not state it. */
 export const withoutEffectPages: readonly CodePage[] = [
   warningPage(
     'R530',
+    'remark',
     'dead members without a health check',
     'Without a `health-check`, a balancer never learns that a member is down, and a retry may go to that member again. Here the requests to dead members are at least half of the failed ones, or enough to set the latency or the imbalance. A ranking then says which policy happens to avoid a dead member. Write `balancer: { health-check: haproxy }`, or the check that you use; `--balancers` keeps it.',
   ),
   warningPage(
     'R531',
+    'remark',
     'keys without a cache',
     'Sending each key to the same member pays only if that member keeps something. Without a `cache`, a policy that hashes shows only its cost, which is an uneven load, and under other policies `keys` change nothing. Give the service `cache: { entries: 1000, miss: 20ms }`, with the keys that a member holds and the work of a miss.',
   ),
   warningPage(
     'R536',
+    'remark',
     'the table has one of several workloads',
     "A comparison shows the failed requests and the latency of one workload: that of the first target on requests, or else the largest that the variants treat differently. Another one may fare worse, such as the requests for a hot key. `--by 'request-availability(NAME)'` compares that one. The targets of all workloads are judged in either case.",
   ),
   warningPage(
-    'R537',
-    'a latency is met only because failed requests do not count',
-    'A target on `latency` is about the answered requests. A request that times out, or that a full queue turns away, has no latency, so a short `timeout` or `queue` makes such a target easier to meet. To require that 99% of all requests are answered within a minute, write `timeout: 1m` and the target `request-availability(NAME) >= 99%`.',
-    slowJobs(''),
-    slowJobs(', request-availability(jobs) >= 50%'),
-  ),
-  warningPage(
-    'R538',
-    'a default decides who learns of a failure',
-    'Unless the file says otherwise, a rolling restart drains each member, a timeout closes its connection, and a health check needs an answer of the process. Many real systems lack one of the three. The warning appears if the requests to the members in question are enough to miss a target that is met. It does not ask whether retries would save them. State `drain`, `dead-after` or `connect-only` to end it. The defaults are `drain: true`, `dead-after: timeout` and `connect-only: false`.',
-    deployed('down: 10s'),
-    deployed('down: 10s, drain: true'),
-  ),
-  warningPage(
     'R532',
+    'doubt',
     'the first leader decides the figure',
-    'Every trial begins on the first member, also with `start: steady`, and without `failback` it serves until it fails. If that is rare and the members differ, the horizon shows mostly that member. The verdict holds for the horizon of a system that starts there. For the long run, write a longer `horizon`, or use `nines solve`. If you return to the first member after a failover, write `failback: true`. The value for the long run is an estimate by formulas. The warning comes if the two differ by more than 20%, or lie on different sides of a target.',
+    'Every trial begins on the first member, also with `start: steady`, and without `failback` it serves until it fails. If that is rare and the members differ, the horizon shows mostly that member. A target passes only if it also holds in the long run. For the long run, write a longer `horizon`, or use `nines solve`. If you return to the first member after a failover, write `failback: true`. The value for the long run is an estimate by formulas. The warning comes if the two differ by more than 20%, or lie on different sides of a target.',
   ),
   warningPage(
     'R533',
+    'remark',
     'Envoy in panic',
     'If the share of healthy hosts falls below `panic-threshold`, 50% by default, Envoy ignores health checks and outlier detection, and balances over all hosts. That protects the last healthy hosts from overload, but the requests to dead hosts fail. With `fail-on-panic` it refuses all requests instead. Add hosts, or write `panic-threshold: 0%` if the remaining ones can carry the load. A pod outside the endpoints is no host, and causes no panic.',
   ),
   warningPage(
     'S394',
+    'doubt',
     'a setting for requests, without requests',
-    'A balancer, its health check, a `cache` and a `warm-up` act on requests. Without requests, a service is up as soon as enough members are, and the time until a health check notices a failure costs nothing. Add a `workload` and a target on `request-availability`.',
+    'A balancer, its health check, a `cache` and a `warm-up` act on requests. Without requests, a service is up as soon as enough members are, and the time until a health check notices a failure costs nothing. A target passes only if that time cannot miss it. Add a `workload` and a target on `request-availability`.',
     checked,
     `${checked}\nworkload: { users: { to: shop, arrivals: 5/s } }`,
   ),
   warningPage(
     'S395',
+    'doubt',
     'routing by place without effect',
     '`zone-aware` keeps a request in the zone of its client, which is the `in` of a workload or the zone of a calling node. It needs members in that zone and in another one. Otherwise requests go to all members. Envoy also ignores zones with a policy that hashes, with `locality-weights`, with fewer members than `minimum-hosts`, and with clients in a single zone unless `direct` is set. `nearest` needs latencies that differ: without `network`, all members are equally near, and take turns.',
     zoned(''),
@@ -75,6 +56,7 @@ export const withoutEffectPages: readonly CodePage[] = [
   ),
   warningPage(
     'S396',
+    'remark',
     'a fault that no target depends on',
     'No service with a target needs or calls what this fault strikes, so every verdict is the same without it. Add the missing `depends-on`, or a target on the service that it strikes.',
     shopAndStore(''),

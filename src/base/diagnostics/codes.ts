@@ -111,13 +111,19 @@ export function explain(code: string): CodePage | null {
   return pages.find(page => page.code === code.toUpperCase()) ?? null
 }
 
+const OUTCOMES = {
+  doubt: 'This is a doubt: no target passes that it could change.',
+  remark: 'This is a remark: it changes no verdict.',
+}
+
 /** A page as text of 80 columns. It ends with a line break. */
-export function renderPage({ severity, code, title, text, wrong, right }: CodePage): string {
+export function renderPage({ severity, outcome, code, title, text, wrong, right }: CodePage): string {
   // A note does not mark a mistake, so neither example is wrong.
   const [before, after] = severity === 'note' ? ['With this note', 'Without it'] : ['Wrong', 'Right']
   const parts = [
     `${severity}[${code}]: ${title}\n`,
     `${wrap(text, 80, 0).join('\n')}\n`,
+    ...(outcome === 'refusal' ? [] : [`${OUTCOMES[outcome]}\n`]),
     ...(wrong === null ? [] : [`${before}:\n\n${renderExample(wrong)}`]),
     ...(right === null ? [] : [`${after}:\n\n${renderExample(right)}`]),
   ]

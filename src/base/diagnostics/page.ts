@@ -13,10 +13,17 @@ export interface Example {
   readonly inWords?: string
 }
 
+/**
+ * What a diagnostic does to an answer. A refusal gives none. A doubt keeps the targets that it could change from a
+ * pass. A remark cannot turn a miss into a pass: it explains, or the system is simulated as the file states it.
+ */
+export type Outcome = 'refusal' | 'doubt' | 'remark'
+
 /** The explanation of a code, for `nines explain`. */
 export interface CodePage {
   readonly code: string
   readonly severity: Severity | 'note'
+  readonly outcome: Outcome
   readonly title: string
   readonly text: string
   /** An example that raises the problem; null if no short scenario does. */
@@ -31,17 +38,17 @@ function example(of: Shown | undefined): Example | null {
   return of === undefined ? null : typeof of === 'string' ? { text: of } : of
 }
 
-function page(severity: CodePage['severity']) {
-  return (code: string, title: string, text: string, wrong?: Shown, right?: Shown): CodePage => ({
-    code,
-    severity,
-    title,
-    text,
-    wrong: example(wrong),
-    right: example(right),
-  })
+type Texts = [title: string, text: string, wrong?: Shown, right?: Shown]
+
+function page(severity: CodePage['severity'], code: string, outcome: Outcome, texts: Texts): CodePage {
+  const [title, text, wrong, right] = texts
+  return { code, severity, outcome, title, text, wrong: example(wrong), right: example(right) }
 }
 
-export const errorPage = page('error')
-export const warningPage = page('warning')
-export const notePage = page('note')
+export const errorPage = (code: string, ...texts: Texts): CodePage => page('error', code, 'refusal', texts)
+
+export const warningPage = (code: string, outcome: 'doubt' | 'remark', ...texts: Texts): CodePage =>
+  page('warning', code, outcome, texts)
+
+export const notePage = (code: string, outcome: 'doubt' | 'remark', ...texts: Texts): CodePage =>
+  page('note', code, outcome, texts)

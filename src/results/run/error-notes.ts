@@ -1,4 +1,3 @@
-import { isAbout } from '../metrics/questions.js'
 import type { Note } from './result.js'
 
 interface WithErrors {
@@ -7,21 +6,17 @@ interface WithErrors {
     readonly errors?: readonly number[]
     readonly of?: readonly number[]
   }[]
-  readonly expectations: readonly { readonly metric: string; readonly subject: string }[]
 }
 
-/** Says that the errors of members are not downtime. It is a warning where a target could be read as including them. */
-export function notesOnErrors({ services, expectations }: WithErrors): Note[] {
+/** Says that the errors of members are not downtime. */
+export function notesOnErrors({ services }: WithErrors): Note[] {
   return services.flatMap(({ id, errors }, s): Note[] => {
     if (errors === undefined) return []
     const around = new Set([s])
     for (const inner of around)
       for (const [outer, { of }] of services.entries()) if (of?.includes(inner)) around.add(outer)
     const ids = [...around].map(one => services[one].id)
-    const isJudged = expectations.some(
-      ({ metric, subject }) => ids.includes(subject) && isAbout(metric, 'uptime', 'periods', 'first-outage'),
-    )
     const message = `${id} answers some attempts with an error; that counts in request-availability, not in availability(${id})`
-    return [{ code: 'R460', severity: isJudged ? 'warning' : 'note', message, services: ids }]
+    return [{ code: 'R460', severity: 'note', message, services: ids }]
   })
 }

@@ -5,7 +5,7 @@ import { inPercent } from '../../base/units/index.js'
 import { confirm } from '../judge.js'
 import { isAbout } from '../metrics/questions.js'
 import type { RangeShare } from './range-share.js'
-import type { Note, Verdict } from './result.js'
+import type { Verdict } from './result.js'
 
 /** Numbers of draws that meet a target: beyond doubt, by their estimates, and with every doubt in their favour. */
 export interface MeetingDraws {
@@ -32,10 +32,17 @@ interface JudgedAtMiddle {
   readonly why: string
 }
 
+const WITHOUT_SHARE =
+  '`certainty` covers only availability and downtime; remove it to judge this by the middle of the ranges'
+
 /** A target with its share, if that is known, and with the verdict that `certainty` leaves it. */
 export function withShare<T extends JudgedAtMiddle>(target: T, certainty: number | undefined, ranges?: RangeShare): T {
   const { verdict } = target
-  if (!getsShare(target) || verdict === 'not-solved') return target
+  if (verdict === 'not-solved') return target
+  if (!getsShare(target)) {
+    const isOpen = verdict === 'pass' && certainty !== undefined
+    return isOpen ? { ...target, verdict: 'unknown', withdrawn: verdict, why: WITHOUT_SHARE } : target
+  }
   const judged = { ...target, ...(ranges && { ranges }) }
   if (confirm(verdict, { certainty, share: ranges }) === verdict) return judged
   return { ...judged, verdict: 'unknown', withdrawn: verdict, why: whyOpen(verdict, certainty!, ranges) }
@@ -48,16 +55,4 @@ function whyOpen(verdict: Verdict, certainty: number, ranges: RangeShare | undef
   const isRuledOut = (isMet ? ranges.high : 1 - ranges.low) < certainty
   const remedy = ranges.trials > 0 ? '; more --trials narrow the share' : ''
   return isRuledOut ? `fewer than ${asked}` : `it is not shown that ${asked}${remedy}`
-}
-
-/** Warns that `certainty` leaves some targets to the middle of the ranges. */
-export function notesOnCertainty(scenario: {
-  readonly certainty?: number
-  readonly expectations: readonly { readonly metric: string; readonly text: string }[]
-}): Note[] {
-  const others = scenario.expectations.filter(target => !getsShare(target))
-  if (scenario.certainty === undefined || others.length === 0) return []
-  const rest = others.length > 1 ? ` and ${others.length - 1} more` : ''
-  const message = `\`certainty\` covers only availability and downtime; the middle of the ranges decides ${others[0].text}${rest}`
-  return [{ code: 'R560', severity: 'warning', message }]
 }

@@ -375,7 +375,7 @@ export interface ExpectationResult {
   readonly why: string
   /** The target as the file states it. Absent in results of earlier versions. */
   readonly asWritten?: AsWritten
-  /** For a latency, the share of requests that failed, which it leaves out. Absent in results of earlier versions. */
+  /** For a latency, the share of requests that failed. It leaves them out only if another target counts them. Absent in results of earlier versions. */
   readonly failedShare?: number
   /** Present if nothing is random. The estimate is then exact whatever its confidence interval, and decides the verdict. */
   readonly exact?: true
@@ -383,7 +383,7 @@ export interface ExpectationResult {
   readonly formula?: number
   /** Present for a target on availability or downtime in a file with `uncertain` ranges. */
   readonly ranges?: RangeShare
-  /** The verdict of the model itself, if `certainty` or a record has made it `unknown`. */
+  /** The verdict of the model itself, if something that it leaves out, `certainty` or a record has made it `unknown`. */
   readonly withdrawn?: Verdict
   /** What would meet a missed target on requests, latency, months or minutes. Advice on downtime stands with its service. */
   readonly advice?: Advice

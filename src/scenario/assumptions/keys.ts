@@ -81,7 +81,7 @@ const ofNode: KeyTable<ClusterNode> = {
 const ofService: KeyTable<Service> = {
   ...knownToAll('id', 'members', 'of', 'needsMajority', 'concurrency', 'slots', 'queue', 'whenFull', 'work', 'errors'),
   ...knownToAll('errorStatus', 'stateful', 'forecastFactor', 'notModelled', 'readsOf', 'readsFrom'),
-  ...knownToAll('uncountedCall', 'ofFallbacks'),
+  ...knownToAll('uncountedCall', 'checkTime', 'ofFallbacks'),
   standby: {
     ...knownToAll('promotion', 'clientsLearn', 'resync', 'failback', 'stale', 'elect'),
     monitor: inner.ofMonitor,
@@ -179,7 +179,8 @@ const ofWorkload: KeyTable<Workload> = {
   orders: knownToAll('reads', 'pause'),
 }
 
-const ofScenario: KeyTable<Scenario> = {
+/** The two that are left out only say what figures lack. */
+const ofScenario: KeyTable<Omit<Scenario, 'doubts' | 'withRequests'>> = {
   kubernetes: { $: [movingPods, autoscalers], ...inner.ofKubernetes },
   services: ofService,
   nodes: ofNode,

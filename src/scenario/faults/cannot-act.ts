@@ -4,6 +4,7 @@
  * nothing reads.
  */
 import type { FaultEffect, Scenario, Service } from '../scenario.js'
+import { productOf } from '../services/failover-owners.js'
 import { logsRequests } from '../services/keeps-log.js'
 import { comesBetween, isCutting, isOfLinks, machinesRunning, neededLinksOf } from '../services/needed-links.js'
 import { servicesNeeded } from '../services/nesting.js'
@@ -105,7 +106,8 @@ function whyMembersAreUnaffected(scenario: Scenario, effect: FaultEffect, s: num
 function whyReplicasAreUnaffected(scenario: Scenario, effect: FaultEffect, s: number): string | null {
   const service = scenario.services[s]
   const machines = machinesRunning(scenario, s)
-  if (hasRequests(scenario, s) || !comesBetween(effect, machines, machines)) return null
+  // A preset knows the timeouts of its product, and `solve/model/late-messages.ts` bounds what misses them.
+  if (hasRequests(scenario, s) || productOf(service) !== null || !comesBetween(effect, machines, machines)) return null
   return `strikes the links among the replicas of ${service.id}, which no simulated request uses; ${askForRequests(service)}`
 }
 

@@ -116,9 +116,12 @@ const replay: Shape<ArrivalBody> = refine(
   object({
     csv: required(text, 'a CSV file, relative to this file'),
     column: maybe(text, 'name of the column of times or dates, ascending; not needed when there is one'),
-    unit: preset(unit, 's', 'unit of the times, which count from the start of measuring; dates count from the first'),
+    unit: maybe(
+      unit,
+      'unit of the times; by default that in the name of the column, or else seconds. They count from the start of measuring, and dates from the first',
+    ),
     work: maybe(text, 'name of a column with the work in each request'),
-    'work-unit': preset(unit, 'ms', 'unit of the work'),
+    'work-unit': maybe(unit, 'unit of the work; by default that in the name of the column, or else milliseconds'),
     key: maybe(text, 'name of a column with the key of each request; keys are numbered before they are hashed'),
     class: maybe(text, 'name of a column with the class of each request, one of the `classes` of the workload'),
     format: maybe(choice(FORMATS), csvFormat),

@@ -4,7 +4,7 @@ import { type Phrase, say, words } from '../../base/diagnostics/index.js'
 import { formatDuration } from '../../base/units/index.js'
 import { refine } from '../shape/collection.js'
 import { type FieldsOf, type KeyFields, object, type Refusals } from '../shape/object.js'
-import { failedSince, type Reading, readingAside, report } from '../shape/reading.js'
+import { failedSince, type Reading, readingAside, report, reportWarning } from '../shape/reading.js'
 import type { KeyRule } from '../shape/rule.js'
 import { replacing, scalar } from '../shape/scalar.js'
 import type { Located, Shape } from '../shape/shape.js'
@@ -123,12 +123,13 @@ const valuesOf = ({ read }: ReadPreset): KeyValues =>
 
 const NAME_IT: Phrase = words('state your version of the product with `release`')
 
+/** The later defaults prevent failures, so a file that lacks them is no doubt. */
 function warnOfDefaults(preset: ReadPreset, { since, after = {}, matters }: ReleaseChange): void {
   const { product, fields, placeOf, reading } = preset
   const [key] = Object.keys(after).filter(key => key in fields && placeOf(key).byDefault)
   if (key === undefined || matters?.(valuesOf(preset)) === false) return
   const message = say`${words(`since ${product} ${since}`)}, the default of ${key} is ${String(after[key])}, and this file gets ${String(fields[key].preset)}`
-  report(reading, 'S335', placeOf(key), message, { help: [say`${NAME_IT}, or set ${key} yourself`] }, 'warning')
+  reportWarning(reading, 'S335', placeOf(key), message, [say`${NAME_IT}, or set ${key} yourself`])
 }
 
 function applyLimits(preset: ReadPreset, { since, limits }: ReleaseChange): void {
@@ -140,8 +141,7 @@ function applyLimits(preset: ReadPreset, { since, limits }: ReleaseChange): void
     const instead = together.map(other => `\`${other.key}: ${formatDuration(other.used!)}\``).join(' and ')
     const effect = used === null ? 'refuses this' : `uses ${instead}`
     if (release === null) {
-      const help = [rule, say`${NAME_IT}; without it, the values of this file are simulated`]
-      report(reading, 'S335', placeOf(key), words(`since ${since}, ${product} ${effect}`), { help }, 'warning')
+      reportWarning(reading, 'S335', placeOf(key), words(`since ${since}, ${product} ${effect}`), [NAME_IT, rule], {})
       continue
     }
     const message = words(`${product} ${release} ${effect}`)

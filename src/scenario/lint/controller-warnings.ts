@@ -47,7 +47,13 @@ export function warnOfControllers(root: Root, scenario: Scenario, warn: Warn): v
     }
     if (value.autoscaler && !isAutoscaled(scenario, i)) {
       const message = say`the autoscaler of ${name} has no requests to measure, and does nothing`
-      warn('S323', value.autoscaler.place, message, [words('add a `workload` for its service')])
+      warn(
+        'S323',
+        value.autoscaler.place,
+        message,
+        [words('add a `workload` for its service')],
+        replicas < set.replicas ? { services: servicesOnSet(scenario, i) } : undefined,
+      )
     }
     if (isStuck(scenario, kubernetes, i)) {
       warn('S324', namePlace, say`a rollout of ${name} never ends, because no node has room for a new pod`, [
@@ -107,8 +113,12 @@ function warnOfShortProbe(set: PodSet, start: Distribution, place: Place, warn: 
   ])
 }
 
+const servicesOnSet = ({ services }: Scenario, set: number): string[] =>
+  services.filter(({ pods }) => pods?.set === set).map(({ id }) => id)
+
 /** A fault has no effect on a name that no pod has at its time. */
-function warnOfMissingPods(root: Root, { faults }: Scenario, kubernetes: Kubernetes, warn: Warn): void {
+function warnOfMissingPods(root: Root, scenario: Scenario, kubernetes: Kubernetes, warn: Warn): void {
+  const { faults } = scenario
   const entries = setEntries(root)
   for (const [f, { id, when, effect }] of faults.entries()) {
     if (when.kind !== 'at' || !('nodes' in effect)) continue
@@ -119,9 +129,13 @@ function warnOfMissingPods(root: Root, { faults }: Scenario, kubernetes: Kuberne
       return slots.slice(endsPods({ ...kubernetes, orders }, i) ? 0 : replicas).some(n => struck.has(n))
     })
     if (set === undefined) continue
-    warn('S326', root.faults[f].namePlace, say`fault ${id} names a pod of ${set.id} that may not exist at its time`, [
-      words('name the whole set or a node; `nines trace` shows the names of new pods'),
-    ])
+    warn(
+      'S326',
+      root.faults[f].namePlace,
+      say`fault ${id} names a pod of ${set.id} that may not exist at its time`,
+      [words('name the whole set or a node; `nines trace` shows the names of new pods')],
+      { services: servicesOnSet(scenario, kubernetes.sets.indexOf(set)) },
+    )
   }
 }
 

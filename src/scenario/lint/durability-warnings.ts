@@ -11,8 +11,12 @@ export function warnOfDurability(root: Root, scenario: Scenario, warn: Warn): vo
     if (!isAbout(metric, 'durability')) continue
     const s = scenario.services.findIndex(({ id }) => id === subject)
     if (mayEraseDataOf(scenario, s)) continue
-    warn('S384', root.services[s].namePlace, say`nothing erases a node of ${subject}, so its durability is 100%`, [
-      words('a crash keeps the disk: give the failure that destroys it `effect: erase`, or add a fault with `erase`'),
-    ])
+    warn(
+      'S384',
+      root.services[s].namePlace,
+      say`nothing erases a node of ${subject}, so its durability is 100%`,
+      [words('a crash keeps the disk: give the failure that destroys it `effect: erase`, or add a fault with `erase`')],
+      { services: [subject], families: ['durability'] },
+    )
   }
 }

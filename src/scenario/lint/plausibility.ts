@@ -17,11 +17,12 @@ import { horizonOf } from '../resolve/warmup.js'
 import type { FailureMode, Scenario, Service } from '../scenario.js'
 import { presetOf } from '../services/failover-owners.js'
 import { classOfDomains } from '../services/link-classes.js'
+import { servicesOnGroup } from '../services/on-group.js'
 import { firstQuorums } from '../services/service-quorums.js'
 import type { Named } from '../shape/collection.js'
-import { type Reading, report } from '../shape/reading.js'
+import { type Reading, report, reportWarning } from '../shape/reading.js'
 import { warnOfShortTrials } from '../targets/periods.js'
-import { type Place, spanOf } from '../text/tree.js'
+import { spanOf } from '../text/tree.js'
 import { requestExpectations } from '../traffic/time-only.js'
 import { warnOfRetryRules } from './balancer-keys.js'
 import { warnOfExceededBudget } from './beyond-budget.js'
@@ -32,13 +33,12 @@ import { warnOfCrews } from './crew-warnings.js'
 import { warnOfDurability } from './durability-warnings.js'
 import { warnOfIdleWarnings } from './failure-warnings.js'
 import { warnOfFallbacks } from './fallback-warnings.js'
-import { warnOfFlatteringParts } from './flattering-parts.js'
 import { impatientChecks } from './impatient-checks.js'
 import { warnOfKeys } from './key-warnings.js'
 import { warnOfProtocols } from './protocol-warnings.js'
 import { warnOfReplication } from './replication-warnings.js'
 import { warnOfRetries } from './retry-warnings.js'
-import { warnOfSharedBalancers } from './shared-balancers.js'
+import { warnOfReturningData } from './returning-data.js'
 import { warnOfStandbys } from './standby-warnings.js'
 import { warnOfStores } from './store-warnings.js'
 import { warnOfUnstatedLinks } from './unstated-links.js'
@@ -51,8 +51,7 @@ const enoughFailures = 30
 
 /** Warns of settings that can run but are probably mistaken. It is called only for scenarios without errors. */
 export function warnOfImplausible(root: Root, scenario: Scenario, reading: Reading): void {
-  const warn = (code: string, place: Place, message: Phrase, help: Phrase[] = []) =>
-    report(reading, code, place, message, { help }, 'warning')
+  const warn: Warn = (...parts) => reportWarning(reading, ...parts)
   warnOfLatencies(root, warn)
   linkClasses(root, scenario, reading)
   outsideZones(root, scenario, warn)
@@ -74,7 +73,6 @@ export function warnOfImplausible(root: Root, scenario: Scenario, reading: Readi
   warnOfDurability(root, scenario, warn)
   warnOfRetries(root, scenario, warn)
   warnOfFallbacks(root, scenario, warn)
-  warnOfSharedBalancers(root, scenario, warn)
   warnOfRetryRules(root, scenario, warn)
   warnOfKeys(root, scenario, warn)
   warnOfCallTimeouts(root, scenario, warn)
@@ -84,7 +82,7 @@ export function warnOfImplausible(root: Root, scenario: Scenario, reading: Readi
   warnOfStores(root, scenario, warn)
   warnOfUnusedZones(root, scenario, warn)
   warnOfUnstatedLinks(root, scenario, warn)
-  warnOfFlatteringParts(root, scenario, warn)
+  warnOfReturningData(root, scenario, warn)
   warnOfIneffective(root, scenario, warn)
   warnOfLateFaults(root, scenario, warn)
   warnOfCalendar(root, scenario, warn)
@@ -104,7 +102,8 @@ function warnOfLatencies(root: Root, warn: Warn): void {
 }
 
 /** Every machine of a region stands in some zone. One that is written into none outlives them all. */
-function outsideZones(root: Root, { domains }: Scenario, warn: Warn): void {
+function outsideZones(root: Root, scenario: Scenario, warn: Warn): void {
+  const { domains } = scenario
   const failingIn = new Map(
     domains
       .filter(({ kind, parent, failures }) => kind === 'zone' && parent >= 0 && failures.length > 0)
@@ -114,9 +113,13 @@ function outsideZones(root: Root, { domains }: Scenario, warn: Warn): void {
   for (const { name, value } of root.nodes) {
     const region = value.spread === null ? value.in?.find(one => failingIn.has(one.value)) : undefined
     if (region === undefined) continue
-    warn('S392', region.place, say`${name} is in no zone of ${region.value}, so no failure of a zone stops it`, [
-      say`write ${`in: ${failingIn.get(region.value)}`}, or add ${'spread: zones'}`,
-    ])
+    warn(
+      'S392',
+      region.place,
+      say`${name} is in no zone of ${region.value}, so no failure of a zone stops it`,
+      [say`write ${`in: ${failingIn.get(region.value)}`}, or add ${'spread: zones'}`],
+      { services: servicesOnGroup(scenario, name) },
+    )
   }
 }
 
@@ -138,6 +141,11 @@ function linkClasses(root: Root, scenario: Scenario, reading: Reading): void {
       { suggestion },
       'warning',
     )
+    if (meant !== null)
+      reading.doubts.push({
+        code: 'S308',
+        why: `the link class ${name} is never used; write ${meant} if you meant that`,
+      })
   }
 }
 

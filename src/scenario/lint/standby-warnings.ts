@@ -45,9 +45,14 @@ function warnOfDormancy({ services, nodes }: Scenario, s: number, place: Place, 
   }
   const dormant = new Set(slowed)
   const within = servicesWithin(services, s)
-  const other = services.find(({ members }, o) => !within.includes(o) && members.some(n => dormant.has(n)))
+  const others = services.filter(({ members }, o) => !within.includes(o) && members.some(n => dormant.has(n)))
+  const [other] = others
   if (other === undefined) return
-  warn('S355', place, say`${other.id} also runs on nodes of ${id}, which fail less while they are dormant`, [
-    words('a node that does other work is hot: remove `dormancy`, or give it its own nodes'),
-  ])
+  warn(
+    'S355',
+    place,
+    say`${other.id} also runs on nodes of ${id}, which fail less while they are dormant`,
+    [words('a node that does other work is hot: remove `dormancy`, or give it its own nodes')],
+    { services: others.map(one => one.id) },
+  )
 }

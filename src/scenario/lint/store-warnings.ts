@@ -7,21 +7,15 @@ import { writeRateOf } from '../services/replication.js'
 import type { Warn } from './warn.js'
 
 export function warnOfStores(root: Root, { services }: Scenario, warn: Warn): void {
-  for (const [s, { name, value }] of root.services.entries()) {
+  for (const [s, { value }] of root.services.entries()) {
     warnOfWriteSize(value.protocol, services[s], warn)
     if (value.store === null) continue
-    const { idle, standby, rules } = value.store.value
+    const { idle } = value.store.value
     for (const { value: unused, place } of idle) {
       warn('S389', place, say`${unused.key} changes nothing without ${unused.needs}`, [
         say`write ${unused.needs}, or remove it`,
       ])
     }
-    const isTold = (key: string): boolean => standby?.settings[key]?.place.byDefault === false
-    if (rules.preset !== 'mysql' || ['detector', 'promotion', 'manual'].some(isTold)) continue
-    const message = say`MySQL has no failover of its own; ${name} is assumed to have a tool that needs 5s for one`
-    warn('S388', value.store.place, message, [
-      words('give the preset the `detector` and `promotion` of your tool, or `manual: 30m` for a person'),
-    ])
   }
 }
 

@@ -8,6 +8,8 @@ import type { Warn } from './warn.js'
 interface Obstacle {
   readonly why: Phrase
   readonly help: Phrase
+  /** Present if the real balancer does know where its clients are. */
+  readonly isDoubt?: true
 }
 
 /** Warns where zone-aware routing keeps no request in its zone. */
@@ -15,7 +17,13 @@ export function warnOfUnusedZones(root: Root, scenario: Scenario, warn: Warn): v
   for (const [s, { name, namePlace }] of root.services.entries()) {
     const obstacle = obstacleOf(scenario, s)
     if (obstacle !== null)
-      warn('S395', namePlace, say`${'zone-aware'} of ${name} has no effect ${obstacle.why}`, [obstacle.help])
+      warn(
+        'S395',
+        namePlace,
+        say`${'zone-aware'} of ${name} has no effect ${obstacle.why}`,
+        [obstacle.help],
+        obstacle.isDoubt && { services: [name], families: ['requests', 'latency', 'balance'] },
+      )
   }
 }
 
@@ -60,6 +68,7 @@ function ofPlaces(
   return {
     why: say`on ${outside.id}, whose clients are not in the zone of any member`,
     help: say`place the workload, or the nodes of its caller, with ${`in: ${first}`}`,
+    ...(zonesOfClients(scenario, outside).includes(null) && { isDoubt: true }),
   }
 }
 

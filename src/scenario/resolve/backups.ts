@@ -5,7 +5,7 @@ import type { Root } from '../language/root.js'
 import type { ServiceEntry } from '../language/services.js'
 import type { Scenario, Service } from '../scenario.js'
 import { arraysOf, canLoseData, mayEraseDataOf, placesErased, storedDataOf } from '../services/storage.js'
-import { type Reading, report } from '../shape/reading.js'
+import { type Reading, report, reportWarning } from '../shape/reading.js'
 import type { Located } from '../shape/shape.js'
 
 /** Beyond this share, a restore would try hundreds of copies. */
@@ -72,7 +72,7 @@ export function checkBackups(root: Root, scenario: Scenario, reading: Reading): 
     const help = [
       words('it needs `effect: erase`, and a service with `backup`, `rebuild-from` or a target on its `durability`'),
     ]
-    report(reading, 'S386', value.unreadable.place, message, { help }, 'warning')
+    reportWarning(reading, 'S386', value.unreadable.place, message, help)
   }
 }
 
@@ -104,5 +104,5 @@ function warnOfRatePerBit({ value, place }: Located<number>, reading: Reading): 
   if (value === 0 || value >= LEAST_LIKELY) return
   const message = say`${'unreadable'} is the chance for a whole disk, and this looks like a rate for each bit`
   const help = [say`write it as the data sheet does: ${`unreadable: { size: 16TB, per-bit: ${value} }`}`]
-  report(reading, 'S386', place, message, { help }, 'warning')
+  reportWarning(reading, 'S386', place, message, help, { families: ['durability', 'lost-data'] })
 }

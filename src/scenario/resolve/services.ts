@@ -7,8 +7,9 @@ import type { Redundancy, Service } from '../scenario.js'
 import { keepsLog } from '../services/keeps-log.js'
 import type { Kubernetes } from '../services/kubernetes.js'
 import { time } from '../shape/distribution.js'
-import { type Reading, report } from '../shape/reading.js'
+import { type Reading, readingAside, report } from '../shape/reading.js'
 import type { Place } from '../text/tree.js'
+import { detectionTime } from '../traffic/balancer-times.js'
 import { backupFieldOf } from './backups.js'
 import { balancerOf, type Machines, settingsByNode } from './balancer.js'
 import { builtInOf, consensusOf, withJoined } from './consensus.js'
@@ -65,6 +66,7 @@ export function resolveServices(
       const why = say`${words('`balancer`')} is not supported for ${name}, because clients of a replicated log look for its leader`
       report(reading, 'S110', value.protocol?.place ?? namePlace, why)
     }
+    const isBalanced = called.has(name) && !led && value.on !== null
     const service: Service = {
       id: name,
       members: members ?? [],
@@ -72,10 +74,7 @@ export function resolveServices(
       redundancy,
       ...majorityFieldOf(entry, machines.hasLinkFaults || called.has(name)),
       dependsOn: dependenciesOf(entry, names, reading),
-      balancer:
-        called.has(name) && !led && value.on !== null
-          ? balancerOf(value.balancer, members ?? [], machines, reading)
-          : null,
+      ...balancerFieldsOf(value.balancer, isBalanced, members ?? [], machines, reading),
       ...slotFieldsOf(entry, { own: own ?? [], members: members ?? [] }, machines, reading),
       queue: value.queue,
       ...(value['when-full'] === 'refuse' && { whenFull: 'refuse' as const }),
@@ -118,6 +117,18 @@ function majorityFieldOf({ value }: ServiceEntry, matters: boolean): Pick<Servic
   return isQuorum && matters ? { needsMajority: true } : {}
 }
 
+function balancerFieldsOf(
+  body: ServiceEntry['value']['balancer'],
+  isInUse: boolean,
+  members: readonly number[],
+  machines: Machines,
+  reading: Reading,
+): Pick<Service, 'balancer' | 'checkTime'> {
+  if (isInUse) return { balancer: balancerOf(body, members, machines, reading) }
+  if (!body?.['health-check']) return { balancer: null }
+  return { balancer: null, checkTime: detectionTime(balancerOf(body, members, machines, readingAside())) }
+}
+
 function providerFieldsOf({ availability, mttr }: ServiceEntry['value']): Pick<Service, 'provider'> {
   if (availability === null) return {}
   if (availability.value === Infinity) return { provider: { unavailability: 0 } }
@@ -142,6 +153,7 @@ function nestedService(entry: ServiceEntry, names: NameIndex, reading: Reading):
     ...standbyFieldsOf(value.standby, names, reading),
     redundancy: { kind: 'k-of-n', needs: leastOf(needs.value, of?.length ?? 0) },
     ...(value.balancer !== null && { nearest: true }),
+    ...(value.stateful === false && { stateful: false }),
     ...(value['forecast-factor'] !== null && { forecastFactor: value['forecast-factor'] }),
     dependsOn: dependenciesOf(entry, names, reading),
     balancer: null,

@@ -35,6 +35,8 @@ export interface Service {
   readonly dependsOn: readonly ServiceDependency[]
   /** The balancer of the service; null if no workload targets it. */
   readonly balancer: BalancerUse | null
+  /** The time that the health check of the file needs to find a failure, if no request meets that check. */
+  readonly checkTime?: number
   /** Number of requests that a member handles at once. If members differ, it is the least, so that bounds stay safe. */
   readonly concurrency: number
   /** That number for each member; absent if all are equal. */

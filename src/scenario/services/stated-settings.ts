@@ -9,6 +9,9 @@ import { entryOf, type MapTree, type Path } from '../text/tree.js'
 import { DEFAULT_QUEUE } from '../traffic/requests.js'
 import { hasDefaultValue, ownersOf } from './failover-owners.js'
 
+/** Half a millisecond is typical within one data centre. */
+export const DEFAULT_LATENCY = 500
+
 const POD_SETS = ['deployments', 'replica-sets', 'stateful-sets']
 
 const nameOf = ({ id }: Service, setting: string): string => `${id} ${setting}`
@@ -26,6 +29,18 @@ function pathsOf(root: MapTree, { id, redundancy, replication, pods }: Service):
 export const statedSettingsIn = (root: MapTree, scenario: Scenario): string[] => [
   ...new Set([...statedOwners(root, scenario), ...statedZeros(root, scenario), ...statedOfRequests(root, scenario)]),
   ...(scenario.traffic === undefined && valueAt(root, ['traffic']) !== undefined ? [' traffic'] : []),
+  ...scenario.network.classes
+    .filter(({ name }) => [name, 'default'].some(one => valueAt(root, ['network', one, 'latency']) !== undefined))
+    .filter(({ latency }) => mean(latency) === DEFAULT_LATENCY)
+    .map(({ name }) => `${name} latency`),
+  ...scenario.services
+    .filter(({ id }) =>
+      ['detector', 'promotion', 'manual'].some(key => valueAt(root, ['services', id, 'protocol', 'mysql', key])),
+    )
+    .map(service => nameOf(service, 'failover')),
+  ...(scenario.kubernetes?.sets ?? [])
+    .filter(({ id, volume }) => volume === undefined && valueAt(root, ['kubernetes', 'stateful-sets', id, 'volume']))
+    .map(({ id }) => `${id} volume`),
 ]
 
 /** The times of nodes and pods, and the promotion of a standby of services. A stated `down` stands for `start`. */
@@ -51,7 +66,7 @@ function statedZeros(root: MapTree, { nodes, services, restarts = [] }: Scenario
   return [...ofGroups, ...ofRestarts, ...ofStandbys]
 }
 
-/** Keys of requests at their defaults of one request at a time, a queue of 100 and one millisecond. */
+/** Keys of requests at their defaults of one request at a time, a queue of 100, one balancer and one millisecond. */
 const statedOfRequests = (root: MapTree, { services, workloads }: Scenario): string[] => [
   ...services
     .filter(({ id, concurrency }) => concurrency === 1 && valueAt(root, ['services', id, 'concurrency']) !== undefined)
@@ -59,6 +74,12 @@ const statedOfRequests = (root: MapTree, { services, workloads }: Scenario): str
   ...services
     .filter(({ id, queue }) => queue === DEFAULT_QUEUE && valueAt(root, ['services', id, 'queue']) !== undefined)
     .map(service => nameOf(service, 'queue')),
+  ...services
+    .filter(
+      ({ id, balancer }) =>
+        balancer?.instances === undefined && valueAt(root, ['services', id, 'balancer', 'instances']),
+    )
+    .map(service => nameOf(service, 'instances')),
   ...workloads
     .filter(({ id, serviceTime }) => mean(serviceTime) === MILLISECOND && valueAt(root, ['workload', id, 'service']))
     .map(({ id }) => `${id} service`),
@@ -68,7 +89,18 @@ const statedOfRequests = (root: MapTree, { services, workloads }: Scenario): str
 export const isStated = (
   { statedSettings = [] }: Scenario,
   part: string,
-  setting: 'boot' | 'start' | 'promotion' | 'concurrency' | 'queue' | 'service' | 'traffic',
+  setting:
+    | 'boot'
+    | 'start'
+    | 'promotion'
+    | 'concurrency'
+    | 'queue'
+    | 'service'
+    | 'instances'
+    | 'traffic'
+    | 'latency'
+    | 'volume'
+    | 'failover',
 ): boolean => statedSettings.includes(`${part} ${setting}`)
 
 function statedOwners(root: MapTree, { services }: Scenario): string[] {

@@ -10,14 +10,14 @@ import { say, words } from '../../base/diagnostics/index.js'
 import { formatDuration, HOUR } from '../../base/units/index.js'
 import { entryOf, type Place, type Tree } from '../text/tree.js'
 import { columnOf, durationsOf, fetchTable, refused, reportBadFile, reportWrongFormat, warnOfEmpty } from './csv.js'
-import { type Reading, report } from './reading.js'
+import { type Reading, reportWarning } from './reading.js'
 
 interface ArrivalsFile {
   readonly csv: string
   readonly column: string | null
-  readonly unit: string
+  readonly unit: string | null
   readonly work: string | null
-  readonly workUnit: string
+  readonly workUnit: string | null
   readonly key: string | null
   readonly class: string | null
   readonly format: CellFormat | null
@@ -105,7 +105,7 @@ function workOf(
   reading: Reading,
 ) {
   const cells = everyCell(table, column)
-  return durationsOf({ table, column, cells }, tree, { unit, unitKey: 'work-unit', format }, reading)
+  return durationsOf({ table, column, cells }, tree, { unit, usual: 'ms', format }, reading)
 }
 
 /** The times of requests since the start of measuring, or for dates since the first request. Each row is a request. */
@@ -122,7 +122,7 @@ function timesOf(
     return reportWrongFormat(format, table, tree, reading)
   }
   if (!dates) {
-    const times = durationsOf({ table, column, cells }, tree, { unit, unitKey: 'unit', format }, reading)
+    const times = durationsOf({ table, column, cells }, tree, { unit, usual: 's', format }, reading)
     if (times !== null) warnOfLateStart(table, times, tree, reading)
     return times
   }
@@ -142,5 +142,5 @@ function warnOfLateStart({ file }: CsvTable, times: readonly number[], tree: Tre
   const place = entryOf(tree, 'csv')?.value.place ?? tree.place
   const message = say`the first request of ${file} arrives ${words(formatDuration(first))} after the start of measuring`
   const help = [say`write dates as ${'2025-04-03 10:42:00'}; they count from the first one`]
-  report(reading, 'S127', place, message, { help }, 'warning')
+  reportWarning(reading, 'S127', place, message, help, { families: ['requests', 'latency', 'minutes', 'balance'] })
 }

@@ -14,12 +14,12 @@ import {
 import { type Phrase, say, words } from '../../base/diagnostics/index.js'
 import { DURATION_UNITS, unitLength } from '../../base/units/index.js'
 import { entryOf, type Tree } from '../text/tree.js'
-import { type AskedColumns, inWhere, type Reading, report } from './reading.js'
+import { type AskedColumns, inWhere, type Reading, report, reportWarning } from './reading.js'
 
 interface Samples {
   readonly csv: string
   readonly column: string | null
-  readonly unit: string
+  readonly unit: string | null
   readonly format: CellFormat | null
 }
 
@@ -83,27 +83,19 @@ export function reportBadFile(message: Phrase, tree: Tree, reading: Reading): nu
 }
 
 /**
- * The cells of a column as times in microseconds. Returns null after a report. `unitKey` is the key with the unit of
- * plain numbers.
+ * The cells of a column as times in microseconds. Returns null after a report. Plain numbers have the stated
+ * `unit`, or else that in the name of the column, or else the `usual` one.
  */
 export function durationsOf(
   { table, column, cells }: { readonly table: CsvTable; readonly column: number; readonly cells: readonly Cell[] },
   tree: Tree,
-  { unit, unitKey, format }: { readonly unit: string; readonly unitKey: string; readonly format: CellFormat | null },
+  { unit, usual, format }: { readonly unit: string | null; readonly usual: string; readonly format: CellFormat | null },
   reading: Reading,
 ): readonly number[] | null {
-  const [, length] = DURATION_UNITS.find(([name]) => name === unit)!
+  const meant = unit ?? unitNamedBy(table.header[column]) ?? usual
+  const [, length] = DURATION_UNITS.find(([name]) => name === meant)!
   const values = readDurations(table, cells, length, format)
-  if ('refused' in values) return refused(values, 'csv', tree, reading)
-  const bare = cells.some(({ text }) => /^[\d.,]+$/.test(text))
-  const named = unitNamedBy(table.header[column])
-  if (entryOf(tree, unitKey) === undefined && named !== null && named !== unit && bare) {
-    const place = entryOf(tree, 'csv')?.value.place ?? tree.place
-    const help = [say`if their unit is ${named}, write ${`${unitKey}: ${named}`}`]
-    const message = say`the numbers of column ${table.header[column]} of ${table.file} are read in the unit ${unit}`
-    report(reading, 'S126', place, message, { help }, 'warning')
-  }
-  return values
+  return 'refused' in values ? refused(values, 'csv', tree, reading) : values
 }
 
 /** The unit at the end of a name such as `down_min`, `Duration (h)` or `durationMinutes`; null if there is none. */
@@ -132,7 +124,8 @@ export function warnOfEmpty(
   const listed = words(`${rows} ${lines.slice(0, LISTED).join(', ')}${more}`)
   const message = say`${share} of ${table.file} ${words(have)} no value in ${table.header[column]}: ${listed}`
   const place = (entryOf(tree, key) ?? entryOf(tree, 'csv'))?.value.place ?? tree.place
-  report(reading, 'S129', place, message, { help: [words(effect)] }, 'warning')
+  // Requests that share one key are only more uneven.
+  reportWarning(reading, 'S129', place, message, [words(effect)], key === 'key' ? undefined : {})
 }
 
 const LEFT_OUT =
@@ -147,7 +140,7 @@ export function readSamples(samples: Samples, tree: Tree, reading: Reading): rea
   const cells = cellsOf(table, column)
   if (cells.length === 0) return reportBadFile(say`${table.file} has no values`, tree, reading)
   if (format !== null && isOfDates(format)) return reportWrongFormat(format, table, tree, reading)
-  const values = durationsOf({ table, column, cells }, tree, { unit, unitKey: 'unit', format }, reading)
+  const values = durationsOf({ table, column, cells }, tree, { unit, usual: 's', format }, reading)
   if (values !== null) warnOfEmpty({ table, column, key: 'column' }, LEFT_OUT, tree, reading)
   const total = values === null ? null : refuseTotal(table, cells, values)
   return total === null ? values : refused(total, 'csv', tree, reading)

@@ -219,7 +219,10 @@ const hyperexponential = object(
 const samples = object({
   csv: required(text, 'a CSV file, relative to this file'),
   column: maybe(text, 'name of the column; not needed when there is one'),
-  unit: preset(choice(['us', 'ms', 's', 'm', 'h', 'd', 'w', 'y']), 's', 'unit of the numbers'),
+  unit: maybe(
+    choice(['us', 'ms', 's', 'm', 'h', 'd', 'w', 'y']),
+    'unit of the numbers; by default that in the name of the column, or else seconds',
+  ),
   format: maybe(choice(FORMATS), csvFormat),
 })
 

@@ -6,8 +6,8 @@ import type { KeyRule } from './rule.js'
 import type { Shape } from './shape.js'
 
 /**
- * A map that `nines` itself writes, so a later version may have added keys. These are skipped with a warning. A key
- * that resembles a known one is still a mistake.
+ * A map that `nines` itself writes, so a later version may have added keys. The error says so, unless the key
+ * resembles a known one.
  */
 export function storedObject<F extends KeyFields>(fields: F, rules: readonly KeyRule[] = []): Shape<FieldsOf<F>> {
   const shape = object(fields, rules)
@@ -19,10 +19,9 @@ export function storedObject<F extends KeyFields>(fields: F, rules: readonly Key
   return {
     ...shape,
     read(tree, reading) {
-      const help = [words('a later version of nines may have written it, and may play the steps differently')]
+      const help = [words('a later version of nines may have written it; use that version, or remove the key')]
       for (const { key, keyPlace } of tree.kind === 'map' ? tree.entries : []) {
-        if (isLater(key))
-          report(reading, 'S130', keyPlace, say`unknown key ${key}${inWhere(reading)} is ignored`, { help }, 'warning')
+        if (isLater(key)) report(reading, 'S130', keyPlace, say`unknown key ${key}${inWhere(reading)}`, { help })
       }
       return shape.read(known(tree), reading)
     },

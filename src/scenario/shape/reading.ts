@@ -1,4 +1,5 @@
-import { type Details, type Phrase, type Problem, problem, say } from '../../base/diagnostics/index.js'
+import { type Details, type Phrase, type Problem, plain, problem, say } from '../../base/diagnostics/index.js'
+import type { FileDoubt } from '../scenario.js'
 import { type Place, spanOf } from '../text/tree.js'
 
 /** The names of the columns that a map reads from its CSV file, by its keys; null for a key that is left out. */
@@ -21,6 +22,8 @@ export type ReadFile = (
 /** The context in which a shape reads a tree: a list for problems, and the name of the current object. */
 export interface Reading {
   readonly problems: Problem[]
+  /** The warnings among them that could change a verdict. */
+  readonly doubts: FileDoubt[]
   /** For example `node `web``; empty at the top. */
   readonly where: Phrase
   readonly readFile: ReadFile
@@ -35,7 +38,14 @@ export interface Reading {
  * no files.
  */
 export function readingAside(problems: Problem[] = []): Reading {
-  return { problems, where: [], readFile: () => ({ reason: '' }), broken: new WeakSet(), keyNumbers: new Map() }
+  return {
+    problems,
+    doubts: [],
+    where: [],
+    readFile: () => ({ reason: '' }),
+    broken: new WeakSet(),
+    keyNumbers: new Map(),
+  }
 }
 
 /** Maximum number of problems. More do not help a reader, and would take long to report. */
@@ -77,6 +87,23 @@ export function report(
     p.span.file === found.span!.file &&
     (code !== 'S102' || JSON.stringify(p.help) === JSON.stringify(found.help))
   if (!reading.problems.some(same)) reading.problems.push(found)
+}
+
+/** The targets that a doubt touches. */
+export type DoubtScope = Pick<FileDoubt, 'services' | 'families'>
+
+/** Reports a warning. With a scope it is a doubt, which keeps those targets from a pass. Its first help says what to write. */
+export function reportWarning(
+  reading: Reading,
+  code: string,
+  place: Place,
+  message: Phrase,
+  help: Phrase[] = [],
+  scope?: DoubtScope,
+): void {
+  report(reading, code, place, message, { help }, 'warning')
+  if (scope !== undefined)
+    reading.doubts.push({ code, why: [message, ...help.slice(0, 1)].map(plain).join('; '), ...scope })
 }
 
 /** ` in node `web``, or an empty phrase at the top. */

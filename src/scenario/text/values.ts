@@ -121,7 +121,7 @@ export function checkValues(tree: MapTree, problems: Problem[]): void {
   }
 }
 
-/** Warns of the values that nothing uses. It spares those whose uses an extending file has replaced. */
+/** Reports the values that nothing uses. It spares those whose uses an extending file has replaced. */
 export function warnOfUnusedValues(tree: MapTree, problems: Problem[]): void {
   const values = valuesIn(tree)
   if (values === null) return
@@ -131,7 +131,17 @@ export function warnOfUnusedValues(tree: MapTree, problems: Problem[]): void {
     if (uses.has(key) || (source !== tree.place.source && source.text.includes(`$${key}`))) continue
     const meant = suggest(key, [...uses.keys()])
     const help = meant === null ? say`write ${`$${key}`} where it applies, or remove it` : say`did you mean ${meant}?`
-    report({ problems }, 'S183', keyPlace, say`nothing uses the value ${key}`, { help: [help] }, 'warning')
+    // The value that was meant to be replaced would decide in its place.
+    const isMisspelt = meant !== null && values.get(meant)?.keyPlace.source !== source
+    const message = say`nothing uses the value ${key}`
+    report(
+      { problems },
+      isMisspelt ? 'S185' : 'S183',
+      keyPlace,
+      message,
+      { help: [help] },
+      isMisspelt ? 'error' : 'warning',
+    )
   }
 }
 

@@ -1,13 +1,25 @@
+import { groupBy } from '../../base/numerics/index.js'
 import { SECOND } from '../../base/units/index.js'
-import { isOfWorkload, needsRequests } from '../../results/index.js'
+import { isAbout, isOfWorkload, needsRequests } from '../../results/index.js'
 import { breaches } from '../assumptions/index.js'
-import type { Expectation, Scenario } from '../scenario.js'
+import type { Expectation, Scenario, Workload } from '../scenario.js'
 import { hasLinkFaults } from '../services/needed-links.js'
 import { followsReplication } from '../services/replication.js'
 
 /** The expectations about requests. They cannot be checked without requests. */
 export function requestExpectations({ expectations }: Scenario): readonly Expectation[] {
   return expectations.filter(isOfWorkload)
+}
+
+/** Finds the workloads that serve requests whose failures no target counts. A call serves those of its callers. */
+export function hasUncountedFailures({ workloads, expectations }: Scenario): (workload: Workload) => boolean {
+  const counted = expectations.filter(target => isOfWorkload(target) && !isAbout(target.metric, 'latency'))
+  const found = new Set(
+    workloads.filter(({ id, caller }) => caller === undefined && counted.every(({ subject }) => subject !== id)),
+  )
+  const calls = groupBy(workloads, ({ caller }) => caller)
+  for (const { service } of found) for (const call of calls.get(service) ?? []) found.add(call)
+  return workload => found.has(workload)
 }
 
 /** A replicated request has about so many events. */
@@ -51,7 +63,9 @@ export function timeOnly(scenario: Scenario): Scenario {
   }))
   const { operations = [], ...rest } = scenario
   const left = operations.filter(({ order }) => !forBalancers.has(order.kind))
-  return { ...rest, services, workloads: [], ...(left.length > 0 && { operations: left }) }
+  const { workloads, expectations } = scenario
+  const written = workloads.length > 0 && { withRequests: { services: scenario.services, workloads, expectations } }
+  return { ...rest, ...written, services, workloads: [], ...(left.length > 0 && { operations: left }) }
 }
 
 const forBalancers: ReadonlySet<string> = new Set(['drain', 'maintenance', 'ready', 'weight'])

@@ -26,7 +26,7 @@ import type { Plan } from './world/plan.js'
 // biome-ignore format: a key on each line would fill pages
 const ofScenario: Keys<Scenario> = [
   'version', 'name', 'description', 'seed', 'horizon', 'warmup', 'earlierWarmup', 'trials', 'precision', 'fidelity',
-  'defaultTrials', 'placeholders', 'statedSettings', 'question', 'variant', 'variants', 'start', 'calendar', 'startDate', 'domains',
+  'defaultTrials', 'placeholders', 'statedSettings', 'doubts', 'withRequests', 'question', 'variant', 'variants', 'start', 'calendar', 'startDate', 'domains',
   'nodes', 'network', 'services', 'faults', 'expectations', 'compared', 'differences', 'costs', 'uncertain', 'certainty', 'limits',
   'warmupWithoutLockDelay', 'detectors', 'crews', 'spares', 'operations', 'restarts', 'kubernetes',
 ]
@@ -50,6 +50,7 @@ const ofService: Keys<Service> = [
   'forecastFactor',
   'notModelled',
   'uncountedCall',
+  'checkTime',
   'hours',
 ]
 const ofNode: Keys<ClusterNode> = ['id', 'group', 'domain', 'failures', 'disk', 'clock', 'boot', 'speed']

@@ -40,6 +40,7 @@ import { restsOnSideRuns, selectionStateOf, withDecidingMetric } from './selecti
 import { SideRuns } from './side-runs.js'
 import { Tally } from './tally.js'
 import { Targets } from './targets.js'
+import { withUnmeasuredTargets } from './unmeasured-targets.js'
 
 export interface CompareExecution extends Execution {
   /** Whether the time is over. With this function there is no other default limit. */
@@ -74,8 +75,10 @@ export async function compare(design: ComparisonDesign, execution: CompareExecut
     const ending = await (design.trials === null ? run.untilSettled() : run.fixed(design.trials))
     if (ending.stopped !== 'interrupted') await run.sideRuns.addLast()
     const finished = { ...withDecidingMetric(design), notes: [...design.notes, ...run.sideRuns.notes()] }
-    const targets: (readonly ExpectationResult[])[] = []
-    for (const v of design.runs.keys()) targets.push((await run.targets.of(v)).results)
+    const options = { seed: design.seed, workers: execution.workers, stop: execution.stop }
+    const measuredTargets: ExpectationResult[][] = []
+    for (const v of design.runs.keys()) measuredTargets.push(await run.targets.finalOf(v, options))
+    const targets = await withUnmeasuredTargets(design, measuredTargets, options)
     const studies = design.runs.map((_, v) => run.sideRuns.studyOf(v, design.blamed))
     const stopped = run.sideRuns.isInterrupted || run.targets.isInterrupted ? 'interrupted' : ending.stopped
     const result = resultOf(

@@ -16,12 +16,16 @@ interface Conclusion {
   readonly meets: SelectionState['meets']
 }
 
-/** @param lacksFigure whether a variant has no figure, or no counterpart in the baseline */
+/**
+ * @param lacksFigure whether a variant has no figure, or no counterpart in the baseline
+ * @param unchecked for each variant, whether a target of its file was not checked
+ */
 export function conclude(
   design: ComparisonDesign,
   selection: SelectionState,
   estimates: Estimates,
   lacksFigure: boolean,
+  unchecked: readonly boolean[],
 ): Conclusion {
   const { open, meets, leader, unranked, unseen, tests } = selection
   const lacksEvidence = lacksFigure || unseen !== null
@@ -40,8 +44,11 @@ export function conclude(
       if (unranked) return { ...asWritten, verdict: 'unknown', order: ranking }
       return lacksEvidence ? asWritten : { ...asWritten, order: ranking, best: leader }
     }
-    case 'target':
-      return chooseCheapest(design, selection, estimates, lacksEvidence)
+    case 'target': {
+      const checked = meets.map((verdict, v) => (verdict === 'pass' && unchecked[v] ? 'unknown' : verdict))
+      const stillOpen = order.filter(v => open.includes(v) || checked[v] !== meets[v])
+      return chooseCheapest(design, { ...selection, meets: checked, open: stillOpen }, estimates, lacksEvidence)
+    }
   }
 }
 

@@ -1,18 +1,10 @@
 /** What decides a comparison, though no variant states it. */
 import { isAbout, type Note, needsRequests } from '../../results/index.js'
-import {
-  asReceived,
-  defaultLinkBetweenRegions,
-  hashesKeys,
-  keepsKeys,
-  type Measure,
-  type Scenario,
-  type Service,
-} from '../../scenario/index.js'
+import { asReceived, hashesKeys, keepsKeys, type Measure, type Scenario, type Service } from '../../scenario/index.js'
 import {
   capacityNotes,
-  defaultNotes,
   firstLeaderNotes,
+  limitNotes,
   panicNotes,
   uncheckedNote,
   uncheckedServices,
@@ -24,14 +16,12 @@ import { noteRetryRules } from './retry-rules.js'
 import type { Tally } from './tally.js'
 import type { VariantRun } from './variant-run.js'
 
-export function decidingNotesOf({ runs, by, input }: ComparisonDesign, tallies: ReadonlyMap<number, Tally>): Note[] {
+export function decidingNotesOf({ runs, by }: ComparisonDesign, tallies: ReadonlyMap<number, Tally>): Note[] {
   if (needsRequests(by)) {
     return [
       ...onHealthChecks(runs, by, tallies),
       ...onCaches(runs, by),
       ...noteRetryRules(runs, tallies),
-      // A file with a target on latency has this warning already.
-      ...(input.problems.some(({ code }) => code === 'S397') ? [] : onLinks(runs, by)),
       ...onPanics(runs, tallies),
       ...onDefaults(runs, by, tallies),
     ]
@@ -100,18 +90,10 @@ function onDefaults(runs: readonly VariantRun[], by: Measure, tallies: ReadonlyM
   for (const [v, { name, simulated }] of runs.entries()) {
     const study = tallies.get(v)?.study
     if (study === undefined || study.trials.length === 0) continue
-    const notes = [...capacityNotes(study, simulated, [by.subject]), ...defaultNotes(study, simulated)]
+    const notes = [...capacityNotes(study, [by.subject]), ...limitNotes(study, simulated)]
     if (notes.length > 0) return notes.map(note => ({ ...note, message: `in ${name}, ${note.message}` }))
   }
   return []
-}
-
-function onLinks(runs: readonly VariantRun[], by: Measure): Note[] {
-  if (!isAbout(by.metric, 'latency')) return []
-  const [pair] = runs.flatMap(({ scenario }) => defaultLinkBetweenRegions(scenario, by.subject) ?? [])
-  if (pair === undefined) return []
-  const message = `requests cross ${pair}, and that link takes 500µs by default; state \`between-regions\` under \`network\``
-  return [{ code: 'R547', severity: 'warning', message }]
 }
 
 /** Hashing pays only where a member keeps something for a key. Otherwise a comparison of policies sees only its cost. */

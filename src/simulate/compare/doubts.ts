@@ -14,6 +14,7 @@ import {
 import type { Measure } from '../../scenario/index.js'
 import { outagePrices } from '../../solve/model/index.js'
 import { type DoubtAmounts, doubtAmountsOn, type StudyTrials } from '../study/index.js'
+import { limitsOfGaps } from './gaps.js'
 import { availabilityOf, failuresOf, isLatency } from './measures.js'
 import type { ComparedSide } from './variant-run.js'
 
@@ -66,10 +67,19 @@ export interface VariantDoubt extends VerdictDoubt {
  * Widens the interval of one variant, or of the first minus the second, by one limit of the model after another. Each
  * entry has the interval with its own limit and all earlier ones. The second variant is subtracted, so what may raise
  * its value lowers the lower end, and the reverse.
+ *
+ * @param isForTarget false where only the order of two variants is asked for
  */
-export function limitsOn(measure: Measure, sides: readonly ComparedSide[], { low, high }: Estimate): VariantDoubt[] {
-  return sides.flatMap(({ name, evidence }, i) => {
-    const limits = evidence(measure).exact === null ? (evidence(measure).doubts?.limits ?? []) : []
+export function limitsOn(
+  measure: Measure,
+  sides: readonly ComparedSide[],
+  { low, high }: Estimate,
+  isForTarget = true,
+): VariantDoubt[] {
+  return sides.flatMap((side, i) => {
+    const { name, evidence } = side
+    const ofTrials = evidence(measure).exact === null ? (evidence(measure).doubts?.limits ?? []) : []
+    const limits = [...ofTrials, ...limitsOfGaps(measure, side, sides[1 - i], isForTarget)]
     return limits.flatMap(({ kind, why, below, above }) => {
       low -= i === 0 ? below : above
       high += i === 0 ? above : below

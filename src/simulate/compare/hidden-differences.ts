@@ -3,7 +3,7 @@
  * and can miss one. So this looks at the results: the failed requests and the latencies of every workload.
  */
 import { sum } from '../../base/numerics/index.js'
-import { formatRounded, inPercent, SECOND } from '../../base/units/index.js'
+import { formatRounded, inPercent } from '../../base/units/index.js'
 import { type CompareResult, type Estimate, NEGLIGIBLE_SHARE, type Note } from '../../results/index.js'
 import type { Measure, Scenario } from '../../scenario/index.js'
 import { BatchRunner, measured, type StudyTrials } from '../study/index.js'
@@ -12,10 +12,10 @@ import type { ComparisonDesign } from './design.js'
 import { failuresOf, isLatency, latencyOf, textOf } from './measures.js'
 import type { Execution } from './request.js'
 import type { Tally } from './tally.js'
+import { countRequests, MOST_REQUESTS } from './unmeasured-targets.js'
 
-/** Where the comparison has left the requests out, they get this many trials, if those have at most so many requests in all. */
+/** Where the comparison has left the requests out, they get this many trials, if they are few enough. */
 const TRIALS = 8
-const MOST_REQUESTS = 2_000_000
 
 /** Many figures are looked at, so only a clear difference is told: this factor must lie between two intervals at this level. */
 const CLEAR_FACTOR = 1.1
@@ -32,9 +32,6 @@ function closeVariants({ runs, by }: ComparisonDesign, { variants, best, tied, m
     tied.includes(name) || Math.abs(valueFor(name) - valueFor(best)) <= negligible
   return [...runs.keys()].filter(v => isClose(runs[v].name))
 }
-
-const countRequests = ({ workloads, warmup, horizon }: Scenario): number =>
-  (sum(workloads.map(({ rate }) => rate)) * (warmup + horizon)) / SECOND
 
 async function simulateRequests(
   written: readonly Scenario[],
@@ -90,13 +87,8 @@ export async function noteHiddenDifferences(
     .map(({ id }) => id)
   if (close.length < 2 || clients.length === 0) return []
   const hasRequests = close.every(v => tallies.has(v) && runs[v].simulated.workloads.length > 0)
-  if (
-    !hasRequests &&
-    (TRIALS * sum(scenarios.map(countRequests)) > MOST_REQUESTS || result.stopped === 'interrupted')
-  ) {
-    const message = `requests were not compared, and may differ; --by "${textOf(failuresOf(clients[0]))}" compares them`
-    return [{ code: 'R551', severity: 'warning', message }]
-  }
+  const isTooLong = TRIALS * sum(scenarios.map(countRequests)) > MOST_REQUESTS || result.stopped === 'interrupted'
+  if (!hasRequests && isTooLong) return []
   const studies = hasRequests
     ? close.map(v => tallies.get(v)!.study)
     : await simulateRequests(scenarios, seed, execution)

@@ -11,14 +11,7 @@ import {
   notesOnComparing,
   version,
 } from '../../results/index.js'
-import {
-  gainsBareMembers,
-  type Measure,
-  memberCountOf,
-  notesOnHours,
-  notesOnProtocols,
-  serviceWithHours,
-} from '../../scenario/index.js'
+import { type Measure, notesOnHours, notesOnProtocols, serviceWithHours } from '../../scenario/index.js'
 import { notesOnUnmodelledFaults, outagePrices } from '../../solve/model/index.js'
 import { probeNotes } from '../study/index.js'
 import type { ComparisonDesign } from './design.js'
@@ -61,7 +54,6 @@ export function notesOf(
     ...onLimits(selection),
     ...onMetric(design, selection),
     ...onBaseline(design),
-    ...onStatefulServices(design.runs),
     ...onHours(design),
     ...design.notes,
     ...notesOnComparing({ uncertain }),
@@ -270,22 +262,6 @@ function* onDowntime(design: ComparisonDesign, selection: SelectionState, best: 
       `${found[0].name} beats ${found[1].name} by ${textOf(by)}, but is worse by ${textOf(measure)}`,
     )
     return
-  }
-}
-
-/** Such a variant looks better than anything that can be built, because its members share their data for nothing. */
-function* onStatefulServices(runs: readonly VariantRun[]): Generator<Note> {
-  const services = runs.flatMap(({ name, scenario }) => scenario.services.map(service => ({ name, service })))
-  const stateful = new Set(services.filter(({ service }) => service.stateful).map(({ service }) => service.id))
-  for (const [id, all] of groupBy(
-    services.filter(({ service }) => stateful.has(service.id)),
-    ({ service }) => service.id,
-  )) {
-    const [smallest] = all.toSorted((a, b) => memberCountOf(a.service) - memberCountOf(b.service))
-    const names = all.filter(({ service }) => gainsBareMembers(service, smallest.service)).map(({ name }) => name)
-    if (names.length === 0) continue
-    const found = `${id} is stateful, but its further members in ${some(names)} take over in no time, so the figures are too good`
-    yield warning('R543', `${found}; give ${id} a \`standby\` or \`needs: majority\``)
   }
 }
 

@@ -60,7 +60,12 @@ export function resultOf(
   const estimate = estimatorFor(design, selection.leader)
   const estimates = estimate(by)
   const blind = runs.filter((_, v) => estimates[v] === null || (design.earlier !== null && selection.tests[v] === null))
-  const { verdict, order, best, open, meets } = conclude(design, selection, estimates, blind.length > 0)
+  const unchecked = runs.map(({ targets }, v) =>
+    targets.some((one, t) => !one.isMeasured && simulated.targets[v][t].observed === null),
+  )
+  const { verdict, order, best, open, meets } = conclude(design, selection, estimates, blind.length > 0, unchecked)
+  const ties = tieNotes(design, selection, estimates)
+  const isInDoubt = ties.length > 0 || unchecked.includes(true)
   const isTraced = timelines && question !== 'curve' && ending.stopped !== 'interrupted'
   const variants = describeVariants(design, simulated, { ...selection, meets }, { order, estimate, isTraced })
   const breakEven = design.rules.matters === null ? breakEvenOf(design) : null
@@ -78,7 +83,7 @@ export function resultOf(
     ...(availability && { service: availability.subject }),
     ...(hours && { serviceHours: hours }),
     ...(design.blamed && { causesOf: described(design.blamed, runs[0].scenario) }),
-    verdict: worst([verdict, ...selection.expectations.map(one => one.verdict)]),
+    verdict: worst([verdict, isInDoubt ? 'unknown' : 'pass', ...selection.expectations.map(one => one.verdict)]),
     stopped: ending.stopped,
     best: best === undefined ? null : runs[best].name,
     tied: selection.tied.map(v => runs[v].name),
@@ -98,7 +103,7 @@ export function resultOf(
       ...noteUnrecovered(design, tallies),
       ...noteOtherWorkloads(design, tallies),
       ...decidingNotesOf(design, tallies),
-      ...tieNotes(design, selection, estimates),
+      ...ties,
     ],
     events: sum([...tallies.values()].map(({ events }) => events)),
     reproduce: commandOf(design, ending),

@@ -106,13 +106,24 @@ interface LimitedTest extends PairwiseTest {
   readonly limit?: VariantDoubt
 }
 
+/** A difference that needs no trials has only gaps. */
+function limitsBetween(
+  by: Measure,
+  sides: readonly ComparedSide[],
+  test: PairwiseTest,
+  isForTarget: boolean,
+): VariantDoubt[] {
+  const limits = limitsOn(by, sides, test.estimate, isForTarget)
+  return test.difference.trials > 0 ? limits : limits.filter(({ kind }) => kind === 'gap')
+}
+
 /**
  * Makes the finding `unknown` if the interval contains 0 once the limits of the model have widened it. A variant that
  * is found worse although a limit flatters it therefore stays worse.
  */
 function withLimits(by: Measure, sides: readonly ComparedSide[], test: PairwiseTest | null): LimitedTest | null {
-  if (test === null || test.difference.trials === 0) return test
-  const limit = limitsOn(by, sides, test.estimate).find(({ low, high }) => low <= 0 && high >= 0)
+  if (test === null) return test
+  const limit = limitsBetween(by, sides, test, false).find(({ low, high }) => low <= 0 && high >= 0)
   return limit === undefined ? test : { ...test, finding: 'unknown', limit }
 }
 
@@ -134,7 +145,7 @@ function judged(
       // Whatever failed in the baseline made it slower than it seems, so only the upper end holds.
       const isPartial = found !== null && b instanceof LatencyEvidence && !b.complete
       const known = isPartial ? { ...found, estimate: { ...found.estimate, low: -INFINITE_LATENCY } } : found
-      const doubts = known === null || known.difference.trials === 0 ? [] : limitsOn(expectation, sides, known.estimate)
+      const doubts = known === null ? [] : limitsBetween(expectation, sides, known, true)
       const { result, decision } = judgeDifference(
         expectation,
         `${sides[0].name} minus ${sides[1].name}`,

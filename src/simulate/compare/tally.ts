@@ -24,7 +24,9 @@ export class Tally {
   readonly #early = new Map<number, TrialSummary>()
 
   /** @param adds whether observations are added up to batches where the metric allows it */
-  constructor({ measures, evidence }: VariantRun, plan: Plan, variants: number, adds: boolean) {
+  constructor(run: VariantRun, plan: Plan, variants: number, adds: boolean) {
+    const { measures, evidence } = run
+    run.study = () => this.study
     this.#plan = plan
     this.#trials =
       variants > FEW_VARIANTS ? new TrialBatches(plan, OF_MANY.single, OF_MANY.batches) : new TrialBatches(plan)

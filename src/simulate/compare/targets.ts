@@ -1,19 +1,21 @@
 /** The targets of each variant's file. They get the side runs and the verdicts of `run`. */
 import { shareOfError } from '../../base/statistics/decisions/index.js'
-import { countsFailed, type ExpectationResult, isMaximum, judge } from '../../results/index.js'
-import type { Expectation } from '../../scenario/index.js'
+import { type ExpectationResult, isMaximum, judge } from '../../results/index.js'
+import type { Scenario } from '../../scenario/index.js'
 import { metricNamed } from '../../scenario/variants/index.js'
 import {
   type BatchRunner,
-  intervalOn,
+  decideByStartingValues,
+  type JudgedWithGaps,
   levelAt,
   needsTrials,
+  runStudy,
+  type SideStudyOptions,
   type StudyTrials,
   verdictByFormula,
-  verdictOn,
+  verdictWithGaps,
 } from '../study/index.js'
 import type { ComparisonDesign } from './design.js'
-import { failuresOf } from './measures.js'
 import { workShareOf } from './side-runs.js'
 import { FEW_VARIANTS, type Tally } from './tally.js'
 import type { VariantTarget } from './variant-run.js'
@@ -21,7 +23,7 @@ import type { VariantTarget } from './variant-run.js'
 interface Judged {
   readonly trials: number
   readonly study: StudyTrials | null
-  readonly results: readonly ExpectationResult[]
+  readonly judged: readonly JudgedWithGaps[]
 }
 
 export class Targets {
@@ -45,24 +47,32 @@ export class Targets {
     this.#stop = stop
   }
 
-  /** The verdicts by the trials so far. A target that was not measured has no `observed`. */
-  async of(v: number): Promise<Judged> {
+  /** The verdicts after the last trial. A target that was not measured has no `observed`. */
+  async finalOf(v: number, options: SideStudyOptions): Promise<ExpectationResult[]> {
+    const { study, judged } = await this.#of(v)
+    const decided = study === null ? judged : await decideByStartingValues(study, judged, runStudy, options)
+    return decided.map(({ result }) => result)
+  }
+
+  /** The verdicts by the trials so far. */
+  async #of(v: number): Promise<Judged> {
     const tally = this.#tallies.get(v)
     const trials = tally?.trials ?? 0
     if (this.#judged[v]?.trials === trials) return this.#judged[v]
-    const { targets } = this.#design.runs[v]
+    const { targets, scenario } = this.#design.runs[v]
     const study = tally === undefined || targets.length === 0 ? null : await this.#withSideRuns(v, tally.study)
     this.#judged[v] = {
       trials,
       study,
-      results: targets.map(target => verdictOf(target, study, this.#errorShare(trials))),
+      judged: targets.map(target => verdictOf(scenario, target, study, this.#errorShare(trials))),
     }
     return this.#judged[v]
   }
 
   /** Whether `most` trials could decide a target of a variant that is open. */
   async needTrials(v: number, most: number): Promise<boolean> {
-    const { trials, study, results } = await this.of(v)
+    const { trials, study, judged } = await this.#of(v)
+    const results = judged.map(({ result }) => result)
     if (study === null) return false
     const { targets, scenario } = this.#design.runs[v]
     // The longest outage grows with the trials, so a pass says little before those that the file asks for.
@@ -85,23 +95,14 @@ export class Targets {
 }
 
 function verdictOf(
+  scenario: Scenario,
   { target, formula, isMeasured }: VariantTarget,
   study: StudyTrials | null,
   errorShare: number,
-): ExpectationResult {
-  if (isMeasured && study !== null) {
-    const { result } = verdictOn(study, { ...target, level: levelAt(target.level, errorShare) })
-    return result.verdict === 'pass' && isAmongFailed(study, target)
-      ? { ...result, verdict: 'unknown', why: AMONG_FAILED }
-      : result
-  }
-  if (formula !== null) return verdictByFormula(target, formula)
+): JudgedWithGaps {
+  if (isMeasured && study !== null)
+    return verdictWithGaps(study, { ...target, level: levelAt(target.level, errorShare) })
+  if (formula !== null) return { result: verdictByFormula(scenario, target, formula), open: null }
   const why = isMeasured ? 'no trial was finished' : 'the deciding metric needs no requests, so none were simulated'
-  return judge(target, null, { unit: metricNamed(target.metric).unit, trials: 0, why })
+  return { result: judge(target, null, { unit: metricNamed(target.metric).unit, trials: 0, why }), open: null }
 }
-
-const AMONG_FAILED = 'the answered requests meet it, but too many fail'
-
-/** A run judges the latency of answered requests. A tick would mislead beside a latency that the table shows as infinite. */
-const isAmongFailed = (study: StudyTrials, { metric, subject, quantile, level }: Expectation): boolean =>
-  countsFailed(metric) && (intervalOn(study, failuresOf(subject), level)?.value ?? 0) > 1 - quantile

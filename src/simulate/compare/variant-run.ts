@@ -5,10 +5,13 @@ import {
   type ExactBounds,
   exactBoundsIn,
   formulaFor,
+  type Gap,
+  gapsOf,
   Model,
   meetsUnmodelledFault,
   runningCost,
 } from '../../solve/model/index.js'
+import { gapsOfRun, type StudyTrials } from '../study/index.js'
 import { causesByFormula } from './causes.js'
 import { Evidence } from './evidence.js'
 import { LatencyEvidence } from './failed-requests.js'
@@ -23,9 +26,14 @@ export interface ComparedSide {
   readonly name: string
   readonly measures: readonly Measure[]
   evidence(measure: Measure): Evidence
+  /** Both are absent for a baseline. */
+  readonly scenario?: Scenario
+  gaps?(measure: Measure): readonly Gap[]
 }
 
-export interface VariantRun extends Variant, ComparedSide {
+export interface VariantRun extends Variant, Omit<ComparedSide, 'scenario'> {
+  /** Its trials so far; absent while it has none. */
+  study?: () => StudyTrials
   /** The scenario as it is simulated. */
   readonly simulated: Scenario
   /** The measures that get trials if no formula gives them. The others are only observed in those trials. */
@@ -93,8 +101,17 @@ export function variantRunOf(
     formula: usesFormulas ? exactBoundsIn(model, target) : null,
   }))
   const exact = blamed && evidence.get(textOf(blamed))?.exact
-  return {
+  const knownGaps = new Map<string, readonly Gap[]>()
+  const gaps = (measure: Measure): readonly Gap[] => {
+    const study = run.study?.()
+    const key = `${textOf(measure)} ${evidence.get(textOf(measure))?.trials}`
+    if (!knownGaps.has(key))
+      knownGaps.set(key, study?.trials.length ? gapsOfRun(study, measure) : gapsOf(variant.scenario, measure))
+    return knownGaps.get(key)!
+  }
+  const run: VariantRun = {
     ...variant,
+    gaps,
     simulated,
     measures,
     needed,
@@ -103,6 +120,7 @@ export function variantRunOf(
     solvedCauses: blamed && typeof exact === 'number' ? causesByFormula(model, blamed) : null,
     evidence: measure => evidence.get(textOf(measure))!,
   }
+  return run
 }
 
 /** A digest without the keys that describe the study. */

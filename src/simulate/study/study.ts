@@ -14,7 +14,7 @@ import type { TrialBatches } from './batches/trial-batches.js'
 import { watchedServices } from './estimates/objectives.js'
 import { unavailability } from './metrics/unavailability.js'
 import { sideRunsAfter } from './passes/side-runs.js'
-import { collect, type StudyContext } from './result/collect.js'
+import { collect, judgeTargets, type StudyContext, studyIn } from './result/collect.js'
 import { rowsOf } from './result/trial-rows.js'
 import { overloadNotes } from './result/work-notes.js'
 import { BusyFaults } from './run/busy-faults.js'
@@ -32,6 +32,7 @@ import { type VariedScenario, vary } from './run/variation.js'
 import { VersionCount } from './run/version-count.js'
 import { WorkerPool } from './run/worker-pool.js'
 import { withBalancerFigures } from './sampled/index.js'
+import { decideByStartingValues } from './starting-values.js'
 import { worstOutageIn } from './trace/trace-outage.js'
 import { type Looks, looksAfter, mayContinue, needsTrials, withNarrowerEstimates } from './verdicts/continuation.js'
 import { firstTrialsOf, isPlain } from './verdicts/first-trials.js'
@@ -59,7 +60,7 @@ export async function runStudy(written: Scenario, asked: StudyOptions): Promise<
     const forced = await study.addSideRuns(first)
     const ending = await study.continueOpenTargets(forced)
     const sampled = await study.sampleRequests()
-    return study.collectResult(ending, sampled)
+    return await study.collectResult(ending, sampled)
   } catch (error) {
     if (!hasTooManyEvents(error)) throw error
     throw withOffers(error, varied.scenario, options.seed ?? written.seed, 'nothing')
@@ -184,8 +185,8 @@ class Study {
     return { ...sampled, trials: withBalancerFigures(sampled.sample!.strata, sampled.trials) }
   }
 
-  collectResult(ending: Ending, sampled: StudyTrials | null): RunResult {
-    const { file = '<scenario>', text, trialsOnly, onRows, onStage } = this.#options
+  async collectResult(ending: Ending, sampled: StudyTrials | null): Promise<RunResult> {
+    const { file = '<scenario>', text, trialsOnly, workers, stop, onRows, onStage, onTurn } = this.#options
     const { scenario, ...variation } = this.#varied
     onRows?.(this.#rows)
     onStage?.('result')
@@ -199,7 +200,10 @@ class Study {
       ...(sampled === null && { stopped: 'interrupted' }),
     }
     const { trials, sample, drawn } = sampled ?? this.#trials
-    const result = this.#versions.stated(collect(this.#plan, trials, context, { sample, drawn }))
+    const study = studyIn(this.#plan, trials, context, { sample, drawn })
+    const execution = { seed: context.seed, workers, stop, trialsOnly, onTurn }
+    const judged = await decideByStartingValues(study, judgeTargets(study, context), runStudy, execution)
+    const result = this.#versions.stated(collect(this.#plan, trials, context, { sample, drawn }, judged))
     const whole = text === undefined ? result : { ...result, text, ...findWorstOutage(scenario, result) }
     this.#recorded?.keepFor(whole)
     if (sampled !== null && whole.expectations.some(isJudgedByRuns)) keepStudyFor(whole, sampled)

@@ -1,5 +1,6 @@
 import type { Advice, AdvisedChange } from '../../results/index.js'
 import type { ReadDraft, Scenario } from '../../scenario/index.js'
+import { gapsOf, sentenceOf, withGaps } from '../model/index.js'
 import { hasOnlyRange, leavesCausesOut, needsTrials } from './bounded.js'
 import { blamesByFormula, FormulaJudge } from './by-formula.js'
 import { type JudgeKind, uncheckedTargets } from './checked-targets.js'
@@ -9,7 +10,16 @@ import { providersAlone, SLAS } from './providers.js'
 import { removableBy } from './remedies.js'
 import type { Search } from './search.js'
 import { type DowntimeTarget, downtimeTarget } from './targets.js'
-import { advisedChange, changesToTarget, type Found, type Goal, isSafe, type Judged, promising } from './to-target.js'
+import {
+  advisedChange,
+  changesToTarget,
+  type Found,
+  type Goal,
+  isSafe,
+  type Judged,
+  type Piece,
+  promising,
+} from './to-target.js'
 
 export const AT_LIMIT = 'the search reached its limit'
 export const NO_FILE = 'it needs the file of the scenario'
@@ -85,10 +95,17 @@ export function adviceOf(
   const promise = isOutOfReach ? SLAS.findLast(allowed => allowed >= 1.1 * left) : undefined
   const unchecked = pieces.length > 0 || judge === null ? uncheckedTargets(scenario, s, judge) : []
   const notLargest = whyNotLargest(causes, { remedies: pieces.map(({ remedy }) => remedy), truncated })
+  const doubts = new Map(pieces.map(piece => [piece, whyGapsMayMiss(piece.judged, goal)]))
+  const ticked = (piece: Piece<Judged>): AdvisedChange => ({
+    ...advisedChange(piece),
+    meets: piece.judged.meets && unchecked.length === 0 && doubts.get(piece) === '',
+  })
+  const why =
+    steps.length > 0 ? ([...doubts.values()].find(Boolean) ?? '') : whyNoChange(causes, found, 'of the downtime')
   return {
-    ...noAdvice(target, steps.length > 0 ? '' : whyNoChange(causes, found, 'of the downtime'), before),
-    steps: steps.map(advisedChange),
-    alternatives: alternatives.map(advisedChange),
+    ...noAdvice(target, why, before),
+    steps: steps.map(ticked),
+    alternatives: alternatives.map(ticked),
     truncated,
     ...(providers > 0 && { providers }),
     ...(promise !== undefined && { promise }),
@@ -96,6 +113,14 @@ export function adviceOf(
     ...(notLargest !== undefined && { notLargest }),
     ...(scenario.services[s].forecastFactor && { forecastFactor: scenario.services[s].forecastFactor }),
   }
+}
+
+/** Empty unless a change meets the target only because of something that its figure leaves out. */
+function whyGapsMayMiss({ scenario, meets, high, bound = high! }: Judged, { s, target }: Goal): string {
+  const measure = { metric: 'availability', subject: scenario.services[s].id, quantile: 0 }
+  const gaps = meets ? gapsOf(scenario, measure) : []
+  if (gaps.length === 0) return ''
+  return target.isMetBy(withGaps(scenario, measure, { low: 0, high: bound }, gaps).high) ? '' : sentenceOf(gaps[0])
 }
 
 const MOST_BY_SHARES = 3

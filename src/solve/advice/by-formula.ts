@@ -55,6 +55,7 @@ export class FormulaJudge implements Judge<Solved> {
       unavailability,
       meets,
       isEnough,
+      bound: bounds.high,
       ...(isLoose && { isEstimate: true }),
       ...rangeIfWide(bounds, this.#hadOnlyRange || leavesCausesOut(solved, this.#s)),
       failoversPerYear: n => solvedFailoversPerYear(solved, n),

@@ -1,6 +1,7 @@
-/** Which other targets of a file each judge protects from a change. Advice names all the rest. */
-import type { MetricName } from '../../results/index.js'
+/** Which other targets of a file each judge protects from a change. Advice names all the rest, and ticks nothing beside them. */
+import { isAbout, type MetricName } from '../../results/index.js'
 import type { Expectation, Scenario } from '../../scenario/index.js'
+import { gapsOf, hasUnmodelledFault } from '../model/index.js'
 
 export type JudgeKind = 'formulas' | 'trials'
 
@@ -56,4 +57,11 @@ export function uncheckedTargets({ expectations, services }: Scenario, s: number
   const textOf = ({ metric, subject, unplanned }: Expectation): string =>
     `${metric}(${subject}${unplanned ? ', unplanned' : ''})`
   return [...new Set(expectations.filter(target => !isChecked(target)).map(textOf))]
+}
+
+/** Whether advice on the data of service `s` may tick a change. It knows only such targets, and those on downtime. */
+export function mayTickForData(scenario: Scenario, s: number, metric: 'lost-writes' | 'durability'): boolean {
+  const measure = { metric, subject: scenario.services[s].id, quantile: 0 }
+  const areChecked = scenario.expectations.every(target => isAbout(target.metric, 'uptime', 'lost-data', 'durability'))
+  return areChecked && !hasUnmodelledFault(scenario, s) && gapsOf(scenario, measure).length === 0
 }

@@ -1,9 +1,11 @@
 /** Changes to a scenario file that make a loss of data less likely. */
+
 import { mean } from '../../base/distributions/index.js'
 import { sum } from '../../base/numerics/index.js'
 import { type AdvisedChange, demandsGood, isProven, type SolvedDurability, withMetric } from '../../results/index.js'
 import { type Draft, isProtocol, type ReadDraft, type Scenario, storedDataOf } from '../../scenario/index.js'
 import { lossOf, Model } from '../model/index.js'
+import { mayTickForData } from './checked-targets.js'
 import { addingNodes, halved } from './instructions.js'
 import { shardChanges } from './shard-changes.js'
 
@@ -56,7 +58,7 @@ export function withDurabilityAdvice(
           instruction,
           names,
           unavailability: found.value,
-          meets: isMet(found.high),
+          meets: isMet(found.high) && mayTickForData(scenario, s, 'durability'),
           ...(found.high > ROUGH * found.value && { isEstimate: true as const }),
           edits: after.draft.edits,
         }

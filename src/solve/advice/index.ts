@@ -10,6 +10,7 @@
  * quicker than reading the file again.
  */
 export { AT_LIMIT, adviceByFormula, adviceByShares, adviceOf, adviceOnTarget, NO_FILE, noAdvice } from './advise.js'
+export { mayTickForData } from './checked-targets.js'
 export { withDurabilityAdvice } from './durability.js'
 export { adviceOnLosses, lossOptions } from './keeping-data.js'
 export { improvements } from './next-nine.js'

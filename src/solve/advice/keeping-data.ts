@@ -18,7 +18,6 @@ import {
 import { AnalysisLimitError } from '../bdd/index.js'
 import {
   figuresOfLosses,
-  hasUnmodelledFault,
   leftOutOf,
   lossFor,
   type Model,
@@ -26,6 +25,7 @@ import {
   whyLagIsNeeded,
   whyWritersAreCutOff,
 } from '../model/index.js'
+import { mayTickForData } from './checked-targets.js'
 import { halved } from './instructions.js'
 import { productSettingsOf } from './product-settings.js'
 import { downtimeTarget } from './targets.js'
@@ -138,7 +138,11 @@ export function adviceOnLosses(model: Model, s: number, draft: Draft | null): Lo
         const meets = targets.every(target => {
           const found = lossFor(after, s, target)
           const high = typeof found === 'string' ? null : (found?.high ?? null)
-          return isProven({ ...target, unit: 'count' }, high) && !mayLoseMore && !hasUnmodelledFault(read.scenario, s)
+          return (
+            isProven({ ...target, unit: 'count' }, high) &&
+            !mayLoseMore &&
+            mayTickForData(read.scenario, s, 'lost-writes')
+          )
         })
         const isBound = downIn(after) === null
         const unavailability = isBound ? serviceBounds(after, s).high : after.total(s)

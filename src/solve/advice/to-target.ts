@@ -25,6 +25,8 @@ export interface Judged
   extends ReadDraft,
     Pick<AdvisedChange, 'unavailability' | 'meets' | 'isEstimate' | 'margin' | 'high' | 'wideBounds'> {
   failoversPerYear(s: number): number
+  /** The upper end by formulas, where there is no `high`. */
+  readonly bound?: number
   /** Whether no further step is needed. Where bounds are loose, that may be so without `meets`. */
   readonly isEnough: boolean
 }

@@ -1,5 +1,6 @@
 import { nines } from '../../base/units/index.js'
 import {
+  areWide,
   asWritten,
   decide,
   isAbout,
@@ -7,6 +8,7 @@ import {
   largestValueOf,
   type SolvedExpectation,
   type SolvedService,
+  traitsOf,
   type Unit,
   unplannedMark,
   type Verdict,
@@ -29,6 +31,7 @@ import { consistencyFor } from './consistency/targets.js'
 import { lossBounds } from './durability/figures.js'
 import { overlapsWithDown } from './failover/member-shares.js'
 import { overPageDelays } from './failover/page-delays.js'
+import { gapsOf, openByGaps } from './gaps/gaps.js'
 import type { Model } from './model.js'
 import { besideFirstOutage, firstOutageFor, monthsBrokenFor } from './over-time/targets.js'
 import { presetDoubt } from './preset-limits.js'
@@ -70,7 +73,9 @@ export function judged(
     const s = services.findIndex(({ id }) => id === subject)
     const tie = s < 0 ? null : tieBehind(model.scenario, s)
     if (typeof known === 'string' || 'incomplete' in known) {
-      // A target that is not solved does not count, but one that a tie keeps from its formula must.
+      const anyValue = { low: 0, high: largestValueOf(metric) }
+      if (decide({ unit, op, threshold }, { formula: anyValue }).verdict === 'pass')
+        return withoutFigure('pass', 'every value meets it')
       if (typeof known === 'string') return withoutFigure('not-solved', known)
       return tie === null ? withoutFigure('not-solved', known.incomplete) : withoutFigure('unknown', whyUnbounded(tie))
     }
@@ -78,12 +83,15 @@ export function judged(
     const found = held(known, op, threshold, unit, metric === 'durability' ? null : tie)
     if (needsLongRun(expectation, found.verdict) && dependsOnUnrepaired(model.scenario, expectation))
       return withoutFigure('unknown', NO_LONG_RUN)
-    const doubt = presetDoubt(model.scenario, expectation, { low: known.low, high: known.high ?? Infinity })
+    const bounds = { low: known.low, high: known.high ?? Infinity }
+    const doubt = presetDoubt(model.scenario, expectation, bounds)
     const isDoubted = doubt !== null && decide({ unit, op, threshold }, { formula: doubt }).verdict !== found.verdict
-    const { verdict: byBounds, why } = isDoubted ? { verdict: 'unknown' as const, why: doubt.why } : found
-    // Files with such targets pass without a formula for them, and must not stop passing because it is too rough.
-    const verdict = byBounds === 'unknown' && metric === 'months-broken' ? 'not-solved' : byBounds
+    const { verdict, why } = isDoubted ? { verdict: 'unknown' as const, why: doubt.why } : found
     const { observed, low, high } = known
+    const worse = traitsOf(metric).higherIsBetter ? bounds.low : bounds.high
+    const figure = { value: areWide(bounds.low, bounds.high) ? worse : observed, ...(doubt ?? bounds) }
+    const open =
+      verdict === 'pass' ? openByGaps(model.scenario, expectation, figure, gapsOf(model.scenario, expectation)) : null
     const beside = isAboutFirstOutage(expectation) && besideFirstOutage(model, s, expectation)
     return {
       ...base,
@@ -94,6 +102,7 @@ export function judged(
       why,
       asWritten: asWritten(unit, op, threshold, { value: observed, low, high }),
       ...beside,
+      ...(open !== null && { verdict: 'unknown', withdrawn: 'pass', why: open.why }),
     }
   })
 }
@@ -110,11 +119,9 @@ function needsLongRun(target: Expectation, verdict: Verdict): boolean {
   return !(isShareOfTime && verdict === 'pass' && target.op.startsWith(target.metric === 'downtime' ? '<' : '>'))
 }
 
-/** The worst verdict of those that count; `unknown` if there are promises and none counts. */
-export function overall(expectations: readonly SolvedExpectation[]): Verdict {
-  const counted = expectations.flatMap(({ verdict }) => (verdict === 'not-solved' ? [] : [verdict]))
-  return counted.length === 0 && expectations.length > 0 ? 'unknown' : worst(counted)
-}
+/** The worst verdict. A target without a formula is not met. */
+export const overall = (expectations: readonly SolvedExpectation[]): Verdict =>
+  worst(expectations.map(({ verdict }) => (verdict === 'not-solved' ? 'unknown' : verdict)))
 
 function knownOf(model: Model, services: readonly SolvedService[], expectation: Expectation): Known {
   const { metric, subject } = expectation

@@ -18,6 +18,8 @@
  * - `ties` says where averaging is not enough. Formulas add a resync or another delay as if it fell at a random moment,
  *   which is false for replicas that are patched an hour apart. Such a service has no upper bound, and a run counts
  *   each of the tied faults as a possible outage.
+ * - `gaps` lists what the figures of any method leave out: facts that the model lacks, and values that the file does
+ *   not state. No target passes that they could miss.
  * - The first screen computes only what it prints. Rankings by importance, and single changes beside advice, are left
  *   to `--details` and the other formats.
  * - Parts that share a crew, spares or a cold standby are one Markov chain (`dependent`), with equal parts lumped. The
@@ -43,6 +45,9 @@ export { judged, overall } from './expectations.js'
 export { rateOfStops } from './failover/leader-rates.js'
 export { outlastingService } from './failover/short-store-outages.js'
 export { formulaFor } from './formula.js'
+export { type Gap, OF_FAILURES, OF_REQUESTS, sentenceOf, withChange } from './gaps/gap.js'
+export { boundsWithGaps, gapsOf, notesOnGaps, type OpenByGaps, openByGaps, type SeenInTrials } from './gaps/gaps.js'
+export { withGaps } from './gaps/widening.js'
 export { largestFirst } from './largest-first.js'
 export { leftOutOf } from './left-out.js'
 export { Model } from './model.js'

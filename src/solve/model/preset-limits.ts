@@ -1,11 +1,10 @@
 /** The limits of presets that a scenario meets. Each is on the product's page, and keeps open the targets that it could change. */
 import { mean } from '../../base/distributions/index.js'
-import { log10, pow, sum } from '../../base/numerics/index.js'
+import { sum } from '../../base/numerics/index.js'
 import { SECOND } from '../../base/units/index.js'
 import {
   isAbout,
   isAboutData,
-  isOfWorkload,
   largestValueOf,
   type MetricBounds,
   type MetricFamily,
@@ -14,8 +13,6 @@ import {
   type VerdictDoubt,
 } from '../../results/index.js'
 import {
-  countedShare,
-  dataSubjectOf,
   faultsWithCoverage,
   followsReplication,
   leaderStruck,
@@ -28,9 +25,9 @@ import {
   productOf,
   type Scenario,
   type Service,
-  serviceWithHours,
-  yearCountedBy,
 } from '../../scenario/index.js'
+import { serviceMeasured } from './gaps/gap.js'
+import { SLIGHT_SHARE, withFailedShare } from './gaps/widening.js'
 import { lateMessagesFor } from './late-messages.js'
 import { unseenByData } from './replication/unseen-by-data.js'
 import { whyLagIsNeeded } from './replication/unstated-lag.js'
@@ -190,10 +187,9 @@ const LIMITS: readonly LimitFinder[] = [
 ]
 
 function servicesBehind(scenario: Scenario, target: Measure): number[] {
-  if (isAboutData(target)) return [dataSubjectOf(scenario, target)!.service]
-  const workload = isOfWorkload(target) ? scenario.workloads.find(({ id }) => id === target.subject) : undefined
-  const s = workload?.service ?? scenario.services.findIndex(({ id }) => id === target.subject)
-  return s < 0 ? [] : askedBy(scenario, s)
+  const s = serviceMeasured(scenario, target)
+  if (s === null) return []
+  return isAboutData(target) ? [s] : askedBy(scenario, s)
 }
 
 /** Whether a fault that a preset does not model can change a metric. No formula and no advice then proves a target on it. */
@@ -203,9 +199,6 @@ export const meetsUnmodelledFault = (scenario: Scenario, target: Measure): boole
 /** The same for the downtime of service `s`. */
 export const hasUnmodelledFault = (scenario: Scenario, s: number): boolean =>
   askedBy(scenario, s).some(n => isUnmodelled(scenario, n))
-
-/** Below this share of failures, a metric that is not itself a share is taken not to change. It is a heuristic. */
-const SLIGHT_SHARE = 1e-6
 
 /** A limit changes only the verdicts of targets. The warning is for the other results, which leave such a fault out too. */
 export function notesOnUnmodelledFaults(...variants: readonly Scenario[]): Note[] {
@@ -219,23 +212,6 @@ export function notesOnUnmodelledFaults(...variants: readonly Scenario[]): Note[
   if (first === undefined) return []
   const more = others.length > 0 ? `, with ${others.length} more of this kind` : ''
   return [{ code: 'R555', severity: 'warning', message: `the real system may do worse: ${first}${more}` }]
-}
-
-/** The bounds of a metric if a further share of the time or of the requests may fail; null if that bounds nothing. */
-function withFailedShare(
-  scenario: Scenario,
-  measure: Measure,
-  { low, high }: MetricBounds,
-  ofAllTime: number,
-): MetricBounds | null {
-  const { metric } = measure
-  // All of it may fall within the hours of a service.
-  const share = ofAllTime / countedShare(scenario.services[serviceWithHours(scenario, measure)])
-  if (metric === 'availability' || metric === 'request-availability') return { low, high: Math.min(1, high + share) }
-  if (metric === 'downtime') return { low, high: high + share * yearCountedBy(scenario, measure) }
-  if (metric === 'nines') return { low: Math.max(0, -log10(pow(10, -low) + share)), high }
-  if (metric === 'goodput') return { low: low * Math.max(0, 1 - share), high }
-  return share < SLIGHT_SHARE ? { low, high } : null
 }
 
 /** Widens the bounds of a target by the limits that it meets, and by a lag that is not stated; null if it meets none. */

@@ -14,6 +14,7 @@ import { metricNamed, type Original, RangeDraws, workOfReading } from '../../sce
 import { AnalysisLimitError } from '../bdd/index.js'
 import { shareOfTimeFor } from './expectations.js'
 import { outlastingService } from './failover/short-store-outages.js'
+import { boundsWithGaps } from './gaps/gaps.js'
 import { Model } from './model.js'
 import { presetDoubt } from './preset-limits.js'
 import { UnplannedModel } from './unplanned.js'
@@ -53,7 +54,7 @@ export function solvedTargets(
     return targets.map(target => {
       const found = shareOfTimeFor(target.unplanned ? withoutMaintenance : model, target)!
       const bounds = { low: found.low, high: found.high ?? Infinity }
-      const { low, high } = presetDoubt(scenario, target, bounds) ?? bounds
+      const { low, high } = boundsWithGaps(scenario, target, presetDoubt(scenario, target, bounds) ?? bounds)
       // A part without repair has failed in the long run, but a new system may be up all the time.
       if (!dependsOnUnrepaired(scenario, target)) return { value: found.observed, low, high }
       return { value: found.observed, ...(target.metric === 'nines' ? { low, high: Infinity } : { low: 0, high }) }

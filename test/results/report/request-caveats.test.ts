@@ -10,8 +10,13 @@ workload: { users: { to: api, arrivals: 50/s, service: 20ms, timeout: 10s, retri
 expect: [request-availability(users) >= 70%]`
 
   it('is named once it has filled, although retries hide the rejections', async () => {
-    const result = await runOf(pool(''))
+    const result = await runOf(pool('').replace(/expect.*/, ''))
     expect([result.workloads[0].failed, codesOf(result).includes('R549')]).toEqual([0, true])
+  })
+
+  it('is not named beside a target that holds with a longer one too', async () => {
+    const result = await runOf(pool('').replace('70%', '20%'))
+    expect([result.verdict, codesOf(result).includes('R549')]).toEqual(['pass', false])
   })
 
   it.each([pool('queue: 100'), pool('', 1.1)])('is not named if it is stated, or never fills (%#)', async text => {
@@ -66,7 +71,7 @@ faults:
   first: { at: Tue 02:00, every: 1w, for: 10m, crash: db-1 }
   second: { at: Tue 03:00, every: 1w, for: 10m, crash: db-2 }
 expect: [availability(shop) >= 99.99%]`
-  expect(await printedBy('run a.yaml', text)).toContain('over 26s would miss')
+  expect(await printedBy('run a.yaml', text)).toContain('over 26s could miss')
   // Formulas have only a range for the downtime, and take its upper end.
   expect(await printedBy('solve a.yaml', text)).toContain('over 17s could miss')
 })

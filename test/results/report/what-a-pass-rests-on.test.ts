@@ -11,13 +11,13 @@ const FIVE_NINES = 'expect: [availability(s) >= 99.999%]'
 
 describe('a warning about the scenario', () => {
   const WARNED = `trials: 40
-nodes: { web: { mtbf: 60d, mttr: 30m }, db: {} }
-services: { s: { on: web, depends-on: store }, store: { on: db } }
+nodes: { web: { count: 4, mtbf: 60d, mttr: 30m } }
+services: { s: { on: web, needs: majority } }
 expect: [availability(s) >= 99.9%]`
   const VARY = '--vary nodes.web.mttr=20m,30m'
 
   it.each(['run', 'run --details', 'solve', `compare ${VARY}`])('is on the terminal once: %s', async command => {
-    expect((await said(command, WARNED)).match(/S398/g)).toHaveLength(1)
+    expect((await said(command, WARNED)).match(/S304/g)).toHaveLength(1)
   })
 
   it.each([
@@ -25,25 +25,25 @@ expect: [availability(s) >= 99.9%]`
     'solve a.yaml --format json',
     `compare a.yaml ${VARY} --format markdown`,
   ])('is in the output of %s', async command => {
-    expect((await fileWith(WARNED).nines(command)).out.match(/S398/g)).toHaveLength(1)
+    expect((await fileWith(WARNED).nines(command)).out.match(/S304/g)).toHaveLength(1)
   })
 
   it('is in a text that goes to a file, and in the report of a stored result', async () => {
     const { nines, files } = fileWith(WARNED)
     await nines('run a.yaml --format text -o a.txt')
     await nines('run a.yaml -o a.json')
-    expect(files['a.txt']).toContain('S398')
-    expect((await nines('report a.json --light')).out).toContain('S398')
+    expect(files['a.txt']).toContain('S304')
+    expect((await nines('report a.json --light')).out).toContain('S304')
   })
 
   it.each(['validate', 'run', 'solve', `compare ${VARY}`])('ends %s --strict with 2', async command => {
     const line = `${command.replace(/^\w+/, '$& a.yaml')} --strict`
-    expect(await fileWith(WARNED).nines(line)).toMatchObject({ code: 2, err: expect.stringContaining('error[S398]') })
-    expect((await fileWith(WARNED.replace('db: {}', 'db: { mtbf: 9y, mttr: 1m }')).nines(line)).code).toBe(0)
+    expect(await fileWith(WARNED).nines(line)).toMatchObject({ code: 2, err: expect.stringContaining('error[S304]') })
+    expect((await fileWith(WARNED.replace('count: 4', 'count: 3')).nines(line)).code).toBe(0)
   })
 
   it('counts for --strict if only a variant has it', async () => {
-    const text = `${WARNED.replace('db: {}', 'db: { mtbf: 9y, mttr: 1m }')}\nvariants: { a: {}, b: { nodes.db.mtbf: null, nodes.db.mttr: null } }`
+    const text = `${WARNED.replace('count: 4', 'count: 3')}\nvariants: { a: {}, b: { nodes.web.count: 4 } }`
     expect((await fileWith(text).nines('compare a.yaml --strict')).code).toBe(2)
   })
 })
@@ -65,12 +65,16 @@ nodes: { n: {} }\nservices: { s: { on: n } }\n${FIVE_NINES}`
   // The budget is 315 s a year. The active one of two nodes fails 12.2 times, a zone 10 times for 10 s each.
   // A node that is back before it is missed needs no promotion, so a run counts a few less.
   it.each([
-    ['solve', pair('stateful: true'), 'a failover of s takes no time; over 26s would'],
-    ['run', pair('standby: { detector: { timeout: 10s } }'), 's states no `promotion`, so it takes 0s; over 18s'],
-    ['solve -q', pair('stateful: true, needs: majority').replace('count: 2', 'count: 3'), 'any election in s takes no'],
-    ['solve', powered(''), 'n states no `boot`, so it takes 0s; over 22s would'],
-    ['run', pods('strategy: recreate, pre-stop: 2s'), 'p states no `start`, so it takes 0s; over 4s would'],
-    ['run --format junit', restarted(''), 'n states no `start`'],
+    ['solve', pair('stateful: true'), 'a failover of s takes no time, and over 26s could'],
+    ['run', pair('standby: { detector: { timeout: 10s } }'), 's states no `promotion`, and over 18s'],
+    [
+      'solve -q',
+      pair('stateful: true, needs: majority').replace('count: 2, mtbf: 30d', 'count: 3, mtbf: 9d'),
+      'any election in s takes no',
+    ],
+    ['solve', powered(''), 'n states no `boot`, and over 22s could'],
+    ['run', pods('strategy: recreate, pre-stop: 2s'), 'p states no `start`, and over 4s could'],
+    ['run --format junit', restarted('').replace('99.999%', '99.9995%'), 'n states no `start`'],
   ])('is named by %s (%#)', async (command, text, line) => {
     const report = await said(command, text)
     expect(report).toContain(line)
@@ -95,7 +99,7 @@ nodes: { n: {} }\nservices: { s: { on: n } }\n${FIVE_NINES}`
     const names = [...'abcdefghij']
     const text = `nodes: { ${names.map(id => `n${id}: { count: 2, mtbf: 1y, mttr: 1m }`)} }
 services: { s: { depends-on: [${names}] }, ${names.map(id => `${id}: { on: n${id}, stateful: true }`)} }\n${FIVE_NINES}`
-    expect(await said('solve', text)).toMatch(/a failover of a, b, .* takes no time; over 32s would/)
+    expect(await said('solve', text)).toMatch(/a failover of a and 9 more takes no time, and over 32s could/)
   })
 })
 
@@ -124,9 +128,9 @@ expect: [availability(s) >= 99.9%]`
     const text = `horizon: 30d\ntrials: 4\nnodes: { n: { count: 3, mtbf: 8d, mttr: 2h } }\nservices: { s: { on: n } }
 workload: { users: { to: s, arrivals: 5/h, service: 20ms, timeout: 1s } }\nexpect: [availability(s) >= 99.9%]`
     const report = await said('run', text)
-    expect(report).toMatch(/R539.*The target is met, but with failed requests/)
+    expect(report).toMatch(/s counts as up, but .* The target is inconclusive/)
     expect(report).not.toMatch(/survives|is left/)
-    expect(await said('run -q', text)).toContain('with failed requests')
+    expect(await said('run -q', text)).toContain('of the requests of users fail')
   })
 })
 

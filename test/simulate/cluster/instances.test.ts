@@ -1,5 +1,8 @@
 // Several balancers, members of different sizes, and what HAProxy learns from requests.
+
 import { describe, expect, it } from 'vitest'
+import { gapsOfRun, runShortStudy } from '../../../src/simulate/study/index.js'
+import { scenarioOf } from '../../support/durability.js'
 import { failedShareOf, printedBy, runOf } from '../../support/request-runs.js'
 
 const shareOfLast = ({ services: [{ traffic }] }) => traffic.members.at(-1).attempts / traffic.attempts
@@ -86,13 +89,12 @@ faults: { dead: { at: 1s, for: 19s, crash: web-1 } }`)
     ['random', 3, false],
     ['{ policy: least-connections, instances: 1 }', 3, false],
   ])('are asked for under %s with %i callers: %s', async (balancer, callers, isAsked) => {
-    const printed = await printedBy(
-      'run a.yaml',
-      `horizon: 1s\ntrials: 1\nnodes: { app: { count: ${callers} }, web: { count: 2 } }
+    const scenario = scenarioOf(`horizon: 1s\nnodes: { app: { count: ${callers} }, web: { count: 2 } }
 services: { front: { on: app, calls: [api] }, api: { on: web, balancer: ${balancer} } }
-workload: { users: { to: front, arrivals: 5/s } }`,
-    )
-    expect(printed.includes('S366')).toBe(isAsked)
+workload: { users: { to: front, arrivals: 5/s } }`)
+    const study = await runShortStudy(scenario, { seed: '0', trials: 1 })
+    const gaps = gapsOfRun(study, { metric: 'request-availability', subject: 'users', quantile: 0 })
+    expect(gaps.some(({ why }) => why.includes('states no `instances`'))).toBe(isAsked)
   })
 })
 

@@ -20,9 +20,13 @@ const held = (deadAfter: string, timeout = '1s') =>
   `timeout: ${timeout}, connections: { count: 12${deadAfter && `, dead-after: ${deadAfter}`} }`
 const failed = (...parts: Parameters<typeof system>) => figuresOf(system(...parts)).failed
 
-async function notesOf(body: string, target = 'request-availability(users) >= 97%') {
-  const { notes } = await runStudy(scenarioFrom(`${body}\nexpect: ['${target}']`), { workers: 1, file: 'x.yaml' })
-  return notes.map(({ code, message }) => `${code} ${message}`).join('\n')
+/** Why the target is inconclusive; empty if it is decided. */
+async function whyOpen(body: string, target = 'request-availability(users) >= 97%') {
+  const { expectations } = await runStudy(scenarioFrom(`${body}\nexpect: ['${target}']`), {
+    workers: 1,
+    file: 'x.yaml',
+  })
+  return expectations[0].withdrawn === undefined ? '' : expectations[0].why
 }
 
 describe('a gRPC channel', () => {
@@ -32,7 +36,7 @@ describe('a gRPC channel', () => {
     expect(failed(balancer, 'timeout: 1s', fault('kill-process: web-1'))).toBeLessThanOrEqual(1)
     expect(failed(balancer, 'timeout: 1s', deploy(', drain: false'))).toBeLessThanOrEqual(1)
     const busy = system(balancer, 'timeout: 1s', fault('kill-process: web-1')).replace('20ms', '500ms')
-    expect(await notesOf(busy)).not.toContain('R530')
+    expect(await whyOpen(busy)).not.toContain('R530')
   })
 
   it.each(['hang-process: web-1', 'crash: web-1', 'partition: [web-1]'])('does not notice %s', effect => {
@@ -111,18 +115,18 @@ describe('a default that can decide a target', () => {
 
   it.each(CASES)('is named by %s, until the file states it', async (key, percent, bodyWith, statements) => {
     const target = `request-availability(users) >= ${percent}%`
-    expect(await notesOf(bodyWith(''), target)).toMatch(new RegExp(`R538 .*${key}`))
-    for (const stated of statements) expect(await notesOf(bodyWith(stated), target)).not.toContain('R538')
+    expect(await whyOpen(bodyWith(''), target)).toContain(key)
+    for (const stated of statements) expect(await whyOpen(bodyWith(stated), target)).toBe('')
   })
 
   it.each(CASES)('is not named where %s changes no verdict', async (_key, _percent, bodyWith) => {
-    expect(await notesOf(bodyWith(''), 'request-availability(users) >= 60%')).not.toContain('R538')
-    expect(await notesOf(bodyWith(''), 'availability(api) >= 99%')).not.toContain('R538')
+    expect(await whyOpen(bodyWith(''), 'request-availability(users) >= 60%')).toBe('')
+    expect(await whyOpen(bodyWith(''), 'availability(api) >= 60%')).toBe('')
   })
 
   it('is named for a called service', async () => {
     const front = 'services: { front: { on: web-3, calls: [{ to: api, service: 1ms }] }, '
     const body = system(checked(), 'timeout: 1s', deploy(', members: [web-1, web-2]'))
-    expect(await notesOf(body.replace('to: api', 'to: front').replace('services: { ', front))).toContain('R538')
+    expect(await whyOpen(body.replace('to: api', 'to: front').replace('services: { ', front))).toContain('`drain`')
   })
 })

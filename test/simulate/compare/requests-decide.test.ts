@@ -44,11 +44,6 @@ workload: { users: { to: site, in: europe, arrivals: 50/s, service: 10ms } }`
     const result = await compared(UNEVEN, '--vary workload.users.timeout=1s,2s --by "availability(web)"')
     expect(codesOf(result)).not.toContain('R548')
   })
-
-  it('say that requests were not compared, if that would take long', async () => {
-    const result = await compared(UNEVEN.replace('10s', '1y'), '--vary nodes.fast.count=1,6 --by "availability(web)"')
-    expect(codesOf(result)).toContain('R551')
-  })
 })
 
 describe('weighted round robin', () => {

@@ -25,10 +25,11 @@ describe('a service that cannot fail', () => {
     ['crashes of a member that it does not need', `${rare}, crash: web-1`],
     ['crashes of another service', `${rare}, crash: db`],
   ])('has no bound and no note: %s', async (_, fault) => {
-    const { services, verdict, notes } = await runText(shop(fault), { trials: 2 })
+    const { services, expectations, notes } = await runText(shop(fault), { trials: 2 })
     expect(services[1].unavailability).toMatchObject({ value: 0, high: 0 })
     expect(services[1].weakBound).toBeUndefined()
-    expect(verdict).toBe('pass')
+    // A slow member or a lossy link keeps the target open, because no request meets it.
+    expect(expectations[0].withdrawn ?? expectations[0].verdict).toBe('pass')
     expect(notes.filter(note => note.services?.includes('shop'))).toEqual([])
   })
 

@@ -147,8 +147,10 @@ it.each([
   [0.00099, 0.00101, 'unknown'],
   [0.00101, 0.0011, 'fail'],
 ])('a formula with a downtime from %d to %d judges 99.9%% as %s', (low, high, verdict) => {
-  const [target] = planOf(`horizon: 1y\n${SERVER}\nexpect: [availability(s) >= 99.9%]`).scenario.expectations
-  expect(verdictByFormula(target, { low, value: (low + high) / 2, high }).verdict).toBe(verdict)
+  const { scenario } = planOf(`horizon: 1y\n${SERVER}\nexpect: [availability(s) >= 99.9%]`)
+  expect(verdictByFormula(scenario, scenario.expectations[0], { low, value: (low + high) / 2, high }).verdict).toBe(
+    verdict,
+  )
 })
 
 it('a look with a fifth of the error of 95% is at 99%', () => {

@@ -8,10 +8,6 @@ const restart = keys => `operations: { deploy: { at: 1s, service: s, restart: { 
 it.each([
   [`errors: 10%, ${NGINX}`, '', '', /are independent/],
   [`errors: { web-1: 10% }, ${NGINX}`, '', '', null],
-  // Four retries a second keep one under way if each takes 250 ms.
-  ['errors: 20%, balancer: envoy', 'retries: 1, service: 260ms', '', /max_retries/],
-  ['errors: 20%, balancer: envoy', 'retries: 1, service: 240ms', '', null],
-  ['balancer: envoy', 'retries: 1, service: 110ms', 'faults: [{ at: 1s, for: 1s, crash: web-1 }]', /max_retries/],
   [CHECKED, '', restart('drain: false, pre-stop: 1s'), /pass their health checks/],
   [CHECKED, '', restart('drain: true, pre-stop: 1s'), null],
 ])('a run with %s, %s, %s names the limit %s', async (service, workload, rest, expected) => {
@@ -20,4 +16,17 @@ services: { s: { on: web, concurrency: 20, ${service} } }
 workload: { users: { to: s, arrivals: 20/s, ${workload} } }\n${rest}`)
   const messages = notes.filter(({ code }) => code === 'R451').map(({ message }) => message)
   expect(messages).toEqual(expected === null ? [] : [expect.stringMatching(expected)])
+})
+
+// Four retries a second keep one under way if each takes 250 ms. Without retries, a fifth of the requests would fail.
+it.each([
+  ['260ms', '', 'unknown'],
+  ['240ms', '', 'pass'],
+  ['260ms', ', retry-budget: 100%', 'pass'],
+])("Envoy's limit of parallel retries, with work of %s%s, leaves a target %s", async (work, more, verdict) => {
+  const { expectations } = await studyOf(`horizon: 20s\ntrials: 5\nnodes: { web: { count: 2 } }
+services: { s: { on: web, concurrency: 20, errors: 20%, balancer: envoy } }
+workload: { users: { to: s, arrivals: 20/s, retries: 1, timeout: 9s, service: ${work}${more} } }
+expect: [request-availability(users) >= 85%]`)
+  expect(expectations[0].verdict).toBe(verdict)
 })

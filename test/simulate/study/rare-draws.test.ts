@@ -142,7 +142,7 @@ services: { api: { on: web, queue: 1000 } }
 workload: { users: { to: api, arrivals: 30/s, service: { constant: 50ms }, timeout: 10s, retries: 2 } }
 ${more}
 expect: ['${target}']`
-  const restart = order => `operations: { patch: { at: 10s, service: api, restart: { ${order} } } }`
+  const restart = order => `operations: { patch: { at: 10s, service: api, restart: { ${order}, drain: true } } }`
   const kill = length => `faults: { kill: { at: 10s, for: ${length}, stop-process: web-1 } }`
   const long = rare('1s', '100s')
   const targetOf = async text => (await studyOf(text)).expectations[0]

@@ -108,7 +108,7 @@ faults: { patch: { at: 2h, every: 7d, for: 4h, crash: db-1 } }`
   ])('has total outages of two regions that are due together: %s', async (one, two, truth, cause) => {
     const text = `horizon: 30d
 nodes: { front: { mtbf: 1d, mttr: { constant: 1ms } } }
-services: { both: { of: [east, west] }, east: {}, west: {}, site: { on: front, depends-on: both } }
+services: { both: { of: [east, west], stateful: false }, east: {}, west: {}, site: { on: front, depends-on: both } }
 faults:
   one: { ${one}, for: 1h, errors: { service: east, share: 100% } }
   two: { ${two}, for: 1h, errors: { service: west, share: 100% } }`

@@ -278,11 +278,11 @@ describe('a timeout without a fault', () => {
 })
 
 describe('solve', () => {
-  it('says PARTIAL PASS in every line of -q', () => {
+  it('says UNKNOWN in every line of -q while a target has no formula', () => {
     const result = solve(load(server('mtbf: 1y, mttr: 1h', 'availability(s) >= 99%, longest-outage(s) <= 1s')))
-    expect(result.verdict).toBe('pass')
-    expect(renderSolutions([result], 'text', { quiet: true })).toMatch(/^PARTIAL PASS/)
-    expect(renderSolutions([result, result], 'text')).toMatch(/\nPARTIAL PASS {2}2 scenarios/)
+    expect(result.verdict).toBe('unknown')
+    expect(renderSolutions([result], 'text', { quiet: true })).toMatch(/^UNKNOWN/)
+    expect(renderSolutions([result, result], 'text')).toMatch(/\nUNKNOWN {2}2 scenarios/)
   })
 
   it('prints a range and no figure where its bounds are far apart', () => {

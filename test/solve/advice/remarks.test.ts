@@ -24,7 +24,9 @@ describe('what advice says of itself', () => {
 
   it('names a target that formulas do not check', () => {
     const { advice } = solved('99.999%', 'availability(s) >= 99.95%, outages(s) <= 100, nines(s) >= 3')
-    expect(adviceRemark(advice)).toBe('by formulas; the changes were not checked against outages(s)')
+    expect(adviceRemark(advice)).toBe(
+      'by formulas; only a run can confirm 99.95%; the changes were not checked against outages(s)',
+    )
   })
 })
 

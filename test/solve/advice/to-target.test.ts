@@ -87,7 +87,8 @@ describe('the steps to a target', () => {
   it('leave out a change that the file would refuse', () => {
     const body = 'nodes: { n: { mtbf: 100d, mttr: 25m } }\nservices: { s: { on: n } }'
     const named = file(body, 'availability(s) >= 99.99%", "availability(n) >= 99%')
-    expect(stepsOf(named)).toEqual(['Repair n in 12m 30s instead of 25m ✓'])
+    // Advice does not check the target of a node, so there is no tick.
+    expect(stepsOf(named)).toEqual(['Repair n in 12m 30s instead of 25m'])
     expect(invalidEdits().join()).toContain('S201')
   })
 

@@ -72,9 +72,9 @@ describe('events at given times', () => {
     expect(judged(`${raft}\n${more}`, 'availability(db) >= 99.9%').verdict).toBe('unknown')
   })
 
-  it('that only slow members do not change k of n', () => {
+  it('that only slow members do not change k of n, and keep its verdict open', () => {
     const text = `${pair}\nfaults: [{ at: 1d, for: 9d, slow: web, factor: 5 }]`
-    expect(judged(text, 'availability(web) >= 99.9%').verdict).toBe('pass')
+    expect(judged(text, 'availability(web) >= 99.9%')).toMatchObject({ verdict: 'unknown', withdrawn: 'pass' })
   })
 
   it('keep the verdicts of nodes and domains open', () => {

@@ -273,11 +273,11 @@ describe('what is promised', () => {
     expect(expectations[0]).toMatchObject({ verdict: 'pass', observed: expect.closeTo(1e-3 * 0.999, 15) })
   })
 
-  it('does not count when no formula speaks of it, and all of that is no answer', () => {
+  it('is not met if no formula speaks of it', () => {
     const length = promise('x', 'longest-outage', '<=', 1)
     const kept = promise('y', 'availability', '>=', 1.1e-3)
     expect(design([length, kept])).toMatchObject({
-      verdict: 'pass',
+      verdict: 'unknown',
       expectations: [{ verdict: 'not-solved' }, { verdict: 'pass' }],
     })
     expect(design([length]).verdict).toBe('unknown')

@@ -71,7 +71,8 @@ services: { db: { on: db } }`
   })
 
   it('is the first failover, and the report has the time without those', () => {
-    const text = 'nodes: { db: { count: 2, mtbf: 100h, mttr: 2h } }\nservices: { db: { on: db, standby: {} } }'
+    const text =
+      'nodes: { db: { count: 2, mtbf: 100h, mttr: 2h } }\nservices: { db: { on: db, standby: { promotion: 0s } } }'
     const result = solved(text, 'first-outage(db) >= 1d', 'first-outage(db, 10s) >= 100d')
     const [all, long] = result.expectations
     expect(all.observed! / HOUR).toBeCloseTo(100, 4)
@@ -127,10 +128,10 @@ faults: { bad: { mtbf: 300d, for: { constant: 5h }, errors: { service: shop, sha
     expect(months(web('30m'), '100%').observed).toBeCloseTo(1 - Math.exp(-1), 3)
   })
 
-  it('do not count where their bounds contain the threshold', () => {
+  it('are inconclusive where their bounds contain the threshold', () => {
     const result = solved(web('30m'), 'availability(shop) >= 99.9%', 'months-broken(shop) <= 26.2%')
-    expect([result.verdict, result.expectations[1].verdict]).toEqual(['pass', 'not-solved'])
-    expect(renderSolveText(result)).toMatch(/not solved: .*26\.2%/)
+    expect([result.verdict, result.expectations[1].verdict]).toEqual(['unknown', 'unknown'])
+    expect(renderSolveText(result)).toMatch(/\? months-broken.*26\.2%/)
   })
 
   it('are in the answer beside any availability target', () => {
@@ -138,10 +139,10 @@ faults: { bad: { mtbf: 300d, for: { constant: 5h }, errors: { service: shop, sha
   })
 })
 
-it('calls a pass partial if a target has no formula', () => {
+it('gives no pass if a target has no formula', () => {
   const result = solved(pair('1y', '2h'), 'availability(db) >= 99%', 'outage-length(db, p99) <= 1s')
   const lines = renderSolveText(result).trimEnd().split('\n')
-  expect(result.verdict).toBe('pass')
-  expect([lines[0], lines.at(-1)].map(line => line!.slice(0, 12))).toEqual(['PARTIAL PASS', 'PARTIAL PASS'])
+  expect(result.verdict).toBe('unknown')
+  expect([lines[0], lines.at(-1)].map(line => line!.slice(0, 7))).toEqual(['UNKNOWN', 'UNKNOWN'])
   expect(lines[1]).toContain('1 of 2 targets is not checked')
 })

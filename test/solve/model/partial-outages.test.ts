@@ -48,7 +48,7 @@ faults:${risk('a', often, 'east', '20%')}${risk('b', often, 'west', '100%')}`)
   // By hand, outages take 0.09 + 0.01 of the time. An hour has 0.09 that begin by `a`, 0.009 by the repair of `b` during
   // `a`, 0.009 by `b` and 0.01 by `c`: 1,034 a year, of 51m, after 7.6h. Formulas give 946 a year, of 61m, after 8.25h.
   it('bound the outages of a service whose member has a partial outage while it is down', () => {
-    const { expectations } = solved(`services: { east: {}, west: {}, any: { of: [east, west] } }
+    const { expectations } = solved(`services: { east: {}, west: {}, any: { of: [east, west], stateful: false } }
 expect: [outages(any) <= 1000, mean-up(any) >= 8h, mean-outage(any) >= 55m, outages(any) <= 2000]
 faults:${risk('a', often, 'east', '20%')}${risk('b', often, 'east', '100%')}${risk('c', often, 'west', '100%')}`)
     expect(expectations.map(({ verdict }) => verdict)).toEqual(['unknown', 'unknown', 'unknown', 'pass'])

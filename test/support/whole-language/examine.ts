@@ -22,6 +22,7 @@ import {
   outputOfSolveIsReadable,
 } from './invariants/outputs-are-readable.js'
 import { replayIsExact } from './invariants/replay-is-exact.js'
+import { startingValuesHold } from './invariants/starting-values-hold.js'
 import { targetsChangeNothing } from './invariants/targets-change-nothing.js'
 import { causeIsCause, compareAgreesWithRun, horizonDoesNotDecide } from './invariants/under-load.js'
 import { errorsOf, isCap, subjectOf } from './subject.js'
@@ -33,6 +34,7 @@ export const INVARIANTS = {
   [NO_INTERNAL_ERROR]: noInternalError,
   'bounds of solve hold': boundsHold,
   'few trials hold': fewTrialsHold,
+  'a pass holds with the starting values': startingValuesHold,
   'targets change nothing': targetsChangeNothing,
   'names change nothing': namesChangeNothing,
   'an unrelated service changes nothing': unrelatedServiceChangesNothing,

@@ -14,12 +14,13 @@ import {
   type Judged,
   LEAST_GAIN,
   lossOptions,
+  mayTickForData,
   type Piece,
   REREAD,
   readWork,
   unavailabilityOf,
 } from '../../../solve/advice/index.js'
-import { hasUnmodelledFault, isLargeSystem } from '../../../solve/model/index.js'
+import { isLargeSystem } from '../../../solve/model/index.js'
 import { withDisasters, withoutDisasters } from './blames.js'
 import { type Budget, EVENTS_PER_WORK } from './budget.js'
 import { boundsWithoutTrials, withDoubts } from './doubted.js'
@@ -223,7 +224,7 @@ export function lossAdviceByTrials(
     const mean = trials.meanBeside(unchanged, lost)
     const most = highOf(mean, trials, Math.max(...unchanged.values)) / lost.value
     const meets =
-      !hasUnmodelledFault(read.scenario, s) &&
+      mayTickForData(read.scenario, s, 'lost-writes') &&
       targets.every(
         ({ metric, observed, threshold }) =>
           metric === 'lost-writes' && observed !== null && most * observed.high <= threshold,

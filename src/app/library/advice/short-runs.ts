@@ -10,7 +10,7 @@ import {
   takeStudy,
   variationIn,
   vary,
-  verdictOn,
+  verdictWithGaps,
 } from '../../../simulate/study/index.js'
 import { REREAD, readWork } from '../../../solve/advice/index.js'
 import { EVENTS_PER_WORK, workOfTrials } from './budget.js'
@@ -148,5 +148,5 @@ const judged = (study: StudyTrials, trials: number, work: number): ShortRun => (
   study,
   trials,
   work,
-  verdicts: study.plan.scenario.expectations.map(target => verdictOn(study, target).result),
+  verdicts: study.plan.scenario.expectations.map(target => verdictWithGaps(study, target).result),
 })

@@ -2,7 +2,6 @@
 import {
   type ExpectationResult,
   getsShare,
-  notesOnCertainty,
   type RangeShare,
   type RunResult,
   withShare,
@@ -30,7 +29,6 @@ export async function rangedRun(result: RunResult, file: RangedFile, stop: Stop)
     ...result,
     verdict: worst(expectations.map(({ verdict }) => verdict)),
     expectations,
-    notes: [...result.notes, ...notesOnCertainty(scenario)],
   }
 }
 

@@ -44,7 +44,7 @@ export function shownVerdict(result: CompareResult): Verdict | null {
 /** The answer in one line, with the warnings that a winner is down longer, or that a tie hides a difference. */
 export function quietAnswer(result: CompareResult): string {
   const warnings = notesBeside(result).flatMap(({ code, message }) =>
-    ['R442', 'R548', 'R551'].includes(code) ? [message] : [],
+    ['R442', 'R548'].includes(code) ? [message] : [],
   )
   return [plainOf(answerOf(result)), ...warnings].join('; ')
 }

@@ -47,11 +47,11 @@ function collected({ variants }: CompareResult): ComparedTarget[] {
 const checkedTargets = (result: CompareResult): ComparedTarget[] =>
   targetsOf(result).filter(({ isChecked }) => isChecked)
 
-/** The verdict on `--target`, or else the worst on the checked targets of the file; null without any. */
+/** The verdict on `--target`, or else the worst on the targets of the file; null if none was checked. */
 export function standingOf(result: CompareResult, variant: ComparedVariant): Verdict | null {
   if (result.target !== null) return variant.meets
-  const verdicts = checkedTargets(result).flatMap(({ verdicts }) => verdicts.get(variant) ?? [])
-  return verdicts.length === 0 ? null : worst(verdicts)
+  const verdicts = targetsOf(result).flatMap(({ verdicts }) => verdicts.get(variant) ?? [])
+  return verdicts.length === 0 || checkedTargets(result).length === 0 ? null : worst(verdicts)
 }
 
 /** Whether the first variant of a ranking misses a target that another one meets. */
@@ -87,8 +87,7 @@ const countsTime = ({ variants }: CompareResult, { metric }: ExpectationResult):
 export function targetLabel(result: CompareResult): Sentence {
   if (result.target !== null) return [result.target + (/\/\s*y/.test(result.target) ? '' : periodOfValue(result.by))]
   const target = decisiveTarget(result)?.target
-  if (target === undefined)
-    return [targetsOf(result).every(({ isChecked }) => isChecked) ? 'every target' : 'every checked target']
+  if (target === undefined) return ['every target']
   const isUsual = promisesAvailability(target) && !countsTime(result, target)
   if (isUsual) return [thresholdText(target)]
   // The answer goes on with this metric.
@@ -134,7 +133,7 @@ function targetLine(result: CompareResult, { target, isChecked, verdicts }: Comp
   const aside = countsTime(result, target) ? ' (time, not requests)' : ''
   const head = sentence`${whose}target ${nameIn(targetText(target))}${aside}`
   if (!isChecked) return sentence`${head}: not checked, because ${target.why}`
-  const isMarked = result.target === null && checkedTargets(result).length === 1
+  const isMarked = result.target === null && targetsOf(result).length === 1
   return sentence`${head}: ${tallyOf(verdicts, isMarked ? 'marked' : result.question === 'curve' ? 'counted' : 'named')}`
 }
 

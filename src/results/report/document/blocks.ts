@@ -31,8 +31,6 @@ export type ReportFormat = 'text' | 'markdown' | 'html'
 export interface Headline {
   /** Null if nothing was to be checked. */
   readonly verdict: Verdict | 'error' | null
-  /** Present for a pass that leaves targets unchecked. */
-  readonly isPartial?: true
   /** The number of placeholders in the scenario. Every format states it below the verdict. */
   readonly placeholders?: number
   /** A figure that stands in place of the verdict. */

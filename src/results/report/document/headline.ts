@@ -4,10 +4,9 @@ import { padStart, wrap } from '../format/width.js'
 import type { Headline } from './blocks.js'
 import { COLUMNS, Page, type TextOptions } from './page.js'
 
-type Verdict = Pick<Headline, 'verdict' | 'isPartial'>
+type Verdict = Pick<Headline, 'verdict'>
 
-export const wordOf = ({ verdict, isPartial }: Verdict): string =>
-  isPartial ? 'PARTIAL PASS' : (verdict ?? 'done').toUpperCase()
+export const wordOf = ({ verdict }: Verdict): string => (verdict ?? 'done').toUpperCase()
 
 /** Empty if there are none. */
 export const placeholderText = ({ placeholders: count }: Pick<Headline, 'placeholders'>): string =>
@@ -41,7 +40,7 @@ function addReferral(page: Page, { text, command }: Referral, indent: number): v
 
 export function addVerdict(page: Page, headline: Verdict, title: string, aside = ''): void {
   const word = wordOf(headline)
-  const verdict = headline.isPartial ? 'unknown' : headline.verdict
+  const { verdict } = headline
   const indent = word.length + 2
   const lines = wrap(page.safe(title), COLUMNS - indent)
   const room = COLUMNS - indent - displayWidth(lines[lines.length - 1]) - 2
@@ -61,15 +60,8 @@ export function shade({ paint }: Page, verdict: Headline['verdict']): (text: str
 }
 
 /** The whole output of `--quiet`. It is never wrapped, because scripts read it by lines. */
-export function verdictLine(
-  verdict: Headline['verdict'],
-  text: string,
-  options: TextOptions,
-  isPartial = false,
-): string {
+export function verdictLine(verdict: Headline['verdict'], text: string, options: TextOptions): string {
   const page = new Page(options)
-  page.addLine(
-    `${shade(page, isPartial ? 'unknown' : verdict)(wordOf({ verdict, ...(isPartial && { isPartial }) }))}  ${page.safe(text)}`,
-  )
+  page.addLine(`${shade(page, verdict)(wordOf({ verdict }))}  ${page.safe(text)}`)
   return page.toString()
 }

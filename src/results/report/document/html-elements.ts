@@ -5,7 +5,6 @@ import type { Fact, Headline, Table } from './blocks.js'
 
 const BADGES = {
   pass: '✓ Pass',
-  partial: 'Partial pass',
   fail: '✗ Fail',
   unknown: '? Unknown',
   error: '✗ Error',
@@ -14,11 +13,11 @@ const BADGES = {
 }
 
 export const badge = (verdict: keyof typeof BADGES): Markup =>
-  html`<span class="badge ${verdict === 'partial' ? 'unknown' : verdict}">${BADGES[verdict]}</span>`
+  html`<span class="badge ${verdict}">${BADGES[verdict]}</span>`
 
 /** The top of a report. `answer` is the sentence that a reader came for. */
 export const header = (
-  verdict: Headline['verdict'] | 'partial',
+  verdict: Headline['verdict'],
   name: string,
   answer: Content,
   asides: readonly string[] = [],

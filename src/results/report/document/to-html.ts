@@ -84,13 +84,7 @@ export function toHtml(report: Report, extras: HtmlExtras = {}): Content {
   ]
   const system = section('The system', extras.system ?? null)
   return [
-    header(
-      headline.isPartial ? 'partial' : headline.verdict,
-      headline.name,
-      answer,
-      isFolded ? [] : asides,
-      headline.question,
-    ),
+    header(headline.verdict, headline.name, answer, isFolded ? [] : asides, headline.question),
     extras.tiles ?? null,
     headline.referral !== undefined && [aside(headline.referral.text), code(headline.referral.command)],
     isFolded && report.brief ? summary.map(block => briefContent(block, extras.remarks)) : contentOf(summary),

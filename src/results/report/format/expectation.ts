@@ -62,6 +62,8 @@ export function inUnit(value: Estimate, e: Pick<ExpectationResult, 'unit' | 'met
       return availabilityInterval(value, e.threshold)
     case 'duration':
       if (e.metric === 'detection' && value.high >= INFINITE_LATENCY) return untilNever(value)
+      if (e.metric === 'latency' && value.value >= INFINITE_LATENCY)
+        return value.low < INFINITE_LATENCY ? `no answer (or at least ${duration(value.low)})` : 'no answer'
       if (value.high >= INFINITE_LATENCY && value.value < value.high && traitsOf(e.metric).quantile)
         return `${duration(value.value)} (at least ${duration(value.low)})`
       return durationInterval(value, period)
@@ -92,6 +94,8 @@ function excess(e: ExpectationResult): string {
   if (e.metric === 'two-at-once' && e.op === '<=' && e.threshold === 0) return 'split brain: two members served at once'
   if (e.metric === 'detection' && e.observed?.value === INFINITE_LATENCY)
     return 'too many incidents never trigger the alert'
+  if (e.metric === 'latency' && e.observed?.value === INFINITE_LATENCY)
+    return 'failed requests count as slower than any answer, unless a target counts them'
   if (e.threshold === 0 && e.op === '<=' && isAboutData(e)) return ''
   if (e.observed === null || e.threshold === 0) return e.why
   const ratio = (e.formula ?? e.observed.value) / e.threshold

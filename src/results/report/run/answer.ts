@@ -3,7 +3,6 @@ import {
   isAbout,
   isAboutData,
   isAboutScenario,
-  isContradicted,
   isDecidedByFormula,
   type Note,
   operand,
@@ -290,7 +289,6 @@ export function risksText(result: RunResult): string {
     services.some(service => losesWrites(service) || failoverDataOf(service)?.stalePromotions) && 'lost writes',
     services.some(({ failoverData }) => failoverData?.staleWrites) && 'stale writes',
     services.some(({ dual }) => dual > 0) && 'split brain',
-    services.some(({ id }) => isContradicted(result.notes, id)) && 'failed requests',
   ]
   return kinds.filter(Boolean).join(' and ')
 }

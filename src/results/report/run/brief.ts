@@ -15,7 +15,7 @@ export const MOST_UNTARGETED = 6
 export const LIST_COLUMNS = 110
 /**
  * Notes that qualify a verdict: no requests, infinite means, uncertain inputs, targets on differences, retries that
- * formulas do not check, estimates of waits, assumed outages of providers, requests that were sampled or left out, side runs, and
+ * formulas do not check, estimates of waits, requests that were sampled or left out, side runs, and
  * members that join at no cost.
  * Others explain the method, and wait for `--details`.
  */
@@ -27,7 +27,6 @@ export const QUALIFYING = [
   'R446',
   'R452',
   'R461',
-  'R462',
   'R475',
   'R476',
   'R487',
@@ -79,19 +78,14 @@ export function targetsText(all: readonly { readonly verdict: Verdict | 'not-sol
 }
 
 /** The last line of several reports. Without it the screen would end with the verdict of the last file alone. */
-export function totalLine(
-  verdicts: readonly Verdict[],
-  refused: number,
-  options: TextOptions,
-  hasPartial = false,
-): string {
+export function totalLine(verdicts: readonly Verdict[], refused: number, options: TextOptions): string {
   if (verdicts.length + refused < 2 || verdicts.length === 0) return ''
   const count = (verdict: Verdict): number => verdicts.filter(one => one === verdict).length
   const counts = { 'not read': refused, failed: count('fail'), inconclusive: count('unknown'), passed: count('pass') }
   const parts = Object.entries(counts).flatMap(([word, n]) => (n === 0 ? [] : [`${grouped(n)} ${word}`]))
   const text = `${grouped(verdicts.length + refused)} scenarios: ${parts.join(', ')}`
   const verdict = refused > 0 ? 'error' : worst(verdicts)
-  return `\n${verdictLine(verdict, text, options, hasPartial && verdict === 'pass')}`
+  return `\n${verdictLine(verdict, text, options)}`
 }
 
 /** The first items that fit into `columns`, and the number of the others: `edge 99.9%, db 99.99% and 3 more`. */

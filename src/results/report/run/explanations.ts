@@ -6,7 +6,6 @@ import {
   type ExpectationResult,
   FALSE_SUSPICION,
   isAbout,
-  isContradicted,
   limitsDowntime,
   type PhaseTimes,
   promisesAvailability,
@@ -81,7 +80,8 @@ export function explainService(service: ServiceResult, context: Explained): Expl
   if (target?.metric === 'imbalance' && hasConnections(service))
     return { lines: [], blocks: [connectionBlock(service, target.verdict === 'fail')] }
   const maintenance = maintenanceFacts(service, periodOf(result)).map(fact => factsBlock([fact]))
-  const survival = isContradicted(result.notes, service.id) ? [] : survivalFacts(service, result.services)
+  const survival =
+    target?.withdrawn === 'pass' && target.ranges === undefined ? [] : survivalFacts(service, result.services)
   const survives = survival.map(fact => factsBlock([fact]))
   if (service.downtime === 0) return { lines: [], blocks: [...survives, ...maintenance] }
   // Its figures for a year or a month would depend on the horizon.

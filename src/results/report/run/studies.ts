@@ -26,7 +26,7 @@ import { withExactFigures } from './exact-figures.js'
 import { renderJunit } from './junit.js'
 import { findingOf, missedText } from './record-facts.js'
 import { runReport } from './report.js'
-import { scopeOfRun, shortLines } from './verdict-scope.js'
+import { scopeOfRun, shortLines, whyWithdrawn } from './verdict-scope.js'
 
 export interface StudiesOptions extends TextOptions {
   /** Print only the verdict line of each, or in Markdown its summary. */
@@ -82,6 +82,7 @@ export function renderVerdict(stored: RunResult, options: TextOptions = {}): str
     `${text} ${value}${duringText(subject)}`,
     target?.verdict === 'fail' && subject && mainCause(subject, target),
     risks && `with ${risks}`,
+    target && !result.record && whyWithdrawn(target),
     lowestShareText(result.expectations, target),
     ...shortLines(scopeOfRun(result), target),
     missedText(result.record),

@@ -1,10 +1,7 @@
-/** What a verdict of `run` or `solve` rests on: the causes and times that the file has, and independent failures. */
+/** What a verdict of `run` or `solve` rests on: the causes that the file has, and independent failures. */
 import { pow, sum } from '../../../base/numerics/index.js'
-import { SECOND } from '../../../base/units/index.js'
 import {
   type ExpectationResult,
-  type InstantStep,
-  isContradicted,
   isDecidedByFormula,
   limitsDowntime,
   type RunResult,
@@ -14,7 +11,6 @@ import {
   type SolveResult,
 } from '../../index.js'
 import { chanceNextYear } from '../format/next-year.js'
-import { duration } from '../format/numbers.js'
 import { percent } from '../format/percent-text.js'
 import { firstOf } from './brief.js'
 
@@ -31,7 +27,7 @@ export interface ScopeLine {
 /** A target on the availability or downtime of a service. */
 interface UptimeTarget {
   readonly target: AnyTarget
-  readonly service: Pick<ServiceResult, 'instantSteps' | 'forecastFactor'>
+  readonly service: Pick<ServiceResult, 'forecastFactor'>
   /** Its figure, in the unit of the target. */
   readonly value: number
   /** Whether that is only the worst that the figure can be. */
@@ -43,7 +39,7 @@ interface UptimeTarget {
 /** Leaves room for the words around the names of further services. */
 const NAME_COLUMNS = 50
 
-export function scopeOfRun({ expectations, services, scenario, notes }: RunResult): ScopeLine[] {
+export function scopeOfRun({ expectations, services, scenario }: RunResult): ScopeLine[] {
   const targets = expectations.filter(limitsDowntime).flatMap((target): UptimeTarget[] => {
     const service = services.find(({ id }) => id === target.subject)
     const { observed, formula, unit } = target
@@ -55,10 +51,8 @@ export function scopeOfRun({ expectations, services, scenario, notes }: RunResul
     const isBound = service.unavailability.value === 0 && service.unavailability.high > 0
     return [{ target, service, value: isBound ? worst : observed.value, isBound, causes: [] }]
   })
-  const left = budgetLeft(targets, scenario.withoutReleases === true).filter(
-    ({ target }) => !isContradicted(notes, target.subject),
-  )
-  return [...chances(targets), ...(shortestBreakEven(targets) ?? left), ...independence(targets)]
+  const left = budgetLeft(targets, scenario.withoutReleases === true)
+  return [...chances(targets), ...left, ...independence(targets)]
 }
 
 export function scopeOfSolution({ expectations, services, scenario }: SolveResult): ScopeLine[] {
@@ -73,7 +67,7 @@ export function scopeOfSolution({ expectations, services, scenario }: SolveResul
     ]
   })
   const left = budgetLeft(targets, scenario.withoutReleases === true)
-  return [...chances(targets), ...(shortestBreakEven(targets) ?? left), ...independence(targets)]
+  return [...chances(targets), ...left, ...independence(targets)]
 }
 
 export const linesFor = (lines: readonly ScopeLine[], target: AnyTarget | undefined): string[] =>
@@ -84,6 +78,10 @@ export const shortLines = (lines: readonly ScopeLine[], shown: AnyTarget | undef
   lines.flatMap(({ target, short }) =>
     short === undefined ? [] : [target === shown ? short : `${target.subject}: ${short}`],
   )
+
+/** What `--quiet` says of a figure that meets its target without a pass. Ranges and records have words of their own. */
+export const whyWithdrawn = ({ withdrawn, ranges, why }: AnyTarget): string =>
+  withdrawn === 'pass' && ranges === undefined ? why : ''
 
 /** For a page, where the lines stand apart from their targets. Those about another service than the first name it. */
 export const linesWithSubjects = (lines: readonly ScopeLine[], first: AnyTarget | undefined): string[] =>
@@ -101,34 +99,6 @@ const chances = (targets: readonly UptimeTarget[]): ScopeLine[] =>
     const text = `real years vary, so the chance that the next one meets the target is ${chance}`
     return [{ target, text, short: `${chance} chance next year` }]
   })
-
-/** A process usually starts within 30 s. The manual's starting values for a failover or a boot reach 120 s. */
-const usualLength = ({ step }: InstantStep): number => (step === 'start' ? 30 : 120) * SECOND
-
-/** The one missing time that would miss a passing target soonest; null if usual values miss none. */
-function shortestBreakEven(targets: readonly UptimeTarget[]): ScopeLine[] | null {
-  const [first] = targets
-    .filter(({ target }) => target.verdict === 'pass')
-    .flatMap(one =>
-      (one.service.instantSteps ?? [])
-        .filter(({ target }) => target === one.target.text)
-        .map(step => ({ ...one, step, limit: Math.max(0, 1 - spentShare(one)) * step.wholeBudget })),
-    )
-    .filter(({ step, limit }) => limit < usualLength(step))
-    .sort((a, b) => a.limit - b.limit)
-  if (first === undefined) return null
-  const limit = duration(Number(first.limit.toPrecision(2)))
-  const text = `${assumedText(first.step)}; over ${limit} ${first.isBound || first.step.isRough ? 'could' : 'would'} miss the target`
-  return [{ target: first.target, text, short: text }]
-}
-
-function assumedText({ step, of }: InstantStep): string {
-  const names = firstOf(of, NAME_COLUMNS / 2)
-  if (step === 'takeover') return `a failover of ${names} takes no time`
-  // The file does not say whether a quorum has a leader. That of Cassandra has none.
-  if (step === 'election') return `any election in ${names} takes no time`
-  return `${names} ${of.length === 1 ? 'states' : 'state'} no \`${step}\`, so it takes 0s`
-}
 
 /** Under the tightest target that passes. A service that misses another such target has nothing left. */
 function budgetLeft(targets: readonly UptimeTarget[], lacksReleases: boolean): ScopeLine[] {

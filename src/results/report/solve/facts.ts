@@ -215,7 +215,7 @@ function hasWideBounds({ low, high, unit, metric }: SolvedExpectation): boolean 
 }
 
 function valueText(e: SolvedExpectation): string {
-  if (e.observed === null) return 'not solved'
+  if (e.observed === null) return e.verdict === 'pass' ? e.why : 'not solved'
   if (e.metric === 'durability')
     return solvedDurabilityText({ value: e.observed, low: e.low!, high: e.high }, e.verdict === 'unknown')
   if (e.metric === 'first-outage' && e.high === null) return e.low === 0 ? 'unknown' : `at least ${inUnit(e.low!, e)}`

@@ -1,5 +1,5 @@
 import { type Calendar, describeCalendar } from '../../../base/units/index.js'
-import type { Change } from '../../index.js'
+import type { Change, Verdict } from '../../index.js'
 import { type GroupImportance, isAbout, type SolvedService, type SolveResult } from '../../index.js'
 import { type Block, factsBlock, type Report, type ReportFormat, type Section } from '../document/blocks.js'
 import { placeholderText, verdictLine } from '../document/headline.js'
@@ -19,7 +19,7 @@ import { outcomeText } from '../run/advice-figure.js'
 import { totalLine } from '../run/brief.js'
 import { rowsOfCauses } from '../run/cause-rows.js'
 import { solvedDurabilitySections } from '../run/durability-facts.js'
-import { scopeOfSolution, shortLines } from '../run/verdict-scope.js'
+import { scopeOfSolution, shortLines, whyWithdrawn } from '../run/verdict-scope.js'
 import { answerOf, figureRow, mainServices, periodOf, targetsOf } from './answer.js'
 import { asCausesOfRun, causesBlock } from './causes.js'
 import { distinctChanges } from './changes.js'
@@ -52,11 +52,8 @@ export function renderSolutions(
 ): string {
   if (format === 'markdown') return results.map(renderSolveMarkdown).join('\n')
   if (quiet) return results.map(result => renderSolveVerdict(result, look)).join('')
-  const verdicts = results.map(({ verdict }) => verdict)
-  return (
-    results.map(result => renderSolveText(result, look)).join('\n\n') +
-    totalLine(verdicts, refused, look, results.some(isPartial))
-  )
+  const verdicts = results.map(result => verdictOfSolution(result) ?? 'pass')
+  return results.map(result => renderSolveText(result, look)).join('\n\n') + totalLine(verdicts, refused, look)
 }
 
 export function renderSolveText(result: SolveResult, options: TextOptions = {}): string {
@@ -83,16 +80,16 @@ export function renderSolveVerdict(stored: SolveResult, options: TextOptions = {
   const parts = [
     row && `${row.text} ${row.value}${duringText(service)}`,
     cause && `${percent(cause.downtime, 1)} caused by: ${cause.label}`,
+    target && whyWithdrawn(target),
     lowestShareText(result.expectations, target),
     ...shortLines(scopeOfSolution(result), target),
     open > 0 && `${open} of ${result.expectations.length} not solved`,
     placeholderText(result.scenario),
   ]
   return verdictLine(
-    verdictOf(result),
+    verdictOfSolution(result),
     `${designName(result.scenario)}  ${parts.filter(Boolean).join('; ')}`,
     options,
-    isPartial(result),
   )
 }
 
@@ -110,13 +107,12 @@ export function solveReport(stored: SolveResult, format: ReportFormat, details =
   const services = [...new Set([...mainServices(result), ...result.services])]
   return {
     headline: {
-      verdict: verdictOf(result),
+      verdict: verdictOfSolution(result),
       name: designName(scenario),
       question: scenario.question,
       referral: referralOf(scenario),
       placeholders: scenario.placeholders,
       how: services[0]?.withoutRepair ? 'by formulas' : 'by formulas, for the long run',
-      ...(unchecked !== '' && { isPartial: true }),
       lines: [
         ...(unchecked === '' ? [] : [{ text: unchecked, warning: true }]),
         ...hoursLines(result.services).map(text => ({ text })),
@@ -142,12 +138,15 @@ export function solveReport(stored: SolveResult, format: ReportFormat, details =
   }
 }
 
-const isPartial = (result: SolveResult): boolean => uncheckedText(result) !== ''
+/** Earlier versions stored a pass beside targets without a formula. */
+const verdictOfSolution = (result: SolveResult): Verdict | null =>
+  uncheckedText(result) === '' ? verdictOf(result) : 'unknown'
 
-/** A pass does not cover the targets without a formula, and must not be read as if it did. */
-function uncheckedText({ verdict, expectations: all }: SolveResult): string {
+/** Empty unless only targets without a formula keep the file from a pass. */
+function uncheckedText({ expectations: all }: SolveResult): string {
   const open = all.filter(one => one.verdict === 'not-solved').length
-  if (verdict !== 'pass' || open === 0) return ''
+  const met = all.filter(one => one.verdict === 'pass').length
+  if (open === 0 || met === 0 || open + met < all.length) return ''
   return `${open} of ${all.length} targets ${open === 1 ? 'is' : 'are'} not checked, and may be missed; use nines run`
 }
 

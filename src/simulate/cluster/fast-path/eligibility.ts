@@ -20,7 +20,7 @@ import type { Plan } from '../world/plan.js'
 // biome-ignore format: a key on each line would fill pages
 const ofScenario: Keys<Scenario> = [
   'version', 'name', 'description', 'seed', 'horizon', 'warmup', 'earlierWarmup', 'trials', 'precision', 'fidelity',
-  'defaultTrials', 'placeholders', 'statedSettings', 'question', 'variant', 'variants',
+  'defaultTrials', 'placeholders', 'statedSettings', 'doubts', 'withRequests', 'question', 'variant', 'variants',
   'start', 'calendar', 'startDate', 'domains', 'nodes', 'network', 'services', 'faults', 'expectations', 'compared',
   'differences', 'costs', 'uncertain', 'certainty', 'limits', 'warmupWithoutLockDelay',
 ]
@@ -44,7 +44,7 @@ const ofFault: Keys<Fault> = ['id', 'when', 'duration', 'repair', 'effect', 'pro
 // biome-ignore format: as above
 const ofService: Keys<Service> = [
   'id', 'members', 'of', 'redundancy', 'dependsOn', 'concurrency', 'slots', 'queue', 'provider', 'stateful', 'forecastFactor', 'hours',
-  'notModelled', 'uncountedCall', 'ofFallbacks',
+  'notModelled', 'uncountedCall', 'checkTime', 'ofFallbacks',
 ]
 const ofEffect = ['kind', 'nodes', 'domain', 'factor', 'service', 'share']
 

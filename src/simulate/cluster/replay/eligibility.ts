@@ -18,7 +18,7 @@ import { hasOnly, type Keys } from '../world/has-only.js'
 /** These keys say what is asked and how it is shown. No history depends on them. */
 // biome-ignore format: a key on each line would fill pages
 export const withoutEffect = [
-  'earlierWarmup', 'warmupWithoutLockDelay', 'defaultTrials', 'placeholders', 'statedSettings', 'question', 'variant', 'variants',
+  'earlierWarmup', 'warmupWithoutLockDelay', 'defaultTrials', 'placeholders', 'statedSettings', 'doubts', 'withRequests', 'question', 'variant', 'variants',
   'compared', 'differences', 'costs', 'uncertain', 'certainty',
 ] as const satisfies Keys<Scenario>
 
@@ -39,7 +39,7 @@ const ofFault: Keys<Fault> = ['id', 'when', 'planned', 'duration', 'repair', 'cr
 const ofService: Keys<Service> = [
   'id', 'members', 'of', 'standby', 'dormancy', 'manual', 'redundancy', 'dependsOn', 'concurrency', 'slots', 'queue', 'whenFull',
   'work', 'errors', 'cache', 'warmUp', 'pods', 'replacement', 'sharding', 'replication', 'provider', 'nearest',
-  'readsOf', 'readsFrom', 'stateful', 'forecastFactor', 'notModelled', 'hours', 'uncountedCall', 'ofFallbacks',
+  'readsOf', 'readsFrom', 'stateful', 'forecastFactor', 'notModelled', 'hours', 'uncountedCall', 'checkTime', 'ofFallbacks',
 ]
 /** Faults of links are missing, because they also concern the nodes that they do not name. */
 // biome-ignore format: as above

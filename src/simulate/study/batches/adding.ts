@@ -301,7 +301,7 @@ const whole = fields<TrialOrBatch>({
   orders: each(fields({ begun: plus, ended: plus, time: plus, longest: most, fewest: fewerReady })),
   // Trials with sampled traffic are not added up.
   survey: null,
-  simulatedBy: null,
+  simulatedBy: first,
 })
 
 /** Adds the fields of a later trial or batch to a batch, or to a new one. */

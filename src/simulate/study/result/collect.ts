@@ -32,8 +32,7 @@ import { eventsOfSample, sampledResult } from '../sampled/index.js'
 import { levelAt } from '../verdicts/continuation.js'
 import { formulaOn } from '../verdicts/exact-formula.js'
 import { hasPrecision } from '../verdicts/precision.js'
-import { verdictOn } from '../verdicts/verdicts.js'
-import { contradictionNotes } from './contradiction-notes.js'
+import { type JudgedWithGaps, verdictWithGaps } from '../verdicts/with-gaps.js'
 import { formulaCausesOf } from './formula-causes.js'
 import { withBatchesNamed, withLooksNamed } from './interval-names.js'
 import { notesOf } from './notes.js'
@@ -60,20 +59,40 @@ export interface StudyContext
 
 const LEVEL = 0.95
 
+const levelAtLook = ({ continued }: StudyContext, level: number): number =>
+  continued ? levelAt(level, continued.errorShare) : level
+
+type Sampled = Pick<StudyTrials, 'sample' | 'drawn'>
+
+export function studyIn(
+  plan: Plan,
+  trials: readonly TrialOrBatch[],
+  context: StudyContext,
+  sampled?: Sampled,
+): StudyTrials {
+  const { forced, firsts, trialsOnly } = context
+  return { ...sampled, plan, trials, forced, firsts, trialsOnly }
+}
+
+export const judgeTargets = (study: StudyTrials, context: StudyContext): JudgedWithGaps[] =>
+  study.plan.scenario.expectations.map(target =>
+    verdictWithGaps(study, { ...target, level: levelAtLook(context, target.level) }),
+  )
+
 /** Merges the trials of a study, in order of their numbers, into its result, and checks the expectations. */
 export function collect(
   plan: Plan,
   trials: readonly TrialOrBatch[],
   context: StudyContext,
-  sampled?: Pick<StudyTrials, 'sample' | 'drawn'>,
+  sampled?: Sampled,
+  judged: readonly JudgedWithGaps[] = judgeTargets(studyIn(plan, trials, context, sampled), context),
 ): RunResult {
-  const { forced, firsts, trialsOnly, continued } = context
-  const study: StudyTrials = { ...sampled, plan, trials, forced, firsts, trialsOnly }
-  const atLook = (level: number): number => (continued ? levelAt(level, continued.errorShare) : level)
+  const { continued } = context
+  const study = studyIn(plan, trials, context, sampled)
+  const atLook = (level: number): number => levelAtLook(context, level)
   const level = atLook(LEVEL)
   const { scenario } = plan
   const seen = trials.length > 0
-  const judged = scenario.expectations.map(target => verdictOn(study, { ...target, level: atLook(target.level) }))
   const expectations = judged.map(({ result }) => withShare(result, scenario.certainty))
   const findWorkloads = (which: (workload: Workload) => boolean): number[] =>
     scenario.workloads.flatMap((workload, w) => (which(workload) ? [w] : []))
@@ -142,8 +161,7 @@ export function collect(
     fingerprint: fingerprintOf(trials.map(t => t.fingerprints ?? t.fingerprint)),
     reproduce: reproductionCommand(context, trialCount(trials)),
   }
-  const noted = { ...result, notes: [...contradictionNotes(scenario, result), ...result.notes] }
-  const named = trials.length < result.trials.done ? withBatchesNamed(noted, trials.length) : noted
+  const named = trials.length < result.trials.done ? withBatchesNamed(result, trials.length) : result
   const levels = [LEVEL, ...scenario.expectations.map(target => target.level)]
   return continued ? withLooksNamed(named, new Map(levels.map(one => [atLook(one), one]))) : named
 }

@@ -6,8 +6,15 @@
 import { pow, sum } from '../../../base/numerics/index.js'
 import { formatDuration, formatRounded } from '../../../base/units/index.js'
 import { isAbout, type Note } from '../../../results/index.js'
-import { countedYear, type Expectation, failsOver, type Scenario, standbyOf } from '../../../scenario/index.js'
-import { AnalysisLimitError, componentImportances, Model, rateOfStops } from '../../../solve/model/index.js'
+import {
+  countedYear,
+  type Expectation,
+  failsOver,
+  type Measure,
+  type Scenario,
+  standbyOf,
+} from '../../../scenario/index.js'
+import { AnalysisLimitError, componentImportances, type Gap, Model, rateOfStops } from '../../../solve/model/index.js'
 import { inSeries, neededBy } from '../../../solve/model/outage-kinds/index.js'
 import { hasUnlikeLeaders } from '../../cluster/index.js'
 import { unavailability } from '../metrics/unavailability.js'
@@ -25,8 +32,29 @@ const MOST_WAITING_NODES = 30
 const LONGER_HORIZONS = [10, 100, 1000]
 const CLOSE_ENOUGH = 0.1
 
+/** A service whose downtime depends on a first leader. */
+interface StartEffect {
+  readonly note: Note
+  readonly service: number
+  /** The share of time that the long run adds. */
+  readonly added: number
+}
+
 /** One warning, for the first of these services whose downtime depends on a first leader. */
-export function firstLeaderNotes(study: StudyTrials, subjects: readonly string[]): Note[] {
+export const firstLeaderNotes = (study: StudyTrials, subjects: readonly string[]): Note[] =>
+  findStartEffect(study, subjects).map(({ note }) => note)
+
+export const firstLeaderGaps = (study: StudyTrials, { metric, subject }: Measure): Gap[] =>
+  findStartEffect(study, isAbout(metric, 'uptime') ? [subject] : []).map(({ service, added }) => ({
+    id: `${subject} first leader`,
+    service,
+    families: ['uptime'],
+    share: Math.max(0, added),
+    why: `${subject} does worse in the long run than with its first leader`,
+    remedy: 'write a longer `horizon`, or `failback: true` if you return to the first member',
+  }))
+
+function findStartEffect(study: StudyTrials, subjects: readonly string[]): StartEffect[] {
   const { scenario } = study.plan
   const { services, nodes, crews, spares, faults } = scenario
   if ((crews ?? spares) !== undefined && nodes.length > MOST_WAITING_NODES) return []
@@ -44,8 +72,8 @@ export function firstLeaderNotes(study: StudyTrials, subjects: readonly string[]
           : []
       if (standbys.length === 0) continue
       model ??= new Model(scenario, undefined, { maxNodes: MOST_DIAGRAM_NODES })
-      const note = noteOn(study, model, s, standbys)
-      if (note !== null) return [note]
+      const effect = effectOn(study, model, s, standbys)
+      if (effect !== null) return [effect]
     }
   } catch (error) {
     if (!(error instanceof AnalysisLimitError)) throw error
@@ -53,7 +81,7 @@ export function firstLeaderNotes(study: StudyTrials, subjects: readonly string[]
   return []
 }
 
-function noteOn(study: StudyTrials, model: Model, s: number, standbys: readonly number[]): Note | null {
+function effectOn(study: StudyTrials, model: Model, s: number, standbys: readonly number[]): StartEffect | null {
   const { scenario } = study.plan
   const { id } = scenario.services[s]
   const excessIn = (one: Model): number => sum(standbys.map(d => excessOf(one, d)))
@@ -81,7 +109,7 @@ function noteOn(study: StudyTrials, model: Model, s: number, standbys: readonly 
     `the start decides this figure: ${firstLeaderText(scenario, main)}. ` +
     `In the long run ${id} is down about ${formatRounded(longRun * year)} a year, ` +
     `against ${formatRounded(seen * year)} within this horizon${verdict}; ${remedy}`
-  return { code: 'R532', severity: 'warning', message, services: [id] }
+  return { note: { code: 'R532', severity: 'warning', message, services: [id] }, service: s, added: -excess }
 }
 
 function firstLeaderText({ services, nodes }: Scenario, s: number): string {

@@ -1,16 +1,13 @@
-/** Warnings where a run's requests meet something that real proxies or servers often do otherwise, and no key states it. */
-import { SECOND } from '../../../base/units/index.js'
 import type { Note } from '../../../results/index.js'
 import {
   balancerInUse,
   findOwnPolicy,
   growthOfEjections,
   type Scenario,
-  slowestWork,
   type Workload,
 } from '../../../scenario/index.js'
 import { talliesOf } from '../metrics/traffic.js'
-import { type StudyTrials, total } from '../run/study-trials.js'
+import type { StudyTrials } from '../run/study-trials.js'
 
 type LimitFinder = (study: StudyTrials, scenario: Scenario, workload: Workload) => string | null
 
@@ -20,21 +17,6 @@ const repeatedErrors: LimitFinder = ({ trials }, { services }, { service: s }) =
   const isOnAll = errors.length > 1 && errors.every(share => share > 0)
   if (!isOnAll || talliesOf(trials, s).every(({ repeated }) => repeated === 0)) return null
   return `the \`errors\` of ${id} are independent for each attempt, so its balancer's retries hide them; for requests that fail on every member, write a fault with \`errors\``
-}
-
-/**
- * By Little's law, the mean number of retries under way is their rate times their work. From a mean of one on, a limit
- * of three would refuse 6% of them (Erlang's B). During a fault, the attempts of one member are taken to fail.
- */
-const parallelRetries: LimitFinder = ({ plan }, scenario, workload) => {
-  const { id, balancer, members, pods, errors = [] } = scenario.services[workload.service]
-  if (workload.retries === 0 || workload.retryBudget !== undefined) return null
-  if (balancer === null || 'policy' in balancer.config || balancer.config.name !== 'envoy') return null
-  const hasFaults = plan.sources.some(({ services }) => services.includes(workload.service))
-  const failing =
-    Number(hasFaults) / (pods?.replicas ?? members.length) + total(errors, share => share) / members.length
-  if (workload.rate * failing * slowestWork(scenario, workload) < SECOND) return null
-  return `Envoy makes at most 3 retries at once by default (max_retries), which is not modelled; if it makes those to ${id}, more requests may fail`
 }
 
 const checksDuringStop: LimitFinder = (_, { services, restarts = [] }, { service: s }) => {
@@ -58,7 +40,7 @@ const forgottenState: LimitFinder = ({ plan }, { services }, { service: s }) => 
 /** One warning for each limit. The scenario has its balancers, which the plan of sampled traffic lacks. */
 export function limitNotes(study: StudyTrials, scenario: Scenario): Note[] {
   const balanced = scenario.workloads.filter(({ service }) => balancerInUse(scenario.services[service]) !== null)
-  return [repeatedErrors, parallelRetries, checksDuringStop, forgottenEjections, forgottenState]
+  return [repeatedErrors, checksDuringStop, forgottenEjections, forgottenState]
     .flatMap(find => balanced.flatMap(workload => find(study, scenario, workload) ?? []).slice(0, 1))
     .map(message => ({ code: 'R451', severity: 'warning', message }))
 }

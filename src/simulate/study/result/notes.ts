@@ -1,14 +1,7 @@
 import { formatDuration, inPercent } from '../../../base/units/index.js'
 import { isAbout, type Note, notesOnComparing, notesOnErrors } from '../../../results/index.js'
-import {
-  controllersOf,
-  notesOnHours,
-  notesOnProtocols,
-  notesOnProviders,
-  type Scenario,
-  type Service,
-} from '../../../scenario/index.js'
-import { notesOnUnmodelledFaults } from '../../../solve/model/index.js'
+import { controllersOf, notesOnHours, notesOnProtocols, type Scenario, type Service } from '../../../scenario/index.js'
+import { notesOnGaps, notesOnUnmodelledFaults } from '../../../solve/model/index.js'
 import type { ServiceSummary } from '../../tallies/index.js'
 import { trialCount } from '../estimates/batch.js'
 import * as estimates from '../estimates/index.js'
@@ -23,19 +16,18 @@ import type { VariedScenario } from '../run/variation.js'
 import { sampleNotes } from '../sampled/index.js'
 import { precisionNotes } from '../verdicts/precision.js'
 import type { JudgedExpectation } from '../verdicts/reasons.js'
-import { defaultNotes } from './default-notes.js'
 import { firstLeaderNotes } from './first-leader.js'
 import { firstEventNotes, forcingNotes } from './forcing-result.js'
 import { jitterNotes } from './jitter-notes.js'
+import { limitNotes } from './limit-notes.js'
 import { unrepairedNotes } from './paging-result.js'
 import { panicNotes } from './panic-notes.js'
 import { probeNotes } from './probe-notes.js'
 import { recoveryNotes } from './recovery-notes.js'
 import { requestNotes } from './request-notes.js'
 import { tailNotes } from './tail-notes.js'
-import { unansweredNotes } from './unanswered-notes.js'
 import { unseenNotes } from './unseen-notes.js'
-import { askedSubjects, capacityNotes, serviceTimeNotes } from './work-notes.js'
+import { askedSubjects, capacityNotes } from './work-notes.js'
 
 /** With fewer outages an interval is wide, and its own width uncertain. */
 const fewOutages = 30
@@ -56,7 +48,6 @@ export function notesOf(
 ): Note[] {
   const { scenario } = study.plan
   return [
-    ...unansweredNotes(study, judged),
     ...recoveryNotes(study),
     ...unrepairedNotes(study),
     ...tailNotes(study, level),
@@ -73,17 +64,20 @@ export function notesOf(
     ...panicNotes(study),
     ...jitterNotes(study),
     ...requestNotes(study, written),
-    ...capacityNotes(study, written, askedSubjects(written)),
-    ...serviceTimeNotes(written, judged),
-    ...defaultNotes(study, written),
+    ...capacityNotes(
+      study,
+      askedSubjects(written),
+      judged.length === 0 || judged.some(({ result }) => result.verdict === 'fail'),
+    ),
+    ...limitNotes(study, written),
     ...levelNote(scenario, level),
     ...fidelityNotes(study.plan, trialCount(study.trials)),
     ...leftOutNote(leftOut),
     ...notesOnHours(written),
     ...notesOnErrors(scenario),
-    ...notesOnProviders(scenario),
     ...notesOnProtocols(scenario),
     ...notesOnUnmodelledFaults(written),
+    ...notesOnGaps(written),
     ...notesOnComparing(scenario),
     ...(study.sample === undefined ? [] : sampleNotes(study.sample)),
   ]

@@ -229,7 +229,7 @@ function brokenOf(
 const ENOUGH_FAILOVERS = 25
 
 /** The failovers of a service in a microsecond; null if the trials had too few. */
-function countedFailoverRate({ trials }: StudyTrials, s: number): number | null {
+export function countedFailoverRate({ trials }: StudyTrials, s: number): number | null {
   const count = total(summariesOf(trials, s), summary => numberOf(failoversOf(summary)))
   return count < ENOUGH_FAILOVERS ? null : count / total(trials, trial => trial.measured)
 }

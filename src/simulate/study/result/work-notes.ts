@@ -1,7 +1,4 @@
-/** By default a member works on one request at a time, for a millisecond, and lets 100 wait. Each of these may be all that a figure shows. */
-import { mean } from '../../../base/distributions/index.js'
-import { MILLISECOND } from '../../../base/units/index.js'
-import { isAbout, type Note, needsRequests } from '../../../results/index.js'
+import { type Note, needsRequests } from '../../../results/index.js'
 import {
   BUSY_SHARE,
   DEFAULT_QUEUE,
@@ -14,31 +11,37 @@ import {
 } from '../../../scenario/index.js'
 import { talliesOf } from '../metrics/traffic.js'
 import { type StudyTrials, total } from '../run/study-trials.js'
-import type { JudgedExpectation } from '../verdicts/reasons.js'
 import { servicesReached } from './request-notes.js'
 
-/** An overload by the default `concurrency` fills any queue, so the queue is named only without that. */
-export function capacityNotes(study: StudyTrials, scenario: Scenario, subjects: readonly string[]): Note[] {
+/**
+ * An overload by the default `concurrency` fills any queue, so the queue is named only without that.
+ *
+ * @param namesQueue false where the verdicts already allow for another length
+ */
+export function capacityNotes(study: StudyTrials, subjects: readonly string[], namesQueue = true): Note[] {
+  const { scenario } = study.plan
   const reached = [...new Set(subjects.flatMap(subject => [...servicesReached(scenario, subject)]))]
   const notes = concurrencyNotes(study, scenario, reached)
-  return notes.length > 0 ? notes : queueNotes(study, scenario, reached)
+  return notes.length > 0 || !namesQueue ? notes : queueNotes(study, reached)
+}
+
+export function hasFilledDefaultQueue({ plan: { scenario }, trials }: StudyTrials, s: number): boolean {
+  const { id, members, queue } = scenario.services[s]
+  if (members.length === 0 || queue !== DEFAULT_QUEUE || isStated(scenario, id, 'queue')) return false
+  // A sample of the traffic has only the outcomes of requests.
+  return trials.some(
+    trial =>
+      trial.services[s].overflows !== undefined ||
+      trial.workloads.some(
+        ({ errors }, w) => scenario.workloads[w].service === s && errors.some(({ kind }) => kind === 'queue-full'),
+      ),
+  )
 }
 
 /** A short queue sheds load, and so can end a retry storm. A long one can outlast a short overload. */
-function queueNotes({ trials }: StudyTrials, scenario: Scenario, reached: readonly number[]): Note[] {
-  const { services, workloads } = scenario
-  // A sample of the traffic has only the outcomes of requests.
-  const hasFilled = (s: number): boolean =>
-    trials.some(
-      trial =>
-        trial.services[s].overflows !== undefined ||
-        trial.workloads.some(
-          ({ errors }, w) => workloads[w].service === s && errors.some(({ kind }) => kind === 'queue-full'),
-        ),
-    )
-  const [first, ...others] = reached
-    .filter(s => services[s].members.length > 0 && services[s].queue === DEFAULT_QUEUE)
-    .filter(s => !isStated(scenario, services[s].id, 'queue') && hasFilled(s))
+function queueNotes(study: StudyTrials, reached: readonly number[]): Note[] {
+  const { services } = study.plan.scenario
+  const [first, ...others] = reached.filter(s => hasFilledDefaultQueue(study, s))
   if (first === undefined) return []
   const also =
     others.length === 0 ? '' : `, as did that of ${services[others[0]].id}${others.length > 1 ? ' and others' : ''}`
@@ -97,28 +100,3 @@ export const askedSubjects = ({ expectations, workloads }: Scenario): string[] =
   expectations.length > 0
     ? expectations.filter(needsRequests).map(({ subject }) => subject)
     : workloads.flatMap(({ id, caller }) => (caller === undefined ? [id] : []))
-
-/** A latency that passes although nothing on its path states how long a request takes. */
-export function serviceTimeNotes(scenario: Scenario, judged: readonly JudgedExpectation[]): Note[] {
-  const { services, workloads } = scenario
-  const lacksTimes = (subject: string): boolean => {
-    const reached = servicesReached(scenario, subject)
-    const isPlain = (s: number): boolean => {
-      const { work, cache, redundancy, replication } = services[s]
-      return (work ?? cache ?? replication) === undefined && !isProtocol(redundancy)
-    }
-    const onPath = workloads.filter(({ id, caller }) => id === subject || reached.has(caller ?? -1))
-    return (
-      !isStated(scenario, subject, 'service') &&
-      [...reached].every(isPlain) &&
-      onPath.every(({ serviceTime, classes }) => mean(serviceTime) === MILLISECOND && classes === undefined)
-    )
-  }
-  const found = judged.find(
-    ({ result: { metric, subject, verdict } }) =>
-      verdict === 'pass' && isAbout(metric, 'latency') && lacksTimes(subject),
-  )
-  if (found === undefined) return []
-  const message = `${found.result.subject} states no \`service\`, so the work of a request takes 1ms by default, and its latency says little; write the service time of your requests`
-  return [{ code: 'R545', severity: 'warning', message }]
-}

@@ -19,6 +19,7 @@ import { needsSecondPass } from '../run/second-pass.js'
 import { type StudyTrials, total } from '../run/study-trials.js'
 import { USUAL_LEVEL } from './run-doubt.js'
 import { verdictOn } from './verdicts.js'
+import { verdictWithGaps } from './with-gaps.js'
 
 /** Work is counted in events, so that every machine gives the same result. This much takes ten seconds on two cores. */
 const WORK_OF_RUN = 6_000_000
@@ -73,7 +74,10 @@ export function needsTrials(study: StudyTrials, errorShare: number, most: number
   const left = most - trialCount(study.trials)
   return study.plan.scenario.expectations.some(written => {
     const target = { ...written, level: levelAt(written.level, errorShare) }
-    if (awaitsSecondPass(study.plan, target) || verdictOn(study, target).result.verdict !== 'unknown') return false
+    if (awaitsSecondPass(study.plan, target)) return false
+    const { verdict, withdrawn, moreTrials } = verdictWithGaps(study, target).result
+    if (verdict !== 'unknown') return false
+    if (withdrawn !== undefined) return moreTrials !== null && moreTrials <= left
     const { result, open } = verdictOn({ plan: study.plan, trials: study.trials, trialsOnly: study.trialsOnly }, target)
     // An estimate that happens to be near the threshold says little about the trials that are needed.
     const isOfChance = open === null && result.observed !== null && result.observed.value !== 0

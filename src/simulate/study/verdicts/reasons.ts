@@ -5,6 +5,7 @@ import {
   isAbout,
   isAboutData,
   isAboutFirstOutage,
+  type MetricBounds,
 } from '../../../results/index.js'
 import { backupAskedFor, type Expectation, hasPrimary, needsCounting } from '../../../scenario/index.js'
 import { whyLagIsNeeded } from '../../../solve/model/index.js'
@@ -21,6 +22,8 @@ export interface JudgedExpectation {
   readonly result: ExpectationResult
   /** The largest of the faults that leave the verdict open because the trials lack them; null if none does. */
   readonly open: MissedCause | null
+  /** The formula that decided, or else the interval with all its doubts; absent if the trials show too little. */
+  readonly bounds?: MetricBounds | undefined
 }
 
 export function withReasonOfMetric(

@@ -9,13 +9,15 @@ import {
   type TargetLimit,
   unplannedMark,
 } from '../../../results/index.js'
-import { type Expectation, hasUncertainFaults, missingPeriod } from '../../../scenario/index.js'
+import { type Expectation, hasUncertainFaults, missingPeriod, type Scenario } from '../../../scenario/index.js'
 import { metricNamed } from '../../../scenario/variants/index.js'
+import { gapsOf, openByGaps } from '../../../solve/model/index.js'
 import { trialCount } from '../estimates/batch.js'
 import { exactly } from '../estimates/index.js'
 import { measured } from '../metrics/metric-values.js'
 import type { StudyTrials } from '../run/study-trials.js'
 import { withoutMaintenanceFor } from '../run/unplanned.js'
+import { evidenceAmongFailed, uncountedFailuresOf } from './among-failed.js'
 import { estimateOf, evidenceOn, type RunEvidence, sideRunsFor } from './evidence.js'
 import { CERTAIN, type FormulaEvidence, formulaOn } from './exact-formula.js'
 import { decidedFromBelow } from './few-values.js'
@@ -26,6 +28,7 @@ import { trialsForRareFaults } from './trials-to-settle.js'
 /** The formulas of larger systems take seconds, so they are left out where the trials leave no question. */
 const FEW_NODES = 200
 
+/** The verdict of the model, which says whether more work could decide a target. `verdictWithGaps` has the last word. */
 export function verdictOn(study: StudyTrials, target: Expectation): JudgedExpectation {
   const isClear =
     !study.trialsOnly &&
@@ -33,12 +36,13 @@ export function verdictOn(study: StudyTrials, target: Expectation): JudgedExpect
     verdictOn({ ...study, trialsOnly: true }, { ...target, level: CERTAIN }).result.verdict !== 'unknown'
   const byFormula = isClear ? {} : formulaOn(study, target)
   const own = withoutMaintenanceFor(study, target)
-  const { result, open } = judgeTarget(own.study, own.measure, byFormula)
-  return { result: { ...result, ...unplannedMark(target) }, open }
+  const judged = judgeTarget(own.study, own.measure, byFormula)
+  return { ...judged, result: { ...judged.result, ...unplannedMark(target) } }
 }
 
 /** The verdict on a scenario without trials. */
 export function verdictByFormula(
+  scenario: Scenario,
   target: Expectation,
   formula: MetricBounds & { readonly value: number },
 ): ExpectationResult {
@@ -46,7 +50,9 @@ export function verdictByFormula(
   const decision = decide({ ...target, unit }, { formula })
   const context = { unit, trials: 0, why: 'the formula is too near the threshold', moreTrials: null }
   const result = judgedTarget(target, exactly(formula.value, target.level, 'exact'), decision, context)
-  return { ...result, formula: formula.value, ...unplannedMark(target) }
+  const open = decision.verdict === 'pass' ? openByGaps(scenario, target, formula, gapsOf(scenario, target)) : null
+  const withdrawal = open !== null && ({ verdict: 'unknown', withdrawn: 'pass', why: open.why } as const)
+  return { ...result, formula: formula.value, ...unplannedMark(target), ...withdrawal }
 }
 
 const TOO_NEAR = 'too near the threshold for the runs with forced failures; try --precision 1%'
@@ -56,7 +62,9 @@ const SELF_EXPLAINING = ['preset-limit', 'retry-storm', 'collapse', 'policy-memo
 
 function judgeTarget(study: StudyTrials, target: Expectation, byFormula: FormulaEvidence): JudgedExpectation {
   const limit = { ...target, unit: metricNamed(target.metric).unit }
-  const evidence = evidenceWithFewValues(study, target, limit)
+  const ofAnswers = (quantile: number): RunEvidence => evidenceWithFewValues(study, { ...target, quantile }, limit)
+  const failed = uncountedFailuresOf(study, target)
+  const evidence = failed === null ? ofAnswers(target.quantile) : evidenceAmongFailed(target, failed, ofAnswers)
   const decision = decide(limit, { ...evidence, ...byFormula })
   const isOpen = decision.verdict === 'unknown'
   const doubt = isOpen && !byFormula.isContradicted ? mainDoubt(study, target, evidence, decision) : undefined
@@ -76,7 +84,7 @@ function judgeTarget(study: StudyTrials, target: Expectation, byFormula: Formula
   }
   const blamed: Decision = doubt === undefined ? decision : { verdict: 'unknown', by: 'doubt', doubt }
   const plain = judgedTarget(target, observed, blamed, context)
-  const stored = observed && withStoredInterval(study, target, observed)
+  const stored = observed && failed === null ? withStoredInterval(study, target, observed) : null
   const result: ExpectationResult = {
     ...(stored === null ? plain : { ...judgedTarget(target, stored, blamed, context), exact: true }),
     moreTrials: plain.moreTrials,
@@ -85,7 +93,8 @@ function judgeTarget(study: StudyTrials, target: Expectation, byFormula: Formula
   }
   const found = { result, open: doubt?.cause ?? null }
   const hasReason = isForced || decision.by === 'formula' || SELF_EXPLAINING.includes(doubt?.kind ?? '')
-  return hasReason ? found : withReasonOfMetric(study, target, found)
+  const bounds = decision.by === 'formula' ? byFormula.formula : evidence.doubts.at(-1)
+  return { ...(hasReason ? found : withReasonOfMetric(study, target, found)), bounds }
 }
 
 /** A verdict shows what more trials would narrow. An open one also shows what the horizon cuts off, if that matters. */

@@ -19,7 +19,7 @@ import {
 } from '../../../scenario/index.js'
 import { hasSpareServices } from './needed.js'
 import { outageTest } from './outage-test.js'
-import { type Strike, strikesIn } from './strikes.js'
+import { type Strike, strikesIn, strikesOn } from './strikes.js'
 
 type Step = Pick<InstantStep, 'step'> & { readonly of: string }
 
@@ -29,46 +29,80 @@ interface Wait extends Step {
   readonly chance: number
   /** Present if the chance is a guess, because nothing says how often the struck member is the active one. */
   readonly isRough?: true
+  /** Present if the service stays up meanwhile. */
+  readonly isSpare?: true
 }
 
-/** With more strikes times members, the search would take longer than the answer is worth. */
+/** With more strikes times members, the search for the services that are down would take too long. */
 const MOST_WORK = 5_000_000
 
-/** @param countedRate the failovers of a service in a microsecond, or null if trials have not counted enough of them */
+/** The failovers of a service in a microsecond, or null if trials have not counted enough of them. */
+export type CountedRate = (s: number) => number | null
+
+interface StepQuestion {
+  readonly unplanned?: true | undefined
+  /** Further services that count as needed. */
+  readonly others?: readonly number[]
+  /** True to count also the return of a member that its service can do without, because it fails some requests. */
+  readonly ofRequests?: boolean
+  readonly countedRate?: CountedRate | undefined
+  /** Chooses among the steps, by their kinds and the names of their parts. */
+  counts?(step: InstantStep['step'], of: string): boolean
+}
+
+/** A step with the number of waits for it in a microsecond that counts. */
+type StepRate = Pick<InstantStep, 'step' | 'of' | 'isRough'> & { readonly rate: number }
+
+export function instantStepsOf(scenario: Scenario, s: number, question: StepQuestion): StepRate[] {
+  const { unplanned, others = [], ofRequests = false, countedRate, counts = () => true } = question
+  const { hours } = scenario.services[s]
+  const counted = hours === undefined ? scenario.horizon : openTimeUntil(hours, scenario.horizon)
+  const rateOf = ({ strike: { when, count, planned }, chance }: Wait): number => {
+    if (planned && unplanned) return 0
+    if (typeof when === 'number') return when * count * chance
+    const times = when.filter(time => time < scenario.horizon && (hours === undefined || isOpen(hours, time)))
+    return (times.length / counted) * count * chance
+  }
+  // Trials count failovers at all hours, and also those of maintenance.
+  const countsAll = hours === undefined && !unplanned
+  const waits = waitsFor(scenario, [s, ...others], (countsAll && countedRate) || (() => null)).filter(
+    wait => rateOf(wait) > 0 && (ofRequests || !wait.isSpare) && counts(wait.step, wait.of),
+  )
+  return [...new Set(waits.map(({ step }) => step))].map((step): StepRate => {
+    const own = waits.filter(wait => wait.step === step).sort((a, b) => rateOf(b) - rateOf(a))
+    // The parts that one strike takes down return at the same time.
+    const apart =
+      step === 'boot' || step === 'start' ? [...new Map(own.toReversed().map(one => [one.strike, one])).values()] : own
+    const of = [...new Set(own.map(wait => wait.of))]
+    return { step, of, rate: sum(apart.map(rateOf)), ...(own.some(wait => wait.isRough) && { isRough: true }) }
+  })
+}
+
 export function instantStepFields(
   scenario: Scenario,
   s: number,
-  countedRate: (s: number) => number | null = () => null,
+  countedRate?: CountedRate,
 ): { instantSteps?: InstantStep[] } {
-  const { id, hours } = scenario.services[s]
   const instantSteps = scenario.expectations.flatMap(target => {
-    const allowed = target.subject === id ? unavailabilityAllowedBy(target, yearCountedBy(scenario, target)) : null
+    const isOwn = target.subject === scenario.services[s].id
+    const allowed = isOwn ? unavailabilityAllowedBy(target, yearCountedBy(scenario, target)) : null
     if (!allowed) return []
-    const counted = hours === undefined ? scenario.horizon : openTimeUntil(hours, scenario.horizon)
-    const rateOf = ({ strike: { when, count, planned }, chance }: Wait): number => {
-      if (planned && target.unplanned) return 0
-      if (typeof when === 'number') return when * count * chance
-      const times = when.filter(time => time < scenario.horizon && (hours === undefined || isOpen(hours, time)))
-      return (times.length / counted) * count * chance
-    }
-    // Trials count failovers at all hours, and also those of maintenance.
-    const countsAll = hours === undefined && !target.unplanned
-    const waits = waitsFor(scenario, s, countsAll ? countedRate : () => null).filter(wait => rateOf(wait) > 0)
-    return [...new Set(waits.map(({ step }) => step))].map((step): InstantStep => {
-      const own = waits.filter(wait => wait.step === step).sort((a, b) => rateOf(b) - rateOf(a))
-      // The parts that one strike takes down return at the same time.
-      const apart = step === 'boot' || step === 'start' ? [...new Map(own.map(one => [one.strike, one])).values()] : own
-      const of = [...new Set(own.map(wait => wait.of))]
-      const wholeBudget = Math.round(allowed / sum(apart.map(rateOf)))
-      return { target: target.text, step, of, wholeBudget, ...(own.some(wait => wait.isRough) && { isRough: true }) }
-    })
+    return instantStepsOf(scenario, s, { unplanned: target.unplanned, countedRate }).map(
+      ({ step, of, rate, ...rough }): InstantStep => ({
+        target: target.text,
+        step,
+        of,
+        wholeBudget: Math.round(allowed / rate),
+        ...rough,
+      }),
+    )
   })
   return instantSteps.length === 0 ? {} : { instantSteps }
 }
 
-/** The waits of a service, and of all that it needs without a spare. A dependency counts by its share of the requests. */
-function waitsFor(scenario: Scenario, s: number, countedRate: (s: number) => number | null): Wait[] {
-  const weights = new Map([[s, 1]])
+/** The waits of some services, and of all that they need without a spare. A dependency counts by its share of the requests. */
+function waitsFor(scenario: Scenario, first: readonly number[], countedRate: CountedRate): Wait[] {
+  const weights = new Map(first.map(s => [s, 1]))
   for (const [n, weight] of weights) {
     const { of = [], dependsOn } = scenario.services[n]
     for (const member of hasSpareServices(scenario.services[n]) ? [] : of) weights.set(member, weight)
@@ -89,7 +123,7 @@ function withFailovers(
   scenario: Scenario,
   s: number,
   waits: readonly Wait[],
-  countedRate: (s: number) => number | null,
+  countedRate: CountedRate,
 ): readonly Wait[] {
   const service = scenario.services[s]
   const step = takeoverOf(scenario, service)
@@ -135,7 +169,10 @@ function ownWaits(scenario: Scenario): Wait[][] {
   // Without any of these, no node returns by a step of its own.
   const hasReturns = scenario.kubernetes !== undefined || strikes.some(({ returns }) => returns !== 'stated')
   if (!hasReturns && takeovers.every(step => step === null)) return waits
-  if (strikes.length * sum(placed.map(({ length }) => length + 1)) > MOST_WORK) return waits
+  if (strikes.length * sum(placed.map(({ length }) => length + 1)) > MOST_WORK) {
+    for (const n of services.keys()) waits[n] = waitsAtWorst(scenario, n, takeovers[n])
+    return waits
+  }
   const servicesDown = outageTest(scenario, [...services.keys()])
   for (const strike of strikes) {
     const struck = new Set(strike.nodes)
@@ -157,16 +194,30 @@ function ownWaits(scenario: Scenario): Wait[][] {
       const chance = down.get(n) || sharding !== undefined ? 1 : lost / members.length
       const step = down.get(n) ? returnOfMembers(n) : takeovers[n] && { step: takeovers[n], of: id }
       if (step) waits[n].push({ ...step, strike, chance })
+      const ofSpare = step || down.get(n) || of !== undefined ? undefined : returnOfMembers(n)
+      if (ofSpare) waits[n].push({ ...ofSpare, strike, chance, isSpare: true })
     }
   }
   return waits
+}
+
+/** A strike is taken to stop a pool if it leaves too few members, and any other service always. */
+function waitsAtWorst(scenario: Scenario, s: number, takeover: InstantStep['step'] | null): Wait[] {
+  const service = scenario.services[s]
+  const shape = shapeOf(service)
+  return strikesOn(scenario, s).flatMap(({ strike, lost }): Wait[] => {
+    const step = takeover ? { step: takeover, of: service.id } : lost.length > 0 && returnOf(scenario, lost[0], strike)
+    const isSpare = !takeover && shape.kind === 'pool' && memberCountOf(service) - lost.length >= shape.needs
+    return step ? [{ ...step, strike, chance: 1, isRough: true, ...(isSpare && { isSpare }) }] : []
+  })
 }
 
 /** The step by which a node returns, if it has no time. A pod has to start after any loss. */
 function returnOf(scenario: Scenario, n: number, { returns }: Strike): Step | undefined {
   const { group, boot, process, pod } = scenario.nodes[n]
   const lacksStart = (process === undefined || mean(process.start) === 0) && !isStated(scenario, group, 'start')
-  if (pod !== undefined || returns === 'start') return lacksStart ? { step: 'start', of: group } : undefined
+  const isStarted = returns === 'start' || (returns === 'supervisor' && Boolean(process?.supervisor))
+  if (pod !== undefined || isStarted) return lacksStart ? { step: 'start', of: group } : undefined
   const lacksBoot = returns === 'boot' && mean(boot) === 0 && !isStated(scenario, group, 'boot')
   return lacksBoot ? { step: 'boot', of: group } : undefined
 }
@@ -180,7 +231,10 @@ function takeoverOf(scenario: Scenario, service: Service): InstantStep['step'] |
       ? 'election'
       : null
   }
-  if (shape.kind === 'services') return service.replication === undefined ? 'takeover' : null
+  if (shape.kind === 'services') {
+    const areSideBySide = service.stateful === false || (service.ofFallbacks ?? service.nearest) === true
+    return service.replication === undefined && !areSideBySide ? 'takeover' : null
+  }
   if (shape.kind === 'pool') {
     if (service.stateful !== true || !hasBareMembers(service)) return null
     return isMajority(shape.needs, memberCountOf(service)) ? 'election' : 'takeover'

@@ -1,12 +1,14 @@
-/** Everything in a scenario that takes members away, with a rough rate. It serves hints, and no verdict. */
+/** Everything in a scenario that takes members away, with a rough rate. It bounds what a file leaves out, and gives no figure. */
 import { mean } from '../../../base/distributions/index.js'
-import { groupBy } from '../../../base/numerics/index.js'
+import { groupBy, sum } from '../../../base/numerics/index.js'
 import {
   type FailureMode,
   type Fault,
   leaderStruck,
   lengthOfRepair,
+  memberCountOf,
   natureOf,
+  nodesByMember,
   nodesStruck,
   type PodSet,
   rollingLimits,
@@ -20,8 +22,8 @@ export interface Strike {
   readonly nodes: readonly number[]
   /** A service that fails as a whole. */
   readonly service?: number
-  /** How the nodes return: by a boot, by a start of their processes, or after a time that the file states. */
-  readonly returns: 'boot' | 'start' | 'stated'
+  /** How the nodes return: by a boot, by a start of their processes, by that if they have a supervisor, or after a time that the file states. */
+  readonly returns: 'boot' | 'start' | 'supervisor' | 'stated'
   /** Occurrences per microsecond, or their times in a trial. */
   readonly when: number | readonly number[]
   /** The mean number of strikes like this one in each occurrence. */
@@ -41,8 +43,47 @@ export function strikesIn(scenario: Scenario): Strike[] {
   ]
 }
 
+const byPlace = new WeakMap<Scenario, ReadonlyMap<string, readonly { readonly strike: Strike }[]>>()
+
+/** The strikes on the members of a service, each with the nodes that it takes from them. */
+export function strikesOn(scenario: Scenario, s: number): { readonly strike: Strike; readonly lost: number[] }[] {
+  const { services, nodes } = scenario
+  if (!byPlace.has(scenario)) {
+    const places = strikesIn(scenario).flatMap(strike =>
+      [...strike.nodes.map(n => `node ${n}`), `service ${strike.service}`].map(place => ({ place, strike })),
+    )
+    byPlace.set(
+      scenario,
+      groupBy(places, ({ place }) => place),
+    )
+  }
+  const at = (place: string): Strike[] => (byPlace.get(scenario)!.get(place) ?? []).map(({ strike }) => strike)
+  const found = new Map(
+    (services[s].of ?? []).flatMap(member => at(`service ${member}`)).map(strike => [strike, [] as number[]]),
+  )
+  for (const n of nodesByMember(services, s)
+    .flat()
+    .filter(n => !nodes[n].pod?.vacant)) {
+    for (const strike of new Set([...at(`node ${n}`), ...at(`node ${nodes[n].pod?.home}`)])) {
+      if (!found.has(strike)) found.set(strike, [])
+      found.get(strike)!.push(n)
+    }
+  }
+  return [...found].map(([strike, lost]) => ({ strike, lost }))
+}
+
+/** How often a member of a service is lost, in a microsecond, as the mean of its members. */
+export function rateOfStrikesOn(scenario: Scenario, s: number): number {
+  const { horizon, services } = scenario
+  const rates = strikesOn(scenario, s).map(({ strike: { when, count }, lost }) => {
+    const rate = typeof when === 'number' ? when : when.filter(time => time < horizon).length / horizon
+    return rate * count * Math.max(1, lost.length)
+  })
+  return sum(rates) / Math.max(1, memberCountOf(services[s]))
+}
+
 const returnAfter = (kind: string): Strike['returns'] =>
-  kind === 'power' ? 'boot' : kind === 'kill-process' ? 'start' : 'stated'
+  kind === 'power' ? 'boot' : kind === 'kill-process' ? 'supervisor' : 'stated'
 
 function ofParts(scenario: Scenario): Strike[] {
   const { nodes, domains } = scenario

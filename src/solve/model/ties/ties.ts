@@ -61,6 +61,7 @@ const lengthenings: { readonly [Key in keyof Service]-?: Lengthening | null } = 
   backup: null,
   // These concern only requests.
   balancer: null,
+  checkTime: null,
   concurrency: null,
   slots: null,
   queue: null,

@@ -1,8 +1,3 @@
-/**
- * No fault of a passing file is without effect on a target that it strikes. A crash shows which services need a group
- * of nodes. Any other fault that makes the whole group useless for good must then fail their targets, or leave them open.
- */
-import { faultsThatCannotAct } from '../../../../src/scenario/index.js'
 import { diceOf } from '../dice.js'
 import { load } from '../subject.js'
 
@@ -84,12 +79,6 @@ export async function faultsAct(subject, chosen?: string): Promise<string[] | nu
   }
 
   /** The services that pass with a fault, and that no doubt about it keeps open. */
-  async function passingWith(file): Promise<string[]> {
-    const { scenario } = load(file)
-    const open = faultsThatCannotAct(scenario).flatMap(({ services }) => services.map(s => scenario.services[s].id))
-    return (await judged(file, 'pass')).filter(name => !open.includes(name))
-  }
-
   const group = chosen ?? diceOf(subject.file.name, 0).pick(...Object.keys(calm.nodes))
   const members = Array.from({ length: calm.nodes[group].count ?? 1 }, (_, i) => `${group}-${i + 1}`)
   const comparisons = [[{ crash: group }, likeCrash(calm, group)]]
@@ -101,7 +90,7 @@ export async function faultsAct(subject, chosen?: string): Promise<string[] | nu
     findings ??= []
     for (const [effect, isFatalTo] of others) {
       const file = fileWith(effect)
-      const wrong = (await passingWith(file)).find(name => struck.includes(name) && isFatalTo(calm.services[name]))
+      const wrong = (await judged(file, 'pass')).find(name => struck.includes(name) && isFatalTo(calm.services[name]))
       if (wrong)
         findings.push(`${wrong} needs ${group}, and passes with ${JSON.stringify(effect)}: ${JSON.stringify(file)}`)
     }
