@@ -100,8 +100,8 @@ export function adviceOf(
     ...advisedChange(piece),
     meets: piece.judged.meets && unchecked.length === 0 && doubts.get(piece) === '',
   })
-  const why =
-    steps.length > 0 ? ([...doubts.values()].find(Boolean) ?? '') : whyNoChange(causes, found, 'of the downtime')
+  const doubt = pieces.some(piece => ticked(piece).meets) ? undefined : [...doubts.values()].find(Boolean)
+  const why = steps.length > 0 ? (doubt ?? '') : whyNoChange(causes, found, 'of the downtime')
   return {
     ...noAdvice(target, why, before),
     steps: steps.map(ticked),

@@ -48,9 +48,10 @@ describe('--save-advice', () => {
 })
 
 describe('a comparison', () => {
-  it('warns of bare members of a service that holds data', async () => {
-    const { notes } = await folder({ 'shop.yaml': SHOP }).json('compare shop.yaml')
-    expect(notes.find(({ code }) => code === 'R543').message).toContain('members in bare take over')
+  it('calls bare members of a service that holds data best only if a failover could not undo their gain', async () => {
+    const bestOf = async text => (await folder({ 'shop.yaml': text }).json('compare shop.yaml')).best
+    expect(await bestOf(SHOP)).toBe('bare')
+    expect(await bestOf(SHOP.replace('repair: 30m', 'repair: 1m'))).toBe(null)
   })
 
   it('has the price of pods', async () => {
