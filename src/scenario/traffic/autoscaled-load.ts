@@ -3,6 +3,7 @@ import { coefficientOfVariation } from '../../base/distributions/index.js'
 import { sum } from '../../base/numerics/index.js'
 import type { Scenario, Workload } from '../scenario.js'
 import { isAutoscaled } from '../services/controllers.js'
+import { whyFaultsMoveLoad } from './autoscaled-faults.js'
 import { calledBy, timeAt } from './fallbacks.js'
 
 /** The time for which one request of workload `w` occupies all slots of a pod of a set, with all its calls. */
@@ -44,7 +45,9 @@ function whyUnforeseen(scenario: Scenario, set: number): string | null {
     leading.some(({ hedge }) => hedge !== undefined)
   )
     return 'measures a load that depends on caches, fallbacks or parallel calls'
-  return isNoisy(scenario, set, asking) ? 'has so few requests in a period that chance moves it' : null
+  if (isNoisy(scenario, set, asking)) return 'has so few requests in a period that chance moves it'
+  const work = workloads.map((_, w) => busySlotsPerRequest(scenario, set, w))
+  return whyFaultsMoveLoad(scenario, set, work)
 }
 
 /**

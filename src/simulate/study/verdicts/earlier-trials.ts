@@ -7,7 +7,8 @@ export function gapsOfEarlierTrials({ plan: { scenario }, trials }: StudyTrials)
   const version = trials.find(({ simulatedBy = '' }) => /^[01]\./.test(simulatedBy))?.simulatedBy
   if (version === undefined) return []
   const { services, nodes, faults } = scenario
-  const stalls = nodes.some(({ disk }) => disk.stallEvery !== null) || faults.some(({ effect }) => effect.kind === 'disk-stall')
+  const stalls =
+    nodes.some(({ disk }) => disk.stallEvery !== null) || faults.some(({ effect }) => effect.kind === 'disk-stall')
   const gap = (service: number | null, lacking: string, families = OF_FAILURES): Gap => ({
     id: `${service} earlier trials`,
     service,
