@@ -107,6 +107,6 @@ export function refuseUnsampled({ file, scenario }: RunnableFile, environment: E
   throw usageError(
     environment,
     `${file}: --traffic sampled does not support ${refused.of}: ${refused.why}`,
-    exceedsEventLimit(scenario) ? describeShortRun(scenario, refused.of) : '--traffic full simulates every request',
+    exceedsEventLimit(scenario) ? describeShortRun(scenario) : '--traffic full simulates every request',
   )
 }

@@ -236,7 +236,7 @@ function refuseUnsampled(scenario: Scenario, written: Located<unknown>, reading:
   if (first === undefined) return
   report(reading, 'S230', written.place, say`sampled traffic does not support ${first.of}: ${words(first.why)}`, {
     help: (exceedsEventLimit(scenario)
-      ? ['leave out `traffic`; there are too many requests to simulate each', ...describeShortRun(scenario, first.of)]
+      ? ['leave out `traffic`; there are too many requests to simulate each', ...describeShortRun(scenario)]
       : ['write `traffic: full` or leave out the key to simulate every request']
     ).map(line => words(line.trim())),
   })

@@ -1,9 +1,15 @@
 /** The way to an answer where the requests of a long horizon can be neither simulated nor sampled. */
 import { mean } from '../../base/distributions/index.js'
-import { sum } from '../../base/numerics/index.js'
-import { formatDuration, grouped, MINUTE, SECOND } from '../../base/units/index.js'
+import { groupBy, sum } from '../../base/numerics/index.js'
+import { formatDuration, grouped, inPercent, MINUTE, SECOND } from '../../base/units/index.js'
 import { withMetric } from '../../results/index.js'
-import type { Scenario } from '../scenario.js'
+import { rateOf, type Timetable } from '../faults/calendar.js'
+import { repairSteps } from '../faults/fault-kinds.js'
+import { timetablesOf } from '../faults/operations.js'
+import { nodesInside } from '../resolve/domain-nodes.js'
+import type { FailureMode, Fault, Scenario } from '../scenario.js'
+import { machinesRunning } from '../services/needed-links.js'
+import { servicesBehind } from '../services/nesting.js'
 import { calledBy } from './fallbacks.js'
 import { peakFactor } from './retries.js'
 
@@ -23,77 +29,103 @@ const USUAL_LENGTH = 10 * MINUTE
 /** The share of the limit that the run is planned to use. The rest is for retries and health checks. */
 const SHARE_OF_LIMIT = 1 / 8
 
-/** Lines for a scenario file that simulate one crash, and what their result stands for. */
-export interface ShortRun {
-  readonly lines: readonly string[]
-  /** The group of the node that crashes, and the failures of all its nodes in 30 days. */
-  readonly group: string
-  readonly failuresPerMonth: number
-  /** The other groups that requests need, and that fail. */
-  readonly others: readonly string[]
-}
-
 const MONTH = 30 * 24 * 60 * MINUTE
 
-/**
- * Crashes a node of the group that fails most often, among those that requests need. Null if there is no such node.
- *
- * @param obstacle the id of the workload that cannot be sampled. Its own service comes first.
- */
-export function shortRunOf(scenario: Scenario, obstacle: string): ShortRun | null {
-  const { workloads, services, nodes, kubernetes, limits } = scenario
-  const hostsOf = (s: number): readonly number[] =>
-    kubernetes?.sets[services[s].pods?.set ?? -1]?.hosts ?? services[s].members
-  const rateOf = (n: number): number => sum(nodes[n].failures.map(({ lifetime }) => MONTH / mean(lifetime)))
-  const rateOfGroup = new Map<string, number>()
-  for (const [n, { group }] of nodes.entries()) rateOfGroup.set(group, (rateOfGroup.get(group) ?? 0) + rateOf(n))
-  const own = workloads.filter(({ id }) => id === obstacle).flatMap(({ service }) => hostsOf(service))
-  const needed = workloads.flatMap(({ service }) => calledBy(scenario, service).flatMap(hostsOf))
-  const candidates = (own.some(n => rateOf(n) > 0) ? own : needed).map(n => nodes[n])
-  if (candidates.length === 0) return null
-  const { id, group } = candidates.reduce((most, node) =>
-    rateOfGroup.get(node.group)! > rateOfGroup.get(most.group)! ? node : most,
+/** Failures that are alike, such as the hangs of all nodes of a group. */
+interface FailureKind {
+  readonly name: string
+  /** The keys of a fault with its effect; null if the file has them under that name. */
+  readonly effect: string | null
+  readonly perMonth: number
+  readonly meanLength: number
+}
+
+/** A short run for each kind of failure and each operation, and how to scale them to a month. */
+export function describeShortRun(scenario: Scenario): string[] {
+  const kinds = [...failuresOfParts(scenario), ...scenario.faults.map(fault => kindOfFault(scenario, fault))].filter(
+    ({ perMonth }) => perMonth > 0,
   )
-  const affordable = (SHARE_OF_LIMIT * limits.eventsPerTrial) / (leastEventRate(scenario) * peakFactor(scenario))
+  const operations = timetablesOf(scenario).filter(({ times }) => times.length > 0)
+  if (kinds.length + operations.length === 0) return ['use a `horizon` of minutes, with a scripted fault']
+  const affordable =
+    (SHARE_OF_LIMIT * scenario.limits.eventsPerTrial) / (leastEventRate(scenario) * peakFactor(scenario))
   const tenth = Math.max(1, Number((Math.min(USUAL_LENGTH, affordable) / 10).toPrecision(1)))
-  const tenths = (count: number): string => formatDuration(count * tenth)
+  const start = `at: ${formatDuration(tenth)}`
+  return [
+    'simulate each kind of failure in a short run of its own. Leave out `expect`, `faults` and `operations`, and write:',
+    `  horizon: ${formatDuration(10 * tenth)}`,
+    '  trials: 3',
+    'Add one of these at a time, and multiply the failed requests of a trial:',
+    ...kinds.flatMap(kind => describeKind(kind, start, 5 * tenth)),
+    ...operations.map(
+      one =>
+        `For the operation \`${one.id}\`, keep it with only \`${start}\` as its time, and multiply by ${rounded(timesPerMonth(scenario, one))}.`,
+    ),
+    `Compare the sum with the error budget${describeBudget(scenario)} for 30 days.`,
+  ]
+}
+
+const rounded = (factor: number): string => String(Number(factor.toPrecision(2)))
+
+function describeKind({ name, effect, perMonth, meanLength }: FailureKind, start: string, longest: number): string[] {
+  const length = Math.min(longest, Number(meanLength.toPrecision(2)))
+  const timing = length > 0 ? `${start}, for: ${formatDuration(length)}` : start
+  const whole = (perMonth * Math.min(MONTH, meanLength)) / longest
+  const factors = `multiply by ${rounded(perMonth)}${meanLength > longest ? `, or by ${rounded(whole)} if requests fail until it ends` : ''}`
+  if (effect === null) return [`For the fault \`${name}\`, keep its effect with only \`${timing}\`, and ${factors}.`]
+  return [`For \`${name}\`, ${factors}:`, `  faults: { once: { ${timing}, ${effect} } }`]
+}
+
+/** The failure modes of the nodes that requests need, and of their domains. The first part of a kind stands for all. */
+function failuresOfParts(scenario: Scenario): FailureKind[] {
+  const { workloads, services, nodes, domains, kubernetes } = scenario
+  const called = workloads.flatMap(({ service }) => calledBy(scenario, service))
+  const machines = servicesBehind(services, called).flatMap(s => machinesRunning(scenario, s))
+  const needed = new Set([...machines, ...(kubernetes?.controlPlane?.nodes ?? [])])
+  const inside = nodesInside(scenario)
+  const parts = [
+    ...nodes.filter(({ pod }, n) => needed.has(n) && !pod?.vacant).map(node => ({ ...node, isNode: true })),
+    // Domains differ in what stands in them, so each is a kind of its own.
+    ...domains
+      .filter((_, d) => inside[d].some(n => needed.has(n)) || workloads.some(({ domain }) => domain === d))
+      .map(domain => ({ ...domain, group: domain.id, isNode: false })),
+  ]
+  const all = parts.flatMap(({ id, group, failures, isNode }) =>
+    failures.map(mode => ({
+      name: `${group}/${mode.name}`,
+      effect: effectOfMode(mode, id, isNode),
+      perMonth: MONTH / mean(mode.lifetime),
+      meanLength: sum(repairSteps({ duration: mode.repair.repair, repair: mode.repair }).map(mean)),
+    })),
+  )
+  return [...groupBy(all, ({ name }) => name).values()].map(alike => ({
+    ...alike[0],
+    perMonth: sum(alike.map(({ perMonth }) => perMonth)),
+  }))
+}
+
+function effectOfMode({ effect, factor, erases }: FailureMode, id: string, isNode: boolean): string {
+  if (erases) return `erase: ${id}`
+  if (effect === 'slow') return `slow: ${id}, factor: ${factor}`
+  if (isNode && effect === 'network') return `partition: [${id}]`
+  return `${isNode && effect === 'power' ? 'crash' : effect}: ${id}`
+}
+
+function kindOfFault(scenario: Scenario, { id, when, duration, effect, probability = 1 }: Fault): FailureKind {
+  // The outages of a provider are not among the faults of the file.
+  const isOfProvider = effect.kind === 'errors' && scenario.services[effect.service].provider !== undefined
   return {
-    lines: [
-      `horizon: ${tenths(10)}`,
-      'trials: 3',
-      `faults: { one-crash: { at: ${tenths(1)}, for: ${tenths(5)}, crash: ${id} } }`,
-    ],
-    group,
-    failuresPerMonth: rateOfGroup.get(group)!,
-    others: [...new Set(needed.filter(n => rateOf(n) > 0).map(n => nodes[n].group))].filter(other => other !== group),
+    name: id,
+    effect: isOfProvider
+      ? `errors: { service: ${scenario.services[effect.service].id}, share: ${inPercent(effect.share, 3)}% }`
+      : null,
+    perMonth: probability * (when.kind === 'at' ? timesPerMonth(scenario, when) : MONTH / mean(when.law)),
+    meanLength: mean(duration),
   }
 }
 
-const MOST_NAMED = 4
-
-/** The same as advice, with a line of text before and after the lines of the file. */
-export function describeShortRun(scenario: Scenario, obstacle: string): string[] {
-  const run = shortRunOf(scenario, obstacle)
-  if (run === null) return ['use a `horizon` of minutes, with a scripted fault']
-  const { lines, group, failuresPerMonth, others } = run
-  const often = Number(failuresPerMonth.toPrecision(2))
-  const named = others.slice(0, MOST_NAMED).map(other => `\`${other}\``)
-  const scaling = [
-    `Nodes of \`${group}\` fail ${often} times a month. Multiply the failed requests of a trial by that.`,
-    'If requests fail until the node is back, also multiply by its MTTR over `for`.',
-    ...(others.length === 0
-      ? []
-      : [
-          `Do the same for ${named.join(', ')}${others.length > MOST_NAMED ? ' and the other groups' : ''}, which may cost far more.`,
-        ]),
-    `Add those of other faults, and compare the sum with the error budget${describeBudget(scenario)}.`,
-  ]
-  return [
-    'simulate one fault in a short run. Leave out `expect`, and write:',
-    ...lines.map(line => `  ${line}`),
-    ...(failuresPerMonth > 0 ? scaling : []),
-  ]
-}
+const timesPerMonth = ({ horizon }: Scenario, { times, recurs }: Timetable): number =>
+  MONTH * (recurs === undefined ? times.length / horizon : rateOf(recurs))
 
 function describeBudget({ expectations, workloads }: Scenario): string {
   const [target] = withMetric(expectations, 'request-availability')

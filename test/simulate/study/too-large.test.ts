@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import { loadScenario, unsampled } from '../../../src/scenario/index.js'
+import { describeShortRun, loadScenario, unsampled } from '../../../src/scenario/index.js'
 import { folder } from '../../support/comparing.js'
+import { scenarioOf } from '../../support/durability.js'
+import { studyOf } from '../../support/studies.js'
 
 /** A trial has 3,600 requests with four events each. */
 const shop = ({
@@ -93,7 +95,46 @@ it.each(REFUSED)('what a refusal offers is not refused in turn: %s, %s', async (
   const result = await folder({ 'a.yaml': short }).json('run a.yaml')
   expect(result.workloads[0].failed).toBeGreaterThan(0)
   // Three nodes each fail every 60 days.
-  expect(err.replace(/\s+/g, ' ')).toContain('Nodes of `web` fail 1.5 times a month.')
+  expect(err.replace(/\s+/g, ' ')).toContain('For `web/crash`, multiply by 1.5,')
+})
+
+const STICKY = `nodes:
+  tomcat:
+    count: 6
+    failures: { crash: { mtbf: 90d, mttr: 10m }, hang: { mtbf: 7d, mttr: 15m, effect: hang-process } }
+services:
+  portal: { on: tomcat, concurrency: 200, balancer: { sticky: true, health-check: { haproxy: {}, connect-only: true } } }
+workload: { users: { to: portal, arrivals: 30/s, service: 50ms, timeout: 30s } }`
+
+it('the short run of a hang gives the failed requests of a month', async () => {
+  const recipe = describeShortRun(scenarioOf(`horizon: 30d\n${STICKY}`))
+  const at = recipe.findIndex(line => line.includes('tomcat/hang'))
+  const [, factor] = /or by (\d+)/.exec(recipe[at])
+  const { workloads } = await studyOf([STICKY, ...[1, 2, at + 1].map(i => recipe[i].trim())].join('\n'))
+  // Each server hangs for 15 minutes in 7 days, and its users stay with it.
+  const byHand = (15 / (7 * 24 * 60)) * 30 * 30 * 86_400
+  expect(((workloads[0].failed / 3) * Number(factor)) / byHand).toBeCloseTo(1, 1)
+})
+
+it('a recipe has each kind of failure, and its faults can be read', () => {
+  const system = `zones: { a: { failures: { power: { mtbf: 1y, mttr: 1h }, uplink: { mtbf: 1y, mttr: 1m, effect: network } } } }
+nodes:
+  web: { count: 2, in: a, failures: { gc: { mtbf: 1d, mttr: 2s, effect: pause }, hot: { mtbf: 30d, mttr: 1h, effect: slow, factor: 3 } } }
+  data: { mtbf: 60d, mttr: 1h }
+  unused: { mtbf: 1d, mttr: 1h }
+services: { shop: { on: web, depends-on: [db, pay] }, db: { on: data }, pay: { availability: 99.9% } }
+workload: { users: { to: shop, arrivals: 100/s } }`
+  const scheduled = `faults: { push: { at: 1h, every: 1d, probability: 10%, for: 1m, errors: { service: shop, share: 5% } } }
+operations: { deploy: { at: 1h, every: 2d, service: shop, restart: {} } }`
+  const recipe = describeShortRun(scenarioOf(`horizon: 30d\n${system}\n${scheduled}`))
+  const faults = recipe.filter(line => line.startsWith('  faults:'))
+  const kinds = faults.map(
+    line => scenarioOf(`${system}\n${line.trim()}`).faults.find(({ id }) => id === 'once').effect.kind,
+  )
+  expect(kinds).toEqual(['pause', 'slow', 'crash', 'power', 'network', 'errors'])
+  expect(recipe).toContain('For `web/gc`, multiply by 60:')
+  expect(recipe).toContainEqual(expect.stringMatching(/`push`.*`at: 1m, for: 1m`.* by 3\.$/))
+  expect(recipe).toContainEqual(expect.stringMatching(/`deploy`.* by 15\.$/))
 })
 
 it.each([

@@ -114,6 +114,6 @@ export function withOffers(
     obstacle !== undefined && 2 * leastEventRate(scenario) * scenario.horizon > scenario.limits.eventsPerTrial
   const reason = obstacle && `the requests of ${obstacle.of} cannot be sampled, because ${obstacle.why}`
   const slow = [error.fields['slow'], reason, ...flags].filter(Boolean).join('; ')
-  const help = isOfRequests && { help: describeShortRun(scenario, obstacle.of).join('\n') }
+  const help = isOfRequests && { help: describeShortRun(scenario).join('\n') }
   return new KernelLimitError(error.limit, error.message, { ...error.fields, slow, ...help })
 }
