@@ -1,6 +1,7 @@
 /** The HorizontalPodAutoscaler. Its metric is the busy share of the pods' concurrency in the last period. */
 import { type Autoscaler, concurrencyOf } from '../../../scenario/index.js'
 import { memberOn, servicesOn } from '../fleet/placement.js'
+import { faultBehindLoad } from '../traffic/symptoms.js'
 import type { World } from '../world/world.js'
 import { beginRest, endRest, expectBusyShare } from './expected-load.js'
 import { changeSet } from './orders.js'
@@ -56,7 +57,16 @@ export function autoscale(world: World, set: SetState): void {
     most: Math.max(most, replicas),
   }
   if (world.trace.story) world.trace.record(now, 'story', id, 'managed', { said: `is scaled to ${replicas}` })
+  const fault = replicas > set.replicas ? faultBehindStep(world, slots) : null
   changeSet(world, set, plan.firstCause.kubernetes + clusterOf(world).orders.length + set.index, { replicas })
+  // New pods inherit this cause, and so do the requests that fail while they start.
+  if (fault !== null) set.cause = fault
+}
+
+/** The fault to which the autoscaler reacts by adding pods; null if the load has risen by itself. */
+function faultBehindStep(world: World, [{ node }]: readonly Pod[]): number | null {
+  const faults = servicesOn(world, node).map(s => faultBehindLoad(world, s))
+  return faults.find(fault => fault !== null) ?? null
 }
 
 /** Records a recommendation. Returns the highest of the window, as far as one decision may go. */

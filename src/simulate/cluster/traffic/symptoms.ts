@@ -15,7 +15,7 @@ import {
 } from '../../../scenario/index.js'
 import type { ChargeSets } from '../../tallies/index.js'
 import { nodesOf } from '../fleet/placement.js'
-import type { ServiceIndex, WorkloadIndex } from '../world/indices.js'
+import type { ServiceIndex, SourceIndex, WorkloadIndex } from '../world/indices.js'
 import type { Plan } from '../world/plan.js'
 import type { World } from '../world/world.js'
 import { causesOfOutage } from './failover-causes.js'
@@ -138,6 +138,18 @@ function faultsNear(world: World, s: ServiceIndex): ChargeSets | null {
     }
   }
   return null
+}
+
+/** The nearest fault that can explain why service `s` is busier than before; null if there is none. */
+export function faultBehindLoad(world: World, s: ServiceIndex): SourceIndex | null {
+  const { linked } = surroundings(world.plan, s)
+  const suspects = [
+    faultsAddingLoad(world, s),
+    ...linked.map(other => presentFaults(world, other)),
+    ...linked.map(other => recentFaults(world, other)),
+  ]
+  const causes = suspects.flatMap(sets => sets?.flat() ?? []).map(({ cause }) => cause)
+  return causes.find(cause => cause < world.plan.sources.length) ?? null
 }
 
 /**
