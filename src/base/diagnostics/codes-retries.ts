@@ -92,7 +92,7 @@ export const retryNotePages: readonly CodePage[] = [
     'R450',
     'doubt',
     'failures that had not ended',
-    'Requests still failed because of a fault when trials ended. A lost cache can keep its database overloaded for ever, so the share of failed requests may grow with the `horizon`. No target passes on such a figure unless it would also hold with a longer one. Use a longer horizon to see whether the system recovers.',
+    'Requests still failed because of a fault when trials ended. A lost cache can keep its database overloaded for ever, so the share of failed requests may grow with the `horizon`. No target passes on such a figure unless it would also hold with a longer one. Use a longer horizon to see whether the system recovers. With sampled traffic, the simulation of a change may also have stopped at its limit, long before the end of its trial. A higher `requests` under `traffic` follows it further.',
   ),
   warningPage(
     'R451',

@@ -1,4 +1,5 @@
 import { displayWidth } from './display-width.js'
+import { mergeEqualWarnings } from './equal-warnings.js'
 import { escapeControls } from './escape.js'
 import { codeFrame, type Mark, type PaintRole } from './frame.js'
 import { plain } from './phrase.js'
@@ -20,9 +21,10 @@ export interface ProblemTextOptions {
 
 /**
  * Problems in the layout of rustc: header, place, code frame with carets, help. The text ends with a line break unless
- * it is empty.
+ * it is empty. Equal warnings are printed once.
  */
-export function renderText(problems: readonly Problem[], options: ProblemTextOptions = {}): string {
+export function renderText(all: readonly Problem[], options: ProblemTextOptions = {}): string {
+  const problems = mergeEqualWarnings(all)
   const limit = options.limit ?? 20
   const blocks = problems.slice(0, limit).map(p => block(p, options).join('\n') + '\n')
   if (problems.length > limit) blocks.push(`…and ${problems.length - limit} more\n`)

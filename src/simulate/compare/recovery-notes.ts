@@ -11,6 +11,9 @@ export function noteUnrecovered({ runs }: ComparisonDesign, tallies: ReadonlyMap
     return study !== undefined && unrecoveredWorkload(study) !== null ? [name] : []
   })
   if (names.length === 0) return []
-  const message = `with ${some(names)}, the failures never ended, so their share depends on the horizon`
+  const isSampled = [...tallies.values()].some(({ study }) => study?.sample !== undefined)
+  const message = isSampled
+    ? `with ${some(names)}, the sample did not see the failures end, so their share may depend on the horizon`
+    : `with ${some(names)}, the failures never ended, so their share depends on the horizon`
   return [{ code: 'R450', severity: 'warning', message }]
 }

@@ -203,3 +203,24 @@ describe('lines of a file', () => {
     expect(spanIn(source, 5, 6)).toMatchObject({ line: 3, column: 1 })
   })
 })
+
+describe('equal warnings', () => {
+  const occurs = (name: string, count = 5, severity: Problem['severity'] = 'warning') =>
+    problem('S341', severity, say`operation ${name} occurs ${words(`${count} times`)}`)
+  const headersOf = (problems: Problem[]) => renderText(problems).match(/\[S341\]/g)
+
+  it('are printed once, with the names of the others', () => {
+    expect(renderText([occurs('a'), occurs('b', 4), occurs('c'), occurs('d')]).split('\n')).toEqual([
+      'warning[S341]: operation `a` occurs 5 times',
+      '  = help: the same holds for `c` and `d`',
+      '',
+      'warning[S341]: operation `b` occurs 4 times',
+      '',
+    ])
+  })
+
+  it('keep their places if they have the same name, and so do errors', () => {
+    expect(headersOf([occurs('a'), occurs('a')])).toHaveLength(2)
+    expect(headersOf([occurs('a', 5, 'error'), occurs('b', 5, 'error')])).toHaveLength(2)
+  })
+})

@@ -47,6 +47,29 @@ describe('a missing health check', () => {
     expect(await notesOf(text, `${BALANCERS} --service shop`)).toEqual(named)
   })
 
+  const errors = 'bad: { at: 1s, for: 1s, errors: { service: shop, share: 50% } }'
+  const deploy = (keys = '') => `operations: { deploy: { at: 0s, service: shop, restart: { down: 1s${keys} } } }\n`
+
+  it('is named for restarts only if they do not drain', async () => {
+    expect(await notesOf(shop('', '', `${deploy()}faults: { ${errors} }`), 'run')).toEqual([])
+    expect(await notesOf(shop('', '', deploy(', drain: false')), 'run')).toEqual(named)
+  })
+
+  it('is not named for latency where members are drained for long, and dead for a moment', async () => {
+    const faults = `faults: { ${errors}, blink: { at: 9s, for: 10ms, crash: web-1 } }`
+    const text = shop('', '', `${deploy()}${faults}\nexpect: ['latency(users, p99) <= 1s']`)
+    expect(await notesOf(text, 'run')).toEqual([])
+  })
+
+  it('is not named where retries save the requests to a dead member', async () => {
+    expect(
+      await notesOf(
+        shop('', ', retries: 3', dies.replace('{ dies', `{ ${errors}, dies`).replace('at: 2s', 'at: 4s')),
+        'run',
+      ),
+    ).toEqual([])
+  })
+
   it('is not named where it decides nothing, or is what the variants are about', async () => {
     const variants = 'variants: { a: {}, b: { services.shop.balancer: { health-check: haproxy } } }'
     expect(await notesOf(shop('', ''), BALANCERS)).toEqual([])

@@ -11,3 +11,12 @@ it.each([1, 2, 3])('a sampled collapse fails no more requests than are sent, wit
   for (const count of [failed, workloads[0].changes, services[0].transients[0].failed])
     expect(Math.round(count)).toBeLessThanOrEqual(sent)
 })
+
+it('a sample does not claim to have followed a collapse until the horizon', async () => {
+  const { result } = await figuresOf(
+    cached({ top: 'horizon: 30d\ntrials: 1\ntraffic: { sampled: { requests: 100000 } }' }),
+  )
+  const { message } = result.notes.find(({ code }) => code === 'R450')
+  expect(message).toContain('when the simulation of a change stopped')
+  expect(message).not.toContain('until the horizon')
+})

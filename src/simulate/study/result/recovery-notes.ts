@@ -19,7 +19,12 @@ export function recoveryNotes(study: StudyTrials): Note[] {
   const worst = unrecoveredWorkload(study)
   if (worst === null) return []
   const all = trialCount(study.trials)
+  const failing = `${inPercent(worst.failing, 2)}% of its requests`
   const where = worst.trials === all ? '' : ` in ${worst.trials} of ${all} trials`
-  const message = `the failures of ${worst.id} never ended${where}: ${inPercent(worst.failing, 2)}% of its requests failed from their start until the horizon, so the figures depend on the horizon`
+  // A sample follows a few changes for a limited time, so it knows nothing of the rest of their trials.
+  const message =
+    study.sample === undefined
+      ? `the failures of ${worst.id} never ended${where}: ${failing} failed from their start until the horizon, so the figures depend on the horizon`
+      : `the sample did not see the failures of ${worst.id} end: up to ${failing} still failed when the simulation of a change stopped. Such a change occurs in ${worst.trials} of ${all} trials, so the figures may depend on the horizon`
   return [{ code: 'R450', severity: 'warning', message }]
 }

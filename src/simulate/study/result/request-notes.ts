@@ -10,6 +10,7 @@
  * `shareSentToDead` explains the two terms, and `uncheckedServices` says from which share on the warning is given.
  */
 
+import { mean } from '../../../base/distributions/index.js'
 import { isAbout, type Note, needsRequests } from '../../../results/index.js'
 import {
   balancerInUse,
@@ -20,6 +21,7 @@ import {
   type Measure,
   type Scenario,
   silencesMember,
+  usualProcess,
 } from '../../../scenario/index.js'
 import { type Plan, seesClosedPorts } from '../../cluster/index.js'
 import { aroundTheClock } from '../../tallies/index.js'
@@ -45,7 +47,8 @@ export function servicesReached({ services, workloads }: Scenario, subject: stri
  *
  * - For a quantile p of latency it is 1 - p, since so many requests fill the tail. For p99 that is 1%.
  * - For the mean latency and the imbalance it is `NOTICEABLE`.
- * - For other measures it is `MOST_OF_FAILURES` times the share of requests that fail.
+ * - For other measures it is `MOST_OF_FAILURES` times the share of requests that fail. So many must also be charged to
+ *   what can leave a dead member in use, because a retry may have saved all wasted attempts.
  *
  * @param scenario with its balancers, which the plan of sampled traffic lacks
  */
@@ -57,23 +60,49 @@ export function uncheckedServices(
   const w = scenario.workloads.findIndex(({ id }) => id === measure.subject)
   const workloadTallies = study.trials.flatMap(({ workloads }) => workloads[w] ?? [])
   const failedShare = total(workloadTallies, one => one.failed) / total(workloadTallies, one => one.requests) || 0
-  const decides = (wastedShare: number): boolean => {
+  const charges = workloadTallies.flatMap(one => one.charges ?? [])
+  const decides = (wastedShare: number, causes: readonly number[]): boolean => {
     if (isAbout(measure.metric, 'balance')) return wastedShare >= NOTICEABLE
     if (isAbout(measure.metric, 'latency'))
       return wastedShare >= (measure.quantile > 0 ? 1 - measure.quantile : NOTICEABLE)
-    return failedShare > 0 && wastedShare >= MOST_OF_FAILURES * failedShare
+    const charged = total(charges, ({ cause, count }) => (causes.includes(cause) ? count : 0))
+    const isCharged = charged >= MOST_OF_FAILURES * total(charges, ({ count }) => count)
+    return failedShare > 0 && wastedShare >= MOST_OF_FAILURES * failedShare && isCharged
   }
   return [...servicesReached(scenario, measure.subject)].flatMap(s => {
-    const wastedShare = shareSentToDead(study, scenario, s, failedShare)
-    return wastedShare > 0 && decides(wastedShare) ? [scenario.services[s].id] : []
+    const causes = causesOfDeadMembers(study.plan, s)
+    const wastedShare = causes.length === 0 ? 0 : shareSentToDead(study, scenario, s, failedShare)
+    return wastedShare > 0 && decides(wastedShare, causes) ? [scenario.services[s].id] : []
   })
+}
+
+/** The faults of the members of service `s`, and the restarts of which its balancer is not told. */
+function causesOfDeadMembers({ scenario, sources, firstCause }: Plan, s: number): number[] {
+  const { services, restarts = [] } = scenario
+  const isMember = (n: number): boolean => services[s].members.includes(n)
+  const unannounced = restarts.flatMap(({ service, members, drain }, r) => {
+    const isTold = service === s && drain !== false
+    return !isTold && members.some(m => isMember(services[service].members[m])) ? [firstCause.controllers + r] : []
+  })
+  return [...[...sources.keys()].filter(cause => sources[cause].nodes.some(isMember)), ...unannounced]
+}
+
+/** The mean time in a trial for which the members of service `s` together are down in restarts, after they were drained. */
+function drainedDowntime({ restarts = [], services, nodes }: Scenario, s: number): number {
+  const drained = restarts.filter(({ service, drain }) => service === s && drain !== false)
+  const stopAndStart = (m: number): number => {
+    const { start, shutdown, grace } = nodes[services[s].members[m]].process ?? usualProcess
+    return Math.min(mean(shutdown), grace) + mean(start)
+  }
+  return total(drained, ({ times, members, down }) => times.length * total(members, m => mean(down) + stopAndStart(m)))
 }
 
 /**
  * Roughly the share of attempts to service `s` that a health check would have saved. It is the smaller of two shares.
  *
- * The first is what a balancer wastes if it spreads attempts evenly: the mean downtime of a member, divided by the
- * measured time. If one member is enough, or if the service has a protocol, the downtime of the service is subtracted
+ * The first is what a balancer wastes if it spreads attempts evenly: the mean downtime of a member that was not
+ * drained, divided by the measured time.
+ * If one member is enough, or if the service has a protocol, the downtime of the service is subtracted
  * first, because a health check saves nothing then. For example, of two members each is down 3% of the time, and both
  * together 1%. If either is enough, the share is 2%. Downtime by a fault that strikes no member, as that of a
  * dependency, is independent of theirs. So it is not subtracted, but removes its share of the wasted attempts.
@@ -100,7 +129,9 @@ function shareSentToDead(
     !struck.includes(s) || !silencesMember(effect.kind)
   if (seesClosedPorts(services[s]) && plan.sources.every(leavesNoSilentMember)) return 0
   const measuredTime = total(trials, one => one.measured)
-  const meanMemberDowntime = total(trials, one => total(members, n => one.nodes[n].downtime)) / members.length
+  const drained = (drainedDowntime(plan.scenario, s) * measuredTime) / plan.scenario.horizon
+  const meanMemberDowntime =
+    (total(trials, one => total(members, n => one.nodes[n].downtime)) - drained) / members.length
   const needsOne = isProtocol(redundancy) || redundancy.needs === 1
   const sparesMembers = (cause: number): boolean => plan.sources[cause]?.nodes.every(n => !members.includes(n)) ?? false
   const otherDowntime = total(trials, one =>

@@ -34,7 +34,10 @@ export function collapseDoubt(study: StudyTrials, target: AskedMetric, before: E
   return {
     ...withFailingShare(target, before, Math.max(before.high, unrecovered.failing)),
     kind: 'collapse',
-    why: 'requests still fail when a trial ends, and may never recover; use a longer horizon',
+    why:
+      study.sample === undefined
+        ? 'requests still fail when a trial ends, and may never recover; use a longer horizon'
+        : 'requests still fail when the simulation of a change stops, and may never recover',
   }
 }
 
