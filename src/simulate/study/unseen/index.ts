@@ -36,7 +36,7 @@ export {
 } from './of-data.js'
 export { outagesAtAllHours, outagesOf } from './of-replicas.js'
 export { durabilityByFormula } from './of-restores.js'
-export { operationsTaking } from './operations.js'
+export { operationsOn, operationsTaking } from './operations.js'
 export { hasLightTail, longestDrawn, meanExcess, meanShortfall, missedShare, WIDEST_SPREAD } from './rare-draws.js'
 export { maySuspectWrongly } from './silences.js'
 export { type TimedCause, timedCauses } from './timed-causes.js'

@@ -10,7 +10,7 @@ import { measured } from '../metrics/metric-values.js'
 import type { StudyTrials } from '../run/study-trials.js'
 import { withoutMaintenanceFor } from '../run/unplanned.js'
 import { isRare, largestOf, type MissedCause, unseenFaultsOf } from '../unseen/index.js'
-import { endOfTrialsDoubt, extraOccurrencesDoubt } from './horizon-doubts.js'
+import { endOfTrialsDoubt, extraOccurrencesDoubt, missingOperationsDoubt } from './horizon-doubts.js'
 import { hoursDoubt } from './hours-doubt.js'
 import { chanceOpeningDoubt, collapseDoubt } from './overload-doubts.js'
 import { rareDrawDoubt } from './rare-draw-doubt.js'
@@ -40,6 +40,7 @@ const DOUBTS: readonly DoubtFinder[] = [
   cutOffFaultsDoubt,
   endOfTrialsDoubt,
   alsoForGoodput(extraOccurrencesDoubt),
+  alsoForGoodput(missingOperationsDoubt),
   hoursDoubt,
   unfinishedDoubt,
   alsoForGoodput(collapseDoubt),

@@ -8,6 +8,7 @@ import { trialCount } from '../estimates/batch.js'
 import { subjectOf } from '../estimates/subject.js'
 import { sourcesOfPart } from '../metrics/determined.js'
 import { type StudyTrials, summariesOf, total } from '../run/study-trials.js'
+import { operationsOn } from '../unseen/index.js'
 import type { AskedMetric, RunDoubt } from './run-doubt.js'
 import { scaledBounds } from './scaled-bounds.js'
 
@@ -107,4 +108,49 @@ export function extraOccurrencesDoubt(study: StudyTrials, target: AskedMetric, b
     ...(isRecorded && extra.every(({ cause }) => cause >= 0) && { bias: -less * before.value }),
     why: `a trial has more of ${id} than the long run; use a horizon of whole periods`,
   }
+}
+
+/**
+ * Thirty days may also have four weekly rollouts. If a share w of the harm is due to an operation that the long run has
+ * g times as often as a trial, the long run has 1 + w (g − 1) of it. Formulas bound the same for faults.
+ */
+export function missingOperationsDoubt(study: StudyTrials, target: AskedMetric, before: Estimate): RunDoubt | null {
+  const { scenario, withoutMaintenance } = study.plan
+  const { kind, place } = subjectOf(scenario, target)
+  if (!OF_SUMS.has(target.metric) || serviceWithHours(scenario, target) >= 0) return null
+  if (kind !== 'workload' && kind !== 'service') return null
+  const operations =
+    kind === 'workload'
+      ? operationsOn(scenario, askedBy(scenario, scenario.workloads[place].service), 'requests')
+      : operationsOn(scenario, neededBy(scenario, place), 'downtime')
+  const missing = operations.flatMap(({ id, times, recurs, planned }) => {
+    const count = times.filter(time => time < scenario.horizon).length
+    // `lateOperations` bounds one that no trial reaches.
+    if (recurs === undefined || count === 0 || (planned && withoutMaintenance)) return []
+    const shortfall = (rateOf(recurs) * scenario.horizon) / count - 1
+    return shortfall > SAME ? [{ id, more: shortfall * shareOfOperation(study, target, id) }] : []
+  })
+  const more = sum(missing.map(one => one.more))
+  if (more === 0) return null
+  const { id } = missing.reduce((most, one) => (one.more > most.more ? one : most))
+  return {
+    ...scaledBounds(target, before, 1, 1 + more),
+    method: `${before.method}; with the operations that a trial has less often than the long run`,
+    kind: 'horizon',
+    why: `a trial has less of ${id} than the long run; use a horizon of whole periods`,
+  }
+}
+
+/** The share of the failed requests, the outages or the downtime of a target that is charged to an operation. */
+function shareOfOperation({ plan, trials }: StudyTrials, target: AskedMetric, id: string): number {
+  const { kind, place } = subjectOf(plan.scenario, target)
+  const isOwn = ({ cause }: { readonly cause: number }): boolean => plan.causes[cause]?.id === `operations/${id}`
+  if (kind === 'workload') {
+    const charges = trials.flatMap(({ workloads }) => workloads[place]?.charges ?? [])
+    return total(charges.filter(isOwn), one => one.count) / total(charges, one => one.count) || 0
+  }
+  const summaries = summariesOf(trials, place)
+  const own = summaries.flatMap(({ causes }) => causes.filter(isOwn))
+  if (target.metric === 'outages') return total(own, one => one.shared) / total(summaries, one => one.outages) || 0
+  return total(own, one => one.downtime) / total(summaries, one => one.downtime) || 0
 }
