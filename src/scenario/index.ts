@@ -71,6 +71,7 @@ export {
   serviceStruck,
   silencesMember,
 } from './faults/fault-kinds.js'
+export { nodesInside } from './faults/nodes-inside.js'
 export { timetablesOf } from './faults/operations.js'
 export { meanWorkOf, type RepairLoad, repairLoadsOf } from './faults/repair-loads.js'
 export { runInOf } from './faults/run-in.js'
@@ -96,7 +97,6 @@ export {
 export { printResolved } from './print.js'
 export { errorOfQuery, isSloName } from './prometheus/indicator.js'
 export { type OpenSloRequest, readOpenSlo, type SloObjective } from './prometheus/open-slo.js'
-export { nodesInside } from './resolve/domain-nodes.js'
 export { mostSlots } from './resolve/pods.js'
 export { asReceived } from './resolve/routing.js'
 export { horizonOf, longestOf } from './resolve/warmup.js'

@@ -1,8 +1,9 @@
 /** One list of all that can happen to the nodes, links and services of a scenario. */
-import { nodesInside } from '../resolve/domain-nodes.js'
+
 import type { FaultEffect, Scenario } from '../scenario.js'
 import type { KubernetesOrder } from '../services/kubernetes.js'
 import { nodesStruck, serviceStruck } from './fault-kinds.js'
+import { nodesInside } from './nodes-inside.js'
 
 /** A fault, a failure of one node or domain, or an operation. An operation counts as a crash of what it takes away at once. */
 export interface Disturbance {

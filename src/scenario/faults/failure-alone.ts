@@ -1,11 +1,11 @@
 /** What one failure does to a service while everything else works. */
 import { isQuorum } from '../../algorithms/quorum/index.js'
-import { nodesInside } from '../resolve/domain-nodes.js'
 import type { FaultEffect, Scenario } from '../scenario.js'
 import { alwaysNeeded, needsAll, partialDependencies } from '../services/nesting.js'
 import { firstQuorums } from '../services/service-quorums.js'
 import { isProtocol } from '../services/service-shape.js'
 import { leaderStruck, natureOf, nodesStruck } from './fault-kinds.js'
+import { nodesInside } from './nodes-inside.js'
 
 export interface FailureAlone {
   /** The share of requests that fail for as long as it lasts. */

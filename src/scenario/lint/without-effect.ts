@@ -1,8 +1,8 @@
 /** Faults and settings that certainly change no target. Whatever might act is left alone. */
 import { type Phrase, say, words } from '../../base/diagnostics/index.js'
 import { nodesStruck } from '../faults/fault-kinds.js'
+import { nodesInside } from '../faults/nodes-inside.js'
 import type { Root } from '../language/root.js'
-import { nodesInside } from '../resolve/domain-nodes.js'
 import type { FaultEffect, Scenario } from '../scenario.js'
 import { providerFaultId } from '../services/providers.js'
 import type { Place } from '../text/tree.js'

@@ -1,17 +1,7 @@
 import type { DomainBody, Nested } from '../language/domains.js'
-import type { Scenario } from '../scenario.js'
 import type { Named } from '../shape/collection.js'
 import type { Place } from '../text/tree.js'
 import { numbered } from './domains.js'
-
-/** For each domain, the nodes in it and in its inner domains, ascending. */
-export function nodesInside({ domains, nodes }: Pick<Scenario, 'domains' | 'nodes'>): number[][] {
-  const inside = domains.map((): number[] => [])
-  nodes.forEach((node, n) => {
-    for (let at = node.domain; at >= 0; at = domains[at].parent) inside[at].push(n)
-  })
-  return inside
-}
 
 /** The place of each domain's declaration, by its id. */
 export function placesOfDomains(nested: Nested): Map<string, Place> {

@@ -2,7 +2,7 @@
 import { mean } from '../../base/distributions/index.js'
 import { MILLISECOND } from '../../base/units/index.js'
 import { messagesHit, nodesStruck } from '../faults/fault-kinds.js'
-import { nodesInside } from '../resolve/domain-nodes.js'
+import { nodesInside } from '../faults/nodes-inside.js'
 import type { FaultEffect, Scenario, Service } from '../scenario.js'
 import { productOf } from './failover-owners.js'
 import { type FaultCoverage, type PresetFault, type PresetName, presetFaults } from './preset-faults.js'
