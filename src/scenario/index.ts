@@ -54,7 +54,7 @@ export {
   repetitionOf,
   type Timetable,
 } from './faults/calendar.js'
-export { type FaultThatCannotAct, faultsThatCannotAct } from './faults/cannot-act.js'
+export { faultsThatCannotAct } from './faults/cannot-act.js'
 export { hasUncertainFaults, isUncertain, memoryOf, shareHit, thinned } from './faults/common-causes.js'
 export { type Crew, mayWait, type RepairNeeds, responsesOf, type SpareStock } from './faults/crews.js'
 export { paceOf } from './faults/fault-hours.js'

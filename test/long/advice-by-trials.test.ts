@@ -100,11 +100,14 @@ describe('advice by trials', () => {
   it('copies all providers that alone miss the target to a second region, in one step', async () => {
     const body =
       'services: { a: { availability: 99.999% }, b: { availability: 99.999% }, s: { of: [a, b], needs: all } }'
-    const { steps } = (await advised(file(body, 'availability(s) >= 99.99999%'))).advice
+    const { steps } = (await advised(file(body, 'availability(s) >= 99.9997%'))).advice
     expect(steps).toMatchObject([
       { instruction: expect.stringMatching(/^Copy . and . to a second region/), meets: true },
     ])
     expect(steps[0].unavailability / (2 * 1e-5 * 1e-5)).toBeCloseTo(1, 3)
+    // Failovers of a minute to the copies would use up seven nines.
+    const tighter = (await advised(file(body, 'availability(s) >= 99.99999%'))).advice
+    expect(tighter.steps.filter(({ meets }) => meets)).toEqual([])
   })
 
   it('puts a large cause of the team before a provider', async () => {

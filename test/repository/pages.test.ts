@@ -91,8 +91,8 @@ describe.each(pages.filter(({ path }) => !apart.includes(path)))('$path', ({ tex
       const { problems } = loadScenario(whole ? block : completed(block), 'page.yaml', { readFile: fileOf })
       // A protocol of a page's own is loaded by the command line.
       // A page may show a warning of its example.
-      // A piece of a file lacks the protocols and requests on which its faults and settings act.
-      const expected = whole ? ['S215'] : ['S215', 'S394']
+      // A piece of a file lacks the services, protocols and requests on which its faults and settings act.
+      const expected = whole ? ['S215'] : ['S215', 'S394', 'S396']
       const found = problems.filter(({ code }) => !expected.includes(code) && !text.includes(`\nwarning[${code}]: `))
       expect(
         found.map(problem => `${problem.code} ${messageOf(problem)}`),

@@ -91,7 +91,6 @@ const STATED = {
   'systems/redis.md': [
     ['all must then vote', 'S333', preset('redis-sentinel: { sentinels: web, quorum: 2, gone: 1 }')],
   ],
-  'systems/mysql-mongodb.md': [['not given', 'S388', preset('mysql: {}')]],
   'systems/kafka-cassandra.md': [
     ['acknowledge alone', 'S370', preset('kafka: { acks: all }')],
     ['then changes nothing', 'S389', preset('kafka: { acks: 1, min.insync.replicas: 2 }')],

@@ -57,18 +57,25 @@ describe('a CSV file of measured values', () => {
     expect(told(replay('column: t, work: w, format: decimal-comma'), dates)).toEqual([])
   })
 
-  it('is used with a warning where its letters or its unit may be others', () => {
+  it('is used with a warning where its letters may be others, and in the unit that its column names', () => {
     const usual = samples(', unit: m', 'minutes\n5\n')
     expect(usual).toMatchObject({ values: [5 * MINUTE], codes: [] })
     // A warning leaves the node, and so the service on it, as they were.
     expect(samples(', unit: m', 'minutes\n5\n', 'Windows-1252')).toEqual({ ...usual, codes: ['S125'] })
-    expect(samples('', 'down_min\n5\n')).toMatchObject({ values: [5 * SECOND], codes: ['S126'] })
+    expect(samples('', 'down_min\n5\n')).toMatchObject({ values: [5 * MINUTE], codes: [] })
     expect(samples('', 'down_min\n0:05:00\n')).toMatchObject({ values: [5 * MINUTE], codes: [] })
     for (const name of ['Dauer', 'a', 's', 'm', 'Störung', 'time, all', 'seconds', 'time_s']) {
       expect(samples('', `"${name}"\n5\n`)).toMatchObject({ values: [5 * SECOND], codes: [] })
     }
-    for (const name of ['Dauer (h)', 'durationMinutes', 'down [min]', 'latency_ms', 'HOURS']) {
-      expect(samples('', `${name}\n5\n`)).toMatchObject({ values: [5 * SECOND], codes: ['S126'] })
+    const units = {
+      'Dauer (h)': 60 * MINUTE,
+      durationMinutes: MINUTE,
+      'down [min]': MINUTE,
+      latency_ms: 1000,
+      HOURS: 60 * MINUTE,
+    }
+    for (const [name, unit] of Object.entries(units)) {
+      expect(samples('', `${name}\n5\n`)).toMatchObject({ values: [5 * unit], codes: [] })
     }
   })
 

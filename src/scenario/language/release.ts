@@ -123,7 +123,7 @@ const valuesOf = ({ read }: ReadPreset): KeyValues =>
 
 const NAME_IT: Phrase = words('state your version of the product with `release`')
 
-/** The later defaults prevent failures, so a file that lacks them is no doubt. */
+/** The later defaults prevent failures, so a file that lacks them raises no doubt. */
 function warnOfDefaults(preset: ReadPreset, { since, after = {}, matters }: ReleaseChange): void {
   const { product, fields, placeOf, reading } = preset
   const [key] = Object.keys(after).filter(key => key in fields && placeOf(key).byDefault)

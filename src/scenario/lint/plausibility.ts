@@ -141,11 +141,11 @@ function linkClasses(root: Root, scenario: Scenario, reading: Reading): void {
       { suggestion },
       'warning',
     )
-    if (meant !== null)
-      reading.doubts.push({
-        code: 'S308',
-        why: `the link class ${name} is never used; write ${meant} if you meant that`,
-      })
+    if (meant === null) continue
+    reading.doubts.push({
+      code: 'S308',
+      why: `the link class ${name} is never used; write ${meant} if you meant that`,
+    })
   }
 }
 

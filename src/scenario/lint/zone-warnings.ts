@@ -16,14 +16,14 @@ interface Obstacle {
 export function warnOfUnusedZones(root: Root, scenario: Scenario, warn: Warn): void {
   for (const [s, { name, namePlace }] of root.services.entries()) {
     const obstacle = obstacleOf(scenario, s)
-    if (obstacle !== null)
-      warn(
-        'S395',
-        namePlace,
-        say`${'zone-aware'} of ${name} has no effect ${obstacle.why}`,
-        [obstacle.help],
-        obstacle.isDoubt && { services: [name], families: ['requests', 'latency', 'balance'] },
-      )
+    if (obstacle === null) continue
+    warn(
+      'S395',
+      namePlace,
+      say`${'zone-aware'} of ${name} has no effect ${obstacle.why}`,
+      [obstacle.help],
+      obstacle.isDoubt && { services: [name], families: ['requests', 'latency', 'balance'] },
+    )
   }
 }
 

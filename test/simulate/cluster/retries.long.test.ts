@@ -165,7 +165,7 @@ describe('a retry budget', () => {
     const text = renderText(result, { color: false })
     expect(text).toContain('1.10 attempts per request; the budget denied 360 retries in a trial')
     expect(text).toContain('errors of pay')
-    expect(result.notes).toContainEqual(expect.objectContaining({ code: 'R460', severity: 'warning' }))
+    expect(result.notes).toContainEqual(expect.objectContaining({ code: 'R460', severity: 'note' }))
   })
 })
 

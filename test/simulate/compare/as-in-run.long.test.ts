@@ -59,13 +59,13 @@ describe('a comparison never ticks or crosses a target that a run judges otherwi
     expect(pairs.some(({ compared }) => compared !== 'unknown')).toBe(true)
   })
 
-  it('but gives no tick to a latency that too many failed requests make infinite', async () => {
+  it('and fails a latency that too many failed requests make infinite', async () => {
     const load = 'workload: { users: { to: shop, arrivals: 20/s, service: 1ms } }'
     const variants =
       'variants: { base: {}, broken: { faults.bug: { at: 1s, for: 5s, errors: { service: shop, share: 100% } } } }'
     const text = `version: 1\nname: a\nhorizon: 30s\nnodes: { web: {} }\nservices: { shop: { on: web } }\n${load}\n${variants}`
     const pairs = await verdictsOf(`${text}\nexpect: ["latency(users, p90) <= 1s"]`, '--trials 10')
-    expect(pairs.map(({ compared, run }) => `${compared} ${run}`)).toEqual(['pass pass', 'unknown pass'])
+    expect(pairs.map(({ compared, run }) => `${compared} ${run}`)).toEqual(['pass pass', 'fail fail'])
   })
 
   it('where a rare draw could fail requests', async () => {

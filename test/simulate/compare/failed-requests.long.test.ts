@@ -111,8 +111,10 @@ describe('a baseline of a latency', () => {
   })
 })
 
-it('`run` keeps the latency of answers, and prints the failed share beside an expectation on it', async () => {
+it('`run` counts failed requests as slow unless a target counts them, and then prints their share', async () => {
   files['promise.yaml'] = `${queue.replace('timeout: 5s', 'timeout: 20ms')}expect: ["latency(users, p90) <= 20ms"]`
+  expect((await json('run promise.yaml')).expectations[0].verdict).toBe('fail')
+  files['promise.yaml'] = files['promise.yaml'].replace('20ms"]', '20ms", "request-availability(users) >= 50%"]')
   const [e] = (await json('run promise.yaml')).expectations
   expect([e.verdict, e.failedShare]).toEqual(['pass', expect.closeTo(Math.exp(-1), 1)])
   for (const more of ['', '-q', '--format markdown', '--format markdown -q'])

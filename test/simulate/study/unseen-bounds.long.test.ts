@@ -76,7 +76,11 @@ describe('the bound on unseen downtime', () => {
       file('count: 2', 'protocol: keepalived', `${RARE}, hang-process: db-1`),
       U,
     ],
-    ['faults that may meet, as outages', file('count: 2, mtbf: 999h, mttr: 1h', pair('stale: refuse')), 2 * U],
+    [
+      'faults that may meet, as outages',
+      file('count: 2, mtbf: 999h, mttr: 1h, boot: 0s', pair('stale: refuse, promotion: 0s')),
+      2 * U,
+    ],
     [
       // One of the 1,770 pairs of nodes has the shard, and is down for half of the time.
       'a placement that few trials draw',

@@ -136,7 +136,7 @@ function grow({ nodes }: File, service: Body, change: string): void {
   }
   service.on = on
   const needs = /(\d+) of \d+/.exec(change)
-  if (needs !== null) service.needs = Number(needs[1])
+  if (needs !== null && service.needs !== 'majority') service.needs = Number(needs[1])
 }
 
 /** Distributions of one kind of failure: of a group of nodes, of all domains of a kind, or of a fault of the file's own. */

@@ -1,6 +1,6 @@
 import { mean as meanOf } from '../../../src/base/distributions/index.js'
 import type { Note } from '../../../src/results/index.js'
-import type { FailureMode, Scenario } from '../../../src/scenario/index.js'
+import { cutsOfNeededLinks, type FailureMode, type Scenario } from '../../../src/scenario/index.js'
 import { compile, runTrial } from '../../../src/simulate/cluster/index.js'
 import { assumptionsOf } from '../../../src/solve/model/assumptions.js'
 import { Model } from '../../../src/solve/model/index.js'
@@ -36,7 +36,8 @@ export function solved(design: Scenario) {
   const { structure, components, probabilities } = model
   const services = design.services.map((_, s) => {
     const question = model.ask(structure.serviceDown(s))
-    const degraded = structure.serviceDegraded(s)
+    // `solve` declines the degraded time of a service that a cut keeps from a soft dependency.
+    const degraded = cutsOfNeededLinks(design, s, 'soft').length > 0 ? null : structure.serviceDegraded(s)
     return {
       unavailability: question.probability(probabilities),
       degraded: degraded === null ? null : model.ask(degraded).probability(probabilities),

@@ -93,7 +93,8 @@ export function renderVerdict(stored: RunResult, options: TextOptions = {}): str
 }
 
 function mainCause(subject: ServiceResult | WorkloadResult, target: ExpectationResult): string {
-  if (isAbout(target.metric, 'stale-reads')) return ''
+  // The rankings explain neither of these.
+  if (isAbout(target.metric, 'stale-reads') || target.metric === 'degraded') return ''
   const [row] = (
     'requests' in subject
       ? requestCauseRanking(subject, Infinity)

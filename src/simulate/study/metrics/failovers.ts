@@ -1,7 +1,8 @@
 import type { Estimate } from '../../../results/index.js'
 import type { ServiceOrBatch } from '../estimates/batch.js'
-import { type Durations, failoversOf, pooled } from '../estimates/durations.js'
+import { type Durations, failoversOf, numberOf, pooled } from '../estimates/durations.js'
 import { quantileOf } from '../estimates/index.js'
+import { type StudyTrials, summariesOf, total } from '../run/study-trials.js'
 
 const cutShortOf = (one: ServiceOrBatch): Durations | undefined =>
   one.counted === undefined ? one.failoversCutShort : one.counted.cutShort
@@ -20,4 +21,13 @@ export function failoverQuantile(trials: readonly ServiceOrBatch[], p: number, l
   if (all.high <= ended.high) return ended
   const method = `${all.method}, with the waits that a repair ended`
   return { ...all, value: Math.max(all.value, ended.value), low: Math.max(all.low, ended.low), method }
+}
+
+/** A Poisson count of this size has a standard error of a fifth. */
+const ENOUGH_FAILOVERS = 25
+
+/** The failovers of a service in a microsecond; null if the trials had too few. */
+export function countedFailoverRate({ trials }: StudyTrials, s: number): number | null {
+  const count = total(summariesOf(trials, s), summary => numberOf(failoversOf(summary)))
+  return count < ENOUGH_FAILOVERS ? null : count / total(trials, trial => trial.measured)
 }

@@ -25,6 +25,7 @@ import {
 } from '../../../scenario/index.js'
 import { type Plan, seesClosedPorts } from '../../cluster/index.js'
 import { aroundTheClock } from '../../tallies/index.js'
+import { servicesRequested } from '../metrics/reached.js'
 import { talliesOf } from '../metrics/traffic.js'
 import { type StudyTrials, total } from '../run/study-trials.js'
 
@@ -32,14 +33,6 @@ import { type StudyTrials, total } from '../run/study-trials.js'
 const MOST_OF_FAILURES = 0.5
 /** A smaller share of wasted attempts hardly moves a metric without a quantile, such as the imbalance. */
 export const NOTICEABLE = 0.01
-
-/** The indices of the services that the requests of a workload, or to a service, reach directly or through calls. */
-export function servicesReached({ services, workloads }: Scenario, subject: string): Set<number> {
-  const first = workloads.filter(({ id, service }) => id === subject || services[service].id === subject)
-  const reached = new Set(first.map(({ service }) => service))
-  for (const s of reached) for (const { caller, service } of workloads) if (caller === s) reached.add(service)
-  return reached
-}
 
 /**
  * The ids of the services whose dead members decide a measure, because no health check takes them out. The share of
@@ -69,7 +62,7 @@ export function uncheckedServices(
     const isCharged = charged >= MOST_OF_FAILURES * total(charges, ({ count }) => count)
     return failedShare > 0 && wastedShare >= MOST_OF_FAILURES * failedShare && isCharged
   }
-  return [...servicesReached(scenario, measure.subject)].flatMap(s => {
+  return [...servicesRequested(scenario, measure.subject)].flatMap(s => {
     const causes = causesOfDeadMembers(study.plan, s)
     const wastedShare = causes.length === 0 ? 0 : shareSentToDead(study, scenario, s, failedShare)
     return wastedShare > 0 && decides(wastedShare, causes) ? [scenario.services[s].id] : []

@@ -17,10 +17,11 @@ import { instantStepFields, toleranceFields } from '../../../solve/model/index.j
 import type { OutageRecord } from '../../tallies/index.js'
 import type { ServiceOrBatch } from '../estimates/batch.js'
 import { addWindows, byPeriod } from '../estimates/by-period.js'
-import { decisionsOf, failoversOf, numberOf, pooled, tableOf } from '../estimates/durations.js'
+import { decisionsOf, failoversOf, pooled, tableOf } from '../estimates/durations.js'
 import * as estimates from '../estimates/index.js'
 import { initialTransientOf } from '../estimates/initial-transient.js'
 import { objectiveOf } from '../estimates/objectives.js'
+import { countedFailoverRate } from '../metrics/failovers.js'
 import { withLongDraws } from '../metrics/long-draws.js'
 import { shardsDown } from '../metrics/shards.js'
 import { hasRandomOutages, variesOverTime } from '../metrics/timing-of-faults.js'
@@ -223,13 +224,4 @@ function brokenOf(
     objective,
     share: exactForService(study, s, found.share) ?? found.share,
   }
-}
-
-/** A Poisson count of this size has a standard error of a fifth. */
-const ENOUGH_FAILOVERS = 25
-
-/** The failovers of a service in a microsecond; null if the trials had too few. */
-export function countedFailoverRate({ trials }: StudyTrials, s: number): number | null {
-  const count = total(summariesOf(trials, s), summary => numberOf(failoversOf(summary)))
-  return count < ENOUGH_FAILOVERS ? null : count / total(trials, trial => trial.measured)
 }

@@ -9,9 +9,9 @@ import {
   type Scenario,
   scalesWithLoad,
 } from '../../../scenario/index.js'
+import { hasFilledDefaultQueue, servicesRequested } from '../metrics/reached.js'
 import { talliesOf } from '../metrics/traffic.js'
 import { type StudyTrials, total } from '../run/study-trials.js'
-import { servicesReached } from './request-notes.js'
 
 /**
  * An overload by the default `concurrency` fills any queue, so the queue is named only without that.
@@ -20,22 +20,9 @@ import { servicesReached } from './request-notes.js'
  */
 export function capacityNotes(study: StudyTrials, subjects: readonly string[], namesQueue = true): Note[] {
   const { scenario } = study.plan
-  const reached = [...new Set(subjects.flatMap(subject => [...servicesReached(scenario, subject)]))]
+  const reached = [...new Set(subjects.flatMap(subject => [...servicesRequested(scenario, subject)]))]
   const notes = concurrencyNotes(study, scenario, reached)
   return notes.length > 0 || !namesQueue ? notes : queueNotes(study, reached)
-}
-
-export function hasFilledDefaultQueue({ plan: { scenario }, trials }: StudyTrials, s: number): boolean {
-  const { id, members, queue } = scenario.services[s]
-  if (members.length === 0 || queue !== DEFAULT_QUEUE || isStated(scenario, id, 'queue')) return false
-  // A sample of the traffic has only the outcomes of requests.
-  return trials.some(
-    trial =>
-      trial.services[s].overflows !== undefined ||
-      trial.workloads.some(
-        ({ errors }, w) => scenario.workloads[w].service === s && errors.some(({ kind }) => kind === 'queue-full'),
-      ),
-  )
 }
 
 /** A short queue sheds load, and so can end a retry storm. A long one can outlast a short overload. */
@@ -77,7 +64,7 @@ function concurrencyNotes(
 /** The first overload that follows from the rates alone, so that it can be named before a long run. */
 export function overloadNotes(scenario: Scenario): Note[] {
   const { services, workloads } = scenario
-  const reached = [...new Set(askedSubjects(scenario).flatMap(subject => [...servicesReached(scenario, subject)]))]
+  const reached = [...new Set(askedSubjects(scenario).flatMap(subject => [...servicesRequested(scenario, subject)]))]
   const ofDefault = concurrencyNotes({ trials: [] }, scenario, reached)
   // Caches, clients that wait, and autoscalers all change the load or the capacity.
   const adapts =

@@ -1,4 +1,5 @@
 /** The gaps of a metric in a run: those of its scenario, and those that only trials or their plan show. */
+
 import { inPercent, SECOND } from '../../../base/units/index.js'
 import { isAbout, isOfWorkload, unavailabilityAllowedBy } from '../../../results/index.js'
 import {
@@ -6,19 +7,19 @@ import {
   type Measure,
   memberCountOf,
   type Scenario,
-  servicesReached as servicesUsedBy,
+  servicesReached,
   slowestWork,
   type Workload,
   yearCountedBy,
 } from '../../../scenario/index.js'
 import { type Gap, gapsOf, OF_FAILURES, OF_REQUESTS } from '../../../solve/model/index.js'
+import { countedFailoverRate } from '../metrics/failovers.js'
 import { measured } from '../metrics/metric-values.js'
-import { firstLeaderGaps } from '../result/first-leader.js'
-import { findProbeWaits } from '../result/probe-notes.js'
-import { servicesReached } from '../result/request-notes.js'
-import { countedFailoverRate } from '../result/service-result.js'
+import { servicesRequested } from '../metrics/reached.js'
 import { type StudyTrials, total } from '../run/study-trials.js'
 import { gapsOfEarlierTrials } from './earlier-trials.js'
+import { firstLeaderGaps } from './first-leader.js'
+import { findProbeWaits } from './probe-waits.js'
 import { USUAL_LEVEL } from './run-doubt.js'
 import { type GapOfWorkload, shareStruck, unstatedOfRequests } from './unstated-requests.js'
 
@@ -43,7 +44,7 @@ function gapsOfRequests(study: StudyTrials, measure: Measure): Gap[] {
       ? one.id === measure.subject
       : isAbout(measure.metric, 'uptime') && services[one.service].id === measure.subject && uncounted(one)
   const found = workloads.filter(isAsked).flatMap(first => {
-    const reached = servicesReached(scenario, first.id)
+    const reached = servicesRequested(scenario, first.id)
     return workloads.flatMap((workload, w) => {
       if (workload !== first && !reached.has(workload.caller ?? -1)) return []
       const callsPerRequest = Math.max(1, workload.rate / first.rate || 1)
@@ -112,7 +113,7 @@ function failuresBesideTime(study: StudyTrials, measure: Measure): Gap[] {
   const uncounted = hasUncountedFailures(scenario)
   const isRelated = (other: number): boolean =>
     budgetOf(scenario, other) === null &&
-    (servicesUsedBy(scenario, other).has(s) || servicesUsedBy(scenario, s).has(other))
+    (servicesReached(scenario, other).has(s) || servicesReached(scenario, s).has(other))
   return workloads.flatMap((workload, w): Gap[] => {
     const { id, caller, service } = workload
     if (caller !== undefined || !uncounted(workload) || !(service === s || isRelated(service))) return []

@@ -5,6 +5,7 @@
  * is the share of time for which it matters, times the share of the members that are struck. For example, one of three
  * members that hangs for 20 s in 45 s gets 15% of the requests.
  */
+
 import { lognormal, mean, survival } from '../../../base/distributions/index.js'
 import { sum } from '../../../base/numerics/index.js'
 import { MILLISECOND, SECOND } from '../../../base/units/index.js'
@@ -26,8 +27,7 @@ import {
 } from '../../../scenario/index.js'
 import { type Gap, withChange } from '../../../solve/model/index.js'
 import { type Plan, seesClosedPorts, timingOf } from '../../cluster/index.js'
-import { servicesReached } from '../result/request-notes.js'
-import { hasFilledDefaultQueue } from '../result/work-notes.js'
+import { hasFilledDefaultQueue, servicesRequested } from '../metrics/reached.js'
 import type { StudyTrials } from '../run/study-trials.js'
 import { faultProcessesOf, operationsTaking, scheduledFaultsOf } from '../unseen/index.js'
 
@@ -165,7 +165,7 @@ const serviceTime: Finder = ({ plan: { scenario } }, w) => {
   const { services, workloads } = scenario
   const { id, caller, service: s, rate, timeout, deadline = Infinity } = workloads[w]
   if (caller !== undefined || isStated(scenario, id, 'service')) return []
-  const reached = servicesReached(scenario, id)
+  const reached = servicesRequested(scenario, id)
   const isPlain = ({ work, cache, redundancy, replication }: Service): boolean =>
     (work ?? cache ?? replication) === undefined && !isProtocol(redundancy)
   const onPath = workloads.filter(one => one.id === id || reached.has(one.caller ?? -1))

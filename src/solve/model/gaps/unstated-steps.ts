@@ -128,7 +128,7 @@ export function unstatedSteps(scenario: Scenario, s: number, measure: Measure, c
   })
 }
 
-/** The called services that are no dependencies. Simulated requests wait for them all the same. */
+/** The called services that are not dependencies. Simulated requests wait for them all the same. */
 function calledBy({ services, workloads }: Scenario, s: number): number[] {
   if (services[s].uncountedCall === undefined) return []
   return (services[s].calls?.stages.flat() ?? []).flatMap(call =>
