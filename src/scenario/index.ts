@@ -245,7 +245,7 @@ export { editedText } from './text/edit-text.js'
 export { DRAFT_OPENING, looksLikeDraft, PLACEHOLDER_MARK, placeholdersIn } from './text/placeholders.js'
 export { printText } from './text/print-tree.js'
 export { failsAlikeAnywhere } from './traffic/any-member.js'
-export { busySlotsPerRequest } from './traffic/autoscaled-load.js'
+export { autoscalerMemory, busySlotsPerRequest } from './traffic/autoscaled-load.js'
 export { detectionTime, exclusionTime, policyMemory } from './traffic/balancer-times.js'
 export {
   breakerMemories,
@@ -271,7 +271,9 @@ export {
   timeAt,
 } from './traffic/fallbacks.js'
 export { copiesCache, dividesKeys, hashesKeys, keepsKeys, routesByShard } from './traffic/key-use.js'
+export { stallsOlderThan, unseenStalls } from './traffic/long-work.js'
 export { uncalledDependencies } from './traffic/needed-calls.js'
+export { arrivalCycle, hasSlowPhases, LONGEST_CYCLE } from './traffic/phases.js'
 export { namedPolicy, policyTraits, retryRule } from './traffic/policy-traits.js'
 export type * from './traffic/requests.js'
 export { DEFAULT_QUEUE } from './traffic/requests.js'
@@ -289,10 +291,8 @@ export {
   waitBefore,
 } from './traffic/retries.js'
 export {
-  arrivalCycle,
   growthOfEjections,
   hasLongMemory,
-  LONGEST_CYCLE,
   sampledTraffic,
   samplesWithoutLoss,
   unsampled,

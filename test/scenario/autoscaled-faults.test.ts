@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { unsampled } from '../../src/scenario/index.js'
+import { autoscalerMemory, unsampled } from '../../src/scenario/index.js'
 import { scenarioOf } from '../support/durability.js'
 
 /** At 60%, the load needs five pods without its calls. */
@@ -27,7 +27,13 @@ workload: { users: { to: ${to}, arrivals: 600/s, service: 100ms, timeout: 5s } }
 faults: { ${fault && `trouble: { mtbf: 10d, for: 20m, ${fault} }`} }
 ${top}`
 
-const reasonsFor = design => unsampled(scenarioOf(shop(design))).map(({ why }) => why)
+const measuresRequests = design => autoscalerMemory(scenarioOf(shop(design))) > 0
+
+/** Ten times the load and the slots, so that a sample cannot afford the requests that the autoscaler would measure. */
+function reasonsFor(design) {
+  const busy = shop(design).replace('600/s', '6000/s').replace('concurrency: 20,', 'concurrency: 200,')
+  return unsampled(scenarioOf(busy.replaceAll('concurrency: 1000', 'concurrency: 10000'))).map(({ why }) => why)
+}
 
 const SLOW_CALL = 'service: 100ms'
 const CHECKED = 'on: pair, balancer: { health-check: haproxy }'
@@ -54,11 +60,13 @@ it.each([
       top: 'operations: { trouble: { at: 1h, service: db, maintenance: pair } }',
     },
   ],
-])('an autoscaler is not sampled with %s', (_, design) => {
+])('an autoscaler must measure requests with %s', (_, design) => {
+  expect(measuresRequests(design)).toBe(true)
+  expect(unsampled(scenarioOf(shop(design)))).toEqual([])
   expect(reasonsFor(design)).toEqual([expect.stringMatching(/^its autoscaler would .*trouble/)])
 })
 
-it('an autoscaler is not sampled with a warm-up', () => {
+it('an autoscaler must measure requests with a warm-up', () => {
   expect(reasonsFor({ ofShop: 'warm-up: { for: 2m, factor: 3 }' })).toEqual([
     expect.stringContaining('warm-up of shop'),
   ])
@@ -75,6 +83,7 @@ it.each([
   ['an outage of a quick database', { call: 'service: 10ms', fault: 'crash: data' }],
   ['an outage that leaves enough pods', { call: SLOW_CALL, fault: 'kill-process: data', min: 7 }],
   ['an outage of a caller that leaves enough pods', { to: 'gate', fault: 'crash: edge', min: 5 }],
-])('an autoscaler is sampled with %s', (_, design) => {
+])('the rates give the load of an autoscaler with %s', (_, design) => {
+  expect(measuresRequests(design)).toBe(false)
   expect(reasonsFor(design)).toEqual([])
 })

@@ -182,7 +182,7 @@ export const meaningPages: readonly CodePage[] = [
   page(
     'S230',
     'requests that cannot be sampled',
-    'With `traffic: sampled` requests are simulated for a sample of the time, and weighted. So what is left out must not change the fate of later requests. It does with arrivals from a file, clients in a closed loop, visitors with sessions, and connections. A sample may also miss the start of a retry storm, and a circuit breaker that ordinary errors or timeouts open. An autoscaler is sampled only where its load follows from the rates. A sample has no interval for the imbalance of members.',
+    'With `traffic: sampled` requests are simulated for a sample of the time, and weighted. So what is left out must not change the fate of later requests. It does with arrivals from a file, clients in a closed loop, visitors with sessions, and connections. A sample may also miss the start of a retry storm, and a circuit breaker that ordinary errors or timeouts open. An autoscaler whose load does not follow from the rates must measure requests until it has settled, and a sample can afford 500,000 for that. A sample has no interval for the imbalance of members.',
     'services: { shop: { on: web } }\nworkload: { users: { to: shop, arrivals: { clients: { count: 20 } } } }\ntraffic: sampled',
     'services: { shop: { on: web } }\nworkload: { users: { to: shop, arrivals: { poisson: 5/s } } }\ntraffic: sampled',
   ),

@@ -1,7 +1,9 @@
 /** Targets that count months or minutes, as service level agreements do. */
+
 import { MINUTE, SECOND } from '../../base/units/index.js'
 import { isAbout, withMetric } from '../../results/index.js'
 import type { Expectation, Measure, Scenario, Workload } from '../scenario.js'
+import { hasSlowPhases } from '../traffic/phases.js'
 import { periodOf } from './metrics.js'
 
 /** A service or a workload. They may have the same name. */
@@ -75,8 +77,12 @@ function whyNotDrawn({ caller, arrivals }: Workload, hasMinutes: boolean): strin
 export const unsampledSlas = (scenario: Scenario): { readonly of: string; readonly why: string }[] =>
   scenario.workloads.flatMap(workload => {
     const errorShares = errorSharesOf(scenario, { subject: workload.id, ofWorkload: true })
-    const why = errorShares === null ? null : whyNotDrawn(workload, errorShares.length > 0)
-    return why === null ? [] : [{ of: workload.id, why }]
+    if (errorShares === null) return []
+    const other = scenario.workloads.find(hasSlowPhases)
+    const why =
+      whyNotDrawn(workload, errorShares.length > 0) ??
+      (other && `beside the rare phases of ${other.id}, its months and minutes need every request`)
+    return why === undefined ? [] : [{ of: workload.id, why }]
   })
 
 /** Where one failure often makes a minute bad: the shares of failed requests that would use up targets on good minutes. */

@@ -1,7 +1,7 @@
 /**
- * With sampled traffic, an autoscaler gets the load of a healthy system. A real one adds pods while requests hold their
+ * In trials without requests, an autoscaler gets the load of a healthy system. A real one adds pods while requests hold their
  * slots for longer, and removes pods while requests fail early, so that too few are left afterwards. This file lists the
- * faults for which that is known to change little. Any other prevents sampling.
+ * faults for which that is known to change little. With any other, the autoscaler must measure simulated requests.
  */
 import { mean } from '../../base/distributions/index.js'
 import { sum } from '../../base/numerics/index.js'

@@ -1,10 +1,14 @@
 /** The load that an autoscaler measures, by formula. Trials of sampled traffic have no requests that it could measure. */
-import { coefficientOfVariation } from '../../base/distributions/index.js'
+import { coefficientOfVariation, mean } from '../../base/distributions/index.js'
 import { sum } from '../../base/numerics/index.js'
+import { formatDuration, grouped, SECOND } from '../../base/units/index.js'
 import type { Scenario, Workload } from '../scenario.js'
 import { isAutoscaled } from '../services/controllers.js'
+import type { PodSet } from '../services/kubernetes.js'
+import { usualProcess } from '../services/processes.js'
 import { whyFaultsMoveLoad } from './autoscaled-faults.js'
 import { calledBy, timeAt } from './fallbacks.js'
+import { peakRate } from './retries.js'
 
 /** The time for which one request of workload `w` occupies all slots of a pod of a set, with all its calls. */
 export function busySlotsPerRequest(scenario: Scenario, set: number, w: number): number {
@@ -15,11 +19,43 @@ export function busySlotsPerRequest(scenario: Scenario, set: number, w: number):
   return own + sum(onward.map(call => call.share * call.requests * busySlotsPerRequest(scenario, set, call.workload)))
 }
 
-/** The autoscalers whose decisions the formula cannot foresee, with the reasons. */
-export function unsampledAutoscalers(scenario: Scenario): { readonly of: string; readonly why: string }[] {
-  return (scenario.kubernetes?.sets ?? []).flatMap(({ id }, set) => {
+/** A lead-in with more requests would make a sample take minutes. */
+const MOST_IN_LEAD_IN = 500_000
+
+/** The sets whose autoscalers the formula cannot foresee, with the reasons. */
+function unforeseenIn(scenario: Scenario): { readonly spec: PodSet; readonly why: string }[] {
+  return (scenario.kubernetes?.sets ?? []).flatMap((spec, set) => {
     const why = isAutoscaled(scenario, set) ? whyUnforeseen(scenario, set) : null
-    return why === null ? [] : [{ of: id, why: `its autoscaler ${why}` }]
+    return why === null ? [] : [{ spec, why }]
+  })
+}
+
+/**
+ * The time after which an autoscaler has the pods that its load calls for, whatever it began with. It removes pods after its
+ * `window`. A step up measures for a period and waits for the new pods. Pods that are full hide the rest of the load, so a
+ * step adds only as many as bring full pods to the target, and at most doubles them.
+ */
+function reactionTime({ nodes }: Scenario, { autoscaler, slots, readiness }: PodSet): number {
+  const { min, max, target, period, window } = autoscaler!
+  const untilReady = readiness === null ? 0 : readiness.initialDelay + readiness.period * readiness.successes
+  const step = period + mean((nodes[slots[0]].process ?? usualProcess).start) + untilReady
+  let steps = 1
+  for (let pods = Math.max(1, min); pods < max; pods = Math.max(pods + 1, Math.min(2 * pods, pods / target))) steps++
+  return Math.ceil(period + Math.max(window + step, steps * step))
+}
+
+/** The lead-in that autoscalers need where they must measure simulated requests; 0 if the formula will do for all. */
+export const autoscalerMemory = (scenario: Scenario): number =>
+  Math.max(0, ...unforeseenIn(scenario).map(({ spec }) => reactionTime(scenario, spec)))
+
+/** The autoscalers that must measure more requests than a sample can afford, with the reasons. */
+export function unsampledAutoscalers(scenario: Scenario): { readonly of: string; readonly why: string }[] {
+  const peak = sum(scenario.workloads.map(one => (one.caller === undefined ? peakRate(one) : 0))) / SECOND
+  return unforeseenIn(scenario).flatMap(({ spec, why }) => {
+    const time = reactionTime(scenario, spec)
+    if (peak * time <= MOST_IN_LEAD_IN) return []
+    const cost = `more than ${grouped(MOST_IN_LEAD_IN)} requests arrive in the ${formatDuration(time)} that it takes to settle`
+    return [{ of: spec.id, why: `its autoscaler ${why}, and ${cost}` }]
   })
 }
 

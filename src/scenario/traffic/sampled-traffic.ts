@@ -1,14 +1,14 @@
 import { detectorFor } from '../../algorithms/detectors/index.js'
-import { sum } from '../../base/numerics/index.js'
-import { MINUTE, SECOND } from '../../base/units/index.js'
+import { SECOND } from '../../base/units/index.js'
 import { isAbout, withMetric } from '../../results/index.js'
 import { type Breach, breaches } from '../assumptions/index.js'
-import type { SampledTraffic, Scenario, Service, Workload } from '../scenario.js'
+import type { SampledTraffic, Scenario, Service } from '../scenario.js'
 import { findOwnPolicy } from '../services/own-modules.js'
 import { followsReplication } from '../services/replication.js'
 import { sharesForMinutes, unsampledSlas } from '../targets/slas.js'
 import { unsampledAutoscalers } from './autoscaled-load.js'
 import { unsampledBreakers } from './breakers.js'
+import { whyPhasesUnsampled } from './phases.js'
 import { whyStickyUnsampled } from './sticky.js'
 import { sendsAgain, stormOf, whyRetriesUnsampled } from './storms.js'
 
@@ -30,22 +30,6 @@ export function sampledTraffic(
   const ofMinutes = Math.min(...sharesForMinutes(expectations, workloads))
   if (body.floor === null && ofMinutes < strictest) return { ...body, floor: body.precision * ofMinutes, byShare: true }
   return { ...body, floor: body.floor ?? body.precision * strictest }
-}
-
-/** A window of requests is at most this long for the sake of showing every phase of the arrivals. */
-export const LONGEST_CYCLE = 10 * MINUTE
-
-/** Mean time between two visits to the rarest phase of a workload's arrivals; 0 if they have no phases. */
-export function cycleOfPhases({ arrivals }: Workload): number {
-  if (arrivals?.kind !== 'phases') return 0
-  const all = sum(arrivals.phases.map(({ share, mean }) => share ?? mean))
-  return Math.max(...arrivals.phases.map(({ share, mean }) => (share === 0 ? 0 : (mean * all) / (share ?? mean))))
-}
-
-/** The longest time in which bursts recur, at random or with a short period. It is 0 without bursts. */
-export function arrivalCycle({ workloads }: Scenario): number {
-  const periods = workloads.map(({ arrivals }) => (arrivals?.kind === 'profile' ? arrivals.period : 0))
-  return Math.max(0, ...workloads.map(cycleOfPhases), ...periods.filter(period => period <= LONGEST_CYCLE))
 }
 
 /**
@@ -87,6 +71,8 @@ export function unsampled(scenario: Scenario): { readonly of: string; readonly w
       refused.push({ of: id, why: 'its visitors make several requests, so it depends on earlier ones' })
     const ofRetries = whyRetriesUnsampled(scenario, workload)
     if (ofRetries !== null) refused.push({ of: id, why: ofRetries })
+    const ofPhases = whyPhasesUnsampled(scenario, workload)
+    if (ofPhases !== null) refused.push({ of: id, why: ofPhases })
     const ofCookies = whyStickyUnsampled(scenario, s)
     if (ofCookies !== null) refused.push({ of: id, why: ofCookies })
     if (findOwnPolicy(service)?.hasState)
@@ -126,10 +112,9 @@ export const hasLongMemory = (service: Service): boolean =>
   Boolean(ejectionsOf(service)) || learnsFromHeartbeats(service)
 
 /**
- * Whether a sample can decide what all requests would. It leaves open what a balancer remembers for long, a rare burst,
+ * Whether a sample can decide what all requests would. It leaves open what a balancer remembers for long,
  * and a retry storm that chance starts. It has no stale reads or lost writes of single requests either.
  */
 export const samplesWithoutLoss = (scenario: Scenario): boolean =>
-  arrivalCycle(scenario) <= LONGEST_CYCLE &&
   !scenario.services.some(service => growthOfEjections(service) > 1 || followsReplication(service)) &&
   !scenario.workloads.some(workload => sendsAgain(workload) && stormOf(scenario, workload.service) !== undefined)

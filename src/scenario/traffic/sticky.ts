@@ -1,6 +1,7 @@
 /** The users of a sticky balancer, and when it does not matter where earlier faults have left them. */
 import { isAbout } from '../../results/index.js'
-import type { FailureMode, Scenario, Service, Workload } from '../scenario.js'
+import type { FailureMode, Scenario, Workload } from '../scenario.js'
+import { errorSharesOf } from '../targets/slas.js'
 import { failsAlikeWithCalls } from './any-member.js'
 import { keySourcesOf } from './fallbacks.js'
 import { namedPolicy, policyTraits } from './policy-traits.js'
@@ -52,13 +53,21 @@ function failEqually(scenario: Scenario, s: number): boolean {
   return pods === undefined && !isOperated && !isStruck && isRandom && new Set(kinds).size === 1
 }
 
-/** Whether a health check finds every failure, and nothing else moves users away from a member for long. */
-function leavesItToChecks(scenario: Scenario, { balancer, members }: Service): boolean {
-  const { check, monitor } = balancer!
+/**
+ * Whether each failure moves all users of a member at once, or none. A TCP check does not find a hung process, whose users
+ * then stay unless a retry moves them. On average it has its equal share of them, but single months and minutes would differ.
+ */
+function leavesItToChecks(scenario: Scenario, s: number): boolean {
+  const { balancer, members } = scenario.services[s]
+  const { check, monitor, config } = balancer!
   const isPassive = policyTraits(balancer!).isProduct && namedPolicy(balancer!).name !== 'haproxy'
-  const isFound = ({ effect }: FailureMode): boolean =>
-    effect !== 'slow' && !(effect === 'hang-process' && check?.connectOnly)
-  return (check ?? monitor) !== null && !isPassive && listFailures(scenario, members[0]).every(isFound)
+  const mayStay =
+    ('policy' in config || config.config['retryOn'] === undefined) &&
+    scenario.workloads.every(one => one.service !== s || (one.retries === 0 && one.hedge === undefined)) &&
+    scenario.workloads.every(({ id }) => errorSharesOf(scenario, { subject: id, ofWorkload: true }) === null)
+  const movesAllOrNone = ({ effect }: FailureMode): boolean =>
+    effect !== 'slow' && (effect !== 'hang-process' || !check?.connectOnly || mayStay)
+  return (check ?? monitor) !== null && !isPassive && listFailures(scenario, members[0]).every(movesAllOrNone)
 }
 
 /**
@@ -73,7 +82,7 @@ export function whyStickyUnsampled(scenario: Scenario, s: number): string | null
   if (!failsAlikeWithCalls(scenario, s))
     return `${lead} one member may not serve them all with half of its slots, or its queue or timeouts are short`
   if (!failEqually(scenario, s)) return `${lead} its members do not all fail at random and equally often`
-  if (!leavesItToChecks(scenario, service)) return `${lead} not only a health check moves them`
+  if (!leavesItToChecks(scenario, s)) return `${lead} not only a health check moves them`
   const asksLatency = scenario.expectations.some(({ metric }) => isAbout(metric, 'latency'))
   return asksLatency && service.concurrency < MANY_SLOTS ? `${lead} that changes the latency` : null
 }

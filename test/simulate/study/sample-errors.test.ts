@@ -21,7 +21,7 @@ function stratumWith({ count, failed }) {
 
 function errorIn(kinds) {
   const changes = new Map(kinds.map((kind, i) => [i, stratumWith(kind)]))
-  return addUpErrors({ plan, states: [], changes, courses: [[]], levels: { ofWorkloads: [1e6] } }, { workload: 0 })
+  return addUpErrors({ plan, states: [], changes, courses: [[]], sent: [1e6] }, { workload: 0 })
 }
 
 it('failures are estimated as in a stratified sample, with no less than its variance (Cochran, section 5.3)', () => {

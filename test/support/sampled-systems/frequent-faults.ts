@@ -9,7 +9,13 @@ export function longestFaults(dice) {
   const requestsInPause = pick(500, 1000)
   const timeout = requestsInPause / rate
   const uniform = `${time(0.35 * timeout)}..${time(pick(1.04, 1.07) * timeout)}`
-  const length = pick({ uniform }, { uniform }, { exponential: time(timeout / 3) })
+  const mixture = [
+    { weight: '95%', law: time(0.8 * timeout) },
+    { weight: '5%', law: time(1.5 * timeout) },
+  ]
+  const length = pick({ uniform }, { mixture }, { mixture }, { exponential: time(timeout / 3) })
+  // Random pauses often follow each other closely, and are then one long change. Periodic ones never do.
+  const timing = pick({ mtbf: time(timeout * pick(3, 5)) }, { at: time(timeout), every: time(5 * timeout) })
   const slots = 5 * requestsInPause
   return {
     measure: pick(FAILURES, FAILURES, anyMeasure(dice)),
@@ -18,7 +24,7 @@ export function longestFaults(dice) {
       nodes: { app: {} },
       services: { api: { on: 'app', concurrency: slots, queue: slots } },
       workload: { users: { to: 'api', arrivals: perSecond(rate), service: '1ms', timeout: time(timeout) } },
-      faults: { stall: { mtbf: time(timeout * pick(3, 5)), for: length, pause: 'app' } },
+      faults: { stall: { ...timing, for: length, pause: 'app' } },
     },
   }
 }

@@ -22,7 +22,8 @@ const MAKERS = {
 export const TURNS = [...Object.keys(MAKERS), 'any keys']
 
 /** Most users leave the sample as it is. A smaller one meets less of what is rare, and its intervals must hold too. */
-function sampling({ chance, maybe, pick }) {
+function sampling({ chance, maybe, pick }, requests?: number) {
+  if (requests !== undefined) return { sampled: { requests } }
   if (chance(0.7)) return 'sampled'
   return {
     sampled: {
@@ -39,8 +40,8 @@ function sampling({ chance, maybe, pick }) {
 export function generateSystem(seed: number) {
   const dice = diceOf('sampled systems', seed)
   const kind = TURNS[seed % TURNS.length]
-  const { file, measure } = MAKERS[kind](dice, `sampled system ${seed}`)
-  const sampled = { traffic: sampling(dice), ...dice.maybe(0.15, dice.pick({ trials: 10 }, { precision: '20%' })) }
+  const { file, measure, requests } = MAKERS[kind](dice, `sampled system ${seed}`)
+  const sampled = { traffic: sampling(dice, requests), ...dice.maybe(0.15, dice.pick({ trials: 10 }, { precision: '20%' })) }
   return { seed, kind, measure, sampled, file: { version: 1, name: `System ${seed}`, ...file } }
 }
 

@@ -11,6 +11,9 @@ export interface Measure {
   readonly besides?: readonly string[]
 }
 
+/** In microseconds. The upper end of a latency is endless where too few requests lie beyond its quantile. */
+const A_DAY = 86_400e6
+
 export const FAILURES: Measure = {
   name: 'failures',
   target: allowed => `request-availability(users) >= ${percent(1 - allowed)}`,
@@ -21,7 +24,7 @@ export const FAILURES: Measure = {
 export const latency = (quantile: string): Measure => ({
   name: 'latency',
   target: allowed => `latency(users, ${quantile}) <= ${Math.round(allowed)}us`,
-  limit: Infinity,
+  limit: A_DAY,
   besides: [FAILURES.target(0.5)],
 })
 

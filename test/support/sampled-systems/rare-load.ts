@@ -16,6 +16,8 @@ export function bursts(dice) {
   const service = pick(time(work), { exponential: time(work) })
   return {
     measure: pick(anyMeasure(dice), latency('p99')),
+    // A full simulation cannot afford bursts that are too rare for the usual sample, so the sample shrinks instead.
+    ...(cycle >= 3600 && { requests: 10_000 }),
     file: {
       horizon: time(horizonAt(rate)),
       nodes: { app: {} },

@@ -36,7 +36,8 @@ export function autoscale(world: World, set: SetState): void {
   set.decideAt += now === plan.from ? 1 + Math.floor(world.streams.of('autoscaler', id).unit() * period) : period
   requeue(world)
   const isMeasured = (pod: Pod): boolean => isReady(pod) && !isLost(world, hostOf(world, pod))
-  const expected = plan.scenario.traffic && expectBusyShare(world, set, period)
+  const measuredFor = world.tools.sampler?.measuredFor() ?? Infinity
+  const expected = measuredFor < period ? expectBusyShare(world, set, period) : undefined
   const shares = slots.flatMap((pod, i) => (isMeasured(pod) ? [expected ?? (set.busy[i] - before[i]) / period] : []))
   if (now < plan.from + period || set.replicas === 0 || isControlPlaneDown(world)) return
   const pods = { all: slots.filter(isActive).length, silent: slots.filter(isReady).length - shares.length }
@@ -47,7 +48,7 @@ export function autoscale(world: World, set: SetState): void {
     : set.replicas
   const replicas = Math.max(min, Math.min(max, wanted))
   if (replicas === set.replicas) {
-    if (expected !== undefined) beginRest(world, set, autoscaler)
+    if (measuredFor < 0) beginRest(world, set, autoscaler)
     return
   }
   const { up, down, fewest, most } = set.scaling!
@@ -107,4 +108,19 @@ function busyTime(world: World, { node }: Pod): number {
     const open = working.reduce((time, { began }) => time + world.now - Math.max(began, world.plan.from), 0)
     return sum + (meter.busy + open) / concurrencyOf(world.plan.scenario.services[s], m)
   }, 0)
+}
+
+/** Ends the rest of all autoscalers, because requests begin that they are to measure. */
+export function wakeAutoscalers(world: World): void {
+  for (const set of world.state.kube!.sets) requeue(world, set.index)
+}
+
+/** Lets autoscalers go on measuring although `reset` sets the meters of their pods back. */
+export function keepingLoads(world: World, reset: () => void): void {
+  const sets = world.state.kube?.sets.filter(({ index }) => specOf(world, index).autoscaler !== null) ?? []
+  const read = (): number[][] => sets.map(({ index }) => slotsOf(world, index).map(pod => busyTime(world, pod)))
+  const before = read()
+  reset()
+  for (const [i, after] of read().entries())
+    sets[i].busy = sets[i].busy.map((busy, p) => busy - before[i][p] + after[p])
 }

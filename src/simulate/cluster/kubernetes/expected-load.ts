@@ -1,6 +1,6 @@
 /**
  * The autoscaler in trials without requests. It gets the busy share of its pods by formula, and it rests while neither
- * the load nor the pods change. Replays with requests use the formula too, so that they have the pods of their trial.
+ * the load nor the pods change. Replays with requests use it too where it is known to be right, so that they have the pods of their trial.
  */
 import { sum } from '../../../base/numerics/index.js'
 import { SECOND } from '../../../base/units/index.js'

@@ -47,6 +47,7 @@ export const sampling: Part = {
 
 const samplerFor = (world: World): Sampler => ({
   hasRequests: () => stateOf(world).isOpen,
+  measuredFor: () => (planOf(world).measuresLoad && stateOf(world).isOpen ? world.now - stateOf(world).opensAt : -1),
   needsCheck: (s, m) => needsCheck(world, s, m),
 })
 

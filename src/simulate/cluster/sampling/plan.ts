@@ -1,8 +1,14 @@
 import { sum } from '../../../base/numerics/index.js'
-import { breakerMemories, logsRequests, longestRequest, type Scenario } from '../../../scenario/index.js'
+import {
+  autoscalerMemory,
+  breakerMemories,
+  logsRequests,
+  longestRequest,
+  type Scenario,
+} from '../../../scenario/index.js'
 import type { Plan } from '../world/plan.js'
 import { nameCauses } from './kinds.js'
-import { calmTimingOf, type StateTiming, timingOf } from './timing.js'
+import { calmTimingOf, longWorkMemory, type StateTiming, timingOf } from './timing.js'
 
 declare module '../world/plan.js' {
   interface Plan {
@@ -39,6 +45,8 @@ export interface SamplingPlan {
   readonly gap: number
   /** The time in which requests to a log open as many sessions as an election leaves behind; 0 without a log. */
   readonly forSessions: number
+  /** Whether autoscalers measure the requests of a replay, and not the load by formula. */
+  readonly measuresLoad: boolean
   /** A name for each cause, which is the same for parts that are alike. */
   readonly kinds: readonly string[]
 }
@@ -53,17 +61,19 @@ export function samplingOf(plan: Plan): SamplingPlan | null {
   const services = [...new Set(workloads.flatMap(({ service }) => withMembers(scenario, service)))]
   const timings = new Map(services.map(s => [s, timingOf(scenario, s)]))
   const bounded = (time: number): number => Math.max(1, Math.ceil(Math.min(time, horizon)))
-  const memory = Math.max(...breakerMemories(scenario))
+  const ofAutoscalers = autoscalerMemory(scenario)
+  const ofLongWork = longWorkMemory(scenario)
+  const memory = Math.max(...breakerMemories(scenario)) + ofAutoscalers
   const longest = (pick: (timing: StateTiming) => number): number =>
-    Math.max(...[...timings.values()].map(pick)) + memory
+    Math.max(ofLongWork, Math.max(...[...timings.values()].map(pick)) + memory)
   const quiet = bounded(traffic.quiet ?? longest(one => one.quiet))
   const full = {
     longestOpen: bounded(Math.min(quiet, Math.max(...workloads.map(longestRequest)))),
     leadIn: Math.min(quiet, bounded(longest(one => one.traffic))),
   }
-  const calm = calmTimingOf(scenario)
+  const calm = ofAutoscalers > 0 ? null : calmTimingOf(scenario)
   const brief =
-    calm === null || calm.traffic > WORTHWHILE * full.leadIn
+    calm === null || calm.traffic > WORTHWHILE * full.leadIn || calm.traffic < ofLongWork
       ? full
       : { longestOpen: Math.min(full.longestOpen, bounded(calm.usual)), leadIn: bounded(calm.traffic) }
   // Requests reset the timers of a log, so a replay has other elections than its trial. None may be split between two replays.
@@ -90,6 +100,7 @@ export function samplingOf(plan: Plan): SamplingPlan | null {
           )
         : quiet,
     forSessions: Math.min(2 * full.longestOpen, Math.max(...elections)),
+    measuresLoad: ofAutoscalers > 0,
     kinds: nameCauses(plan, services),
   }
 }

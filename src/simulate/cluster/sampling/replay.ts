@@ -9,6 +9,7 @@ import {
   summariseRequests,
   type WorkloadSummary,
 } from '../../tallies/index.js'
+import { keepingLoads, wakeAutoscalers } from '../kubernetes/autoscaler.js'
 import { hasMessages } from '../leap/plan.js'
 import { resumeArrivals, stopArrivals } from '../traffic/arrivals.js'
 import { notifyBalancer } from '../traffic/attempts.js'
@@ -67,6 +68,8 @@ const clientsOfWorld = ({ plan }: World): number[] =>
 export function openRequests(world: World, name: string): void {
   const { plan, state, now } = world
   stateOf(world).isOpen = true
+  stateOf(world).opensAt = now
+  if (planOf(world).measuresLoad) wakeAutoscalers(world)
   for (const first of STREAMS_OF_REQUESTS) world.streams.branchBelow(first, name)
   // Clients would have found each new leader by now.
   for (const [w, { service }] of plan.scenario.workloads.entries())
@@ -112,8 +115,9 @@ export function takeOutcomes({ plan, state }: World): WorkloadSummary[] {
 export type PoolFigures = Pick<ServiceSummary, 'attempts' | 'health' | 'panics' | 'overflows' | 'probeWaits'>
 
 /** For each service, what its balancer and members have counted since the last call, which was at `since`. */
-export function takePoolFigures({ plan, state, now }: World, since: number): PoolFigures[] {
-  return state.pools.map((pool, s) => {
+export function takePoolFigures(world: World, since: number): PoolFigures[] {
+  const { plan, state, now } = world
+  const all = state.pools.map((pool, s) => {
     const service = plan.scenario.services[s]
     const { attempts, health, members, overflows, probeWaits } = pool
     const panics = service.balancer === null ? 0 : policyOf(service).policy.panics?.(pool.balancer as object)
@@ -125,9 +129,12 @@ export function takePoolFigures({ plan, state, now }: World, since: number): Poo
         record(health!.tally.lastRequest, watch.lastSent - watch.failedAt)
     }
     const figures = { attempts: attempts ?? undefined, health: health?.tally, panics, overflows, probeWaits }
-    for (const { meter } of members) meter.busy = 0
     if (attempts !== null) pool.attempts = openBalancer(members.length)
     if (health !== undefined) health.tally = openHealth()
     return figures
   })
+  keepingLoads(world, () => {
+    for (const { members } of state.pools) for (const { meter } of members) meter.busy = 0
+  })
+  return all
 }

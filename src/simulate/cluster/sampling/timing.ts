@@ -5,12 +5,14 @@ import {
   attemptTimes,
   breakerWindowTime,
   detectionTime,
+  hasSlowPhases,
   longestBackOff,
   longestRequest,
   policyMemory,
   refillTime,
   type Scenario,
   type Service,
+  stallsOlderThan,
   type Workload,
 } from '../../../scenario/index.js'
 
@@ -56,7 +58,7 @@ const UNUSUAL = 1e-4
 /** Null where trouble can come without a fault, too seldom for a short run to show it, and where the file states `quiet`. */
 export function calmTimingOf(scenario: Scenario): CalmTiming | null {
   const { workloads, services, network, traffic } = scenario
-  const hasBursts = workloads.some(({ arrivals }) => arrivals?.kind === 'phases')
+  const hasBursts = workloads.some(one => one.arrivals?.kind === 'phases' && !hasSlowPhases(one))
   if (hasBursts || network.classes.some(({ loss }) => loss > 0) || traffic!.quiet !== null) return null
   const hasErrors = services.some(({ errors }) => errors !== undefined)
   const usual = greatest(attemptTimes(scenario, UNUSUAL, true)) + (hasErrors ? sum(workloads.map(longestBackOff)) : 0)
@@ -85,14 +87,29 @@ function learningTime({ balancer, members }: Service, callers: readonly Workload
   return (ATTEMPTS_TO_LEARN * (balancer.instances ?? 1) * members.length * SECOND) / rate
 }
 
-/** Time to work off a full queue. */
+/** Time to work off a full queue. Its requests have the usual shares of the classes. */
 function queueOf({ queue, concurrency, work: ofMembers = [] }: Service, callers: readonly Workload[]): number {
-  const work = greatest(
-    callers.map(({ serviceTime, classes = [] }) =>
-      greatest(
-        [serviceTime, ...classes.flatMap(c => c.serviceTime ?? []), ...ofMembers.flatMap(own => own ?? [])].map(mean),
-      ),
-    ),
-  )
+  const meanOf = ({ serviceTime, classes }: Workload): number =>
+    classes === undefined
+      ? mean(serviceTime)
+      : sum(classes.map(one => one.share * mean(one.serviceTime ?? serviceTime)))
+  const work = greatest([...callers.map(meanOf), ...ofMembers.flatMap(own => (own ? mean(own) : []))])
   return Number.isFinite(work) ? (work * (queue + concurrency)) / concurrency : 0
+}
+
+/** Stalls that begin before a lead-in may have this share of `floor`, so that they cannot move a verdict. */
+const NEGLIGIBLE_STALLS = 0.1
+/** A sample could not afford lead-ins with more requests. Longer stalls are left to `unseenStalls`. */
+const MOST_FOR_LONG_WORK = 20_000
+
+/** The lead-in after which members have their usual number of long requests, as far as those could stall them. */
+export function longWorkMemory(scenario: Scenario): number {
+  const rate = sum(scenario.workloads.map(one => (one.caller === undefined ? one.rate : 0)))
+  const most = (MOST_FOR_LONG_WORK * SECOND) / rate
+  const allowed = NEGLIGIBLE_STALLS * scenario.traffic!.floor
+  // Much longer stalls would stay unseen anyway.
+  if (stallsOlderThan(scenario, most) > Math.max(allowed, stallsOlderThan(scenario, slack) / 2)) return 0
+  let age = slack
+  while (age < most && stallsOlderThan(scenario, age) > allowed) age = Math.ceil(age * Math.SQRT2)
+  return age === slack ? 0 : Math.min(age, Math.ceil(most))
 }

@@ -1,6 +1,6 @@
-import type { Stream } from '../../../base/random/index.js'
 import type { Arrivals } from '../../../scenario/index.js'
 import type { World } from '../world/world.js'
+import { beginPhases, changePhase, sharesPhases } from './phases.js'
 import type { Route } from './routes.js'
 
 /** Times are in microseconds and not rounded. Rates are per second. */
@@ -12,15 +12,18 @@ export function startArrivals(world: World, w: number): void {
   const state = world.state.workloads[w]
   // Regular requests also arrived before the trial. The time since the last one is drawn.
   if (arrivals?.kind === 'regular') state.due = (-world.tools.draws.start(w).unit() * SECOND) / rate
-  if (arrivals?.kind === 'phases') {
-    // The process is in each phase for a share of time proportional to the mean length of the phase.
-    const stream = world.tools.draws.phases(w)
-    state.next = chosen(
-      arrivals.phases.map(({ share, mean }) => share ?? mean),
-      stream,
-    )
-    state.until = stream.exponential() * arrivals.phases[state.next].mean
-  }
+  if (arrivals?.kind === 'phases') beginPhases(state, arrivals.phases, world.tools.draws.phases(w))
+}
+
+/** Lets an arrival process begin now. */
+export function restartArrivals(world: World, w: number): void {
+  const { arrivals } = world.plan.scenario.workloads[w]
+  const state = world.state.workloads[w]
+  state.due = state.until = 0
+  startArrivals(world, w)
+  state.due += world.now
+  if (arrivals?.kind !== 'phases' || !sharesPhases(world.plan, w)) state.until += world.now
+  else while (state.until <= world.now) changePhase(state, arrivals.phases, world.tools.draws.phases(w))
 }
 
 /** Returns the time of the next request of an open workload, or infinity when there is none. */
@@ -47,18 +50,7 @@ function nextInPattern(world: World, { w, workload, clients: state }: Route, arr
   }
 }
 
-/** Draws an index with probability proportional to its weight. */
-function chosen(weights: readonly number[], stream: Stream): number {
-  let left = stream.unit() * weights.reduce((sum, weight) => sum + weight, 0)
-  const found = weights.findIndex(weight => (left -= weight) < 0)
-  // Rounding may leave a remainder after the last weight. The heaviest index always has a positive weight.
-  return found >= 0 ? found : weights.indexOf(weights.reduce((most, weight) => Math.max(most, weight), 0))
-}
-
-/**
- * Returns the next arrival of a Poisson process whose rate changes after exponential times (MMPP). Phases follow in
- * order or are drawn by weight.
- */
+/** Returns the next arrival of a Poisson process whose rate is that of its phase. */
 function inPhases(world: World, w: number, { phases }: Extract<Arrivals, { kind: 'phases' }>): number {
   const state = world.state.workloads[w]
   let left = world.tools.draws.arrivals(w).exponential()
@@ -69,10 +61,7 @@ function inPhases(world: World, w: number, { phases }: Extract<Arrivals, { kind:
     if (rate > 0 && left <= held) return from + (left * SECOND) / rate
     left -= held
     from = state.until
-    const stream = world.tools.draws.phases(w)
-    const { next } = phases[state.next]
-    state.next = next === undefined ? (state.next + 1) % phases.length : chosen(next, stream)
-    state.until += stream.exponential() * phases[state.next].mean
+    changePhase(state, phases, world.tools.draws.phases(w))
   }
 }
 

@@ -4,7 +4,7 @@ import { ARRIVAL } from '../world/events.js'
 import type { RequestIndex, WorkloadIndex } from '../world/indices.js'
 import { wholeTime } from '../world/whole-time.js'
 import type { World } from '../world/world.js'
-import { nextArrival, startArrivals } from './arrival-times.js'
+import { nextArrival, restartArrivals, startArrivals } from './arrival-times.js'
 import { scheduleNextRequest } from './closed-loop.js'
 import { drawKey } from './keys.js'
 import { begin, newRequest } from './request-start.js'
@@ -24,11 +24,8 @@ export function startWorkloads(world: World): void {
 /** Lets the requests of a workload arrive from now on. */
 export function resumeArrivals(world: World, w: WorkloadIndex): void {
   const route = routeOf(world, w)
-  const { clients } = route
-  clients.due = clients.until = clients.dormantAfter = 0
-  startArrivals(world, w)
-  clients.due += world.now
-  clients.until += world.now
+  route.clients.dormantAfter = 0
+  restartArrivals(world, w)
   schedule(world, route)
 }
 

@@ -23,6 +23,7 @@ import { recycle } from './spare-jobs.js'
 import type { CallFailure, Calling, CallOf, Job, Join } from './state.js'
 import { explainOverload, noteShiftedLoad } from './symptoms.js'
 import { accept, answer, free, scheduleEnd } from './work.js'
+import { indexOfJob } from './working-jobs.js'
 
 /**
  * Starts the calls of a job to other services after its own work. The calls of a stage run at the same time, and stages
@@ -152,7 +153,7 @@ function end(world: World, c: number, calling: Calling, what: number): void {
   close(world, c, calling)
   if (what === OK && job.held === false && !calling.isIncomplete)
     storeKey(world, { service: s, member: calling.member, key: job.task!.key! }, target.node)
-  const held = calls?.blocking === true ? indexOfHolder(backend.working, job.serial) : -1
+  const held = calls?.blocking === true ? indexOfJob(backend.working, job.serial, true) : -1
   if (what === OK && calls?.after !== undefined) {
     const called = { ...job, called: true } as const
     if (held < 0) {
@@ -171,11 +172,6 @@ function end(world: World, c: number, calling: Calling, what: number): void {
   if (what === OK && target.route.isReplicated) beginRound(world, job.request, job.serial, job.where)
   else if (failure === null) answer(world, job.where, job.request, job.serial, what)
   else answerFailed(world, s, calling, what, failure)
-}
-
-function indexOfHolder(jobs: readonly Job[], serial: number): number {
-  for (let i = 0; i < jobs.length; i++) if (jobs[i].serial === serial && jobs[i].handle < 0) return i
-  return -1
 }
 
 function close(world: World, c: number, calling: Calling): void {

@@ -1,6 +1,7 @@
 import type { Stream } from '../../../base/random/index.js'
 import type { MemberIndex, NodeIndex, ServiceIndex, SourceIndex, WorkloadIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
+import { sharesPhases } from './phases.js'
 
 declare module '../world/state.js' {
   interface Tools {
@@ -141,9 +142,10 @@ export class Draws {
     return (this.#orders[w] ??= this.#world.streams.of('workload', this.#id(w), 'orders'))
   }
 
-  /** Returns the stream of the phases of an arrival rate. */
+  /** Returns the stream of the phases of an arrival rate. Each replay of a trial has the same slow ones. */
   phases(w: WorkloadIndex): Stream {
-    return (this.#phases[w] ??= this.#world.streams.of('workload', this.#id(w), 'phases'))
+    const { plan, streams } = this.#world
+    return (this.#phases[w] ??= streams[sharesPhases(plan, w) ? 'unkept' : 'of']('workload', this.#id(w), 'phases'))
   }
 
   /** Returns the stream of the clients' think times. */

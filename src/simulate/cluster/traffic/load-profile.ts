@@ -1,5 +1,6 @@
 import { lowerBound } from '../../../base/numerics/index.js'
 import type { Scenario, Workload } from '../../../scenario/index.js'
+import type { PhasePath } from './phases.js'
 
 /** The mean rate of each workload of clients, per second. */
 export type Rates = readonly number[]
@@ -31,10 +32,15 @@ export class LoadProfile {
   /** Indices of the workloads in the scenario. */
   readonly workloads: readonly number[]
 
-  /** @param shortestPeriod a load that repeats within this time is replaced by its mean */
-  constructor({ workloads }: Scenario, shortestPeriod = 0) {
+  /**
+   * @param shortestPeriod a load that repeats within this time is replaced by its mean
+   * @param paths by workload. Random phases without one are replaced by their mean too.
+   */
+  constructor({ workloads }: Scenario, shortestPeriod = 0, paths: readonly (PhasePath | null)[] = []) {
     this.workloads = [...workloads.keys()].filter(w => workloads[w].caller === undefined)
-    this.#steps = this.workloads.map(w => stepsOf(workloads[w], shortestPeriod))
+    this.#steps = this.workloads.map(w =>
+      paths[w] ? { ...paths[w], period: 0 } : stepsOf(workloads[w], shortestPeriod),
+    )
   }
 
   /** The highest rate of each workload. */

@@ -29,8 +29,9 @@ import { beginRound } from './replicated/rounds.js'
 import { refusalOf } from './roles.js'
 import { type RouteTarget, targetAt } from './routes.js'
 import { recycle, slotHolderOf, spareJob } from './spare-jobs.js'
-import type { Job, RequestTask } from './state.js'
+import type { RequestTask } from './state.js'
 import { accept, answer, free } from './work.js'
+import { indexOfJob } from './working-jobs.js'
 
 /** Handles an attempt that arrives at its member. */
 export function onRequest(world: World, event: EventView): void {
@@ -122,7 +123,7 @@ export function onServed(world: World, { target: r, a: where, b: serial }: Event
     return defer(world, target.node, { kind: SERVED, target: r, a: where, b: serial, payload: null })
   const { backend } = target
   const { s, service, isReplicated } = target.route
-  const done = indexOfWork(backend.working, serial)
+  const done = indexOfJob(backend.working, serial, false)
   if (done < 0) return
   const job = backend.working[done]
   if (
@@ -154,12 +155,6 @@ export function onServed(world: World, { target: r, a: where, b: serial }: Event
     answer(world, where, r, serial, isAble ? OK : DEPENDENCY)
   else if (transmitOn(world, target.outbound, RESPONSE, r, OK, serial, null) < 0) noteLostAnswer(world, r, serial)
   recycle(world, job)
-}
-
-/** Returns the index of the job with this number whose end is scheduled, or -1. */
-function indexOfWork(jobs: readonly Job[], serial: number): number {
-  for (let i = 0; i < jobs.length; i++) if (jobs[i].serial === serial && jobs[i].handle >= 0) return i
-  return -1
 }
 
 /** Handles the notification that an attempt was abandoned. */

@@ -17,6 +17,7 @@ import { noteWait } from './probe-waits.js'
 import { type RouteTarget, targetAt } from './routes.js'
 import { append } from './spare-jobs.js'
 import type { Job, MemberState, RequestTask } from './state.js'
+import { removeJob } from './working-jobs.js'
 
 /** The work of a member on requests. It works on as many at a time as it has slots. The others wait. */
 
@@ -116,8 +117,7 @@ export function free(world: World, target: RouteTarget, place: number): void {
   const { backend } = target
   const { working, waiting } = backend
   const job = working[place]
-  for (let i = place + 1; i < working.length; i++) working[i - 1] = working[i]
-  working.pop()
+  removeJob(working, place)
   noteEnd(world, backend, job)
   if (waiting.length > 0) noteWait(world, target)
   // The next job may belong to another workload. `work` uses only the service and the member of its target.

@@ -28,7 +28,7 @@ import { domainUnavailabilities, nodeUnavailabilities } from '../metrics/unavail
 import { fidelityOf } from '../run/fidelity.js'
 import { type StudyTrials, total } from '../run/study-trials.js'
 import type { VariedScenario } from '../run/variation.js'
-import { eventsOfSample, sampledResult } from '../sampled/index.js'
+import { sampledResult } from '../sampled/index.js'
 import { levelAt } from '../verdicts/continuation.js'
 import { formulaOn } from '../verdicts/exact-formula.js'
 import { hasPrecision } from '../verdicts/precision.js'
@@ -157,7 +157,7 @@ export function collect(
     notes: seen
       ? notesOf(study, LEVEL, { leftOut: context.leftOut, precision: missed, judged, written: scenario })
       : [],
-    events: trials.reduce((sum, t) => sum + t.events, eventsOfSample(study)),
+    events: trials.reduce((sum, t) => sum + t.events, study.sample?.events ?? 0),
     fingerprint: fingerprintOf(trials.map(t => t.fingerprints ?? t.fingerprint)),
     reproduce: reproductionCommand(context, trialCount(trials)),
   }

@@ -1,7 +1,7 @@
 import type { Plan } from '../../cluster/index.js'
 import { type ServiceOrBatch, sizeOf, type TrialOrBatch } from '../estimates/batch.js'
 import type { ForcedFirsts, ForcedServices } from '../forced/index.js'
-import type { SampledCounts, TrafficSample } from '../sampled/index.js'
+import type { ErrorSources, SampledCounts, TrafficSample } from '../sampled/index.js'
 
 /** The trials of a study so far, in order, and their plan. */
 export interface StudyTrials {
@@ -20,6 +20,8 @@ export interface StudyTrials {
   readonly trialsOnly?: boolean | undefined
   /** True to use only what was observed, without the failure rates in the scenario. */
   readonly seenOnly?: boolean
+  /** The errors that intervals of sampled requests allow for; by default both. */
+  readonly errorOf?: ErrorSources
   /** True for the confidence intervals of services even where nothing is random. */
   readonly asRandom?: boolean
   /** Faults count as rare as if there were this many trials. */

@@ -1,22 +1,17 @@
 /**
- * Counts the requests of a window in a settled state, and of a change. A request counts for the time at which it ends.
+ * Counts the requests of a simulation. A request counts for the time at which it ends.
  * Times are from the start of measuring.
  */
 import { sum } from '../../../base/numerics/index.js'
 import { emptyHistogram } from '../../../base/statistics/index.js'
 import {
   closeRequests,
-  type Gauges,
-  keysHeldByAll,
   type Plan,
   type PoolFigures,
-  QueueWatch,
-  readGauges,
   takeOutcomes,
   takePoolFigures,
   type World,
 } from '../../cluster/index.js'
-import { KernelLimitError } from '../../kernel/index.js'
 import { type ChangeRecord, changeRecordOf, WeightedTally, type WorkloadSummary } from '../../tallies/index.js'
 import { runInSteps, type Steps } from './steps.js'
 
@@ -26,24 +21,6 @@ export interface WindowAim {
   readonly to: number
   /** A calm state needs no lead-in. Its window counts the requests that begin in it, however late they end. */
   readonly isCalm: boolean
-}
-
-export interface ChangeAim {
-  readonly aim: 'change'
-  readonly from: number
-  readonly to: number
-  /** It counts at least up to `owns`, and then until the system has recovered, but not beyond `until`. */
-  readonly owns: number
-  readonly until: number
-  readonly isUncaused: boolean
-  /** How the state after it behaves once it has settled; null if that is not known. */
-  readonly next: { readonly usual: Gauges; readonly keys: number } | null
-  /** The requests after which it is cut short, beyond those of its usual length. */
-  readonly most: number
-  /** The requests that follow such a change on average, over those up to `until` at the load of its end. */
-  readonly laterLoad: number
-  /** The requests of all clients in a microsecond, at its end. */
-  readonly rate: number
 }
 
 export interface ReplayCost {
@@ -61,10 +38,27 @@ export interface CountedRequests extends ReplayCost {
   readonly unrecovered?: { readonly at: number; readonly isCut: boolean; readonly failing: readonly number[] }
   /** The failures among `parts` that are only assumed, because a collapse had not ended when the simulation did. */
   readonly assumed?: readonly WorkloadSummary[]
+  /** The keys that a cache still lacks where no later simulation follows it, and by workload the failures that fetching them costs. */
+  readonly unfetched?: { readonly keys: number; readonly failed: readonly number[] }
   /** By workload, where a target counts months or minutes. */
   readonly records: readonly (ChangeRecord | null)[]
   /** By service. */
   readonly pools: readonly PoolFigures[]
+}
+
+/** The requests of one workload, or of one of its classes. */
+export interface RequestGroup {
+  readonly workload: number
+  readonly class?: number
+}
+
+export function countsIn(
+  parts: readonly WorkloadSummary[],
+  group: RequestGroup,
+): Pick<WorkloadSummary, 'requests' | 'failed'> {
+  if (group.class === undefined) return parts[group.workload]
+  const { answered, failed } = parts[group.workload].classes![group.class]
+  return { requests: answered + failed, failed }
 }
 
 export const isOfClients = ({ scenario }: Plan, w: number): boolean => scenario.workloads[w].caller === undefined
@@ -79,69 +73,6 @@ export function* countWindow(world: World, { from, to, isCalm }: WindowAim): Ste
   if (isCalm) yield* drain(world)
   run.count()
   return yield* run.end(from, to, to)
-}
-
-/** A cache counts as full with this share of its usual keys. */
-const FULL = 0.99
-/** If this share of the requests still fails when a simulation is cut short, the best guess is that this goes on. */
-const COLLAPSED = 1 / 2
-/** A cache that fills without trouble is followed for this share of `most`. */
-const SHARE_FOR_REFILL = 1 / 8
-
-export function* countChange(world: World, aim: ChangeAim): Steps<CountedRequests> {
-  const { from, to, owns, until, next, most } = aim
-  const { full } = world.plan.sampling!
-  const run = new CountedRun(world)
-  // Months and minutes count a request where it begins, so a record has those that the change finds open.
-  const finish = (end: number, unrecovered?: CountedRequests['unrecovered']): Steps<CountedRequests> =>
-    run.end(from - full.longestOpen, Math.min(run.at, until - full.longestOpen), end, unrecovered)
-  const stopped = (isCut: boolean): CountedRequests['unrecovered'] => ({ at: run.at, isCut, failing: run.failing })
-  try {
-    yield* run.skipTo(from)
-    yield* run.countTo(Math.min(owns, to + full.leadIn))
-    const usualRequests = run.simulated
-    for (let keysBefore = -1; ; ) {
-      const isBack = hasRecovered(world, next)
-      const keys = keysHeldByAll(world)
-      const isFilling = next !== null && keys < FULL * next.keys && keys > keysBefore
-      if (run.at >= until) return yield* finish(until, isBack && !isFilling ? undefined : stopped(false))
-      const isOver = run.at >= owns && (isBack || next === null)
-      if (isOver && !isFilling) return yield* finish(run.at)
-      const extra = run.simulated - usualRequests
-      if (isOver && extra >= SHARE_FOR_REFILL * most) {
-        // Each missing key is one more miss, so the rest is the last step as often as it takes to fetch them all.
-        const end = Math.min(until, run.at + Math.round((run.lastStep * (next!.keys - keys)) / (keys - keysBefore)))
-        run.extrapolateTo(end)
-        return yield* finish(end)
-      }
-      if (extra >= most) break
-      keysBefore = keys
-      const step = Math.ceil(Math.max(Math.min(owns - to, full.leadIn), run.at - to, 2) / 2)
-      yield* run.countTo(Math.min(run.at < owns ? owns : until, run.at + step))
-    }
-  } catch (error) {
-    if (!(error instanceof KernelLimitError)) throw error
-    run.abort()
-  }
-  // Time that no window stands for must be counted here.
-  run.extrapolateTo(owns)
-  if (run.failing.some(share => share >= COLLAPSED))
-    run.assumeFailuresOf(aim.rate * Math.max(0, (until - to) * aim.laterLoad - (Math.max(run.at, owns) - to)))
-  return yield* finish(Math.max(run.at, owns), stopped(true))
-}
-
-/** Whether the requests so far have left nothing that the state after a change does not have anyway. */
-function hasRecovered(world: World, next: ChangeAim['next']): boolean {
-  const { full, brief } = world.plan.sampling!
-  if (next === null) {
-    const watch = new QueueWatch()
-    watch.look(world)
-    return watch.current <= full.leadIn && world.state.pools.every(({ keyLoss }) => keyLoss === undefined)
-  }
-  const { backlog, oldest, avoided, wary, outages } = readGauges(world)
-  const { usual } = next
-  const isCurrent = backlog <= usual.backlog && oldest <= Math.max(usual.oldest, brief.longestOpen)
-  return isCurrent && avoided <= usual.avoided && wary <= usual.wary && outages <= usual.outages
 }
 
 /** Ends the arrivals, and waits for the open requests. */
@@ -162,7 +93,7 @@ const onlyFailures = (part: WorkloadSummary): WorkloadSummary => ({
 })
 
 /** A world with the sum of its counted requests. */
-class CountedRun {
+export class CountedRun {
   simulated = 0
   /** The time up to which requests are counted, and the length of the last step there. */
   at = 0
@@ -190,6 +121,11 @@ class CountedRun {
     return this.#last.map(({ requests, failed }, w) =>
       requests > 0 ? failed / requests : Math.sign(workloads[w].open),
     )
+  }
+
+  /** The outcomes of the last step, by workload. */
+  get last(): readonly WorkloadSummary[] {
+    return this.#last
   }
 
   *skipTo(time: number): Steps {

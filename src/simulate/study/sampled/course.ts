@@ -17,6 +17,8 @@ export interface Change {
   readonly laterSuspects: readonly number[]
   readonly hasOutage: boolean
   readonly isUncaused: boolean
+  /** Present if only the level of the load changes. */
+  readonly isOfLoad?: true
 }
 
 export const describeCondition = ({ grave, mild }: ClusterCondition): string =>

@@ -1,7 +1,7 @@
 /** Where the simulations of a stratum take place. */
 import { sum } from '../../../base/numerics/index.js'
 import { SECOND } from '../../../base/units/index.js'
-import { arrivalCycle, LONGEST_CYCLE } from '../../../scenario/index.js'
+import { arrivalCycle } from '../../../scenario/index.js'
 import type { Replay } from './replays.js'
 import { SHARE_OF_ONE } from './settling.js'
 import { countedWorkloads } from './slas/sampled-counts.js'
@@ -17,19 +17,18 @@ const LEAD_INS = { calm: 4, common: 3, rare: 1 }
 /** A state is common if it has this share of the requests. */
 export const COMMON = 0.05
 
-export const shareOfRequests = ({ levels, courses }: Strata, { requests }: StateStratum | ChangeStratum): number =>
-  requests / (courses.length * sum(levels.ofWorkloads))
+export const shareOfRequests = ({ sent }: Strata, { requests }: StateStratum | ChangeStratum): number =>
+  requests / sum(sent)
 
 export function lengthOfWindows(strata: Strata, state: StateStratum): number {
   const { leadIn, isCalm, isUniform } = state.settling!
   const share = shareOfRequests(strata, state)
   const requests = Math.max(WINDOW.least, share * WINDOW.most)
   const leadIns = isCalm ? LEAD_INS.calm : LEAD_INS[share >= COMMON ? 'common' : 'rare']
-  const cycle = Math.min(LONGEST_CYCLE, arrivalCycle(strata.plan.scenario))
   return Math.max(
     isUniform ? 0 : leadIns * leadIn,
     Math.min(longestRun(strata.plan), (requests * SECOND) / sum(state.rates)),
-    cycle,
+    arrivalCycle(strata.plan.scenario),
   )
 }
 
@@ -45,15 +44,18 @@ export function drawWindow(strata: Strata, state: StateStratum, k: number, start
   const from = Math.max(place.change.to, Math.min(latest, place.from + length * Math.floor(position * windows)))
   const begins = isCalm ? from : Math.max(-warmUp, from - leadIn)
   const name = `${state.key} ${k}`
+  const load = strata.loadIn(place.trial)
   return {
     replay: { aim: 'window', trial: place.trial, start: begins, from, to: from + length, isCalm, name },
-    size: strata.levels.requestsBetween(from, from + length) || strata.levels.requestsBetween(place.from, place.to),
+    size: load.requestsBetween(from, from + length) || load.requestsBetween(place.from, place.to),
+    length,
   }
 }
 
-export function drawChange(strata: Strata, stratum: ChangeStratum, k: number, start: number): PlannedDraw {
-  const { place } = stratum.placeOfDraw(k, start)
-  const { trial, change, owns, next } = place
+/** @param name it tells the simulations of a stratum apart */
+export function drawOccurrence(strata: Strata, place: Occurrence, name: string): PlannedDraw {
+  const { trial, change, stratum, owns, next, length } = place
+  const rate = strata.loadIn(trial).rateAt(change.to)
   const { from, to, until, isUncaused } = change
   const most = SHARE_OF_ONE * strata.plan.scenario.traffic!.requests
   const settled = next?.settling?.leadIn === Infinity ? null : next?.settling
@@ -61,18 +63,18 @@ export function drawChange(strata: Strata, stratum: ChangeStratum, k: number, st
     aim: 'change',
     trial,
     start: startOfRequests(strata, place, most),
-    name: `${stratum.key} ${k}`,
+    name: `${stratum.key} ${name}`,
     from,
     to,
     owns,
     until,
     isUncaused,
     most,
-    laterLoad: meanLaterRequests(strata, stratum, most) / ((until - to) * strata.levels.rateAt(to) || Infinity),
-    rate: strata.levels.rateAt(to),
+    laterLoad: meanLaterRequests(strata, stratum, most) / ((until - to) * rate || Infinity),
+    rate,
     next: settled ? { usual: settled.usual, keys: settled.keys } : null,
   }
-  return { replay, size: strata.sizeOfChange(change) }
+  return { replay, size: strata.sizeOfChange(place), length }
 }
 
 const laterRequests = new WeakMap<ChangeStratum, number>()
@@ -81,9 +83,9 @@ const laterRequests = new WeakMap<ChangeStratum, number>()
  * The mean number of requests up to the next change, where those are too many to simulate. A collapse is assumed to fail
  * that many, because the time of a single draw varies widely.
  */
-function meanLaterRequests({ levels }: Strata, stratum: ChangeStratum, most: number): number {
+function meanLaterRequests(strata: Strata, stratum: ChangeStratum, most: number): number {
   if (!laterRequests.has(stratum)) {
-    const all = stratum.places.map(({ change }) => levels.requestsBetween(change.to, change.until))
+    const all = stratum.places.map(({ trial, change }) => strata.loadIn(trial).requestsBetween(change.to, change.until))
     const many = all.filter(requests => requests > most)
     laterRequests.set(stratum, sum(many) / (many.length || 1))
   }
@@ -95,7 +97,8 @@ function meanLaterRequests({ levels }: Strata, stratum: ChangeStratum, most: num
  * they do not reach, those earlier changes were cut short themselves, and the rest of their time is bounded.
  */
 function startOfRequests(strata: Strata, occurrence: Occurrence, most: number): number {
-  const { plan, levels } = strata
+  const { plan } = strata
+  const load = strata.loadIn(occurrence.trial)
   const { full, forSessions } = plan.sampling!
   // A record of months and minutes begins one longest request before its change.
   const forRecord = countedWorkloads(plan).length > 0 ? full.longestOpen : 0
@@ -104,7 +107,7 @@ function startOfRequests(strata: Strata, occurrence: Occurrence, most: number): 
     return one.change.from - forSessions - forRecord - (leadIn === Infinity ? full.leadIn : leadIn)
   }
   let start = leadInBefore(occurrence)
-  const earliest = start - Math.ceil(most / (levels.rateAt(occurrence.change.from) || levels.peak))
+  const earliest = start - Math.ceil(most / (load.rateAt(occurrence.change.from) || load.peak))
   for (let one = occurrence.previous; one !== null && start > earliest; one = one.previous) {
     const isUnsettled = one.next?.settling?.leadIn === Infinity
     if (!isUnsettled && (one.stratum.reach === 0 || one.change.to + one.stratum.reach <= start)) break

@@ -1,26 +1,16 @@
-/** What the draws of a stratum say about the failed requests in all its time, and how far that can be trusted. */
-import { coefficientOfVariation } from '../../../base/distributions/index.js'
 import { groupBy, log, sum } from '../../../base/numerics/index.js'
-import { SECOND } from '../../../base/units/index.js'
-import { arrivalCycle, LONGEST_CYCLE } from '../../../scenario/index.js'
-import type { ClassTally, WorkloadSummary } from '../../tallies/index.js'
+import { arrivalCycle } from '../../../scenario/index.js'
 import { hasRandomFaults } from '../estimates/random-faults.js'
-import { boundCalmShare } from '../unseen/index.js'
-import { requestsOfClients } from './counting.js'
-import { lengthOfWindows } from './draws.js'
+import { countsIn, type RequestGroup, requestsOfClients } from './counting.js'
+import { shareOfRequests } from './draws.js'
 import type { Strata } from './strata.js'
 import { type ChangeStratum, StateStratum } from './stratum.js'
+import { boundByFormula, failuresOfLonger, shareInUnseenStalls, sizeOfBursts } from './unseen-failures.js'
 
 export type AnyStratum = StateStratum | ChangeStratum
 
 export const simulatedStrata = ({ states, changes }: Strata): AnyStratum[] =>
   [...states, ...changes.values()].filter(({ draws }) => draws.length > 0)
-
-/** The requests of one workload, or of one of its classes. */
-export interface RequestGroup {
-  readonly workload: number
-  readonly class?: number
-}
 
 /** With fewer requests, dividing by their random number would bias a weight. */
 const ENOUGH_TO_SCALE = 100
@@ -52,8 +42,10 @@ export interface StratumError {
   readonly assumed: number
   /** The failures that one unseen burst of them would stand for; 0 once enough were seen. */
   readonly unseen: number
-  /** The further failures that a formula allows, where that says more. */
+  /** The further failures that a formula allows, where that says more, and those of refills that no draw has finished. */
   readonly bounded: number
+  /** Those of what lasts longer than anything in the draws: stalls in a state, and occurrences of a change. */
+  readonly ofLonger: number
 }
 
 /**
@@ -61,15 +53,6 @@ export interface StratumError {
  * so many draws have failures.
  */
 const ENOUGH = { failures: 10, bursts: 100, draws: 8, shareOfDraws: 0.8 }
-
-function countsIn(
-  parts: readonly WorkloadSummary[],
-  group: RequestGroup,
-): Pick<WorkloadSummary, 'requests' | 'failed'> {
-  if (group.class === undefined) return parts[group.workload]
-  const { answered, failed }: ClassTally = parts[group.workload].classes![group.class]
-  return { requests: answered + failed, failed }
-}
 
 /**
  * The n draws give n estimates y of the failures, whose mean has the variance s² / n. A few draws can agree by chance, so
@@ -100,6 +83,24 @@ export function findError(strata: Strata, stratum: AnyStratum, group: RequestGro
   const ofTrials = isScripted ? findVarianceBetweenTrials(stratum, deviations) : null
   const { variance, dof } = ofTrials !== null && ofTrials.variance > ofDraws.variance ? ofTrials : ofDraws
 
+  const assumed = sum(
+    stratum.draws.map(({ counted }, i) => (counted.assumed ? weights[i] * countsIn(counted.assumed, group).failed : 0)),
+  )
+  const bounds = boundMissed(strata, stratum, group, weights, Math.max(0, requests - failed))
+  return { stratum, requests, failed, variance, dof, assumed, ...bounds }
+}
+
+/** @param answered the estimate for all trials. No more requests can fail than that. */
+function boundMissed(
+  strata: Strata,
+  stratum: AnyStratum,
+  group: RequestGroup,
+  weights: readonly number[],
+  answered: number,
+): Pick<StratumError, 'unseen' | 'bounded' | 'ofLonger'> {
+  const isState = stratum instanceof StateStratum
+  const counts = stratum.draws.map(({ counted }) => countsIn(counted.parts, group))
+  const n = counts.length
   const burst = isState ? sizeOfBursts(strata, stratum) : 1
   const seen = sum(counts.map(one => one.failed))
   const failingDraws = counts.filter(one => one.failed > 0).length
@@ -108,15 +109,16 @@ export function findError(strata: Strata, stratum: AnyStratum, group: RequestGro
     failingDraws >= Math.max(ENOUGH.draws, ENOUGH.shareOfDraws * n)
   // The weight of a draw that is the n-th part of the sample. A short window alone has a larger one, and is seldom drawn.
   const unseen = isSeen ? 0 : burst / (sum(weights.map(weight => 1 / weight)) / n)
-  const calm = isState && seen === 0 ? boundByFormula(strata, stratum, group) : 1
-  // No more requests can fail than were answered.
-  const bounded = isState && requests > 0 ? calm * Math.max(0, requests - failed) : Infinity
-  const byFormula = bounded < unseen
-  const assumed = sum(
-    stratum.draws.map(({ counted }, i) => (counted.assumed ? weights[i] * countsIn(counted.assumed, group).failed : 0)),
-  )
-  const bounds = byFormula ? { unseen: 0, bounded } : { unseen, bounded: 0 }
-  return { stratum, requests, failed, variance, dof, assumed, ...bounds }
+  if (!isState) {
+    const ofRefills = stratum.draws.map(
+      ({ counted }, i) => weights[i] * (counted.unfetched?.failed[group.workload] ?? 0),
+    )
+    return { unseen, bounded: sum(ofRefills), ofLonger: failuresOfLonger(stratum, group) }
+  }
+  const calm = seen === 0 ? boundByFormula(strata, stratum, group) : 1
+  const bounded = counts.some(one => one.requests > 0) ? calm * answered : Infinity
+  const ofLonger = shareInUnseenStalls(strata, stratum, 'failure') * answered
+  return bounded < unseen ? { unseen: 0, bounded, ofLonger } : { unseen, bounded: 0, ofLonger }
 }
 
 /**
@@ -134,35 +136,6 @@ function findVarianceBetweenTrials(
   return { variance: (byTrial.length / dof) * sum(means.map(x => x * x)), dof }
 }
 
-function boundByFormula({ plan }: Strata, { settling, condition }: StateStratum, { workload }: RequestGroup): number {
-  if (!settling!.isCalm || condition.isMixed) return 1
-  return boundCalmShare(plan, plan.scenario.workloads[workload].service, (s, m) => settling!.busy[s][m])
-}
-
-/** A tail so heavy that it has no variance counts as this squared coefficient of variation. */
-const MOST_VARIATION = 100
-
-/**
- * The number of requests that fail together. At the utilization ρ a queue forgets its length after about
- * (1 + c²) ρ² / (1 − ρ)² arrivals, where c² is the squared coefficient of variation of the work: that is the relaxation
- * time of its Brownian approximation. A lead-in has outlasted it. Where windows differ in more than chance, one may fail as a whole.
- */
-function sizeOfBursts(strata: Strata, state: StateStratum): number {
-  const { scenario } = strata.plan
-  const { utilization, longestBacklog, leadIn } = state.settling!
-  const rate = sum(state.rates) / SECOND
-  const cycle = arrivalCycle(scenario)
-  if (state.condition.isMixed || cycle > LONGEST_CYCLE) return Math.max(1, rate * lengthOfWindows(strata, state))
-  if (longestBacklog === null) return 1
-  const variation = Math.max(
-    1,
-    ...scenario.workloads.map(({ serviceTime }) => coefficientOfVariation(serviceTime) || 0),
-  )
-  const odds = utilization / Math.max(1e-6, 1 - utilization)
-  const ofQueue = (1 + Math.min(MOST_VARIATION, variation * variation)) * odds * odds
-  return 1 + Math.min(rate * leadIn, Math.max(ofQueue, cycle > 0 ? rate * longestBacklog : 0))
-}
-
 /** The sums over all simulated strata. */
 export interface SampleError {
   readonly parts: readonly StratumError[]
@@ -176,21 +149,32 @@ export interface SampleError {
 }
 
 export function addUpErrors(strata: Strata, group: RequestGroup): SampleError {
-  const all = [...strata.states, ...strata.changes.values()]
+  const unknown = sum([...strata.states, ...strata.changes.values()].map(stratum => unknownRequests(strata, stratum)))
   const parts = simulatedStrata(strata).map(stratum => findError(strata, stratum, group))
+  return sumOf(parts, Math.min(1, unknown / (sum(strata.sent) || 1)))
+}
+
+function sumOf(parts: readonly StratumError[], unknown: number): SampleError {
   const total = (pick: (one: StratumError) => number): number => sum(parts.map(pick))
   const variance = total(one => one.variance)
   // Welch–Satterthwaite: a sum of variances v with ν degrees of freedom each has (Σ v)² / Σ (v² / ν) of them.
   const denominator = total(one => (one.variance * one.variance) / one.dof)
-  const unknown = sum(all.map(stratum => unknownRequests(strata, stratum)))
-  return {
-    parts,
-    requests: total(one => one.requests),
-    failed: total(one => one.failed),
-    variance,
-    dof: denominator > 0 ? (variance * variance) / denominator : 1,
-    unknown: Math.min(1, unknown / (strata.courses.length * sum(strata.levels.ofWorkloads) || 1)),
+  const dof = denominator > 0 ? (variance * variance) / denominator : 1
+  return { parts, requests: total(one => one.requests), failed: total(one => one.failed), variance, dof, unknown }
+}
+
+/**
+ * The same sums if changes failed all requests up to the end of their harm, as is assumed of those without a draw. A change
+ * that has been seen to act for longer keeps its estimate.
+ */
+export function atWorst(strata: Strata, { parts, requests, unknown }: SampleError): SampleError {
+  const ofWorst = (part: StratumError): StratumError => {
+    const { stratum } = part
+    if (stratum instanceof StateStratum || stratum.reach > 0) return part
+    const failed = Math.max(part.failed, requests * shareOfRequests(strata, stratum))
+    return { ...part, failed, variance: 0, unseen: 0, ofLonger: 0 }
   }
+  return sumOf(parts.map(ofWorst), unknown)
 }
 
 /** The requests of a stratum without a simulation, and those after the end of a simulation that was cut short. */
@@ -201,7 +185,7 @@ function unknownRequests(strata: Strata, stratum: AnyStratum): number {
   return sum(
     stratum.draws.map(({ replay, counted: { unrecovered } }, i) =>
       unrecovered?.isCut && replay.aim === 'change'
-        ? weights[i] * strata.levels.requestsBetween(unrecovered.at, replay.until)
+        ? weights[i] * strata.loadIn(replay.trial).requestsBetween(unrecovered.at, replay.until)
         : 0,
     ),
   )
@@ -213,4 +197,4 @@ function unknownRequests(strata: Strata, stratum: AnyStratum): number {
  */
 export const boundUnseen = (parts: readonly StratumError[], level: number): number =>
   -log((1 - level) / 2) * parts.reduce((most, { unseen }) => Math.max(most, unseen), 0) +
-  sum(parts.map(({ bounded }) => bounded))
+  sum(parts.map(({ bounded, ofLonger }) => bounded + ofLonger))

@@ -10,7 +10,7 @@
  *   freedom.
  *
  * V has V² / (Vt² / νt + Vs² / νs) degrees of freedom (Welch–Satterthwaite). What the sample may have missed, and what it
- * has not simulated, raises the upper end. The lower end lacks the failures that are only assumed.
+ * has not simulated, raises the upper end. That end is at most what it would be if changes failed all the requests that they meet. The lower end lacks the failures that are only assumed.
  */
 import { exp, log, studentQuantile, sum } from '../../../base/numerics/index.js'
 import {
@@ -22,16 +22,18 @@ import {
 } from '../../../base/statistics/index.js'
 import type { Estimate } from '../../../results/index.js'
 import { hasRandomFaults } from '../estimates/random-faults.js'
-import { addUpErrors, boundUnseen, type RequestGroup, type SampleError } from './errors.js'
+import type { RequestGroup } from './counting.js'
+import { addUpErrors, atWorst, boundUnseen, type SampleError, weighDraws } from './errors.js'
 import type { Strata, TrafficSample } from './strata.js'
 import { StateStratum } from './stratum.js'
+import { shareInUnseenStalls } from './unseen-failures.js'
 import { latencySections } from './weigh.js'
 
 /** Vt. */
 export function spreadBetweenTrials(strata: Strata, { parts, failed }: SampleError): Spread {
   if (!(failed > 0)) return { variance: 0, dof: 1 }
   if (strata.courses.length === 1) return spreadOfOneTrial(strata, parts, failed)
-  const shares = strata.courses.map(() => ({ numerator: 0, denominator: 1 }))
+  const shares = strata.loads.map(({ ofWorkloads }) => ({ numerator: 0, denominator: sum(ofWorkloads) }))
   for (const { stratum, failed: ofStratum } of parts)
     for (const [t, size] of stratum.sizes) shares[t].numerator += (ofStratum * size) / stratum.size
   return logRatioSpread(shares)
@@ -59,32 +61,63 @@ export function errorInSample(sample: TrafficSample, group: RequestGroup): Sampl
   return errors.get(key)!
 }
 
+/** The errors that an interval allows for. One of them alone tells whether more trials or more draws would help. */
+export type ErrorSources = 'both' | 'trials' | 'sample'
+
 /** The share of a group of requests that fail, of `requests` in all trials. */
 export function sampledUnavailability(
   sample: TrafficSample,
   group: RequestGroup,
   requests: number,
   level: number,
+  sources: ErrorSources = 'both',
 ): Estimate {
   const error = errorInSample(sample, group)
-  const { failed, parts, unknown } = error
-  const beyond = requests > 0 ? boundUnseen(parts, level) / requests + unknown : 1
-  const basis = `sampled, ${sample.simulated} requests simulated in ${parts.length} strata`
-  if (!(failed > 0)) {
-    const method = `${basis}: none failed, Poisson bound`
-    return { value: 0, low: 0, high: Math.min(1, beyond), level, method }
-  }
-  const ofTrials = spreadBetweenTrials(sample.strata, error)
-  const ofSample = error.variance / (failed * failed)
+  const trials = sample.strata.courses.length
+  const between = trials > 1 ? `jackknife over ${trials} trials` : 'faults of one trial'
+  const how =
+    error.failed > 0
+      ? `on the log of the ratio, variance of the ${between} plus that of the sample; a Poisson bound where few failed`
+      : 'none failed, Poisson bound'
+  const method = `sampled, ${sample.simulated} requests simulated in ${error.parts.length} strata: ${how}`
+  return { ...intervalOfFailures(sample.strata, error, requests, level, sources), level, method }
+}
+
+type Ends = Pick<Estimate, 'value' | 'low' | 'high'>
+
+export function intervalOfFailures(
+  strata: Strata,
+  error: SampleError,
+  requests: number,
+  level: number,
+  sources: ErrorSources,
+): Ends {
+  const seen = intervalOfSeen(strata, error, requests, level, sources)
+  if (sources === 'trials') return seen
+  const highOf = (one: SampleError, { high }: Ends): number =>
+    requests > 0 ? high + boundUnseen(one.parts, level) / requests + one.unknown : 1
+  // With one or two draws, Student's t reaches far beyond the requests that a change can fail at all.
+  const worst = atWorst(strata, error)
+  const high = Math.min(1, highOf(error, seen), highOf(worst, intervalOfSeen(strata, worst, requests, level, sources)))
+  const seenShare = Math.max(0, 1 - sum(error.parts.map(({ assumed }) => assumed)) / (error.failed || 1))
+  return { value: seen.value, low: seenShare * seen.low, high }
+}
+
+function intervalOfSeen(
+  strata: Strata,
+  error: SampleError,
+  requests: number,
+  level: number,
+  sources: ErrorSources,
+): Ends {
+  const { failed } = error
+  if (!(failed > 0)) return { value: 0, low: 0, high: 0 }
+  const ofTrials = sources === 'sample' ? { variance: 0, dof: 1 } : spreadBetweenTrials(strata, error)
+  const ofSample = sources === 'trials' ? 0 : error.variance / (failed * failed)
   const variance = ofTrials.variance + ofSample
   const denominator = (ofTrials.variance * ofTrials.variance) / ofTrials.dof + (ofSample * ofSample) / error.dof
   const dof = denominator > 0 ? (variance * variance) / denominator : 1
-  const trials = sample.strata.courses.length
-  const between = trials > 1 ? `jackknife over ${trials} trials` : 'faults of one trial'
-  const method = `${basis}: on the log of the ratio, variance of the ${between} plus that of the sample; a Poisson bound where few failed`
-  const interval = logInterval(Math.min(1, failed / requests), { variance, dof }, level, method)
-  const seenShare = Math.max(0, 1 - sum(parts.map(({ assumed }) => assumed)) / failed)
-  return { ...interval, low: seenShare * interval.low, high: Math.min(1, interval.high + beyond) }
+  return logInterval(Math.min(1, failed / requests), { variance, dof }, level, '')
 }
 
 /** The part of that interval's half-width which comes from the sample alone. More trials do not reduce it. */
@@ -92,6 +125,18 @@ export function halfWidthOfSample(sample: TrafficSample, workload: number, level
   const error = errorInSample(sample, { workload })
   if (error.requests === 0) return 1
   return (halfWidth(error, level) + boundUnseen(error.parts, level)) / error.requests + error.unknown
+}
+
+/** The share of the requests whose latency the sample does not show. All of them may be slow. */
+export function shareOfUnknownLatency(sample: TrafficSample, workload: number): number {
+  const { parts, requests, unknown } = errorInSample(sample, { workload })
+  const { strata } = sample
+  const slow = parts.map(({ stratum, requests: own }) =>
+    stratum instanceof StateStratum
+      ? own * shareInUnseenStalls(strata, stratum, 'delay')
+      : sum(weighDraws(strata, stratum).map((weight, i) => weight * (stratum.draws[i].counted.unfetched?.keys ?? 0))),
+  )
+  return unknown + sum(slow) / (requests || 1)
 }
 
 /**

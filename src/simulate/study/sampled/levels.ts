@@ -1,7 +1,7 @@
 import { lowerBound, sum } from '../../../base/numerics/index.js'
 import { SECOND } from '../../../base/units/index.js'
 import { LONGEST_CYCLE, type Scenario } from '../../../scenario/index.js'
-import { LoadProfile, type Rates } from '../../cluster/index.js'
+import { LoadProfile, type PhasePath, type Rates } from '../../cluster/index.js'
 
 /** The upper ends of the levels, as shares of the peak. They are narrow near it, where a few percent can overload. */
 const FINE = [0, 0.1, 0.25, 0.4, 0.5, 0.6, 0.7, 0.78, 0.85, 0.9, 0.95]
@@ -15,6 +15,7 @@ export class LoadLevels {
   readonly ofWorkloads: number[]
   readonly peak: number
   readonly #peaks: Rates
+  readonly #hasPhases: readonly boolean[]
   /** The intervals of constant load: the end of each, its rates, and the requests up to its end. */
   readonly #ends: number[] = []
   readonly #rates: Rates[] = []
@@ -23,8 +24,9 @@ export class LoadLevels {
   readonly #levelEnds: number[] = []
   readonly #levels: string[] = []
 
-  constructor(scenario: Scenario) {
-    this.profile = new LoadProfile(scenario, LONGEST_CYCLE)
+  constructor(scenario: Scenario, paths: readonly (PhasePath | null)[]) {
+    this.profile = new LoadProfile(scenario, LONGEST_CYCLE, paths)
+    this.#hasPhases = this.profile.workloads.map(w => paths[w] !== null)
     this.#peaks = this.profile.peaks
     this.peak = sum(this.#peaks) / SECOND
     this.ofWorkloads = this.#peaks.map(() => 0)
@@ -42,8 +44,15 @@ export class LoadLevels {
     })
   }
 
+  /** Each slow phase is a level of its own. */
   levelAt(rates: Rates, ends = FINE): string {
-    return rates.map((rate, i) => lowerBound(ends, rate / (this.#peaks[i] || 1))).join()
+    return rates
+      .map((rate, i) => (this.#hasPhases[i] ? `${rate}/s` : lowerBound(ends, rate / (this.#peaks[i] || 1))))
+      .join()
+  }
+
+  fineLevelAt(time: number): string {
+    return this.levelAt(this.ratesAt(time))
   }
 
   coarseLevelAt(time: number): string {

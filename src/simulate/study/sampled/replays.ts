@@ -12,7 +12,8 @@ import {
   startWorld,
   type World,
 } from '../../cluster/index.js'
-import { type ChangeAim, type CountedRequests, countChange, countWindow, type WindowAim } from './counting.js'
+import { type ChangeAim, countChange } from './count-change.js'
+import { type CountedRequests, countWindow, type WindowAim } from './counting.js'
 import { findSettling, type Settling, type SettlingAim } from './settling.js'
 import { runInSteps, type Steps } from './steps.js'
 

@@ -1,21 +1,30 @@
 import { sum } from '../../../base/numerics/index.js'
 import { SeedTree } from '../../../base/random/index.js'
+import { grouped } from '../../../base/units/index.js'
+import { leastEventRate } from '../../../scenario/index.js'
 import type { Plan } from '../../cluster/index.js'
+import { KernelLimitError } from '../../kernel/index.js'
 import type { TrialSummary } from '../../tallies/index.js'
 import { workOfEvent } from '../estimates/work-of-event.js'
-import { allocate, judgePrecision } from './allocation.js'
-import { type ChangeAim, type CountedRequests, requestsOfClients } from './counting.js'
-import { drawChange, drawWindow, type PlannedDraw } from './draws.js'
+import { allocate } from './allocation.js'
+import type { ChangeAim } from './count-change.js'
+import { type CountedRequests, requestsOfClients } from './counting.js'
+import { drawOccurrence, drawWindow, type PlannedDraw } from './draws.js'
 import { type AnyStratum, weighDraws } from './errors.js'
+import { judgePrecision } from './goals.js'
 import { type Replay, type ReplayResult, type RunTasks, runAll } from './replays.js'
 import { Strata, type TrafficSample } from './strata.js'
 import { StateStratum } from './stratum.js'
+import { hasLongerOccurrences } from './unseen-failures.js'
 
 /** The rarest states, which have this share of `floor` of the requests together, are bounded without a look. */
 const NEGLIGIBLE = 1e-3
 /** So are those beyond this number. */
 const MOST_STATES = 400
+/** Numbers of draws double from round to round, so the budget ends a sample long before this does. */
 const MOST_ROUNDS = 40
+/** A low limit is reached within seconds, and a simulation that it cuts short is bounded. */
+const ALWAYS_AFFORDABLE = 3_000_000
 
 export interface SampleOptions {
   /** A smaller size than `requests`. */
@@ -36,13 +45,28 @@ export async function sampleTraffic(
   { size, like }: SampleOptions = {},
 ): Promise<TrafficSample> {
   const workOfTrial = (workOfEvent(plan.scenario) * sum(trials.map(({ events }) => events))) / trials.length
-  const sampler = new TrafficSampler(new Strata(plan, trials, size), seed, workOfTrial, work)
+  const sampler = new TrafficSampler(new Strata(plan, seed, trials, size), seed, workOfTrial, work)
   const { strata } = sampler
+  refuseHighRate(plan)
   await sampler.settleStates(like?.strata)
   strata.fill()
   if (like !== undefined) sampler.borrowDraws(like.strata)
   for (let round = 0; round < MOST_ROUNDS; round++) if (!(await sampler.draw(allocate(strata, sampler.events)))) break
   return { strata, simulated: sampler.simulated, events: sampler.events, ...judgePrecision(strata) }
+}
+
+/**
+ * No sample can be smaller than one change with the time after it.
+ *
+ * @throws KernelLimitError (`max-events`)
+ */
+function refuseHighRate({ scenario, sampling }: Plan): void {
+  const { eventsPerTrial: limit } = scenario.limits
+  const expected = Number((leastEventRate(scenario) * sampling!.quiet).toPrecision(2))
+  if (expected <= Math.max(limit, ALWAYS_AFFORDABLE)) return
+  const message = `the requests of a single fault would make about ${grouped(expected)} events; the limit is ${grouped(limit)}`
+  const help = 'divide `arrivals`, `concurrency` and `queue` by one factor, or raise `limits: { events-per-trial: … }`'
+  throw new KernelLimitError('max-events', message, { expected, maxEvents: limit, help })
 }
 
 class TrafficSampler {
@@ -101,17 +125,26 @@ class TrafficSampler {
     )
     if (open.length === 0) return false
     const results = await this.#run(open.map(({ replay }) => replay))
-    for (const [i, { stratum, k, replay, size }] of open.entries())
-      stratum.draws[k] = { replay, size, counted: results[i] as CountedRequests }
+    for (const [i, { stratum, k, ...planned }] of open.entries())
+      stratum.draws[k] = { ...planned, counted: results[i] as CountedRequests }
     this.#noteAftermaths()
+    await this.#simulateLongest()
     return true
+  }
+
+  async #simulateLongest(): Promise<void> {
+    const open = [...this.strata.changes.values()].filter(one => one.longestDraw === null && hasLongerOccurrences(one))
+    const planned = open.map(({ longest }) => drawOccurrence(this.strata, longest!, 'longest'))
+    const results = await this.#run(planned.map(({ replay }) => replay))
+    for (const [i, stratum] of open.entries())
+      stratum.longestDraw = { ...planned[i], counted: results[i] as CountedRequests }
   }
 
   #plan(stratum: AnyStratum, k: number): PlannedDraw {
     const start = this.#startOf(stratum)
     return stratum instanceof StateStratum
       ? drawWindow(this.strata, stratum, k, start)
-      : drawChange(this.strata, stratum, k, start)
+      : drawOccurrence(this.strata, stratum.placeOfDraw(k, start).place, `${k}`)
   }
 
   #startOf({ key }: AnyStratum): number {
@@ -119,6 +152,7 @@ class TrafficSampler {
   }
 
   async #run<T extends Replay>(replays: readonly T[]): Promise<ReplayResult<T>[]> {
+    if (replays.length === 0) return []
     const results = await runAll(replays, this.#eventsOfTrial, this.#work)
     this.simulated += sum(results.map(({ simulated }) => simulated))
     this.events += sum(results.map(({ events }) => events))
@@ -127,7 +161,7 @@ class TrafficSampler {
 
   /** A change that has outlasted its usual time takes that time from the next state, and may reach the next change. */
   #noteAftermaths(): void {
-    const { states, changes, levels, plan } = this.strata
+    const { states, changes, plan } = this.strata
     for (const state of states) state.taken = 0
     for (const stratum of changes.values()) {
       const weights = weighDraws(this.strata, stratum)
@@ -135,7 +169,8 @@ class TrafficSampler {
         const { to, owns } = replay as ChangeAim
         const { next } = stratum.placeOfDraw(k, this.#startOf(stratum)).place
         const assumed = requestsOfClients(plan, counted.assumed ?? [])
-        if (next !== null) next.taken += weights[k] * (levels.requestsBetween(owns, counted.end) + assumed)
+        if (next !== null)
+          next.taken += weights[k] * (this.strata.loadIn(replay.trial).requestsBetween(owns, counted.end) + assumed)
         if (counted.end <= owns && counted.unrecovered === undefined) continue
         // Each new reach may repeat other draws, so it grows in large steps.
         const seen = (counted.end - to) * (counted.unrecovered === undefined ? 1 : 2)

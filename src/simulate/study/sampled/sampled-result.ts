@@ -7,7 +7,6 @@ import type {
   SampledTransient,
   SampledWorkload,
 } from '../../../results/index.js'
-import { isProtocol } from '../../../scenario/index.js'
 import type { TrialSummary } from '../../tallies/index.js'
 import { shareOfRequests } from './draws.js'
 import type { AnyStratum, StratumError } from './errors.js'
@@ -22,7 +21,7 @@ const MOST_LISTED = 20
 export function sampledResult(sample: TrafficSample, trials: readonly TrialSummary[]): SampledTrafficResult {
   const { strata, simulated, fine } = sample
   const { traffic, workloads } = strata.plan.scenario
-  const clients = strata.levels.profile.workloads
+  const { clients } = strata
   const changes = [...strata.changes.values()]
   return {
     obtained: 'sampled',
@@ -43,23 +42,11 @@ export function sampledResult(sample: TrafficSample, trials: readonly TrialSumma
   }
 }
 
-/**
- * The events of the sample that a result counts. Version 1.3 had the requests in the trials where they met calls or a
- * protocol, and otherwise counted none of their events. Programs may rely on the size of that figure.
- */
-export function eventsOfSample({ sample }: { readonly sample?: TrafficSample }): number {
-  if (sample === undefined) return 0
-  const { workloads, services } = sample.strata.plan.scenario
-  const asked = workloads.map(({ service }) => services[service])
-  return asked.some(({ calls, redundancy }) => calls !== undefined || isProtocol(redundancy)) ? sample.events : 0
-}
-
 const isOfState = ({ stratum }: StratumError): boolean => stratum instanceof StateStratum
 
 /** Shrinks the failures of some strata as `weighTrials` does, where those of all exceed the requests that were sent. */
 function withinSent(sample: TrafficSample, w: number, parts: readonly StratumError[]): StratumError[] {
-  const { levels, courses } = sample.strata
-  const sent = courses.length * levels.ofWorkloads[levels.profile.workloads.indexOf(w)]
+  const sent = sample.strata.sent[sample.strata.clients.indexOf(w)]
   const { failed } = errorInSample(sample, { workload: w })
   return parts.map(part => (failed > sent ? { ...part, failed: (part.failed / failed) * sent } : part))
 }
@@ -92,7 +79,7 @@ interface Figures {
 function describeService(sample: TrafficSample, s: number): SampledService {
   const { strata } = sample
   const { scenario, sampling } = strata.plan
-  const clients = strata.levels.profile.workloads
+  const { clients } = strata
   const isOwn = (_: unknown, i: number): boolean => scenario.workloads[clients[i]].service === s
   const byWorkload = clients
     .filter(isOwn)

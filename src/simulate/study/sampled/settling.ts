@@ -78,7 +78,7 @@ export function* findSettling(world: World, { least, to, isGrave }: SettlingAim)
   const most = SHARE_OF_ONE * world.plan.scenario.traffic!.requests
   try {
     let earlier: Stage | null = null
-    for (let planned = least; ; planned = Math.max(2 * planned, run.isUntroubled && !isGrave ? 0 : 2 * full.leadIn)) {
+    for (let planned = least; ; planned = Math.max(2 * planned, run.isUntroubled && !isGrave ? 0 : full.leadIn)) {
       const stage = yield* run.runStage(Math.min(end, run.began + planned))
       const { length, watch, simulated } = run
       const isQuiet = !isGrave && run.isUntroubled && simulated >= REQUESTS_TO_JUDGE

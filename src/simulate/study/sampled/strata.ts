@@ -1,14 +1,16 @@
 /** Sorts the time of all trials into strata. */
+
+import { sum } from '../../../base/numerics/index.js'
 import { HOUR, SECOND } from '../../../base/units/index.js'
 import {
   arrivalCycle,
   BUSY_SHARE,
+  hasSlowPhases,
   isProtocol,
-  LONGEST_CYCLE,
   loadShiftsOf,
   overloadedBy,
 } from '../../../scenario/index.js'
-import type { Plan } from '../../cluster/index.js'
+import { type Plan, phasesOfTrial } from '../../cluster/index.js'
 import type { ClusterCondition, TrialSummary } from '../../tallies/index.js'
 import { workOfEvent } from '../estimates/work-of-event.js'
 import { type Change, describeCondition, divideSurvey } from './course.js'
@@ -57,7 +59,10 @@ export class Strata {
   readonly plan: Plan
   /** The size of the sample, as `requests` states it. */
   readonly size: number
-  readonly levels: LoadLevels
+  /** The load of each trial. They differ only by slow phases. */
+  readonly loads: readonly LoadLevels[]
+  /** The requests of each workload of clients in all trials. */
+  readonly sent: readonly number[]
   readonly changes = new Map<string, ChangeStratum>()
   readonly found = new Map<string, FoundState>()
   /** The changes of each trial in order. */
@@ -69,12 +74,17 @@ export class Strata {
   }[]
   /** Whether misses or fallbacks can overload a service, which may then never recover. */
   readonly #mayCollapse: boolean
+  readonly #loads: ReadonlyMap<number, LoadLevels>
   readonly #labels = new Map<ClusterCondition, string>()
 
-  constructor(plan: Plan, trials: readonly TrialSummary[], size = plan.scenario.traffic!.requests) {
+  constructor(plan: Plan, seed: string, trials: readonly TrialSummary[], size = plan.scenario.traffic!.requests) {
     this.plan = plan
     this.size = size
-    this.levels = new LoadLevels(plan.scenario)
+    const loadOf = (trial: number): LoadLevels => new LoadLevels(plan.scenario, phasesOfTrial(plan, seed, trial))
+    const common = plan.scenario.workloads.some(hasSlowPhases) ? null : loadOf(trials[0].trial)
+    this.#loads = new Map(trials.map(({ trial }) => [trial, common ?? loadOf(trial)]))
+    this.loads = trials.map(({ trial }) => this.loadIn(trial))
+    this.sent = this.clients.map((_, i) => sum(this.loads.map(({ ofWorkloads }) => ofWorkloads[i])))
     this.#mayCollapse = loadShiftsOf(plan.scenario).some(shift => overloadedBy(plan.scenario, shift) !== null)
     let spent = 0
     this.#trials = trials.map(({ trial, survey, events }) => {
@@ -84,11 +94,20 @@ export class Strata {
     })
     for (const { trial, changes, isCheap } of this.#trials) {
       for (const change of changes) {
-        this.levels.walk(change.to, change.until, (level, from, to) =>
+        this.loadIn(trial).walk(change.to, change.until, (level, from, to) =>
           this.#findState({ trial, from, to, change }, level, isCheap),
         )
       }
     }
+  }
+
+  /** The workloads of clients. */
+  get clients(): readonly number[] {
+    return this.loads[0].profile.workloads
+  }
+
+  loadIn(trial: number): LoadLevels {
+    return this.#loads.get(trial)!
   }
 
   get states(): StateStratum[] {
@@ -102,9 +121,8 @@ export class Strata {
   /** The replay that finds how a state settles. It takes place in its longest stretch. */
   settlingReplay({ stratum, longest: { trial, from, to } }: FoundState): Replay & SettlingAim {
     const { scenario, sampling } = this.plan
-    const forRequests = Math.min(longestRun(this.plan), FIRST_REQUESTS / this.levels.rateAt(from))
-    const cycle = Math.min(LONGEST_CYCLE, arrivalCycle(scenario))
-    const least = Math.ceil(Math.max(forRequests, 2 * sampling!.brief.leadIn, 2 * cycle))
+    const forRequests = Math.min(longestRun(this.plan), FIRST_REQUESTS / this.loadIn(trial).rateAt(from))
+    const least = Math.ceil(Math.max(forRequests, 2 * sampling!.brief.leadIn, 2 * arrivalCycle(scenario)))
     const isGrave = stratum.condition.grave.length > 0
     return { aim: 'settling', trial, start: from, to: to - 1, least, isGrave, name: `settling ${stratum.key}` }
   }
@@ -114,15 +132,16 @@ export class Strata {
     for (const [t, { trial, changes, isCheap }] of this.#trials.entries()) {
       const mostPlaces = isCheap ? POOL.most : POOL.least
       const course: Occurrence[] = []
-      for (const change of changes.flatMap(one => this.#divideAtCongestion(one))) {
+      for (const change of changes.flatMap(one => this.#divideAtCongestion(trial, one))) {
         const occurrence = this.#occurrenceFor(trial, change, course.at(-1) ?? null)
         const { owns, stratum } = occurrence
         course.push(occurrence)
-        const most = this.levels.requestsBetween(change.from, this.endOfHarm(occurrence))
-        stratum.add(t, occurrence, this.sizeOfChange(change), most, mostPlaces)
+        const most = this.loadIn(trial).requestsBetween(change.from, this.endOfHarm(occurrence))
+        stratum.add(t, occurrence, this.sizeOfChange(occurrence), most, mostPlaces)
         stratum.length += change.to - change.from
-        this.levels.walk(owns, change.until, (level, from, to) => {
-          const requests = this.levels.requestsBetween(from, to)
+        if (occurrence.length > (stratum.longest?.length ?? 0)) stratum.longest = occurrence
+        this.loadIn(trial).walk(owns, change.until, (level, from, to) => {
+          const requests = this.loadIn(trial).requestsBetween(from, to)
           if (requests > 0)
             this.stateAt(change.after, level)!.add(t, { trial, from, to, change }, requests, requests, mostPlaces)
         })
@@ -140,8 +159,9 @@ export class Strata {
     return Math.min(until, Math.max(owns, to + Math.ceil(full.leadIn / spare)))
   }
 
-  sizeOfChange({ from, to }: Change): number {
-    return Math.max(this.levels.rateAt(from), this.levels.rateAt(to), LEAST_RATE * this.levels.peak) * SECOND
+  sizeOfChange({ trial, change: { from, to } }: Occurrence): number {
+    const load = this.loadIn(trial)
+    return Math.max(load.rateAt(from), load.rateAt(to), LEAST_RATE * load.peak) * SECOND
   }
 
   #labelFor(condition: ClusterCondition): string {
@@ -150,30 +170,36 @@ export class Strata {
   }
 
   #findState(stretch: Stretch, level: string, isCheap: boolean): void {
-    const { from, to, change } = stretch
+    const { trial, from, to, change } = stretch
     const label = this.#labelFor(change.after)
     const key = `${label} @ ${level}`
     let found = this.found.get(key)
     if (found === undefined) {
-      const stratum = new StateStratum(key, label, this.levels.ratesAt(from), change.after)
+      const stratum = new StateStratum(key, label, this.loadIn(trial).ratesAt(from), change.after)
       this.found.set(key, (found = { stratum, requests: 0, longest: stretch }))
     }
     found.stratum.time += to - from
-    found.requests += this.levels.requestsBetween(from, to)
+    found.requests += this.loadIn(trial).requestsBetween(from, to)
     const longest = found.longest.to - found.longest.from
     if (to - from > (isCheap ? 1 : 2) * longest) found.longest = stretch
   }
 
-  /** Queues outlast a level of the load. So where they are occupied on either side, a new level is a change too. */
-  #divideAtCongestion(change: Change): Change[] {
+  /** Queues and the pods of an autoscaler outlast a level of the load. So where they matter, a new level is a change too. */
+  #divideAtCongestion(trial: number, change: Change): Change[] {
     const parts = [change]
     let earlier: StateStratum | null = null
-    this.levels.walk(change.to, change.until, (level, from) => {
+    this.loadIn(trial).walk(change.to, change.until, (level, from) => {
       const state = this.stateAt(change.after, level)!
-      if (earlier !== null && (earlier.settling?.isCongested || state.settling?.isCongested)) {
+      if (
+        earlier !== null &&
+        (this.plan.sampling!.measuresLoad || earlier.settling?.isCongested || state.settling?.isCongested)
+      ) {
         const label = `the load changes from ${earlier.key} to ${level}`
         const same = { ...change, before: change.after, suspects: change.laterSuspects, hasOutage: state.hasOutage }
-        parts.push({ ...parts.pop()!, until: from }, { ...same, label, from, to: from, isUncaused: false })
+        parts.push(
+          { ...parts.pop()!, until: from },
+          { ...same, label, from, to: from, isUncaused: false, isOfLoad: true },
+        )
       }
       earlier = state
     })
@@ -185,18 +211,26 @@ export class Strata {
     const { full, brief } = this.plan.sampling!
     let lengthClass = 0
     for (let length = Math.max(SECOND, brief.leadIn); length < to - from; length *= LENGTH_STEP) lengthClass++
-    const key = `${label} ${lengthClass} @ ${this.levels.coarseLevelAt(from)}`
+    const key = `${label} ${lengthClass} @ ${this.loadIn(trial).coarseLevelAt(from)}`
     if (!this.changes.has(key))
-      this.changes.set(key, new ChangeStratum(key, label, this.levels.ratesAt(from), hasOutage))
-    const next = to < until ? this.stateAt(after, this.levels.levelAt(this.levels.ratesAt(to))) : null
+      this.changes.set(key, new ChangeStratum(key, label, this.loadIn(trial).ratesAt(from), hasOutage))
+    const next = to < until ? this.stateAt(after, this.loadIn(trial).fineLevelAt(to)) : null
     const owns = Math.min(until, to + (next?.settling?.leadIn ?? full.leadIn))
-    return { trial, change, stratum: this.changes.get(key)!, previous, next, owns }
+    return {
+      trial,
+      change,
+      stratum: this.changes.get(key)!,
+      previous,
+      next,
+      owns,
+      length: (change.isOfLoad ? owns : to) - from,
+    }
   }
 
   /** How the state just before a change has settled; null if that is not known. */
-  settlingBefore({ change, previous }: Occurrence): Settling | null {
+  settlingBefore({ trial, change, previous }: Occurrence): Settling | null {
     if (previous !== null && previous.owns >= change.from && previous.next?.settling?.leadIn !== Infinity) return null
-    const level = this.levels.levelAt(this.levels.ratesAt(Math.max(0, change.from - 1)))
+    const level = this.loadIn(trial).fineLevelAt(Math.max(0, change.from - 1))
     return this.stateAt(change.before, level)?.settling ?? null
   }
 }

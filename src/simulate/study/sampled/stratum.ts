@@ -11,6 +11,8 @@ export interface Draw {
   readonly replay: Replay
   /** The size of what it simulates, in the unit of its stratum. */
   readonly size: number
+  /** That of its window or its occurrence. */
+  readonly length: number
   readonly counted: CountedRequests
 }
 
@@ -127,6 +129,8 @@ export interface Occurrence {
   readonly next: StateStratum | null
   /** The change counts all requests up to this time, and windows lie after it. */
   readonly owns: number
+  /** For how long it acts. A new level of the load does so until the next change, or until its queues have settled. */
+  readonly length: number
 }
 
 /** One kind of change under one level of the load. The size of an occurrence is the rate of requests at its time. */
@@ -135,6 +139,9 @@ export class ChangeStratum extends Stratum<Occurrence> {
   reach = 0
   /** The sum of the lengths of its occurrences. */
   length = 0
+  /** Its longest occurrence in all trials. It is simulated outside the estimate, because only the longest may do harm. */
+  longest: Occurrence | null = null
+  longestDraw: Draw | null = null
 
   protected suspectsAt({ change }: Occurrence): readonly number[] {
     return change.suspects

@@ -9,7 +9,7 @@ import { StateStratum } from './stratum.js'
 
 /** The trials with the expected numbers of their requests. */
 export function weighTrials(strata: Strata, trials: readonly TrialSummary[]): TrialSummary[] {
-  const { plan, levels } = strata
+  const { plan, loads, clients } = strata
   const ofTrials = trials.map((): (readonly [readonly WorkloadSummary[], number])[] => [[firstSummaries(plan), 1]])
   for (const stratum of simulatedStrata(strata)) {
     const weights = weighDraws(strata, stratum)
@@ -30,7 +30,7 @@ export function weighTrials(strata: Strata, trials: readonly TrialSummary[]): Tr
         .reduce((tally, [whole, share]) => tally.add(whole[w], share), new WeightedTally())
         .summary()
       // The requests of clients are known, also where strata have no simulation.
-      const sent = levels.ofWorkloads[levels.profile.workloads.indexOf(w)]
+      const sent = loads[t].ofWorkloads[clients.indexOf(w)]
       return sent === undefined ? all : withRequests(all, sent)
     }),
   }))

@@ -7,7 +7,7 @@ import {
   isAboutFirstOutage,
   type MetricBounds,
 } from '../../../results/index.js'
-import { backupAskedFor, type Expectation, hasPrimary, needsCounting } from '../../../scenario/index.js'
+import { backupAskedFor, type Expectation, hasPrimary } from '../../../scenario/index.js'
 import { whyLagIsNeeded } from '../../../solve/model/index.js'
 import { subjectOf } from '../estimates/subject.js'
 import { hasNoUpperEnd, whyNone } from '../metrics/data.js'
@@ -16,7 +16,7 @@ import { withFirstOutage } from '../metrics/first-outage.js'
 import type { StudyTrials } from '../run/study-trials.js'
 import { largestOf, type MissedCause, unseenFaultsOf } from '../unseen/index.js'
 import { trialsForPercentile } from './few-values.js'
-import { isDecidedIn } from './trials-to-settle.js'
+import { whyOpenBySample } from './open-by-sample.js'
 
 export interface JudgedExpectation {
   readonly result: ExpectationResult
@@ -47,12 +47,8 @@ function withWording(study: StudyTrials, target: Expectation, judged: JudgedExpe
   if (isAboutFirstOutage(target) && study.trials.length > 0)
     return { ...judged, result: withFirstOutage(study, target, result) }
   if (result.verdict !== 'unknown') return judged
-  if (
-    study.drawn !== undefined &&
-    needsCounting(target) &&
-    isDecidedIn({ ...study, drawn: new Map(), longRun: true }, target)
-  )
-    return because('the sample of requests is too small; lower the `precision` and `floor` of `traffic`')
+  const bySample = whyOpenBySample(study, target)
+  if (bySample !== null) return because(bySample)
   if (target.metric === 'detection' && result.observed?.high === INFINITE_LATENCY)
     return because('the trials cannot rule out that too many incidents have no page')
   return judged

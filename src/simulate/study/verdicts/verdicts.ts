@@ -63,8 +63,11 @@ const SELF_EXPLAINING = ['preset-limit', 'retry-storm', 'collapse', 'policy-memo
 function judgeTarget(study: StudyTrials, target: Expectation, byFormula: FormulaEvidence): JudgedExpectation {
   const limit = { ...target, unit: metricNamed(target.metric).unit }
   const ofAnswers = (quantile: number): RunEvidence => evidenceWithFewValues(study, { ...target, quantile }, limit)
-  const failed = uncountedFailuresOf(study, target)
-  const evidence = failed === null ? ofAnswers(target.quantile) : evidenceAmongFailed(target, failed, ofAnswers)
+  const alone = ofAnswers(target.quantile)
+  // Where the answers alone are too slow, their latency says more than an endless one.
+  const isTooSlow = target.op.startsWith('<') && decide(limit, alone).verdict === 'fail'
+  const failed = isTooSlow ? null : uncountedFailuresOf(study, target)
+  const evidence = failed === null ? alone : evidenceAmongFailed(target, failed, ofAnswers)
   const decision = decide(limit, { ...evidence, ...byFormula })
   const isOpen = decision.verdict === 'unknown'
   const doubt = isOpen && !byFormula.isContradicted ? mainDoubt(study, target, evidence, decision) : undefined

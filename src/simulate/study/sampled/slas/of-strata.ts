@@ -15,7 +15,9 @@ import type { ChangePool, Piece, WorkloadSample } from './sampled-counts.js'
 const UNSIMULATED = { outage: '\nan outage', other: '\na change' }
 
 export function sampleOfWorkload(strata: Strata, w: number): WorkloadSample {
-  const { plan, levels } = strata
+  const { plan } = strata
+  // Months and minutes are not sampled beside slow phases, so all trials have one load.
+  const [levels] = strata.loads
   const { full } = plan.sampling!
   const pools = new Map<Occurrence['stratum'], ChangePool>()
   for (const stratum of strata.changes.values()) {

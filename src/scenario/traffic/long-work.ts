@@ -1,0 +1,135 @@
+/**
+ * Rare long requests, which hold their slots for longer than a short simulation lasts or sees.
+ *
+ * If requests arrive at the rate λ and hold a slot for the time S, those that have held it for longer than t are Poisson
+ * distributed with the mean δ = λ E[(S − t)⁺] (the M/G/∞ queue). A member stalls while they take the k slots that it can
+ * spare. For example, one request in 100,000 takes 80 s, and 100 arrive a second. Then δ = 0.08 for any short t, and a
+ * member with one slot stalls for 1 − e^(−0.08) = 7.7% of the time.
+ */
+import { type Distribution, equilibriumSurvival, mean, survivalQuantile } from '../../base/distributions/index.js'
+import { gammaP, sum } from '../../base/numerics/index.js'
+import { SECOND } from '../../base/units/index.js'
+import type { Scenario, Workload } from '../scenario.js'
+import { BUSY_SHARE, longestRequest, peakFactor } from './retries.js'
+import { countServing, usableSlots } from './slots.js'
+
+/** One step of some requests, during which they hold a slot. */
+interface Work {
+  /** Requests in a microsecond, at all members together. */
+  readonly rate: number
+  readonly length: Distribution
+  /** The speed of the slowest member. */
+  readonly speed: number
+  /** A timeout frees the slot after this time. */
+  readonly most: number
+}
+
+interface Holder {
+  readonly works: readonly Work[]
+  readonly slots: number
+  readonly queue: number
+  /** The requests in a microsecond, and the share of them that one member gets while another is down. */
+  readonly rate: number
+  readonly share: number
+  readonly timeout: number
+}
+
+/** A simulation can be trusted to have met requests of which it expects so many. */
+const SEEN = 10
+
+function worksOf(scenario: Scenario, workload: Workload, rate: number, most: number): Work[] {
+  const { members, cache, calls, work = [] } = scenario.services[workload.service]
+  const { serviceTime, classes = [], forwards = [] } = workload
+  const speed = members.reduce((least, n) => Math.min(least, scenario.nodes[n].speed), 1)
+  const step = (length: Distribution, share = 1): Work => ({ rate: rate * share, length, speed, most })
+  const ofClasses = classes.map(one => step(one.serviceTime ?? serviceTime, one.share))
+  const ofMembers = [...new Set(work.flatMap(length => length ?? []))]
+  const awaited = [
+    ...(calls?.blocking ? calls.stages.flat() : []),
+    ...forwards.map(next => ({ workload: next, share: 1, requests: 1 })),
+  ]
+  return [
+    ...(classes.length > 0 ? ofClasses : [step(serviceTime)]),
+    ...ofMembers.map(length => step(length, 1 / ofMembers.length)),
+    ...[cache?.miss, calls?.after].flatMap(length => (length ? step(length) : [])),
+    ...awaited.flatMap(({ workload: w, share, requests }) => {
+      const call = scenario.workloads[w]
+      return worksOf(scenario, call, rate * share * requests, Math.min(most, longestRequest(call)))
+    }),
+  ]
+}
+
+const known = new WeakMap<Scenario, readonly Holder[]>()
+
+function holdersIn(scenario: Scenario): readonly Holder[] {
+  if (known.has(scenario)) return known.get(scenario)!
+  const holders = scenario.services.flatMap((service, s): Holder[] => {
+    const asking = scenario.workloads.filter(one => one.service === s && one.rate > 0)
+    if (asking.length === 0 || service.members.length === 0) return []
+    const works = asking.flatMap(one => worksOf(scenario, one, one.rate / SECOND, one.cancel ? one.timeout : Infinity))
+    return [
+      {
+        works,
+        slots: usableSlots(service),
+        queue: service.queue,
+        rate: sum(asking.map(({ rate }) => rate)) / SECOND,
+        share: 1 / Math.max(1, countServing(service) - 1),
+        timeout: Math.min(...asking.map(({ timeout, deadline = timeout }) => Math.min(timeout, deadline))),
+      },
+    ]
+  })
+  known.set(scenario, holders)
+  return holders
+}
+
+/** λ E[(S − t)⁺] */
+function slotsHeldBeyond({ rate, length, speed, most }: Work, time: number): number {
+  if (time >= most) return 0
+  const whole = mean(length)
+  if (whole === Infinity) return rate * (most - time)
+  const beyond = (t: number): number => (whole * equilibriumSurvival(length, t * speed)) / speed
+  return rate * Math.max(0, beyond(time) - beyond(most))
+}
+
+/**
+ * @param load the rate of the requests over their mean rate
+ * @param ageOf the age from which a request counts as long
+ */
+function chanceOfStall({ works, slots, share }: Holder, load: number, ageOf: (work: Work) => number): number {
+  const long = load * share * sum(works.map(work => slotsHeldBeyond(work, ageOf(work))))
+  if (!(long > 0) || long === Infinity) return Math.min(1, long || 0)
+  const short = load * share * sum(works.map(work => slotsHeldBeyond(work, 0))) - long
+  return gammaP(Math.max(1, Math.ceil(BUSY_SHARE * slots - short)), long)
+}
+
+/** At the peak of the load, the share of time in which a member stalls by requests that began more than `age` ago. */
+export const stallsOlderThan = (scenario: Scenario, age: number): number =>
+  sum(holdersIn(scenario).map(holder => chanceOfStall(holder, peakFactor(scenario), () => age)))
+
+/** Simulations of a steady load. */
+interface Simulated {
+  /** The rate of their requests over the mean rate. */
+  readonly load: number
+  readonly length: number
+  readonly leadIn: number
+}
+
+/**
+ * The share of time in stalls that simulations may lack, because they are too rare for them or longer than their lead-in.
+ *
+ * @param harm `failure` leaves out the stalls that neither fill a queue nor reach a timeout
+ */
+export function unseenStalls(
+  scenario: Scenario,
+  { load, length, leadIn }: Simulated,
+  harm: 'failure' | 'delay',
+): number {
+  const seenUpTo = (work: Work): number =>
+    survivalQuantile(work.length, Math.min(1, SEEN / (load * work.rate * length))) / work.speed
+  const chances = holdersIn(scenario).map(holder => {
+    const { queue, rate, share, timeout } = holder
+    const least = harm === 'failure' ? Math.min(timeout, queue / (load * rate * share)) : 0
+    return chanceOfStall(holder, load, work => Math.max(least, Math.min(leadIn, seenUpTo(work))))
+  })
+  return Math.min(1, sum(chances))
+}

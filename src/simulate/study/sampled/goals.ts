@@ -1,0 +1,83 @@
+/** How precise the sample should be for each workload. `allocation.ts` turns that into numbers of draws. */
+import { halfWidth } from '../../../base/statistics/index.js'
+import { withMetric } from '../../../results/index.js'
+import { addUpErrors, boundUnseen, type SampleError } from './errors.js'
+import { intervalOfFailures, spreadBetweenTrials } from './estimate.js'
+import { countedWorkloads } from './slas/sampled-counts.js'
+import type { Strata } from './strata.js'
+
+/** Goals use the default level of a target. Another level changes the interval, and not the sample. */
+export const LEVEL = 0.95
+
+/** Numbers are in requests of all trials. */
+export interface Goal {
+  readonly error: SampleError
+  /** The half-width that the sample may add to the failures. */
+  readonly tolerance: number
+  /** The bound that it may leave for failures which it has missed. */
+  readonly ofUnseen: number
+  readonly isPrecise: boolean
+  /** Whether a threshold is so near that further draws may change a verdict. */
+  readonly isOpen: boolean
+}
+
+/** @param isCheap whether the usual budget still lasts */
+export function findGoals(strata: Strata, isCheap: boolean): Goal[] {
+  const { workloads, expectations } = strata.plan.scenario
+  return workloads.flatMap(({ id, caller }, w) =>
+    caller === undefined || expectations.some(({ subject }) => subject === id) ? [findGoal(strata, w, isCheap)] : [],
+  )
+}
+
+/** Whether the sample has the precision that the file asks for, and whether a lack of it may leave a target open. */
+export function judgePrecision(strata: Strata): { readonly fine: boolean; readonly isTooSmall: boolean } {
+  const coarse = findGoals(strata, true).filter(({ isPrecise }) => !isPrecise)
+  return { fine: coarse.length === 0, isTooSmall: coarse.some(({ isOpen }) => isOpen) }
+}
+
+function findGoal(strata: Strata, w: number, isCheap: boolean): Goal {
+  const { precision, floor } = strata.plan.scenario.traffic!
+  const error = addUpErrors(strata, { workload: w })
+  const { failed, requests, unknown } = error
+  const ofTrials = failed * halfWidth(spreadBetweenTrials(strata, error), LEVEL)
+  const ofSample = halfWidth(error, LEVEL)
+  const unseen = boundUnseen(error.parts, LEVEL)
+  const beyond = unseen + unknown * requests
+  // Half-widths add as squares, so half of that of the trials widens the interval by only 12%.
+  const needed = Math.max(precision * failed, Math.min(ofTrials, failed) / 2)
+  const asked = Math.max(needed, floor * requests)
+  const isPrecise = Math.max(ofSample, beyond / 2) <= asked
+
+  const thresholds = thresholdsFor(strata, w)
+  if (thresholds.some(threshold => onlySampleStraddles(strata, error, threshold))) {
+    // Halving an error takes four times the draws, and they at most double in a round. So this asks for all that a round allows.
+    const tolerance = Math.max(precision * failed, Math.min(asked, ofSample / 2))
+    return { error, tolerance, ofUnseen: Math.max(precision * failed, unseen / 2), isPrecise, isOpen: true }
+  }
+  const distance = Math.min(...thresholds.map(share => Math.abs(share * requests - failed)))
+  // A variance from few draws may be too small, so the margin has twice the half-width of the sample.
+  const isOpen = distance < ofTrials + 2 * ofSample + beyond
+  // While draws are cheap, a figure below `floor` is worth knowing within half of itself.
+  const tight = failed > 0 ? Math.max(needed, Math.min(floor * requests, failed / 2)) : asked
+  // Later, an error of a quarter of the distance is enough: with the margin above, the target is then no longer open.
+  const tolerance = isCheap ? tight : Math.max(asked, distance / 4)
+  // Failures that are missed count against the budget of every month.
+  const ofMonths = isCheap && countedWorkloads(strata.plan).includes(w) ? (floor * requests) / 4 : Infinity
+  return { error, tolerance, ofUnseen: Math.min(2 * tolerance, ofMonths), isPrecise, isOpen }
+}
+
+/** Whether the interval has the threshold inside, and would not have it with a sample without error. */
+function onlySampleStraddles(strata: Strata, error: SampleError, threshold: number): boolean {
+  const straddles = (sources: 'both' | 'trials'): boolean => {
+    const { low, high } = intervalOfFailures(strata, error, error.requests, LEVEL, sources)
+    return low <= threshold && threshold < high
+  }
+  return threshold > 0 && straddles('both') && !straddles('trials')
+}
+
+/** The failed shares at which the verdicts on a workload turn. */
+function thresholdsFor({ plan }: Strata, w: number): number[] {
+  const { expectations, workloads, traffic } = plan.scenario
+  const stated = withMetric(expectations, 'request-availability', workloads[w].id).map(({ threshold }) => threshold)
+  return countedWorkloads(plan).includes(w) ? [...stated, traffic!.floor / traffic!.precision] : stated
+}
