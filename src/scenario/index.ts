@@ -184,7 +184,14 @@ export {
 export { kindOf, roundOf } from './services/service-kind.js'
 export { firstQuorums, mayLead } from './services/service-quorums.js'
 export { hasPrimary, isProtocol, replicationOf, shapeOf } from './services/service-shape.js'
-export { type Copyset, fatalLosses, MOST_DRAWN_REPLICAS, placementUnits, type Sharding } from './services/sharding.js'
+export {
+  type Copyset,
+  fatalLosses,
+  hasRandomPlacement,
+  MOST_DRAWN_REPLICAS,
+  placementUnits,
+  type Sharding,
+} from './services/sharding.js'
 export { nodesByMember, standbyOf } from './services/standby.js'
 export { DEFAULT_LATENCY, isDefault, isStated } from './services/stated-settings.js'
 export { gainsBareMembers, hasBareMembers, hasPlainQuorum, holdsData, memberCountOf } from './services/stateful.js'

@@ -15,9 +15,10 @@ domains:
 network:
   default: { latency: { lognormal: { median: 500us, p99: 3ms } } }
 
+# The lengths of the faults include the boot.
 nodes:
-  trio: { count: 3, in: room, disk: { sync: 2ms } }
-  more: { count: 2, in: room, disk: { sync: 2ms } }
+  trio: { count: 3, in: room, boot: 0s, disk: { sync: 2ms } }
+  more: { count: 2, in: room, boot: 0s, disk: { sync: 2ms } }
 
 services:
   three-in-memory:

@@ -30,6 +30,10 @@ interface Holders {
   readonly sharding?: Sharding
 }
 
+/** Whether each trial draws which members hold the shards of a service. */
+export const hasRandomPlacement = ({ sharding }: Holders): boolean =>
+  sharding !== undefined && sharding.copysets === undefined
+
 /** Number of lost replicas that take a shard down. */
 export const fatalLosses = ({ replicas, needs }: Sharding): number => replicas - needs + 1
 

@@ -7,7 +7,9 @@ import { keysOfLanguage, pathOf, visitMaps } from '../../support/whole-language/
 /** Keys that give a sampled run nothing new, with all that they contain. */
 const WITHOUT_EFFECT = {
   'are written out before the file is read': ['extends', 'values', 'variants'],
-  'read the list of an `empirical` distribution from a file': ['csv', 'column', 'unit', 'format'].map(key => `law.empirical.${key}`),
+  'read the list of an `empirical` distribution from a file': ['csv', 'column', 'unit', 'format'].map(
+    key => `law.empirical.${key}`,
+  ),
   'change names, prices, advice or the wording of a verdict, and no request': [
     'expect.name',
     'expect.that',
@@ -70,7 +72,7 @@ it.each(REFUSED)('sampling refuses %s', (_, keys, reason) => {
     services: { api: { on: 'app', balancer: 'round-robin' } },
     workload: { users: { to: 'api', arrivals: '10/s', ...keys } },
   }
-  const options = { readFile: () => 'time\n1\n2\n' }
+  const options = { readFile: file => ({ file, text: 'time\n1\n2\n' }) }
   expect(load(nines, textOf({ ...file, traffic: 'full' }), options).scenario).not.toBeNull()
   expect(errorOf(nines, textOf({ ...file, traffic: 'sampled' }), options)).toContain(reason)
 })

@@ -30,6 +30,30 @@ it('the refill of a cache counts to its end', async () => {
   expectAround(target, 20_000 / 432_000)
 })
 
+it('the long end of a refill counts in minutes', async () => {
+  // Rare keys go on missing for over twenty minutes. Full simulation finds 34.5% of the minutes bad.
+  const text = oneServer(
+    'concurrency: 16, queue: 1000, cache: { entries: 5000, miss: 200ms }',
+    'arrivals: 15/s, service: 5ms, keys: { zipf: { keys: 5000, exponent: 0.7 } }, timeout: 150ms',
+    'good-minutes(users, 5%) >= 77%',
+    'faults: { restart: { at: 1000s, every: 4000s, for: 1s, crash: app } }',
+  ).replace('30d\ntraffic: sampled', '13300s\ntraffic: { sampled: { requests: 30000 } }')
+  const target = await firstTarget(text)
+  expect(target.verdict).not.toBe('pass')
+  expectAround(target, 0.345)
+})
+
+it.each(['missed 130', 'a', 'b', 'c'])('a few short bursts pass no latency, with the seed %s', async seed => {
+  // Long bursts fill the queue, where 400 requests wait for 8 slots. Full simulation finds a p99 of 48 s.
+  const text = oneServer(
+    'concurrency: 8, queue: 400',
+    'arrivals: { mmpp: [{ rate: 2/s, for: 3h }, { rate: 16/s, for: 54s }] }, service: { exponential: 1s }, timeout: 100s',
+    'latency(users, p99) <= 32s',
+    `trials: 10\nseed: ${seed}`,
+  ).replace('30d\ntraffic: sampled', '100000s\ntraffic: { sampled: { requests: 10000 } }')
+  expect((await firstTarget(text)).verdict).not.toBe('pass')
+})
+
 const RUSH = 'arrivals: { mmpp: [{ rate: 10/s, for: 2d }, { rate: 1000/s, for: 2m }] }, service: 20ms'
 
 it('rare bursts count although no window of the usual load meets one', async () => {

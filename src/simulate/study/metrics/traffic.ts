@@ -2,11 +2,10 @@
 import { clopperPearson, peakInterval, ratioInterval } from '../../../base/statistics/index.js'
 import { SECOND } from '../../../base/units/index.js'
 import type { Estimate } from '../../../results/index.js'
-import { longestRequest } from '../../../scenario/index.js'
 import { aroundTheClock, type BalancerTally } from '../../tallies/index.js'
 import * as estimates from '../estimates/index.js'
 import { type StudyTrials, summariesOf, timesOf, total } from '../run/study-trials.js'
-import { sampledLatency, sampledUnavailability, shareOfUnknownLatency } from '../sampled/index.js'
+import { sampledLatency, sampledUnavailability } from '../sampled/index.js'
 import { causes, ofPlacedClients } from '../unseen/index.js'
 import { rareAmong, withRare } from './rare.js'
 import { ofAllHours } from './unavailability.js'
@@ -45,25 +44,19 @@ function failedTogether(study: StudyTrials, w: number, seen: Estimate): Estimate
   return withRare(bounded, bounded.high, { ...rare, unavailability: (1 - bounded.high) * rare.unavailability })
 }
 
-/**
- * A quantile of the time from request to answer. If a sample does not show the share u of the requests, the quantile p of
- * all is at most the quantile p / (1 − u) of the others.
- */
-export function latencyQuantile(study: StudyTrials, w: number, p: number, level: number): Estimate | null {
-  const { trials, sample, plan } = study
-  const latencies = trials.map(t => t.workloads[w].latency)
-  if (sample === undefined || study.errorOf === 'trials') return estimates.histogramEstimate(latencies, p, level)
-  const ofSample = (quantile: number): Estimate | null => {
-    const over = estimates.histogramEstimate(latencies, quantile, level)
-    if (over === null) return null
-    const ofTrials = study.errorOf === 'sample' ? { ...over, low: over.value, high: over.value } : over
-    return sampledLatency(ofTrials, sample, w, quantile)
-  }
-  const seen = ofSample(p)
-  const unknown = shareOfUnknownLatency(sample, w)
-  if (seen === null || unknown === 0) return seen
-  const above = p + unknown < 1 ? ofSample(p / (1 - unknown)) : null
-  return { ...seen, high: Math.max(seen.high, above?.high ?? longestRequest(plan.scenario.workloads[w])) }
+/** A quantile of the time from request to answer. */
+export function latencyQuantile(
+  { trials, sample, errorOf }: StudyTrials,
+  w: number,
+  p: number,
+  level: number,
+): Estimate | null {
+  const seen = estimates.histogramEstimate(
+    trials.map(t => t.workloads[w].latency),
+    p,
+    level,
+  )
+  return seen && sample !== undefined ? sampledLatency(seen, sample, w, p, errorOf) : seen
 }
 
 /** Requests answered in time per second. Its interval includes the uncertainty of the failed share. */

@@ -12,7 +12,7 @@ import { halfWidth } from '../../../base/statistics/index.js'
 import { hasRandomFaults } from '../estimates/random-faults.js'
 import { type AnyStratum, boundUnseen, simulatedStrata } from './errors.js'
 import { firstToSimulate, leastDraws } from './first-draws.js'
-import { findGoals, type Goal, LEVEL } from './goals.js'
+import { findGoals, findLatencyGoals, type Goal, LEVEL } from './goals.js'
 import { countedWorkloads } from './slas/sampled-counts.js'
 import type { Strata } from './strata.js'
 import { StateStratum } from './stratum.js'
@@ -41,9 +41,10 @@ type Wishes = readonly (readonly [AnyStratum, number])[]
 /** The new number of draws for each stratum that needs more, after `spent` events. Empty when the sample is complete. */
 export function allocate(strata: Strata, spent: number): Map<AnyStratum, number> {
   const usual = Math.max(BUDGET.usual * strata.size, countedWorkloads(strata.plan).length > 0 ? FOR_MONTHS.events : 0)
-  const goals = findGoals(strata, spent < usual)
+  const ofFailures = findGoals(strata, spent < usual)
+  const goals = [...ofFailures, ...findLatencyGoals(strata)]
   const necessary = additions(strata, [
-    ...firstToSimulate(strata, goals, spent / usual).map(one => [one, leastDraws(strata, one)] as const),
+    ...firstToSimulate(strata, ofFailures, spent / usual).map(one => [one, leastDraws(strata, one)] as const),
     ...goals.flatMap(goal => drawsForLargeErrors(goal, usual)),
     ...drawsForMonths(strata, usual),
   ])

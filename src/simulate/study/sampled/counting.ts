@@ -3,7 +3,7 @@
  * Times are from the start of measuring.
  */
 import { sum } from '../../../base/numerics/index.js'
-import { emptyHistogram } from '../../../base/statistics/index.js'
+import { countUpTo, emptyHistogram } from '../../../base/statistics/index.js'
 import {
   closeRequests,
   type Plan,
@@ -50,12 +50,18 @@ export interface CountedRequests extends ReplayCost {
 export interface RequestGroup {
   readonly workload: number
   readonly class?: number
+  /** If present, the group has only the answered requests, and those that took longer count as its failures. */
+  readonly slowerThan?: number
 }
 
 export function countsIn(
   parts: readonly WorkloadSummary[],
   group: RequestGroup,
 ): Pick<WorkloadSummary, 'requests' | 'failed'> {
+  if (group.slowerThan !== undefined) {
+    const { latency } = parts[group.workload]
+    return { requests: latency.count, failed: latency.count - countUpTo(latency, group.slowerThan) }
+  }
   if (group.class === undefined) return parts[group.workload]
   const { answered, failed } = parts[group.workload].classes![group.class]
   return { requests: answered + failed, failed }

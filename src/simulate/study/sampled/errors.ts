@@ -1,5 +1,5 @@
 import { groupBy, log, sum } from '../../../base/numerics/index.js'
-import { arrivalCycle } from '../../../scenario/index.js'
+import { arrivalCycle, hasRandomPlacement } from '../../../scenario/index.js'
 import { hasRandomFaults } from '../estimates/random-faults.js'
 import { countsIn, type RequestGroup, requestsOfClients } from './counting.js'
 import { shareOfRequests } from './draws.js'
@@ -80,7 +80,8 @@ export function findError(strata: Strata, stratum: AnyStratum, group: RequestGro
     variance: Math.max(spread / independent, Math.min(ofSingles, failed * failed)),
     dof: Math.max(1, n - 1),
   }
-  const ofTrials = isScripted ? findVarianceBetweenTrials(stratum, deviations) : null
+  const isClustered = isScripted || strata.plan.scenario.services.some(hasRandomPlacement)
+  const ofTrials = isClustered ? findVarianceBetweenTrials(stratum, deviations) : null
   const { variance, dof } = ofTrials !== null && ofTrials.variance > ofDraws.variance ? ofTrials : ofDraws
 
   const assumed = sum(
@@ -109,21 +110,22 @@ function boundMissed(
     failingDraws >= Math.max(ENOUGH.draws, ENOUGH.shareOfDraws * n)
   // The weight of a draw that is the n-th part of the sample. A short window alone has a larger one, and is seldom drawn.
   const unseen = isSeen ? 0 : burst / (sum(weights.map(weight => 1 / weight)) / n)
+  const isOfLatency = group.slowerThan !== undefined
   if (!isState) {
-    const ofRefills = stratum.draws.map(
-      ({ counted }, i) => weights[i] * (counted.unfetched?.failed[group.workload] ?? 0),
+    const ofRefills = stratum.draws.map(({ counted: { unfetched } }, i) =>
+      unfetched === undefined ? 0 : weights[i] * (isOfLatency ? unfetched.keys : unfetched.failed[group.workload]),
     )
     return { unseen, bounded: sum(ofRefills), ofLonger: failuresOfLonger(stratum, group) }
   }
-  const calm = seen === 0 ? boundByFormula(strata, stratum, group) : 1
+  const calm = seen === 0 && !isOfLatency ? boundByFormula(strata, stratum, group) : 1
   const bounded = counts.some(one => one.requests > 0) ? calm * answered : Infinity
-  const ofLonger = shareInUnseenStalls(strata, stratum, 'failure') * answered
+  const ofLonger = shareInUnseenStalls(strata, stratum, isOfLatency ? 'delay' : 'failure') * answered
   return bounded < unseen ? { unseen: 0, bounded, ofLonger } : { unseen, bounded: 0, ofLonger }
 }
 
 /**
  * A scripted change differs between trials too, by their heartbeats and elections, and all its draws in one trial share those.
- * So the g trials are clusters, whose sums D of the deviations give the variance g / (g − 1) · Σ D² / n².
+ * They share the placement of shards too. So the g trials are clusters, whose sums D of the deviations give the variance g / (g − 1) · Σ D² / n².
  */
 function findVarianceBetweenTrials(
   { draws }: AnyStratum,

@@ -1,6 +1,6 @@
 /**
- * Confidence intervals for the failed share and the latency of sampled requests. Both have two errors, which are treated
- * as independent: the trials differ in their faults, and all trials share one finite sample.
+ * Confidence intervals for the failed share of sampled requests. They have two errors, which are treated as
+ * independent: the trials differ in their faults, and all trials share one finite sample.
  *
  * The failed share is F / R, the failed requests of all trials over all their requests. Its interval is Student's t on
  * ln(F / R), with the variance V = Vt + Vs:
@@ -12,22 +12,14 @@
  * V has V² / (Vt² / νt + Vs² / νs) degrees of freedom (Welch–Satterthwaite). What the sample may have missed, and what it
  * has not simulated, raises the upper end. That end is at most what it would be if changes failed all the requests that they meet. The lower end lacks the failures that are only assumed.
  */
-import { exp, log, studentQuantile, sum } from '../../../base/numerics/index.js'
-import {
-  halfWidth,
-  histogramQuantile,
-  logInterval,
-  logRatioSpread,
-  type Spread,
-} from '../../../base/statistics/index.js'
+import { sum } from '../../../base/numerics/index.js'
+import { halfWidth, logInterval, logRatioSpread, type Spread } from '../../../base/statistics/index.js'
 import type { Estimate } from '../../../results/index.js'
 import { hasRandomFaults } from '../estimates/random-faults.js'
 import type { RequestGroup } from './counting.js'
-import { addUpErrors, atWorst, boundUnseen, type SampleError, weighDraws } from './errors.js'
+import { addUpErrors, atWorst, boundUnseen, type SampleError } from './errors.js'
 import type { Strata, TrafficSample } from './strata.js'
 import { StateStratum } from './stratum.js'
-import { shareInUnseenStalls } from './unseen-failures.js'
-import { latencySections } from './weigh.js'
 
 /** Vt. */
 export function spreadBetweenTrials(strata: Strata, { parts, failed }: SampleError): Spread {
@@ -56,7 +48,7 @@ const known = new WeakMap<TrafficSample, Map<string, SampleError>>()
 export function errorInSample(sample: TrafficSample, group: RequestGroup): SampleError {
   const errors = known.get(sample) ?? new Map<string, SampleError>()
   known.set(sample, errors)
-  const key = `${group.workload} ${group.class}`
+  const key = `${group.workload} ${group.class} ${group.slowerThan}`
   if (!errors.has(key)) errors.set(key, addUpErrors(sample.strata, group))
   return errors.get(key)!
 }
@@ -125,39 +117,4 @@ export function halfWidthOfSample(sample: TrafficSample, workload: number, level
   const error = errorInSample(sample, { workload })
   if (error.requests === 0) return 1
   return (halfWidth(error, level) + boundUnseen(error.parts, level)) / error.requests + error.unknown
-}
-
-/** The share of the requests whose latency the sample does not show. All of them may be slow. */
-export function shareOfUnknownLatency(sample: TrafficSample, workload: number): number {
-  const { parts, requests, unknown } = errorInSample(sample, { workload })
-  const { strata } = sample
-  const slow = parts.map(({ stratum, requests: own }) =>
-    stratum instanceof StateStratum
-      ? own * shareInUnseenStalls(strata, stratum, 'delay')
-      : sum(weighDraws(strata, stratum).map((weight, i) => weight * (stratum.draws[i].counted.unfetched?.keys ?? 0))),
-  )
-  return unknown + sum(slow) / (requests || 1)
-}
-
-/**
- * Widens the interval between trials for the p-quantile q of the latency by the error of the sample, which all trials
- * share. That error comes from sectioning (Asmussen & Glynn 2007, III.5a): each of n sections of the sample gives its
- * own quantile qᵢ, and the half-width is t √(Σ ln²(qᵢ / q) / (n (n - 1))), where t is Student's quantile with n - 1
- * degrees of freedom.
- *
- * On each side, the two half-widths are combined as the root of the sum of their squares. This is done on the log
- * scale, where high quantiles are less skewed.
- */
-export function sampledLatency(betweenTrials: Estimate, sample: TrafficSample, w: number, p: number): Estimate {
-  const { value, low, high, level } = betweenTrials
-  const quantiles = latencySections(sample.strata, w).flatMap(one => (one.count > 0 ? [histogramQuantile(one, p)] : []))
-  const n = quantiles.length
-  if (n < 2 || !(value > 0)) return betweenTrials
-  const logDeviations = quantiles.map(quantile => log(Math.max(1, quantile) / value))
-  const sampleHalfWidth =
-    studentQuantile((1 + level) / 2, n - 1) * Math.sqrt(sum(logDeviations.map(z => z * z)) / (n - 1) / n)
-  const factorTo = (end: number): number =>
-    exp(Math.sqrt(log(end / value) * log(end / value) + sampleHalfWidth * sampleHalfWidth))
-  const method = `${betweenTrials.method}, and over ${n} sections of ${sample.simulated} sampled requests`
-  return { value, low: low > 0 ? value / factorTo(low) : 0, high: value * factorTo(high), level, method }
 }

@@ -7,7 +7,6 @@ import { type AnyStratum, boundUnseen } from './errors.js'
 import { type Goal, LEVEL } from './goals.js'
 import type { Strata } from './strata.js'
 import { StateStratum } from './stratum.js'
-import { SECTIONS } from './weigh.js'
 
 /** The strata without a draw may have this share of the tolerance. The rest is for the errors of those with draws. */
 const SHARE_OF_UNKNOWN = 1 / 4
@@ -59,7 +58,13 @@ const sharesAboveQuantiles = ({ plan: { scenario } }: Strata): number[] =>
  */
 const FOR_LATENCY = { usual: 20_000, withTarget: 100_000, above: 400 }
 
-/** The draws that a simulated stratum has in any case. A common state has one in each section of the latency. */
+/**
+ * With eight windows, Student's t is within a fifth of its limit. Three must do where eight would take more than this share
+ * of the sample, which changes may need. Latency alone asks for at most 64.
+ */
+const WINDOWS = { usual: 8, least: 3, share: 1 / 4, most: 64 }
+
+/** The draws that a simulated stratum has in any case. */
 export function leastDraws(strata: Strata, stratum: AnyStratum): number {
   if (!(stratum instanceof StateStratum)) return 1
   const forTargets = withMetric(strata.plan.scenario.expectations, 'latency').map(({ quantile }) =>
@@ -68,5 +73,8 @@ export function leastDraws(strata: Strata, stratum: AnyStratum): number {
   const share = shareOfRequests(strata, stratum)
   const requests = share * Math.min(strata.size, Math.max(FOR_LATENCY.usual, ...forTargets))
   const inWindow = (sum(stratum.rates) * lengthOfWindows(strata, stratum)) / SECOND
-  return Math.ceil(Math.max(share >= COMMON ? SECTIONS : 1, Math.min(SECTIONS * SECTIONS, requests / inWindow)))
+  const affordable = Math.max(WINDOWS.least, (WINDOWS.share * strata.size) / inWindow)
+  return Math.ceil(
+    Math.max(share >= COMMON ? Math.min(WINDOWS.usual, affordable) : 1, Math.min(WINDOWS.most, requests / inWindow)),
+  )
 }

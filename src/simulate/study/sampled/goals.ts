@@ -1,6 +1,7 @@
 /** How precise the sample should be for each workload. `allocation.ts` turns that into numbers of draws. */
 import { halfWidth } from '../../../base/statistics/index.js'
 import { withMetric } from '../../../results/index.js'
+import type { RequestGroup } from './counting.js'
 import { addUpErrors, boundUnseen, type SampleError } from './errors.js'
 import { intervalOfFailures, spreadBetweenTrials } from './estimate.js'
 import { countedWorkloads } from './slas/sampled-counts.js'
@@ -23,21 +24,43 @@ export interface Goal {
 
 /** @param isCheap whether the usual budget still lasts */
 export function findGoals(strata: Strata, isCheap: boolean): Goal[] {
-  const { workloads, expectations } = strata.plan.scenario
+  const { workloads, expectations, traffic } = strata.plan.scenario
   return workloads.flatMap(({ id, caller }, w) =>
-    caller === undefined || expectations.some(({ subject }) => subject === id) ? [findGoal(strata, w, isCheap)] : [],
+    caller === undefined || expectations.some(({ subject }) => subject === id)
+      ? [findGoal(strata, { workload: w }, thresholdsFor(strata, w), traffic!.floor, isCheap)]
+      : [],
+  )
+}
+
+/** A target on a quantile of the latency limits the share of slower answers. That share is needed only for its verdict. */
+export function findLatencyGoals(strata: Strata): Goal[] {
+  const { workloads, expectations, traffic } = strata.plan.scenario
+  return workloads.flatMap(({ id }, w) =>
+    withMetric(expectations, 'latency', id)
+      .filter(({ quantile }) => quantile < 1)
+      .map(({ quantile, threshold }) => {
+        const group = { workload: w, slowerThan: Math.floor(threshold) }
+        return findGoal(strata, group, [1 - quantile], traffic!.precision * (1 - quantile), false)
+      })
+      .filter(({ isOpen }) => isOpen),
   )
 }
 
 /** Whether the sample has the precision that the file asks for, and whether a lack of it may leave a target open. */
 export function judgePrecision(strata: Strata): { readonly fine: boolean; readonly isTooSmall: boolean } {
-  const coarse = findGoals(strata, true).filter(({ isPrecise }) => !isPrecise)
+  const coarse = [...findGoals(strata, true), ...findLatencyGoals(strata)].filter(({ isPrecise }) => !isPrecise)
   return { fine: coarse.length === 0, isTooSmall: coarse.some(({ isOpen }) => isOpen) }
 }
 
-function findGoal(strata: Strata, w: number, isCheap: boolean): Goal {
-  const { precision, floor } = strata.plan.scenario.traffic!
-  const error = addUpErrors(strata, { workload: w })
+function findGoal(
+  strata: Strata,
+  group: RequestGroup,
+  thresholds: readonly number[],
+  floor: number,
+  isCheap: boolean,
+): Goal {
+  const { precision } = strata.plan.scenario.traffic!
+  const error = addUpErrors(strata, group)
   const { failed, requests, unknown } = error
   const ofTrials = failed * halfWidth(spreadBetweenTrials(strata, error), LEVEL)
   const ofSample = halfWidth(error, LEVEL)
@@ -48,13 +71,16 @@ function findGoal(strata: Strata, w: number, isCheap: boolean): Goal {
   const asked = Math.max(needed, floor * requests)
   const isPrecise = Math.max(ofSample, beyond / 2) <= asked
 
-  const thresholds = thresholdsFor(strata, w)
-  if (thresholds.some(threshold => onlySampleStraddles(strata, error, threshold))) {
+  const distance = Math.min(...thresholds.map(share => Math.abs(share * requests - failed)))
+  const straddled = thresholds.filter(threshold => onlySampleStraddles(strata, error, threshold))
+  if (straddled.length > 0) {
     // Halving an error takes four times the draws, and they at most double in a round. So this asks for all that a round allows.
     const tolerance = Math.max(precision * failed, Math.min(asked, ofSample / 2))
-    return { error, tolerance, ofUnseen: Math.max(precision * failed, unseen / 2), isPrecise, isOpen: true }
+    // What was missed widens only the upper end.
+    const isUpperEndOpen = straddled.some(share => share * requests >= failed)
+    const ofUnseen = isUpperEndOpen ? Math.max(precision * failed, unseen / 2, distance / 4) : Infinity
+    return { error, tolerance, ofUnseen, isPrecise, isOpen: true }
   }
-  const distance = Math.min(...thresholds.map(share => Math.abs(share * requests - failed)))
   // A variance from few draws may be too small, so the margin has twice the half-width of the sample.
   const isOpen = distance < ofTrials + 2 * ofSample + beyond
   // While draws are cheap, a figure below `floor` is worth knowing within half of itself.
@@ -62,7 +88,7 @@ function findGoal(strata: Strata, w: number, isCheap: boolean): Goal {
   // Later, an error of a quarter of the distance is enough: with the margin above, the target is then no longer open.
   const tolerance = isCheap ? tight : Math.max(asked, distance / 4)
   // Failures that are missed count against the budget of every month.
-  const ofMonths = isCheap && countedWorkloads(strata.plan).includes(w) ? (floor * requests) / 4 : Infinity
+  const ofMonths = isCheap && countedWorkloads(strata.plan).includes(group.workload) ? (floor * requests) / 4 : Infinity
   return { error, tolerance, ofUnseen: Math.min(2 * tolerance, ofMonths), isPrecise, isOpen }
 }
 

@@ -6,17 +6,12 @@
  * 2. `settling.ts` finds for each state how long requests must arrive before they count.
  * 3. `draws.ts` picks windows and changes from all trials. `replays.ts` repeats their trials up to there, and
  *    `counting.ts` counts their requests. `allocation.ts` asks for more where the error is, until the goals of `goals.ts` are met.
- * 4. `weigh.ts` gives each trial its share of each stratum, and `estimate.ts` adds the errors of `errors.ts`.
+ * 4. `weigh.ts` gives each trial its share of each stratum, and `estimate.ts` and `latency.ts` add the errors of `errors.ts`.
  */
 export { withBalancerFigures } from './balancer-figures.js'
 export { simulatedStrata } from './errors.js'
-export {
-  type ErrorSources,
-  halfWidthOfSample,
-  sampledLatency,
-  sampledUnavailability,
-  shareOfUnknownLatency,
-} from './estimate.js'
+export { type ErrorSources, halfWidthOfSample, sampledUnavailability } from './estimate.js'
+export { sampledLatency } from './latency.js'
 export { leastEventsOf, type ReplayResult, type ReplayTask, type RunTasks, runReplays } from './replays.js'
 export { findCollapses, sampleNotes } from './sample-notes.js'
 export { type SampleOptions, sampleTraffic } from './sample-traffic.js'

@@ -5,6 +5,7 @@ import { HOUR, SECOND } from '../../../base/units/index.js'
 import {
   arrivalCycle,
   BUSY_SHARE,
+  hasRandomPlacement,
   hasSlowPhases,
   isProtocol,
   loadShiftsOf,
@@ -86,9 +87,11 @@ export class Strata {
     this.loads = trials.map(({ trial }) => this.loadIn(trial))
     this.sent = this.clients.map((_, i) => sum(this.loads.map(({ ofWorkloads }) => ofWorkloads[i])))
     this.#mayCollapse = loadShiftsOf(plan.scenario).some(shift => overloadedBy(plan.scenario, shift) !== null)
+    // The first trials are no fair sample of where shards lie, because each has only one placement.
+    const needsAllTrials = plan.scenario.services.some(hasRandomPlacement)
     let spent = 0
     this.#trials = trials.map(({ trial, survey, events }) => {
-      const isCheap = spent < WORK_OF_POOL
+      const isCheap = needsAllTrials || spent < WORK_OF_POOL
       spent += events * workOfEvent(plan.scenario)
       return { trial, changes: divideSurvey(plan, survey!), isCheap }
     })

@@ -1,8 +1,7 @@
 /** Scales the sample up to the trials. Each trial gets the share of each stratum that it has. */
 import { groupBy, sum } from '../../../base/numerics/index.js'
-import type { Histogram } from '../../../base/statistics/index.js'
 import { firstSummaries, type Plan, type PoolFigures } from '../../cluster/index.js'
-import { type TrialSummary, WeightedHistogram, WeightedTally, type WorkloadSummary } from '../../tallies/index.js'
+import { type TrialSummary, WeightedTally, type WorkloadSummary } from '../../tallies/index.js'
 import { type AnyStratum, simulatedStrata, weighDraws } from './errors.js'
 import type { Strata } from './strata.js'
 import { StateStratum } from './stratum.js'
@@ -72,22 +71,4 @@ function withStrains(strata: Strata, { services }: TrialSummary): TrialSummary['
     }
     return { ...service, panics: most(one => one.panics), overflows: most(one => one.overflows), probeWaits }
   })
-}
-
-/** The sections of the sample, whose differences show the error of quantiles. */
-export const SECTIONS = 8
-
-/** The latencies of all trials, estimated from each section of the sample alone: from every eighth draw. */
-export function latencySections(strata: Strata, w: number): Histogram[] {
-  const sections = Array.from({ length: SECTIONS }, () => new WeightedHistogram())
-  for (const stratum of simulatedStrata(strata)) {
-    const { draws } = stratum
-    const weights = weighDraws(strata, stratum)
-    for (const [s, section] of sections.entries()) {
-      // With few draws, sections share them.
-      const some = [...draws.keys()].filter(i => i % SECTIONS === s % draws.length)
-      for (const i of some) section.add(draws[i].counted.parts[w].latency, (weights[i] * draws.length) / some.length)
-    }
-  }
-  return sections.map(section => section.whole())
 }

@@ -69,6 +69,12 @@ export class DrawnTrial {
     this.#settled = tally.counts.total.map(() => new Map())
   }
 
+  /** The load at that time, as an index into `loads`. */
+  get load(): number {
+    const { ends, places } = this.#steps
+    return places[Math.min(places.length - 1, lowerBound(ends, this.at))]
+  }
+
   /**
    * Continues in a settled configuration until a time. It always takes four random numbers, so that later numbers serve
    * the same purpose in every variant of the trial (common random numbers).

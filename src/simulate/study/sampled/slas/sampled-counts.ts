@@ -17,8 +17,9 @@ import type { Estimate } from '../../../../results/index.js'
 import { errorSharesOf } from '../../../../scenario/index.js'
 import type { Plan } from '../../../cluster/index.js'
 import { type ChangeRecord, openMinutes, type TrialSummary, type WindowCounts } from '../../../tallies/index.js'
-import { type Chances, chanceOfBadMinute, chancesOf, type End, type SettledShare } from './chances.js'
+import { type Chances, chancesOf, type End, type SettledShare } from './chances.js'
 import { type Conditions, DrawnTrial, type LoadSteps } from './drawn-trial.js'
+import { spreadRest } from './rest-of-change.js'
 
 /** Changes that are alike: their number in all trials, and the records of those that were simulated. */
 export interface ChangePool {
@@ -26,11 +27,16 @@ export interface ChangePool {
   readonly records: readonly ChangeRecord[]
 }
 
+interface SettledPiece {
+  readonly configuration: string
+  readonly until: number
+}
+
 /** A trial is a sequence of these. */
 export type Piece =
-  | { readonly configuration: string; readonly until: number }
-  /** The first `skip` of the record is before the trial. */
-  | { readonly pool: ChangePool; readonly skip: number }
+  | SettledPiece
+  /** The first `skip` of the record is before the trial. `next` is the piece that follows. */
+  | { readonly pool: ChangePool; readonly skip: number; readonly next: SettledPiece }
 
 /** What a sample says about the requests of one workload. */
 export interface WorkloadSample {
@@ -115,7 +121,7 @@ export class SampledCounts {
       const donors = new Map(this.#sample.pools.map(pool => [pool, resampled(pool.records)]))
       this.#drawn.set(
         key,
-        this.#sample.trials.map((_, t) => this.#drawTrial(t, conditionsOf, donors)),
+        this.#sample.trials.map((_, t) => this.#drawTrial(t, end, conditionsOf, donors)),
       )
     }
     return this.#drawn.get(key)!
@@ -127,6 +133,7 @@ export class SampledCounts {
 
   #drawTrial(
     t: number,
+    end: End,
     conditionsOf: (configuration: string) => Conditions,
     donors: ReadonlyMap<ChangePool, readonly ChangeRecord[]>,
   ): WindowCounts {
@@ -143,7 +150,16 @@ export class SampledCounts {
       const others = donors.get(piece.pool)!
       const record = others[Math.floor(stream.unit() * others.length)]
       drawn.replay(record, drawn.at - piece.skip)
-      if (record.rest !== undefined) drawn.settle(this.#failing(record.rest.share), drawn.at + record.rest.length)
+      if (record.rest === undefined) continue
+      const { until, configuration } = piece.next
+      const load = drawn.load
+      const room = {
+        length: until - drawn.at,
+        load: this.#sample.steps.loads[load],
+        settled: conditionsOf(configuration)(load),
+      }
+      const rest = spreadRest(record.rest, room, this.#errorShares, end)
+      drawn.settle(() => rest.chances, drawn.at + rest.length)
     }
     return drawn.close()
   }
@@ -160,15 +176,6 @@ export class SampledCounts {
       known.set(configuration, conditions)
       return conditions
     }
-  }
-
-  #failing(share: number): Conditions {
-    const { loads } = this.#sample.steps
-    return byLoad(load => ({
-      share,
-      burst: 1,
-      bad: this.#errorShares.map(one => chanceOfBadMinute(loads[load], share, one)),
-    }))
   }
 }
 
