@@ -124,8 +124,11 @@ export function unseenStalls(
   { load, length, leadIn }: Simulated,
   harm: 'failure' | 'delay',
 ): number {
-  const seenUpTo = (work: Work): number =>
-    survivalQuantile(work.length, Math.min(1, SEEN / (load * work.rate * length))) / work.speed
+  const seenUpTo = (work: Work): number => {
+    const expected = load * work.rate * length
+    // Of a class that is rare as a whole, even the shortest requests may be missing.
+    return expected <= SEEN ? 0 : survivalQuantile(work.length, SEEN / expected) / work.speed
+  }
   const chances = holdersIn(scenario).map(holder => {
     const { queue, rate, share, timeout } = holder
     const least = harm === 'failure' ? Math.min(timeout, queue / (load * rate * share)) : 0

@@ -78,6 +78,15 @@ it('a rare long request counts with its whole length', async () => {
   expectAround(target, 39 / 440)
 })
 
+it('a rare class of long requests is bounded where a small sample meets none', async () => {
+  // One comes after 500 s on average, and blocks the only slot for 35 s.
+  const classes = '{ usual: { share: 99.998%, service: 1ms }, rare: { share: 0.002%, service: 35s } }'
+  const text = oneServer('queue: 1000', `arrivals: 100/s, classes: ${classes}`, 'request-availability(users) >= 95%')
+  const target = await firstTarget(text.replace('traffic: sampled', 'traffic: { sampled: { requests: 30000 } }'))
+  expect(target.verdict).not.toBe('pass')
+  expect(target.observed.high).toBeGreaterThan(35 / 535)
+})
+
 it.each(['a', 'b'])('pauses of which only the longest do harm pass no target, with the seed %s', async seed => {
   // A tenth of the pauses outlasts the timeout, by 25 ms on average. That is 2.5 ms of the 30.75 s of a cycle.
   const text = oneServer(

@@ -28,8 +28,11 @@ const MOST_PILOTS = 8
  * three, if they fit into the usual budget.
  */
 const LARGE = { share: 0.1, draws: 3 }
-/** Necessary draws may use up the usual budget. This share of it is then still there, so that cheap strata get their precision. */
-const RESERVE = 1 / 4
+/**
+ * Costly draws may use up the usual budget. This share of it is then still there for cheap strata, which are those that can
+ * have so many draws within it.
+ */
+const RESERVE = { share: 1 / 3, draws: 8 }
 /** A mean needs few draws of a change, but months and minutes depend on how single changes differ. They get at least these events. */
 const FOR_MONTHS = { draws: 512, events: 1_000_000 }
 /** Each draw keeps its histograms, so this limits the memory of a stratum. */
@@ -55,13 +58,17 @@ export function allocate(strata: Strata, spent: number): Map<AnyStratum, number>
 
 /** Only repetitions count against the limit. At a high rate, the first draws alone may exceed it. */
 function furtherDraws(strata: Strata, goals: readonly Goal[], usual: number): Map<AnyStratum, number> {
-  const repeated = sum(simulatedStrata(strata).map(one => one.cost * (one.draws.length - leastDraws(strata, one))))
-  const left = BUDGET.most * strata.size - repeated
+  const repetitions = (some: readonly AnyStratum[]): number =>
+    sum(some.map(one => one.cost * (one.draws.length - leastDraws(strata, one))))
+  const left = BUDGET.most * strata.size - repetitions(simulatedStrata(strata))
   const open = goals.filter(({ isOpen }) => isOpen)
   if (left > 0 && open.length > 0) return withinBudget(additions(strata, open.flatMap(drawsFor)), left)
-  const reserve = RESERVE * usual - repeated
-  const cheap = goals.flatMap(drawsFor).filter(([{ cost }]) => cost < reserve / 2)
-  return withinBudget(additions(strata, cheap), reserve)
+  const isCheap = ({ cost }: AnyStratum): boolean => cost * RESERVE.draws <= RESERVE.share * usual
+  const wishes = goals.flatMap(drawsFor).filter(([one]) => isCheap(one))
+  return withinBudget(
+    additions(strata, wishes),
+    RESERVE.share * usual - repetitions(simulatedStrata(strata).filter(isCheap)),
+  )
 }
 
 /** The highest wish for each stratum, where that is more than it has. */

@@ -70,7 +70,7 @@ function* followAftermath(world: World, run: CountedRun, aim: ChangeAim): Steps<
   const { to, owns, until, next, most } = aim
   const { full } = world.plan.sampling!
   const usualRequests = run.simulated
-  for (let keysBefore = 0; ; ) {
+  for (let keysBefore = 0, wasOver = false; ; ) {
     const isBack = hasRecovered(world, next)
     const keys = keysHeldByAll(world)
     const isFull = next === null || keys >= FULL * next.keys
@@ -79,9 +79,11 @@ function* followAftermath(world: World, run: CountedRun, aim: ChangeAim): Steps<
     const isOver = run.at >= owns && (isBack || next === null)
     const extra = run.simulated - usualRequests
     if (isOver && isFull) return { kind: 'recovered' }
-    if (isOver && extra >= SHARE_FOR_REFILL * most) return { kind: 'refilling', gained }
+    // The last step stands for the rest, so it should have no part of the overload before it.
+    if (isOver && extra >= (wasOver ? SHARE_FOR_REFILL * most : most)) return { kind: 'refilling', gained }
     if (extra >= most) return { kind: 'cut' }
     keysBefore = keys
+    wasOver = isOver
     const step = Math.ceil(Math.max(Math.min(owns - to, full.leadIn), run.at - to, 2) / 2)
     yield* run.countTo(Math.min(run.at < owns ? owns : until, run.at + step))
   }

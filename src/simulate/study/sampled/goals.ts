@@ -86,7 +86,7 @@ function findGoal(
   // While draws are cheap, a figure below `floor` is worth knowing within half of itself.
   const tight = failed > 0 ? Math.max(needed, Math.min(floor * requests, failed / 2)) : asked
   // Later, an error of a quarter of the distance is enough: with the margin above, the target is then no longer open.
-  const tolerance = isCheap ? tight : Math.max(asked, distance / 4)
+  const tolerance = isCheap ? tight : Math.max(asked, thresholds.length > 0 ? distance / 4 : 0)
   // Failures that are missed count against the budget of every month.
   const ofMonths = isCheap && countedWorkloads(strata.plan).includes(group.workload) ? (floor * requests) / 4 : Infinity
   return { error, tolerance, ofUnseen: Math.min(2 * tolerance, ofMonths), isPrecise, isOpen }

@@ -75,15 +75,16 @@ export class Strata {
   }[]
   /** Whether misses or fallbacks can overload a service, which may then never recover. */
   readonly #mayCollapse: boolean
-  readonly #loads: ReadonlyMap<number, LoadLevels>
+  readonly #seed: string
+  readonly #hasSlowPhases: boolean
+  readonly #loads = new Map<number, LoadLevels>()
   readonly #labels = new Map<ClusterCondition, string>()
 
   constructor(plan: Plan, seed: string, trials: readonly TrialSummary[], size = plan.scenario.traffic!.requests) {
     this.plan = plan
     this.size = size
-    const loadOf = (trial: number): LoadLevels => new LoadLevels(plan.scenario, phasesOfTrial(plan, seed, trial))
-    const common = plan.scenario.workloads.some(hasSlowPhases) ? null : loadOf(trials[0].trial)
-    this.#loads = new Map(trials.map(({ trial }) => [trial, common ?? loadOf(trial)]))
+    this.#seed = seed
+    this.#hasSlowPhases = plan.scenario.workloads.some(hasSlowPhases)
     this.loads = trials.map(({ trial }) => this.loadIn(trial))
     this.sent = this.clients.map((_, i) => sum(this.loads.map(({ ofWorkloads }) => ofWorkloads[i])))
     this.#mayCollapse = loadShiftsOf(plan.scenario).some(shift => overloadedBy(plan.scenario, shift) !== null)
@@ -109,8 +110,12 @@ export class Strata {
     return this.loads[0].profile.workloads
   }
 
+  /** Draws that are borrowed from another design may lie in a trial that this one has not run. */
   loadIn(trial: number): LoadLevels {
-    return this.#loads.get(trial)!
+    const key = this.#hasSlowPhases ? trial : 0
+    if (!this.#loads.has(key))
+      this.#loads.set(key, new LoadLevels(this.plan.scenario, phasesOfTrial(this.plan, this.#seed, trial)))
+    return this.#loads.get(key)!
   }
 
   get states(): StateStratum[] {
