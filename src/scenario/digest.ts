@@ -1,4 +1,5 @@
-import { byText, sha256 } from '../base/numerics/index.js'
+import { sha256 } from '@noble/hashes/sha2.js'
+import { byText } from '../base/numerics/index.js'
 import type { Scenario } from './scenario.js'
 
 /**

@@ -39,7 +39,7 @@ function signsOf(map: YAMLMap, path: readonly string[]): Sign[] {
   return map.items.map(({ key }): Sign => {
     const name = isScalar(key) ? String(key.value) : ''
     if (known.includes(name)) return path.length > 0 || OWN_KEYS.includes(name) ? 'scenario' : 'nothing'
-    const isMisspelt = name.length > 3 && known.some(one => distance(name, one) === 1)
+    const isMisspelt = name.length > 3 && known.some(one => distance(name, one, 1) === 1)
     return isMisspelt ? 'nothing' : 'other'
   })
 }

@@ -61,14 +61,15 @@ const FORBIDDEN: Readonly<Record<string, readonly string[]>> = {
 
 /** 'node:*' stands for all of Node's own modules. Folders without an entry import no package. */
 const PACKAGES: Readonly<Record<string, readonly string[]>> = {
+  'base/diagnostics': ['damerau-levenshtein'],
   'base/random': ['seedrandom'],
   'base/modules': ['sucrase', 'node:*'],
   'base/csv': ['papaparse', 'node:module'],
   'algorithms/alerts': ['@prometheus-io/lezer-promql', 'node:module'],
   results: ['zod'],
-  'results/report': ['@dagrejs/dagre', 'd3-scale', 'd3-shape'],
-  scenario: ['yaml'],
-  'scenario/import': ['yaml'],
+  'results/report': ['@dagrejs/dagre', '@noble/hashes', 'd3-scale', 'd3-shape'],
+  scenario: ['@noble/hashes', 'yaml'],
+  'scenario/import': ['@noble/hashes', 'yaml'],
   'solve/open-psa': ['saxes'],
   'simulate/study': ['tinypool', 'node:*'],
   'check/protocols': ['tinypool', 'node:*'],

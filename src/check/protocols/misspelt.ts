@@ -19,7 +19,9 @@ export function misspeltExport(exported: Exports): string | null {
       return `\`${name}\` must be a plain object of functions`
   }
   const near = (owner: Exports, meant: string, edits: number, fits: (value: unknown) => boolean): string | undefined =>
-    Object.keys(owner).find(name => distance(name.toLowerCase(), meant.toLowerCase()) <= edits && fits(owner[name]))
+    Object.keys(owner).find(
+      name => distance(name.toLowerCase(), meant.toLowerCase(), edits) <= edits && fits(owner[name]),
+    )
   const exports: readonly (readonly [string, number, (value: unknown) => boolean])[] = [
     ['invariants', 2, holdsFunctions],
     ['eventually', 2, holdsFunctions],

@@ -108,9 +108,8 @@ const GOLDEN: readonly (readonly [name: string, count: number, f: Sample, hash: 
 
 describe('every function gives the bits it always gave', () => {
   it('covers every export', () => {
-    // sha-256.test.ts compares the bits of that function with OpenSSL's.
     // The functions for ordering and for assertions use no approximation.
-    const exact = ['assertThat', 'sha256', 'byText', 'lowerBound', 'nearly', 'groupBy', 'sweep']
+    const exact = ['assertThat', 'byText', 'lowerBound', 'nearly', 'groupBy', 'sweep']
     expect([...GOLDEN.map(([name]) => name), ...exact].sort()).toEqual(Object.keys(numerics).sort())
   })
 

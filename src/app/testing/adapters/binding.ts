@@ -77,7 +77,7 @@ export function requireFields(binding: object, own: readonly string[]): void {
   const known = [...COMMON_FIELDS, ...own]
   const unknown = Object.keys(binding ?? {}).find(name => !known.includes(name))
   if (unknown === undefined) return
-  const near = known.find(name => distance(name.toLowerCase(), unknown.toLowerCase()) <= 2)
+  const near = known.find(name => distance(name.toLowerCase(), unknown.toLowerCase(), 2) <= 2)
   const advice = EXPORTS.includes(unknown)
     ? 'export it from the module'
     : near === undefined

@@ -1,4 +1,4 @@
-import { sha256 } from '../../../base/numerics/index.js'
+import { sha256 } from '@noble/hashes/sha2.js'
 import { version } from '../../index.js'
 import type { Headline } from '../document/blocks.js'
 import { badge, header } from '../document/html-elements.js'

@@ -1,6 +1,8 @@
 /** A record of outages as a table of risks: one fault for each cause, which together have the record's availability. */
+
+import { sha256 } from '@noble/hashes/sha2.js'
 import { words } from '../../../base/diagnostics/index.js'
-import { byText, expm1, groupBy, log1p, sha256, sum } from '../../../base/numerics/index.js'
+import { byText, expm1, groupBy, log1p, sum } from '../../../base/numerics/index.js'
 import {
   DAY,
   formatAvailability,
