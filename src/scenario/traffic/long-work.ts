@@ -6,7 +6,13 @@
  * spare. For example, one request in 100,000 takes 80 s, and 100 arrive a second. Then δ = 0.08 for any short t, and a
  * member with one slot stalls for 1 − e^(−0.08) = 7.7% of the time.
  */
-import { type Distribution, equilibriumSurvival, mean, survivalQuantile } from '../../base/distributions/index.js'
+import {
+  type Distribution,
+  equilibriumSurvival,
+  mean,
+  survival,
+  survivalQuantile,
+} from '../../base/distributions/index.js'
 import { gammaP, sum } from '../../base/numerics/index.js'
 import { SECOND } from '../../base/units/index.js'
 import type { Scenario, Workload } from '../scenario.js'
@@ -94,12 +100,19 @@ function slotsHeldBeyond({ rate, length, speed, most }: Work, time: number): num
 /**
  * @param load the rate of the requests over their mean rate
  * @param ageOf the age from which a request counts as long
+ * @param lacking the further long requests that may still be missing for a stall
  */
-function chanceOfStall({ works, slots, share }: Holder, load: number, ageOf: (work: Work) => number): number {
+function chanceOfStall(
+  { works, slots, share }: Holder,
+  load: number,
+  ageOf: (work: Work) => number,
+  lacking = 0,
+): number {
   const long = load * share * sum(works.map(work => slotsHeldBeyond(work, ageOf(work))))
   if (!(long > 0) || long === Infinity) return Math.min(1, long || 0)
   const short = load * share * sum(works.map(work => slotsHeldBeyond(work, 0))) - long
-  return gammaP(Math.max(1, Math.ceil(BUSY_SHARE * slots - short)), long)
+  const needed = Math.max(1, Math.ceil(BUSY_SHARE * slots - short)) - lacking
+  return needed > 0 ? gammaP(needed, long) : 1
 }
 
 /** At the peak of the load, the share of time in which a member stalls by requests that began more than `age` ago. */
@@ -132,6 +145,11 @@ export function unseenStalls(
   const chances = holdersIn(scenario).map(holder => {
     const { queue, rate, share, timeout } = holder
     const least = harm === 'failure' ? Math.min(timeout, queue / (load * rate * share)) : 0
+    // A stall begins when a long request takes the last spare slot. Simulations may meet many such requests, and no stall.
+    const longRequests =
+      load * length * sum(holder.works.map(one => one.rate * survival(one.length, least * one.speed)))
+    if (longRequests * chanceOfStall(holder, load, () => least, 1) < SEEN)
+      return chanceOfStall(holder, load, () => least)
     return chanceOfStall(holder, load, work => Math.max(least, Math.min(leadIn, seenUpTo(work))))
   })
   return Math.min(1, sum(chances))

@@ -23,6 +23,8 @@ export interface ClusterCondition {
   readonly isMixed: boolean
   /** Whether a service with requests is down. */
   readonly isOutage: boolean
+  /** Present if a service with a cache is not as it usually is. Its keys may then be lost or moved. */
+  readonly touchesCache?: true
   /** A rank among conditions: the shares of the members that are lost or of the requests that fail, added up. */
   readonly harm: number
 }

@@ -87,6 +87,41 @@ it('a rare class of long requests is bounded where a small sample meets none', a
   expect(target.observed.high).toBeGreaterThan(35 / 535)
 })
 
+it('long requests that take all slots only together are bounded', async () => {
+  // Four are in service on average, so all eight slots are taken for over 5% of the time (Poisson).
+  const classes = '{ usual: { share: 99.99%, service: 200us }, rare: { share: 0.01%, service: 80s } }'
+  const users = `arrivals: 500/s, timeout: 200ms, classes: ${classes}`
+  const target = await firstTarget(
+    oneServer('concurrency: 8, queue: 1000', users, 'request-availability(users) >= 86%'),
+  )
+  expect(target.observed.high).toBeGreaterThan(0.05)
+})
+
+it('a restart without a simulation is bounded by more than its usual time, because a cache must fill', async () => {
+  // Misses overload the slots. Full simulation fails 14% of the requests.
+  const text = oneServer(
+    'concurrency: 4, queue: 1000, cache: { entries: 15000, miss: 6ms }',
+    'arrivals: 1000/s, service: 150us, keys: 15000, timeout: 30ms',
+    'request-availability(users) >= 71.9%',
+    'faults: { restart: { at: 25s, every: 100s, for: 1s, crash: app } }\nseed: met 1192',
+  ).replace('30d\ntraffic: sampled', '200s\ntraffic: { sampled: { requests: 30000 } }')
+  expect((await firstTarget(text)).observed.high).toBeGreaterThan(0.14)
+})
+
+it('one long pause counts although rows of short ones last longer', async () => {
+  // One pause in twenty outlasts the timeout by 63 ms, and a cycle takes 479 ms.
+  const pauses = '{ mixture: [{ weight: 95%, law: 100ms }, { weight: 5%, law: 188ms }] }'
+  const text = oneServer(
+    'concurrency: 2500, queue: 2500',
+    'arrivals: 4000/s, service: 1ms, timeout: 125ms',
+    'request-availability(users) >= 99.56%',
+    `faults: { stall: { mtbf: 375ms, for: ${pauses}, pause: app } }\nseed: missed 1214`,
+  ).replace('30d', '50s')
+  const target = await firstTarget(text)
+  expect(target.verdict).not.toBe('pass')
+  expectAround(target, 63 / 20 / 479)
+})
+
 it.each(['a', 'b'])('pauses of which only the longest do harm pass no target, with the seed %s', async seed => {
   // A tenth of the pauses outlasts the timeout, by 25 ms on average. That is 2.5 ms of the 30.75 s of a cycle.
   const text = oneServer(

@@ -27,14 +27,23 @@ export function describeCondition(world: World): ClusterCondition {
   const words: Words = { grave: order === '' ? [] : [`after ${order}`], mild: [], harm: 0 }
   describeFaults(world, words)
   const crashedKinds = words.mild.length
-  for (const s of services) describeService(world, s, words)
+  let touchesCache = false
+  for (const s of services) {
+    const before = words.grave.length + words.mild.length
+    describeService(world, s, words)
+    touchesCache ||=
+      world.plan.scenario.services[s].cache !== undefined && words.grave.length + words.mild.length > before
+  }
   const isMixed = services.length > FEW_SERVICES && crashedKinds > 1 && words.grave.length === 0
+  // Mixed conditions count as one, which must hold for each of them.
+  if (isMixed) touchesCache = services.some(s => world.plan.scenario.services[s].cache !== undefined)
   return {
     grave: words.grave,
     mild: isMixed ? [`crashes of ${crashedKinds} kinds`] : words.mild,
     isMixed,
     isOutage: services.some(s => !world.state.services[s].up),
     harm: words.harm,
+    ...(touchesCache && { touchesCache }),
   }
 }
 

@@ -17,6 +17,10 @@ export interface Change {
   readonly laterSuspects: readonly number[]
   readonly hasOutage: boolean
   readonly isUncaused: boolean
+  /** Whether a cache may have to fill again after it. */
+  readonly touchesCache: boolean
+  /** The longest time for which it stays worse than at its mildest. Many short faults in a row may do less harm than one long one. */
+  readonly stay: number
   /** Present if only the level of the load changes. */
   readonly isOfLoad?: true
 }
@@ -44,10 +48,12 @@ export function divideSurvey({ scenario, sampling }: Plan, { conditions, causes,
     const before = conditions[marks[Math.max(0, first - 1)][2]]
     const cause = chainStart === 0 ? 'the start' : causes[marks[chainStart][3]]
     const stages = describeStages(first === chainStart ? before : null, during, isOpenEnded)
+    const end = isOpenEnded ? until : Math.min(to, until)
+    const starts = [...during.keys()].map(i => startOf(first + i))
     changes.push({
       label: cause === '' ? stages : `${cause}: ${stages}`,
       from,
-      to: isOpenEnded ? until : Math.min(to, until),
+      to: end,
       until,
       before,
       after: during[during.length - 1],
@@ -55,11 +61,29 @@ export function divideSurvey({ scenario, sampling }: Plan, { conditions, causes,
       laterSuspects: suspects[marks[last][4]],
       hasOutage: during.some(({ isOutage }) => isOutage),
       isUncaused: first === chainStart && cause === NO_FAULT,
+      touchesCache: [before, ...during].some(one => one.touchesCache),
+      stay: findLongestStay(before, during, [...starts, end]),
     })
     first = last + 1
     if (!isOpenEnded) chainStart = first
   }
   return changes
+}
+
+/** @param times the start of each condition, and the end of the last */
+function findLongestStay(
+  before: ClusterCondition,
+  during: readonly ClusterCondition[],
+  times: readonly number[],
+): number {
+  const mildest = during.reduce((least, { harm }) => Math.min(least, harm), before.harm)
+  let longest = 0
+  let since = times[0]
+  for (const [i, { harm }] of during.entries()) {
+    if (harm > mildest) longest = Math.max(longest, times[i + 1] - since)
+    else since = times[i + 1]
+  }
+  return longest
 }
 
 /**

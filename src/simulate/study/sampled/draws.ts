@@ -49,12 +49,13 @@ export function drawWindow(strata: Strata, state: StateStratum, k: number, start
     replay: { aim: 'window', trial: place.trial, start: begins, from, to: from + length, isCalm, name },
     size: load.requestsBetween(from, from + length) || load.requestsBetween(place.from, place.to),
     length,
+    stay: length,
   }
 }
 
 /** @param name it tells the simulations of a stratum apart */
 export function drawOccurrence(strata: Strata, place: Occurrence, name: string): PlannedDraw {
-  const { trial, change, stratum, owns, next, length } = place
+  const { trial, change, stratum, owns, next, length, stay } = place
   const rate = strata.loadIn(trial).rateAt(change.to)
   const { from, to, until, isUncaused } = change
   const most = SHARE_OF_ONE * strata.plan.scenario.traffic!.requests
@@ -74,7 +75,7 @@ export function drawOccurrence(strata: Strata, place: Occurrence, name: string):
     rate,
     next: settled ? { usual: settled.usual, keys: settled.keys } : null,
   }
-  return { replay, size: strata.sizeOfChange(place), length }
+  return { replay, size: strata.sizeOfChange(place), length, stay }
 }
 
 const laterRequests = new WeakMap<ChangeStratum, number>()

@@ -14,8 +14,8 @@ import { type AnyStratum, weighDraws } from './errors.js'
 import { judgePrecision } from './goals.js'
 import { type Replay, type ReplayResult, type RunTasks, runAll } from './replays.js'
 import { Strata, type TrafficSample } from './strata.js'
-import { StateStratum } from './stratum.js'
-import { hasLongerOccurrences } from './unseen-failures.js'
+import { LENGTHS, StateStratum } from './stratum.js'
+import { findLonger } from './unseen-failures.js'
 
 /** The rarest states, which have this share of `floor` of the requests together, are bounded without a look. */
 const NEGLIGIBLE = 1e-3
@@ -133,11 +133,14 @@ class TrafficSampler {
   }
 
   async #simulateLongest(): Promise<void> {
-    const open = [...this.strata.changes.values()].filter(one => one.longestDraw === null && hasLongerOccurrences(one))
-    const planned = open.map(({ longest }) => drawOccurrence(this.strata, longest!, 'longest'))
+    const longer = [...this.strata.changes.values()].flatMap(one =>
+      LENGTHS.flatMap(measure => findLonger(one, measure) ?? []),
+    )
+    const open = [...new Set(longer)].filter(one => !one.stratum.longestDraws.has(one))
+    const planned = open.map(one => drawOccurrence(this.strata, one, 'longest'))
     const results = await this.#run(planned.map(({ replay }) => replay))
-    for (const [i, stratum] of open.entries())
-      stratum.longestDraw = { ...planned[i], counted: results[i] as CountedRequests }
+    for (const [i, one] of open.entries())
+      one.stratum.longestDraws.set(one, { ...planned[i], counted: results[i] as CountedRequests })
   }
 
   #plan(stratum: AnyStratum, k: number): PlannedDraw {

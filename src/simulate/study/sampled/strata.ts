@@ -18,7 +18,7 @@ import { type Change, describeCondition, divideSurvey } from './course.js'
 import { LoadLevels } from './levels.js'
 import type { Replay } from './replays.js'
 import type { Settling, SettlingAim } from './settling.js'
-import { ChangeStratum, type Occurrence, StateStratum, type Stretch } from './stratum.js'
+import { ChangeStratum, LENGTHS, type Occurrence, StateStratum, type Stretch } from './stratum.js'
 
 /** A replay runs its trial up to its start. So frequent strata draw only from first trials with the work of this many events. */
 const WORK_OF_POOL = 50_000
@@ -147,7 +147,8 @@ export class Strata {
         const most = this.loadIn(trial).requestsBetween(change.from, this.endOfHarm(occurrence))
         stratum.add(t, occurrence, this.sizeOfChange(occurrence), most, mostPlaces)
         stratum.length += change.to - change.from
-        if (occurrence.length > (stratum.longest?.length ?? 0)) stratum.longest = occurrence
+        for (const measure of LENGTHS)
+          if (occurrence[measure] > (stratum.longest[measure]?.[measure] ?? 0)) stratum.longest[measure] = occurrence
         this.loadIn(trial).walk(owns, change.until, (level, from, to) => {
           const requests = this.loadIn(trial).requestsBetween(from, to)
           if (requests > 0)
@@ -159,8 +160,8 @@ export class Strata {
   }
 
   /** The time up to which a change without a simulation is taken to fail all requests. */
-  endOfHarm({ change: { to, until }, owns, next }: Occurrence): number {
-    if (this.#mayCollapse) return until
+  endOfHarm({ change: { to, until, touchesCache }, owns, next }: Occurrence): number {
+    if (this.#mayCollapse || touchesCache) return until
     const { full } = this.plan.sampling!
     // New requests go on arriving, so at the utilization ρ only the share 1 − ρ of the slots works off a queue.
     const spare = Math.max(1 - BUSY_SHARE, 1 - (next?.settling?.utilization ?? 1))
@@ -206,7 +207,7 @@ export class Strata {
         const same = { ...change, before: change.after, suspects: change.laterSuspects, hasOutage: state.hasOutage }
         parts.push(
           { ...parts.pop()!, until: from },
-          { ...same, label, from, to: from, isUncaused: false, isOfLoad: true },
+          { ...same, label, from, to: from, stay: 0, touchesCache: false, isUncaused: false, isOfLoad: true },
         )
       }
       earlier = state
@@ -232,6 +233,7 @@ export class Strata {
       next,
       owns,
       length: (change.isOfLoad ? owns : to) - from,
+      stay: change.stay,
     }
   }
 

@@ -11,8 +11,9 @@ export interface Draw {
   readonly replay: Replay
   /** The size of what it simulates, in the unit of its stratum. */
   readonly size: number
-  /** That of its window or its occurrence. */
+  /** Those of its occurrence. A window has its length for both. */
   readonly length: number
+  readonly stay: number
   readonly counted: CountedRequests
 }
 
@@ -131,7 +132,13 @@ export interface Occurrence {
   readonly owns: number
   /** For how long it acts. A new level of the load does so until the next change, or until its queues have settled. */
   readonly length: number
+  readonly stay: number
 }
+
+/** The harm of a change may grow with either of these. */
+export const LENGTHS = ['length', 'stay'] as const
+
+export type LengthMeasure = (typeof LENGTHS)[number]
 
 /** One kind of change under one level of the load. The size of an occurrence is the rate of requests at its time. */
 export class ChangeStratum extends Stratum<Occurrence> {
@@ -139,9 +146,9 @@ export class ChangeStratum extends Stratum<Occurrence> {
   reach = 0
   /** The sum of the lengths of its occurrences. */
   length = 0
-  /** Its longest occurrence in all trials. It is simulated outside the estimate, because only the longest may do harm. */
-  longest: Occurrence | null = null
-  longestDraw: Draw | null = null
+  /** Its longest occurrences in all trials. They are simulated outside the estimate, because only the longest may do harm. */
+  readonly longest: Partial<Record<LengthMeasure, Occurrence>> = {}
+  readonly longestDraws = new Map<Occurrence, Draw>()
 
   protected suspectsAt({ change }: Occurrence): readonly number[] {
     return change.suspects

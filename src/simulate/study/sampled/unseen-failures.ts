@@ -14,7 +14,14 @@ import { boundCalmShare } from '../unseen/index.js'
 import { countsIn, type RequestGroup } from './counting.js'
 import { lengthOfWindows } from './draws.js'
 import type { Strata } from './strata.js'
-import type { ChangeStratum, Draw, StateStratum } from './stratum.js'
+import {
+  type ChangeStratum,
+  type Draw,
+  LENGTHS,
+  type LengthMeasure,
+  type Occurrence,
+  type StateStratum,
+} from './stratum.js'
 
 export function boundByFormula(
   { plan }: Strata,
@@ -72,22 +79,32 @@ export function shareInUnseenStalls(strata: Strata, state: StateStratum, harm: '
 /** Lengths within this share of each other count as equal. */
 const EQUAL_LENGTHS = 0.01
 
-const longestOf = (draws: readonly Draw[]): Draw => draws.reduce((most, one) => (one.length > most.length ? one : most))
+const longestOf = (draws: readonly Draw[], measure: LengthMeasure): Draw =>
+  draws.reduce((most, one) => (one[measure] > most[measure] ? one : most))
 
-/** Whether a change has draws, and occurrences that are longer than all of them. */
-export const hasLongerOccurrences = ({ draws, longest }: ChangeStratum): boolean =>
-  draws.length > 0 && longest !== null && (1 - EQUAL_LENGTHS) * longest.length > longestOf(draws).length
+/** The longest occurrence of a change with draws, if it is longer than all of them. */
+export function findLonger({ draws, longest }: ChangeStratum, measure: LengthMeasure): Occurrence | undefined {
+  const one = longest[measure]
+  const isLonger =
+    one !== undefined && draws.length > 0 && (1 - EQUAL_LENGTHS) * one[measure] > longestOf(draws, measure)[measure]
+  return isLonger ? one : undefined
+}
 
 /**
  * Harm grows with the length of a change, and may begin only at a timeout that no draw has reached. The occurrences that are
  * longer than every draw fail at most as many requests as the longest of all. This is what they add beyond the longest draw.
  */
 export function failuresOfLonger(stratum: ChangeStratum, group: RequestGroup): number {
-  const { draws, places, longestDraw, size, count } = stratum
-  if (longestDraw === null || !hasLongerOccurrences(stratum)) return 0
-  const drawn = longestOf(draws)
+  const { draws, places, longestDraws, size, count } = stratum
   const failuresIfAllWere = (draw: Draw): number => (countsIn(draw.counted.parts, group).failed * size) / draw.size
-  // The places are those of the first trials, and may lack the longest occurrence.
-  const longer = places.filter(({ length }) => length > drawn.length).length + (places.length < count ? 1 : 0)
-  return (longer / places.length) * Math.max(0, failuresIfAllWere(longestDraw) - failuresIfAllWere(drawn))
+  const bounds = LENGTHS.map(measure => {
+    const occurrence = findLonger(stratum, measure)
+    const longest = occurrence && longestDraws.get(occurrence)
+    if (longest === undefined) return 0
+    const drawn = longestOf(draws, measure)
+    // The places are those of the first trials, and may lack the longest occurrence.
+    const longer = places.filter(place => place[measure] > drawn[measure]).length + (places.length < count ? 1 : 0)
+    return (longer / places.length) * (failuresIfAllWere(longest) - failuresIfAllWere(drawn))
+  })
+  return Math.max(0, ...bounds)
 }
