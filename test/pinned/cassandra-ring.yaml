@@ -14,7 +14,8 @@ nodes:
 
 # A node with 16 tokens adds 16 ranges.
 services:
-  ring: { on: db, shards: 192, replicas: 3, needs: majority, spread: racks, replication: { acks: majority, read-from: 2 } }
+  ring:
+    { on: db, shards: 192, replicas: 3, needs: majority, spread: racks, replication: { acks: majority, read-from: 2 } }
   ignoring-racks: { on: db, shards: 192, replicas: 3, needs: majority }
   twice-the-nodes: { on: [db, extra], shards: 384, replicas: 3, needs: majority, spread: racks }
   fixed-groups: { on: db, shards: 192, replicas: 3, needs: majority, spread: racks, placement: fixed }

@@ -50,7 +50,8 @@ export async function compareSystem(nines, system, findTruth) {
   if (refusal !== null) return skipped('refused', refusal)
   const truth = await findTruth(fullText(system))
   if (truth === null) return skipped('no truth', 'the full simulation is too costly, or has no figure')
-  if (!(truth.low > 0 && truth.high > 0)) return skipped('no truth', 'the full simulation cannot tell the figure from zero')
+  if (!(truth.low > 0 && truth.high > 0))
+    return skipped('no truth', 'the full simulation cannot tell the figure from zero')
   const runs = []
   for (const [target, allowed] of Object.entries(thresholdsOf(truth)))
     if (allowed < system.measure.limit) runs.push(await runSampled(nines, system, truth, target, allowed))

@@ -41,7 +41,10 @@ export function generateSystem(seed: number) {
   const dice = diceOf('sampled systems', seed)
   const kind = TURNS[seed % TURNS.length]
   const { file, measure, requests } = MAKERS[kind](dice, `sampled system ${seed}`)
-  const sampled = { traffic: sampling(dice, requests), ...dice.maybe(0.15, dice.pick({ trials: 10 }, { precision: '20%' })) }
+  const sampled = {
+    traffic: sampling(dice, requests),
+    ...dice.maybe(0.15, dice.pick({ trials: 10 }, { precision: '20%' })),
+  }
   return { seed, kind, measure, sampled, file: { version: 1, name: `System ${seed}`, ...file } }
 }
 

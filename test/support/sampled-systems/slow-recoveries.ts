@@ -83,7 +83,9 @@ export function autoscalers(dice) {
         substitute: { on: 'spare', ...ample },
         ...(isCached && { memo: { on: 'spare', ...ample, cache: { entries: 100 } } }),
       },
-      workload: { users: { to: 'api', arrivals: perSecond(rate), service: time(call ? 0.001 : IN_SLOT), timeout: '20s' } },
+      workload: {
+        users: { to: 'api', arrivals: perSecond(rate), service: time(call ? 0.001 : IN_SLOT), timeout: '20s' },
+      },
       faults: { trouble: { ...timing, for: { constant: time(length) }, ...effect } },
     },
   }
@@ -95,7 +97,11 @@ export function stickyUsers(dice) {
   const rate = pick(2, 10, 50, 200)
   const horizon = horizonAt(rate)
   const count = pick(2, 3, 4)
-  const failure = (effect: string) => ({ effect, mtbf: time((horizon * count) / 6), mttr: time(horizon * pick(0.002, 0.02)) })
+  const failure = (effect: string) => ({
+    effect,
+    mtbf: time((horizon * count) / 6),
+    mttr: time(horizon * pick(0.002, 0.02)),
+  })
   const failures = { hang: failure('hang-process'), ...maybe(0.5, { crash: failure('crash') }) }
   const check = { haproxy: {}, 'connect-only': pick(true, true, true, false) }
   const balancer = { policy: pick('round-robin', 'least-connections'), sticky: true, 'health-check': check }
