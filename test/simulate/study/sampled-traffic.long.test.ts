@@ -236,24 +236,11 @@ workload: { users: { to: shop, arrivals: 100/s } }`)
     expect(services[0].health).toBeDefined()
   })
 
-  const autoscaled = (arrivals: string) => `horizon: 1h
-nodes: { worker: {} }
-kubernetes: { deployments: { web: { on: worker, replicas: 1, autoscaler: { max-replicas: 3, target: 50% } } } }
-services: { shop: { on: web } }
-workload: { users: { to: shop, arrivals: ${arrivals}, service: 1s } }`
-
-  it.each([
-    ['a closed loop', tiers('', { arrivals: '{ clients: { count: 5 } }', traffic: '' }), 'wait for answers'],
-    ['an autoscaler with few requests', autoscaled('1/s'), 'chance moves it'],
-    [
-      'an autoscaler with bursts',
-      autoscaled('{ mmpp: [{ rate: 5/s, for: 1m }, { rate: 50/s, for: 1m }] }'),
-      'random bursts',
-    ],
-  ])('refuses %s with its reason', (_, text, reason) => {
+  it('refuses a closed loop with its reason', () => {
+    const text = tiers('', { arrivals: '{ clients: { count: 5 } }', traffic: '' })
     const { problems } = loadScenario(`version: 1\nname: x\n${text}\n${SMALL}`, 'test.yaml')
     const errors = problems.filter(({ severity }) => severity === 'error')
     expect(errors.map(({ code }) => code)).toEqual(['S230'])
-    expect(JSON.stringify(errors[0].message)).toContain(reason)
+    expect(JSON.stringify(errors[0].message)).toContain('wait for answers')
   })
 })

@@ -37,8 +37,8 @@ export function changePhase(state: PhaseState, phases: Phases, stream: Stream): 
 }
 
 /** Whether the phases of a workload belong to the trial, and not to one replay of it. */
-export const sharesPhases = ({ sampling, scenario }: Plan, w: WorkloadIndex): boolean =>
-  sampling !== null && hasSlowPhases(scenario.workloads[w])
+export const sharesPhases = ({ scenario }: Plan, w: WorkloadIndex): boolean =>
+  scenario.traffic !== undefined && hasSlowPhases(scenario.workloads[w])
 
 /** When each phase of a trial begins, from the start of measuring, and its rate. */
 export interface PhasePath {

@@ -1,6 +1,7 @@
 /** How precise the sample should be for each workload. `allocation.ts` turns that into numbers of draws. */
 import { halfWidth } from '../../../base/statistics/index.js'
 import { withMetric } from '../../../results/index.js'
+import { growthOfEjections } from '../../../scenario/index.js'
 import type { RequestGroup } from './counting.js'
 import { addUpErrors, boundUnseen, type SampleError } from './errors.js'
 import { intervalOfFailures, spreadBetweenTrials } from './estimate.js'
@@ -34,13 +35,21 @@ export function findGoals(strata: Strata, isCheap: boolean): Goal[] {
 
 /** A target on a quantile of the latency limits the share of slower answers. That share is needed only for its verdict. */
 export function findLatencyGoals(strata: Strata): Goal[] {
-  const { workloads, expectations, traffic } = strata.plan.scenario
+  const { services, workloads, expectations, traffic } = strata.plan.scenario
+  // A sample forgets earlier ejections, so its verdict must hold for a share that is larger by this factor.
+  const factor = Math.max(1, ...strata.plan.forgetful.map(s => growthOfEjections(services[s])))
   return workloads.flatMap(({ id }, w) =>
     withMetric(expectations, 'latency', id)
       .filter(({ quantile }) => quantile < 1)
       .map(({ quantile, threshold }) => {
         const group = { workload: w, slowerThan: Math.floor(threshold) }
-        return findGoal(strata, group, [1 - quantile], traffic!.precision * (1 - quantile), false)
+        return findGoal(
+          strata,
+          group,
+          [1 - quantile, (1 - quantile) / factor],
+          traffic!.precision * (1 - quantile),
+          false,
+        )
       })
       .filter(({ isOpen }) => isOpen),
   )

@@ -88,7 +88,7 @@ export class Strata {
     this.loads = trials.map(({ trial }) => this.loadIn(trial))
     this.sent = this.clients.map((_, i) => sum(this.loads.map(({ ofWorkloads }) => ofWorkloads[i])))
     this.#mayCollapse = loadShiftsOf(plan.scenario).some(shift => overloadedBy(plan.scenario, shift) !== null)
-    // The first trials are no fair sample of where shards lie, because each has only one placement.
+    // Each trial has only one placement of shards, so the first trials may have too few of them.
     const needsAllTrials = plan.scenario.services.some(hasRandomPlacement)
     let spent = 0
     this.#trials = trials.map(({ trial, survey, events }) => {
