@@ -73,6 +73,9 @@ export function judged(
     const s = services.findIndex(({ id }) => id === subject)
     const tie = s < 0 ? null : tieBehind(model.scenario, s)
     if (typeof known === 'string' || 'incomplete' in known) {
+      const anyValue = { low: 0, high: largestValueOf(metric) }
+      if (decide({ unit, op, threshold }, { formula: anyValue }).verdict === 'pass')
+        return withoutFigure('pass', 'every value meets it')
       if (typeof known === 'string') return withoutFigure('not-solved', known)
       return tie === null ? withoutFigure('not-solved', known.incomplete) : withoutFigure('unknown', whyUnbounded(tie))
     }
