@@ -19,7 +19,7 @@ export interface Goal {
   /** The bound that it may leave for failures which it has missed. */
   readonly ofUnseen: number
   readonly isPrecise: boolean
-  /** Whether a threshold is so near that further draws may change a verdict. */
+  /** Whether further draws may change the answer: a verdict whose threshold is near, or else a coarse figure. */
   readonly isOpen: boolean
 }
 
@@ -75,8 +75,9 @@ function findGoal(
   const ofSample = halfWidth(error, LEVEL)
   const unseen = boundUnseen(error.parts, LEVEL)
   const beyond = unseen + unknown * requests
-  // Half-widths add as squares, so half of that of the trials widens the interval by only 12%.
-  const needed = Math.max(precision * failed, Math.min(ofTrials, failed) / 2)
+  // Half-widths add as squares, so half of that of the trials widens the interval by only 12%. But a few trials have a
+  // wide interval, and the figure should still be that of their faults within a quarter.
+  const needed = Math.max(precision * failed, Math.min(ofTrials / 2, failed / 4))
   const asked = Math.max(needed, floor * requests)
   const isPrecise = Math.max(ofSample, beyond / 2) <= asked
 
@@ -91,7 +92,8 @@ function findGoal(
     return { error, tolerance, ofUnseen, isPrecise, isOpen: true }
   }
   // A variance from few draws may be too small, so the margin has twice the half-width of the sample.
-  const isOpen = distance < ofTrials + 2 * ofSample + beyond
+  // Without a threshold, the figure itself is the answer.
+  const isOpen = thresholds.length > 0 ? distance < ofTrials + 2 * ofSample + beyond : ofSample > asked
   // While draws are cheap, a figure below `floor` is worth knowing within half of itself.
   const tight = failed > 0 ? Math.max(needed, Math.min(floor * requests, failed / 2)) : asked
   // Later, an error of a quarter of the distance is enough: with the margin above, the target is then no longer open.
