@@ -6,8 +6,6 @@
 //   --invariants PATTERN                only the invariants whose name matches
 //   --with PATTERN                      only scenarios whose file matches, such as 'connections:'; COUNT of those are tried
 //   --keep FOLDER                       where the files with findings go; .cache/invariants by default
-//
-// `npm run laws` and `--laws` are other names of the same.
 import { fork } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
@@ -23,7 +21,7 @@ const V8_OPTIONS = ['--max-semi-space-size=32', '--single-threaded-gc', '--no-tu
 const text = { type: 'string' }
 const { values, positionals } = parseArgs({
   allowPositionals: true,
-  options: { from: text, only: text, keep: text, invariants: text, laws: text, with: text },
+  options: { from: text, only: text, keep: text, invariants: text, with: text },
 })
 const seed = positionals[0]
 const first = Number(values.only ?? values.from ?? 0)
@@ -48,7 +46,7 @@ let examiner = null
 async function examineApart(number) {
   examiner ??= fork(bundle, { execArgv: V8_OPTIONS })
   const waiting = new AbortController()
-  examiner.send({ seed, number, invariants: values.invariants ?? values.laws })
+  examiner.send({ seed, number, invariants: values.invariants })
   const [answer, signal] = await Promise.race(['message', 'exit'].map(event => once(examiner, event, waiting)))
   waiting.abort()
   if (answer?.findings) return answer

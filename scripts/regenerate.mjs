@@ -8,7 +8,7 @@ const STEPS = [
   'npm run golden -- --update',
   'NINES_FULL_SIZE=1 npm run test:long -- long/pinned long/examples -u',
   'NINES_FULL_SIZE=1 npm run test:long -- html-reports -u',
-  'UPDATE=1 npm run test:long -- test/app/cli test/results/report public-exports',
+  'UPDATE=1 npm run test:long -- test/app/cli test/results/report',
   'npm run docs',
 ]
 

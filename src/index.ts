@@ -32,14 +32,7 @@ export {
   writeResult,
 } from './results/index.js'
 export { renderStory } from './results/report/index.js'
-export {
-  type LoadedScenario,
-  type LoadOptions,
-  loadScenario,
-  type ReadFile,
-  type Scenario,
-  scenarioJsonSchema,
-} from './scenario/index.js'
+export { type LoadedScenario, type LoadOptions, loadScenario, type ReadFile, type Scenario } from './scenario/index.js'
 export {
   type Downtimes,
   forecast,

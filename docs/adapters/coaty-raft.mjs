@@ -7,7 +7,7 @@ const ported = name => require(`@coaty/consensus.raft/ported/${name}`)
 
 // The core takes one constant from the controller, which would load MQTT and SQLite.
 const controller = require.resolve('@coaty/consensus.raft/non-ported/raft-controller')
-require.cache[controller] ??= { loaded: true, exports: { emptyRaftData: null } }
+require.cache[controller] ??= /** @type {any} */ ({ loaded: true, exports: { emptyRaftData: null } })
 
 const { RawNode } = ported('rawnode')
 const { RaftConfig, noLimit } = ported('raft')
@@ -184,6 +184,7 @@ function writesOf({ snapshot, entries, hardState }) {
   return writes
 }
 
+/** @returns {import("nines/protocols").Write[]} */
 function snapshotWrites(snapshot) {
   return [
     { kind: 'put', key: 'snapshot', value: snapshot },

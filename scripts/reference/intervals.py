@@ -110,22 +110,6 @@ def markov():
         yield dict(outages=outages, downtime=downtime, measured=measured, interval=interval)
 
 
-def tails():
-    """Hill's estimator in its textbook form, over the square root of the sample size."""
-    rng = np.random.default_rng(1975)
-    for n, values in [(64, rng.exponential(100, 64)), (400, rng.lognormal(2, 1.4, 400)), (1000, rng.pareto(1.5, 1000) + 1)]:
-        values = np.round(values, 4)
-        descending = -np.sort(-values)
-        k = int(np.ceil(np.sqrt(n)))
-        hill = 1 / np.mean(np.log(descending[:k]) - np.log(descending[k]))
-        yield dict(
-            values=values.tolist(),
-            cv2=stats.variation(values, ddof=1) ** 2,
-            largestShare=descending[0] / values.sum(),
-            tailIndex=hill,
-        )
-
-
 print(
     json.dumps(
         dict(
@@ -135,7 +119,6 @@ print(
             samples=list(samples()),
             unavailability=list(unavailability()),
             markov=list(markov()),
-            tails=list(tails()),
         ),
         separators=(",", ":"),
     )

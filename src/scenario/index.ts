@@ -224,6 +224,7 @@ export {
   type Metric,
   type MetricUnit,
   metrics,
+  type Period,
   periodOf,
 } from './targets/metrics.js'
 export { missingPeriod, periodBoundaries } from './targets/periods.js'

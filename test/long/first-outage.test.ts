@@ -83,7 +83,7 @@ it.each(everyNth(8, sized([0, 7, 33], [0, 4, 7, 10, 21, 33])))(
     const { total } = solved(text).services[0]
     const targets = [
       `availability(shop) >= ${(100 - 130 * total).toFixed(4)}%`,
-      'months-broken(shop) <= 9%',
+      ...['months-broken(shop) <= 9%', 'years-broken(shop) <= 9%'],
       ...['first-outage(shop) >= 1d', 'first-outage(shop, 20m) >= 1d'],
       ...['reliability(shop, 10d) >= 9%', 'reliability(shop, 5w, 2h) >= 9%'],
     ].map(target => `${target} at 99.9%`)

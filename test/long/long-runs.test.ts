@@ -26,11 +26,12 @@ describe('a run whose trials are added up to batches', () => {
       get: (_, trial) => stored.get(trial),
       put: (_, made) => made.forEach(one => void stored.set(one.trial, JSON.parse(JSON.stringify(one)))),
     }
-    let [rows, downtimes]: [readonly TrialRow[], Downtimes] = [[], {}]
+    const rows: TrialRow[] = []
+    let downtimes: Downtimes = {}
     const alone = await run(server(), { trials })
     const ways: Partial<StudyOptions>[] = [
       { workers: 2, onDowntimes: all => void (downtimes = all) },
-      { store, onRows: all => void (rows = all) },
+      { store, onTrialRows: some => void rows.push(...some) },
       { store },
     ]
     for (const way of ways) expect(JSON.stringify(await run(server(), { trials, ...way }))).toBe(JSON.stringify(alone))
@@ -67,10 +68,10 @@ describe('a run whose trials are added up to batches', () => {
 
   it('counts and names a rare outage of a late trial', async () => {
     const rare = 'faults: { flood: { mtbf: 280y, probability: 2%, for: 30d, crash: web } }\n'
-    let rows: readonly TrialRow[] = []
+    const rows: TrialRow[] = []
     const result = await run(server(`${rare}expect: [longest-outage(shop) <= 10d]`), {
       trials: 30_000,
-      onRows: all => void (rows = all),
+      onTrialRows: some => void rows.push(...some),
     })
     const flooded = rows.filter(({ longest }) => longest > 48 * HOUR)
     const [{ outages, causes }] = result.services

@@ -1,7 +1,6 @@
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, describe } from 'vitest'
 import { SeedTree } from '../../src/base/random/index.js'
 import {
-  diagnoseTail,
   meanInterval,
   relativeHalfWidth,
   sampleQuantile,
@@ -147,38 +146,28 @@ describe('heavy tails', () => {
     const heavy = name in heavyUnits
     const unit = heavy ? heavyUnits[name] : plainUnits[name]
     const truth = unavailabilityOf(unit)
-    let warned = 0
-    let coveredUnwarned = 0
     let found: Coverage
 
     beforeAll(() => {
-      found = coverageOf(truth, REPETITIONS, tree, ['tail', name, `${trials} x ${outages}`], stream => {
-        const study = studyOf(unit, trials, outages / trials, stream)
-        const interval = unavailabilityInterval(study)
-        if (diagnoseTail(study.lengths)?.heavy) warned += 1
-        else if (interval.low <= truth && truth <= interval.high) coveredUnwarned += 1
-        return interval
-      })
-      const unwarned = REPETITIONS - warned
-      const rest = unwarned < 20 ? '–' : percent(coveredUnwarned / unwarned)
-      rows.push([name, `${outages}`, `${trials}`, ...coverageCells(found), percent(warned / REPETITIONS), rest])
+      found = coverageOf(truth, REPETITIONS, tree, ['tail', name, `${trials} x ${outages}`], stream =>
+        unavailabilityInterval(studyOf(unit, trials, outages / trials, stream)),
+      )
+      rows.push([name, `${outages}`, `${trials}`, ...coverageCells(found)])
     })
 
     const miss = lowCoverage(HEAVY_TAIL, floors[name]?.[`${trials} x ${outages}`], () => found)
     itHolds('covers 95 %', miss, () => expectCoverage(found))
-    if (heavy) it('mostly warns', () => expect(warned / REPETITIONS).toBeGreaterThan(0.7))
-    else if (outages >= 1000) it('seldom warns', () => expect(warned / REPETITIONS).toBeLessThan(0.02))
   })
 
   afterAll(() =>
     page.table(
-      'Heavy tails, and the warning',
+      'Heavy tails',
       `Up times are exponential, except for the Weibull units. Repairs at LANL are near the first row (cv² 6 to 7). With a Pareto tail of shape 1.5 the
 variance is infinite, and no interval of this kind reaches its nominal coverage.
 
-A sample without its rare long outages looks harmless and has a low estimate. The last two columns are for a test of the sample alone, which misses such runs.
+A sample without its rare long outages looks harmless and has a low estimate. A test of the sample alone would miss such runs.
 That is why warning R401 judges repair times by their distributions in the scenario.`,
-      ['repair', 'outages', 'trials', ...COVERAGE, 'warned', 'covered if not'],
+      ['repair', 'outages', 'trials', ...COVERAGE],
       rows,
     ),
   )

@@ -2,12 +2,13 @@ import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { faultTreeResultSchema, parseResult, solveResultSchema, spaceTimeSchema } from '../../src/results/index.js'
 import { Simulation } from '../../src/simulate/kernel/index.js'
+import { packageExports } from '../repository/package-exports.js'
 import { kept, keptScenarios, linesOf, nines } from './kept.js'
 import { fieldsMissing } from './support/fields.js'
 import { keysMissing } from './support/scenario-keys.js'
 
 it('has every export and flag that the user docs of version 1.4.0 show', async () => {
-  const exported = exportsIn(readFileSync(new URL('../repository/public-exports.txt', import.meta.url), 'utf8'))
+  const exported = packageExports().flatMap(({ name, source }) => exportsIn(source).map(one => `import ${name} ${one}`))
   const now = new Set([...exported, ...(await flags())])
   expect(linesOf('documented.txt').filter(line => !now.has(line))).toEqual([])
 })
@@ -76,14 +77,10 @@ describe('results of other commands', () => {
   })
 })
 
-/** `import nines/kernel Simulation`, from a list of modules with their exports indented below them. */
-function exportsIn(list: string): string[] {
-  return list.split(/\n(?=\S)/).flatMap(section => {
-    const [module, ...names] = section.trimEnd().split('\n')
-    return names
-      .filter(name => name.trim() !== '')
-      .map(name => `import ${module} ${name.trim().replace(' (type)', '')}`)
-  })
+/** The names that an entry exports, types included. */
+function exportsIn(source) {
+  const lists = readFileSync(new URL(`../../${source}`, import.meta.url), 'utf8').matchAll(/\{(.*?)\}/gs)
+  return [...lists].flatMap(([, list]) => list.match(/\w+(?=,|\s*$)/g))
 }
 
 /** `nines run --seed <text>`: every flag that the help of a command names, with what it takes. */

@@ -1,21 +1,11 @@
 /** `nines/kernel`: the event loop, for models of your own. */
 
 export {
-  copyPlain,
   type EventHandler,
   type EventView,
-  fingerprintOf,
-  freezePlain,
-  Hash64,
-  KernelAssertionError,
   type KernelLimit,
   KernelLimitError,
   type KernelSnapshot,
-  MAX_PENDING,
-  MAX_PRIORITY,
-  MAX_TIME,
-  MIN_PRIORITY,
-  NO_TRACE,
   type PendingColumns,
   type RestoreOptions,
   type ShiftBy,

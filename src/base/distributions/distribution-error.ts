@@ -1,7 +1,7 @@
 /** The parameters of a distribution are not allowed, or the distribution has no such quantity. */
 export class DistributionError extends RangeError {
   /** Kind of distribution, as in `Distribution['kind']`. */
-  readonly law: string
+  readonly distribution: string
   /** The invalid parameter. */
   readonly field: string
   readonly value: number
@@ -10,16 +10,13 @@ export class DistributionError extends RangeError {
 
   constructor(distribution: string, field: string, value: number, requirement: string) {
     super(`${distribution}: ${field} must be ${requirement}, not ${value}`)
-    this.name = 'LawError'
-    this.law = distribution
+    this.name = 'DistributionError'
+    this.distribution = distribution
     this.field = field
     this.value = value
     this.requirement = requirement
   }
 }
-
-// The class keeps its released name, which programs may compare with that of an error.
-Object.defineProperty(DistributionError, 'name', { value: 'LawError' })
 
 /** @throws {DistributionError} unless `value` is finite and above zero. */
 export function requirePositive(distribution: string, field: string, value: number): void {

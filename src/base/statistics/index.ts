@@ -5,7 +5,6 @@ export { quantileRanks, type Ranks } from './clusters.js'
 export { type Cycle, cyclesOf } from './cycles.js'
 export { byCorrelation, drawnMeans, type NoisyDraw } from './drawn-means.js'
 export { type Amounts, exchangeableGroups } from './exchangeable.js'
-export { diagnoseTail, type TailDiagnosis } from './heavy-tail.js'
 export {
   bucketAround,
   bucketsOf,
@@ -38,5 +37,4 @@ export {
   stoppingRule,
 } from './stopping.js'
 export { type Lengths, lengthMean, lengthQuantile, lengthTable } from './survival.js'
-export { mergeTrials } from './trial-order.js'
 export { type TrialDowntime, type UnavailabilityData, unavailabilityInterval } from './unavailability.js'

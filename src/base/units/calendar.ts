@@ -7,8 +7,6 @@ import { DAY, SECOND, WEEK } from './duration-units.js'
  */
 export type Calendar = 'plain' | 'julian' | 'gregorian'
 
-export const CALENDARS: readonly Calendar[] = ['plain', 'julian', 'gregorian']
-
 export type BudgetWindow = 'day' | 'week' | 'month' | 'quarter' | 'year'
 
 export const BUDGET_WINDOWS: readonly BudgetWindow[] = ['day', 'week', 'month', 'quarter', 'year']

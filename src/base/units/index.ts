@@ -7,7 +7,6 @@ export { formatAvailability, formatNines, isNines, nines, parseNines } from './a
 export {
   BUDGET_WINDOWS,
   type BudgetWindow,
-  CALENDARS,
   type Calendar,
   describeCalendar,
   monthLength,
@@ -72,7 +71,7 @@ export {
   OUTAGE_PHASES,
 } from './outage-phases.js'
 export { type Parsed, parseCorrecting, type Refusal } from './parsed.js'
-export { formatRate, POSITIVE_RATE_PATTERN, parseRate, printRate, RATE_PATTERN } from './rate.js'
+export { formatRate, POSITIVE_RATE_PATTERN, parseRate, RATE_PATTERN } from './rate.js'
 export {
   DRIFT_PATTERN,
   parsePartsPerMillion,
@@ -82,4 +81,4 @@ export {
   RATIO_PATTERN,
   type Ratio,
 } from './ratio.js'
-export { parseSize, printSize, SIZE_PATTERN } from './size.js'
+export { parseSize, SIZE_PATTERN } from './size.js'

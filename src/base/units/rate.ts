@@ -74,11 +74,6 @@ function perOf(rest: string): string | null {
   return unit ?? (second === undefined ? (minute === undefined ? null : 'm') : 's')
 }
 
-/** A rate per second with all its digits, which `parseRate` reads back to the same number. */
-export function printRate(perSecond: number): string {
-  return `${perSecond}/s`
-}
-
 /** A readable rate with three digits, per the smallest unit for which it is at least one: `200/s`, `12/h`. */
 export function formatRate(perSecond: number): string {
   const readable = DURATION_UNITS.filter(([name]) => /^[smhdy]$/.test(name)).reverse()

@@ -59,9 +59,3 @@ function shortened(name: string): (typeof UNITS)[number] | undefined {
   if (lower === 'byte' || lower === 'bytes') return UNITS[UNITS.length - 1]
   return UNITS.find(([known]) => known.length === 3 && [1, 2].some(n => known.slice(0, n).toLowerCase() === lower))
 }
-
-/** Bytes in the largest unit that divides them. `parseSize` reads the same number back. */
-export function printSize(bytes: number): string {
-  const [name, length] = bytes === 0 ? (['B', 1] as const) : (UNITS.find(([, size]) => bytes % size === 0) ?? ['B', 1])
-  return `${bytes / length}${name}`
-}

@@ -39,7 +39,7 @@ export class HandHost<C extends { readonly members: number }, S, M> {
   readonly #host: Host
   #flying: Envelope[] = []
 
-  constructor(protocol: Protocol<C, S, M>, config: C, { disks = [] }: HandOptions = {}) {
+  constructor(protocol: Omit<Protocol<C, S, M>, 'advance' | 'describe'>, config: C, { disks = [] }: HandOptions = {}) {
     if (!(Number.isInteger(config?.members) && config.members > 0))
       throw new TypeError('the configuration must have `members`, a positive whole number')
     const names = Array.from({ length: config.members }, (_, m) => `member ${m}`)

@@ -143,7 +143,7 @@ function buildDistribution(
       reading,
       'S118',
       place,
-      say`${words(`the ${error.field} of this ${error.law} distribution must be ${requirement}`)}${inWhere(reading)}`,
+      say`${words(`the ${error.field} of this ${error.distribution} distribution must be ${requirement}`)}${inWhere(reading)}`,
     )
     return { kind: 'constant', value: 1_000_000 }
   }

@@ -64,8 +64,7 @@ export function reportRefusal(refusal: Refusal, tree: ScalarTree, expected: stri
   const { suggestion, most, units } = refusal
   if (units !== undefined) {
     const text = words(`write the unit after the number: ${units.map(unit => `\`${unit}\``).join(', ')}`)
-    // Programs read the advice on a missing unit from the suggestion. It has no edit, because the unit is not known.
-    report(reading, bare ? 'S105' : 'S106', place, message, { suggestion: { text, edits: [] } })
+    report(reading, bare ? 'S105' : 'S106', place, message, { help: [text] })
     return
   }
   if (most !== undefined) {

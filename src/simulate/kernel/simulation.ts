@@ -167,7 +167,8 @@ export class Simulation {
   }
 
   /**
-   * Delays pending events. `by` is called for each, in the order in which they would run, and returns the delay in µs;
+   * Delays the pending events with a target from `first` to `last`.
+   * `by` is called for each, in the order in which they would run, and returns the delay in µs;
    * 0 leaves the event in place. Handles, priorities and sequence numbers stay, so of two events at the same time the
    * one scheduled first runs first. Returns the number of events that moved. The call is part of the history in
    * `fingerprint`.
@@ -175,11 +176,6 @@ export class Simulation {
    * `by` must not schedule or cancel events. Throws KernelLimitError if a delay is not whole, is below zero, or moves
    * an event beyond the last time; no event has moved in that case.
    */
-  shift(by: ShiftBy): number {
-    return shift(this.#queue, this.#queue.sorted(), by)
-  }
-
-  /** Like `shift`, but visits only the events with a target from `first` to `last`. */
   shiftTargets(first: number, last: number, by: ShiftBy): number {
     return shift(this.#queue, this.#queue.slotsOfTargets(first, last), by)
   }

@@ -1,12 +1,5 @@
 import { looksOf, relativeHalfWidth, type TrialDowntime } from '../../base/statistics/index.js'
-import {
-  type Estimate,
-  isJudgedByRuns,
-  type Note,
-  needsRequests,
-  type RunResult,
-  type TrialRow,
-} from '../../results/index.js'
+import { type Estimate, isJudgedByRuns, type Note, needsRequests, type RunResult } from '../../results/index.js'
 import { leadService, type Scenario } from '../../scenario/index.js'
 import { keepingHistory, type Plan } from '../cluster/index.js'
 import type { TrialSummary } from '../tallies/index.js'
@@ -87,7 +80,6 @@ class Study {
   readonly #first: number
   readonly #usual: number
   readonly #versions = new VersionCount()
-  readonly #rows: TrialRow[] = []
   /** What progress is measured against. */
   #goal = { asked: 0, isContinued: false }
 
@@ -135,7 +127,7 @@ class Study {
   }
 
   get #wantsRows(): boolean {
-    return (this.#options.onRows ?? this.#options.onTrialRows) !== undefined
+    return this.#options.onTrialRows !== undefined
   }
 
   get #trials(): StudyTrials {
@@ -186,9 +178,8 @@ class Study {
   }
 
   async collectResult(ending: Ending, sampled: StudyTrials | null): Promise<RunResult> {
-    const { file = '<scenario>', text, trialsOnly, workers, stop, onRows, onStage, onTurn } = this.#options
+    const { file = '<scenario>', text, trialsOnly, workers, stop, onStage, onTurn } = this.#options
     const { scenario, ...variation } = this.#varied
-    onRows?.(this.#rows)
     onStage?.('result')
     const context: StudyContext = {
       seed: this.#pass.seed,
@@ -220,10 +211,8 @@ class Study {
   }
 
   #reportRows(trial: TrialSummary): void {
-    const { file = '<scenario>', onTrialRows, onRows } = this.#options
-    const rows = rowsOf(file, this.#plan, trial)
-    onTrialRows?.(rows)
-    if (onRows !== undefined) this.#rows.push(...rows)
+    const { file = '<scenario>', onTrialRows } = this.#options
+    onTrialRows?.(rowsOf(file, this.#plan, trial))
   }
 }
 

@@ -21,6 +21,7 @@ import {
   type Expectation,
   type Measure,
   metrics,
+  periodOf,
   type Scenario,
   serviceWithHours,
 } from '../../scenario/index.js'
@@ -33,7 +34,7 @@ import { overlapsWithDown } from './failover/member-shares.js'
 import { overPageDelays } from './failover/page-delays.js'
 import { gapsOf, openByGaps } from './gaps/gaps.js'
 import type { Model } from './model.js'
-import { besideFirstOutage, firstOutageFor, monthsBrokenFor } from './over-time/targets.js'
+import { besideFirstOutage, firstOutageFor, periodsBrokenFor } from './over-time/targets.js'
 import { presetDoubt } from './preset-limits.js'
 import { lacksEventsForLosses, lossFor } from './replication/losses.js'
 import { shardsDownBounds } from './shards-down.js'
@@ -73,9 +74,6 @@ export function judged(
     const s = services.findIndex(({ id }) => id === subject)
     const tie = s < 0 ? null : tieBehind(model.scenario, s)
     if (typeof known === 'string' || 'incomplete' in known) {
-      const anyValue = { low: 0, high: largestValueOf(metric) }
-      if (decide({ unit, op, threshold }, { formula: anyValue }).verdict === 'pass')
-        return withoutFigure('pass', 'every value meets it')
       if (typeof known === 'string') return withoutFigure('not-solved', known)
       return tie === null ? withoutFigure('not-solved', known.incomplete) : withoutFigure('unknown', whyUnbounded(tie))
     }
@@ -132,8 +130,9 @@ function knownOf(model: Model, services: readonly SolvedService[], expectation: 
   if (!hasFormulaWithinHours(model.scenario, expectation)) return NO_FORMULA
   if (isAboutFirstOutage(expectation)) return bounded(one => firstOutageFor(one, s, expectation))
   if (metric === 'durability') return lossBounds(model, s)
-  if (metric === 'months-broken' && !expectation.ofWorkload)
-    return model.excluded(s).value > 0 ? NO_FORMULA : bounded(one => monthsBrokenFor(one, s))
+  const period = periodOf(metric)
+  if (period !== null && !expectation.ofWorkload)
+    return model.excluded(s).value > 0 ? NO_FORMULA : bounded(one => periodsBrokenFor(one, s, period))
   const lost = lossFor(model, s, expectation) ?? consistencyFor(model, expectation)
   if (typeof lost === 'string' && isAbout(metric, 'lost-data') && lacksEventsForLosses(model, s))
     return { incomplete: lost }

@@ -2,14 +2,13 @@ import { describe, expect, it } from 'vitest'
 import {
   envoy,
   envoyCheck,
-  failOpen,
   type HealthCheck,
   haproxy,
   haproxyCheck,
   nginx,
   type Policy,
-  plainRoundRobin,
   readinessProbe,
+  smoothWeighted,
   targetGroupCheck,
 } from '../../../src/algorithms/balancers/index.js'
 import { SeedTree } from '../../../src/base/random/index.js'
@@ -22,7 +21,7 @@ interface Play<P, S, C, H> {
   readonly policy: Policy<P, S>
   readonly config: P
   readonly servers: number
-  readonly checks?: { readonly check: HealthCheck<C, H>; readonly config: C; readonly failOpen?: boolean }
+  readonly checks?: { readonly check: HealthCheck<C, H>; readonly config: C }
   /** Who fails, when, and whether it refuses at once or never answers. */
   readonly dead: readonly number[]
   readonly fails: number
@@ -82,7 +81,7 @@ function sentAfter<P, S, C, H>(play: Play<P, S, C, H>): number[] {
   for (let now = 0, id = 0; now < until; now += 10_000, id++) {
     for (const [i, one] of watched.entries()) one.live(now, at => !isDead(i, at), how)
     const up = watched.map(one => one.up)
-    for (const [i, should] of (checks?.failOpen ? failOpen(up) : up).entries()) {
+    for (const [i, should] of up.entries()) {
       if (should !== told[i]) policy.tell(config, state, { kind: should ? 'up' : 'down', server: i, now })
       told[i] = should
     }
@@ -170,23 +169,22 @@ describe('from a failure to the last request sent to the dead server', () => {
   // kubelet's prober: a tick of `period`, three failures, the last of which takes its time-out.
   it('Kubernetes: up to a period, two periods and a time-out', () => {
     const times = sentAfter({
-      ...{ policy: plainRoundRobin, config: { servers: named(2) }, servers: 2 },
+      ...{ policy: smoothWeighted, config: { servers: named(2) }, servers: 2 },
       ...{ checks: { check: readinessProbe, config: {} }, dead: [0], fails: 47.3e6, how: 'hangs', until: 90e6 },
     })
     expect(last(times) - 47.3).toBeGreaterThan(21 - 0.05)
     expect(last(times) - 47.3).toBeLessThan(31)
   })
 
-  // User guide of Elastic Load Balancing: two failures 30 s apart; fail-open when all targets are unhealthy.
-  it('AWS: up to an interval, one more and a time-out; never when all fail', () => {
+  // User guide of Elastic Load Balancing: two failures 30 s apart.
+  it('AWS: up to an interval, one more and a time-out', () => {
     const play = {
-      ...{ policy: plainRoundRobin, config: { servers: named(2) }, servers: 2 },
-      ...{ checks: { check: targetGroupCheck, config: {}, failOpen: true } },
+      ...{ policy: smoothWeighted, config: { servers: named(2) }, servers: 2 },
+      ...{ checks: { check: targetGroupCheck, config: {} } },
       ...({ fails: 100e6, how: 'hangs', until: 200e6 } as const),
     }
     const times = sentAfter({ ...play, dead: [0] })
     expect(last(times) - 100).toBeGreaterThan(35 - 0.05)
     expect(last(times) - 100).toBeLessThan(65)
-    expect(last(sentAfter({ ...play, dead: [0, 1] }))).toBeGreaterThan(199.9)
   })
 })

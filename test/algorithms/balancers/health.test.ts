@@ -2,7 +2,6 @@ import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import {
   envoyCheck,
-  failOpen,
   type HaproxyCheckConfig,
   type HealthCheck,
   haproxyCheck,
@@ -75,8 +74,6 @@ describe('health', () => {
   // User guide of Elastic Load Balancing, "Health checks for your target groups".
   it('of AWS', () => {
     expect(course(targetGroupCheck, {}, '+--+++++')).toBe('up30 30 down30 30 30 30 30 up30')
-    expect(failOpen([false, true])).toEqual([false, true])
-    expect(failOpen([false, false])).toEqual([true, true])
   })
 })
 

@@ -1,14 +1,12 @@
 import { describe, expect, it } from 'vitest'
 import {
   count,
-  describeQuorum,
   grid,
   joint,
   majority,
   maxMembers,
   minimalQuorums,
   moreThanHalf,
-  type Quorum,
   QuorumError,
   weighted,
 } from '../../../src/algorithms/quorum/index.js'
@@ -38,26 +36,6 @@ describe('a quorum system that nobody could form is refused', () => {
     expect(make).toThrow(
       expect.objectContaining({ constructor: QuorumError, message: expect.stringContaining(message) }),
     )
-  })
-})
-
-describe('a quorum system in words', () => {
-  const square = [first(3), first(3, 3)]
-
-  it.each<[string, Quorum]>([
-    ['3 of 5', majority(first(5))],
-    ['4 of 6', majority(first(6))],
-    ['2 of 5', count(first(5), 2)],
-    ['3 of 4 votes (2, 1, 1)', weighted(first(3), [2, 1, 1], 3)],
-    ['a row of 2 × 3', grid(square, 'row')],
-    ['a column of 2 × 3', grid(square, 'column')],
-    ['a row and a column of 2 × 3', grid(square, 'row-and-column')],
-    ['2 of 3 and 3 of 5', joint(majority(first(3)), majority(first(5)))],
-    ['2 of 3', joint(majority(first(3)), majority([]))],
-    ['no members', majority([])],
-    ['no members', joint()],
-  ])('%s', (words, quorum) => {
-    expect(describeQuorum(quorum)).toBe(words)
   })
 })
 

@@ -181,7 +181,3 @@ describe('distributions with atoms', () => {
     expect(equilibriumQuantile(dice, 1)).toBe(6)
   })
 })
-
-it('the error keeps its released name, also as a class', () => {
-  expect([DistributionError.name, new DistributionError('a', 'b', 1, 'c').name]).toEqual(['LawError', 'LawError'])
-})

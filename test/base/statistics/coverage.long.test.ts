@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import { SeedTree } from '../../../src/base/random/index.js'
-import { diagnoseTail, stoppingRule, unavailabilityInterval } from '../../../src/base/statistics/index.js'
+import { stoppingRule, unavailabilityInterval } from '../../../src/base/statistics/index.js'
 import { everyNth } from '../../support/costly.js'
-import { coverageOf, studyOf, type Unit, unavailabilityOf } from './renewal.js'
-import { heavyUnits, plainUnits } from './units.js'
+import { coverageOf, studyOf, unavailabilityOf } from './renewal.js'
+import { plainUnits } from './units.js'
 
 const tree = new SeedTree('interval coverage')
 
@@ -39,21 +39,4 @@ it('holds the truth when a study stops by its own precision', () => {
   expect(seen).toBe(300)
   expect(covered).toBeGreaterThan(270)
   expect(covered).toBeLessThan(298)
-})
-
-describe('the warning of heavy tails, at 300 outages', () => {
-  function warned(unit: Unit, name: string): number {
-    const warnings = Array.from({ length: 300 }, (_, i) =>
-      diagnoseTail(studyOf(unit, 1, 300, tree.stream('tail', name, `${i}`)).lengths),
-    )
-    return warnings.filter(diagnosis => diagnosis?.heavy).length
-  }
-
-  it.each(Object.entries(heavyUnits))('is given for most studies with %s', (name, unit) => {
-    expect(warned(unit, name)).toBeGreaterThan(225)
-  })
-
-  it.each(Object.entries(plainUnits))('is given for few studies with %s', (name, unit) => {
-    expect(warned(unit, name)).toBeLessThan(75)
-  })
 })

@@ -3,7 +3,6 @@ import { describe, expect, it } from 'vitest'
 import {
   clopperPearson,
   comparePaired,
-  diagnoseTail,
   meanInterval,
   moments,
   poissonRateBound,
@@ -114,13 +113,6 @@ describe('against scipy', () => {
       expectEnds(unavailabilityInterval({ trials: [{ downtime, measured, outages }] }), interval)
     },
   )
-
-  it.each(reference.tails)('the tail of $values.length values', ({ values, cv2, largestShare, tailIndex }) => {
-    const found = diagnoseTail(values)
-    expectClose(found?.cv2 ?? NaN, cv2)
-    expectClose(found?.largestShare ?? NaN, largestShare)
-    expectClose(found?.tailIndex ?? NaN, tailIndex)
-  })
 })
 
 describe('against published tables', () => {

@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest'
 import {
   comparePaired,
   cyclesOf,
-  mergeTrials,
   ratioInterval,
   type TrialDowntime,
   unavailabilityInterval,
@@ -179,18 +178,5 @@ describe('comparePaired', () => {
 
   it('rejects studies of different lengths', () => {
     expect(() => comparePaired(trials, trials.slice(1))).toThrow(RangeError)
-  })
-})
-
-describe('mergeTrials', () => {
-  const summaries = Array.from({ length: 9 }, (_, trial) => ({ trial, downtime: trial / 3 }))
-
-  it('orders by number, whoever finished first', () => {
-    expect(mergeTrials([summaries.slice(6), summaries.slice(0, 2).reverse(), summaries.slice(2, 6)])).toEqual(summaries)
-  })
-
-  it('refuses a trial twice or missing', () => {
-    expect(() => mergeTrials([summaries, [summaries[3]]])).toThrow('trial 3 occurs twice')
-    expect(() => mergeTrials([summaries.slice(0, 3), summaries.slice(4)])).toThrow('trial 3 is missing')
   })
 })

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { formatRate, parseRate, parseSize, printRate, printSize, shareOf } from '../../../src/base/units/index.js'
+import { formatRate, parseRate, parseSize, shareOf } from '../../../src/base/units/index.js'
 
 describe('rates', () => {
   it.each([
@@ -49,15 +49,6 @@ describe('rates', () => {
     expect(parsed.ok ? undefined : parsed.suggestion).toBe(suggestion)
   })
 
-  it('printed in full read back to the same number', () => {
-    fc.assert(
-      fc.property(fc.double({ min: 0, max: 1e300, noNaN: true }), x => {
-        expect(parseRate(printRate(x))).toEqual({ ok: true, value: x === 0 ? 0 : x })
-      }),
-      { seed: 2, numRuns: 1000 },
-    )
-  })
-
   it('are shown per the unit that makes them one or more', () => {
     expect([200, 12 / 3600, 1 / 86400, 1 / (365 * 86400), 0, 1e-9].map(formatRate)).toEqual([
       '200/s',
@@ -96,15 +87,6 @@ describe('sizes', () => {
     const parsed = parseSize(text)
     expect(parsed).toMatchObject({ ok: false, reason: expect.stringContaining(reason) })
     expect(parsed.ok ? undefined : parsed.suggestion).toBe(suggestion)
-  })
-
-  it('printed read back to the same number', () => {
-    fc.assert(
-      fc.property(fc.nat(), fc.constantFrom(1, 1000, 1024, 1024 ** 2), (n, factor) => {
-        expect(parseSize(printSize(n * factor))).toEqual({ ok: true, value: n * factor })
-      }),
-      { seed: 3, numRuns: 1000 },
-    )
   })
 })
 

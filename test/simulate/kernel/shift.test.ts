@@ -23,7 +23,7 @@ describe('a shift', () => {
     const handles = [5, 6, 7].map((time, i) => simulation.schedule(time, i, 0))
     simulation.cancel(handles[1])
     const asked: number[] = []
-    const moved = simulation.shift(kind => {
+    const moved = simulation.shiftTargets(0, 0, kind => {
       asked.push(kind)
       return 100
     })
@@ -61,7 +61,7 @@ describe('a shift', () => {
     simulation.schedule(9, 1, 0)
     simulation.schedule(5, 2, 0, 0, 0, null, 1)
     simulation.schedule(9, 3, 0, 0, 0, null, -1)
-    expect(simulation.shift((_kind, _target, _a, _b, _payload, time) => (time === 5 ? 4 : 0))).toBe(2)
+    expect(simulation.shiftTargets(0, 0, (_kind, _target, _a, _b, _payload, time) => (time === 5 ? 4 : 0))).toBe(2)
     expect(kinds(simulation)).toEqual([3, 0, 1, 2])
   })
 
@@ -70,7 +70,7 @@ describe('a shift', () => {
     const times: number[] = []
     simulation.run(event => {
       if (event.kind === 0) {
-        expect(simulation.shift(kind => (kind === 1 ? 10 : 0))).toBe(1)
+        expect(simulation.shiftTargets(0, 0, kind => (kind === 1 ? 10 : 0))).toBe(1)
         simulation.schedule(2, 9, 0)
       }
       times.push(event.kind, event.time)
@@ -86,24 +86,24 @@ describe('a shift', () => {
     }
     const histories = [
       historyOf(() => {}),
-      historyOf(s => s.shift(seconds(0))),
-      historyOf(s => s.shift(seconds(1))),
-      historyOf(s => s.shift(seconds(2))),
-      historyOf(s => s.shift(kind => kind)),
-      historyOf(s => s.shift(kind => 1 - kind)),
+      historyOf(s => s.shiftTargets(0, 0, seconds(0))),
+      historyOf(s => s.shiftTargets(0, 0, seconds(1))),
+      historyOf(s => s.shiftTargets(0, 0, seconds(2))),
+      historyOf(s => s.shiftTargets(0, 0, kind => kind)),
+      historyOf(s => s.shiftTargets(0, 0, kind => 1 - kind)),
       historyOf(s => {
         s.run(() => {}, { time: 1 })
-        s.shift(seconds(1))
+        s.shiftTargets(0, 0, seconds(1))
       }),
     ]
     expect(new Set(histories).size).toBe(histories.length)
-    expect(historyOf(s => s.shift(seconds(1)))).toBe(histories[2])
+    expect(historyOf(s => s.shiftTargets(0, 0, seconds(1)))).toBe(histories[2])
   })
 
   it('continues the same in a copy taken right after', () => {
     const simulation = at(1, 2, 3, 4, 5)
     simulation.run(() => {}, { events: 1 })
-    simulation.shift(kind => 2 * (kind % 2))
+    simulation.shiftTargets(0, 0, kind => 2 * (kind % 2))
     const copies = [simulation.fork(), Simulation.restore(JSON.parse(JSON.stringify(simulation.snapshot())))]
     const expected = kinds(simulation)
     expect(expected).toEqual([2, 1, 4, 3])
@@ -124,13 +124,13 @@ describe('a shift', () => {
     for (const [answer, limit] of refusals) {
       const simulation = at(5, 6)
       const before = JSON.stringify(simulation.snapshot())
-      const shifting = () => simulation.shift(kind => (kind === 0 ? 1 : answer))
+      const shifting = () => simulation.shiftTargets(0, 0, kind => (kind === 0 ? 1 : answer))
       expect(shifting).toThrow(KernelLimitError)
       expect(shifting).toThrow(expect.objectContaining({ limit }))
       expect(JSON.stringify(simulation.snapshot())).toBe(before)
     }
     const last = at(5)
-    expect(last.shift(seconds(MAX_TIME - 5))).toBe(1)
+    expect(last.shiftTargets(0, 0, seconds(MAX_TIME - 5))).toBe(1)
     expect(kinds(last)).toEqual([0])
     expect(last.now).toBe(MAX_TIME)
   })
@@ -141,7 +141,7 @@ describe('a shift', () => {
     const meddling = [() => simulation.schedule(9, 1, 0), () => simulation.cancel(handle)]
     for (const meddle of meddling) {
       expect(() =>
-        simulation.shift(() => {
+        simulation.shiftTargets(0, 0, () => {
           meddle()
           return 0
         }),

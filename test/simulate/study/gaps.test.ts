@@ -166,12 +166,6 @@ expect: [availability(s) >= 99%, "latency(u, p99) <= 50ms"]`
     expect(advice.steps.map(({ meets }) => meets)).toEqual([false])
   })
 
-  it('is met if every value meets it', async () => {
-    const text = two('1/m').replace('"latency(u, p99) <= 50ms"', 'years-broken(s) <= 100%')
-    const { code, out } = await folder({ 'a.yaml': fileOf(text) }).nines('solve a.yaml')
-    expect([code, out]).toEqual([0, expect.stringMatching(/✓ years-broken\(s\) <= 100% +every value meets it/)])
-  })
-
   it('is checked by a comparison if that is quick, and otherwise leaves it inconclusive', async () => {
     const quick = await resultOf(VARY, two('1/m'))
     expect(quick.variants.map(({ targets }) => targets[1].verdict)).toEqual(['fail', 'fail'])

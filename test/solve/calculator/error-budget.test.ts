@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { allowedUnavailability, downtimeBudgets } from '../../../src/app/api/analysis.js'
 import { DAY, HOUR, MINUTE, parseAllowance, parseRatio, SECOND } from '../../../src/base/units/index.js'
+import { allowedUnavailability, downtimeBudgets } from '../../../src/solve/calculator/budgets/index.js'
 
 /** Downtime in each window, in seconds, of an availability as written. */
 function budgets(text: string, ...calendar: [] | ['julian' | 'gregorian']): Record<string, number> {

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { cycleUnavailability, meanDownAllowed, meanUpNeeded } from '../../../src/app/api/analysis.js'
 import { DAY, HOUR, MINUTE } from '../../../src/base/units/index.js'
+import { cycleUnavailability, meanDownAllowed, meanUpNeeded } from '../../../src/solve/calculator/budgets/index.js'
 
 describe('one unit in steady state', () => {
   // Barlow and Proschan, Mathematical Theory of Reliability (1965): A = E[up] / (E[up] + E[down]).

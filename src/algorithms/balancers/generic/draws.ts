@@ -4,13 +4,6 @@ import { BLIND } from '../traits.js'
 import { type GenericConfig, genericPolicy, totalWeight } from './generic-policy.js'
 import type { Roster } from './roster.js'
 
-/** Any server with equal probability, whatever its weight. */
-export const uniformRandom = genericPolicy<GenericConfig, Record<string, never>>({
-  name: 'random',
-  start: () => ({}),
-  choose: ({ candidates, stream }) => candidates[stream.below(candidates.length)],
-})
-
 /** Any server, with probability in proportion to its weight. */
 export const weightedRandom = genericPolicy<GenericConfig, Record<string, never>>({
   name: 'weighted-random',

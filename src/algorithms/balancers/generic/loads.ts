@@ -4,14 +4,6 @@ import { BY_OPEN_REQUESTS } from '../traits.js'
 import { drawByWeight } from './draws.js'
 import { type GenericConfig, genericPolicy } from './generic-policy.js'
 import type { Roster } from './roster.js'
-import { smoothest } from './rotations.js'
-
-/** The fewest requests in flight for the weight. Equal servers take turns by smooth round robin. */
-export const fewestConnections = genericPolicy<GenericConfig, { readonly current: number[] }>({
-  name: 'least-connections',
-  start: ({ servers }) => ({ current: servers.map(() => 0) }),
-  choose: ({ own, roster, candidates }) => smoothest(own.current, roster.weight, leastLoaded(roster, candidates)),
-})
 
 /** All candidates with the minimum load for their weight, compared without division. */
 function leastLoaded(roster: Roster, candidates: readonly number[]): number[] {

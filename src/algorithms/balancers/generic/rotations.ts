@@ -2,16 +2,6 @@ import { described } from '../description.js'
 import { BLIND } from '../traits.js'
 import { type GenericConfig, genericPolicy } from './generic-policy.js'
 
-/** Round robin: each server in turn, whatever its weight. */
-export const plainRoundRobin = genericPolicy<GenericConfig, { last: number }>({
-  name: 'round-robin',
-  start: () => ({ last: -1 }),
-  choose({ own, candidates }) {
-    own.last = candidates.find(i => i > own.last) ?? candidates[0]
-    return own.last
-  },
-})
-
 /**
  * Smooth weighted round robin (nginx commit 52327e062). All servers gain their weight. The one with the highest sum is
  * chosen, and loses the total of all weights.

@@ -70,11 +70,6 @@ export const targetGroupCheck: HealthCheck<TargetGroupConfig, CountState> = {
   },
 }
 
-/** Fail open: if no target is healthy, requests go to all of them. */
-export function failOpen(healthy: readonly boolean[]): readonly boolean[] {
-  return healthy.some(one => one) ? healthy : healthy.map(() => true)
-}
-
 function count(state: CountState, { outcome }: CheckResult, toRise: number, toFall: number): 'up' | 'down' | null {
   const ok = outcome === 'ok'
   state.inRow = state.inRow > 0 && state.lastOk === ok ? state.inRow + 1 : 1

@@ -88,8 +88,7 @@ function servicesToForce(study: StudyTrials, precision: number): number[] {
   const isWanted = (s: number): boolean =>
     (precision > 0 && !(relativeHalfWidth(downShare(study, s, 0.95)) <= precision)) ||
     (wantsFigure && s === leadService(scenario) && outagesSeen(study, s) === 0) ||
-    // Side runs also check a formula that decides, and they find the causes.
-    hasOpenTarget({ ...study, trialsOnly: true }, s)
+    hasOpenTarget(study, s)
   return watchedServices(scenario).filter(s => hasRareOutages(study, s) && isWanted(s))
 }
 

@@ -25,9 +25,7 @@ export interface StudyOptions extends Variation {
   readonly text?: string
   /** Trials that need not run again. */
   readonly store?: TrialStore
-  /** Called once with the figures of every service in every trial. */
-  readonly onRows?: (rows: readonly TrialRow[]) => void
-  /** Called with those of each trial in turn, so that they need not stay in memory. */
+  /** Called with the figures of every service, for each trial in turn. */
   readonly onTrialRows?: (rows: readonly TrialRow[]) => void
   /** Called before the trials, with the number of events that they will probably have. If they take long, `slow` says where no time is skipped, and names an overload. */
   readonly onStart?: (events: number, slow: readonly Note[]) => void

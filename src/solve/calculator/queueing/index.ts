@@ -11,7 +11,6 @@ export {
   responseQuantile,
   responseSurvival,
   waitQuantile,
-  waitSurvival,
 } from './many-servers.js'
-export { constantService, type SingleServer, singleServer, singleServerOf } from './single-server.js'
+export { type SingleServer, singleServer } from './single-server.js'
 export { supermarketResponse, supermarketTail } from './supermarket.js'

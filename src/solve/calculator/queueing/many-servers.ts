@@ -55,11 +55,6 @@ export function waitQuantile({ servers, offered, waiting, load }: ManyServers, p
   return waiting <= 1 - p ? 0 : (load.service / (servers - offered)) * log(waiting / (1 - p))
 }
 
-/** The share of arrivals that wait longer than `t` microseconds. */
-export function waitSurvival({ servers, offered, waiting, load }: ManyServers, t: number): number {
-  return t < 0 ? 1 : waiting * exp((-(servers - offered) * t) / load.service)
-}
-
 /**
  * The share of arrivals whose wait and service take longer than `t` microseconds: with τ = t/s and x = c − 1 − a,
  * e^−τ (1 + C (1 − e^−xτ)/x), and e^−τ (1 + Cτ) where x is zero.

@@ -1,4 +1,3 @@
-import { type Distribution, mean, variance } from '../../../base/distributions/index.js'
 import { checkTraffic, type Load, offeredTraffic, UnstableQueueError } from './load.js'
 
 /** The steady state of a single server. Times are in microseconds. */
@@ -32,15 +31,4 @@ export function singleServer(load: Load, variation: number): SingleServer {
     meanQueue,
     meanPresent: meanQueue + utilisation,
   }
-}
-
-/** M/G/1 for service times of a distribution, in microseconds; otherwise like `singleServer`. */
-export function singleServerOf(arrivals: number, service: Distribution): SingleServer {
-  const load = { arrivals, service: mean(service) }
-  return singleServer(load, variance(service) / (load.service * load.service))
-}
-
-/** M/D/1, with constant service times; otherwise like `singleServer`. */
-export function constantService(load: Load): SingleServer {
-  return singleServer(load, 0)
 }

@@ -2,15 +2,22 @@
 
 import { yearLength } from '../../../base/units/index.js'
 import { NO_UPPER_BOUND, type SolvedFigure, type SolvedService, traitsOf } from '../../../results/index.js'
-import { allowedShare, hasPartialDependency, type Measure, periodAsked, writtenIndex } from '../../../scenario/index.js'
+import {
+  allowedShare,
+  hasPartialDependency,
+  type Measure,
+  type Period,
+  periodAsked,
+  writtenIndex,
+} from '../../../scenario/index.js'
 import type { BoundedEstimate } from '../bounds.js'
 import { overPageDelays } from '../failover/page-delays.js'
 import type { Model } from '../model.js'
 import { awaitingOf } from '../replication/awaited.js'
 import { overcountOf } from '../replication/uncounted.js'
 import { type FirstOutage, firstOutageOf, hasFailovers } from './first-outage.js'
-import { monthsBroken } from './months-broken.js'
 import { workOf } from './outage-lengths.js'
+import { periodsBroken } from './periods-broken.js'
 
 /** What a target may cost, and what a figure may that no target asks for. Work is in nodes of diagrams. */
 const EFFORT = {
@@ -84,11 +91,11 @@ export function firstOutageFor(model: Model, s: number, measure: Measure, withFa
   return period === null ? finite(first.mean()) : first.reliability(period)
 }
 
-/** `months-broken` of a service, or why there is no formula. */
-export function monthsBrokenFor(model: Model, s: number, work = EFFORT.asked.work): Found {
+/** `months-broken` or `years-broken` of a service, or why there is no formula. */
+export function periodsBrokenFor(model: Model, s: number, period: Period, work = EFFORT.asked.work): Found {
   const allowed = allowedShare(model.scenario, { subject: model.scenario.services[s].id })
   if (allowed === null) return 'there is no formula; use `nines run`'
-  return obstacleOf(model, s, true) ?? withPages(model, one => monthsBroken(one, s, allowed, work))
+  return obstacleOf(model, s, true) ?? withPages(model, one => periodsBroken(one, s, period, allowed, work))
 }
 
 const fieldOf = <K extends string>(key: K, found: Found | null): { [key in K]?: SolvedFigure } =>
@@ -121,7 +128,7 @@ export function figuresOverTime(
   share: number,
 ): Pick<SolvedService, 'firstOutage' | 'monthsBroken'> {
   const { work, mostStates } = EFFORT.cheap
-  const months = monthsBrokenFor(model, s, work)
+  const months = periodsBrokenFor(model, s, 'month', work)
   const isCheap = EVALUATIONS * workOf(model.ask(model.structure.serviceDown(s)), model) <= share * work
   const telling = (found: Found): Found | null =>
     typeof found !== 'string' && found.high !== null && found.high <= TELLING * found.low && found.low < Infinity

@@ -1,8 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { constant, exponential, uniform } from '../../../../src/base/distributions/index.js'
 import { MILLISECOND, SECOND } from '../../../../src/base/units/index.js'
 import {
-  constantService,
   erlangB,
   erlangC,
   limitedRoom,
@@ -12,12 +10,10 @@ import {
   serversForDelay,
   serversForLoss,
   singleServer,
-  singleServerOf,
   supermarketResponse,
   supermarketTail,
   UnstableQueueError,
   waitQuantile,
-  waitSurvival,
 } from '../../../../src/solve/calculator/queueing/index.js'
 
 /** A load of so many erlangs whose services take a second on average. */
@@ -162,7 +158,8 @@ describe('M/M/c', () => {
   it('waits have the quantiles of their tail', () => {
     const queue = manyServers(14, erlangs(10))
     expect(waitQuantile(queue, 0.8)).toBe(0)
-    close(waitSurvival(queue, waitQuantile(queue, 0.99)), 0.01)
+    // Those who wait do so for an exponential time.
+    close(0.17413193359504983 * Math.exp(-waitQuantile(queue, 0.99) / (0.25 * SECOND)), 0.01)
     // 17.4 % wait, and those wait a quarter of a second on average.
     close(queue.meanWait, 0.17413193359504983 * 0.25 * SECOND)
   })
@@ -218,15 +215,13 @@ describe('M/G/1', () => {
 
   it('is M/M/1 with exponential service, and waits half as long with constant service', () => {
     close(singleServer(load, 1).meanWait, manyServers(1, load).meanWait)
-    close(constantService(load).meanWait, manyServers(1, load).meanWait / 2)
-    close(singleServerOf(80, exponential(10 * MILLISECOND)).meanWait, 40 * MILLISECOND)
-    close(singleServerOf(80, constant(10 * MILLISECOND)).meanWait, 20 * MILLISECOND)
+    close(singleServer(load, 0).meanWait, manyServers(1, load).meanWait / 2)
   })
 
   // Pollaczek–Khinchine with E[S²] written out: λE[S²]/(2(1 − ρ)), where E[S²] of uniform(0, b) is b²/3.
   it('of a uniform distribution', () => {
     const b = 0.02
-    close(singleServerOf(80, uniform(0, 20 * MILLISECOND)).meanWait / SECOND, (80 * ((b * b) / 3)) / (2 * (1 - 0.8)))
+    close(singleServer(load, 1 / 3).meanWait / SECOND, (80 * ((b * b) / 3)) / (2 * (1 - 0.8)))
   })
 
   it("obeys Little's law, and has no answer for a queue without end", () => {

@@ -1,13 +1,13 @@
 /**
- * The chance that a month has more downtime than a target allows. Outages that come as a Poisson process, with independent
- * lengths, make the downtime D of a month a compound Poisson sum, whose distribution `downtime-in-period.ts` computes.
+ * The chance that a month or a year has more downtime than a target allows. Outages that come as a Poisson process, with independent
+ * lengths, make the downtime D of a period a compound Poisson sum, whose distribution `downtime-in-period.ts` computes.
  * The estimate is P(D > allowance) with all outages taken to be such. The bounds take only those that are known to be.
  */
 
 import { exponential, mean, quantile } from '../../../base/distributions/index.js'
 import { groupBy, sum } from '../../../base/numerics/index.js'
-import { monthLength, YEAR } from '../../../base/units/index.js'
-import { periodBoundaries, writtenIndex } from '../../../scenario/index.js'
+import { monthLength, YEAR, yearLength } from '../../../base/units/index.js'
+import { type Period, periodBoundaries, writtenIndex } from '../../../scenario/index.js'
 import { type BoundedEstimate, exactly, serviceBounds } from '../bounds.js'
 import { errorsOf } from '../components/component.js'
 import { ASSUMED_FAILOVER_ERROR } from '../failover/failover.js'
@@ -54,18 +54,24 @@ const CELLS = { least: 16, most: 2048 }
 const SHORTEST = 1000
 
 /** Bounds that reach from the first share to the second say nothing, so the user gets the reason instead. */
-const NEARLY_NO_MONTH = 0.01
-const NEARLY_ALL_MONTHS = 0.99
+const NEARLY_NONE = 0.01
+const NEARLY_ALL = 0.99
 
 /**
- * The share of months that exceed the unavailability `allowed`, or why there is no formula.
+ * The share of months or years that exceed the unavailability `allowed`, or why there is no formula.
  *
  * @param work limits the grid; in nodes of diagrams
  */
-export function monthsBroken(model: Model, s: number, allowed: number, work: number): BoundedEstimate | string {
+export function periodsBroken(
+  model: Model,
+  s: number,
+  period: Period,
+  allowed: number,
+  work: number,
+): BoundedEstimate | string {
   const topEvent = model.ask(model.structure.serviceDown(s))
   if (isExposedTo(model, s, model.periodic)) return 'it depends on the times of periodic faults; use `nines run`'
-  const lengths = lengthsOf(model)
+  const lengths = lengthsOf(model, period)
   const share = work / lengths.length
   const cells = Math.floor(Math.min(CELLS.most, Math.sqrt(share), share / workOf(topEvent, model)))
   if (cells < CELLS.least) return 'the system is too large for its formula; use `nines run`'
@@ -78,7 +84,7 @@ export function monthsBroken(model: Model, s: number, allowed: number, work: num
   )
   const ofPlain = known.plain.failovers.length > 0 ? 'failovers' : 'rounding and overlaps of outages'
   const because = found.some(one => one.isOfOthers) ? known.other.because : ofPlain
-  if (low < NEARLY_NO_MONTH && (high > NEARLY_ALL_MONTHS || u.high === null))
+  if (low < NEARLY_NONE && (high > NEARLY_ALL || u.high === null))
     return `${u.high === null ? u.because : because} decide; use \`nines run\``
   return {
     observed: Math.min(high, Math.max(low, usual)),
@@ -89,11 +95,12 @@ export function monthsBroken(model: Model, s: number, allowed: number, work: num
   }
 }
 
-/** The lengths of the months of a trial, with their shares. */
-function lengthsOf({ scenario }: Model): { readonly length: number; readonly weight: number }[] {
-  const ends = scenario.calendar === 'gregorian' ? periodBoundaries(scenario, 'month') : []
+/** The lengths of the periods of a trial, with their shares. */
+function lengthsOf({ scenario }: Model, period: Period): { readonly length: number; readonly weight: number }[] {
+  const ends = scenario.calendar === 'gregorian' ? periodBoundaries(scenario, period) : []
   const all = ends.slice(1).map((end, p) => end - ends[p])
-  if (all.length === 0) return [{ length: monthLength(scenario.calendar), weight: 1 }]
+  if (all.length === 0)
+    return [{ length: (period === 'month' ? monthLength : yearLength)(scenario.calendar), weight: 1 }]
   return [...groupBy(all, length => length)].map(([length, equal]) => ({ length, weight: equal.length / all.length }))
 }
 
