@@ -8,7 +8,7 @@
 // The steps in `scripts/build` run side by side. None of them checks types, because every new user would wait for it.
 //
 // - One bundle has the library, the command and the workers. They share `dist/chunks`, so a user's protocol that
-//   imports `nines` meets the modules of the running command. Packages that are bundled are development dependencies.
+//   imports `nines` meets the modules of the running command. It has no package in it. Only the studio and the simulated Node do.
 // - The declarations are only those that an entry refers to. The parts of the world add their fields to its types, so
 //   any subset of those files would not compile.
 // - `ScenarioInput` is generated from `scenario.schema.json`, so a new key reaches it after `npm run docs`.

@@ -21,16 +21,14 @@ export {
   type ExpectationResult,
   type Forecast,
   type OutageStory,
-  type ParsedResult,
-  parseResult,
   type RunResult,
   type ServiceResult,
   type SolveResult,
   type SpaceTime,
   type Verdict,
   version,
-  writeResult,
 } from './results/index.js'
+export { type ParsedResult, parseResult, writeResult } from './results/json/index.js'
 export { renderStory } from './results/report/index.js'
 export { type LoadedScenario, type LoadOptions, loadScenario, type ReadFile, type Scenario } from './scenario/index.js'
 export {

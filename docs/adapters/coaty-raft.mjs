@@ -95,6 +95,7 @@ class Core {
     this.node.step(new Message(message))
   }
 
+  /** @returns {import('nines/protocols').Reply} */
   propose(command, request) {
     const error = this.node.propose({ command, request })
     if (error === null) return undefined
@@ -102,6 +103,7 @@ class Core {
     return role === 'leader' ? { kind: 'busy' } : { kind: 'redirect', redirect: leader }
   }
 
+  /** @returns {import('nines/protocols').Reply} */
   read(request) {
     const { role, leader } = this.status()
     const serves = this.host.config['follower-reads'] ? leader >= 0 : role === 'leader'
@@ -110,6 +112,7 @@ class Core {
     return undefined
   }
 
+  /** @type {(operation: any) => import('nines/protocols').Reply} */
   operate({ transfer }) {
     this.node.transferLeader(String(transfer))
     return { kind: 'unknown', redirect: transfer }
@@ -184,7 +187,7 @@ function writesOf({ snapshot, entries, hardState }) {
   return writes
 }
 
-/** @returns {import("nines/protocols").Write[]} */
+/** @returns {import('nines/protocols').Write[]} */
 function snapshotWrites(snapshot) {
   return [
     { kind: 'put', key: 'snapshot', value: snapshot },

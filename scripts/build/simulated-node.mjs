@@ -1,4 +1,4 @@
-// Bundles what `callbackProtocol` loads at its first use: the simulated modules of Node, and the TypeScript compiler.
+// Bundles what `callbackProtocol` loads at its first use: the simulated modules of Node.
 import { writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { join, resolve } from 'node:path'
@@ -19,18 +19,15 @@ const INSTEAD = {
   'string_decoder/': { id: 'node:string_decoder', external: true },
 }
 
-async function write(input, name, plugins) {
-  const bundle = await rolldown({ input, platform: 'node', plugins, treeshake: { moduleSideEffects: true } })
-  const { output } = await bundle.write({ file: `dist/chunks/${name}.cjs`, format: 'cjs', comments: false })
-  await bundle.close()
-  return output
-}
-
-const outputs = await Promise.all([
-  write(join(FOLDER, 'main.ts'), 'simulated-node', [{ name: 'instead', resolveId: id => INSTEAD[id] }]),
-  write('sucrase', 'sucrase', []),
-])
+const bundle = await rolldown({
+  input: join(FOLDER, 'main.ts'),
+  platform: 'node',
+  plugins: [{ name: 'instead', resolveId: id => INSTEAD[id] }],
+  treeshake: { moduleSideEffects: true },
+})
+const { output } = await bundle.write({ file: 'dist/chunks/simulated-node.cjs', format: 'cjs', comments: false })
+await bundle.close()
 writeFileSync(
-  'dist/chunks/THIRD-PARTY-LICENSES-CJS.txt',
-  licencesOf(outputs.flat(), 'The two CommonJS files beside this one contain parts of these packages.'),
+  'dist/chunks/THIRD-PARTY-LICENSES.txt',
+  licencesOf(output, 'The file simulated-node.cjs contains parts of these packages.'),
 )

@@ -17,7 +17,6 @@ export type {
 } from './check/check.js'
 export type { HistoryFailure, HistoryModel, HistoryOperation, HistoryResult } from './check/history.js'
 export type { Arrived, Happened, Lane, Moment, PolicyEvent, Sent, SpaceTime } from './check/space-time.js'
-export { spaceTimeSchema, writeSpaceTime } from './check/space-time-schema.js'
 export type {
   ComparedAxis,
   ComparedCause,
@@ -55,7 +54,6 @@ export {
   type VerdictEvidence,
 } from './judge.js'
 export { isDecidedByFormula, type JudgeContext, judge, judgedTarget, type Threshold } from './judged-target.js'
-export { withLaterFields } from './later-fields.js'
 export { unavailabilityAllowedBy } from './metrics/allowed.js'
 export {
   countsFailed,
@@ -85,7 +83,6 @@ export {
   TARGET_METRICS,
 } from './metrics/table.js'
 export type { MtbfEstimate } from './mtbf-estimate.js'
-export { parseOutageRecord } from './outage-record.js'
 export type { HealthResult, MemberResult, TrafficResult } from './run/balancing.js'
 export {
   type ClassedCause,
@@ -93,6 +90,7 @@ export {
   failingOverIn,
   isProviderFault,
   kindsOf,
+  singleFaultIn,
   type Trouble,
   troubleOf,
   withFailoversApart,
@@ -100,7 +98,7 @@ export {
 export { type CauseRow, causeRows, LARGE_CAUSE, shownCauseRows } from './run/cause-rows.js'
 export type { CauseKind, KindShare } from './run/cause-shares.js'
 export type { DataLayout, DurabilityResult, ErasureCause, SolvedDurability } from './run/durability.js'
-export { type CausingFault, type EqualCauses, type SolvedCause, singleFaultIn } from './run/equal-causes.js'
+export type { CausingFault, EqualCauses, SolvedCause } from './run/equal-causes.js'
 export { notesOnErrors } from './run/error-notes.js'
 export type {
   FailoverData,
@@ -115,7 +113,6 @@ export type {
 export type { FidelityResult, GroupFidelity } from './run/fidelity.js'
 export type { Forecast } from './run/forecast.js'
 export type { InstantStep } from './run/instant-step.js'
-export { type ParsedResult, parseResult, writeResult } from './run/json.js'
 export { UNPLANNED_FIELDS, unplannedMark } from './run/maintenance.js'
 export type { MonthlyDowntime } from './run/monthly-downtime.js'
 export type { OperationResult } from './run/operations.js'
@@ -158,7 +155,6 @@ export type {
   SampledWorkload,
 } from './run/sampled-traffic.js'
 export { isAboutScenario, scenarioWarnings, withWarnings } from './run/scenario-warnings.js'
-export { runResultSchema } from './run/schema.js'
 export type { ServiceHoursCounted } from './run/service-hours.js'
 export type { SimulatedBy } from './run/simulated-by.js'
 export type { PeriodsBroken, SlaResult } from './run/sla.js'
@@ -181,7 +177,6 @@ export type {
   SolvedTop,
   SolvedUncertainty,
 } from './solve/fault-tree.js'
-export { faultTreeResultSchema, writeFaultTreeResult } from './solve/fault-tree-schema.js'
 export type {
   Change,
   ComponentImportance,
@@ -195,9 +190,8 @@ export type {
   SolvedUnplanned,
   SolveResult,
 } from './solve/solve.js'
-export { solveResultSchema, writeSolveResults } from './solve/solve-schema.js'
 export { areWide } from './solve/wide-bounds.js'
-export { type Baseline, type Part, partOptions, storedSchemas } from './stored.js'
+export type { Baseline, Part } from './stored.js'
 export type * from './system.js'
 export type { Tolerance } from './tolerance.js'
 export type { Culprit, OutageStory } from './trace/story.js'

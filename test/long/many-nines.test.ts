@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest'
-import { parseResult } from '../../src/results/index.js'
+import { parseResult } from '../../src/results/json/index.js'
 import { loadScenario } from '../../src/scenario/index.js'
 import { forecast, runStudy } from '../../src/simulate/study/index.js'
 import { folder, trap } from '../support/comparing.js'

@@ -1,7 +1,8 @@
 import { execFile } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { expect } from 'vitest'
-import { parseResult, type RunResult, writeResult } from '../../src/results/index.js'
+import type { RunResult } from '../../src/results/index.js'
+import { parseResult, writeResult } from '../../src/results/json/index.js'
 import { costly } from '../support/costly.js'
 import { pinnedNames, pinnedPath } from '../support/pinned.js'
 

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { faultTreeResultSchema, parseResult, solveResultSchema, spaceTimeSchema } from '../../src/results/index.js'
+import { faultTreeResultSchema, parseResult, solveResultSchema, spaceTimeSchema } from '../../src/results/json/index.js'
 import { Simulation } from '../../src/simulate/kernel/index.js'
 import { packageExports } from '../repository/package-exports.js'
 import { kept, keptScenarios, linesOf, nines } from './kept.js'

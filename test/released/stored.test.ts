@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { withChecksum } from '../../src/app/cli/stored-file.js'
-import { parseResult, runResultSchema, version, writeResult } from '../../src/results/index.js'
+import { version } from '../../src/results/index.js'
+import { parseResult, runResultSchema, writeResult } from '../../src/results/json/index.js'
 import { folder } from '../support/comparing.js'
 import { filesOf } from './kept.js'
 import { later } from './support/fields.js'

@@ -31,7 +31,6 @@ const EXCEPTIONS: Readonly<Record<string, string>> = {
   'src/check/protocols/worker-pool.ts setImmediate': 'lets an interrupt in between two chunks of runs',
   'src/simulate/study/run/thread-pool.ts setInterval': 'tells worker threads of an interrupt',
   'src/simulate/study/run/trials.ts setImmediate': 'lets an interrupt in between two trials; no result depends on when',
-  'src/app/library/outputs/replace-file.ts process': 'names a partial file, and removes it when the process ends',
   'src/app/testing/assert-targets.ts process': 'prints the warnings about a scenario into the output of a test',
   'src/algorithms/balancers/own/guard.ts Math.random': 'is disabled while the policy of a user runs',
   'src/algorithms/balancers/own/guard.ts Date': 'is disabled while the policy of a user runs',

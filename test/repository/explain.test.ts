@@ -33,10 +33,8 @@ async function problemsOf(example: Example, code: string): Promise<readonly Prob
   const decoded = decodeScenario(new TextEncoder().encode(complete(example)), 'example.yaml')
   if (!decoded.ok) return [decoded.problem]
   const files = new Map(Object.entries(example.files ?? {}))
-  const codePage = example.savedAs === 'Windows-1252' ? { codePage: example.savedAs } : {}
   return loadScenario(decoded.text, 'example.yaml', {
-    readFile: path =>
-      files.has(path) ? { file: path, text: files.get(path)!, ...codePage } : { reason: 'no such file' },
+    readFile: path => (files.has(path) ? { file: path, text: files.get(path)! } : { reason: 'no such file' }),
   }).problems
 }
 

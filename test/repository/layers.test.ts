@@ -61,21 +61,21 @@ const FORBIDDEN: Readonly<Record<string, readonly string[]>> = {
 
 /** 'node:*' stands for all of Node's own modules. Folders without an entry import no package. */
 const PACKAGES: Readonly<Record<string, readonly string[]>> = {
-  'base/diagnostics': ['damerau-levenshtein'],
+  'base/diagnostics': ['@exodus/bytes', 'damerau-levenshtein', 'jsonc-parser', 'string-width', 'wrap-ansi'],
   'base/random': ['seedrandom'],
   'base/modules': ['sucrase', 'node:*'],
   'base/csv': ['papaparse', 'node:module'],
   'algorithms/alerts': ['@prometheus-io/lezer-promql', 'node:module'],
   results: ['zod'],
-  'results/report': ['@dagrejs/dagre', '@noble/hashes', 'd3-scale', 'd3-shape'],
+  'results/report': ['@dagrejs/dagre', '@noble/hashes', 'd3-scale', 'd3-shape', 'wrap-ansi'],
   scenario: ['@noble/hashes', 'yaml'],
   'scenario/import': ['@noble/hashes', 'yaml'],
   'solve/open-psa': ['saxes'],
   'simulate/study': ['tinypool', 'node:*'],
   'check/protocols': ['tinypool', 'node:*'],
-  'app/library': ['node:*'],
+  'app/library': ['write-file-atomic', 'node:*'],
   'app/testing': ['http-parser-js', 'resolve.exports', 'web-streams-polyfill', 'node:*'],
-  'app/cli': ['chalk', 'commander', 'node:*'],
+  'app/cli': ['@exodus/bytes', 'chalk', 'commander', 'picomatch', 'node:*'],
   'app/studio': [
     ...['autocomplete', 'commands', 'lang-yaml', 'language', 'lint', 'state', 'view'].map(
       name => `@codemirror/${name}`,

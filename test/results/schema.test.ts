@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { parseResult, type RunResult, version, writeResult } from '../../src/results/index.js'
+import { type RunResult, version } from '../../src/results/index.js'
+import { parseResult, writeResult } from '../../src/results/json/index.js'
 import { interrupted, nasty, quiet, webShop } from './report/fixtures.js'
 
 /** The same data with the keys of every object in another order. */

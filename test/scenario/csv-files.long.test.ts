@@ -11,14 +11,13 @@ nodes: { web: { mtbf: 30d, mttr: ${repair} } }
 services: { shop: { on: web } }
 ${workload}`
 
-const load = (text: string, csv: string, codePage?: string) =>
-  loadScenario(text, 'x.yaml', { readFile: file => ({ file, text: csv, ...(codePage && { codePage }) }) })
+const load = (text: string, csv: string) => loadScenario(text, 'x.yaml', { readFile: file => ({ file, text: csv }) })
 
 const told = (text: string, csv: string) =>
   load(text, csv).problems.map(problem => `${problem.code} ${messageOf(problem)}`)
 
-const samples = (options: string, csv: string, codePage?: string) => {
-  const { scenario: read, problems } = load(scenario(`{ empirical: { csv: f.csv${options} } }`), csv, codePage)
+const samples = (options: string, csv: string) => {
+  const { scenario: read, problems } = load(scenario(`{ empirical: { csv: f.csv${options} } }`), csv)
   const distribution = read?.nodes[0].failures[0].repair.repair
   return {
     values: distribution?.kind === 'empirical' ? distribution.values : null,
@@ -57,11 +56,10 @@ describe('a CSV file of measured values', () => {
     expect(told(replay('column: t, work: w, format: decimal-comma'), dates)).toEqual([])
   })
 
-  it('is used with a warning where its letters may be others, and in the unit that its column names', () => {
+  it('is read in the unit that its column names', () => {
     const usual = samples(', unit: m', 'minutes\n5\n')
     expect(usual).toMatchObject({ values: [5 * MINUTE], codes: [] })
     // A warning leaves the node, and so the service on it, as they were.
-    expect(samples(', unit: m', 'minutes\n5\n', 'Windows-1252')).toEqual({ ...usual, codes: ['S125'] })
     expect(samples('', 'down_min\n5\n')).toMatchObject({ values: [5 * MINUTE], codes: [] })
     expect(samples('', 'down_min\n0:05:00\n')).toMatchObject({ values: [5 * MINUTE], codes: [] })
     for (const name of ['Dauer', 'a', 's', 'm', 'Störung', 'time, all', 'seconds', 'time_s']) {

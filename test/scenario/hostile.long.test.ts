@@ -18,11 +18,12 @@ function decoded(bytes: Uint8Array): string {
 
 describe('bytes that are no scenario', () => {
   it.each([
-    ['a binary file', [0x7f, 0x45, 0x4c, 0x46, 0, 1, 2], 'S113 `x.yaml` is a binary file, not text'],
+    [
+      'a binary file',
+      [0x7f, 0x45, 0x4c, 0x46, 0, 1, 2],
+      'S113 `x.yaml` is a binary file, or UTF-16 without a byte-order mark',
+    ],
     ['UTF-16', [0xff, 0xfe, 0x61, 0], 'text'],
-    ['Latin-1', [0x6e, 0x61, 0xef, 0x76, 0x65], 'S113 `x.yaml` is not valid UTF-8 text (line 1)'],
-    ['a surrogate in UTF-8', [0xed, 0xa0, 0x80], 'S113 `x.yaml` is not valid UTF-8 text (line 1)'],
-    ['an overlong NUL', [0x61, 0x0a, 0xc0, 0x80], 'S113 `x.yaml` is not valid UTF-8 text (line 2)'],
   ])('%s', (_, bytes, expected) => {
     expect(decoded(Uint8Array.from(bytes))).toBe(expected)
   })

@@ -1,5 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
-import { parseResult, type RunResult } from '../../src/results/index.js'
+import type { RunResult } from '../../src/results/index.js'
+import { parseResult } from '../../src/results/json/index.js'
 import { loadScenario } from '../../src/scenario/index.js'
 
 // The scenarios whose results are kept in test/pinned. Most hold several designs side by side, with targets that pin

@@ -1,4 +1,3 @@
-import type { Writer } from '../library/outputs/index.js'
 import type { Experiments } from './experiments.js'
 import type { CliIo } from './io.js'
 
@@ -25,6 +24,8 @@ export interface Environment extends CliIo {
   readonly module: (url: string) => Promise<{ readonly [name: string]: unknown }>
   /** Loaded when first needed, because the simulator takes longer to load than a calculation takes. */
   readonly experiments: () => Promise<Experiments>
+  /** The file descriptor of the pipe to the process of `supervisor.ts`, if that has started this one. */
+  readonly supervisor?: number
 }
 
 export interface Files {
@@ -42,7 +43,7 @@ export interface Files {
    * Replaces the file once all of the text is written. Throws the error of the operating system, or EINPUT for a file
    * that was read.
    */
-  write(path: string, text: string): Promise<void>
+  write(path: string, text: string | Iterable<string>): Promise<void>
   /** The same for a file that was read and is meant to change. */
   rewrite(path: string, text: string): Promise<void>
   /** Adds to the end of a file, which may have been read, or creates it. Throws the error of the operating system. */
@@ -54,6 +55,6 @@ export interface Files {
   exists(path: string): Promise<boolean>
   /** Names of the files in a folder. Throws the error of the operating system. */
   list(folder: string): Promise<readonly string[]>
-  /** For output that comes in pieces. Throws the error of the operating system. */
-  open(path: string): Promise<Writer>
+  /** For output that may not fit into memory. It replaces the file at once. Throws as `write` does. */
+  open(path: string): Promise<{ write(text: string): void; close(): void }>
 }

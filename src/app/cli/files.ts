@@ -3,11 +3,20 @@
  * new option is safe if it uses `environment.files`. Node loads users' modules itself, so
  * `base/modules/module-files.ts` reads the files that they name beforehand.
  */
-import { appendFileSync, type BigIntStats, createReadStream, fstatSync, type Stats, statSync } from 'node:fs'
+import {
+  appendFileSync,
+  type BigIntStats,
+  closeSync,
+  createReadStream,
+  fstatSync,
+  openSync,
+  type Stats,
+  statSync,
+} from 'node:fs'
 import { access, constants, open, readdir, stat } from 'node:fs/promises'
 import { basename, dirname, resolve } from 'node:path'
 import { readWhole } from '../library/files/index.js'
-import { finish, linkedFrom, openReplacement } from '../library/outputs/index.js'
+import { linkedFrom, replaceFile, writeUnlessUnread } from '../library/outputs/index.js'
 import type { Files } from './environment.js'
 import { temporaryTexts } from './set-aside.js'
 
@@ -61,9 +70,11 @@ export function realFiles(): Files {
       return isFile ? collect(createReadStream(path), limit) : new Uint8Array()
     },
     async write(path, text) {
-      finish(openReplacement(path, await target(path)), text)
+      await target(path)
+      // Pieces can be more than one string holds.
+      replaceFile(path, typeof text === 'string' ? text : Buffer.concat(Array.from(text, piece => Buffer.from(piece))))
     },
-    rewrite: async (path, text) => finish(openReplacement(path, await stat(path)), text),
+    rewrite: async (path, text) => replaceFile(path, text),
     setAside: temporaryTexts(),
     append: (path, text) => appendFileSync(path, text),
     async check(path) {
@@ -81,17 +92,20 @@ export function realFiles(): Files {
       return entries.filter(entry => !entry.isDirectory()).map(({ name }) => name)
     },
     async open(path) {
-      const writer = openReplacement(path, await target(path))
+      await target(path)
+      const file = openSync(path, 'w')
       let held = ''
       return {
         write(text) {
           held += text
           if (held.length < CHUNK) return
-          writer.write(held)
+          writeUnlessUnread(file, held)
           held = ''
         },
-        close: () => finish(writer, held),
-        abandon: writer.abandon,
+        close() {
+          writeUnlessUnread(file, held)
+          closeSync(file)
+        },
       }
     },
   }

@@ -4,11 +4,11 @@
  */
 import { createHash } from 'node:crypto'
 import { accessSync, constants, type Stats, statSync } from 'node:fs'
-import { messageOf, reasonOf } from '../../base/diagnostics/index.js'
+import { hasInvalidBytes, messageOf, reasonOf, SAVE_AS_UTF8 } from '../../base/diagnostics/index.js'
 import type { DiskState, SaveRequest } from '../../results/report/html/index.js'
 import { decodeScenario, mostBytes } from '../../scenario/index.js'
 import { readWhole } from '../library/files/index.js'
-import { finish, openReplacement } from '../library/outputs/index.js'
+import { replaceFile } from '../library/outputs/index.js'
 import { embeddedScenarioOf } from './embed-scenario.js'
 import { identityOf } from './files.js'
 
@@ -88,7 +88,7 @@ export class OpenedFile {
     if (found !== null && (found.mode & 0o222) === 0) return { refused: 'the file is read-only' }
     try {
       if (found !== null) accessSync(this.#path, constants.W_OK)
-      finish(openReplacement(this.#path, found ?? stats), whole)
+      replaceFile(this.#path, whole, (found ?? stats)?.mode)
     } catch (error) {
       const reason = reasonOf(error)
       if (reason === null) throw error
@@ -103,6 +103,9 @@ export class OpenedFile {
     this.#named.clear()
     if (!decoded.ok) return { version, tag: version, scenario: null, problem: `${messageOf(decoded.problem)}.` }
     const { text } = decoded
+    // Saving would lose such bytes, also those of comments.
+    if (hasInvalidBytes(text))
+      return { version, tag: version, scenario: null, problem: `${file} is not valid UTF-8; ${SAVE_AS_UTF8}.` }
     const [lines, windowsLines] = ['\n', '\r\n'].map(end => text.split(end).length - 1)
     this.#form.mark = bytes[0] === 0xef && bytes[1] === 0xbb && bytes[2] === 0xbf ? '\ufeff' : ''
     if (lines > 0) this.#form.lineEnd = 2 * windowsLines > lines ? '\r\n' : '\n'

@@ -1,6 +1,5 @@
 import { escapeControls } from '../../base/diagnostics/index.js'
 import type { TextOptions } from '../../results/report/index.js'
-import type { Writer } from '../library/outputs/index.js'
 import { type ColorChoice, glyphsFor, paintFor } from './appearance.js'
 import type { Environment } from './environment.js'
 import { fileError } from './failure.js'
@@ -57,8 +56,7 @@ export async function emit(environment: Environment, text: OutputText, output: s
     return
   }
   try {
-    if (typeof text === 'string') await environment.files.write(output, text)
-    else writeAll(await environment.files.open(output), text)
+    await environment.files.write(output, text)
   } catch (error) {
     throw fileError(environment, 'write', output, error)
   }
@@ -74,16 +72,6 @@ export function announce(
   const { stderr, env } = environment
   const look = { paint: paintFor(color, stderr, env), glyphs: glyphsFor(env) }
   stderr.write(`${verdicts(look)}wrote ${escapeControls(output)}\n`)
-}
-
-function writeAll(writer: Writer, pieces: Iterable<string>): void {
-  try {
-    for (const piece of pieces) writer.write(piece)
-  } catch (error) {
-    writer.abandon()
-    throw error
-  }
-  writer.close()
 }
 
 export function toFile(output: string | null): output is string {

@@ -93,7 +93,7 @@ export async function renderPage(
  */
 export async function inOrder(result: PageResult): Promise<PageResult> {
   const { runResultSchema, solveResultSchema, faultTreeResultSchema, withLaterFields } = await import(
-    '../../results/index.js'
+    '../../results/json/index.js'
   )
   if (result.format === 'nines.run/1') return withLaterFields(runResultSchema, result)
   if (result.format === 'nines.solve/1') return withLaterFields(solveResultSchema, result)

@@ -3,7 +3,8 @@
  * commands turn a list into the JSON of `calc history` first, so both kinds of file give the same answer.
  */
 import { say } from '../../base/diagnostics/index.js'
-import { type OutageRecord, parseOutageRecord } from '../../results/index.js'
+import type { OutageRecord } from '../../results/index.js'
+import { parseOutageRecord } from '../../results/json/index.js'
 import { answerForList } from './calc/history.js'
 import { historyIn, type IncidentCommand } from './calc/incident-file.js'
 import { usageError } from './failure.js'

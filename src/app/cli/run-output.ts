@@ -23,7 +23,7 @@ export async function renderResults(
   switch (options.format) {
     case 'json': {
       // Loaded here because the schemas of results take long to load and text does not need them.
-      const { writeResult } = await import('../../results/index.js')
+      const { writeResult } = await import('../../results/json/index.js')
       return writeResult(results.length + refused.length === 1 ? results[0] : results)
     }
     case 'html':

@@ -1,4 +1,5 @@
-import { type Part, partOptions } from '../../results/index.js'
+import type { Part } from '../../results/index.js'
+import { partOptions } from '../../results/json/index.js'
 import { type Scenario, scenarioDigest } from '../../scenario/index.js'
 import { storedTables } from '../../scenario/variants/index.js'
 import { BatchRunner, type TrialStore } from '../../simulate/study/index.js'

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import { commentInJson, decodeText } from '../../base/diagnostics/index.js'
+import { commentInJson, decodeText, whyNotText } from '../../base/diagnostics/index.js'
 import { byText } from '../../base/numerics/index.js'
 import type { Baseline, Part } from '../../results/index.js'
 import type { Environment } from './environment.js'
@@ -46,17 +46,18 @@ export async function readStored<F extends keyof Stored>(
     throw fileError(environment, 'read', file, error, help)
   })
   if (bytes.length > MOST_STORED) throw refuse(`it is larger than ${MOST_STORED / 1e6} MB`)
-  const decoded = decodeText(bytes)
-  if (!decoded.ok) throw refuse(`it ${decoded.why}`)
-  const found = objectIn(decoded.text)
-  if (found === null) throw refuse(bytes.length === 0 ? 'it is empty' : whyNotJson(decoded.text))
+  const text = decodeText(bytes)
+  const wrong = whyNotText(text)
+  if (wrong !== null) throw refuse(`it ${wrong.why}`)
+  const found = objectIn(text)
+  if (found === null) throw refuse(bytes.length === 0 ? 'it is empty' : whyNotJson(text))
   const { checksum, ...document } = found
   if (document.format !== format) {
     throw refuse(
       typeof document.format === 'string' ? `its format is ${document.format}, not ${format}` : 'it has no format',
     )
   }
-  const parsed = (await import('../../results/index.js')).storedSchemas[format].safeParse(document)
+  const parsed = (await import('../../results/json/index.js')).storedSchemas[format].safeParse(document)
   if (!parsed.success) throw refuse(`the field ${parsed.error.issues[0].path.join('.')} is wrong`)
   if (checksum !== sealOf(document)) throw refuse('it was changed after it was written')
   return parsed.data as Stored[F]

@@ -1,4 +1,5 @@
-import { type RunResult, type SolveResult, writeResult, writeSolveResults } from '../../results/index.js'
+import type { RunResult, SolveResult } from '../../results/index.js'
+import { writeResult, writeSolveResults } from '../../results/json/index.js'
 import { renderSolutions, renderStudies } from '../../results/report/index.js'
 import { checkOptions, oneOf } from './check-options.js'
 

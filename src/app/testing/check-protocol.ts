@@ -28,7 +28,7 @@ import { renderCheckText } from '../../results/report/check/index.js'
 import { mostBytes } from '../../scenario/index.js'
 import { readWhole, scenarioIn } from '../library/files/index.js'
 import { checkOptions, flag, type OptionRule, oneOf, text, wholeFrom } from '../library/options/index.js'
-import { finish as finishFile, mayReplace, openReplacement } from '../library/outputs/index.js'
+import { mayReplace, replaceFile } from '../library/outputs/index.js'
 
 /** What a module for `--protocol` exports. */
 export interface ProtocolModule<C, S, M> {
@@ -159,10 +159,7 @@ export function checkProtocol<C, S, M>(
     if (result.verdict === 'pass') return result
     if (result.counterexample === null) throw new CheckFailure(result)
     const story = options.story ?? join(mkdtempSync(join(tmpdir(), 'nines-')), `${own.name}.story.yaml`)
-    finishFile(
-      openReplacement(story, statSync(story, { throwIfNoEntry: false }) ?? null),
-      result.counterexample.scenario,
-    )
+    replaceFile(story, result.counterexample.scenario)
     throw new CheckFailure({ ...result, ...storyCommands(result, story, { scenario: of.scenario }, [own.file]) })
   } catch (error) {
     if (!(error instanceof CheckError)) throw error

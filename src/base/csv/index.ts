@@ -16,6 +16,7 @@ export {
   linesWithout,
   readAnyTable,
   readTable,
+  refuseInvalidBytes,
 } from './table.js'
 export { refuseTotal } from './total-row.js'
 export { writeColumns } from './write-columns.js'

@@ -1,4 +1,4 @@
-import { listing, type Phrase, say, suggest, words } from '../diagnostics/index.js'
+import { hasInvalidBytes, listing, type Phrase, SAVE_AS_UTF8, say, suggest, words } from '../diagnostics/index.js'
 import type { Cell } from './column.js'
 import { readDuration } from './durations.js'
 import { readMoment } from './moments.js'
@@ -180,6 +180,18 @@ export function findColumn({ header, file }: CsvTable, name: string | null): num
   return found[0] ?? missing(header, file, name)
 }
 
+/** Why some columns cannot be used; null if all bytes of their names and cells were valid. */
+export function refuseInvalidBytes(
+  { file, header, rows, lines }: CsvTable,
+  columns: readonly number[],
+): CsvRefusal | null {
+  const isBroken = (row: readonly string[]): boolean => columns.some(column => hasInvalidBytes(row[column] ?? ''))
+  const row = rows.findIndex(isBroken)
+  const place = isBroken(header) ? 'the header' : row < 0 ? null : `row ${lines[row]}`
+  if (place === null) return null
+  return refuse(say`${words(place)} of ${file} has a byte that is not valid UTF-8`, words(SAVE_AS_UTF8))
+}
+
 /** The cells of a column without blank ones. */
 export function cellsOf(table: CsvTable, column: number): Cell[] {
   return everyCell(table, column).filter(({ text }) => text !== '')
@@ -261,5 +273,6 @@ function missing(header: readonly string[], file: string, name: string): CsvRefu
   const names = header.map(one => one.trim()).filter(one => one !== '')
   const meant = suggest(name, names)
   const help = meant === null ? say`the header names ${listing(names, 'and')}` : say`did you mean ${meant}?`
-  return { ...refuse(say`${file} has no column ${name}`, help), column: name }
+  const ofBytes = names.some(hasInvalidBytes) ? [words(SAVE_AS_UTF8)] : []
+  return { ...refuse(say`${file} has no column ${name}`, ...ofBytes, help), column: name }
 }

@@ -101,7 +101,7 @@ export const syntaxPages: readonly CodePage[] = [
   page(
     'S113',
     'not a text file',
-    'Scenario files are UTF-8 or UTF-16 text. Save files in an old code page again as UTF-8.',
+    'Files are UTF-8, or UTF-16 with a byte-order mark. A byte that is not valid there may stand only in a comment. Save a file in an old code page as UTF-8.',
     { text: `${minimal}\0`, whole: true, inWords: '(a file with a byte 0 in it, such as a picture or an archive)' },
     whole(minimal),
   ),
@@ -192,22 +192,6 @@ export const syntaxPages: readonly CodePage[] = [
     {
       text: "nodes: { web: { mtbf: 60d, mttr: { empirical: { csv: ./repairs.csv, format: 'h:mm' } } } }",
       files: { './repairs.csv': 'repair\n0:42\n1:15\n' },
-    },
-  ),
-  warningPage(
-    'S125',
-    'remark',
-    'a CSV file in an old code page',
-    'The file is not UTF-8 and does not name its encoding. It is read as Windows-1252, which Excel writes in western Europe. Numbers are the same in every code page, but names of columns, keys and classes may differ.',
-    {
-      text: 'nodes: { web: { mtbf: 60d, mttr: { empirical: { csv: ./repairs.csv, column: Störung } } } }',
-      files: { './repairs.csv': 'Störung\n50\n70\n' },
-      savedAs: 'Windows-1252',
-    },
-    {
-      text: 'nodes: { web: { mtbf: 60d, mttr: { empirical: { csv: ./repairs.csv, column: Störung } } } }',
-      files: { './repairs.csv': 'Störung\n50\n70\n' },
-      savedAs: 'UTF-8',
     },
   ),
   warningPage(

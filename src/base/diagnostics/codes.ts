@@ -130,14 +130,13 @@ export function renderPage({ severity, outcome, code, title, text, wrong, right 
   return parts.join('\n')
 }
 
-function renderExample({ text, inWords, files = {}, savedAs }: Example): string {
+function renderExample({ text, inWords, files = {} }: Example): string {
   const indented = (shown: string) =>
     shown
       .trimEnd()
       .split('\n')
       .map(line => `    ${escapeControls(line)}`)
       .join('\n')
-  const encoding = savedAs === undefined ? '' : `, saved as ${savedAs}`
-  const others = Object.entries(files).map(([path, shown]) => `\n    # ${path}${encoding}\n${indented(shown)}\n`)
+  const others = Object.entries(files).map(([path, shown]) => `\n    # ${path}\n${indented(shown)}\n`)
   return [`${indented(inWords ?? text)}\n`, ...others].join('')
 }

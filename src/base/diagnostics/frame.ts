@@ -1,4 +1,4 @@
-import { characterWidth, displayed, displayWidth } from './display-width.js'
+import { displayed, displayWidth } from './display-width.js'
 import { lineAt, lineText, type SourceText, type Span } from './source.js'
 
 /** A place to underline in a code frame. */
@@ -93,7 +93,7 @@ function layOut(line: string): Cell[] {
   let offset = 0
   for (const character of line.slice(0, longestLine)) {
     const text = displayed(character, column)
-    const width = text === character ? characterWidth(character.codePointAt(0)!) : displayWidth(text)
+    const width = displayWidth(text)
     cells.push({ text, offset, column, width })
     column += width
     offset += character.length

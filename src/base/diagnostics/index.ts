@@ -1,7 +1,7 @@
 /** Problems in input files: their codes and places, and how they are printed. */
 export { explain, pages, renderPage } from './codes.js'
 export { helpOnQuotes, operand, shellCommand } from './command.js'
-export { decodeText, describeEncodingDoubt } from './decode-text.js'
+export { decodeText } from './decode-text.js'
 export { displayWidth } from './display-width.js'
 export { escapeControls } from './escape.js'
 export { adviceFor, findTopics, stemsOf, topicHint, withoutLinks } from './find-topics.js'
@@ -38,3 +38,4 @@ export { distance, suggest } from './suggest.js'
 export { reasonOf } from './system-error.js'
 export { terms } from './terms.js'
 export { topics } from './topics.js'
+export { hasInvalidBytes, SAVE_AS_UTF8, whyNotText } from './unreadable-text.js'

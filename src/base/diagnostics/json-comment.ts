@@ -1,3 +1,5 @@
+import { createScanner } from 'jsonc-parser'
+
 /** A comment in a text that is otherwise JSON, and what to say about it. */
 export interface JsonComment {
   /** The offset of its two first characters. */
@@ -6,33 +8,30 @@ export interface JsonComment {
   readonly why: string
 }
 
-const LITERAL = /-?\d[\d.eE+-]*|true|false|null/y
-const COMMENTS_BEFORE = /(?:\s|\/\/.*[\r\n]|\/\*(?:[^*]|\*(?!\/))*\*\/)*/y
-/** Only so much of a file is searched for its first bracket. */
-const HEAD = 65_536
+/** Kinds of tokens. The package declares them as a `const enum`, which only the TypeScript compiler can read. */
+const OPENING = [1, 3]
+const COMMENT = [12, 13]
+const SPACE = [14, 15]
+const UNKNOWN_OR_END = [16, 17]
 
 /**
- * The first `//` or `/*` outside strings, in a text that is JSON up to there; otherwise null. Parsers of JSON report
- * only an unexpected character, and YAML would read the comment as a part of a key or value.
+ * The first comment in a text that is JSON up to there; otherwise null. Parsers of JSON report only an unexpected
+ * character, and YAML would read the comment as a part of a key or value.
  */
 export function commentInJson(text: string): JsonComment | null {
-  COMMENTS_BEFORE.lastIndex = 0
-  COMMENTS_BEFORE.test(text.slice(0, HEAD))
-  if (!/[[{]/.test(text[COMMENTS_BEFORE.lastIndex] ?? '')) return null
-  let line = 1
-  for (let at = 0; at < text.length; at++) {
-    const c = text[at]
-    if (c === '\n') {
-      line++
-    } else if (c === '"') {
-      for (at++; at < text.length && text[at] !== '"'; ) at += text[at] === '\\' ? 2 : 1
-    } else if (text.startsWith('//', at) || text.startsWith('/*', at)) {
-      return { at, line, why: `\`${text.slice(at, at + 2)}\` begins a comment, which JSON does not allow` }
-    } else if (!'{}[]:, \t\r\ufeff'.includes(c)) {
-      LITERAL.lastIndex = at
-      if (!LITERAL.test(text)) return null
-      at = LITERAL.lastIndex - 1
+  const scanner = createScanner(text.replace(/^\ufeff/, ' '))
+  let first: JsonComment | null = null
+  let isJson = false
+  for (let kind: number = scanner.scan(); !UNKNOWN_OR_END.includes(kind); kind = scanner.scan()) {
+    const at = scanner.getTokenOffset()
+    if (COMMENT.includes(kind)) {
+      const why = `\`${text.slice(at, at + 2)}\` begins a comment, which JSON does not allow`
+      first ??= { at, line: scanner.getTokenStartLine() + 1, why }
+    } else if (!isJson && !SPACE.includes(kind)) {
+      if (!OPENING.includes(kind)) return null
+      isJson = true
     }
+    if (isJson && first !== null) return first
   }
   return null
 }

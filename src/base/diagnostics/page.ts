@@ -5,8 +5,6 @@ export interface Example {
   readonly text: string
   /** Further files, by path. */
   readonly files?: { readonly [path: string]: string }
-  /** The encoding of those files, if the example is about encodings. */
-  readonly savedAs?: 'UTF-8' | 'Windows-1252'
   /** True if the text is a whole file. Otherwise the keys that every scenario needs are left out. */
   readonly whole?: boolean
   /** Printed instead of the text, for files that cannot be printed. */

@@ -1,4 +1,4 @@
-import { displayWidth } from './display-width.js'
+import wrapAnsi from 'wrap-ansi'
 import { mergeEqualWarnings } from './equal-warnings.js'
 import { escapeControls } from './escape.js'
 import { codeFrame, type Mark, type PaintRole } from './frame.js'
@@ -90,17 +90,10 @@ function placeOf(span: Span): string {
   return `${escapeControls(span.file)}:${span.line}:${span.column}`
 }
 
-/** Breaks text at spaces. Words longer than a line stay whole. */
+/** Breaks text at spaces, and indents the lines after the first. Words longer than a line stay whole. */
 export function wrap(text: string, width: number, indent: number): string[] {
-  const lines: string[] = []
-  let line = ''
-  for (const word of text.split(' ')) {
-    if (line.trim() !== '' && displayWidth(line) + 1 + displayWidth(word) > width) {
-      lines.push(line)
-      line = ' '.repeat(indent) + word
-    } else {
-      line = line === '' ? word : line + ' ' + word
-    }
-  }
-  return [...lines, line]
+  const lead = /^ */.exec(text)![0]
+  const [first, ...rest] = wrapAnsi(text, width - lead.length).split('\n')
+  const further = rest.length === 0 ? [] : wrapAnsi(rest.join(' '), width - indent).split('\n')
+  return [lead + first, ...further.map(line => ' '.repeat(indent) + line)]
 }

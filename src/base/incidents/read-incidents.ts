@@ -1,5 +1,5 @@
 import type { CsvTable } from '../csv/index.js'
-import { helpOnQuotes, listing, say, words } from '../diagnostics/index.js'
+import { hasInvalidBytes, helpOnQuotes, listing, SAVE_AS_UTF8, say, words } from '../diagnostics/index.js'
 import { requireCertainColumns } from './certain-columns.js'
 import { type Columns, columnsOf, ranked } from './columns.js'
 import { emptyList, NO_LABELS } from './empty-list.js'
@@ -12,7 +12,7 @@ import { withoutStatus } from './log-or-list.js'
 import { checkIncidentLengths } from './long-repairs.js'
 import { noteFilteredPlanned, plannedLinesOf } from './planned.js'
 import { readSamples } from './prometheus.js'
-import { addNote, attempt, columnNamed, type Reading, refuse, type Source } from './reading.js'
+import { addNote, attempt, columnNamed, type Reading, refuse, requireValidBytes, type Source } from './reading.js'
 import type { Refusal } from './remedy.js'
 import { sourceOf } from './source.js'
 import { readStateLog } from './state-log.js'
@@ -42,7 +42,10 @@ export function readIncidentFiles(files: readonly IncidentFile[], options: Incid
   })
   if ('code' in source) return source
   const list = readSource(source, options)
-  return 'code' in list && files.length > 1 ? { ...list, help: [...list.help, words(source.notes[0])] } : list
+  if (!('code' in list)) return list
+  const mayBeGarbled = list.code !== 'S136' && files.some(({ text }) => hasInvalidBytes(text))
+  const ofBytes = mayBeGarbled ? [`some bytes are not valid UTF-8, so ${SAVE_AS_UTF8}`] : []
+  return { ...list, help: [...list.help, ...[...ofBytes, ...(files.length > 1 ? [source.notes[0]] : [])].map(words)] }
 }
 
 function readSource(source: Source, options: IncidentOptions): IncidentList | Refusal {
@@ -65,6 +68,14 @@ export const readingOf = (text: string, file: string, options: IncidentOptions):
 
 function readingOfSource(source: Source, options: IncidentOptions): Reading {
   const { notes } = source
+  // Each name is searched for a role, and a broken one would hide it.
+  const name = source.table.header.find(hasInvalidBytes)
+  if (name !== undefined)
+    refuse(
+      'S136',
+      say`the column ${name} of ${source.table.file} has a byte that is not valid UTF-8`,
+      words(SAVE_AS_UTF8),
+    )
   const unmarked: Reading = { source, table: source.table, options, notes, used: new Set(), plannedLines: new Set() }
   const whole: Reading = { ...unmarked, plannedLines: plannedLinesOf(unmarked) }
   const selected = selectRows(whole)
@@ -93,7 +104,12 @@ export function listOf(reading: Reading, columns: Columns): IncidentList {
     reading,
     rows.uses.flatMap(use => use.columns),
   )
-  return { ...rows, unfiltered, partColumn, unused, format: source.format, labels: labelsOf(reading, columns), notes }
+  const labels = labelsOf(reading, columns)
+  requireValidBytes(
+    reading.table,
+    [partColumn, ...Object.values(labels)].filter(column => typeof column === 'number'),
+  )
+  return { ...rows, unfiltered, partColumn, unused, format: source.format, labels, notes }
 }
 
 /** The list of a range query of Prometheus. */

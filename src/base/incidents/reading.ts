@@ -1,4 +1,4 @@
-import { type CsvRefusal, type CsvTable, findColumn } from '../csv/index.js'
+import { type CsvRefusal, type CsvTable, findColumn, refuseInvalidBytes } from '../csv/index.js'
 import { type Phrase, plain, problem, say, shellCommand, words } from '../diagnostics/index.js'
 import type { IncidentList, IncidentOptions } from './incident-list.js'
 import type { Refusal, Remedy } from './remedy.js'
@@ -57,6 +57,11 @@ export function attempt<T>(read: () => T): T | Refusal {
 
 export function accepted<T extends object | number>(code: string, result: T | CsvRefusal): T {
   return typeof result === 'object' && 'refused' in result ? refuse(code, result.refused, ...result.help) : result
+}
+
+export function requireValidBytes(table: CsvTable, columns: readonly number[]): void {
+  const invalid = refuseInvalidBytes(table, columns)
+  if (invalid !== null) refuse('S136', invalid.refused, ...invalid.help)
 }
 
 export const columnNamed = (table: CsvTable, name: string): number => accepted('S137', findColumn(table, name))

@@ -1,13 +1,18 @@
 import { listing, plain, say, words } from '../diagnostics/index.js'
-import { cellAt, type Reading } from './reading.js'
+import { cellAt, type Reading, requireValidBytes } from './reading.js'
 
-/** The names of the columns that have values and no effect. The tables of other formats are made from what is read. */
+/**
+ * The names of the columns that have values and no effect. The tables of other formats are made from what is read.
+ * The file is refused if another column has a byte that is not valid.
+ */
 export function unusedColumns({ table, source, used }: Reading, named: readonly string[]): string[] {
-  if (source.format !== 'CSV' && source.format !== 'JSON') return []
+  const hasOwnColumns = source.format === 'CSV' || source.format === 'JSON'
+  const isUsed = (name: string): boolean => used.has(name) || named.includes(name)
+  const read = source.table.header.flatMap((name, i) => (isUsed(name) || !hasOwnColumns ? [i] : []))
+  requireValidBytes(source.table, read)
+  if (!hasOwnColumns) return []
   const hasValues = (column: number): boolean => table.rows.some((_, row) => cellAt(table, row, column) !== '')
-  const names = table.header.flatMap((name, i) =>
-    used.has(name) || named.includes(name) || !hasValues(i) ? [] : [name || `${i + 1}`],
-  )
+  const names = table.header.flatMap((name, i) => (isUsed(name) || !hasValues(i) ? [] : [name || `${i + 1}`]))
   return [...new Set(names)]
 }
 

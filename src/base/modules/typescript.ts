@@ -2,7 +2,6 @@ import { statSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { join } from 'node:path'
 import type * as Sucrase from 'sucrase'
-import { packageRoot } from './package-root.js'
 
 export const isTypeScript = (path: string): boolean => /\.[cm]?ts$/.test(path)
 
@@ -25,7 +24,7 @@ let sucrase: typeof Sucrase | undefined
 
 /** The source without types, or with `require` for its imports, or both. Every statement keeps its line. */
 export function transformed(source: string, file: string, transforms: readonly ('typescript' | 'imports')[]): string {
-  sucrase ??= createRequire(import.meta.url)(join(packageRoot(), 'dist/chunks/sucrase.cjs')) as typeof Sucrase
+  sucrase ??= createRequire(import.meta.url)('sucrase') as typeof Sucrase
   try {
     return sucrase.transform(source, { transforms: [...transforms], disableESTransforms: true }).code
   } catch (error) {

@@ -1,7 +1,7 @@
 /** Causes by what a team can change: failovers apart from the faults that start them, and sums by kind. */
 import { failingOverIn, isProviderFault } from '../stored-text/index.js'
 import type { CauseKind, KindShare } from './cause-shares.js'
-import type { EqualCauses } from './equal-causes.js'
+import type { CausingFault, EqualCauses } from './equal-causes.js'
 import type { CauseShare, ServiceResult } from './result.js'
 
 type Causes = Pick<ServiceResult, 'causes' | 'equalCauses'>
@@ -89,3 +89,7 @@ export function kindsOf(service: Causes): KindShare[] {
     .sort(([, a], [, b]) => b - a)
     .map(([kind, downtime]) => ({ kind, share: downtime / whole }))
 }
+
+/** The fault of an entry, unless it stands for the failovers after all kinds of faults. */
+export const singleFaultIn = (entry: EqualCauses | undefined): CausingFault | undefined =>
+  entry?.fault?.effect === 'failover' ? undefined : entry?.fault

@@ -15,10 +15,6 @@ export interface EqualCauses {
   readonly operation?: { readonly kind: 'rollout' | 'restart' | 'drain-nodes'; readonly of?: string }
 }
 
-/** The fault of an entry, unless it stands for the failovers after all kinds of faults. */
-export const singleFaultIn = (entry: EqualCauses | undefined): CausingFault | undefined =>
-  entry?.fault?.effect === 'failover' ? undefined : entry?.fault
-
 /** What fails, and how. */
 export interface CausingFault {
   /** As the scenario language names it: `crash`, `power`, `partition`. Among the causes of requests also `failover`. */

@@ -9,6 +9,7 @@ import {
   linesWithout,
   readDurations,
   readTable,
+  refuseInvalidBytes,
   refuseTotal,
 } from '../../base/csv/index.js'
 import { type Phrase, say, words } from '../../base/diagnostics/index.js'
@@ -39,10 +40,6 @@ export function fetchTable(csv: string, columns: AskedColumns, tree: Tree, readi
     report(reading, 'S121', place, say`cannot read ${csv}: ${words(file.reason)}${inWhere(reading)}`)
     return null
   }
-  if (file.codePage !== undefined) {
-    const help = [words('if letters are wrong, save the file again as UTF-8')]
-    report(reading, 'S125', place, say`${csv} is not UTF-8 and is read as ${file.codePage}`, { help }, 'warning')
-  }
   const asked = Object.values(columns).filter(name => name !== null)
   const table = readTable(file.text, csv, asked)
   if (!('refused' in table)) return table
@@ -59,7 +56,9 @@ export function columnOf(
   reading: Reading,
 ): number | null {
   const found = findColumn(table, name)
-  return typeof found === 'number' ? found : refused(found, key, tree, reading)
+  if (typeof found !== 'number') return refused(found, key, tree, reading)
+  const invalid = refuseInvalidBytes(table, [found])
+  return invalid === null ? found : refused(invalid, 'csv', tree, reading)
 }
 
 /** Reports why a file cannot be used, at the key that must be changed. */

@@ -14,8 +14,6 @@ export type ReadFile = (
   | {
       readonly file: string
       readonly text: string
-      /** The assumed code page of a file that is neither UTF-8 nor UTF-16. */
-      readonly codePage?: string
     }
   | { readonly reason: string }
 

@@ -1,4 +1,4 @@
-import { decodeText, type Problem, problem, say, words } from '../../base/diagnostics/index.js'
+import { decodeText, type Problem, problem, say, whyNotText, words } from '../../base/diagnostics/index.js'
 
 /**
  * Maximum size of a scenario file in bytes. It allows about thirty thousand lines; put measured values into a CSV file.
@@ -8,7 +8,7 @@ export const mostBytes = 1024 * 1024
 /** The text of a file, or the problem with its bytes. */
 export type Decoded = { readonly ok: true; readonly text: string } | { readonly ok: false; readonly problem: Problem }
 
-/** Decodes the bytes of a scenario file. Files that are too large, binary or in an old code page are refused. */
+/** Decodes the bytes of a scenario file. Files that are too large or binary are refused. */
 export function decodeScenario(bytes: Uint8Array, file: string): Decoded {
   if (bytes.length > mostBytes) {
     return refuse(
@@ -18,11 +18,10 @@ export function decodeScenario(bytes: Uint8Array, file: string): Decoded {
       'measured values belong in a CSV file',
     )
   }
-  const decoded = decodeText(bytes)
-  if (!decoded.ok) return refuse('S113', file, decoded.why, decoded.help)
-  if (decoded.text.includes('\0')) return refuse('S113', file, 'is a binary file, not text')
-  if (decoded.codePage === null) return { ok: true, text: decoded.text }
-  return refuse('S113', file, `is not valid UTF-8 text (line ${decoded.line})`, 'save it again as UTF-8')
+  const text = decodeText(bytes)
+  const wrong = whyNotText(text)
+  if (wrong !== null) return refuse('S113', file, wrong.why, wrong.help)
+  return text.includes('\0') ? refuse('S113', file, 'is a binary file, not text') : { ok: true, text }
 }
 
 function refuse(code: string, file: string, why: string, help = ''): Decoded {

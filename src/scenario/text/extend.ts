@@ -53,11 +53,6 @@ function fetch(name: ScalarTree, chain: readonly string[], extending: Extending)
     report(extending, 'S121', name.place, say`cannot read ${name.text}: ${words(found.reason)}`)
     return null
   }
-  if (found.codePage !== undefined) {
-    const help = [words('save it again as UTF-8')]
-    report(extending, 'S121', name.place, say`${name.text} is not valid UTF-8 text`, { help })
-    return null
-  }
   if (chain.includes(found.file) || chain.length >= mostFiles) {
     const links = [...chain.slice(chain.indexOf(found.file)), found.file]
     const circle = links.slice(1).reduce((text, link) => say`${text} extends ${link}`, say`${links[0]}`)

@@ -14,10 +14,12 @@ import {
 } from 'yaml'
 import {
   commentInJson,
+  hasInvalidBytes,
   lineAt,
   lineText,
   type Problem,
   problem,
+  SAVE_AS_UTF8,
   type SourceText,
   say,
   spanIn,
@@ -212,6 +214,8 @@ function toTree(node: Node, parsing: Parsing): Measured | null {
 }
 
 function collect(node: Node, place: Place, parsing: Parsing): Measured | null {
+  if (isScalar(node) && hasInvalidBytes(place.source.text.slice(place.start, place.end)))
+    return refuse(parsing, 'S113', place.start, place.end, 'this has a byte that is not valid UTF-8', SAVE_AS_UTF8)
   if (isScalar(node)) return { tree: scalarTree(node, place), size: 1, height: 0, parts: [] }
   if (isSeq<Node>(node)) return listTree(node.items, place, parsing)
   if (isMap<Node, Node | null>(node)) return mapTree(node.items, place, parsing)

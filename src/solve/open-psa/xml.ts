@@ -1,5 +1,5 @@
 import type { SaxesParser } from 'saxes'
-import { type Problem, type SourceText, words } from '../../base/diagnostics/index.js'
+import { hasInvalidBytes, type Problem, SAVE_AS_UTF8, type SourceText, words } from '../../base/diagnostics/index.js'
 import { Findings, type XmlPlace } from './findings.js'
 
 /** An element with the places of its parts. Text is kept only if it is directly in the element. */
@@ -108,6 +108,8 @@ class Reader {
     const { source } = this
     const end = this.parser.position - 1
     const start = source.text.lastIndexOf(source.text[end], end - 1) + 1
+    if (hasInvalidBytes(value))
+      this.reportOnce('F601', start, end, words('this has a byte that is not valid UTF-8'), [SAVE_AS_UTF8])
     this.attributes.push({ name, value, place: { source, start, end } })
   }
 

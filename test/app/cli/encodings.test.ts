@@ -29,14 +29,51 @@ const tree = (encoding: string) => `<?xml version="1.0" encoding="${encoding}"?>
 <define-basic-event name="b"><float value="0.5"/></define-basic-event></define-fault-tree></opsa-mef>`
 
 describe('files as Windows saves them', () => {
-  it('are scenarios in UTF-16 and CSV files in UTF-16 or Windows-1252', async () => {
+  it('are scenarios and CSV files in UTF-16', async () => {
     const csv = 'Störung;Ort\r\n0,5;Köln\r\n1,5;Ulm\r\n'
     const wide = await onBytes('solve a.yaml -q', { 'a.yaml': utf16(scenario('Störung')), 'dauer.csv': utf16(csv) })
     expect(wide).toMatchObject({ code: 0, err: '' })
     expect(wide.out).toContain('Läden')
-    const narrow = await onBytes('solve a.yaml -q', { 'a.yaml': utf16(scenario('Störung')), 'dauer.csv': latin1(csv) })
-    expect(narrow).toMatchObject({ code: 0, out: wide.out })
-    expect(narrow.err).toMatch(/^warning\[S125\]: `dauer.csv` is not UTF-8 and is read as `Windows-1252`/)
+  })
+
+  it.each([
+    ['Störung;Ort\n0,5;Ulm\n1,5;Ulm\n', 'Störung', 2],
+    ['Dauer;Größe\n0,5;groß\n1,5;klein\n', 'Dauer', 0],
+    ['Dauer;Ort\n0,5;Ulm\n1,5\u00a0h;Ulm\n', 'Dauer', 2],
+  ])('are CSV files in an old code page, if what is used is ASCII: %j', async (csv, column, code) => {
+    const found = await onBytes('solve a.yaml -q', { 'a.yaml': utf16(scenario(column)), 'dauer.csv': latin1(csv) })
+    expect([found.code, found.err.includes('save the file as UTF-8')]).toEqual([code, code === 2])
+  })
+
+  it.each([
+    ['a note that is not used', 'start,end,owner', 'Müller', 0],
+    ['a cause', 'start,end,cause', 'Störung', 2],
+    ['the name of a column', 'start,end,Priorität', '1', 2],
+  ])('are incidents in an old code page, with such a byte in %s', async (_, header, cell, code) => {
+    const rows = ['01', '05', '09'].map(month => `2025-${month}-03 10:00,2025-${month}-03 11:00,${cell}\n`)
+    const found = await onBytes('calc history a.csv', { 'a.csv': latin1(`${header}\n${rows.join('')}`) })
+    expect([found.code, found.err.includes('save the file as UTF-8')], found.err).toEqual([code, code === 2])
+  })
+
+  it('are histories, whose values must not look equal for a byte that is not valid', async () => {
+    const events = [
+      ['invoke', 'write', 'ä'],
+      ['ok', 'write', 'ä'],
+      ['invoke', 'read', null],
+      ['ok', 'read', 'ö'],
+    ]
+    const text = events.map(([type, f, value]) => JSON.stringify({ process: 0, type, f, value })).join('\n')
+    expect((await onBytes('check h.jsonl', { 'h.jsonl': utf16(text) })).code).toBe(1)
+    expect(await onBytes('check h.jsonl', { 'h.jsonl': latin1(text) })).toMatchObject({
+      code: 2,
+      err: expect.stringContaining('save the file as UTF-8'),
+    })
+  })
+
+  it('are scenarios with an old code page in a comment', async () => {
+    const text = 'version: 1\nname: a # für alle\nhorizon: 1y\nnodes: { a: {} }\nservices: { s: { on: a } }\n'
+    expect((await onBytes('validate a.yaml', { 'a.yaml': latin1(text) })).code).toBe(0)
+    expect((await onBytes('validate a.yaml', { 'a.yaml': Buffer.from(text, 'utf16le') })).err).toContain('byte-order')
   })
 
   it('are told apart from what is no text', async () => {
@@ -45,7 +82,7 @@ describe('files as Windows saves them', () => {
     expect(code).toBe(2)
     expect(err.replace(/\s+/g, ' ')).toContain('cannot read `dauer.csv`: it is a zip archive, as Excel workbooks are')
     const old = await onBytes('validate a.yaml', { 'a.yaml': latin1(scenario('x')) })
-    expect(old).toMatchObject({ code: 2, err: expect.stringContaining('`a.yaml` is not valid UTF-8 text (line 2)') })
+    expect(old).toMatchObject({ code: 2, err: expect.stringContaining('not valid UTF-8\n --> a.yaml:2:7') })
   })
 
   it('are tiers', async () => {
@@ -56,11 +93,13 @@ describe('files as Windows saves them', () => {
     })
   })
 
-  it('are fault trees, which may name their code page', async () => {
+  it('are fault trees', async () => {
     const plain = await onBytes('solve t.xml', { 't.xml': Buffer.from(tree('utf-8')) })
     expect(plain).toMatchObject({ code: 0, out: expect.stringContaining('0.75') })
     expect(await onBytes('solve t.xml', { 't.xml': utf16(tree('utf-16')) })).toEqual(plain)
-    expect(await onBytes('solve t.xml', { 't.xml': latin1(tree('ISO-8859-1')) })).toEqual(plain)
-    expect(await onBytes('solve t.xml', { 't.xml': latin1(tree('windows-1251')) })).toMatchObject({ code: 2 })
+    expect(await onBytes('solve t.xml', { 't.xml': latin1(tree('ISO-8859-1')) })).toMatchObject({
+      code: 2,
+      err: expect.stringContaining('save the file as UTF-8'),
+    })
   })
 })

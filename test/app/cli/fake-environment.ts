@@ -107,7 +107,7 @@ export function fake(options: FakeOptions = {}): Fake {
       head: async path => new TextEncoder().encode(files.get(withSlashes(path)) ?? ''),
       async write(path, text) {
         refuse(path)
-        files.set(path, text)
+        files.set(path, typeof text === 'string' ? text : [...text].join(''))
       },
       rewrite: async (path, text) => void files.set(path, text),
       setAside: text => () => text,
@@ -119,7 +119,7 @@ export function fake(options: FakeOptions = {}): Fake {
       async open(path) {
         refuse(path)
         files.set(path, '')
-        return { write: text => void files.set(path, files.get(path) + text), close() {}, abandon() {} }
+        return { write: text => void files.set(path, files.get(path) + text), close() {} }
       },
     },
     now: () => (time += options.tick ?? 0),

@@ -1,10 +1,8 @@
 import fs, {
   chmodSync,
-  closeSync,
   linkSync,
   lstatSync,
   mkdtempSync,
-  openSync,
   readdirSync,
   readFileSync,
   rmSync,
@@ -12,7 +10,6 @@ import fs, {
   symlinkSync,
   writeFileSync,
 } from 'node:fs'
-import { syncBuiltinESMExports } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
@@ -46,51 +43,13 @@ describe('a file that a command writes', () => {
     expect(lstatSync(at('link.json')).isSymbolicLink()).toBe(true)
   })
 
-  it('is the old one until the new one is whole', async () => {
-    const writer = await realFiles().open(at('old.json'))
-    writer.write('x'.repeat(200_000))
-    expect(textOf('old.json')).toBe('old')
-    writer.abandon()
-    expect(readdirSync(dir)).toEqual(['old.json'])
-    expect(textOf('old.json')).toBe('old')
-  })
-
-  it.each([3_000_000, 1])('has its %i new bytes under every hard link, but only when they are whole', async size => {
-    const text = '0123456'.repeat(size).slice(0, size)
-    linkSync(at('old.json'), at('second.json'))
-    const writer = await realFiles().open(at('old.json'))
-    writer.write(text)
-    expect(textOf('second.json')).toBe('old')
-    writer.close()
-    expect([readdirSync(dir).length, textOf('second.json') === text]).toEqual([2, true])
-  })
-
-  it('keeps its old content under every hard link if the disk fills up while it is copied', async () => {
-    linkSync(at('old.json'), at('second.json'))
-    const writer = await realFiles().open(at('old.json'))
-    writer.write('x'.repeat(200_000))
-    const { writeSync } = fs
-    // The disk has room for 100 bytes of this file.
-    const spy = vi.spyOn(fs, 'writeSync').mockImplementation((file, bytes, offset, length, position) => {
-      if (position >= 100) throw Object.assign(new Error('full'), { code: 'ENOSPC' })
-      return writeSync(file, bytes, offset, Math.min(length, 100 - position), position)
+  it('is still the old one if the disk fills up', async () => {
+    const spy = vi.spyOn(fs, 'writeSync').mockImplementation(() => {
+      throw Object.assign(new Error('full'), { code: 'ENOSPC' })
     })
-    syncBuiltinESMExports()
-    try {
-      expect(() => writer.close()).toThrow('full')
-    } finally {
-      spy.mockRestore()
-      syncBuiltinESMExports()
-    }
-    expect([readdirSync(dir).length, textOf('old.json')]).toEqual([2, 'old'])
-  })
-
-  it('may be open in another program', async () => {
-    const held = openSync(at('old.json'), 'r')
-    await realFiles()
-      .write(at('old.json'), 'new')
-      .finally(() => closeSync(held))
-    expect([readdirSync(dir), textOf('old.json')]).toEqual([['old.json'], 'new'])
+    const writing = realFiles().write(at('old.json'), ['first row', 'second row'])
+    await expect(writing.finally(() => spy.mockRestore())).rejects.toThrow('full')
+    expect([readdirSync(dir), textOf('old.json')]).toEqual([['old.json'], 'old'])
   })
 
   it('may be the story that a check has compared with its own', async () => {

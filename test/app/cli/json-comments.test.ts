@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { commentInJson } from '../../../src/base/diagnostics/index.js'
-import { parseResult } from '../../../src/results/index.js'
+import { parseResult } from '../../../src/results/json/index.js'
 import { folder, server } from '../../support/comparing.js'
 
 describe.each([

@@ -120,7 +120,7 @@ describe('impossible parameters', () => {
   it.each(impossible)('%s is refused for its %s', (distribution, field, make) => {
     expect(make).toThrow(DistributionError)
     expect(make).toThrow(RangeError)
-    expect(make).toThrow(expect.objectContaining({ law: distribution, field }))
+    expect(make).toThrow(expect.objectContaining({ distribution, field }))
   })
 
   it('a probability outside [0, 1] has no quantile, a distribution without a mean no equilibrium', () => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { HOUR, MILLISECOND as MS, SECOND } from '../../../src/base/units/index.js'
-import { parseResult, writeResult } from '../../../src/results/index.js'
+import { parseResult, writeResult } from '../../../src/results/json/index.js'
 import { renderMarkdown, renderText } from '../../../src/results/report/index.js'
 import type { BalancerUse, Scenario, Service, Workload } from '../../../src/scenario/index.js'
 import {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { SECOND } from '../../../src/base/units/index.js'
-import { parseResult, writeResult } from '../../../src/results/index.js'
+import { parseResult, writeResult } from '../../../src/results/json/index.js'
 import { attemptsFigure } from '../../../src/results/report/html/traffic-attempts.js'
 import { renderText } from '../../../src/results/report/index.js'
 import { loadScenario, type Scenario, unsampled } from '../../../src/scenario/index.js'

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { MINUTE } from '../../../src/base/units/index.js'
-import { runResultSchema } from '../../../src/results/index.js'
+import { runResultSchema } from '../../../src/results/json/index.js'
 import { loadScenario } from '../../../src/scenario/index.js'
 import { compile, runTrial } from '../../../src/simulate/cluster/index.js'
 import { adderOf } from '../../../src/simulate/study/batches/counting.js'

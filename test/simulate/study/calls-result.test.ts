@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { parseResult, writeResult } from '../../../src/results/index.js'
+import { parseResult, writeResult } from '../../../src/results/json/index.js'
 import { renderMarkdown, renderText } from '../../../src/results/report/index.js'
 import { loadScenario } from '../../../src/scenario/index.js'
 import { runStudy } from '../../../src/simulate/study/index.js'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { parseResult, writeResult } from '../../../src/results/index.js'
+import { parseResult, writeResult } from '../../../src/results/json/index.js'
 import { compile, restoreWorld, startWorld, summarise } from '../../../src/simulate/cluster/index.js'
 import { runStudy } from '../../../src/simulate/study/index.js'
 import '../../support/checked-snapshots.js'

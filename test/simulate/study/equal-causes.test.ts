@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { parseResult, writeResult } from '../../../src/results/index.js'
+import { parseResult, writeResult } from '../../../src/results/json/index.js'
 import { causeGroups, requestCauseGroups } from '../../../src/results/report/run/causes.js'
 import { kept } from '../../released/kept.js'
 import { runText } from './support/run-text.js'

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { DAY, HOUR, MINUTE, SECOND, YEAR } from '../../../src/base/units/index.js'
-import { parseResult, type RunResult, writeResult } from '../../../src/results/index.js'
+import type { RunResult } from '../../../src/results/index.js'
+import { parseResult, writeResult } from '../../../src/results/json/index.js'
 import type { Scenario } from '../../../src/scenario/index.js'
 import { compile, type Plan, runTrial } from '../../../src/simulate/cluster/index.js'
 import { forecast, runStudy, traceOutage, traceTrial } from '../../../src/simulate/study/index.js'

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { type RunResult, runResultSchema } from '../../../src/results/index.js'
+import type { RunResult } from '../../../src/results/index.js'
+import { runResultSchema } from '../../../src/results/json/index.js'
 import { loadScenario } from '../../../src/scenario/index.js'
 import { chanceOfBadMinute, chancesOf } from '../../../src/simulate/study/sampled/slas/chances.js'
 import { folder } from '../../support/comparing.js'

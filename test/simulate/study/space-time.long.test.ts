@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Moment, Sent, SpaceTime } from '../../../src/results/index.js'
-import { spaceTimeSchema, writeSpaceTime } from '../../../src/results/index.js'
+import { spaceTimeSchema, writeSpaceTime } from '../../../src/results/json/index.js'
 import { loadScenario, type Scenario } from '../../../src/scenario/index.js'
 import { traceOutage, traceWindow } from '../../../src/simulate/study/index.js'
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { SECOND } from '../../../src/base/units/index.js'
-import { parseResult } from '../../../src/results/index.js'
+import { parseResult } from '../../../src/results/json/index.js'
 import { loadScenario } from '../../../src/scenario/index.js'
 import { folder } from '../../support/comparing.js'
 import { adopt, hasty } from './support/hasty-primary.js'

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { AnalysisLimitError, readOpenPsa } from '../../../src/app/api/analysis.js'
 import { makeSource } from '../../../src/base/diagnostics/index.js'
 import { SeedTree } from '../../../src/base/random/index.js'
-import { writeFaultTreeResult } from '../../../src/results/index.js'
+import { writeFaultTreeResult } from '../../../src/results/json/index.js'
 import { articleOf } from '../../../src/results/report/html/index.js'
 import {
   renderFaultTreeMarkdown,

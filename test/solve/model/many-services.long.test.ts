@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from 'vitest'
 import { layeredSystem } from '../../../bench/commands/layered-system.js'
-import { writeSolveResults } from '../../../src/results/index.js'
+import { writeSolveResults } from '../../../src/results/json/index.js'
 import { renderSolveText } from '../../../src/results/report/index.js'
 import { loadScenario } from '../../../src/scenario/index.js'
 import { componentImportances, groupImportances, Model } from '../../../src/solve/model/index.js'

@@ -1,11 +1,11 @@
 import { readMoment } from '../../../base/csv/index.js'
 import {
   decodeText,
-  describeEncodingDoubt,
   type Problem,
   problem,
   renderText,
   say,
+  whyNotText,
   words,
 } from '../../../base/diagnostics/index.js'
 import {
@@ -45,26 +45,14 @@ export function orExit<T extends object>(result: T | Problem, { color, environme
 /** The text of a file, or of standard input for `-`. */
 export async function readIncidentText(file: string, command: IncidentCommand): Promise<string> {
   const bytes = await readBytes(command.environment, file, MOST_INCIDENT_BYTES + 1)
-  const decoded =
-    bytes.length > MOST_INCIDENT_BYTES
-      ? ({ ok: false, why: 'is larger than 400 MB', help: 'export fewer columns or a shorter period' } as const)
-      : decodeText(bytes)
-  if (decoded.ok) {
-    if (decoded.isDoubtful) command.environment.stderr.write(describeEncodingDoubt(nameOf(file), decoded))
-    return orExit(withinMemory(decoded.text, file, command), command).text
-  }
-  const kind = 'kind' in decoded ? decoded.kind : undefined
-  const help =
-    kind === 'workbook'
-      ? 'save the sheet as CSV'
-      : kind === 'gzip'
-        ? 'unpack it, or pipe it in with `zcat`'
-        : decoded.help
-  return orExit<never>(
-    problem('S136', 'error', say`${nameOf(file)} ${words(decoded.why)}`, { help: [words(help)] }),
-    command,
-  )
+  const text = decodeText(bytes)
+  const wrong = bytes.length > MOST_INCIDENT_BYTES ? TOO_LARGE : whyNotText(text)
+  if (wrong === null) return orExit(withinMemory(text, file, command), command).text
+  const help = [words(wrong.help)]
+  return orExit<never>(problem('S136', 'error', say`${nameOf(file)} ${words(wrong.why)}`, { help }), command)
 }
+
+const TOO_LARGE = { why: 'is larger than 400 MB', help: 'export fewer columns or a shorter period' }
 
 /** Bytes of the heap for each character, cell and row, measured with lists and logs in CSV and JSON. */
 const NEEDED = { character: 2, cell: 60, row: 700 }

@@ -7,6 +7,7 @@ import {
   problem,
   type SourceText,
   say,
+  whyNotText,
   words,
 } from '../../../base/diagnostics/index.js'
 import {
@@ -64,9 +65,7 @@ export interface HistoryOptions {
 export function looksLikeHistory({ file, bytes }: InputFile): boolean {
   if (/\.(edn|log|jsonl|ndjson)(\.gz)?$/i.test(file)) return true
   if (/\.ya?ml$/i.test(file)) return false
-  // The signs of a history are ASCII. This filter finds them in any encoding, even if a character is cut.
-  const sample = Buffer.from(bytes.subarray(0, SAMPLE_BYTES)).toString('latin1')
-  return resemblesHistory(sample.replaceAll('\0', '').replace(/[\x80-\xff]+/g, ''))
+  return resemblesHistory(decodeText(bytes.subarray(0, SAMPLE_BYTES)))
 }
 
 /** Judges each file, prints the verdicts and returns the exit code. */
@@ -138,9 +137,10 @@ function historyOf(
   const unreadable = (why: string, help: string): BrokenHistory =>
     broken(problem('H701', 'error', say`${file} ${words(why)}`, { help: [words(help)] }))
   if (input.bytes.length >= MOST_HISTORY_BYTES) return unreadable('has 64 MiB or more', 'split the history by key')
-  const decoded = decodeText(input.bytes)
-  if (!decoded.ok) return unreadable(decoded.why, decoded.help)
-  const source = makeSource(file, decoded.text)
+  const text = decodeText(input.bytes)
+  const wrong = whyNotText(text)
+  if (wrong !== null) return unreadable(wrong.why, wrong.help)
+  const source = makeSource(file, text)
   const history = readHistory(source, stated)
   return 'code' in history ? broken(history, source) : history
 }

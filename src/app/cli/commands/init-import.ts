@@ -1,12 +1,14 @@
 import { basename, dirname, isAbsolute, join, normalize } from 'node:path'
 import {
   decodeText,
-  describeEncodingDoubt,
   escapeControls,
+  hasInvalidBytes,
   makeSource,
   type Problem,
   reasonOf,
+  SAVE_AS_UTF8,
   type SourceText,
+  whyNotText,
   wrap,
 } from '../../../base/diagnostics/index.js'
 import { withSlashes } from '../../../base/modules/index.js'
@@ -74,6 +76,9 @@ export async function imported(
     throw new CliExit(EXIT.usage)
   }
   const { text, services, guesses, guessedDependencies, omissions, notModelled, traced, incidents } = result
+  const broken = text.split('\n').find(hasInvalidBytes)
+  if (broken !== undefined)
+    throw usageError(environment, `a name has a byte that is not valid UTF-8: \`${broken.trim()}\``, SAVE_AS_UTF8)
   const values = `${guesses - guessedDependencies} values`
   const marked =
     guessedDependencies === 0
@@ -150,10 +155,9 @@ function sourceOf(environment: Environment, file: string, bytes: Uint8Array): So
       'import the files of one application; for a list of incidents, import the JSON of `nines calc history`',
     )
   }
-  const decoded = decodeText(bytes)
-  if (!decoded.ok) throw usageError(environment, `cannot read \`${file}\`: ${decoded.why}`, decoded.help)
-  if (decoded.isDoubtful) environment.stderr.write(describeEncodingDoubt(file, decoded))
-  const text = decoded.text.replace(/\r\n?/g, '\n')
+  const text = decodeText(bytes).replace(/\r\n?/g, '\n')
+  const wrong = whyNotText(text)
+  if (wrong !== null) throw usageError(environment, `\`${file}\` ${wrong.why}`, wrong.help)
   // Text that was copied from a web page may have no-break spaces, or the fences of Markdown.
   return makeSource(file, text.replaceAll('\u00a0', ' ').replace(/^```\w*$/gm, ''))
 }
@@ -167,7 +171,7 @@ function finder(environment: Environment): FindFiles {
       const files = names.map(name => withSlashes(join(dirname(whole), name)))
       return files.flatMap(file => {
         const bytes = environment.files.readNow(file, MOST_BYTES)
-        return isOptional && !decodeText(bytes).ok ? [] : sourceOf(environment, file, bytes)
+        return isOptional && whyNotText(decodeText(bytes)) !== null ? [] : sourceOf(environment, file, bytes)
       })
     } catch (error) {
       if (reasonOf(error) === null) throw error

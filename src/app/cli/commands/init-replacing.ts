@@ -1,5 +1,5 @@
 /** Decides which file `nines init` writes, and which existing files it may replace. */
-import { decodeText, reasonOf } from '../../../base/diagnostics/index.js'
+import { decodeText, reasonOf, whyNotText } from '../../../base/diagnostics/index.js'
 import { looksLikeDraft, looksLikeScenario, mostBytes } from '../../../scenario/index.js'
 import type { Environment } from '../environment.js'
 import { fileError, usageError } from '../failure.js'
@@ -92,8 +92,8 @@ async function holdsOtherData(environment: Environment, path: string): Promise<b
 /** Null unless the file is a text of at most `limit` bytes that can be read. */
 function textAt(environment: Environment, path: string, limit: number): string | null {
   try {
-    const decoded = decodeText(environment.files.peek(path, limit))
-    return decoded.ok ? decoded.text : null
+    const text = decodeText(environment.files.peek(path, limit))
+    return whyNotText(text) === null ? text : null
   } catch (error) {
     if (reasonOf(error) === null) throw error
     return null

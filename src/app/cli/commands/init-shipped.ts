@@ -146,7 +146,5 @@ async function modulesOf(
 
 /** The text of a file that comes with the package. */
 export function textOf(environment: Environment, path: string): string {
-  const decoded = decodeText(environment.files.readNow(path, MOST_SHIPPED))
-  if (!decoded.ok) throw new Error(`${path} ${decoded.why}`)
-  return decoded.text
+  return decodeText(environment.files.readNow(path, MOST_SHIPPED))
 }

@@ -1,6 +1,8 @@
 /** Opens a file to import. Traces may have gigabytes, so a file is a stream until its kind is known. */
+
 import { pipeline, Readable } from 'node:stream'
 import { createGunzip } from 'node:zlib'
+import { getBOMEncoding } from '@exodus/bytes/encoding-lite.js'
 
 export interface OpenedInput {
   /** The text of its first bytes. */
@@ -21,8 +23,7 @@ export async function openInput(stream: AsyncIterable<Uint8Array>): Promise<Open
     ? await peek(pipeline(Readable.from(raw.all), createGunzip({ chunkSize: 1 << 20 }), () => {}))
     : raw
   // PowerShell redirects output as UTF-16.
-  const encoding =
-    head[0] === 0xff && head[1] === 0xfe ? 'utf-16le' : head[0] === 0xfe && head[1] === 0xff ? 'utf-16be' : 'utf-8'
+  const encoding = getBOMEncoding(head) ?? 'utf-8'
   return {
     head: new TextDecoder(encoding).decode(head),
     bytes: all,

@@ -1,5 +1,6 @@
 import { escapeControls } from '../../../base/diagnostics/index.js'
-import { type Part, partOptions } from '../../../results/index.js'
+import type { Part } from '../../../results/index.js'
+import { partOptions } from '../../../results/json/index.js'
 import { loadScenario, type ReadFile, withVariantName } from '../../../scenario/index.js'
 import type { TrialStore } from '../../../simulate/study/index.js'
 import type { ColorChoice } from '../appearance.js'

@@ -1,4 +1,4 @@
-import { decodeText, escapeControls, messageOf, shellCommand } from '../../../base/diagnostics/index.js'
+import { decodeText, escapeControls, messageOf, shellCommand, whyNotText } from '../../../base/diagnostics/index.js'
 import { chosenVariant, type RunResult, type SystemView } from '../../../results/index.js'
 import { articleOf, type PageResult } from '../../../results/report/html/index.js'
 import { loadScenario, type Scenario, scenarioDigest, withVariantName } from '../../../scenario/index.js'
@@ -69,9 +69,9 @@ async function resultsIn(file: string, environment: Environment): Promise<PageRe
   const refuse = (why: string, help = HELP) => usageError(environment, `cannot draw \`${file}\`: ${why}`, help)
   const bytes = await readBytes(environment, file, MOST_STORED + 1)
   if (bytes.length > MOST_STORED) throw refuse(`it is larger than ${MOST_STORED / 1e6} MB`)
-  const decoded = decodeText(bytes)
-  if (!decoded.ok) throw refuse(`it ${decoded.why}`)
-  const { text } = decoded
+  const text = decodeText(bytes)
+  const wrong = whyNotText(text)
+  if (wrong !== null) throw refuse(`it ${wrong.why}`)
   if (text.trim() === '') throw refuse('it is empty')
   if (/^(version|extends):/m.test(text) && !/^\s*</.test(text))
     throw refuse('it is a scenario', `\`nines run ${shellCommand([file])} -o report.html\` runs and draws it`)

@@ -290,14 +290,9 @@ async function trace(
   const { seed, fidelity, traffic, timeOnly } = withTrafficOfRun(scenario, options)
   try {
     const writer = await environment.files.open(path)
-    try {
-      await traceTrialInTurns(scenario, { seed, fidelity, traffic, timeOnly, trial: FIRST_TRIAL }, record => {
-        writer.write(JSON.stringify(record) + '\n')
-      })
-    } catch (error) {
-      writer.abandon()
-      throw error
-    }
+    await traceTrialInTurns(scenario, { seed, fidelity, traffic, timeOnly, trial: FIRST_TRIAL }, record => {
+      writer.write(JSON.stringify(record) + '\n')
+    })
     writer.close()
   } catch (error) {
     throw fileError(environment, 'write', path, error)

@@ -64,7 +64,7 @@ async function renderScenarios(
   options: SolveCommandOptions,
   environment: Environment,
 ): Promise<string> {
-  if (options.format === 'json') return (await import('../../../results/index.js')).writeSolveResults(results)
+  if (options.format === 'json') return (await import('../../../results/json/index.js')).writeSolveResults(results)
   if (options.format === 'html') return renderPage(environment, results, { files, refused, light: options.light })
   return renderSolutions(results, options.format, {
     ...lookAfterProblems(environment, options.color, options.output ?? null),

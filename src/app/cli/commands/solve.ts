@@ -46,13 +46,8 @@ export async function solve(
   return (await import('./solve-scenarios.js')).solveScenarios(inputs, options, environment)
 }
 
-/** Byte-order marks and white space that may precede the text, in UTF-8 and UTF-16. */
-const BEFORE_TEXT = new Set([0xef, 0xbb, 0xbf, 0xfe, 0xff, 0x00, 0x20, 0x09, 0x0a, 0x0d])
-
 /** XML is recognised by its first character. */
-function isXml({ bytes }: InputFile): boolean {
-  return bytes.find(byte => !BEFORE_TEXT.has(byte)) === 0x3c
-}
+const isXml = ({ bytes }: InputFile): boolean => /^\s*</.test(decodeText(bytes.subarray(0, 4096)))
 
 async function solveTrees(
   inputs: readonly InputFile[],
@@ -88,7 +83,7 @@ async function renderTrees(
   options: SolveCommandOptions,
   environment: Environment,
 ): Promise<string> {
-  if (options.format === 'json') return (await import('../../../results/index.js')).writeFaultTreeResult(result)
+  if (options.format === 'json') return (await import('../../../results/json/index.js')).writeFaultTreeResult(result)
   if (options.format === 'html') return renderPage(environment, [result])
   if (options.format === 'markdown') return renderFaultTreeMarkdown(result)
   const render = options.quiet ? renderFaultTreeVerdict : renderFaultTreeText
@@ -110,14 +105,7 @@ async function loadModel(
   return model
 }
 
-/** An XML declaration that names the code page of western Europe. */
-const LATIN = /^<\?xml[^>]*encoding=["'](iso-8859-1|windows-1252)["']/i
-
 function sourceOf({ file, bytes }: InputFile, environment: Environment): SourceText {
   if (bytes.length > MOST_READ) throw usageError(environment, `\`${file}\` is larger than ${MOST_READ} bytes`)
-  const decoded = decodeText(bytes)
-  if (!decoded.ok) throw usageError(environment, `\`${file}\` ${decoded.why}`, decoded.help)
-  if (decoded.codePage !== null && !LATIN.test(decoded.text))
-    throw usageError(environment, `\`${file}\` is not UTF-8 text`)
-  return makeSource(nameOf(file), decoded.text)
+  return makeSource(nameOf(file), decodeText(bytes))
 }

@@ -88,7 +88,7 @@ export async function traceStretch(
   }
   const text =
     options.format === 'json'
-      ? (await import('../../../results/index.js')).writeSpaceTime(told)
+      ? (await import('../../../results/json/index.js')).writeSpaceTime(told)
       : heading + renderSpaceTime(told, look)
   await emit(environment, text, options.output ?? null)
 }

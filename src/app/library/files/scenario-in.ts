@@ -1,5 +1,5 @@
 import { dirname, isAbsolute, join } from 'node:path'
-import { decodeText, reasonOf, STDIN } from '../../../base/diagnostics/index.js'
+import { decodeText, reasonOf, STDIN, whyNotText } from '../../../base/diagnostics/index.js'
 import { withSlashes } from '../../../base/modules/index.js'
 import { decodeScenario, type LoadedScenario, loadScenario, type ReadFile } from '../../../scenario/index.js'
 
@@ -21,9 +21,9 @@ export function scenarioIn(bytes: Uint8Array, from: string, read: ReadBytes, var
 export function readBeside(path: string, from: string, read: ReadBytes): ReturnType<ReadFile> {
   const file = isAbsolute(path) || from === STDIN ? path : withSlashes(join(dirname(from), path))
   try {
-    const decoded = decodeText(read(file, MOST_BESIDE))
-    if (!decoded.ok) return { reason: `it ${decoded.why}` }
-    return { file, text: decoded.text, ...(decoded.codePage !== null && { codePage: decoded.codePage }) }
+    const text = decodeText(read(file, MOST_BESIDE))
+    const wrong = whyNotText(text)
+    return wrong === null ? { file, text } : { reason: `it ${wrong.why}; ${wrong.help}` }
   } catch (error) {
     const reason = reasonOf(error)
     if (reason === null) throw error

@@ -1,12 +1,6 @@
 import { hasErrors, operand, renderText, shellCommand } from '../../../base/diagnostics/index.js'
-import {
-  type RunResult,
-  runResultSchema,
-  type ScenarioEdit,
-  solveResultSchema,
-  variantOption,
-  withWarnings,
-} from '../../../results/index.js'
+import { type RunResult, type ScenarioEdit, variantOption, withWarnings } from '../../../results/index.js'
+import { runResultSchema, solveResultSchema } from '../../../results/json/index.js'
 import { articleOf, type EmbeddedScenario, type PageEntry, studyOf } from '../../../results/report/html/index.js'
 import { availabilityInterval, counted } from '../../../results/report/index.js'
 import { systemFigure, systemPreview, systemThumbnail } from '../../../results/report/system/index.js'

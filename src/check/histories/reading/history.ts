@@ -1,10 +1,10 @@
-import { type Problem, type SourceText, say } from '../../../base/diagnostics/index.js'
+import { hasInvalidBytes, type Problem, SAVE_AS_UTF8, type SourceText, say } from '../../../base/diagnostics/index.js'
 import type { HistoryModel } from '../../../results/index.js'
 import { HistoryError } from '../history-error.js'
 import { keysOf, type Operation } from '../operation.js'
 import { entriesOf, isMap, nameOf, print, type Value } from '../value.js'
 import { type Event, eventsIn } from './events.js'
-import { pair } from './exchanges.js'
+import { type Exchange, pair } from './exchanges.js'
 import { FREE, holdsStrings, modelFor, operationOf } from './infer-model.js'
 import { requestsOf } from './requests.js'
 
@@ -39,6 +39,7 @@ export function readHistory(source: SourceText, stated: Stated): History | Probl
 
 function historyIn(source: SourceText, stated: Stated): History {
   const { exchanges, faults, notes: ofEvents } = pair(eventsIn(source.text))
+  if (hasInvalidBytes(source.text)) refuseInvalidBytes(exchanges)
   const { requests, notes: ofValues } = requestsOf(exchanges, stated.model)
   const model = modelFor(requests, stated.model)
   const operations = requests.map(request => operationOf(request, model))
@@ -55,6 +56,14 @@ function historyIn(source: SourceText, stated: Stated): History {
     faults,
     notes: [...ofEvents, ...ofValues, ...(zero ? [assumed] : [])],
   }
+}
+
+function refuseInvalidBytes(exchanges: readonly Exchange[]): void {
+  const broken = exchanges
+    .flatMap(({ call, reply }) => (reply === null ? [call] : [call, reply]))
+    .find(({ process, f, key, value }) => hasInvalidBytes([process, f, print(key), print(value)].join()))
+  if (broken !== undefined)
+    throw new HistoryError('H701', broken.at, say`this event has a byte that is not valid UTF-8`, SAVE_AS_UTF8)
 }
 
 function initialValues(given: Value, model: HistoryModel, operations: readonly Operation[]): History['initial'] {

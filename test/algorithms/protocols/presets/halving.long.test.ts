@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { parseResult, writeResult } from '../../../../src/results/index.js'
+import { parseResult, writeResult } from '../../../../src/results/json/index.js'
 import { renderText } from '../../../../src/results/report/index.js'
 import { compile, startWorld } from '../../../../src/simulate/cluster/index.js'
 import { runStudy } from '../../../../src/simulate/study/index.js'
