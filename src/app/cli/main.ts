@@ -9,5 +9,9 @@ interface Caching {
 // NODE_COMPILE_CACHE. NODE_DISABLE_COMPILE_CACHE=1 turns this off.
 ;(module as Caching).enableCompileCache?.()
 
-const { start } = await import('./start.js')
-await start()
+const { NINES_SUPERVISOR: supervisor } = process.env
+delete process.env.NINES_SUPERVISOR
+const checksModule = process.argv.includes('check') && process.argv.some(word => word.startsWith('--protocol'))
+
+if (checksModule && supervisor === undefined) await (await import('./supervisor.js')).supervise()
+else await (await import('./start.js')).start(supervisor === undefined ? undefined : Number(supervisor))

@@ -25,7 +25,7 @@ export async function adoptProtocols(
   checks = false,
 ): Promise<void> {
   const checking = checks ? await import('../../check/protocols/index.js') : null
-  checking?.watchThisThread()
+  checking?.watchThisThread({ supervisor: environment.supervisor })
   for (const file of files) {
     const bytes = await readBytes(environment, file, MOST_MODULE_BYTES)
     readModuleFiles(file, path => environment.files.readNow(path, MOST_MODULE_BYTES))

@@ -1,11 +1,12 @@
+import { writeSync } from 'node:fs'
 import { expandPatterns } from './file-patterns.js'
 import { EXIT } from './io.js'
 import { machine } from './machine.js'
 import { main } from './program.js'
 import { guardStreams } from './streams.js'
 
-/** Runs the command line of this process. */
-export async function start(): Promise<void> {
+/** Runs the command line of this process. `supervisor` is the pipe to its parent, if it has one as `supervisor.ts` describes. */
+export async function start(supervisor?: number): Promise<void> {
   const { stdout, stderr, isOutputLost } = guardStreams()
   let code: number | null = null
   // A stream may fail after the command has returned, and a user's module may call `process.exit(0)` before.
@@ -17,8 +18,10 @@ export async function start(): Promise<void> {
     } else if (isOutputLost() && given !== EXIT.internal && given !== EXIT.interrupted) {
       process.exitCode = EXIT.usage
     }
+    // After a call that did not return, a thread may still be blocked, and Node would wait for it.
+    if (supervisor !== undefined && given === EXIT.usage) writeSync(supervisor, '\n')
   })
-  const environment = { ...machine(), stdout, stderr }
+  const environment = { ...machine(), stdout, stderr, supervisor }
   let hasModules = false
   const module: typeof environment.module = url => {
     hasModules = true
@@ -28,14 +31,13 @@ export async function start(): Promise<void> {
   const args = process.platform === 'win32' ? await expandPatterns(environment.files, typed) : typed
   code = await main(args, { ...environment, module })
   process.exitCode = code
-  if (hasModules) await leave(code)
+  if (hasModules) await leave()
 }
 
 /** Milliseconds after which timers, sockets and threads that a user's module left open no longer hold the process. */
 const LINGER = 500
 
-async function leave(code: number): Promise<void> {
+async function leave(): Promise<void> {
   for (const stream of [process.stdout, process.stderr]) await new Promise(resolve => stream.write('', resolve))
-  if (code === EXIT.usage) (await import('../../check/protocols/index.js')).exitIfStuck(code)
   setTimeout(() => process.exit(), LINGER).unref()
 }

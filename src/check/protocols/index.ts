@@ -34,7 +34,7 @@ export { CheckError } from './check-error.js'
 export { propertyCommand, searchCommand, storyCommands } from './command.js'
 export { defaultScenarioOf } from './default-scenario.js'
 export { HandHost, type HandOptions, type InFlight } from './hand-host.js'
-export { allowLoading, exitIfStuck, terminations, watched, watchThisThread, within } from './host/guard.js'
+export { allowLoading, terminations, watched, watchThisThread, within } from './host/guard.js'
 export {
   ARM_KILL,
   DISARM_KILL,

@@ -22,7 +22,7 @@ export interface Task {
 }
 
 const [{ workerId }, { modules, boards, stopFlag }] = workerData as [{ readonly workerId: number }, WorkerData]
-if (boards.length > 0) watchThisThread(boards[workerId - 1])
+if (boards.length > 0) watchThisThread({ given: boards[workerId - 1] })
 stopWhen(() => Atomics.load(stopFlag, 0) === 1)
 
 /** The main thread has accepted these modules. */

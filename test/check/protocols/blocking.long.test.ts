@@ -41,7 +41,7 @@ describe.skipIf(process.platform === 'win32').concurrent('code that blocks', { t
   const node = (...words) =>
     new Promise(resolve =>
       execFile(process.execPath, words, { cwd, timeout: 100_000, killSignal: 'SIGKILL' }, (error, _, err) =>
-        resolve({ code: error === null ? 0 : error.code, err }),
+        resolve({ code: error === null ? 0 : (error.code ?? error.signal), err }),
       ),
     )
   const check = (name, parts, ...flags) => {
@@ -64,27 +64,27 @@ describe.skipIf(process.platform === 'win32').concurrent('code that blocks', { t
     })
   })
 
-  it('ends `nines check` only after a further thread has come to rest', async () => {
-    // The thread begins to fill its heap when the error is printed.
-    const thread = `Atomics.wait(require('worker_threads').workerData, 0, 0)
-      const kept = []
-      for (let i = 0, end = Date.now() + 300; Date.now() < end; i++) kept[i % 100000] = new Array(50).fill(i)
-      require('fs').writeSync(2, 'at rest')`
-    const load = `const told = new Int32Array(new SharedArrayBuffer(4))
-      new Worker(${JSON.stringify(thread)}, { eval: true, workerData: told })
-      const write = process.stderr.write.bind(process.stderr)
-      process.stderr.write = (...parts) => { Atomics.store(told, 0, 1); Atomics.notify(told, 0); return write(...parts) }`
-    expect(await check('rest', { load, request: 'wait()' }, '--workers', '1', '-q')).toEqual({
-      code: 2,
-      err: expect.stringMatching(/does not return.*at rest$/s),
-    })
+  it('gives no verdict after the error, even if the call returns just then', async () => {
+    const load = `import { execFileSync } from 'node:child_process'; execFileSync('sleep', ['12.4'])`
+    writeFileSync(join(cwd, 'late.mjs'), moduleText({ load }))
+    const words = [join(ROOT, 'dist/cli/main.js'), 'check', 'idle.yaml', '--protocol', 'late.mjs', '--runs', '1']
+    const child = spawn('bash', ['-c', '"$@" 2>&1', 'bash', process.execPath, ...words], { cwd })
+    const [[code], printed] = await Promise.all([once(child, 'exit'), text(child.stdout)])
+    expect(printed).toMatch(code === 0 ? /^PASS/ : /error: [^\n]*does not return\n {2}= help: [^\n]*\n$/)
+  })
+
+  it('reads a scenario from a descriptor of the shell', async () => {
+    writeFileSync(join(cwd, 'calm.mjs'), moduleText({}))
+    const line = '"$@" check <(cat idle.yaml) --protocol calm.mjs --runs 1'
+    const child = spawn('bash', ['-c', line, 'bash', process.execPath, join(ROOT, 'dist/cli/main.js')], { cwd })
+    expect(await once(child, 'exit')).toEqual([0, null])
   })
 
   it('ends a program that calls `checkProtocol`', async () => {
     const testing = pathToFileURL(join(ROOT, 'dist/app/api/testing.js'))
     const call = `;(await import('${testing}')).checkProtocol(protocol)`
     writeFileSync(join(cwd, 'program.mjs'), moduleText({ request: 'block()' }) + call)
-    expect(await node('program.mjs')).toEqual({ code: 2, err: expect.stringContaining('does not return') })
+    expect(await node('program.mjs')).toEqual({ code: 'SIGKILL', err: expect.stringContaining('does not return') })
   })
 
   /** Code that says when it begins, and then uses so many milliseconds of processor time at each request. */
@@ -108,7 +108,7 @@ describe.skipIf(process.platform === 'win32').concurrent('code that blocks', { t
     const { child, computes, ended } = started('busy', computing(600, true), '--runs', '1')
     await computes
     for (let round = 0; round < 5; round++) {
-      child.kill('SIGSTOP')
+      child.kill('SIGTSTP')
       await sleep(1900)
       child.kill('SIGCONT')
       await sleep(100)
@@ -129,6 +129,14 @@ describe.skipIf(process.platform === 'win32').concurrent('code that blocks', { t
     child.kill('SIGINT')
     const [[code], report] = await ended
     expect([code, report]).toEqual([130, expect.stringContaining('the search was interrupted')])
+  })
+
+  it('does not outlive a command that is killed', async () => {
+    const { child, computes, ended } = started('killed', computing(300, false))
+    await computes
+    child.kill('SIGKILL')
+    // The output ends when the last process that has it does.
+    expect(await ended).toEqual([[null, 'SIGKILL'], ''])
   })
 
   it('is not waited for after the verdict', async () => {

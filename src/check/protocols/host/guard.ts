@@ -146,7 +146,6 @@ const ONCE = 15_000
 const LOADING = 30_000
 
 let watchdog: Watchdog | null = null
-let isStuck = false
 let stopRule: (() => boolean) | null = null
 let terminated = 0
 /** The modules that were loading when the first work began, such as a test file that calls the checker. */
@@ -159,12 +158,18 @@ let callers: readonly string[] | undefined
 export const terminations = (): number => terminated
 
 /** From now on, a call on this thread that blocks ends the process. A worker thread passes the board that it was given. */
-export function watchThisThread(given?: SharedArrayBuffer): void {
+export function watchThisThread({
+  given,
+  supervisor,
+}: {
+  readonly given?: SharedArrayBuffer
+  readonly supervisor?: number
+} = {}): void {
   if (activity.board !== null) return
   const memory = given ?? newBoard()
   activity.board = new Board(memory)
   try {
-    if (given === undefined) watchdog = new Watchdog()
+    if (given === undefined) watchdog = new Watchdog(supervisor)
     watchdog?.watch('own', [memory])
   } catch {
     // Node's permission model can forbid threads. Endless loops are still ended.
@@ -192,11 +197,6 @@ export async function watched<T>(what: string, work: () => T | Promise<T>): Prom
     board.limit = 0
     if (watchdog !== null) watchdog.isAwaited = false
   }
-}
-
-/** Ends the process if a call did not return. It may have waited for a thread that is still blocked, which Node would join. */
-export function exitIfStuck(code: number): void {
-  if (isStuck) watchdog?.exit(code)
 }
 
 /**
@@ -304,6 +304,5 @@ export function within<T>(timeout: number, work: () => T, place?: string): { rea
 }
 
 function stuck(): CheckError {
-  isStuck = true
   return new CheckError(`${activity.culprit()} does not return`, 'look for an endless loop, or a wait that never ends')
 }

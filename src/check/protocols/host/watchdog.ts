@@ -3,7 +3,7 @@ import { escapeControls } from '../../../base/diagnostics/index.js'
 import { threadId } from './thread-time.js'
 
 // Nothing can interrupt a thread that waits in a system call, and `process.exit` would wait for it. So each thread
-// writes what it calls to shared memory, and a further thread ends the process when a call does not return.
+// writes what it calls to shared memory, and a further thread has the process ended when a call does not return.
 
 /** The words of a board: a count of calls, the milliseconds that one may take (0 for any), its thread, and offsets of texts. */
 const BEAT = 0
@@ -22,41 +22,14 @@ const IDLE = 5
 /** Milliseconds for which a call may be blocked, however long it may compute. */
 const MOST_BLOCKED = 12_000
 
-/** The most periods for which the end of the process waits for its other threads. */
-const MOST_TO_REST = 6
-
 const HELP = 'look for a call that waits, such as a read from a pipe or a socket, or for another process'
 
-/**
- * Plain text, so that it needs no file in a bundle. Only WASI lets a thread end its process with an exit code. That frees
- * what the threads of Node share, and one that still runs can then crash. So they get time to come to rest first.
- */
+/** Plain text, so that it needs no file in a bundle. Without a supervisor, a thread can end its process only by a signal. */
 const SOURCE = `
-const { parentPort } = require('node:worker_threads')
+const { parentPort, workerData: supervisor } = require('node:worker_threads')
 const watched = new Map()
-function end(code) {
-  try {
-    const wasi = new (require('node:wasi').WASI)({ version: 'preview1', returnOnExit: false })
-    wasi.initialize({ exports: { memory: new WebAssembly.Memory({ initial: 0 }) } })
-    for (let period = 0; period < ${MOST_TO_REST}; period++) if (restsForPeriod()) break
-    wasi.wasiImport.proc_exit(code)
-  } finally {
-    process.kill(process.pid, 'SIGKILL')
-  }
-}
-function restsForPeriod() {
-  const before = process.cpuUsage()
-  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ${PERIOD})
-  const { user, system } = process.cpuUsage(before)
-  return (user + system) / 1000 <= ${IDLE} && !othersWaitForProcessor()
-}
-function othersWaitForProcessor() {
-  try {
-    return require('node:fs').readdirSync('/proc/self/task').filter(waitsForProcessor).length > 1
-  } catch {
-    return false
-  }
-}
+const parent = process.ppid
+const kill = () => process.kill(process.pid, 'SIGKILL')
 let used = 0
 function waitsForProcessor(thread) {
   try {
@@ -76,22 +49,23 @@ function look(board, busy) {
   if (board.computed <= limit && board.blocked <= ${MOST_BLOCKED}) return
   const bytes = Buffer.from(memory)
   const place = [...words.slice(${TEXTS})].map(at => bytes.toString('utf8', at, bytes.indexOf(0, at))).join('')
+  const erase = require('node:tty').isatty(2) ? '\\r\\u001b[K' : ''
+  watched.clear()
   try {
-    const erase = require('node:tty').isatty(2) ? '\\r\\u001b[K' : ''
-    require('node:fs').writeSync(2, erase + 'error: ' + place + ' does not return\\n  = help: ${HELP}\\n')
+    require('node:fs').writeSync(supervisor ?? 2, erase + 'error: ' + place + ' does not return\\n  = help: ${HELP}\\n')
   } finally {
-    end(2)
+    if (supervisor === undefined) kill()
   }
 }
-parentPort.on('message', ({ name, boards, code }) => {
-  if (code !== undefined) end(code)
+parentPort.on('message', ({ name, boards }) => {
   watched.set(name, boards.map(memory => ({ memory, words: new Int32Array(memory, 0, ${TEXTS + PARTS}) })))
 })
 setInterval(() => {
   const { user, system } = process.cpuUsage()
   const busy = (user + system) / 1000 - used
   used += busy
-  for (const board of [...watched.values()].flat()) look(board, busy)
+  if (supervisor !== undefined && process.ppid !== parent) kill()
+  for (const board of [...watched.values()].flat()) if (watched.size > 0) look(board, busy)
 }, ${PERIOD})
 `
 
@@ -149,9 +123,11 @@ export class Board {
 
 /** The thread that watches boards. It does not keep the process alive. */
 export class Watchdog {
-  readonly #thread = new Worker(SOURCE, { eval: true, execArgv: [], env: {} })
+  readonly #thread: Worker
 
-  constructor() {
+  /** @param supervisor the file descriptor of a pipe to a process that ends this one, and prints what it was told */
+  constructor(supervisor?: number) {
+    this.#thread = new Worker(SOURCE, { eval: true, execArgv: [], env: {}, workerData: supervisor })
     this.#thread.on('error', () => {}).unref()
   }
 
@@ -164,11 +140,5 @@ export class Watchdog {
   set isAwaited(waits: boolean) {
     if (waits) this.#thread.ref()
     else this.#thread.unref()
-  }
-
-  /** Ends the process, also if some of its threads wait in a system call. */
-  exit(code: number): void {
-    this.#thread.postMessage({ code })
-    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, (MOST_TO_REST + 10) * PERIOD)
   }
 }
