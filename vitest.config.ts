@@ -2,9 +2,8 @@ import { availableParallelism } from 'node:os'
 import { dirname, join, relative, resolve, sep } from 'node:path'
 import { defineConfig, type Plugin } from 'vitest/config'
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
-import { sized } from './test/support/effort.js'
+import { FULL_SIZE, sized } from './test/support/effort.js'
 import { findNamed } from './test/support/named-tests.js'
-import { findTurn } from './test/support/turn.js'
 
 /** `npm run test:long` runs these files, and `npm test` all others. */
 const LONG = ['test/{repository,long}/*.test.ts', 'test/**/*.long.test.ts']
@@ -86,7 +85,7 @@ export default defineConfig(({ mode }) => {
   // vitest places the counts of a coverage correctly only in modules that it has loaded itself.
   const usesBuild = mode in LEFT_OUT && !process.argv.includes('--coverage')
   const plugins = usesBuild ? [builtModules] : [builtWorkers]
-  // Planted mistakes name their files, but keep to one turn.
+  // Planted mistakes name their files, but keep to the usual set.
   const named = mode === 'mutants' ? null : findNamed(import.meta.dirname, process.argv.slice(2))
   const otherMode = named === 'files' ? [] : (LEFT_OUT[mode] ?? [])
   const exclude = ['**/node_modules/**', ...otherMode]
@@ -95,9 +94,9 @@ export default defineConfig(({ mode }) => {
   const timeout = mode === 'quick' && usesBuild && named === null ? sized(60_000, 600_000) : 30 * 60_000
   return {
     test: {
-      provide: { turn: findTurn(import.meta.dirname, { ...(named && { NINES_TURN: 'all' }), ...process.env }) },
+      provide: { runsAll: named !== null || FULL_SIZE || process.env['NINES_ALL'] === '1' },
       reporters: ['default', './test/support/left-out-reporter.ts'],
-      // A `describe` is empty if none of its tests has its turn.
+      // A `describe` is empty if all its tests are costly.
       passWithNoTests: true,
       // Otherwise every run against the source transforms all of it again.
       experimental: { fsModuleCache: !usesBuild },

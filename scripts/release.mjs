@@ -4,25 +4,20 @@
 //   npm run release -- STEP...    only these
 //   npm run release -- --list     the steps, and which have passed
 //
-// A step that has passed runs again only after a change:
-// - of a test, a benchmark or one of their helpers, if the step imports it;
-// - of a page, if the step names its path;
-// - in `scripts/release`, if the command of the step changes;
-// - of any other file. So the gate does not begin while a file is untracked.
+// A step that has passed runs again after a change of any file but a page.
 import { rmSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
-import { isDeepStrictEqual } from 'node:util'
-import { fingerprintsOf, isTest, projectFiles, untrackedFiles } from './release/fingerprints.mjs'
+import { fingerprintFiles, trackedFiles, untrackedFiles } from './release/fingerprint.mjs'
 import { passedSteps, runStages } from './release/runner.mjs'
 import { VERSION } from './release/stamp.mjs'
 import { FOLDER, stagesFor } from './release/steps.mjs'
 import { ROOT } from './run-node.mjs'
 
 process.chdir(ROOT)
-const allStages = stagesFor(projectFiles().filter(isTest))
+const allStages = stagesFor(trackedFiles().filter(path => /^test\/.*\.test\.ts$/.test(path)))
 const steps = allStages.flatMap(stage => stage.steps)
-const fingerprints = fingerprintsOf(steps)
-const passed = passedSteps(FOLDER, fingerprints)
+const fingerprint = fingerprintFiles()
+const passed = passedSteps(FOLDER, fingerprint)
 const names = steps.map(step => step.name)
 const wanted = process.argv.slice(2)
 if (wanted[0] === '--list') {
@@ -37,7 +32,7 @@ if (wanted.some(name => !names.includes(name))) {
   process.exit(2)
 }
 
-// A stray file would count as new code, and the first step would then erase hours of passes.
+// The tests would see such a file, and the release would lack it.
 const untracked = untrackedFiles()
 if (untracked.length > 0) {
   console.error(`Git does not track these files. Add or remove them, and run the gate again.\n${untracked.join('\n')}`)
@@ -50,12 +45,12 @@ const isWanted = ({ name }) => wanted.length === 0 || wanted.includes(name) || n
 const stages = allStages.map(stage => ({ ...stage, steps: stage.steps.filter(isWanted) }))
 const PATH = join(ROOT, '.cache/prometheus/usr/bin') + delimiter + process.env.PATH
 const env = { ...process.env, PATH, CI: '1', NO_COLOR: '1', NINES_FULL_SIZE: '1' }
-const failed = await runStages(stages, { folder: FOLDER, fingerprints, env })
+const failed = await runStages(stages, { folder: FOLDER, fingerprint, env })
 
 if (failed.length > 0) {
   console.log(`\nVersion ${VERSION} fails the gate in: ${failed.join(', ')}`)
   process.exitCode = 1
-} else if (!isDeepStrictEqual(fingerprintsOf(steps), fingerprints)) {
+} else if (fingerprintFiles() !== fingerprint) {
   console.log('\nThe code changed while the steps ran, so they prove nothing. Run the gate again.')
   process.exitCode = 1
 } else if (wanted.length > 0) console.log('\nThese steps have passed. `npm run release` runs the others.')

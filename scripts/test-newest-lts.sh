@@ -5,4 +5,4 @@ cd "$(dirname "$0")/.."
 source scripts/node-binary.sh
 
 use_newest_lts
-NINES_FULL_SIZE=0 NINES_TURN=all npm test -- "$@"
+NINES_FULL_SIZE=0 NINES_ALL=1 npm test -- "$@"

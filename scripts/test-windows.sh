@@ -80,4 +80,4 @@ windows_node scripts/golden.mjs --part=1/8 --workers=1
 
 echo '== the quick tests'
 # This reporter gives the reason of each skipped test.
-NINES_FULL_SIZE=0 NINES_TURN=all windows_node node_modules/vitest/vitest.mjs run --mode quick --reporter=verbose "$@"
+NINES_FULL_SIZE=0 NINES_ALL=1 windows_node node_modules/vitest/vitest.mjs run --mode quick --reporter=verbose "$@"

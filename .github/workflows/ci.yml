@@ -17,14 +17,10 @@ jobs:
     container: node:20.20.2-bookworm
     timeout-minutes: 180
     env:
-      # The nightly run leaves no test out. The others have all turns of the test files that they change.
-      NINES_TURN: ${{ github.event_name == 'schedule' && 'all' || '' }}
-      # A pull request is checked out as a merge into its base, so the default covers all of its commits.
-      NINES_SINCE: ${{ github.event_name == 'push' && !github.event.created && !github.event.forced && github.event.before || '' }}
+      # The nightly run leaves no test out.
+      NINES_ALL: ${{ github.event_name == 'schedule' && '1' || '' }}
     steps:
       - uses: actions/checkout@v4
-        with:
-          fetch-depth: 0
       - name: Trust the checkout, which belongs to the user outside the container
         run: git config --global --add safe.directory '*'
       - run: bash .ci/run

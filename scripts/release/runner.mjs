@@ -8,10 +8,10 @@ const minutes = seconds =>
   `${Math.floor(Math.round(seconds) / 60)}m ${String(Math.round(seconds) % 60).padStart(2, '0')}s`
 
 /** The fingerprint and the seconds of each step that has passed. A pass with other code counts for nothing. */
-export function passedSteps(folder, fingerprints) {
+export function passedSteps(folder, fingerprint) {
   const file = join(folder, 'steps.json')
   const saved = existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : {}
-  return Object.fromEntries(Object.entries(saved).filter(([name, one]) => one.fingerprint === fingerprints[name]))
+  return Object.fromEntries(Object.entries(saved).filter(([name, one]) => one.fingerprint === fingerprint))
 }
 
 async function passes({ command }, logFile, env) {
@@ -26,9 +26,9 @@ async function passes({ command }, logFile, env) {
  * Runs the stages in order, and returns the names of the steps that failed. A stage runs `lanes` of its steps at a
  * time. It goes on after a failure, so that one pass finds all of them, but `isNeeded` ends the gate there.
  */
-export async function runStages(stages, { folder, fingerprints, env = process.env, print = console.log }) {
+export async function runStages(stages, { folder, fingerprint, env = process.env, print = console.log }) {
   mkdirSync(folder, { recursive: true })
-  const passed = passedSteps(folder, fingerprints)
+  const passed = passedSteps(folder, fingerprint)
   const total = stages.flatMap(stage => stage.steps).length
   const failed = []
   let ended = 0
@@ -37,10 +37,10 @@ export async function runStages(stages, { folder, fingerprints, env = process.en
     if (step.name in passed && !step.isAlwaysRun)
       return print(`[${++ended}/${total}] ${step.name} passed earlier, in ${minutes(passed[step.name].seconds)}`)
     print(`        ${step.name} begins`)
-    const [start, logFile] = [performance.now(), join(folder, `${step.name.replaceAll('/', '-')}.log`)]
+    const [start, logFile] = [performance.now(), join(folder, `${step.name}.log`)]
     const hasPassed = await passes(step, logFile, env)
     const taken = (performance.now() - start) / 1000
-    if (hasPassed) passed[step.name] = { fingerprint: fingerprints[step.name], seconds: taken }
+    if (hasPassed) passed[step.name] = { fingerprint, seconds: taken }
     else failed.push(step.name)
     // An interruption must not leave half a file.
     writeFileSync(join(folder, 'steps.new'), JSON.stringify(passed))

@@ -7,32 +7,26 @@ export const FOLDER = '.cache/release'
 const SCENARIOS_FOR_INVARIANTS = 200
 const SCENARIOS_FOR_HUNT = 60
 
+/** An interruption costs at most one of so many parts of the tests. */
+const SHARDS = 6
+
 /** The summary fails if a test was skipped. */
-function testStep(name, tests, workers = 1) {
-  const results = `${FOLDER}/${name.replaceAll('/', '-')}.json`
+function testStep(name, selection, workers = 1) {
+  const results = `${FOLDER}/${name}.json`
   const reporters = `--reporter=default --reporter=json --outputFile.json=${results}`
-  const vitest = `VITEST_MAX_WORKERS=${workers} npx vitest run --mode long ${reporters} ${tests.join(' ')}`
-  return { name, entries: tests, command: `${vitest}; node scripts/test-summary.mjs ${results}` }
+  const vitest = `VITEST_MAX_WORKERS=${workers} npx vitest run --mode long ${reporters} ${selection.join(' ')}`
+  return { name, command: `${vitest}; node scripts/test-summary.mjs ${results}` }
 }
 
-const benchStep = (name, path, argument = '') => ({
-  name,
-  entries: [`bench/${path}.ts`],
-  command: `npm run bench -- ${path.split('/')[1]} ${argument}`,
-})
-
-/** A step is a file of test/long, or a folder of other tests. So an interruption or a fixed test costs only minutes. */
-const stepNameOf = test => /^test\/(long\/[^.]+|[^/]+\/[^/]+(?=\/)|[^/]+)/.exec(test)[1]
+const benchmarks = (...names) => names.map(name => `npm run bench -- ${name}`).join('; ')
 
 const isOfRepository = test => test.startsWith('test/repository/')
 
-const isQuick = test => !/^test\/(repository|long)\/|\.long\.test\.ts$/.test(test)
-
-/** The steps with most files come first, so that no core waits long for the last one. */
-function testSteps(tests) {
-  const filesOf = name => tests.filter(test => stepNameOf(test) === name)
-  const steps = [...new Set(tests.map(stepNameOf))].map(name => testStep(name, filesOf(name)))
-  return steps.sort((a, b) => b.entries.length - a.entries.length)
+function shardsOf(tests) {
+  const folders = [...new Set(tests.map(test => /^test\/[^/]+\//.exec(test)[0]))]
+  return Array.from({ length: SHARDS }, (_, i) =>
+    testStep(`tests-${i + 1}`, [`--shard=${i + 1}/${SHARDS}`, ...folders]),
+  )
 }
 
 /** The stages of the gate, for the paths of all files of tests. */
@@ -51,28 +45,18 @@ export const stagesFor = tests => [
   {
     lanes: Math.max(2, availableParallelism() - 1),
     steps: [
-      {
-        name: 'invariants',
-        command: `npm run invariants -- v${VERSION} ${SCENARIOS_FOR_INVARIANTS}`,
-        entries: ['scripts/invariants/examiner.ts'],
-      },
-      {
-        name: 'hunt',
-        command: `npm run hunt -- v${VERSION} ${SCENARIOS_FOR_HUNT} --page`,
-        entries: ['scripts/hunt.mjs'],
-      },
-      benchStep('planted-bugs', 'protocols/check-mutants'),
-      benchStep('counterexamples', 'protocols/check-counterexamples', '16'),
-      ...testSteps(tests.filter(test => !isOfRepository(test))),
+      ...shardsOf(tests.filter(test => !isOfRepository(test))),
+      { name: 'invariants', command: `npm run invariants -- v${VERSION} ${SCENARIOS_FOR_INVARIANTS}` },
+      { name: 'hunt', command: `npm run hunt -- v${VERSION} ${SCENARIOS_FOR_HUNT} --page` },
+      { name: 'planted-bugs', command: benchmarks('check-mutants', 'check-counterexamples 16') },
     ],
   },
   {
     // These use all cores, or measure times.
     steps: [
-      { name: 'golden', command: 'scripts/golden-versions.sh --all' },
-      { name: 'newest-lts', command: 'scripts/test-newest-lts.sh', entries: tests.filter(isQuick) },
-      { name: 'windows', command: 'scripts/test-windows.sh', entries: tests.filter(isQuick) },
-      ...['threads', 'compare', 'pages', 'examples'].map(name => benchStep(`speed-of-${name}`, `commands/${name}`)),
+      { name: 'node-versions', command: 'scripts/golden-versions.sh --all; scripts/test-newest-lts.sh' },
+      { name: 'windows', command: 'scripts/test-windows.sh' },
+      { name: 'speed', command: benchmarks('threads', 'compare', 'pages', 'examples') },
     ],
   },
   {

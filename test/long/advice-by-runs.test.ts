@@ -7,7 +7,7 @@ import { SeedTree } from '../../src/base/random/index.js'
 import { isJudgedByRuns } from '../../src/results/index.js'
 import { loadScenario } from '../../src/scenario/index.js'
 import { runStudy } from '../../src/simulate/study/index.js'
-import { seededShare } from '../support/costly.js'
+import { everyNth } from '../support/costly.js'
 import { FULL_SIZE, sized } from '../support/effort.js'
 import { commandOf, measuredPage } from '../support/measured-page.js'
 
@@ -100,7 +100,7 @@ async function applyTicks(file, count): Promise<void> {
 
 const SEEDS = Array.from({ length: 30 }, (_, i) => `${i + 1}`)
 
-it.each(sized(seededShare(10, SEEDS), SEEDS))(
+it.each(sized(everyNth(10, SEEDS), SEEDS))(
   'the ticks for generated system %s hold',
   { timeout: 300_000 },
   async seed => {

@@ -8,7 +8,7 @@ import { runStudy } from '../../src/simulate/study/index.js'
 import { costly, everyNth } from '../support/costly.js'
 import { exampleNames, exampleText } from '../support/pinned.js'
 import { ROOT } from '../support/sources.js'
-import { examples, examplesInTurn, resultFileOf } from './support/examples.js'
+import { examples, resultFileOf, usualExamples } from './support/examples.js'
 
 function nines(line: string, code = 0): string {
   const { status, stdout } = spawnSync(process.execPath, ['dist/cli/main.js', ...line.split(' ')], {
@@ -89,7 +89,7 @@ it('every example is listed, with the command that answers it', () => {
 const RENDERERS = { run: renderMarkdown, compare: renderCompareMarkdown, solve: renderSolveMarkdown }
 
 // At full size, `-u` writes the reports again.
-costly.each(examplesInTurn())('$name has its report', async ({ name, command }) => {
+costly.each(usualExamples())('$name has its report', async ({ name, command }) => {
   const report = RENDERERS[command](JSON.parse(readFileSync(resultFileOf(name), 'utf8')))
   await expect(report).toMatchFileSnapshot(`../../reports/examples/${name}.md`)
 })

@@ -18,11 +18,11 @@ import { WATCHED } from '../app/studio/support/watched.js'
 import { costly, everyNth } from '../support/costly.js'
 import { exampleText } from '../support/pinned.js'
 import { ROOT } from '../support/sources.js'
-import { examplesInTurn, resultFileOf } from './support/examples.js'
+import { resultFileOf, usualExamples } from './support/examples.js'
 
 const node = (...args: string[]) =>
   execFileSync(process.execPath, args, { cwd: ROOT, encoding: 'utf8', maxBuffer: 2 ** 26 })
-const drawn = [...new Set(['web-shop', 'mutants', ...examplesInTurn().map(({ name }) => name)])]
+const drawn = [...new Set(['web-shop', 'mutants', ...usualExamples().map(({ name }) => name)])]
 const BARRIERS = everyNth(4, ['web-shop', 'raft-three-or-five', 'cheapest-way', 'mutants'])
 /** Between them, these have Kubernetes, traffic, protocols, standbys, replication and repair crews. */
 const SIMULATED = [

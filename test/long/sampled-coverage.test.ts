@@ -2,7 +2,7 @@ import { afterAll, expect, it } from 'vitest'
 import { sum } from '../../src/base/numerics/index.js'
 import { loadScenario } from '../../src/scenario/index.js'
 import { runStudy } from '../../src/simulate/study/index.js'
-import { seededShare } from '../support/costly.js'
+import { everyNth } from '../support/costly.js'
 import { sized } from '../support/effort.js'
 import { commandOf, measuredPage } from '../support/measured-page.js'
 import { KNOWN_DESIGNS } from './support/known-designs.js'
@@ -19,7 +19,7 @@ const MOST_MISSES = sized(1, 4)
 const rows: string[][] = []
 let covered = 0
 
-it.each(sized(seededShare(7, KNOWN_DESIGNS), KNOWN_DESIGNS))(
+it.each(sized(everyNth(7, KNOWN_DESIGNS), KNOWN_DESIGNS))(
   'the 95% interval holds the true share: $name',
   { timeout: 600_000 },
   async ({ name, text, truth, fullTrials }) => {

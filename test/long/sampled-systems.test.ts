@@ -1,7 +1,7 @@
 // `npm run sampling -- SEED 1 --verbose` repeats the runs of a seed, and keeps their files.
 import { expect, it } from 'vitest'
 import * as nines from '../../src/index.js'
-import { seededShare } from '../support/costly.js'
+import { everyNth } from '../support/costly.js'
 import { FULL_SIZE } from '../support/effort.js'
 import { compareSystem } from '../support/sampled-systems/compare.js'
 import { countsOf, describeRun, findingOf } from '../support/sampled-systems/counts.js'
@@ -11,7 +11,7 @@ import { simulateTruth } from '../support/sampled-systems/truth.js'
 /** They give more than 300 runs, also if some systems are refused. */
 const SEEDS = Array.from({ length: 240 }, (_, i) => 1001 + i)
 
-/** A turn has two or three systems. The step is prime to the number of kinds, so they are of different kinds. */
+/** The usual set has three systems. The step is prime to the number of kinds, so they are of different kinds. */
 const STEP = 101
 
 const AN_HOUR = 3_600_000
@@ -20,7 +20,7 @@ it(
   'sampled runs of generated systems agree with their full simulation',
   async () => {
     const comparisons = []
-    for (const seed of seededShare(STEP, SEEDS))
+    for (const seed of everyNth(STEP, SEEDS))
       comparisons.push(await compareSystem(nines, generateSystem(seed), text => simulateTruth(nines, text)))
     const runsWith = (...findings: string[]) =>
       comparisons.flatMap(one =>

@@ -3,7 +3,7 @@ import { normalQuantile, studentQuantile, sum } from '../../src/base/numerics/in
 import type { Estimate } from '../../src/results/index.js'
 import { runText } from '../simulate/study/support/run-text.js'
 import { mmck } from '../simulate/support/queues.js'
-import { costly, seededShare } from '../support/costly.js'
+import { costly, everyNth } from '../support/costly.js'
 import { sized } from '../support/effort.js'
 import { commandOf, measuredPage, percent } from '../support/measured-page.js'
 import { TROUBLED_HOURS } from './support/troubled-hours.js'
@@ -23,7 +23,7 @@ describe('a sample and every request', () => {
   const [seeds, trials] = [sized(5, 8), sized(2, 3)]
   const rows: string[][] = []
 
-  it.each(sized(seededShare(9, TROUBLED_HOURS), TROUBLED_HOURS))(
+  it.each(sized(everyNth(9, TROUBLED_HOURS), TROUBLED_HOURS))(
     'fail equally many: paired t over seeds, at 0.1 %: $name',
     async ({ name, text }) => {
       const pairs = []

@@ -16,7 +16,7 @@ const all = [
   ...inDocs.filter(path => /\.(md|json)$/.test(path)).sort(),
 ]
 
-/** These pages run commands or simulations, and take turns. */
+/** These pages run commands or simulations. */
 const isCostly = (path: string): boolean =>
   /```console/.test(readFileSync(join(ROOT, path), 'utf8')) ||
   /^docs\/(protocols\/|systems\/|method\/|limits)/.test(path)

@@ -1,31 +1,30 @@
-// Tests that take turns. A test of a verdict, of a bound or of a tick of advice is never one of them.
+// Tests that only the whole set has. A test of a verdict, of a bound or of a tick of advice is never one of them.
 import { inject, it, TestRunner } from 'vitest'
-import { casesInTurn } from './turn.js'
 
-const TURNS = 8
+declare module 'vitest' {
+  interface ProvidedContext {
+    runsAll: boolean
+  }
+}
 
 /** Selects cases for the file that vitest is collecting, and counts the others for left-out-reporter.ts. */
-function takeTurns<T>(title: string, n: number, cases: readonly T[], turn = inject('turn')): T[] {
+function select<T>(cases: readonly T[], isUsual: (place: number) => boolean): T[] {
   const { file } = TestRunner.getCurrentSuite()
-  const taken = casesInTurn(turn, file.name, title, n, cases)
+  const taken = cases.filter((_, place) => inject('runsAll') || isUsual(place))
   file.meta.leftOut = (file.meta.leftOut ?? 0) + cases.length - taken.length
   return taken
 }
 
-/** Every nth case, and at least one. The turn decides with which it starts. */
-export const everyNth = <T>(n: number, cases: readonly T[]): T[] => takeTurns('', Math.min(n, cases.length), cases)
+/** In the usual set, the first case and every nth after it. */
+export const everyNth = <T>(n: number, cases: readonly T[]): T[] => select(cases, place => place % n === 0)
 
-/** The same for a table that takes many minutes. A change of its file does not run all of it. */
-export const seededShare = <T>(n: number, cases: readonly T[]): T[] =>
-  takeTurns('', n, cases, { ...inject('turn'), changed: [] })
-
-/** Stands in place of `it` for a test that takes seconds. It runs in one turn of eight. */
+/** Stands in place of `it` for a test that takes seconds. */
 export function costly(title: string, ...rest): void {
-  if (takeTurns(title, TURNS, [title]).length > 0) it(title, ...rest)
+  if (select([title], () => false).length > 0) it(title, ...rest)
 }
 
-/** Like `it.each`. A turn has an eighth of the cases. */
+/** The same for `it.each`. */
 costly.each =
   cases =>
   (title: string, ...rest): void =>
-    it.each(takeTurns(title, TURNS, cases))(title, ...rest)
+    it.each(select(cases, () => false))(title, ...rest)

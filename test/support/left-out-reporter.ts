@@ -1,7 +1,7 @@
 import { appendFileSync } from 'node:fs'
 import type { Reporter, TestModule, Vitest } from 'vitest/node'
 
-/** Says how many tests did not have their turn. They are not `skipped`, which means that a program is missing, and fails CI. */
+/** Says how many tests only the whole set has. They are not `skipped`, which means that a program is missing, and fails CI. */
 export default class LeftOutReporter implements Reporter {
   #pattern: RegExp | undefined
 
@@ -20,8 +20,7 @@ export default class LeftOutReporter implements Reporter {
     }
     const count = modules.reduce((sum, module) => sum + (module.meta().leftOut ?? 0), 0)
     if (count === 0) return
-    const { name } = modules[0].project.getProvidedContext().turn
-    const line = `${count} tests or rows of tables were left out. NINES_TURN=${name} repeats this turn, and NINES_TURN=all runs them all.`
+    const line = `${count} tests or rows of tables were left out. NINES_ALL=1 runs them too.`
     console.log(line)
     const summary = process.env['NINES_SUMMARY']
     if (summary) appendFileSync(summary, `${line}\n`)

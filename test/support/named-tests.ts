@@ -3,7 +3,7 @@ import { join, relative, sep } from 'node:path'
 import { parseCLI } from 'vitest/node'
 
 /**
- * What a command line of vitest asks for by name: files, or else tests by their titles. Those run all their turns.
+ * What a command line of vitest asks for by name: files, or else tests by their titles. None of those is left out.
  *
  * @throws Error if a name matches no file, so that a slip does not look like a pass
  */

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { check, finish, matters, mutantsFor } from '../../../src/check/protocols/index.js'
 import { renderCheckText } from '../../../src/results/report/check/index.js'
 import { caseOf } from '../../support/checking.js'
-import { seededShare } from '../../support/costly.js'
+import { everyNth } from '../../support/costly.js'
 import { FULL_SIZE, sized } from '../../support/effort.js'
 import { resultOf } from './support/workloads.js'
 
@@ -78,7 +78,7 @@ const GROUPS = [0, 1, 2, 3, 4, 5, 6, 7]
 const FEWEST_FOUND = 3
 
 // A short search does not find every bug, so a test takes a group of mutants and needs some counterexamples.
-it.each(sized(seededShare(GROUPS.length, GROUPS), GROUPS))(
+it.each(sized(everyNth(GROUPS.length, GROUPS), GROUPS))(
   'the counterexamples of the mutants in group %i pass without their bugs',
   { timeout: 600_000 },
   group => {

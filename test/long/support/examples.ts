@@ -13,7 +13,7 @@ const rows = readFileSync(join(ROOT, 'scenarios/README.md'), 'utf8').matchAll(/^
 export const examples = [...rows].map(([, name, command]) => ({ name, command }))
 
 /** All tests take the same examples in a turn, so that they share their results. */
-export const examplesInTurn = () => everyNth(7, examples)
+export const usualExamples = () => everyNth(7, examples)
 
 /** The path of an example's result. It is simulated once for each build, whichever test asks first. */
 export function resultFileOf(name: string): string {

@@ -17,7 +17,7 @@ import { loadPinned } from '../../support/pinned.js'
 
 /** The whole output stands in a file that is read in review; `UPDATE=1 npx vitest run test/results/report` writes it anew. */
 function expectTranscript(name: string, output: string): void {
-  // These tests take turns, so a transcript with an old version would fail only some commits later.
+  // A new version alone should not change a transcript.
   const actual = output.replace(/nines \d+\.\d+\.\d+/g, 'nines VERSION')
   const file = new URL(`./transcripts/${name}`, import.meta.url)
   if (process.env.UPDATE === '1') writeFileSync(file, actual)

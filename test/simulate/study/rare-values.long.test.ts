@@ -1,7 +1,7 @@
 // A run that has not drawn a rare value must not pass by luck. One seed cannot show that, so each case has twenty.
 import { describe, expect, it } from 'vitest'
 import { runStudy } from '../../../src/simulate/study/index.js'
-import { seededShare } from '../../support/costly.js'
+import { everyNth } from '../../support/costly.js'
 import { scenarioOf } from '../../support/durability.js'
 import { FORMS, systemFor } from '../../support/rare-values.js'
 import { keysOf } from '../../support/schema-keys.js'
@@ -46,7 +46,7 @@ describe('a rare value of a key that takes a distribution', () => {
 
   const cases = FORMS.flatMap(form => keys.map(key => [key, form]))
 
-  it.each(seededShare(24, cases))('passes a missed target for at most one seed: %s as a %s', async (key, form) => {
+  it.each(everyNth(24, cases))('passes a missed target for at most one seed: %s as a %s', async (key, form) => {
     const { metric, values, fileWith, trials, manyTrials, offered } = systemFor(key)
     const file = fileWith(values[form])
     const longRun = { trials: manyTrials, seed: 'truth', trialsOnly: true }
