@@ -1,4 +1,4 @@
-/** The package root: read a scenario, run it, solve it, tell the story of an outage, print a result, read one again. */
+/** The package root: read a scenario, run it, solve it, tell the timeline of an outage, print a result, read one again. */
 
 export {
   type CompareFilesOptions,

@@ -4,6 +4,8 @@ export type {
   CheckedProperty,
   CheckResult,
   Counterexample,
+  CounterexampleOperation,
+  CounterexampleRow,
   Explored,
   MutantScore,
   MutantsResult,
@@ -11,8 +13,6 @@ export type {
   Risk,
   Scope,
   Sibling,
-  StoryOperation,
-  StoryRow,
   UntriedFault,
 } from './check/check.js'
 export type { HistoryFailure, HistoryModel, HistoryOperation, HistoryResult } from './check/history.js'
@@ -194,7 +194,7 @@ export { areWide } from './solve/wide-bounds.js'
 export type { Baseline, Part } from './stored.js'
 export type * from './system.js'
 export type { Tolerance } from './tolerance.js'
-export type { Culprit, OutageStory } from './trace/story.js'
+export type { Culprit, OutageStory } from './trace/outage-timeline.js'
 export type {
   LaneChange,
   LaneState,

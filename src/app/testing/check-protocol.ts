@@ -17,11 +17,11 @@ import {
   CheckError,
   type CheckOptions,
   check,
+  counterexampleCommands,
   defaultScenarioOf,
   type FaultKind,
   finish,
   misspeltExport,
-  storyCommands,
 } from '../../check/protocols/index.js'
 import type { CheckResult } from '../../results/index.js'
 import { renderCheckText } from '../../results/report/check/index.js'
@@ -123,7 +123,7 @@ const rules = {
 /**
  * Does what `nines check` does, on this thread. Returns only if all properties hold.
  *
- * @throws CheckFailure with the story and the command that replays it
+ * @throws CheckFailure with the counterexample and the command that replays it
  * @throws CheckError for a broken scenario, a schedule that does not fit, or a protocol that cannot be checked
  * @throws TypeError for an unknown option or an invalid value
  */
@@ -160,7 +160,10 @@ export function checkProtocol<C, S, M>(
     if (result.counterexample === null) throw new CheckFailure(result)
     const story = options.story ?? join(mkdtempSync(join(tmpdir(), 'nines-')), `${own.name}.story.yaml`)
     replaceFile(story, result.counterexample.scenario)
-    throw new CheckFailure({ ...result, ...storyCommands(result, story, { scenario: of.scenario }, [own.file]) })
+    throw new CheckFailure({
+      ...result,
+      ...counterexampleCommands(result, story, { scenario: of.scenario }, [own.file]),
+    })
   } catch (error) {
     if (!(error instanceof CheckError)) throw error
     // A test runner prints only the message.

@@ -2,7 +2,7 @@ import { type CodePage, errorPage as page, warningPage } from './page.js'
 
 const whole = (text: string) => ({ text, whole: true })
 const minimal = 'version: 1\nname: pair\nhorizon: 1y\nnodes: { web: { mtbf: 60d, mttr: 5m } }'
-const story = (step: string): string =>
+const schedule = (step: string): string =>
   `nodes: { db: { count: 3 } }\nservices: { store: { on: db, protocol: raft } }\nschedule: { version: 1, service: store, steps: [{ ${step} }] }`
 
 /** S1xx: errors in the text of a scenario file. */
@@ -233,7 +233,7 @@ export const syntaxPages: readonly CodePage[] = [
     'S130',
     'an unknown key in a schedule',
     '`nines check` writes schedules, and a later version may add keys to them. Without such a key, the steps might play differently. Use the version that wrote the file, or remove the key. A key that resembles a known one is an error (S101).',
-    story('at: 1s, on: db-1, do: crash, weather: fine'),
-    story('at: 1s, on: db-1, do: crash'),
+    schedule('at: 1s, on: db-1, do: crash, weather: fine'),
+    schedule('at: 1s, on: db-1, do: crash'),
   ),
 ]

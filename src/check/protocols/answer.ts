@@ -1,6 +1,6 @@
 import type { Explored, Reproduction } from '../../results/index.js'
+import type { Finding } from './counterexample/counterexample.js'
 import type { Prepared } from './prepare.js'
-import type { Finding } from './story/counterexample.js'
 
 /** What a strategy or a replay found out. */
 export interface Answer {

@@ -7,7 +7,7 @@ import type { Target } from './prepare.js'
 const option = (name: string, value: string | number | undefined): string[] =>
   value === undefined ? [] : [`--${name}`, String(value)]
 
-/** The command that plays a story. `modules` are the files of users' protocols. */
+/** The command that plays a timeline. `modules` are the files of users' protocols. */
 function replayCommand(
   file: string,
   { scenario, mutant }: Pick<Target, 'scenario' | 'mutant'>,
@@ -24,7 +24,7 @@ function replayCommand(
 }
 
 /** The commands for the counterexample of a result, which was saved as `file`. */
-export function storyCommands(
+export function counterexampleCommands(
   { counterexample }: CheckResult,
   file: string,
   of: Pick<Target, 'scenario' | 'mutant'>,

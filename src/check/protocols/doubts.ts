@@ -2,8 +2,8 @@
 import type { CheckedProperty, CheckResult } from '../../results/index.js'
 import type { Answer } from './answer.js'
 import type { CheckError } from './check-error.js'
+import type { Case } from './counterexample/counterexample.js'
 import { WRITE_UNSHOWN } from './properties/exercise.js'
-import type { Case } from './story/counterexample.js'
 import type { Subject } from './subject.js'
 
 type SearchDoubt =

@@ -7,8 +7,8 @@
  *   step can be removed.
  * - A saved schedule is replayed exactly, but the shrinker's candidates loosely. The shrinker keeps the steps that were
  *   executed.
- * - The shrinker counts work, not time (`story/shrink.ts`), so every machine gives the same counterexample. For a Node
- *   program it first tries runs without faults (`story/finding.ts`), and then the same story without whole kinds of
+ * - The shrinker counts work, not time (`counterexample/shrink.ts`), so every machine gives the same counterexample. For a Node
+ *   program it first tries runs without faults (`counterexample/finding.ts`), and then the same timeline without whole kinds of
  *   them.
  * - State that interrupted work has built is never reused. The guard (`host/guard.ts`) can end work between any two
  *   statements, and counts how often it did. When that count changes, a Node program gets a new context, half-loaded
@@ -31,7 +31,9 @@
  */
 export { type CheckOptions, check, DEFAULT_RUNS } from './check.js'
 export { CheckError } from './check-error.js'
-export { propertyCommand, searchCommand, storyCommands } from './command.js'
+export { counterexampleCommands, propertyCommand, searchCommand } from './command.js'
+export type { Case } from './counterexample/counterexample.js'
+export { impossibleSteps } from './counterexample/regression.js'
 export { defaultScenarioOf } from './default-scenario.js'
 export { HandHost, type HandOptions, type InFlight } from './hand-host.js'
 export { allowLoading, terminations, watched, watchThisThread, within } from './host/guard.js'
@@ -56,8 +58,6 @@ export { MemoryStorage } from './host/storage.js'
 export { misspeltExport } from './misspelt.js'
 export { matters, mutantNamed, mutantsFor } from './mutants.js'
 export { score } from './score.js'
-export type { Case } from './story/counterexample.js'
-export { impossibleSteps } from './story/regression.js'
 export type { FaultKind } from './subject.js'
 export { finish } from './work.js'
 export { SearchPool } from './worker-pool.js'

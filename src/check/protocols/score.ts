@@ -1,11 +1,11 @@
 import type { Mutant } from '../../algorithms/protocols/mutants/index.js'
 import { type MutantScore, type MutantsResult, version } from '../../results/index.js'
+import type { Case } from './counterexample/counterexample.js'
+import { findingOf } from './counterexample/finding.js'
 import { matters, mutantsFor } from './mutants.js'
 import { prepare } from './prepare.js'
 import { advance } from './sampling.js'
 import { Search, type SearchOptions } from './search/search.js'
-import type { Case } from './story/counterexample.js'
-import { findingOf } from './story/finding.js'
 import type { Resumption, Work } from './work.js'
 
 /** Searches for every mutant of the protocols of some services of one scenario. */
@@ -52,13 +52,13 @@ export function* searchMutant(
     const { of, subject, search } = searches[turn % searches.length]
     end = yield* advance(of, subject, search, turn === 0)
     if (search.failure === null) continue
-    const { violation, story } = (yield* findingOf(of, subject, search.failure)).played
+    const { violation, timeline } = (yield* findingOf(of, subject, search.failure)).played
     return {
       outcome: 'found',
       service: of.scenario.services[of.service].id,
       property: violation!.property,
       runs: runs(),
-      steps: story.steps.length,
+      steps: timeline.steps.length,
     }
   }
   return { outcome: end === 'interrupt' ? 'untried' : 'missed', runs: runs() }

@@ -15,7 +15,7 @@ export interface Batch {
 export interface Found {
   readonly violation: Violation
   readonly steps: number
-  /** The text of its story. */
+  /** The text of its timeline. */
   file(): string
 }
 

@@ -156,11 +156,11 @@ export interface Counterexample {
   /** The protocol's name for its rounds, such as term or ballot. */
   readonly round?: string
   /** The steps of the schedule. */
-  readonly story: readonly StoryRow[]
+  readonly story: readonly CounterexampleRow[]
   /** What follows them, if the property broke after the last one; else absent. */
   readonly afterFaults?: AfterFaults
   /** The requests of clients in all these steps; absent for none. */
-  readonly operations?: readonly StoryOperation[]
+  readonly operations?: readonly CounterexampleOperation[]
   /** The status of each member at the end, if the property broke after the last step; else empty. */
   readonly ending: readonly string[]
   /** Null if no change that points to a remedy avoids the failure. */
@@ -172,13 +172,13 @@ export interface Counterexample {
 /** The time without faults, at the end of which progress and durability are judged. */
 export interface AfterFaults {
   /** Its first steps, without those that repeat earlier ones. */
-  readonly story: readonly StoryRow[]
+  readonly story: readonly CounterexampleRow[]
   /** Number of all its steps. */
   readonly steps: number
 }
 
 /** A request of a client, with its first answer. */
-export interface StoryOperation {
+export interface CounterexampleOperation {
   /** The member that was asked, as an index into `members`. */
   readonly member: number
   /** The number of a client that moves between members; else absent. */
@@ -193,7 +193,7 @@ export interface StoryOperation {
   readonly answer: string
 }
 
-export interface StoryRow {
+export interface CounterexampleRow {
   /** The number of a step after the faults, from 1 for the first step of the schedule; else absent. */
   readonly step?: number
   /** Microseconds from the start. */

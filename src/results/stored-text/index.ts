@@ -12,14 +12,6 @@ export {
   withoutColon,
 } from './causes.js'
 export {
-  assumesRateOfWrites,
-  hasNoUpperEnd,
-  isExactEstimate,
-  isOfUnplannedTime,
-  readServiceKind,
-  remedyForUnsolved,
-} from './figures.js'
-export {
   completesCall,
   httpTextIn,
   isAnswer,
@@ -32,7 +24,15 @@ export {
   withoutEnd,
   withoutTimeOfSending,
   withSavesJoined,
-} from './stories.js'
+} from './counterexamples.js'
+export {
+  assumesRateOfWrites,
+  hasNoUpperEnd,
+  isExactEstimate,
+  isOfUnplannedTime,
+  readServiceKind,
+  remedyForUnsolved,
+} from './figures.js'
 export {
   changeInLine,
   gistOfMessage,

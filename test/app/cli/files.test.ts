@@ -13,7 +13,7 @@ import fs, {
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { saveStory } from '../../../src/app/cli/commands/check-stories.js'
+import { saveCounterexample } from '../../../src/app/cli/commands/check-counterexamples.js'
 import { realFiles } from '../../../src/app/cli/files.js'
 import { needSymbolicLinks } from '../../support/abilities.js'
 import { fake } from './fake-environment.js'
@@ -54,7 +54,7 @@ describe('a file that a command writes', () => {
 
   it('may be the story that a check has compared with its own', async () => {
     const environment = { ...fake().environment, files: realFiles() }
-    expect(await saveStory(environment, 'a.yaml', 'old', at('old.json'), false)).toBe(at('old.json'))
+    expect(await saveCounterexample(environment, 'a.yaml', 'old', at('old.json'), false)).toBe(at('old.json'))
     await environment.files.write(at('old.json'), 'shorter')
     expect(textOf('old.json')).toBe('shorter')
   })

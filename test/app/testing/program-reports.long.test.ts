@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { afterAll, afterEach, describe, expect, it, vi } from 'vitest'
 import { CheckFailure, callbackProtocol, checkProtocol } from '../../../src/app/testing/index.js'
-import { check, finish, storyCommands, within } from '../../../src/check/protocols/index.js'
+import { check, counterexampleCommands, finish, within } from '../../../src/check/protocols/index.js'
 import { renderCheckText } from '../../../src/results/report/check/index.js'
 import { shownRows } from '../../../src/results/report/check/shown.js'
 import { caseOf, group } from '../../support/checking.js'
@@ -201,7 +201,7 @@ describe('the time limit', () => {
   costly('is reported if it stops the shortening, which `shorten` continues', () => {
     const whole = checked(COUNTER).counterexample
     const result = cutShort(({ found }) => found !== undefined)
-    const text = renderCheckText({ ...result, ...storyCommands(result, 'p.story.yaml', {}, []) })
+    const text = renderCheckText({ ...result, ...counterexampleCommands(result, 'p.story.yaml', {}, []) })
     expect(text).toMatch(/stopped by --time or Ctrl-C.*nines check p.story.yaml --shorten/s)
     const continued = finish(check(caseOf(result.counterexample.scenario), { file: 'p.story.yaml', shorten: true }))
     expect(continued.counterexample.story).toHaveLength(whole.story.length)

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { adoptProtocol, readOwnProtocol } from '../../../src/algorithms/protocols/index.js'
+import { changedFields } from '../../../src/check/protocols/counterexample/changes.js'
 import { check, finish } from '../../../src/check/protocols/index.js'
-import { changedFields } from '../../../src/check/protocols/story/changes.js'
 import { renderCheckText } from '../../../src/results/report/check/index.js'
 import { html } from '../../../src/results/report/drawing/markup.js'
 import { checkSections } from '../../../src/results/report/html/check.js'

@@ -5,6 +5,7 @@ import {
   CheckError,
   CONTRACT,
   check,
+  counterexampleCommands,
   DEFAULT_RUNS,
   matters,
   mutantNamed,
@@ -14,7 +15,6 @@ import {
   STATE_INVARIANT,
   score,
   searchCommand,
-  storyCommands,
   UNCAUGHT_EXCEPTION,
   watched,
   within,
@@ -31,8 +31,8 @@ import { EXIT } from '../io.js'
 import { type RunnableFile, reportLoaded, scenarioFrom, type UnusableFile, withoutRefused } from '../load.js'
 import { announce, checkOutput, emit, lookFor, renderPage } from '../output.js'
 import { LONG_WAIT, roughTime } from '../pace.js'
+import { refitted, saveCounterexample } from './check-counterexamples.js'
 import { type CheckCommandOptions, refuseUnused } from './check-options.js'
-import { refitted, saveStory } from './check-stories.js'
 
 /** The number of runs when only the time ends a search. */
 const UNLIMITED = 1_000_000_000
@@ -135,7 +135,7 @@ async function checkFile(loaded: RunnableFile, session: Session): Promise<void> 
     try {
       const refit = options.refit ? await refitted(environment, file, of) : null
       const result = await checkCase(refit?.of ?? of, file, session)
-      // If only other runs show the bug, the marks would leave a story that no longer shows it.
+      // If only other runs show the bug, the marks would leave a counterexample that no longer shows it.
       if (result.verdict === 'pass' || (result.verdict === 'fail' && result.explored.runs === 1)) await refit?.save()
       // Every mutant of a broken protocol would count as found, so the protocol itself is checked first.
       if (scores && result.verdict === 'pass') passed += 1
@@ -165,9 +165,9 @@ async function checkCase(
 ): Promise<CheckResult> {
   const isFirst = results.every(one => !('replay' in one))
   let saved: string | null = null
-  /** The shortened story replaces the one that was saved at once. */
+  /** The shortened counterexample replaces the one that was saved at once. */
   const save = (text: string): Promise<string | null> =>
-    saveStory(environment, file, text, saved ?? options.story, saved !== null || isFirst)
+    saveCounterexample(environment, file, text, saved ?? options.story, saved !== null || isFirst)
   const result = await pool.finish(check(of, { ...options, file }), async ({ violation, steps, file: text }) => {
     if (of.scenario.schedule !== undefined) return
     saved = await save(text())
@@ -177,8 +177,8 @@ async function checkCase(
   })
   if (result.strategy === 'replay') {
     const isNew = result.counterexample !== null && (result.explored.runs > 1 || options.shorten === true)
-    const story = isNew ? await save(result.counterexample!.scenario) : null
-    return story === null ? result : { ...result, ...storyCommands(result, story, of, options.modules) }
+    const path = isNew ? await save(result.counterexample!.scenario) : null
+    return path === null ? result : { ...result, ...counterexampleCommands(result, path, of, options.modules) }
   }
   const reproduce = searchCommand(
     of,
@@ -202,7 +202,7 @@ async function checkCase(
   return {
     ...result,
     ...(isPriced && { cost: await costOf(of) }),
-    ...(story !== null && storyCommands(result, story, of, options.modules)),
+    ...(story !== null && counterexampleCommands(result, story, of, options.modules)),
     reproduce,
   }
 }

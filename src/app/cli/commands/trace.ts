@@ -144,8 +144,8 @@ async function traceInTrial(
   const services = scenario.services.map(({ id }) => id)
   const { traceOutage } = await environment.experiments()
   const asked = { seed, trial, service, file, fidelity, traffic, timeOnly }
-  const story = await traceOutage(scenario, { ...asked, outage })
-  if (story === null) {
+  const timeline = await traceOutage(scenario, { ...asked, outage })
+  if (timeline === null) {
     const worst = outage === 'worst' ? null : await traceOutage(scenario, { ...asked, outage: 'worst' })
     if (worst !== null) {
       const seen = `trial ${trial} has ${counted(worst.outages, 'outage')} of \`${worst.service}\``
@@ -162,15 +162,19 @@ async function traceInTrial(
     )
   }
   if (!isText(options)) {
-    const to = realEnd(loaded.scenario.services.find(({ id }) => id === story.service)!, story.start, story.length)
-    await draw(loaded, { from: story.start, to, outage: true }, options, environment)
+    const to = realEnd(
+      loaded.scenario.services.find(({ id }) => id === timeline.service)!,
+      timeline.start,
+      timeline.length,
+    )
+    await draw(loaded, { from: timeline.start, to, outage: true }, options, environment)
     return EXIT.ok
   }
   const look = lookFor(environment, options.color, options.output ?? null)
   const text =
     options.format === 'json'
-      ? JSON.stringify(story, null, 2) + '\n'
-      : renderStory(story, { ...look, details: options.details, longestIn: options.trials })
+      ? JSON.stringify(timeline, null, 2) + '\n'
+      : renderStory(timeline, { ...look, details: options.details, longestIn: options.trials })
   await emit(environment, text, options.output ?? null)
   return EXIT.ok
 }

@@ -5,7 +5,7 @@ import { setUpError } from './errors.js'
 /** What both adapters need to know about foreign code. */
 export interface Binding<C, M> {
   readonly name: string
-  /** One short line. A story identifies a message by it. */
+  /** One short line. A counterexample identifies a message by it. */
   describe?(message: M): string
   budget?(config: C): FaultBudget
   readonly leaders?: 'one' | 'several'

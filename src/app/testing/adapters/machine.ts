@@ -341,7 +341,7 @@ export class Machine<C, M> implements Running<M>, LoopOwner {
     const { members = 0 } = (this.#config ?? {}) as { readonly members?: number }
     const { binding, files } = this.#program
     let life: number | undefined
-    /** A story records every draw, and one UUID takes thirty numbers. So the host draws only a seed. */
+    /** A counterexample records every draw, and one UUID takes thirty numbers. So the host draws only a seed. */
     const numbers = (name: () => string): (() => number) => {
       let stream: Stream | undefined
       return () => {

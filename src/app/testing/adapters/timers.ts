@@ -14,7 +14,7 @@ export interface Timeout {
 }
 
 export interface TimerFacts {
-  /** In stories; by default the name of the callback. */
+  /** In counterexamples; by default the name of the callback. */
   readonly name?: string
   /** The distribution from which the code drew the delay of a timeout, in microseconds. The host then chooses the delay. */
   readonly law?: Distribution
@@ -102,7 +102,7 @@ export class Timers {
     return undefined
   }
 
-  /** Names are reused. With a running number, removing one step from a story would rename all later timers. */
+  /** Names are reused. With a running number, removing one step from a counterexample would rename all later timers. */
   #freeName(stem: string): string {
     let name = stem
     for (let number = 2; this.#pending.has(name); number++) name = `${stem}-${number}`

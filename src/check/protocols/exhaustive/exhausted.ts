@@ -1,13 +1,13 @@
 import type { Scope } from '../../../results/index.js'
 import type { Answer } from '../answer.js'
 import { CheckError } from '../check-error.js'
+import type { Case, Finding } from '../counterexample/counterexample.js'
+import { shrinkCounterexample } from '../counterexample/finding.js'
 import { guarded, guardedOnce } from '../host/guard.js'
 import { CONTRACT } from '../host/step.js'
 import { hasReads, writesOf } from '../host/workload.js'
 import { prepare } from '../prepare.js'
 import { searchRandomly } from '../sampling.js'
-import type { Case, Finding } from '../story/counterexample.js'
-import { shrinkStory } from '../story/finding.js'
 import { checksBuiltIn, type FaultKind } from '../subject.js'
 import type { Work } from '../work.js'
 import { Explorer } from './explorer.js'
@@ -111,10 +111,10 @@ export function* searchExhaustively(of: Case, { scope: given, symmetry = true }:
       failure &&
       asSelectedIn(
         of,
-        yield* shrinkStory(
+        yield* shrinkCounterexample(
           { ...of, faults: undefined, properties: [...properties] },
           subject,
-          guarded(() => explorer.story()),
+          guarded(() => explorer.timeline()),
           failure.violation,
         ),
       ),

@@ -2,6 +2,7 @@ import { quantile } from '../../../base/distributions/index.js'
 import type { Scope } from '../../../results/index.js'
 import type { ClientOperation } from '../../../scenario/index.js'
 import { CheckError } from '../check-error.js'
+import { Player, type RunTimeline, type Setting } from '../counterexample/player.js'
 import { keptStateError } from '../host/audit.js'
 import { mayCrash } from '../host/budget.js'
 import { Host } from '../host/host.js'
@@ -13,7 +14,6 @@ import { READ_FINALLY, WRITE_UNSHOWN } from '../properties/exercise.js'
 import { type Ledger, newLedger } from '../properties/ledger.js'
 import { Monitor } from '../properties/monitor.js'
 import { settle } from '../search/settle.js'
-import { Player, type Setting, type Story } from '../story/player.js'
 import { isOwnCondition, type Subject } from '../subject.js'
 import { Catalogue } from './catalogue.js'
 import { type Move, Moves } from './moves.js'
@@ -122,7 +122,7 @@ export class Explorer {
   }
 
   /** The failing run with times. */
-  story(): Story {
+  timeline(): RunTimeline {
     const { path, violation } = this.failure!
     const player = this.#play(path)
     if (player !== null && isOwnCondition(this.#subject, violation.property) && !this.#breaksAtEnd(path, player))

@@ -32,6 +32,6 @@ export interface Outcome {
 
 export interface Run extends Outcome {
   readonly host: Host
-  /** The number of steps that belong to the story. */
+  /** The number of steps that belong to the counterexample. */
   readonly told: number
 }

@@ -1,4 +1,4 @@
-import type { StoryRow } from '../../index.js'
+import type { CounterexampleRow } from '../../index.js'
 import { unicode } from '../document/glyphs.js'
 import { COLUMNS, type Page } from '../document/page.js'
 import { padEnd, padStart, wrap } from '../format/width.js'
@@ -22,19 +22,19 @@ const faultMarks: { readonly [kind: string]: string } = {
 /** The counterexample as a space-time table: a lane for each member, a row for each step, and what the step changed. */
 export function addLanes(page: Page, found: Shown): void {
   const { members, headings, sibling, afterFaults } = found
-  const story = shownRows(found)
+  const rows = shownRows(found)
   const { paint, glyphs } = page
   const [dot, rule, right, left] = glyphs === unicode ? '●─→←' : 'o-><'
   const lanes = members.length > MOST_LANES ? [] : members.map(() => glyphs.lane)
-  const times = timesOf(story)
-  const widths = [Math.max(2, String(story.at(-1)?.step ?? 0).length), Math.max(4, times.at(-1)?.length ?? 0)]
+  const times = timesOf(rows)
+  const widths = [Math.max(2, String(rows.at(-1)?.step ?? 0).length), Math.max(4, times.at(-1)?.length ?? 0)]
   const indent = widths[0] + widths[1] + 6
   const room = COLUMNS - indent - 2 * lanes.length - 3
   page.addGap()
   for (const m of lanes.keys()) page.addText(`${glyphs.lane} `.repeat(m) + headings[m], indent, paint.faint)
-  if (story.length > MOST_ROWS) page.addText(`… ${story.at(-MOST_ROWS)!.step - 1} earlier steps`, indent, paint.faint)
-  const firstLater = story.find(({ step }) => step > found.story.length)
-  const drawn = ({ member, from, kind }: StoryRow): string => {
+  if (rows.length > MOST_ROWS) page.addText(`… ${rows.at(-MOST_ROWS)!.step - 1} earlier steps`, indent, paint.faint)
+  const firstLater = rows.find(({ step }) => step > found.story.length)
+  const drawn = ({ member, from, kind }: CounterexampleRow): string => {
     const cells = [...lanes.join(' ')]
     if (lanes.length === 0) return ''
     if (from >= 0 && from !== member) {
@@ -43,11 +43,11 @@ export function addLanes(page: Page, found: Shown): void {
     }
     return cells.with(2 * member, kind in faultMarks ? paint.warn(faultMarks[kind]) : dot).join('')
   }
-  for (const [i, row] of story.entries()) {
+  for (const [i, row] of rows.entries()) {
     const { step, kind, member, event, effects, broken } = row
     if (row === firstLater) page.addText(`${rule.repeat(2)} ${FAULTS_END}`, indent, paint.warn)
     if (lanes.length > 0) lanes[member] = kind === 'crash' || kind === 'pause' ? glyphs.gone : glyphs.lane
-    if (i < story.length - MOST_ROWS) continue
+    if (i < rows.length - MOST_ROWS) continue
     const below = (text: string, style: (text: string) => string): void => {
       for (const line of wrap(page.safe(text), room - 2))
         page.addLine(`${' '.repeat(indent)}${lanes.join(' ')}    ${style(line)}`)
@@ -64,8 +64,8 @@ export function addLanes(page: Page, found: Shown): void {
 }
 
 /** Times in one unit, with as many decimals as they need, and at most three. */
-function timesOf(story: readonly StoryRow[]): string[] {
-  const [unit, length] = (story.at(-1)?.at ?? 0) >= 1_000_000 ? (['s', 1_000_000] as const) : (['ms', 1000] as const)
-  const decimals = [1, 10, 100].filter(parts => story.some(({ at }) => at % (length / parts) !== 0)).length
-  return story.map(({ at }) => (at / length).toFixed(decimals) + unit)
+function timesOf(rows: readonly CounterexampleRow[]): string[] {
+  const [unit, length] = (rows.at(-1)?.at ?? 0) >= 1_000_000 ? (['s', 1_000_000] as const) : (['ms', 1000] as const)
+  const decimals = [1, 10, 100].filter(parts => rows.some(({ at }) => at % (length / parts) !== 0)).length
+  return rows.map(({ at }) => (at / length).toFixed(decimals) + unit)
 }

@@ -1,4 +1,4 @@
-import type { Counterexample, StoryRow } from '../../index.js'
+import type { Counterexample, CounterexampleRow } from '../../index.js'
 import { httpTextIn, isEffect, withSavesJoined } from '../../stored-text/index.js'
 import type { Table } from '../document/blocks.js'
 import { counted } from '../format/numbers.js'
@@ -9,7 +9,7 @@ const MOST_OPERATIONS = 16
 const LONGEST_CONTENTS = 24
 
 /** A step as reports show it, with the numbers of the later steps that share its row. */
-export interface ShownRow extends StoryRow {
+export interface ShownRow extends CounterexampleRow {
   readonly step: number
   readonly parts: readonly number[]
 }
@@ -53,10 +53,14 @@ function isInterrupted({ member }: ShownRow, later: readonly ShownRow[]): boolea
   return next?.kind === 'sync' || (next?.kind === 'crash' && next.effects.length > 0)
 }
 
-const httpText = ({ event }: StoryRow): string => httpTextIn(event)
+const httpText = ({ event }: CounterexampleRow): string => httpTextIn(event)
 
 /** The row of a request becomes that of the whole exchange. */
-function withResponse(request: StoryRow, response: StoryRow, members: readonly string[]): Partial<StoryRow> {
+function withResponse(
+  request: CounterexampleRow,
+  response: CounterexampleRow,
+  members: readonly string[],
+): Partial<CounterexampleRow> {
   const client = members[response.member]
   const ofClient = response.effects.map((effect, i) => (i === 0 ? `then at ${client}: ${effect}` : effect))
   return {
@@ -66,7 +70,7 @@ function withResponse(request: StoryRow, response: StoryRow, members: readonly s
 }
 
 /** A call is told by its effects. One without any is named only if it is the last, to show how far the work has got. */
-function withCall({ effects }: StoryRow, call: StoryRow): Partial<StoryRow> {
+function withCall({ effects }: CounterexampleRow, call: CounterexampleRow): Partial<CounterexampleRow> {
   const added = call.effects.length > 0 ? call.effects : [call.event]
   return { status: call.status, effects: [...withoutLastCall(effects), ...added] }
 }
@@ -111,7 +115,7 @@ export function withMemberNumbers(found: Counterexample): Shown {
   // What the protocol wrote itself stands in quotes.
   const renamed = (text: string, nameOf = (m: number): string => `#${m}`): string =>
     text.replace(/`[^`]*`|"[^"]*"|[\w-]+/g, word => (members.includes(word) ? nameOf(members.indexOf(word)) : word))
-  const renamedRow = (row: StoryRow): StoryRow => ({
+  const renamedRow = (row: CounterexampleRow): CounterexampleRow => ({
     ...row,
     event: renamed(row.event),
     effects: row.effects.map(effect => (isEffect('messages', effect) ? renamed(effect) : effect)),

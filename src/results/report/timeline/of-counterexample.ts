@@ -12,19 +12,19 @@ const KINDS: ReadonlyMap<string, TimelineEvent['kind']> = new Map(
 /** The steps that break a property, as a timeline. */
 export function timelineOfCounterexample(service: string, found: Shown): Timeline {
   const { members, headings, property, message, round = 'term' } = found
-  const story = shownRows(found)
+  const rows = shownRows(found)
   const events: TimelineEvent[] = []
   const changes: LaneChange[] = members.map((_, lane) => ({ event: -1, lane, run: 'up' }))
   /** The event of each step; -1 for the start. */
   const places = new Map([[0, -1]])
   // A Node program without a function `status` has no roles and no terms.
-  const hasRoles = story.some(({ status }) => status && (status.round > 0 || !isDefaultRole(status.role)))
+  const hasRoles = rows.some(({ status }) => status && (status.round > 0 || !isDefaultRole(status.role)))
   /** A message that was sent in a folded step comes from the last step that its sender shows. */
   const placeOf = (sender: number, sentIn: number): number | undefined =>
     found.story[sentIn - 1]?.folded && !places.has(sentIn)
-      ? places.get(story.findLast(row => row.member === sender && row.step < sentIn)?.step ?? 0)
+      ? places.get(rows.findLast(row => row.member === sender && row.step < sentIn)?.step ?? 0)
       : places.get(sentIn)
-  for (const { step, parts, at, member: lane, kind, from, event, effects, sentIn, status } of story) {
+  for (const { step, parts, at, member: lane, kind, from, event, effects, sentIn, status } of rows) {
     const cause = events.length
     const quoted = quotedIn(event)
     const text = kind === 'receive' && !isAnswer(event) ? quoted : kind === 'timer' ? `${quoted} timer` : event
@@ -38,7 +38,7 @@ export function timelineOfCounterexample(service: string, found: Shown): Timelin
     else if (['pause', 'resume', 'restart'].includes(kind))
       changes.push({ event: cause, lane, run: kind === 'pause' ? 'paused' : 'up' })
   }
-  const { step, at, member: lane, broken } = story[story.length - 1]
+  const { step, at, member: lane, broken } = rows[rows.length - 1]
   const text =
     broken.length > 0
       ? `breaks ${property}: ${message}`

@@ -12,7 +12,7 @@ type Opinion = { service?: string; of: string }
 type NoFields = Record<never, never>
 
 /** The fields of each kind of record at the level `story`. */
-type StoryFields = {
+type TimelineFields = {
   /** `victims`: the nodes that a shock strikes, by name or by number. */
   fault: { step: string; victims?: string }
   'repair-step': { step: string }
@@ -77,7 +77,7 @@ type DetailFields = {
 /** A protocol chooses the names of its notes. The value is JSON text. */
 type NoteFields = OfService & { value: string }
 
-export type RecordFields = StoryFields & DetailFields
+export type RecordFields = TimelineFields & DetailFields
 export type RecordKind = keyof RecordFields
 
 /** The records of the given kinds, as a union. */
@@ -97,7 +97,7 @@ type Arguments<Fields> = {
 export interface WorldTrace {
   readonly story: boolean
   readonly detail: boolean
-  record(time: number, level: 'story', source: string, ...record: Arguments<StoryFields>): void
+  record(time: number, level: 'story', source: string, ...record: Arguments<TimelineFields>): void
   record(time: number, level: 'detail', source: string, ...record: Arguments<DetailFields>): void
   record(time: number, level: 'story', source: string, note: string, fields: NoteFields): void
 }

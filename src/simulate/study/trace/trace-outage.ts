@@ -118,10 +118,10 @@ export function worstOutageIn(
   scenario: Scenario,
   { seed, service, trial, start, length }: { readonly seed: string; readonly service: string } & OutageRef,
 ): { readonly worstOutage?: WorstOutage } {
-  const story = traceOutage(scenario, { seed, service, trial, outage: 'worst', file: '' })
+  const timeline = traceOutage(scenario, { seed, service, trial, outage: 'worst', file: '' })
   // Another version may have simulated the stored trial, to other events.
-  if (story?.start !== start || story.length !== length) return {}
-  const { lines, omitted } = story
+  if (timeline?.start !== start || timeline.length !== length) return {}
+  const { lines, omitted } = timeline
   return { worstOutage: { service, trial, start, length, lines, omitted } }
 }
 

@@ -12,7 +12,7 @@ import { faultKinds, type Subject } from '../subject.js'
 import { idleTimers } from './idle-timers.js'
 import type { Played } from './loose-play.js'
 import { nearestPassing } from './nearest-passing.js'
-import type { Story } from './player.js'
+import type { RunTimeline } from './player.js'
 import { recorded } from './replay.js'
 import { Shrinker } from './shrink.js'
 import { tell } from './tell.js'
@@ -42,11 +42,11 @@ const FEWEST = 3
 export function* shrink(
   given: Case,
   subject: Subject,
-  story: Story,
+  timeline: RunTimeline,
   violation: Violation,
 ): Generator<Finding, Finding, boolean> {
   const within = (faults: Subject['faults']): Shrinker =>
-    guarded(() => new Shrinker({ ...subject, faults }, story, violation.property))
+    guarded(() => new Shrinker({ ...subject, faults }, timeline, violation.property))
   let shrinker = within(subject.faults)
   // The shrinker's rules for a subset of faults are strict, and the run that was found must not be lost to them.
   if (shrinker.best.violation?.property !== violation.property) shrinker = within(new Set(faultKinds))
@@ -72,8 +72,8 @@ export function* shrink(
     of,
     subject: shrinker.subject,
     played: shrinker.best,
-    foundSteps: story.steps.length,
-    wasPunctual: !story.lateTimers && story.steps.every(({ kind }) => kind !== 'pause'),
+    foundSteps: timeline.steps.length,
+    wasPunctual: !timeline.lateTimers && timeline.steps.every(({ kind }) => kind !== 'pause'),
     searchedMembers: given.scenario.schedule?.searchedMembers ?? (of === given ? undefined : subject.names.length),
     ...(shrinker.isExhausted && subject.protocol.opaque && { unfinished: 'limit' }),
   })
@@ -98,8 +98,8 @@ export function withMembers(of: Case, size: number): Pick<Finding, 'of' | 'subje
 }
 
 /** Sets of members to keep, from those that take most steps. */
-function choices({ story, host }: Played, size: number): number[][] {
-  const steps = host.members.map((_, m) => story.steps.filter(({ member }) => member === m).length)
+function choices({ timeline, host }: Played, size: number): number[][] {
+  const steps = host.members.map((_, m) => timeline.steps.filter(({ member }) => member === m).length)
   const busiest = [...steps.keys()].sort((a, b) => steps[b] - steps[a]).slice(0, size + 2)
   const withoutOne = (sets: number[][]): number[][] =>
     sets.flatMap(set => (set.length > size ? set.map((_, i) => set.toSpliced(-1 - i, 1)) : [set]))
@@ -126,7 +126,7 @@ export function counterexampleOf(finding: Finding, seed: string): Counterexample
     round: subject.traits.round,
     members: subject.names,
     ...(subject.module !== null && { numbered: true }),
-    drift: played.story.drift,
+    drift: played.timeline.drift,
     ...told,
     sibling: nearest && {
       change: nearest.change,
@@ -142,8 +142,8 @@ export const failingFile = (finding: Finding, seed: string): string => fileOf(fi
 
 /** A run that passes names no broken property, or its file would search for the bug. */
 function fileOf({ of, played, searchedMembers }: Finding, run: Played, seed: string): string {
-  return storyFile(of, seed, {
-    ...run.story,
+  return counterexampleFile(of, seed, {
+    ...run.timeline,
     service: of.service,
     breaks: run === played ? played.violation!.property : '',
     properties: of.properties ?? [],
@@ -153,7 +153,7 @@ function fileOf({ of, played, searchedMembers }: Finding, run: Played, seed: str
   })
 }
 
-function storyFile({ original: { tree }, scenario, service }: Case, seed: string, schedule: Schedule): string {
+function counterexampleFile({ original: { tree }, scenario, service }: Case, seed: string, schedule: Schedule): string {
   const horizon = (Math.floor((schedule.steps.at(-1)?.at ?? 0) / SECOND) + 1) * SECOND
   const alone = serviceAlone(tree, { ...scenario, seed }, service, horizon)
   const groupOf = (of: Scenario | null, s: number): string =>

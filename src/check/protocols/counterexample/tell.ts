@@ -1,6 +1,6 @@
 import type { Plain, Reply, Status } from '../../../algorithms/protocols/index.js'
 import { formatDuration } from '../../../base/units/index.js'
-import type { Counterexample, StoryOperation, StoryRow } from '../../../results/index.js'
+import type { Counterexample, CounterexampleOperation, CounterexampleRow } from '../../../results/index.js'
 import { completesCall, isEffect, withoutTimeOfSending } from '../../../results/stored-text/index.js'
 import type { Host } from '../host/host.js'
 import { latest, type Member } from '../host/member.js'
@@ -38,25 +38,25 @@ export function tell(
   played: Played,
   idle: ReadonlySet<Step>,
 ): Pick<Counterexample, 'story' | 'afterFaults' | 'operations' | 'ending'> {
-  const { story: given, host, violation } = played
+  const { timeline: given, host, violation } = played
   const narrator = new Narrator(subject, played, idle)
-  const story = narrator.withOpenStandstills(given.steps.map(step => narrator.perform(step)))
-  const breaksLater = violation !== null && story.at(-1)?.broken.includes(violation.property) !== true
-  const later = breaksLater ? host.steps.slice(story.length, story.length + MOST_READ) : []
-  const told = withoutRepeats(later.map((step, i) => ({ step: story.length + i + 1, ...narrator.perform(step) })))
+  const rows = narrator.withOpenStandstills(given.steps.map(step => narrator.perform(step)))
+  const breaksLater = violation !== null && rows.at(-1)?.broken.includes(violation.property) !== true
+  const later = breaksLater ? host.steps.slice(rows.length, rows.length + MOST_READ) : []
+  const told = withoutRepeats(later.map((step, i) => ({ step: rows.length + i + 1, ...narrator.perform(step) })))
   const operations = narrator.operations.filter(
-    ({ called }) => called <= story.length || told.some(({ step }) => step === called),
+    ({ called }) => called <= rows.length || told.some(({ step }) => step === called),
   )
   return {
-    story,
-    ...(breaksLater && { afterFaults: { story: told, steps: host.steps.length - story.length } }),
+    story: rows,
+    ...(breaksLater && { afterFaults: { story: told, steps: host.steps.length - rows.length } }),
     ...(operations.length > 0 && { operations }),
     ending: breaksLater ? endingOf(subject, host) : [],
   }
 }
 
 /** A group that is stuck does the same again and again. Of the steps that differ only by numbers, the first few are told. */
-function withoutRepeats(rows: readonly StoryRow[]): StoryRow[] {
+function withoutRepeats(rows: readonly CounterexampleRow[]): CounterexampleRow[] {
   const seen = new Map<string, Set<string>>()
   const isTold: boolean[] = []
   let count = 0
@@ -99,7 +99,7 @@ function endingOf(subject: Subject, host: Host): string[] {
 }
 
 class Narrator {
-  readonly operations: StoryOperation[] = []
+  readonly operations: CounterexampleOperation[] = []
   readonly #played: Played
   readonly #player: Player
   /** The place of each message among those of the run. */
@@ -124,9 +124,9 @@ class Narrator {
   #notes: string[] = []
 
   constructor(subject: Subject, played: Played, idle: ReadonlySet<Step>) {
-    const { story, host: original } = played
+    const { timeline, host: original } = played
     this.#played = played
-    this.#player = new Player(subject, story, {
+    this.#player = new Player(subject, timeline, {
       observed: observation => this.#observed.push(observation),
       // The state of adapted code is mostly hidden, so its notes stand in.
       noted: (what, value) => {
@@ -139,7 +139,7 @@ class Narrator {
     this.#places = new Map(original.envelopes.map((envelope, place) => [envelope, place]))
     this.#arriving = new Set(
       original.steps
-        .slice(0, story.steps.length + MOST_READ)
+        .slice(0, timeline.steps.length + MOST_READ)
         .flatMap(({ envelope }) => (envelope === null ? [] : keyOf(original, envelope))),
     )
     const { members } = this.#player.host
@@ -151,7 +151,7 @@ class Narrator {
 
   #standstillOf(m: number, at: number): Standstill | null {
     const { host } = this.#player
-    return host.runtime && this.#played.story.lateTimers ? standstillAt(host, m, this.#lastRan[m] ?? 0, at) : null
+    return host.runtime && this.#played.timeline.lateTimers ? standstillAt(host, m, this.#lastRan[m] ?? 0, at) : null
   }
 
   /** Notes that the program of a member has run, and tells of the pause before. */
@@ -161,7 +161,7 @@ class Narrator {
     return isNews ? [standstillText('has stood still', standstill)] : []
   }
 
-  perform(given: Step): StoryRow {
+  perform(given: Step): CounterexampleRow {
     const { host, monitor } = this.#player
     const { subject } = host
     const { kind, member: m, at } = given
@@ -225,7 +225,7 @@ class Narrator {
     const isNeedless = account?.isNoticed === false || this.#idle.has(given)
     const isFolded = isNeedless && effects.length === 0 && broken.length === 0
     const marked = markRow(row, { isFolded, isRoutine })
-    if (host.runtime === undefined || step.index >= this.#played.story.steps.length) return marked
+    if (host.runtime === undefined || step.index >= this.#played.timeline.steps.length) return marked
     // Calls that hold back the output end in their order, so they cannot race.
     const isOnlyCall = unsynced.length === 1 || unsynced.every(({ held }) => held !== undefined)
     const standsOut = isEffect('condition', effects.at(-1)) || late.length > 0
@@ -256,11 +256,11 @@ class Narrator {
     return told.size < told.add(`${m} ${timers}`).size || length > this.#player.host.subject.timeout / 2
   }
 
-  /** A process that still stands still when the story ends has no later row that could say so. Its last one does. */
-  withOpenStandstills(story: readonly StoryRow[]): StoryRow[] {
+  /** A process that still stands still when the timeline ends has no later row that could say so. Its last one does. */
+  withOpenStandstills(timeline: readonly CounterexampleRow[]): CounterexampleRow[] {
     const { host } = this.#player
-    const rows = [...story]
-    if (host.runtime === undefined || !this.#played.story.lateTimers) return rows
+    const rows = [...timeline]
+    if (host.runtime === undefined || !this.#played.timeline.lateTimers) return rows
     for (const [m, { status, paused }] of host.members.entries()) {
       const standstill = status === null || paused ? null : standstillAt(host, m, this.#lastRan[m] ?? 0, host.now)
       if (standstill === null || standstill.length <= host.subject.timeout / 2) continue
@@ -284,12 +284,12 @@ class Narrator {
     return held && !this.#holds ? [`\`${condition[0]}\` stops holding`] : []
   }
 
-  /** What a step has sent, from the place `first` on, and no step of the story receives. */
+  /** What a step has sent, from the place `first` on, and no step of the timeline receives. */
   #missingTexts(step: Step, first: number): string[] {
     const { host } = this.#player
-    const { story, host: original } = this.#played
+    const { timeline, host: original } = this.#played
     const sent = host.envelopes.slice(first)
-    if (step.index >= story.steps.length) return []
+    if (step.index >= timeline.steps.length) return []
     // Equal bytes on a connection are another request, and not a copy.
     const arrives = (envelope: Envelope, i: number): boolean =>
       isSegment(host, envelope)
@@ -299,7 +299,7 @@ class Narrator {
       original.envelopes[first + i] !== undefined && arrivesLater(original, original.envelopes[first + i])
     const delayed = sent.filter((envelope, i) => !arrives(envelope, i) && isDelayed(i))
     const missing = sent.filter((envelope, i) => !arrives(envelope, i) && !delayed.includes(envelope))
-    const lost = story.loses
+    const lost = timeline.loses
       ? lossTexts(host, missing)
       : lossTexts(
           host,
@@ -325,7 +325,7 @@ class Narrator {
   #noteLateTimers(m: number, at: number): string[] {
     const { subject, members } = this.#player.host
     const told = this.#lateTimers
-    if (!this.#played.story.lateTimers || subject.budget.drift === null) return []
+    if (!this.#played.timeline.lateTimers || subject.budget.drift === null) return []
     return members[m].timers
       .filter(timer => timer.since >= 0 && at - latest(members[m], timer) > subject.timeout / 2)
       .filter(({ name, since }) => told.size < told.add(`${m} ${name} ${since}`).size)
@@ -372,7 +372,7 @@ const isPlainPeer = ({ runtime }: Host, { role, term }: Status): boolean =>
 
 const keyOf = (host: Host, one: Envelope): string => `${one.from} ${one.to} ${host.describe(one)}`
 
-function statusField(status: Status | null): Pick<StoryRow, 'status'> {
+function statusField(status: Status | null): Pick<CounterexampleRow, 'status'> {
   if (status === null) return {}
   const { role, term: round, serving, lastIndex: log, commitIndex: commit } = status
   return { status: { role, round, serving, log, commit } }
@@ -390,7 +390,10 @@ function fieldsOf({ module, protocol }: Subject, state: unknown): Fields {
   }
 }
 
-function markRow(row: StoryRow, { isFolded, isRoutine }: { isFolded: boolean; isRoutine: boolean }): StoryRow {
+function markRow(
+  row: CounterexampleRow,
+  { isFolded, isRoutine }: { isFolded: boolean; isRoutine: boolean },
+): CounterexampleRow {
   if (isFolded) return { ...row, folded: true }
   return isRoutine ? { ...row, routine: true } : row
 }

@@ -13,13 +13,13 @@ export interface Setting {
   readonly draws: readonly number[]
   readonly lateTimers: boolean
   readonly loses: boolean
-  /** True if a member's messages to itself arrive once and in time, as in the search. Stored stories may lack some. */
+  /** True if a member's messages to itself arrive once and in time, as in the search. Stored timelines may lack some. */
   readonly keepsOwnMessages?: boolean
   /** The first ones say which members start late. */
   readonly steps?: Parameters<typeof lateMembers>[0]
 }
 
-export interface Story extends Setting {
+export interface RunTimeline extends Setting {
   readonly steps: readonly Step[]
 }
 

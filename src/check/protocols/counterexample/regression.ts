@@ -9,7 +9,7 @@ import { searchRandomly } from '../sampling.js'
 import type { SearchOptions } from '../search/search.js'
 import type { Work } from '../work.js'
 import { type Case, withMembers } from './counterexample.js'
-import { shrinkStory } from './finding.js'
+import { shrinkCounterexample } from './finding.js'
 import { searchNearby } from './nearby.js'
 import { replay } from './replay.js'
 
@@ -42,14 +42,14 @@ export function* replaySchedule(
   const of = caseOf(given, schedule)
   const subject = prepare(of)
   const played = guarded(() => audit(subject, one => replay(one, schedule, false)))
-  const { violation, missed, misfit, story, events } = played
+  const { violation, missed, misfit, timeline, events } = played
   const { breaks, searchedMembers } = schedule
   const skips =
     missed.length > 0 && `${missed.length} of ${schedule.steps.length} steps did not happen, and are optional`
   const answer: Answer = {
     subject,
-    explored: { runs: 1, steps: story.steps.length, states: 0, lastNew: 0, faults: {} },
-    finding: violation && { of, subject, played, foundSteps: story.steps.length, searchedMembers },
+    explored: { runs: 1, steps: timeline.steps.length, states: 0, lastNew: 0, faults: {} },
+    finding: violation && { of, subject, played, foundSteps: timeline.steps.length, searchedMembers },
     events,
     isComplete: true,
     notes: [skips],
@@ -67,16 +67,16 @@ export function* replaySchedule(
     ordinaryRuns: 0,
   }
   if (violation !== null) {
-    const finding = shortens ? yield* shrinkStory(of, subject, story, violation) : answer.finding
+    const finding = shortens ? yield* shrinkCounterexample(of, subject, timeline, violation) : answer.finding
     return { ...answer, finding, reproduction: exact }
   }
 
   const { runs, steps, failing, isComplete } = yield* searchNearby(subject, schedule, options.seed)
-  const explored = { ...answer.explored, runs: 1 + runs, steps: story.steps.length + steps }
+  const explored = { ...answer.explored, runs: 1 + runs, steps: timeline.steps.length + steps }
   const nearby = { ...answer, explored, reproduction: { ...exact, nearbyRuns: runs } }
   if (!isComplete) return { ...nearby, isComplete, notes: [skips, 'the search was interrupted'] }
   if (failing !== null) {
-    const finding = yield* shrinkStory(of, subject, failing.story, failing.violation!)
+    const finding = yield* shrinkCounterexample(of, subject, failing.timeline, failing.violation!)
     return { ...nearby, finding, events: failing.events, reproduction: { ...nearby.reproduction, foundBy: 'nearby' } }
   }
 

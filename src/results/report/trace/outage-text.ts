@@ -27,45 +27,48 @@ interface Row extends Omit<TraceLine, 'subject'> {
 }
 
 /** One outage: what was down, for how long and why, then its events. Times are relative to its beginning. */
-export function renderStory(story: OutageStory, options: OutageTextOptions = {}): string {
+export function renderStory(timeline: OutageStory, options: OutageTextOptions = {}): string {
   const page = new Page(options)
   const { longestIn, details = false } = options
-  const place = `trial ${story.trial} · seed ${story.scenario.seed}`
+  const place = `trial ${timeline.trial} · seed ${timeline.scenario.seed}`
   const which =
     longestIn === undefined
-      ? `outage ${grouped(story.outage)} of ${grouped(story.outages)} in ${place}`
+      ? `outage ${grouped(timeline.outage)} of ${grouped(timeline.outages)} in ${place}`
       : `worst outage of ${counted(longestIn, 'trial')} · ${place}`
-  const whole = downtimeOfOutage(story)
-  const isPartial = whole < story.length && story.causes.length > 0
+  const whole = downtimeOfOutage(timeline)
+  const isPartial = whole < timeline.length && timeline.causes.length > 0
   page.addTitle(
-    `${story.service} ${isPartial ? 'partly ' : ''}down for ${story.censored ? 'at least ' : ''}${duration(story.length)}`,
+    `${timeline.service} ${isPartial ? 'partly ' : ''}down for ${timeline.censored ? 'at least ' : ''}${duration(timeline.length)}`,
     which,
   )
-  const causes = story.causes.map(
+  const causes = timeline.causes.map(
     ({ label, downtime }, _, { length }) => causeText(label) + (length > 1 ? ` ${percent(downtime, whole)}` : ''),
   )
   if (causes.length > 0) page.addField('caused by', causes.join(' · '), page.paint.bad)
   if (isPartial)
-    page.addField('counts as', `${duration(whole)} of downtime: ${shareText(whole / story.length)} of requests failed`)
-  const { culprits = [] } = story
-  const isNamed = (node: string): boolean => story.causes.some(({ label }) => readLabel(label)?.part === node)
+    page.addField(
+      'counts as',
+      `${duration(whole)} of downtime: ${shareText(whole / timeline.length)} of requests failed`,
+    )
+  const { culprits = [] } = timeline
+  const isNamed = (node: string): boolean => timeline.causes.some(({ label }) => readLabel(label)?.part === node)
   if (culprits.length > 1 || culprits.some(({ nodes }) => !nodes.every(isNamed)))
     page.addField('through', chainText(culprits))
-  const phases = phasesText(story.phases, isPartial ? time => percent(time, whole) : duration)
+  const phases = phasesText(timeline.phases, isPartial ? time => percent(time, whole) : duration)
   if (phases !== '') page.addField(TIME_SPENT, phases)
-  const began = story.start === 0 ? 'at the start of the trial' : `${duration(story.start)} into the trial`
-  page.addField('began', story.censored ? `${began}; still down at its end` : began)
-  if (story.hours) page.addField('hours', `only ${story.hours.text} count; it may have begun before them`)
+  const began = timeline.start === 0 ? 'at the start of the trial' : `${duration(timeline.start)} into the trial`
+  page.addField('began', timeline.censored ? `${began}; still down at its end` : began)
+  if (timeline.hours) page.addField('hours', `only ${timeline.hours.text} count; it may have begun before them`)
   page.addGap()
-  const shown = addEvents(page, story, details)
+  const shown = addEvents(page, timeline, details)
   page.addGap()
   const more = [
-    ...(shown < story.lines.length ? [`--details adds ${counted(story.lines.length - shown, 'event')}`] : []),
-    ...(story.omitted > 0 ? [`${counted(story.omitted, 'event')} beyond the limit left out`] : []),
+    ...(shown < timeline.lines.length ? [`--details adds ${counted(timeline.lines.length - shown, 'event')}`] : []),
+    ...(timeline.omitted > 0 ? [`${counted(timeline.omitted, 'event')} beyond the limit left out`] : []),
     '-o outage.html draws the timeline',
   ]
   page.addText(more.join(' · '), 2, page.paint.faint)
-  page.addCommand('reproduce', story.reproduce)
+  page.addCommand('reproduce', timeline.reproduce)
   return page.toString()
 }
 
@@ -88,14 +91,14 @@ const namesText = (names: readonly string[], most = MOST_NAMES): string =>
     : `${names.slice(0, most - 1).join(', ')} and ${grouped(names.length - most + 1)} more`
 
 /** Returns the number of events shown. */
-function addEvents(page: Page, story: OutageStory, details: boolean): number {
-  const rows = rowsOf(details ? story.lines : essentialLines(story))
+function addEvents(page: Page, timeline: OutageStory, details: boolean): number {
+  const rows = rowsOf(details ? timeline.lines : essentialLines(timeline))
   const skipped = details || rows.length <= MOST_ROWS ? [] : rows.slice(MOST_ROWS / 2, 1 - MOST_ROWS / 2)
   for (const [i, row] of rows.entries()) {
     if (row === skipped[0]) page.addText('…', CLOCK + 2, page.paint.faint)
     if (skipped.includes(row)) continue
     const isNewTime = row.at !== rows[i - 1]?.at || rows[i - 1] === skipped.at(-1)
-    const clock = page.paint.faint(padStart(isNewTime ? page.safe(offset(row.at - story.start)) : '', CLOCK))
+    const clock = page.paint.faint(padStart(isNewTime ? page.safe(offset(row.at - timeline.start)) : '', CLOCK))
     for (const [n, text] of wrap(page.safe(sentenceOf(row, details)), COLUMNS - CLOCK - 2).entries())
       page.addLine(`${n === 0 ? clock : ' '.repeat(CLOCK)}  ${shade(page, row.kind)(text)}`)
   }

@@ -3,7 +3,7 @@ import { isTimerStep, RESTART } from '../host/runtime.js'
 import type { Step } from '../host/step.js'
 import type { Subject } from '../subject.js'
 import { type Played, playLoosely, SOON, shapeOf } from './loose-play.js'
-import type { Story } from './player.js'
+import type { RunTimeline } from './player.js'
 import { FAULT_GROUPS, withoutFaults } from './without-faults.js'
 
 /** Steps that all attempts together may take. A count keeps the result the same on every machine. */
@@ -15,7 +15,7 @@ const NODE_STEP = 25
 const STEPS_PER_MODULE = 2
 /** Setting up an attempt takes as long as so many steps. */
 const ATTEMPT = 20
-/** Pairs of steps are removed from stories up to this length. */
+/** Pairs of steps are removed from timelines up to this length. */
 const SHORT = 60
 const SHORT_OF_PROGRAM = 24
 const MOST_GAPS = 4
@@ -29,35 +29,35 @@ export class Shrinker {
   /** Late timers stand for pauses, also after the steps of the pauses themselves have been removed. */
   readonly #mayBeLate: boolean
   readonly #property: string
-  /** Whether the property breaks only in the liveness phase after the story. */
+  /** Whether the property breaks only in the liveness phase after the timeline. */
   readonly #settles: boolean
   #effort = EFFORT
 
-  constructor(subject: Subject, story: Story, property: string) {
+  constructor(subject: Subject, timeline: RunTimeline, property: string) {
     this.subject = subject
     this.#property = property
     this.#mayBeLate = subject.faults.has('pause')
-    this.#settles = playLoosely(subject, story, false).violation === null
-    // A story that was not found by a timed search may need more than that allows.
-    const strict = playLoosely(subject, { ...story, keepsOwnMessages: true }, this.#settles)
-    this.best = strict.violation?.property === property ? strict : playLoosely(subject, story, this.#settles)
+    this.#settles = playLoosely(subject, timeline, false).violation === null
+    // A timeline that was not found by a timed search may need more than that allows.
+    const strict = playLoosely(subject, { ...timeline, keepsOwnMessages: true }, this.#settles)
+    this.best = strict.violation?.property === property ? strict : playLoosely(subject, timeline, this.#settles)
   }
 
   get #steps(): readonly Step[] {
-    return this.best.story.steps
+    return this.best.timeline.steps
   }
 
   /** Yields between attempts, so that its caller can notice an interrupt. */
   *shorten(): Generator<() => void> {
     const { budget } = this.subject
-    const late = (): boolean => this.#try({ lateTimers: this.best.story.lateTimers || this.#mayBeLate }, 0)
+    const late = (): boolean => this.#try({ lateTimers: this.best.timeline.lateTimers || this.#mayBeLate }, 0)
     yield* this.#removeFaults()
-    // Where safety depends on clocks, a story is easier to believe if its timers are punctual.
+    // Where safety depends on clocks, a timeline is easier to believe if its timers are punctual.
     if (budget.drift === null) yield late
     yield () => this.#try({ steps: [] })
     yield* this.#remove()
-    if (this.best.story.lateTimers) return
-    // Punctual timers hold each other in place. So the story is shortened with late ones, and then made punctual again.
+    if (this.best.timeline.lateTimers) return
+    // Punctual timers hold each other in place. So the timeline is shortened with late ones, and then made punctual again.
     const punctual = this.best
     const mayGain = this.#mayBeLate || this.#effort <= 0
     this.#effort = EFFORT
@@ -66,11 +66,11 @@ export class Shrinker {
     yield () => this.#try({ steps: hurried(this.#steps) }, 0)
     const loose = this.best
     this.best = punctual
-    yield () => this.#try({ ...loose.story, lateTimers: false })
-    if (this.#steps.length > Math.max(SHORT / 2, 1.5 * loose.story.steps.length)) this.best = loose
+    yield () => this.#try({ ...loose.timeline, lateTimers: false })
+    if (this.#steps.length > Math.max(SHORT / 2, 1.5 * loose.timeline.steps.length)) this.best = loose
   }
 
-  /** Continues with fewer members, if the story does not need the others. `kept` are the old numbers. */
+  /** Continues with fewer members, if the timeline does not need the others. `kept` are the old numbers. */
   tryMembers(subject: Subject, kept: readonly number[]): boolean {
     const renamed = (m: number): number => kept.indexOf(m)
     const envelopes = new Map(
@@ -92,7 +92,7 @@ export class Shrinker {
       }))
     this.#effort = EFFORT / 4
     const faults = this.best.host.runtime === undefined ? subject.faults : this.subject.faults
-    return this.#try({ steps, drift: kept.map(m => this.best.story.drift[m]) }, 0, { ...subject, faults })
+    return this.#try({ steps, drift: kept.map(m => this.best.timeline.drift[m]) }, 0, { ...subject, faults })
   }
 
   /** Makes times, values and clocks as plain as possible. */
@@ -157,8 +157,8 @@ export class Shrinker {
   *#removeFaults(): Generator<() => void> {
     for (const kinds of this.best.host.runtime === undefined ? [] : FAULT_GROUPS) {
       if (!kinds.some(kind => this.subject.faults.has(kind))) continue
-      const { subject, story } = withoutFaults(this.subject, this.best.story, kinds)
-      yield () => this.#try(story, 0, subject)
+      const { subject, timeline } = withoutFaults(this.subject, this.best.timeline, kinds)
+      yield () => this.#try(timeline, 0, subject)
     }
   }
 
@@ -171,8 +171,8 @@ export class Shrinker {
   }
 
   *#exactClocks(): Generator<() => void> {
-    for (const [m, ppm] of this.best.story.drift.entries()) {
-      const drift = this.best.story.drift.with(m, 0)
+    for (const [m, ppm] of this.best.timeline.drift.entries()) {
+      const drift = this.best.timeline.drift.with(m, 0)
       if (ppm !== 0) yield () => this.#try({ drift }, 0) || this.#try({ drift, steps: hurried(this.#steps) }, 0)
     }
   }
@@ -217,7 +217,7 @@ export class Shrinker {
     for (let end = this.#steps.length; end > 0 && this.#effort > 0; end = Math.min(end - size, this.#steps.length)) {
       const start = Math.max(0, end - size)
       yield () => {
-        if (this.#without((_, i) => i >= start && i < end) || this.best.story.lateTimers) return
+        if (this.#without((_, i) => i >= start && i < end) || this.best.timeline.lateTimers) return
         // Punctual timers would fill the gap again, so its time is removed too.
         const steps = this.#steps
         const gap = (steps[end] ?? steps[end - 1]).at - steps[start].at
@@ -232,11 +232,11 @@ export class Shrinker {
     return this.#try({ steps: this.#steps.filter((step, i) => !isRemoved(step, i)) })
   }
 
-  #try(change: Partial<Story>, saves = 1, subject = this.subject): boolean {
-    const play = (): Played => playLoosely(subject, { ...this.best.story, ...change }, this.#settles)
+  #try(change: Partial<RunTimeline>, saves = 1, subject = this.subject): boolean {
+    const play = (): Played => playLoosely(subject, { ...this.best.timeline, ...change }, this.#settles)
     const played = subject.module === null ? play() : guarded(play)
     this.#effort -= costOf(played)
-    if (played.violation?.property !== this.#property || played.story.steps.length > this.#steps.length - saves)
+    if (played.violation?.property !== this.#property || played.timeline.steps.length > this.#steps.length - saves)
       return false
     this.best = played
     this.subject = subject
@@ -244,10 +244,10 @@ export class Shrinker {
   }
 }
 
-function costOf({ story, host }: Played): number {
+function costOf({ timeline, host }: Played): number {
   const { subject, members, runtime, steps } = host
-  // A group that is stuck takes many steps after the story. Where they are cheap, they must not use up the effort.
-  if (!subject.protocol.opaque) return (3 * story.steps.length + steps.length) / 4 + ATTEMPT
+  // A group that is stuck takes many steps after the timeline. Where they are cheap, they must not use up the effort.
+  if (!subject.protocol.opaque) return (3 * timeline.steps.length + steps.length) / 4 + ATTEMPT
   const modules = Math.max(...members.map(({ state }) => (state === null ? 0 : (runtime?.moduleCount(state) ?? 0))))
   const starts = members.length + steps.filter(step => step.kind === 'restart' || isTimerStep(step, RESTART)).length
   return (

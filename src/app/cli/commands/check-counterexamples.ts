@@ -5,10 +5,10 @@ import type { Environment } from '../environment.js'
 import { fileError } from '../failure.js'
 
 /**
- * Writes the story of a failure, and returns its file; null if it cannot be written. An earlier story may be a regression
+ * Writes the counterexample of a failure, and returns its file; null if it cannot be written. An earlier counterexample may be a regression
  * test by now. So only a file that the user named is replaced, and only by the first failure.
  */
-export async function saveStory(
+export async function saveCounterexample(
   environment: Environment,
   file: string,
   text: string,
@@ -37,7 +37,7 @@ export async function saveStory(
   }
 }
 
-/** A story whose steps fit, and the way to write it to its file. */
+/** A counterexample whose steps fit, and the way to write it to its file. */
 export interface Refit {
   readonly of: Case
   save(): Promise<void>

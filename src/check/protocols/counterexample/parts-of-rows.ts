@@ -1,4 +1,4 @@
-import type { StoryRow } from '../../../results/index.js'
+import type { CounterexampleRow } from '../../../results/index.js'
 import { isHttpRequest, isHttpResponse } from '../../../results/stored-text/index.js'
 import type { Host } from '../host/host.js'
 import type { Envelope } from '../host/step.js'
@@ -29,8 +29,8 @@ export class RowParts {
     this.#host = host
   }
 
-  /** Takes the rows of a story in their order, and returns each with its `partOf`. */
-  place(row: StoryRow, step: number, facts: StepFacts): StoryRow {
+  /** Takes the rows of a timeline in their order, and returns each with its `partOf`. */
+  place(row: CounterexampleRow, step: number, facts: StepFacts): CounterexampleRow {
     const { member, kind, from } = row
     if (row.folded) {
       this.#owners.set(step, this.#lastRows.get(member)?.step ?? 0)
@@ -51,13 +51,13 @@ export class RowParts {
     return { ...row, partOf }
   }
 
-  #requestOf({ member, sentIn = 0, broken }: StoryRow, { isUnusual }: StepFacts): number | null {
+  #requestOf({ member, sentIn = 0, broken }: CounterexampleRow, { isUnusual }: StepFacts): number | null {
     const request = this.#owners.get(sentIn) ?? 0
     if (isUnusual || broken.length > 0 || this.#clients.get(request) !== member) return null
     return (this.#lastRows.get(member)?.step ?? 0) < request ? request : null
   }
 
-  #callerOf({ member, kind, broken }: StoryRow, { endsOnlyCall }: StepFacts): number | null {
+  #callerOf({ member, kind, broken }: CounterexampleRow, { endsOnlyCall }: StepFacts): number | null {
     const last = this.#lastRows.get(member)
     return kind === 'sync' && endsOnlyCall && broken.length === 0 && last?.isOpen ? last.step : null
   }

@@ -10,11 +10,11 @@ import { execute } from '../search/run.js'
 import { losesMessages, type Subject } from '../subject.js'
 import type { Work } from '../work.js'
 import { type Case, type Finding, failingFile, shrink } from './counterexample.js'
-import type { Story } from './player.js'
+import type { RunTimeline } from './player.js'
 
 // From a failing run to a short one. Every limit here counts runs or steps, so every machine gives the same result.
 
-/** A longer story is worth a look at so many similar runs. */
+/** A longer timeline is worth a look at so many similar runs. */
 const LONG = 40
 const SIMILAR = 160
 /** The runs of `replication` are cheap to shorten, and often have a needless election. */
@@ -23,21 +23,21 @@ const TRIES_OF_MODEL = 6
 /** The most runs without faults in which the bug of a Node program is looked for, and their steps together. */
 const FAULT_FREE_RUNS = 32
 const FAULT_FREE_STEPS = 30_000
-/** Lost messages keep idle members out of a story. So one without faults that is longer than this may lose to one with them. */
+/** Lost messages keep idle members out of a timeline. So one without faults that is longer than this may lose to one with them. */
 const LONG_WITHOUT_FAULTS = 100
 
 interface FailingRun {
   readonly subject: Subject
   readonly recipe: Recipe
-  readonly story: Story
+  readonly timeline: RunTimeline
   readonly violation: Violation
 }
 
-const lengthOf = ({ played }: Finding): number => played.story.steps.length
+const lengthOf = ({ played }: Finding): number => played.timeline.steps.length
 
 const stopped = (finding: Finding): Finding => ({ ...finding, unfinished: 'stopped' })
 
-/** The story of a failing run of a search. */
+/** The timeline of a failing run of a search. */
 export function* findingOf(of: Case, subject: Subject, recipe: Recipe): Work<Finding> {
   const run = repeat(subject, recipe)
   const found = yield* announce(of, run, recipe.seed)
@@ -52,31 +52,31 @@ export function* findingOf(of: Case, subject: Subject, recipe: Recipe): Work<Fin
   return faulty.unfinished === 'stopped' ? stopped(plain) : plain
 }
 
-/** The story of a program that throws before any fault was injected. */
+/** The timeline of a program that throws before any fault was injected. */
 export function* findingWithoutFaults(of: Case, subject: Prepared, seed: string): Work<Finding> {
   const { host, violation } = subject.throwing!
   if (of.mutant !== undefined) throw new CheckError(violation!.message, 'correct that before you try a mutant')
   const faultless: Subject = { ...subject, faults: new Set() }
-  return yield* shrinkStory(of, faultless, storyOf(faultless, host, host.steps.length), violation!, seed)
+  return yield* shrinkCounterexample(of, faultless, timelineOf(faultless, host, host.steps.length), violation!, seed)
 }
 
-/** Shortens one given story. `seed` is that of the search. */
-export function* shrinkStory(
+/** Shortens one given timeline. `seed` is that of the search. */
+export function* shrinkCounterexample(
   of: Case,
   subject: Subject,
-  story: Story,
+  timeline: RunTimeline,
   violation: Violation,
   seed = of.scenario.seed,
 ): Work<Finding> {
-  const run = { subject, story, violation }
+  const run = { subject, timeline, violation }
   const found = yield* announce(of, run, seed)
   return found.unfinished === 'stopped' ? found : yield* shorten(of, run)
 }
 
 type Failure = Omit<FailingRun, 'recipe'>
 
-const shrinking = (of: Case, { subject, story, violation }: Failure): ReturnType<typeof shrink> =>
-  shrink({ ...of, also: violation.property }, subject, story, violation)
+const shrinking = (of: Case, { subject, timeline, violation }: Failure): ReturnType<typeof shrink> =>
+  shrink({ ...of, also: violation.property }, subject, timeline, violation)
 
 const progressOf = (finding: Finding): string =>
   `${finding.played.violation!.property} is broken; shortening the counterexample: ${lengthOf(finding)} steps`
@@ -161,10 +161,15 @@ function repeat(subject: Subject, recipe: Recipe): FailingRun {
   }
   if (audited.message !== violation?.message)
     throw new CheckError(audited.message, audited.help ?? determinismHelp(subject.protocol))
-  return { subject, recipe, story: { ...storyOf(subject, host, told), lateTimers: recipe.isWalk === true }, violation }
+  return {
+    subject,
+    recipe,
+    timeline: { ...timelineOf(subject, host, told), lateTimers: recipe.isWalk === true },
+    violation,
+  }
 }
 
-const storyOf = (subject: Subject, { drift, draws, steps }: Host, length: number): Story => ({
+const timelineOf = (subject: Subject, { drift, draws, steps }: Host, length: number): RunTimeline => ({
   drift,
   draws,
   lateTimers: false,

@@ -1,9 +1,9 @@
 import { ARM_KILL, DISARM_KILL, isTimerStep, KILL, RESET } from '../host/runtime.js'
 import type { Step } from '../host/step.js'
 import { type FaultKind, faultKinds, losesMessages, type Subject } from '../subject.js'
-import type { Story } from './player.js'
+import type { RunTimeline } from './player.js'
 
-/** Kinds of faults that a story cannot tell apart stand together. All kinds come first, because that saves most. */
+/** Kinds of faults that a timeline cannot tell apart stand together. All kinds come first, because that saves most. */
 export const FAULT_GROUPS: readonly (readonly FaultKind[])[] = [
   faultKinds,
   ['crash'],
@@ -26,21 +26,21 @@ function faultOf(step: Step): FaultKind | null {
   return isTimerStep(step, RESET) ? 'reset' : null
 }
 
-/** A story of a Node program without some kinds of faults. With its subject, the player delivers what these held up. */
+/** A timeline of a Node program without some kinds of faults. With its subject, the player delivers what these held up. */
 export function withoutFaults(
   given: Subject,
-  story: Story,
+  timeline: RunTimeline,
   kinds: readonly FaultKind[],
-): { readonly subject: Subject; readonly story: Story } {
+): { readonly subject: Subject; readonly timeline: RunTimeline } {
   const subject = { ...given, faults: new Set([...given.faults].filter(kind => !kinds.includes(kind))) }
   return {
     subject,
-    story: {
-      ...story,
-      drift: kinds.includes('clock-drift') ? story.drift.map(() => 0) : story.drift,
-      lateTimers: story.lateTimers && !kinds.includes('pause'),
-      loses: story.loses && losesMessages(subject),
-      steps: story.steps.filter(step => !kinds.some(kind => kind === faultOf(step))),
+    timeline: {
+      ...timeline,
+      drift: kinds.includes('clock-drift') ? timeline.drift.map(() => 0) : timeline.drift,
+      lateTimers: timeline.lateTimers && !kinds.includes('pause'),
+      loses: timeline.loses && losesMessages(subject),
+      steps: timeline.steps.filter(step => !kinds.some(kind => kind === faultOf(step))),
     },
   }
 }

@@ -6,11 +6,11 @@ import { isTimerStep, RESTART, START } from '../host/runtime.js'
 import { type Envelope, type Step, stepOf, type Violation } from '../host/step.js'
 import { settle } from '../search/settle.js'
 import { losesMessages, type Subject } from '../subject.js'
-import { Player, PROMPT, type Story } from './player.js'
+import { Player, PROMPT, type RunTimeline } from './player.js'
 
 export interface Played {
   /** The steps as they were executed. */
-  readonly story: Story
+  readonly timeline: RunTimeline
   readonly violation: Violation | null
   /** The given steps that could not happen. */
   readonly skipped: readonly Step[]
@@ -24,36 +24,41 @@ export const SOON = -1
 const LOOK_BACK = 24
 
 /**
- * Plays a story that was changed. Steps that cannot happen are skipped, and a timer waits until it is due. Terms and
+ * Plays a timeline that was changed. Steps that cannot happen are skipped, and a timer waits until it is due. Terms and
  * indices change when steps are removed, so a message is identified by its description without numbers.
  */
-export function playLoosely(subject: Subject, story: Story, settles: boolean): Played {
-  const player = new Player(subject, story)
+export function playLoosely(subject: Subject, timeline: RunTimeline, settles: boolean): Played {
+  const player = new Player(subject, timeline)
   const { host, monitor } = player
   const { tick } = subject
   /** The index of each given step in this run, by its index in the run that it comes from. */
   const indices = new Map([[-1, -1]])
   const replacements = new Map<Envelope, Envelope>()
   const skipped: Step[] = []
-  for (const [i, given] of story.steps.entries()) {
+  for (const [i, given] of timeline.steps.entries()) {
     const step = stepOf(given.kind, given.member, given)
     const member = host.members[step.member]
     const timer = step.kind === 'timer' ? timerOf(member, step.text) : undefined
     const due = timer === undefined || timer.since < 0 ? 0 : earliest(member, timer)
     // A process can start at any time, so it starts at a round one.
-    const isPunctual = timer !== undefined && !story.lateTimers && !(host.runtime && isTimerStep(step, START, RESTART))
+    const isPunctual =
+      timer !== undefined && !timeline.lateTimers && !(host.runtime && isTimerStep(step, START, RESTART))
     const soon = isPunctual ? due : Math.ceil(Math.max(host.now + 1, due) / tick) * tick
     const at = host.late.size > 0 ? 0 : Math.max(host.now, due, given.at === SOON ? soon : given.at)
-    const hasCaughtUp = player.catchUp(at, 2 * story.steps.length + 100)
+    const hasCaughtUp = player.catchUp(at, 2 * timeline.steps.length + 100)
     // Punctual timers can fill a long gap with too many steps. A run that ends there has not shown that it passes.
-    if (!hasCaughtUp) for (const rest of story.steps.slice(i)) skipped.push(rest)
+    if (!hasCaughtUp) for (const rest of timeline.steps.slice(i)) skipped.push(rest)
     if (!hasCaughtUp || monitor.violation !== null) break
     if (given.envelope !== null) {
       step.envelope =
         replacements.get(given.envelope) ?? replacementOf(player, given.envelope, indices.get(given.envelope.origin))
     }
     const isLost = given.envelope !== null && !mayArrive(player, step.envelope, at)
-    if (isLost || (story.keepsOwnMessages && isOutOfTurn(player, step.envelope)) || obstacle(host, step, at) !== null) {
+    if (
+      isLost ||
+      (timeline.keepsOwnMessages && isOutOfTurn(player, step.envelope)) ||
+      obstacle(host, step, at) !== null
+    ) {
       skipped.push(given)
       continue
     }
@@ -61,9 +66,9 @@ export function playLoosely(subject: Subject, story: Story, settles: boolean): P
     indices.set(given.index, host.steps.length)
     player.perform(step, at, given.draws)
   }
-  const told = settles ? settle(host, monitor, story.loses) : host.steps.length
+  const told = settles ? settle(host, monitor, timeline.loses) : host.steps.length
   return {
-    story: { ...story, draws: host.draws, steps: host.steps.slice(0, told) },
+    timeline: { ...timeline, draws: host.draws, steps: host.steps.slice(0, told) },
     violation: monitor.violation,
     skipped,
     host,
@@ -113,7 +118,7 @@ function isOutOfTurn(player: Player, envelope: Envelope | null): boolean {
   return sent.slice(sent.lastIndexOf(envelope)).some(({ deliveries }) => deliveries > 0)
 }
 
-/** A changed story must not need a fault that the search was not allowed to inject. */
+/** A changed timeline must not need a fault that the search was not allowed to inject. */
 export function mayArrive(player: Player, envelope: Envelope | null, at: number): boolean {
   if (envelope === null) return false
   const { subject, members } = player.host

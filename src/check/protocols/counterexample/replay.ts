@@ -40,7 +40,7 @@ export function replay(subject: Subject, schedule: Schedule, refits: boolean): R
   if (misfit !== null && schedule.breaks === '') throw misfit
   const told = misfit === null ? settle(host, monitor, schedule.loses) : host.steps.length
   return {
-    story: { ...schedule, steps: host.steps.slice(0, told) },
+    timeline: { ...schedule, steps: host.steps.slice(0, told) },
     violation: monitor.violation,
     skipped: [],
     missed,
@@ -107,9 +107,9 @@ function isOfTransport({ runtime, subject }: Played['host'], { kind, text = '' }
 }
 
 /** The steps of a run as a file has them. */
-export function recorded({ story, host }: Played): ScheduleStep[] {
+export function recorded({ timeline, host }: Played): ScheduleStep[] {
   const sent = new Messages()
-  return story.steps.map(({ envelope, ...step }) => {
+  return timeline.steps.map(({ envelope, ...step }) => {
     if (envelope === null) return step
     const text = host.describe(envelope)
     const nth = sent.like(host, envelope.from, envelope.to, text).indexOf(envelope) + 1

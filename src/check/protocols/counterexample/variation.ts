@@ -110,9 +110,9 @@ export class Variation {
       this.#sync(given.member, this.#random.chance(eagerly) ? MOST_SYNCS : more, given.at)
     }
     const told = settle(host, monitor, schedule.loses)
-    const story = { ...schedule, draws: host.draws, steps: host.steps.slice(0, told) }
+    const timeline = { ...schedule, draws: host.draws, steps: host.steps.slice(0, told) }
     const { violation, events } = monitor
-    return { story, violation, events, skipped: [], host, fit, firstMissed, stretches: this.#stretches }
+    return { timeline, violation, events, skipped: [], host, fit, firstMissed, stretches: this.#stretches }
   }
 
   /** Does what stands for a step of the schedule. Returns how well that fits: 0 for nothing, else about 1. */
