@@ -21,10 +21,10 @@ export function standbyFieldsOf(
   if (body === null) return {}
   checkElection(body, reading)
   const { dormancy, fails, manual, crew } = keysOf(body)
-  const byHand = manual && { fails: fails?.value ?? 1, time: manual.value, ...crewOf(crew) }
+  const manualFailover = manual && { fails: fails?.value ?? 1, time: manual.value, ...crewOf(crew) }
   return {
     ...(dormancy !== null && dormancy.value < 1 && { dormancy: dormancy.value < COLD ? 0 : dormancy.value }),
-    ...(byHand !== null && byHand.fails > 0 && { manual: byHand }),
+    ...(manualFailover !== null && manualFailover.fails > 0 && { manual: manualFailover }),
   }
 }
 

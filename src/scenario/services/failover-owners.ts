@@ -51,12 +51,12 @@ export function productOf(service: Service): ReturnType<typeof presetOf> {
 export function ownersOf(service: Service): Owners {
   const { redundancy, members, standby, manual } = service
   // With a crew the step includes the wait for it, which no single setting owns.
-  const byHand = manual !== undefined &&
+  const manualFailover = manual !== undefined &&
     manual.crew === undefined && { agree: { setting: 'manual', value: mean(manual.time) } }
   if (standby !== undefined) {
     return {
       detect: { setting: 'detector', value: detectorOwner(standby.monitor, 1).value },
-      ...byHand,
+      ...manualFailover,
       promote: { setting: 'promotion', value: mean(standby.promotion) },
       ...(standby.clientsLearn && { learn: { setting: 'clients-learn', value: mean(standby.clientsLearn) } }),
     }
@@ -66,7 +66,7 @@ export function ownersOf(service: Service): Owners {
   if (!('monitor' in redundancy)) return owners
   const detect = detectorOwner(redundancy.monitor, members.length - 1)
   const setting = service.replication?.preset === 'kafka' ? 'broker.session.timeout.ms' : detect.setting
-  return { detect: { ...detect, setting }, ...byHand, ...owners }
+  return { detect: { ...detect, setting }, ...manualFailover, ...owners }
 }
 
 function ownersOfPods({ pods }: Service): Owners {

@@ -196,7 +196,7 @@ function fasterFailover(design: TunedScenario, model: Model, s: number): LazyCha
   const { id } = design.scenario.services[s]
   const { failover } = design.tuning
   const before = Object.hasOwn(failover, id) ? failover[id] : 1
-  const byHand = found.estimate.manual && before * mean(design.scenario.services[s].manual!.time)
+  const manualTime = found.estimate.manual && before * mean(design.scenario.services[s].manual!.time)
   const { terms } = found.estimate
   const whole = terms.reduce((sum, { mean }) => sum + mean, 0)
   const after = Math.max(before / 2, shortestShareOf(design.scenario.services[s], terms[0].mean, whole))
@@ -206,7 +206,7 @@ function fasterFailover(design: TunedScenario, model: Model, s: number): LazyCha
     kind: 'failover',
     names: [id],
     what: `${id}: failover in ${factor === 0.5 ? 'half' : `${Math.round(100 * factor)}% of`} the time`,
-    instruction: failingOverFaster(id, before * whole, factor, byHand),
+    instruction: failingOverFaster(id, before * whole, factor, manualTime),
     design: { ...design, tuning: { ...design.tuning, failover: { ...failover, [id]: after } } },
   }
   return [

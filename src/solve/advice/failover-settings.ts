@@ -133,7 +133,7 @@ export function patientDetector(service: Service): Setting[] {
   return setting(`timeout ${formatRounded(timeout)}`, () => [{ path, value: `{ timeout: ${asWritten(timeout)} }` }])
 }
 
-export function fasterByHand({ id, manual }: Service): Setting[] {
+export function fasterManualFailover({ id, manual }: Service): Setting[] {
   if (manual === undefined) return []
   return [
     {

@@ -8,7 +8,7 @@ import { namesIn } from './instructions.js'
 import type { Setting } from './settings.js'
 
 /** A failure that lasts longer than this waits for a person, since a supervisor would have ended it. */
-const ENDED_BY_HAND = 5 * MINUTE
+const ENDED_MANUALLY = 5 * MINUTE
 /** Three failed checks, 20 seconds apart. */
 const HEALTH_CHECK = MINUTE
 /** Time for a supervisor to start a process again. */
@@ -23,8 +23,8 @@ const NEEDS_WATCHDOG =
 /** @param node one of the nodes that have the failure; undefined for a fault of the file or a failure of domains */
 export function mechanismsFor(scenario: Scenario, failure: Failure, node: ClusterNode | undefined): Setting[] {
   const mode = failure.written[0] as FailureMode
-  const isByHand = node !== undefined && node.pod === undefined && lengthOf(mode) > ENDED_BY_HAND
-  const restarts = isByHand
+  const isEndedManually = node !== undefined && node.pod === undefined && lengthOf(mode) > ENDED_MANUALLY
+  const restarts = isEndedManually
     ? [...healthCheck(failure, node, mode), ...restartPolicy(scenario, failure, node, mode)]
     : []
   return [...restarts, ...alert(failure)]

@@ -9,7 +9,7 @@ import { layoutOf, type Model } from '../model/index.js'
 import { overAnotherDomain } from './another-domain.js'
 import { type ChangeKind, type Described, isHalving, isMechanism, type Revision } from './design.js'
 import { survivingDomainLoss } from './domain-loss.js'
-import { fasterByHand, fasterFailover, longerTimeout, patientDetector } from './failover-settings.js'
+import { fasterFailover, fasterManualFailover, longerTimeout, patientDetector } from './failover-settings.js'
 import { failureOf, failureSettings, fasterRestore, nodeNamed, operationSettings } from './failure-settings.js'
 import { namedAmong, partsText } from './instructions.js'
 import { mechanismsFor } from './mechanisms.js'
@@ -198,7 +198,7 @@ function ofFailovers({ scenario }: Design, service: Service): Setting[] {
     ...longerTimeout(scenario, service),
     ...fasterFailover(service),
     ...failingLess(scenario, service),
-    ...fasterByHand(service),
+    ...fasterManualFailover(service),
     ...waitSettings(scenario, service.manual === undefined ? [] : [service.manual]),
     ...warningSettings(scenario, service),
     ...stallSettings(service),

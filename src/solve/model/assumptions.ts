@@ -120,7 +120,7 @@ function unelectable(model: Model): Note[] {
   })
 }
 
-function byHand(id: string, { fails, length }: ManualDowntime): string {
+function describeManual(id: string, { fails, length }: ManualDowntime): string {
   const which = fails === 1 ? 'every failover waits' : `${inPercent(fails, 2)} % of failovers wait`
   return `${id}: ${which} for a person, for ${formatRounded(length)} on average or until the old primary is back`
 }
@@ -157,7 +157,7 @@ function failovers(model: Model): Note[] {
         `${id}: a failover of ${formatRounded(length)} (${made}) whenever ${standby === undefined ? 'its leader stops' : 'its active member is down for longer than the notice'}${sooner}${back}, to first order; verdicts allow for half and twice that duration`,
       ),
       ...(handOvers === undefined ? [] : [note('R474', warned(handOvers.length))]),
-      ...(manual === undefined ? [] : [note('R472', byHand(id, manual))]),
+      ...(manual === undefined ? [] : [note('R472', describeManual(id, manual))]),
       ...(stalls.length > 0
         ? [note('R494', `${id}: beside its failovers, writes wait for replicas ${waiting(stalls)}`)]
         : []),

@@ -44,7 +44,7 @@ export function commitTo(config: RaftConfig, state: RaftState, out: Out, index: 
   state.commitIndex = index
   out.note('commit', index)
   if (began) out.note('serving', state.currentTerm)
-  if (!state.byHand) {
+  if (!state.isHostDriven) {
     applyCommitted(config, state, out)
     if (state.configurations.length > 1) settleConfigurations(state)
     afterCommit(config, state, out)

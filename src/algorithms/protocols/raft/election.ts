@@ -17,7 +17,7 @@ export function electionTimeout(config: RaftConfig, state: RaftState, out: Out):
   if (!isPromotable(config, state)) return
   // Until the disk has synced its own vote, a candidate has sent no requests. Another term would only lengthen the
   // queue at the disk.
-  if (state.role === 'candidate' && state.votes[state.self] === NO_ANSWER && !state.byHand) return
+  if (state.role === 'candidate' && state.votes[state.self] === NO_ANSWER && !state.isHostDriven) return
   startCampaign(config, state, out, false)
 }
 
@@ -31,7 +31,7 @@ export function startCampaign(config: RaftConfig, state: RaftState, out: Out, is
     out.journal?.debug(`${name} ignoring MsgHup because already leader`)
     return
   }
-  if (config.configurationWhen === 'applied' && !state.byHand) applyEarlierChanges(config, state, out)
+  if (config.configurationWhen === 'applied' && !state.isHostDriven) applyEarlierChanges(config, state, out)
   if (!isPromotable(config, state)) {
     out.journal?.warning(`${name} is unpromotable and can not campaign`)
     return
@@ -52,8 +52,8 @@ export function startCampaign(config: RaftConfig, state: RaftState, out: Out, is
  * committed, because it may be needed to commit it (4.2.2).
  */
 export function isPromotable(config: RaftConfig, state: RaftState): boolean {
-  const { configurations, self, byHand, snapshot, lastApplied } = state
-  if (byHand && snapshot !== null && snapshot.index > lastApplied) return false
+  const { configurations, self, isHostDriven, snapshot, lastApplied } = state
+  if (isHostDriven && snapshot !== null && snapshot.index > lastApplied) return false
   if (isVoter(state.configuration, self)) return true
   return (
     config.configurationWhen !== 'applied' && configurations.some(({ configuration }) => isVoter(configuration, self))
@@ -106,7 +106,7 @@ function startElection(config: RaftConfig, state: RaftState, out: Out): void {
   logRole(out, state)
 
   // The own vote counts once it is on disk. The requests wait for that too, unless the log that they describe is synced.
-  const requestsAtOnce = config.campaign === 'at-once' && (isSynced(state.outbox) || state.byHand)
+  const requestsAtOnce = config.campaign === 'at-once' && (isSynced(state.outbox) || state.isHostDriven)
   writeVote(state, out)
   deferOwn(state.outbox, 'own-vote', state.currentTerm, requestsAtOnce ? REQUESTS_SENT : REQUESTS_NOT_SENT)
   if (requestsAtOnce) startRequestingVotes(config, state, out)
@@ -188,13 +188,13 @@ function becomeLeader(config: RaftConfig, state: RaftState, out: Out): void {
  * An election is won with a majority of each half and the own vote on disk. A leader that lost its vote in a crash
  * could lead the same term again and replace its first entry. Driven by hand, the majority alone decides, as in etcd.
  */
-function tally({ configuration, votes, self, byHand }: RaftState): 'won' | 'lost' | 'pending' {
+function tally({ configuration, votes, self, isHostDriven }: RaftState): 'won' | 'lost' | 'pending' {
   const { voters, outgoing } = configuration
   const incoming = resultAmong(voters, votes)
   const other = outgoing.length === 0 ? 'won' : resultAmong(outgoing, votes)
   if (incoming === 'lost' || other === 'lost') return 'lost'
   if (incoming === 'pending' || other === 'pending') return 'pending'
-  return votes[self] === GRANTED || byHand ? 'won' : 'pending'
+  return votes[self] === GRANTED || isHostDriven ? 'won' : 'pending'
 }
 
 function resultAmong(voters: readonly number[], votes: readonly number[]): 'won' | 'lost' | 'pending' {

@@ -60,7 +60,7 @@ export function init(config: RaftConfig, self: number, stored: Stored): RaftStat
     sessions: snapshot === null ? newSessions() : { open: snapshot.sessions.open.slice() },
     snapshot,
     outbox: newOutbox(),
-    byHand: false,
+    isHostDriven: false,
   }
   for (let member = 0; member < config.members; member++) {
     state.votes.push(NO_ANSWER)

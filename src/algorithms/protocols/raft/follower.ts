@@ -127,7 +127,7 @@ function restore(config: RaftConfig, state: RaftState, out: Out, { snapshot }: R
   const { self } = state
   const isIn = isVoter(configuration, self) || isLearner(configuration, self)
   // A member that was added later also takes the snapshot; the entries after it contain its addition.
-  if (!isIn && state.byHand) {
+  if (!isIn && state.isHostDriven) {
     out.journal?.warning(
       `${hex(self)} attempted to restore snapshot but it is not in the ConfState; should never happen`,
     )

@@ -97,7 +97,7 @@ export function heartbeat(config: RaftConfig, state: RaftState, out: Out): void 
     const progress = state.progress[peer]
     if (progress.silent < mostSilentRounds) progress.silent += 1
   }
-  if (config.checkQuorum === true && !state.byHand && !hearsQuorum(state, mostSilentRounds)) {
+  if (config.checkQuorum === true && !state.isHostDriven && !hearsQuorum(state, mostSilentRounds)) {
     out.note('stepped-down', 'no quorum')
     becomeFollower(config, state, out, state.currentTerm, -1)
     return
@@ -109,7 +109,7 @@ export function heartbeat(config: RaftConfig, state: RaftState, out: Out): void 
 
 function beat(config: RaftConfig, state: RaftState, out: Out, peer: number, mostSilentRounds: number): void {
   const progress = state.progress[peer]
-  if (!state.byHand && progress.state === 'snapshot') {
+  if (!state.isHostDriven && progress.state === 'snapshot') {
     // The snapshot or its answer may be lost, and no transport reports that.
     progress.waited += 1
     if (progress.waited >= mostSilentRounds) {

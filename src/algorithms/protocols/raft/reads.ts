@@ -96,7 +96,7 @@ function finish(state: RaftState, out: Out, read: Read): void {
   const { self, currentTerm } = state
   if (from !== -1)
     out.send(from, makeMessage({ type: 'MsgReadIndexResp', to: from, from: self, term: currentTerm, index, context }))
-  else if (state.byHand) out.reply(request, { kind: 'done', index, result: null })
+  else if (state.isHostDriven) out.reply(request, { kind: 'done', index, result: null })
   else out.reply(request, { kind: 'done', index: 0, result: out.read(query) })
 }
 
@@ -117,7 +117,7 @@ export function onReadIndexResp(state: RaftState, out: Out, message: RaftMessage
 /** Answers reads of this process's clients if the leader has sent their index and this process has applied it. */
 export function answerReads(state: RaftState, out: Out): void {
   if (state.role === 'leader') return
-  const ready = state.reads.filter(({ index }) => index !== -1 && (index <= state.lastApplied || state.byHand))
+  const ready = state.reads.filter(({ index }) => index !== -1 && (index <= state.lastApplied || state.isHostDriven))
   if (ready.length === 0) return
   state.reads = state.reads.filter(read => !ready.includes(read))
   for (const read of ready) finish(state, out, read)

@@ -48,7 +48,7 @@ export function install(state: RaftState, out: Out, snapshot: Snapshot): void {
   state.configurations = [{ index, configuration }]
   state.sessions = { open: sessions.open.slice() }
   useLast(state)
-  if (state.byHand) return
+  if (state.isHostDriven) return
   state.lastApplied = index
   out.restore(index, snapshot.machine)
   out.note('snapshot', index)

@@ -146,7 +146,7 @@ export interface RaftState {
   snapshot: Snapshot | null
   outbox: Outbox<RaftMessage>
   /** True if the host applies entries and configurations itself, and reports its progress (`RawNode`). */
-  byHand: boolean
+  isHostDriven: boolean
 }
 
 /** The values of `votes`. */

@@ -25,7 +25,7 @@ export function isAlwaysSticky({ stickiness, checkQuorum, reads, preVote, ways }
 /** Records that a leader was heard, or may have been heard just before a crash. */
 export function startStickiness(config: RaftConfig, state: RaftState, out: Out): void {
   if (!isSticky(config, state, true)) return
-  if (state.byHand) return
+  if (state.isHostDriven) return
   if (!state.stickyArmed) out.after('sticky', { kind: 'constant', value: leastElectionTimeout(config) })
   else out.again('sticky')
   state.stickyArmed = true

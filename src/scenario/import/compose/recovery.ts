@@ -45,7 +45,7 @@ function restartOf(service: YamlField, isSwarm: boolean): OutputEntry {
       oneOf('any', 'on-failure', 'none', 'always', 'unless-stopped', 'no'),
       'any',
     )
-    if (condition.startsWith('no')) return byHand(policy)
+    if (condition.startsWith('no')) return manualRestart(policy)
     const delay = read(at(policy, 'delay'), duration, isSwarm ? 5 * SECOND : 100 * MILLISECOND)
     return { ...entry('mttr', after(delay), policy?.place, `restart: ${condition}`), guessed: hasVariable(policy) }
   }
@@ -54,11 +54,11 @@ function restartOf(service: YamlField, isSwarm: boolean): OutputEntry {
     return guess('mttr', figures.restart.value, '`restart` is a variable', restart?.place)
   const written = restart && { ...restart, text: restart.text.replace(/:\d+$/, '').replace(/^(false|none|)$/, 'no') }
   const condition = read(written, oneOf('always', 'unless-stopped', 'on-failure', 'no'), 'no')
-  if (condition === 'no') return byHand(restart)
+  if (condition === 'no') return manualRestart(restart)
   return entry('mttr', after(100 * MILLISECOND), restart?.place, `restart: ${condition}`)
 }
 
-const byHand = (policy: YamlField | undefined): OutputEntry => ({
+const manualRestart = (policy: YamlField | undefined): OutputEntry => ({
   ...figures.restart,
   key: 'mttr',
   place: policy?.place,

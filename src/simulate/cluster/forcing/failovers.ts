@@ -54,7 +54,7 @@ export function failoversBy(plan: Plan, topEvent: ForcedEvent, source: Source): 
         ? isProtocol(redundancy) && source.services.includes(s)
         : of.some(member => inSeries(plan, member).some(isFatal))
     if (!isStruck) return []
-    const byHand = manual === undefined ? 0 : manual.fails * mean(manual.time)
+    const manualTime = manual === undefined ? 0 : manual.fails * mean(manual.time)
     const { promotion, failback = false } = standbyOf(services[s]) ?? { promotion: undefined, failback: true }
     return {
       mayFailBack: failback,
@@ -62,7 +62,7 @@ export function failoversBy(plan: Plan, topEvent: ForcedEvent, source: Source): 
       detection: standby === undefined ? plan.settle[s] / 10 : horizonOf(standby.monitor),
       promotion: Math.min(
         plan.to,
-        byHand + (promotion === undefined ? 0 : mean(promotion)) + meanLearning(standbyOf(services[s])),
+        manualTime + (promotion === undefined ? 0 : mean(promotion)) + meanLearning(standbyOf(services[s])),
       ),
     }
   })

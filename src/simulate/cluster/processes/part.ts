@@ -40,7 +40,7 @@ export const processes: Part = {
     nodeStopped(world, n) {
       for (const p of processesOn(world, n)) haltProcess(world, p)
     },
-    failedOverByHand(world, s) {
+    failedOverManually(world, s) {
       if (world.plan.firstProcess[s] < 0) return
       // Any input makes a waiting member ask again. A paused one asks when it resumes.
       for (const [m, n] of nodesOf(world, s).entries()) {

@@ -17,7 +17,7 @@ import { hasBit, viewOf } from './views.js'
 declare module '../world/part.js' {
   interface Hooks {
     /** A person has finished the failover of service `s`, so its next member may take over. */
-    failedOverByHand(world: World, s: ServiceIndex): void
+    failedOverManually(world: World, s: ServiceIndex): void
   }
 }
 
@@ -94,7 +94,7 @@ export function onManualDone(world: World, s: ServiceIndex): void {
   dismissPerson(world, s, 'allowed')
   trace(world, s, 'is failed over by hand')
   markDirty(world, s)
-  world.hooks.failedOverByHand?.(world, s)
+  world.hooks.failedOverManually?.(world, s)
 }
 
 /** Ends the job of the person, if there is one. */

@@ -47,7 +47,7 @@ export interface WithFailovers {
 export const lengthOf = ({ terms }: FailoverDowntime): number => sum(terms.map(({ mean }) => mean))
 
 /** What the failovers that fail add to the mean length of one. */
-const byHandOf = ({ manual, rate }: FailoverDowntime): number => (manual && manual.unavailability / rate) || 0
+const manualTimeOf = ({ manual, rate }: FailoverDowntime): number => (manual && manual.unavailability / rate) || 0
 
 /** The components of a model, followed by one for each of some services that is up until its failovers are known. */
 interface Extended {
@@ -180,7 +180,7 @@ export function memberFailoversOf(model: NestedModel, s: number): MemberFailover
   const hasShares = model.needed(s).some(n => hasPartialDependency(model.scenario.services[n]))
   const together = sharedFaults(model, s, events).map(({ c, struck }) => {
     const longest = Math.max(
-      ...struck.map(({ failover }) => lengthOf(failover) + failover.handBack + byHandOf(failover)),
+      ...struck.map(({ failover }) => lengthOf(failover) + failover.handBack + manualTimeOf(failover)),
     )
     const isStruck = (event: FailoverEvent): number => Number(struck.includes(event))
     // A failover behind a share fails requests whatever else is down, and `apart` has that.

@@ -213,7 +213,7 @@ function coreState(core: RaftConfig, { id, storage, applied = 0 }: RawConfig): R
   const state = init(core, id, { values, dropped: base.index, log })
   state.configurations = [{ index: 0, configuration: toConfiguration(confState) }]
   useLast(state)
-  state.byHand = true
+  state.isHostDriven = true
   state.outbox.written = 1
   state.commitIndex = Math.max(base.index, hardState.commit)
   state.lastApplied = Math.max(base.index, applied)

@@ -56,26 +56,26 @@ const phases: { readonly [S in FailoverStep]?: ChargePhase } = { detect: 'detect
  * Advances a standby to the current time, or to the end of the warm-up, and returns the causes of its outage.
  *
  * @param faults the causes if none of its nodes runs, and otherwise empty
- * @param byHand the world, if the failovers of this service can fail
+ * @param manualWorld the world, if the failovers of this service can fail
  */
 export function nodeStandbyCondition(
   world: ServiceWorld,
   s: ServiceIndex,
   faults: ChargeSets,
-  byHand: World | null,
+  manualWorld: World | null,
 ): ChargeSets {
   const state = world.state.services[s]
   const standby = state.nodeStandby!
   const { group } = standby
   standby.dueAt = -1
-  if (group.leader < 0 && faults.length === 0) chooseLeader(world, s, standby, byHand)
+  if (group.leader < 0 && faults.length === 0) chooseLeader(world, s, standby, manualWorld)
   if (group.leader >= 0) {
     raiseEpoch(world.plan.standbys![s]!, group, world.now)
     if (group.servesAt <= Math.max(world.now, world.plan.from)) {
       // A primary that restarts before another member takes over has not failed over.
       if (group.leader === standby.served) cutFailoverShort(world, state)
       endFailover(world, state)
-      if (byHand !== null) dismissPerson(byHand, s, 'open')
+      if (manualWorld !== null) dismissPerson(manualWorld, s, 'open')
       standby.served = group.leader
       standby.epoch = group.members[group.leader].epoch
       standby.isUp = true
@@ -89,8 +89,8 @@ export function nodeStandbyCondition(
     beginFailover(world, state)
     standby.isUp = false
   }
-  if (byHand !== null && faults.length > 0) allowStart(byHand, s)
-  const waitsFor = byHand === null ? null : awaitPerson(byHand, s, standby.served)
+  if (manualWorld !== null && faults.length > 0) allowStart(manualWorld, s)
+  const waitsFor = manualWorld === null ? null : awaitPerson(manualWorld, s, standby.served)
   if (faults.length > 0) {
     // A failover that needs a repair is not measured as a failover.
     state.failoverSince = -1
@@ -104,15 +104,20 @@ export function nodeStandbyCondition(
 }
 
 /** Promotes the successor if its time has come. After a failed failover, the member that served last may serve again. */
-function chooseLeader(world: ServiceWorld, s: ServiceIndex, standby: NodeStandbyState, byHand: World | null): void {
+function chooseLeader(
+  world: ServiceWorld,
+  s: ServiceIndex,
+  standby: NodeStandbyState,
+  manualWorld: World | null,
+): void {
   const { now, streams } = world
   const plan = world.plan.standbys![s]!
   const { group, served } = standby
   let next = successorOf(group)
   let time = takeOverAt(plan, group, next)
-  const mayFail = byHand !== null && next !== served
-  if (mayFail && time <= now && standby.failedAt < 0 && !tryFailover(byHand, s)) standby.failedAt = now
-  if (standby.failedAt >= 0 && !tryFailover(byHand!, s)) {
+  const mayFail = manualWorld !== null && next !== served
+  if (mayFail && time <= now && standby.failedAt < 0 && !tryFailover(manualWorld, s)) standby.failedAt = now
+  if (standby.failedAt >= 0 && !tryFailover(manualWorld!, s)) {
     if (!group.members[served].runs) return
     time = Math.min(next === served ? time : Number.POSITIVE_INFINITY, asksAt(plan, group, served, standby.failedAt))
     next = served
