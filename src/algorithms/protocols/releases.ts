@@ -51,5 +51,5 @@ export function isSince(release: string, since: string): boolean {
 export function releaseSetting(releases: Releases) {
   const { product, oldest } = releases
   const about = `the release of ${product}, from ${oldest} on, whose defaults and limits apply`
-  return { is: 'release', default: null, about, releases, slips: ['version'] } as const
+  return { is: 'release', default: null, about, releases, misspellings: ['version'] } as const
 }

@@ -34,7 +34,7 @@ export interface BuiltInSetting extends Omit<Setting, 'is' | 'default'> {
   /** Of a duration with a `unit` and without a default: -1 means the same as leaving it out. */
   readonly mayBeUnlimited?: true
   /** Keys that other tools use for the same, for suggestions. */
-  readonly slips?: readonly string[]
+  readonly misspellings?: readonly string[]
   /** Of members: false for those that have no vote. */
   readonly vote?: boolean
   /** `silence`: a follower acts after this silence of its leader. `attempt`: a proposal is given up after this time. */
@@ -117,7 +117,7 @@ export function positiveIn<const D extends string>(unit: number, byDefault: D, a
 /** Settings that several replicated logs share. */
 export const heartbeatSetting = {
   ...positive('50ms', "time between a leader's heartbeats"),
-  slips: ['interval', 'heartbeat-interval'],
+  misspellings: ['interval', 'heartbeat-interval'],
 } as const
 export const sessionsSetting = many(1024, 'maximum number of client sessions')
 export const batchSetting = many(64, 'maximum number of entries in a message')

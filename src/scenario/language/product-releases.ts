@@ -4,7 +4,7 @@ import { type KeyField, maybe } from '../shape/object.js'
 import { releaseShape } from './release.js'
 
 export function releaseKey(releases: Releases): KeyField<string | null> {
-  const { about, slips: misspellings } = releaseSetting(releases)
+  const { about, misspellings } = releaseSetting(releases)
   return maybe(releaseShape(releases), about, { misspellings })
 }
 

@@ -22,7 +22,7 @@ export interface ParsedSettings {
 export function fieldsOf(settings: BuiltInSettings): KeyFields {
   const fields: { [key: string]: KeyField<unknown> } = {}
   for (const [key, setting] of Object.entries(settings)) {
-    const { default: byDefault, about, slips: misspellings = [] } = setting
+    const { default: byDefault, about, misspellings = [] } = setting
     const shape = placedShapeOf(setting)
     fields[key] =
       byDefault === null ? maybe(shape, about, { misspellings }) : preset(shape, byDefault, about, { misspellings })

@@ -9,7 +9,7 @@ import { inWords } from './messages.js'
 import { paxosLock } from './paxos-lock.js'
 
 const settings = {
-  heartbeat: { ...positive('100ms', 'time between heartbeats'), slips: ['interval'] },
+  heartbeat: { ...positive('100ms', 'time between heartbeats'), misspellings: ['interval'] },
   detector: {
     is: 'detector',
     default: { timeout: '500ms' },

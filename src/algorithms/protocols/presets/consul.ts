@@ -27,7 +27,7 @@ export const preVoteSetting = {
   is: 'flag',
   default: true,
   about: 'whether a server asks if it could win an election before it raises its term; off before release 1.20',
-  slips: ['prevote', 'raft_prevote_disabled'],
+  misspellings: ['prevote', 'raft_prevote_disabled'],
 } as const
 
 const settings = {

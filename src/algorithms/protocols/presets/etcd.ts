@@ -22,7 +22,7 @@ const settings = {
   release: releaseSetting(etcdReleases),
   'heartbeat-interval': {
     ...positiveIn(MILLISECOND, '100ms', 'time between heartbeats, and the length of a tick'),
-    slips: ['heartbeat'],
+    misspellings: ['heartbeat'],
   },
   'election-timeout': positiveIn(
     MILLISECOND,

@@ -5,7 +5,7 @@ export const loadSetting = {
   is: 'law',
   default: '0s',
   about: 'time for which a restarted server loads its data, and answers clients with `-LOADING`',
-  slips: ['loading', 'load-time', 'recovery'],
+  misspellings: ['loading', 'load-time', 'recovery'],
 } as const
 
 /** The part of a configuration that the setting gives. */

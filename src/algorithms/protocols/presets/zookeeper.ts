@@ -17,9 +17,9 @@ import { zooKeeperReleases } from './releases.js'
 
 const settings = {
   release: releaseSetting(zooKeeperReleases),
-  tickTime: { ...ofZab['tick-time'], unit: MILLISECOND, slips: ['tick-time'] },
-  initLimit: { ...ofZab['init-limit'], slips: ['init-limit'] },
-  syncLimit: { ...ofZab['sync-limit'], slips: ['sync-limit'] },
+  tickTime: { ...ofZab['tick-time'], unit: MILLISECOND, misspellings: ['tick-time'] },
+  initLimit: { ...ofZab['init-limit'], misspellings: ['init-limit'] },
+  syncLimit: { ...ofZab['sync-limit'], misspellings: ['sync-limit'] },
   observers: ofZab.observers,
   // The default has the quartiles of `promoted` in zookeeper.default.kill, less the 304 ms that the rules explain.
   promotion: { is: 'law', default: '75ms..190ms', about: 'time that the servers work to take up their new roles' },

@@ -10,7 +10,7 @@ import { inWords } from './messages.js'
 import { primaryBackup } from './primary-backup.js'
 
 const settings = {
-  heartbeat: { ...positive('1s', 'time between heartbeats'), slips: ['interval'] },
+  heartbeat: { ...positive('1s', 'time between heartbeats'), misspellings: ['interval'] },
   detector: {
     is: 'detector',
     default: { timeout: '5s' },
@@ -23,7 +23,7 @@ const settings = {
     default: null,
     about:
       'downtime of a switchover: after a warning, in a failback or by `transfer`; by default `promotion`. If it is stated, a rolling restart switches over too',
-    slips: ['handover', 'switchover', 'switch-over', 'handoff'],
+    misspellings: ['handover', 'switchover', 'switch-over', 'handoff'],
   },
   'clients-learn': { ...clientsLearnSetting, default: null },
   failback: { is: 'flag', default: false, about: 'whether a preferred member takes over again after its return' },
@@ -39,7 +39,7 @@ const settings = {
     of: ['order', 'newest', 'oldest', 'random'],
     default: null,
     about: 'which member takes over: the first in order (the default), with the newest data, up for longest, or any',
-    slips: ['election', 'select', 'choose', 'successor', 'prefer'],
+    misspellings: ['election', 'select', 'choose', 'successor', 'prefer'],
   },
 } as const
 

@@ -16,7 +16,7 @@ const settings = {
   release: releaseSetting(keepalivedReleases),
   advert_int: {
     ...positiveIn(SECOND, '1s', 'time between advertisements of the master'),
-    slips: ['heartbeat', 'interval'],
+    misspellings: ['heartbeat', 'interval'],
   },
   version: { is: 'count', default: 2, least: 2, most: 3, about: 'the version of VRRP' },
   priority: {

@@ -23,7 +23,7 @@ export const lockSettings = {
     is: 'nodes',
     default: null,
     about: 'the servers of the store that has the lock; by default the nodes of `on`',
-    slips: ['dcs', 'etcd', 'servers'],
+    misspellings: ['dcs', 'etcd', 'servers'],
   },
   promotion: { is: 'law', default: '0s', about: 'time from acquiring the lock until the member serves' },
   demotion: { is: 'law', default: '0s', about: 'time from the end of serving until the release, in a hand-over' },

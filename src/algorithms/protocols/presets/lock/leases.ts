@@ -55,7 +55,7 @@ const ofConsul = {
     is: 'flag',
     default: true,
     about: "whether the session has the check `serfHealth`, and ends when the holder's agent has failed",
-    slips: ['serfHealth', 'checks'],
+    misspellings: ['serfHealth', 'checks'],
   },
   agents: {
     is: 'count',

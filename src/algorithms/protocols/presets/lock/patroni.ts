@@ -22,7 +22,7 @@ const settings = {
     default: '5m',
     unit: SECOND,
     about: 'time in `recovery` after which a primary releases the key, if a replica answers',
-    slips: ['master_start_timeout'],
+    misspellings: ['master_start_timeout'],
   },
   failsafe_mode: {
     is: 'flag',
@@ -34,13 +34,13 @@ const settings = {
     of: ['false', 'true', 'quorum', 'off', 'on'],
     default: null,
     about: 'whether a commit waits for chosen standbys, or with `quorum` for any; by default for none',
-    slips: ['synchronous', 'synchronous_commit', 'sync'],
+    misspellings: ['synchronous', 'synchronous_commit', 'sync'],
   },
   synchronous_mode_strict: {
     is: 'flag',
     default: null,
     about: 'whether writes stop when no standby is left; by default the primary continues alone',
-    slips: ['strict'],
+    misspellings: ['strict'],
   },
   synchronous_node_count: {
     is: 'count',

@@ -21,20 +21,24 @@ const settings = {
     of: ['majority', '1', '2', '3', '4', '5', '6', '7'],
     default: null,
     about: 'the write concern; by default `majority`, or 1 if a majority needs every member with data',
-    slips: ['acks', 'write-concern', 'writeConcern'],
+    misspellings: ['acks', 'write-concern', 'writeConcern'],
   },
   arbiters: {
     is: 'nodes',
     default: null,
     about: 'further nodes that vote and hold no data',
-    slips: ['arbiter', 'witnesses'],
+    misspellings: ['arbiter', 'witnesses'],
   },
   electionTimeoutMillis: {
     ...positive('10s', 'silence of the primary after which a secondary starts an election'),
     unit: MILLISECOND,
-    slips: ['election-timeout'],
+    misspellings: ['election-timeout'],
   },
-  heartbeatIntervalMillis: { ...positive('2s', 'time between heartbeats'), unit: MILLISECOND, slips: ['heartbeat'] },
+  heartbeatIntervalMillis: {
+    ...positive('2s', 'time between heartbeats'),
+    unit: MILLISECOND,
+    misspellings: ['heartbeat'],
+  },
   heartbeatTimeoutSecs: { ...positive('10s', 'time after which a heartbeat fails'), unit: SECOND },
   catchUpTimeoutMillis: {
     is: 'duration',

@@ -21,7 +21,7 @@ const settings = {
     is: 'nodes',
     default: null,
     about: 'the first master of each other shard; at least two are required',
-    slips: ['masters'],
+    misspellings: ['masters'],
   },
   'other-replicas': {
     is: 'nodes',
@@ -30,7 +30,7 @@ const settings = {
   },
   'cluster-node-timeout': {
     ...positiveIn(MILLISECOND, '15s', 'time without an answer to a ping after which a node is suspected'),
-    slips: ['node-timeout'],
+    misspellings: ['node-timeout'],
   },
   'cluster-replica-validity-factor': manyOrNone(10, 'maximum age of the data of a candidate, in timeouts; 0: no limit'),
   'cluster-require-full-coverage': {
@@ -38,7 +38,7 @@ const settings = {
     of: ['yes', 'no', 'true', 'false'],
     default: 'yes',
     about: 'whether this shard refuses commands while another one has a failed master',
-    slips: ['full-coverage', 'require-full-coverage', 'coverage'],
+    misspellings: ['full-coverage', 'require-full-coverage', 'coverage'],
   },
   load: loadSetting,
   'clients-learn': clientsLearnSetting,

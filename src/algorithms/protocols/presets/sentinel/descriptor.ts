@@ -23,7 +23,7 @@ const settings = {
     is: 'nodes',
     default: null,
     about: 'the nodes of the sentinels; by default those of `on`',
-    slips: ['observers'],
+    misspellings: ['observers'],
   },
   quorum: many(2, 'number of sentinels that must suspect the master'),
   'down-after': positive('30s', 'time without an answer to a ping after which a sentinel suspects a server'),
@@ -46,7 +46,7 @@ const settings = {
   ),
   gone: {
     ...manyOrNone(0, 'number of sentinels that no longer exist, but count until `SENTINEL RESET`', 1000),
-    slips: ['remembered', 'ghosts'],
+    misspellings: ['remembered', 'ghosts'],
   },
   resync: { is: 'law', default: '0s', about: 'time that a replica needs to attach to a master' },
   load: loadSetting,
@@ -55,7 +55,7 @@ const settings = {
     default: '0s',
     unit: MILLISECOND,
     about: 'time after which a sentinel suspects a master that it has seen loading; 0s: never',
-    slips: ['reboot-down-after'],
+    misspellings: ['reboot-down-after'],
   },
   'clients-learn': clientsLearnSetting,
 } as const
