@@ -85,7 +85,7 @@ export {
   skippedUntil,
   takeOutcomes,
   takePoolFigures,
-} from './sampling/replay.js'
+} from './sampling/requests-in-trial.js'
 export { timingOf } from './sampling/timing.js'
 export { failingShare } from './services/partial-outages.js'
 export type { HostedService } from './services/protocols.js'

@@ -4,7 +4,7 @@ import type { Scenario } from '../../scenario/index.js'
 import { compile, runTrial } from '../cluster/index.js'
 import { needsSecondPass, withSampledRequests } from './run/second-pass.js'
 import type { StudyTrials } from './run/study-trials.js'
-import { type ReplayResult, type ReplayTask, runReplays, type SampleOptions } from './sampled/index.js'
+import { runSampleBatch, type SampleBatch, type SampleOptions, type SampleResult } from './sampled/index.js'
 
 export interface ShortStudyOptions extends SampleOptions {
   readonly seed: string
@@ -17,8 +17,8 @@ export async function runShortStudy(scenario: Scenario, options: ShortStudyOptio
   const plan = compile(scenario)
   const trials = Array.from({ length: options.trials }, (_, i) => runTrial(plan, seed, i + 1))
   if (!needsSecondPass(plan)) return { plan, trials }
-  const perform = (task: ReplayTask): ReplayResult[] => {
-    const steps = runReplays(plan, seed, task)
+  const perform = (task: SampleBatch): SampleResult[] => {
+    const steps = runSampleBatch(plan, seed, task)
     for (let step = steps.next(); ; step = steps.next()) if (step.done) return step.value
   }
   return withSampledRequests(plan, seed, trials, async tasks => tasks.map(perform), options)

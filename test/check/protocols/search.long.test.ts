@@ -38,7 +38,9 @@ describe.each(services)('the correct protocol of $id', ({ service }) => {
         const played = playLoosely(subject, storyOf(run), false)
         expect(played.skipped.length).toBe(0)
         expect(statesOf(played)).toBe(statesOf(run))
-        expect(replay(subject, { ...played.story, steps: recorded(played) }, false).story.steps).toHaveLength(run.steps)
+        expect(replay(subject, { ...played.timeline, steps: recorded(played) }, false).timeline.steps).toHaveLength(
+          run.steps,
+        )
       }
     },
   )

@@ -14,8 +14,7 @@ const varianceOf = (values: number[]) => sum(values.map(x => (x - meanOf(values)
 function stratumWith({ count, failed }) {
   const stratum = new ChangeStratum('key', 'label', [1], false)
   for (let i = 0; i < count; i++) stratum.add(0, { change: { suspects: [] } }, 1, 100, Infinity)
-  for (const n of failed)
-    stratum.draws.push({ replay: {}, size: 1, counted: { parts: [{ failed: n, requests: 100 }] } })
+  for (const n of failed) stratum.draws.push({ task: {}, size: 1, counted: { parts: [{ failed: n, requests: 100 }] } })
   return stratum
 }
 

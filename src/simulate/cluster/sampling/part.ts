@@ -12,7 +12,7 @@ import { firstSampling, LONG_AGO, planOf, stateOf } from './state.js'
 
 /**
  * A trial of sampled traffic has no requests, since they change no state of a node. It keeps a survey of what they would
- * meet. Health checks run only for as long as they take to notice a change. `replay.ts` lets requests arrive in a copy.
+ * meet. Health checks run only for as long as they take to notice a change. `requests-in-trial.ts` lets requests arrive in a copy.
  */
 export const sampling: Part = {
   name: 'sampling',

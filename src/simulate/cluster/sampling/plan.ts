@@ -45,7 +45,7 @@ export interface SamplingPlan {
   readonly gap: number
   /** The time in which requests to a log open as many sessions as an election leaves behind; 0 without a log. */
   readonly forSessions: number
-  /** Whether autoscalers measure the requests of a replay, and not the load by formula. */
+  /** Whether autoscalers measure the requests of a task, and not the load by formula. */
   readonly measuresLoad: boolean
   /** A name for each cause, which is the same for parts that are alike. */
   readonly kinds: readonly string[]
@@ -76,7 +76,7 @@ export function samplingOf(plan: Plan): SamplingPlan | null {
     calm === null || calm.traffic > WORTHWHILE * full.leadIn || calm.traffic < ofLongWork
       ? full
       : { longestOpen: Math.min(full.longestOpen, bounded(calm.usual)), leadIn: bounded(calm.traffic) }
-  // Requests reset the timers of a log, so a replay has other elections than its trial. None may be split between two replays.
+  // Requests reset the timers of a log, so a task has other elections than its trial. None may be split between two tasks.
   const elections = services.map(s => (logsRequests(scenario.services[s]) ? Math.ceil(plan.settle[s] / 4) : 0))
   return {
     services,

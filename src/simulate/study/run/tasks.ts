@@ -1,12 +1,12 @@
 import type { Scenario } from '../../../scenario/index.js'
 import type { Plan } from '../../cluster/index.js'
 import { type ForcedTask, type ForcedTrials, runForced } from '../forced/index.js'
-import { type ReplayResult, type ReplayTask, runReplays, type Steps } from '../sampled/index.js'
+import { runSampleBatch, type SampleBatch, type SampleResult, type Steps } from '../sampled/index.js'
 
 /** Work after the trials: sampled traffic, or side runs. It can run on any thread and in any order. */
-export type PassTask = ReplayTask | ForcedTask
+export type PassTask = SampleBatch | ForcedTask
 
-export type PassResult<T extends PassTask> = T extends ReplayTask ? ReplayResult[] : ForcedTrials
+export type PassResult<T extends PassTask> = T extends SampleBatch ? SampleResult[] : ForcedTrials
 
 /** Side runs are short, and make no pause. */
 export function* taskInSteps<T extends PassTask>(
@@ -15,5 +15,7 @@ export function* taskInSteps<T extends PassTask>(
   task: T,
 ): Steps<PassResult<T>> {
   const own: PassTask = task
-  return (own.kind === 'forced' ? runForced(base, seed, own) : yield* runReplays(base.plan, seed, own)) as PassResult<T>
+  return (
+    own.kind === 'forced' ? runForced(base, seed, own) : yield* runSampleBatch(base.plan, seed, own)
+  ) as PassResult<T>
 }

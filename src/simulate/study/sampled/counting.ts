@@ -23,13 +23,13 @@ export interface WindowAim {
   readonly isCalm: boolean
 }
 
-export interface ReplayCost {
+export interface SampleCost {
   /** The requests of clients, with those of the lead-in. */
   readonly simulated: number
   readonly events: number
 }
 
-export interface CountedRequests extends ReplayCost {
+export interface CountedRequests extends SampleCost {
   /** By workload. */
   readonly parts: readonly WorkloadSummary[]
   /** The time up to which they count. The last part of it may be extrapolated. */

@@ -2,7 +2,7 @@
 import { sum } from '../../../base/numerics/index.js'
 import { SECOND } from '../../../base/units/index.js'
 import { arrivalCycle } from '../../../scenario/index.js'
-import type { Replay } from './replays.js'
+import type { SampleTask } from './sample-tasks.js'
 import { SHARE_OF_ONE } from './settling.js'
 import { countedWorkloads } from './slas/sampled-counts.js'
 import { longestRun, type Strata } from './strata.js'
@@ -46,7 +46,7 @@ export function drawWindow(strata: Strata, state: StateStratum, k: number, start
   const name = `${state.key} ${k}`
   const load = strata.loadIn(place.trial)
   return {
-    replay: { aim: 'window', trial: place.trial, start: begins, from, to: from + length, isCalm, name },
+    task: { aim: 'window', trial: place.trial, start: begins, from, to: from + length, isCalm, name },
     size: load.requestsBetween(from, from + length) || load.requestsBetween(place.from, place.to),
     length,
     stay: length,
@@ -60,7 +60,7 @@ export function drawOccurrence(strata: Strata, place: Occurrence, name: string):
   const { from, to, until, isUncaused } = change
   const most = SHARE_OF_ONE * strata.plan.scenario.traffic!.requests
   const settled = next?.settling?.leadIn === Infinity ? null : next?.settling
-  const replay: Replay = {
+  const task: SampleTask = {
     aim: 'change',
     trial,
     start: startOfRequests(strata, place, most),
@@ -75,7 +75,7 @@ export function drawOccurrence(strata: Strata, place: Occurrence, name: string):
     rate,
     next: settled ? { usual: settled.usual, keys: settled.keys } : null,
   }
-  return { replay, size: strata.sizeOfChange(place), length, stay }
+  return { task, size: strata.sizeOfChange(place), length, stay }
 }
 
 const laterRequests = new WeakMap<ChangeStratum, number>()

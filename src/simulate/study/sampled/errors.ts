@@ -131,7 +131,7 @@ function findVarianceBetweenTrials(
   { draws }: AnyStratum,
   deviations: readonly number[],
 ): Pick<StratumError, 'variance' | 'dof'> | null {
-  const byTrial = [...groupBy([...deviations.keys()], i => draws[i].replay.trial).values()]
+  const byTrial = [...groupBy([...deviations.keys()], i => draws[i].task.trial).values()]
   const dof = byTrial.length - 1
   if (dof === 0) return null
   const means = byTrial.map(own => sum(own.map(i => deviations[i])) / draws.length)
@@ -185,9 +185,9 @@ function unknownRequests(strata: Strata, stratum: AnyStratum): number {
   if (stratum instanceof StateStratum) return 0
   const weights = weighDraws(strata, stratum)
   return sum(
-    stratum.draws.map(({ replay, counted: { unrecovered } }, i) =>
-      unrecovered?.isCut && replay.aim === 'change'
-        ? weights[i] * strata.loadIn(replay.trial).requestsBetween(unrecovered.at, replay.until)
+    stratum.draws.map(({ task, counted: { unrecovered } }, i) =>
+      unrecovered?.isCut && task.aim === 'change'
+        ? weights[i] * strata.loadIn(task.trial).requestsBetween(unrecovered.at, task.until)
         : 0,
     ),
   )

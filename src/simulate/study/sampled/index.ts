@@ -4,7 +4,7 @@
  * 1. `course.ts` divides the survey of each trial into changes and the time between them, and `strata.ts` sorts both by
  *    their kind and the level of the load.
  * 2. `settling.ts` finds for each state how long requests must arrive before they count.
- * 3. `draws.ts` picks windows and changes from all trials. `replays.ts` repeats their trials up to there, and
+ * 3. `draws.ts` picks windows and changes from all trials. `sample-tasks.ts` repeats their trials up to there, and
  *    `counting.ts` counts their requests. `allocation.ts` asks for more where the error is, until the goals of `goals.ts` are met.
  * 4. `weigh.ts` gives each trial its share of each stratum, and `estimate.ts` and `latency.ts` add the errors of `errors.ts`.
  */
@@ -12,8 +12,8 @@ export { withBalancerFigures } from './balancer-figures.js'
 export { simulatedStrata } from './errors.js'
 export { type ErrorSources, halfWidthOfSample, sampledUnavailability } from './estimate.js'
 export { sampledLatency } from './latency.js'
-export { leastEventsOf, type ReplayResult, type ReplayTask, type RunTasks, runReplays } from './replays.js'
 export { findCollapses, sampleNotes } from './sample-notes.js'
+export { leastEventsOf, type RunTasks, runSampleBatch, type SampleBatch, type SampleResult } from './sample-tasks.js'
 export { type SampleOptions, sampleTraffic } from './sample-traffic.js'
 export { sampledResult } from './sampled-result.js'
 export { sampleOfWorkload } from './slas/of-strata.js'

@@ -12,11 +12,11 @@ export function findCollapses({ strata }: TrafficSample, w: number): NonNullable
   const trials = new Set<number>()
   let failing = 0
   for (const { draws, sizes } of strata.changes.values()) {
-    for (const { replay, counted } of draws) {
+    for (const { task, counted } of draws) {
       const { unrecovered } = counted
-      if (replay.aim !== 'change' || replay.next === null || !unrecovered?.failing[w]) continue
+      if (task.aim !== 'change' || task.next === null || !unrecovered?.failing[w]) continue
       const isAtEnd =
-        replay.until === strata.plan.scenario.horizon && unrecovered.at > replay.to + strata.plan.sampling!.quiet
+        task.until === strata.plan.scenario.horizon && unrecovered.at > task.to + strata.plan.sampling!.quiet
       if (!unrecovered.isCut && !isAtEnd) continue
       failing = Math.max(failing, unrecovered.failing[w])
       for (const t of sizes.keys()) trials.add(t)

@@ -12,7 +12,7 @@ import { type CountedRequests, requestsOfClients } from './counting.js'
 import { drawOccurrence, drawWindow, type PlannedDraw } from './draws.js'
 import { type AnyStratum, weighDraws } from './errors.js'
 import { judgePrecision } from './goals.js'
-import { type Replay, type ReplayResult, type RunTasks, runAll } from './replays.js'
+import { type RunTasks, runAll, type SampleResult, type SampleTask } from './sample-tasks.js'
 import { Strata, type TrafficSample } from './strata.js'
 import { LENGTHS, StateStratum } from './stratum.js'
 import { findLonger } from './unseen-failures.js'
@@ -91,7 +91,7 @@ class TrafficSampler {
     const chosen = all.filter(({ requests }) => (room -= requests) < 0).slice(-MOST_STATES)
     for (const { stratum } of chosen) stratum.settling = like?.found.get(stratum.key)?.stratum.settling ?? null
     const unknown = chosen.filter(({ stratum }) => stratum.settling === null)
-    const settlings = await this.#run(unknown.map(state => this.strata.settlingReplay(state)))
+    const settlings = await this.#run(unknown.map(state => this.strata.settlingTask(state)))
     for (const [i, { stratum }] of unknown.entries()) stratum.settling = settlings[i]
   }
 
@@ -121,10 +121,10 @@ class TrafficSampler {
         stratum,
         k,
         ...this.#plan(stratum, k),
-      })).filter(({ k, replay }) => k >= stratum.borrowed && replay.start !== stratum.draws[k]?.replay.start),
+      })).filter(({ k, task }) => k >= stratum.borrowed && task.start !== stratum.draws[k]?.task.start),
     )
     if (open.length === 0) return false
-    const results = await this.#run(open.map(({ replay }) => replay))
+    const results = await this.#run(open.map(({ task }) => task))
     for (const [i, { stratum, k, ...planned }] of open.entries())
       stratum.draws[k] = { ...planned, counted: results[i] as CountedRequests }
     this.#noteAftermaths()
@@ -138,7 +138,7 @@ class TrafficSampler {
     )
     const open = [...new Set(longer)].filter(one => !one.stratum.longestDraws.has(one))
     const planned = open.map(one => drawOccurrence(this.strata, one, 'longest'))
-    const results = await this.#run(planned.map(({ replay }) => replay))
+    const results = await this.#run(planned.map(({ task }) => task))
     for (const [i, one] of open.entries())
       one.stratum.longestDraws.set(one, { ...planned[i], counted: results[i] as CountedRequests })
   }
@@ -154,9 +154,9 @@ class TrafficSampler {
     return this.#seeds.stream('sampled', key).unit()
   }
 
-  async #run<T extends Replay>(replays: readonly T[]): Promise<ReplayResult<T>[]> {
-    if (replays.length === 0) return []
-    const results = await runAll(replays, this.#eventsOfTrial, this.#work)
+  async #run<T extends SampleTask>(tasks: readonly T[]): Promise<SampleResult<T>[]> {
+    if (tasks.length === 0) return []
+    const results = await runAll(tasks, this.#eventsOfTrial, this.#work)
     this.simulated += sum(results.map(({ simulated }) => simulated))
     this.events += sum(results.map(({ events }) => events))
     return results
@@ -168,12 +168,12 @@ class TrafficSampler {
     for (const state of states) state.taken = 0
     for (const stratum of changes.values()) {
       const weights = weighDraws(this.strata, stratum)
-      for (const [k, { replay, counted }] of stratum.draws.entries()) {
-        const { to, owns } = replay as ChangeAim
+      for (const [k, { task, counted }] of stratum.draws.entries()) {
+        const { to, owns } = task as ChangeAim
         const { next } = stratum.placeOfDraw(k, this.#startOf(stratum)).place
         const assumed = requestsOfClients(plan, counted.assumed ?? [])
         if (next !== null)
-          next.taken += weights[k] * (this.strata.loadIn(replay.trial).requestsBetween(owns, counted.end) + assumed)
+          next.taken += weights[k] * (this.strata.loadIn(task.trial).requestsBetween(owns, counted.end) + assumed)
         if (counted.end <= owns && counted.unrecovered === undefined) continue
         // Each new reach may repeat other draws, so it grows in large steps.
         const seen = (counted.end - to) * (counted.unrecovered === undefined ? 1 : 2)

@@ -17,7 +17,7 @@ import {
 } from '../../cluster/index.js'
 import { KernelLimitError } from '../../kernel/index.js'
 import { boundChanceOfWait } from '../unseen/index.js'
-import { isOfClients, type ReplayCost, requestsOfClients } from './counting.js'
+import { isOfClients, requestsOfClients, type SampleCost } from './counting.js'
 import type { Steps } from './steps.js'
 
 export interface SettlingAim {
@@ -29,7 +29,7 @@ export interface SettlingAim {
   readonly isGrave: boolean
 }
 
-export interface Settling extends ReplayCost {
+export interface Settling extends SampleCost {
   /** Infinite if the state has not settled. */
   readonly leadIn: number
   /** Whether no request has waited, failed or been late. */

@@ -16,11 +16,11 @@ import type { ClusterCondition, TrialSummary } from '../../tallies/index.js'
 import { workOfEvent } from '../estimates/work-of-event.js'
 import { type Change, describeCondition, divideSurvey } from './course.js'
 import { LoadLevels } from './levels.js'
-import type { Replay } from './replays.js'
+import type { SampleTask } from './sample-tasks.js'
 import type { Settling, SettlingAim } from './settling.js'
 import { ChangeStratum, LENGTHS, type Occurrence, StateStratum, type Stretch } from './stratum.js'
 
-/** A replay runs its trial up to its start. So frequent strata draw only from first trials with the work of this many events. */
+/** A task runs its trial up to its start. So frequent strata draw only from first trials with the work of this many events. */
 const WORK_OF_POOL = 50_000
 /** The places that a stratum draws from within those trials, and beyond them. */
 const POOL = { most: 2000, least: 12 }
@@ -126,8 +126,8 @@ export class Strata {
     return this.found.get(`${this.#labelFor(condition)} @ ${level}`)?.stratum ?? null
   }
 
-  /** The replay that finds how a state settles. It takes place in its longest stretch. */
-  settlingReplay({ stratum, longest: { trial, from, to } }: FoundState): Replay & SettlingAim {
+  /** The task that finds how a state settles. It takes place in its longest stretch. */
+  settlingTask({ stratum, longest: { trial, from, to } }: FoundState): SampleTask & SettlingAim {
     const { scenario, sampling } = this.plan
     const forRequests = Math.min(longestRun(this.plan), FIRST_REQUESTS / this.loadIn(trial).rateAt(from))
     const least = Math.ceil(Math.max(forRequests, 2 * sampling!.brief.leadIn, 2 * arrivalCycle(scenario)))

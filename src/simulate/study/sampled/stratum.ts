@@ -3,12 +3,12 @@ import type { Rates } from '../../cluster/index.js'
 import type { ClusterCondition } from '../../tallies/index.js'
 import type { CountedRequests } from './counting.js'
 import type { Change } from './course.js'
-import type { Replay } from './replays.js'
+import type { SampleTask } from './sample-tasks.js'
 import type { Settling } from './settling.js'
 
 /** One simulation of a stratum. */
 export interface Draw {
-  readonly replay: Replay
+  readonly task: SampleTask
   /** The size of what it simulates, in the unit of its stratum. */
   readonly size: number
   /** Those of its occurrence. A window has its length for both. */

@@ -37,7 +37,7 @@ export interface TrafficRequest extends Pick<TrafficOverTime, 'trial' | 'worstFo
   readonly affordable?: number
 }
 
-interface Replay extends TrialSpan, Pick<TrafficRequest, 'seed' | 'trial'> {
+interface TracedSpan extends TrialSpan, Pick<TrafficRequest, 'seed' | 'trial'> {
   readonly interval: number
   /** The limit for each subject. */
   readonly events: number
@@ -63,9 +63,9 @@ export function recordTraffic(subjects: readonly TrafficSubject[], request: Traf
   const interval = intervalFor(span.to - span.from, Math.max(...rates) * (span.to - span.from))
   const from = span.from - (span.from % interval)
   const to = span.to >= horizon ? horizon : span.to - (span.to % interval)
-  const replay = { seed, trial, from, to, interval, events }
+  const traced = { seed, trial, from, to, interval, events }
   const series = subjects
-    .flatMap(subject => (isEpisode ? episodeSeries(subject, replay) : trialSeries(subject, replay)))
+    .flatMap(subject => (isEpisode ? episodeSeries(subject, traced) : trialSeries(subject, traced)))
     .filter(({ requests }) => sum(requests) > 0)
   const reached = Math.min(to, from + interval * Math.max(0, ...series.map(({ requests }) => requests.length)))
   const isWhole = scenarios.every(one => one.horizon === reached)
@@ -79,13 +79,13 @@ const indicesOf = ({ scenario, workloads }: TrafficSubject): number[] =>
 const servicesOf = (subject: TrafficSubject): number[] =>
   indicesOf(subject).map(w => subject.scenario.workloads[w].service)
 
-function trialSeries(subject: TrafficSubject, replay: Replay): TrafficSeries[] {
+function trialSeries(subject: TrafficSubject, traced: TracedSpan): TrafficSeries[] {
   const plan = compile(subject.scenario)
   const services = servicesOf(subject)
-  const faults = new FaultSpans(plan, services, replay)
-  const world = startWorld(plan, replay.seed, replay.trial, faults.trace)
-  const all = countIntervals(world, indicesOf(subject), { ...replay, start: plan.from, end: plan.from + replay.to })
-  const end = Math.min(replay.to, replay.interval * (all[0]?.requests.length ?? 0))
+  const faults = new FaultSpans(plan, services, traced)
+  const world = startWorld(plan, traced.seed, traced.trial, faults.trace)
+  const all = countIntervals(world, indicesOf(subject), { ...traced, start: plan.from, end: plan.from + traced.to })
+  const end = Math.min(traced.to, traced.interval * (all[0]?.requests.length ?? 0))
   return all.map((counted, i) => seriesOf(subject, i, counted, faults.of(services[i], end)))
 }
 
@@ -104,7 +104,7 @@ function worstSpan(
   return { from, to: from + length }
 }
 
-type Search = Pick<Replay, 'seed' | 'trial' | 'events'>
+type Search = Pick<TracedSpan, 'seed' | 'trial' | 'events'>
 
 /** The worst disturbance of a workload, and the time that the search for it reached. */
 interface Disturbance {
@@ -140,20 +140,20 @@ function findWorstChange(subject: TrafficSubject, { seed, trial, events }: Searc
 }
 
 /** Repeats the trial without requests up to the lead-in of the part that is shown. From then on, every request arrives. */
-function episodeSeries(subject: TrafficSubject, replay: Replay): TrafficSeries[] {
+function episodeSeries(subject: TrafficSubject, traced: TracedSpan): TrafficSeries[] {
   const plan = sampledPlan(subject)
   const services = servicesOf(subject)
-  const faults = new FaultSpans(plan, services, replay)
-  const world = startWorld(plan, replay.seed, replay.trial, faults.trace)
-  const start = plan.from + replay.from
+  const faults = new FaultSpans(plan, services, traced)
+  const world = startWorld(plan, traced.seed, traced.trial, faults.trace)
+  const start = plan.from + traced.from
   const opensAt = Math.max(0, start - plan.sampling!.full.leadIn)
   expectRequests(world, opensAt)
   // The way there may take as many events as the search did.
-  if (world.run(opensAt, Math.min(replay.events, plan.scenario.limits.eventsPerTrial)) === 'events') return []
+  if (world.run(opensAt, Math.min(traced.events, plan.scenario.limits.eventsPerTrial)) === 'events') return []
   openRequests(world, 'chart')
-  const counting = { ...replay, start, end: plan.from + replay.to, events: world.sim.dispatched + replay.events }
+  const counting = { ...traced, start, end: plan.from + traced.to, events: world.sim.dispatched + traced.events }
   const all = countIntervals(world, indicesOf(subject), counting)
-  return all.map((counted, i) => seriesOf(subject, i, counted, faults.of(services[i], replay.to)))
+  return all.map((counted, i) => seriesOf(subject, i, counted, faults.of(services[i], traced.to)))
 }
 
 function seriesOf(subject: TrafficSubject, i: number, counted: Counts, faults: readonly FaultSpan[]): TrafficSeries {

@@ -87,7 +87,7 @@ export class DrawnTrial {
   }
 
   /** Continues with the requests of a simulated change, whose record begins at `start`. */
-  replay(record: ChangeRecord, start: number): void {
+  task(record: ChangeRecord, start: number): void {
     const to = Math.min(start + record.length, this.#horizon)
     while (this.at < to) {
       const slot = slotAt(this.#tally, this.at)

@@ -149,7 +149,7 @@ export class SampledCounts {
       // The record of another change may be longer or shorter. The next settled time makes up for that.
       const others = donors.get(piece.pool)!
       const record = others[Math.floor(stream.unit() * others.length)]
-      drawn.replay(record, drawn.at - piece.skip)
+      drawn.task(record, drawn.at - piece.skip)
       if (record.rest === undefined) continue
       const { until, configuration } = piece.next
       const load = drawn.load

@@ -27,7 +27,7 @@ import { emptySurvey, planOf, stateOf } from './state.js'
 const STREAMS_OF_REQUESTS = ['workload', 'errors', 'service', 'replicated-requests', 'link']
 
 /**
- * Whether requests can begin in a copy of any moment of a trial. Otherwise each replay starts the trial again: a
+ * Whether requests can begin in a copy of any moment of a trial. Otherwise each task starts the trial again: a
  * protocol's state cannot be copied, or a leap over its heartbeats must know beforehand where to end.
  */
 export function mayCopyForRequests(plan: Plan): boolean {
@@ -64,7 +64,7 @@ export const skippedUntil = (world: World): number => Math.ceil(stateOf(world).s
 const clientsOfWorld = ({ plan }: World): number[] =>
   plan.scenario.workloads.flatMap(({ caller }, w) => (caller === undefined ? [w] : []))
 
-/** Lets the requests of all clients arrive from now on. Replays with different names have independent requests. */
+/** Lets the requests of all clients arrive from now on. Tasks with different names have independent requests. */
 export function openRequests(world: World, name: string): void {
   const { plan, state, now } = world
   stateOf(world).isOpen = true
@@ -85,7 +85,7 @@ export function openRequests(world: World, name: string): void {
 
 /**
  * The requests that waited for an earlier election have each left a session behind. A write that has one fares differently
- * in the next election, so the first requests of a replay open as many.
+ * in the next election, so the first requests of a task open as many.
  */
 export function openSessions({ plan, state, now }: World): void {
   for (const [w, { service }] of plan.scenario.workloads.entries()) {
@@ -123,7 +123,7 @@ export function takePoolFigures(world: World, since: number): PoolFigures[] {
     const panics = service.balancer === null ? 0 : policyOf(service).policy.panics?.(pool.balancer as object)
     const idle = members.map(one => ({ ...one, working: [] }))
     if (attempts !== null) noteBusy(attempts, service, idle, { from: since, to: now })
-    // A member may stay down for longer than a replay lasts.
+    // A member may stay down for longer than a task lasts.
     for (const { watch } of health?.members ?? []) {
       if (watch.failedAt >= since && watch.lastSent >= 0)
         record(health!.tally.lastRequest, watch.lastSent - watch.failedAt)
