@@ -1,7 +1,31 @@
 /**
- * The failovers of a standby between services, to first order. An outage of the active member that lasts R costs R if
- * it ends before its detection D, and otherwise D and a promotion. Outages during which no other member is up belong to
- * the structure function.
+ * The failovers of a standby between services, to first order in the rates of outages. Outages during which no other
+ * member is up belong to the structure function.
+ *
+ * An outage of the active member lasts R, and is detected after D, which is uniform on [a, b]. It costs R if it ends
+ * first, and otherwise D and the time S to switch. With w(t) = E[min(R, t)], whose slope is P(R > t), one outage has
+ *
+ *     the chance of a promotion   p = P(R > D) = (w(b) − w(a)) / (b − a)
+ *     the mean downtime           c = E[min(R, D)] + p S = ∫ w(t) dt / (b − a) + p S
+ *
+ * Component i begins outages of member m, while another member is up, at the rate λₘᵢ. If m is active for the share πₘ
+ * of the time, the service has
+ *
+ *     the rate of promotions      ν = Σₘ πₘ Σᵢ λₘᵢ pᵢ
+ *     the unavailability          U = Σₘ πₘ Σᵢ λₘᵢ cᵢ
+ *
+ * For example, 4 outages a year that each outlast a detection of 8 to 12 s, with a promotion of 20 s, have p = 1 and
+ * c = 30 s, and cost 120 s a year.
+ *
+ * The bounds are the same sums with the least and the most c that is thought possible for each kind of outage, and with
+ * the best and the worst π. They are heuristics. With k = `ASSUMED_FAILOVER_ERROR`:
+ *
+ *     kind of outage                  R                                least                  most
+ *     one component, `ofRepair`       its repair and a boot            c                      k c
+ *     several, `ofOverlap`            exponential, of half the mean    0                      E[D] + S, or k c
+ *     a failover within the member    its estimate L                   c at L / k, or varied  c at k L, or varied, or k c
+ *
+ * The lower bound is divided by 1 + the upper one, because an outage that begins during a promotion costs no other.
  */
 
 import { mean } from '../../../base/distributions/index.js'
@@ -179,7 +203,10 @@ function memberOf(
 /** The mean of a function over an interval by Simpson's rule, from its values at the ends and in the middle. */
 const simpsonMean = (first: number, middle: number, last: number): number => (first + 4 * middle + last) / 6
 
-/** The chance of a promotion and the downtime of one outage. `within(t)` is the mean of its length, cut at t. */
+/**
+ * p and c of one outage, where `within` is w. A failover that fails shifts [a, b] by its delay, or adds that to S if the
+ * repair waits for it. The result is the mean over those cases.
+ */
 function costOf(within: (t: number) => number, times: Times): Omit<Losses, 'least' | 'most'> {
   const cost = { rate: 0, estimate: 0, failedOver: 0 }
   for (const { chance, time, holdsRepair } of times.delays) {
@@ -266,6 +293,10 @@ const FEWEST_TURNS = 1e-6
 /**
  * The share of time for which each member is active, in the long run and then in other possible cases. Without failback
  * the first two members take turns. A later one gets a turn only while both are down, but may then keep it for long.
+ *
+ * With failback, πₘ is the chance that all earlier members are not ready. Without it, two members that are replaced at the
+ * rates ν₁ and ν₂ form a Markov chain with π₁ = ν₂ / (ν₁ + ν₂). It starts in the first, so over a horizon T its mean
+ * is π₁ + (1 − π₁) (1 − e⁻ˣ) / x, with x = (ν₁ + ν₂) T.
  */
 function activeShares(members: readonly Member[], { failback }: NestedStandby, horizon: number): number[][] {
   if (failback) return [members.map((_, m) => members.slice(0, m).reduce((all, { unready }) => all * unready, 1))]
@@ -315,7 +346,10 @@ function longRunShares(rates: readonly (readonly number[])[]): number[] {
   return steps[0]
 }
 
-/** With `stale: refuse`, a member that fails while no other is ready keeps the service down for its whole outage. */
+/**
+ * With `stale: refuse`, a member that fails while no other is ready keeps the service down for its whole outage.
+ * That adds at most k P(it is down and replaced) P(the least ready other member is not ready).
+ */
 function waitsForActive(members: readonly Member[], { stale }: NestedStandby): number {
   if (stale !== 'refuse') return 0
   const leastReady = (m: number): number =>
