@@ -57,12 +57,12 @@ export function decide<D extends VerdictDoubt>(limit: TargetLimit, evidence: Ver
   const { interval = null, doubts = [], formula, isContradicted = false } = evidence
   if (isContradicted) return { verdict: 'unknown', by: 'contradiction' }
   if (formula !== undefined) {
-    const verdict = sideOf(limit, formula)
+    const verdict = judgeBounds(limit, formula)
     if (verdict !== 'unknown' || interval === null) return { verdict, by: 'formula' }
   }
   if (interval === null) return { verdict: 'unknown', by: 'no-data' }
-  const verdict = sideOf(limit, interval)
-  const doubt = verdict === 'unknown' ? undefined : doubts.find(one => sideOf(limit, one) !== verdict)
+  const verdict = judgeBounds(limit, interval)
+  const doubt = verdict === 'unknown' ? undefined : doubts.find(one => judgeBounds(limit, one) !== verdict)
   return doubt === undefined ? { verdict, by: 'interval' } : { verdict: 'unknown', by: 'doubt', doubt }
 }
 
@@ -88,7 +88,7 @@ export function confirm(verdict: Verdict, { certainty, share, isRefuted = false 
 export const isProven = (limit: TargetLimit, high: number | null): boolean =>
   high !== null && decide(limit, { formula: { low: high, high } }).verdict === 'pass'
 
-function sideOf({ unit, op, threshold }: TargetLimit, { low, high }: MetricBounds): Verdict {
+function judgeBounds({ unit, op, threshold }: TargetLimit, { low, high }: MetricBounds): Verdict {
   if (Number.isNaN(low) || Number.isNaN(high)) return 'unknown'
   const holds = keeps(unit, op)
   const atLow = holds(low, threshold)

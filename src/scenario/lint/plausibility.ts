@@ -13,7 +13,7 @@ import type { Root } from '../language/root.js'
 import type { ServiceEntry } from '../language/services.js'
 import { watchersIn } from '../language/watchers.js'
 import type { Failing } from '../resolve/domains.js'
-import { horizonOf } from '../resolve/warmup.js'
+import { silenceUntilSuspicion } from '../resolve/warmup.js'
 import type { FailureMode, Scenario, Service } from '../scenario.js'
 import { presetOf } from '../services/failover-owners.js'
 import { classOfDomains } from '../services/link-classes.js'
@@ -227,7 +227,7 @@ function watchOf({ value }: ServiceEntry): MonitorBody | null {
 function warnOfSilences({ heartbeat, detector }: MonitorBody, latency: Distribution, warn: Warn): void {
   if (detectorFor(detector.value).memory(detector.value) > 0) return
   const needed = 2 * heartbeat.value + quantile(latency, 0.99)
-  const allowed = horizonOf({ heartbeat: heartbeat.value, detector: detector.value })
+  const allowed = silenceUntilSuspicion({ heartbeat: heartbeat.value, detector: detector.value })
   if (allowed >= needed) return
   const message = say`a node is suspected after ${formatDuration(allowed)} without a heartbeat, which is less than two intervals and the latency: ${formatDuration(needed)}`
   warn('S303', detector.place, message, [words('one lost or late heartbeat will count as a crash')])

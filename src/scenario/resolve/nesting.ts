@@ -11,7 +11,7 @@ import { type Reading, report } from '../shape/reading.js'
 import type { Reference } from '../shape/reference.js'
 import { type NameIndex, reportUnknownService } from './context.js'
 import { monitorOf } from './monitor.js'
-import { horizonOf } from './warmup.js'
+import { silenceUntilSuspicion } from './warmup.js'
 
 /** Maximum number of members of a service of services, and of levels of such services. */
 const mostMembers = 100
@@ -51,7 +51,7 @@ function reportNoService(ref: Reference, names: NameIndex, reading: Reading): vo
 export function nestedStandbyOf({ settings }: BuiltInBody, reading: Reading): NestedStandby {
   const watch = settings as unknown as MonitorBody
   const monitor = monitorOf(watch)
-  const silence = horizonOf(monitor)
+  const silence = silenceUntilSuspicion(monitor)
   if (detectorFor(monitor.detector).memory(monitor.detector) > 0) {
     const message = say`${monitor.detector.kind} is not supported between services, because it learns from heartbeats that are not simulated`
     report(reading, 'S229', watch.detector.place, message, { help: [words('write a `timeout` or `missed`')] })

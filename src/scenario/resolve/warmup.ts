@@ -43,7 +43,7 @@ function defaultWarmup(services: readonly Service[], detectors: readonly Detecto
 
 /** Time for protocols and detectors to settle: ten times the longest election timeout or detector horizon, or 0. */
 function timeToSettle(services: readonly Service[], detectors: readonly DetectorGroup[]): number {
-  const lengths = [...services.flatMap(waitsOf), ...detectors.map(group => horizonOf(group.monitor))]
+  const lengths = [...services.flatMap(waitsOf), ...detectors.map(group => silenceUntilSuspicion(group.monitor))]
   return waits * lengths.reduce((longest, length) => Math.max(longest, length), 0)
 }
 
@@ -51,7 +51,7 @@ function waitsOf({ redundancy, balancer }: Service): number[] {
   const check = balancer === null ? [] : checksOf(balancer)
   if (!isProtocol(redundancy)) return check
   const waits = traitsFor(redundancy)?.waits(redundancy.config) ?? []
-  const monitored = 'monitor' in redundancy ? [horizonOf(redundancy.monitor)] : []
+  const monitored = 'monitor' in redundancy ? [silenceUntilSuspicion(redundancy.monitor)] : []
   return [...waits.map(wait => (typeof wait === 'number' ? wait : longestOf(wait))), ...monitored, ...check]
 }
 
@@ -59,11 +59,11 @@ function waitsOf({ redundancy, balancer }: Service): number[] {
 function checksOf({ monitor, check }: BalancerUse): number[] {
   const known = check === undefined ? null : healthCheckNamed(check.name)
   const period = known === null || check === undefined ? [] : [known.check.period(check.config)]
-  return [...(monitor === null ? [] : [horizonOf(monitor)]), ...period]
+  return [...(monitor === null ? [] : [silenceUntilSuspicion(monitor)]), ...period]
 }
 
 /** The silence until a suspicion. It is exact for a detector without memory, and typical for others. */
-export function horizonOf({ heartbeat, detector }: Monitor): number {
+export function silenceUntilSuspicion({ heartbeat, detector }: Monitor): number {
   return detectorFor(detector).silence(detector, heartbeat)
 }
 

@@ -1,10 +1,10 @@
 /** How long health checks and policies take to follow a change of a member, in microseconds. */
 import { healthCheckNamed, type Options, policyNamed } from '../../algorithms/balancers/index.js'
-import { horizonOf } from '../resolve/warmup.js'
+import { silenceUntilSuspicion } from '../resolve/warmup.js'
 import type { BalancerUse, CheckUse } from '../services/services.js'
 
 export function detectionTime({ monitor, check }: BalancerUse): number {
-  const beats = monitor === null ? 0 : horizonOf(monitor) + monitor.heartbeat
+  const beats = monitor === null ? 0 : silenceUntilSuspicion(monitor) + monitor.heartbeat
   return beats + (check === undefined ? 0 : checkDuration(check))
 }
 

@@ -28,7 +28,7 @@ import {
 } from '../../scenario/variants/index.js'
 import { formulaFor, Model, outagePrices } from '../../solve/model/index.js'
 import type { Plan } from '../cluster/index.js'
-import { BatchRunner, eventsOfPiece, isRare, largestOf, turn, unseenFaultsOf } from '../study/index.js'
+import { BatchRunner, boundUnseenFaults, chooseLargestCause, eventsOfPiece, isRare, turn } from '../study/index.js'
 import { readVaried, within } from './axes.js'
 import { decidingMeasure } from './default-metric.js'
 import { capped } from './latencies.js'
@@ -320,6 +320,6 @@ function largestCauseOf(plan: Plan, by: Measure) {
   const [priced] = isAbout(by.metric, 'cost') ? outagePrices(plan.scenario).sort((a, b) => b.price - a.price) : []
   const measure = priced === undefined ? by : availabilityOf(plan.scenario.services[priced.s].id)
   if (isAbout(measure.metric, 'cost', 'latency') || (measure.quantile > 0 && measure.quantile < 1)) return null
-  const unseen = unseenFaultsOf(plan, measure)
-  return unseen.missed.length === 0 ? null : largestOf(unseen, unseen.missed)
+  const unseen = boundUnseenFaults(plan, measure)
+  return unseen.missed.length === 0 ? null : chooseLargestCause(unseen, unseen.missed)
 }

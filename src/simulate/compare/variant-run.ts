@@ -4,9 +4,9 @@ import { whyUnmeasured } from '../../scenario/variants/index.js'
 import {
   type ExactBounds,
   exactBoundsIn,
+  findGaps,
   formulaFor,
   type Gap,
-  gapsOf,
   Model,
   meetsUnmodelledFault,
   runningCost,
@@ -106,7 +106,7 @@ export function variantRunOf(
     const study = run.study?.()
     const key = `${textOf(measure)} ${evidence.get(textOf(measure))?.trials}`
     if (!knownGaps.has(key))
-      knownGaps.set(key, study?.trials.length ? gapsOfRun(study, measure) : gapsOf(variant.scenario, measure))
+      knownGaps.set(key, study?.trials.length ? gapsOfRun(study, measure) : findGaps(variant.scenario, measure))
     return knownGaps.get(key)!
   }
   const run: VariantRun = {

@@ -17,7 +17,7 @@ import type { StudyOptions } from './run/study-options.js'
 import { withTrafficOfRun } from './run/too-large.js'
 import { type Variation, vary } from './run/variation.js'
 import { enoughOutages, outageKindsOf } from './unseen/index.js'
-import { firstTrialsOf } from './verdicts/first-trials.js'
+import { chooseFirstTrials } from './verdicts/first-trials.js'
 import { neverFails } from './verdicts/precision.js'
 
 export type ForecastOptions = Pick<StudyOptions, 'seed' | 'trials' | 'precision' | keyof Variation>
@@ -59,7 +59,7 @@ export function forecast(written: Scenario, asked: ForecastOptions): Forecast {
   const busy = new BusyFaults(plan)
   const looked = [...new Set(lead < 0 ? watched : [lead, ...watched])]
   const probe = look(plan, seed, options.trials ?? scenario.trials, looked, busy)
-  const trials = options.trials ?? (precision === 0 ? firstTrialsOf(plan, probe.first) : scenario.trials)
+  const trials = options.trials ?? (precision === 0 ? chooseFirstTrials(plan, probe.first) : scenario.trials)
   const eventsPerTrial = probe.events * (plan.to / probe.time)
   const own = lead < 0 ? null : varianceOf(plan, probe, lead)
   const wanted = watched.filter(s => !neverFails(plan, s)).map(s => varianceOf(plan, probe, s).perTrial)

@@ -84,7 +84,14 @@ export { type TrialOptions, traceTrial, traceTrialInTurns } from './trace/trace-
 export { traceWindow, type WindowOptions } from './trace/trace-window.js'
 export { trafficOfRun } from './traffic-over-time/of-run.js'
 export { MOST_SERIES, recordTraffic } from './traffic-over-time/record.js'
-export { enoughOutages, isRare, largestOf, mayLoseBesideBackup, unseenFaultsOf, whyNoLoss } from './unseen/index.js'
+export {
+  boundUnseenFaults,
+  chooseLargestCause,
+  enoughOutages,
+  isRare,
+  mayLoseBesideBackup,
+  whyNoLoss,
+} from './unseen/index.js'
 export { levelAt, needsTrials } from './verdicts/continuation.js'
 export { type DoubtAmounts, type DoubtEffect, doubtAmountsOn, type ModelLimit } from './verdicts/doubt-effects.js'
 export { intervalOn } from './verdicts/evidence.js'

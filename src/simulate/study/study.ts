@@ -28,7 +28,7 @@ import { withBalancerFigures } from './sampled/index.js'
 import { decideByStartingValues } from './starting-values.js'
 import { worstOutageIn } from './trace/trace-outage.js'
 import { type Looks, looksAfter, mayContinue, needsTrials, withNarrowerEstimates } from './verdicts/continuation.js'
-import { firstTrialsOf, isPlain } from './verdicts/first-trials.js'
+import { chooseFirstTrials, isPlain } from './verdicts/first-trials.js'
 import { isPrecise } from './verdicts/precision.js'
 
 /** Maximum number of trials with a precision, as a multiple of the scenario's. */
@@ -99,7 +99,7 @@ class Study {
     const begun = beginStudy(this.#recorded === null ? plan : keepingHistory(plan), seed, onTurn, this.#busy)
     this.#eventsOfTrial = begun.events
     const stated = options.trials ?? (precision > 0 ? precisionCap * scenario.trials : scenario.trials)
-    this.#first = this.#isUnstated ? firstTrialsOf(plan, begun.events) : stated
+    this.#first = this.#isUnstated ? chooseFirstTrials(plan, begun.events) : stated
     this.#usual = needsSecondPass(plan) ? this.#first : stated
     const pool = new WorkerPool(localRunner({ plans, stop, begun, onTurn }), [scenario], options.workers, stop, store)
     this.#pass = { pool, plans, variant: 0, seed, stop, onStage, onPlan }

@@ -1,6 +1,6 @@
 import type { Advice, AdvisedChange } from '../../results/index.js'
 import type { ReadDraft, Scenario } from '../../scenario/index.js'
-import { gapsOf, sentenceOf, withGaps } from '../model/index.js'
+import { findGaps, sentenceOf, withGaps } from '../model/index.js'
 import { hasOnlyRange, leavesCausesOut, needsTrials } from './bounded.js'
 import { blamesByFormula, FormulaJudge } from './by-formula.js'
 import { type JudgeKind, uncheckedTargets } from './checked-targets.js'
@@ -118,7 +118,7 @@ export function adviceOf(
 /** Empty unless a change meets the target only because of something that its figure leaves out. */
 function whyGapsMayMiss({ scenario, meets, high, bound = high! }: Judged, { s, target }: Goal): string {
   const measure = { metric: 'availability', subject: scenario.services[s].id, quantile: 0 }
-  const gaps = meets ? gapsOf(scenario, measure) : []
+  const gaps = meets ? findGaps(scenario, measure) : []
   if (gaps.length === 0) return ''
   return target.isMetBy(withGaps(scenario, measure, { low: 0, high: bound }, gaps).high) ? '' : sentenceOf(gaps[0])
 }

@@ -1,7 +1,7 @@
 /** Which other targets of a file each judge protects from a change. Advice names all the rest, and ticks nothing beside them. */
 import { isAbout, type MetricName } from '../../results/index.js'
 import type { Expectation, Scenario } from '../../scenario/index.js'
-import { gapsOf, hasUnmodelledFault } from '../model/index.js'
+import { findGaps, hasUnmodelledFault } from '../model/index.js'
 
 export type JudgeKind = 'formulas' | 'trials'
 
@@ -63,5 +63,5 @@ export function uncheckedTargets({ expectations, services }: Scenario, s: number
 export function mayTickForData(scenario: Scenario, s: number, metric: 'lost-writes' | 'durability'): boolean {
   const measure = { metric, subject: scenario.services[s].id, quantile: 0 }
   const areChecked = scenario.expectations.every(target => isAbout(target.metric, 'uptime', 'lost-data', 'durability'))
-  return areChecked && !hasUnmodelledFault(scenario, s) && gapsOf(scenario, measure).length === 0
+  return areChecked && !hasUnmodelledFault(scenario, s) && findGaps(scenario, measure).length === 0
 }

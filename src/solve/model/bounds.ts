@@ -62,7 +62,7 @@ export function serviceBounds(
     : sumOf(failovers.map(({ least }) => least)) / ASSUMED_FAILOVER_ERROR + memberFailovers.least
   const leastStallTime = mayLackFailovers ? 0 : stallTime('least')
   const unelectableTime = model.unelectableTime(s) ?? { estimate: 0, most: 0 }
-  const recoveryTime = failovers.length === 0 ? 0 : recoveriesOf(model, topEvent, failovers, periodic)
+  const recoveryTime = failovers.length === 0 ? 0 : boundRecoveries(model, topEvent, failovers, periodic)
   const failoverDecrease = failoverTime + memberFailovers.estimate - leastFailoverTime + unelectableTime.estimate
   const ownIncrease = (ASSUMED_FAILOVER_ERROR - 1) * failoverTime + unelectableTime.most - unelectableTime.estimate
   const failoverIncrease = ownIncrease + recoveryTime + memberFailovers.most - memberFailovers.estimate
@@ -113,7 +113,11 @@ export const hasFailoversInTurn = (model: Model, s: number, topEvent: CompiledTo
   model.failoverShare(s) > 0 && periodicComponentsOf(model, s, topEvent).length > 1
 
 /** The bounds of a service, if they say more than its estimate does. */
-export function wideBoundsOf(model: Model, s: number, topEvent: CompiledTopEvent): Pick<SolvedService, 'wideBounds'> {
+export function reportWideBounds(
+  model: Model,
+  s: number,
+  topEvent: CompiledTopEvent,
+): Pick<SolvedService, 'wideBounds'> {
   const { low, high } = serviceBounds(model, s, topEvent)
   return high !== null && areWide(low, high) ? { wideBounds: { low, high } } : {}
 }
@@ -136,7 +140,7 @@ function leastOfDependencies(model: Model, s: number): number {
  *
  * For example, 5 outages and 3 failovers a year, with failovers of 10 s and no periodic faults, give 40 s a year.
  */
-function recoveriesOf(
+function boundRecoveries(
   { components, probabilities }: Model,
   topEvent: CompiledTopEvent,
   failovers: readonly FailoverDowntime[],

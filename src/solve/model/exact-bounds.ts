@@ -23,7 +23,7 @@ export interface ExactBounds extends MetricBounds {
 const models = new WeakMap<Scenario, Model>()
 
 /** The exact long-run value of a metric; null if there is none, or if the start of a trial can matter. */
-export function exactBoundsOf(scenario: Scenario, measure: Measure): ExactBounds | null {
+export function findExactBounds(scenario: Scenario, measure: Measure): ExactBounds | null {
   if (!solvable.has(measure.metric) || !mayBeExact(scenario, measure)) return null
   try {
     const model = models.get(scenario) ?? new Model(scenario, undefined, { maxNodes: MOST_NODES })

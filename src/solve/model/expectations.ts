@@ -32,7 +32,7 @@ import { consistencyFor } from './consistency/targets.js'
 import { lossBounds } from './durability/figures.js'
 import { overlapsWithDown } from './failover/member-shares.js'
 import { overPageDelays } from './failover/page-delays.js'
-import { gapsOf, openByGaps } from './gaps/gaps.js'
+import { findGaps, openByGaps } from './gaps/gaps.js'
 import type { Model } from './model.js'
 import { besideFirstOutage, firstOutageFor, periodsBrokenFor } from './over-time/targets.js'
 import { presetDoubt } from './preset-limits.js'
@@ -50,7 +50,7 @@ export function judged(
   return model.scenario.expectations.map(expectation => {
     const { text, name, metric, subject, op, threshold } = expectation
     const unit = metrics.find(known => known.name === metric)?.unit ?? 'count'
-    const known = knownOf((expectation.unplanned && unplanned) || model, services, expectation)
+    const known = solveTarget((expectation.unplanned && unplanned) || model, services, expectation)
     const base = {
       text,
       name,
@@ -89,7 +89,7 @@ export function judged(
     const worse = traitsOf(metric).higherIsBetter ? bounds.low : bounds.high
     const figure = { value: areWide(bounds.low, bounds.high) ? worse : observed, ...(doubt ?? bounds) }
     const open =
-      verdict === 'pass' ? openByGaps(model.scenario, expectation, figure, gapsOf(model.scenario, expectation)) : null
+      verdict === 'pass' ? openByGaps(model.scenario, expectation, figure, findGaps(model.scenario, expectation)) : null
     const beside = isAboutFirstOutage(expectation) && besideFirstOutage(model, s, expectation)
     return {
       ...base,
@@ -121,7 +121,7 @@ function needsLongRun(target: Expectation, verdict: Verdict): boolean {
 export const overall = (expectations: readonly SolvedExpectation[]): Verdict =>
   worst(expectations.map(({ verdict }) => (verdict === 'not-solved' ? 'unknown' : verdict)))
 
-function knownOf(model: Model, services: readonly SolvedService[], expectation: Expectation): Known {
+function solveTarget(model: Model, services: readonly SolvedService[], expectation: Expectation): Known {
   const { metric, subject } = expectation
   const s = services.findIndex(({ id }) => id === subject)
   const bounded = <T extends BoundedEstimate | string>(of: (one: Model) => T) => overPageDelays(model, of(model), of)

@@ -55,11 +55,11 @@ import {
   outlastingService,
   overall,
   overcountOf,
+  reportWideBounds,
   shardsDownBounds,
   solvedDurability,
   toleranceFields,
   UnplannedModel,
-  wideBoundsOf,
 } from '../model/index.js'
 import { type Effort, effortsOf } from './efforts.js'
 import { withSolvedShares } from './ranges.js'
@@ -202,7 +202,7 @@ function solvedService(model: Model, effort: Effort, { cutSets, draft, details }
     leftOut: leftOutOf(model, s, topEvent),
     ...(overcount > 0 && { range: { low: Math.max(0, unavailability - overcount), high: unavailability } }),
     ...figuresOfGroups(model, s, topEvent),
-    ...(isListed && wideBoundsOf(model, s, topEvent)),
+    ...(isListed && reportWideBounds(model, s, topEvent)),
     failover: failoverOf(model, s, year),
     ...(unelectable !== null && { unreplaced: { unavailability: unelectable.estimate, most: unelectable.most } }),
     degraded: degraded === null ? null : model.ask(degraded).probability(probabilities),

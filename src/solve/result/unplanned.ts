@@ -1,7 +1,7 @@
 import type { SolvedCause, SolvedService, SolvedUnplanned } from '../../results/index.js'
 import type { Draft } from '../../scenario/index.js'
 import { adviceByFormula, improvements } from '../advice/index.js'
-import { causesOf, figuresOfGroups, type UnplannedModel, wideBoundsOf } from '../model/index.js'
+import { causesOf, figuresOfGroups, reportWideBounds, type UnplannedModel } from '../model/index.js'
 import type { Effort } from './efforts.js'
 
 /** The figures of a service without maintenance. `causes` are those of all its downtime, whose share is `whole`. */
@@ -25,7 +25,7 @@ export function solvedUnplanned(
   return {
     unavailability: all === whole || total === 0 ? total : Math.max(0, (all - excluded) / (1 - excluded)),
     total,
-    ...(isListed && wideBoundsOf(model, s, topEvent)),
+    ...(isListed && reportWideBounds(model, s, topEvent)),
     ...(waiting !== undefined && { waiting: total === 0 ? 0 : Math.min(1, waits / total) }),
     causes:
       total === 0 || !isListed ? [] : without(causes, causesOf(planned, s, ofPlanned), model.excluded(s).value / whole),

@@ -7,7 +7,7 @@ import { loadScenario } from '../../../src/scenario/index.js'
 import { compile, runTrial } from '../../../src/simulate/cluster/index.js'
 import { workOfEvent } from '../../../src/simulate/study/estimates/work-of-event.js'
 import { levelAt } from '../../../src/simulate/study/verdicts/continuation.js'
-import { firstTrialsOf } from '../../../src/simulate/study/verdicts/first-trials.js'
+import { chooseFirstTrials } from '../../../src/simulate/study/verdicts/first-trials.js'
 import { endOfTrialsDoubt, extraOccurrencesDoubt } from '../../../src/simulate/study/verdicts/horizon-doubts.js'
 import { widenedByShare } from '../../../src/simulate/study/verdicts/rare-draw-doubt.js'
 import { retryStormDoubt } from '../../../src/simulate/study/verdicts/retry-storm.js'
@@ -167,7 +167,7 @@ it.each([
   ['trials: 500', 1e7, 500],
 ])('a run with {%s} whose trial has %i events may end after %i trials', (trials, events, first) => {
   const plan = planOf(`horizon: 1y\n${trials}\nnodes: { a: { mtbf: 1d, mttr: 1h } }\nservices: { s: { on: a } }`)
-  expect([workOfEvent(plan.scenario), firstTrialsOf(plan, events)]).toEqual([1, first])
+  expect([workOfEvent(plan.scenario), chooseFirstTrials(plan, events)]).toEqual([1, first])
 })
 
 it('a target that counts planned windows allows for the fifth Monday in thirty days', () => {

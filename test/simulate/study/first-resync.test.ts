@@ -1,13 +1,15 @@
 import { expect, it } from 'vitest'
 import { compile } from '../../../src/simulate/cluster/index.js'
-import { outagesOf } from '../../../src/simulate/study/unseen/index.js'
+import { boundUnseenOutages } from '../../../src/simulate/study/unseen/index.js'
 import { scenarioOf } from '../../support/nested.js'
 import { replicated } from '../../support/replicated.js'
 
 function boundsOf(hours, { keys = 'acks: 2', start = 'steady', stale = 'allow' } = {}) {
   const host = `standby: { resync: 1h, stale: ${stale} }`
   const text = replicated(keys, [], { node: 'mtbf: 99h, mttr: 1h', host, horizon: `${hours}h`, top: `start: ${start}` })
-  return outagesOf(compile(scenarioOf(text)), 0).flatMap(({ label, share }) => (label === 'resync' ? [share] : []))
+  return boundUnseenOutages(compile(scenarioOf(text)), 0).flatMap(({ label, share }) =>
+    label === 'resync' ? [share] : [],
+  )
 }
 
 // Each member is down for 1% of the time, and copies for another 1%, of which a trial of h hours lacks (1 − e⁻ʰ) / h.

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { compile } from '../../../src/simulate/cluster/index.js'
 import { runStudy } from '../../../src/simulate/study/index.js'
-import { firstTrialsOf } from '../../../src/simulate/study/verdicts/first-trials.js'
+import { chooseFirstTrials } from '../../../src/simulate/study/verdicts/first-trials.js'
 import { scenarioOf } from '../../support/durability.js'
 import { studyOf } from '../../support/studies.js'
 
@@ -15,7 +15,7 @@ describe('the first trials of a run', () => {
     ['', 1e9, 20],
     ['trials: 100', 1e9, 100],
   ])('with "%s" and %i events are %i', (more, events, trials) => {
-    expect(firstTrialsOf(compile(scenarioOf(PAIR + more)), events)).toBe(trials)
+    expect(chooseFirstTrials(compile(scenarioOf(PAIR + more)), events)).toBe(trials)
   })
 })
 

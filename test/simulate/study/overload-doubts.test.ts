@@ -4,7 +4,7 @@ import { HOUR, SECOND } from '../../../src/base/units/index.js'
 import { openShareByChance } from '../../../src/scenario/index.js'
 import { compile } from '../../../src/simulate/cluster/index.js'
 import { causes } from '../../../src/simulate/study/unseen/causes.js'
-import { unrecoveredOf } from '../../../src/simulate/study/verdicts/overload-doubts.js'
+import { boundUnrecovered } from '../../../src/simulate/study/verdicts/overload-doubts.js'
 import { scenarioOf } from '../../support/durability.js'
 import { cached, calling, figuresOf } from '../../support/overload.js'
 import { about, figures, HOUR_IN_1000, labelled, totalOf } from './support/by-hand.js'
@@ -90,7 +90,7 @@ describe('failures at the end of trials', () => {
     ['count if no run as long has ended', [ended(4), ended(0), open(5)], { trials: 1, failing: 0.4 }],
     ['count if most trials have them', [ended(9), open(5), open(5)], { trials: 2, failing: 0.4 }],
   ])('%s', (_, runs, expected) => {
-    expect(unrecoveredOf({ trials: runs.map(recovery => ({ workloads: [{ recovery }] })) }, 0)).toEqual(expected)
+    expect(boundUnrecovered({ trials: runs.map(recovery => ({ workloads: [{ recovery }] })) }, 0)).toEqual(expected)
   })
 })
 

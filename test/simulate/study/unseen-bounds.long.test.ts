@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { compile } from '../../../src/simulate/cluster/index.js'
-import { causes, isRare, lossesOf } from '../../../src/simulate/study/unseen/index.js'
+import { boundUnseenLosses, causes, isRare } from '../../../src/simulate/study/unseen/index.js'
 import { scenarioOf } from '../../support/nested.js'
 import { runText } from './support/run-text.js'
 
@@ -243,7 +243,7 @@ it('the bound on unseen lost writes has the lag of each failover, and a crash wh
     '',
     'horizon: 100y',
   )
-  const all = lossesOf(compile(scenarioOf(text)), 0)
+  const all = boundUnseenLosses(compile(scenarioOf(text)), 0)
   const shareOf = (isOverlap: boolean) =>
     all.reduce((sum, { label, share }) => sum + (label.includes('another') === isOverlap ? share : 0), 0)
   expect(shareOf(false) / (U / 3600)).toBeCloseTo(1, 1)

@@ -4,13 +4,13 @@ import { HOUR, MINUTE, SECOND } from '../../../src/base/units/index.js'
 import { compile } from '../../../src/simulate/cluster/index.js'
 import { causes } from '../../../src/simulate/study/unseen/causes.js'
 import { faultProcessesOf } from '../../../src/simulate/study/unseen/fault-timings.js'
-import { latenessOf } from '../../../src/simulate/study/unseen/lateness.js'
+import { boundLateness } from '../../../src/simulate/study/unseen/lateness.js'
 import { rangeWith } from '../../../src/simulate/study/unseen/metric-range.js'
 import { outageKindsOf } from '../../../src/simulate/study/unseen/missed.js'
 import { ofConnections } from '../../../src/simulate/study/unseen/of-connections.js'
-import { lossesOf } from '../../../src/simulate/study/unseen/of-data.js'
+import { boundUnseenLosses } from '../../../src/simulate/study/unseen/of-data.js'
 import { badLinks, unevenCut } from '../../../src/simulate/study/unseen/of-protocols.js'
-import { outagesOf } from '../../../src/simulate/study/unseen/of-replicas.js'
+import { boundUnseenOutages } from '../../../src/simulate/study/unseen/of-replicas.js'
 import { requestsHit } from '../../../src/simulate/study/unseen/of-requests.js'
 import { lateOperations } from '../../../src/simulate/study/unseen/operations.js'
 import { withPlacements } from '../../../src/simulate/study/unseen/placements.js'
@@ -90,7 +90,7 @@ it('a split vote costs two failover timeouts for each attempt, and an attempt ca
 
 describe('a stale member that takes over', () => {
   const pair = resync => `standby: { resync: ${resync} }, replication: { lag: 1s, writes: 1/s }`
-  const overlapsIn = plan => lossesOf(plan, 0).filter(({ label }) => label.includes(' with '))
+  const overlapsIn = plan => boundUnseenLosses(plan, 0).filter(({ label }) => label.includes(' with '))
 
   it('lacks the writes of its resync too', () => {
     const longest = resync => overlapsIn(planOf('count: 2, mtbf: 1000h, mttr: 1h', pair(resync)))[0].longest
@@ -107,7 +107,7 @@ describe('a stale member that takes over', () => {
 it('short trials lack the time in which two members copy, and none may take over', () => {
   const service = 'standby: { resync: 1h, stale: refuse }, replication: { lag: 1s }'
   const plan = planOf('count: 2, mtbf: 1000h, mttr: 1s', service, 'horizon: 1h\nstart: steady')
-  const { share } = outagesOf(plan, 0).find(({ label }) => label === 'resync')
+  const { share } = boundUnseenOutages(plan, 0).find(({ label }) => label === 'resync')
   // Each member copies for a thousandth of the long run, and for 1/e of that in a trial.
   expect(share / 1e-6).toBeCloseTo(1 - Math.exp(-2), 1)
 })
@@ -179,7 +179,7 @@ it('a delayed write has what is left of its limit after the lag, both latencies 
     'network: { default: { latency: { constant: 300ms } } }',
   )
   // 4 s of the 5 s are left, so one of the two ways must take more than 2 s.
-  expect(latenessOf(plan.scenario, 0, effect, 5 * SECOND).chance).toBeCloseTo(2 * Math.exp(-2), 9)
+  expect(boundLateness(plan.scenario, 0, effect, 5 * SECOND).chance).toBeCloseTo(2 * Math.exp(-2), 9)
 })
 
 it.each([
@@ -188,7 +188,7 @@ it.each([
 ])('a slowdown of %s counts only if it can make both replicas late', (_, modes, faults, canHoldUp) => {
   const nodes = `count: 3, disk: { sync: { exponential: 10ms } }${modes}`
   const plan = planOf(nodes, 'standby: {}, replication: { acks: 2, fall-back: 1s }', faults)
-  expect(outagesOf(plan, 0).some(({ leftOut }) => leftOut?.includes('holds up the replicas'))).toBe(canHoldUp)
+  expect(boundUnseenOutages(plan, 0).some(({ leftOut }) => leftOut?.includes('holds up the replicas'))).toBe(canHoldUp)
 })
 
 it('a cut that hides a member of shards from all others and the clients is left to the formulas, like a crash', () => {

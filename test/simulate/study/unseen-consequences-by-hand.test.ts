@@ -4,7 +4,7 @@ import { HOUR, MILLISECOND, SECOND } from '../../../src/base/units/index.js'
 import { compile } from '../../../src/simulate/cluster/index.js'
 import { consequences } from '../../../src/simulate/study/unseen/consequences.js'
 import { failoverBound } from '../../../src/simulate/study/unseen/failover-bound.js'
-import { addedLagOf, latenessOf } from '../../../src/simulate/study/unseen/lateness.js'
+import { boundAddedLag, boundLateness } from '../../../src/simulate/study/unseen/lateness.js'
 import { outlasts } from '../../../src/simulate/study/unseen/silences.js'
 import { chanceOfSplit } from '../../../src/simulate/study/unseen/split-votes.js'
 import { scenarioOf } from '../../support/durability.js'
@@ -225,7 +225,7 @@ describe('a write to a replica', () => {
       Math.exp(-5),
     ],
   ])('misses a limit of 11 s %s', (_, effect, chance) => {
-    expect(latenessOf(scenario, 0, effect, 11 * SECOND).chance).toEqual(about(chance))
+    expect(boundLateness(scenario, 0, effect, 11 * SECOND).chance).toEqual(about(chance))
   })
 
   it.each([
@@ -242,7 +242,7 @@ describe('a write to a replica', () => {
       { chance: 1, mean: Math.log(1e6) * SECOND, longest: Math.log(1e6) * SECOND },
     ],
   ])('lags under %s', (_, effect, lag) => {
-    expect(addedLagOf(scenario.services[0].replication!, effect, HOUR)).toEqual(figures(lag))
+    expect(boundAddedLag(scenario.services[0].replication!, effect, HOUR)).toEqual(figures(lag))
   })
 })
 

@@ -3,13 +3,13 @@ import { describe, expect, it } from 'vitest'
 import { DAY, HOUR, MINUTE, SECOND } from '../../../src/base/units/index.js'
 import { faultProcessesOf } from '../../../src/simulate/study/unseen/fault-timings.js'
 import { memberFaultsOf } from '../../../src/simulate/study/unseen/member-faults.js'
-import { lossesOf, staleReadsOf } from '../../../src/simulate/study/unseen/of-data.js'
+import { boundUnseenLosses, boundUnseenStaleReads } from '../../../src/simulate/study/unseen/of-data.js'
 import {
   lossesBeforeReconnection,
   stallsBeforeReconnection,
 } from '../../../src/simulate/study/unseen/of-reconnections.js'
-import { lossesToLateReplicas, outagesOf } from '../../../src/simulate/study/unseen/of-replicas.js'
-import { restoresOf } from '../../../src/simulate/study/unseen/of-restores.js'
+import { boundUnseenOutages, lossesToLateReplicas } from '../../../src/simulate/study/unseen/of-replicas.js'
+import { boundUnseenRestores } from '../../../src/simulate/study/unseen/of-restores.js'
 import {
   about,
   DOWN_HOUR_IN_1000,
@@ -41,20 +41,22 @@ it.each([
 
 describe('an asynchronous pair', () => {
   it('loses the writes of the lag in each failover', () => {
-    const failovers = lossesOf(planOf(FAILING_PAIR, ASYNCHRONOUS), 0).filter(({ longest }) => longest === 2 * SECOND)
+    const failovers = boundUnseenLosses(planOf(FAILING_PAIR, ASYNCHRONOUS), 0).filter(
+      ({ longest }) => longest === 2 * SECOND,
+    )
     // One member leads at a time.
     expect(totalOf(failovers, 'share')).toEqual(about(rate * 2 * SECOND, 0.01))
   })
 
   it('loses the writes since the first fault if the other member fails meanwhile', () => {
     // One of two is behind for 0.002 of the time, the other fails at its rate, and the first fault is 30 min old.
-    expect(labelled(lossesOf(planOf(FAILING_PAIR, ASYNCHRONOUS), 0), 'another fault')[0]).toEqual(
+    expect(labelled(boundUnseenLosses(planOf(FAILING_PAIR, ASYNCHRONOUS), 0), 'another fault')[0]).toEqual(
       figures({ rate: 0.002 * rate, share: 0.002 * rate * 30 * MINUTE, longest: HOUR }, 0.01),
     )
   })
 
   it('loses the writes of one failover bound in a cut', () => {
-    const found = lossesOf(planOf('count: 2', ASYNCHRONOUS, faultOf('partition: [[n-1], [n-2]]')), 0)
+    const found = boundUnseenLosses(planOf('count: 2', ASYNCHRONOUS, faultOf('partition: [[n-1], [n-2]]')), 0)
     expect(found).toContainEqual(figures({ rate, share: rate * F, longest: F }, 0.01))
   })
 
@@ -67,7 +69,7 @@ describe('an asynchronous pair', () => {
 
   it('serves stale reads from a replica for the length of its fault and its resync', () => {
     const service = `${STANDBY.replace('0s', '0s, resync: 30m')}, replication: { lag: 1s, read-from: replicas }`
-    expect(staleReadsOf(planOf(FAILING_PAIR, service), 0)[0]).toEqual(
+    expect(boundUnseenStaleReads(planOf(FAILING_PAIR, service), 0)[0]).toEqual(
       figures({ share: 2 * rate * 90 * MINUTE, longest: 90 * MINUTE }, 0.01),
     )
   })
@@ -83,7 +85,7 @@ describe('a semi-synchronous pair under a random delay', () => {
   const late = 2 * Math.exp(-10) * 200
 
   it('stalls for the share of the fault in which a write is late', () => {
-    expect(outagesOf(plan, 0).filter(({ leftOut }) => leftOut?.includes('holds up'))).toEqual([
+    expect(boundUnseenOutages(plan, 0).filter(({ leftOut }) => leftOut?.includes('holds up'))).toEqual([
       figures({ share: 0.001 * late, longest: 20 * SECOND }),
     ])
   })
@@ -101,7 +103,7 @@ describe('a store without a primary', () => {
 
   it('loses at most twice its one key in a cut', () => {
     // Both sides write the key within the hour. With the margin of 2, that is the writes of 2 s.
-    expect(lossesOf(planWith('partition: [[n-1], [n-2]]'), 0)[0].share).toEqual(about(rate * 2 * SECOND, 0.01))
+    expect(boundUnseenLosses(planWith('partition: [[n-1], [n-2]]'), 0)[0].share).toEqual(about(rate * 2 * SECOND, 0.01))
   })
 
   it('may lose all later writes of a trial after a step of a clock', () => {
@@ -111,7 +113,7 @@ describe('a store without a primary', () => {
       'faults: { f: { mtbf: 100y, clock-step: { node: n-1, by: 1s } } }',
     )
     // A year is affected once in 100 years.
-    expect(totalOf(lossesOf(plan, 0), 'share')).toEqual(about(1 / 100, 0.01))
+    expect(totalOf(boundUnseenLosses(plan, 0), 'share')).toEqual(about(1 / 100, 0.01))
   })
 })
 
@@ -148,7 +150,7 @@ it.each([
   const plan = planOf('mtbf: 10y, mttr: 1s, effect: erase', 'backup: { every: 1d, restore: { constant: 4h } }')
   // Each erasure is a loss. A restore takes 4 h, and loses at most the day since the backup.
   const erasures = 1 / (3650 * DAY)
-  expect(restoresOf(plan, faultProcessesOf(plan), 0, of)).toEqual([
+  expect(boundUnseenRestores(plan, faultProcessesOf(plan), 0, of)).toEqual([
     figures({ rate: erasures, share: erasures * length, longest: length, perTrial: 1 / 10 }, 0.01),
   ])
 })
@@ -165,7 +167,7 @@ services: { s: { of: [a, b], ${ASYNCHRONOUS} }, a: { on: n }, b: { on: m } }`)
 })
 
 it('three asynchronous members lose the writes since a fault if both others fail meanwhile', () => {
-  const found = lossesOf(planOf(`count: 3, ${DOWN_HOUR_IN_1000}`, ASYNCHRONOUS), 0)
+  const found = boundUnseenLosses(planOf(`count: 3, ${DOWN_HOUR_IN_1000}`, ASYNCHRONOUS), 0)
   // One of three is behind for 0.003 of the time. Either other fails while the last is down, for 0.001 of the time.
   expect(labelled(found, 'two more')[0].share).toEqual(about(0.003 * 2 * rate * 0.001 * 30 * MINUTE, 0.01))
 })
@@ -173,7 +175,7 @@ it('three asynchronous members lose the writes since a fault if both others fail
 it('a member without a primary serves stale reads until all keys are written again', () => {
   const load = 'workload: { u: { to: s, arrivals: 2/s, reads: 50%, keys: { uniform: 7200 } } }'
   // The fault takes 1 h, and 7,200 keys at one write a second take 2 h more.
-  expect(staleReadsOf(planOf(FAILING_PAIR, 'replication: { acks: 1, lag: 0s }', load), 0)[0]).toEqual(
+  expect(boundUnseenStaleReads(planOf(FAILING_PAIR, 'replication: { acks: 1, lag: 0s }', load), 0)[0]).toEqual(
     figures({ share: 2 * rate * 3 * HOUR, longest: 3 * HOUR }, 0.01),
   )
 })
@@ -182,7 +184,7 @@ it('an erasure that no trial reaches costs a restore for each backup that is tri
   const rest = 'horizon: 1d\nfaults: { f: { every: 1000h, for: 1s, erase: n } }'
   const plan = planOf('', 'backup: { every: 1d, restore: 4h, fails: 50% }', rest)
   // Two backups are tried on average. Ten fail in a row in less than one case of 1,000.
-  expect(restoresOf(plan, faultProcessesOf(plan), 0, 'downtime')).toEqual([
+  expect(boundUnseenRestores(plan, faultProcessesOf(plan), 0, 'downtime')).toEqual([
     figures({ rate, share: rate * 2 * 4 * HOUR, longest: 10 * 4 * HOUR }, 0.01),
   ])
 })

@@ -2,10 +2,10 @@
 import { describe, expect, it } from 'vitest'
 import { exponential, pareto, uniform } from '../../../src/base/distributions/index.js'
 import { DAY, HOUR, MINUTE, SECOND } from '../../../src/base/units/index.js'
-import { unseenFaultsOf } from '../../../src/simulate/study/unseen/changes.js'
+import { boundUnseenFaults } from '../../../src/simulate/study/unseen/changes.js'
 import { largestFirst } from '../../../src/simulate/study/unseen/largest-first.js'
 import { rangeWith } from '../../../src/simulate/study/unseen/metric-range.js'
-import { isRare, missedOf, trialsToSee } from '../../../src/simulate/study/unseen/missed.js'
+import { boundUnseenCause, isRare, trialsToSee } from '../../../src/simulate/study/unseen/missed.js'
 import { longestDrawn, meanExcess, meanShortfall, missedShare } from '../../../src/simulate/study/unseen/rare-draws.js'
 import { startUpShare } from '../../../src/simulate/study/unseen/start.js'
 import { about, causeWith, figures, planOf, STANDBY, totalOf } from './support/by-hand.js'
@@ -42,7 +42,7 @@ it('a cause that the long run has three times as much of is split into one seen 
     { rate: 1, share: 0.001 },
     { rate: 2, share: 0.003 },
   ]
-  expect(missedOf(causeWith({ trials, longRun, begun: 5, ended: 4 }))).toEqual([
+  expect(boundUnseenCause(causeWith({ trials, longRun, begun: 5, ended: 4 }))).toEqual([
     figures({ rate: 1, share: 0.001, perTrial: 5, growth: 0 }),
     // The growth is the larger of (2 − 1) / 1 and (0.003 − 0.001) / 0.001.
     figures({ rate: 2 - 1, share: 0.003 - 0.001, perTrial: 4, growth: 0.002 / 0.001 }),
@@ -189,7 +189,7 @@ describe('an unseen cause of 10 s in each 100 days', () => {
 
   function changeOf(targets: string, service = 'concurrency: 4', load = LOAD) {
     const plan = planOf('count: 2', service, `${load}\nexpect: [${targets}]`)
-    return unseenFaultsOf(plan, plan.scenario.expectations[0])
+    return boundUnseenFaults(plan, plan.scenario.expectations[0])
   }
 
   it.each([

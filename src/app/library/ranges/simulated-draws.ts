@@ -6,12 +6,12 @@ import { type Expectation, type Scenario, withoutNeedlessRequests } from '../../
 import { RangeDraws, workOfReading } from '../../../scenario/variants/index.js'
 import { compile, type Plan, runTrial } from '../../../simulate/cluster/index.js'
 import {
+  boundUnseenFaults,
   type Disasters,
   findDisasters,
   isRare,
   subjectOf,
   turn,
-  unseenFaultsOf,
   variationIn,
   vary,
 } from '../../../simulate/study/index.js'
@@ -195,7 +195,7 @@ function doubtsOf(
   trials: number,
 ): Omit<DrawnFigure, keyof NoisyDraw | 'steady' | 'mayLack'> {
   const measure = { ...target, metric: 'availability' }
-  const { missed } = unseenFaultsOf(plan, measure)
+  const { missed } = boundUnseenFaults(plan, measure)
   const shareOf = (causes: typeof missed): number => sum(causes.map(({ share }) => share))
   const small = { low: SMALL_SHARE, high: SMALL_SHARE }
   const { low, high } = presetDoubt(plan.scenario, measure, small) ?? small

@@ -6,7 +6,6 @@ import { kindText } from '../../../results/report/index.js'
 import {
   alertNamesOf,
   handOverOf,
-  horizonOf,
   isProtocol,
   kindOf,
   leaderAnswersAlone,
@@ -17,6 +16,7 @@ import {
   type Scenario,
   type Service,
   type Sharding,
+  silenceUntilSuspicion,
 } from '../../../scenario/index.js'
 import { singlePointsOfFailure } from '../../../solve/model/index.js'
 import { podDetailsOf } from './pods.js'
@@ -100,7 +100,7 @@ function failoverOf({ standby }: Service): string[] {
   if (standby === undefined) return []
   const promotion = mean(standby.promotion)
   return [
-    `detected within ${formatRounded(horizonOf(standby.monitor))}`,
+    `detected within ${formatRounded(silenceUntilSuspicion(standby.monitor))}`,
     ...(promotion > 0 && promotion < Infinity ? [`promoted in ${formatRounded(promotion)}`] : []),
     ...(standby.failback ? ['with failback'] : []),
   ]

@@ -3,10 +3,10 @@ import { mean } from '../../../base/distributions/index.js'
 import {
   dependenciesOf,
   hasPrimary,
-  horizonOf,
   isProtocol,
   meanLearning,
   needsAll,
+  silenceUntilSuspicion,
   standbyOf,
 } from '../../../scenario/index.js'
 import type { Source } from '../faults/source.js'
@@ -59,7 +59,7 @@ export function failoversBy(plan: Plan, topEvent: ForcedEvent, source: Source): 
     return {
       mayFailBack: failback,
       chance: 1 / (of.length || members.length),
-      detection: standby === undefined ? plan.settle[s] / 10 : horizonOf(standby.monitor),
+      detection: standby === undefined ? plan.settle[s] / 10 : silenceUntilSuspicion(standby.monitor),
       promotion: Math.min(
         plan.to,
         manualTime + (promotion === undefined ? 0 : mean(promotion)) + meanLearning(standbyOf(services[s])),

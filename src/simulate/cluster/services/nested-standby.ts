@@ -5,7 +5,7 @@
  */
 import { sample } from '../../../base/random/index.js'
 import type { ChargePhase } from '../../../base/units/index.js'
-import { horizonOf, type NestedStandby } from '../../../scenario/index.js'
+import { type NestedStandby, silenceUntilSuspicion } from '../../../scenario/index.js'
 import { ascending, type ChargeSets, disjunction } from '../../tallies/index.js'
 import { SWITCH } from '../world/events.js'
 import type { ServiceIndex } from '../world/indices.js'
@@ -67,7 +67,7 @@ function replaceLost(group: Group): ChargeSets | null {
   own.promotedAt = -1
   if (own.suspectedAt < 0) {
     const sinceHeartbeat = streamOf(group, 'detection').unit() * standby.monitor.heartbeat
-    own.suspectedAt = Math.round(world.now + horizonOf(standby.monitor) - sinceHeartbeat)
+    own.suspectedAt = Math.round(world.now + silenceUntilSuspicion(standby.monitor) - sinceHeartbeat)
     if (state.ownUp) beginFailover(world, state)
     if (state.ownUp && state.manual !== undefined) state.lostAt = world.now
     enterStep(world, state, 'detect')

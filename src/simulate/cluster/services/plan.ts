@@ -4,13 +4,13 @@ import {
   dependenciesFirst,
   followsPrimary,
   hasPartialDependency,
-  horizonOf,
   isProtocol,
   needsDisks,
   periodBoundaries,
   type Service,
   serviceStruck,
   servicesUsed,
+  silenceUntilSuspicion,
   uncalledDependencies,
   withItsReads,
 } from '../../../scenario/index.js'
@@ -109,7 +109,7 @@ function hindrancesIn({ scenario, sources }: Pick<Plan, 'scenario' | 'sources'>)
 function settleTime(service: Service): number {
   const { redundancy } = service
   if (!isProtocol(redundancy)) return 0
-  if ('monitor' in redundancy) return Math.ceil(10 * horizonOf(redundancy.monitor))
+  if ('monitor' in redundancy) return Math.ceil(10 * silenceUntilSuspicion(redundancy.monitor))
   // A process with its own timers is assumed to tolerate up to twice its minimum silence.
   const longest = traitsFor(redundancy)?.patience?.(redundancy.config) ?? 2 * (listeningOf(service)?.least ?? 0)
   return Math.ceil(10 * longest)

@@ -5,7 +5,7 @@ import { subjectOf } from '../estimates/subject.js'
 import { rareAmong } from '../metrics/rare.js'
 import type { StudyTrials } from '../run/study-trials.js'
 import { withoutMaintenanceFor } from '../run/unplanned.js'
-import { outageKindsOf, outagesOf } from '../unseen/index.js'
+import { boundUnseenOutages, outageKindsOf } from '../unseen/index.js'
 import { evidenceOn } from '../verdicts/evidence.js'
 import type { Disasters } from './disasters.js'
 
@@ -43,7 +43,7 @@ function rareBeside(study: StudyTrials, s: number, { each }: Disasters): number 
   for (const { id, unavailability } of each)
     counted.set(kinds.partKind(id), (counted.get(kinds.partKind(id)) ?? 0) + unavailability)
   let rest = 0
-  for (const { exact, parts, share } of rareAmong(study, outagesOf(study.plan, s), s).kinds) {
+  for (const { exact, parts, share } of rareAmong(study, boundUnseenOutages(study.plan, s), s).kinds) {
     const known = exact && parts.length === 1 ? Math.min(share, counted.get(parts[0]) ?? 0) : 0
     if (known > 0) counted.set(parts[0], counted.get(parts[0])! - known)
     rest += share - known

@@ -1,6 +1,6 @@
 import { mean } from '../../../base/distributions/index.js'
 import { promisesAvailability } from '../../../results/index.js'
-import { horizonOf, leadService, meanLearning, type Scenario } from '../../../scenario/index.js'
+import { leadService, meanLearning, type Scenario, silenceUntilSuspicion } from '../../../scenario/index.js'
 import { neededBy } from '../../../solve/model/outage-kinds/index.js'
 import type { Plan } from '../../cluster/index.js'
 import { sourcesOn } from './needed-services.js'
@@ -40,7 +40,7 @@ export function meanOutageOf(plan: Plan, s: number): number | undefined {
   const failover =
     of === undefined || standby === undefined
       ? 0
-      : horizonOf(standby.monitor) + mean(standby.promotion) + meanLearning(standby)
+      : silenceUntilSuspicion(standby.monitor) + mean(standby.promotion) + meanLearning(standby)
   const longest = greatest([...repairs, failover])
   return longest > 0 && Number.isFinite(longest) ? longest : undefined
 }

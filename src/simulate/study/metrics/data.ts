@@ -30,8 +30,8 @@ import { exactly, quantileOf } from '../estimates/index.js'
 import { strikesByChance } from '../estimates/random-faults.js'
 import { joined, type StudyTrials, summariesOf } from '../run/study-trials.js'
 import {
+  boundUnseenLosses,
   isRare,
-  lossesOf,
   type MissedCause,
   whyNoConflict,
   whyNoLoss,
@@ -167,7 +167,9 @@ function sizesOf(study: StudyTrials, s: number): number[] {
   const service = study.plan.scenario.services[s]
   // The question is then which faults stay rare, and one more loss weighs little among so many trials.
   if (study.assumedTrials !== undefined) return []
-  return commonAmong(study, lossesOf(study.plan, s)).map(cause => writesAffectedBy(cause, service) / cause.rate)
+  return commonAmong(study, boundUnseenLosses(study.plan, s)).map(
+    cause => writesAffectedBy(cause, service) / cause.rate,
+  )
 }
 
 const divided = (estimate: Estimate, by: number): Estimate => ({
@@ -281,7 +283,7 @@ export function dataLoss(study: StudyTrials, s: number, p: number, level: number
   if (p < 1) return found
   if (isScript || study.seenOnly === true) return { ...found, high: Math.max(found.high, highest) }
   // A loss that trials should have met, and did not, can still happen.
-  const windows = commonAmong(study, lossesOf(plan, s)).map(({ share, rate }) => share / rate)
+  const windows = commonAmong(study, boundUnseenLosses(plan, s)).map(({ share, rate }) => share / rate)
   // No bound covers faults at given times that meet by chance.
   if (mayMeetByChance(plan, s)) windows.push(plan.scenario.horizon)
   return { ...found, high: Math.max(highest, largestOf(windows), 1) }

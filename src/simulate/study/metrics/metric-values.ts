@@ -11,7 +11,7 @@ import { subjectOf } from '../estimates/subject.js'
 import { forcedFirst, forcedFirstOf, forcedOf, forcedRate } from '../forced/index.js'
 import { type StudyTrials, summariesOf, timesOf } from '../run/study-trials.js'
 import { withoutMaintenanceFor } from '../run/unplanned.js'
-import { causes, isUnseen, mayLoseBesideBackup, rangeWith, unseenFaultsOf } from '../unseen/index.js'
+import { boundUnseenFaults, causes, isUnseen, mayLoseBesideBackup, rangeWith } from '../unseen/index.js'
 import { conflicts, dataLoss, lostWrites, staleReads } from './data.js'
 import { lossOfData } from './durability.js'
 import { failoverQuantile } from './failovers.js'
@@ -138,7 +138,7 @@ function withUnseenFaults(study: StudyTrials, expectation: MeasureAtLevel, place
   const exact = expectation.ofWorkload ? undefined : exactOf[metric]
   const seen = estimate && (exact?.(study, place, estimate) ?? estimate)
   if (seen === null || study.seenOnly === true) return seen
-  const unseen = unseenFaultsOf(plan, expectation)
+  const unseen = boundUnseenFaults(plan, expectation)
   const count = study.assumedTrials ?? trialCount(trials)
   const missed = unseen.missed.filter(
     cause =>

@@ -8,12 +8,13 @@ import * as estimates from '../estimates/index.js'
 import { meanOutageOf } from '../estimates/objectives.js'
 import { forcedOf, forcedShare } from '../forced/index.js'
 import { type StudyTrials, summariesOf, total } from '../run/study-trials.js'
-import { causes, hasUnevenHours, outagesAtAllHours, outagesOf, randomTimesOf } from '../unseen/index.js'
+import { boundUnseenOutages, causes, hasUnevenHours, outagesAtAllHours, randomTimesOf } from '../unseen/index.js'
 import { type Failing, failingOfDomain, failingOfNode, failingOfService, leastCertain } from './determined.js'
 import { kindsOfDomains, kindsOfNodes } from './equivalent-nodes.js'
 import { type RareCauses, rareAmong, withoutRare, withRare } from './rare.js'
 
-const rareOutages = (study: StudyTrials, s: number): RareCauses => rareAmong(study, outagesOf(study.plan, s), s)
+const rareOutages = (study: StudyTrials, s: number): RareCauses =>
+  rareAmong(study, boundUnseenOutages(study.plan, s), s)
 const rareOfNode = (study: StudyTrials, n: number): RareCauses => rareAmong(study, causes.node(study.plan, n))
 const rareOfDomain = (study: StudyTrials, d: number): RareCauses => rareAmong(study, causes.domain(study.plan, d))
 

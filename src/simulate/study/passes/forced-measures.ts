@@ -12,7 +12,7 @@ import type { PassContext } from '../run/second-pass.js'
 import type { StudyTrials } from '../run/study-trials.js'
 import { causes, durabilityByFormula, enoughOutages, isRare, type MissedCause } from '../unseen/index.js'
 import { sideRunsFor } from '../verdicts/evidence.js'
-import { obstacleOf } from '../verdicts/needs-forcing.js'
+import { whyNotForced } from '../verdicts/needs-forcing.js'
 import { forceFirst, mayForceFirst } from './first-events-pass.js'
 import { type Effort, forceOutages } from './forcing-pass.js'
 import type { SideRunResults } from './side-runs.js'
@@ -27,7 +27,7 @@ export function sideRunsKeyOf(plan: Plan, measure: Measure): string | null {
 
 /** Why side runs cannot give a metric that has a key; null if they may. */
 export function obstacleToMeasure(plan: Plan, measure: Measure): string | null {
-  if (!isAboutFirstEvent(measure)) return obstacleOf(plan, subjectOf(plan.scenario, measure).place)
+  if (!isAboutFirstEvent(measure)) return whyNotForced(plan, subjectOf(plan.scenario, measure).place)
   const planned = firstPlanOf(plan, measure)
   return typeof planned === 'string' ? planned : null
 }

@@ -21,7 +21,7 @@ import {
 import { downShare } from '../metrics/unavailability.js'
 import { type PassContext, Stopped, workOf } from '../run/second-pass.js'
 import type { StudyTrials } from '../run/study-trials.js'
-import { hasRareOutages, obstacleOf, outagesSeen, targetsToForce } from '../verdicts/needs-forcing.js'
+import { hasRareOutages, outagesSeen, targetsToForce, whyNotForced } from '../verdicts/needs-forcing.js'
 import { verdictOn } from '../verdicts/verdicts.js'
 
 /** The relative half-width that is aimed at unless a precision is requested: while that is cheap, and later. */
@@ -105,7 +105,7 @@ export async function forceOutages(
   { precision, mostWork }: Effort,
 ): Promise<ForcedOutages | string | null> {
   const { plan } = study
-  const obstacle = obstacleOf(plan, s)
+  const obstacle = whyNotForced(plan, s)
   if (obstacle !== null) return obstacle
   const outagesOf = (sample: ForcedSample): ForcedOutages => ({ sample, unreached: unreachedBy(plan, s, sample) })
   const sample = await sampleByForcing(

@@ -139,7 +139,7 @@ export function collect(
     },
     fidelity: fidelityOf(study, context.timeOnly),
     ...(isScripted(plan) && { scripted: true }),
-    verdict: verdictOf(expectations),
+    verdict: worstVerdict(expectations),
     expectations: expectations.map(withFailed),
     services: seen ? scenario.services.map((_, s) => withFormula(serviceResult(study, s, level))) : [],
     nodes: seen
@@ -167,7 +167,7 @@ export function collect(
 }
 
 /** The worst verdict; `pass` without expectations. */
-function verdictOf(expectations: readonly ExpectationResult[]): RunResult['verdict'] {
+function worstVerdict(expectations: readonly ExpectationResult[]): RunResult['verdict'] {
   return worst(expectations.map(e => e.verdict))
 }
 

@@ -2,13 +2,13 @@ import { inPercent } from '../../../base/units/index.js'
 import type { Note } from '../../../results/index.js'
 import { trialCount } from '../estimates/batch.js'
 import type { StudyTrials } from '../run/study-trials.js'
-import { unrecoveredOf } from '../verdicts/overload-doubts.js'
+import { boundUnrecovered } from '../verdicts/overload-doubts.js'
 
 /** The workload of clients that fails most when trials end; null if all recover. */
 export function unrecoveredWorkload(study: StudyTrials): { id: string; trials: number; failing: number } | null {
   const [worst] = study.plan.scenario.workloads
     .flatMap(({ id, caller }, w) => {
-      const unrecovered = caller === undefined ? unrecoveredOf(study, w) : null
+      const unrecovered = caller === undefined ? boundUnrecovered(study, w) : null
       return unrecovered === null ? [] : [{ id, ...unrecovered }]
     })
     .sort((a, b) => b.failing - a.failing)

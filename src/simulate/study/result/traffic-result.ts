@@ -8,7 +8,7 @@ import { trialCount } from '../estimates/batch.js'
 import * as estimates from '../estimates/index.js'
 import { goodput, imbalanceOfWork, requestUnavailability, talliesOf } from '../metrics/traffic.js'
 import { type StudyTrials, total } from '../run/study-trials.js'
-import { unrecoveredOf } from '../verdicts/overload-doubts.js'
+import { boundUnrecovered } from '../verdicts/overload-doubts.js'
 import { equalCausesOfRequests } from './equal-causes.js'
 import { slasOf } from './sla-results.js'
 import { rangeInTrials } from './trial-range.js'
@@ -30,7 +30,7 @@ export function workloadResult(study: StudyTrials, w: number, level: number): Wo
   for (const s of summaries) for (const { kind, count } of s.errors) errors.set(kind, (errors.get(kind) ?? 0) + count)
   const closely = summaries.some(({ charges }) => charges !== undefined)
   const equalCauses = equalCausesOfRequests(study.plan, w, summaries)
-  const unrecovered = unrecoveredOf(study, w)
+  const unrecovered = boundUnrecovered(study, w)
   const worst = summaries
     .map((one, t) => one.worst ?? { trial: study.trials[t].trial, failed: one.failed })
     .reduce((most, one) => (one.failed > most.failed ? one : most))

@@ -5,7 +5,7 @@ import { controllersOf, type Scenario, timetablesOf } from '../../../scenario/in
 import { trialCount } from '../estimates/batch.js'
 import { measured } from '../metrics/metric-values.js'
 import type { StudyTrials } from '../run/study-trials.js'
-import { largestOf, type MissedCause, unseenFaultsOf } from '../unseen/index.js'
+import { boundUnseenFaults, chooseLargestCause, type MissedCause } from '../unseen/index.js'
 import type { JudgedExpectation } from '../verdicts/reasons.js'
 
 /** One line for every verdict that is open because the trials lack a fault, and for figures that the long run exceeds. */
@@ -30,11 +30,11 @@ function worseInLongRun(study: StudyTrials, level: number, named: ReadonlySet<st
   const found = new Map<string, { readonly cause: MissedCause; readonly services: string[] }>()
   for (const { id } of scenario.services) {
     const asked = { metric: 'availability', subject: id, quantile: 0, level }
-    const unseen = unseenFaultsOf(study.plan, asked)
+    const unseen = boundUnseenFaults(study.plan, asked)
     const causes = unseen.missed.filter(cause => cause.cutOff)
     if (causes.length === 0) continue
     const [short, long] = [false, true].map(longRun => measured({ ...study, longRun }, asked)!.high)
-    const cause = largestOf(unseen, causes)
+    const cause = chooseLargestCause(unseen, causes)
     if (long <= worse * short || named.has(cause.label)) continue
     if (!found.has(cause.label)) found.set(cause.label, { cause, services: [] })
     found.get(cause.label)!.services.push(id)

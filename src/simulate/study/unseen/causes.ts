@@ -21,12 +21,12 @@ import { withDormancy } from './dormancy.js'
 import { failoverBound } from './failover-bound.js'
 import { faultsWith, missedOfGroups, overlaps } from './fault-groups.js'
 import { faultProcessesOf, never } from './fault-timings.js'
-import { longRunKindsOf, type MissedCause, missedOf, outageKindsOf, remembered } from './missed.js'
+import { boundUnseenCause, longRunKindsOf, type MissedCause, outageKindsOf, remembered } from './missed.js'
 import { ofConnections } from './of-connections.js'
 import { withFallbacks } from './of-fallbacks.js'
 import { ofRecoveries, ofStorms } from './of-recoveries.js'
 import { takesDown } from './of-requests.js'
-import { restoresOf } from './of-restores.js'
+import { boundUnseenRestores } from './of-restores.js'
 import { lateOperations } from './operations.js'
 import { peaksOn } from './peaks.js'
 import { withPlacements } from './placements.js'
@@ -89,7 +89,7 @@ function listIndependentOutages(plan: Plan, choose: Choice): MissedCause[] {
     const ended = trials.share * longRun.rate >= WHOLE_LENGTH_SHARE * longRun.share * trials.rate ? begun : 0
     const assumed = failover ? longestFailover : 0
     const figures = { trials, longRun, begun, ended, assumed, longest: longest + assumed }
-    return missedOf({
+    return boundUnseenCause({
       label,
       parts,
       awaits,
@@ -137,7 +137,7 @@ const causesWithConsequence = (consequence: keyof Consequences) =>
 
 const restoresOfServices = (plan: Plan, places: readonly number[]): MissedCause[] =>
   [...new Set(places.map(s => writtenIndex(plan.scenario, s)))].flatMap(s =>
-    restoresOf(plan, faultProcessesOf(plan), s, 'downtime'),
+    boundUnseenRestores(plan, faultProcessesOf(plan), s, 'downtime'),
   )
 
 /** The services that a service needs. What stops a primary stops the reads that depend on it. */

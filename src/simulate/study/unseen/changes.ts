@@ -27,11 +27,11 @@ import { faultProcessesOf } from './fault-timings.js'
 import { FOREVER, type MissedCause } from './missed.js'
 import { ofPlacedClients } from './of-clients.js'
 import { ofConnections } from './of-connections.js'
-import { failoverLossesBesideBackup, lossesOf, staleReadsOf, writesAffectedBy } from './of-data.js'
+import { boundUnseenLosses, boundUnseenStaleReads, failoverLossesBesideBackup, writesAffectedBy } from './of-data.js'
 import { areMissesAnswered, ofRefills } from './of-recoveries.js'
-import { outagesOf } from './of-replicas.js'
+import { boundUnseenOutages } from './of-replicas.js'
 import { TIMEOUTS } from './of-requests.js'
-import { restoresOf } from './of-restores.js'
+import { boundUnseenRestores } from './of-restores.js'
 
 /** A metric with its subject. */
 export interface TargetMetric extends MetricSubject {
@@ -76,7 +76,7 @@ interface Change {
 const of =
   (list: keyof typeof causes): Change['causes'] =>
   (plan, { place }) =>
-    (list === 'outages' ? outagesOf : causes[list])(plan, place)
+    (list === 'outages' ? boundUnseenOutages : causes[list])(plan, place)
 
 const ofAny: Change['causes'] = (plan, subject) =>
   of(subject.kind === 'node' || subject.kind === 'domain' ? subject.kind : 'outages')(plan, subject)
@@ -102,13 +102,14 @@ const ofBalance: Change['causes'] = (plan, { place }) => [...causes.requests(pla
 const ofEither: Change['causes'] = (plan, subject) =>
   (subject.kind === 'workload' ? ofWorkload : of('outages'))(plan, subject)
 
-const ofLosses: Change['causes'] = (plan, { place }) => lossesOf(plan, place)
+const ofLosses: Change['causes'] = (plan, { place }) => boundUnseenLosses(plan, place)
 
-const ofRestores: Change['causes'] = (plan, { place }) => restoresOf(plan, faultProcessesOf(plan), place, 'writes')
+const ofRestores: Change['causes'] = (plan, { place }) =>
+  boundUnseenRestores(plan, faultProcessesOf(plan), place, 'writes')
 
 /** The quantiles of `data-loss` over restores have a bound whatever the trials lack, so only failovers count here. */
 const ofWindows: Change['causes'] = (plan, { place }) =>
-  (plan.scenario.services[place].backup === undefined ? lossesOf : failoverLossesBesideBackup)(plan, place)
+  (plan.scenario.services[place].backup === undefined ? boundUnseenLosses : failoverLossesBesideBackup)(plan, place)
 
 const writesAYear: ChangeForm = {
   kind: 'sum',
@@ -208,7 +209,7 @@ const changes: { readonly [M in MetricName]: Change } = {
     causes: (plan, subject) => (hasPrimary(plan.scenario.services[subject.place]) ? [] : ofLosses(plan, subject)),
     form: writesAYear,
   },
-  'stale-reads': { causes: (plan, { place }) => staleReadsOf(plan, place), form: share },
+  'stale-reads': { causes: (plan, { place }) => boundUnseenStaleReads(plan, place), form: share },
   'time-to-decide': { causes: of('decisions'), form: lengthsByTime },
   'months-broken': { causes: ofEither, form: brokenPeriods(monthLength) },
   'years-broken': { causes: ofEither, form: brokenPeriods(yearLength) },
@@ -246,7 +247,7 @@ export interface UnseenFaults {
   readonly quantile: number
 }
 
-export function unseenFaultsOf(whole: Plan, measure: Measure): UnseenFaults {
+export function boundUnseenFaults(whole: Plan, measure: Measure): UnseenFaults {
   const plan = measure.unplanned ? unplannedPlanOf(whole) : whole
   const subject = subjectOf(plan.scenario, measure)
   const isPager = subject.kind === 'detector' && pagerAt(plan.scenario, subject.place) !== undefined

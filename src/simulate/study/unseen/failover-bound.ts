@@ -4,7 +4,7 @@
  */
 import { traitsFor } from '../../../algorithms/protocols/index.js'
 import { type Distribution, mean, quantile } from '../../../base/distributions/index.js'
-import { horizonOf, isProtocol, ownersOf } from '../../../scenario/index.js'
+import { isProtocol, ownersOf, silenceUntilSuspicion } from '../../../scenario/index.js'
 import { neededBy } from '../../../solve/model/outage-kinds/index.js'
 import type { Plan } from '../../cluster/index.js'
 import { remembered } from './missed.js'
@@ -40,7 +40,8 @@ function standbyBounds({ scenario }: Plan): number[] {
   for (const [s, { standby }] of scenario.services.entries()) {
     if (standby === undefined) continue
     const length =
-      horizonOf(standby.monitor) + ATTEMPTS * (lengthOf(standby.promotion) + lengthOf(standby.clientsLearn ?? 0))
+      silenceUntilSuspicion(standby.monitor) +
+      ATTEMPTS * (lengthOf(standby.promotion) + lengthOf(standby.clientsLearn ?? 0))
     for (const needed of neededBy(scenario, s)) bounds[needed] = (bounds[needed] ?? 0) + length
   }
   return bounds

@@ -1,6 +1,6 @@
 /**
  * Turns the faults that no formula describes into causes. `consequences.ts` bounds what one occurrence does, equal faults
- * form a group, and `causeOf` multiplies the bound by the rate λ and the share of time u of the group's faults.
+ * form a group, and `boundCause` multiplies the bound by the rate λ and the share of time u of the group's faults.
  */
 import { coefficientOfVariation } from '../../../base/distributions/index.js'
 import { longRepair, meanRepair } from '../../../base/distributions/renewal/index.js'
@@ -12,7 +12,7 @@ import type { ConsequenceBound, FaultImpact } from './consequence.js'
 import { type Consequences, consequences } from './consequences.js'
 import { type FaultProcess, labelOfEqual } from './fault-process.js'
 import { faultProcessesOf } from './fault-timings.js'
-import { enoughOutages, type MissedCause, missedOf, type OutageCause, remembered } from './missed.js'
+import { boundUnseenCause, enoughOutages, type MissedCause, type OutageCause, remembered } from './missed.js'
 import { ofWaitingFault } from './waits/long-waits.js'
 
 type Source = Plan['sources'][number]
@@ -132,7 +132,7 @@ const NEARLY_ONE = 0.999
  * For example, three nodes are each slow for 1 h in 1,000 h. With a part of 1 and 36 s after, that takes
  * 3 × (0.001 + 0.00001) = 0.303% of the time.
  */
-function causeOf(plan: Plan, { timed, bound, sources }: FaultGroup): OutageCause {
+function boundCause(plan: Plan, { timed, bound, sources }: FaultGroup): OutageCause {
   const { scenario } = plan
   const count = bound.ofLeader === true ? 1 : sources.length
   const consequenceOf = ({ rate, share }: ShareAndRate): ShareAndRate => ({
@@ -199,7 +199,9 @@ export function overlaps(
     const label = `${['two', 'three'][count - 2] ?? count} faults at once`
     const figures = { trials, longRun: trials, begun, ended: 0, longest }
     causes.push(
-      ...missedOf({ label, events: 1, exact: false, parts: [], assumed: 0, ...figures }).map(one => narrow(one, count)),
+      ...boundUnseenCause({ label, events: 1, exact: false, parts: [], assumed: 0, ...figures }).map(one =>
+        narrow(one, count),
+      ),
     )
   }
   return causes
@@ -208,10 +210,10 @@ export function overlaps(
 /** The cause of each group, and its long waits. A wait prolongs the fault, so only the `part` of it has the consequence. */
 export const missedOfGroups = (plan: Plan, groups: readonly FaultGroup[]): MissedCause[] =>
   groups.flatMap(group => {
-    const cause = causeOf(plan, group)
+    const cause = boundCause(plan, group)
     const { timed, bound, sources } = group
     const waits = mayWait(timed.source)
       ? ofWaitingFault(plan, timed.source.id, cause.label, sources.length * timed.longRun.rate * bound.part)
       : []
-    return [...missedOf(cause).map(part => withinTrials(plan, group, part)), ...waits]
+    return [...boundUnseenCause(cause).map(part => withinTrials(plan, group, part)), ...waits]
   })

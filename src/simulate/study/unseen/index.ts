@@ -1,7 +1,7 @@
 /** Faults whose rates the scenario states and which trials cannot have seen often enough, and what they could change. */
 export { boundCalmShare, boundChanceOfWait } from './calm-bound.js'
 export { causes, sourcesWithoutFormula } from './causes.js'
-export { type UnseenFaults, unseenFaultsOf } from './changes.js'
+export { boundUnseenFaults, type UnseenFaults } from './changes.js'
 export {
   bootingAfter,
   longestTimerOf,
@@ -12,7 +12,7 @@ export {
 } from './draws.js'
 export { failoverBound } from './failover-bound.js'
 export { faultProcessesOf, scheduledFaultsOf } from './fault-timings.js'
-export { largestOf, rangeWith } from './metric-range.js'
+export { chooseLargestCause, rangeWith } from './metric-range.js'
 export {
   enoughOutages,
   FOREVER,
@@ -26,15 +26,15 @@ export {
 } from './missed.js'
 export { ofPlacedClients } from './of-clients.js'
 export {
+  boundUnseenLosses,
   failoverLossesBesideBackup,
-  lossesOf,
   mayLoseBesideBackup,
   whyNoConflict,
   whyNoLoss,
   whyNoStaleRead,
   writesAffectedBy,
 } from './of-data.js'
-export { outagesAtAllHours, outagesOf } from './of-replicas.js'
+export { boundUnseenOutages, outagesAtAllHours } from './of-replicas.js'
 export { durabilityByFormula } from './of-restores.js'
 export { operationsOn, operationsTaking } from './operations.js'
 export { hasLightTail, longestDrawn, meanExcess, meanShortfall, missedShare, WIDEST_SPREAD } from './rare-draws.js'

@@ -10,7 +10,7 @@
  * outages has none with the chance e⁻⁵ = 0.7%, and the upper end may be too low in 2.5% of the runs.
  */
 import type { Scenario } from '../../../scenario/index.js'
-import { enoughOutages, type MissedCause, missedOf, type OutageCause } from './missed.js'
+import { boundUnseenCause, enoughOutages, type MissedCause, type OutageCause } from './missed.js'
 
 /** Occurrences of about equal size. */
 export interface Occurrences extends Omit<OutageCause, 'trials' | 'longRun' | 'begun' | 'ended'> {
@@ -59,7 +59,7 @@ export function largestFirst(all: readonly Occurrences[], { horizon, start }: Sc
   }
   return [...ranks.values()].flatMap(({ main, end, longest, trials, longRun }) => {
     const { share: _, rate: __, occasions: ___, inTrials: ____, ...cause } = main
-    return missedOf({ ...cause, longest, trials, longRun, begun: end, ended: end })
+    return boundUnseenCause({ ...cause, longest, trials, longRun, begun: end, ended: end })
   })
 }
 

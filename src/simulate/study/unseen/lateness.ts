@@ -1,6 +1,6 @@
 /**
  * How delays, lost messages and slow disks lengthen the round trip of a write between a primary and a replica. The
- * chances are union bounds, over the ways of the round trip in `latenessOf` and over the writes in `addedLagOf`.
+ * chances are union bounds, over the ways of the round trip in `boundLateness` and over the writes in `boundAddedLag`.
  */
 import { type Distribution, quantile, survival, survivalQuantile } from '../../../base/distributions/index.js'
 import { log, pow } from '../../../base/numerics/index.js'
@@ -46,7 +46,7 @@ export interface Lateness {
  * For example, with x = 5 s and a retransmission after 0.2 s, five losses take 6.2 s. So q = 0.15 on both ways gives
  * 2 × 0.15⁵ = 0.00015. A slow disk is late if its sync, times the factor, exceeds the rest of the limit.
  */
-export function latenessOf(scenario: Scenario, s: number, effect: Disturbance, limit: number): Lateness {
+export function boundLateness(scenario: Scenario, s: number, effect: Disturbance, limit: number): Lateness {
   if (limit === Infinity) return { chance: 0, isCertain: false }
   const medianOf = (distributions: readonly Distribution[]): number =>
     distributions.reduce((most, distribution) => Math.max(most, quantile(distribution, 0.5)), 0)
@@ -81,7 +81,7 @@ const NEGLIGIBLE_LAG_CHANCE = 1e-6
  * wait for a retransmission with the chance lossᵏ. So the chance that some write is in that wait is at most lossᵏ times
  * the number of writes in a time as long as the wait.
  */
-export function addedLagOf(
+export function boundAddedLag(
   replication: Replication,
   effect: Disturbance,
   length: number,

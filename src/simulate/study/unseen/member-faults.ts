@@ -21,7 +21,7 @@ import type { Plan } from '../../cluster/index.js'
 import { causes } from './causes.js'
 import { type FaultProcess, labelOfEqual } from './fault-process.js'
 import { faultProcessesOf, scheduledFaultsOf } from './fault-timings.js'
-import { type Disturbance, isDisturbance, latenessOf } from './lateness.js'
+import { boundLateness, type Disturbance, isDisturbance } from './lateness.js'
 import { remembered } from './missed.js'
 import { operationsTaking } from './operations.js'
 
@@ -69,7 +69,7 @@ function ofSources(plan: Plan, s: number): MemberFault[] {
   const groups = new Map<string, { readonly timed: FaultProcess; readonly hindrance: Hindrance; count: number }>()
   for (const timed of [...faultProcessesOf(plan), ...scheduledFaultsOf(plan)]) {
     const { source } = timed
-    const hindrance = source.services.some(one => own.has(one)) ? hindranceOf(plan, s, source, members) : null
+    const hindrance = source.services.some(one => own.has(one)) ? findHindrance(plan, s, source, members) : null
     if (hindrance === null) continue
     const key = `${timed.kind} ${hindrance.members} ${source.erases}`
     const group = groups.get(key) ?? { timed, hindrance, count: 0 }
@@ -102,7 +102,7 @@ type Hindrance = Pick<MemberFault, 'nature' | 'members'>
 const NEGLIGIBLE_LATENESS = 1e-12
 
 /** Null for a fault that does not hinder the copying between these members. */
-function hindranceOf(
+function findHindrance(
   plan: Plan,
   s: number,
   source: FaultProcess['source'],
@@ -122,7 +122,8 @@ function hindranceOf(
   if (effect.kind === 'slow') {
     const { fallBack, timeout } = waitLimitsOf(replicationOf(service), 0)
     const isFelt =
-      hasPrimary(service) && latenessOf(scenario, s, effect, Math.min(fallBack, timeout)).chance > NEGLIGIBLE_LATENESS
+      hasPrimary(service) &&
+      boundLateness(scenario, s, effect, Math.min(fallBack, timeout)).chance > NEGLIGIBLE_LATENESS
     return isFelt ? { nature: 'silent', members: struck } : null
   }
   if (hits === null) return null

@@ -199,7 +199,7 @@ function shareOfUnseenValues(
 }
 
 /** The size of a cause's effect on a metric, for comparison with other causes. */
-function weightOf(unseen: UnseenFaults, cause: MissedCause): number {
+function weighCause(unseen: UnseenFaults, cause: MissedCause): number {
   const { form, target, quantile } = unseen
   if (form.kind === 'sum') return Math.abs(form.adds(cause, target))
   if (form.kind === 'mean') return form.of === 'up' ? cause.rate * cause.events : cause.share
@@ -207,5 +207,5 @@ function weightOf(unseen: UnseenFaults, cause: MissedCause): number {
   return form.share?.(cause, target) ?? valuesOf(cause)
 }
 
-export const largestOf = (unseen: UnseenFaults, causes: readonly MissedCause[]): MissedCause =>
-  causes.reduce((most, cause) => (weightOf(unseen, cause) > weightOf(unseen, most) ? cause : most))
+export const chooseLargestCause = (unseen: UnseenFaults, causes: readonly MissedCause[]): MissedCause =>
+  causes.reduce((most, cause) => (weighCause(unseen, cause) > weighCause(unseen, most) ? cause : most))

@@ -1,7 +1,7 @@
 /**
  * The form in which every bound of this folder is given: a cause with a rate and a share of time. Trials can lack a
  * cause in two ways. It is rare if a run expects fewer than ten occurrences, and it is cut off as far as the long run
- * has more of it than a trial. `missedOf` splits a cause into these two parts.
+ * has more of it than a trial. `boundUnseenCause` splits a cause into these two parts.
  */
 import { assertThat } from '../../../base/numerics/index.js'
 import { OutageKinds, type ShareAndRate } from '../../../solve/model/outage-kinds/index.js'
@@ -93,7 +93,7 @@ const growthOf = (excess: number, inTrials: number): number => (excess === 0 ? 0
  * For example, a fault takes 0.1% of the time in trials and 0.3% in the long run. The first part has the share 0.1%.
  * The second has 0.2%, and a `growth` of 0.2 / 0.1 = 2.
  */
-export function missedOf({ trials, longRun, begun, ended, ...cause }: OutageCause): MissedCause[] {
+export function boundUnseenCause({ trials, longRun, begun, ended, ...cause }: OutageCause): MissedCause[] {
   // Each comparison below is false for NaN, which would drop the cause in silence.
   assertThat(
     !Number.isNaN(trials.rate + trials.share + longRun.rate + longRun.share),

@@ -5,7 +5,7 @@
 import { longRepair } from '../../../base/distributions/renewal/index.js'
 import type { Plan } from '../../cluster/index.js'
 import { faultProcessesOf } from './fault-timings.js'
-import { type MissedCause, missedOf } from './missed.js'
+import { boundUnseenCause, type MissedCause } from './missed.js'
 
 /** The causes for workload `w`, if its clients are in a domain. Such a fault need not touch any node. */
 export function ofPlacedClients(plan: Plan, w: number): MissedCause[] {
@@ -15,6 +15,6 @@ export function ofPlacedClients(plan: Plan, w: number): MissedCause[] {
   return faultProcessesOf(plan).flatMap(({ source: { link, label }, trials, longRun, ended, cycle }) => {
     if (!link?.ofClients?.[domain]) return []
     const figures = { trials, longRun, begun: trials.rate * horizon, ended, longest: longRepair(cycle) }
-    return missedOf({ label, events: 1, exact: false, parts: [], assumed: 0, ...figures })
+    return boundUnseenCause({ label, events: 1, exact: false, parts: [], assumed: 0, ...figures })
   })
 }

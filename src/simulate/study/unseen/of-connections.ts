@@ -21,7 +21,7 @@ import {
 import type { Plan } from '../../cluster/index.js'
 import { labelOfEqual } from './fault-process.js'
 import { faultProcessesOf } from './fault-timings.js'
-import { enoughOutages, FOREVER, type MissedCause, missedOf, unknownEffect } from './missed.js'
+import { boundUnseenCause, enoughOutages, FOREVER, type MissedCause, unknownEffect } from './missed.js'
 import { operationsOn } from './operations.js'
 import { startUpShare } from './start.js'
 
@@ -102,7 +102,7 @@ function afterDisturbance(
 
   const begun = isCertain ? enoughOutages : rate * horizon
   const showsAll = memory <= horizon || (rate / count) * horizon >= FAULTS_TO_MIX
-  return missedOf({
+  return boundUnseenCause({
     ...unknownEffect,
     label: `${label} with its effect on ${of}`,
     leftOut: `the effect of ${label} on ${of} outlasts the trials; ${remedy}, or use a longer horizon`,
@@ -119,7 +119,7 @@ function ofEvenStart(scenario: Scenario, workload: ConnectedWorkload): MissedCau
   const { lifetime } = workload.connections
   if (lifetime === undefined || lifetime.kind === 'constant' || chanceInPlacement(scenario, workload) !== 'gradually')
     return []
-  return missedOf({
+  return boundUnseenCause({
     ...unknownEffect,
     label: `the drift of the connections of ${workload.id}`,
     leftOut: `the connections of ${workload.id} begin more even than they stay; use a horizon of many lifetimes`,

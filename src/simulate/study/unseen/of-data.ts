@@ -2,7 +2,7 @@
  * Upper bounds on the ways in which a service loses writes. The `share` of such a cause is the share of time whose
  * writes are lost, and `longest` is a long loss.
  *
- * Most bounds are a rate of losses times the window of writes that each loses (`boundOf`). That is a union bound,
+ * Most bounds are a rate of losses times the window of writes that each loses (`boundLossCause`). That is a union bound,
  * because windows may overlap. In the comments, λ is the rate of a fault and u is its share of the time.
  */
 import { mean, quantile } from '../../../base/distributions/index.js'
@@ -30,7 +30,7 @@ import { causes } from './causes.js'
 import { failoverBound } from './failover-bound.js'
 import { faultProcessesOf } from './fault-timings.js'
 import { type MemberFault, memberFaultsOf } from './member-faults.js'
-import { FOREVER, type MissedCause, missedOf, remembered } from './missed.js'
+import { boundUnseenCause, FOREVER, type MissedCause, remembered } from './missed.js'
 import { lossesBeforeReconnection } from './of-reconnections.js'
 import { lossesToLateReplicas } from './of-replicas.js'
 import { lateOperations } from './operations.js'
@@ -93,7 +93,7 @@ const mayBeSkewed = ({ scenario, sources }: Plan, s: number): boolean =>
   sources.some(({ effect, services }) => effect.kind === 'clock-step' && services.includes(s))
 
 /** The causes of lost writes, and without a primary of conflicts. The largest is first. */
-export const lossesOf = (plan: Plan, s: number): readonly MissedCause[] =>
+export const boundUnseenLosses = (plan: Plan, s: number): readonly MissedCause[] =>
   lists(plan, `losses ${s}`, () => {
     const service = plan.scenario.services[s]
     if (service.replication === undefined) return []
@@ -109,14 +109,15 @@ export function mayLoseBesideBackup(plan: Plan, s: number): boolean {
 }
 
 export const failoverLossesBesideBackup = (plan: Plan, s: number): readonly MissedCause[] =>
-  mayLoseBesideBackup(plan, s) ? lossesOf(plan, s) : []
+  mayLoseBesideBackup(plan, s) ? boundUnseenLosses(plan, s) : []
 
 /** The causes of stale reads beyond those of the lag. The `share` is that of the reads. */
-export const staleReadsOf = (plan: Plan, s: number): readonly MissedCause[] =>
+export const boundUnseenStaleReads = (plan: Plan, s: number): readonly MissedCause[] =>
   lists(plan, `stale ${s}`, () => {
     if (whyNoStaleRead(plan, s) !== null) return []
     const service = plan.scenario.services[s]
-    if (replicationOf(service).readFrom === 'primary') return [...lossesOf(plan, s), ...causes.twoLeaders(plan, s)]
+    if (replicationOf(service).readFrom === 'primary')
+      return [...boundUnseenLosses(plan, s), ...causes.twoLeaders(plan, s)]
     const after = hasPrimary(service) ? timeWithoutReplicas(service) : timeForAllKeys(service)
     return [...memberFaultsOf(plan, s).flatMap(fault => ofEach(plan, fault, Infinity, after)), ...ofClockSteps(plan, s)]
   })
@@ -138,7 +139,7 @@ const NOTABLE_SHORTFALL = 0.01
  *
  * @param hasTimes false if such a window may have begun before a trial, which then lacks that part
  */
-function boundOf(
+function boundLossCause(
   { scenario: { horizon, start } }: Plan,
   label: string,
   rateIn: (view: View) => number,
@@ -153,7 +154,7 @@ function boundOf(
   const begun = trials.rate * horizon
   const figures = { trials, longRun, begun, ended: longest < horizon ? begun : 0, longest }
   const reason = !hasTimes && (start === 'steady' || shortfall > NOTABLE_SHORTFALL) && { leftOut: EQUAL_AT_FIRST }
-  return missedOf({ label, events: 1, exact: false, parts: [], assumed: 0, ...figures, ...reason })
+  return boundUnseenCause({ label, events: 1, exact: false, parts: [], assumed: 0, ...figures, ...reason })
 }
 
 const withPrimary = (plan: Plan, s: number): MissedCause[] => [
@@ -170,7 +171,7 @@ function ofEach(plan: Plan, fault: MemberFault, most: number, after = 0): Missed
   const { rate, share } = fault.longRun
   const window = Math.min(most, (rate > 0 ? share / rate : fault.longest) + after)
   const longest = Math.min(most, fault.longest + after)
-  return boundOf(plan, fault.label, view => fault.count * fault[view].rate, {
+  return boundLossCause(plan, fault.label, view => fault.count * fault[view].rate, {
     window,
     longest,
     hasTimes: fault.hasTimes,
@@ -248,7 +249,7 @@ function ofClockSteps(plan: Plan, s: number): MissedCause[] {
   const size = { window: plan.scenario.horizon, longest: plan.scenario.horizon, hasTimes: true }
   return faultProcessesOf(plan)
     .filter(({ source }) => source.effect.kind === 'clock-step' && source.services.includes(s))
-    .flatMap(timed => boundOf(plan, timed.source.label, view => timed[view].rate, size))
+    .flatMap(timed => boundLossCause(plan, timed.source.label, view => timed[view].rate, size))
 }
 
 /** The most further faults that are counted during a first one. More at once are far rarer. */
@@ -288,7 +289,7 @@ function ofOverlaps(plan: Plan, s: number): MissedCause[] {
       const groups = (view: View) =>
         others.map(other => ({ chance: other[view], count: other.count - (other === first ? 1 : 0) }))
       const rateIn = (view: View): number => shareBehind(view) * Math.max(0, atLeast(count, groups(view)).rate)
-      return boundOf(plan, `${first.label} with ${label}`, rateIn, size)
+      return boundLossCause(plan, `${first.label} with ${label}`, rateIn, size)
     }
     // A cut may part any number of members, and so may one wide fault among the further ones. The terms for "at least k"
     // overlap, but each has its own rate, so the higher ones still count when trials have seen the lower ones.

@@ -4,9 +4,9 @@
  * members, and the chance of any is at most their mean number (Markov's inequality).
  */
 import { cdf, mean, quantile } from '../../../base/distributions/index.js'
-import { horizonOf, messagesHit, natureOf } from '../../../scenario/index.js'
+import { messagesHit, natureOf, silenceUntilSuspicion } from '../../../scenario/index.js'
 import { type ConsequenceRule, type FaultImpact, throughout } from './consequence.js'
-import { outlasts, silenceLimitOf, silencesOf, slackOf } from './silences.js'
+import { expectedSilences, outlasts, silenceLimitOf, slackOf } from './silences.js'
 
 const groupOf = ({ plan, place }: FaultImpact) => plan.scenario.detectors[place]
 
@@ -24,7 +24,7 @@ function pairsHit(impact: FaultImpact): number {
 export const silentLinks: ConsequenceRule = impact => {
   const { effect } = impact
   const pairs = pairsHit(impact)
-  const silencesPerPair = pairs === 0 ? 0 : silencesOf(impact, silenceLimitOf(groupOf(impact).monitor), 1)
+  const silencesPerPair = pairs === 0 ? 0 : expectedSilences(impact, silenceLimitOf(groupOf(impact).monitor), 1)
   if (silencesPerPair === 0) return null
   // Heartbeats are lost one by one. A cut silences all pairs or none.
   const isByChance = (effect.kind === 'loss' && effect.loss < 1) || effect.kind === 'delay'
@@ -49,7 +49,7 @@ export const returningNodes: ConsequenceRule = impact => {
   const isPause = natureOf(effect.kind) === 'pause'
   const boot = isPause ? 0 : struck.reduce((most, n) => Math.max(most, mean(plan.scenario.nodes[n].boot)), 0)
   const longEnoughChance = outlasts(impact, slackOf(silenceLimitOf(monitor)) - boot)
-  const latestSuspicion = horizonOf(monitor) + monitor.heartbeat
+  const latestSuspicion = silenceUntilSuspicion(monitor) + monitor.heartbeat
   // A repair ends by a time only if each of its steps is shorter than that.
   const shortEnoughChance = source.repair.reduce(
     (chance, { law: distribution }) => chance * cdf(distribution, latestSuspicion),
@@ -70,5 +70,5 @@ const LONG_DELAY_QUANTILE = 0.99
 export const onHeartbeats: ConsequenceRule = impact => {
   if (pairsHit(impact) === 0) return null
   const longDelay = impact.effect.kind === 'delay' ? quantile(impact.effect.by, LONG_DELAY_QUANTILE) : 0
-  return { ...throughout, after: horizonOf(groupOf(impact).monitor) + longDelay }
+  return { ...throughout, after: silenceUntilSuspicion(groupOf(impact).monitor) + longDelay }
 }

@@ -19,7 +19,7 @@ import type { Plan } from '../../cluster/index.js'
 import { faultsWith, missedOfGroups } from './fault-groups.js'
 import { labelOfEqual } from './fault-process.js'
 import { scheduledFaultsOf } from './fault-timings.js'
-import { FOREVER, type MissedCause, missedOf, outageKindsOf, unknownEffect } from './missed.js'
+import { boundUnseenCause, FOREVER, type MissedCause, outageKindsOf, unknownEffect } from './missed.js'
 
 /**
  * The causes of failed requests to service `s`. Each fault of a call counts as if it had no fallback, until trials have
@@ -132,7 +132,7 @@ function faultsOfChain(links: readonly (readonly CallFault[])[], horizon: number
   const causes: MissedCause[] = []
   const add = (label: string, trials: ShareAndRate, begun: number): void => {
     const longest = trials.rate > 0 ? trials.share / trials.rate : 0
-    causes.push(...missedOf({ label, trials, longRun: trials, begun, ended: 0, longest, ...unknownEffect }))
+    causes.push(...boundUnseenCause({ label, trials, longRun: trials, begun, ended: 0, longest, ...unknownEffect }))
   }
   const combined = links.reduce((earlier, faults) => {
     const pairs = earlier.flatMap(a => faults.map(b => together(a, b))).sort((a, b) => b.share - a.share)

@@ -27,7 +27,7 @@ import {
 import { type ConsequenceBound, type ConsequenceRule, type FaultImpact, throughout } from './consequence.js'
 import { failoverBound } from './failover-bound.js'
 import { meanExcess } from './rare-draws.js'
-import { outlasts, silenceLimitOfMembers, silencesOf, slackOf } from './silences.js'
+import { expectedSilences, outlasts, silenceLimitOfMembers, slackOf } from './silences.js'
 
 /** The number that stands for the clients as the sender or receiver of a message. */
 const CLIENTS = -1
@@ -81,7 +81,7 @@ const DIRECTIONS = 2
  *
  * Under a partial loss the messages soon arrive again, so each silence costs one failover, and part = n × F / L.
  * For example, a pair has a heartbeat each second and T = 3 s, and loses 0.1% of its messages for an hour. Each of its
- * two links has 0.0144 silences (`silencesOf`), so n = 0.029. With F = 2 h, the part is 0.058.
+ * two links has 0.0144 silences (`expectedSilences`), so n = 0.029. With F = 2 h, the part is 0.058.
  *
  * A delay or a loss of all messages is one silence, which may last. The leader may then change as often as fits into
  * the fault, and every occurrence that outlasts S counts as downtime for its whole length.
@@ -92,7 +92,7 @@ export const badLinks: ConsequenceRule = impact => {
   const silenceLimit = silenceLimitOfMembers(serviceOf(impact))
   if (silenceLimit === null) return boundOfLeaderChanges(impact, mostLeaderChanges(impact))
   const { effect, plan, place, length } = impact
-  const silences = links * silencesOf(impact, silenceLimit, DIRECTIONS)
+  const silences = links * expectedSilences(impact, silenceLimit, DIRECTIONS)
   const chance = Math.min(1, silences)
   const isPartialLoss = effect.kind === 'loss' && effect.loss < 1
   const changes = isPartialLoss ? silences : chance * mostLeaderChanges(impact)

@@ -12,7 +12,7 @@ import { chanceToKeepRole, timeWithoutReplicas } from '../../../solve/model/outa
 import type { Plan } from '../../cluster/index.js'
 import { failoverBound } from './failover-bound.js'
 import { type MemberFault, memberFaultsOf } from './member-faults.js'
-import { type MissedCause, missedOf, unknownEffect } from './missed.js'
+import { boundUnseenCause, type MissedCause, unknownEffect } from './missed.js'
 
 type View = 'trials' | 'longRun'
 
@@ -36,13 +36,13 @@ function restartsOf(plan: Plan, s: number): Restarts[] {
   })
 }
 
-function causeOf(plan: Plan, label: string, rateIn: (view: View) => number, length: number): MissedCause[] {
+function boundCause(plan: Plan, label: string, rateIn: (view: View) => number, length: number): MissedCause[] {
   const figuresIn = (view: View) => ({ rate: rateIn(view), share: Math.min(1, rateIn(view) * length) })
   if (rateIn('longRun') === 0) return []
   const begun = rateIn('trials') * plan.scenario.horizon
   const ended = length < plan.scenario.horizon ? begun : 0
   const figures = { trials: figuresIn('trials'), longRun: figuresIn('longRun'), begun, ended, longest: length }
-  return missedOf({ ...unknownEffect, label, ...figures })
+  return boundUnseenCause({ ...unknownEffect, label, ...figures })
 }
 
 /** The faults that strike before the replicas have reconnected. `lengthOf` gives the time that each affects. */
@@ -56,7 +56,7 @@ function ofFurtherFaults(plan: Plan, s: number, lengthOf: (further: MemberFault)
     )
     const shareIn = (view: View): number => Math.min(1, window * sum(firsts.map(({ rateIn }) => rateIn(view))))
     const label = `${further.label} before the replicas reconnect to a restarted source`
-    return causeOf(plan, label, view => shareIn(view) * further.count * further[view].rate, lengthOf(further))
+    return boundCause(plan, label, view => shareIn(view) * further.count * further[view].rate, lengthOf(further))
   })
 }
 
@@ -72,7 +72,7 @@ export function stallsBeforeReconnection(plan: Plan, s: number): MissedCause[] {
   const unscheduled = restartsOf(plan, s).filter(({ fault }) => !(fault.isScheduled && fault.trials.rate > 0))
   return [
     ...unscheduled.flatMap(({ fault, rateIn }) =>
-      causeOf(plan, `${fault.label}, until the replicas reconnect`, rateIn, stall),
+      boundCause(plan, `${fault.label}, until the replicas reconnect`, rateIn, stall),
     ),
     ...(refusesStale(service) ? ofFurtherFaults(plan, s, ({ longest }) => longest) : []),
   ]

@@ -27,7 +27,7 @@ import type { Plan } from '../../cluster/index.js'
 import type { FaultImpact } from './consequence.js'
 import { type FaultGroup, faultsWith, impactOf, missedOfGroups } from './fault-groups.js'
 import { labelOfEqual } from './fault-process.js'
-import { FOREVER, type MissedCause, missedOf, unknownEffect } from './missed.js'
+import { boundUnseenCause, FOREVER, type MissedCause, unknownEffect } from './missed.js'
 import { unending } from './of-fallbacks.js'
 import { takesDown, timeToDrainAll } from './of-requests.js'
 
@@ -60,7 +60,7 @@ function missedRecovery(
   const lacking = meanExcess(scenario, faultLength + length) - meanExcess(scenario, faultLength)
   const trialRate = sources.length * timed.trials.rate
   const longRunRate = sources.length * timed.longRun.rate
-  const causes = missedOf({
+  const causes = boundUnseenCause({
     ...unknownEffect,
     label: labelOfEqual(plan, timed, sources.length),
     trials: { rate: trialRate, share: Math.min(1, trialRate * part * Math.max(0, length - lacking)) },

@@ -2,7 +2,7 @@
  * Upper bounds on what replicas that answer late, or still copy, do to the writes of a service. Trials show a replica
  * that is always too late. They leave out one that is late by chance, so no number of them replaces these bounds.
  *
- * The bounds on lateness start from the chance c that one write is late (`latenessOf`). By the union bound, one of m
+ * The bounds on lateness start from the chance c that one write is late (`boundLateness`). By the union bound, one of m
  * writes is late with at most the chance m c. A fault has the rate λ and takes the share u of the time.
  */
 
@@ -18,9 +18,9 @@ import {
 import { atLeast, neededBy, resyncOf, type ShareAndRate } from '../../../solve/model/outage-kinds/index.js'
 import type { Plan } from '../../cluster/index.js'
 import { causes } from './causes.js'
-import { addedLagOf, type Disturbance, latenessOf, linksOf, writesIn } from './lateness.js'
+import { boundAddedLag, boundLateness, type Disturbance, linksOf, writesIn } from './lateness.js'
 import { type MemberFault, memberFaultsOf } from './member-faults.js'
-import { FOREVER, type MissedCause, missedOf, remembered, unknownEffect } from './missed.js'
+import { boundUnseenCause, FOREVER, type MissedCause, remembered, unknownEffect } from './missed.js'
 import { stallsBeforeReconnection } from './of-reconnections.js'
 import { startUpShare } from './start.js'
 import { withinHours } from './within-hours.js'
@@ -29,7 +29,7 @@ import { ofCombinations } from './without-formula.js'
 const lists = remembered<readonly MissedCause[]>()
 
 /** The outages that the SLO of a service counts. */
-export const outagesOf = (plan: Plan, s: number): readonly MissedCause[] =>
+export const boundUnseenOutages = (plan: Plan, s: number): readonly MissedCause[] =>
   withinHours(plan, s, outagesAtAllHours(plan, s))
 
 /** The outages of a service and its hard dependencies, with those in which writes wait for a replica. */
@@ -37,12 +37,14 @@ export function outagesAtAllHours(plan: Plan, s: number): readonly MissedCause[]
   const usual = causes.outages(plan, s)
   if (plan.replicaNodes === undefined) return usual
   return lists(plan, `${s}`, () => {
-    const waits = neededBy(plan.scenario, s).flatMap(one => lists(plan, `waits ${one}`, () => waitsOf(plan, one)))
+    const waits = neededBy(plan.scenario, s).flatMap(one =>
+      lists(plan, `waits ${one}`, () => boundUnseenWaits(plan, one)),
+    )
     return waits.length === 0 ? usual : [...usual, ...waits].sort((a, b) => b.share - a.share)
   })
 }
 
-function waitsOf(plan: Plan, s: number): MissedCause[] {
+function boundUnseenWaits(plan: Plan, s: number): MissedCause[] {
   const { services } = plan.scenario
   const { replication } = services[s]
   // Reads from the primary need one, and that may have to wait for a member which copies.
@@ -62,7 +64,7 @@ const NEGLIGIBLE = 1e-15
 function leftOut(label: string, why: string, longRun: ShareAndRate, longest: number): MissedCause[] {
   const none = { trials: { rate: 0, share: 0 }, begun: 0, ended: 0 }
   return longRun.share > NEGLIGIBLE
-    ? missedOf({ ...unknownEffect, ...none, label, longRun, longest, leftOut: why })
+    ? boundUnseenCause({ ...unknownEffect, ...none, label, longRun, longest, leftOut: why })
     : []
 }
 
@@ -105,7 +107,7 @@ function disturbancesOf(plan: Plan, s: number): Disturbing[] {
 function isAlwaysLate({ scenario }: Plan, s: number, { disturbance }: MemberFault, forClients = true): boolean {
   if (disturbance === undefined || !hasPrimary(scenario.services[s])) return false
   const { fallBack, timeout } = waitLimitsOf(replicationOf(scenario.services[s]), 1)
-  return latenessOf(scenario, s, disturbance, forClients ? Math.min(fallBack, timeout) : fallBack).isCertain
+  return boundLateness(scenario, s, disturbance, forClients ? Math.min(fallBack, timeout) : fallBack).isCertain
 }
 
 /**
@@ -141,7 +143,7 @@ function ofLateReplicas(plan: Plan, s: number): MissedCause[] {
   const { fallBack, timeout } = waitLimitsOf(replication, 0)
   return disturbancesOf(plan, s).flatMap(fault => {
     if (isAlwaysLate(plan, s, fault)) return []
-    const chanceOf = (limit: number): number => latenessOf(scenario, s, fault.disturbance, limit).chance
+    const chanceOf = (limit: number): number => boundLateness(scenario, s, fault.disturbance, limit).chance
     // Without a fall-back, the product is 0 × ∞, which counts as 0.
     const stallShare = chanceOf(fallBack) * writesIn(replication, fallBack) || 0
     const lateShare = Math.min(1, chanceOf(timeout) + stallShare)
@@ -185,12 +187,12 @@ export function lossesToLateReplicas(plan: Plan, s: number): MissedCause[] {
     const loss = (chance: number, mean: number, longest: number): MissedCause[] =>
       leftOut(label, lateByChance(label), { rate: failovers * chance, share: Math.min(1, failovers * mean) }, longest)
     if (replication.acks === 1) {
-      const { chance, mean, longest } = addedLagOf(replication, disturbance, Math.min(FOREVER, fault.longest))
+      const { chance, mean, longest } = boundAddedLag(replication, disturbance, Math.min(FOREVER, fault.longest))
       return loss(chance, mean, longest)
     }
     if (fallBack === Infinity || isAlwaysLate(plan, s, fault, false)) return []
     const absence = fallBack + resyncOf(service)
-    const lateChance = latenessOf(scenario, s, disturbance, fallBack).chance
+    const lateChance = boundLateness(scenario, s, disturbance, fallBack).chance
     const absentChance = Math.min(1, lateChance * writesIn(replication, absence))
     const returnsSoon = absentChance < MOSTLY_LATE
     const meanLoss = returnsSoon ? MEAN_ABSENCES_IN_ROW * absence : fault.longest

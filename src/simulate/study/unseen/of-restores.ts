@@ -11,7 +11,7 @@ import { copiesTried, fatalLosses, longestRpoOf, meanRestoreOf, mostMeanRpoOf } 
 import { Model, solvedDurability } from '../../../solve/model/index.js'
 import type { Plan } from '../../cluster/index.js'
 import type { FaultProcess } from './fault-process.js'
-import { type MissedCause, missedOf, remembered } from './missed.js'
+import { boundUnseenCause, type MissedCause, remembered } from './missed.js'
 
 const solutions = remembered<SolvedDurability | null>()
 
@@ -32,7 +32,7 @@ const LONG_RESTORE_QUANTILE = 0.999
  *
  * @param of whether a restore counts with its downtime, or with the time whose writes it loses
  */
-export function restoresOf(
+export function boundUnseenRestores(
   plan: Plan,
   faults: readonly FaultProcess[],
   s: number,
@@ -57,7 +57,7 @@ export function restoresOf(
   const length = of === 'downtime' ? meanRestoreOf(backup) : mostMeanRpoOf(plan.scenario, s)
   const figuresAt = (rate: number) => ({ rate, share: Math.min(1, rate * length) })
   const begun = rateOf(low) * horizon
-  return missedOf({
+  return boundUnseenCause({
     label: `a restore of ${id}`,
     events: 1,
     exact: false,

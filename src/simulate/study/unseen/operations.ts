@@ -7,7 +7,7 @@ import { sum } from '../../../base/numerics/index.js'
 import { hasLeader, rateOf, type Scenario } from '../../../scenario/index.js'
 import { absencesOf, machineOf, type ShareAndRate } from '../../../solve/model/outage-kinds/index.js'
 import type { Plan } from '../../cluster/index.js'
-import { type MissedCause, missedOf } from './missed.js'
+import { boundUnseenCause, type MissedCause } from './missed.js'
 
 /** The operations that can disturb any of these services. Formulas know the downtime of restarts without a leader. */
 export function operationsOn(scenario: Scenario, places: readonly number[], consequence: 'downtime' | 'requests') {
@@ -28,7 +28,7 @@ export function lateOperations(
   return operationsOn(scenario, places, consequence).flatMap(({ id, times, recurs, planned }) => {
     if (recurs === undefined || times.length > 0 || (planned && withoutMaintenance)) return []
     const rate = rateOf(recurs)
-    return missedOf({
+    return boundUnseenCause({
       label: id,
       trials: { rate: 0, share: 0 },
       longRun: { rate, share: 1 },

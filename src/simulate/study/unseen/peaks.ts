@@ -4,7 +4,7 @@
  */
 import { sum } from '../../../base/numerics/index.js'
 import type { Scenario } from '../../../scenario/index.js'
-import { type MissedCause, missedOf } from './missed.js'
+import { boundUnseenCause, type MissedCause } from './missed.js'
 
 /** One exponential length in twenty exceeds this many means. */
 const LONG_PHASE_MEANS = 3
@@ -30,7 +30,14 @@ export function peaksOn({ workloads, horizon }: Scenario, services: readonly num
         ended: 0,
         longest: LONG_PHASE_MEANS * phase.mean,
       }
-      return missedOf({ label: `phase ${p + 1} of ${id}`, events: 1, exact: false, parts: [], assumed: 0, ...figures })
+      return boundUnseenCause({
+        label: `phase ${p + 1} of ${id}`,
+        events: 1,
+        exact: false,
+        parts: [],
+        assumed: 0,
+        ...figures,
+      })
     })
   })
 }

@@ -14,7 +14,7 @@ import { natureOf } from '../../../scenario/index.js'
 import { IndependentMembers } from '../../../solve/model/outage-kinds/index.js'
 import type { Plan } from '../../cluster/index.js'
 import { repairWithResponse } from './fault-timings.js'
-import { type MissedCause, missedOf, outageKindsOf } from './missed.js'
+import { boundUnseenCause, type MissedCause, outageKindsOf } from './missed.js'
 
 /** The share of placements in which a shard is down without some nodes. */
 type VulnerableShare = (nodes: Iterable<number>) => number
@@ -64,7 +64,7 @@ function shareFor(struck: readonly (readonly number[])[], vulnerableShare: Vulne
   const single = struck.filter(nodes => nodes.length === 1).flat()
   const shared = [...new Map(struck.filter(nodes => nodes.length > 1).map(nodes => [keyOfSet(nodes), nodes])).values()]
   const sample = shared.slice(0, SAMPLE).map(nodes => vulnerableShare([...single, ...nodes]))
-  const ofAll = Math.max(...sample, (sum(sample) * shared.length) / sample.length / depthOf(shared))
+  const ofAll = Math.max(...sample, (sum(sample) * shared.length) / sample.length / mostSetsPerNode(shared))
   return Math.min(ofAll || 1, vulnerableShare(struck.flat()))
 }
 
@@ -72,7 +72,7 @@ function shareFor(struck: readonly (readonly number[])[], vulnerableShare: Vulne
  * The most sets that contain one node. At most so many contain all replicas of a shard, so a sum over the sets counts its
  * placement no more often. For a shard that a part of its replicas takes down, this is a heuristic.
  */
-function depthOf(sets: readonly (readonly number[])[]): number {
+function mostSetsPerNode(sets: readonly (readonly number[])[]): number {
   const ofNodes = groupBy(
     sets.flatMap(nodes => [...new Set(nodes)]),
     node => node,
@@ -104,11 +104,11 @@ function ofSchedule(
   // A trial counts as one occasion if it is down for as long as the longest loss, and as a fraction if for less.
   const mostTime = rare.reduce((most, { time }) => Math.max(most, time), 0)
   const ofEach = rare.map(({ share, time }) => (share * time) / mostTime)
-  const ofAll = sum(ofEach) / depthOf(rare.map(({ nodes }) => nodes))
+  const ofAll = sum(ofEach) / mostSetsPerNode(rare.map(({ nodes }) => nodes))
   const occasions = ofEach.reduce((most, one) => Math.max(most, one), ofAll)
   const longest = rare.reduce((most, loss) => Math.max(most, loss.longest), 0)
   const figures = { trials, longRun: trials, begun: Math.min(1, occasions), ended: 0, longest, assumed: 0 }
-  return missedOf({
+  return boundUnseenCause({
     label: 'scheduled faults on the replicas of one shard',
     events: 1,
     exact: false,

@@ -1,7 +1,7 @@
 /**
  * Bounds how often a fault silences the heartbeats on a link for so long that their receiver acts. The slack S is the
  * shortest such silence less one period of the heartbeats. The results are union bounds, over the steps of a repair in
- * `outlasts` and over the heartbeats during the fault in `silencesOf`.
+ * `outlasts` and over the heartbeats during the fault in `expectedSilences`.
  */
 import { detectorFor } from '../../../algorithms/detectors/index.js'
 import { protocolFor } from '../../../algorithms/protocols/index.js'
@@ -94,7 +94,7 @@ export function outlasts({ source }: FaultImpact, time: number): number {
  *
  * @param ways 2 if a heartbeat needs its answer
  */
-export function silencesOf(impact: FaultImpact, silenceLimit: SilenceLimit, ways: 1 | 2): number {
+export function expectedSilences(impact: FaultImpact, silenceLimit: SilenceLimit, ways: 1 | 2): number {
   const { effect, length } = impact
   const slack = slackOf(silenceLimit)
   const heartbeats = length / silenceLimit.period

@@ -9,7 +9,7 @@ import { groupBy, sum } from '../../../base/numerics/index.js'
 import { closedTimes, type Hours, nextOpening, openShare, openTimeUntil, WEEK } from '../../../base/units/index.js'
 import { findCalendarCause } from '../../../scenario/index.js'
 import type { Plan } from '../../cluster/index.js'
-import { type MissedCause, missedOf, remembered, unknownEffect } from './missed.js'
+import { boundUnseenCause, type MissedCause, remembered, unknownEffect } from './missed.js'
 import { meanExcess } from './rare-draws.js'
 import { type TimedCause, timedCauses } from './timed-causes.js'
 
@@ -82,7 +82,7 @@ function overrun(
   }
   if (begun === 0) return []
   const trials = { rate: begun / openTime, share: Math.min(1, overrunTime / openTime) }
-  return missedOf({
+  return boundUnseenCause({
     ...unknownEffect,
     label: `an overrun of ${label}`,
     trials,

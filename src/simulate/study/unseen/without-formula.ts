@@ -39,7 +39,14 @@ import { failoverBound } from './failover-bound.js'
 import { type FaultProcess, labelOfEqual } from './fault-process.js'
 import { faultProcessesOf, never, scheduledFaultsOf } from './fault-timings.js'
 import { largestFirst } from './largest-first.js'
-import { longRunKindsOf, type MissedCause, missedOf, type OutageCause, remembered, unknownEffect } from './missed.js'
+import {
+  boundUnseenCause,
+  longRunKindsOf,
+  type MissedCause,
+  type OutageCause,
+  remembered,
+  unknownEffect,
+} from './missed.js'
 import { lateOperations, operationsTaking } from './operations.js'
 import { splitVotes } from './split-votes.js'
 import { ofWaitingFault } from './waits/long-waits.js'
@@ -60,7 +67,7 @@ export function withoutFormula(plan: Plan, places: readonly number[]): MissedCau
 }
 
 export const ofSplitVotes = (plan: Plan, s: number): MissedCause[] =>
-  plan.scenario.services[s].redundancy.kind === 'redis-sentinel' ? splitVotes(plan, s, recoveryOf(plan, [s])) : []
+  plan.scenario.services[s].redundancy.kind === 'redis-sentinel' ? splitVotes(plan, s, longestRecovery(plan, [s])) : []
 
 /** Whether faults can take the service down together although formulas find enough members up. */
 const mayFailByCombination = (plan: Plan, s: number): boolean =>
@@ -100,7 +107,7 @@ const restartOf = ({ boot, process }: ClusterNode): number =>
   mean(boot) + (process === undefined ? 0 : mean(process.start) + (process.supervisor?.delay ?? 0))
 
 /** The longest time from the end of a fault until one of these services is up again. */
-function recoveryOf(plan: Plan, places: readonly number[]): number {
+function longestRecovery(plan: Plan, places: readonly number[]): number {
   const { scenario } = plan
   return places.reduce((most, s) => {
     const restart = scenario.services[s].members.reduce((all, n) => Math.max(all, restartOf(scenario.nodes[n])), 0)
@@ -135,7 +142,7 @@ function asOutages({ scenario }: Plan, faults: EqualFaults, recovery: number): M
   const trials = withRecovery(faults.trials)
   const counts = { begun: trials.rate * scenario.horizon, ended: count * ended }
   const longRun = withRecovery(faults.longRun)
-  return missedOf({ ...unknownEffect, ...counts, label, trials, longRun, longest: longest + recovery })
+  return boundUnseenCause({ ...unknownEffect, ...counts, label, trials, longRun, longest: longest + recovery })
 }
 
 const controlledNodes = remembered<ReadonlySet<number>>()
@@ -150,7 +157,7 @@ function ofControlledNodes(plan: Plan, places: readonly number[]): MissedCause[]
   const faults = faultProcessesOf(plan).filter(
     ({ source }) => source.nodes.some(n => nodes.has(n)) && source.services.some(s => places.includes(s)),
   )
-  const recovery = recoveryOf(plan, places)
+  const recovery = longestRecovery(plan, places)
   return byKind(plan, faults).flatMap(kind => asOutages(plan, { ...kind, longRun: kind.trials }, recovery))
 }
 
@@ -175,7 +182,7 @@ export function ofCombinations(plan: Plan, places: readonly number[]): MissedCau
     ...hosts,
     ...controlPlane,
   ])
-  const recovery = recoveryOf(plan, involvedServices)
+  const recovery = longestRecovery(plan, involvedServices)
   const outages = [
     ...faults.flatMap(kind => asOutages(plan, kind, recovery)),
     ...operations.flatMap(kind => asOutages(plan, { ...kind, ended: kind.trials.rate * horizon }, recovery)),
@@ -231,7 +238,7 @@ function ofTiedAbsences(plan: Plan, s: number): MissedCause[] {
   const processes = [...faultProcessesOf(plan), ...scheduledFaultsOf(plan)].filter(({ source }) => ids.has(source.id))
   const faults = byKind(plan, processes)
   const resync = Math.max(...involvedServices.map(n => resyncOf(scenario.services[n])))
-  const recovery = recoveryOf(plan, involvedServices) + resync
+  const recovery = longestRecovery(plan, involvedServices) + resync
   // Formulas have the overlaps of the faults themselves. If only failovers are added, each victim adds at most one.
   const outages = faults.flatMap(kind =>
     tied.onlyFailovers
@@ -318,6 +325,6 @@ function ofLateCoincidences(plan: Plan, longest: number): MissedCause[] {
     const longRun = { rate, share: Math.min(1, rate * longest) }
     return longest === 0
       ? []
-      : missedOf({ ...unknownEffect, label, trials: never, longRun, begun: 0, ended: 0, longest })
+      : boundUnseenCause({ ...unknownEffect, label, trials: never, longRun, begun: 0, ended: 0, longest })
   })
 }

@@ -10,7 +10,7 @@ import type { StudyTrials } from '../run/study-trials.js'
 import { isOfInterval, type RunEvidence } from './evidence.js'
 
 /** The share of the requests that fail, if some do and they belong to this latency; otherwise null. */
-export function uncountedFailuresOf(study: StudyTrials, target: Expectation): Estimate | null {
+export function estimateUncountedFailures(study: StudyTrials, target: Expectation): Estimate | null {
   if (!countsFailed(target.metric) || study.trials.length === 0) return null
   const { scenario } = study.plan
   if (!hasUncountedFailures(scenario)(scenario.workloads.find(({ id }) => id === target.subject)!)) return null

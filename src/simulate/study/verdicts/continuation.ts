@@ -59,10 +59,10 @@ function mostTrials({ plan, trials, forced = new Map(), firsts = new Map() }: St
   const ofTrial = total(trials, ({ events }) => events) / first + WORK_OF_TRIAL + plan.sources.length
   const samples = [...forced.values(), ...firsts.values()].flatMap(one => (typeof one === 'string' ? [] : [one.sample]))
   const affordable = (WORK_OF_RUN - sum(samples.map(sample => totalOf(sample, 'work')))) / ofTrial
-  return first * Math.floor(Math.min(affordable / first, mostFactorOf(plan)))
+  return first * Math.floor(Math.min(affordable / first, limitGrowthOfTrials(plan)))
 }
 
-function mostFactorOf({ sampling, groups }: Plan): number {
+function limitGrowthOfTrials({ sampling, groups }: Plan): number {
   if (sampling !== null) return MOST_FACTOR.inMemory
   return groups.some(({ neglected }) => neglected > 0) ? MOST_FACTOR.neglecting : Infinity
 }

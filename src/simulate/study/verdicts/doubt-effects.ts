@@ -10,7 +10,7 @@ import { trialCount } from '../estimates/batch.js'
 import { measured } from '../metrics/metric-values.js'
 import type { StudyTrials } from '../run/study-trials.js'
 import { withoutMaintenanceFor } from '../run/unplanned.js'
-import { FOREVER, type MissedCause, type UnseenFaults, unseenFaultsOf } from '../unseen/index.js'
+import { boundUnseenFaults, FOREVER, type MissedCause, type UnseenFaults } from '../unseen/index.js'
 import { evidenceOn, isOfInterval, sideRunsFor } from './evidence.js'
 import type { RunDoubt } from './run-doubt.js'
 import { USUAL_LEVEL } from './run-doubt.js'
@@ -60,7 +60,7 @@ export function doubtAmountsOn(whole: StudyTrials, asked: Measure): DoubtAmounts
   const unseen = isAboutData(measure) && interval.value === 0 ? doubts[0].high : 0
   return {
     effects: [
-      ...steps.filter(isOfInterval).flatMap(step => effectsOf(study, measure, step)),
+      ...steps.filter(isOfInterval).flatMap(step => listDoubtEffects(study, measure, step)),
       { label: 'an event that no trial had', perTrial, effect: Math.min(FOREVER, unseen), atMost: true },
     ].filter(({ effect }) => effect !== 0 && Number.isFinite(effect)),
     limits: steps
@@ -72,11 +72,11 @@ export function doubtAmountsOn(whole: StudyTrials, asked: Measure): DoubtAmounts
 /** Effects are scaled down only by more than this, so that rounding does not turn exact ones into bounds. */
 const NEARLY_ALL = 0.99
 
-function effectsOf(study: StudyTrials, measure: Measure, step: RunDoubt & ModelLimit): DoubtEffect[] {
+function listDoubtEffects(study: StudyTrials, measure: Measure, step: RunDoubt & ModelLimit): DoubtEffect[] {
   const { kind, cause, below, above, bias } = step
   const isUnreached = kind === 'rare-fault' && sideRunsFor(study, measure) !== null
   const isOfFaults = kind === 'rare-fault' ? !isUnreached : cause !== undefined
-  const each = isOfFaults ? effectsOfFaults(unseenFaultsOf(study.plan, measure), kind === 'horizon') : null
+  const each = isOfFaults ? effectsOfFaults(boundUnseenFaults(study.plan, measure), kind === 'horizon') : null
   if (each !== null) {
     // `faultsCutOff` may have found a tighter bound than the sum of the rates.
     const part = kind === 'horizon' ? (below + above) / sum(each.map(({ effect }) => Math.abs(effect))) : 1

@@ -9,7 +9,7 @@ import { FORCED_METRICS, forcedFirstOf, forcedOf } from '../forced/index.js'
 import { measured } from '../metrics/metric-values.js'
 import type { StudyTrials } from '../run/study-trials.js'
 import { withoutMaintenanceFor } from '../run/unplanned.js'
-import { isRare, largestOf, type MissedCause, unseenFaultsOf } from '../unseen/index.js'
+import { boundUnseenFaults, chooseLargestCause, isRare, type MissedCause } from '../unseen/index.js'
 import { endOfTrialsDoubt, extraOccurrencesDoubt, missingOperationsDoubt } from './horizon-doubts.js'
 import { hoursDoubt } from './hours-doubt.js'
 import { chanceOpeningDoubt, collapseDoubt } from './overload-doubts.js'
@@ -96,21 +96,21 @@ export function estimateOf(doubt: Estimate | RunDoubt): Estimate {
 
 /** The side runs behind the estimate of a target; null if it comes from the trials. */
 export function sideRunsFor(study: StudyTrials, target: Measure) {
-  const { kind, place } = unseenFaultsOf(study.plan, target).target
+  const { kind, place } = boundUnseenFaults(study.plan, target).target
   const isForcible = FORCED_METRICS.has(target.metric) && kind === 'service'
   return forcedFirstOf(study, target) ?? (isForcible ? forcedOf(study, place) : null)
 }
 
 /** The causes of which fewer than ten are expected in all trials. */
-export const rareCausesOf = ({ plan, trials }: StudyTrials, target: Measure): MissedCause[] =>
-  unseenFaultsOf(plan, target).missed.filter(cause => !cause.cutOff && isRare(cause, trialCount(trials)))
+export const selectRareCauses = ({ plan, trials }: StudyTrials, target: Measure): MissedCause[] =>
+  boundUnseenFaults(plan, target).missed.filter(cause => !cause.cutOff && isRare(cause, trialCount(trials)))
 
 function rareFaultsDoubt(study: StudyTrials, target: AskedMetric): RunDoubt {
   const widened = { ...measured(study, target)!, kind: 'rare-fault' } as const
   const unreached = sideRunsFor(study, target)?.unreached
-  const rare = unreached ?? rareCausesOf(study, target)
+  const rare = unreached ?? selectRareCauses(study, target)
   if (rare.length === 0) return { ...widened, why: 'the confidence interval lies on both sides of the target' }
-  const cause = largestOf(unseenFaultsOf(study.plan, target), rare)
+  const cause = chooseLargestCause(boundUnseenFaults(study.plan, target), rare)
   if (unreached !== undefined) return { ...widened, why: `the runs with forced failures did not reach ${cause.label}` }
   return { ...widened, why: `${cause.label} is too rare for these trials`, cause }
 }
@@ -124,11 +124,11 @@ function fromScenario(find: typeof presetDoubt): DoubtFinder {
 }
 
 function cutOffFaultsDoubt(study: StudyTrials, target: AskedMetric, before: Estimate): RunDoubt | null {
-  const unseen = unseenFaultsOf(study.plan, target)
+  const unseen = boundUnseenFaults(study.plan, target)
   const cutOff = unseen.missed.filter(cause => cause.cutOff)
   if (cutOff.length === 0) return null
   const [short, long] = [false, true].map(longRun => measured({ ...study, longRun }, target)!)
-  const cause = largestOf(unseen, cutOff)
+  const cause = chooseLargestCause(unseen, cutOff)
   return {
     ...long,
     low: Math.max(0, long.low - (short.low - before.low)),

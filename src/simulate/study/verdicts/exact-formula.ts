@@ -1,7 +1,7 @@
 /** The exact figure of a target by the formulas of `solve`, where it also holds for a run. */
 import type { MetricBounds } from '../../../results/index.js'
 import type { Expectation } from '../../../scenario/index.js'
-import { exactBoundsOf } from '../../../solve/model/index.js'
+import { findExactBounds } from '../../../solve/model/index.js'
 import { subjectOf } from '../estimates/subject.js'
 import { measured } from '../metrics/metric-values.js'
 import type { StudyTrials } from '../run/study-trials.js'
@@ -17,13 +17,13 @@ export interface FormulaEvidence {
   readonly isContradicted?: boolean
 }
 
-const formulas = remembered<ReturnType<typeof exactBoundsOf>>()
+const formulas = remembered<ReturnType<typeof findExactBounds>>()
 
 export function formulaOn(study: StudyTrials, target: Expectation): FormulaEvidence {
   const { plan, trials } = study
   if (study.trialsOnly === true || trials.length === 0) return {}
   const key = `${target.metric} ${target.subject} ${target.unplanned}`
-  const formula = formulas(plan, key, () => exactBoundsOf(plan.scenario, target))
+  const formula = formulas(plan, key, () => findExactBounds(plan.scenario, target))
   if (formula === null) return {}
   const { kind, place } = subjectOf(plan.scenario, target)
   // The interval of trials is not that of the long run on the calendar.

@@ -9,7 +9,7 @@ import { subjectOf } from '../estimates/subject.js'
 import { hasNoUpperEnd } from '../metrics/data.js'
 import { measured } from '../metrics/metric-values.js'
 import { type StudyTrials, summariesOf } from '../run/study-trials.js'
-import { unseenFaultsOf } from '../unseen/index.js'
+import { boundUnseenFaults } from '../unseen/index.js'
 import { estimateOf, evidenceOn } from './evidence.js'
 import type { AskedMetric } from './run-doubt.js'
 
@@ -80,7 +80,7 @@ function valuesPerTrial(study: StudyTrials, target: AskedMetric): number {
     const { place } = subjectOf(study.plan.scenario, target)
     return sum(study.trials.map(({ workloads }) => workloads[place].requests)) / trialCount(study.trials)
   }
-  const { missed, form } = unseenFaultsOf(study.plan, target)
+  const { missed, form } = boundUnseenFaults(study.plan, target)
   const isOnePerEvent = form.kind === 'values' && form.share === undefined
   const expected = isOnePerEvent
     ? sum(missed.map(({ exact, cutOff, perTrial }) => (exact && !cutOff ? perTrial : 0)))

@@ -84,7 +84,7 @@ function findStartEffect(study: StudyTrials, subjects: readonly string[]): Start
 function effectOn(study: StudyTrials, model: Model, s: number, standbys: readonly number[]): StartEffect | null {
   const { scenario } = study.plan
   const { id } = scenario.services[s]
-  const excessIn = (one: Model): number => sum(standbys.map(d => excessOf(one, d)))
+  const excessIn = (one: Model): number => sum(standbys.map(d => downtimeBeyondLongRun(one, d)))
   const seen = unavailability(study, s, 0.95).value
   const year = countedYear(scenario, s)
   const excess = excessIn(model)
@@ -95,7 +95,9 @@ function effectOn(study: StudyTrials, model: Model, s: number, standbys: readonl
     return allowed !== null && [longRun + excess, seen].some(early => early > allowed !== longRun > allowed)
   })
   if (!(Math.abs(excess) > (contested === undefined ? MATTERS : NEGLIGIBLE_SHARE) * scale)) return null
-  const main = standbys.reduce((a, b) => (Math.abs(excessOf(model, b)) > Math.abs(excessOf(model, a)) ? b : a))
+  const main = standbys.reduce((a, b) =>
+    Math.abs(downtimeBeyondLongRun(model, b)) > Math.abs(downtimeBeyondLongRun(model, a)) ? b : a,
+  )
   const horizon = LONGER_HORIZONS.map(factor => factor * scenario.horizon).find(
     longer => Math.abs(excessIn(model.changed({ ...scenario, horizon: longer }))) < CLOSE_ENOUGH * longRun,
   )
@@ -126,7 +128,7 @@ function allowedShareOf({ metric, threshold, unplanned }: Expectation, year: num
 }
 
 /** The share of time by which a service is down longer within the horizon than in the long run; negative for less. */
-function excessOf(model: Model, s: number): number {
+function downtimeBeyondLongRun(model: Model, s: number): number {
   const { scenario, components } = model
   const service = scenario.services[s]
   const found = model.failover(s)

@@ -5,7 +5,7 @@ import { LEAST_SINGLE } from '../batches/trial-batches.js'
 import { workOfEvent } from '../estimates/work-of-event.js'
 import { needsSecondPass } from '../run/second-pass.js'
 import { type StudyTrials, total } from '../run/study-trials.js'
-import { isRare, unseenFaultsOf } from '../unseen/index.js'
+import { boundUnseenFaults, isRare } from '../unseen/index.js'
 import { levelAt } from './continuation.js'
 import { verdictOn } from './verdicts.js'
 
@@ -19,7 +19,7 @@ const ERROR_SHARE = 1 / 50
 const roundDownToTens = (count: number): number => 10 * Math.floor(count / 10)
 
 /** The number of trials after which a run may end, from the events of its first trial. It is a multiple of ten. */
-export function firstTrialsOf(plan: Plan, events: number): number {
+export function chooseFirstTrials(plan: Plan, events: number): number {
   const { scenario } = plan
   if (scenario.trials !== scenario.defaultTrials) return scenario.trials
   const work = workOfEvent(scenario) * events + WORK_OF_SERVICE * scenario.services.length
@@ -45,7 +45,7 @@ const FOR_SAMPLE = [
 function trialsForSample(plan: Plan, work: number): number {
   const { trials, expectations, traffic } = plan.scenario
   const budget = traffic!.floor / traffic!.precision
-  const missed = expectations.filter(isOfWorkload).map(target => unseenFaultsOf(plan, target).missed)
+  const missed = expectations.filter(isOfWorkload).map(target => boundUnseenFaults(plan, target).missed)
   const rareShare = (count: number): number =>
     Math.max(0, ...missed.map(all => total(all, one => (!one.cutOff && isRare(one, count) ? one.share : 0))))
   const affordable = (allowed: number): number => Math.max(LEAST_SINGLE, roundDownToTens(allowed / work))

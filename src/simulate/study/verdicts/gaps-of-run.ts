@@ -12,7 +12,7 @@ import {
   type Workload,
   yearCountedBy,
 } from '../../../scenario/index.js'
-import { type Gap, gapsOf, OF_FAILURES, OF_REQUESTS } from '../../../solve/model/index.js'
+import { findGaps, type Gap, OF_FAILURES, OF_REQUESTS } from '../../../solve/model/index.js'
 import { countedFailoverRate } from '../metrics/failovers.js'
 import { measured } from '../metrics/metric-values.js'
 import { servicesRequested } from '../metrics/reached.js'
@@ -31,7 +31,7 @@ export function gapsOfRun(study: StudyTrials, measure: Measure): Gap[] {
     ...failuresBesideTime(study, measure),
     ...firstLeaderGaps(study, measure),
   ]
-  return gapsOf(study.plan.scenario, measure, { gaps, countedRate: s => countedFailoverRate(study, s) })
+  return findGaps(study.plan.scenario, measure, { gaps, countedRate: s => countedFailoverRate(study, s) })
 }
 
 /** Requests that no target counts must fail no more than the budget of their service allows, so their gaps touch that too. */

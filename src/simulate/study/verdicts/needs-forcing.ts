@@ -40,7 +40,7 @@ export function targetsToForce({ scenario }: Plan, s: number): Expectation[] {
 
 const obstacles = remembered<string | null>()
 
-export const obstacleOf = (plan: Plan, service: number): string | null =>
+export const whyNotForced = (plan: Plan, service: number): string | null =>
   obstacles(plan, String(service), () => obstacleToForcing(plan, { service, of: 'outages' }))
 
 const OUTAGES_AT_PRECISION_ONE = 2 * 4
@@ -52,5 +52,5 @@ export function leavesToForcing(study: StudyTrials, s: number, precision: number
   if (done < Math.min(maxTrials, plan.scenario.trials)) return false
   // A relative half-width p at 95% needs z² / p² outages, with z² ≈ 4. Their lengths double the variance.
   const isShort = (outagesSeen(study, s) * maxTrials) / done < OUTAGES_AT_PRECISION_ONE / (precision * precision)
-  return isShort && hasRareOutages(study, s) && obstacleOf(plan, s) === null
+  return isShort && hasRareOutages(study, s) && whyNotForced(plan, s) === null
 }

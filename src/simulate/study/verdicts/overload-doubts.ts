@@ -15,7 +15,7 @@ import type { AskedMetric, RunDoubt } from './run-doubt.js'
  * The trials of workload `w` that end while requests still fail; null if the system is known to recover. Among many
  * trials, a few end within an ordinary fault. Those do not count if others have shown the end of a longer run.
  */
-export function unrecoveredOf(
+export function boundUnrecovered(
   { trials, sample }: StudyTrials,
   w: number,
 ): NonNullable<WorkloadResult['unrecovered']> | null {
@@ -29,7 +29,9 @@ export function unrecoveredOf(
 
 /** If failures never end, a longer horizon brings their share ever closer to that since they began. */
 export function collapseDoubt(study: StudyTrials, target: AskedMetric, before: Estimate): RunDoubt | null {
-  const unrecovered = isOfWorkload(target) ? unrecoveredOf(study, subjectOf(study.plan.scenario, target).place) : null
+  const unrecovered = isOfWorkload(target)
+    ? boundUnrecovered(study, subjectOf(study.plan.scenario, target).place)
+    : null
   if (unrecovered === null) return null
   return {
     ...withFailingShare(target, before, Math.max(before.high, unrecovered.failing)),

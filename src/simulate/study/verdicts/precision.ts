@@ -11,7 +11,7 @@ import { measured } from '../metrics/metric-values.js'
 import { unavailability } from '../metrics/unavailability.js'
 import { type StudyTrials, summariesOf } from '../run/study-trials.js'
 import { unplannedStudyOf } from '../run/unplanned.js'
-import { isRare, outageKindsOf, unseenFaultsOf } from '../unseen/index.js'
+import { boundUnseenFaults, isRare, outageKindsOf } from '../unseen/index.js'
 import { awaitsSecondPass } from './continuation.js'
 import { leavesToForcing, targetsToForce } from './needs-forcing.js'
 import { USUAL_LEVEL } from './run-doubt.js'
@@ -39,7 +39,7 @@ function awaitsFault(study: StudyTrials, maxTrials: number, forced: readonly Exp
   const { plan, trials } = study
   return plan.scenario.expectations.some(expectation => {
     if (forced.includes(expectation)) return false
-    const { missed } = unseenFaultsOf(plan, expectation)
+    const { missed } = boundUnseenFaults(plan, expectation)
     if (!missed.some(cause => !cause.cutOff && isRare(cause, trialCount(trials)) && !isRare(cause, maxTrials)))
       return false
     if (awaitsSecondPass(plan, expectation)) return true

@@ -7,7 +7,7 @@ import { subjectOf } from '../estimates/subject.js'
 import { findLongDraws, type LongDraws, WITH_LONG_DRAWS } from '../metrics/long-draws.js'
 import { measured } from '../metrics/metric-values.js'
 import { type StudyTrials, summariesOf, total } from '../run/study-trials.js'
-import { FOREVER, type MissedCause, rangeWith, unknownEffect, unseenFaultsOf } from '../unseen/index.js'
+import { boundUnseenFaults, FOREVER, type MissedCause, rangeWith, unknownEffect } from '../unseen/index.js'
 import { findUnseenWaits, type UnseenShare } from './request-waits.js'
 import type { AskedMetric, RunDoubt } from './run-doubt.js'
 
@@ -40,7 +40,7 @@ export function rareDrawDoubt(study: StudyTrials, target: AskedMetric, before: E
   if (!OF_SHARES.includes(metric) && !OF_OUTAGES.includes(metric)) return null
   // A failover does not wait for the repair of the member that it replaces.
   const draws = findLongDraws(study, target, level).filter(one => metric !== 'failover' || one.drawnFor !== 'repair')
-  const unseen = largerOf(draws, findUnseenWaits(study, target))
+  const unseen = chooseLargerBound(draws, findUnseenWaits(study, target))
   if (unseen.length === 0) return null
   const bounds = OF_SHARES.includes(metric)
     ? widenedByShare(study, target, before, Math.min(1, totalShare(unseen)))
@@ -54,7 +54,7 @@ export function rareDrawDoubt(study: StudyTrials, target: AskedMetric, before: E
 const totalShare = (unseen: readonly UnseenShare[]): number => total(unseen, ({ share }) => share)
 
 /** The two bounds on requests are about the same draws. */
-const largerOf = (a: readonly UnseenShare[], b: readonly UnseenShare[]): readonly UnseenShare[] =>
+const chooseLargerBound = (a: readonly UnseenShare[], b: readonly UnseenShare[]): readonly UnseenShare[] =>
   totalShare(a) >= totalShare(b) ? a : b
 
 function widenedByOutages(study: StudyTrials, target: AskedMetric, before: Estimate, draws: LongDraws[]): Estimate {
@@ -70,7 +70,7 @@ function widenedByOutages(study: StudyTrials, target: AskedMetric, before: Estim
     growth: 0,
   })
   const summaries = summariesOf(study.trials, subjectOf(study.plan.scenario, target).place)
-  const { low, high } = rangeWith(unseenFaultsOf(study.plan, target), draws.map(asCause), {
+  const { low, high } = rangeWith(boundUnseenFaults(study.plan, target), draws.map(asCause), {
     ...before,
     trials,
     counted: true,

@@ -14,7 +14,7 @@ import { hasNoUpperEnd, whyNone } from '../metrics/data.js'
 import { withLossRemedy } from '../metrics/durability.js'
 import { withFirstOutage } from '../metrics/first-outage.js'
 import type { StudyTrials } from '../run/study-trials.js'
-import { largestOf, type MissedCause, unseenFaultsOf } from '../unseen/index.js'
+import { boundUnseenFaults, chooseLargestCause, type MissedCause } from '../unseen/index.js'
 import { trialsForPercentile } from './few-values.js'
 import { whyOpenBySample } from './open-by-sample.js'
 
@@ -75,14 +75,14 @@ function onData({ plan, trials }: StudyTrials, expectation: Expectation, judged:
     (expectation.quantile > 0 && expectation.quantile < 1)
   )
     return judged
-  const unseen = unseenFaultsOf(plan, expectation)
+  const unseen = boundUnseenFaults(plan, expectation)
   const harmful = unseen.missed.filter(cause => cause.share > 0)
   if (judged.open?.leftOut !== undefined && harmful.every(({ cutOff }) => cutOff)) return judged
   const isOfFailovers =
     !isAbout(expectation.metric, 'stale-reads') && hasPrimary(plan.scenario.services[unseen.target.place])
   const cause =
     harmful.length > 0
-      ? `: ${largestOf({ ...unseen, form: { kind: 'sum', adds: one => one.share } }, harmful).label}`
+      ? `: ${chooseLargestCause({ ...unseen, form: { kind: 'sum', adds: one => one.share } }, harmful).label}`
       : isOfFailovers
         ? ': faults that meet by chance, or a false suspicion'
         : ''

@@ -62,7 +62,8 @@ function ofRequests(study: StudyTrials, w: number, level: number): UnseenShare[]
   const { plan, sample } = study
   const { workloads, traffic, horizon } = plan.scenario
   const asked = askedBy(plan.scenario, workloads[w].service)
-  const keepsUp = sample !== undefined || asked.every(s => keepsUpWith(plan.scenario, s, remainingOf(plan, s)))
+  const keepsUp =
+    sample !== undefined || asked.every(s => keepsUpWith(plan.scenario, s, countRemainingMembers(plan, s)))
   // A timer may start another, as the grace period of a node starts the toleration of its pods.
   const timers = asked.map(s => Math.max(plan.settle[s], 2 * longestTimerOf(plan.scenario, s)))
   const settling = Math.max(SETTLING * longestRequest(workloads[w]), ...timers)
@@ -108,7 +109,7 @@ function ofShards(study: StudyTrials, w: number, level: number): UnseenShare[] {
 }
 
 /** The members that serve while the largest fault or operation lasts that leaves any. Pods can share a node, and connections a member. */
-function remainingOf({ scenario, sources }: Plan, s: number): number {
+function countRemainingMembers({ scenario, sources }: Plan, s: number): number {
   const { members, pods, redundancy, sharding } = scenario.services[s]
   if (pods !== undefined || sharding !== undefined || isProtocol(redundancy) || connectedTo(scenario, s).length > 0)
     return 1

@@ -10,8 +10,8 @@ import { measured } from '../metrics/metric-values.js'
 import { type RareCauses, rareAmong } from '../metrics/rare.js'
 import { commonUnavailability } from '../metrics/unavailability.js'
 import type { StudyTrials } from '../run/study-trials.js'
-import { isRare, type MissedCause, trialsToSee, unseenFaultsOf } from '../unseen/index.js'
-import { rareCausesOf } from './evidence.js'
+import { boundUnseenFaults, isRare, type MissedCause, trialsToSee } from '../unseen/index.js'
+import { selectRareCauses } from './evidence.js'
 import type { RunDoubt } from './run-doubt.js'
 
 /** Probability with which the suggested number of trials is enough, as in `moreTrialsNeeded`. */
@@ -27,7 +27,7 @@ export function trialsForRareFaults(
   target: Expectation,
   doubt?: RunDoubt,
 ): number | null | undefined {
-  const rare = rareCausesOf(study, target)
+  const rare = selectRareCauses(study, target)
   const settling = rare.length === 0 ? undefined : trialsToSettle(study, target)
   if (settling !== undefined || doubt?.cause === undefined) return settling
   return untilSeen(rare, trialCount(study.trials), assumedTrials => isDecidedIn({ ...study, assumedTrials }, target))
@@ -59,18 +59,18 @@ function untilSeen(rare: readonly MissedCause[], done: number, isDecided: (trial
 function trialsToSettle(study: StudyTrials, expectation: Expectation): number | null | undefined {
   const { metric, threshold } = expectation
   if (!Object.hasOwn(asShare, metric)) return undefined
-  const { missed, target } = unseenFaultsOf(study.plan, expectation)
+  const { missed, target } = boundUnseenFaults(study.plan, expectation)
   const rare = rareAmong(study, missed, target.kind === 'service' && !ofOtherTime.has(metric) ? target.place : -1)
   const ofTime = isAbout(metric, 'uptime')
   const seen = measured({ ...study, seenOnly: true }, ofTime ? { ...expectation, metric: 'availability' } : expectation)
   if (rare.unavailability === 0 || seen === null) return undefined
-  const common = commonOf(study, expectation, rare) ?? seen
+  const common = estimateCommonOutages(study, expectation, rare) ?? seen
   const allowed = asShare[metric](threshold, yearCountedBy(study.plan.scenario, expectation))
   return furtherTrials(study, { seen, common, rare }, allowed)
 }
 
 /** The unavailability from common outages alone, as observed; null if outages are not recorded by cause. */
-function commonOf(study: StudyTrials, expectation: Expectation, rare: RareCauses): Estimate | null {
+function estimateCommonOutages(study: StudyTrials, expectation: Expectation, rare: RareCauses): Estimate | null {
   const { metric, level } = expectation
   const { kind, place } = subjectOf(study.plan.scenario, expectation)
   if (kind === 'service' && !ofOtherTime.has(metric)) return commonUnavailability(study, place, rare, level)

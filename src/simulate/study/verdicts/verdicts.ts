@@ -11,13 +11,13 @@ import {
 } from '../../../results/index.js'
 import { type Expectation, hasUncertainFaults, missingPeriod, type Scenario } from '../../../scenario/index.js'
 import { metricNamed } from '../../../scenario/variants/index.js'
-import { gapsOf, openByGaps } from '../../../solve/model/index.js'
+import { findGaps, openByGaps } from '../../../solve/model/index.js'
 import { trialCount } from '../estimates/batch.js'
 import { exactly } from '../estimates/index.js'
 import { measured } from '../metrics/metric-values.js'
 import type { StudyTrials } from '../run/study-trials.js'
 import { withoutMaintenanceFor } from '../run/unplanned.js'
-import { evidenceAmongFailed, uncountedFailuresOf } from './among-failed.js'
+import { estimateUncountedFailures, evidenceAmongFailed } from './among-failed.js'
 import { estimateOf, evidenceOn, type RunEvidence, sideRunsFor } from './evidence.js'
 import { CERTAIN, type FormulaEvidence, formulaOn } from './exact-formula.js'
 import { decidedFromBelow } from './few-values.js'
@@ -50,7 +50,7 @@ export function verdictByFormula(
   const decision = decide({ ...target, unit }, { formula })
   const context = { unit, trials: 0, why: 'the formula is too near the threshold', moreTrials: null }
   const result = judgedTarget(target, exactly(formula.value, target.level, 'exact'), decision, context)
-  const open = decision.verdict === 'pass' ? openByGaps(scenario, target, formula, gapsOf(scenario, target)) : null
+  const open = decision.verdict === 'pass' ? openByGaps(scenario, target, formula, findGaps(scenario, target)) : null
   const withdrawal = open !== null && ({ verdict: 'unknown', withdrawn: 'pass', why: open.why } as const)
   return { ...result, formula: formula.value, ...unplannedMark(target), ...withdrawal }
 }
@@ -66,7 +66,7 @@ function judgeTarget(study: StudyTrials, target: Expectation, byFormula: Formula
   const alone = ofAnswers(target.quantile)
   // Where the answers alone are too slow, their latency says more than an endless one.
   const isTooSlow = target.op.startsWith('<') && decide(limit, alone).verdict === 'fail'
-  const failed = isTooSlow ? null : uncountedFailuresOf(study, target)
+  const failed = isTooSlow ? null : estimateUncountedFailures(study, target)
   const evidence = failed === null ? alone : evidenceAmongFailed(target, failed, ofAnswers)
   const decision = decide(limit, { ...evidence, ...byFormula })
   const isOpen = decision.verdict === 'unknown'

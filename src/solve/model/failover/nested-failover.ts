@@ -30,7 +30,7 @@
 
 import { mean } from '../../../base/distributions/index.js'
 import { exp, expm1, sum } from '../../../base/numerics/index.js'
-import { horizonOf, meanLearning, type NestedStandby } from '../../../scenario/index.js'
+import { meanLearning, type NestedStandby, silenceUntilSuspicion } from '../../../scenario/index.js'
 import { type Component, failoverFactor } from '../components/component.js'
 import { componentImportances } from '../structure/importance.js'
 import type { Delay, DelaysOf, ManualDowntime } from './delays.js'
@@ -91,7 +91,7 @@ export function nestedFailoverOf(
   const { id, of = [] } = model.scenario.services[s]
   if (mean(standby.promotion) + meanLearning(standby) === Infinity) return { why: 'its promotion has no mean' }
   const factor = failoverFactor(model.tuning, id)
-  const latest = factor * horizonOf(standby.monitor)
+  const latest = factor * silenceUntilSuspicion(standby.monitor)
   const promotion = factor * (mean(standby.promotion) + meanLearning(standby))
   const handBack = standby.failback ? promotion : 0
   const times = { earliest: latest - factor * standby.monitor.heartbeat, latest, switching: promotion + handBack }

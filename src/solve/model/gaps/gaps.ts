@@ -48,7 +48,7 @@ function gapsIn(scenario: Scenario, simulatesRequests: boolean): readonly Gap[] 
 }
 
 /** The gaps that could make a metric worse, the largest first. */
-export function gapsOf(scenario: Scenario, measure: Measure, seen?: SeenInTrials): Gap[] {
+export function findGaps(scenario: Scenario, measure: Measure, seen?: SeenInTrials): Gap[] {
   const s = serviceMeasured(scenario, measure)
   const ofScenario = [...gapsIn(scenario, seen !== undefined && scenario.workloads.length > 0), ...(seen?.gaps ?? [])]
   const ofMeasure =
@@ -75,7 +75,7 @@ function servicesBehind(scenario: Scenario, s: number, measure: Measure): Set<nu
 
 /** The bounds of a metric with all its gaps at their worst. */
 export const boundsWithGaps = (scenario: Scenario, measure: Measure, bounds: MetricBounds): MetricBounds =>
-  withGaps(scenario, measure, bounds, gapsOf(scenario, measure))
+  withGaps(scenario, measure, bounds, findGaps(scenario, measure))
 
 /** Why a target that is met does not pass. */
 export interface OpenByGaps {

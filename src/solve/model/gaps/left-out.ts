@@ -84,7 +84,7 @@ export function gapsWithoutRequests(scenario: Scenario, simulatesRequests: boole
         ? 'add a target on `request-availability`, which `nines run` checks'
         : 'give it a `workload`, and a target on `request-availability`'
     const found = [
-      ...(callers.length > 0 && isSeen ? [] : [errorsOf(service, callers), overloadOf(scenario, s, callers)]),
+      ...(callers.length > 0 && isSeen ? [] : [findErrorGap(service, callers), findOverloadGap(scenario, s, callers)]),
       ...(isAsked && isSeen ? [] : [undetectedIn(scenario, s, isAsked ? callers : [])]),
     ]
     return found.flatMap(one => (one === null ? [] : [{ service: s, families: OF_TIME, remedy, ...one }]))
@@ -95,7 +95,7 @@ export function gapsWithoutRequests(scenario: Scenario, simulatesRequests: boole
 type Found = Pick<Gap, 'id' | 'why' | 'share'> & Partial<Gap>
 
 /** Each attempt fails by itself. A budget may refuse every retry. */
-function errorsOf({ id, errors }: Service, callers: readonly Workload[]): Found | null {
+function findErrorGap({ id, errors }: Service, callers: readonly Workload[]): Found | null {
   if (errors === undefined) return null
   const ofAttempt = sum([...errors]) / errors.length
   const retries = Math.min(...callers.map(({ retries, retryBudget }) => (retryBudget === undefined ? retries : 0)))
@@ -106,7 +106,7 @@ function errorsOf({ id, errors }: Service, callers: readonly Workload[]): Found 
 }
 
 /** Caches, clients that wait, and autoscalers all change the load or the capacity. */
-function overloadOf(scenario: Scenario, s: number, callers: readonly Workload[]): Found | null {
+function findOverloadGap(scenario: Scenario, s: number, callers: readonly Workload[]): Found | null {
   const { services, workloads } = scenario
   const { id, members, concurrency, slots = [] } = services[s]
   if (callers.length === 0 || members.length === 0 || scalesWithLoad(scenario)) return null

@@ -2,7 +2,7 @@
 
 import { mean, quantile } from '../../../base/distributions/index.js'
 import { groupBy, sum } from '../../../base/numerics/index.js'
-import { horizonOf, meanLearning, type Scenario, type Service } from '../../../scenario/index.js'
+import { meanLearning, type Scenario, type Service, silenceUntilSuspicion } from '../../../scenario/index.js'
 import { AnalysisLimitError } from '../../bdd/index.js'
 import type { Component } from '../components/component.js'
 import type { ShardMeasure } from '../shards/shard-gate.js'
@@ -86,7 +86,7 @@ export function standbyKinds(
   horizon: number,
 ): OutageKind[] {
   if (standby === undefined) return []
-  const latest = horizonOf(standby.monitor)
+  const latest = silenceUntilSuspicion(standby.monitor)
   const long = longFailoverOf(standby)
   const usual = Math.min(long, mean(standby.promotion) + meanLearning(standby)) * (standby.failback ? 2 : 1)
   const found = new Map<string, OutageKind>()
@@ -131,7 +131,7 @@ export function lossesOfMembers(
 type Standby = NonNullable<Service['standby']>
 
 const longFailoverOf = ({ monitor, promotion, clientsLearn }: Standby): number =>
-  horizonOf(monitor) +
+  silenceUntilSuspicion(monitor) +
   quantile(promotion, LONG_QUANTILE) +
   (clientsLearn === undefined ? 0 : quantile(clientsLearn, LONG_QUANTILE))
 

@@ -1,6 +1,6 @@
 /** The failovers of a service and of what it needs, with the distributions of their lengths. */
 import { constant, type Distribution, mean, mixture, quantile, uniform } from '../../../base/distributions/index.js'
-import { handOverOf, horizonOf, type Scenario, type Service } from '../../../scenario/index.js'
+import { handOverOf, type Scenario, type Service, silenceUntilSuspicion } from '../../../scenario/index.js'
 import { ASSUMED_FAILOVER_ERROR, type FailoverDowntime } from '../failover/failover.js'
 import { lengthOf } from '../failover/member-failovers.js'
 import type { Model } from '../model.js'
@@ -85,7 +85,7 @@ function streamOf(
 function stepsOf({ standby, redundancy, manual }: Service, estimate: FailoverDowntime): Distribution[] | null {
   const own = standby ?? (redundancy.kind === 'standby' ? { ...redundancy.config, monitor: redundancy.monitor } : null)
   if (own === null) return null
-  const silence = horizonOf(own.monitor)
+  const silence = silenceUntilSuspicion(own.monitor)
   const steps = [uniform(Math.max(0, silence - own.monitor.heartbeat), silence), own.promotion]
   if (own.clientsLearn !== undefined) steps.push(own.clientsLearn)
   if (manual === undefined) return steps

@@ -1,6 +1,6 @@
 /** How often failovers are outages of some length. Rates are per microsecond. */
 import { exp, sum } from '../../../base/numerics/index.js'
-import { failsOver, hasLeader, horizonOf, type Scenario, type Service } from '../../../scenario/index.js'
+import { failsOver, hasLeader, type Scenario, type Service, silenceUntilSuspicion } from '../../../scenario/index.js'
 import type { Component } from '../components/component.js'
 import { ASSUMED_FAILOVER_ERROR } from '../failover/failover.js'
 import { faultsOnMembers } from '../failover/leader-faults.js'
@@ -114,7 +114,8 @@ export function ratesOfFailovers(
     const isSteady = own.every(c => components[c].unavailability < MOSTLY_UP && hasConstantRate(components[c]))
     const chance = mayReach(scenario, stream, minLength)
     // An outage of the active member may end before it is detected, and a leader may only lose its clients.
-    const hasOthers = estimate.cutOff > 0 || (standby !== undefined && minLength <= horizonOf(standby.monitor))
+    const hasOthers =
+      estimate.cutOff > 0 || (standby !== undefined && minLength <= silenceUntilSuspicion(standby.monitor))
     const withFailback = (one: number): number => (estimate.handBack > 0 ? one * (2 - one) : one)
     // The old primary may be back before a person has come.
     const stays =
