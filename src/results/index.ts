@@ -88,7 +88,6 @@ export {
   type ClassedCause,
   FALSE_SUSPICION,
   failingOverIn,
-  isProviderFault,
   kindsOf,
   singleFaultIn,
   type Trouble,
@@ -156,6 +155,7 @@ export type {
 } from './run/sampled-traffic.js'
 export { isAboutScenario, scenarioWarnings, withWarnings } from './run/scenario-warnings.js'
 export type { ServiceHoursCounted } from './run/service-hours.js'
+export type { ServiceLayout } from './run/service-layout.js'
 export type { SimulatedBy } from './run/simulated-by.js'
 export type { PeriodsBroken, SlaResult } from './run/sla.js'
 export type { TrialRow } from './run/trial-row.js'

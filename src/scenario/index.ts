@@ -81,6 +81,7 @@ export { headingOf } from './heading.js'
 export { languageSchema, scenarioJsonSchema } from './json-schema.js'
 export { helpAt, type KeyUse, keyUses, usesKey, valuesInText } from './key-help.js'
 export { wrongDefault } from './language/own-protocol.js'
+export { patroniDefaults } from './language/patroni.js'
 export { cassandraReleases, kafkaReleases, mysqlReleases } from './language/product-releases.js'
 export { type LoadedScenario, type LoadOptions, loadScenario, withVariantName } from './load.js'
 export { looksLikeScenario } from './looks-like-scenario.js'
@@ -100,6 +101,7 @@ export { type OpenSloRequest, readOpenSlo, type SloObjective } from './prometheu
 export { mostSlots } from './resolve/pods.js'
 export { asReceived } from './resolve/routing.js'
 export { longestOf, silenceUntilSuspicion } from './resolve/warmup.js'
+export { defaultPause } from './resolve/workload.js'
 export type * from './scenario.js'
 export type { ClientOperation, Schedule, ScheduleStep, StepKind } from './schedule.js'
 export { type Backup, copiesTried, meanRestoreOf } from './services/backups.js'
@@ -181,7 +183,7 @@ export {
   waitLimitsOf,
   writeRateOf,
 } from './services/replication.js'
-export { kindOf, roundOf } from './services/service-kind.js'
+export { describeService, roundOf } from './services/service-kind.js'
 export { firstQuorums, mayLead } from './services/service-quorums.js'
 export { hasPrimary, isProtocol, replicationOf, shapeOf } from './services/service-shape.js'
 export {

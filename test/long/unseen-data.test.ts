@@ -3,7 +3,7 @@ import { sum } from '../../src/base/numerics/index.js'
 import { DAY, HOUR, YEAR } from '../../src/base/units/index.js'
 import { compile } from '../../src/simulate/cluster/index.js'
 import { failingOfService } from '../../src/simulate/study/metrics/determined.js'
-import { lossesOf, outagesOf, whyNoLoss } from '../../src/simulate/study/unseen/index.js'
+import { boundUnseenLosses, boundUnseenOutages, whyNoLoss } from '../../src/simulate/study/unseen/index.js'
 import { folder } from '../support/comparing.js'
 import { scenarioOf } from '../support/nested.js'
 import { crash, replicated } from '../support/replicated.js'
@@ -35,7 +35,9 @@ describe('replicas that are late by chance', () => {
 
   it('may stall writes while much is lost, but not while little is', () => {
     const boundOf = (share: string, count = 2) =>
-      shareOf(outagesOf(planOf(replicated('acks: 2, fall-back: 10s', [lossy(share)], { ...options, count })), 0))
+      shareOf(
+        boundUnseenOutages(planOf(replicated('acks: 2, fall-back: 10s', [lossy(share)], { ...options, count })), 0),
+      )
     expect(boundOf('60%')).toBeCloseTo(1 / 3)
     expect(boundOf('1%')).toBeLessThan(1e-6)
     expect(boundOf('60%', 3)).toBe(0)
@@ -57,7 +59,7 @@ ${rest}`)
     [`${pods('anti-affinity: true')}\noperations: { o: { at: 1d, drain-nodes: { nodes: web, down: 10d } } }`, 'app'],
     [`${pods('start: 10d, max-surge: 0, max-unavailable: 1')}\noperations: { o: { at: 1d, rollout: app } }`, 'app'],
   ])('has a failure during %s', (rest, on) =>
-    expectBound(shareOf(outagesOf(shop(rest, on), 0).filter(({ exact }) => exact)), truth, 1.1),
+    expectBound(shareOf(boundUnseenOutages(shop(rest, on), 0).filter(({ exact }) => exact)), truth, 1.1),
   )
 
   it('is not replaced by an exact figure of formulas that know no stall', async () => {
@@ -70,7 +72,9 @@ expect: ['availability(db) >= 99%']`
   it('has the members that still copy at a steady start', () => {
     const options = { host: 'standby: { resync: 10h }', node: 'mtbf: 1000h, mttr: 1m', top: 'start: steady' }
     const lackingIn = (horizon: string) =>
-      shareOf(outagesOf(planOf(replicated('acks: 2', [], { ...options, horizon })), 0).filter(one => one.cutOff))
+      shareOf(
+        boundUnseenOutages(planOf(replicated('acks: 2', [], { ...options, horizon })), 0).filter(one => one.cutOff),
+      )
     expectBound(lackingIn('1h'), (2 * 9.5) / 1000, 1.1)
     expect(lackingIn('10y')).toBe(0)
   })
@@ -82,13 +86,13 @@ describe('the bound on rare losses', () => {
     const options = { host: 'standby: { resync: 3h }', node: 'mtbf: 100y, mttr: 1d', top, horizon: '30d' }
     // For 8 hours a day, a crash of the primary loses the writes of 2 hours on average.
     const truth = (8 / 24) * ((2 * HOUR) / (100 * YEAR))
-    const causes = lossesOf(planOf(replicated('acks: 2, fall-back: 1s', [], options)), 0)
+    const causes = boundUnseenLosses(planOf(replicated('acks: 2, fall-back: 1s', [], options)), 0)
     expectBound(shareOf(causes.filter(({ label }) => label.startsWith('r with'))), truth, 4)
   })
 
   it('has what a member lacked before the trial began', () => {
     const options = { node: 'mtbf: 300d, mttr: 1d', top: 'start: steady', horizon: '2d' }
-    const causes = lossesOf(planOf(replicated('', [], options)), 0).filter(({ share }) => share > 0)
+    const causes = boundUnseenLosses(planOf(replicated('', [], options)), 0).filter(({ share }) => share > 0)
     // The mean of 1 − e^−t over two days.
     const seen = 1 - (1 - Math.exp(-2)) / 2
     expect(shareOf(causes.filter(({ cutOff }) => !cutOff)) / shareOf(causes)).toBeCloseTo(seen, 2)
@@ -102,7 +106,7 @@ services:
   east: { on: db-1 }
   west: { on: db-2 }
 faults: { cut: { mtbf: 100y, for: 1d, partition: [[db-1], [db-2]] } }`)
-    expectBound(shareOf(outagesOf(plan, 0)), DAY / (100 * YEAR))
+    expectBound(shareOf(boundUnseenOutages(plan, 0)), DAY / (100 * YEAR))
     expect(failingOfService(plan, 0)).toBe('random')
   })
 

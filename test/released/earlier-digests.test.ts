@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { loadScenario } from '../../src/scenario/index.js'
 import { timeOnly } from '../../src/scenario/traffic/time-only.js'
-import { digestsOfReleases } from '../../src/scenario/variants/index.js'
+import { digestsOfReleases } from '../../src/stored/index.js'
 
 const nodes = 'nodes: { db: { count: 3 }, other: { count: 2 }, spare: { count: 3 } }'
 const fileOf = (protocol: string, rest = '') =>

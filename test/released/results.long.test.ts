@@ -2,8 +2,8 @@ import { createHash } from 'node:crypto'
 import { dirname } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { loadScenario } from '../../src/scenario/index.js'
-import { digestsOfReleases } from '../../src/scenario/variants/index.js'
 import { compile } from '../../src/simulate/cluster/index.js'
+import { digestsOfReleases } from '../../src/stored/index.js'
 import { folder } from '../support/comparing.js'
 import { filesOf, kept, linesOf } from './kept.js'
 import { fieldsMissing, later } from './support/fields.js'
@@ -19,7 +19,7 @@ describe.each(RELEASES)('version %s', release => {
     (file, digest, count, ids) => {
       const readFile = (path: string) => ({ file: path, text: kept(`${dirname(file)}/${path}`) })
       const scenario = loadScenario(kept(file), file, { readFile }).scenario!
-      expect(digestsOfReleases(scenario), 'see src/scenario/earlier-digests.ts').toContain(digest)
+      expect(digestsOfReleases(scenario), 'see src/stored/earlier-digests.ts').toContain(digest)
       const causes = compile(scenario).causes.slice(0, Number(count))
       const hash = createHash('sha256').update(causes.map(({ id }) => id).join('\n'))
       expect(hash.digest('hex').slice(0, 16), 'new causes must come last').toBe(ids)

@@ -23,6 +23,7 @@ const LAYERS = Object.entries({
   solve: ['bdd', 'markov', 'fault-tree', 'open-psa', 'calculator', 'model', 'advice', 'result'],
   simulate: ['kernel', 'tallies', 'cluster', 'study', 'compare'],
   check: ['histories', 'protocols'],
+  stored: [''],
   app: ['library', 'testing', 'cli', 'studio', 'api'],
 }).flatMap(([top, folders]) => folders.map(folder => (folder === '' ? top : `${top}/${folder}`)))
 

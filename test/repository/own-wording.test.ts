@@ -8,9 +8,10 @@ import { lineOf, type SourceFile, sourcesUnder, visit } from '../support/sources
 // The syntax does not tell whose text a value is. So any code that searches a text for words is a finding, and so is any
 // search in a value that is named like a sentence, unless its place is listed here.
 
-/** The readers of text. All but the first read what others wrote. An entry that is no longer needed fails the test. */
+/** The readers of text. All but the first two read what others wrote. An entry that is no longer needed fails the test. */
 const ALLOWED: Readonly<Record<string, string>> = {
-  'results/stored-text/': 'reads the sentences of stored results, which have no kinds',
+  'results/stored-text/': 'reads the labels of causes, and the events of traces and counterexamples',
+  'stored/': 'reads the sentences of earlier releases, which have no kinds',
   'algorithms/balancers/haproxy/config-': 'reads the files of HAProxy',
   'algorithms/balancers/nginx/': 'reads the files and variables of nginx',
   'app/library/outputs/file-kinds.ts':

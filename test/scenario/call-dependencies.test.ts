@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { callsThatTimeCannotCount, loadScenario, timeOnly } from '../../src/scenario/index.js'
-import { digestsOfReleases } from '../../src/scenario/variants/index.js'
+import { digestsOfReleases } from '../../src/stored/index.js'
 import { folder } from '../support/comparing.js'
 import { fileOf, scenarioOf } from '../support/durability.js'
 

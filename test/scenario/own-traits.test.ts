@@ -2,7 +2,7 @@ import { beforeAll, describe, expect, it } from 'vitest'
 import * as lease from '../../docs/own-protocol/majority-lease.mjs'
 import { adoptProtocol, readOwnProtocol } from '../../src/algorithms/protocols/index.js'
 import { plain } from '../../src/base/diagnostics/index.js'
-import { firstQuorums, kindOf, loadScenario, mayLead, roundOf } from '../../src/scenario/index.js'
+import { describeService, firstQuorums, loadScenario, mayLead, roundOf } from '../../src/scenario/index.js'
 
 const source = { digest: '', file: 'x.mjs', url: '' }
 const withTraits = (traits: unknown) => readOwnProtocol({ ...lease, traits }, source)
@@ -38,7 +38,7 @@ describe("the traits of a user's module", () => {
   it('are asked for quorums, leaders, names and the warm-up, as those of built-in protocols are', () => {
     const { scenario } = load('snapshot: true')
     const [service] = scenario!.services
-    expect(kindOf(service)).toBe('majority-lease of 3')
+    expect(describeService(service).kind).toBe('majority-lease of 3')
     expect(roundOf(service)).toBe('reign')
     expect(firstQuorums(service)?.commit).toEqual({ kind: 'majority', of: [0, 1] })
     expect([0, 1, 2].filter(member => mayLead(service, member))).toEqual([0, 2])

@@ -1,6 +1,6 @@
 import type { Scenario } from '../../scenario/index.js'
-import { digestsOfReleases } from '../../scenario/variants/index.js'
 import type { TrialSummary } from '../../simulate/tallies/index.js'
+import { digestsOfReleases, upgradeTrial } from '../../stored/index.js'
 
 /** The trials in parts, or in a file of `--resume`. */
 export class KnownTrials {
@@ -34,9 +34,9 @@ export class KnownTrials {
     for (const stored of this.#digests.get(digest)!) {
       const json = this.#trials.get(`${stored} ${trial}`)
       if (json === undefined) continue
-      const { simulatedBy = this.#writer, ...summary }: TrialSummary = JSON.parse(json.toString())
-      // An earlier release had no services for fallbacks, and the numbers of causes follow from those of services.
-      if (summary.services.length !== scenario.services.length) continue
+      const upgraded = upgradeTrial(JSON.parse(json.toString()), scenario)
+      if (upgraded === null) continue
+      const { simulatedBy = this.#writer, ...summary } = upgraded
       return simulatedBy === this.#reader ? summary : { ...summary, simulatedBy }
     }
     return undefined

@@ -1,6 +1,7 @@
 import type { RunResult, SolveResult } from '../../results/index.js'
 import { writeResult, writeSolveResults } from '../../results/json/index.js'
 import { renderSolutions, renderStudies } from '../../results/report/index.js'
+import { upgradeResult } from '../../stored/index.js'
 import { checkOptions, oneOf } from './check-options.js'
 
 /** Renders one or several results as one document, exactly like `nines run --format`. */
@@ -10,7 +11,9 @@ export function renderResults(
 ): string {
   checkOptions({ format }, { format: oneOf('text', 'json', 'markdown', 'junit') })
   const all = [results].flat()
-  return format === 'json' ? writeResult(all.length === 1 ? all[0] : all) : renderStudies(all, format)
+  return format === 'json'
+    ? writeResult(all.length === 1 ? all[0] : all)
+    : renderStudies(all.map(upgradeResult), format)
 }
 
 /** Renders one or several solved scenarios as one document, exactly like `nines solve --format`. */
@@ -20,5 +23,5 @@ export function renderSolved(
 ): string {
   checkOptions({ format }, { format: oneOf('text', 'json', 'markdown') })
   const all = [results].flat()
-  return format === 'json' ? writeSolveResults(all) : renderSolutions(all, format)
+  return format === 'json' ? writeSolveResults(all) : renderSolutions(all.map(upgradeResult), format)
 }

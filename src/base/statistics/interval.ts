@@ -13,6 +13,11 @@ export interface Interval {
   readonly level: number
   /** Name of the method: `jackknife on log U, 40 trials`. */
   readonly method: string
+  /**
+   * `exact`: by formula. `assumed-rate`: a count of writes at one a second, because the file has no rate.
+   * `no-upper-end`: too few values were seen, so `high` is only the horizon. Absent for an ordinary estimate.
+   */
+  readonly basis?: 'exact' | 'assumed-rate' | 'no-upper-end'
 }
 
 /** @throws RangeError unless 0 < level < 1. */

@@ -1,5 +1,6 @@
 import { z } from 'zod'
 import { scenarioSchema } from '../run/schema.js'
+import { serviceLayoutSchema } from '../run/service-layout-schema.js'
 import type { SameKeys } from '../schema-keys.js'
 import { events, type SpaceTime } from './space-time.js'
 
@@ -39,6 +40,7 @@ const spaceTime = z.strictObject({
   trial: z.int().positive(),
   service: z.string(),
   kind: z.string(),
+  layout: serviceLayoutSchema.optional(),
   round: z.string(),
   from: time,
   to: time,

@@ -1,4 +1,5 @@
 import type { ScenarioSummary } from '../run/result.js'
+import type { ServiceLayout } from '../run/service-layout.js'
 
 /**
  * What the members of a service did in an interval of one trial, as `nines trace --from --to` prints it. Times are in
@@ -17,6 +18,8 @@ export interface SpaceTime {
   readonly service: string
   /** Readable kind: `raft of 3`. */
   readonly kind: string
+  /** The same as data; absent for a service without members. */
+  readonly layout?: ServiceLayout
   /** The protocol's name for its rounds: term, ballot, epoch, view; empty without a protocol. */
   readonly round: string
   /** Beginning of the interval. */

@@ -45,6 +45,8 @@ export interface ComparedMetric {
   readonly unit: Unit
   /** Length of a month. Reports state differences of availability as downtime in a month. */
   readonly month: number
+  /** Present if it leaves maintenance out. */
+  readonly unplanned?: true
   /** Length of a year, the period of the metric `downtime`. Absent in results of earlier versions. */
   readonly year?: number
   /** Length of a trial. Reports state downtime in a trial if that is short. Absent in results of earlier versions. */
@@ -79,8 +81,8 @@ export interface CompareResult extends Compared {
   readonly level: number
   /** The smallest difference that matters; null for none. */
   readonly matters: number | null
-  /** Present if `matters` is the downtime that would pay for the smallest step in running cost. It then stops no trial. */
-  readonly mattersByPrices?: true
+  /** The difference that would pay for the smallest step in running cost. Absent without prices, and with `matters`. */
+  readonly breakEven?: number
   /** The target as it was typed; null for none. */
   readonly target: string | null
   /** That target in the unit of the metric; absent without one. */

@@ -1,5 +1,5 @@
 /** Causes by what a team can change: failovers apart from the faults that start them, and sums by kind. */
-import { failingOverIn, isProviderFault } from '../stored-text/index.js'
+import { failingOverIn } from '../stored-text/index.js'
 import type { CauseKind, KindShare } from './cause-shares.js'
 import type { CausingFault, EqualCauses } from './equal-causes.js'
 import type { CauseShare, ServiceResult } from './result.js'
@@ -11,7 +11,7 @@ export const FALSE_SUSPICION = 'false-suspicion'
 
 const OF_LINKS = ['partition', 'one-way', 'loss', 'delay']
 
-export { failingOverIn, isProviderFault }
+export { failingOverIn }
 
 /** A cause with what is known of its origin. */
 export interface ClassedCause extends Pick<CauseShare, 'id' | 'planned'>, Pick<EqualCauses, 'fault' | 'operation'> {
@@ -42,7 +42,7 @@ export function troubleOf({ id, label, planned, fault, operation }: ClassedCause
   if (operation !== undefined) return operation.kind === 'drain-nodes' ? 'drains' : 'rollouts'
   // Writes that wait for a replica have a primary all the time.
   if (fault === undefined) return failingOverIn(id, label) === null || id.includes('/stall/') ? 'other' : 'failovers'
-  if (isProviderFault(fault)) return 'providers'
+  if (fault.isProvider) return 'providers'
   if (fault.effect === 'erase') return 'restores'
   if (fault.isRelease) return 'releases'
   if (fault.strikes === 'service') return 'incidents'

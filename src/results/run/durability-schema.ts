@@ -1,6 +1,7 @@
 import { z } from 'zod'
 import { adviceSchema } from '../solve/advice-schema.js'
 import { equalCausesSchema } from './equal-causes.js'
+import { estimate } from './estimate-schema.js'
 
 const share = z.number().min(0).max(1)
 const count = z.int().nonnegative()
@@ -24,7 +25,7 @@ export const solvedDurabilitySchema = z.strictObject({
 
 export const durabilitySchema = z.strictObject({
   ...common,
-  loss: z.strictObject({ value: share, low: share, high: share, level: share, method: z.string() }).nullable(),
+  loss: estimate.extend({ value: share, low: share, high: share, level: share }).nullable(),
   years: count,
   yearsWithLoss: count,
   censored: count,

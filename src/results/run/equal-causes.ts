@@ -33,6 +33,8 @@ export interface CausingFault {
   readonly share?: number
   /** Present for `bad-release`, and for errors that are named like a release or are partial and follow the calendar by chance. */
   readonly isRelease?: true
+  /** Present for the outages of a provider. */
+  readonly isProvider?: true
   /** Present if the parts are pods, or a set of pods. */
   readonly isOfPods?: true
   /** For a shock, the number of `parts` that it strikes; null if that varies. */
@@ -67,6 +69,7 @@ export const equalCausesSchema = z.array(
         ofKind: z.int().nonnegative(),
         share: z.number().optional(),
         isRelease: z.literal(true).optional(),
+        isProvider: z.literal(true).optional(),
         isOfPods: z.literal(true).optional(),
         victims: z.int().positive().nullable().optional(),
       })

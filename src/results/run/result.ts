@@ -14,6 +14,7 @@ import type { PhaseTimes } from './phase-times.js'
 import type { RangeShare } from './range-share.js'
 import type { RecordCheck } from './record.js'
 import type { ServiceHoursCounted } from './service-hours.js'
+import type { ServiceLayout } from './service-layout.js'
 
 export type { DetectionResult, Estimate, Note, QuantileTable }
 
@@ -139,6 +140,8 @@ export interface ServiceResult {
   readonly id: string
   /** Readable kind: `5 of 6`, `raft of 3`. */
   readonly kind: string
+  /** The same as data; absent for a service without members. */
+  readonly layout?: ServiceLayout
   /** Time unavailability: the share of measured time in which the service predicate is false. */
   readonly unavailability: Estimate
   /**

@@ -5,6 +5,7 @@ import { adviceSchema, lossAdviceSchema } from '../solve/advice-schema.js'
 import { causeShareSchema, kindsSchema } from './cause-shares.js'
 import { durabilitySchema } from './durability-schema.js'
 import { equalCausesSchema, solvedCausesSchema } from './equal-causes.js'
+import { estimate } from './estimate-schema.js'
 import { failoverFields } from './failover-schema.js'
 import { headingFields } from './heading-schema.js'
 import { UNPLANNED_FIELDS } from './maintenance.js'
@@ -18,6 +19,7 @@ import { replicationSchema } from './replication-schema.js'
 import type { RunResult } from './result.js'
 import { sampledTrafficSchema } from './sampled-traffic.js'
 import { serviceHours } from './service-hours.js'
+import { serviceLayoutSchema } from './service-layout-schema.js'
 
 const number = z.number()
 const count = z.int().nonnegative()
@@ -37,8 +39,6 @@ export const scenarioSchema = z.strictObject({
   placeholders: count.optional(),
   options: z.array(z.string()),
 })
-
-const estimate = z.strictObject({ value: number, low: number, high: number, level: number, method: z.string() })
 
 const quantiles = z.strictObject({
   count,
@@ -134,6 +134,7 @@ const forcing = z.strictObject({
 const wholeService = z.strictObject({
   id: z.string(),
   kind: z.string(),
+  layout: serviceLayoutSchema.optional(),
   unavailability: estimate,
   weakBound: z.literal(true).optional(),
   formula: number.optional(),

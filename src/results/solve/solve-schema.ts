@@ -7,6 +7,7 @@ import { instantSteps } from '../run/instant-step-schema.js'
 import { rangeShareSchema } from '../run/ranges-schema.js'
 import { asWrittenSchema } from '../run/schema.js'
 import { serviceHours } from '../run/service-hours.js'
+import { serviceLayoutSchema } from '../run/service-layout-schema.js'
 import type { SameKeys } from '../schema-keys.js'
 import { adviceSchema, lossAdviceSchema } from './advice-schema.js'
 import { cutSetsListed } from './fault-tree-schema.js'
@@ -70,6 +71,7 @@ const change = z.strictObject({
 const wholeService = z.strictObject({
   id: z.string(),
   kind: z.string(),
+  layout: serviceLayoutSchema.optional(),
   dependsOn: z.array(z.string()).optional(),
   readsOf: z.string().optional(),
   withoutRepair: z.literal(true).optional(),

@@ -4,6 +4,7 @@ import type { SolvedCause } from '../run/equal-causes.js'
 import type { InstantStep } from '../run/instant-step.js'
 import type { ExpectationResult, Note, ScenarioSummary, Verdict } from '../run/result.js'
 import type { ServiceHoursCounted } from '../run/service-hours.js'
+import type { ServiceLayout } from '../run/service-layout.js'
 import type { Tolerance } from '../tolerance.js'
 import type { Advice, LossAdvice } from './advice.js'
 import type { SolvedCutSets } from './fault-tree.js'
@@ -90,6 +91,8 @@ export interface SolvedService {
   readonly id: string
   /** Readable kind: `5 of 6`, `raft of 3`. */
   readonly kind: string
+  /** The same as data; absent for a service without members. */
+  readonly layout?: ServiceLayout
   /** Ids of the services that it consists of or depends on. Absent in results of earlier versions. */
   readonly dependsOn?: readonly string[]
   /** Present if it stands for the reads of a replicated service: the id of that service. Its own is `reads of db`. */
@@ -273,7 +276,7 @@ export interface GroupImportance extends Omit<Importance, 'criticality'> {
 export interface Change {
   /** Readable description. */
   readonly what: string
-  /** The same in the imperative: `Add a seventh web node`. Absent in results of earlier versions. */
+  /** The same in the imperative: `Add a seventh web node`. Results of earlier versions get it when they are upgraded. */
   readonly instruction?: string
   /** The words of the instruction that are names from the file. */
   readonly names?: readonly string[]

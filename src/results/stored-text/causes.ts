@@ -28,11 +28,3 @@ export function readMechanism(
 
 /** The id of a failure, also for the slow boots that follow it. A failure mode may itself be named `boot-2`. */
 export const withoutBootStage = (id: string): string => id.replace(/(?<=\/.+)\/boot-\d+$/, '')
-
-export const isProviderFault = ({
-  name,
-  parts,
-}: {
-  readonly name: string
-  readonly parts: readonly string[]
-}): boolean => name === `provider ${parts[0]}`

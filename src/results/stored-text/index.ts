@@ -1,10 +1,9 @@
 /**
- * The only readers of our own wording. Stored results have these texts and no kinds beside them, and reports must still
- * draw them. So their wording is part of the formats, and each reader turns one into a kind or into fields.
+ * The only readers of our own wording: the ids and labels of causes, and the events of counterexamples and traces. Those
+ * have no kinds beside them, so their wording is part of the formats. Each reader turns one into a kind or into fields.
  */
 export {
   failingOverIn,
-  isProviderFault,
   readLabel,
   readMechanism,
   serviceOfFailovers,
@@ -25,14 +24,6 @@ export {
   withoutTimeOfSending,
   withSavesJoined,
 } from './counterexamples.js'
-export {
-  assumesRateOfWrites,
-  hasNoUpperEnd,
-  isExactEstimate,
-  isOfUnplannedTime,
-  readServiceKind,
-  remedyForUnsolved,
-} from './figures.js'
 export {
   changeInLine,
   gistOfMessage,

@@ -6,7 +6,6 @@
  * group follow. `loadScenario` applies `--variant`, so results, parts and pages store the variant as a file of its own,
  * and its name beside it.
  */
-export { digestsOfReleases } from '../earlier-digests.js'
 export type { Original } from '../load.js'
 export { readAmount, readThreshold } from '../resolve/expectations.js'
 export { MEAN_LATENCY, metricNamed } from '../targets/metrics.js'

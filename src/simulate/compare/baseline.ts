@@ -2,7 +2,7 @@ import { type Baseline, countsFailed, version } from '../../results/index.js'
 import type { Measure } from '../../scenario/index.js'
 import { Evidence } from './evidence.js'
 import { LatencyEvidence } from './failed-requests.js'
-import { hasFailed, isPageDelay, withFailed } from './latencies.js'
+import { isPageDelay } from './latencies.js'
 import { failuresOf, textOf } from './measures.js'
 import { estimatorOf } from './observing.js'
 import { CannotCompare } from './request.js'
@@ -87,14 +87,12 @@ type Stored = Baseline['variants'][number]['metrics'][number]
 const filled = <E extends Evidence>(evidence: E, { error, kinds, observations, forced }: Stored): E =>
   Object.assign(evidence, { error, kinds, observations, forced: (evidence.exact === null && forced) || null })
 
-/** Earlier versions stored only the answers. The failed requests come from their own metric, if that was stored too. */
+/** Without the metric of the failed requests, the evidence is not complete. */
 function latencyOf(measure: Measure, stored: Stored, failed: Stored | undefined): LatencyEvidence {
   const failures = new Evidence(estimatorOf(failuresOf(measure.subject)), null, stored.digest)
-  const observations = stored.observations.map((trial, t) =>
-    hasFailed(trial) ? trial : [...withFailed(trial, failed?.observations[t]?.[0] ?? 0)],
-  )
+  const { observations } = stored
   filled(failures, failed ?? { ...stored, error: 0, kinds: [], observations: observations.map(() => [0, 1]) })
   const evidence = new LatencyEvidence(estimatorOf(measure), stored.digest, measure.quantile, failures)
   evidence.complete = failed !== undefined
-  return filled(evidence, { ...stored, observations })
+  return filled(evidence, stored)
 }

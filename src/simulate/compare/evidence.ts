@@ -281,7 +281,7 @@ export function largestUnseen(all: readonly Evidence[]): DoubtEffect | null {
  */
 export function intervalOf(difference: PairedDifference, level: number): Estimate {
   const { value, trials } = difference
-  if (trials === 0) return { value, low: value, high: value, level, method: 'exact' }
+  if (trials === 0) return { value, low: value, high: value, level, method: 'exact', basis: 'exact' }
   const half = halfWidth(difference, level)
   const z = normalQuantile((1 + level) / 2)
   const [reachDown, reachUp] = [-difference.skew, difference.skew].map(skew => {

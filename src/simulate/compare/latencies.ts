@@ -21,7 +21,6 @@ export const withFailed = (answered: TrialObservation, failed: number): TrialObs
   failed,
 ]
 
-/** Baselines before version 0.8.0 have only the answers. */
 export const hasFailed = (trial: TrialObservation): boolean => trial.at(-2) === INFINITE_LATENCY
 
 type Estimator = (trials: readonly TrialObservation[]) => Linearised | null

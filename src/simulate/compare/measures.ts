@@ -67,7 +67,14 @@ export function described(measure: Measure, scenario: Scenario): ComparedMetric 
   const { unit } = metricNamed(metric)
   const s = serviceWithHours(scenario, measure)
   const periods = { month: countedMonth(scenario, s), year: countedYear(scenario, s), horizon: scenario.horizon }
-  return { text: textOf(measure), metric, unit, ...periods, ...hoursField(scenario, s) }
+  return {
+    text: textOf(measure),
+    metric,
+    unit,
+    ...(measure.unplanned && { unplanned: true }),
+    ...periods,
+    ...hoursField(scenario, s),
+  }
 }
 
 export function requireMeasure(name: string, scenario: Scenario, measure: Measure): void {

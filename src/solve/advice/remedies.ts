@@ -2,7 +2,7 @@
 
 import { mean } from '../../base/distributions/index.js'
 import { groupBy, sum } from '../../base/numerics/index.js'
-import { type EqualCauses, FALSE_SUSPICION, failingOverIn, isProviderFault, LARGE_CAUSE } from '../../results/index.js'
+import { type EqualCauses, FALSE_SUSPICION, failingOverIn, LARGE_CAUSE } from '../../results/index.js'
 import { readMechanism } from '../../results/stored-text/index.js'
 import { calledBy, type ReadDraft, type RepairNeeds, type Service, writtenIndex } from '../../scenario/index.js'
 import { layoutOf, type Model } from '../model/index.js'
@@ -135,7 +135,7 @@ function moreCapacity({ draft, scenario, model, s }: Design, causes: readonly Bl
 function ofAllProviders({ scenario, s, allowed }: Design, causes: readonly Blame[]): Aimed[] {
   const region = secondRegion(scenario, s, allowed)
   if (region === null) return []
-  const copied = causes.filter(({ fault }) => fault && isProviderFault(fault) && region.names.includes(fault.parts[0]))
+  const copied = causes.filter(({ fault }) => fault?.isProvider && region.names.includes(fault.parts[0]))
   return [{ setting: { ...region, names: namedAmong(region.names) }, keys: [region.what], causes: copied }]
 }
 
@@ -166,7 +166,7 @@ function settingsFor(
     if (!id.startsWith('hand-over/') && !id.startsWith('drain/')) return []
     return [...services.values()].flatMap(other => warningSettings(scenario, scenario.services[other]))
   }
-  if (isProviderFault(fault)) {
+  if (fault.isProvider) {
     const p = services.get(fault.parts[0])
     return p === undefined
       ? []

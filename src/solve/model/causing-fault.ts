@@ -1,6 +1,14 @@
 import { groupBy } from '../../base/numerics/index.js'
 import type { CausingFault } from '../../results/index.js'
-import { domainStruck, type Fault, leaderStruck, nodesStruck, type Scenario, shareHit } from '../../scenario/index.js'
+import {
+  domainStruck,
+  type Fault,
+  leaderStruck,
+  nodesStruck,
+  providerFaultId,
+  type Scenario,
+  shareHit,
+} from '../../scenario/index.js'
 import type { Layout } from './structure/layout.js'
 
 /** What a fault of the file strikes. */
@@ -19,6 +27,7 @@ export function namedFault(
       ofKind: 0,
       share: effect.share,
       ...(isRelease(scenario, id) && { isRelease: true }),
+      ...(id === providerFaultId(scenario.services[effect.service].id) && { isProvider: true }),
     }
   }
   if (effect.kind === 'bad-release') {

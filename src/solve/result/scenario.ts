@@ -16,10 +16,10 @@ import {
 import { breaches } from '../../scenario/assumptions/index.js'
 import {
   type Draft,
+  describeService,
   hasUnrepairedParts,
   headingOf,
   hoursField,
-  kindOf,
   moduleOptions,
   notesOnProtocols,
   plannedCauses,
@@ -192,7 +192,7 @@ function solvedService(model: Model, effort: Effort, { cutSets, draft, details }
   if (!details && (advice !== undefined || !isAsked)) search.abandon()
   return {
     id: scenario.services[s].id,
-    kind: kindOf(scenario.services[s]),
+    ...describeService(scenario.services[s]),
     dependsOn: servicesUsed(scenario.services[s]).map(used => scenario.services[used].id),
     ...(readsOf !== undefined && { readsOf: scenario.services[readsOf].id }),
     ...(hasUnrepairedParts(scenario, s) && { withoutRepair: true }),

@@ -10,7 +10,15 @@ const ofNode = (effect, node, downtime, more = {}) => ({
 const provider = (name, downtime) => ({
   id: `provider ${name}`,
   downtime,
-  fault: { effect: 'errors', name: `provider ${name}`, strikes: 'service', parts: [name], kind: '', ofKind: 0 },
+  fault: {
+    effect: 'errors',
+    name: `provider ${name}`,
+    strikes: 'service',
+    isProvider: true,
+    parts: [name],
+    kind: '',
+    ofKind: 0,
+  },
 })
 const rollout = (of, downtime) => ({ id: `operations/up-${of}`, downtime, operation: { kind: 'rollout', of } })
 const each = (names, make) => [...names].map(make)

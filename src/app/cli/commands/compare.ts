@@ -21,6 +21,7 @@ import {
   whatMatters,
 } from '../../../simulate/compare/index.js'
 import { type TrialStore, VersionCount } from '../../../simulate/study/index.js'
+import { upgradeBaseline } from '../../../stored/index.js'
 import type { Environment } from '../environment.js'
 import { execute, workersOf } from '../executing.js'
 import { usageError } from '../failure.js'
@@ -64,7 +65,9 @@ export async function compareLoaded(
     if (options.whatMatters) return await influence(input, options, environment)
     const file = options.baseline
     const against =
-      file === undefined ? undefined : { file, baseline: await readStored(environment, file, 'nines.baseline/1') }
+      file === undefined
+        ? undefined
+        : { file, baseline: upgradeBaseline(await readStored(environment, file, 'nines.baseline/1')) }
     const design = designOf(input, { against, save: options.saveBaseline, rows: options.format === 'csv' })
     show()
     if (options.strict && shown > 0) return EXIT.usage

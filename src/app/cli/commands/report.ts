@@ -4,6 +4,7 @@ import { articleOf, type PageResult } from '../../../results/report/html/index.j
 import { loadScenario, type Scenario, scenarioDigest, withVariantName } from '../../../scenario/index.js'
 import type { ComparedFile } from '../../../simulate/compare/index.js'
 import { variationIn, vary } from '../../../simulate/study/index.js'
+import { upgradeResult } from '../../../stored/index.js'
 import { systemOf, variantSystemsOf } from '../../library/system/index.js'
 import type { Environment } from '../environment.js'
 import { usageError } from '../failure.js'
@@ -91,9 +92,10 @@ async function resultsIn(file: string, environment: Environment): Promise<PageRe
     if (typeof format !== 'string' || !DRAWABLE.test(format))
       throw refuse(typeof format === 'string' ? `its format is ${format}` : 'it has no format')
     try {
-      results.push(await inOrder(document))
+      const result = upgradeResult(await inOrder(document))
+      results.push(result)
       // Only some formats have a schema. Drawing finds the fields that the others lack.
-      articleOf({ result: document })
+      articleOf({ result })
     } catch (error) {
       const path = (error as { issues?: { path: unknown[] }[] }).issues?.[0].path.join('.')
       throw refuse(`${path === undefined ? 'a field' : `the field ${path}`} of this ${format} is missing or wrong`)

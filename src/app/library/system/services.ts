@@ -5,9 +5,9 @@ import { promisesAvailability, type SystemLink, type SystemService } from '../..
 import { kindText } from '../../../results/report/index.js'
 import {
   alertNamesOf,
+  describeService,
   handOverOf,
   isProtocol,
-  kindOf,
   leaderAnswersAlone,
   type Pager,
   partialDependencies,
@@ -30,7 +30,7 @@ export function serviceOf(scenario: Scenario, s: number): SystemService {
   const targets = scenario.expectations.filter(target => target.subject === id && promisesAvailability(target))
   return {
     id,
-    rule: kindText(kindOf(service), pods === undefined ? 'node' : 'pod'),
+    rule: kindText(describeService(service), pods === undefined ? 'node' : 'pod'),
     details: [
       ...new Set(sets.flatMap(set => podDetailsOf(scenario, set))),
       service.provider && `SLA ${printAvailability(service.provider.unavailability)}`,

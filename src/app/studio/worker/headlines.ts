@@ -52,7 +52,9 @@ export function headlinesOf(stored: RunResult | SolveResult): Headline[] {
     const { metric, subject, verdict, observed: value } = one
     if (value === null || verdict === 'not-solved') return []
     const isExact = typeof value === 'number'
-    const estimate: Estimate = isExact ? { low: value, value, high: value, level: 1, method: 'exact' } : value
+    const estimate: Estimate = isExact
+      ? { low: value, value, high: value, level: 1, method: 'exact', basis: 'exact' }
+      : value
     const asides = { yearWithoutOutage: undefined, withoutFailovers: undefined }
     const figure: ExpectationResult = { ...one, ...asides, verdict, observed: estimate, moreTrials: null }
     const label = `${metric}(${subject})`

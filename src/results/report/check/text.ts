@@ -76,7 +76,7 @@ export function renderCheckText(result: CheckResult, options: TextOptions = {}):
   addHeadline(page, { verdict: result.verdict, name: result.name, how, lines })
   page.addTitle(
     result.service,
-    `${kindText(`${result.protocol} of ${result.members}`)}${mutant === null ? '' : ` · mutant ${mutant}`}`,
+    `${kindText({ layout: { protocol: result.protocol, count: result.members } })}${mutant === null ? '' : ` · mutant ${mutant}`}`,
   )
   addProperties(page, { ...result, counterexample })
   if (counterexample !== null) {

@@ -3,7 +3,6 @@
 import { displayWidth } from '../../../base/diagnostics/index.js'
 import { sum } from '../../../base/numerics/index.js'
 import { type ComparedVariant, type CompareResult, type Estimate, isAbout } from '../../index.js'
-import { isOfUnplannedTime } from '../../stored-text/index.js'
 import type { Fact, Table } from '../document/blocks.js'
 import { COLUMNS, LABEL } from '../document/page.js'
 import { amountText } from '../format/data-loss.js'
@@ -25,7 +24,7 @@ export interface ShownCause {
 export const areCausesOfMetric = ({ by }: CompareResult): boolean =>
   isAbout(by.metric, 'uptime', 'requests', 'lost-data', 'durability', 'cost')
 
-export const isUnplanned = ({ by }: CompareResult): boolean => isOfUnplannedTime(by)
+export const isUnplanned = ({ by }: CompareResult): boolean => by.unplanned === true
 
 /** The figure of a variant that its causes divide. */
 export function totalOf(result: CompareResult, variant: ComparedVariant): Estimate | null {

@@ -37,8 +37,7 @@ function whySmall(result: CompareResult, variant: ComparedVariant): string | nul
   const { low, value, high } = difference.estimate
   const most = Math.max(-low, high)
   // What the user states takes the place of a rule of thumb.
-  if (matters !== null && !result.mattersByPrices)
-    return most < matters ? 'less than the smallest difference that matters' : null
+  if (matters !== null) return most < matters ? 'less than the smallest difference that matters' : null
   const share = (whole: number, name: string): string | null =>
     most <= NEGLIGIBLE_SHARE * whole ? `${percentWithDigits(Math.abs(value) / whole, 1)} of ${name}` : null
   const isBudgeted = by.unit === 'unavailability' || (isAbout(by.metric, 'uptime') && by.unit === 'duration')

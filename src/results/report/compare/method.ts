@@ -14,7 +14,8 @@ export function briefMethod({ variants }: CompareResult): string {
 
 /** How the answer was obtained. */
 export function methodFacts(result: CompareResult): Fact[] {
-  const { variants, by, matters, question } = result
+  const { variants, by, breakEven, question } = result
+  const matters = result.matters ?? breakEven ?? null
   const simulated = variants.filter(({ trials }) => trials > 0)
   const exact = variants.filter(one => one.exact).length
   const sideRuns = variants.flatMap(one => one.sideRuns ?? [])
@@ -35,7 +36,7 @@ export function methodFacts(result: CompareResult): Fact[] {
       question === 'ranking' &&
       exact < variants.length &&
       matters !== null &&
-      `a difference of ${amountText(matters, shownMetric(result))} or more${result.mattersByPrices ? ' pays for the smallest step in cost' : ''}`,
+      `a difference of ${amountText(matters, shownMetric(result))} or more${breakEven !== undefined ? ' pays for the smallest step in cost' : ''}`,
     pairing:
       factors.length > 0 &&
       `all variants meet the same failures${pairing === '1' ? '' : `, so each trial is worth ${pairing} independent ones`}`,

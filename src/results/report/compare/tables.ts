@@ -7,7 +7,6 @@ import {
   isAboutData,
   isShownAsDowntime,
 } from '../../index.js'
-import { isExactEstimate } from '../../stored-text/index.js'
 import type { Table } from '../document/blocks.js'
 import { money } from '../format/money.js'
 import { grouped } from '../format/numbers.js'
@@ -107,7 +106,7 @@ function findingColumn(result: CompareResult): Column {
   const reference = result.variants.find(({ difference }) => difference !== null)?.difference?.to
   const chosen = bestMissesTarget(result) ? result.variants.find(one => standingOf(result, one) === 'pass') : undefined
   const isEqual = ({ difference }: ComparedVariant): boolean =>
-    difference !== null && isExactEstimate(difference.estimate)
+    difference !== null && difference.estimate.basis === 'exact'
   const tied = result.variants.filter(({ name }) => result.tied.includes(name))
   const ofFirst = tied.length === 0 ? 'best' : tied.every(isEqual) ? 'equal' : 'tied'
   const cell = (variant: ComparedVariant): string => {
@@ -283,7 +282,7 @@ export function boundsOf(result: CompareResult): string[] {
   const { variants, question } = result
   if (question === 'curve' || question === 'target') return []
   return variants.flatMap(({ name, difference }) => {
-    if (difference?.finding !== 'none' || isExactEstimate(difference.estimate)) return []
+    if (difference?.finding !== 'none' || difference.estimate.basis === 'exact') return []
     const most = Math.max(-difference.estimate.low, difference.estimate.high)
     const size = amountText(most, shownMetric(result))
     return [

@@ -3,7 +3,14 @@ import type { Estimate } from '../../index.js'
 import { availabilityInterval } from './numbers.js'
 
 /** An exact figure as an estimate with an interval of zero width. */
-export const exactly = (value: number): Estimate => ({ value, low: value, high: value, level: 1, method: 'exact' })
+export const exactly = (value: number): Estimate => ({
+  value,
+  low: value,
+  high: value,
+  level: 1,
+  method: 'exact',
+  basis: 'exact',
+})
 
 /** The availability after a change, with two digits of its unavailability, or as many as tell it from the target. */
 export const availabilityAfter = (unavailability: number, target?: number): string =>

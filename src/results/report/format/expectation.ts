@@ -8,7 +8,6 @@ import {
   traitsOf,
   type Verdict,
 } from '../../index.js'
-import { assumesRateOfWrites } from '../../stored-text/index.js'
 import { A_YEAR, countIn } from './data-loss.js'
 import { durabilityInterval } from './durability.js'
 import { exactly } from './exact.js'
@@ -53,7 +52,7 @@ export function inUnit(value: Estimate, e: Pick<ExpectationResult, 'unit' | 'met
   if (e.metric === 'reliability') return reliabilityInterval(value)
   if (e.metric === 'durability') return durabilityInterval(value, e.threshold)
   if (countsWrites(e.metric))
-    return countIn(value, A_YEAR) + (assumesRateOfWrites(value) ? ', at one write a second' : '')
+    return countIn(value, A_YEAR) + (value.basis === 'assumed-rate' ? ', at one write a second' : '')
   const period = traitsOf(e.metric).per === 'year' ? 'a year' : ''
   switch (e.unit) {
     case 'unavailability':

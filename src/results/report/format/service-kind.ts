@@ -1,4 +1,4 @@
-import { readServiceKind } from '../../stored-text/index.js'
+import type { ServiceLayout } from '../../index.js'
 import { counted } from './numbers.js'
 
 const NAMES: ReadonlyMap<string, string> = new Map([
@@ -9,21 +9,15 @@ const NAMES: ReadonlyMap<string, string> = new Map([
   ['zab', 'ZAB'],
 ])
 
-/** The `kind` of a result in words: `5 of 6` is `needs 5 of 6 nodes`, and `raft of 3` is `Raft, 3 members`. */
-export function kindText(kind: string, node = 'node'): string {
-  const found = readServiceKind(kind)
-  if (found === null) return kind
-  const { count } = found
-  switch (found.shape) {
-    case 'nodes':
-      return count === 1 ? `1 ${node}` : `needs ${kind} ${node}s`
-    case 'services':
-      return `needs ${kind}`
-    case 'shards':
-      return `${counted(found.shards, 'shard')}, needs ${found.needs} of ${count} replicas`
-    case 'members':
-      return `${NAMES.get(found.rule) ?? found.rule}, ${counted(count, 'member')}`
-    case 'member-services':
-      return `${found.rule}, ${counted(count, 'service')}`
-  }
+/** `needs 5 of 6 nodes`, or `Raft, 3 members`. */
+export function kindText(
+  { kind = '', layout }: { readonly kind?: string; readonly layout?: ServiceLayout },
+  node = 'node',
+): string {
+  if (layout === undefined) return kind
+  const { needs, protocol, count, ofServices, shards } = layout
+  const members = counted(count, ofServices ? 'service' : protocol === undefined ? node : 'member')
+  if (protocol !== undefined) return `${NAMES.get(protocol) ?? protocol}, ${members}`
+  if (shards !== undefined) return `${counted(shards, 'shard')}, needs ${needs} of ${count} replicas`
+  return count === 1 && !ofServices ? members : `needs ${needs} of ${members}`
 }

@@ -17,7 +17,7 @@ const OUTCOMES = { holds: 'pass', broken: 'fail', skipped: 'skipped' } as const
 
 export function checkSections(result: CheckResult): Content {
   const { counterexample, protocol, members, mutant, strategy, cost } = result
-  const about = `${kindText(`${protocol} of ${members}`)}${mutant === null ? '' : `, with the mutant ${mutant}`}`
+  const about = `${kindText({ layout: { protocol, count: members } })}${mutant === null ? '' : `, with the mutant ${mutant}`}`
   // A run that breaks a property ends there, so progress was not judged.
   const judged = result.properties.filter(
     ({ name, outcome, applies }) =>

@@ -1,5 +1,4 @@
 import { type ComparedVariant, type CompareResult, type Estimate, isAbout, isShownAsDowntime } from '../../index.js'
-import { isExactEstimate } from '../../stored-text/index.js'
 import { rangeOf } from '../compare/answer.js'
 import { drawnLimit, placesOf } from '../compare/curve-text.js'
 import { cheapestOf } from '../compare/findings.js'
@@ -60,7 +59,7 @@ export function differenceChart(result: CompareResult): Content {
   const { variants, question } = result
   const by = shownMetric(result)
   const all = variants.flatMap(({ name, difference }) => (difference === null ? [] : [{ name, ...difference }]))
-  if (question === 'target' || all.every(({ estimate }) => isExactEstimate(estimate))) return null
+  if (question === 'target' || all.every(({ estimate }) => estimate.basis === 'exact')) return null
   if (all.some(({ estimate }) => !isBounded(estimate.low) || !isBounded(estimate.high))) return null
   // As in the table, a difference of availability is downtime, and that of other unavailabilities changes its sign.
   const factor = isShownAsDowntime(by) ? by.length : by.unit === 'unavailability' ? -100 : by.unit === 'share' ? 100 : 1

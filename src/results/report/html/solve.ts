@@ -16,7 +16,7 @@ import { riskTableOf } from '../run/risks.js'
 import { figureRow, mainServices, periodOf, targetsOf } from '../solve/answer.js'
 import { asCausesOfRun } from '../solve/causes.js'
 import { distinctChanges } from '../solve/changes.js'
-import { instructionOf, solvedText } from '../solve/facts.js'
+import { solvedText } from '../solve/facts.js'
 import { faultTreeReports } from '../solve/fault-tree.js'
 import { lossFacts } from '../solve/losses.js'
 import { withLeadingSolutions } from '../solve/maintenance.js'
@@ -146,8 +146,8 @@ function singleChanges(service: SolvedService, most = MOST_CHANGES): Content {
     .slice(0, most)
     .map(({ cost, ...change }) => ({
       ...change,
-      instruction: instructionOf(change),
-      text: instructionOf(change),
+      instruction: change.instruction!,
+      text: change.instruction!,
       meets: false,
       price: cost && `${money(cost.amount, cost.currency)} a month`,
     }))

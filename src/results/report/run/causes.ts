@@ -4,7 +4,6 @@ import {
   type CausingFault,
   type ClassedCause,
   type EqualCauses,
-  isProviderFault,
   type OutageDetail,
   type ServiceResult,
   singleFaultIn,
@@ -149,7 +148,7 @@ const MOST_LISTED = 4
 
 function faultWords(fault: CausingFault): Word[] {
   const { effect, name, strikes, parts } = fault
-  if (isProviderFault(fault)) return ['provider ', { name: parts[0] }, ' is down']
+  if (fault.isProvider) return ['provider ', { name: parts[0] }, ' is down']
   if (fault.share !== undefined && effect !== 'erase')
     return [{ name }, ...inBrackets([[`${inPercent(fault.share)}% errors in `, { name: parts[0] }]])]
   // A failure mode without a name of its own has that of its effect.

@@ -1,5 +1,5 @@
 /** An SLA covers all that can go wrong at a provider, and a file only what its author has thought of. So rented parts look worse. */
-import { isProviderFault, kindsOf, type ServiceResult } from '../../index.js'
+import { kindsOf, type ServiceResult } from '../../index.js'
 import type { Ranking } from '../document/blocks.js'
 
 export type ServiceCauses = Pick<ServiceResult, 'id' | 'causes' | 'equalCauses'>
@@ -12,7 +12,7 @@ export const WHOLE_SLA = 'providers are charged their whole SLA, but your own pa
 /** One remark if providers cause much of the downtime, unless the service is such a provider itself. */
 export function providerRemarks(service: ServiceCauses): string[] {
   const { id, equalCauses = [] } = service
-  if (equalCauses.some(({ fault }) => fault !== undefined && isProviderFault(fault) && fault.parts[0] === id)) return []
+  if (equalCauses.some(({ fault }) => fault?.isProvider && fault.parts[0] === id)) return []
   return kindsOf(service).some(({ kind, share }) => kind === 'providers' && share >= MUCH_OF_PROVIDERS)
     ? [WHOLE_SLA]
     : []

@@ -131,7 +131,7 @@ function serviceSection(service: ServiceResult, result: RunResult, format: Repor
   const isText = format === 'text'
   return {
     name: service.id,
-    aside: kindText(service.kind),
+    aside: kindText(service),
     blocks: [
       factsBlock(availabilityFacts(service, result)),
       { kind: 'ranking', ...causeRanking(service, MOST_CAUSES[format]) },

@@ -1,15 +1,12 @@
-import type { ServiceResult, SolvedCause, SolvedService } from '../../index.js'
+import type { ServiceResult, SolvedService } from '../../index.js'
 import { type Block, factsBlock } from '../document/blocks.js'
 import { causeRanking } from '../run/cause-rankings.js'
 import { withProviderRemark } from '../run/provider-remark.js'
-import { groupName } from './facts.js'
 
 /** The causes of a solved service in the form of a run's, so that they get the same words. Their downtime sums to 1. */
 export function asCausesOfRun({
-  causes,
-  families = [],
-}: Partial<Pick<SolvedService, 'causes' | 'families'>>): Pick<ServiceResult, 'causes' | 'equalCauses'> {
-  const all = causes ?? fromFamilies(families)
+  causes: all = [],
+}: Pick<SolvedService, 'causes'>): Pick<ServiceResult, 'causes' | 'equalCauses'> {
   return {
     causes: all.map(({ ids, label, share, outagesPerYear, planned }) => ({
       ...(planned && { planned }),
@@ -20,20 +17,6 @@ export function asCausesOfRun({
     })),
     equalCauses: all,
   }
-}
-
-/** For results of earlier versions. */
-function fromFamilies(families: SolvedService['families']): SolvedCause[] {
-  const whole = families.reduce((sum, { fussellVesely }) => sum + fussellVesely, 0)
-  return families
-    .filter(({ fussellVesely }) => fussellVesely > 0)
-    .map(family => ({
-      ids: [family.id],
-      singlePoint: false,
-      label: groupName(family),
-      share: family.fussellVesely / whole,
-      outagesPerYear: family.outagesPerYear,
-    }))
 }
 
 const NOT_LISTED = 'not listed, because the system has too many services'

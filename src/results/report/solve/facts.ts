@@ -2,7 +2,6 @@ import { pow } from '../../../base/numerics/index.js'
 import { formatAvailability, formatNines, nines } from '../../../base/units/index.js'
 import {
   areWide,
-  type Change,
   countsWrites,
   type GroupImportance,
   isAbout,
@@ -11,7 +10,6 @@ import {
   type SolvedExpectation,
   type SolvedService,
 } from '../../index.js'
-import { remedyForUnsolved } from '../../stored-text/index.js'
 import type { Fact } from '../document/blocks.js'
 import { amountText } from '../format/data-loss.js'
 import { solvedDurabilityText } from '../format/durability.js'
@@ -261,12 +259,9 @@ export function solvedShortfall(target: SolvedExpectation): string {
   if (verdict === 'not-solved' && observed !== null)
     return `${chanceText({ value: observed, low: low!, high }, true)}; use \`nines run\``
   if (verdict === 'pass' || (verdict === 'fail' && low === high)) return ''
-  if (verdict === 'not-solved') return remedyForUnsolved(why)
+  if (verdict === 'not-solved') return why
   return `${verdict === 'fail' ? 'missed' : 'inconclusive:'} ${why}`
 }
-
-/** Results of earlier versions have no instruction. */
-export const instructionOf = ({ instruction, what }: Change): string => instruction ?? what
 
 /** The next nine, and the changes that reach it. */
 export function nextNineFacts({ nextNine, total, leftOut, wideBounds }: SolvedService): Fact[] {
@@ -281,7 +276,7 @@ export function nextNineFacts({ nextNine, total, leftOut, wideBounds }: SolvedSe
     },
     ...steps.map((step, i) => ({
       label: '',
-      value: `${i + 1}. ${instructionOf(step)}: ${availabilityAfter(step.unavailability, target)}`,
+      value: `${i + 1}. ${step.instruction}: ${availabilityAfter(step.unavailability, target)}`,
     })),
   ]
 }

@@ -23,7 +23,7 @@ import { scopeOfSolution, shortLines, whyWithdrawn } from '../run/verdict-scope.
 import { answerOf, figureRow, mainServices, periodOf, targetsOf } from './answer.js'
 import { asCausesOfRun, causesBlock } from './causes.js'
 import { distinctChanges } from './changes.js'
-import { groupName, instructionOf, nextNineFacts, type Period, serviceFacts, solvedText, worth } from './facts.js'
+import { groupName, nextNineFacts, type Period, serviceFacts, solvedText, worth } from './facts.js'
 import { solvedMaintenanceFacts, withLeadingSolutions } from './maintenance.js'
 import { cutSetBlocks, IMPORTANCE_KEY } from './rankings.js'
 
@@ -153,10 +153,10 @@ function uncheckedText({ expectations: all }: SolveResult): string {
 function serviceSection(service: SolvedService, period: Period, format: ReportFormat): Section {
   const { families, domains } = service
   if (service.withoutRepair)
-    return { name: service.id, aside: kindText(service.kind), blocks: [factsBlock(serviceFacts(service, period))] }
+    return { name: service.id, aside: kindText(service), blocks: [factsBlock(serviceFacts(service, period))] }
   return {
     name: service.id,
-    aside: kindText(service.kind),
+    aside: kindText(service),
     blocks: [
       factsBlock([...serviceFacts(service, period), ...solvedMaintenanceFacts(service, period)]),
       causesBlock(service, MOST_CAUSES[format]),
@@ -172,7 +172,7 @@ function serviceSection(service: SolvedService, period: Period, format: ReportFo
 
 const shortSection = (service: SolvedService, period: Period): Section => ({
   name: service.id,
-  aside: kindText(service.kind),
+  aside: kindText(service),
   blocks: [
     factsBlock([...serviceFacts(service, period), ...solvedMaintenanceFacts(service, period)]),
     causesBlock(service, FEW_CAUSES),
@@ -229,7 +229,7 @@ function changeRanking(service: SolvedService, period: Period, format: ReportFor
       const { unavailability, wideBounds } = change
       const downtime = { before: '', figure: (u: number) => duration(u * period.length), after: '', isDowntime: true }
       const figures = [undefined, downtime].map(words => outcomeText({ unavailability, wideBounds }, undefined, words))
-      return [instructionOf(change), ...figures, effectOfRow(change, total)]
+      return [change.instruction!, ...figures, effectOfRow(change, total)]
     }),
     asides: shown.map(({ cost, unavailability }) =>
       cost === undefined ? '' : priceOfChange(cost, total - unavailability, period),

@@ -24,7 +24,7 @@ const LONG_CLOCK = 10_000 * SECOND
 export function renderSpaceTime(spaceTime: SpaceTime, options: TextOptions = {}): string {
   const page = new Page(options)
   page.addTitle(
-    `${spaceTime.service}: ${kindText(spaceTime.kind)}`,
+    `${spaceTime.service}: ${kindText(spaceTime)}`,
     `trial ${spaceTime.trial} · seed ${spaceTime.scenario.seed}`,
   )
   page.addGap()

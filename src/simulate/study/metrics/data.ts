@@ -212,7 +212,9 @@ export function lostWrites(study: StudyTrials, s: number, level: number): Estima
   }
   const total = totalOf(study, s, counts, level)
   const found = divided({ ...total, high: total.high + lostToLongerLags(study, s) }, yearsOf(study))
-  return hasRate || found.high === 0 ? found : { ...found, method: `${found.method}; at one write a second` }
+  return hasRate || found.high === 0
+    ? found
+    : { ...found, method: `${found.method}; at one write a second`, basis: 'assumed-rate' }
 }
 
 /** Keys in conflict in a year. */
@@ -278,7 +280,7 @@ export function dataLoss(study: StudyTrials, s: number, p: number, level: number
           level,
           method: `${numberOf(losses)} failovers of the script`,
         }
-      : { value, low, high: Math.max(most, plan.scenario.horizon), level, method }
+      : { value, low, high: Math.max(most, plan.scenario.horizon), level, method, basis: 'no-upper-end' }
   }
   if (p < 1) return found
   if (isScript || study.seenOnly === true) return { ...found, high: Math.max(found.high, highest) }
@@ -309,4 +311,4 @@ function lowerEnd(trials: readonly Durations[], p: number, level: number): numbe
   return quantileOf(trials, Math.min(p, 0.5), level)?.low ?? 0
 }
 
-export { hasNoUpperEnd } from '../../../results/stored-text/index.js'
+export const hasNoUpperEnd = (estimate: Estimate | null): boolean => estimate?.basis === 'no-upper-end'

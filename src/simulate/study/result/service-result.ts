@@ -12,7 +12,7 @@ import {
   type UnplannedResult,
   withMetric,
 } from '../../../results/index.js'
-import { countedMonth, hasUnrepairedParts, hoursField, kindOf, realTimeAt } from '../../../scenario/index.js'
+import { countedMonth, describeService, hasUnrepairedParts, hoursField, realTimeAt } from '../../../scenario/index.js'
 import { instantStepFields, toleranceFields } from '../../../solve/model/index.js'
 import type { OutageRecord } from '../../tallies/index.js'
 import type { ServiceOrBatch } from '../estimates/batch.js'
@@ -58,7 +58,7 @@ export function serviceResult(study: StudyTrials, s: number, level: number): Ser
   const monthlyDowntime = monthlyDowntimeOf(study.plan, s, summaries, objective)
   return {
     id: scenario.services[s].id,
-    kind: kindOf(scenario.services[s]),
+    ...describeService(scenario.services[s]),
     ...(of !== undefined && { of: of.map(member => scenario.services[member].id) }),
     ...(readsOf !== undefined && { readsOf: scenario.services[readsOf].id }),
     ...(dependsOn.length > 0 && { dependsOn: dependsOn.map(({ service }) => scenario.services[service].id) }),

@@ -1,6 +1,6 @@
 import { printDuration } from '../../../base/units/index.js'
 import { type Lane, operand, type SpaceTime, shellCommand, version } from '../../../results/index.js'
-import { kindOf, roundOf, type Scenario } from '../../../scenario/index.js'
+import { describeService, roundOf, type Scenario } from '../../../scenario/index.js'
 import {
   compileWithMessages,
   hasFault,
@@ -60,7 +60,7 @@ export function traceWindow(written: Scenario, options: WindowOptions): SpaceTim
     scenario: summaryOf(scenario, { seed, file: options.file, options: words }),
     trial: options.trial,
     service: services[s].id,
-    kind: kindOf(services[s]),
+    ...describeService(services[s]),
     round: roundOf(services[s]),
     from: options.from,
     to: options.to,

@@ -1,12 +1,17 @@
 import { type ConsulConfig, failsAfter } from '../algorithms/protocols/index.js'
 import { constant, type Distribution, mean } from '../base/distributions/index.js'
 import { SECOND } from '../base/units/index.js'
-import { scenarioDigest } from './digest.js'
-import { patroniDefaults } from './language/patroni.js'
-import { defaultPause } from './resolve/workload.js'
-import type { Arrivals, Scenario, Service, Workload } from './scenario.js'
-import type { PodSet } from './services/kubernetes.js'
-import { readIdOf } from './services/reads.js'
+import {
+  type Arrivals,
+  defaultPause,
+  type PodSet,
+  patroniDefaults,
+  readIdOf,
+  type Scenario,
+  type Service,
+  scenarioDigest,
+  type Workload,
+} from '../scenario/index.js'
 
 /**
  * Parts and files of `--resume` name a scenario by its digest, and the latter do not contain it. So a release that
