@@ -66,6 +66,7 @@ export function fake(options: FakeOptions = {}): Fake {
       trial,
       service: 'shop',
       kind: '4 of 6',
+      layout: { needs: 4, count: 6 },
       round: '',
       from,
       to,

@@ -80,6 +80,7 @@ const orders: ServiceResult = {
   ...shop,
   id: 'orders',
   kind: 'raft of 3',
+  layout: { protocol: 'raft', count: 3 },
   unavailability: { value: 0, low: 0, high: 1.5e-6, level: 0.95, method: 'no outage in 200 trials: exact bound' },
   degraded: null,
   outages: {

@@ -5,6 +5,7 @@ import { renderSolveText, renderSolveVerdict } from '../../../src/results/report
 import { adviceBlock, effectText } from '../../../src/results/report/run/advice.js'
 import { loadScenario } from '../../../src/scenario/index.js'
 import { solveScenario } from '../../../src/solve/result/index.js'
+import { upgradeResult } from '../../../src/stored/index.js'
 import { CHECKOUT } from '../../support/checkout.js'
 
 function solved(text) {
@@ -59,7 +60,7 @@ describe('the short text of solve', () => {
       ...service,
       changes: changes.map(({ what, unavailability }) => ({ what, unavailability })),
     }))
-    const text = renderSolveText({ ...checkout, services })
+    const text = renderSolveText(upgradeResult({ ...checkout, services, version: '0.1.0' }))
     expect(text).toMatch(/caused by +cache: crash +63%/)
     expect(text).toContain('sessions: one more, 1 of 2: 99.977%')
   })
