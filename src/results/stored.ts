@@ -42,6 +42,7 @@ const baseline = z.object({
       }),
     )
     .min(1),
+  tables: z.array(z.tuple([z.string(), z.string()])).optional(),
 })
 
 /** Only options that define the study. A part must not name an output file or a module to load. */

@@ -2,45 +2,44 @@
  * Runs a comparison: a fixed number of trials, or batches of trials with a look after each, until the question is
  * settled. `ranking.ts` has the rules of selection.
  *
- * If all trials of a variant use the same sample of requests, the spread between trials lacks the error of that sample.
- * `samplingError` gives it as a half-width, which is added to the interval of each difference.
+ * Sampled traffic begins with a fixed number of trials. `sampled-looks.ts` says what follows while a difference is open.
  */
-import { sum } from '../../base/numerics/index.js'
+
+import { groupBy, sum } from '../../base/numerics/index.js'
 import { nextLook } from '../../base/statistics/decisions/index.js'
 import {
   type CompareResult,
-  countsFailed,
-  type Estimate,
   type ExpectationResult,
   isAbout,
   needsRequests,
   type TrialRow,
 } from '../../results/index.js'
-import type { Measure } from '../../scenario/index.js'
 import {
   BatchRunner,
-  halfWidthOfSample,
-  measured,
   mustDrop,
+  narrowSample,
   needsSecondPass,
   rowsOf,
   type Stop,
+  type StudyTrials,
+  workOfEvent,
 } from '../study/index.js'
 import type { TrialSummary } from '../tallies/index.js'
 import type { ComparisonDesign } from './design.js'
 import { roughnessOf } from './failed-requests.js'
 import { noteHiddenDifferences } from './hidden-differences.js'
-import { failuresOf, latencyOf } from './measures.js'
-import { LEVEL, levelOfOne } from './ranking.js'
 import { affordableTrials, isBeyondReach, MOST_TRIALS } from './reach.js'
 import type { Execution } from './request.js'
 import { measureImbalance } from './request-figures.js'
 import { type ComparisonEnd, resultOf } from './result.js'
+import { SampledMetric } from './sample-errors.js'
+import { growthOfTrials, isWorthWork, narrowingsFor, type UndecidedDifference } from './sampled-looks.js'
 import { restsOnSideRuns, selectionStateOf, withDecidingMetric } from './selection-state.js'
 import { SideRuns } from './side-runs.js'
 import { Tally } from './tally.js'
 import { Targets } from './targets.js'
 import { withUnmeasuredTargets } from './unmeasured-targets.js'
+import { isRun, type VariantRun } from './variant-run.js'
 
 export interface CompareExecution extends Execution {
   /** Whether the time is over. With this function there is no other default limit. */
@@ -94,35 +93,6 @@ export async function compare(design: ComparisonDesign, execution: CompareExecut
   }
 }
 
-/**
- * The interval of a quantile of all requests, from intervals of the answered ones. If a share f of the requests fails,
- * the quantile p of all is the quantile p / (1 - f) of the answers. For example, with 0.5% failed, p99 is about p99.5
- * of the answers. The ends of the interval use the ends of the interval of f.
- */
-function amongAll(latency: Measure, seen: (measure: Measure) => Estimate | null): Estimate | null {
-  const failed = seen(failuresOf(latency.subject))
-  if (failed === null) return null
-  const [low, value, high] = [failed.low, failed.value, failed.high].map(share => {
-    const quantile = latency.quantile / (1 - share)
-    return quantile < 1 || latency.quantile === 1 ? seen({ ...latency, quantile: Math.min(1, quantile) }) : null
-  })
-  // Where the quantile reaches the failed requests, the interval has no upper end anyway.
-  return value === null ? low : { ...value, low: (low ?? value).low, high: (high ?? value).high }
-}
-
-/** A mean is the integral of the quantile function. The midpoint rule approximates it by these 20 quantiles. */
-const QUANTILES = Array.from({ length: 20 }, (_, i) => (i + 0.5) / 20)
-
-const halfWidthOf = (found: Estimate | null): number =>
-  found === null ? 0 : Math.max(found.high - found.value, found.value - found.low)
-
-/** The half-width that sampling adds to a measure. For the mean latency it is the mean half-width of its quantiles. */
-function samplingError(measure: Measure, seen: (measure: Measure) => Estimate | null): number {
-  if (countsFailed(measure.metric)) return halfWidthOf(amongAll(measure, seen))
-  if (!isAbout(measure.metric, 'latency')) return halfWidthOf(seen(measure))
-  return sum(QUANTILES.map(quantile => halfWidthOf(seen(latencyOf(measure.subject, quantile))))) / QUANTILES.length
-}
-
 /** Whether the figure of a variant is rough, and `most` trials would change that. */
 function needsPrecision({ runs, by }: ComparisonDesign, v: number, most: number): boolean {
   const evidence = runs[v].evidence(by)
@@ -136,6 +106,11 @@ export class NoTrialsError extends Error {
   override readonly name = 'NoTrialsError'
 }
 
+/** While a difference of sampled requests is open, the trials of all variants may take this many events, or about five seconds. */
+const WORK_OF_FURTHER_TRIALS = 4_000_000
+/** Each trial of a sample stays in memory. */
+const MOST_SAMPLED_TRIALS = 2000
+
 class ComparisonRunner {
   readonly batches: BatchRunner
   readonly sideRuns: SideRuns
@@ -144,6 +119,9 @@ class ComparisonRunner {
   readonly #design: ComparisonDesign
   readonly #execution: CompareExecution
   readonly #stop: Stop
+  /** The variants, and then the baselines that are run again. */
+  readonly #sides: readonly VariantRun[]
+  readonly #talliesOfBaselines = new Map<number, Tally>()
   /** Trials that wait for the second pass of sampled traffic. */
   readonly #unweighted: TrialSummary[][] = []
 
@@ -151,7 +129,8 @@ class ComparisonRunner {
     this.#design = design
     this.#execution = execution
     this.#stop = execution.stop ?? { requested: false }
-    const scenarios = design.runs.map(({ simulated }) => simulated)
+    this.#sides = [...design.runs, ...(design.earlier ?? []).filter(isRun)]
+    const scenarios = this.#sides.map(({ simulated }) => simulated)
     const needsEveryRequest = isAbout(design.by.metric, 'balance')
     this.batches = new BatchRunner(scenarios, { ...execution, seed: design.seed, needsEveryRequest })
     this.sideRuns = new SideRuns(design, this.batches, this.tallies, this.#stop, name =>
@@ -161,16 +140,71 @@ class ComparisonRunner {
   }
 
   async fixed(asked: number): Promise<ComparisonEnd> {
-    const variants = unsolved(this.#design)
-    if (variants.length === 0) return { stopped: 'decided', cutAt: null }
+    const { runs } = this.#design
+    const own = unsolved(this.#design)
+    if (own.length === 0) return { stopped: 'decided', cutAt: null }
+    const variants = [...own, ...[...this.#sides.keys()].slice(runs.length)]
     const trials = await this.#extend(variants, asked)
     if (trials < 2 && this.#stop.requested) throw new NoTrialsError()
-    for (const v of variants) {
-      if (this.#unweighted[v] !== undefined) await this.#addRequests(v)
+    await this.#addRequests(variants)
+    const whole = variants.every(v => this.#tallyOf(v)?.trials === asked)
+    if (whole) await this.#decideDifferences(variants, asked)
+    for (const v of own) {
+      for (const trial of this.tallies.get(v)?.weighted?.trials ?? []) this.#reportRows(v, trial as TrialSummary)
       await this.#addImbalance(v)
     }
-    const whole = variants.every(v => this.tallies.get(v)?.trials === asked)
-    return { stopped: !whole && this.#stop.requested ? 'interrupted' : 'count', cutAt: trials < asked ? trials : null }
+    const isInterrupted = this.#stop.requested && (!whole || this.#design.rules.looks > 1)
+    return { stopped: isInterrupted ? 'interrupted' : 'count', cutAt: trials < asked ? trials : null }
+  }
+
+  /** Takes the further looks of sampled traffic. */
+  async #decideDifferences(variants: readonly number[], asked: number): Promise<void> {
+    const findOpen = (): UndecidedDifference[] =>
+      selectionStateOf(withDecidingMetric(this.#design)).undecided.filter(isWorthWork)
+    const most = this.#mostTrials(variants, asked)
+    let trials = asked
+    for (let look = 1; look < this.#design.rules.looks && !this.#isStopped(); look++) {
+      let open = findOpen()
+      const wanted = Math.min(most, trials * Math.max(1, ...open.map(growthOfTrials)))
+      if (wanted >= 2 * trials) {
+        trials = await this.#extend(variants, wanted)
+        await this.#addRequests(variants)
+        if (trials < wanted) return
+        open = findOpen()
+      }
+      if (open.length === 0) break
+      await this.#narrow(open, look)
+    }
+  }
+
+  /** Trials that are asked for by number stay as many, and so do those that are paired with stored ones. */
+  #mostTrials(variants: readonly number[], asked: number): number {
+    const { input, earlier } = this.#design
+    if (input.request.trials !== undefined || earlier?.every(isRun) === false) return asked
+    const work = sum(variants.map(v => this.#tallyOf(v)!.events * workOfEvent(this.#sides[v].simulated))) / asked
+    return Math.min(input.request.maxTrials ?? Infinity, MOST_SAMPLED_TRIALS, Math.floor(WORK_OF_FURTHER_TRIALS / work))
+  }
+
+  async #narrow(open: readonly UndecidedDifference[], look: number): Promise<void> {
+    const aims = open.flatMap(one =>
+      narrowingsFor(one).flatMap((all, i) => all.map(aim => ({ side: one.sides[i], aim }))),
+    )
+    const bySide = groupBy(aims, ({ side }) => side)
+    for (const [side, own] of bySide) {
+      const v = this.#sides.indexOf(side as VariantRun)
+      const before = this.#tallyOf(v)!.weighted!
+      this.#execution.onProgress?.(() => `sampling more requests of ${side.name}`)
+      // A pair gets a sample's size more at each look than at the one before, and more variants share that.
+      const events = (2 * look * before.sample!.strata.size) / Math.max(2, bySide.size)
+      const study = await narrowSample(
+        this.#design.seed,
+        before,
+        own.map(({ aim }) => aim),
+        events,
+      )
+      if (study === null) return
+      this.#useSample(v, study)
+    }
   }
 
   async untilSettled(): Promise<ComparisonEnd> {
@@ -230,8 +264,8 @@ class ComparisonRunner {
 
   #extend(variants: readonly number[], until: number): Promise<number> {
     const { runs, rules } = this.#design
-    const have = new Map(variants.map(v => [v, this.tallies.get(v)?.trials ?? 0]))
-    const names = variants.map(v => runs[v].name).join(', ')
+    const have = new Map(variants.map(v => [v, this.#tallyOf(v)?.trials ?? 0]))
+    const names = variants.map(v => this.#sides[v].name).join(', ')
     const open = rules.sequential
       ? `${variants.length} of ${runs.length} open: ${names}`
       : `${variants.length} variants`
@@ -243,33 +277,49 @@ class ComparisonRunner {
     return this.batches.extend(have, until, sink, this.#isStopped)
   }
 
-  #count(v: number, trials: readonly TrialSummary[]): void {
-    const { runs, stored } = this.#design
-    const { plan } = this.batches.plans.of(v)
-    // A baseline has single trials.
-    const adds = stored.save === undefined && stored.against === undefined
-    const tally = this.tallies.get(v) ?? new Tally(runs[v], plan, runs.length, adds)
-    this.tallies.set(v, tally)
-    for (const trial of trials) tally.add(trial, next => this.#execution.onRows?.(v, rowsOf(runs[v].name, plan, next)))
+  #talliesFor(v: number): Map<number, Tally> {
+    return v < this.#design.runs.length ? this.tallies : this.#talliesOfBaselines
   }
 
-  /** The trials of two variants are paired, but their samples are not. So the error of each adds to that of the difference. */
-  async #addRequests(v: number): Promise<void> {
-    const { runs, rules } = this.#design
-    this.#execution.onProgress?.(() => `sampling the requests of ${runs[v].name}`)
-    const study = await this.batches.withRequests(v, this.#unweighted[v], this.#stop)
-    if (study === null) return
-    this.#count(v, study.trials)
-    this.tallies.get(v)!.weighted = study
-    const level = levelOfOne(LEVEL, runs.length, study.trials.length, rules)
-    const seen = (measure: Measure): Estimate | null => measured({ ...study, seenOnly: true }, { ...measure, level })
-    for (const measure of runs[v].measures.filter(needsRequests)) {
-      const w = study.plan.scenario.workloads.findIndex(({ id }) => id === measure.subject)
-      runs[v].evidence(measure).error =
-        measure.metric === 'request-availability'
-          ? halfWidthOfSample(study.sample!, w, level)
-          : samplingError(measure, seen)
+  #tallyOf(v: number): Tally | undefined {
+    return this.#talliesFor(v).get(v)
+  }
+
+  #startTally(v: number): Tally {
+    const { runs, stored } = this.#design
+    // A baseline has single trials.
+    const adds = stored.save === undefined && stored.against === undefined
+    const tally = new Tally(this.#sides[v], this.batches.plans.of(v).plan, runs.length, adds)
+    this.#talliesFor(v).set(v, tally)
+    return tally
+  }
+
+  #count(v: number, trials: readonly TrialSummary[]): void {
+    const tally = this.#tallyOf(v) ?? this.#startTally(v)
+    for (const trial of trials) tally.add(trial, next => this.#reportRows(v, next))
+  }
+
+  #reportRows(v: number, trial: TrialSummary): void {
+    const run = this.#design.runs[v]
+    if (run !== undefined) this.#execution.onRows?.(v, rowsOf(run.name, this.batches.plans.of(v).plan, trial))
+  }
+
+  async #addRequests(variants: readonly number[]): Promise<void> {
+    for (const v of variants.filter(one => this.#unweighted[one] !== undefined)) {
+      this.#execution.onProgress?.(() => `sampling the requests of ${this.#sides[v].name}`)
+      const study = await this.batches.withRequests(v, this.#unweighted[v], this.#stop)
+      if (study !== null) this.#useSample(v, study)
     }
+  }
+
+  /** A sample changes the requests of every trial, so all are counted anew. */
+  #useSample(v: number, study: StudyTrials): void {
+    const tally = this.#startTally(v)
+    for (const trial of study.trials) tally.add(trial as TrialSummary, () => {})
+    tally.weighted = study
+    const { measures, evidence } = this.#sides[v]
+    for (const measure of measures.filter(one => needsRequests(one) && !isAbout(one.metric, 'balance')))
+      evidence(measure).sample = new SampledMetric(study, measure)
   }
 
   async #addImbalance(v: number): Promise<void> {

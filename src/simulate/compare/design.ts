@@ -9,6 +9,7 @@
  * - `negligible` takes its place in a sequential comparison without that option. It is `NEGLIGIBLE_SHARE` of the
  *   smallest error budget. For example, a target of 99.9% allows an unavailability of 0.001, and 1% of that is 0.00001.
  */
+
 import { FIRST_LOOK } from '../../base/statistics/decisions/index.js'
 import { type Parsed, parseDuration } from '../../base/units/index.js'
 import {
@@ -56,7 +57,8 @@ import {
 import type { Rules } from './ranking.js'
 import { CannotCompare, type CompareRequest, type ComparisonInput } from './request.js'
 import { type RequestMeasures, requestMeasuresOf } from './request-figures.js'
-import { type ComparedSide, type VariantRun, variantRunOf } from './variant-run.js'
+import { LOOKS } from './sampled-looks.js'
+import { type ComparedSide, isSampled, type VariantRun, variantRunOf } from './variant-run.js'
 import { type Variant, variantNamed, variantsOf } from './variants.js'
 
 /** A comparison that has been checked and is ready to run. What formulas can answer is answered. */
@@ -158,12 +160,15 @@ function designWith(
   const measures = [...askedMeasures, ...extraMeasures.filter(isInAllVariants)]
   const requests = question === 'curve' ? null : requestMeasuresOf(scenarios, by, request.service)
   const blamed = question === 'curve' ? null : blamedMeasure(by, availability, firstScenario)
-  const runs = variants.map(variant => {
+  const runOf = (variant: Variant): VariantRun => {
     // Unlike the other measures, lost writes are observed in each variant that has them, even if others do not.
     const ownMeasures = lostWrites !== null && whyUnmeasured(variant.scenario, lostWrites) === null ? [lostWrites] : []
     const sampled = noteOnSampling === null ? variant : withSampling(variant)
     return variantRunOf(sampled, [...measures, ...ownMeasures], Object.values(requests ?? {}), blamed, request)
-  })
+  }
+  const runs = variants.map(runOf)
+  const runAgain = (variant: Variant): VariantRun =>
+    runOf({ ...variant, scenario: withReads(variant.scenario, subjects) })
   const baseline = stored.against?.baseline
   const trials = request.trials ?? fixedTrials(question, runs, stored, request)
   // Trials are paired with those of a baseline only if they have its seed.
@@ -173,6 +178,7 @@ function designWith(
     matters: request.matters === undefined ? null : readMatters(request.matters, by, firstScenario),
     negligible: request.matters === undefined && trials === null ? NEGLIGIBLE_SHARE * errorBudgetOf(by, scenarios) : 0,
     sequential: trials === null,
+    looks: runs.some(isSampled) && (question === 'ranking' || checks.length > 0) ? LOOKS : 1,
     enough: firstScenario.trials,
   }
   return {
@@ -197,7 +203,7 @@ function designWith(
       request.target === undefined
         ? null
         : accepted('--target', by, readThreshold(metricNamed(by.metric), request.target)),
-    earlier: stored.against === undefined ? null : earlierVariants(stored.against, runs, askedMeasures, seed),
+    earlier: stored.against === undefined ? null : earlierVariants(stored.against, runs, askedMeasures, seed, runAgain),
     notes: [
       ...choice.notes,
       ...notes,
@@ -289,7 +295,7 @@ function fixedTrials(
   { maxTrials = Infinity }: CompareRequest,
 ): number | null {
   // The second pass of sampled traffic needs all trials.
-  const sampled = runs.some(({ simulated }) => simulated.traffic !== undefined)
+  const sampled = runs.some(isSampled)
   if (question !== 'curve' && (against ?? save) === undefined && !sampled) return null
   return Math.min(maxTrials, against?.baseline.trials ?? Math.max(FIRST_LOOK, runs[0].scenario.trials))
 }

@@ -9,7 +9,9 @@
  *
  * The grain is what one more event, such as an outage, would add to a value. The interval is Student's. `intervalOf`
  * widens it for skewness, for the resolution (the error that further trials do not reduce) and for rare outages.
+ * `sample-errors.ts` has what sampled traffic adds.
  */
+
 import { normalQuantile, sum } from '../../base/numerics/index.js'
 import {
   FIRST_LOOK,
@@ -22,6 +24,7 @@ import { type Spread, spreadOf } from '../../base/statistics/index.js'
 import { type Estimate, INFINITE_LATENCY } from '../../results/index.js'
 import { areApart, type DoubtAmounts, type DoubtEffect, enoughOutages, type ForcedValue } from '../study/index.js'
 import type { Estimator } from './observing.js'
+import { joinReaches, type Reaches, reachesOfDifference, type SampledMetric, type SamplePair } from './sample-errors.js'
 
 /** A metric by importance sampling, with the faults that it lacks. */
 export interface ForcedEvidence extends ForcedValue {
@@ -60,7 +63,9 @@ export class Evidence {
   findDoubts: () => DoubtAmounts | null = () => NO_DOUBTS
   /** The interval of `run`; null for a metric that a comparison defines otherwise. */
   interval: ((level: number) => Estimate | null) | null = null
-  /** Half-width for the error of sampled traffic, which all trials share. */
+  /** Its sample of requests, which all trials share. */
+  sample: SampledMetric | null = null
+  /** A baseline that is not run again has only this half-width for the error of its sample. */
   error = 0
   /** The estimate by importance sampling (side runs); null unless the trials have too few events. */
   forced: ForcedEvidence | null = null
@@ -78,6 +83,14 @@ export class Evidence {
 
   get trials(): number {
     return this.#ends.at(-1) ?? this.observations.length
+  }
+
+  /** Forgets the trials, because another sample has given them other requests. */
+  clear(): void {
+    this.observations = []
+    this.#known.clear()
+    this.#ends.length = 0
+    this.#doubts = null
   }
 
   /** Adds the next trial. With `adds` it may join the latest observation, so that memory hardly grows. */
@@ -145,6 +158,8 @@ export interface PairedDifference extends Spread {
   readonly kinds: readonly DoubtEffect[]
   /** The variance without pairing, divided by that with it; null if unpaired, or if pairing leaves no variance. */
   readonly pairing: number | null
+  /** Present if a side has sampled requests. */
+  readonly samples?: SamplePair
 }
 
 /**
@@ -203,8 +218,12 @@ export function differenceAfter(a: Evidence, b: Evidence, trials: number, paired
   const sideRunVariance = paired
     ? 0
     : sum([a, b].map(({ forced }) => (forced ? forced.standardError * forced.standardError : 0)))
+  const unshared = a.sample && b.sample && [a.sample.beside(b.sample), b.sample.beside(a.sample)]
+  const cancels = unshared?.[0] != null
+  const value = cancels ? unshared[0]!.value - unshared[1]!.value : x.value - y.value
   return {
-    value: x.value - y.value,
+    value,
+    ...((a.sample ?? b.sample) && { samples: cancels ? [unshared[0], unshared[1]] : [a.sample, b.sample] }),
     size: Math.max(x.value, y.value),
     variance: variance + grain * grain + sideRunVariance,
     dof: variance === 0 && sideRunVariance > 0 ? FORCED_DOF : dof,
@@ -268,7 +287,7 @@ export function largestUnseen(all: readonly Evidence[]): DoubtEffect | null {
 }
 
 /**
- * The confidence interval of a difference.
+ * How far the trials let the true difference lie from its estimate.
  *
  * Trials with too little downtime also show too little variance. So, as in a score interval, the end on the skewed side
  * uses the variance that would hold if that end were the truth. At a distance r from the estimate, the variance is
@@ -276,29 +295,39 @@ export function largestUnseen(all: readonly Evidence[]): DoubtEffect | null {
  *
  *   r² = h² + z² · skew · r,  so  r = shift + √(h² + shift²),  where shift = z² · skew / 2.
  *
- * The other end stays at h. Both ends then move out by the resolution. Last, each kind of outage that is too rare for
- * the trials moves one end by its effect: the lower end if that is negative, and otherwise the upper end.
+ * The other end stays at h. Each kind of outage that is too rare for the trials moves one end
+ * by its effect: the lower end if that is negative, and otherwise the upper end.
  */
-export function intervalOf(difference: PairedDifference, level: number): Estimate {
-  const { value, trials } = difference
-  if (trials === 0) return { value, low: value, high: value, level, method: 'exact', basis: 'exact' }
+export function reachesOfTrials(difference: PairedDifference, level: number): Reaches {
   const half = halfWidth(difference, level)
   const z = normalQuantile((1 + level) / 2)
-  const [reachDown, reachUp] = [-difference.skew, difference.skew].map(skew => {
-    const shift = (z * z * Math.max(0, skew)) / 2
-    return shift + Math.sqrt(half * half + shift * shift) + difference.resolution
+  const rare = difference.kinds.filter(kind => trialsToSee(kind) > difference.trials)
+  const [below, above] = [-1, 1].map(sign => {
+    const shift = (z * z * Math.max(0, sign * difference.skew)) / 2
+    const missed = sum(rare.map(({ effect }) => Math.max(0, sign * effect)))
+    return { chance: shift + Math.sqrt(half * half + shift * shift), missed }
   })
-  const rareEffects = difference.kinds.filter(kind => trialsToSee(kind) > trials).map(({ effect }) => effect)
-  const rareBelow = sum(rareEffects.filter(effect => effect < 0))
-  const rareAbove = sum(rareEffects.filter(effect => effect > 0))
+  return { below, above }
+}
+
+/** The confidence interval of a difference, with the errors of its trials and samples, and its resolution. */
+export function intervalOf(difference: PairedDifference, level: number): Estimate {
+  const { value, trials, samples, resolution } = difference
+  if (trials === 0) return { value, low: value, high: value, level, method: 'exact', basis: 'exact' }
+  const ofTrials = reachesOfTrials(difference, level)
+  const ofSamples = samples && reachesOfDifference(samples, level)
+  const reachTo = (end: keyof Reaches): number => {
+    const { chance, missed } = ofSamples ? joinReaches(ofTrials[end], ofSamples[end]) : ofTrials[end]
+    return chance + resolution + missed
+  }
   const method = difference.forced
     ? 'importance sampling'
     : `${difference.paired ? 'paired ' : ''}jackknife, ${trials} trials`
   const bounded = (end: number): number => Math.max(-INFINITE_LATENCY, Math.min(INFINITE_LATENCY, end))
   return {
     value,
-    low: bounded(value - reachDown + rareBelow),
-    high: bounded(value + reachUp + rareAbove),
+    low: bounded(value - reachTo('below')),
+    high: bounded(value + reachTo('above')),
     level,
     method,
   }

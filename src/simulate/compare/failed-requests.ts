@@ -8,6 +8,7 @@
  *
  *   [Q(p + low - s), Q(p + high - s)]
  */
+
 import { sum } from '../../base/numerics/index.js'
 import { pooledRatio } from '../../base/statistics/decisions/index.js'
 import { relativeHalfWidth } from '../../base/statistics/index.js'
@@ -16,6 +17,7 @@ import type { DoubtEffect } from '../study/index.js'
 import { differenceBetween, Evidence, estimateOf, trialsToSee } from './evidence.js'
 import { HALF_BUCKET, pooled, quantileOf } from './latencies.js'
 import type { Estimator } from './observing.js'
+import { NO_REACHES } from './sample-errors.js'
 
 /** What is known about a latency of one variant. */
 export class LatencyEvidence extends Evidence {
@@ -32,6 +34,11 @@ export class LatencyEvidence extends Evidence {
     this.#quantile = quantile
   }
 
+  override clear(): void {
+    super.clear()
+    this.#beyond = null
+  }
+
   /**
    * An interval that may end among the failed requests; null if too little was seen. It takes the interval of the share
    * of requests beyond the quantile, and reads the latencies at its ends (Woodruff's method).
@@ -45,8 +52,11 @@ export class LatencyEvidence extends Evidence {
     const { share, sorted } = this.#shareBeyond(value)
     const beyond = estimateOf(share, level)!
     const [low, high] = [beyond.low, beyond.high].map(end => quantileOf(sorted, this.#quantile + end - beyond.value))
-    const widened = (end: number, by: number): number =>
-      end === INFINITE_LATENCY ? end : Math.max(0, end + by * (end * HALF_BUCKET + this.error))
+    const { below, above } = this.sample?.reachesAt(level) ?? NO_REACHES
+    const widened = (end: number, by: number): number => {
+      const { chance, missed } = by < 0 ? below : above
+      return end === INFINITE_LATENCY ? end : Math.max(0, end + by * (end * HALF_BUCKET + this.error + chance + missed))
+    }
     const unbounded = this.rareRise === INFINITE_LATENCY
     return { value, low: widened(low, -1), high: unbounded ? INFINITE_LATENCY : widened(high, 1), level, method }
   }
@@ -81,8 +91,8 @@ export class LatencyEvidence extends Evidence {
         sum(trial.filter((_, i) => i % 2 === 1 && which(trial[i - 1])))
       return [counts(isBeyond), counts(() => true)]
     })
-    const { kinds, error } = this.failures
-    const share = Object.assign(new Evidence(pooledRatio, null, ''), { observations, kinds, error })
+    const { kinds, error, sample } = this.failures
+    const share = Object.assign(new Evidence(pooledRatio, null, ''), { observations, kinds, error, sample })
     this.#beyond = { share, sorted: pooled(this.observations) }
     return this.#beyond
   }

@@ -17,8 +17,8 @@ function amountOf(gap: Gap, measure: Measure, { scenario, evidence }: ComparedSi
 
 /**
  * The limits of one variant beside another, or alone. A gap that both have moves both, so only the excess counts. If it
- * has no bound, it leaves an order as it is, but no target passes beside it. A baseline is taken to have the gaps of
- * its variant.
+ * has no bound, it leaves an order as it is, but no target passes beside it. A baseline that is not run again is
+ * taken to have the gaps of its variant. What a baseline leaves out excuses no change.
  *
  * @param isForTarget false where only the order of the two is asked for
  */
@@ -28,6 +28,7 @@ export function limitsOfGaps(
   other: ComparedSide | undefined,
   isForTarget: boolean,
 ): ModelLimit[] {
+  if (own.isBaseline) return []
   const ofOther = other?.gaps?.(measure)
   return (own.gaps?.(measure) ?? []).map(gap => {
     const amount = amountOf(gap, measure, own)

@@ -8,6 +8,7 @@
  * A variant is dropped when its mean difference to the leader crosses a boundary: that of Kim and Nelson if the user
  * gives the smallest difference that matters (the indifference zone), and otherwise that of Fan, Hong and Nelson.
  */
+
 import {
   FIRST_LOOK,
   halfWidth,
@@ -26,6 +27,7 @@ import {
   trialsToSee,
 } from './evidence.js'
 import { failedShareOf, isInfinite, openDifference, outagesBehind } from './failed-requests.js'
+import { NO_REACHES, reachesOfDifference } from './sample-errors.js'
 
 export const LEVEL = 0.95
 
@@ -39,6 +41,8 @@ export interface Rules {
   readonly negligible: number
   /** Whether the number of trials depends on what they show. */
   readonly sequential: boolean
+  /** The looks that sampled traffic may take, which share the risk of error equally. Otherwise 1. */
+  readonly looks: number
   /** Variants that were equal in this many trials get no further ones. */
   readonly enough: number
 }
@@ -47,14 +51,16 @@ export interface Rules {
  * The confidence level of one of several intervals that must hold together, at every look of a sequential study. For
  * example, the first look may use 1/6 of the risk. So for 95% overall, each of three intervals has 1 - 0.05 / 6 / 3.
  */
-export function levelOfOne(level: number, intervals: number, trials: number, { sequential }: Rules): number {
-  return 1 - ((1 - level) * (sequential ? shareOfError(trials) : 1)) / intervals
+export function levelOfOne(level: number, intervals: number, trials: number, { sequential, looks }: Rules): number {
+  return 1 - ((1 - level) * (sequential ? shareOfError(trials) : 1 / looks)) / intervals
 }
 
 /** One variant against another. */
 export interface PairwiseTest {
   readonly difference: PairedDifference
   readonly estimate: Estimate
+  /** The level of this one interval, which makes all of them hold together at that of `estimate`. */
+  readonly level: number
   /** `unknown` where infinite latencies or a limit of the model leave it open. */
   readonly finding: Difference['finding']
   /** The rarest kind of outage that could decide, if the trials are too few for it. */
@@ -102,6 +108,7 @@ export function pairwiseTest(
     return {
       difference: { ...difference, pairing: null },
       estimate,
+      level: adjustedLevel,
       finding,
       unseen: finding === 'unknown' ? unbounded.unseen : null,
       settled: finding !== 'unknown' || unbounded.hopeless,
@@ -132,11 +139,12 @@ export function pairwiseTest(
   const isTie =
     difference.equal && difference.trials > 0
       ? difference.trials >= rules.enough
-      : isTooSmallToMatter || samplingHalfWidth < difference.resolution
+      : isTooSmallToMatter || samplingHalfWidth < difference.resolution + leastReachOfSamples(difference, adjustedLevel)
   const finding = !excludesZero ? 'none' : rules.sign * difference.value > 0 ? 'worse' : 'better'
   const test = {
     difference,
     estimate,
+    level: adjustedLevel,
     finding,
     unseen,
     isTie,
@@ -144,6 +152,11 @@ export function pairwiseTest(
   } as const
   const isBelowBudget = !test.settled && unseen === null && !difference.equal && isNegligible(test, rules)
   return isBelowBudget ? { ...test, settled: true, isBelowBudget } : test
+}
+
+function leastReachOfSamples({ samples }: PairedDifference, level: number): number {
+  const { below, above } = samples === undefined ? NO_REACHES : reachesOfDifference(samples, level)
+  return Math.min(below.chance + below.missed, above.chance + above.missed)
 }
 
 /** Designs far within their budget are still told apart, because the user has asked which is better. */

@@ -5,6 +5,7 @@
  * all pairs of variants for a ranking or a curve, one for each variant against a baseline or `--target`, and for a
  * target on a difference, the differences to which it may apply.
  */
+
 import { decide, type ExpectationResult, INFINITE_LATENCY, type Verdict } from '../../results/index.js'
 import type { Measure } from '../../scenario/index.js'
 import type { DoubtEffect } from '../study/index.js'
@@ -14,6 +15,7 @@ import { limitsOn, type VariantDoubt } from './doubts.js'
 import { trialsToSee } from './evidence.js'
 import { boundsOf, isInfinite, LatencyEvidence } from './failed-requests.js'
 import { isDropped, LEVEL, leaderOf, levelOfOne, type PairwiseTest, pairsAmong, pairwiseTest } from './ranking.js'
+import type { UndecidedDifference } from './sampled-looks.js'
 import type { ComparedSide } from './variant-run.js'
 
 /** What the trials so far say about the question. Variants are given by index. */
@@ -38,6 +40,8 @@ export interface SelectionState {
   readonly expectations: readonly ExpectationResult[]
   /** Variants in expectations that have no verdict yet. */
   readonly unjudged: readonly number[]
+  /** The differences behind those expectations, and in a ranking the ties with the leader. */
+  readonly undecided: readonly UndecidedDifference[]
 }
 
 /**
@@ -99,7 +103,21 @@ export function selectionStateOf(design: ComparisonDesign): SelectionState {
     .sort((a, b) => trialsToSee(b) - trialsToSee(a))
   const unranked = isInfinite(all[leader]) || tied.some(v => toLeader[v]?.finding === 'unknown')
   const wanted = [...all.keys()].filter(v => open.includes(v))
-  return { ...common, tied, open: wanted, wanted, unseen, unranked, limits: limitsOf([...tests, ...toLeader]) }
+  const ties = tied.flatMap(v => {
+    const test = toLeader[v]
+    return test?.finding === 'none' ? [{ sides: [runs[v], runs[leader]], test, threshold: null }] : []
+  })
+  const undecided = [...checked.undecided, ...ties]
+  return {
+    ...common,
+    tied,
+    open: wanted,
+    wanted,
+    unseen,
+    unranked,
+    undecided,
+    limits: limitsOf([...tests, ...toLeader]),
+  }
 }
 
 interface LimitedTest extends PairwiseTest {
@@ -119,11 +137,14 @@ function limitsBetween(
 
 /**
  * Makes the finding `unknown` if the interval contains 0 once the limits of the model have widened it. A variant that
- * is found worse although a limit flatters it therefore stays worse.
+ * is found worse although a limit flatters it therefore stays worse. A tie stays one unless a limit doubles its interval.
  */
 function withLimits(by: Measure, sides: readonly ComparedSide[], test: PairwiseTest | null): LimitedTest | null {
   if (test === null) return test
-  const limit = limitsBetween(by, sides, test, false).find(({ low, high }) => low <= 0 && high >= 0)
+  const ofTie = test.finding === 'none' ? 2 * (test.estimate.high - test.estimate.low) : 0
+  const limit = limitsBetween(by, sides, test, false).find(
+    ({ low, high }) => low <= 0 && high >= 0 && high - low > ofTie,
+  )
   return limit === undefined ? test : { ...test, finding: 'unknown', limit }
 }
 
@@ -131,7 +152,7 @@ function withLimits(by: Measure, sides: readonly ComparedSide[], test: PairwiseT
 function judged(
   { checks, runs, rules, earlier, reference }: ComparisonDesign,
   referenceOf: (v: number) => ComparedSide,
-): Pick<SelectionState, 'expectations' | 'unjudged' | 'limits'> {
+): Pick<SelectionState, 'expectations' | 'unjudged' | 'undecided' | 'limits'> {
   const all = checks.flatMap(({ expectation, named }) => {
     const chosen = named.length > 0 ? [named[0]] : [...runs.keys()].filter(v => referenceOf(v) !== runs[v])
     // If the trials choose the reference, it could have been any variant, so all those differences count.
@@ -153,12 +174,26 @@ function judged(
         doubts,
       )
       const limits = decision.by === 'doubt' ? [decision.doubt] : []
-      return { sides, result, limits, hopeless: limits.length > 0 || (found?.finding === 'unknown' && found.settled) }
+      return {
+        sides,
+        result,
+        limits,
+        test: found,
+        hopeless: limits.length > 0 || (found?.finding === 'unknown' && found.settled),
+      }
     })
   })
-  const unknown = new Set(all.flatMap(one => (one.result.verdict === 'unknown' && !one.hopeless ? one.sides : [])))
-  const unjudged = [...runs.keys()].filter(v => unknown.has(runs[v]))
-  return { expectations: all.map(({ result }) => result), unjudged, limits: all.flatMap(({ limits }) => limits) }
+  const open = all.filter(one => one.result.verdict === 'unknown' && !one.hopeless)
+  const unjudged = [...runs.keys()].filter(v => open.some(({ sides }) => sides.includes(runs[v])))
+  const undecided = open.flatMap(({ sides, test, result }) =>
+    test ? [{ sides, test, threshold: result.threshold }] : [],
+  )
+  return {
+    expectations: all.map(({ result }) => result),
+    unjudged,
+    undecided,
+    limits: all.flatMap(({ limits }) => limits),
+  }
 }
 
 /** Whether further trials of these variants add nothing, because side runs and formulas give their metric. */

@@ -38,6 +38,7 @@ export class Tally {
     for (const measure of measures) {
       // A sample has no imbalance. `measureImbalance` has trials of its own for that.
       if (isAbout(measure.metric, 'balance') && plan.scenario.traffic !== undefined) continue
+      evidence(measure).clear()
       evidence(measure).findDoubts = () => doubtsOf(this.study, measure)
       if (isAsInRun(measure)) evidence(measure).interval = level => intervalOn(this.study, measure, level)
     }

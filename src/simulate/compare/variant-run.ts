@@ -26,7 +26,8 @@ export interface ComparedSide {
   readonly name: string
   readonly measures: readonly Measure[]
   evidence(measure: Measure): Evidence
-  /** Both are absent for a baseline. */
+  readonly isBaseline?: true
+  /** Both are absent for a baseline that is not run again. */
   readonly scenario?: Scenario
   gaps?(measure: Measure): readonly Gap[]
 }
@@ -127,3 +128,8 @@ export function variantRunOf(
 function systemDigest({ compared: _, ...scenario }: Scenario): string {
   return scenarioDigest({ ...scenario, name: '', seed: '', trials: 0, precision: 0, expectations: [], differences: [] })
 }
+
+export const isSampled = ({ simulated }: VariantRun): boolean => simulated.traffic !== undefined
+
+/** False for a baseline that has only its stored trials. */
+export const isRun = (side: ComparedSide): side is VariantRun => 'simulated' in side

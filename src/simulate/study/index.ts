@@ -56,7 +56,7 @@ export { rowsOf } from './result/trial-rows.js'
 export { capacityNotes } from './result/work-notes.js'
 export type { PlannedWork, Stage } from './run/planned-work.js'
 export { MOST_RECORDED, type RecordedRun, takeRecordings, takeStudy } from './run/recorded-run.js'
-export { needsSecondPass } from './run/second-pass.js'
+export { narrowSample, needsSecondPass } from './run/second-pass.js'
 export { mustDrop, type Stop, whileStoppable } from './run/stop.js'
 export type { Downtimes, Progress, StudyOptions } from './run/study-options.js'
 export type { StudyTrials } from './run/study-trials.js'
@@ -66,7 +66,14 @@ export { turn } from './run/trials.js'
 export { type TrafficMode, type Variation, variationIn, vary } from './run/variation.js'
 export { VersionCount } from './run/version-count.js'
 export { eventsOfPiece } from './run/worker-pool.js'
-export { halfWidthOfSample } from './sampled/index.js'
+export {
+  type ErrorSources,
+  failuresBeyondShared,
+  type Narrowing,
+  requestDigest,
+  type StratumScales,
+  scaleShared,
+} from './sampled/index.js'
 export { countEvents, runShortStudy } from './short-study.js'
 export { decideByStartingValues, type SideStudyOptions } from './starting-values.js'
 export { runStudy } from './study.js'

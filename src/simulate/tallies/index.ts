@@ -72,7 +72,7 @@ export {
   summariseUnplanned,
   timeInOutages,
 } from './summarise.js'
-export { type ClusterCondition, NO_FAULT, type Survey } from './survey.js'
+export { type ClusterCondition, NO_FAULT, type Survey, type SurveyMark } from './survey.js'
 export type {
   AllHoursSummary,
   ByProbe,

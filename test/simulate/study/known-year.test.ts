@@ -72,7 +72,6 @@ describe('a study of a known year', () => {
       {
         id: 'site',
         kind: '2 of 2',
-        layout: { needs: 2, count: 2 },
         downtime: 4 * site,
         measured: 4 * year,
         phases: { detect: 0, decide: 0, restore: 0, repair: 4 * site },
@@ -86,7 +85,6 @@ describe('a study of a known year', () => {
       {
         id: 'db',
         kind: '1 of 1',
-        layout: { needs: 1, count: 1 },
         downtime: 4 * db,
         measured: 4 * year,
         phases: { detect: 0, decide: 0, restore: 16 * MINUTE, repair: 4 * db - 16 * MINUTE },

@@ -183,7 +183,7 @@ async function runComparison(
     if (isWhole && options.saveBaseline !== undefined) {
       // A later comparison needs to know whose random draws these are.
       const { version } = result.simulatedBy?.[0] ?? result
-      await emit(environment, withChecksum({ ...baselineOf(runs, seed), version }), options.saveBaseline)
+      await emit(environment, withChecksum({ ...baselineOf(design), version }), options.saveBaseline)
       if (!quiet) environment.stderr.write(`wrote the baseline ${escapeControls(options.saveBaseline)}\n`)
     }
   }

@@ -45,7 +45,11 @@ function completed(
   ...[seen, ...rest]: Parameters<SampledCounts['widened']>
 ): Estimate {
   const place = placeOf(study.plan.scenario, of)
-  return (of.ofWorkload ? study.drawn?.get(place)?.widened(seen, ...rest) : exactForService(study, place, seen)) ?? seen
+  const lacksTrials = study.errorOf === 'sample' || study.errorOf === 'draws'
+  const ofTrials = lacksTrials ? { ...seen, low: seen.value, high: seen.value } : seen
+  return (
+    (of.ofWorkload ? study.drawn?.get(place)?.widened(ofTrials, ...rest) : exactForService(study, place, seen)) ?? seen
+  )
 }
 
 /** The share of minutes in which at least `errorShare` fails. */

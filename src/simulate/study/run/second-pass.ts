@@ -7,6 +7,7 @@ import {
   type SampleOptions,
   sampleOfWorkload,
   sampleTraffic,
+  type TrafficSample,
   weighTrials,
   withSampledCounts,
 } from '../sampled/index.js'
@@ -68,7 +69,24 @@ export async function withSampledRequests(
   work: RunTasks,
   options?: SampleOptions,
 ): Promise<StudyTrials> {
-  const sample = await sampleTraffic(plan, seed, trials, work, options)
+  return scaleUp(plan, seed, trials, await sampleTraffic(plan, seed, trials, work, options))
+}
+
+/** The same study after further draws; null if it was stopped. */
+export async function narrowSample(
+  seed: string,
+  { plan, trials, sample }: StudyTrials,
+  ...narrowing: Parameters<TrafficSample['narrow']>
+): Promise<StudyTrials | null> {
+  try {
+    return scaleUp(plan, seed, trials as TrialSummary[], await sample!.narrow(...narrowing))
+  } catch (error) {
+    if (error instanceof Stopped) return null
+    throw error
+  }
+}
+
+function scaleUp(plan: Plan, seed: string, trials: readonly TrialSummary[], sample: TrafficSample): StudyTrials {
   const weighed = weighTrials(sample.strata, trials)
   return { plan, sample, ...withSampledCounts(plan, seed, weighed, w => sampleOfWorkload(sample.strata, w)) }
 }

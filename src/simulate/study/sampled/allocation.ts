@@ -72,7 +72,7 @@ function furtherDraws(strata: Strata, goals: readonly Goal[], usual: number): Ma
 }
 
 /** The highest wish for each stratum, where that is more than it has. */
-function additions(strata: Strata, wishes: Wishes): Map<AnyStratum, number> {
+export function additions(strata: Strata, wishes: Wishes): Map<AnyStratum, number> {
   const counts = new Map<AnyStratum, number>()
   for (const [stratum, wish] of wishes) {
     const n = Math.min(Math.ceil(wish), mostDraws(strata, stratum))
@@ -121,7 +121,7 @@ function pilots(strata: Strata, usual: number): Wishes {
  * cheapest way to bring the sum down to V is n = (σ / √c) Σ (σ √c) / V (Neyman allocation with unequal costs; Cochran,
  * Sampling Techniques, 1977, section 5.5). The bounds of what was missed fall as 1 / n.
  */
-function drawsFor({ error, tolerance, ofUnseen }: Goal): Wishes {
+export function drawsFor({ error, tolerance, ofUnseen }: Pick<Goal, 'error' | 'tolerance' | 'ofUnseen'>): Wishes {
   const { parts } = error
   const deviations = parts.map(({ stratum, variance }) => Math.sqrt(variance * stratum.draws.length))
   const factor = error.variance > 0 ? halfWidth(error, LEVEL) / Math.sqrt(error.variance) : 1
@@ -137,7 +137,7 @@ function drawsFor({ error, tolerance, ofUnseen }: Goal): Wishes {
 }
 
 /** Shortens all additions by one factor, so that they take about the events that are left. */
-function withinBudget(wanted: ReadonlyMap<AnyStratum, number>, left: number): Map<AnyStratum, number> {
+export function withinBudget(wanted: ReadonlyMap<AnyStratum, number>, left: number): Map<AnyStratum, number> {
   if (left <= 0) return new Map()
   const factor = Math.min(1, left / sum([...wanted].map(([one, n]) => (n - one.draws.length) * one.cost)))
   return new Map([...wanted].map(([one, n]) => [one, one.draws.length + Math.ceil(factor * (n - one.draws.length))]))

@@ -1,6 +1,6 @@
 /** Divides the survey of a trial into changes, each with the time after it in which nothing changes. */
 import type { Plan } from '../../cluster/index.js'
-import { ascending, type ClusterCondition, NO_FAULT, type Survey } from '../../tallies/index.js'
+import { ascending, type ClusterCondition, NO_FAULT, type Survey, type SurveyMark } from '../../tallies/index.js'
 
 /** Marks that follow each other before the system has settled. Times are from the start of measuring. */
 export interface Change {
@@ -12,6 +12,9 @@ export interface Change {
   readonly until: number
   readonly before: ClusterCondition
   readonly after: ClusterCondition
+  /** Its part of the survey, and the conditions that this names. */
+  readonly marks: readonly SurveyMark[]
+  readonly conditions: readonly ClusterCondition[]
   /** The causes that failures may be charged to, around the change and after it. */
   readonly suspects: readonly number[]
   readonly laterSuspects: readonly number[]
@@ -57,6 +60,8 @@ export function divideSurvey({ scenario, sampling }: Plan, { conditions, causes,
       until,
       before,
       after: during[during.length - 1],
+      marks: marks.slice(first, last + 1),
+      conditions,
       suspects: ascending(marks.slice(Math.max(0, first - 1), last + 1).flatMap(mark => suspects[mark[4]])),
       laterSuspects: suspects[marks[last][4]],
       hasOutage: during.some(({ isOutage }) => isOutage),

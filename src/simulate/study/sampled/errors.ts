@@ -23,9 +23,13 @@ function arrivalRatios({ plan }: Strata, stratum: AnyStratum): number[] | null {
   return sum(counts) < ENOUGH_TO_SCALE ? null : counts.map((count, i) => count / stratum.draws[i].size)
 }
 
+/** The size of a stratum, without what changes have taken from it. */
+export const ownSize = (stratum: AnyStratum): number =>
+  stratum instanceof StateStratum ? Math.max(0, stratum.size - stratum.taken) : stratum.size
+
 /** For each draw, the requests in all trials that one of its requests stands for. */
 export function weighDraws(strata: Strata, stratum: AnyStratum): number[] {
-  const size = stratum instanceof StateStratum ? Math.max(0, stratum.size - stratum.taken) : stratum.size
+  const size = ownSize(stratum)
   const ratios = arrivalRatios(strata, stratum)
   const draws = ratios === null ? stratum.draws.length : sum(ratios)
   return stratum.draws.map(draw => size / (draws * draw.size))
@@ -150,11 +154,24 @@ export interface SampleError {
   readonly unknown: number
 }
 
-export function addUpErrors(strata: Strata, group: RequestGroup): SampleError {
-  const unknown = sum([...strata.states, ...strata.changes.values()].map(stratum => unknownRequests(strata, stratum)))
-  const parts = simulatedStrata(strata).map(stratum => findError(strata, stratum, group))
+/** @param scales the strata that count only in part, by their keys */
+export function addUpErrors(strata: Strata, group: RequestGroup, scales?: ReadonlyMap<string, number>): SampleError {
+  const scaleOf = ({ key }: AnyStratum): number => scales?.get(key) ?? 1
+  const all = [...strata.states, ...strata.changes.values()]
+  const unknown = sum(all.map(stratum => scaleOf(stratum) * unknownRequests(strata, stratum)))
+  const parts = simulatedStrata(strata).map(stratum => scaled(findError(strata, stratum, group), scaleOf(stratum)))
   return sumOf(parts, Math.min(1, unknown / (sum(strata.sent) || 1)))
 }
+
+const scaled = (part: StratumError, scale: number): StratumError => ({
+  ...part,
+  failed: scale * part.failed,
+  variance: scale * scale * part.variance,
+  assumed: scale * part.assumed,
+  unseen: scale * part.unseen,
+  bounded: scale * part.bounded,
+  ofLonger: scale * part.ofLonger,
+})
 
 function sumOf(parts: readonly StratumError[], unknown: number): SampleError {
   const total = (pick: (one: StratumError) => number): number => sum(parts.map(pick))

@@ -13,7 +13,7 @@
  * has not simulated, raises the upper end. That end is at most what it would be if changes failed all the requests that they meet. The lower end lacks the failures that are only assumed.
  */
 import { sum } from '../../../base/numerics/index.js'
-import { halfWidth, logInterval, logRatioSpread, type Spread } from '../../../base/statistics/index.js'
+import { logInterval, logRatioSpread, type Spread } from '../../../base/statistics/index.js'
 import type { Estimate } from '../../../results/index.js'
 import { hasRandomFaults } from '../estimates/random-faults.js'
 import type { RequestGroup } from './counting.js'
@@ -53,8 +53,11 @@ export function errorInSample(sample: TrafficSample, group: RequestGroup): Sampl
   return errors.get(key)!
 }
 
-/** The errors that an interval allows for. One of them alone tells whether more trials or more draws would help. */
-export type ErrorSources = 'both' | 'trials' | 'sample'
+/**
+ * The errors that an interval allows for. One of them alone tells whether more trials or more draws would help. `draws` is
+ * the error of the sample without what it may have missed.
+ */
+export type ErrorSources = 'both' | 'trials' | 'sample' | 'draws'
 
 /** The share of a group of requests that fail, of `requests` in all trials. */
 export function sampledUnavailability(
@@ -85,7 +88,7 @@ export function intervalOfFailures(
   sources: ErrorSources,
 ): Ends {
   const seen = intervalOfSeen(strata, error, requests, level, sources)
-  if (sources === 'trials') return seen
+  if (sources === 'trials' || sources === 'draws') return seen
   const highOf = (one: SampleError, { high }: Ends): number =>
     requests > 0 ? high + boundUnseen(one.parts, level) / requests + one.unknown : 1
   // With one or two draws, Student's t reaches far beyond the requests that a change can fail at all.
@@ -104,7 +107,8 @@ function intervalOfSeen(
 ): Ends {
   const { failed } = error
   if (!(failed > 0)) return { value: 0, low: 0, high: 0 }
-  const ofTrials = sources === 'sample' ? { variance: 0, dof: 1 } : spreadBetweenTrials(strata, error)
+  const ofTrials =
+    sources === 'sample' || sources === 'draws' ? { variance: 0, dof: 1 } : spreadBetweenTrials(strata, error)
   const ofSample = sources === 'trials' ? 0 : error.variance / (failed * failed)
   const variance = ofTrials.variance + ofSample
   const denominator = (ofTrials.variance * ofTrials.variance) / ofTrials.dof + (ofSample * ofSample) / error.dof
@@ -112,9 +116,16 @@ function intervalOfSeen(
   return logInterval(Math.min(1, failed / requests), { variance, dof }, level, '')
 }
 
-/** The part of that interval's half-width which comes from the sample alone. More trials do not reduce it. */
-export function halfWidthOfSample(sample: TrafficSample, workload: number, level: number): number {
-  const error = errorInSample(sample, { workload })
-  if (error.requests === 0) return 1
-  return (halfWidth(error, level) + boundUnseen(error.parts, level)) / error.requests + error.unknown
+/** The failed share of a workload, in which the strata with a scale count only in part. */
+export function failuresBeyondShared(
+  sample: TrafficSample,
+  workload: number,
+  scales: ReadonlyMap<string, number> | undefined,
+  level: number,
+  sources: ErrorSources,
+): Ends {
+  const { strata } = sample
+  const error = scales === undefined ? errorInSample(sample, { workload }) : addUpErrors(strata, { workload }, scales)
+  const sent = strata.sent[strata.clients.indexOf(workload)] ?? error.requests
+  return intervalOfFailures(strata, error, sent, level, sources)
 }

@@ -12,6 +12,7 @@ import { type CountedRequests, requestsOfClients } from './counting.js'
 import { drawOccurrence, drawWindow, type PlannedDraw } from './draws.js'
 import { type AnyStratum, weighDraws } from './errors.js'
 import { judgePrecision } from './goals.js'
+import { type Narrowing, planNarrowing } from './narrowing.js'
 import { type RunTasks, runAll, type SampleResult, type SampleTask } from './sample-tasks.js'
 import { Strata, type TrafficSample } from './strata.js'
 import { LENGTHS, StateStratum } from './stratum.js'
@@ -52,7 +53,7 @@ export async function sampleTraffic(
   strata.fill()
   if (like !== undefined) sampler.borrowDraws(like.strata)
   for (let round = 0; round < MOST_ROUNDS; round++) if (!(await sampler.draw(allocate(strata, sampler.events)))) break
-  return { strata, simulated: sampler.simulated, events: sampler.events, ...judgePrecision(strata) }
+  return sampler.sample()
 }
 
 /**
@@ -82,6 +83,18 @@ class TrafficSampler {
     this.#seeds = new SeedTree(seed)
     this.#eventsOfTrial = eventsOfTrial
     this.#work = work
+  }
+
+  sample(): TrafficSample {
+    const { strata, simulated, events } = this
+    return { strata, simulated, events, ...judgePrecision(strata), narrow: (...given) => this.#narrow(...given) }
+  }
+
+  async #narrow(aims: readonly Narrowing[], events: number): Promise<TrafficSample> {
+    const end = this.events + events
+    const allocateWithin = planNarrowing(this.strata, aims)
+    for (let round = 0; round < MOST_ROUNDS; round++) if (!(await this.draw(allocateWithin(end - this.events)))) break
+    return this.sample()
   }
 
   async settleStates(like?: Strata): Promise<void> {

@@ -16,6 +16,7 @@ import type { ClusterCondition, TrialSummary } from '../../tallies/index.js'
 import { workOfEvent } from '../estimates/work-of-event.js'
 import { type Change, describeCondition, divideSurvey } from './course.js'
 import { LoadLevels } from './levels.js'
+import type { Narrowing } from './narrowing.js'
 import type { SampleTask } from './sample-tasks.js'
 import type { Settling, SettlingAim } from './settling.js'
 import { ChangeStratum, LENGTHS, type Occurrence, StateStratum, type Stretch } from './stratum.js'
@@ -47,6 +48,8 @@ export interface TrafficSample {
   /** Whether it has the requested precision, and whether a lack of that may leave a target open. */
   readonly fine: boolean
   readonly isTooSmall: boolean
+  /** The sample after further draws with about so many events. This one is of no use afterwards. */
+  narrow(aims: readonly Narrowing[], events: number): Promise<TrafficSample>
 }
 
 /** The time that a state takes in all trials, before it is known how much of that belongs to changes. */

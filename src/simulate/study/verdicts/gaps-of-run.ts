@@ -12,21 +12,21 @@ import {
   type Workload,
   yearCountedBy,
 } from '../../../scenario/index.js'
-import { findGaps, type Gap, OF_FAILURES, OF_REQUESTS } from '../../../solve/model/index.js'
+import { findGaps, type Gap, OF_REQUESTS } from '../../../solve/model/index.js'
 import { countedFailoverRate } from '../metrics/failovers.js'
 import { measured } from '../metrics/metric-values.js'
 import { servicesRequested } from '../metrics/reached.js'
 import { type StudyTrials, total } from '../run/study-trials.js'
 import { gapsOfEarlierTrials } from './earlier-trials.js'
 import { firstLeaderGaps } from './first-leader.js'
-import { findProbeWaits } from './probe-waits.js'
+import { probeGaps } from './probe-waits.js'
 import { USUAL_LEVEL } from './run-doubt.js'
 import { type GapOfWorkload, shareStruck, unstatedOfRequests } from './unstated-requests.js'
 
 export function gapsOfRun(study: StudyTrials, measure: Measure): Gap[] {
   const gaps = [
     ...gapsOfRequests(study, measure),
-    ...waitingProbes(study),
+    ...probeGaps(study),
     ...gapsOfEarlierTrials(study),
     ...failuresBesideTime(study, measure),
     ...firstLeaderGaps(study, measure),
@@ -83,15 +83,6 @@ function parallelRetries({ plan }: StudyTrials, workload: Workload): GapOfWorklo
     },
   ]
 }
-
-const waitingProbes = ({ plan: { scenario }, trials }: StudyTrials): Gap[] =>
-  findProbeWaits(scenario, trials).map(({ service, name }) => ({
-    id: `${scenario.services[service].id} probe`,
-    service,
-    families: OF_FAILURES,
-    why: `requests of ${scenario.services[service].id} wait longer than its ${name} probe may, and probes skip the queue here`,
-    remedy: "add capacity, shorten the `queue`, or raise the probe's `timeout`",
-  }))
 
 /** The smallest share of time that the targets of a service allow it to be down; null if it has none. */
 function budgetOf(scenario: Scenario, s: number): number | null {
