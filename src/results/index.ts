@@ -27,6 +27,7 @@ export type {
   Difference,
   InfluenceResult,
   RunningCost,
+  Saturation,
   VariantCost,
 } from './compare/compared.js'
 export { INFINITE_LATENCY, NEGLIGIBLE_SHARE, ROUGH } from './compare/compared.js'

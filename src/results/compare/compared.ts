@@ -139,6 +139,8 @@ export interface ComparedVariant {
   readonly targets?: readonly ExpectationResult[]
   /** Absent unless the metric is one of requests, and for curves. */
   readonly requests?: ComparedRequests
+  /** In a curve, if it misses a target on requests: the services with too few slots, the fullest first. Absent without any. */
+  readonly saturated?: readonly Saturation[]
   /** Its lost writes and its RPO; absent without `replication` or `backup`. */
   readonly data?: ComparedData
   /** Null unless all variants have prices. */
@@ -153,6 +155,18 @@ export interface ComparedVariant {
   readonly phases?: PhaseTimes
   /** The longest outage of the main service; absent without one, and for curves. */
   readonly worstOutage?: WorstOutage
+}
+
+/** A service whose load needs at least 80% of its slots. */
+export interface Saturation {
+  /** Id of the service. */
+  readonly service: string
+  /** The requests that its members then handle at once. */
+  readonly slots: number
+  /** Readable name of the fault that leaves it so few; absent if it is saturated without one. */
+  readonly during?: string
+  /** Id of the node that this fault takes away; absent if it takes several. */
+  readonly down?: string
 }
 
 export interface ComparedCause extends EqualCauses {

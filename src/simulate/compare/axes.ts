@@ -18,6 +18,14 @@ import { CannotCompare, type ComparisonInput } from './request.js'
 /** One `--vary`, or `--balancers`: a patch for each of its values. */
 export interface VariantAxis extends ComparedAxis {
   readonly patches: readonly Patch[]
+  /** Of a range: a round value near the middle between two of its numbers. */
+  readonly between?: (low: number, high: number) => AxisValue
+}
+
+export interface AxisValue {
+  readonly label: string
+  readonly number: number
+  readonly patch: Patch
 }
 
 export const readVaried = (input: ComparisonInput): VariedPath[][] =>
@@ -49,6 +57,7 @@ export function axesOf(input: ComparisonInput): VariantAxis[] {
       unit: range?.low.unit ?? '',
       ...(range && { scale: scale ?? 'linear' }),
       patches,
+      ...(range && distinct && { between: middleOf(together, input, prefix) }),
     }
   })
   return [...balancers, ...varied]
@@ -73,6 +82,17 @@ function spaced(together: readonly VariedPath[], input: ComparisonInput): Values
   const range = together[0].range!
   const all = roundValues(range, points, scale).map(value => at(shareOf(range, value, scale)))
   return all.filter(({ texts }, i) => i === 0 || texts.join() !== all[i - 1].texts.join())
+}
+
+function middleOf(together: readonly VariedPath[], input: ComparisonInput, prefix: string): VariantAxis['between'] {
+  const { scale } = input.request
+  const range = together[0].range!
+  const at = within(together, input)
+  return (low, high) => {
+    const part = { low: { ...range.low, value: low }, high: { ...range.high, value: high } }
+    const { texts, changes } = at(shareOf(range, roundValues(part, 3, scale)[1], scale))
+    return { label: texts[0], number: quantityOf(texts[0])!.value, patch: { name: prefix + texts[0], changes } }
+  }
 }
 
 /** Returns the values at a share of their ranges. */

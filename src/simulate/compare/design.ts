@@ -58,8 +58,9 @@ import type { Rules } from './ranking.js'
 import { CannotCompare, type CompareRequest, type ComparisonInput } from './request.js'
 import { type RequestMeasures, requestMeasuresOf } from './request-figures.js'
 import { LOOKS } from './sampled-looks.js'
+import { type SearchedRange, searchedRange } from './searched-range.js'
 import { type ComparedSide, isSampled, type VariantRun, variantRunOf } from './variant-run.js'
-import { type Variant, variantNamed, variantsOf } from './variants.js'
+import { type ReadVariants, type Variant, variantNamed, variantsOf } from './variants.js'
 
 /** A comparison that has been checked and is ready to run. What formulas can answer is answered. */
 export interface ComparisonDesign {
@@ -93,6 +94,8 @@ export interface ComparisonDesign {
   readonly trials: number | null
   /** The baseline of each variant, or null. */
   readonly earlier: readonly ComparedSide[] | null
+  /** Present if the limit of a curve is searched, up to which its targets hold. */
+  readonly range: SearchedRange | null
   readonly stored: Stored
   readonly notes: readonly Note[]
 }
@@ -120,7 +123,7 @@ export function designOf(input: ComparisonInput, stored: Stored = {}): Compariso
 function designWith(
   input: ComparisonInput,
   stored: Stored,
-  { variants: writtenVariants, axes }: ReturnType<typeof variantsOf>,
+  { variants: writtenVariants, axes, between }: ReadVariants,
   isSampledUnasked: boolean,
 ): ComparisonDesign {
   const [{ scenario: firstScenario }] = writtenVariants
@@ -173,6 +176,10 @@ function designWith(
   const trials = request.trials ?? fixedTrials(question, runs, stored, request)
   // Trials are paired with those of a baseline only if they have its seed.
   const seed = request.seed ?? baseline?.seed ?? firstScenario.seed
+  const isSearched =
+    question === 'curve' &&
+    (request.points ?? request.trials ?? request.reference ?? stored.save) === undefined &&
+    checks.length === 0
   const rules = {
     sign: traitsOf(by.metric).higherIsBetter ? -1 : 1,
     matters: request.matters === undefined ? null : readMatters(request.matters, by, firstScenario),
@@ -196,6 +203,7 @@ function designWith(
     checks,
     rules,
     trials,
+    range: isSearched && between ? searchedRange(runs, trials!, between, runAgain) : null,
     stored,
     simulate: request.simulate === true && request.trials === undefined,
     reference: request.reference === undefined ? null : variantNamed(variants, request.reference),

@@ -8,9 +8,10 @@
  * clock can only end a comparison, so a number of trials repeats it.
  */
 export { baselineOf } from './baseline.js'
-export { compare, unsolved } from './compare.js'
+export { compare } from './compare.js'
 export { type ComparisonDesign, designOf } from './design.js'
 export { whatMatters } from './influence.js'
 export { affordableTrials } from './reach.js'
 export { CannotCompare, type ComparedFile, type CompareRequest, ComparisonInput, type Execution } from './request.js'
+export { unsolved } from './runner.js'
 export { trafficOfComparison } from './traffic-over-time.js'

@@ -4,6 +4,7 @@ import {
   type CompareResult,
   type ExpectationResult,
   INFINITE_LATENCY,
+  needsRequests,
   scenarioWarnings,
   version,
   withShare,
@@ -25,6 +26,7 @@ import { noteOtherWorkloads } from './other-workloads.js'
 import { LEVEL } from './ranking.js'
 import { noteUnrecovered } from './recovery-notes.js'
 import { requestFiguresOf } from './request-figures.js'
+import { findSaturated } from './saturation.js'
 import { type SelectionState, selectionStateOf } from './selection-state.js'
 import type { Tally } from './tally.js'
 import { tieNotes } from './tie-notes.js'
@@ -126,6 +128,8 @@ function describeVariants(
     const { name, at, text, evidence, scenario } = runs[v]
     const { exact, forced } = evidence(by)
     const test = tests[v]
+    const isOverloaded = question === 'curve' && targets[v].some(one => one.verdict === 'fail' && needsRequests(one))
+    const saturated = isOverloaded && studies[v] ? findSaturated(studies[v]) : []
     return {
       name,
       at,
@@ -146,6 +150,7 @@ function describeVariants(
       meets: meets[v] ?? null,
       ...(targets[v].length > 0 && { targets: targets[v].map(one => withShare(one, scenario.certainty)) }),
       ...(requests[v] && { requests: requests[v] }),
+      ...(saturated.length > 0 && { saturated }),
       cost: costs[v],
       ...figuresOf(design, runs[v], studies[v], measure => estimate(measure)[v], isTraced),
     }

@@ -1,4 +1,5 @@
 /** The targets of each variant's file. They get the side runs and the verdicts of `run`. */
+
 import { shareOfError } from '../../base/statistics/decisions/index.js'
 import { type ExpectationResult, isMaximum, judge } from '../../results/index.js'
 import type { Scenario } from '../../scenario/index.js'
@@ -16,6 +17,7 @@ import {
   verdictWithGaps,
 } from '../study/index.js'
 import type { ComparisonDesign } from './design.js'
+import { errorShareOfPoint } from './searched-range.js'
 import { workShareOf } from './side-runs.js'
 import { FEW_VARIANTS, type Tally } from './tally.js'
 import type { VariantTarget } from './variant-run.js'
@@ -54,6 +56,13 @@ export class Targets {
     return decided.map(({ result }) => result)
   }
 
+  /** The verdicts of the targets that are measured, by the trials so far. */
+  async soFar(v: number): Promise<ExpectationResult[]> {
+    const { judged } = await this.#of(v)
+    const { targets } = this.#design.runs[v]
+    return judged.filter((_, t) => targets[t].isMeasured).map(({ result }) => result)
+  }
+
   /** The verdicts by the trials so far. */
   async #of(v: number): Promise<Judged> {
     const tally = this.#tallies.get(v)
@@ -82,7 +91,10 @@ export class Targets {
     return results.some(({ verdict }) => verdict === 'unknown') && needsTrials(study, this.#errorShare(trials), most)
   }
 
-  readonly #errorShare = (trials: number): number => (this.#design.rules.sequential ? shareOfError(trials) : 1)
+  #errorShare(trials: number): number {
+    const { rules, range } = this.#design
+    return rules.sequential ? shareOfError(trials) : range === null ? 1 : errorShareOfPoint(range, trials)
+  }
 
   async #withSideRuns(v: number, study: StudyTrials): Promise<StudyTrials> {
     if (study.plan.scenario.expectations.length === 0) return study

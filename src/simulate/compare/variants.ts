@@ -16,13 +16,27 @@ export interface Variant {
   readonly text: string
 }
 
+/** A variant of the only axis, with its place on it. */
+export interface PointOfRange<V> {
+  readonly label: string
+  readonly number: number
+  readonly variant: V
+}
+
+export interface ReadVariants {
+  readonly variants: Variant[]
+  readonly axes: ComparedAxis[]
+  /** Present if the only axis is a range: a variant near the middle between two of its numbers, or null for one with errors. */
+  readonly between?: (low: number, high: number) => PointOfRange<Variant> | null
+}
+
 const MOST_VARIANTS = 500
 
 /** Name of a file without the changes in its `variants`. */
 export const BASE = 'base'
 
 /** Every combination of a file, one of its `variants`, and one value of each `--vary`. */
-export function variantsOf(input: ComparisonInput): { readonly variants: Variant[]; readonly axes: ComparedAxis[] } {
+export function variantsOf(input: ComparisonInput): ReadVariants {
   const varied = axesOf(input)
   // A single value is a setting of all variants, and not part of their names.
   const settings = varied.flatMap(({ patches }) => (patches.length === 1 ? patches : []))
@@ -61,7 +75,19 @@ export function variantsOf(input: ComparisonInput): { readonly variants: Variant
   const twice = variants.find(({ name }, i) => variants.findIndex(other => other.name === name) < i)
   if (twice !== undefined) throw new CannotCompare(`the variant \`${twice.name}\` is given twice`)
   const own = { name: 'variant', labels: starts.map(({ name }) => name), numbers: null, unit: '' }
-  return { variants, axes: [...(named ? [own] : []), ...axes.map(({ patches: _, ...axis }) => axis)] }
+  const between = (low: number, high: number): PointOfRange<Variant> | null => {
+    const { patch, label, number } = axes[0].between!(low, high)
+    const changes = [starts[0], ...settings, patch].flatMap(one => one.changes)
+    const read = readVariant(starts[0].file.original, { name: patch.name, changes }, [])
+    if (read === null) return null
+    const { scenario, tree } = read
+    return { label, number, variant: { name: patch.name, aliases: [], at: [], scenario, tree, text: printTree(tree) } }
+  }
+  return {
+    variants,
+    axes: [...(named ? [own] : []), ...axes.map(({ patches: _, between: __, ...axis }) => axis)],
+    ...(!named && axes.length === 1 && axes[0].between && { between }),
+  }
 }
 
 /** The `variants` of a file. The file itself takes part unless one of them equals it, or has its name. */

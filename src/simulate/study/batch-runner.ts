@@ -55,6 +55,7 @@ export class BatchRunner {
   readonly #sideRuns: PassContext['known'][] = []
   readonly #stop: Stop
   #eventsPerTrial: number | null = null
+  #meanOfVariants: number | null = null
   #announced = 0
 
   constructor(scenarios: readonly Scenario[], options: BatchOptions) {
@@ -116,6 +117,7 @@ export class BatchRunner {
       while (open[0]?.missing === 0) {
         const { last, made } = open.shift()!
         whole = last
+        this.#correctPlan(made, have.size * (until - last))
         for (const part of made) sink(...part)
       }
     })
@@ -161,12 +163,20 @@ export class BatchRunner {
     throw withOffers(error, this.plans.scenarios[variant], seed, needsEveryRequest ? 'every request' : 'requests')
   }
 
-  #plan(trials: number): void {
+  /** The first estimate is that of one variant. A batch shows the mean of all, which may be many times as much. */
+  #correctPlan(batch: OpenBatch['made'], trialsLeft: number): void {
+    if (batch.length < 2 || this.#meanOfVariants !== null) return
+    const trials = batch.flatMap(([, own]) => own)
+    this.#meanOfVariants = sum(trials.map(({ events }) => events)) / trials.length
+    if (trialsLeft > 0) this.#plan(trialsLeft, this.#announced > trialsLeft + trials.length)
+  }
+
+  #plan(trials: number, isFurther = this.#announced > 0): void {
     this.#options.onPlan?.({
       trials,
-      events: trials * (this.eventsPerTrial(0) + EVENTS_OF_START),
+      events: trials * ((this.#meanOfVariants ?? this.eventsPerTrial(0)) + EVENTS_OF_START),
       bound: 'about',
-      isFurther: this.#announced > 0,
+      isFurther,
       maySample: gainsBySampling(this.plans.scenarios[0]),
     })
   }

@@ -6,7 +6,7 @@ import { compile } from '../../../src/simulate/cluster/index.js'
 import { unavailabilities } from '../../../src/simulate/study/estimates/index.js'
 import { kindsOfDomains, kindsOfNodes } from '../../../src/simulate/study/metrics/equivalent-nodes.js'
 import type { ComponentSummary } from '../../../src/simulate/tallies/index.js'
-import { boundUnseenOutages, unavailabilityOf } from '../../base/statistics/renewal.js'
+import { outagesOf, unavailabilityOf } from '../../base/statistics/renewal.js'
 
 const HOUR = 3_600_000_000
 
@@ -18,7 +18,7 @@ it('the interval of the worst of many equal nodes holds the truth that they shar
   for (let study = 0; study < 60; study++) {
     const stream = tree.stream(`${study}`)
     const trial = (): ComponentSummary => {
-      const outages = boundUnseenOutages(unit, horizon, stream)
+      const outages = outagesOf(unit, horizon, stream)
       return { measured: horizon, downtime: outages.reduce((sum, o) => sum + o.length, 0), failures: outages.length }
     }
     const nodes = Array.from({ length: 20 }, () => Array.from({ length: 20 }, trial))

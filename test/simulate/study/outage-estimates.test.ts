@@ -10,7 +10,7 @@ import {
   type ServiceSummary,
   summariseLedger,
 } from '../../../src/simulate/tallies/index.js'
-import { boundUnseenOutages } from '../../base/statistics/renewal.js'
+import { outagesOf } from '../../base/statistics/renewal.js'
 
 const DAY = 86_400_000_000
 const tree = new SeedTree('outages')
@@ -53,7 +53,7 @@ function held(truth: number, trial: (stream: Stream) => ServiceSummary, estimate
 
 describe('repairs of five days in trials of thirty', () => {
   const unit = { up: exponential(20 * DAY), down: exponential(5 * DAY) }
-  const steady = (stream: Stream) => summaryOf(30 * DAY, boundUnseenOutages(unit, 30 * DAY, stream))
+  const steady = (stream: Stream) => summaryOf(30 * DAY, outagesOf(unit, 30 * DAY, stream))
 
   it.each([
     ['mean outage', 5 * DAY, (of: ServiceSummary[]) => meanOutage(of, 0.95)!],

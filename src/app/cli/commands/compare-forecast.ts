@@ -28,14 +28,25 @@ export async function paceOf(
   return { events: forecast.eventsPerTrial, leftOut, timeOf }
 }
 
-/** The text of `--dry-run`. The first simulated variant stands for all. */
+/** Both ends, five halvings down to 5%, and two confirmations. */
+const POINTS_OF_SEARCH = 9
+
+/** The text of `--dry-run`. The middle one of the simulated variants stands for all, as it does in a range. */
 export async function forecastOf(design: ComparisonDesign, workers: number, environment: Environment): Promise<string> {
   const { runs, trials, input } = design
   const open = unsolved(design)
   const head = `${counted(runs.length, 'variant')}: ${runs.length - open.length} by formula, ${open.length} to simulate\n`
   if (open.length === 0) return head
-  const { events, leftOut, timeOf } = await paceOf(runs[open[0]].simulated, workers, environment)
+  const { events, leftOut, timeOf } = await paceOf(
+    runs[open[Math.floor((open.length - 1) / 2)]].simulated,
+    workers,
+    environment,
+  )
   const line = (each: number): string => `${counted(each, 'trial')} each, ${timeOf(each * open.length)}\n`
+  if (design.range?.beginsAtEnds) {
+    const each = design.range.firstTrials
+    return `a search for the limit: ${counted(each, 'trial')} or more at each point, ${timeOf(each * POINTS_OF_SEARCH)} or more\n${leftOut}`
+  }
   if (trials !== null) return head + line(trials) + leftOut
   const most = input.request.maxTrials ?? affordableTrials(design, events)
   return `${head}if they differ clearly: ${line(Math.min(most, FIRST_LOOK))}if all stay close: ${line(most)}${leftOut}`

@@ -12,8 +12,9 @@ import { amountText } from '../format/data-loss.js'
 import { money } from '../format/money.js'
 import { shareText } from '../format/percent-text.js'
 import { hasOtherWorkloads } from './causes.js'
+import { crossingsOf, labelOf } from './crossing.js'
 import { dataLossText, losesData, lossPeriodOf } from './data.js'
-import { cheapestOf, crossingOf, isRoughTie, leadOf, roughlyTiedOf, whyNegligible } from './findings.js'
+import { cheapestOf, isRoughTie, leadOf, roughlyTiedOf, whyNegligible } from './findings.js'
 import {
   downtimeText,
   estimateText,
@@ -28,7 +29,17 @@ import {
 } from './numbers.js'
 import { isOverpriced, laggardsOf, pairOf, rivalOf } from './pair.js'
 import { joined, nameIn, namesIn, plainOf, type Sentence, sentence } from './sentence.js'
-import { bestMissesTarget, limitOf, namesWith, standingOf, targetAnswer, targetLabel } from './targets.js'
+import {
+  bestMissesTarget,
+  checkedTargets,
+  namesWith,
+  standingOf,
+  targetAnswer,
+  targetLabel,
+  targetsOf,
+  targetText,
+  thresholdText,
+} from './targets.js'
 
 /**
  * Null if nothing was to be checked and the question is answered. A difference that holds gets no green verdict while
@@ -223,19 +234,26 @@ function againstBaseline(result: CompareResult): Answer {
 
 function alongCurve(result: CompareResult): Answer {
   const { variants, by, axes } = result
-  const crossing = crossingOf(result)
-  if (crossing === null) {
+  const [crossing, ...later] = crossingsOf(result)
+  if (crossing === undefined) {
     const [from, to] = [variants[0], variants[variants.length - 1]].map(({ estimate }) => pointText(estimate, by))
     const way = sentence`${nameIn(by.text)} goes from ${from} to ${to}${periodOfValue(by)}`
     return { finding: axes.length > 1 ? rangeOf(result) : way }
   }
-  const { met, missed, isMetBelow, at } = crossing
-  const point = nameIn(`${axes[0].name.split('.').at(-1)}=${met}`)
-  const limit = limitOf(result)!
+  const { met, missed, isMetBelow, broken, at } = crossing
+  const point = nameIn(`${axes[0].name.split('.').at(-1)}=${labelOf(result, met)}`)
+  const count = checkedTargets(result).length
+  const subject =
+    count === 1 ? `${thresholdText(broken.target)} is` : `${count === 2 ? 'both' : `all ${count}`} targets are`
+  const what = count === 1 ? nameIn(broken.target.text.replace(/\)[^)]*$/, ')')) : nameIn(targetText(broken.target))
+  const [misses, crosses] = count === 1 ? ['misses it', 'crosses it'] : ['breaks first,', 'breaks first,']
+  const where = at === null ? `${misses} at ${labelOf(result, missed)}` : `${crosses} at about ${at}`
+  const again =
+    later.length > 0 ? `, and the curve crosses ${later.length === 1 ? 'once' : `${later.length} times`} more` : ''
   return {
-    finding: sentence`${limit.text} is met ${isMetBelow ? 'up to' : 'from'} ${point}`,
-    figures: sentence`${nameIn(by.text)} ${at === null ? `misses it at ${missed}` : `crosses it at about ${at}`}`,
-    hasTarget: variants.every(one => limit.verdictOf(one) === standingOf(result, one)),
+    finding: sentence`${subject} met ${isMetBelow ? 'up to' : 'from'} ${point}`,
+    figures: sentence`${what} ${where}${again}`,
+    hasTarget: count === targetsOf(result).length,
   }
 }
 

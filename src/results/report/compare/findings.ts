@@ -1,4 +1,3 @@
-import { SECOND } from '../../../base/units/index.js'
 import {
   type ComparedVariant,
   type CompareResult,
@@ -7,7 +6,6 @@ import {
   NEGLIGIBLE_SHARE,
   traitsOf,
 } from '../../index.js'
-import { duration } from '../format/numbers.js'
 import { percentWithDigits } from '../format/percent-text.js'
 import { isBounded } from './numbers.js'
 import { limitOf, standingOf } from './targets.js'
@@ -105,49 +103,6 @@ export function cheapestOf(result: CompareResult): Cheapest | null {
   if (variant === undefined || sorted[0].cost!.running === sorted.at(-1)!.cost!.running) return null
   const cheaper = sorted.filter(({ cost }) => cost!.running < variant.cost!.running)
   return { variant, isSure: cheaper.every(one => standingOf(result, one) === 'fail') }
-}
-
-/** Where a curve over one input passes its target. */
-export interface Crossing {
-  /** The last point that meets the target, and the first that misses it. */
-  readonly met: string
-  readonly missed: string
-  /** Whether the target is met at the lower values of the input. */
-  readonly isMetBelow: boolean
-  /** The value on the straight line between the two; null for counts, and if points between them are undecided. */
-  readonly at: string | null
-}
-
-/** Null unless the curve passes its target exactly once. */
-export function crossingOf(result: CompareResult): Crossing | null {
-  const limit = limitOf(result)
-  const [axis, second] = result.axes
-  if (limit === null || !axis?.numbers || second !== undefined) return null
-  const decided = result.variants
-    .filter(variant => limit.verdictOf(variant) !== 'unknown')
-    .sort((a, b) => a.at[0] - b.at[0])
-  const turns = [...decided.keys()].filter(
-    i => i > 0 && limit.verdictOf(decided[i]) !== limit.verdictOf(decided[i - 1]),
-  )
-  if (turns.length !== 1) return null
-  const pair = decided.slice(turns[0] - 1, turns[0] + 1)
-  const isMetBelow = limit.verdictOf(pair[0]) === 'pass'
-  const [met, missed] = (isMetBelow ? pair : pair.toReversed()).map(({ at }) => axis.labels[at[0]])
-  const [x0, x1] = pair.map(({ at }) => axis.numbers![at[0]])
-  const [y0, y1] = pair.map(one => one.estimate!.value)
-  const isCount = axis.unit === '' && axis.numbers.every(Number.isInteger)
-  const isKnown = !isCount && pair[1].at[0] === pair[0].at[0] + 1 && isBounded(y0) && isBounded(y1)
-  const x = x0 + ((x1 - x0) * (limit.value - y0)) / (y1 - y0)
-  return { met, missed, isMetBelow, at: isKnown ? inputText(x, x1 - x0, axis.unit) : null }
-}
-
-const TIME_STEPS = [1e-6, 1e-5, 1e-4, 1e-3, 0.01, 0.1, 1, 10, 60, 600, 3600, 86_400]
-
-/** A value of an input, to a third of the gap between two points. */
-function inputText(x: number, gap: number, unit: string): string {
-  if (unit !== 's') return `${Number(x.toPrecision(x > 20 * gap ? 3 : 2))}${unit}`
-  const step = TIME_STEPS.findLast(one => one <= gap / 3) ?? TIME_STEPS[0]
-  return duration(Math.round(x / step) * step * SECOND)
 }
 
 /** The variant that the answer names, or else the first. */

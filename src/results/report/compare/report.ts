@@ -10,6 +10,7 @@ import { counted } from '../format/numbers.js'
 import { duringText, hoursLines } from '../format/service-hours.js'
 import { answerOf, notesBeside, quietAnswer, shownVerdict } from './answer.js'
 import { areCausesOfMetric, causeFacts, causeTable } from './causes.js'
+import { crossingLines } from './crossing.js'
 import { addCurve, addGrid } from './curve-text.js'
 import { describeDesignNames } from './design-names.js'
 import { cheapestOf, featuredVariant } from './findings.js'
@@ -142,7 +143,10 @@ const reasonLines = (result: CompareResult): string[] =>
 
 function briefBlocks(result: CompareResult): Blocks {
   if (result.question === 'curve')
-    return [plotOf(result, BRIEF_PLOT), { kind: 'list', items: briefTargetLines(result) }]
+    return [
+      plotOf(result, BRIEF_PLOT),
+      { kind: 'list', items: [...briefTargetLines(result), ...crossingLines(result).map(plainOf)] },
+    ]
   const { variants, columns } = mainTable(result)
   const chosen = cheapestOf(result)?.variant
   // The rows end with the cheapest variant that meets the target, if that is further down.
@@ -200,7 +204,7 @@ function wholeBlocks(result: CompareResult, format: ReportFormat): Blocks {
     block(requestTable(result)),
     !isGrid && block(differenceTable(result)),
     result.question !== 'curve' && { kind: 'list', items: intervalLines(result) },
-    { kind: 'list', items: [...targetLines(result).map(plainOf), ...boundsOf(result)] },
+    { kind: 'list', items: [...[...targetLines(result), ...crossingLines(result)].map(plainOf), ...boundsOf(result)] },
     { kind: 'list', items: reasonLines(result) },
     { kind: 'table', ...causeTable(result) },
     !isGrid && block(waitTable(result)),

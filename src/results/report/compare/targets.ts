@@ -44,7 +44,7 @@ function collected({ variants }: CompareResult): ComparedTarget[] {
   return [...all.values()]
 }
 
-const checkedTargets = (result: CompareResult): ComparedTarget[] =>
+export const checkedTargets = (result: CompareResult): ComparedTarget[] =>
   targetsOf(result).filter(({ isChecked }) => isChecked)
 
 /** The verdict on `--target`, or else the worst on the targets of the file; null if none was checked. */

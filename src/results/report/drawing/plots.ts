@@ -77,6 +77,7 @@ export function curves(
   up: Scale,
   across: Scale['ticks'],
   limit: PlotLimit | null = null,
+  marks: readonly { readonly x: number; readonly text: string }[] = [],
 ): Drawing {
   return plot(HEIGHT, up, across, y => {
     const band = area<Point>(
@@ -102,8 +103,12 @@ export function curves(
     // The label of the target stands at the end that has no names, or else further from the line.
     const [first, last] = ends.map(([height]) => Math.abs(height - y(limit?.value ?? 0)))
     const target = limit !== null && limitLine(limit, y, series.length > 1 ? left <= right : first > last)
+    const upright = marks.map(
+      ({ x, text }, i) => html`<line class="limit" x1="${x}%" x2="${x}%" y1="${TOP}" y2="${HEIGHT}"/>
+        <text class="halo" x="${x}%" dx="${x > 50 ? -6 : 6}" y="${HEIGHT / 2 + 14 * i}" text-anchor="${x > 50 ? 'end' : 'start'}">${text}</text>`,
+    )
     // Paths do not take percentages, so they lie in a stretched drawing.
-    return html`${target}<svg width="100%" height="${HEIGHT}" viewBox="0 0 100 ${HEIGHT}" preserveAspectRatio="none">
+    return html`${target}${upright}<svg width="100%" height="${HEIGHT}" viewBox="0 0 100 ${HEIGHT}" preserveAspectRatio="none">
       ${series.map(({ points }, i) => html`<path class="band" d="${band(points)}"/><path class="curve" d="${middle(points)}" stroke-dasharray="${DASHES[i % DASHES.length]}"/>`)}</svg>
       <g class="fine">${series.map(({ points }) => points.length <= 24 && points.map(p => html`<circle cx="${p.x}%" cy="${y(p.value)}" r="3"/>`))}</g>${names}`
   })

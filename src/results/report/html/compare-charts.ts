@@ -1,5 +1,6 @@
 import { type ComparedVariant, type CompareResult, type Estimate, isAbout, isShownAsDowntime } from '../../index.js'
 import { rangeOf } from '../compare/answer.js'
+import { crossingsOf, labelOf } from '../compare/crossing.js'
 import { drawnLimit, placesOf } from '../compare/curve-text.js'
 import { cheapestOf } from '../compare/findings.js'
 import { differenceText, isBounded, periodOf, pointText, shownMetric, splitInterval } from '../compare/numbers.js'
@@ -181,6 +182,10 @@ export function curveChart(result: CompareResult): Content {
     ...series.flatMap(({ points }) => points.flatMap(({ low, high }) => [low, high])),
     ...(limit ? [limit.value] : []),
   ]
+  const marks = crossingsOf(result).map(({ met, isMetBelow }) => ({
+    x: places[met.at[0]],
+    text: `met ${isMetBelow ? 'up to' : 'from'} ${labelOf(result, met)}`,
+  }))
   const lines = other !== undefined && html`Each line is one value of ${named(other.name)}. `
   const key = html`${lines}${keyOf(result, 'Bands are')}`
   return figure(
@@ -188,7 +193,7 @@ export function curveChart(result: CompareResult): Content {
     series.length === 0
       ? null
       : titled(
-          curves(series, scaleFor(by, values), ticksAt(places, labels), limit),
+          curves(series, scaleFor(by, values), ticksAt(places, labels), limit, marks),
           name + (scale === 'log' ? ' (logarithmic)' : ''),
           by.text,
         ),

@@ -1,5 +1,6 @@
 import type { CompareResult, TrafficOverTime } from '../../index.js'
 import { answerOf, tradeOffOf } from '../compare/answer.js'
+import { crossingLines } from '../compare/crossing.js'
 import { describeDesignNames } from '../compare/design-names.js'
 import { cheapestOf, featuredVariant } from '../compare/findings.js'
 import { briefMethod } from '../compare/method.js'
@@ -64,7 +65,7 @@ export function compareSections(
     isListed && variantTable(result),
     describeDesignNames(result).map(line => aside(line)),
     unansweredLines(result).map(line => aside(line)),
-    targetLines(result).map(line => aside(sentenceContent(line))),
+    [...targetLines(result), ...crossingLines(result)].map(line => aside(sentenceContent(line))),
   ]
   const designs =
     review !== null &&

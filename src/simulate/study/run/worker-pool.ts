@@ -88,7 +88,10 @@ export class WorkerPool {
     if (this.#failure !== null) throw this.#failure.error
   }
 
+  /** Further work starts threads again. */
   async close(): Promise<void> {
-    await this.#pool?.close()
+    const pool = this.#pool
+    this.#pool = null
+    await pool?.close()
   }
 }

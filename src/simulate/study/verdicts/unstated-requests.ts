@@ -36,18 +36,30 @@ export type GapOfWorkload = Omit<Gap, 'service' | 'families'> & Partial<Gap>
 
 type Finder = (study: StudyTrials, w: number) => GapOfWorkload[]
 
+/** A source of faults, with the share of the time that they last, and the members of one service that each strikes. */
+interface FaultOnService {
+  readonly source: Plan['sources'][number]
+  readonly share: number
+  readonly members: number
+}
+
+export function faultsOn(plan: Plan, s: number): FaultOnService[] {
+  const service = plan.scenario.services[s]
+  const own = [...faultProcessesOf(plan), ...scheduledFaultsOf(plan)].filter(({ source }) =>
+    source.services.includes(s),
+  )
+  return own.map(({ source, longRun }) => {
+    // A fault of the machines under a set of pods names none of its members.
+    const named = source.nodes.filter(n => service.members.includes(n)).length || (service.pods === undefined ? 0 : 1)
+    return { source, share: longRun.share, members: leaderStruck(source.effect) >= 0 ? 1 : named }
+  })
+}
+
 /** The mean share of the members of service `s` that faults of these kinds have struck. */
 export function shareStruck(plan: Plan, s: number, counts: (kind: FaultEffect['kind']) => boolean): number {
-  const service = plan.scenario.services[s]
-  const faults = [...faultProcessesOf(plan), ...scheduledFaultsOf(plan)]
-  const own = faults.filter(({ source }) => source.services.includes(s) && counts(source.effect.kind))
-  return sum(
-    own.map(({ source, longRun }) => {
-      // A fault of the machines under a set of pods names none of its members.
-      const named = source.nodes.filter(n => service.members.includes(n)).length || (service.pods === undefined ? 0 : 1)
-      return longRun.share * Math.min(1, (leaderStruck(source.effect) >= 0 ? 1 : named) / memberCountOf(service))
-    }),
-  )
+  const count = memberCountOf(plan.scenario.services[s])
+  const own = faultsOn(plan, s).filter(({ source }) => counts(source.effect.kind))
+  return sum(own.map(({ share, members }) => share * Math.min(1, members / count)))
 }
 
 const changingService =
