@@ -1,6 +1,6 @@
 /** What `nines run` says on standard error while it works on one scenario. */
 import { escapeControls } from '../../base/diagnostics/index.js'
-import type { Note } from '../../results/index.js'
+import type { Note, Verdict } from '../../results/index.js'
 import type { PlannedWork, Stage } from '../../simulate/study/index.js'
 import type { Environment } from './environment.js'
 import { describeWait, paceOn } from './executing.js'
@@ -75,6 +75,13 @@ export class RunWatcher {
     if (this.#isQuiet || stage === this.#stage) return
     this.#stage = stage
     this.#line.name(STAGES[stage])
+  }
+
+  /** The search may take longer than the run, whose answer is known by then. */
+  beginAdvice(verdict: Verdict): void {
+    if (this.#isQuiet) return
+    this.#stage = 'advice'
+    this.#line.name(`${verdict.toUpperCase()}; ${STAGES.advice}`)
   }
 
   #say(text: string): void {

@@ -87,7 +87,7 @@ export async function runFile(input: string | ScenarioInput, options: RunFileOpt
     })
     signal?.throwIfAborted()
     const judged = await withRanges(
-      await withAdvice(withWarnings(result, problems), { scenario, draft }),
+      await withAdvice(withWarnings(result, problems), { scenario, draft }, { workers, stop }),
       { scenario, original: original! },
       stop,
     )

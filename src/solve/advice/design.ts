@@ -24,7 +24,7 @@ export interface SolvedDesign {
  */
 // biome-ignore format: a line each for requests, settings, machines and people, providers, and halved numbers
 export const WEIGHTS = {
-  drain: 1.06, retry: 1.03, check: 1.02, policy: 0.95,
+  drain: 1.06, check: 1.04, retry: 1.03, policy: 1.01, slots: 0.89, patience: 0.86,
   timeout: 1.1, restart: 1.05, failover: 1, rollback: 1, canary: 0.99, restore: 1, pods: 1, pager: 1, alert: 0.95, alarms: 0.95,
   members: 0.9, domains: 0.9, spare: 0.9, days: 0.89, crew: 0.88, hours: 0.87,
   sla: 0.55, region: 0.5, provider: 0.25, soft: 0.2,

@@ -36,7 +36,7 @@ export function whyNotLargest(causes: readonly Blame[], { remedies, truncated }:
 }
 
 /**
- * Why a search has found nothing. That no change helps is known only if some were tried against the largest cause.
+ * Why a search has found nothing. That no change helps is known only if it was whole, and tried some against the largest cause.
  *
  * @param figure what the changes should have removed
  */
@@ -47,8 +47,6 @@ export function whyNoChange(
 ): string {
   const [row] = rowsOf(causes)
   const wasTried = row?.members.some(({ blame }) => tried.some(remedy => remedy.causes.includes(blame)))
-  if (wasTried) return `no known change removes 5% ${figure}`
-  return truncated
-    ? 'no change for the largest cause was found in time'
-    : 'nines has no change to try against the largest cause'
+  if (truncated) return 'the search was cut short before it found a change that helps'
+  return wasTried ? `no known change removes 5% ${figure}` : 'nines has no change to try against the largest cause'
 }

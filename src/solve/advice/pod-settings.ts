@@ -20,6 +20,10 @@ const PLURALS = { deployment: 'Deployments', 'replica-set': 'ReplicaSets', 'stat
 
 const pathOf = ({ kind, id }: PodSet): string[] => ['kubernetes', `${kind}s`, id]
 
+/** The pods of a StatefulSet hold data, unless the file says otherwise. Undefined if that is not known. */
+const hasData = (service: Service, kind: PodSet['kind']): boolean | undefined =>
+  holdsData(service) ?? (kind === 'stateful-set' || undefined)
+
 interface PodChange {
   readonly kind?: ChangeKind
   /** It has `%` for the name of the set, or for several sets. */
@@ -116,9 +120,10 @@ export function podSettings(scenario: Scenario, service: Service): Setting[] {
 }
 
 /** Further replicas for the load. An autoscaler gets a higher minimum. */
-export function morePods({ kubernetes }: Scenario, { pods, redundancy }: Service, more: number): Setting[] {
-  if (pods === undefined || isProtocol(redundancy)) return []
-  const set = kubernetes!.sets[pods.set]
+export function morePods({ kubernetes }: Scenario, service: Service, more: number): Setting[] {
+  if (service.pods === undefined || isProtocol(service.redundancy)) return []
+  const set = kubernetes!.sets[service.pods.set]
+  if (hasData(service, set.kind)) return []
   const { autoscaler, replicas } = set
   const now = autoscaler?.min ?? replicas
   const count = Math.min(autoscaler?.max ?? Infinity, now + more)
@@ -148,7 +153,7 @@ function commonSettings(scenario: Scenario, service: Service, set: PodSet): Sett
 
 function moreReplicas({ domains }: Scenario, service: Service, { kind, replicas }: PodSet): PodChange[] {
   const { id, redundancy } = service
-  const stateful = holdsData(service)
+  const stateful = hasData(service, kind)
   if (isProtocol(redundancy)) return []
   const running = (count: number, remark = '', further: ScenarioEdit[] = []): PodChange => ({
     kind: 'members',

@@ -4,7 +4,14 @@ import { mean } from '../../base/distributions/index.js'
 import { groupBy, sum } from '../../base/numerics/index.js'
 import { type EqualCauses, FALSE_SUSPICION, failingOverIn, LARGE_CAUSE } from '../../results/index.js'
 import { readMechanism } from '../../results/stored-text/index.js'
-import { calledBy, type ReadDraft, type RepairNeeds, type Service, writtenIndex } from '../../scenario/index.js'
+import {
+  calledBy,
+  hasLeader,
+  type ReadDraft,
+  type RepairNeeds,
+  type Service,
+  writtenIndex,
+} from '../../scenario/index.js'
 import { layoutOf, type Model } from '../model/index.js'
 import { overAnotherDomain } from './another-domain.js'
 import { type ChangeKind, type Described, isHalving, isMechanism, type Revision } from './design.js'
@@ -63,6 +70,8 @@ const OPERATION = 'operations/'
 
 /** One decision also changes these everywhere. But they cost something for each part, so they are tried as one from three on. */
 const BY_POLICY: readonly ChangeKind[] = ['failover', 'rollback', 'canary', 'restore', 'members']
+/** Services that need the same one of these get it together, and it is not tried for each of them. */
+const OF_REQUESTS: readonly ChangeKind[] = ['retry', 'check', 'policy', 'patience']
 /** So many services on single nodes also get their second nodes as one change, because the steps would not reach them all. */
 const MANY_ALONE = 4
 /** A halved time needs work for each part. It is not asked of one whose causes are this small beside their mean. */
@@ -71,7 +80,7 @@ const SMALL_BESIDE_MEAN = 0.1
 /** Those of some like settings that are also tried as one; none if they are too few, or if one of them is worth its own piece. */
 function triedTogether(all: readonly Aimed[], whole: number): readonly Aimed[] {
   const { kind } = all[0].setting
-  if (isMechanism(kind)) return all.length >= 2 ? all : []
+  if (isMechanism(kind) || OF_REQUESTS.includes(kind)) return all.length >= 2 ? all : []
   const amounts = all.map(({ causes }) => removableBy(causes))
   if (!BY_POLICY.includes(kind) && amounts.some(amount => amount >= LARGE_CAUSE * whole)) return []
   const least = isHalving(kind) ? (SMALL_BESIDE_MEAN * sum(amounts)) / all.length : 0
@@ -103,6 +112,8 @@ export function remediesFor(design: Design, causes: readonly Blame[]): Remedy[] 
     .map(all => triedTogether(all, whole))
     .filter(all => all.length > 0)
     .map(asOne)
+  const isCombined = ({ setting }: Aimed): boolean =>
+    OF_REQUESTS.includes(setting.kind) && combined.some(({ keys }) => keys.includes(setting.what))
   const ofNodes = causes.filter(cause => struckBy(cause).length > 0)
   const struck = ofNodes.flatMap(cause => struckBy(cause).map(n => ({ n, cause })))
   const byService = groupBy(struck, ({ n }) => n)
@@ -110,7 +121,9 @@ export function remediesFor(design: Design, causes: readonly Blame[]): Remedy[] 
   const ofAlone = new Set(alone.flatMap(n => byService.get(n)!.map(({ cause }) => cause)))
   return [
     ...(alone.length < MANY_ALONE ? [] : [revising('members', [...ofAlone], () => secondNodes(design, alone))]),
-    ...[...combined, ...single, ...ofAllProviders(design, causes)].map(aimed => asRemedy(design, aimed)),
+    ...[...combined, ...single.filter(one => !isCombined(one)), ...ofAllProviders(design, causes)].map(aimed =>
+      asRemedy(design, aimed),
+    ),
     ...[...byService].flatMap(([n, all]) =>
       placements(
         design,
@@ -237,8 +250,10 @@ function servicesStruck({ scenario }: Design, needed: ReadonlySet<number>): (cau
 function placements({ draft, scenario, model }: Design, n: number, causes: readonly Blame[]): Remedy[] {
   if (scenario.services[n].pods !== undefined) return []
   const ofDomains = causes.filter(({ fault }) => fault?.strikes === 'domain')
+  // A slow leader keeps its place, however many members could follow it.
+  const ofMembers = causes.filter(({ fault }) => fault?.effect !== 'slow' || !hasLeader(scenario.services[n]))
   return [
-    revising('members', causes, () => moreMembers(draft, model, n)),
+    revising('members', ofMembers, () => moreMembers(draft, model, n)),
     revising('domains', ofDomains, () => overAnotherDomain(draft, scenario, n)),
   ]
 }

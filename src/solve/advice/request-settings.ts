@@ -12,8 +12,10 @@ import {
   printText,
   type Scenario,
   type Service,
+  timeAt,
   type Workload,
 } from '../../scenario/index.js'
+import { namedAmong, partsText } from './instructions.js'
 import { morePods } from './pod-settings.js'
 import type { Setting } from './settings.js'
 
@@ -40,6 +42,7 @@ export function requestSettings(scenario: Scenario, w: number, cause: Cause, str
       ...asking(s).flatMap(one => retryBudget(scenario, one)),
       ...leastConnections(services[s]),
       ...morePods(scenario, services[s], lackingMembers(scenario, s)),
+      ...moreSlots(scenario, [s]),
     ])
   }
   if (BY_CHANCE.includes(ids[0])) return retry(scenario, workloads[w])
@@ -51,13 +54,85 @@ export function requestSettings(scenario: Scenario, w: number, cause: Cause, str
   const balanced = struck.filter(s => called.includes(s) && countServing(services[s]) > 1 && !hasLeader(services[s]))
   // Retries only add to the load of members that cannot do the work of a lost one.
   const roomy = balanced.filter(s => lackingMembers(scenario, s, 1, BUSY_SHARE) === 0)
+  const isSlowing = ['slow', 'delay'].includes(fault?.effect ?? '')
+  const isHolding = isSlowing || ['pause', 'hang-process'].includes(fault?.effect ?? '')
+  const held = isHolding ? struck.filter(s => called.includes(s)) : []
+  // A slow answer also holds a slot of each service that waits for it.
+  const waiting = called.filter(s => calledBy(scenario, s).some(callee => held.includes(callee)))
   return [
     ...restarts.filter(({ id }) => ids[0] === `operations/${id}`).flatMap(drainFirst),
+    ...(isHolding && !isSlowing ? balanced : []).flatMap(s => checkWithResponse(services[s])),
+    ...(isHolding ? balanced : []).flatMap(s => leastConnections(services[s])),
     ...[...erring, ...roomy].flatMap(asking).flatMap(one => retry(scenario, one)),
-    ...balanced.flatMap(s => quickerCheck(services[s])),
-    ...(['slow', 'pause', 'delay'].includes(fault?.effect ?? '') ? balanced : []).flatMap(s =>
-      leastConnections(services[s]),
-    ),
+    // No check notices a member that is merely slow, and one that only connects notices no hang.
+    ...balanced
+      .filter(s => !isSlowing && !(isHolding && services[s].balancer?.check?.connectOnly))
+      .flatMap(s => quickerCheck(services[s])),
+    ...moreSlots(scenario, isSlowing ? waiting : waiting.filter(s => !held.includes(s))),
+    ...held.flatMap(asking).flatMap(one => shorterTimeout(scenario, one)),
+  ]
+}
+
+/** A setting that is the same for each of several services. `%` stands for them. */
+const forEach = (name: string, text: string): Pick<Setting, 'together'> => ({
+  together: { name, plurals: ['services'], instruction: parts => text.replace('%', () => parts) },
+})
+
+/** Twice the threads or connections, for all of these services in one change. */
+function moreSlots(scenario: Scenario, of: readonly number[]): Setting[] {
+  const all = of
+    .map(s => scenario.services[s])
+    .filter(({ concurrency, slots }) => concurrency > 1 && slots === undefined)
+  if (all.length === 0) return []
+  const names = all.map(({ id }) => id)
+  const figures = all.length === 1 ? ` (${2 * all[0].concurrency} instead of ${all[0].concurrency})` : ''
+  return [
+    {
+      kind: 'slots',
+      what: `${names.join(', ')}: twice the concurrency`,
+      names: namedAmong(names),
+      instruction: `Double the concurrency of ${partsText(names, 'services')}${figures}`,
+      assumes: 'the machines must have room for twice the threads or connections',
+      edits: () =>
+        all.map(({ id, concurrency }) => ({ path: ['services', id, 'concurrency'], value: `${2 * concurrency}` })),
+    },
+  ]
+}
+
+/** A timeout is cut to this share, but stays this many times as long as a usual answer takes. */
+const SHORTER = { share: 1 / 5, leastOverAnswer: 10 }
+
+/** An attempt that ends sooner frees the slot of its caller, or leaves time for a retry. */
+function shorterTimeout(scenario: Scenario, workload: Workload): Setting[] {
+  const { id, timeout, caller, retries } = workload
+  const least = SHORTER.leastOverAnswer * timeAt(scenario, workload, 'answer')
+  const shorter = Number(Math.max(SHORTER.share * timeout, least).toPrecision(1))
+  if (!(shorter <= timeout / 2) || (caller === undefined && retries === 0)) return []
+  const { text, names } = describeRequests(scenario, workload)
+  return [
+    {
+      kind: 'patience',
+      what: `${id}: a shorter timeout`,
+      names,
+      instruction: `Time out ${text} after ${formatRounded(shorter)} instead of ${formatRounded(timeout)}`,
+      ...(caller !== undefined && forEach(names[1], `Time out the calls to % after ${formatRounded(shorter)}`)),
+      edits: withKey(scenario, workload, 'timeout', printDuration(shorter)),
+    },
+  ]
+}
+
+function checkWithResponse({ id, balancer }: Service): Setting[] {
+  if (balancer?.check?.connectOnly !== true) return []
+  const text = 'Let the health check of % need a response'
+  return [
+    {
+      kind: 'check',
+      what: `${id}: a health check that needs a response`,
+      names: [id],
+      instruction: text.replace('%', () => id),
+      ...forEach(id, text),
+      edits: draft => withBalancerKey(draft, id, ['health-check', 'connect-only'], 'false'),
+    },
   ]
 }
 
@@ -115,6 +190,8 @@ function retry(scenario: Scenario, workload: Workload): Setting[] {
       what: `${id}: one more retry`,
       names,
       instruction: `Retry ${text} ${retries === 0 ? 'once' : 'twice'}`,
+      ...(workload.caller !== undefined &&
+        forEach(names[1], `Retry the calls to % ${retries === 0 ? 'once' : 'twice'}`)),
       ...(retries === 0 && { assumes: 'a request that is retried must be safe to repeat' }),
       edits: withKey(scenario, workload, 'retries', `${retries + 1}`),
     },
@@ -154,6 +231,7 @@ function leastConnections({ id, balancer, members, cache }: Service): Setting[] 
       what: `${id}: least connections`,
       names: [id],
       instruction: `Balance ${id} by least-connections`,
+      ...forEach(id, 'Balance % by least-connections'),
       edits: draft => withBalancerKey(draft, id, ['policy'], 'least-connections'),
     },
   ]
@@ -177,6 +255,7 @@ function quickerCheck({ id, balancer, pods }: Service): Setting[] {
       what: `${id}: a quicker health check`,
       names: [id],
       instruction,
+      ...forEach(id, 'Check the health of % more often'),
       edits: draft => withBalancerKey(draft, id, ['health-check', ...inner], value),
     },
   ]

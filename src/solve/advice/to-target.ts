@@ -153,7 +153,7 @@ function* search<J extends Judged, Answer>(
     const needsProviders =
       steps.length === MOST_STEPS - 1 && !goal.target.isMetBy(providersAlone(from.scenario, goal.s))
     const pieces = ranked(found, from, goal.target, needsProviders)
-    truncated ||= isCut
+    truncated ||= isCut || (pieces.length === 0 && remedies.length > MOST_TRIED.first)
     if (round === 0) {
       singles = pieces
       tried = judged

@@ -226,7 +226,16 @@ async function studies(
           own.count(events)
         },
       })
-      const advised = await withAdvice(withWarnings(result, problems), { scenario, draft }, () => own.begin('advice'))
+      const advised = await withAdvice(
+        withWarnings(result, problems),
+        { scenario, draft },
+        {
+          workers: study(options, environment, file).workers,
+          stop,
+          onSearch: () => own.beginAdvice(result.verdict),
+          onTurn: guardMemory,
+        },
+      )
       if (scenario.uncertain !== undefined) own.begin('ranges')
       const judged = await withRanges(advised, { scenario, original }, stop)
       if (judgeByRecord !== undefined) own.begin('record')

@@ -1,4 +1,5 @@
-/** Advice for a target on requests, latency, months or minutes. A change is judged by a short run of the changed file. */
+/** Advice for a target on requests, latency, months or minutes. Short runs rank the changes, and whole runs confirm the best. */
+
 import { histogramQuantile } from '../../../base/statistics/index.js'
 import {
   type Advice,
@@ -24,6 +25,7 @@ import {
   type Piece,
 } from '../../../solve/advice/index.js'
 import { blamesOfTarget } from './blames.js'
+import { Confirmations, type Execution } from './confirming.js'
 import { type ShortRun, ShortRuns } from './short-runs.js'
 
 /** So many missed targets share the work. */
@@ -47,16 +49,22 @@ export const missesTarget = (target: ExpectationResult): boolean =>
   target.verdict !== 'pass' && target.observed !== null && !isMetBy(target, target.observed.value)
 
 /** The result with advice under each such target. */
-export async function withAdviceByRuns(result: RunResult, scenario: Scenario, draft: Draft | null): Promise<RunResult> {
+export async function withAdviceByRuns(
+  result: RunResult,
+  scenario: Scenario,
+  draft: Draft | null,
+  execution: Execution,
+): Promise<RunResult> {
   const missed = [...result.expectations.keys()].filter(
     t => isJudgedByRuns(result.expectations[t]) && missesTarget(result.expectations[t]),
   )
   const chosen = missed.slice(0, MOST_TARGETS)
   const runs = new ShortRuns(result)
+  const confirmations = new Confirmations(result, execution)
   const expectations = [...result.expectations]
   for (const [i, t] of chosen.entries()) {
     runs.allot(1 / (chosen.length - i))
-    expectations[t] = { ...expectations[t], advice: await adviceFor(result, t, scenario, draft, runs) }
+    expectations[t] = { ...expectations[t], advice: await adviceFor(result, t, scenario, draft, runs, confirmations) }
   }
   return { ...result, expectations }
 }
@@ -67,6 +75,7 @@ async function adviceFor(
   scenario: Scenario,
   draft: Draft | null,
   runs: ShortRuns,
+  confirmations: Confirmations,
 ): Promise<Advice> {
   const asked = result.expectations[t]
   const { metric, threshold, observed } = asked
@@ -95,11 +104,27 @@ async function adviceFor(
     const { verdict, observed } = run.verdicts[t]
     if (observed === null) return null
     const { value, low, high } = observed
+    const isPassed = verdict === 'pass' && run.study.sample === undefined
     const mayStorm = goal.workload !== undefined && addsStorm(read.scenario, scenario, goal.s)
-    const meets = verdict === 'pass' && !mayStorm && !opensTarget(run, unchanged)
-    const isEnough = meets || isMetBy(asked, MARGIN[isLatency ? 'latency' : 'share'] * value)
-    const figures = { unavailability: value, margin: value - low, high, meets, isEnough }
-    return { ...read, ...figures, ...(!meets && { isEstimate: true }), run, mayStorm, failoversPerYear: () => 0 }
+    const isEnough = !mayStorm && (isPassed || isMetBy(asked, MARGIN[isLatency ? 'latency' : 'share'] * value))
+    const figures = {
+      unavailability: value,
+      margin: value - low,
+      high,
+      meets: false,
+      isEstimate: true as const,
+      isEnough,
+    }
+    return { ...read, ...figures, run, mayStorm, failoversPerYear: () => 0 }
+  }
+  const confirmed = async (piece: Piece<Tried>): Promise<Piece<Tried>> => {
+    const { judged } = piece
+    const whole = !judged.mayStorm && isMetBy(asked, judged.unavailability) ? await confirmations.of(judged) : null
+    const seen = whole?.expectations[t].observed
+    if (!seen) return piece
+    const figures = { unavailability: seen.value, margin: seen.value - seen.low, high: seen.high }
+    const meets = whole.verdict === 'pass'
+    return { ...piece, judged: { ...judged, ...figures, meets, isEstimate: meets ? undefined : true } }
   }
   const judge: Judge<Tried, Promise<Tried | null>> = {
     get spent(): number {
@@ -115,17 +140,17 @@ async function adviceFor(
   const start = { ...figuresFor(file, unchanged)!, isEnough: false }
   const found = await awaitChangesToTarget(start, goal, judge)
   // Only the last step needs a run to confirm it.
-  const steps = found.steps.map((step, i, all) =>
-    i < all.length - 1 ? { ...step, judged: { ...step.judged, isEstimate: undefined } } : step,
-  )
-  const last = steps.at(-1)
-  // What is left of the work may turn a good estimate into a tick.
-  if (last !== undefined && !last.judged.meets && !last.judged.mayStorm && isMetBy(asked, last.judged.unavailability)) {
-    const longer = await runs.longer(last.judged, last.judged.run)
-    steps[steps.length - 1] = { ...last, judged: (longer && figuresFor(last.judged, longer)) ?? last.judged }
-  }
-  const pieces = [...steps, ...found.alternatives]
-  const advice = adviceOnTarget(goal, start.unavailability, { ...found, steps })
+  const steps: Piece<Tried>[] = found.steps.map(step => ({
+    ...step,
+    judged: { ...step.judged, isEstimate: undefined },
+  }))
+  const alternatives = [...found.alternatives]
+  if (steps.length > 0) steps[steps.length - 1] = await confirmed(found.steps.at(-1)!)
+  const bestFirst = alternatives.toSorted((a, b) => a.judged.unavailability - b.judged.unavailability)
+  for (const piece of bestFirst) alternatives[alternatives.indexOf(piece)] = await confirmed(piece)
+  alternatives.sort((a, b) => Number(b.judged.meets) - Number(a.judged.meets))
+  const pieces = [...steps, ...alternatives]
+  const advice = adviceOnTarget(goal, start.unavailability, { ...found, steps, alternatives })
   const why = advice.why || (pieces.some(({ judged }) => judged.mayStorm) ? STORM : '')
   const whole = {
     ...advice,
@@ -147,7 +172,7 @@ async function adviceFor(
     before: slowShare(start),
     latency: { target: threshold, before: start.unavailability },
     steps: inShares(whole.steps, steps),
-    alternatives: inShares(whole.alternatives, found.alternatives),
+    alternatives: inShares(whole.alternatives, alternatives),
   }
 }
 
@@ -156,10 +181,6 @@ function addsStorm(after: Scenario, before: Scenario, s: number): boolean {
   const hasMore = after.workloads.some((one, w) => sendsAgain(one) && one.retries > (before.workloads[w]?.retries ?? 0))
   return hasMore && stormOf(after, s) !== undefined
 }
-
-/** Whether a target that passed does not pass any more. */
-const opensTarget = (after: ShortRun, before: ShortRun): boolean =>
-  after.verdicts.some(({ verdict }, i) => verdict !== 'pass' && before.verdicts[i].verdict === 'pass')
 
 /** Whether the estimate for a target misses it, and has moved away from it. */
 function isHarmed(after: ExpectationResult, before: ExpectationResult): boolean {

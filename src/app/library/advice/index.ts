@@ -1,12 +1,13 @@
 /** Adds advice to the result of a run. This folder needs no module of Node, so the studio uses it too. */
 import { isAbout, isJudgedByRuns, limitsDowntime, limitsLosses, type RunResult } from '../../../results/index.js'
 import type { Draft, Scenario } from '../../../scenario/index.js'
+import type { Execution } from './confirming.js'
 
 /** The result with advice for the targets that it misses. An interrupted run gets none. */
 export async function withAdvice(
   result: RunResult,
   { scenario, draft }: { readonly scenario: Scenario; readonly draft: Draft | null },
-  onSearch?: () => void,
+  { onSearch, ...execution }: Execution & { readonly onSearch?: () => void } = {},
 ): Promise<RunResult> {
   const missed = result.trials.incomplete ? [] : result.expectations.filter(({ verdict }) => verdict !== 'pass')
   const isFragile = missed.some(({ metric, verdict }) => isAbout(metric, 'durability') && verdict === 'fail')
@@ -16,5 +17,5 @@ export async function withAdvice(
   // A run that passes does not load the search.
   const advised = isOfServices ? (await import('./advise-run.js')).advisedRun(result, scenario, draft) : result
   if (!missed.some(isJudgedByRuns)) return advised
-  return (await import('./by-runs.js')).withAdviceByRuns(advised, scenario, draft)
+  return (await import('./by-runs.js')).withAdviceByRuns(advised, scenario, draft, execution)
 }

@@ -1,4 +1,4 @@
-/** Short runs of changed files, with the seed of the run and within a counted budget. */
+/** Short runs of changed files, with the seed of the run and within a counted budget. They rank changes, and tick none. */
 import type { ExpectationResult, RunResult, ScenarioEdit } from '../../../results/index.js'
 import { type ReadDraft, type Scenario, unsampled } from '../../../scenario/index.js'
 import { KernelLimitError } from '../../../simulate/kernel/index.js'
@@ -20,17 +20,16 @@ export interface ShortRun {
   readonly trials: number
   /** One for each target of the file. */
   readonly verdicts: readonly ExpectationResult[]
-  readonly work: number
 }
 
-/** The work in events: about three seconds, or this share of a longer run. */
-const WORK = { least: 1_400_000, ofRun: 0.7 }
+/** The work in events: about five seconds, or this share of a longer run. Those of a sample are quicker than most. */
+const WORK = { full: 2_800_000, sampled: 7_000_000, ofRun: 0.7 }
 /** The trials of a change take this share of it. With a sample they take less, because that needs work too. */
-const OF_TRIALS = { full: 1 / 5, sampled: 1 / 12 }
+const OF_TRIALS = { full: 1 / 10, sampled: 1 / 60 }
 /** Fewer trials give no useful interval. */
 const FEWEST_TRIALS = 3
 /** The size of the sample of a change, as a share of the work. */
-const OF_SAMPLE = 1 / 30
+const OF_SAMPLE = 1 / 150
 /** A change may have this many times the events of the run in a trial, as retries and an overload have. */
 const MOST_GROWTH = 4
 /** Compiling a design and judging its targets take as long as reading its file this many times. */
@@ -64,8 +63,9 @@ export class ShortRuns {
     const { done } = result.trials
     const { ofTrials, ofSample } = countEvents(this.#ofRun)
     const ofTrial = workOfTrials(this.#ofRun.plan.scenario)(ofTrials / done)
-    this.#whole = Math.max(WORK.least, WORK.ofRun * (done * ofTrial + ofSample))
-    const share = OF_TRIALS[result.sampled === undefined ? 'full' : 'sampled']
+    const traffic = result.sampled === undefined ? 'full' : 'sampled'
+    this.#whole = Math.max(WORK[traffic], WORK.ofRun * (done * ofTrial + ofSample))
+    const share = OF_TRIALS[traffic]
     const trials = Math.min(done, Math.max(FEWEST_TRIALS, Math.floor((share * this.#whole) / ofTrial)))
     this.#trials = trials * ofTrial <= this.#whole / 2 ? trials : 0
   }
@@ -90,9 +90,9 @@ export class ShortRuns {
   async unchanged(file: ReadDraft): Promise<ShortRun | null> {
     const study = this.#ofRun
     if (study === undefined || this.#trials === 0) return null
-    if (this.#trials === this.#result.trials.done) return judged(study, this.#trials, 0)
+    if (this.#trials === this.#result.trials.done) return judged(study, this.#trials)
     if (study.sample === undefined && !areBatches(study.trials))
-      return judged({ plan: study.plan, trials: study.trials.slice(0, this.#trials) }, this.#trials, 0)
+      return judged({ plan: study.plan, trials: study.trials.slice(0, this.#trials) }, this.#trials)
     return this.#remembered(file, () => this.#run(file.scenario, this.#trials, study))
   }
 
@@ -102,14 +102,6 @@ export class ShortRuns {
     const added = read.draft.edits.filter(edit => !earlier.has(JSON.stringify(edit)))
     const like = added.every(changesOnlyTiming) ? from.run.study : undefined
     return this.#remembered(read, () => this.#run(read.scenario, this.#trials, like))
-  }
-
-  /** The same design with the trials that the remaining work allows; null if those are hardly more. */
-  async longer({ scenario }: ReadDraft, { study, trials, work }: ShortRun): Promise<ShortRun | null> {
-    const ofTrials = work - countEvents(study).ofSample
-    const affordable = Math.floor((trials * (this.#end - this.#used)) / ofTrials)
-    const count = Math.min(affordable, MOST_GROWTH * this.#result.trials.done)
-    return count >= 1.5 * trials ? this.#run(scenario, count, study) : null
   }
 
   /** Targets of one file often try the same changes. */
@@ -135,7 +127,7 @@ export class ShortRuns {
       const fixed = OF_VERDICTS * EVENTS_PER_WORK * REREAD * readWork(scenario)
       this.#lastWork = trials * workOfTrials(scenario)(ofTrials / trials) + ofSample + fixed
       this.#used += this.#lastWork
-      return judged(study, trials, this.#lastWork)
+      return judged(study, trials)
     } catch (error) {
       if (!(error instanceof KernelLimitError)) throw error
       this.#used += most
@@ -144,9 +136,8 @@ export class ShortRuns {
   }
 }
 
-const judged = (study: StudyTrials, trials: number, work: number): ShortRun => ({
+const judged = (study: StudyTrials, trials: number): ShortRun => ({
   study,
   trials,
-  work,
   verdicts: study.plan.scenario.expectations.map(target => verdictWithGaps(study, target).result),
 })

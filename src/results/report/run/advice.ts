@@ -121,8 +121,15 @@ export function providersText({ providers, target }: Advice): string | null {
 /**
  * How the figures were obtained, and what they cannot say. Changes start from a figure of their own. Beside another
  * `measured` one, a gain could look like harm.
+ *
+ * @param isBrief true for the one remark that matters most
  */
-export function adviceRemark(advice: Advice, rows = adviceRows(advice), measured = advice.before): string {
+export function adviceRemark(
+  advice: Advice,
+  rows = adviceRows(advice),
+  measured = advice.before,
+  isBrief = false,
+): string {
   const {
     before,
     target,
@@ -157,10 +164,16 @@ export function adviceRemark(advice: Advice, rows = adviceRows(advice), measured
   const unmet = ofPromise ?? (all.some(({ meets }) => meets) ? '' : outcome)
   const caveat = rows.some(row => isUnconfirmed(row, target)) ? TO_CONFIRM : unmet
   const isApart = before !== null && measured !== null && Math.abs(measured - before) > (NOTABLE / 2) * before
-  const judge = methodOf(trials)
+  const isConfirmed = advice.metric !== undefined && rows.some(({ meets }) => meets)
+  const judge = isConfirmed ? 'a tick means that a whole run with a new seed passed' : methodOf(trials)
   const method = isApart ? `${judge}; by that method the unchanged system has ${figure(before)}` : judge
   const parts = [...assumedBy(rows), method, why, caveat, notLargest, untried, truncated ? CUT_SHORT : '']
-  return parts.filter(part => part !== '').join('; ')
+  if (!isBrief) return parts.filter(part => part !== '').join('; ')
+  const isTicked = rows.some(({ meets }) => meets)
+  const isMisleading = isApart && rows.some(({ unavailability }) => unavailability >= measured)
+  const cut = truncated && !isTicked ? CUT_SHORT : ''
+  const first = [isMisleading ? method : '', untried, why, ...assumedBy(rows), ofPromise, cut, caveat, notLargest]
+  return first.find(Boolean) ?? method
 }
 
 export const assumedBy = (rows: readonly Pick<AdvisedChange, 'assumes'>[]): string[] => [
@@ -201,7 +214,7 @@ export function adviceBlock(
   const facts = ofProviders === null ? [] : [{ label: 'providers', value: ofProviders }]
   if (rows.length === 0 || before === null)
     return factsBlock([...facts, { label: TITLE, value: `no advice: ${why || 'no single change gains much'}` }])
-  const remark = adviceRemark(advice, rows, measured)
+  const remark = adviceRemark(advice, rows, measured, format === 'text' && !details)
   const review =
     advice.savedAs === undefined ? [] : [shellCommand(['nines', 'compare', operand(advice.savedAs), ...modules])]
   if (format === 'text') {

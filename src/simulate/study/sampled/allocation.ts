@@ -56,6 +56,15 @@ export function allocate(strata: Strata, spent: number): Map<AnyStratum, number>
   return withinBudget(additions(strata, [...pilots(strata, usual), ...goals.flatMap(drawsFor)]), usual - spent)
 }
 
+/** For a rough sample: only the first draws of the strata that may matter. */
+export function allocateFirst(strata: Strata, spent: number): Map<AnyStratum, number> {
+  const first = firstToSimulate(strata, findGoals(strata, false), spent / (BUDGET.usual * strata.size))
+  return additions(
+    strata,
+    first.map(one => [one, leastDraws(strata, one)]),
+  )
+}
+
 /** Only repetitions count against the limit. At a high rate, the first draws alone may exceed it. */
 function furtherDraws(strata: Strata, goals: readonly Goal[], usual: number): Map<AnyStratum, number> {
   const repetitions = (some: readonly AnyStratum[]): number =>

@@ -6,7 +6,7 @@ import type { Plan } from '../../cluster/index.js'
 import { KernelLimitError } from '../../kernel/index.js'
 import type { TrialSummary } from '../../tallies/index.js'
 import { workOfEvent } from '../estimates/work-of-event.js'
-import { allocate } from './allocation.js'
+import { allocate, allocateFirst } from './allocation.js'
 import type { ChangeAim } from './count-change.js'
 import { type CountedRequests, requestsOfClients } from './counting.js'
 import { drawOccurrence, drawWindow, type PlannedDraw } from './draws.js'
@@ -28,7 +28,7 @@ const MOST_ROUNDS = 40
 const ALWAYS_AFFORDABLE = 3_000_000
 
 export interface SampleOptions {
-  /** A smaller size than `requests`. */
+  /** A smaller size than `requests`. The sample is then rough: its estimate can rank designs, and its interval decides nothing. */
   readonly size?: number
   /** The sample of a design that differs only in how often its faults strike, and for how long. */
   readonly like?: TrafficSample
@@ -52,7 +52,11 @@ export async function sampleTraffic(
   await sampler.settleStates(like?.strata)
   strata.fill()
   if (like !== undefined) sampler.borrowDraws(like.strata)
-  for (let round = 0; round < MOST_ROUNDS; round++) if (!(await sampler.draw(allocate(strata, sampler.events)))) break
+  const allocateNext = size === undefined ? allocate : allocateFirst
+  for (let round = 0; round < MOST_ROUNDS; round++) {
+    if (!(await sampler.draw(allocateNext(strata, sampler.events)))) break
+    if (size === undefined) await sampler.simulateLongest()
+  }
   return sampler.sample()
 }
 
@@ -93,7 +97,8 @@ class TrafficSampler {
   async #narrow(aims: readonly Narrowing[], events: number): Promise<TrafficSample> {
     const end = this.events + events
     const allocateWithin = planNarrowing(this.strata, aims)
-    for (let round = 0; round < MOST_ROUNDS; round++) if (!(await this.draw(allocateWithin(end - this.events)))) break
+    for (let round = 0; round < MOST_ROUNDS && (await this.draw(allocateWithin(end - this.events))); round++)
+      await this.simulateLongest()
     return this.sample()
   }
 
@@ -141,11 +146,10 @@ class TrafficSampler {
     for (const [i, { stratum, k, ...planned }] of open.entries())
       stratum.draws[k] = { ...planned, counted: results[i] as CountedRequests }
     this.#noteAftermaths()
-    await this.#simulateLongest()
     return true
   }
 
-  async #simulateLongest(): Promise<void> {
+  async simulateLongest(): Promise<void> {
     const longer = [...this.strata.changes.values()].flatMap(one =>
       LENGTHS.flatMap(measure => findLonger(one, measure) ?? []),
     )
