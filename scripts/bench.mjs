@@ -12,6 +12,7 @@ const BENCHMARKS = {
   ],
   commands: [
     ['company', '', 'whole commands on 10, 100 and 300 services'],
+    ['decisions', '', 'a baseline, advice and a load limit on requests'],
     ['examples', '[NAME…]', 'the command of each shipped scenario'],
     ['jobs', '', 'processor time and memory of whole commands'],
     ['traces', '', 'the import of a million spans'],

@@ -6,6 +6,7 @@
 //   --truths FOLDER                    where full simulations are kept for later calls; .cache/sampling/truths by default
 //   --keep FOLDER                      where the files of bad runs go; .cache/sampling by default
 //   --kinds PATTERN                    only the kinds whose name matches, such as 'bursts|refills'
+//   --pairs                            tries the difference between each system and a worse design of it
 //   --verbose                          prints and keeps every run, and says why a system has none
 import { rmSync } from 'node:fs'
 import { join, resolve } from 'node:path'
@@ -15,14 +16,15 @@ import { bundleScript } from './bundle.mjs'
 import { ROOT } from './run-node.mjs'
 
 const text = { type: 'string' }
+const flag = { type: 'boolean' }
 const { values, positionals } = parseArgs({
   allowPositionals: true,
-  options: { checkout: text, truths: text, keep: text, kinds: text, verbose: { type: 'boolean' } },
+  options: { checkout: text, truths: text, keep: text, kinds: text, pairs: flag, verbose: flag },
 })
 const [first, count] = positionals.map(Number)
 if (![first, count].every(number => Number.isInteger(number) && number >= 0)) {
   console.error(
-    'usage: npm run sampling -- FIRST COUNT [--checkout FOLDER] [--truths FOLDER] [--keep FOLDER] [--kinds PATTERN] [--verbose]',
+    'usage: npm run sampling -- FIRST COUNT [--checkout FOLDER] [--truths FOLDER] [--keep FOLDER] [--kinds PATTERN] [--pairs] [--verbose]',
   )
   process.exit(2)
 }
@@ -32,6 +34,7 @@ const options = {
   truths: folder(values.truths) ?? join(ROOT, '.cache/sampling/truths'),
   keep: folder(values.keep) ?? join(ROOT, '.cache/sampling'),
   kinds: new RegExp(values.kinds ?? ''),
+  pairs: values.pairs,
   verbose: values.verbose,
 }
 

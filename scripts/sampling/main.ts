@@ -1,4 +1,5 @@
 // The work of scripts/sampling.mjs, which describes the options.
+
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
@@ -6,6 +7,7 @@ import * as own from '../../src/index.js'
 import { compareSystem } from '../../test/support/sampled-systems/compare.js'
 import { countsOf, describeRun, findingOf } from '../../test/support/sampled-systems/counts.js'
 import { generateSystem } from '../../test/support/sampled-systems/generate.js'
+import { comparePair } from '../../test/support/sampled-systems/pairs.js'
 import { storedTruth } from '../../test/support/sampled-systems/truth.js'
 
 const processorSeconds = (): number => (process.cpuUsage().user + process.cpuUsage().system) / 1e6
@@ -43,7 +45,7 @@ function printCounts(comparisons) {
   row('', head)
   for (const [name, group] of [...groups, ['all', comparisons]]) {
     const counts = countsOf(group)
-    const seconds = group.reduce((sum, one) => sum + one.seconds, 0)
+    const seconds = group.reduce((sum, one) => sum + (one.seconds ?? 0), 0)
     row(name, [...Object.values(counts), (seconds / Math.max(1, counts.runs)).toFixed(1)])
   }
 }
@@ -53,7 +55,7 @@ export async function compareSeeds(seeds: number[], options): Promise<boolean> {
   const nines = options.checkout ? await import(pathToFileURL(join(options.checkout, 'dist/index.js')).href) : own
   const comparisons = []
   for (const system of seeds.map(generateSystem).filter(({ kind }) => options.kinds.test(kind))) {
-    comparisons.push(await compareTimed(nines, system, options.truths))
+    comparisons.push(await (options.pairs ? comparePair(nines, system) : compareTimed(nines, system, options.truths)))
     report(comparisons.at(-1), options)
   }
   printCounts(comparisons)

@@ -1,4 +1,5 @@
 // Applies each ticked change for a target on requests, latency, months or minutes, and runs the file with a new seed.
+
 import { readdirSync, readFileSync } from 'node:fs'
 import { afterAll, expect, it } from 'vitest'
 import { missesTarget } from '../../src/app/library/advice/by-runs.js'
@@ -8,6 +9,7 @@ import { isJudgedByRuns } from '../../src/results/index.js'
 import { loadScenario } from '../../src/scenario/index.js'
 import { runStudy } from '../../src/simulate/study/index.js'
 import { everyNth } from '../support/costly.js'
+import { CURABLE } from '../support/curable-systems.js'
 import { FULL_SIZE, sized } from '../support/effort.js'
 import { commandOf, measuredPage } from '../support/measured-page.js'
 
@@ -66,7 +68,7 @@ async function withMissedTarget({ text, metric }): Promise<string> {
   return `${text}expect: ${JSON.stringify(targets)}\n`
 }
 
-const counts = { generated: tally(), shipped: tally() }
+const counts = { generated: tally(), curable: tally(), shipped: tally() }
 
 function tally() {
   return { missed: 0, advised: 0, ticked: 0, ticks: 0, passed: 0, failed: 0, near: 0 }
@@ -108,6 +110,12 @@ it.each(sized(everyNth(10, SEEDS), SEEDS))(
   },
 )
 
+it.runIf(FULL_SIZE)('nine of ten systems that one change cures get a tick', { timeout: 900_000 }, async () => {
+  for (const text of Object.values(CURABLE)) await applyTicks(loadScenario(text, 'a.yaml'), counts.curable)
+  expect(counts.curable.missed).toBe(10)
+  expect(counts.curable.ticked).toBeGreaterThanOrEqual(9)
+})
+
 const loadShipped = (name: string, variant?: string) =>
   loadScenario(readFileSync(`scenarios/${name}`, 'utf8'), `scenarios/${name}`, { variant })
 
@@ -129,7 +137,7 @@ afterAll(() => {
   )
   page.table(
     'Ticks',
-    'The generated systems have two tiers under load. A figure is near the promised one if their intervals overlap.',
+    'The generated systems have two tiers under load, and may have no cure. The curable ones are ordinary systems for which one change is enough. A figure is near the promised one if their intervals overlap.',
     ['systems', 'missed targets', 'with a change', 'with a tick', 'ticks', 'passed', 'failed', 'near'],
     Object.entries(counts).map(([name, count]) => [name, ...Object.values(count).map(String)]),
   )

@@ -13,11 +13,16 @@ const TRIALS = { least: 8, most: 200 }
 /** A target changes no trial of a full simulation, so any threshold serves. */
 export const fullText = (system): string => textOf(fileOf(system, { traffic: 'full', seed: 'truth' }))
 
+/** The trials that a share of those events allows; null if the system is too costly. */
+export async function countFullTrials(nines, text: string, share = 1): Promise<number | null> {
+  const pilot = await study(nines, text, EVENTS / 4, { trials: 1, trialsOnly: true })
+  return pilot && Math.min(TRIALS.most, Math.max(TRIALS.least, Math.round((share * EVENTS) / pilot.events)))
+}
+
 /** The estimate with its 95% interval; null if the system is too costly, or has nothing to measure. */
 export async function simulateTruth(nines, text: string) {
-  const pilot = await study(nines, text, EVENTS / 4, { trials: 1, trialsOnly: true })
-  if (pilot === null) return null
-  const trials = Math.min(TRIALS.most, Math.max(TRIALS.least, Math.round(EVENTS / pilot.events)))
+  const trials = await countFullTrials(nines, text)
+  if (trials === null) return null
   const result = await study(nines, text, 4 * EVENTS, { trials, trialsOnly: true })
   const observed = result?.expectations[0].observed
   if (!observed) return null
