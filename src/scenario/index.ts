@@ -210,7 +210,7 @@ export {
 export { hasSwitchovers, meanLearning, switchesOver } from './services/switchover.js'
 export type { ReadFile } from './shape/reading.js'
 export type { JsonSchema } from './shape/shape.js'
-export { type Agreement, type CreditTier, type LoadedAgreement, loadAgreement } from './targets/credits.js'
+export { type Agreement, type CreditTier, loadAgreement } from './targets/credits.js'
 export {
   backupAskedFor,
   type DataSubject,
@@ -250,7 +250,7 @@ export {
   type SlaObjective,
   type SlaSubject,
 } from './targets/slas.js'
-export { type Decoded, decodeScenario, mostBytes } from './text/decode.js'
+export { decodeScenario, mostBytes } from './text/decode.js'
 export { editedText } from './text/edit-text.js'
 export { DRAFT_OPENING, looksLikeDraft, PLACEHOLDER_MARK, placeholdersIn } from './text/placeholders.js'
 export { printText } from './text/print-tree.js'

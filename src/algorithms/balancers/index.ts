@@ -8,7 +8,7 @@
  *
  * What other code needs to know of a policy is a required trait (`traits.ts`), never a list of names.
  */
-export type { Cases, Fields, Kind, Option, Options, Unit } from '../../base/options/index.js'
+export type { Cases, Kind, Option, Options, Unit } from '../../base/options/index.js'
 export { filled } from '../../base/options/index.js'
 export { canonicalPolicy, policyAliases } from './aliases.js'
 export { LineError, VariableError } from './at-line.js'
@@ -28,49 +28,29 @@ export type {
   Retry,
   ServerConfig,
 } from './contract.js'
-export type { DescribedPolicy, Description, PlainDescription } from './description.js'
-export type {
-  EnvoyBreakers,
-  EnvoyConfig,
-  EnvoyOutlierConfig,
-  EnvoyPolicy,
-  EnvoyServerConfig,
-  EnvoySlowStart,
-  EnvoySubset,
-  EnvoyZones,
-} from './envoy/config.js'
+export type { DescribedPolicy, PlainDescription } from './description.js'
+export type { EnvoyConfig, EnvoyOutlierConfig, EnvoyServerConfig } from './envoy/config.js'
 export { envoy } from './envoy/envoy.js'
-export type { EnvoyState } from './envoy/state.js'
-export type { ApertureConfig, FinagleConfig } from './finagle/config.js'
-export type { FinagleState } from './finagle/finagle.js'
+export type { FinagleConfig } from './finagle/config.js'
 export { finagle } from './finagle/finagle.js'
 export { weightedRandom } from './generic/draws.js'
-export type { GenericConfig, GenericState } from './generic/generic-policy.js'
 export { hashModulo } from './generic/hash-modulo.js'
-export type { HashConfig } from './generic/hashed-text.js'
 export { jump } from './generic/jump.js'
-export type { LatencyConfig } from './generic/latencies.js'
 export { ewma, peakEwma } from './generic/latencies.js'
-export type { LeastRequestConfig } from './generic/loads.js'
 export { joinIdleQueue, joinShortestQueue, leastRequest } from './generic/loads.js'
-export type { MaglevConfig } from './generic/maglev.js'
 export { maglev } from './generic/maglev.js'
 export type { PrequalConfig, PrequalState } from './generic/prequal.js'
 export { prequal } from './generic/prequal.js'
 export { rendezvous } from './generic/rendezvous.js'
-export type { ReportedLoadConfig } from './generic/reported-load.js'
 export { reportedLoad } from './generic/reported-load.js'
-export type { BoundedConfig, RingConfig } from './generic/ring-rules.js'
 export { boundedLoads, ringHash } from './generic/ring-rules.js'
 export { smoothWeighted } from './generic/rotations.js'
-export type { SubsetConfig } from './generic/subsets.js'
-export { deterministicSubset, subset } from './generic/subsets.js'
-export type { ZoneConfig, ZoneServerConfig } from './generic/zones.js'
+export { subset } from './generic/subsets.js'
+export type { ZoneConfig } from './generic/zones.js'
 export { zoneAware } from './generic/zones.js'
-export type { GrpcConfig, GrpcPolicy } from './grpc/config.js'
+export type { GrpcConfig } from './grpc/config.js'
 export { grpc } from './grpc/grpc.js'
 export type { GrpcOutlierConfig } from './grpc/outliers.js'
-export type { GrpcState } from './grpc/state.js'
 export type {
   HaproxyBalance,
   HaproxyConfig,
@@ -84,16 +64,12 @@ export type { HaproxyState } from './haproxy/state.js'
 export type { CheckResult, CheckTimeouts, HealthCheck, Verdict } from './health/contract.js'
 export type { DescribedCheck } from './health/descriptor.js'
 export { healthCheckNamed, healthChecks } from './health/descriptor.js'
-export type { EnvoyCheckConfig, EnvoyCheckState } from './health/envoy-check.js'
 export { envoyCheck } from './health/envoy-check.js'
-export type { HaproxyCheckConfig, HaproxyCheckState, OnError } from './health/haproxy-check.js'
+export type { HaproxyCheckConfig, OnError } from './health/haproxy-check.js'
 export { haproxyCheck, observeRequest } from './health/haproxy-check.js'
-export type { CountState, ReadinessProbeConfig, TargetGroupConfig } from './health/thresholds.js'
 export { readinessProbe, targetGroupCheck } from './health/thresholds.js'
 export { type InstancesState, instanceOf, type Probe, probesOfInstances, withInstances } from './instances.js'
 export { ketama } from './ketama/ketama.js'
-export type { LinkerdBreakerConfig } from './linkerd/breaker.js'
-export type { LinkerdConfig, LinkerdState } from './linkerd/linkerd.js'
 export { linkerd } from './linkerd/linkerd.js'
 export type { NginxConfig, NginxNextOn, NginxServerConfig } from './nginx/config.js'
 export { nginxConfig } from './nginx/config-text.js'

@@ -73,7 +73,7 @@ export type { SinglePaxosMessage } from './paxos/single/messages.js'
 export { singlePaxos } from './paxos/single/single-paxos.js'
 export type { SinglePaxosState } from './paxos/single/state.js'
 export type { PaxosLockConfig } from './paxos-lock/config.js'
-export type { PaxosLockMessage, PaxosLockReply } from './paxos-lock/messages.js'
+export type { PaxosLockMessage } from './paxos-lock/messages.js'
 export { paxosLock } from './paxos-lock/paxos-lock.js'
 export type { PaxosLockState } from './paxos-lock/state.js'
 export { describePreset, describeValidation, type Preset } from './preset.js'
@@ -93,14 +93,14 @@ export {
   zooKeeperReleases,
 } from './presets/releases.js'
 export type { ElectionRule, PrimaryBackupConfig } from './primary-backup/config.js'
-export type { PrimaryBackupMessage, PrimaryBackupReply } from './primary-backup/messages.js'
+export type { PrimaryBackupMessage } from './primary-backup/messages.js'
 export { primaryBackup } from './primary-backup/primary-backup.js'
 export { INTERVALS_TO_LISTEN, leaderOfEpoch, nextEpoch, type PrimaryBackupState } from './primary-backup/state.js'
 export { type AnyProtocol, protocolFor, stateInvariantsFor, traceTextsFor, traitsFor } from './protocol-for.js'
-export { defaultDriftBound, etcdWays, firstVoters, type RaftConfig } from './raft/config.js'
-export type { Configuration, ConfigurationChange } from './raft/configuration.js'
+export { defaultDriftBound, etcdWays, type RaftConfig } from './raft/config.js'
+export type { Configuration } from './raft/configuration.js'
 export type { Entry, EntryKind, MessageType, RaftMessage, Snapshot } from './raft/messages.js'
-export type { MemberChange, RaftOperation, Transition } from './raft/operations.js'
+export type { RaftOperation } from './raft/operations.js'
 export { raft } from './raft/raft.js'
 export type {
   BasicStatus,
@@ -139,7 +139,7 @@ export {
   workloadKeys,
   writesOfModel,
 } from './workload.js'
-export { hasWeight, type ZabConfig, zooKeeperTimes } from './zab/config.js'
+export { type ZabConfig, zooKeeperTimes } from './zab/config.js'
 export type { Notification, Packet, Segment, Txn, Vote, ZabMessage } from './zab/messages.js'
 export type { ZabState } from './zab/state.js'
 export { zab } from './zab/zab.js'

@@ -1,7 +1,7 @@
 /**
  * Statistics of trials: intervals, bounds, comparisons, and rules for stopping. They are pure functions of plain data.
  */
-export { quantileRanks, type Ranks } from './clusters.js'
+export { quantileRanks } from './clusters.js'
 export { type Cycle, cyclesOf } from './cycles.js'
 export { byCorrelation, drawnMeans, type NoisyDraw } from './drawn-means.js'
 export { type Amounts, exchangeableGroups } from './exchangeable.js'
@@ -18,7 +18,7 @@ export {
   record,
 } from './histogram.js'
 export type { Interval } from './interval.js'
-export { type Moments, meanInterval, moments, positiveMeanInterval } from './mean.js'
+export { meanInterval, moments, positiveMeanInterval } from './mean.js'
 export { moreTrialsNeeded } from './more-trials.js'
 export { type NoOutageBound, noOutageBound } from './no-outage.js'
 export { comparePaired, type PairedComparison } from './paired.js'
@@ -33,7 +33,6 @@ export {
   type Stop,
   type StoppingOptions,
   type StoppingRule,
-  stoppingAt,
   stoppingRule,
 } from './stopping.js'
 export { type Lengths, lengthMean, lengthQuantile, lengthTable } from './survival.js'

@@ -15,16 +15,7 @@ export {
   windowLength,
   yearLength,
 } from './calendar.js'
-export {
-  addMonths,
-  type CivilDate,
-  dateOfDay,
-  dayNumber,
-  daysInMonth,
-  isLeapYear,
-  parseDate,
-  printDate,
-} from './civil.js'
+export { addMonths, type CivilDate, dateOfDay, dayNumber, daysInMonth, parseDate, printDate } from './civil.js'
 export { grouped, inPercent, shareOf } from './decimal.js'
 export {
   LONGEST_DURATION,

@@ -21,11 +21,11 @@
  * `nines trace` starts from the nearest snapshot.
  */
 export { KernelAssertionError, type KernelLimit, KernelLimitError } from './errors.js'
-export { MAX_PENDING, MAX_PRIORITY, MAX_TIME, MIN_PRIORITY } from './event-queue.js'
+export { MAX_TIME } from './event-queue.js'
 export type { EventHandler, EventView } from './event-view.js'
 export { EventHistory, Hash64 } from './hash.js'
 export type { PendingColumns } from './pending-columns.js'
-export { copyPlain, fingerprintOf, freezePlain } from './plain.js'
+export { copyPlain, fingerprintOf } from './plain.js'
 export type { ShiftBy } from './shift.js'
 export { type RestoreOptions, Simulation, type SimulationOptions, type StopReason, type Until } from './simulation.js'
 export type { KernelSnapshot } from './snapshot.js'

@@ -32,7 +32,7 @@ describe('a baseline with sampled requests', async () => {
   it.each([
     ['0.0025%', 'fail'],
     ['0.01%', 'pass'],
-  ])('holds 20s more of promotion, which are 0.0046%%, to a limit of %s', async (limit, expected) => {
+  ])('holds 20s more of promotion, which fail 46 in a million, to a limit of %s', async (limit, expected) => {
     const { verdict, observed } = await judge({ promotion: '40s' }, `(request-availability(users)) >= -${limit}`)
     expect(verdict).toBe(expected)
     expect(observed.low).toBeLessThan(20 / 432_000)

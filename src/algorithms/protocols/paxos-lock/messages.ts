@@ -60,11 +60,6 @@ export interface Refuse extends Known {
 
 export type PaxosLockMessage = Heartbeat | Ask | Learn | Prepare | Promised | Accept | Accepted | Refuse
 
-/** Answer to a client. */
-export type PaxosLockReply =
-  | { readonly kind: 'granted'; readonly epoch: number }
-  | { readonly kind: 'redirect'; readonly redirect: number }
-
 export function describe(message: PaxosLockMessage): string {
   const epoch = `e${message.decided + 1}`
   switch (message.type) {

@@ -29,11 +29,6 @@ export interface PrimaryBackupMessage {
   readonly heir?: number
 }
 
-/** Answer to a client. */
-export type PrimaryBackupReply =
-  | { readonly kind: 'done'; readonly epoch: number }
-  | { readonly kind: 'redirect'; readonly redirect: number }
-
 export function describe(message: PrimaryBackupMessage): string {
   const more = `${message.warned ? ' warned' : ''}${message.heir === undefined ? '' : ` heir ${message.heir}`}`
   return `heartbeat e${message.epoch} ${message.part}${message.ready ? ' ready' : ''} copy ${message.copy}${more}`

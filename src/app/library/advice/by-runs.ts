@@ -139,13 +139,10 @@ async function adviceFor(
   }
   const start = { ...figuresFor(file, unchanged)!, isEnough: false }
   const found = await awaitChangesToTarget(start, goal, judge)
-  // Only the last step needs a run to confirm it.
-  const steps: Piece<Tried>[] = found.steps.map(step => ({
-    ...step,
-    judged: { ...step.judged, isEstimate: undefined },
-  }))
+  const steps: Piece<Tried>[] = []
+  // A rough estimate needs a margin to end the search, so a step before the last may be enough.
+  for (const step of found.steps) if (!steps.at(-1)?.judged.meets) steps.push(await confirmed(step))
   const alternatives = [...found.alternatives]
-  if (steps.length > 0) steps[steps.length - 1] = await confirmed(found.steps.at(-1)!)
   const bestFirst = alternatives.toSorted((a, b) => a.judged.unavailability - b.judged.unavailability)
   for (const piece of bestFirst) alternatives[alternatives.indexOf(piece)] = await confirmed(piece)
   alternatives.sort((a, b) => Number(b.judged.meets) - Number(a.judged.meets))

@@ -9,5 +9,5 @@ export {
 } from './alerts.js'
 export { type CreditTiers, creditFor } from './credits.js'
 export { allowedUnavailability, type Budget, downtimeBudgets, lengthFrom } from './error-budget.js'
-export { burnRate, type ErrorBudget, exhaustion, type Standing, standing } from './spending.js'
+export { burnRate, exhaustion, standing } from './spending.js'
 export { type Cycle, cycleUnavailability, meanDownAllowed, meanUpNeeded } from './steady-state.js'

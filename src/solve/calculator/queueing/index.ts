@@ -4,7 +4,6 @@
 export { erlangB, erlangC, serversForDelay, serversForLoss } from './erlang.js'
 export { type Load, offeredTraffic, UnstableQueueError } from './load.js'
 export {
-  type LimitedRoom,
   limitedRoom,
   type ManyServers,
   manyServers,
