@@ -3,7 +3,7 @@ import { dirname } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { loadScenario } from '../../src/scenario/index.js'
 import { compile } from '../../src/simulate/cluster/index.js'
-import { digestsOfReleases } from '../../src/stored/index.js'
+import { digestsOfReleases, upgradeResult } from '../../src/stored/index.js'
 import { folder } from '../support/comparing.js'
 import { filesOf, kept, linesOf } from './kept.js'
 import { fieldsMissing, later } from './support/fields.js'
@@ -49,7 +49,8 @@ describe.each(RELEASES)('version %s', release => {
     const pictures: string[] = []
     for (const document of [result, later(result)]) {
       const { out, err } = await folder({ 'r.json': JSON.stringify(document) }).nines('report r.json --light')
-      expect(JSON.parse(data.exec(out)?.[0] ?? 'null'), err).toEqual(document)
+      expect(JSON.parse(data.exec(out)?.[0] ?? 'null'), err).toEqual(upgradeResult(document))
+      expect(upgradeResult(document)).toMatchObject(document)
       pictures.push(out.replace(data, ''))
     }
     expect(pictures[1]).toBe(pictures[0])

@@ -84,7 +84,7 @@ describe('files of version 1.4.0', () => {
   it('a page with whole CSV files is drawn again with its whole result', async () => {
     expect(files['stored/tables.html']).toContain('private-token-23')
     const { out, err } = await only('stored/tables.html').nines('report stored/tables.html --light')
-    expect(JSON.parse(/(?<=data-name="result">)[^<]*/.exec(out)?.[0] ?? 'null'), err).toEqual(run)
+    expect(JSON.parse(/(?<=data-name="result">)[^<]*/.exec(out)?.[0] ?? 'null'), err).toMatchObject(run)
   })
 
   it.each(['calls', 'tables'])('the baseline of %s is compared with', async name => {

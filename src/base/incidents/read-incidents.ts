@@ -70,12 +70,13 @@ function readingOfSource(source: Source, options: IncidentOptions): Reading {
   const { notes } = source
   // Each name is searched for a role, and a broken one would hide it.
   const name = source.table.header.find(hasInvalidBytes)
-  if (name !== undefined)
+  if (name !== undefined) {
     refuse(
       'S136',
       say`the column ${name} of ${source.table.file} has a byte that is not valid UTF-8`,
       words(SAVE_AS_UTF8),
     )
+  }
   const unmarked: Reading = { source, table: source.table, options, notes, used: new Set(), plannedLines: new Set() }
   const whole: Reading = { ...unmarked, plannedLines: plannedLinesOf(unmarked) }
   const selected = selectRows(whole)

@@ -1,20 +1,25 @@
 import { type Baseline, countsFailed, version } from '../../results/index.js'
 import { loadScenario, type Measure, moduleOptions, type ReadFile, unsampled } from '../../scenario/index.js'
 import { storedTables, whyUnmeasured } from '../../scenario/variants/index.js'
-import type { ComparisonDesign } from './design.js'
 import { Evidence } from './evidence.js'
 import { LatencyEvidence } from './failed-requests.js'
 import { isPageDelay } from './latencies.js'
 import { failuresOf, textOf } from './measures.js'
 import { estimatorOf } from './observing.js'
 import { LEVEL } from './ranking.js'
-import { CannotCompare } from './request.js'
+import { CannotCompare, type ComparisonInput } from './request.js'
 import { NO_REACHES } from './sample-errors.js'
 import { type ComparedSide, isSampled, type VariantRun } from './variant-run.js'
 import type { Variant } from './variants.js'
 
+interface FinishedComparison {
+  readonly runs: readonly VariantRun[]
+  readonly seed: string
+  readonly input: ComparisonInput
+}
+
 /** The trials of a finished comparison, so that those of a later one can be paired with them. */
-export function baselineOf({ runs, seed, input }: ComparisonDesign): Baseline {
+export function baselineOf({ runs, seed, input }: FinishedComparison): Baseline {
   const tables = input.files.flatMap(({ original }) => [...storedTables(original)])
   const variants = runs.map(({ name, scenario, text, needed, evidence }) => {
     const metrics = needed.map(measure => {

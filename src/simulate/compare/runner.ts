@@ -287,7 +287,7 @@ export class ComparisonRunner {
     }
   }
 
-  /** A sample changes the requests of every trial, so all are counted anew. */
+  /** A sample changes the requests of every trial, so all are counted again. */
   #useSample(v: number, study: StudyTrials): void {
     const tally = this.#startTally(v)
     for (const trial of study.trials) tally.add(trial as TrialSummary, () => {})

@@ -73,7 +73,8 @@ export class SampledMetric {
   /** The failures that another variant does not share; null if nothing is known to cancel. */
   beside(other: SampledMetric): SampledMetric | null {
     if (!this.#beside.has(other)) {
-      const [own, twin] = [this.#study, other.#study]
+      const own = this.#study
+      const twin = other.#study
       const mayShare =
         this.#measure.metric === 'request-availability' &&
         own.trials.length === twin.trials.length &&
@@ -89,11 +90,12 @@ export class SampledMetric {
   }
 
   reachesAt(level: number): Reaches {
-    if (!this.#reaches.has(level))
+    if (!this.#reaches.has(level)) {
       this.#reaches.set(
         level,
         reachesOf(sources => this.#interval(level, sources)),
       )
+    }
     return this.#reaches.get(level)!
   }
 

@@ -122,7 +122,7 @@ describe('advice', () => {
     expect(lines).toEqual([
       'Add node 9: about 99.90%, 1/10 of the downtime',
       'or add node 19: 99.950% ✓',
-      'by formulas; only the estimate meets the target: try the change in nines compare',
+      'only the estimate meets the target: try the change in nines compare',
     ])
   })
 
@@ -137,9 +137,12 @@ describe('advice', () => {
 
   it('says what it could not reach or confirm', () => {
     expect(linesOf({ steps: [step(1)], truncated: true }).at(-1)).toBe(
+      'the search was cut short, so other changes may help more',
+    )
+    expect(linesOf({ steps: [step(1)], truncated: true }, true).at(-1)).toBe(
       'by formulas; none of these changes reaches 99.8%; the search was cut short, so other changes may help more',
     )
-    expect(linesOf({ steps: [step(9)] }).at(-1)).toBe('by formulas; only a run can confirm 99.8%')
+    expect(linesOf({ steps: [step(9)] }).at(-1)).toBe('only a run can confirm 99.8%')
     expect(linesOf({ why: 'there is no formula' })).toEqual(['no advice: there is no formula'])
   })
 

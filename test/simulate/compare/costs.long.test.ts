@@ -24,7 +24,7 @@ const { json, nines, files } = folder({
 })
 
 it('adds up a month as by hand, and marks the variants that are not beaten', async () => {
-  const { variants, matters } = await json('compare shop.yaml --vary web.count=1,2 --vary per-month=5,50')
+  const { variants, breakEven } = await json('compare shop.yaml --vary web.count=1,2 --vary per-month=5,50')
   const { cost } = variants.find(({ name }) => name === 'count=1 per-month=5')
   // A third of 60 GB leaves zone a. A write is copied once from each of two nodes, and twice from the third.
   const parts = { nodes: 310, transfers: 0.5 * (20 + 8), incidents: 7, other: 5, running: 336, total: 1336 }
@@ -33,7 +33,7 @@ it('adds up a month as by hand, and marks the variants that are not beaten', asy
     'count=2 per-month=5',
     'count=1 per-month=5',
   ])
-  expect(matters).toBeCloseTo(17 / 1000 / 720, 15)
+  expect(breakEven).toBeCloseTo(17 / 1000 / 720, 15)
 })
 
 it.each(['', '--simulate'])('ranks by the cost with outages %s', async more => {

@@ -95,7 +95,8 @@ it('a difference of sampled traffic allows for the errors of both samples', asyn
   const design = designOf(inputOf(text, { vary: ['mttr=1h,9h'], trials: 5 }))
   const { low, high } = (await compare(design, { workers: 1 })).variants[1].difference.estimate
   const [{ observed }] = (await folder({ a: text }).json('run a --trials 5')).expectations
-  const { error } = design.runs[0].evidence(design.by)
+  const { chance, missed } = design.runs[0].evidence(design.by).sample.reachesAt(0.95).above
+  const error = chance + missed
   expect([error > 0, error < observed.high - observed.value]).toEqual([true, true])
   expect([low < 9 / 729 - 1 / 721, high > 9 / 729 - 1 / 721]).toEqual([true, true])
 })

@@ -58,7 +58,7 @@ function compare(seed: string, start: number) {
       if (action === 'shift') {
         const every = pick([1, 3])
         const by = (id, time) => (id % every === 0 ? Math.min(MAX_TIME - time, 20 * scale) : 0)
-        real.shift((id, _target, _a, _b, _payload, time) => by(id, time))
+        real.shiftTargets(0, 0, (id, _target, _a, _b, _payload, time) => by(id, time))
         for (const event of expected) event.time += by(event.id, event.time)
         expected.sort(byKey)
       }

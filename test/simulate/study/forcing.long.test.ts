@@ -32,7 +32,7 @@ describe('five nodes with one repairer', () => {
   const targets = 'expect: [nines(db) >= 9, availability(db) >= 99.99999995%, outages(db) <= 0.00001]'
 
   it('get their figures and verdicts from side runs', async () => {
-    const result = await runText(five('', targets))
+    const result = await runText(five('', targets), { trialsOnly: true })
     const [{ unavailability, forcing, downtime, measured }] = result.services
     expect(result.expectations.map(({ verdict }) => verdict)).toEqual(['pass', 'fail', 'pass'])
     expect(Math.abs(unavailability.value / truth - 1)).toBeLessThan(0.1)

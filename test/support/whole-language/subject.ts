@@ -4,8 +4,8 @@ import { withAdvice } from '../../../src/app/library/advice/index.js'
 import { plain } from '../../../src/base/diagnostics/index.js'
 import { loadScenario, runStudy } from '../../../src/index.js'
 import { compile, runTrial, startWorld } from '../../../src/simulate/cluster/index.js'
-import { unsolved } from '../../../src/simulate/compare/compare.js'
 import { CannotCompare, ComparisonInput, compare, designOf } from '../../../src/simulate/compare/index.js'
+import { unsolved } from '../../../src/simulate/compare/runner.js'
 import { solveScenario } from '../../../src/solve/result/index.js'
 
 /** The functions under test. The tests of the invariants replace them by faulty ones. */

@@ -44,7 +44,7 @@ export class Confirmations {
         ...this.#execution,
         ...variationIn(summary.options),
         seed: `${summary.seed}-confirmed`,
-        // Whoever has asked for few trials does not want to wait for many.
+        // A user who has asked for few trials does not want to wait for many.
         ...(trials.asked < scenario.trials && { trials: trials.asked }),
       })
       return result.trials.incomplete ? null : result

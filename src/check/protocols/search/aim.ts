@@ -1,8 +1,8 @@
 import type { Status } from '../../../algorithms/protocols/index.js'
 import type { Step } from '../host/step.js'
-import type { Agenda } from './agenda.js'
 import { typeOf } from './network.js'
 import type { Race } from './races.js'
+import type { TimedHost } from './timed-host.js'
 
 // A list holds the values from which a run draws one for each race, each with the same probability.
 
@@ -27,7 +27,7 @@ interface Rule {
  * each kind separately. So a rare step, such as the ping that changes a view, is hit as often as all heartbeats together.
  */
 export class Aim {
-  readonly #line: Agenda
+  readonly #line: TimedHost
   readonly #rules: readonly Rule[]
   /** By input, then by effects and rule: the time from which the rule follows such a step; Infinity for never. */
   readonly #ready = new Map<string, number[]>()
@@ -36,7 +36,7 @@ export class Aim {
   wrote = false
   replied = false
 
-  constructor(line: Agenda, races: readonly Race[]) {
+  constructor(line: TimedHost, races: readonly Race[]) {
     const { random, host } = line
     this.#line = line
     this.#rules = Array.from({ length: 1 + random.below(MOST_RACES) }, () => ({

@@ -2,16 +2,16 @@ import type { Reply } from '../../../algorithms/protocols/index.js'
 import type { Asked } from '../host/operation.js'
 import { type Observation, stepOf } from '../host/step.js'
 import { decidesOnce } from '../subject.js'
-import type { Agenda } from './agenda.js'
 import { OperationSource } from './operations.js'
 import type { Swarm } from './swarm.js'
+import type { TimedHost } from './timed-host.js'
 
 /** The share of requests that a protocol still gets if it seems to ignore them. It may take them in some rare state. */
 const KEPT_REQUESTS = 0.1
 
 /** The clients and the operator of one run. They prefer members that believe to lead, because some are mistaken. */
 export class Clients {
-  readonly #line: Agenda
+  readonly #line: TimedHost
   readonly #swarm: Swarm
   readonly #deeds: (() => void)[] = []
   readonly #gap: number
@@ -28,7 +28,7 @@ export class Clients {
   readonly #source: OperationSource | null
   #values = 0
 
-  constructor(line: Agenda, swarm: Swarm, latency: number) {
+  constructor(line: TimedHost, swarm: Swarm, latency: number) {
     const { random, host } = line
     const { timeout, behaviour, opensSession, traits, properties, workload } = host.subject
     this.#source = workload && new OperationSource(workload, random)

@@ -8,10 +8,10 @@ import { DISARM_KILL, isRuntimeTimer } from '../host/runtime.js'
 import { isUnsupported, KEY, type Observation, stepOf } from '../host/step.js'
 import { operationOn, writesOf } from '../host/workload.js'
 import { decidesOnce } from '../subject.js'
-import { Agenda, START_WINDOW } from './agenda.js'
 import { LONGEST_PAUSE } from './long-pauses.js'
 import { ROAMING_CLIENTS } from './operations.js'
 import { RandomChoices } from './random-choices.js'
+import { START_WINDOW, TimedHost } from './timed-host.js'
 
 /** Steps for each member after which a group that still does not work counts as stuck. */
 const MOST_STEPS = 20_000
@@ -53,7 +53,7 @@ export class LivenessPhase {
   readonly unsupported = new Set<string>()
   #firstResult: string | undefined
   readonly #host: Host
-  readonly line: Agenda
+  readonly line: TimedHost
   readonly #asked = new Map<number, Extract<Observation, { kind: 'asked' }>>()
   /** Of a stated workload: each operation on each key, and a read of each roaming client, until it succeeds. */
   #unanswered: ClientOperation[] = []
@@ -74,7 +74,7 @@ export class LivenessPhase {
         workload.keys.map(key => ({ ...operationOn(op, key), expected: op === 'release' ? this.fresh : 0 })),
       )
     }
-    const line = new Agenda(host, new RandomChoices(seeds.stream()))
+    const line = new TimedHost(host, new RandomChoices(seeds.stream()))
     this.line = line
     host.scheduler = { ...line.fair(), observed: observation => this.#observed(observation) }
     // Messages from before a restart may have arrived while their receiver was down.

@@ -7,9 +7,9 @@ import { formatDuration, MINUTE, SECOND } from '../../../base/units/index.js'
 import { type Step, stepOf } from '../host/step.js'
 import { AWAITED_CLOCK, PAUSED_LONG, READ_CLOCK } from '../properties/exercise.js'
 import type { Subject } from '../subject.js'
-import type { Agenda } from './agenda.js'
 import { LONGEST_FAULT } from './nemesis.js'
 import type { Swarm } from './swarm.js'
+import type { TimedHost } from './timed-host.js'
 
 /** It outlasts an hour on a clock that is 20% slow. */
 export const LONGEST_PAUSE = 80 * MINUTE
@@ -29,13 +29,13 @@ export const hasLongPauses = ({ module, faults }: Subject, run: number): boolean
 export class LongPauses {
   /** A bit of `PAUSED_LONG` for each length that was used. */
   events = 0
-  readonly #line: Agenda
+  readonly #line: TimedHost
   readonly #swarm: Swarm
   #chance: number | undefined
   #left = MOST_IN_RUN
   #isPlanned = false
 
-  constructor(line: Agenda, swarm: Swarm) {
+  constructor(line: TimedHost, swarm: Swarm) {
     this.#line = line
     this.#swarm = swarm
   }

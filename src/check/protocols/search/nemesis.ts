@@ -2,11 +2,11 @@ import type { Status } from '../../../algorithms/protocols/index.js'
 import { isTimerStep, RESTART } from '../host/runtime.js'
 import { type Step, stepOf } from '../host/step.js'
 import type { FaultKind } from '../subject.js'
-import type { Agenda } from './agenda.js'
 import type { Clients } from './clients.js'
 import type { Network } from './network.js'
 import type { ProcessFaults } from './process-faults.js'
 import type { Swarm } from './swarm.js'
+import type { TimedHost } from './timed-host.js'
 
 /** A fault that is aimed at one member. */
 type Strike = (m: number) => void
@@ -60,7 +60,7 @@ const TRANSFER_CUT_CHANCE = 0.5
  * because random times rarely hit the short intervals in which bugs hide.
  */
 export class Nemesis {
-  readonly #line: Agenda
+  readonly #line: TimedHost
   readonly #swarm: Swarm
   readonly #network: Network
   readonly #clients: Clients
@@ -77,7 +77,7 @@ export class Nemesis {
   #committed = 0
   readonly #decay: number
 
-  constructor(line: Agenda, swarm: Swarm, network: Network, clients: Clients, processes: ProcessFaults | null) {
+  constructor(line: TimedHost, swarm: Swarm, network: Network, clients: Clients, processes: ProcessFaults | null) {
     const { random, host } = line
     this.#line = line
     this.#swarm = swarm

@@ -1,7 +1,7 @@
 import { digestOf } from '../host/audit.js'
 import { type Envelope, receiving } from '../host/step.js'
-import type { Agenda } from './agenda.js'
 import type { Swarm } from './swarm.js'
+import type { TimedHost } from './timed-host.js'
 
 // A list holds the values from which a run or a fault draws one, each with the same probability.
 
@@ -27,7 +27,7 @@ export class Network {
   readonly latency: number
   /** Replaces delivery by time, for a strategy that orders messages itself. */
   carrier: ((envelope: Envelope) => void) | null = null
-  readonly #line: Agenda
+  readonly #line: TimedHost
   readonly #swarm: Swarm
   readonly #loss: number
   readonly #duplicate: number
@@ -46,7 +46,7 @@ export class Network {
   readonly #parked: Envelope[] = []
   #filter: ((envelope: Envelope) => boolean) | null = null
 
-  constructor(line: Agenda, swarm: Swarm) {
+  constructor(line: TimedHost, swarm: Swarm) {
     const { random, host } = line
     const { timeout, tick, names } = host.subject
     this.#line = line

@@ -1,8 +1,8 @@
 import { timerOf } from '../host/member.js'
 import { ARM_KILL, KILL, RESET, RESTART } from '../host/runtime.js'
 import { type Envelope, stepOf } from '../host/step.js'
-import type { Agenda } from './agenda.js'
 import type { Swarm } from './swarm.js'
+import type { TimedHost } from './timed-host.js'
 
 // A list holds the values from which a run draws one, each with the same probability.
 
@@ -17,12 +17,12 @@ const RESET_DECAY = 0.7
 
 /** The faults that only a Node program has: a process is killed, and a connection is reset. */
 export class ProcessFaults {
-  readonly #line: Agenda
+  readonly #line: TimedHost
   readonly #swarm: Swarm
   readonly #killChance: number
   #resetChance: number
 
-  constructor(line: Agenda, swarm: Swarm) {
+  constructor(line: TimedHost, swarm: Swarm) {
     this.#line = line
     this.#swarm = swarm
     this.#killChance = line.random.pick(KILL_CHANCES)

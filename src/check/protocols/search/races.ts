@@ -2,11 +2,11 @@ import { dueAfter } from '../host/member.js'
 import { isRuntimeTimer } from '../host/runtime.js'
 import { type Envelope, stepOf } from '../host/step.js'
 import type { FaultKind } from '../subject.js'
-import type { Agenda } from './agenda.js'
 import type { Clients } from './clients.js'
 import type { Nemesis } from './nemesis.js'
 import { type Network, typeOf } from './network.js'
 import type { Swarm } from './swarm.js'
+import type { TimedHost } from './timed-host.js'
 
 /** A step that has just happened. */
 export interface Moment {
@@ -49,7 +49,7 @@ const MOST_SEARCHED = 600
 
 /** The races that a run can start. Each puts a few faults and requests in an order that chance rarely gives. */
 export class Races {
-  readonly #line: Agenda
+  readonly #line: TimedHost
   readonly #swarm: Swarm
   readonly #network: Network
   readonly #clients: Clients
@@ -57,7 +57,7 @@ export class Races {
   /** The answers for which a race waits. */
   #awaited: { readonly from: number; readonly to: readonly number[]; left: number; changeSides(): void } | null = null
 
-  constructor(line: Agenda, swarm: Swarm, network: Network, clients: Clients, nemesis: Nemesis) {
+  constructor(line: TimedHost, swarm: Swarm, network: Network, clients: Clients, nemesis: Nemesis) {
     this.#line = line
     this.#swarm = swarm
     this.#network = network

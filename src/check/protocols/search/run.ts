@@ -8,7 +8,6 @@ import { receiving, stepOf } from '../host/step.js'
 import { PERSISTED, READ_CLOCK, READ_WALL_CLOCK, SENT } from '../properties/exercise.js'
 import { Monitor } from '../properties/monitor.js'
 import { decidesOnce, losesMessages, type Subject } from '../subject.js'
-import { Agenda, START_WINDOW } from './agenda.js'
 import { Aim } from './aim.js'
 import { Clients } from './clients.js'
 import { Coverage } from './coverage.js'
@@ -22,6 +21,7 @@ import { RandomChoices } from './random-choices.js'
 import type { Outcome, Recipe, Run } from './recipe.js'
 import { leaveOneDown, settle } from './settle.js'
 import { Swarm } from './swarm.js'
+import { START_WINDOW, TimedHost } from './timed-host.js'
 import { walk } from './walk.js'
 
 /** Faults last for at most so many steps for each member. A run gets more if six time-outs need them. */
@@ -76,7 +76,7 @@ export function execute(given: Subject, recipe: Recipe): Run {
   const swarm = new Swarm(subject, random, recipe.depth === 0 ? recipe.streams[0][1] : 0)
   const monitor = new Monitor(subject)
   const host = new Host(subject, swarm.drift, { draw: () => 0 }, monitor)
-  const line = new Agenda(host, random)
+  const line = new TimedHost(host, random)
   const size = host.members.length
   const length = (subject.timeout * random.pick([4, 8, 15, 30])) / (decidesOnce(subject) ? 10 : 1)
   const most = Math.max(size * STEPS, Math.min(MOST_STEPS, 6 * subject.behaviour.pace))
@@ -131,7 +131,7 @@ export function execute(given: Subject, recipe: Recipe): Run {
 
 /** Gives the host a hostile scheduler. Returns the list that receives the abstract states. */
 function installScheduler(
-  line: Agenda,
+  line: TimedHost,
   swarm: Swarm,
   priorities: Priorities | null,
   longPauses: LongPauses | null,

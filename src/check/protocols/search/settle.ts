@@ -5,10 +5,10 @@ import { forgotten, neverApplied, showsLastWrite } from '../properties/durabilit
 import { AWAITED_CLOCK, CUT_SHORT, RECOVERED, WRITE_UNSHOWN } from '../properties/exercise.js'
 import type { Monitor } from '../properties/monitor.js'
 import { allowsStaleReads, decidesOnce } from '../subject.js'
-import type { Agenda } from './agenda.js'
 import { LivenessPhase, RECOVERY } from './liveness-phase.js'
 import { awaitQuiet } from './quiet-phase.js'
 import type { Swarm } from './swarm.js'
+import type { TimedHost } from './timed-host.js'
 
 /**
  * Parts per million. Drift does not end with the other faults, and progress depends on timing. In Raft, a fast member
@@ -17,7 +17,7 @@ import type { Swarm } from './swarm.js'
 const MOST_DRIFT = 10_000
 
 /** For conditions that must hold while members are down. Few runs would end with a member down by themselves. */
-export function leaveOneDown(line: Agenda, swarm: Swarm): void {
+export function leaveOneDown(line: TimedHost, swarm: Swarm): void {
   const { subject, members } = line.host
   if (!(subject.traits.whileDown?.length && subject.faults.has('crash') && line.random.chance(0.5))) return
   if (line.attempt(stepOf('crash', line.random.below(members.length)))) swarm.count('crash')

@@ -4,13 +4,13 @@ import { Host } from '../host/host.js'
 import { runtimeOf } from '../host/runtime.js'
 import { Monitor } from '../properties/monitor.js'
 import { type FaultKind, losesMessages, type Subject } from '../subject.js'
-import { Agenda } from './agenda.js'
 import { Clients } from './clients.js'
 import { Features } from './features.js'
 import { RandomChoices } from './random-choices.js'
 import type { Recipe, Run } from './recipe.js'
 import { leaveOneDown, settle } from './settle.js'
 import { Swarm } from './swarm.js'
+import { TimedHost } from './timed-host.js'
 import { Walker } from './walker.js'
 
 /** The turns of a new walk and of a continuation, of which each draws one. */
@@ -33,7 +33,7 @@ export function walk(subject: Subject, { seed, streams }: Recipe): Run {
   const swarm = new Swarm(subject, random, 0)
   const monitor = new Monitor(subject)
   const host = new Host(subject, swarm.drift, { draw: () => 0 }, monitor)
-  const line = new Agenda(host, random)
+  const line = new TimedHost(host, random)
   const clients = new Clients(line, swarm, 1)
   const walker = new Walker(line, swarm, clients)
   const features = new Features(host, streams.at(-1)![0])

@@ -1,10 +1,10 @@
 import { earliest, latest } from '../host/member.js'
 import { type Envelope, receiving, stepOf } from '../host/step.js'
 import { servesClients } from '../subject.js'
-import type { Agenda } from './agenda.js'
 import type { Clients } from './clients.js'
 import { typeOf } from './network.js'
 import type { Swarm } from './swarm.js'
+import type { TimedHost } from './timed-host.js'
 
 // A list holds the values from which a walk or a turn draws one, each with the same probability.
 
@@ -45,7 +45,7 @@ const MOST_ACTIONS = 200
  */
 export class Walker {
   turns = 0
-  readonly #line: Agenda
+  readonly #line: TimedHost
   readonly #swarm: Swarm
   /** The events that can begin a turn, each as often as its weight. */
   readonly #openings: readonly (() => void)[]
@@ -62,7 +62,7 @@ export class Walker {
   #hidden = -1
   #sender = -1
 
-  constructor(line: Agenda, swarm: Swarm, clients: Clients) {
+  constructor(line: TimedHost, swarm: Swarm, clients: Clients) {
     const { random, host } = line
     const { faults } = host.subject
     this.#line = line

@@ -142,11 +142,12 @@ const reasonLines = (result: CompareResult): string[] =>
   )
 
 function briefBlocks(result: CompareResult): Blocks {
-  if (result.question === 'curve')
+  if (result.question === 'curve') {
     return [
       plotOf(result, BRIEF_PLOT),
       { kind: 'list', items: [...briefTargetLines(result), ...crossingLines(result).map(plainOf)] },
     ]
+  }
   const { variants, columns } = mainTable(result)
   const chosen = cheapestOf(result)?.variant
   // The rows end with the cheapest variant that meets the target, if that is further down.

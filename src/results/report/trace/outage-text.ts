@@ -45,11 +45,12 @@ export function renderStory(timeline: OutageStory, options: OutageTextOptions = 
     ({ label, downtime }, _, { length }) => causeText(label) + (length > 1 ? ` ${percent(downtime, whole)}` : ''),
   )
   if (causes.length > 0) page.addField('caused by', causes.join(' · '), page.paint.bad)
-  if (isPartial)
+  if (isPartial) {
     page.addField(
       'counts as',
       `${duration(whole)} of downtime: ${shareText(whole / timeline.length)} of requests failed`,
     )
+  }
   const { culprits = [] } = timeline
   const isNamed = (node: string): boolean => timeline.causes.some(({ label }) => readLabel(label)?.part === node)
   if (culprits.length > 1 || culprits.some(({ nodes }) => !nodes.every(isNamed)))

@@ -1,21 +1,12 @@
 /** Further draws for a comparison, which needs one end of an interval narrower than a run would. */
 import { halfWidth } from '../../../base/statistics/index.js'
 import { additions, drawsFor, withinBudget } from './allocation.js'
-import type { RequestGroup } from './counting.js'
 import { type AnyStratum, addUpErrors, boundUnseen, type SampleError } from './errors.js'
 import { leastDraws } from './first-draws.js'
 import { LEVEL } from './goals.js'
-import type { StratumScales } from './shared-strata.js'
-import type { Strata } from './strata.js'
+import type { Narrowing, Strata } from './strata.js'
+import type { StratumScales } from './stratum.js'
 import { StateStratum } from './stratum.js'
-
-export interface Narrowing {
-  readonly group: RequestGroup
-  readonly scales?: StratumScales
-  /** The shares that should be left of the half-width, and of the bound on what the sample has missed. */
-  readonly chance: number
-  readonly missed: number
-}
 
 /** The requests without a simulation may take this part of the bound. One draw ends their share, so they come cheap. */
 const SHARE_OF_UNKNOWN = 1 / 4

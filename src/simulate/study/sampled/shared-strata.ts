@@ -9,10 +9,7 @@ import { type FailureMode, type Scenario, scenarioDigest } from '../../../scenar
 import { type Change, describeCondition } from './course.js'
 import { type AnyStratum, ownSize } from './errors.js'
 import type { Strata } from './strata.js'
-import type { ChangeStratum, Occurrence } from './stratum.js'
-
-/** For each stratum that is shared, by its key, the part of its failures that the other design does not have. */
-export type StratumScales = ReadonlyMap<string, number>
+import type { ChangeStratum, Occurrence, StratumScales } from './stratum.js'
 
 /**
  * A digest without the times at which faults strike and end, and without the lengths of boots and promotions. Those decide

@@ -14,11 +14,12 @@ import {
 import { type Plan, phasesOfTrial } from '../../cluster/index.js'
 import type { ClusterCondition, TrialSummary } from '../../tallies/index.js'
 import { workOfEvent } from '../estimates/work-of-event.js'
+import type { RequestGroup } from './counting.js'
 import { type Change, describeCondition, divideSurvey } from './course.js'
 import { LoadLevels } from './levels.js'
-import type { Narrowing } from './narrowing.js'
 import type { SampleTask } from './sample-tasks.js'
 import type { Settling, SettlingAim } from './settling.js'
+import type { StratumScales } from './stratum.js'
 import { ChangeStratum, LENGTHS, type Occurrence, StateStratum, type Stretch } from './stratum.js'
 
 /** A task runs its trial up to its start. So frequent strata draw only from first trials with the work of this many events. */
@@ -37,6 +38,15 @@ export function longestRun({ scenario, sampling }: Plan): number {
   const hasChecks = scenario.services.some(({ balancer }) => Boolean(balancer?.monitor ?? balancer?.check))
   const hasHeartbeats = sampling!.needingHeartbeats.some(s => isProtocol(scenario.services[s].redundancy))
   return hasChecks || hasHeartbeats || scenario.kubernetes !== undefined ? HOUR : scenario.horizon
+}
+
+/** What further draws should do for the failures of some requests. */
+export interface Narrowing {
+  readonly group: RequestGroup
+  readonly scales?: StratumScales
+  /** The shares that should be left of the half-width, and of the bound on what the sample has missed. */
+  readonly chance: number
+  readonly missed: number
 }
 
 /** The simulated requests of a run. */

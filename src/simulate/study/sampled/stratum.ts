@@ -154,3 +154,6 @@ export class ChangeStratum extends Stratum<Occurrence> {
     return change.suspects
   }
 }
+
+/** For each stratum that another design shares, by its key, the part of its failures that that design does not have. */
+export type StratumScales = ReadonlyMap<string, number>

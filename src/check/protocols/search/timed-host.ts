@@ -16,7 +16,7 @@ export const START_WINDOW = 60 * MILLISECOND
 const startsProcess = (step: Step): boolean => step.kind === 'restart' || isTimerStep(step, START, RESTART)
 
 /** Runs a host in virtual time: timers, failure detectors, and links and disks that keep their order. */
-export class Agenda {
+export class TimedHost {
   readonly host: Host
   readonly random: RandomChoices
   readonly actions = new ActionQueue()
