@@ -87,8 +87,8 @@ export class DrawnTrial {
   }
 
   /** Continues with the requests of a simulated change, whose record begins at `start`. */
-  task(record: ChangeRecord, start: number): void {
-    const to = Math.min(start + record.length, this.#horizon)
+  follow(record: ChangeRecord, start: number, latest = Infinity): void {
+    const to = Math.min(start + record.length, latest, this.#horizon)
     while (this.at < to) {
       const slot = slotAt(this.#tally, this.at)
       const end = Math.min(to, (slot.index + 1) * MINUTE)

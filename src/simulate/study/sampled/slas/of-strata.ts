@@ -33,7 +33,10 @@ export function sampleOfWorkload(strata: Strata, w: number): WorkloadSample {
     // A record begins one longest request before its change.
     const end = until < plan.scenario.horizon ? until - full.longestOpen : until
     const settled = { configuration, until: end }
-    if (pool !== undefined) return [{ pool, skip: Math.max(0, full.longestOpen - from), next: settled }, settled]
+    // An outage fails the requests up to its own end. A longer record would add those of the longer of two outages.
+    const latest = after.isOutage && end >= from ? end : Infinity
+    const skip = Math.max(0, full.longestOpen - from)
+    if (pool !== undefined) return [{ pool, skip, latest, next: settled }, settled]
     const aftermath = { configuration: UNSIMULATED.other, until: Math.min(end, strata.endOfHarm(occurrence)) }
     return [...(hasOutage ? [{ configuration: UNSIMULATED.outage, until: Math.min(end, to) }] : []), aftermath, settled]
   }

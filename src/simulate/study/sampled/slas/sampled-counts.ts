@@ -35,8 +35,8 @@ interface SettledPiece {
 /** A trial is a sequence of these. */
 export type Piece =
   | SettledPiece
-  /** The first `skip` of the record is before the trial. `next` is the piece that follows. */
-  | { readonly pool: ChangePool; readonly skip: number; readonly next: SettledPiece }
+  /** The first `skip` of the record is before the trial, and it ends by `latest`. `next` is the piece that follows. */
+  | { readonly pool: ChangePool; readonly skip: number; readonly latest: number; readonly next: SettledPiece }
 
 /** What a sample says about the requests of one workload. */
 export interface WorkloadSample {
@@ -149,7 +149,7 @@ export class SampledCounts {
       // The record of another change may be longer or shorter. The next settled time makes up for that.
       const others = donors.get(piece.pool)!
       const record = others[Math.floor(stream.unit() * others.length)]
-      drawn.task(record, drawn.at - piece.skip)
+      drawn.follow(record, drawn.at - piece.skip, piece.latest)
       if (record.rest === undefined) continue
       const { until, configuration } = piece.next
       const load = drawn.load
