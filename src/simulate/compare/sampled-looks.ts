@@ -32,10 +32,18 @@ const MOST_GROWTH = 4
 /** The least shares of an error that a look aims at. Both take about nine times the draws. */
 const LEAST_LEFT = { chance: 1 / 3, missed: 1 / 9 }
 
+/** A latency has no upper end while its interval reaches the failed requests. No distance then says what would be enough. */
+export const isUnbounded = ({ estimate }: PairwiseTest): boolean =>
+  Math.max(-estimate.low, estimate.high) >= INFINITE_LATENCY
+
+const LEFT_OF_UNBOUNDED = { chance: 1 / 2, missed: 1 / 4 }
+
 /** A tie is an answer. So an order gets further work only while the interval is wide beside the figures. */
-export const isWorthWork = ({ test: { estimate, difference }, threshold }: UndecidedDifference): boolean =>
-  Math.max(-estimate.low, estimate.high) < INFINITE_LATENCY &&
-  (threshold !== null || (estimate.high - estimate.low) / 2 > ROUGH * difference.size)
+export function isWorthWork({ test, threshold }: UndecidedDifference): boolean {
+  const { estimate, difference, settled } = test
+  if (isUnbounded(test)) return !settled && difference.samples !== undefined
+  return threshold !== null || (estimate.high - estimate.low) / 2 > ROUGH * difference.size
+}
 
 function decidingEnd({ test: { estimate, difference }, threshold }: UndecidedDifference) {
   const limit = threshold ?? 0
@@ -48,6 +56,7 @@ function decidingEnd({ test: { estimate, difference }, threshold }: UndecidedDif
 
 /** The factor by which the trials should grow. Their chance falls with its root, and unseen faults with the factor itself. */
 export function growthOfTrials(open: UndecidedDifference): number {
+  if (isUnbounded(open.test)) return 1
   const { end, distance } = decidingEnd(open)
   const { chance, missed } = reachesOfTrials(open.test.difference, open.test.level)[end]
   let factor = 1
@@ -60,6 +69,7 @@ export function narrowingsFor(open: UndecidedDifference): Narrowing[][] {
   const { end, distance } = decidingEnd(open)
   const { difference, level } = open.test
   return (difference.samples ?? []).map((sample, side) => {
+    if (isUnbounded(open.test)) return sample?.narrowing(LEFT_OF_UNBOUNDED) ?? []
     const reach = (sample?.reachesAt(level) ?? NO_REACHES)[(end === 'above') === (side === 0) ? 'above' : 'below']
     const left = (part: 'chance' | 'missed'): number =>
       Math.max(LEAST_LEFT[part], Math.min(1, (SHARES[part] * distance) / reach[part])) || 1

@@ -15,7 +15,7 @@ import { limitsOn, type VariantDoubt } from './doubts.js'
 import { trialsToSee } from './evidence.js'
 import { boundsOf, isInfinite, LatencyEvidence } from './failed-requests.js'
 import { isDropped, LEVEL, leaderOf, levelOfOne, type PairwiseTest, pairsAmong, pairwiseTest } from './ranking.js'
-import type { UndecidedDifference } from './sampled-looks.js'
+import { isUnbounded, type UndecidedDifference } from './sampled-looks.js'
 import type { ComparedSide } from './variant-run.js'
 
 /** What the trials so far say about the question. Variants are given by index. */
@@ -105,7 +105,9 @@ export function selectionStateOf(design: ComparisonDesign): SelectionState {
   const wanted = [...all.keys()].filter(v => open.includes(v))
   const ties = tied.flatMap(v => {
     const test = toLeader[v]
-    return test?.finding === 'none' ? [{ sides: [runs[v], runs[leader]], test, threshold: null }] : []
+    return test && (test.finding === 'none' || isUnbounded(test))
+      ? [{ sides: [runs[v], runs[leader]], test, threshold: null }]
+      : []
   })
   const undecided = [...checked.undecided, ...ties]
   return {

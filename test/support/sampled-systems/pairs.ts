@@ -2,9 +2,11 @@
 import { diceOf } from '../whole-language/dice.js'
 import { agree, thresholdsOf } from './compare.js'
 import { fileOf, textOf } from './generate.js'
-import { errorOf } from './study.js'
+import { errorOf, load } from './study.js'
 import { countFullTrials } from './truth.js'
 import { percent } from './units.js'
+
+const A_MINUTE = 60e6
 
 const scaled = (factor: number) => value =>
   typeof value === 'string'
@@ -74,6 +76,8 @@ export async function comparePair(nines, system) {
   const pair = [system, worse]
   const refusal = pair.map(one => errorOf(nines, textOf(fileOf(one, system.sampled)))).find(Boolean)
   if (refusal) return skipped('refused', refusal)
+  if (system.measure.name === 'minutes' && load(nines, textOf(fileOf(system, {}))).scenario.horizon < A_MINUTE)
+    return skipped('no truth', 'a trial has no whole minute')
   const ofFull = { traffic: 'full', seed: 'truth' }
   const trials = await countFullTrials(nines, textOf(fileOf(worse, ofFull)), 1 / 2)
   const truth = trials === null ? null : (await findDifference(nines, pair, ofFull, 0, { trials })).observed
