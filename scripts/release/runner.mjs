@@ -11,7 +11,7 @@ const minutes = seconds =>
 export function passedSteps(folder, fingerprint) {
   const file = join(folder, 'steps.json')
   const saved = existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : {}
-  return Object.fromEntries(Object.entries(saved).filter(([name, one]) => one.fingerprint === fingerprint))
+  return Object.fromEntries(Object.entries(saved).filter(([, one]) => one.fingerprint === fingerprint))
 }
 
 async function passes({ command }, logFile, env) {
