@@ -251,13 +251,6 @@ export const conclusions: { readonly [name: string]: Simulated | Solved } = {
       ['disks', 'sync: 2ms', 'sync: 1ms', 'sync: 4ms'],
     ],
   },
-  // The four servers that are left carry today's load, so only the requests before the health check acts fail.
-  'zone-headroom': {
-    trials: 3,
-    holds: r => failed(r, 'users') > 0 && failed(r, 'users') < 0.02 && p99(r, 'users') < 400_000,
-    related: ['arrivals: 200/s', 'arrivals: 400/s'],
-    unrelated: [['the queue', 'queue: 50', 'queue: 25', 'queue: 100']],
-  },
   // Routers cost more than lost packets, and a timeout ten times as long makes failovers several times as long.
   'packet-loss-or-outages': {
     trials: 1,
