@@ -43,7 +43,7 @@ const JOBS: Readonly<Record<string, (size: number) => string[]>> = {
   },
   'a missed target, with confirmed advice': size => ['run', writeShop('missed', size, YEARS, '99.99%')],
   'the load limit': size => [
-    ...['compare', writeShop('limit', size, MINUTE, '90%')],
+    ...['compare', writeShop('limit', size, MINUTE, '85%')],
     ...['--vary', 'workload.users.arrivals=50/s..600/s'],
   ],
 }

@@ -131,7 +131,6 @@ export {
   podsLostToBadRelease,
   protectedPods,
   rollingLimits,
-  type Topology,
   timeToStart,
 } from './services/kubernetes.js'
 export { leadService } from './services/lead-service.js'

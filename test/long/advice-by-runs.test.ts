@@ -2,8 +2,8 @@
 
 import { readdirSync, readFileSync } from 'node:fs'
 import { afterAll, expect, it } from 'vitest'
-import { missesTarget } from '../../src/app/library/advice/by-runs.js'
 import { withAdvice } from '../../src/app/library/advice/index.js'
+import { missesTarget } from '../../src/app/library/advice/of-targets.js'
 import { SeedTree } from '../../src/base/random/index.js'
 import { isJudgedByRuns } from '../../src/results/index.js'
 import { loadScenario } from '../../src/scenario/index.js'
@@ -110,10 +110,12 @@ it.each(sized(everyNth(10, SEEDS), SEEDS))(
   },
 )
 
-it.runIf(FULL_SIZE)('nine of ten systems that one change cures get a tick', { timeout: 900_000 }, async () => {
-  for (const text of Object.values(CURABLE)) await applyTicks(loadScenario(text, 'a.yaml'), counts.curable)
-  expect(counts.curable.missed).toBe(10)
-  expect(counts.curable.ticked).toBeGreaterThanOrEqual(9)
+const CURED = sized(Object.values(CURABLE).slice(0, 1), Object.values(CURABLE))
+
+it('nine of ten systems that one change cures get a tick', { timeout: 900_000 }, async () => {
+  for (const text of CURED) await applyTicks(loadScenario(text, 'a.yaml'), counts.curable)
+  expect(counts.curable.missed).toBe(CURED.length)
+  expect(counts.curable.ticked).toBeGreaterThanOrEqual(0.9 * CURED.length)
 })
 
 const loadShipped = (name: string, variant?: string) =>

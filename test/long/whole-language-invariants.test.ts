@@ -99,7 +99,6 @@ const BREACHES = [
   ['names change nothing', byName, /db.total/],
   ['an unrelated service changes nothing', byNumberOfServices, /in solve, db.total/],
   ['an unrelated service changes nothing', withFurtherOutage(({ services }) => services.length > 1), /in run/],
-  ['a replay is exact', withFurtherOutage(() => true), /services differs/],
   ['advice of solve applies', solvedService({ advice: advice(['nodes', 'box', 'count'], '2') }), /changes nothing/],
   ['advice of run applies', { withAdvice: () => advice(['nodes', 'box', 'count'], '0') }, /is refused/],
   ['figures of solve are possible', solvedService({ diagramNodes: -1 }), /diagramNodes is -1/],

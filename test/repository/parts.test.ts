@@ -48,7 +48,6 @@ const ABOVE = [
   'standby-eligibility',
   'forcing',
   'fast-path',
-  'replay',
 ]
 
 const partOf = (path: string): string => path.slice('src/simulate/cluster/'.length).split(/[/.]/)[0]

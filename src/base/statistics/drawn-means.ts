@@ -15,8 +15,6 @@ import { exp, log, normalQuantile, studentQuantile, sum } from '../numerics/inde
 export interface NoisyDraw {
   /** The means of two independent halves of its trials. They are not negative. */
   readonly halves: readonly [number, number]
-  /** Draws of one cluster share random numbers. Clusters count from 0. */
-  readonly cluster: number
 }
 
 export interface DrawnMeans {
@@ -65,24 +63,18 @@ export function drawnMeans(
   const basis = orthonormal([observed.map(() => 1), ...termsOf(inputs, observed, seen)])
   const fit = fitted(observed, basis)
   const residuals = observed.map((value, j) => value / fit[j] - 1)
-  const clusters = 1 + Math.max(...draws.map(({ cluster }) => cluster))
-  const byCluster = (values: Column): number[] => {
-    const sums = new Array<number>(clusters).fill(0)
-    for (const [j, { cluster }] of draws.entries()) sums[cluster] += values[j]
-    return sums
-  }
   const halves = draws.map(({ halves: [a, b] }, j) => ({ a: a / fit[j] - 1, b: b / fit[j] - 1 }))
   const noise = meanOf(halves.map(({ a, b }) => ((a - b) * (a - b)) / 4))
   const products = halves.map(({ a, b }) => a * b)
   // A fit of p terms to n draws takes p / n of the variance τ² + v out of the residuals.
   const left = 1 - basis.length / draws.length
   const misfit = (meanOf(products) + noise) / left - noise
-  const ofProducts = byCluster(centred(products))
+  const ofProducts = centred(products)
   const errorOfMisfit = Math.sqrt(dot(ofProducts, ofProducts)) / draws.length / left
   const weightOf = (variance: number): number => (variance > 0 ? variance / (variance + noise) : 0)
-  // A wild bootstrap by clusters: each moves the terms by its own residuals, times a normal number.
-  const moves = basis.map(term => byCluster(term.map((x, j) => x * residuals[j])))
-  const freedom = Math.max(1, Math.min(clusters - 1, draws.length - basis.length))
+  // A wild bootstrap: each draw moves the terms by its own residual, times a normal number.
+  const moves = basis.map(term => term.map((x, j) => x * residuals[j]))
+  const freedom = Math.max(1, draws.length - basis.length)
   const widening = studentQuantile(0.975, freedom) / normalQuantile(0.975)
   const normals = Array.from({ length: NORMAL_STEPS }, (_, i) => normalQuantile((i + 0.5) / NORMAL_STEPS))
   const normal = (): number => normals[Math.floor(unit() * NORMAL_STEPS)]
@@ -91,7 +83,7 @@ export function drawnMeans(
   return {
     estimates: fit.map((value, j) => value * (1 + likelyWeight * residuals[j])),
     plausible() {
-      const signs = Array.from({ length: clusters }, normal)
+      const signs = draws.map(normal)
       const shifts = moves.map(move => (widening * dot(move, signs)) / Math.sqrt(left))
       const weight = weightOf(Math.max(0, misfit) + widening * errorOfMisfit * normal())
       const spread = Math.sqrt(weight * noise)

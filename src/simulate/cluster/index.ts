@@ -68,11 +68,6 @@ export type { LeapWatcher } from './leap/state.js'
 export { blamedMembers, viewOfHost, viewOfMember } from './member-view.js'
 export { linksAmong } from './network/links-among.js'
 export { prometheusOf } from './pagers/scraping.js'
-export { excerptOf } from './replay/excerpt.js'
-export { divisionToReplay, keepingHistory, recordingPlanOf } from './replay/plans.js'
-export { type Recording, recordingOf } from './replay/recording.js'
-export { Replay } from './replay/replay.js'
-export type { Division, Subsystem } from './replay/subsystems.js'
 export { busySlots, type Gauges, keysHeldByAll, QueueWatch, readGauges } from './sampling/gauges.js'
 export {
   closeRequests,

@@ -201,7 +201,6 @@ export function summarise(world: World): TrialSummary {
     }),
     ...(state.kube !== null && state.kube.orders.length > 0 && { orders: state.kube.orders.map(({ tally }) => tally) }),
     ...(state.sampling !== undefined && { survey: closeSurvey(world) }),
-    ...(world.tools.history !== null && { history: world.tools.history }),
   }
 }
 

@@ -3,7 +3,7 @@
  * decide it. Each point that the search tries becomes a variant of the curve, so the report reads the limit from those.
  */
 import { type ExpectationResult, ROUGH, type Verdict, worst } from '../../results/index.js'
-import { workOfEvent } from '../study/index.js'
+import { type RoughOptions, workOfEvent } from '../study/index.js'
 import type { ComparisonDesign } from './design.js'
 import type { ComparisonEnd } from './result.js'
 import { type CompareExecution, ComparisonRunner, NoTrialsError, type RunnerOfVariant } from './runner.js'
@@ -104,8 +104,9 @@ class LimitSearch {
   #nextPoint(): PointOfRange<VariantRun> | null {
     const numbers = this.#design.axes[0].numbers!
     for (const [low, high] of this.#turns()) {
-      const tolerance = TOLERANCE * Math.min(low.number || high.number, numbers.at(-1)! - numbers[0])
       const undecided = this.#undecidedAt(low, high)
+      const near = (undecided[0] ?? low).number || high.number
+      const tolerance = TOLERANCE * Math.min(near, numbers.at(-1)! - numbers[0])
       const width = undecided.length === 0 ? 0 : undecided.at(-1)!.number - undecided[0].number
       // The limit is likely among the undecided points, so each side may be a tolerance away from the furthest of them.
       const allowed = Math.max(tolerance - width, tolerance / 2, width)
@@ -148,7 +149,8 @@ class LimitSearch {
     const isFirst = this.points.length === 0
     if (!isFirst && this.#isStopped()) return null
     const { firstTrials } = this.#range
-    const runner = new ComparisonRunner({ ...this.#design, runs: added.map(one => one.variant) }, this.#execution)
+    const runs = added.map(one => one.variant)
+    const runner = new ComparisonRunner({ ...this.#design, runs }, { ...this.#execution, ...this.#paceNear(added[0]) })
     try {
       return await this.#using(runner, async () => {
         const ending = await runner.fixed(firstTrials)
@@ -166,6 +168,13 @@ class LimitSearch {
       if (isFirst || !(error instanceof NoTrialsError)) throw error
       return null
     }
+  }
+
+  /** The events of a trial at the nearest point, which save the beginning of a trial that would estimate them. */
+  #paceNear({ number }: PointOfRange<VariantRun>): RoughOptions {
+    const [nearest] = this.points.toSorted((a, b) => Math.abs(a.number - number) - Math.abs(b.number - number))
+    const tally = this.points.length < 2 ? undefined : nearest.runner.tallies.get(nearest.v)
+    return tally === undefined ? {} : { eventsPerTrial: tally.events / tally.trials }
   }
 
   /** Each runner has threads of its own, so they end whenever it pauses. */

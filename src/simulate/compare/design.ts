@@ -55,7 +55,7 @@ import {
   textOf,
 } from './measures.js'
 import type { Rules } from './ranking.js'
-import { CannotCompare, type CompareRequest, type ComparisonInput } from './request.js'
+import { CannotCompare, type CompareRequest, ComparisonInput } from './request.js'
 import { type RequestMeasures, requestMeasuresOf } from './request-figures.js'
 import { LOOKS } from './sampled-looks.js'
 import { type SearchedRange, searchedRange } from './searched-range.js'
@@ -117,6 +117,29 @@ export function designOf(input: ComparisonInput, stored: Stored = {}): Compariso
   return needsSampling(design.runs, read.variants, asked, { ...input.request, seed: design.seed })
     ? designWith(input, stored, read, true)
     : design
+}
+
+/** A variant by itself, which gets the trials that its caller asks for. */
+export function designOfOne(
+  run: VariantRun,
+  by: Measure,
+  request: CompareRequest & { seed: string },
+): ComparisonDesign {
+  return {
+    input: new ComparisonInput([], request),
+    question: 'curve',
+    runs: [run],
+    axes: [],
+    seed: request.seed,
+    by,
+    checks: [],
+    rules: { sign: 1, matters: null, negligible: 0, sequential: false, looks: 1, enough: 0 },
+    stored: {},
+    simulate: true,
+    notes: [],
+    ...{ otherwise: null, availability: null, lostWrites: null, blamed: null, requests: null },
+    ...{ reference: null, target: null, trials: null, range: null, earlier: null },
+  }
 }
 
 /** @param isSampledUnasked true to sample the requests of all variants, because one has too many */

@@ -39,6 +39,7 @@ import { Model, outagePrices, runningCost } from '../../solve/model/index.js'
 import type { Plan } from '../cluster/index.js'
 import {
   byPeriod,
+  findDisasters,
   lostIn,
   mayLoseBesideBackup,
   objectiveOf,
@@ -169,6 +170,7 @@ export function observerOf(plan: Plan, measure: Measure): Observer {
   const ofSla = slaObserverOf(plan, measure)
   if (ofSla !== null) return ofSla
   if (measure.unplanned) return withoutMaintenance(plan, measure)
+  if ('hasDisastersByFormula' in measure) return downShareBesideDisasters(plan, measure)
   const { scenario } = plan
   const counted = countedUntil(scenario.services[serviceWithHours(scenario, measure)] ?? {}, scenario.horizon)
   const subject = { plan, measure, ...subjectOf(scenario, measure), years: counted / yearCountedBy(scenario, measure) }
@@ -209,6 +211,24 @@ function downShare({ kind, place }: Subject): Observer {
     const part = (kind === 'service' ? trial.services : kind === 'node' ? trial.nodes : trial.domains)[place]
     if (!('outages' in part)) return [part.downtime, part.measured, part.failures]
     return [part.downtime, part.measured - (part.excluded?.downtime ?? 0), part.outages]
+  }
+}
+
+/** The availability of a service, with the mean share of its disasters in place of those that a trial has had. */
+export const withDisastersByFormula = (measure: Measure): Measure & { readonly hasDisastersByFormula: true } => ({
+  ...measure,
+  hasDisastersByFormula: true,
+})
+
+/** After the three numbers of a ratio comes the downtime that follows the disasters, and that their formula lacks. */
+function downShareBesideDisasters(plan: Plan, measure: Measure): Observer {
+  const { place } = subjectOf(plan.scenario, measure)
+  const disasters = findDisasters(plan, place)
+  return ({ services }) => {
+    const service = services[place]
+    const time = service.measured - (service.excluded?.downtime ?? 0)
+    const downtime = service.downtime - disasters.downtimeIn(service) + disasters.unavailability * time
+    return [downtime, time, service.outages, disasters.aftermathIn(service)]
   }
 }
 

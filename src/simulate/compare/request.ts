@@ -1,7 +1,7 @@
 import { makeSource, operand, type Problem, type SourceText, shellCommand } from '../../base/diagnostics/index.js'
 import type { LoadedScenario, Scenario } from '../../scenario/index.js'
 import type { Original } from '../../scenario/variants/index.js'
-import type { BatchOptions, Variation } from '../study/index.js'
+import type { BatchOptions, RoughOptions, Variation } from '../study/index.js'
 
 /** What to compare, and how. Each field has the meaning and the notation of the option of `nines compare`. */
 export interface CompareRequest extends Variation {
@@ -30,7 +30,7 @@ export interface ComparedFile extends Pick<LoadedScenario, 'problems' | 'sources
 }
 
 /** How the work is done. No result depends on it, unless it is stopped. */
-export interface Execution extends Omit<BatchOptions, 'seed' | 'needsEveryRequest'> {
+export interface Execution extends Omit<BatchOptions, 'seed' | 'needsEveryRequest' | keyof RoughOptions> {
   /** Called often, with a function that describes the progress in a line. */
   readonly onProgress?: (describe: () => string) => void
 }

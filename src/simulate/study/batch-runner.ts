@@ -8,7 +8,6 @@ import { beginStudy } from './run/event-budget.js'
 import { gainsBySampling, type PlannedWork } from './run/planned-work.js'
 import { Plans, type TrialRange } from './run/plans.js'
 import { type PassContext, Stopped, secondPass } from './run/second-pass.js'
-import { shareSubsystems } from './run/shared-trials.js'
 import { mustDrop, type Stop } from './run/stop.js'
 import type { StudyTrials } from './run/study-trials.js'
 import { hasTooManyEvents, withOffers } from './run/too-large.js'
@@ -17,7 +16,14 @@ import { EVENTS_OF_START, localRunner } from './run/trials.js'
 import type { VersionCount } from './run/version-count.js'
 import { eventsOfPiece, rangeSize, shortRanges, WorkerPool } from './run/worker-pool.js'
 
-export interface BatchOptions {
+export interface RoughOptions {
+  /** An estimate, if the caller has one. It saves the beginning of a trial. */
+  readonly eventsPerTrial?: number
+  /** Asks for a rough sample of sampled traffic, with this many requests. */
+  readonly roughSample?: number
+}
+
+export interface BatchOptions extends RoughOptions {
   readonly seed: string
   readonly workers: number
   readonly store?: TrialStore
@@ -35,8 +41,6 @@ export interface BatchOptions {
 const RANGES_IN_BATCH = 30
 
 type Range = Omit<TrialRange, 'seed'>
-/** Several ranges are of variants that share subsystems. */
-type Task = Range | Range[]
 type SideRunLimits = Pick<PassContext, 'stop' | 'workShare'>
 type Sink = (variant: number, trials: readonly TrialSummary[]) => void
 
@@ -54,13 +58,14 @@ export class BatchRunner {
   readonly #pool: WorkerPool
   readonly #sideRuns: PassContext['known'][] = []
   readonly #stop: Stop
-  #eventsPerTrial: number | null = null
+  #eventsPerTrial: number | undefined
   #meanOfVariants: number | null = null
   #announced = 0
 
   constructor(scenarios: readonly Scenario[], options: BatchOptions) {
     this.plans = new Plans(scenarios)
     this.#options = options
+    this.#eventsPerTrial = options.eventsPerTrial
     const { stop = { requested: false }, onTurn, workers, store } = options
     // A batch is finished or dropped as a whole, so that variants keep equal numbers of trials.
     this.#stop = {
@@ -88,15 +93,13 @@ export class BatchRunner {
     isStopped: () => boolean,
   ): Promise<number> {
     const [variant] = have.keys()
-    // A store keeps trials with their fingerprints, which only a whole simulation has.
-    const isShared = have.size > 1 && this.#options.store === undefined && shareSubsystems(this.plans)
-    const rangesInTask = isShared ? have.size : Math.ceil(have.size / RANGES_IN_BATCH)
+    const rangesInTask = Math.ceil(have.size / RANGES_IN_BATCH)
     const size = rangeSize((this.eventsPerTrial(variant) + eventsOfPiece) * rangesInTask, 1)
     const ahead = Math.max(...have.values())
     let reached = Math.min(...have.values())
     const open: OpenBatch[] = []
     let whole = reached
-    function* tasks(): Generator<Task> {
+    function* tasks(): Generator<Range> {
       // A variance needs two trials.
       while (reached < until && (reached < 2 || reached <= ahead || !isStopped())) {
         const from = reached
@@ -106,8 +109,7 @@ export class BatchRunner {
           return first <= reached ? [{ variant, first, count: reached - first + 1 }] : []
         })
         open.push({ last: reached, missing: ranges.length, made: [] })
-        if (isShared && ranges.length > 1) yield ranges
-        else yield* ranges
+        yield* ranges
       }
     }
     await this.run(tasks(), sum([...have.values()].map(done => Math.max(0, until - done))), (variant, trials) => {
@@ -125,7 +127,7 @@ export class BatchRunner {
   }
 
   /** Runs ranges with about this many trials in all. They reach the sink in any order, unless they are dropped. */
-  async run(tasks: Iterator<Task>, trials: number, sink: Sink): Promise<void> {
+  async run(tasks: Iterator<Range>, trials: number, sink: Sink): Promise<void> {
     this.#plan(trials)
     this.#announced += trials
     this.#pool.announce(this.#announced, this.#announced * this.eventsPerTrial(0))
@@ -134,15 +136,13 @@ export class BatchRunner {
     await this.#pool.share(async runner => {
       const task = tasks.next()
       if (task.done || this.#stop.requested) return false
-      const ranges = [task.value].flat().map(range => ({ ...range, seed: this.#options.seed }))
-      for (const { count } of ranges) taken += count
-      const running = ranges.length > 1 ? runner.share(ranges) : runner.run(ranges[0]).then(only => [only])
-      const made = await running.catch(error => this.#refuse(error, ranges[0].variant))
-      for (const [i, { variant, count }] of ranges.entries()) {
-        if (made[i].length < count) continue
-        this.#options.versions?.add(made[i])
-        sink(variant, made[i])
-      }
+      const { variant, count } = task.value
+      taken += count
+      const range = { ...task.value, seed: this.#options.seed }
+      const made = await runner.run(range).catch(error => this.#refuse(error, variant))
+      if (made.length < count) return true
+      this.#options.versions?.add(made)
+      sink(variant, made)
       return true
     }, left)
   }
@@ -213,8 +213,8 @@ export class BatchRunner {
 
   #passOf(variant: number, stop: PassContext['stop']): PassContext {
     const known = (this.#sideRuns[variant] ??= new Map())
-    const { seed, onPlan } = this.#options
-    return { pool: this.#pool, plans: this.plans, variant, seed, stop, known, onPlan }
+    const { seed, onPlan, roughSample } = this.#options
+    return { pool: this.#pool, plans: this.plans, variant, seed, stop, known, onPlan, roughSample }
   }
 
   close(): Promise<void> {

@@ -23,11 +23,10 @@
  * - `bug-cost`: what a protocol's bug costs: trials with the faulty protocol as a substitute
  */
 
-export { type BatchOptions, BatchRunner } from './batch-runner.js'
+export { type BatchOptions, BatchRunner, type RoughOptions } from './batch-runner.js'
 export { TrialBatches } from './batches/trial-batches.js'
 export { type BugCostOptions, bugCost } from './bug-cost/bug-cost.js'
 export { type Disasters, findDisasters } from './disasters/disasters.js'
-export { doubtsBesideDisasters, highWithDoubts } from './disasters/doubts.js'
 export { areBatches, trialCount } from './estimates/batch.js'
 export { byPeriod } from './estimates/by-period.js'
 export { mergedHistogram } from './estimates/index.js'
@@ -38,6 +37,7 @@ export { workOfEvent } from './estimates/work-of-event.js'
 export { forecast } from './forecast.js'
 export { lostIn, readsIn } from './metrics/data.js'
 export { whyDurable } from './metrics/durability.js'
+export { failoversPerTrial } from './metrics/failovers.js'
 export { countsOf, memoryIn, outagesWith } from './metrics/first-outage.js'
 export { measured } from './metrics/metric-values.js'
 export { slaObserverOf, slaText } from './metrics/sla-observer.js'
@@ -55,7 +55,6 @@ export { workloadResult } from './result/traffic-result.js'
 export { rowsOf } from './result/trial-rows.js'
 export { capacityNotes } from './result/work-notes.js'
 export type { PlannedWork, Stage } from './run/planned-work.js'
-export { MOST_RECORDED, type RecordedRun, takeRecordings, takeStudy } from './run/recorded-run.js'
 export { narrowSample, needsSecondPass } from './run/second-pass.js'
 export { mustDrop, type Stop, whileStoppable } from './run/stop.js'
 export type { Downtimes, Progress, StudyOptions } from './run/study-options.js'
@@ -74,7 +73,6 @@ export {
   type StratumScales,
   scaleShared,
 } from './sampled/index.js'
-export { countEvents, runShortStudy } from './short-study.js'
 export { decideByStartingValues, type SideStudyOptions } from './starting-values.js'
 export { runStudy } from './study.js'
 export type { RecordedSeries } from './trace/probes.js'

@@ -1,7 +1,7 @@
 import { looksOf, relativeHalfWidth, type TrialDowntime } from '../../base/statistics/index.js'
-import { type Estimate, isJudgedByRuns, type Note, needsRequests, type RunResult } from '../../results/index.js'
+import { type Estimate, type Note, needsRequests, type RunResult } from '../../results/index.js'
 import { leadService, type Scenario } from '../../scenario/index.js'
-import { keepingHistory, type Plan } from '../cluster/index.js'
+import type { Plan } from '../cluster/index.js'
 import type { TrialSummary } from '../tallies/index.js'
 import type { TrialBatches } from './batches/trial-batches.js'
 import { watchedServices } from './estimates/objectives.js'
@@ -14,7 +14,6 @@ import { BusyFaults } from './run/busy-faults.js'
 import { beginStudy } from './run/event-budget.js'
 import { obstacleNotes } from './run/fidelity.js'
 import { Plans } from './run/plans.js'
-import { beginRecording, keepStudyFor, type RecordedRun } from './run/recorded-run.js'
 import { needsSecondPass, type PassContext, secondPass } from './run/second-pass.js'
 import type { Downtimes, Progress, StudyOptions } from './run/study-options.js'
 import type { StudyTrials } from './run/study-trials.js'
@@ -72,7 +71,6 @@ class Study {
   readonly #plan: Plan
   readonly #pass: PassContext
   readonly #run: TrialSequence
-  readonly #recorded: RecordedRun | null
   readonly #busy: BusyFaults
   readonly #eventsOfTrial: number
   readonly #precision: number
@@ -93,10 +91,8 @@ class Study {
     this.#varied = varied
     this.#plan = plan
     this.#precision = precision
-    // A store must not get the histories of trials.
-    this.#recorded = store === undefined ? beginRecording(plan) : null
     this.#busy = new BusyFaults(plan)
-    const begun = beginStudy(this.#recorded === null ? plan : keepingHistory(plan), seed, onTurn, this.#busy)
+    const begun = beginStudy(plan, seed, onTurn, this.#busy)
     this.#eventsOfTrial = begun.events
     const stated = options.trials ?? (precision > 0 ? precisionCap * scenario.trials : scenario.trials)
     this.#first = this.#isUnstated ? chooseFirstTrials(plan, begun.events) : stated
@@ -108,7 +104,6 @@ class Study {
       seed,
       stop,
       onPlan,
-      recorded: this.#recorded,
       firstTrial: begun,
       withDowntimes: options.onDowntimes !== undefined,
       ...((this.#wantsRows || store !== undefined) && { onTrial: trial => this.#noteTrial(trial) }),
@@ -195,10 +190,7 @@ class Study {
     const execution = { seed: context.seed, workers, stop, trialsOnly, onTurn }
     const judged = await decideByStartingValues(study, judgeTargets(study, context), runStudy, execution)
     const result = this.#versions.stated(collect(this.#plan, trials, context, { sample, drawn }, judged))
-    const whole = text === undefined ? result : { ...result, text, ...findWorstOutage(scenario, result) }
-    this.#recorded?.keepFor(whole)
-    if (sampled !== null && whole.expectations.some(isJudgedByRuns)) keepStudyFor(whole, sampled)
-    return whole
+    return text === undefined ? result : { ...result, text, ...findWorstOutage(scenario, result) }
   }
 
   close(): Promise<void> {

@@ -19,7 +19,6 @@ export {
   requestsBetween,
 } from './change-record.js'
 export {
-  areSameSets,
   type Charge,
   type ChargeSets,
   chargeKey,

@@ -3,7 +3,7 @@ import type { ReadDraft, Scenario } from '../../scenario/index.js'
 import { findGaps, sentenceOf, withGaps } from '../model/index.js'
 import { hasOnlyRange, leavesCausesOut, needsTrials } from './bounded.js'
 import { blamesByFormula, FormulaJudge } from './by-formula.js'
-import { type JudgeKind, uncheckedTargets } from './checked-targets.js'
+import { uncheckedTargets } from './checked-targets.js'
 import { isOfProviders, type SolvedDesign } from './design.js'
 import { whyNoChange, whyNotLargest } from './largest-cause.js'
 import { providersAlone, SLAS } from './providers.js'
@@ -82,7 +82,7 @@ export function adviceOf(
   goal: Goal,
   before: number,
   found: Found<Judged>,
-  judge: JudgeKind | null,
+  judge: 'formulas' | 'simulation' | null,
 ): Advice {
   const { s, target, causes } = goal
   const { steps, alternatives, truncated } = found
@@ -93,12 +93,15 @@ export function adviceOf(
   // An SLO needs some room above the mean.
   const left = steps.at(-1)?.judged.unavailability ?? before
   const promise = isOutOfReach ? SLAS.findLast(allowed => allowed >= 1.1 * left) : undefined
-  const unchecked = pieces.length > 0 || judge === null ? uncheckedTargets(scenario, s, judge) : []
+  // A whole run confirms each tick from simulation, with all targets and gaps.
+  const isConfirmed = judge === 'simulation'
+  const needsChecks = judge === null || (pieces.length > 0 && !isConfirmed)
+  const unchecked = needsChecks ? uncheckedTargets(scenario, s, judge !== null) : []
   const notLargest = whyNotLargest(causes, { remedies: pieces.map(({ remedy }) => remedy), truncated })
   const doubts = new Map(pieces.map(piece => [piece, whyGapsMayMiss(piece.judged, goal)]))
   const ticked = (piece: Piece<Judged>): AdvisedChange => ({
     ...advisedChange(piece),
-    meets: piece.judged.meets && unchecked.length === 0 && doubts.get(piece) === '',
+    meets: piece.judged.meets && (isConfirmed || (unchecked.length === 0 && doubts.get(piece) === '')),
   })
   const doubt = pieces.some(piece => ticked(piece).meets) ? undefined : [...doubts.values()].find(Boolean)
   const why = steps.length > 0 ? (doubt ?? '') : whyNoChange(causes, found, 'of the downtime')
@@ -118,7 +121,7 @@ export function adviceOf(
 /** Empty unless a change meets the target only because of something that its figure leaves out. */
 function whyGapsMayMiss({ scenario, meets, high, bound = high! }: Judged, { s, target }: Goal): string {
   const measure = { metric: 'availability', subject: scenario.services[s].id, quantile: 0 }
-  const gaps = meets ? findGaps(scenario, measure) : []
+  const gaps = meets || target.isMetBy(high ?? 1) ? findGaps(scenario, measure) : []
   if (gaps.length === 0) return ''
   return target.isMetBy(withGaps(scenario, measure, { low: 0, high: bound }, gaps).high) ? '' : sentenceOf(gaps[0])
 }

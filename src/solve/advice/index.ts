@@ -1,16 +1,13 @@
 /**
  * Which changes to a scenario would reduce its downtime: a table of remedies, a search, and formulas as one judge.
  *
- * Advice is one table, one search and three judges. `remedies.ts` maps causes to edits of the file, and `to-target.ts`
- * chooses among them. Formulas judge here, and paired trials and short runs in `app/library/advice`, because `simulate` and
+ * Advice is one table, one search and two judges. `remedies.ts` maps causes to edits of the file, and `to-target.ts`
+ * chooses among them. Formulas judge here. A comparison judges in `app/library/advice`, because `simulate` and
  * `solve/advice` may not import each other. Both count work, not time, so every machine gives the same advice. A
- * passing run loads neither. A figure from trials has disasters (docs/method/formulas.md#how-advice-is-chosen) by
- * formula, and the chosen changes get the doubts of a verdict and the bounds of formulas
- * (`app/library/advice/doubted.ts`). `changes` and `nextNine` need no edits, so they tune the model where that is
- * quicker than reading the file again.
+ * passing run loads neither. `changes` and `nextNine` need no edits, so they tune the model where that is quicker than
+ * reading the file again.
  */
 export { AT_LIMIT, adviceByFormula, adviceByShares, adviceOf, adviceOnTarget, NO_FILE, noAdvice } from './advise.js'
-export { mayTickForData } from './checked-targets.js'
 export { withDurabilityAdvice } from './durability.js'
 export { adviceOnLosses, lossOptions } from './keeping-data.js'
 export { improvements } from './next-nine.js'
@@ -21,9 +18,8 @@ export { designWork, REREAD, readWork, Search } from './search.js'
 export { downtimeTarget } from './targets.js'
 export {
   awaitChangesToTarget,
-  changesToTarget,
+  type Found,
   type Goal,
-  type Judge,
   type Judged,
   LEAST_GAIN,
   type Piece,

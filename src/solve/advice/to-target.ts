@@ -31,7 +31,7 @@ export interface Judged
   readonly isEnough: boolean
 }
 
-/** Formulas, or paired trials. Both count their work, not time, so every machine gives the same advice. */
+/** Formulas, or a comparison by simulation. Both count their work, not time, so every machine gives the same advice. */
 export interface Judge<J extends Judged, Answer = J | null> {
   /** The share of its work that is used. */
   readonly spent: number

@@ -1,10 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import { Budget } from '../../../src/app/library/advice/budget.js'
 import { withAdvice } from '../../../src/app/library/advice/index.js'
-import { Trials } from '../../../src/app/library/advice/paired-trials.js'
 import { sharesByTrials } from '../../../src/app/library/ranges/by-trials.js'
 import { loadScenario } from '../../../src/scenario/index.js'
 import { compile } from '../../../src/simulate/cluster/index.js'
+import { availabilityOf, RoughVariant } from '../../../src/simulate/compare/index.js'
 import { findDisasters, runStudy } from '../../../src/simulate/study/index.js'
 import { fileOf } from '../../support/guesses.js'
 
@@ -47,7 +46,9 @@ kubernetes: { deployments: { pods: { on: b, replicas: 1 } } }
 services: { shop: { on: web, stateful: false, depends-on: site }, site: { of: [old, moved] }, old: { on: a }, moved: { on: pods } }
 expect: ["availability(shop) >= 99.9%"]`)
     // Both web nodes are down once in 13 years, so a few trials give only a rough figure.
-    expect(first).toMatchObject({ instruction: 'Add a second web node', meets: true, isEstimate: true })
+    expect(first).toMatchObject({ instruction: 'Add a second web node', isEstimate: true })
+    // The site alone is down for 0.27% of the time.
+    expect(first.unavailability).toBeLessThan(1e-4)
   })
 
   it('stays below the cap of a provider', async () => {
@@ -170,10 +171,14 @@ expect: ["availability(api) >= 99.98%"]`)
   expect(first).toMatch(/^regions\.site\./)
 })
 
-it('a change whose trial is too long for the budget has no figure', () => {
-  const { scenario } = load('nodes: { n: { mtbf: 1m, mttr: 1s } }\nservices: { s: { on: n } }')
-  const pairing = { scenario, seed: '0', budget: new Budget(10_000), replays: { trialsOf: () => null } }
-  expect(new Trials(scenario, pairing, { s: 0, figure: 'downtime' }).extend(1)).toBe(false)
+it('a change whose trial is too long has no figure', async () => {
+  const { scenario } = load(
+    'nodes: { n: { mtbf: 1m, mttr: 1s } }\nservices: { s: { on: n } }\nlimits: { events-per-trial: 10000 }',
+  )
+  expect(RoughVariant.of(scenario, availabilityOf('s'), { seed: '0' }, {})).toBeNull()
+  expect(await RoughVariant.of(scenario, availabilityOf('s'), { seed: '0' }, { eventsPerTrial: 10 }).grow(3)).toBe(
+    false,
+  )
 })
 
 it('a change that loses fewer writes states its downtime, failovers included', async () => {

@@ -1,10 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { explainsRun } from '../../../src/app/library/advice/advise-run.js'
-import { withDoubts } from '../../../src/app/library/advice/doubted.js'
-import { harms, lossTargetsOf } from '../../../src/app/library/advice/other-targets.js'
-import { MINUTE, SECOND } from '../../../src/base/units/index.js'
+import { earnsTick, isHarmed } from '../../../src/app/library/advice/judge.js'
 import { loadScenario } from '../../../src/scenario/index.js'
-import { compile, runTrial } from '../../../src/simulate/cluster/index.js'
+import { compile } from '../../../src/simulate/cluster/index.js'
 import { findDisasters } from '../../../src/simulate/study/index.js'
 import { uncheckedTargets } from '../../../src/solve/advice/checked-targets.js'
 import { whyNotLargest } from '../../../src/solve/advice/largest-cause.js'
@@ -20,41 +18,28 @@ expect: ${JSON.stringify(targets)}`,
     'x.yaml',
   ).scenario
 
-describe('a change for shop harms a target on db', () => {
-  const NOTHING = { downtime: 0, dual: 0, outages: 0, failovers: [], longest: 0 }
-  /** One trial of two years. */
-  const trial = ({ lost = 0, ...db }) => ({ all: [[NOTHING, { ...NOTHING, ...db }]], lost: [[0, lost]] })
-
-  it.each([
-    ['outages(db) <= 10', { outages: 18 }, { outages: 22 }, true],
-    ['outages(db) <= 10', { outages: 10 }, { outages: 18 }, false],
-    ['outages(db) <= 10', { outages: 40 }, { outages: 41 }, false],
-    ['mean-up(db) >= 100d', { outages: 7 }, { outages: 8 }, true],
-    ['mean-up(db) >= 100d', { outages: 3 }, { outages: 7 }, false],
-    ['mean-outage(db) <= 5m', { outages: 4, downtime: 16 * MINUTE }, { outages: 2, downtime: 12 * MINUTE }, true],
-    ['longest-outage(db) <= 5m', { longest: 4 * MINUTE }, { longest: 6 * MINUTE }, true],
-    ['longest-outage(db) <= 5m', { longest: MINUTE }, { longest: 4 * MINUTE }, false],
-    ['failover(db, p90) <= 10s', { failovers: [5 * SECOND] }, { failovers: [12 * SECOND] }, true],
-    ['failover(db, p90) <= 10s', { failovers: [SECOND] }, { failovers: [SECOND], failoversCutShort: [MINUTE] }, true],
-    ['two-at-once(db) <= 1s', { dual: 0 }, { dual: 1 }, true],
-    ['lost-writes(db) <= 100', { lost: 10 }, { lost: 11 }, true],
-    ['lost-writes(db) <= 100', { lost: 10 }, { lost: 10 }, false],
-    // 99.99% allows 105 minutes in two years.
-    ['availability(db) >= 99.99%', { downtime: 90 * MINUTE }, { downtime: 110 * MINUTE }, true],
-    ['availability(db) >= 99.99%', { downtime: 10 * MINUTE }, { downtime: 100 * MINUTE }, false],
-  ])('%s, from %o to %o: %s', (target, before, after, isHarm) => {
-    expect(harms(trial(after), trial(before), scenarioWith(target), 0)).toBe(isHarm)
-  })
+it.each([
+  ['<=', 9, 11, true],
+  ['<=', 5, 9, false],
+  ['<=', 20, 20.5, false],
+  ['<=', 20, 22, true],
+  ['<=', undefined, 11, true],
+  ['<=', 11, undefined, false],
+  ['>=', 11, 9, true],
+  ['>=', 5, 4.9, false],
+  ['>=', 5, 4, true],
+])('another target of %s 10 goes from %s to %s, and is harmed: %s', (op, before, after, isHarm) => {
+  expect(isHarmed({ op, threshold: 10, unit: 'count' }, after, before)).toBe(isHarm)
 })
 
-it('takes only the limits on the losses of the one service', () => {
-  const targets = [
-    { metric: 'lost-writes', subject: 'db', op: '<=' },
-    { metric: 'lost-writes', subject: 'log', op: '<=' },
-    { metric: 'lost-writes', subject: 'db', op: '>=' },
-    { metric: 'availability', subject: 'db', op: '>=' },
-  ]
-  expect(lossTargetsOf(targets, 'db')).toEqual([targets[0]])
+it.each([
+  ['fail pass', 'pass pass', true],
+  ['fail pass', 'unknown pass', false],
+  ['fail pass', 'pass unknown', false],
+  ['fail fail', 'pass fail', true],
+])('advice for the first of the targets %s, which become %s, earns a tick: %s', (before, after, isTicked) => {
+  const resultOf = verdicts => ({ expectations: verdicts.split(' ').map(verdict => ({ verdict })) })
+  expect(earnsTick(resultOf(after), resultOf(before), { isAsked: t => t === 0 })).toBe(isTicked)
 })
 
 it.each([
@@ -67,12 +52,11 @@ it.each([
 })
 
 it.each([
-  ['trials', ['months-broken(shop)', 'availability(a)']],
-  ['formulas', ['outages(db)', 'months-broken(shop)', 'availability(a)']],
-  [null, ['availability(db)', 'outages(db)', 'months-broken(shop)', 'availability(a)']],
-])('names what %s did not check', (judge, unchecked) => {
+  [true, ['outages(db)', 'months-broken(shop)', 'availability(a)']],
+  [false, ['availability(db)', 'outages(db)', 'months-broken(shop)', 'availability(a)']],
+])('names what formulas did not check, with changes solved: %s', (areTried, unchecked) => {
   const others = ['availability(db) >= 99%', 'outages(db) <= 9', 'months-broken(shop) <= 9%', 'availability(a) >= 9%']
-  expect(uncheckedTargets(scenarioWith('availability(shop) >= 99%', ...others), 0, judge)).toEqual(unchecked)
+  expect(uncheckedTargets(scenarioWith('availability(shop) >= 99%', ...others), 0, areTried)).toEqual(unchecked)
 })
 
 describe('a first step', () => {
@@ -87,18 +71,6 @@ describe('a first step', () => {
   ])('acts on the largest cause, or says why not (%#)', (remedies, truncated, why) => {
     expect(whyNotLargest([large, small], { remedies, truncated })).toBe(why)
   })
-})
-
-it.each([
-  ['below the mean of the trials is ignored', 0.001, 0.003],
-  ['within their interval narrows it', 0.0025, 0.0025],
-])('an upper bound from formulas that is %s', (_, bound, high) => {
-  const scenario = scenarioWith('availability(shop) >= 99.85%')
-  const plan = compile(scenario)
-  const study = { plan, trials: Array.from({ length: 30 }, (_, t) => runTrial(plan, '0', t + 1)) }
-  const trials = { study, disasters: findDisasters(plan, 0) }
-  const figure = withDoubts({ value: 0.002, high: 0.003 }, trials, scenario.expectations[0], { low: 0, high: bound })
-  expect(figure.high).toBeCloseTo(high, 5)
 })
 
 it.each([

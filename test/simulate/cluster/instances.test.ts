@@ -1,7 +1,8 @@
 // Several balancers, members of different sizes, and what HAProxy learns from requests.
 
 import { describe, expect, it } from 'vitest'
-import { gapsOfRun, runShortStudy } from '../../../src/simulate/study/index.js'
+import { compile, runTrial } from '../../../src/simulate/cluster/index.js'
+import { gapsOfRun } from '../../../src/simulate/study/index.js'
 import { scenarioOf } from '../../support/durability.js'
 import { failedShareOf, printedBy, runOf } from '../../support/request-runs.js'
 
@@ -88,11 +89,12 @@ faults: { dead: { at: 1s, for: 19s, crash: web-1 } }`)
     ['least-connections', 1, false],
     ['random', 3, false],
     ['{ policy: least-connections, instances: 1 }', 3, false],
-  ])('are asked for under %s with %i callers: %s', async (balancer, callers, isAsked) => {
+  ])('are asked for under %s with %i callers: %s', (balancer, callers, isAsked) => {
     const scenario = scenarioOf(`horizon: 1s\nnodes: { app: { count: ${callers} }, web: { count: 2 } }
 services: { front: { on: app, calls: [api] }, api: { on: web, balancer: ${balancer} } }
 workload: { users: { to: front, arrivals: 5/s } }`)
-    const study = await runShortStudy(scenario, { seed: '0', trials: 1 })
+    const plan = compile(scenario)
+    const study = { plan, trials: [runTrial(plan, '0', 1)] }
     const gaps = gapsOfRun(study, { metric: 'request-availability', subject: 'users', quantile: 0 })
     expect(gaps.some(({ why }) => why.includes('states no `instances`'))).toBe(isAsked)
   })

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { advisedRun } from '../../../src/app/library/advice/advise-run.js'
+import { withAdvice } from '../../../src/app/library/advice/index.js'
 import { HOUR, MINUTE, SECOND } from '../../../src/base/units/index.js'
 import { loadScenario } from '../../../src/scenario/index.js'
 import { compile, runTrial } from '../../../src/simulate/cluster/index.js'
@@ -120,7 +120,8 @@ services: { db: { on: sql, standby: { manual: { constant: 45m } } } }
 operations: { patch: { at: Sun 02:00, every: 1w, service: db, restart: { down: 30m } } }
 expect: ["availability(db) >= 99.95%"]`)
   const { scenario, draft } = loadScenario(text, 'x.yaml')
-  const [{ advice }] = advisedRun(await runStudy(scenario, { workers: 1, file: 'x.yaml' }), scenario, draft).services
+  const [{ advice }] = (await withAdvice(await runStudy(scenario, { workers: 1, file: 'x.yaml' }), { scenario, draft }))
+    .services
   expect(advice.steps[0].edits).toEqual([{ path: ['services', 'db', 'standby', 'hand-over'], value: '30s' }])
 })
 

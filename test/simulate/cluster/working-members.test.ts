@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest'
 import { SECOND } from '../../../src/base/units/index.js'
 import { compile, runTrial } from '../../../src/simulate/cluster/index.js'
 import { scenarioOf } from '../../support/durability.js'
-import { replayedAndSimulated } from '../../support/replays.js'
 
 const NODES = `zones: { a: {}, b: {}, c: {} }
 nodes: { web: { count: 2, in: a }, api: { in: a }, db: { count: 3, spread: zones } }`
@@ -119,14 +118,4 @@ services: { it: { on: db, shards: 3, replicas: 1, placement: fixed } }
 faults: { hang: { at: 50s, for: 90s, disk-stall: db-1 } }`)
   const [{ downtime, shardDowntime }] = runTrial(compile(scenario), 'members', 1).services
   expect([downtime / SECOND, shardDowntime / SECOND]).toEqual([90, expect.closeTo(30)])
-})
-
-it('replays stalls as it simulates them', () => {
-  const { replayed, simulated } = replayedAndSimulated(
-    scenarioOf(`horizon: 10d
-nodes: { web: { mtbf: 1d, mttr: 1h }, db: { count: 2, mtbf: 1d, mttr: 1h, disk: { stall-every: 3h, stall: 10m } } }
-services: { ${shop('')} }`),
-    1,
-  )
-  expect(replayed).toEqual(simulated)
 })

@@ -21,7 +21,6 @@ import {
   outputOfRunIsReadable,
   outputOfSolveIsReadable,
 } from './invariants/outputs-are-readable.js'
-import { replayIsExact } from './invariants/replay-is-exact.js'
 import { startingValuesHold } from './invariants/starting-values-hold.js'
 import { targetsChangeNothing } from './invariants/targets-change-nothing.js'
 import { causeIsCause, compareAgreesWithRun, horizonDoesNotDecide } from './invariants/under-load.js'
@@ -38,7 +37,6 @@ export const INVARIANTS = {
   'targets change nothing': targetsChangeNothing,
   'names change nothing': namesChangeNothing,
   'an unrelated service changes nothing': unrelatedServiceChangesNothing,
-  'a replay is exact': replayIsExact,
   'advice of solve applies': adviceOfSolveApplies,
   'advice of run applies': adviceOfRunApplies,
   'ticks and figures of advice hold': adviceHolds,

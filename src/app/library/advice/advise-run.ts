@@ -1,4 +1,4 @@
-/** Chooses the judge for each service that misses a target: an exact formula, paired trials, any formula, or the shares of causes. */
+/** Chooses the judge for each service that misses a target: an exact formula, simulation, any formula, or the shares of causes. */
 import {
   type Advice,
   type Estimate,
@@ -32,10 +32,8 @@ import {
   UnplannedModel,
 } from '../../../solve/model/index.js'
 import { blamesOf } from './blames.js'
-import { Budget } from './budget.js'
-import { adviceByTrials, lossAdviceByTrials } from './by-trials.js'
-import type { Pairing } from './paired-trials.js'
-import { Replays } from './replays.js'
+import type { Confirmations } from './confirming.js'
+import { adviceOnDowntime, adviceOnLostWrites } from './of-services.js'
 
 /** So many services share the work. Further ones get the shares of their causes, and only `all` in a very large file. */
 const MOST_SERVICES = { judged: 4, all: 12 }
@@ -58,25 +56,13 @@ interface Missed {
   readonly figures: UnplannedResult & Pick<ServiceResult, 'formula' | 'forcing'>
   /** The scenario whose targets these figures meet or miss. */
   readonly scenario: Scenario
+  /** Whether those are the targets on the time without maintenance. */
   readonly isUnplanned: boolean
 }
 
-/** The run that advice is for. */
-interface AdvisedRun {
-  readonly result: RunResult
-  readonly replays: Replays
-}
-
-const pairingOf = ({ result, replays }: AdvisedRun, scenario: Scenario, budget: Budget): Pairing => ({
-  scenario,
-  budget,
-  replays,
-  seed: result.scenario.seed,
-})
-
 /** A result with advice for each service that misses a target on its downtime, its lost writes or its durability. */
-export function advisedRun(result: RunResult, scenario: Scenario, draft: Draft | null): RunResult {
-  const run = { result, replays: new Replays(result, scenario) }
+export async function advisedRun(run: Confirmations, scenario: Scenario, draft: Draft | null): Promise<RunResult> {
+  const { result } = run
   const places = new Map(scenario.services.map(({ id }, s) => [id, s]))
   const withoutMaintenance = unplannedTargets(scenario)
   const missed = result.services
@@ -84,12 +70,7 @@ export function advisedRun(result: RunResult, scenario: Scenario, draft: Draft |
       const s = places.get(service.id) ?? -1
       const { unplanned } = service
       const whole = { s, figures: service, scenario, isUnplanned: false }
-      return s < 0
-        ? []
-        : [
-            whole,
-            { s, figures: unplanned ?? service, scenario: withoutMaintenance, isUnplanned: unplanned !== undefined },
-          ]
+      return s < 0 ? [] : [whole, { s, figures: unplanned ?? service, scenario: withoutMaintenance, isUnplanned: true }]
     })
     .filter(
       ({ s, figures, scenario }) =>
@@ -101,13 +82,17 @@ export function advisedRun(result: RunResult, scenario: Scenario, draft: Draft |
   const advised = new Map<unknown, Advice>()
   for (const [i, miss] of missed.entries()) {
     if (!advised.has(miss.figures))
-      advised.set(miss.figures, adviceFor(miss, run, draft, i < MOST_SERVICES.judged ? share : 0, i))
+      advised.set(miss.figures, await adviceFor(miss, run, draft, i < MOST_SERVICES.judged ? share : 0, i))
   }
+  const onLosses = new Map<string, ServiceResult['lossAdvice']>()
+  for (const id of losing)
+    if (draft !== null && places.has(id))
+      onLosses.set(id, await adviceOnLossesOf(run, scenario, draft, places.get(id)!, share))
   const services = result.services.map((service): ServiceResult => {
     const { id, unplanned, durability } = service
     const s = places.get(id) ?? -1
     const isFragile = failed.some(({ metric, subject }) => subject === id && isAbout(metric, 'durability'))
-    const lossAdvice = losing.has(id) && s >= 0 && draft !== null && adviceOnLossesOf(run, scenario, draft, s, share)
+    const lossAdvice = onLosses.get(id)
     return {
       ...service,
       ...(lossAdvice && { lossAdvice }),
@@ -122,48 +107,49 @@ export function advisedRun(result: RunResult, scenario: Scenario, draft: Draft |
   return { ...result, services }
 }
 
-function adviceOnLossesOf(
-  run: AdvisedRun,
+async function adviceOnLossesOf(
+  run: Confirmations,
   scenario: Scenario,
   draft: Draft,
   s: number,
   share: number,
-): ServiceResult['lossAdvice'] {
-  const { result } = run
+): Promise<ServiceResult['lossAdvice']> {
   const hasFormulas = breaches(scenario, 'fault-tree').length === 0
-  const budget = new Budget(share * Budget.afterRun(result, scenario))
   return (
     (hasFormulas ? adviceOnLosses(new Model(scenario, noTuning, limitsOf(scenario)), s, draft) : undefined) ??
-    lossAdviceByTrials({ scenario, draft }, s, result, pairingOf(run, scenario, budget))
+    adviceOnLostWrites({ scenario, draft }, s, run, share)
   )
 }
 
 /** @param share of the work for the whole run */
-function adviceFor(missed: Missed, run: AdvisedRun, draft: Draft | null, share: number, place: number): Advice {
-  const { result } = run
+async function adviceFor(
+  missed: Missed,
+  run: Confirmations,
+  draft: Draft | null,
+  share: number,
+  place: number,
+): Promise<Advice> {
   const { s, figures, scenario, isUnplanned } = missed
   const target = downtimeTarget(scenario, s)!
   const most = Math.max(MOST_SERVICES.all, OF_SHARES / (3 * REREAD * readWork(scenario)))
   if (draft === null || place >= most) return noAdvice(target, draft === null ? NO_FILE : AT_LIMIT)
   const { unavailability, formula, forcing, outages } = figures
   const goal = { s, target, causes: blamesOf(forcing ?? figures, unavailability.value, scenario) }
-  const byTrials = (): Advice | null => {
+  const byTrials = async (): Promise<Advice | null> => {
     const asked = { ...goal, unavailability, meanOutage: outages.meanOutage?.value ?? 0, isUnplanned }
-    const budget = new Budget(share * Budget.afterRun(result, scenario))
     if (forcing !== undefined) return null
-    const advice = adviceByTrials({ scenario, draft }, asked, result, pairingOf(run, scenario, budget))
+    const advice = await adviceOnDowntime({ scenario, draft }, asked, run, share)
     const isEmpty = advice !== null && advice.steps.length + advice.alternatives.length === 0
     if (!isEmpty || figures.causes.every(({ failovers }) => failovers === undefined)) return advice
     // Failovers that no setting shortens can still become rarer, with the faults that start them.
     const faults = { ...figures, causes: figures.causes.map(({ failovers: _, ...cause }) => cause) }
     const rarer = { ...asked, causes: blamesOf(faults, unavailability.value, scenario) }
-    const rest = new Budget(Math.max(budget.whole - budget.used, budget.whole / 2))
-    return adviceByTrials({ scenario, draft }, rarer, result, pairingOf(run, scenario, rest)) ?? advice
+    return (await adviceOnDowntime({ scenario, draft }, rarer, run, share / 2)) ?? advice
   }
   const byFormula = (): Advice | null => adviceOfFormulas(missed, draft, share)
   const judges = share === 0 ? [] : formula === undefined ? [byTrials, byFormula] : [byFormula, byTrials]
   for (const judge of judges) {
-    const advice = judge()
+    const advice = await judge()
     if (advice !== null && (advice.steps.length > 0 || !advice.truncated)) return advice
   }
   return adviceByShares({ scenario, draft }, goal, formula ?? unavailability.value)

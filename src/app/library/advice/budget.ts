@@ -13,18 +13,6 @@ export function workOfTrials(scenario: Scenario): (events: number) => number {
   return events => ofEvent * events + ofStart
 }
 
-/** A replay follows each change through the services that depend on it. */
-export const workOfReplay = ({ services }: Scenario, changes: number): number => 3 * changes + 200 + 2 * services.length
-
-export class Budget {
-  readonly whole: number
-  used = 0
-
-  constructor(whole: number) {
-    this.whole = whole
-  }
-
-  /** About three seconds, and half of the run's own work. */
-  static afterRun = ({ events, trials }: RunResult, scenario: Scenario): number =>
-    1_000_000 + (trials.done * workOfTrials(scenario)(events / trials.done)) / 2
+export function workOfResult({ events, trials }: RunResult, scenario: Scenario): number {
+  return trials.done * workOfTrials(scenario)(events / trials.done)
 }

@@ -1,7 +1,7 @@
 /** Adds advice to the result of a run. This folder needs no module of Node, so the studio uses it too. */
 import { isAbout, isJudgedByRuns, limitsDowntime, limitsLosses, type RunResult } from '../../../results/index.js'
 import type { Draft, Scenario } from '../../../scenario/index.js'
-import type { Execution } from './confirming.js'
+import { Confirmations, type Execution } from './confirming.js'
 
 /** The result with advice for the targets that it misses. An interrupted run gets none. */
 export async function withAdvice(
@@ -15,7 +15,8 @@ export async function withAdvice(
   if (!isOfServices && !missed.some(isJudgedByRuns)) return result
   onSearch?.()
   // A run that passes does not load the search.
-  const advised = isOfServices ? (await import('./advise-run.js')).advisedRun(result, scenario, draft) : result
+  const run = new Confirmations(result, execution)
+  const advised = isOfServices ? await (await import('./advise-run.js')).advisedRun(run, scenario, draft) : result
   if (!missed.some(isJudgedByRuns)) return advised
-  return (await import('./by-runs.js')).withAdviceByRuns(advised, scenario, draft, execution)
+  return (await import('./of-targets.js')).withAdviceOnTargets(advised, scenario, draft, run)
 }

@@ -10,7 +10,7 @@ import {
 import type { Expectation, Scenario } from '../../../scenario/index.js'
 import { type Stop, whileStoppable } from '../../../simulate/study/index.js'
 import { type SolvedTarget, sharesByFormula, solvedTargets, WORK_OF_START } from '../../../solve/model/index.js'
-import { workOfTrials } from '../advice/budget.js'
+import { workOfResult } from '../advice/budget.js'
 import { sharesByTrials } from './by-trials.js'
 import type { RangedFile } from './ranged-file.js'
 
@@ -55,8 +55,8 @@ async function sharesOf(
   return new Map([...byFormula, ...byTrials].map((target, t) => [target, shares[t]]))
 }
 
-export const workOfRun = ({ events, trials }: RunResult, scenario: Scenario): number =>
-  WORK_OF_START + trials.done * workOfTrials(scenario)(events / trials.done)
+export const workOfRun = (result: RunResult, scenario: Scenario): number =>
+  WORK_OF_START + workOfResult(result, scenario)
 
 /** Whether the formula decides the run, or agrees with its trials and is narrower than they are or close. */
 function standsForTrials(solved: SolvedTarget | null, { formula, observed, verdict }: ExpectationResult): boolean {

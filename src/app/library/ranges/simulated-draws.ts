@@ -18,7 +18,6 @@ import {
 import type { TrialSummary } from '../../../simulate/tallies/index.js'
 import { presetDoubt, RANGES_PER_ANSWER } from '../../../solve/model/index.js'
 import { workOfTrials } from '../advice/budget.js'
-import { type CountedTrial, Replays } from '../advice/replays.js'
 import type { RangedFile } from './ranged-file.js'
 import { unlessRunaway, withFewEvents } from './runaway.js'
 
@@ -61,8 +60,6 @@ export interface SimulatedDraws {
 const MOST_DRAWS = 200
 /** Reading a draw, compiling it and finding its rare outages takes so many times the work of reading alone. */
 const WORK_PER_READING = 6
-/** Replayed draws share trials. With fewer groups of trials than this, their error would not be known. */
-const FEWEST_CLUSTERS = 20
 
 /** Null if it was stopped. */
 export async function simulateDraws(
@@ -81,28 +78,22 @@ export async function simulateDraws(
   const isLikeRun = scenario.workloads.length === 0
   const events = isLikeRun ? result.events / result.trials.done : runTrial(middle, seed, 1).events
   const workOf = workOfTrials(middle.scenario)
-  const planAt = (draws: RangeDraws, draw: number): Plan | null => {
-    const drawn = draws.scenarioAt(draw)
-    return drawn && planOf(withFewEvents(drawn, events))
-  }
-  const source = trialSourceOf(result, middle, planAt(new RangeDraws(original, seed, 1), 0), workOf(events))
-  let left = RANGES_PER_ANSWER * work - workOfDraw - source.used - (isLikeRun ? 0 : workOf(events))
-  const count = Math.max(1, Math.min(MOST_DRAWS, Math.floor(left / (workOfDraw + 2 * source.cost))))
-  const half = Math.max(1, Math.floor((left / count - workOfDraw) / (2 * source.cost)))
-  const clusters = Math.min(count, Math.max(FEWEST_CLUSTERS, Math.floor(source.shared / (2 * half))))
+  const cost = workOf(events)
+  let left = RANGES_PER_ANSWER * work - workOfDraw - (isLikeRun ? 0 : cost)
+  const count = Math.max(1, Math.min(MOST_DRAWS, Math.floor(left / (workOfDraw + 2 * cost))))
+  const half = Math.max(1, Math.floor((left / count - workOfDraw) / (2 * cost)))
   const draws = new RangeDraws(original, seed, count)
   const used: number[] = []
   const figures: DrawnFigure[][] = []
   let draw = 0
   // Some draws have more events than the middle. The draws are in a random order, so the first ones are a sample too.
-  for (; draw < count && (draw === 0 || left >= workOfDraw + 2 * half * source.cost); draw++) {
+  for (; draw < count && (draw === 0 || left >= workOfDraw + 2 * half * cost); draw++) {
     await turn()
     if (stop.requested) return null
     left -= workOfDraw
-    const plan = planAt(draws, draw)
-    if (plan === null) continue
-    const cluster = used.length % clusters
-    const trialOf = source.trialsOf(plan)
+    const drawn = draws.scenarioAt(draw)
+    if (drawn === null) continue
+    const plan = planOf(withFewEvents(drawn, events))
     const disasters = targets.map(target => {
       const { kind, place } = subjectOf(plan.scenario, target)
       return kind === 'service' ? findDisasters(plan, place) : null
@@ -111,10 +102,10 @@ export async function simulateDraws(
     const sums = unlessRunaway(() => {
       const halves = targets.map((): [number, number] => [0, 0])
       for (let i = 0; i < 2 * half; i++) {
-        const trial = trialOf(2 * half * cluster + i + 1)
-        left -= trial.work
-        summaries.push(trial.summary)
-        for (const [t, target] of targets.entries()) halves[t][i % 2] += shareDown(trial.summary, plan, target) / half
+        const trial = runTrial(plan, seed, 2 * half * used.length + i + 1)
+        left -= workOf(trial.events)
+        summaries.push(trial)
+        for (const [t, target] of targets.entries()) halves[t][i % 2] += shareDown(trial, plan, target) / half
       }
       return halves
     })
@@ -125,49 +116,16 @@ export async function simulateDraws(
     used.push(draw)
     figures.push(
       targets.map((target, t) => {
-        const doubts = doubtsOf(plan, target, 2 * half * clusters)
+        const doubts = doubtsOf(plan, target, 2 * half * count)
         const byFormula = disasters[t]?.unavailability ?? 0
         const seen = sum(summaries.map(summary => shareDown(summary, plan, target, disasters[t]))) / summaries.length
         const mayLack = Math.max(0, doubts.unseen - byFormula)
-        return { halves: sums[t], cluster, ...doubts, steady: seen + byFormula, mayLack }
+        return { halves: sums[t], ...doubts, steady: seen + byFormula, mayLack }
       }),
     )
   }
   const trials = 2 * half * used.length
   return { draws, used, figures, undecided: draw - used.length, trials, work: RANGES_PER_ANSWER * work - left }
-}
-
-interface TrialSource {
-  trialsOf(plan: Plan): (trial: number) => Pick<CountedTrial, 'summary' | 'work'>
-  /** The work of one trial of a draw. */
-  readonly cost: number
-  /** The draws take their unchanged subsystems from so many trials of the run; infinite if each has trials of its own. */
-  readonly shared: number
-  /** The work that it took to find that out. */
-  readonly used: number
-}
-
-/**
- * Replays the subsystems that no range touches, if that saves at least half of the work of a trial.
- *
- * @param cost the work of a whole trial
- */
-function trialSourceOf(result: RunResult, middle: Plan, drawn: Plan | null, cost: number): TrialSource {
-  const { scenario } = middle
-  const workOf = workOfTrials(scenario)
-  const whole: TrialSource['trialsOf'] = plan => trial => {
-    const summary = runTrial(plan, result.scenario.seed, trial)
-    return { summary, work: workOf(summary.events) }
-  }
-  const replays = new Replays(result, scenario)
-  // A replay has only the figures of services.
-  const isOfServices = scenario.expectations.every(target => subjectOf(scenario, target).kind === 'service')
-  const isDivisible = drawn !== null && isOfServices && replays.trialsOf(middle, true) !== null
-  const replayed = isDivisible ? unlessRunaway(() => replays.trialsOf(drawn, false)?.(1)) : undefined
-  const used = replayed === null ? workOf(drawn!.scenario.limits.eventsPerTrial) : (replayed?.work ?? 0)
-  if (!replayed || replayed.cost > cost / 2) return { trialsOf: whole, cost, shared: Infinity, used }
-  const trialsOf: TrialSource['trialsOf'] = plan => replays.trialsOf(plan, false) ?? whole(plan)
-  return { trialsOf, cost: replayed.cost, shared: replays.free, used }
 }
 
 /** @param without disasters whose downtime is left out */

@@ -1,6 +1,5 @@
 import { type ChargeSets, kOfN, observe } from '../../tallies/index.js'
 import { conditionOf, isDegraded, withDependencies } from '../services/conditions.js'
-import { emptyHistory, noteHistory, type TrialHistory } from '../services/history.js'
 import { quorumOfServices } from '../services/nested-service.js'
 import { mayFailPartly, partialOutageOf, withTotalErrors } from '../services/partial-outages.js'
 import type { ServiceWorld } from '../services/service-world.js'
@@ -18,7 +17,6 @@ export class FastConditions implements ServiceWorld {
   now = 0.5
   /** The number of active faults that fail requests. */
   errorFaults = 0
-  history: TrialHistory | null = null
   private readonly timers: Timers
   /** The number of services that are dirty, and the first of them in `serviceOrder`. */
   marked = 0
@@ -34,7 +32,6 @@ export class FastConditions implements ServiceWorld {
   /** Begins a trial, at the end of its warm-up. */
   start(): void {
     this.errorFaults = 0
-    this.history = emptyHistory(this.plan)
     for (const service of this.state.services) {
       service.reset(this.plan)
       if (service.timer < 0) continue
@@ -90,7 +87,6 @@ export class FastConditions implements ServiceWorld {
     const { definition, index: s } = service
     const hasErrors = this.errorFaults > 0
     const own = this.ownCauses(service)
-    if (this.history !== null) noteHistory(this, this.history, s, own)
     const sets = withDependencies(services, definition, hasErrors ? withTotalErrors(this, s, own) : own)
     const up = sets.length === 0
     const partial = up && mayFailPartly(this.plan, s, this.errorFaults) ? partialOutageOf(this, s) : undefined

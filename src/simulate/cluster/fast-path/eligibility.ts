@@ -30,7 +30,7 @@ const ofPlan: Keys<Plan> = [
   'domainsInside', 'nodesOfDomain', 'servicesOfNode', 'sources', 'nodeSources', 'domainSources', 'ageingGroups',
   'serviceOrder', 'placeInOrder', 'dependents', 'settle', 'months', 'years', 'windows', 'firstProcess', 'beatsOfNode',
   'checkChannels', 'probeChannels', 'groupOfService', 'errorSources', 'meetsShares', 'uncalled', 'standbys', 'groups',
-  'sourcesOfNode', 'managed', 'keepsHistory',
+  'sourcesOfNode', 'managed',
 ]
 // biome-ignore format: as above
 const ofSource: Keys<Source> = [

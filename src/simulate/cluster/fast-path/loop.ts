@@ -137,7 +137,6 @@ export class FastPath {
       detectors: [],
       workloads: [],
       groups: this.standbys.map(() => ({ leapt: to, leaps: 0 })),
-      ...(this.conditions.history !== null && { history: this.conditions.history }),
     }
   }
 

@@ -14,7 +14,6 @@ import { componentCondition } from './component-service.js'
 import { coordinatedCondition } from './coordinated-service.js'
 import { markDirty } from './dirty.js'
 import { updateDormancy } from './dormancy.js'
-import { noteHistory } from './history.js'
 import { observeMaintenance } from './maintenance.js'
 import { nestedCondition } from './nested-service.js'
 import { failingShare, lacksSoftLink, mayFailPartly, partialOutageOf, withTotalErrors } from './partial-outages.js'
@@ -59,7 +58,6 @@ function refresh(world: World, s: ServiceIndex): void {
   if (service.replication !== undefined) notePrimary(world, s, own.up ? own.sets : ownSets)
   const ofMembers = world.plan.hindrances === undefined ? ownSets : withHindrances(world, s, ownSets)
   const ofData = state.restoring === undefined ? ofMembers : [[chargeFor(world, state.restoring)]]
-  if (world.tools.history !== null) noteHistory(world, world.tools.history, s, ofData)
   const condition = conditionWithOthers(world, s, ofData)
   const { up, partial } = condition
   if (service.replication !== undefined) {

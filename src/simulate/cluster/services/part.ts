@@ -9,7 +9,6 @@ import { causes, noteDisturbance } from './charges.js'
 import { observeNow, settleServices } from './conditions.js'
 import { markDirty } from './dirty.js'
 import { findWakeUps } from './dormancy.js'
-import { emptyHistory } from './history.js'
 import { beginManualWork, nextManualStep, onManualDone } from './manual-failover.js'
 import { servicesOf } from './plan.js'
 import { noteReplicas, tallyShards } from './sharded-service.js'
@@ -29,7 +28,6 @@ export const services: Part = {
     placements: [],
     dirty: plan.scenario.services.map(() => false),
     dirtyPlaces: { first: 0, last: -1 },
-    history: emptyHistory(plan),
   }),
   events: {
     [SWITCH](world, { target }) {

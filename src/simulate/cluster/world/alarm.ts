@@ -17,8 +17,8 @@ export function wake(world: World, alarm: Alarm, time = world.now): void {
 }
 
 /**
- * Resets an alarm that serves several services, and goes off after any change in the world. Its events are not counted
- * in the summary of a trial, so that the events of independent subsystems add up to those of the whole.
+ * Resets an alarm that serves several services, and goes off after any change in the world. Most such looks find
+ * nothing to do, so the summary of a trial does not count them as events.
  */
 export function beginLook({ state }: World, alarm: Alarm): void {
   alarm.handle = -1

@@ -47,8 +47,15 @@ export interface Disasters {
   aftermathIn(ledger: Ledger): number
 }
 
+const known = new WeakMap<Plan, Disasters[]>()
+
 /** The disasters of service `s`. The outages of providers are among them however often they come, because their share is stated. */
 export function findDisasters(plan: Plan, s: number): Disasters {
+  if (!known.has(plan)) known.set(plan, [])
+  return (known.get(plan)![s] ??= disastersOf(plan, s))
+}
+
+function disastersOf(plan: Plan, s: number): Disasters {
   const { scenario, sources } = plan
   const providers = new Set(scenario.services.flatMap(({ id, provider }) => (provider ? [providerFaultId(id)] : [])))
   const isFatal = fatalityTest(plan, s)

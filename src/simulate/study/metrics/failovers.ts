@@ -1,5 +1,5 @@
 import type { Estimate } from '../../../results/index.js'
-import type { ServiceOrBatch } from '../estimates/batch.js'
+import { type ServiceOrBatch, trialCount } from '../estimates/batch.js'
 import { type Durations, failoversOf, numberOf, pooled } from '../estimates/durations.js'
 import { quantileOf } from '../estimates/index.js'
 import { type StudyTrials, summariesOf, total } from '../run/study-trials.js'
@@ -23,11 +23,17 @@ export function failoverQuantile(trials: readonly ServiceOrBatch[], p: number, l
   return { ...all, value: Math.max(all.value, ended.value), low: Math.max(all.low, ended.low), method }
 }
 
+const countFailovers = ({ trials }: StudyTrials, s: number): number =>
+  total(summariesOf(trials, s), summary => numberOf(failoversOf(summary)))
+
+export const failoversPerTrial = (study: StudyTrials, s: number): number =>
+  countFailovers(study, s) / trialCount(study.trials)
+
 /** A Poisson count of this size has a standard error of a fifth. */
 const ENOUGH_FAILOVERS = 25
 
 /** The failovers of a service in a microsecond; null if the trials had too few. */
-export function countedFailoverRate({ trials }: StudyTrials, s: number): number | null {
-  const count = total(summariesOf(trials, s), summary => numberOf(failoversOf(summary)))
-  return count < ENOUGH_FAILOVERS ? null : count / total(trials, trial => trial.measured)
+export function countedFailoverRate(study: StudyTrials, s: number): number | null {
+  const count = countFailovers(study, s)
+  return count < ENOUGH_FAILOVERS ? null : count / total(study.trials, trial => trial.measured)
 }

@@ -1,5 +1,5 @@
 import type { Scenario } from '../../../scenario/index.js'
-import { compile, keepingHistory, type Plan } from '../../cluster/index.js'
+import { compile, type Plan } from '../../cluster/index.js'
 
 /** A range of trials. Numbers count from 1. */
 export interface TrialRange {
@@ -8,8 +8,6 @@ export interface TrialRange {
   readonly seed: string
   readonly first: number
   readonly count: number
-  /** Asks for the history of each trial, which a `RecordedRun` takes. */
-  readonly keepsHistory?: boolean
 }
 
 /** A study of sensitivity has thousands of scenarios, and needs each only for a moment. */
@@ -30,10 +28,5 @@ export class Plans {
     const plan = this.#compiled.get(variant) ?? compile(scenario)
     this.#compiled.set(variant, plan)
     return { scenario, plan }
-  }
-
-  forRange({ variant, keepsHistory }: TrialRange): Plan {
-    const { plan } = this.of(variant)
-    return keepsHistory ? keepingHistory(plan) : plan
   }
 }

@@ -4,7 +4,6 @@ import type { TrialSummary } from '../../tallies/index.js'
 import {
   leastEventsOf,
   type RunTasks,
-  type SampleOptions,
   sampleOfWorkload,
   sampleTraffic,
   type TrafficSample,
@@ -32,6 +31,8 @@ export interface PassContext {
   readonly onPlan?: (work: PlannedWork) => void
   /** The share of the usual work that side runs may take; by default all. */
   readonly workShare?: number
+  /** As for `sampleTraffic`. */
+  readonly roughSample?: number
   /** The results of earlier side runs of this variant, by task. New ones are added. */
   readonly known?: Map<string, PassResult<PassTask>>
 }
@@ -55,21 +56,11 @@ export async function secondPass(pass: PassContext, trials: readonly TrialSummar
   try {
     const surveyed: TrialSummary[] = []
     for (const trial of trials) surveyed.push(await withSurvey(pass, trial))
-    return await withSampledRequests(plan, pass.seed, surveyed, work)
+    return scaleUp(plan, pass.seed, surveyed, await sampleTraffic(plan, pass.seed, surveyed, work, pass.roughSample))
   } catch (error) {
     if (error instanceof Stopped) return null
     throw error
   }
-}
-
-export async function withSampledRequests(
-  plan: Plan,
-  seed: string,
-  trials: readonly TrialSummary[],
-  work: RunTasks,
-  options?: SampleOptions,
-): Promise<StudyTrials> {
-  return scaleUp(plan, seed, trials, await sampleTraffic(plan, seed, trials, work, options))
 }
 
 /** The same study after further draws; null if it was stopped. */

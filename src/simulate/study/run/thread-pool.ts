@@ -52,7 +52,6 @@ export function startPool(scenarios: readonly Scenario[], workers: number, stop:
     }),
     run: range => ask(range, 'default'),
     sum: range => ask(range, 'sum'),
-    share: ranges => ask(ranges, 'share'),
     sample: (variant, seed, task) => ask([variant, seed, task], 'sample'),
     async close() {
       clearInterval(watch)

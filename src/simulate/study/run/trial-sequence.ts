@@ -4,7 +4,6 @@ import { LEAST_SINGLE, TrialBatches } from '../batches/trial-batches.js'
 import { type TrialOrBatch, trialCount } from '../estimates/batch.js'
 import type { FirstTrialProgress } from './event-budget.js'
 import { gainsBySampling, type PlannedWork } from './planned-work.js'
-import type { RecordedRun } from './recorded-run.js'
 import { addDowntimes, EVENTS_OF_START, type TrialRunner } from './trials.js'
 import { rangeSize, shortRanges, type WorkerPool } from './worker-pool.js'
 
@@ -16,7 +15,6 @@ export interface SequenceOptions {
   readonly firstTrial: FirstTrialProgress
   readonly onPlan?: (work: PlannedWork) => void
   readonly withDowntimes: boolean
-  readonly recorded: RecordedRun | null
   /** Called with every trial in order. No thread adds up trials then, and only then is a store asked. */
   readonly onTrial?: (trial: TrialSummary) => void
   /** Called with the number of completed trials, also those after a gap. */
@@ -104,14 +102,13 @@ export class TrialSequence {
   }
 
   async #run(runner: TrialRunner, before: number, count: number, isBlock: boolean): Promise<FinishedRange> {
-    const { seed, withDowntimes, recorded } = this.#options
+    const { seed, withDowntimes } = this.#options
     const range = { variant: 0, seed, first: before + 1, count }
     if (isBlock) {
       const { batch, downtimes } = await runner.sum({ ...range, withDowntimes })
       return { trials: batch === undefined ? [] : [batch], downtimes }
     }
-    const made = await runner.run({ ...range, keepsHistory: recorded?.wants(range.first) })
-    const trials = made.map(trial => recorded?.take(trial) ?? trial)
+    const trials = await runner.run(range)
     const downtimes: number[] = []
     if (withDowntimes) for (const trial of trials) addDowntimes(downtimes, trial)
     return { trials, downtimes }

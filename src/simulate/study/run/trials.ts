@@ -4,7 +4,6 @@ import { adderOf } from '../batches/counting.js'
 import type { TrialOrBatch } from '../estimates/batch.js'
 import { type FirstTrialProgress, stepsOf } from './event-budget.js'
 import type { Plans, TrialRange } from './plans.js'
-import { sharedTrials } from './shared-trials.js'
 import { mustDrop, type Stop } from './stop.js'
 import { type PassResult, type PassTask, taskInSteps } from './tasks.js'
 
@@ -40,8 +39,6 @@ export interface TrialRunner {
   run(range: TrialRange): Promise<TrialSummary[]>
   /** The same, but it adds up the trials where they run. */
   sum(range: RangeToSum): Promise<SummedRange>
-  /** Like `run`, for ranges of variants that share subsystems. */
-  share(ranges: readonly TrialRange[]): Promise<TrialSummary[][]>
   /** Runs a task of sampled traffic or of side runs; null if it was dropped. */
   sample<T extends PassTask>(variant: number, seed: string, task: T): Promise<PassResult<T> | null>
 }
@@ -62,7 +59,7 @@ export const EVENTS_OF_START = 100
 export function localRunner({ plans, stop, begun, onTurn }: RunningStudy): TrialRunner {
   async function runEach(range: TrialRange, take: (trial: TrialSummary) => void) {
     const { seed, first, count } = range
-    const plan = plans.forRange(range)
+    const plan = plans.of(range.variant).plan
     let events = 0
     for (let i = 0; i < count && !stop.requested; i++) {
       const steps = first + i === 1 && begun !== undefined ? begun : stepsOf(plan, seed, first + i)
@@ -100,7 +97,6 @@ export function localRunner({ plans, stop, begun, onTurn }: RunningStudy): Trial
       await runEach(range, add)
       return sum
     },
-    share: async ranges => (await inTurns(sharedTrials(plans, ranges))) ?? ranges.map(() => []),
     sample: (variant, seed, task) => inTurns(taskInSteps(plans.of(variant), seed, task)),
   }
 }

@@ -7,7 +7,6 @@ import { type KernelLimit, KernelLimitError } from '../../kernel/index.js'
 import type { TrialSummary } from '../../tallies/index.js'
 import { stepsOf } from './event-budget.js'
 import { Plans, type TrialRange } from './plans.js'
-import { sharedTrials } from './shared-trials.js'
 import { type PassResult, type PassTask, taskInSteps } from './tasks.js'
 import { openSum, type RangeToSum, type SummedRange } from './trials.js'
 
@@ -65,7 +64,7 @@ function finished<T>(steps: { next(): IteratorResult<unknown, T> }): T | null {
 
 /** The scenarios are part of the thread's data, after the pool's own. */
 function runEach<T>(range: TrialRange, made: T, take: (trial: TrialSummary) => void): WorkerReply<T> {
-  const plan = plans.forRange(range)
+  const plan = plans.of(range.variant).plan
   return replyOf(() => {
     for (let i = 0; i < range.count; i++) {
       const trial = finished(stepsOf(plan, range.seed, range.first + i))
@@ -87,12 +86,6 @@ export default async function runRange(range: TrialRange): Promise<WorkerReply<T
 export async function sum(range: RangeToSum): Promise<WorkerReply<SummedRange>> {
   await loaded
   return runEach(range, ...openSum(plans.of(range.variant).plan, range))
-}
-
-/** Runs ranges of variants that share subsystems. */
-export async function share(ranges: readonly TrialRange[]): Promise<WorkerReply<TrialSummary[][]>> {
-  await loaded
-  return replyOf(() => finished(sharedTrials(plans, ranges)) ?? ranges.map(() => []))
 }
 
 /** Answers once the simulator is loaded. */

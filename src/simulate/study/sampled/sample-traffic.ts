@@ -28,31 +28,24 @@ const MOST_ROUNDS = 40
 /** A low limit is reached within seconds, and a simulation that it cuts short is bounded. */
 const ALWAYS_AFFORDABLE = 3_000_000
 
-export interface SampleOptions {
-  /** A smaller size than `requests`. The sample is then rough: its estimate can rank designs, and its interval decides nothing. */
-  readonly size?: number
-  /** The sample of a design that differs only in how often its faults strike, and for how long. */
-  readonly like?: TrafficSample
-}
-
-/** Changes of two designs are alike if their mean lengths differ by at most this share. */
-const ALIKE = 0.1
-
-/** Simulates a sample of the requests that the trials would have had. */
+/**
+ * Simulates a sample of the requests that the trials would have had.
+ *
+ * @param size a smaller one than `requests`. The sample is then rough: its estimate can rank designs, and its interval decides nothing.
+ */
 export async function sampleTraffic(
   plan: Plan,
   seed: string,
   trials: readonly TrialSummary[],
   work: RunTasks,
-  { size, like }: SampleOptions = {},
+  size?: number,
 ): Promise<TrafficSample> {
   const workOfTrial = (workOfEvent(plan.scenario) * sum(trials.map(({ events }) => events))) / trials.length
   const sampler = new TrafficSampler(new Strata(plan, seed, trials, size), seed, workOfTrial, work)
   const { strata } = sampler
   refuseHighRate(plan)
-  await sampler.settleStates(like?.strata)
+  await sampler.settleStates()
   strata.fill()
-  if (like !== undefined) sampler.borrowDraws(like.strata)
   const allocateNext = size === undefined ? allocate : allocateFirst
   for (let round = 0; round < MOST_ROUNDS; round++) {
     if (!(await sampler.draw(allocateNext(strata, sampler.events)))) break
@@ -103,33 +96,13 @@ class TrafficSampler {
     return this.sample()
   }
 
-  async settleStates(like?: Strata): Promise<void> {
+  async settleStates(): Promise<void> {
     const { plan, found } = this.strata
     const all = [...found.values()].filter(({ requests }) => requests > 0).sort((a, b) => a.requests - b.requests)
     let room = NEGLIGIBLE * plan.scenario.traffic!.floor * sum(all.map(({ requests }) => requests))
     const chosen = all.filter(({ requests }) => (room -= requests) < 0).slice(-MOST_STATES)
-    for (const { stratum } of chosen) stratum.settling = like?.found.get(stratum.key)?.stratum.settling ?? null
-    const unknown = chosen.filter(({ stratum }) => stratum.settling === null)
-    const settlings = await this.#run(unknown.map(state => this.strata.settlingTask(state)))
-    for (const [i, { stratum }] of unknown.entries()) stratum.settling = settlings[i]
-  }
-
-  borrowDraws(like: Strata): void {
-    const borrow = (own: AnyStratum, { draws }: AnyStratum): void => {
-      own.borrowed = own.draws.push(...draws)
-    }
-    for (const state of this.strata.states) {
-      const other = like.found.get(state.key)?.stratum
-      if (other !== undefined && state.settling !== null && state.places.length > 0) borrow(state, other)
-    }
-    for (const change of this.strata.changes.values()) {
-      const other = like.changes.get(change.key)
-      // A change that lasts until the next one depends on when that comes.
-      if (other === undefined || other.draws.some(({ counted }) => counted.unrecovered !== undefined)) continue
-      const [now, then] = [change, other].map(({ length, count }) => length / count)
-      if (Math.abs(now - then) <= ALIKE * then) borrow(change, other)
-    }
-    this.#noteAftermaths()
+    const settlings = await this.#run(chosen.map(state => this.strata.settlingTask(state)))
+    for (const [i, { stratum }] of chosen.entries()) stratum.settling = settlings[i]
   }
 
   /** Raises the numbers of draws, and repeats those whose lead-in has turned out too short. False if nothing was to do. */
@@ -140,7 +113,7 @@ class TrafficSampler {
         stratum,
         k,
         ...this.#plan(stratum, k),
-      })).filter(({ k, task }) => k >= stratum.borrowed && task.start !== stratum.draws[k]?.task.start),
+      })).filter(({ k, task }) => task.start !== stratum.draws[k]?.task.start),
     )
     if (open.length === 0) return false
     const results = await this.#run(open.map(({ task }) => task))

@@ -123,7 +123,6 @@ export class Strata {
     return this.loads[0].profile.workloads
   }
 
-  /** Draws that are borrowed from another design may lie in a trial that this one has not run. */
   loadIn(trial: number): LoadLevels {
     const key = this.#hasSlowPhases ? trial : 0
     if (!this.#loads.has(key))

@@ -41,8 +41,6 @@ export abstract class Stratum<Place = unknown> {
   /** The requests of clients that it can fail at most. */
   requests = 0
   readonly draws: Draw[] = []
-  /** So many of the first draws come from the sample of another design. */
-  borrowed = 0
   /** The places that draws are made from, and the sum of their sizes up to each. */
   readonly places: Place[] = []
   readonly #ends: number[] = []
