@@ -6,7 +6,7 @@ export const VERSION = JSON.parse(readFileSync(new URL('../../package.json', imp
 export const stamped = page => page.replace('\n\n', `\n\nMeasured with version ${VERSION}.\n\n`)
 
 /** The version that a page names; undefined if it has no stamp. */
-export const stampOf = page => /^# .*\n\nMeasured with version (\d+\.\d+\.\d+)\.\n/.exec(page)?.[1]
+export const stampOf = page => /^# .*\n\nMeasured with version (\d+\.\d+\.\d+(?:-\w+)?)\.\n/.exec(page)?.[1]
 
 /** The paths of the pages with tables of their own, from the root of the repository. */
 export const measuredPages = () =>

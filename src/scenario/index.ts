@@ -251,7 +251,7 @@ export {
 } from './targets/slas.js'
 export { decodeScenario, mostBytes } from './text/decode.js'
 export { editedText } from './text/edit-text.js'
-export { DRAFT_OPENING, looksLikeDraft, PLACEHOLDER_MARK, placeholdersIn } from './text/placeholders.js'
+export { DRAFT_OPENING, looksLikeDraft, PLACEHOLDER_MARK, placeholdersIn, strictProblems } from './text/placeholders.js'
 export { printText } from './text/print-tree.js'
 export { failsAlikeAnywhere } from './traffic/any-member.js'
 export { autoscalerMemory, busySlotsPerRequest } from './traffic/autoscaled-load.js'

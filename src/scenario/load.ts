@@ -16,9 +16,9 @@ import type { AskedColumns, ReadFile, Reading } from './shape/reading.js'
 import { extend } from './text/extend.js'
 import { otherFormat } from './text/other-format.js'
 import { parseTree } from './text/parse.js'
-import { type MarkedLine, placeholdersLeftIn } from './text/placeholders.js'
+import { isInUse, type MarkedLine, placeholdersLeftIn } from './text/placeholders.js'
 import { printTree } from './text/print-tree.js'
-import { type MapTree, withEntry } from './text/tree.js'
+import { entryOf, type MapTree, withEntry } from './text/tree.js'
 import { withMiddles } from './text/uncertain.js'
 import { checkValues, warnOfUnusedValues, withoutUnusedValues, withValuesWrittenOut } from './text/values.js'
 import { variantNamesIn, variantTree } from './variants/choice.js'
@@ -103,7 +103,12 @@ function loadUntried(text: string, file: string, options: LoadOptions, triesLine
   const readTable = reader.readFile
   const made = asked === null ? null : readTree(asked, readTable, problems)
   if (tree !== null && !hasErrors(problems)) warnOfUnusedValues(tree, problems)
-  const marked = asked === null ? [] : placeholdersLeftIn(withoutUnusedValues(asked), sources.values())
+  const marked =
+    asked === null
+      ? []
+      : placeholdersLeftIn(withoutUnusedValues(asked), sources.values()).filter(mark =>
+          isInUse(mark, entryOf(asked, 'workload') !== undefined),
+        )
   const placeholders = marked.length
   const readAgain = (edited: MapTree): Problem[] => {
     const found: Problem[] = []

@@ -85,7 +85,8 @@ describe.each(pages.filter(({ path }) => !apart.includes(path)))('$path', ({ tex
   it('shows scenarios that load', () => {
     // Tiers of an agreement, OpenSLO and alert rules are read where their file is named.
     // A file that extends a draft is run by `npm run docs`, which imports that draft first.
-    const isApart = (block: string) => /^(tiers:|groups:|apiVersion: openslo|extends: draft.yaml)/m.test(block)
+    const isApart = (block: string) =>
+      /^(tiers:|groups:|apiVersion: openslo|extends: shop.yaml\nworkload|extends: draft.yaml)/m.test(block)
     for (const block of blocks(text, 'yaml').filter(each => !isApart(each))) {
       const whole = /^version:/m.test(block)
       const { problems } = loadScenario(whole ? block : completed(block), 'page.yaml', { readFile: fileOf })

@@ -47,8 +47,13 @@ export function errorRatioOf(indicator: Indicator, window: number, isSlice = fal
     const share = query === plain.query.trim() ? meanOf(query) : enclosed(query)
     return plain.kind === 'success' ? `1 - ${share}` : share
   }
-  const part = eventsOf(plain.query, window, plain.isCounter)
-  const total = eventsOf(plain.total, window, plain.isCounter)
+  const queries = [plain.query, plain.total]
+  // Both sums need the same steps, or their ratio would be that of two intervals.
+  const [part, total] = queries.map(one =>
+    queries.every(isSum)
+      ? eventsOf(one, window, plain.isCounter)
+      : `sum_over_time(${enclosed(one.trim())}[${promDurationOf(window)}:])`,
+  )
   // A counter often exists only after its first event, and arithmetic with an empty result is empty. So an alert would
   // end when no request succeeds after a restart, and a mean would skip the slices without errors. Unlike `vector(0)`,
   // this zero has the labels of the total.
@@ -59,6 +64,37 @@ export function errorRatioOf(indicator: Indicator, window: number, isSlice = fal
 
 const allOf = (node: Syntax, name: string): Syntax[] =>
   node.name === name ? [node] : node.children.flatMap(child => allOf(child, name))
+
+// biome-ignore format: a name on each line would fill a page
+const LINEAR = [
+  'ParenExpr', 'BinaryExpr', 'Add', 'Sub', 'Mul', 'Div', 'Or', 'AggregateExpr', 'AggregateOp', 'Sum', 'FunctionCall', 'FunctionCallBody',
+  'FunctionIdentifier', 'Rate', 'Irate', 'Increase', 'SumOverTime', 'CountOverTime', 'Vector', 'OffsetExpr', 'Offset',
+]
+const WITHOUT_QUERY = ['VectorSelector', 'MatrixSelector', 'AggregateModifier', 'MatchingModifierClause']
+
+function isLinear(node: Syntax): boolean {
+  const isConstant = !Number.isNaN(Number.parseFloat(node.text)) && allOf(node, 'VectorSelector').length === 0
+  if (isConstant || WITHOUT_QUERY.includes(node.name)) return true
+  const isProduct = node.children.some(({ name }) => name === 'Mul' || name === 'Div')
+  if (
+    isProduct &&
+    allOf(node.children.at(-1)!, 'VectorSelector').length > 0 &&
+    allOf(node.children[0], 'VectorSelector').length > 0
+  )
+    return false
+  return LINEAR.includes(node.name) && node.children.every(isLinear)
+}
+
+/**
+ * Whether a query adds its series up, so that its events in a window are those of its series. A filter, a count or a
+ * maximum must see each moment instead. A query with `{{.window}}` counts by itself.
+ */
+export const isSum = (query: string): boolean => withWindow(query, 1e6) !== query.trim() || isLinear(syntaxOf(query))
+
+/** Whether a query has a value at each moment, and no range of its own. */
+export const isInstant = (query: string): boolean =>
+  withWindow(query, 1e6) === query.trim() &&
+  ['MatrixSelector', 'SubqueryExpr'].every(name => allOf(syntaxOf(query), name).length === 0)
 
 /** A query that counts events, changed so that it counts those of the window. */
 function eventsOf(written: string, window: number, isCounter: boolean): string {

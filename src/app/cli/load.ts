@@ -1,4 +1,4 @@
-import { asErrors, plain } from '../../base/diagnostics/index.js'
+import { plain } from '../../base/diagnostics/index.js'
 import {
   breaches,
   describeShortRun,
@@ -6,6 +6,7 @@ import {
   type LoadedScenario,
   mostBytes,
   requestExpectations,
+  strictProblems,
   unsampled,
 } from '../../scenario/index.js'
 import type { ComparedFile } from '../../simulate/compare/index.js'
@@ -75,7 +76,7 @@ export function reportLoaded(
   strict = false,
 ): RunnableFile | UnusableFile {
   const { file, scenario, original, sources } = read
-  const problems = strict ? asErrors(read.problems) : read.problems
+  const problems = strict ? strictProblems(read, [file]) : read.problems
   showProblems(environment, { problems, sources }, color)
   const error = problems.find(({ severity }) => severity === 'error')
   if (scenario !== null && original !== undefined && error === undefined) return { ...read, scenario, original }

@@ -1,7 +1,8 @@
 import { availableParallelism } from 'node:os'
-import { asErrors, type Problem } from '../../base/diagnostics/index.js'
+import { hasErrors, type Problem } from '../../base/diagnostics/index.js'
 import { type RunResult, withWarnings } from '../../results/index.js'
 import type { LoadedScenario } from '../../scenario/index.js'
+import { strictProblems } from '../../scenario/index.js'
 import { type Downtimes, runStudy, type StudyOptions } from '../../simulate/study/index.js'
 import { withAdvice } from './advice/index.js'
 import { callback, checkOptions, flag, type OptionRule, oneOf, text, wholeFrom } from './check-options.js'
@@ -65,7 +66,8 @@ export async function runFile(input: string | ScenarioInput, options: RunFileOpt
   signal?.throwIfAborted()
   const [file] = labelInputs([input])
   const { scenario, problems, sources, original, draft } = await loadInput(input, file, variant)
-  if (strict && problems.length > 0) return { result: null, downtimes: {}, problems: asErrors(problems), sources }
+  const refused = strict ? strictProblems({ problems, sources }, [file]) : []
+  if (hasErrors(refused)) return { result: null, downtimes: {}, problems: refused, sources }
   if (scenario === null) return { result: null, downtimes: {}, problems, sources }
   const abort = (): void => {
     stop.requested = true

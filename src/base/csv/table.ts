@@ -115,9 +115,14 @@ export function readAnyTable(
       -1
     // Decimal commas and the commas of a text split the rows, but not the header.
     const width = header < 0 ? Math.min(usual, 1.5) : Math.min(widths[header], rows.cells[header + 1]?.length ?? usual)
-    return { mark, header, width: width + (mark === ',' || usual < 2 ? 0 : 0.25), count: widths.length }
+    const values = rows.cells.flat().filter(isValue).length
+    const isEven = usual >= 2 && rows.cells.every(row => row.length === rows.cells[0].length)
+    return { mark, header, width: width + (mark === ',' || usual < 2 ? 0 : 0.25), count: widths.length, values, isEven }
   })
-  const [{ mark, header, count, width }] = layouts.sort((a, b) => b.width - a.width)
+  // Commas may be in every row and still be no separators. Splitting at them then breaks the values.
+  const [widest] = layouts.toSorted((a, b) => b.width - a.width)
+  const better = widest.mark === ',' ? layouts.find(one => one.isEven && one.values > widest.values) : undefined
+  const { mark, header, count, width } = better ?? widest
   if (count === 0) return refuse(say`${file} has no values`)
   const spaced = separator === null && width < 1.5 && !body.includes('\t') ? withTabs(body, isValue) : null
   if (typeof spaced === 'string') return readAnyTable(spaced, file, isHeader, most)

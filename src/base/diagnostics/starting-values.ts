@@ -177,6 +177,24 @@ export const placeholders = {
       'Divide the minutes that all members were down by their failures. The query is for PostgreSQL, and counts a lost exporter as a failure.',
     query: minutesOfRepair(STORE),
   },
+  concurrency: {
+    about: 'requests at once in a container',
+    value: '100',
+    basis: guessed(),
+    measure: 'Multiply its processes by their threads, or take the size of the smallest pool that each request needs.',
+  },
+  'call-time': {
+    about: 'the work for one call',
+    value: '{ exponential: 5ms }',
+    basis: guessed(),
+    measure: 'Take the mean latency of a service at low load, without that of its own calls.',
+  },
+  'call-timeout': {
+    about: 'how long a caller waits',
+    value: '5s',
+    basis: guessed(),
+    measure: 'Take the timeout in the code or the settings of the caller. Many libraries have none by default.',
+  },
   'provider-availability': { about: 'of a provider', ...AVAILABILITY },
 
   // A draft names these after their part, as in `rds-availability`.

@@ -20,6 +20,8 @@ export interface Incident {
   readonly open: boolean
   /** The index of its row in the table of the list. In a log, that is the row in which it begins. */
   readonly row: number
+  /** Present for a partial outage: the share of its length that counts as downtime. */
+  readonly share?: number
 }
 
 /** One host, monitor or time series of a log. */
@@ -116,6 +118,8 @@ export interface IncidentOptions {
   readonly filters?: readonly RowFilter[]
   /** A row that matches any of these is planned maintenance. */
   readonly planned?: readonly RowMatch[]
+  /** A row that matches is a partial outage. Of several matches, the largest share counts. */
+  readonly partial?: readonly (RowMatch & { readonly share: number })[]
   /** Leaves out rows that are not incidents, instead of refusing the file. */
   readonly skipInvalid?: boolean
   /** Leaves out incidents without an end. */

@@ -14,6 +14,7 @@ export type {
   TimeSpan,
 } from './incident-list.js'
 export type { LifeData, LifeDataOptions, SampleKind } from './life-data.js'
+export { namesParts } from './planned.js'
 export { type IncidentFile, MOST_INCIDENT_BYTES, readIncidentFiles, readIncidents } from './read-incidents.js'
 export { optionFor } from './reading.js'
 export type { Refusal, Remedy } from './remedy.js'

@@ -45,10 +45,18 @@ function listsIn(value: JsonObject, depth = 1): [key: string, list: JsonObject[]
 /** The types of entries in the logs of UptimeRobot. */
 const ROBOT_STATES: Readonly<Record<string, string>> = { 1: 'down', 2: 'up', 98: 'started', 99: 'paused' }
 
+/** Statuspage's answers and webhooks have the incident beside their `page`. */
+const unwrapped = (record: JsonObject): JsonObject =>
+  isObject(record.incident) && Object.keys(record).every(key => /^(incident|page|meta)$/.test(key))
+    ? record.incident
+    : record
+
 /** The records of a document, which UptimeRobot and Uptime Kuma keep under each monitor; null if it has none. */
 function recordsOf(document: unknown, file: string): JsonObject[] | null {
-  if (Array.isArray(document)) return document.every(isObject) ? document : null
+  if (Array.isArray(document)) return document.every(isObject) ? document.map(unwrapped) : null
   if (!isObject(document)) return null
+  // The lists in Statuspage's answer for one incident are its updates and components.
+  if (Array.isArray(unwrapped(document).incident_updates)) return [unwrapped(document)]
   const monitors = objectsIn(document.monitors).filter(({ logs }) => Array.isArray(logs))
   if (monitors.length > 0) {
     const entries = monitors.flatMap(({ logs, friendly_name, id }) =>
@@ -72,7 +80,7 @@ function recordsOf(document: unknown, file: string): JsonObject[] | null {
   const lists = listsIn(document).sort((a, b) => rank(a[0]) - rank(b[0]) || b[1].length - a[1].length)
   if (lists.length === 0) return null
   const [key, records] = lists[0]
-  if (records.length > 0) return records
+  if (records.length > 0) return records.map(unwrapped)
   // An empty list means a time without incidents only if nothing else in the document has any.
   const filled = lists.find(([, others]) => others.length > 0)
   if (filled !== undefined) {

@@ -46,3 +46,7 @@ export function closedMaintenance(reading: Reading, rows: readonly Incident[]): 
   if (open.length > 0) addNote(reading, say`Left out: ${counted(open.length, 'planned row')} without an end.`)
   return rows.filter(row => !row.open)
 }
+
+/** Whether a column says what a row is about, as those of status pages do. */
+export const namesParts = (header: string): boolean =>
+  /^(affected |impacted |business )?(services?|components?|systems?|applications?|products?)$/i.test(header.trim())

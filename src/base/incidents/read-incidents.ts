@@ -3,9 +3,9 @@ import { hasInvalidBytes, helpOnQuotes, listing, SAVE_AS_UTF8, say, words } from
 import { requireCertainColumns } from './certain-columns.js'
 import { type Columns, columnsOf, ranked } from './columns.js'
 import { emptyList, NO_LABELS } from './empty-list.js'
-import { columnsNamed, selectRows, valuesIn } from './filters.js'
+import { checkFilter, columnsNamed, matcherOf, selectRows, valuesIn } from './filters.js'
 import { columnsToChoose } from './first-rows.js'
-import type { IncidentList, IncidentOptions, ReadRows } from './incident-list.js'
+import type { Incident, IncidentList, IncidentOptions, ReadRows } from './incident-list.js'
 import { readIncidentRows } from './incident-rows.js'
 import { joinSources } from './joined-sources.js'
 import { withoutStatus } from './log-or-list.js'
@@ -99,6 +99,7 @@ export function listOf(reading: Reading, columns: Columns): IncidentList {
   const { order, unfiltered } = columns.state === null ? startsOfAll(reading, columns) : {}
   const rows = readRows({ ...reading, options: { ...options, dateOrder: options.dateOrder ?? order } }, columns)
   const partColumn = ranked(columns.all, 'part', ['text', 'number'])[0]?.index
+  const incidents = withShares(reading, rows)
   if (options.down !== undefined && columns.state === null)
     addNote(reading, say`${'--down'} has no effect, because no column has such a state.`)
   const unused = unusedColumns(
@@ -110,7 +111,7 @@ export function listOf(reading: Reading, columns: Columns): IncidentList {
     reading.table,
     [partColumn, ...Object.values(labels)].filter(column => typeof column === 'number'),
   )
-  return { ...rows, unfiltered, partColumn, unused, format: source.format, labels, notes }
+  return { ...rows, incidents, unfiltered, partColumn, unused, format: source.format, labels, notes }
 }
 
 /** The list of a range query of Prometheus. */
@@ -174,6 +175,25 @@ function refuseColumns(reading: Reading, { start, all }: Columns): never {
     has,
     say`name one with ${'--end-column'}, ${'--duration-column'} or ${'--state-column'}`,
   )
+}
+
+/** In a log an outage may change its kind from row to row, so only a list has shares. */
+function withShares(reading: Reading, { kind, table, incidents }: ReadRows): readonly Incident[] {
+  const { partial = [] } = reading.options
+  if (partial.length === 0) return incidents
+  if (kind === 'states') {
+    refuse(
+      'S143',
+      say`${table.file} is a log, so it has no incidents for ${'--partial'}`,
+      say`choose its states with ${'--down'}`,
+    )
+  }
+  for (const match of partial) checkFilter(reading, match, '--partial')
+  const matchers = partial.map(match => matcherOf(table, match))
+  return incidents.map(incident => {
+    const shares = partial.filter((_, i) => matchers[i](incident.row)).map(({ share }) => share)
+    return shares.length === 0 ? incident : { ...incident, share: Math.max(...shares) }
+  })
 }
 
 function labelsOf({ table, options }: Reading, { all, state }: Columns): IncidentList['labels'] {

@@ -107,6 +107,7 @@ export const ofKubernetes: KeyTable<Scenario['kubernetes']> = {
       'slots',
       'replicas',
       'antiAffinity',
+      'attaches',
       'preStop',
       'toleration',
       'minReady',

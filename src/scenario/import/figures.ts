@@ -31,6 +31,9 @@ export const figures = {
   storeMtbf: figure('store-mtbf', 'mtbf'),
   storeRepair: figure('store-mttr', 'mttr'),
   provider: figure('provider-availability', 'availability'),
+  concurrency: figure('concurrency', 'concurrency'),
+  callTime: figure('call-time', 'service'),
+  callTimeout: figure('call-timeout', 'timeout'),
   manualFailover: figure('manual-failover', 'manual'),
   promotion: figure('promotion', 'promotion'),
 } as const

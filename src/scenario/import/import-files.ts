@@ -2,6 +2,7 @@ import { escapeControls, makeSource, type Problem, type SourceText, words } from
 import type { OutageRecord } from '../../results/index.js'
 import { loadScenario } from '../index.js'
 import { readCompose } from './compose/services.js'
+import type { OutputEntry } from './entry.js'
 import { readHaproxy } from './haproxy/backends.js'
 import { readKubernetes } from './kubernetes/workloads.js'
 import { readNginx } from './nginx/upstreams.js'
@@ -24,6 +25,7 @@ import { findMissingCalls } from './writing/missing-calls.js'
 import { namesOf } from './writing/named-values.js'
 import { gapsOf } from './writing/not-modelled.js'
 import { type Printed, print } from './writing/print.js'
+import { withoutCalls } from './writing/requests.js'
 import { scenarioOf, withoutSampling } from './writing/scenario.js'
 import { entriesOf } from './writing/targets.js'
 import { type TracedDraft, tracedDraftOf } from './writing/traced.js'
@@ -74,11 +76,13 @@ export async function importFiles(
       draft?.gaps.map(gap => ({ ...gap, place: { source: traces.sources[0], offset: 0 } })) ??
       findMissingCalls(joined.services)
     const lacking = { gaps: [...gapsOf(system.omissions, joined), ...ofCalls], ignored: system.ignored }
-    const usual = print(whole, lacking, sources, draft, remarks)
-    const printed = isSamplingRefused(system, usual)
-      ? print(withoutSampling(whole), lacking, sources, draft, remarks)
-      : usual
-    validate(printed, sources[0])
+    const printOf = (all: readonly OutputEntry[], further: readonly string[] = []): Printed =>
+      print(all, lacking, sources, draft, [...remarks, ...further])
+    const printed = firstValid(sources[0], [
+      () => printOf(whole),
+      () => printOf(withoutSampling(whole)),
+      () => printOf(withoutCalls(whole), [WITHOUT_CALLS]),
+    ])
     const { services } = joined
     const guessed = services.flatMap(({ dependencies }) => [...dependencies.values()]).filter(one => one.guessed)
     const nameOf = namesOf(guessed)
@@ -145,16 +149,21 @@ async function systemOf(sources: readonly SourceText[], find: FindFiles): Promis
   )
 }
 
-/** Of all that a draft has, only sticky users can keep its requests from being sampled. */
-const isSamplingRefused = ({ pools }: System, { text }: Printed): boolean =>
-  pools.some(({ balancer }) => balancer.some(({ key }) => key === 'sticky')) &&
-  loadScenario(text, 'imported.yaml').problems.some(({ code }) => code === 'S230')
+const WITHOUT_CALLS =
+  'This draft has no `calls`, because a scenario cannot have those of these services. Requests then load only the service that they are sent to.'
 
-/** The scenario language knows the ranges of values. Its errors are reported at the imported setting. */
-function validate({ text, origins }: Printed, source: SourceText): void {
-  const { problems } = loadScenario(text, 'imported.yaml')
-  const error = problems.find(({ severity }) => severity === 'error')
-  if (error === undefined) return
-  const place = origins[(error.span?.line ?? 0) - 1] ?? { source, offset: 0 }
-  throw unsupported(place, error.message)
+/**
+ * The scenario language knows the ranges of values, and its errors are reported at the imported setting. Sticky users can
+ * keep requests from being sampled, and a graph can be too large for `calls`, so there are drafts without either.
+ */
+function firstValid(source: SourceText, [whole, unsampled, uncalled]: readonly (() => Printed)[]): Printed {
+  const tried = (printed: Printed): { readonly printed: Printed; readonly error: Problem | undefined } => ({
+    printed,
+    error: loadScenario(printed.text, 'imported.yaml').problems.find(({ severity }) => severity === 'error'),
+  })
+  const first = tried(whole())
+  const { printed, error } =
+    first.error === undefined ? first : tried(first.error.code === 'S230' ? unsampled() : uncalled())
+  if (error === undefined) return printed
+  throw unsupported(printed.origins[(error.span?.line ?? 0) - 1] ?? { source, offset: 0 }, error.message)
 }

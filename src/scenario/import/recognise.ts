@@ -1,6 +1,6 @@
 import { commentInJson, type SourceText, words } from '../../base/diagnostics/index.js'
 import { Rejection, rejectTemplate } from './place.js'
-import { at, documentsOf, type YamlField } from './yaml-fields.js'
+import { at, documentsOf, itemsAt, type YamlField } from './yaml-fields.js'
 
 export type Recognised =
   | { readonly kind: 'haproxy' | 'nginx' | 'compose'; readonly source: SourceText }
@@ -11,6 +11,12 @@ const yamlKey = /^(?:apiVersion|kind|services):/m
 const haproxySection = /^[ \t]*(?:(?:global|defaults)[ \t]*$|(?:defaults|frontend|backend|listen)[ \t]+\S[^;\n]*$)/m
 const nginxBlock = /(?:^|[;{}])[ \t]*(?:(?:http|stream|events|server)\s*|(?:upstream|location)\s[^;{]{1,200})\{(?!\{)/m
 const nginxDirective = /^[ \t]*(?:proxy_\w+|server|include|upstream)\s.*;[ \t]*$/m
+
+/** Compose has `services` and `version` too, but none of these at its top. */
+const OF_SCENARIOS =
+  'extends nodes horizon kubernetes workload expect faults values operations zones regions domains variants trials'.split(
+    ' ',
+  )
 
 /** The kind of a file by its content. YAML is tested first, because a ConfigMap may contain the other kinds. */
 export function recognise(source: SourceText): Recognised {
@@ -23,7 +29,11 @@ export function recognise(source: SourceText): Recognised {
     const documents = documentsOf(source).flatMap(one => (one.kind === 'list' ? one.inner : [one]))
     const has = (key: string): boolean => documents.some(one => at(one, key) !== undefined)
     if (has('kind')) return { kind: 'kubernetes', source, documents }
-    if (has('nodes') && has('horizon')) throw reject('this is a scenario already', '`nines run` simulates it')
+    const hasScenarioService = documents.some(one =>
+      itemsAt(one, 'services').some(service => at(service, 'availability') ?? at(service, 'on')),
+    )
+    if ((hasScenarioService || OF_SCENARIOS.some(has)) && !documents.some(isFirstFormat))
+      throw reject('this is a scenario already', '`nines run` simulates it, and `extends` adds it to another')
     if (has('replicaCount') || has('appVersion')) {
       throw reject('this is a part of a Helm chart', 'helm template CHART | nines init --import -')
     }

@@ -26,6 +26,8 @@ export interface ImportedPool {
   readonly name: string
   readonly place: ImportPlace
   readonly servers: readonly ImportedServer[]
+  /** The place of a server that is `down` beside a single one. It still counts, so nginx bans the other after a failure. */
+  readonly unusedServer?: ImportPlace
   readonly policy: readonly OutputEntry[]
   /** Keys of the balancer other than its policy. */
   readonly balancer: readonly OutputEntry[]

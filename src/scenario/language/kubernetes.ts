@@ -98,7 +98,15 @@ const autoscaler = object({
   'scale-down-window': preset(duration, '5m', 'the highest recommendation within this time counts'),
 })
 
-const scaling = { autoscaler: maybe(located(autoscaler), 'the HorizontalPodAutoscaler', { misspellings: ['hpa'] }) }
+/** The keys of sets whose pods are all alike. */
+const interchangeable = {
+  autoscaler: maybe(located(autoscaler), 'the HorizontalPodAutoscaler', { misspellings: ['hpa'] }),
+  access: maybe(
+    choice(['ReadWriteOnce', 'ReadWriteMany']),
+    'whether the volume that its pods share attaches to one node, on which they then all run',
+    { misspellings: ['access-mode', 'access-modes', 'accessModes'] },
+  ),
+}
 
 const updating = withProductKeys({
   strategy: preset(choice(['rolling-update', 'recreate']), 'rolling-update', 'how a rollout replaces pods'),
@@ -143,11 +151,15 @@ export const kubernetes = presetObject(kubernetesReleases, {
   'control-plane': maybe(controlPlane, 'the nodes without which no controller acts; by default it never fails', {
     misspellings: ['api-server', 'apiserver', 'master', 'masters', 'etcd'],
   }),
-  deployments: preset(mapOf('deployment', object({ ...podKeys, ...updating, ...scaling })), {}, 'Deployments by name'),
-  'replica-sets': preset(mapOf('replica set', object({ ...podKeys, ...scaling })), {}, 'ReplicaSets by name'),
+  deployments: preset(
+    mapOf('deployment', object({ ...podKeys, ...updating, ...interchangeable })),
+    {},
+    'Deployments by name',
+  ),
+  'replica-sets': preset(mapOf('replica set', object({ ...podKeys, ...interchangeable })), {}, 'ReplicaSets by name'),
   'stateful-sets': preset(mapOf('stateful set', object({ ...podKeys, ...ordering })), {}, 'StatefulSets by name'),
 })
 
 export type KubernetesEntry = ReturnType<typeof kubernetes.read>
 export type PodSetEntry = FieldsOf<typeof podKeys> &
-  Partial<FieldsOf<typeof scaling & typeof updating & typeof ordering>>
+  Partial<FieldsOf<typeof interchangeable & typeof updating & typeof ordering>>

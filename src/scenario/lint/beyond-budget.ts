@@ -208,7 +208,8 @@ function warnOfClocks(
   reading: Reading,
 ): void {
   const { drift } = budget
-  if (drift === null) return
+  // A module may leave it out, which `check` refuses.
+  if (typeof drift !== 'number') return
   for (const { name, value } of root.nodes) {
     const written = value.clock.drift
     if (written.value <= drift || !service.members.some(n => scenario.nodes[n].group === name)) continue

@@ -90,12 +90,13 @@ function warnOfLateOrders(root: Root, { horizon, restarts = [], kubernetes }: Sc
 
 /** Whether a rollout may remove no old pod before a new one runs, and the first pods leave no room for that. */
 function isStuck({ nodes }: Scenario, { sets, orders, maxPods }: Kubernetes, i: number): boolean {
-  const { rolling, replicas, hosts, slots, antiAffinity, apart, volume } = sets[i]
+  const { rolling, replicas, hosts, slots, antiAffinity, apart, volume, attaches } = sets[i]
   if (rolling === null || rollingLimits(rolling, replicas).unavailable > 0) return false
   if (!orders.some(({ order }) => order.kind === 'rollout' && order.set === i)) return false
   const homes = slots.slice(0, replicas).map(n => hosts.indexOf(nodes[n].pod!.home))
   const places = apart?.required?.places ?? hosts
   return hosts.every((host, h) => {
+    if (attaches && h !== homes[0]) return true
     if (volume !== undefined && volume.places[h] !== volume.places[homes[0]]) return true
     const pods = nodes.filter(({ pod }) => pod?.home === host && !pod.vacant)
     return pods.length >= maxPods || (antiAffinity && homes.some(home => places[home] === places[h]))

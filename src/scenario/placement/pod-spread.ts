@@ -15,7 +15,7 @@ export interface HostView {
   current: number
 }
 
-type Rules = Pick<PodSet, 'kind' | 'antiAffinity' | 'apart' | 'spread' | 'volume'>
+type Rules = Pick<PodSet, 'kind' | 'antiAffinity' | 'apart' | 'spread' | 'volume' | 'attaches'>
 
 /** The default constraints have a `maxSkew` of 3 for nodes and 5 for zones. Each adds one less to every score. */
 const DEFAULT_SKEWS = 2 + 4
@@ -35,11 +35,13 @@ export function placePod(
   const { antiAffinity, apart, spread = [], volume } = rules
   const taken = apart?.required && podsAround(apart.required.places, hosts, alikeOn)
   const skews = spread.filter(({ required }) => required).map(constraint => keepsSkew(constraint, hosts))
+  const attachedTo = rules.attaches ? hosts.findIndex(({ alike }) => alike > 0) : -1
   const fits = (h: number): boolean =>
     hosts[h].state === 'ready' &&
     hosts[h].load < maxPods &&
     !(antiAffinity && hosts[h].alike > 0) &&
     !taken?.(h) &&
+    (attachedTo < 0 || attachedTo === h) &&
     (volumeAt === null || volume?.places[h] === volumeAt) &&
     skews.every(keeps => keeps(h))
   const candidates = [...hosts.keys()].filter(fits)

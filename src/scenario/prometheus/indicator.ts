@@ -1,4 +1,12 @@
-import { errorRatioOf, type Indicator, parsePromql, selectorsOf, withWindow } from '../../algorithms/alerts/index.js'
+import {
+  errorRatioOf,
+  type Indicator,
+  isInstant,
+  isSum,
+  parsePromql,
+  selectorsOf,
+  withWindow,
+} from '../../algorithms/alerts/index.js'
 import { escapeControls, say, words } from '../../base/diagnostics/index.js'
 import { HOUR } from '../../base/units/index.js'
 import type { ScalarTree, Tree } from '../text/tree.js'
@@ -17,17 +25,20 @@ const OPERATORS = new Map(Object.entries({ lt: '<', lte: '<=', gt: '>', gte: '>=
 
 const INSTEAD = 'write PromQL here, or name your counters with --total and --failed'
 
+const ONLY_SUMS = 'it must be a sum of counters, or a query with `[{{.window}}]` in place of its range'
+
 /** Names become values of labels, in which Prometheus would expand templates. */
 export const isSloName = (text: string): boolean => /^[\w.-]{1,253}$/.test(text)
 
 /** Why a query cannot be written into a rule; null if it can. A query that counts events must take each window. */
-export function errorOfQuery(query: string, countsEvents: boolean): string | null {
+export function errorOfQuery(query: string, countsEvents: boolean, mayFilter = false): string | null {
   const line = query.replace(/[\t\n]/g, ' ')
   if (escapeControls(line) !== line) return 'it has a control character'
   const filled = withWindow(query, HOUR)
   const parsed = parsePromql(filled)
   if (parsed.kind === 'invalid') return parsed.reason
   if (!countsEvents || filled !== query.trim()) return null
+  if (!isSum(query)) return mayFilter ? null : ONLY_SUMS
   const takesWindow =
     parsed.kind !== 'unsupported' &&
     selectorsOf(parsed).length > 0 &&
@@ -55,7 +66,12 @@ export function readIndicator(found: ObjectiveInFile, reporting: Reporting): Ind
     const isCounter = ['counter', 'incremental'].every(
       key => !/^false$/i.test(scalarAt(ratio, key, reporting)?.text ?? ''),
     )
-    return query === undefined || total === undefined ? null : { kind, query, total, isCounter }
+    if (query === undefined || total === undefined) return null
+    if ([query, total].every(isSum) || (!isCounter && [query, total].every(isInstant)))
+      return { kind, query, total, isCounter }
+    const help =
+      'write `[{{.window}}]` in place of the range in both, or use gauges without ranges and `counter: false`'
+    return refuse(reporting, ratio!.place, words('these queries do more than add counters up'), help) ?? null
   }
   const kind = scalarAt(ratio, 'rawType', reporting)?.text
   if (has('raw') && (kind === 'success' || kind === 'failure')) {
@@ -83,7 +99,7 @@ function readQuery(metric: Tree | undefined, countsEvents: boolean, reporting: R
   const spec = valueAt(source, 'spec') ?? source
   const query = scalarAt(spec, 'query', reporting) ?? scalarAt(spec, 'promql', reporting)
   if (query === undefined) return refuse(reporting, metric!.place, words('this metric has no `query`'), INSTEAD)
-  const error = errorOfQuery(query.text, countsEvents)
+  const error = errorOfQuery(query.text, countsEvents, true)
   return error === null
     ? query.text
     : refuse(reporting, query.place, words(`the query cannot be used: ${error}`), INSTEAD)

@@ -1,5 +1,5 @@
 import { type Labels, type PromRule, parsePromDuration, parsePromql } from '../../algorithms/alerts/index.js'
-import { type Problem, type SourceText, say, suggest, words } from '../../base/diagnostics/index.js'
+import { makeSource, type Problem, type SourceText, say, suggest, words } from '../../base/diagnostics/index.js'
 import { failedSince, report } from '../shape/reading.js'
 import { parseTrees } from '../text/parse.js'
 import { entryOf, type Place, type ScalarTree, type Tree } from '../text/tree.js'
@@ -16,7 +16,7 @@ const RULE_KEYS = ['alert', 'record', 'expr', 'for', 'keep_firing_for', 'labels'
 const GROUP_KEYS = ['name', 'rules', 'interval', 'query_offset', 'limit', 'labels']
 
 /**
- * Reads `groups` as Prometheus does, or those of `PrometheusRule` resources. Other documents of the file are ignored.
+ * Reads `groups` as Prometheus does, or those of `PrometheusRule` resources, ConfigMaps and values of Helm. Other documents of the file are ignored.
  * Returns null after an error.
  */
 export function readRuleFile(source: SourceText, problems: Problem[]): RuleFile | null {
@@ -34,7 +34,7 @@ export function readRuleDocuments(documents: readonly Tree[], start: Place, prob
     const isTest = documents.some(document => entryOf(document, 'rule_files') !== undefined)
     const help = isTest
       ? 'name a file that its `rule_files` lists'
-      : 'a rule file begins with `groups:`, or is a `PrometheusRule` resource'
+      : 'a rule file begins with `groups:`, or is a `PrometheusRule` or a ConfigMap with such a file'
     const generator = findRuleGenerator(documents, start.source.file)
     const generate =
       generator && `${generator.name} generates rules from it: run \`${generator.command}\`, and name the result`
@@ -46,9 +46,35 @@ export function readRuleDocuments(documents: readonly Tree[], start: Place, prob
 
 function groupsOf(document: Tree, reporting: Reporting): readonly Tree[] {
   const kind = valueAt(document, 'kind')
-  if (kind?.kind !== 'scalar') return listAt(document, 'groups', reporting)
+  if (kind?.kind !== 'scalar') {
+    return entryOf(document, 'groups') === undefined
+      ? groupsWithin(document, reporting)
+      : listAt(document, 'groups', reporting)
+  }
+  if (kind.text === 'ConfigMap') return groupsWithin(valueAt(document, 'data'), reporting)
   if (kind.text.endsWith('List')) return listAt(document, 'items', reporting).flatMap(one => groupsOf(one, reporting))
   return /rule/i.test(kind.text) ? listAt(valueAt(document, 'spec'), 'groups', reporting) : []
+}
+
+/** The groups anywhere in the values of a Helm chart or the data of a ConfigMap, also in a file that is a text there. */
+function groupsWithin(tree: Tree | undefined, reporting: Reporting): readonly Tree[] {
+  if (tree === undefined) return []
+  if (tree.kind === 'list') return tree.items.flatMap(item => groupsWithin(item, reporting))
+  if (tree.kind === 'scalar') {
+    const isRuleFile = /^["']?groups["']?:/m.test(tree.text) && /\brules["']?:/.test(tree.text)
+    const documents = isRuleFile ? parseTrees(sourceWithin(tree), reporting.problems) : null
+    return documents?.flatMap(document => listAt(document, 'groups', reporting)) ?? []
+  }
+  const groups = valueAt(tree, 'groups')
+  if (groups?.kind === 'list' && groups.items.some(group => entryOf(group, 'rules'))) return groups.items
+  return tree.entries.flatMap(({ value }) => groupsWithin(value, reporting))
+}
+
+/** A block after `|` keeps its lines and columns, because all before it is blanked. */
+function sourceWithin({ text, place: { source, start, end } }: ScalarTree): SourceText {
+  if (source.text[start] !== '|') return makeSource(`a text in ${source.file}`, text)
+  const from = source.text.indexOf('\n', start)
+  return makeSource(source.file, source.text.slice(0, from).replace(/[^\n]/g, ' ') + source.text.slice(from, end))
 }
 
 function durationAt(tree: Tree, key: string, reporting: Reporting): number {

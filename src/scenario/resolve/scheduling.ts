@@ -14,7 +14,7 @@ export interface Machines {
   readonly domains: readonly Pick<Domain, 'kind' | 'parent'>[]
 }
 
-type Scheduling = Pick<PodSet, 'antiAffinity' | 'apart' | 'spread' | 'volume'>
+type Scheduling = Pick<PodSet, 'antiAffinity' | 'apart' | 'spread' | 'volume' | 'attaches'>
 
 /** For each host, its domain of a kind, or -1. */
 function placesOf({ machines, domains }: Machines, hosts: readonly number[], kind: string): number[] {
@@ -65,6 +65,7 @@ export function schedulingOf(
     antiAffinity: required !== null,
     ...(Object.keys(apart).length > 0 && { apart }),
     ...(spread && { spread }),
+    ...(entry.access === 'ReadWriteOnce' && { attaches: true }),
     ...(entry.volume?.value === 'zonal' && { volume: { over: 'zone', places: placesOf(cluster, hosts, 'zone') } }),
     ...(entry.volume?.value === 'local' && { volume: { over: 'node', places: hosts } }),
   }
@@ -103,9 +104,9 @@ export function placeFirstPods(
   return homes
 }
 
-function helpFor({ kind, spread, volume }: PodSet) {
+function helpFor({ kind, spread, volume, attaches }: PodSet) {
   const keys = ['replicas', 'anti-affinity', ...(spread ? ['topology-spread'] : []), 'max-pods']
-  const isShared = volume !== undefined && kind !== 'stateful-set'
+  const isShared = (volume ?? attaches) !== undefined && kind !== 'stateful-set'
   return [
     say`add nodes, or change ${listing(keys, 'or')}`,
     ...(isShared ? [words('its pods share one volume; under `stateful-sets` each has its own')] : []),

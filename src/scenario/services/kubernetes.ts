@@ -36,6 +36,8 @@ export interface PodSet {
   readonly spread?: readonly SpreadConstraint[]
   /** A pod runs only in the place of its volume. Absent if it has none, or one that follows it everywhere. */
   readonly volume?: Topology
+  /** Present if its pods share a volume that attaches to one node, and stays there until they are gone. */
+  readonly attaches?: true
   readonly preStop: number
   readonly toleration: number
   readonly minReady: number
@@ -127,8 +129,13 @@ export const kubernetesPreset = {
 export const claimOf = ({ kind }: Pick<PodSet, 'kind'>, i: number): number => (kind === 'stateful-set' ? i : 0)
 
 /** The topologies that can keep a pod of a set pending although another node has room. */
-export const constraintsOf = ({ volume, apart, spread = [] }: PodSet): Topology[] =>
-  [volume, apart?.required, ...spread.filter(({ required }) => required)].filter(one => one !== undefined)
+export const constraintsOf = ({ volume, attaches, hosts, apart, spread = [] }: PodSet): Topology[] =>
+  [
+    attaches && { over: 'node', places: hosts },
+    volume,
+    apart?.required,
+    ...spread.filter(({ required }) => required),
+  ].filter(one => one !== undefined)
 
 const podsOf = ({ value, isPercent }: Amount, replicas: number): number =>
   isPercent ? (value * replicas) / 100 : value

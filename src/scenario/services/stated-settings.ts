@@ -41,6 +41,9 @@ export const statedSettingsIn = (root: MapTree, scenario: Scenario): string[] =>
   ...(scenario.kubernetes?.sets ?? [])
     .filter(({ id, volume }) => volume === undefined && valueAt(root, ['kubernetes', 'stateful-sets', id, 'volume']))
     .map(({ id }) => `${id} volume`),
+  ...(scenario.kubernetes?.sets ?? [])
+    .filter(({ id, kind, attaches }) => !attaches && valueAt(root, ['kubernetes', `${kind}s`, id, 'access']))
+    .map(({ id }) => `${id} access`),
 ]
 
 /** The times of nodes and pods, and the promotion of a standby of services. A stated `down` stands for `start`. */
@@ -100,6 +103,7 @@ export const isStated = (
     | 'traffic'
     | 'latency'
     | 'volume'
+    | 'access'
     | 'failover',
 ): boolean => statedSettings.includes(`${part} ${setting}`)
 

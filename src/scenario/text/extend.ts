@@ -1,4 +1,5 @@
 import { makeSource, type Problem, type SourceText, say, words } from '../../base/diagnostics/index.js'
+import { DISTRIBUTION_NAMES } from '../shape/distribution.js'
 import { type ReadFile, report } from '../shape/reading.js'
 import { parseTree } from './parse.js'
 import { otherSpelling } from './spellings.js'
@@ -69,6 +70,14 @@ function fetch(name: ScalarTree, chain: readonly string[], extending: Extending)
   return tree === null ? null : extend(tree, extending, chain)
 }
 
+/** A section has the user's names as its keys, and those may be any words. */
+function isOtherDistribution(below: MapTree, above: MapTree, path: Path): boolean {
+  const [before, after] = [below, above].map(({ entries }) =>
+    entries.find(({ key }) => DISTRIBUTION_NAMES.includes(key)),
+  )
+  return path.length > 0 && before !== undefined && after !== undefined && entryOf(above, before.key) === undefined
+}
+
 /**
  * Merges `over` over `base`. `prepare` may remove entries from a map of `base`, given the keys that `over` has there.
  * A named value is replaced as a whole, because a range merged into a distribution would be neither.
@@ -92,7 +101,12 @@ export function merge(
     const below = inLongForm(entry.key, entry.value)
     const above = top && (below.kind === 'map' ? inLongForm(top.key, top.value) : top.value)
     if (top === undefined) entries.push(entry)
-    else if (above?.kind === 'map' && below.kind === 'map' && path[0] !== VALUES)
+    else if (
+      above?.kind === 'map' &&
+      below.kind === 'map' &&
+      path[0] !== VALUES &&
+      !isOtherDistribution(below, above, path)
+    )
       entries.push({ ...top, value: merge(below, above, prepare, [...path, top.key]) })
     else if (!isNull(top.value)) entries.push(top)
   }

@@ -1,4 +1,4 @@
-import { lineAt, type SourceText } from '../../base/diagnostics/index.js'
+import { asErrors, lineAt, type Problem, type SourceText } from '../../base/diagnostics/index.js'
 import { parseTree } from './parse.js'
 import type { MapTree, Place, Tree } from './tree.js'
 
@@ -66,3 +66,25 @@ const opening = new RegExp(String.raw`^(?:# yaml-language-server:.*\r?\n)?# ${DR
 
 /** No import writes `extends`, so a file with that key is the user's own, even if it began as a copy of a draft. */
 export const looksLikeDraft = (text: string): boolean => opening.test(text) && !/^extends *:/m.test(text)
+
+/**
+ * The problems of a strict reading of some files. A warning about a draft that they extend stays a warning, because it
+ * describes the imported system, and the draft is not to be edited.
+ */
+export function strictProblems(
+  {
+    problems,
+    sources,
+  }: { readonly problems: readonly Problem[]; readonly sources: (file: string) => SourceText | undefined },
+  files: readonly string[],
+): Problem[] {
+  const isOfDraft = ({ span }: Problem): boolean =>
+    span !== null && !files.includes(span.file) && looksLikeDraft(sources(span.file)?.text ?? '')
+  return problems.flatMap(one => (isOfDraft(one) ? [one] : asErrors([one])))
+}
+
+/** The keys that only requests read. */
+const OF_REQUESTS = /^(concurrency|call-time|call-timeout):/
+
+/** Without a workload, the placeholders of requests are not in use. */
+export const isInUse = ({ text }: MarkedLine, hasWorkload: boolean): boolean => hasWorkload || !OF_REQUESTS.test(text)

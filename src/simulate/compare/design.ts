@@ -137,8 +137,16 @@ export function designOfOne(
     stored: {},
     simulate: true,
     notes: [],
-    ...{ otherwise: null, availability: null, lostWrites: null, blamed: null, requests: null },
-    ...{ reference: null, target: null, trials: null, range: null, earlier: null },
+    otherwise: null,
+    availability: null,
+    lostWrites: null,
+    blamed: null,
+    requests: null,
+    reference: null,
+    target: null,
+    trials: null,
+    range: null,
+    earlier: null,
   }
 }
 

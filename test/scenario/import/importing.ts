@@ -11,13 +11,19 @@ export async function tried(given: Files, beside: Files = {}) {
   return { code, text: on.out(), err: on.err() }
 }
 
-/** The scenario as text and as data, its comments in one line, and its entries under `not-modelled`. The command validates what it writes. */
+/** The scenario as text and as data, its comments in one line, and its entries under `not-modelled`. The command validates what it writes.
+ * Only `ofRequests` has the calls and the concurrency of services without a balancer. */
 export async function imported(given: Files, beside: Files = {}) {
   const { code, text, err } = await tried(given, beside)
   expect(code, err).toBe(0)
   const said = withValuesWrittenOut(parse(text))
   const facts: string[] = Object.values<string[]>(said['not-modelled'] ?? {}).flat()
-  return { text, err, said, facts, comments: text.replace(/\n *# +/g, ' ') }
+  const ofRequests = structuredClone(said.services)
+  for (const service of Object.values<Record<string, unknown>>(said.services).filter(({ balancer }) => !balancer)) {
+    delete service.calls
+    delete service.concurrency
+  }
+  return { text, err, said, ofRequests, facts, comments: text.replace(/\n *# +/g, ' ') }
 }
 
 const withValuesWrittenOut = ({ values = {}, ...draft }) =>

@@ -39,8 +39,7 @@ it.each([
   ['`newKey` is not understood', deployment('', 'newKey: 1') + other],
   ['toleration', deployment('', 'tolerations: [{ key: spot }]')],
   ['resource', deployment('', '', 'resources: { limits: { nvidia.com/gpu: 1 } }')],
-  ['`preStop` of a further', deployment('', '', '}\n        - { lifecycle: { preStop: { sleep: { seconds: 9 } } }')],
-  ['ReadWriteOnce', claim('ReadWriteOnce')],
+  ['ReadWriteOncePod', claim('ReadWriteOncePod')],
   ['a server', deployment('', 'volumes: [{ name: v, nfs: { server: a } }]')],
   ['`externalTrafficPolicy`', deployment() + other + service('externalTrafficPolicy: Local')],
   ['Ingress `it`', deployment() + other + object('Ingress', 'spec: { defaultBackend: { service: { name: web } } }')],
@@ -53,10 +52,7 @@ it.each([
   ['a server', compose('volumes: ["v:/data"]', 'volumes: { v: { driver_opts: { type: nfs } } }')],
   ['placement', compose('deploy: { replicas: 2, placement: { constraints: [node.role == manager] } }')],
   ['start-first', compose('deploy: { update_config: { order: start-first } }')],
-  ['`http-request disable-l7-retry`', haproxy('http-request disable-l7-retry')],
   ['`option new`', haproxy('option new')],
-  ['`mode http`', haproxy('retry-on 503')],
-  ['`mode http`', haproxy('cookie WHO insert dynamic')],
   ['`on-marked-down`', haproxy('server c c:1 check on-marked-down shutdown-sessions')],
   ['`rate-limit`', haproxy('', 'frontend f\n rate-limit sessions 5\n default_backend web')],
   ['`limit_req`', nginx('limit_req zone=one;')],
@@ -86,12 +82,9 @@ it.each([
   expect(await entriesOf(file)).toEqual({})
 })
 
-it.each([
-  ['compose.override.yaml', 'services: {}'],
-  ['.env', 'COMPOSE_FILE=a.yaml:b.yaml'],
-])('lists %s, which Compose would apply, for every service', async (name, text) => {
-  const entry = expect.stringContaining(`${name}:1: Compose applies`)
-  expect(await entriesOf(compose(''), { [name]: text })).toEqual({ web: entry, other: entry })
+it('lists a missing file of COMPOSE_FILE for every service', async () => {
+  const entry = expect.stringContaining('a file of `COMPOSE_FILE` in .env was not found')
+  expect(await entriesOf(compose(''), { '.env': 'COMPOSE_FILE=a.yaml:b.yaml' })).toEqual({ web: entry, other: entry })
 })
 
 describe('a draft models', () => {

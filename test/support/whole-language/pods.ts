@@ -10,11 +10,12 @@ function addCluster(system) {
     ...maybe(0.15, { release: dice.pick('1.28', '1.33') }),
     ...maybe(0.15, { 'back-off': supervisor(dice) }),
   }
-  if (chance(0.2))
+  if (chance(0.2)) {
     file.kubernetes['control-plane'] = {
       on: addNodes(system, 'steering', dice.pick(1, 3)),
       ...maybe(0.3, { needs: 'any' }),
     }
+  }
 }
 
 function placement({ dice: { maybe, pick }, spread }) {
@@ -41,7 +42,9 @@ export function addPods(system, name: string, replicas: number, { keepsData = fa
     on: 'worker',
     replicas,
     start: pick('5s', '20s'),
-    ...placement(system),
+    ...(kind !== 'stateful-sets' && pick(true, false, false, false, false, false)
+      ? { access: 'ReadWriteOnce' }
+      : placement(system)),
     ...maybe(0.6, { 'readiness-probe': {} }),
     ...maybe(0.25, { 'liveness-probe': {} }),
     ...maybe(0.15, { 'startup-probe': {} }),

@@ -136,8 +136,8 @@ function pick(config: HaproxyConfig, state: HaproxyState, request: Request, stre
 }
 
 /**
- * A cookie keeps its server until that is down or in maintenance. A drain and a weight of 0 stop only new users. So does a
- * full queue (configuration.txt, `weight` and `maxqueue`).
+ * A cookie keeps its server until that is down or in maintenance. A drain and a weight of 0 stop only new users
+ * (configuration.txt, `weight`). A full queue moves a user only with `option redispatch` (`srv_redispatch_connect`, backend.c).
  */
 function keep(config: HaproxyConfig, state: HaproxyState, request: Request, server: number): Choice | null {
   const open = accept(config, state, request.id)
@@ -147,7 +147,7 @@ function keep(config: HaproxyConfig, state: HaproxyState, request: Request, serv
   open.server = server
   open.isDirect = true
   const choice = sendOrQueue(config, state, request, server)
-  return choice === refused ? null : choice
+  return choice === refused && config.redispatch ? null : choice
 }
 
 /** `assign_server_and_queue` (backend.c), once the server is known. */

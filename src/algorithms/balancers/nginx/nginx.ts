@@ -13,7 +13,7 @@ import type { NginxConfig } from './config.js'
 import { byAddress, byKey, byRing } from './hash.js'
 import { byRandom, byRandomTwo } from './random.js'
 import { byLeastConnections, byRoundRobin } from './round-robin.js'
-import { give, initState, isSingle, mayHave, type NginxOpen, type NginxState, setMembership } from './state.js'
+import { give, groupOf, initState, isSingle, mayHave, type NginxOpen, type NginxState, setMembership } from './state.js'
 
 /**
  * An `upstream` of nginx 1.22, with one worker or a shared `zone`. It has no health checks: a server counts as
@@ -36,10 +36,16 @@ function pick(config: NginxConfig, state: NginxState, request: Request, stream: 
   return server === -1 ? refused : { server, wait: false }
 }
 
+/**
+ * A draining server keeps its users. nginx looks for the cookie's server among the primaries, and among the backups only
+ * when no primary is left (`ngx_http_upstream_get_rr_peer_by_sid`).
+ */
 function keep(config: NginxConfig, state: NginxState, request: Request, server: number): Choice | null {
   const open = openRequest(config, state, request)
   const second = Math.floor(request.now / 1e6)
-  if (!mayHave(config, state, open, server, second)) return null
+  const isUsable = (i: number): boolean => mayHave(config, state, open, i, second)
+  if (config.servers[server].backup && !open.backups && groupOf(config, state, false).some(isUsable)) return null
+  if (!mayHave(config, state, open, server, second, true)) return null
   return { server: give(config, state, open, server, second), wait: false }
 }
 
@@ -116,7 +122,7 @@ function tell(config: NginxConfig, state: NginxState, event: PolicyEvent): typeo
     case 'drain':
     case 'maintenance':
     case 'ready':
-      state.peers[event.server].away = event.kind !== 'ready'
+      state.peers[event.server].away = event.kind === 'ready' ? false : event.kind
       break
     case 'weight': {
       const peer = state.peers[event.server]

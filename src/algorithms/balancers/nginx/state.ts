@@ -10,8 +10,8 @@ export interface NginxPeer {
   accessed: number
   checked: number
   down: boolean
-  /** Drained by an operator. */
-  away: boolean
+  /** What an operator has done to it. */
+  away: 'drain' | 'maintenance' | false
 }
 
 /** The state of a request between its attempts. */
@@ -42,7 +42,7 @@ export interface NginxState {
 export function initState(config: NginxConfig): NginxState {
   const peers = config.servers.map(({ weight, down = false }) => {
     const counters = { currentWeight: 0, conns: 0, fails: 0, accessed: 0, checked: 0 }
-    return { weight, effectiveWeight: weight, ...counters, down, away: false }
+    return { weight, effectiveWeight: weight, ...counters, down, away: false as const }
   })
   return { peers, open: {} }
 }
@@ -71,13 +71,22 @@ export function isSingle({ peers, members }: NginxState): boolean {
 }
 
 /** Whether a request may use this peer: checks `tried`, `down`, failures within `fail_timeout`, and `max_conns`. */
-export function mayHave(config: NginxConfig, state: NginxState, open: NginxOpen, i: number, second: number): boolean {
+export function mayHave(
+  config: NginxConfig,
+  state: NginxState,
+  open: NginxOpen,
+  i: number,
+  second: number,
+  hasCookie = false,
+): boolean {
+  const { away } = state.peers[i]
+  if (away !== false && !(hasCookie && away === 'drain')) return false
   return (open.tried.length === 0 || !open.tried.includes(i)) && isAvailable(config.servers[i], state.peers[i], second)
 }
 
 function isAvailable(server: NginxServerConfig, peer: NginxPeer, second: number): boolean {
   const { maxFails = 1, failTimeout = 10, maxConns = 0 } = server
-  if (peer.down || peer.away || peer.weight === 0) return false
+  if (peer.down || peer.weight === 0) return false
   if (maxFails > 0 && peer.fails >= maxFails && second - peer.checked <= failTimeout) return false
   return maxConns === 0 || peer.conns < maxConns
 }

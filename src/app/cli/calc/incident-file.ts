@@ -122,6 +122,12 @@ export function incidentOptionsOf({ form, flags, environment: io }: IncidentComm
       ...rowsOf('except', flags.except).map(rows => ({ ...rows, keep: false })),
     ],
     planned: rowsOf('planned', flags.planned),
+    partial: flags.partial?.map(text => {
+      const [, rows, percent] = /^(.*):\s*(\d+(?:\.\d+)?)\s*%$/.exec(text) ?? []
+      if (!(Number(percent) > 0 && Number(percent) <= 100))
+        wrong('partial', text, 'this must end with a share above 0% and up to 100%, as in impact=minor:30%')
+      return { ...rowsOf('partial', [rows])[0], share: Number(percent) / 100 }
+    }),
   }
 }
 

@@ -141,7 +141,12 @@ export function addForms(calc: Command, environment: Environment, color: () => C
           "count only these service hours, in the zone of --zone: 'Mon-Fri 08:00-18:00'",
           listed,
         )
-        .option('--planned <column=values>', 'take the time of these rows out of the period: Type=maintenance', listed),
+        .option('--planned <column=values>', 'take the time of these rows out of the period: Type=maintenance', listed)
+        .option(
+          '--partial <column=values:share>',
+          'count a share of the length of these rows: impact=minor:30%',
+          listed,
+        ),
     ),
     async (files, options: HistoryOptions) => {
       const { calcHistory } = await import('../calc/history.js')

@@ -1,4 +1,4 @@
-import { asErrors, escapeControls, helpOnQuotes, makeSource } from '../../../base/diagnostics/index.js'
+import { escapeControls, helpOnQuotes, makeSource } from '../../../base/diagnostics/index.js'
 import { type CompareResult, exitCode, type SystemView } from '../../../results/index.js'
 import {
   counted,
@@ -9,6 +9,7 @@ import {
   renderInfluenceMarkdown,
   renderInfluenceText,
 } from '../../../results/report/index.js'
+import { strictProblems } from '../../../scenario/index.js'
 import { readAxis, VARY } from '../../../scenario/variants/index.js'
 import {
   baselineOf,
@@ -57,7 +58,13 @@ export async function compareLoaded(
   const input = new ComparisonInput(files, options)
   let shown = input.problems.length
   const show = (): void => {
-    const problems = options.strict ? asErrors(input.problems.slice(shown)) : input.problems.slice(shown)
+    const found = { problems: input.problems.slice(shown), sources: input.sources }
+    const problems = options.strict
+      ? strictProblems(
+          found,
+          files.map(({ file }) => file),
+        )
+      : found.problems
     showProblems(environment, { problems, sources: input.sources }, options.color)
     shown = input.problems.length
   }

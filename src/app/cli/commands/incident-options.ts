@@ -19,6 +19,7 @@ export interface IncidentFlags {
   readonly except?: readonly string[]
   /** Only `calc history` has it. */
   readonly planned?: readonly string[]
+  readonly partial?: readonly string[]
   readonly skipInvalid?: boolean
   readonly skipOpen?: boolean
   readonly from?: string

@@ -1,5 +1,5 @@
+import { relative, resolve, sep } from 'node:path'
 import {
-  asErrors,
   escapeControls,
   hasErrors,
   renderConcise,
@@ -8,7 +8,7 @@ import {
   sortProblems,
 } from '../../../base/diagnostics/index.js'
 import { counted } from '../../../results/report/index.js'
-import { writtenServices } from '../../../scenario/index.js'
+import { strictProblems, writtenServices } from '../../../scenario/index.js'
 import { patchesOf, readVariant } from '../../../scenario/variants/index.js'
 import type { ColorChoice } from '../appearance.js'
 import type { Environment } from '../environment.js'
@@ -32,7 +32,7 @@ export async function validate(
   const reads: ScenarioFile[] = []
   for (const file of files) {
     const read = withVariants(await readScenario(environment, file))
-    reads.push(options.strict ? { ...read, problems: asErrors(read.problems) } : read)
+    reads.push(options.strict ? { ...read, problems: strictProblems(read, [file]) } : read)
   }
   const problems = sortProblems(
     reads.flatMap(read => read.problems),
@@ -43,7 +43,7 @@ export async function validate(
       environment.stdout.write(renderJson(problems))
       break
     case 'github':
-      environment.stdout.write(renderGithub(problems))
+      environment.stdout.write(renderGithub(problems, file => pathInWorkspace(environment, file)))
       break
     case 'concise':
       environment.stdout.write(renderConcise(problems, { limit: problems.length }))
@@ -52,6 +52,11 @@ export async function validate(
       for (const read of reads) showRead(environment, read, options.color)
   }
   return hasErrors(problems) ? EXIT.usage : EXIT.ok
+}
+
+function pathInWorkspace({ env }: Environment, file: string): string {
+  const workspace = env['GITHUB_WORKSPACE']
+  return workspace ? relative(workspace, resolve(file)).replaceAll(sep, '/') : file
 }
 
 /** Adds the problems of the file's variants. */

@@ -85,9 +85,10 @@ export async function advisedRun(run: Confirmations, scenario: Scenario, draft: 
       advised.set(miss.figures, await adviceFor(miss, run, draft, i < MOST_SERVICES.judged ? share : 0, i))
   }
   const onLosses = new Map<string, ServiceResult['lossAdvice']>()
-  for (const id of losing)
+  for (const id of losing) {
     if (draft !== null && places.has(id))
       onLosses.set(id, await adviceOnLossesOf(run, scenario, draft, places.get(id)!, share))
+  }
   const services = result.services.map((service): ServiceResult => {
     const { id, unplanned, durability } = service
     const s = places.get(id) ?? -1

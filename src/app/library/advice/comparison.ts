@@ -116,11 +116,12 @@ export class RoughComparison {
     if (unchanged === null || FEWEST_TRIALS * costOf(unchanged) > this.whole / 2) return false
     this.unchanged = unchanged
     // A sample needs all its trials at once.
-    if (this.#kind === 'sample')
+    if (this.#kind === 'sample') {
       this.#first = Math.max(
         FEWEST_TRIALS,
         Math.min(ofRun.done, Math.floor((ofChange * this.whole) / costOf(unchanged))),
       )
+    }
     if (!(await this.#grow(unchanged, this.#first))) return false
     while (this.#kind !== 'sample') {
       const { trials, mean } = unchanged

@@ -15,6 +15,7 @@ export function podDetailsOf({ kubernetes, nodes }: Scenario, set: PodSet): (str
   return [
     `${CONTROLLERS[set.kind]} ${set.id}`,
     volume && `volumes bound to a ${volume.over}`,
+    set.attaches && 'one volume, attached to one node',
     apart?.required && `one pod in a ${apart.required.over}`,
     apart?.preferred && `prefers different ${apart.preferred.over}s`,
     ...spread.map(({ over, maxSkew, required }) =>

@@ -40,9 +40,15 @@ const isKept = (keeps: unknown): boolean => keeps === 'disk' || keeps === 'nothi
 
 export function requireBudget(budget: FaultBudget | undefined): FaultBudget {
   const { down = -1, keeps, drift, roles = {} } = budget ?? {}
-  if (!(down >= 0 && isKept(keeps) && (drift === null || (typeof drift === 'number' && drift >= 0)))) {
+  const valid = {
+    down: down >= 0,
+    keeps: isKept(keeps),
+    drift: drift === null || (typeof drift === 'number' && drift >= 0),
+  }
+  const [wrong] = Object.entries(valid).find(([, isValid]) => !isValid) ?? []
+  if (wrong !== undefined) {
     throw new CheckError(
-      `\`budget\` returned ${shown(budget)}`,
+      `\`budget\` returned ${shown(budget)}, which has no valid \`${wrong}\``,
       "return for example { down: 1, keeps: 'disk', drift: null }",
     )
   }

@@ -88,7 +88,11 @@ export function renderSystemMermaid(given: SystemView, shares?: SystemShares): s
     ...places,
     ...(legend.join('') === ''
       ? []
-      : [`legend[${labelOf(legend)}]`, `n${chips.length} ~~~ legend`, 'style legend fill:none,stroke:none']),
+      : [
+          `legend[${labelOf(legend)}]`,
+          ...(chips.length === 0 ? [] : [`n${chips.length} ~~~ legend`]),
+          'style legend fill:none,stroke:none',
+        ]),
     ...cards.flatMap(({ links }, c) => links.map(link => `s${c + 1} ${arrowOf(link)} s${link.to + 1}`)),
     ...cards.flatMap(({ services }, c) => {
       const own = new Set(services.flatMap(({ nodes }) => nodes.map(n => system.nodes[n])))

@@ -3,6 +3,7 @@ import { Rejection } from '../place.js'
 import { isFirstFormat } from '../recognise.js'
 import { type FindFiles, type System, vocabulary } from '../system.js'
 import { at, documentsOf, itemsAt, merged, skipOthers, textAt, type YamlField } from '../yaml-fields.js'
+import { interpolated, type Variables, variablesIn } from './variables.js'
 
 const known = vocabulary('', 'version name volumes networks secrets configs models x-*')
 
@@ -20,29 +21,29 @@ export async function projectOf(
   sources: readonly SourceText[],
   find: FindFiles,
 ): Promise<ComposeProject> {
-  const [env] = await find('.env', sources[0].file)
-  const variables = variablesIn(env?.text ?? '')
-  const documents = (source: SourceText): YamlField[] =>
-    documentsOf(source, text => interpolated(text, variables)).filter(({ kind }) => kind === 'map')
+  const variables = variablesOf(await find('.env', sources[0].file), new Map())
   const services = new Map<string, YamlField>()
+  const ownVariables = new Map<string, Variables>()
   const all: YamlField[] = []
   const seen = new Set<string>()
-  for (const source of sources) await add(source)
-  await listUnreadFiles(system, { sources, env, seen }, find)
+  for (const source of await filesOf(system, sources, variables, find)) await add(source, variables)
   const present = [...services.values()].filter(({ kind }) => kind !== 'null')
   const filled: YamlField[] = []
-  for (const service of present) filled.push(passedThrough(await withEnvFiles(service), variables))
+  for (const service of present) {
+    const own = ownVariables.get(service.key)!
+    filled.push(passedThrough(await withEnvFiles(service, own), own))
+  }
   return { services: filled, documents: all, profiles: (variables.get('COMPOSE_PROFILES') ?? '').split(/[, ]+/) }
 
   /** `environment` overrides the files, and a later file an earlier one. */
-  async function withEnvFiles(service: YamlField): Promise<YamlField> {
+  async function withEnvFiles(service: YamlField, variables: Variables): Promise<YamlField> {
     const inner: YamlField[] = []
     for (const item of itemsAt(service, 'env_file')) {
       const [source] = await find(item.text || textAt(item, 'path'), item.place.source.file, true)
       if (source === undefined)
         system.omit(item.place, 'this `env_file` was not found; it may name dependencies', [service.place])
       for (const [key, text] of variablesIn(source?.text ?? '', variables)) {
-        const offset = Math.max(0, source.text.search(new RegExp(`^[ \\t]*(export +)?${key}[ \\t]*=`, 'm')))
+        const offset = Math.max(0, source.text.search(new RegExp(`^[ \\t]*(export +)?${key}[ \\t]*[=:]`, 'm')))
         inner.push({ key, text, kind: 'text', inner: [], size: 1, place: { source, offset } })
       }
     }
@@ -52,21 +53,42 @@ export async function projectOf(
     return { ...service, inner: [...service.inner.filter(({ key }) => key !== 'environment'), environment] }
   }
 
-  async function add(source: SourceText): Promise<void> {
+  async function add(source: SourceText, variables: Variables): Promise<void> {
     if (seen.has(source.file)) return
     seen.add(source.file)
-    for (const document of documents(source)) {
+    for (const document of documentsWith(variables, source)) {
       all.push(document)
       if (at(document, 'services') !== undefined) skipOthers(system, document, 'services include', known)
-      const paths = itemsAt(document, 'include').flatMap(one => (one.kind === 'map' ? itemsAt(one, 'path') : [one]))
-      for (const path of paths) for (const other of await named(path)) await add(other)
-      for (const { place } of itemsAt(document, 'include').flatMap(
-        one => at(one, 'env_file') ?? at(one, 'project_directory') ?? [],
-      ))
-        system.omit(place, 'the variables that this line gives an included file are not applied')
+      for (const item of itemsAt(document, 'include')) await include(item, variables)
       const own = declared(document)
-      for (const one of own) services.set(one.key, merged(services.get(one.key), await extended(one, own, [])))
+      for (const one of own) {
+        services.set(one.key, merged(services.get(one.key), await extended(one, own, variables, [])))
+        if (!ownVariables.has(one.key)) ownVariables.set(one.key, variables)
+      }
     }
+  }
+
+  /** An included project has a `.env` of its own, over which the variables of the including one win (14-include.md). */
+  async function include(item: YamlField, outer: Variables): Promise<void> {
+    const allNamed = async (paths: readonly YamlField[]): Promise<SourceText[]> => {
+      const found: SourceText[] = []
+      for (const path of paths) found.push(...(await named(path)))
+      return found
+    }
+    const files = await allNamed(item.kind === 'map' ? itemsAt(item, 'path') : [item])
+    if (files.length === 0) return
+    const folder = at(item, 'project_directory')
+    const [path, from] =
+      folder === undefined ? ['.env', files[0].file] : [`${folder.text}/.env`, item.place.source.file]
+    if (folder !== undefined && files.some(({ text }) => /\b(include|extends|env_file)\b/.test(text))) {
+      system.omit(
+        folder.place,
+        'Compose looks in this folder for the files that the included one names, but the import does not',
+      )
+    }
+    const stated = itemsAt(item, 'env_file')
+    const own = variablesOf(await (stated.length === 0 ? find(path, from, true) : allNamed(stated)), outer)
+    for (const file of files) await add(file, own)
   }
 
   async function named({ text, place }: YamlField): Promise<readonly SourceText[]> {
@@ -78,6 +100,7 @@ export async function projectOf(
   async function extended(
     service: YamlField,
     siblings: readonly YamlField[],
+    variables: Variables,
     chain: readonly string[],
   ): Promise<YamlField> {
     const link = at(service, 'extends')
@@ -86,46 +109,59 @@ export async function projectOf(
     if (chain.includes(id))
       throw new Rejection('S271', link.place, say`${service.key} extends itself`, 'remove one `extends`')
     const file = at(link, 'file')
-    const candidates = file === undefined ? siblings : (await named(file)).flatMap(documents).flatMap(declared)
+    const candidates =
+      file === undefined
+        ? siblings
+        : (await named(file)).flatMap(source => documentsWith(variables, source)).flatMap(declared)
     if (candidates.length === 0) return service
     const name = link.text || textAt(link, 'service')
     const base = candidates.find(({ key }) => key === name)
     if (base === undefined)
       throw new Rejection('S271', link.place, say`there is no service ${name} to extend`, 'check its name and file')
     return {
-      ...merged(await extended(base, candidates, [...chain, id]), service),
+      ...merged(await extended(base, candidates, variables, [...chain, id]), service),
       key: service.key,
       place: service.place,
     }
   }
 }
 
-interface ReadFiles {
-  readonly sources: readonly SourceText[]
-  readonly env: SourceText | undefined
-  /** The names of the sources, and of the files that they include. */
-  readonly seen: ReadonlySet<string>
-}
+const documentsWith = (variables: Variables, source: SourceText): YamlField[] =>
+  documentsOf(source, text => interpolated(text, variables)).filter(({ kind }) => kind === 'map')
 
-/** Lists the files and variables that Compose would apply, and the import does not. */
-async function listUnreadFiles(system: System, { sources, env, seen }: ReadFiles, find: FindFiles): Promise<void> {
-  for (const { index } of env?.text.matchAll(/^[ \t]*(COMPOSE_FILE\b|\w+[ \t]*:)/gm) ?? [])
-    system.omit({ source: env!, offset: index }, 'Compose applies this line, and the import does not')
-  const [, name] = /(?:^|\/)((?:docker-)?compose)\.ya?ml$/.exec(sources[0].file) ?? []
-  const overrides =
-    name === undefined || sources.length > 1 ? [] : ['yaml', 'yml'].map(end => `${name}.override.${end}`)
-  for (const path of overrides) {
-    for (const source of await find(path, sources[0].file, true))
-      system.omit({ source, offset: 0 }, 'Compose applies this file too; add it with --import')
+/** A later file wins over an earlier one, and `outer` over all. */
+const variablesOf = (files: readonly SourceText[], outer: Variables): Variables =>
+  new Map([...variablesIn(files.map(({ text }) => text).join('\n'), outer), ...outer])
+
+/** Compose takes the first of these that exists, whatever the main file is called. */
+const OVERRIDES = ['compose', 'docker-compose'].flatMap(name => ['yml', 'yaml'].map(end => `${name}.override.${end}`))
+
+/** A single file with a usual name stands for `docker compose` without `-f`, which reads `COMPOSE_FILE` or an override. */
+async function filesOf(
+  system: System,
+  sources: readonly SourceText[],
+  variables: Variables,
+  find: FindFiles,
+): Promise<readonly SourceText[]> {
+  const [main] = sources
+  if (sources.length > 1 || !/(^|[/\\])(docker-)?compose\.ya?ml$/.test(main.file)) return sources
+  const separator = variables.get('COMPOSE_PATH_SEPARATOR') ?? /[:;]/
+  const listed = variables.get('COMPOSE_FILE')?.split(separator).filter(Boolean) ?? []
+  const found: SourceText[] = []
+  for (const path of listed.length > 0 ? listed : OVERRIDES) {
+    const files = await find(path, main.file, true)
+    if (files.length === 0 && listed.length > 0)
+      system.omit({ source: main, offset: 0 }, 'a file of `COMPOSE_FILE` in .env was not found')
+    found.push(...files)
   }
-  for (const file of [...seen].filter(one => !sources.some(source => source.file === one))) {
-    for (const source of await find('.env', file, true))
-      if (source.file !== env?.file) system.omit({ source, offset: 0 }, 'the `.env` of an included file is not applied')
-  }
+  const files = listed.length > 0 && found.length > 0 ? found : [main, ...found.slice(0, 1)]
+  for (const source of files.filter(({ file }) => file !== main.file))
+    system.note({ source, offset: 0 }, 'this file is applied too, as by `docker compose` without `-f`')
+  return files
 }
 
 /** A variable of a container that has no value takes that of the project's variable with its name. */
-function passedThrough(service: YamlField, variables: ReadonlyMap<string, string>): YamlField {
+function passedThrough(service: YamlField, variables: Variables): YamlField {
   const filled = (one: YamlField): YamlField =>
     one.kind === 'null' && variables.has(one.key) ? { ...one, kind: 'text', text: variables.get(one.key)! } : one
   const inner = service.inner.map(field =>
@@ -149,26 +185,4 @@ function asMap(field: YamlField): YamlField {
     return { ...item, kind, key, text: value.join('=') }
   })
   return { ...field, kind: 'map', inner }
-}
-
-function variablesIn(text: string, outer: ReadonlyMap<string, string> = new Map()): Map<string, string> {
-  const variables = new Map<string, string>()
-  const all = new Map(outer)
-  for (const [, name, rest] of text.matchAll(/^[ \t]*(?:export +)?(\w+)[ \t]*=(.*)$/gm)) {
-    const value = /^\s*(["'])(.*?)\1/.exec(rest)?.[2] ?? rest.replace(/\s#.*/, '').trim()
-    variables.set(name, interpolated(value, all).slice(0, 4096))
-    all.set(name, variables.get(name)!)
-  }
-  return variables
-}
-
-/** Replaces variables. One without a value and without a default stays as it is written. */
-function interpolated(text: string, variables: ReadonlyMap<string, string>): string {
-  const pattern = /\$\$|\$(\w+)|\$\{(\w+)(?:(:?)([-+?])((?:[^{}]|\{[^{}]*\})*))?\}/g
-  return text.replace(pattern, (whole, bare, braced, colon, sign, other) => {
-    const found = variables.get(bare ?? braced)
-    const value = colon === ':' && found === '' ? undefined : found
-    if (sign === '+') return value === undefined ? '' : interpolated(other, variables)
-    return value ?? (sign === '-' ? interpolated(other, variables) : whole)
-  })
 }

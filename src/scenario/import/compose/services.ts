@@ -122,6 +122,19 @@ function replicasOf(service: YamlField): OutputEntry {
   return taken('count', at(service, 'deploy', 'replicas') ?? at(service, 'scale'), count, 1)
 }
 
+/** These drivers write to the host, so they need no server. */
+const LOCAL_LOGS = /^(json-file|local|journald|none)$/
+
+/** Below this, a limit on open files or on processes may be met before `concurrency` is. */
+const USUAL_LIMIT = 1024
+
+function findLowLimits(service: YamlField): YamlField[] {
+  const ulimits = ['nofile', 'nproc'].map(key => at(service, 'ulimits', key, 'soft') ?? at(service, 'ulimits', key))
+  return [...ulimits, at(service, 'pids_limit'), at(service, 'deploy', 'resources', 'limits', 'pids')].flatMap(limit =>
+    Number(limit?.text) > 0 && Number(limit!.text) < USUAL_LIMIT ? [limit!] : [],
+  )
+}
+
 function skipUnused(system: System, service: YamlField, { documents }: ComposeProject): void {
   const own = `image build command entrypoint environment hostname container_name networks network_mode links depends_on
     env_file extends profiles restart scale deploy healthcheck`
@@ -134,6 +147,17 @@ function skipUnused(system: System, service: YamlField, { documents }: ComposePr
   if (restart?.text.startsWith('on-failure:')) system.omit(restart.place, 'the limit on restarts is not modelled')
   for (const { key, text, place } of service.inner)
     if (/^(pid|ipc)$/.test(key) && text.includes(':')) system.omit(place, `\`${key}\` ties it to another container`)
+  const driver = at(service, 'logging', 'driver') ?? at(service, 'log_driver')
+  if (
+    driver !== undefined &&
+    !LOCAL_LOGS.test(driver.text) &&
+    textAt(service, 'logging', 'options', 'mode') !== 'non-blocking'
+  )
+    system.omit(driver.place, 'the container waits while its log server is down, which is not modelled')
+  for (const { place } of findLowLimits(service)) system.omit(place, 'this limit on files or threads is not modelled')
+  const signal = at(service, 'stop_signal')
+  if (/^((SIG)?KILL|9)$/.test(signal?.text ?? '') && at(service, 'deploy', 'update_config') !== undefined)
+    system.omit(signal!.place, 'an update kills the container with its open requests, but here they end first')
   for (const { place } of findRemoteVolumes(service, documents))
     system.omit(place, 'this volume needs a server or a driver that is not modelled')
 }

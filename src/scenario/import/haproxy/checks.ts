@@ -30,6 +30,13 @@ export function checkOf(
     if (own === signature(all[first])) continue
     system.omit(servers[i].place, `\`${servers[i].name}\` has ${own}; it gets the check of \`${servers[first].name}\``)
   }
+  const connectOnly = connectOnlyOf(all[first])
+  // A program on another port that answers a question usually speaks for the server, as Patroni does.
+  for (const { options, host, port, place } of servers.filter(one => one.options.has('check'))) {
+    const isElsewhere = (key: string, own: string): boolean => (options.get(key)?.text ?? own) !== own && own !== ''
+    if (isElsewhere('addr', host) || (connectOnly.value === 'true' && isElsewhere('port', port)))
+      system.omit(place, 'the check goes to another address or port, but here it sees the failures of the server')
+  }
   const timeout = last(all[first].backend, 'timeout check')
   const spread = parts.flatMap(part => last(part, 'spread-checks') ?? []).at(-1)
   const settings = [
@@ -39,11 +46,7 @@ export function checkOf(
     ...takenIfSet('connect-timeout', timeout && last(all[first].backend, 'timeout connect'), duration, INTER),
   ].filter(({ key, value }) => !(key.endsWith('timeout') && value === '0s'))
   return {
-    check: entry(
-      'health-check',
-      [entry('haproxy', settings), connectOnlyOf(all[first])],
-      all[first].options.get('check')?.place,
-    ),
+    check: entry('health-check', [entry('haproxy', settings), connectOnly], all[first].options.get('check')?.place),
     standby: servers.length > 1 ? standbyOf(all[first]) : undefined,
   }
 }

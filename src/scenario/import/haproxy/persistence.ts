@@ -14,7 +14,7 @@ function findCookie(
 ): HaproxyStatement | undefined {
   const cookie = last(backend, 'cookie')
   if (cookie !== undefined && !isHttp(backend))
-    system.omit(cookie.place, 'outside `mode http`, `cookie` keeps no user, but here it does')
+    return void system.note(cookie.place, 'outside `mode http`, `cookie` keeps no user')
   if (cookie === undefined || cookie.rest.includes('dynamic')) return cookie
   const lacking = servers.filter(({ options }) => !options.has('cookie'))
   if (lacking.length === servers.length) {
@@ -26,15 +26,25 @@ function findCookie(
   return cookie
 }
 
-function findStickRule(system: System, { statements }: ImportedSection): HaproxyStatement | undefined {
+function findStickRule(
+  system: System,
+  { statements }: ImportedSection,
+  servers: readonly ImportedHaproxyServer[],
+): HaproxyStatement | undefined {
   const rules = statements.filter(({ key, text }) => key === 'stick' && (text === 'on' || text === 'match'))
   const holdsForAll = ({ rest }: HaproxyStatement): boolean =>
     OF_USER.test(rest[1] ?? '') && !rest.includes('if') && !rest.includes('unless')
   for (const { place } of rules.filter(rule => !holdsForAll(rule)))
     system.omit(place, 'this rule of `stick` is not modelled')
   const rule = rules.find(holdsForAll)
-  if (rule?.text === 'match' && !statements.some(({ key, text }) => key === 'stick' && text !== 'match'))
-    system.omit(rule.place, 'without a rule that stores, `stick match` keeps no user, but here it does')
+  if (rule === undefined) return undefined
+  if (!statements.some(({ key, text }) => key === 'stick' && text !== 'match'))
+    return void system.note(rule.place, 'without a rule that stores, `stick match` keeps no user')
+  const unstored = servers.filter(({ options }) => options.has('non-stick'))
+  if (unstored.length === servers.length)
+    return void system.note(rule.place, 'all servers are `non-stick`, so this rule keeps no user')
+  for (const { name, place } of unstored)
+    system.omit(place, `server \`${name}\` is \`non-stick\`, but keeps its users here`)
   return rule
 }
 
@@ -44,7 +54,7 @@ export function readPersistence(
   backend: ImportedSection,
   servers: readonly ImportedHaproxyServer[],
 ): OutputEntry[] {
-  const rule = findStickRule(system, backend)
+  const rule = findStickRule(system, backend, servers)
   const line = findCookie(system, backend, servers) ?? rule ?? last(backend, 'appsession')
   return line === undefined ? [] : [entry('sticky', true, line.place)]
 }

@@ -5,6 +5,7 @@ import { entry } from '../entry.js'
 import { Rejection } from '../place.js'
 import { type ImportedServer, type System, vocabulary } from '../system.js'
 import { count, isVariable, read, taken, takenIfSet, time, type ValueForm, type WrittenSetting } from '../values.js'
+import { hasPortRange } from './conditions.js'
 import type { HaproxyStatement, ImportedSection } from './sections.js'
 
 export type ImportedServerOptions = ReadonlyMap<string, WrittenSetting>
@@ -16,11 +17,11 @@ export interface ImportedHaproxyServer extends ImportedServer {
 export const duration = time(microseconds)
 
 const used =
-  /^(weight|id|cookie|backup|disabled|m(ax|in)conn|maxqueue|slowstart|check|(fast|down)?inter|fall|rise|track|observe|on-error|error-limit|on-marked-down)$/
+  /^(weight|id|cookie|non-stick|backup|disabled|m(ax|in)conn|maxqueue|slowstart|check|(fast|down)?inter|fall|rise|track|observe|on-error|error-limit|on-marked-down)$/
 const known = vocabulary(
-  'agent-* on-marked-* redir hash-key init-state non-stick socks4',
+  'agent-* on-marked-* redir hash-key init-state socks4 resolvers tfo tcp-ut',
   `port addr ssl* verify* ca-file crt crl-file sni alpn npn proto cipher* check-* send-proxy* proxy-v2-options force-*
-  resolve* init-addr source usesrc pool-* max-reuse tfo tls* allow-0rtt stick ws guid tcp-ut`,
+  resolve-* init-addr source usesrc pool-* max-reuse tls* allow-0rtt stick ws guid`,
 )
 
 const range: ValueForm<number> = {
@@ -68,6 +69,8 @@ function optionsOf(
     const key = rest[i]
     if (key === 'enabled') {
       options.delete('disabled')
+    } else if (key === 'stick') {
+      options.delete('non-stick')
     } else if (key.startsWith('no-')) {
       options.delete(key.slice(3))
       // It also ends what a check inherits from `ssl`.
@@ -79,7 +82,9 @@ function optionsOf(
       // An unknown keyword must not take a known one as its value.
       const isFlag = serverFlags.has(key) || key === 'agent-check' || (!isKnown && used.test(rest[i + 1] ?? ''))
       options.set(key, { key, text: isFlag ? '' : (rest[++i] ?? ''), place })
-      if (!used.test(key)) system.skip(place, key, known)
+      if (key === 'source' && hasPortRange(rest[i] ?? ''))
+        system.omit(place, 'this range of source ports is not modelled')
+      else if (!used.test(key)) system.skip(place, key, known)
     }
   }
   return options

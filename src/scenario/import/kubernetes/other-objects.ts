@@ -2,6 +2,7 @@
 import { mayShareNamespace, type System } from '../system.js'
 import { at, itemsAt, textAt, type YamlField } from '../yaml-fields.js'
 import type { KubeObject } from './objects.js'
+import { findInjections, INJECTED } from './serving.js'
 
 /** They allow, configure or observe, and do the same whatever fails. */
 const HARMLESS_KINDS =
@@ -41,6 +42,10 @@ function whyHarmless(object: KubeObject): string | null {
 
 export function listUnused(system: System, object: KubeObject): void {
   const { kind, name, namespace, body, spec } = object
+  for (const { place } of kind === 'Namespace' ? findInjections(at(body, 'metadata')) : []) {
+    const inside = system.units.filter(unit => mayShareNamespace(unit.namespace, name))
+    system.concerning(inside, () => system.omit(place, INJECTED))
+  }
   if (HARMLESS_KINDS.test(kind)) return void system.ignored.add(kind)
   if (kind === 'Kustomization')
     return system.omit(body.place, 'render a Kustomization: kubectl kustomize DIR | nines init --import -')

@@ -1,9 +1,12 @@
 import { SECOND } from '../../../base/units/index.js'
+import { isLocal } from '../addresses.js'
 import { atMost, entry, guess, type OutputEntry } from '../entry.js'
 import { figures } from '../figures.js'
 import { type System, vocabulary } from '../system.js'
 import { count, printTime, read, taken, takenIfSet, type ValueForm } from '../values.js'
 import { at, itemsAt, skipOthers, textAt, type YamlField } from '../yaml-fields.js'
+import type { KubeObject } from './objects.js'
+import { findServing, listOtherContainers } from './serving.js'
 
 const GREATEST_THRESHOLD = 1000
 const USUAL_START = 5
@@ -45,12 +48,12 @@ const probeFields = [
 const probeField = (probe: YamlField, name: string): YamlField | undefined =>
   textAt(probe, name) === '0' ? undefined : at(probe, name)
 
-/** In seconds: from the first failed probe to the verdict, and from the start of a container to the earliest verdict. */
-function timeLimitOf(probe: YamlField): { readonly running: number; readonly starting: number } {
+/** In seconds: from the start of a container to the earliest verdict. */
+function timeLimitOf(probe: YamlField): number {
   const [delay, period, , failures] = probeFields.map(([, name, form, usual]) =>
     read(probeField(probe, name), form, usual),
   )
-  return { running: period * (failures - 1), starting: delay + period * (failures - 1) }
+  return delay + period * (failures - 1)
 }
 
 /** Init containers that restart are sidecars, and run as long as the pod. */
@@ -62,8 +65,14 @@ export const containersOf = (pod: YamlField): YamlField[] => [
 export const containerFailures = entry('failures', [entry('exit', [figures.exit])])
 
 /** The settings of a workload that come from the specification of its pods. */
-export function podSettings(system: System, pod: YamlField, isDaemon: boolean): OutputEntry[] {
+export function podSettings(
+  system: System,
+  pod: YamlField,
+  isDaemon: boolean,
+  services: readonly KubeObject[],
+): OutputEntry[] {
   const containers = containersOf(pod)
+  const serving = findServing(containers, services)
   listPlacement(system, pod, isDaemon)
   for (const container of containers) {
     skipOthers(
@@ -75,16 +84,24 @@ export function podSettings(system: System, pod: YamlField, isDaemon: boolean): 
     skipOthers(system, at(container, 'lifecycle'), 'preStop', known)
   }
   const [readiness, liveness, startup] = ['readinessProbe', 'livenessProbe', 'startupProbe'].map(key =>
-    strictest(system, containers, key),
+    at(serving, key),
   )
+  for (const probe of [readiness, liveness, startup]) listProbe(system, probe)
   // The guess must not make a probe end every start.
   const first = startup ?? liveness
-  const start = first === undefined ? Infinity : Math.floor(timeLimitOf(first).starting / 2)
-  listSidecarSettings(system, containers)
+  const start = first === undefined ? Infinity : Math.floor(timeLimitOf(first) / 2)
+  if (serving !== undefined) {
+    listOtherContainers(
+      system,
+      pod,
+      serving,
+      containers.filter(one => one !== serving),
+    )
+  }
   return [
     startOf(pod, start),
     containerFailures,
-    ...preStopOf(containers),
+    ...preStopOf(at(serving, 'lifecycle', 'preStop')),
     taken('termination-grace-period', at(pod, 'terminationGracePeriodSeconds'), seconds, 30),
     ...tolerationOf(pod),
     ...(readiness === undefined ? [] : [entry('readiness-probe', probeOf(readiness), readiness.place)]),
@@ -107,6 +124,9 @@ function listPlacement(system: System, pod: YamlField, isDaemon: boolean): void 
     terminationGracePeriodSeconds${isDaemon ? ' hostNetwork' : ''}`
   const stated = pod.inner.filter(({ kind, text }) => kind !== 'text' || !HARMLESS_VALUE.test(text))
   skipOthers(system, { ...pod, inner: stated }, used, known)
+  const priority = at(pod, 'priority')
+  if (priority?.text.startsWith('-'))
+    system.omit(priority.place, 'any other pod may displace these, which is not modelled')
   // A DaemonSet has one pod on every node anyway.
   if (isDaemon) return
   for (const container of containersOf(pod)) {
@@ -123,58 +143,32 @@ function listPlacement(system: System, pod: YamlField, isDaemon: boolean): void 
   }
 }
 
-/** The pod gets the longest hook and the strictest probe of any container, but they protect only that container. */
-function listSidecarSettings(system: System, containers: readonly YamlField[]): void {
-  const serving = containers.find(one => itemsAt(one, 'ports').length > 0) ?? containers[0]
-  for (const path of [['lifecycle', 'preStop'], ['readinessProbe'], ['livenessProbe'], ['startupProbe']]) {
-    for (const { key, place } of containers.flatMap(one => (one === serving ? [] : (at(one, ...path) ?? [])))) {
-      system.omit(
-        place,
-        `\`${key}\` of a further container; here a pod has one container, with the longest hook and the strictest probes`,
-      )
-    }
-  }
-}
-
 const probeOf = (probe: YamlField): OutputEntry[] =>
   probeFields.map(([key, name, form, usual]) =>
     atMost(GREATEST_THRESHOLD, taken(key, probeField(probe, name), form, usual)),
   )
 
-/** A pod of a scenario has one container. It gets the probe that fails first. */
-function strictest(system: System, containers: readonly YamlField[], key: string): YamlField | undefined {
-  const probes = containers.flatMap(container => at(container, key) ?? [])
-  for (const probe of probes) skipOthers(system, probe, probeFields.map(([, name]) => name).join(' '), known)
-  return probes.sort((a, b) => timeLimitOf(a).running - timeLimitOf(b).running)[0]
+function listProbe(system: System, probe: YamlField | undefined): void {
+  skipOthers(system, probe, probeFields.map(([, name]) => name).join(' '), known)
+  const host = at(probe, 'httpGet', 'host') ?? at(probe, 'tcpSocket', 'host')
+  if (host !== undefined && !isLocal(host.text))
+    system.omit(host.place, 'this probe asks another host, but here it asks the pod')
 }
 
-/** The hooks of all containers run at the same time, so the longest counts. */
-function preStopOf(containers: readonly YamlField[]): OutputEntry[] {
-  const hooks = containers
-    .flatMap(container => at(container, 'lifecycle', 'preStop') ?? [])
-    .map(hook => {
-      const native = at(hook, 'sleep', 'seconds')
-      if (native !== undefined)
-        return { length: read(native, seconds, 0), entry: taken('pre-stop', native, seconds, 0) }
-      const command = itemsAt(hook, 'exec', 'command')
-        .map(({ text }) => text)
-        .join(' ')
-        .trim()
-      const [, number = '5', unit] = /\bsleep +(\d{1,6}(?:\.\d+)?)(m?)/.exec(command) ?? []
-      const length = Number(number) * (unit === 'm' ? 60 : 1)
-      const value = printTime(Math.round(length * SECOND))
-      const onlySleeps = /^(\S*sh -\w*c )?\S*sleep +[\d.]+[sm]?;?$/.test(command)
-      return {
-        length,
-        entry: onlySleeps
-          ? entry('pre-stop', value, hook.place)
-          : guess('pre-stop', value, 'how long the hook runs', hook.place),
-      }
-    })
-  return hooks
-    .sort((a, b) => b.length - a.length)
-    .slice(0, 1)
-    .map(hook => hook.entry)
+function preStopOf(hook: YamlField | undefined): OutputEntry[] {
+  if (hook === undefined) return []
+  const native = at(hook, 'sleep', 'seconds')
+  if (native !== undefined) return [taken('pre-stop', native, seconds, 0)]
+  const command = itemsAt(hook, 'exec', 'command')
+    .map(({ text }) => text)
+    .join(' ')
+    .trim()
+  const [, number = '5', unit] = /\bsleep +(\d{1,6}(?:\.\d+)?)(m?)/.exec(command) ?? []
+  const value = printTime(Math.round(Number(number) * (unit === 'm' ? 60 : 1) * SECOND))
+  const onlySleeps = /^(\S*sh -\w*c )?\S*sleep +[\d.]+[sm]?;?$/.test(command)
+  return [
+    onlySleeps ? entry('pre-stop', value, hook.place) : guess('pre-stop', value, 'how long the hook runs', hook.place),
+  ]
 }
 
 function tolerationOf(pod: YamlField): OutputEntry[] {

@@ -1,5 +1,6 @@
 /** The volumes of a pod that outlive it. */
 import { isDataBind, isDataTarget } from '../data-mounts.js'
+import { entry, guess, type OutputEntry } from '../entry.js'
 import type { System } from '../system.js'
 import { at, itemsAt, textAt, type YamlField } from '../yaml-fields.js'
 import type { KubeObject } from './objects.js'
@@ -55,13 +56,18 @@ function isWritable(claim: YamlField | undefined): boolean {
   return modes.length === 0 || modes.some(({ text }) => text !== 'ReadOnlyMany')
 }
 
-/** Lists the volumes that tie a pod to a node or a server in a way that `volume` does not describe. */
-export function listVolumes(
+/**
+ * The key `access`, if the pods share a volume that attaches to one node. Lists the volumes that tie a pod to a node or a
+ * server in a way that neither that nor `volume` describes.
+ */
+export function readVolumes(
   system: System,
   { kind, spec }: KubeObject,
   pod: YamlField,
   claims: readonly KubeObject[],
-): void {
+  mayAttach: boolean,
+): OutputEntry[] {
+  const access: OutputEntry[] = []
   for (const volume of itemsAt(pod, 'volumes')) {
     const source = volume.inner.find(({ key, kind }) => key !== 'name' && kind === 'map')
     if (source === undefined || (TRANSIENT.includes(source.key) && source.key !== 'csi')) continue
@@ -69,16 +75,21 @@ export function listVolumes(
       const modes = itemsAt(claims.find(({ name }) => name === textAt(source, 'claimName'))?.spec, 'accessModes')
       // The single pod of a StatefulSet waits for its lost node anyway.
       const waits = /^(StatefulSet|Pod)$/.test(kind) && (textAt(spec, 'replicas') || '1') === '1'
-      if (!waits && !modes.some(({ text }) => text.endsWith('Many'))) {
+      if (waits || modes.some(({ text }) => text.endsWith('Many'))) continue
+      if (modes.some(({ text }) => text === 'ReadWriteOncePod'))
+        system.omit(source.place, 'only one pod at a time can use a `ReadWriteOncePod` volume, which is not modelled')
+      if (!mayAttach) {
         system.omit(
           source.place,
           'a `ReadWriteOnce` volume attaches to one node, and stays there until its pods are gone',
         )
-      }
+      } else if (modes.length > 0) access.unshift(entry('access', 'ReadWriteOnce', modes[0].place))
+      else access.push(guess('access', 'ReadWriteOnce', 'or ReadWriteMany', source.place))
     } else if (source.key !== 'hostPath') {
       system.omit(source.place, 'this volume needs a disk, a server or a driver that is not modelled')
     } else if (kind !== 'DaemonSet' && findDataVolume(undefined, pod, claims) === volume) {
       system.omit(source.place, 'the data in a `hostPath` stays on its node, but here the pods move')
     }
   }
+  return access.slice(0, 1)
 }

@@ -16,7 +16,8 @@ import { isRoute, listUnused, namesIn, runsOnce } from './other-objects.js'
 import { pinsOf } from './pins.js'
 import { podSettings, seconds } from './pods.js'
 import { antiAffinityOf, claimsOf, type IsOwn, joinedRules, keptApart, spreadOf, volumeOf } from './scheduling.js'
-import { findDataVolume, listVolumes } from './volumes.js'
+import { findInjections, INJECTED } from './serving.js'
+import { findDataVolume, readVolumes } from './volumes.js'
 
 const sections = new Map<string, ImportedUnit['section']>([
   ['Deployment', 'deployments'],
@@ -129,16 +130,19 @@ function readWorkload(
   const rules = isDaemon
     ? keptApart({ required: 'nodes' }, 0, body)
     : joinedRules(antiAffinityOf(system, pod, isOwn, size), spreadOf(system, pod, isOwn), volumeOf(claims))
-  listVolumes(system, workload, pod, volumes)
+  const mayAttach = section !== 'stateful-sets' && !isDaemon && (size === 1 || !rules.settings.some(keepsApart))
+  const access = readVolumes(system, workload, pod, volumes, mayAttach)
+  for (const { place } of findInjections(at(template, 'metadata'))) system.omit(place, INJECTED)
   const { containers, calls } = contentOf(workload, pod, beside(objects, workload, 'ConfigMap'))
   const strategy = strategyOf(system, workload)
   const settings: OutputEntry[] = [
     replicas,
     ...rules.settings,
+    ...access,
     ...(strategy ?? []),
     ...takenIfSet('pod-management', at(spec, 'podManagementPolicy'), management, 'OrderedReady'),
     ...takenIfSet('min-ready', at(spec, 'minReadySeconds'), seconds, 0),
-    ...podSettings(system, pod, isDaemon),
+    ...podSettings(system, pod, isDaemon, services),
     ...budgets.flatMap(budget => budgetOf(system, budget)),
     ...scalers.map(one => autoscalerOf(system, one, size)),
   ]
@@ -163,6 +167,10 @@ function readWorkload(
   })
   return [...services, ...budgets, ...scalers, ...volumes]
 }
+
+/** A scenario refuses pods that must be apart, and have only one node. */
+const keepsApart = ({ key, value }: OutputEntry): boolean =>
+  key === 'topology-spread' || (key === 'anti-affinity' && value !== 'preferred')
 
 const isExposed = ({ name, spec }: KubeObject, objects: readonly KubeObject[]): boolean =>
   /^(LoadBalancer|NodePort)$/.test(textAt(spec, 'type')) ||

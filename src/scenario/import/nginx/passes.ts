@@ -52,21 +52,26 @@ export function rulesAt(
   const next = setting('next_upstream')
   const retries = retriesOf(next, setting('next_upstream_tries'))
   const hasRetries = !retries.some(({ key, value }) => key === 'next-tries' && value === '1')
-  const dependsOnMethod = !isStream && hasRetries && servers > 1 && !next?.rest.includes('non_idempotent')
+  const canRepeat = !isStream && hasRetries && servers > 1
   return {
     policy: [
       ...retries,
       ...takenIfSet('next-timeout', setting('next_upstream_timeout'), duration, 0),
       ...(isStream ? [entry('stream', true, statement.place)] : []),
-      ...(dependsOnMethod
-        ? [guess('idempotent', 'true', 'false for POST and PATCH, which nginx does not send again')]
-        : []),
+      ...(canRepeat ? idempotenceOf(protocol, next) : []),
     ],
     balancer: [taken('connect-timeout', setting('connect_timeout'), duration, MINUTE)].filter(
       ({ value }) => value !== '0s',
     ),
     timeout: taken('timeout', setting('read_timeout') ?? setting('timeout'), duration, isStream ? 10 * MINUTE : MINUTE),
   }
+}
+
+/** nginx passes the body of a gRPC call on as it arrives, so it cannot send it again even with `non_idempotent`. */
+function idempotenceOf(protocol: string, next: NginxStatement | undefined): OutputEntry[] {
+  if (protocol === 'grpc') return [entry('idempotent', false, undefined, 'nginx does not send a call of gRPC again')]
+  if (next?.rest.includes('non_idempotent')) return []
+  return [guess('idempotent', 'true', 'false for POST and PATCH, which nginx does not send again')]
 }
 
 function retriesOf(next: NginxStatement | undefined, tries: NginxStatement | undefined): OutputEntry[] {

@@ -74,6 +74,14 @@ export async function statementsOf(
       if (others.length < found.length) system.omit(place, '`include` names a file that includes this one')
       if (found.length > 0) return others
     }
+    // The last part of a path may have one `*`.
+    const [start, end] = parts.at(-1)!.split('*')
+    const isNamed = (name: string): boolean =>
+      end === undefined ? name === start : name.startsWith(start) && name.endsWith(end)
+    const given = sources.filter(
+      one => !chain.includes(one) && !included.has(one.file) && isNamed(one.file.split(/[/\\]/).at(-1)!),
+    )
+    if (given.length > 0) return given
     if (!standard.test(text)) system.omit(place, `\`${text}\` was not found; add its files with --import`)
     return []
   }

@@ -4,9 +4,11 @@ import { SECOND } from '../../../base/units/index.js'
 import { hostAndPort, isLocal } from '../addresses.js'
 import { atMost, entry, guess, type OutputEntry, quoted } from '../entry.js'
 import { Rejection } from '../place.js'
-import { type FindFiles, type ImportedServer, type System, vocabulary } from '../system.js'
+import { type FindFiles, type ImportedPool, type ImportedServer, type System, vocabulary } from '../system.js'
 import { attempt, count, taken, takenIfSet } from '../values.js'
 import { checkOf } from './checks.js'
+import { whyNotHarmless } from './conditions.js'
+import { findFailover, withFailovers } from './error-pages.js'
 import { addressesOf, duration, isPass, rulesAt } from './passes.js'
 import { around, inStream, type NginxStatement, parametersOf, statementsOf } from './statements.js'
 
@@ -15,13 +17,13 @@ const used =
   /^(http|stream|server|upstream|location|include|set|map|zone|sticky|worker_processes|proxy_timeout|(health_)?check)$|_(next_upstream\w*|(connect|read)_timeout)$/
 const known = vocabulary(
   `health_check_timeout queue slow_start resolve service route state limit_req limit_conn limit_rate mirror auth_request
-  *_by_lua* js_* split_clients`,
+  *_by_lua* js_* split_clients ntlm`,
   `user worker_* *_log log_* pid events use multi_accept accept_mutex daemon load_module env default_type types* sendfile*
   tcp_* keepalive* listen server_* client_* large_client_* ssl* gzip* brotli* root
   alias index try_files return rewrite if break add_* more_* expires etag charset* error_page allow deny auth_basic*
   resolver* *real_ip* ignore_invalid_headers underscores_in_headers chunked_transfer_encoding http2* http3* internal
   autoindex* stub_status status_zone send_timeout open_file_cache* limit_*_* limit_except geo* sub_filter* *_hash_*
-  *_redirect match reset_timedout_connection ntlm check_* lua_* pcre_jit
+  *_redirect match reset_timedout_connection check_* lua_* pcre_jit
   *_header *_headers *_body *_buffer* *_http_version *_cookie_* *_ssl* *_param *_index *_split_path_info *_intercept_errors
   *_ignore_client_abort *_temp_* *_cache *_cache_* *_send_timeout *_socket_keepalive *_keep_conn *_protocol *_method`,
 )
@@ -34,19 +36,27 @@ export async function readNginx(system: System, sources: readonly SourceText[], 
   const all = await statementsOf(system, sources, find)
   const upstreams = upstreamsOf(system, all)
   const concernedBy = upstreamsByBlock(upstreams)
+  const failovers = [...upstreams.values()].flat().flatMap(pass => findFailover(pass) ?? [])
   for (const statement of all) {
     const { key, text, place } = statement
     if (used.test(key) || isPass(key) || isMethod(key)) continue
     const block = around(statement).find(({ key }) => /^(location|server|upstream)$/.test(key))
     system.concerning(block === undefined ? [...upstreams.keys()] : (concernedBy.get(block) ?? []), () => {
-      if (key === 'worker_connections' && !(Number(text) >= DEFAULT_CONNECTIONS))
-        system.omit(place, '`worker_connections` is not modelled')
-      else system.skip(place, key, known)
+      const isLow = key === 'worker_connections' && !(Number(text) >= DEFAULT_CONNECTIONS)
+      const why = isLow ? '`worker_connections` is not modelled' : whyNotHarmless(statement, all)
+      if (why !== null) system.omit(place, why)
+      else if (!failovers.some(({ line }) => line === statement)) system.skip(place, key, known)
     })
   }
   const http = all.filter(({ key }) => key === 'http').slice(0, 1)
-  for (const [upstream, passes] of upstreams)
-    system.concerning([upstream], () => readUpstream(system, upstream, passes, { all, http }))
+  const pools = new Map<NginxStatement, ImportedPool | undefined>()
+  for (const [upstream, passes] of upstreams) {
+    pools.set(
+      upstream,
+      system.concerning([upstream], () => poolOf(system, upstream, passes, { all, http })),
+    )
+  }
+  system.pools.push(...withFailovers(system, upstreams, pools))
 }
 
 /** For each block, the upstreams that it is or that it passes requests to. */
@@ -63,20 +73,18 @@ function upstreamsByBlock(
   return byBlock
 }
 
-function readUpstream(
+function poolOf(
   system: System,
   upstream: NginxStatement,
   passes: readonly NginxStatement[],
   { all, http }: Record<'all' | 'http', readonly NginxStatement[]>,
-): void {
+): ImportedPool | undefined {
   const { text: name, place } = upstream
   rejectUnended(upstream)
   const method = methodIn(system, upstream)
   const lines = upstream.inner.filter(({ key }) => key === 'server')
   const servers = lines.flatMap(one => serverOf(system, one, method))
-  if (servers.length === 0) return system.note(place, `upstream \`${name}\` has no servers`)
-  if (servers.length === 1 && lines.length > 1)
-    system.omit(place, 'nginx bans the last server after a failure, because the others still count; here it does not')
+  if (servers.length === 0) return void system.note(place, `upstream \`${name}\` has no servers`)
   const main = passes.find(({ parent }) => parent?.text === '/') ?? passes[0] ?? upstream
   const signature = (pass: NginxStatement): string =>
     Object.values(rulesAt(pass, http, servers.length))
@@ -94,7 +102,8 @@ function readUpstream(
     ...rules.balancer,
     ...checkOf(upstream, passes, http),
   ]
-  system.pools.push({ product: 'nginx', name, place, servers, ...rules, balancer, policy: [method, ...rules.policy] })
+  const unusedServer = servers.length === 1 ? lines.find(line => line.place !== servers[0].place)?.place : undefined
+  return { product: 'nginx', name, place, servers, unusedServer, ...rules, balancer, policy: [method, ...rules.policy] }
 }
 
 const MOST_INSTANCES = 1000

@@ -2,8 +2,17 @@
 import { stated, type WrittenSpan } from './attributes.js'
 import type { Outcome, TraceSpan } from './spans.js'
 
-/** The codes that the conventions for gRPC count as errors of the server, by name and by number. */
-const RPC_FAILURE = /^(unknown|deadline_exceeded|unimplemented|internal|unavailable|data_loss|2|4|12|13|14|15)$/i
+/**
+ * The codes that blame the client: those of gRPC and Connect that the conventions do not count as errors of the server,
+ * by name and by number, Dubbo's `BAD_REQUEST`, and those of JSON-RPC for an invalid request. Any other code is a failure.
+ */
+const OF_CLIENT =
+  /^(cancell?ed|invalid_argument|not_found|already_exists|permission_denied|resource_exhausted|failed_precondition|aborted|out_of_range|unauthenticated|bad_request|-32(700|60[012]))$/i
+const OF_GRPC_CLIENT = /^([135-9]|1[016])$/
+
+function blamesClient(status: string, system: string): boolean {
+  return OF_CLIENT.test(status) || (/^(grpc|connect\w*|)$/.test(system) && OF_GRPC_CLIENT.test(status))
+}
 
 // These are whole phrases of clients, because the answer of a store can have any word, as in `password_resets_pkey`.
 const UNREACHABLE =
@@ -35,7 +44,8 @@ export function outcomeOf(written: WrittenSpan, isOfStore: boolean): Outcome {
   if (status >= 400) return 'declined'
   if (status >= 300 && status !== NOT_MODIFIED) return 'redirected'
   const rpcStatus = stated(attributes, 'rpcStatus')
-  if (rpcStatus !== '' && !/^(0|ok)$/i.test(rpcStatus)) return RPC_FAILURE.test(rpcStatus) ? 'failed' : 'declined'
+  if (rpcStatus !== '' && !/^(0|ok)$/i.test(rpcStatus))
+    return blamesClient(rpcStatus, stated(attributes, 'rpcSystem')) ? 'declined' : 'failed'
   const isOfHttp = stated(attributes, 'method') !== ''
   if (hasErrorStatus(written) || stated(attributes, 'errorType') !== '') {
     const gotNoAnswer = isUnreachable(written) || hasClientError(written, TIMED_OUT)

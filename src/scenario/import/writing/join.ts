@@ -37,7 +37,7 @@ export function join(system: System, hasTraces: boolean): JoinedSystem {
   const members = new MemberLookup(system)
   const names = new NameAllocator()
   const pools = new Map(
-    system.pools.map(pool => [pool, system.concerning([pool], () => serviceOfPool(pool, members, names))]),
+    system.pools.map(pool => [pool, system.concerning([pool], () => serviceOfPool(system, pool, members, names))]),
   )
   const homes = new Map<ImportedUnit, JoinedService>()
   const services = groupsOf(system, members).map(({ units, product }): JoinedService => {
@@ -96,14 +96,36 @@ export function join(system: System, hasTraces: boolean): JoinedSystem {
   return { members, homes, servicesAt, providers, names, services: all }
 }
 
-function serviceOfPool(pool: ImportedPool, members: MemberLookup, names: NameAllocator): JoinedService {
+function serviceOfPool(system: System, pool: ImportedPool, members: MemberLookup, names: NameAllocator): JoinedService {
   const found = members.of(pool)
   const servers = found.map(({ member, server }) => {
     const settings = server.settings.filter(({ key }) => member.size === 1 || !/^(id|address)$/.test(key))
     return entry(member.name, settings, server.place)
   })
   const own = found.map(({ member }) => member)
-  return { name: names.take(pool.name), place: pool.place, members: own, pool, servers, dependencies: new Map() }
+  const service = {
+    name: names.take(pool.name),
+    place: pool.place,
+    members: own,
+    pool,
+    servers,
+    dependencies: new Map(),
+  }
+  if (pool.unusedServer === undefined || sizeOf(service) > 1) return service
+  // A service on pods can have no other member.
+  if (unitsOf(service).some(({ section }) => section !== 'nodes')) {
+    system.omit(
+      pool.unusedServer,
+      'nginx bans the last server after a failure, because this one still counts; here it does not',
+    )
+    return service
+  }
+  const unusedNode = members.add(
+    `${pool.name}-unused`,
+    [],
+    'it is `down`, but nginx bans a server only if it has another',
+  )
+  return { ...service, unusedNode, servers: [...servers, entry(unusedNode, [entry('down', true)], pool.unusedServer)] }
 }
 
 /** The clusters of products, and units that replace each other: containers of one image with numbered names, or that name each other as peers. */

@@ -60,7 +60,7 @@ function serversOf({ machines }: MemberLookup): Hosted {
   return { hosts: hosts.map(name => host(name, 'servers with one address share a host')), nodes }
 }
 
-const ONLY_OF_DEPLOYMENTS = /^(strategy|max-surge|max-unavailable|autoscaler)$/
+const ONLY_OF_DEPLOYMENTS = /^(strategy|max-surge|max-unavailable|autoscaler|access)$/
 
 /** Without the key, a StatefulSet might have the usual disks, which are bound to a zone. */
 const unboundVolumeOf = ({ settings }: ImportedUnit): OutputEntry[] =>

@@ -8,6 +8,7 @@ import type { ImportedPool, System } from '../system.js'
 import type { JoinedSystem } from './join.js'
 import { machinesOf } from './machines.js'
 import { ABSENT } from './providers.js'
+import { callsOf, concurrencyIn } from './requests.js'
 import { allUnitsOf, type JoinedService, sizeOf, unitsOf } from './service.js'
 import { detachTools, entriesOf } from './targets.js'
 import type { TracedDraft } from './traced.js'
@@ -41,7 +42,7 @@ export function scenarioOf(
     ...machinesOf(members, traced?.nodes ?? []),
     entry('services', [
       ...(traced?.routes ?? []),
-      ...services.flatMap(service => [serviceOf(joined, system, service), ...partsOf(service)]),
+      ...services.flatMap(service => [serviceOf(joined, system, service, traced !== null), ...partsOf(service)]),
       ...(traced?.services ?? []),
     ]),
     ...unlessEmpty('faults', faults),
@@ -79,25 +80,28 @@ function trialsFor({ units }: System, services: readonly JoinedService[]): numbe
   return isLarge || services.some(({ product }) => product?.rule !== undefined) ? 5 : 20
 }
 
-function serviceOf(joined: JoinedSystem, system: System, service: JoinedService): OutputEntry {
-  const { name, place, members, pool, dependencies, product, parts, provider } = service
+/** @param hasTraces if so, the routes say who calls whom */
+function serviceOf(joined: JoinedSystem, system: System, service: JoinedService, hasTraces: boolean): OutputEntry {
+  const { name, place, members, pool, dependencies, product, parts, provider, unusedNode } = service
   if (provider !== undefined)
     return entry(name, [provider === ABSENT ? figures.provider : MANAGED_AVAILABILITY], place, provider)
   const needed = [...dependencies.values()]
   const settings = [
     parts === undefined
-      ? entry('on', listOf(product?.on ?? members.map(member => member.name)))
+      ? entry(
+          'on',
+          listOf([
+            ...(product?.on ?? members.map(member => member.name)),
+            ...(unusedNode === undefined ? [] : [unusedNode]),
+          ]),
+        )
       : entry('of', listOf(parts)),
     ...markStateful(service),
     ...needsOf(joined, service),
     ...unlessEmpty('depends-on', needed).map(one => ({ ...one, off: needed.every(({ off }) => off) })),
-    ...(pool === undefined
-      ? []
-      : [
-          guess('concurrency', 100, 'requests at once in a member'),
-          ...askErrorStatus(pool),
-          balancerOf(system, service, pool),
-        ]),
+    ...(hasTraces ? [] : callsOf(service)),
+    ...(parts !== undefined || (hasTraces && pool === undefined) ? [] : concurrencyIn(service)),
+    ...(pool === undefined ? [] : [...askErrorStatus(pool), balancerOf(system, service, pool)]),
   ]
   return entry(name, settings, place, sizeOf(service) > 1 ? product?.note : undefined)
 }
@@ -126,6 +130,7 @@ function partsOf(service: JoinedService): OutputEntry[] {
 
 function needsOf(joined: JoinedSystem, service: JoinedService): readonly OutputEntry[] {
   const { product, parts, pool } = service
+  if (service.unusedNode !== undefined) return [entry('needs', 'all', undefined, 'a server that is `down` is no spare')]
   if (sizeOf(service) === 1) return []
   if (product?.rule !== undefined) return withControllers(product.rule, product.controllers, joined.services)
   if (parts !== undefined && !hasOnlySingles(service))

@@ -11,6 +11,8 @@ export interface JoinedService {
   readonly pool?: ImportedPool
   /** The settings of the pool's servers, by member. */
   readonly servers: readonly OutputEntry[]
+  /** A node that stands for the pool's `unusedServer`. */
+  readonly unusedNode?: string
   readonly dependencies: Map<JoinedService, OutputEntry>
   readonly product?: ProductService
   /** A service for each member, because one that counts its members has the pods of one workload. */

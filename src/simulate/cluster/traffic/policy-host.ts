@@ -12,11 +12,13 @@ import {
   type Retry,
 } from '../../../algorithms/balancers/index.js'
 import type { Stream } from '../../../base/random/index.js'
+import { avalanche } from '../../../base/random/index.js'
 import { ratesByZone, routesByShard, type Scenario, zoneOfDomain, zoneOfNode } from '../../../scenario/index.js'
 import { nodeOf } from '../fleet/placement.js'
 import { domainOfEndpoint } from '../network/links.js'
 import { transmit } from '../network/sending.js'
 import { traceClientSend } from '../processes/tracing.js'
+import { numberOfKey } from '../services/sharded-service.js'
 import { BALANCER_CLOCK, PROBED } from '../world/events.js'
 import type { ServiceIndex } from '../world/indices.js'
 import type { World } from '../world/world.js'
@@ -211,11 +213,12 @@ class Ask implements Request {
 
 export const askOf = (world: World, request: Routed): Request => new Ask(world, request)
 
-/** Returns an address in 10.0.0.0/8. A key above 24 bits sets the first byte too. */
+/** A key that is an address of IPv4 stands for itself. Any other gets an address by its hash, so users are in different networks. */
 function addressOf(key: number | string): readonly number[] {
-  const number = typeof key === 'number' ? key : 0
-  const high = Math.floor(number / 16777216) % 256
-  return [high === 0 ? 10 : high, Math.floor(number / 65536) % 256, Math.floor(number / 256) % 256, number % 256]
+  if (typeof key === 'string' && /^\d{1,3}(\.\d{1,3}){3}$/.test(key))
+    return key.split('.').map(byte => Number(byte) % 256)
+  const hash = avalanche(numberOfKey(key) + 1)
+  return [24, 16, 8, 0].map(shift => (hash >>> shift) & 255)
 }
 
 /** Sends the load probes that the policy asks for. */

@@ -26,7 +26,7 @@ export function pickReplica(world: World, route: Route, host: PolicyHost, reques
   for (const member of replicasInOrder(world, route, host, request)) {
     const choice = host.policy.keep!(host.config, host.state, askOf(world, request), member, host.picks)
     if (host.active) servePolicy(world, host)
-    if (choice !== null) return choice
+    if (choice !== null && (choice.server >= 0 || choice.wait)) return choice
   }
   return { server: -1, wait: false }
 }

@@ -19,6 +19,7 @@ import {
   isProtocol,
   keepsKeys,
   type Measure,
+  namedPolicy,
   type Scenario,
   silencesMember,
   usualProcess,
@@ -143,8 +144,16 @@ function shareSentToDead(
 export const uncheckedNote = ({ services, workloads }: Scenario, id: string, where: string): Note => ({
   code: 'R530',
   severity: 'warning',
-  message: `${id} has no health check${where}, so its dead members keep getting requests${workloads.some(({ service, retries }) => retries > 0 && services[service].id === id) ? ', retries too' : ''}, and that decides these figures; give its \`balancer\` a \`health-check\``,
+  message: `${id} has no health check${where}, so its dead members keep getting requests${workloads.some(({ service, retries }) => retries > 0 && services[service].id === id) ? ', retries too' : ''}, and that decides these figures; ${remedyFor(services.find(service => service.id === id)!)}`,
 })
+
+/** The free edition of nginx has no health checks. It bans a server once a connection to it has failed. */
+function remedyFor(service: Scenario['services'][number]): string {
+  const balancer = balancerInUse(service)
+  return balancer !== null && namedPolicy(balancer).name === 'nginx'
+    ? 'shorten `connect-timeout`, which is `proxy_connect_timeout` in nginx'
+    : 'give its `balancer` a `health-check`'
+}
 
 /**
  * R530 and R531 for a run. R530 considers the targets that need requests. A file without any target is checked by the

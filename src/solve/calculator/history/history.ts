@@ -1,10 +1,12 @@
 import { type Phrase, type Problem, problem, say, words } from '../../../base/diagnostics/index.js'
 import { type Incident, type IncidentList, printMoment, type TimeSpan } from '../../../base/incidents/index.js'
-import { byText, groupBy, lowerBound } from '../../../base/numerics/index.js'
+import { byText, groupBy, lowerBound, sum } from '../../../base/numerics/index.js'
 import { formatDuration, YEAR } from '../../../base/units/index.js'
 import type { IncidentHistory, RecordedGroup } from '../../../results/index.js'
 import { forecastYear } from './forecast.js'
+import { type Maintenance, maintenanceOf } from './maintenance.js'
 import { monthAt, monthsOf } from './months.js'
+import { atLeast, bySharesOf, downtimeIn, downtimeOf, type IncidentSpan, weighted } from './partial-outages.js'
 import { type ServiceClock, type ServiceHours, serviceClockOf, spansOfHours } from './service-time.js'
 import { clipped, coverOf, lengthOf, sharedLengths, unionOf, without } from './spans.js'
 import { trendIn, yearsIn } from './years.js'
@@ -17,8 +19,7 @@ interface Asked {
 }
 
 /** An incident with its time within the period. */
-interface Counted extends TimeSpan {
-  readonly incident: Incident
+interface Counted extends IncidentSpan {
   readonly start: number
   /** The index of its series in a log. */
   readonly series: number
@@ -87,7 +88,9 @@ export function historyOf(list: IncidentList, asked: Asked): IncidentHistory | P
   const months = monthsOf(period, list)
   const wholeMonths = { from: months[0].from, to: months[months.length - 1].to }
   const withinHours = hours.length === 0 ? [wholeMonths] : spansOfHours(hours, wholeMonths)
-  const clock = serviceClockOf(without(withinHours, maintenanceOf(list, starts)))
+  const inPeriod = countedIn(list, starts, period)
+  const maintenance = maintenanceOf(list, plannedSpansOf(list, starts), inPeriod)
+  const clock = serviceClockOf(without(withinHours, maintenance.ofWhole))
   const known = unionOf(covered.map(clock))
   if (known.length === 0) {
     return refusal(
@@ -99,18 +102,20 @@ export function historyOf(list: IncidentList, asked: Asked): IncidentHistory | P
 
   // From here on, spans are on the service clock.
   const knownOf = logged.map(spans => spans.map(clock))
-  const inPeriod = countedIn(list, starts, period)
   const counted = onClock(inPeriod, clock)
   const outages = unionOf(counted)
   const closed = counted.filter(({ incident }) => !incident.open)
   const repairs = Float64Array.from(closed.map(({ incident }) => incident.duration ?? 0)).sort()
   const serviceMonths = months.map(clock)
   const knownIn = coverOf(known, serviceMonths)
-  const downIn = coverOf(outages, serviceMonths)
+  const downIn = downtimeIn(counted, serviceMonths)
   const [hoursInPeriod] = coverOf(withinHours, [period])
   const begins = Float64Array.from(counted.map(({ from }) => from)).sort()
-  const groups = list.kind === 'states' ? seriesIn(list, counted, knownOf) : groupsIn(list, counted, clock(period))
-  const downtime = lengthOf(outages)
+  const groups =
+    list.kind === 'states'
+      ? seriesIn(list, counted, knownOf)
+      : groupsIn(list, counted, { period, withinHours, maintenance, clock })
+  const downtime = downtimeOf(counted)
   const recordedMonths = months.map((month, i) => ({
     ...month,
     serviceTime: lengthOf([serviceMonths[i]]),
@@ -128,10 +133,10 @@ export function historyOf(list: IncidentList, asked: Asked): IncidentHistory | P
     outside: list.incidents.length - inPeriod.length,
     withinHours: hoursInPeriod,
     planned: hoursInPeriod - lengthOf([clock(period)]),
-    excluded: { downtime: lengthOf(unionOf(inPeriod)) - downtime, incidents: inPeriod.length - counted.length },
+    excluded: { downtime: downtimeOf(inPeriod) - downtime, incidents: inPeriod.length - counted.length },
     open: counted.length - closed.length,
-    openDowntime: counted.length === closed.length ? 0 : downtime - lengthOf(unionOf(closed)),
-    summed: lengthOf(counted),
+    openDowntime: counted.length === closed.length ? 0 : downtime - downtimeOf(closed),
+    summed: sum(counted.map(weighted)),
     outages: outages.length,
     shortestOutage:
       outages.length === 0 ? null : outages.reduce((least, one) => Math.min(least, one.to - one.from), Infinity),
@@ -147,15 +152,15 @@ export function historyOf(list: IncidentList, asked: Asked): IncidentHistory | P
     years: yearsIn(recordedMonths),
     trend: trendIn(recordedMonths),
     forecast: forecastYear(
-      outages.map(one => one.to - one.from),
+      downtimeIn(counted, outages),
       lengthOf(known),
       (YEAR * lengthOf([clock(period)])) / (to - from),
     ),
     groups: groups.sort((a, b) => b.downtime - a.downtime || byText(a.name, b.name)),
     allDown: list.series.length < 2 ? null : allDownIn(counted, knownOf, known),
-    largest: largestOf(counted).map(({ incident: { row, open }, start, from, to, series }) => ({
+    largest: largestOf(counted).map(({ incident: { row, open, share = 1 }, start, from, to, series }) => ({
       start,
-      downtime: to - from,
+      downtime: Math.round(share * (to - from)),
       open,
       row: table.lines[row],
       title: cell(row, list.labels.title),
@@ -211,13 +216,11 @@ function countedIn(list: IncidentList, starts: readonly number[], period: TimeSp
 }
 
 /** `starts` has those of the planned rows after those of the incidents. */
-function maintenanceOf({ incidents, planned = [], series }: IncidentList, starts: readonly number[]): TimeSpan[] {
-  const spans = planned.map(({ duration }, i) => {
+function plannedSpansOf({ incidents, planned = [] }: IncidentList, starts: readonly number[]): IncidentSpan[] {
+  return planned.map((incident, i) => {
     const from = starts[incidents.length + i]
-    return { from, to: from + (duration ?? 0) }
+    return { from, to: from + (incident.duration ?? 0), incident }
   })
-  // In a log, the time counts as long as any series is not in maintenance.
-  return without(unionOf(spans), unionOf(series.flatMap(({ known }) => known)))
 }
 
 /** The incidents that have service time. One without a length counts if it begins in the service time. */
@@ -229,24 +232,57 @@ function onClock(incidents: readonly Counted[], clock: ServiceClock): Counted[] 
 
 const groupColumnOf = ({ labels }: IncidentList): number | null => labels.group ?? labels.severity
 
-function groupsIn(list: IncidentList, counted: readonly Counted[], { from, to }: TimeSpan): RecordedGroup[] {
+interface CountedTime {
+  readonly period: TimeSpan
+  readonly withinHours: readonly TimeSpan[]
+  readonly maintenance: Maintenance
+  readonly clock: ServiceClock
+}
+
+function groupsIn(
+  list: IncidentList,
+  counted: readonly Counted[],
+  { period, withinHours, maintenance, clock }: CountedTime,
+): RecordedGroup[] {
   const column = groupColumnOf(list)
   if (column === null) return []
   const nameIn = ({ incident }: Counted): string => (list.table.rows[incident.row][column] ?? '').trim()
   // People spell one cause in several ways. Its first spelling names it.
   const groups = groupBy(counted, one => nameIn(one).normalize().toLowerCase().replace(/\s+/g, ' '))
-  return measureGroups([...groups.values()].map(own => ({ name: nameIn(own[0]), own, known: to - from })))
+  // The clock runs on through the maintenance of one part while another is down.
+  const unexcused = (one: Counted): Counted[] =>
+    maintenance.column === null
+      ? [one]
+      : without([one], unionOf(maintenance.excusing(one.incident.row).map(clock))).map(span => ({ ...one, ...span }))
+  const knownFor = ({ incident }: Counted): number =>
+    column === maintenance.column
+      ? coverOf(without(withinHours, maintenance.excusing(incident.row)), [period])[0]
+      : lengthOf([clock(period)])
+  return measureGroups(
+    [...groups.values()].map(own => ({
+      name: nameIn(own[0]),
+      own: own.flatMap(unexcused),
+      known: knownFor(own[0]),
+      incidents: own.length,
+    })),
+  )
 }
 
-function measureGroups(groups: readonly { name: string; own: readonly Counted[]; known: number }[]): RecordedGroup[] {
-  const outages = groups.map(({ own }) => unionOf(own))
-  const apportioned = sharedLengths(outages)
-  return groups.map(({ name, own, known }, i) => ({
+interface Group extends Pick<RecordedGroup, 'name' | 'known' | 'incidents'> {
+  readonly own: readonly Counted[]
+}
+
+function measureGroups(groups: readonly Group[]): RecordedGroup[] {
+  const all = groups.flatMap(({ own }) => own)
+  const unionsAt = (share: number): TimeSpan[][] => groups.map(({ own }) => unionOf(atLeast(share, own)))
+  const apportioned = bySharesOf(all, share => sharedLengths(unionsAt(share)))
+  const downtimes = bySharesOf(all, share => unionsAt(share).map(lengthOf))
+  return groups.map(({ name, own, known, incidents }, i) => ({
     name,
     known,
-    incidents: own.length,
-    outages: outages[i].length,
-    downtime: lengthOf(outages[i]),
+    incidents,
+    outages: unionOf(own).length,
+    downtime: downtimes[i],
     apportioned: apportioned[i],
   }))
 }
@@ -257,7 +293,12 @@ function seriesIn(
   knownOf: readonly TimeSpan[][],
 ): RecordedGroup[] {
   const outages = groupBy(counted, one => one.series)
-  const all = series.map(({ name }, i) => ({ name, own: outages.get(i) ?? [], known: lengthOf(knownOf[i]) }))
+  const all = series.map(({ name }, i) => ({
+    name,
+    own: outages.get(i) ?? [],
+    known: lengthOf(knownOf[i]),
+    incidents: outages.get(i)?.length ?? 0,
+  }))
   return measureGroups(all.filter(({ known }) => known > 0))
 }
 
@@ -270,10 +311,10 @@ function allDownIn(counted: readonly Counted[], knownOf: readonly TimeSpan[][], 
 
 /** The longest few, without sorting all. */
 function largestOf(counted: readonly Counted[]): Counted[] {
-  const lengths = Float64Array.from(counted.map(({ from, to }) => to - from)).sort()
+  const lengths = Float64Array.from(counted.map(weighted)).sort()
   const least = lengths[Math.max(0, lengths.length - LARGEST)]
   return counted
-    .filter(({ from, to }) => to - from >= least)
-    .sort((a, b) => b.to - b.from - (a.to - a.from) || a.start - b.start)
+    .filter(one => weighted(one) >= least)
+    .sort((a, b) => weighted(b) - weighted(a) || a.start - b.start)
     .slice(0, LARGEST)
 }

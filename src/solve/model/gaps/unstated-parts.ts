@@ -11,6 +11,7 @@ import {
   isStated,
   leaderStruck,
   lengthOfRepair,
+  namedPolicy,
   needsAll,
   nodesByMember,
   nodesStruck,
@@ -25,6 +26,8 @@ import { type Gap, OF_FAILURES, OF_REQUESTS, OF_TIME, withChange } from './gap.j
 
 export const unstatedParts = (scenario: Scenario): Gap[] => [
   ...movingDisks(scenario),
+  ...sharedDisks(scenario),
+  ...unusedSpares(scenario),
   ...shortProviderOutages(scenario),
   ...nearRegions(scenario),
 ]
@@ -139,6 +142,40 @@ function movingDisks(scenario: Scenario): Gap[] {
         },
       },
     ]
+  })
+}
+
+/** The usual disk of a zone attaches to one node. Pods that must be apart cannot share such a disk. */
+function sharedDisks(scenario: Scenario): Gap[] {
+  return scenario.services.flatMap(({ pods }, service): Gap[] => {
+    const set = pods && scenario.kubernetes!.sets[pods.set]
+    if (set?.volume?.over !== 'zone' || set.kind === 'stateful-set' || set.attaches || set.antiAffinity) return []
+    if (isStated(scenario, set.id, 'access')) return []
+    const withStartingValue = (before: Scenario): Scenario => {
+      const { home } = before.nodes[set.slots[0]].pod!
+      const nodes = before.nodes.map((node, n) =>
+        set.slots.includes(n) ? { ...node, pod: { ...node.pod!, home } } : node,
+      )
+      const sets = withChange(before.kubernetes!.sets, pods!.set, { attaches: true })
+      return { ...before, nodes, kubernetes: { ...before.kubernetes!, sets } }
+    }
+    const why = `${set.id} states no \`access\`, so its volume leaves a lost node at once`
+    const remedy = 'write `access: ReadWriteOnce` for the usual block storage, or else `access: ReadWriteMany`'
+    return [{ id: `${set.id} access`, service, families: OF_FAILURES, why, remedy, withStartingValue }]
+  })
+}
+
+/** Figures on time count every member, but a proxy sends nothing to a server that its settings turn off. */
+function unusedSpares({ services, nodes, operations = [] }: Scenario): Gap[] {
+  return services.flatMap(({ id, balancer, members, redundancy }, service): Gap[] => {
+    if (balancer === null || isProtocol(redundancy) || redundancy.needs >= members.length) return []
+    const servers: readonly { down?: unknown; disabled?: unknown; weight: number }[] =
+      namedPolicy(balancer).config.servers
+    const off = servers.findIndex(({ down, disabled, weight }) => down === true || disabled === true || weight === 0)
+    // An operation may turn it on.
+    if (off < 0 || operations.some(one => one.service === service)) return []
+    const why = `${nodes[members[off]].id} counts as a spare of ${id}, but its balancer never uses it`
+    return [{ id: `${id} spare`, service, families: OF_TIME, why, remedy: 'take it out of `on`, or raise `needs`' }]
   })
 }
 

@@ -107,11 +107,14 @@ function serviceTimeFacts(facts: HistoryFacts): Fact[] {
   return [...lines, { label: 'time counted', value: `${inHours(history.known)} (${minutesOf(history.known)} min)` }]
 }
 
-function excludedFacts({ history: { excluded, incidents } }: HistoryFacts): Fact[] {
-  if (excluded.downtime === 0 && excluded.incidents === 0) return []
+function excludedFacts({ list, history: { excluded, incidents } }: HistoryFacts): Fact[] {
+  const partial = list.incidents.filter(({ share }) => share !== undefined).length
+  const ofShares =
+    partial === 0 ? [] : [{ label: 'partial', value: `${counted(partial, 'row')}, each counted by its share` }]
+  if (excluded.downtime === 0 && excluded.incidents === 0) return ofShares
   const all = counted(incidents + excluded.incidents, 'incident')
   const whole = excluded.incidents === 0 ? '' : `, and ${grouped(excluded.incidents)} of ${all}`
-  return [{ label: 'not counted', value: `${withMinutes(excluded.downtime)} of downtime${whole}` }]
+  return [...ofShares, { label: 'not counted', value: `${withMinutes(excluded.downtime)} of downtime${whole}` }]
 }
 
 function incidentFacts({ history }: HistoryFacts): Fact[] {
