@@ -92,9 +92,9 @@ describe('advice by trials', () => {
     expect(changes[0].instruction).toBe('Back s up every 3h instead of 1d')
   })
 
-  it('names the targets that its trials cannot check', async () => {
+  it('leaves no target unchecked, because a whole run gives each tick', async () => {
     const text = file(PODS, 'availability(s) >= 99.999%", "outages(s) <= 100", "outage-length(s, p90) <= 1d')
-    expect((await advised(text)).advice.unchecked).toEqual(['outage-length(s)'])
+    expect((await advised(text)).advice.unchecked).toBeUndefined()
   })
 
   it('copies all providers that alone miss the target to a second region, in one step', async () => {

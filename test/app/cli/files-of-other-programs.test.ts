@@ -120,6 +120,11 @@ operations: { update: { at: 10s, rollout: web } }`
     expect(own.err).toContain('warning[S321]')
   })
 
+  it('saves a baseline with --strict', async () => {
+    const files = { 'draft.yaml': draft, 'own.yaml': 'extends: draft.yaml' }
+    expect((await answer('compare own.yaml --strict --save-baseline b.json', files)).code).toBe(0)
+  })
+
   it('replaces a distribution by one of another kind', async () => {
     const start = '{ lognormal: { median: 1s, p99: 3s } }'
     expect(

@@ -1,5 +1,6 @@
 // What a short window of requests does not meet. Each figure is worked out by hand, or comes from full simulation.
 import { expect, it } from 'vitest'
+import { everyNth } from '../../support/costly.js'
 import { printedBy, runOf } from '../../support/request-runs.js'
 
 const firstTarget = async (text: string, flags = '') => (await runOf(text, flags)).expectations[0]
@@ -116,24 +117,27 @@ it('one long pause counts although rows of short ones last longer', async () => 
     'arrivals: 4000/s, service: 1ms, timeout: 125ms',
     'request-availability(users) >= 99.56%',
     `faults: { stall: { mtbf: 375ms, for: ${pauses}, pause: app } }\nseed: missed 1214`,
-  ).replace('30d', '50s')
+  ).replace('30d\ntraffic: sampled', '50s\ntrials: 20\ntraffic: { sampled: { requests: 100000 } }')
   const target = await firstTarget(text)
   expect(target.verdict).not.toBe('pass')
   expectAround(target, 63 / 20 / 479)
 })
 
-it.each(['a', 'b'])('pauses of which only the longest do harm pass no target, with the seed %s', async seed => {
-  // A tenth of the pauses outlasts the timeout, by 25 ms on average. That is 2.5 ms of the 30.75 s of a cycle.
-  const text = oneServer(
-    'concurrency: 2000, queue: 2000',
-    'arrivals: 1000/s, service: 1ms, timeout: 950ms',
-    'request-availability(users) >= 99.996%',
-    'faults: { gc: { mtbf: 30s, for: { uniform: 500ms..1s }, pause: app } }',
-  ).replace('30d', '2h')
-  const target = await firstTarget(text, `--seed ${seed}`)
-  expect(target.verdict).not.toBe('pass')
-  expect(target.observed.high).toBeGreaterThan(0.0025 / 30.75)
-})
+it.each(everyNth(2, ['a', 'b']))(
+  'pauses of which only the longest do harm pass no target, with the seed %s',
+  async seed => {
+    // A tenth of the pauses outlasts the timeout, by 25 ms on average. That is 2.5 ms of the 30.75 s of a cycle.
+    const text = oneServer(
+      'concurrency: 2000, queue: 2000',
+      'arrivals: 1000/s, service: 1ms, timeout: 950ms',
+      'request-availability(users) >= 99.996%',
+      'faults: { gc: { mtbf: 30s, for: { uniform: 500ms..1s }, pause: app } }',
+    ).replace('30d', '2h')
+    const target = await firstTarget(text, `--seed ${seed}`)
+    expect(target.verdict).not.toBe('pass')
+    expect(target.observed.high).toBeGreaterThan(0.0025 / 30.75)
+  },
+)
 
 it('an autoscaler removes pods while a call fails at once, as it does with every request', async () => {
   const text = `horizon: 30m\ntrials: 4

@@ -1,4 +1,4 @@
-import { escapeControls, helpOnQuotes, makeSource } from '../../../base/diagnostics/index.js'
+import { escapeControls, hasErrors, helpOnQuotes, makeSource, type Problem } from '../../../base/diagnostics/index.js'
 import { type CompareResult, exitCode, type SystemView } from '../../../results/index.js'
 import {
   counted,
@@ -57,15 +57,11 @@ export async function compareLoaded(
   noteSpacedValues(options, environment)
   const input = new ComparisonInput(files, options)
   let shown = input.problems.length
+  const given = files.map(({ file }) => file)
+  const judged = (problems: readonly Problem[]): readonly Problem[] =>
+    options.strict ? strictProblems({ problems, sources: input.sources }, given) : problems
   const show = (): void => {
-    const found = { problems: input.problems.slice(shown), sources: input.sources }
-    const problems = options.strict
-      ? strictProblems(
-          found,
-          files.map(({ file }) => file),
-        )
-      : found.problems
-    showProblems(environment, { problems, sources: input.sources }, options.color)
+    showProblems(environment, { problems: judged(input.problems.slice(shown)), sources: input.sources }, options.color)
     shown = input.problems.length
   }
   try {
@@ -77,7 +73,7 @@ export async function compareLoaded(
         : { file, baseline: upgradeBaseline(await readStored(environment, file, 'nines.baseline/1')) }
     const design = designOf(input, { against, save: options.saveBaseline, rows: options.format === 'csv' })
     show()
-    if (options.strict && shown > 0) return EXIT.usage
+    if (hasErrors(judged(input.problems))) return EXIT.usage
     return await runComparison(design, files, options, environment, parts)
   } catch (error) {
     if (!(error instanceof CannotCompare)) throw error
