@@ -106,8 +106,8 @@ function loadUntried(text: string, file: string, options: LoadOptions, triesLine
   const marked =
     asked === null
       ? []
-      : placeholdersLeftIn(withoutUnusedValues(asked), sources.values()).filter(mark =>
-          isInUse(mark, entryOf(asked, 'workload') !== undefined),
+      : placeholdersLeftIn(withoutUnusedValues(asked), sources.values()).filter(
+          mark => mark.file === file || isInUse(mark, entryOf(asked, 'workload') !== undefined),
         )
   const placeholders = marked.length
   const readAgain = (edited: MapTree): Problem[] => {

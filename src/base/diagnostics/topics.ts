@@ -32,7 +32,7 @@ const ROWS: readonly (readonly [names: string, write: string, title: string, pag
   ['probe interval, readiness probe, liveness probe', '`period` of a probe of pods, or the `health-check` of a `balancer`', 'Kubernetes', 'systems/kubernetes.md#failures-of-a-container', 'careful-rollout'],
   ['connection draining, deregistration delay, graceful shutdown', '`pre-stop` and `endpoint-lag` of a `restart`, or the operation `drain`', 'Drains', 'model/balancers.md#drains-and-weights', 'careful-rollout'],
   ['gRPC, HTTP/2, keep-alive, keepalive, long-lived connections, persistent connections, sticky connections, layer 4', '`connections` of a workload', 'Connections', 'model/balancers.md#connections', 'grpc-scale-out'],
-  ['connection pool, database pool, pool timeout, statement timeout', '`concurrency` with a long `queue`, or `maxconn` with `queue-timeout`', 'A database pool', 'systems/clients.md#a-database-pool', ''],
+  ['connection pool, database pool, pool timeout, statement timeout', '`concurrency` with a long `queue`, or `maxconn` with `queue-timeout`; through a balancer, `connections` of a workload', 'A database pool', 'systems/clients.md#a-database-pool', ''],
   ['PgBouncer, connection pooler', 'a `circuit-breaker` on the call', 'PgBouncer', 'systems/clients.md#pgbouncer', ''],
   ['ioredis, offline queue', 'a `hang-process` in place of a kill', 'A client with an offline queue', 'systems/clients.md#a-client-with-an-offline-queue', ''],
   ['undici, axios, client library', '`timeout`, `deadline` and `retries` of a call', 'A client that does not retry timeouts', 'systems/clients.md#a-client-that-does-not-retry-timeouts', ''],

@@ -86,5 +86,5 @@ export function strictProblems(
 /** The keys that only requests read. */
 const OF_REQUESTS = /^(concurrency|call-time|call-timeout):/
 
-/** Without a workload, the placeholders of requests are not in use. */
+/** Without a workload, a file does not use the placeholders of requests in the draft that it extends. */
 export const isInUse = ({ text }: MarkedLine, hasWorkload: boolean): boolean => hasWorkload || !OF_REQUESTS.test(text)

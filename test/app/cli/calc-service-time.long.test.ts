@@ -123,15 +123,18 @@ const MAINTAINED = `Start,End,Type,Service
 `
 
 describe('planned maintenance', () => {
+  /** No column names a part, so each planned row excuses every incident. */
+  const OF_ALL = MAINTAINED.replace('Service', 'Team')
+
   it('leaves the period once where rows overlap, and excuses only the time that it covers', async () => {
-    const answer = await json(MAINTAINED, ...PLANNED)
+    const answer = await json(OF_ALL, ...PLANNED)
     expect(answer).toMatchObject({ downtime: 25 * MINUTE, known: (JUNE_MINUTES - 240) * MINUTE, incidents: 1 })
     expect(answer.serviceTime).toMatchObject({ planned: 4 * HOUR, plannedRows: 2, excludedIncidents: 1 })
   })
 
   it('is subtracted only within the service hours and the period', async () => {
-    expect(await minutes(MAINTAINED, ...PLANNED, ...OFFICE)).toEqual([10, 21 * 480 - 60])
-    expect(await minutes(MAINTAINED, ...PLANNED, '--from', '2025-06-10T19:30', '--to', '2025-06-11')).toEqual([15, 240])
+    expect(await minutes(OF_ALL, ...PLANNED, ...OFFICE)).toEqual([10, 21 * 480 - 60])
+    expect(await minutes(OF_ALL, ...PLANNED, '--from', '2025-06-10T19:30', '--to', '2025-06-11')).toEqual([15, 240])
   })
 
   it('follows a filter of another column, and says so', async () => {
@@ -142,8 +145,8 @@ describe('planned maintenance', () => {
 
   it('stays where only incidents are chosen, by an option or by the type of ticket', async () => {
     const expected = [25, JUNE_MINUTES - 240]
-    expect(await minutes(MAINTAINED, ...PLANNED, '--only', 'type=incident')).toEqual(expected)
-    expect(await minutes(MAINTAINED.replace(/maintenance/gi, 'Change'), '--planned', 'Type=change')).toEqual(expected)
+    expect(await minutes(OF_ALL, ...PLANNED, '--only', 'type=incident')).toEqual(expected)
+    expect(await minutes(OF_ALL.replace(/maintenance/gi, 'Change'), '--planned', 'Type=change')).toEqual(expected)
   })
 
   it('does not absorb an overrun with its id', async () => {

@@ -1,6 +1,8 @@
 // Cookies, the place of a retry, and the limits and statuses of proxies. The right figures follow from arithmetic or from recordings.
+
 import { describe, expect, it } from 'vitest'
 import { policies } from '../../../src/algorithms/balancers/index.js'
+import { costly } from '../../support/costly.js'
 import { codesOf, failedShareOf, printedBy, runOf, withFile } from '../../support/request-runs.js'
 
 const failedInTrial = ({ workloads: [{ failed }], trials }) => failed / trials.done
@@ -186,7 +188,7 @@ faults: { hang: { at: 5s, for: 20s, hang-process: web-1 } }`
     expect(failedInTrial(result)).toBeLessThan(100)
   })
 
-  it('refuses a long backlog at once when no server is left', async () => {
+  costly('refuses a long backlog at once when no server is left', async () => {
     const text = `horizon: 12s\ntrials: 1
 nodes: { web: {} }
 services: { api: { on: web, balancer: { policy: { haproxy: { total-maxconn: 1 } }, health-check: { heartbeat: 1s, detector: { timeout: 5s } } } } }

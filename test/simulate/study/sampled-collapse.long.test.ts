@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest'
+import { everyNth } from '../../support/costly.js'
 import { cached, figuresOf } from '../../support/overload.js'
 
-it.each([1, 2, 3])('a sampled collapse fails no more requests than are sent, with seed %i', async seed => {
+it.each(everyNth(3, [1, 2, 3]))('a sampled collapse fails no more requests than are sent, with seed %i', async seed => {
   const top = `seed: ${seed}\nhorizon: 30d\ntrials: 1\ntraffic: { sampled: { requests: 100000 } }`
   const { result, requests, failed } = await figuresOf(cached({ top }))
   const sent = 100 * 30 * 86_400
