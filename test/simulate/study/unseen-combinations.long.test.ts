@@ -17,7 +17,12 @@ const blip = 'blip: { mtbf: 20h, for: 100ms, errors: { service: s, share: 100% }
 
 // Twelve trials have about a dozen faults of each kind or more. With these seeds, none of them causes the outage.
 const cases = [
-  { name: 'both nodes of the zone of a volume are down', text: pods('volume: zonal'), truth: away ** 2, seed: 1 },
+  {
+    name: 'both nodes of the zone of a volume are down',
+    text: pods('volume: zonal, access: ReadWriteMany'),
+    truth: away ** 2,
+    seed: 1,
+  },
   {
     name: 'a node is lost while the control plane is down',
     text: pods('', `master: { ${failing('1y', '10d')} }`, 'control-plane: { on: master }'),

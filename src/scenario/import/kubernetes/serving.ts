@@ -32,13 +32,9 @@ export function listOtherContainers(
 ): void {
   const hookOf = (container: YamlField): YamlField | undefined => at(container, 'lifecycle', 'preStop')
   for (const other of others) {
-    for (const { key, place } of ['readinessProbe', 'livenessProbe', 'startupProbe'].flatMap(
-      key => at(other, key) ?? [],
-    ))
-      system.omit(
-        place,
-        `\`${key}\` of a further container can take the pod out of service, but here a pod has one container`,
-      )
+    const probes = ['readinessProbe', 'livenessProbe', 'startupProbe'].flatMap(key => at(other, key) ?? [])
+    for (const { key, place } of probes)
+      system.omit(place, `\`${key}\` of a further container can take the pod out of service, which is not modelled`)
     const hook = hookOf(other)
     // An init container that keeps running is stopped after all others.
     const mayStopFirst = itemsAt(pod, 'containers').includes(other) && hookOf(serving) !== undefined
