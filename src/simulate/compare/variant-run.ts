@@ -81,10 +81,13 @@ export function variantRunOf(
     whyUnmeasured(variant.scenario, measure) === null && (needed.some(needsRequests) || !needsRequests(measure))
   const measures = withFailures([...needed, ...shown.filter(isMeasurable)])
   const usesFormulas = !request.simulate && request.trials === undefined
-  const model = new Model(variant.scenario)
+  // That of a large cluster takes longer than a few trials.
+  let known: Model | undefined
+  const model = (): Model => (known ??= new Model(variant.scenario))
   const evidence = new Map<string, Evidence>()
   for (const measure of measures) {
-    const formula = usesFormulas && !meetsUnmodelledFault(variant.scenario, measure) ? formulaFor(model, measure) : null
+    const formula =
+      usesFormulas && !meetsUnmodelledFault(variant.scenario, measure) ? formulaFor(model(), measure) : null
     const digest = systemDigest(toSimulate(variant.scenario, [measure], request))
     const estimator = estimatorOf(measure)
     const failed = evidence.get(textOf(failuresOf(measure.subject)))
@@ -95,11 +98,11 @@ export function variantRunOf(
         : new Evidence(estimator, formula?.exact ? formula.value : null, digest),
     )
   }
-  const cost = evidence.has('cost') ? runningCost(model) : null
+  const cost = evidence.has('cost') ? runningCost(model()) : null
   const targets = variant.scenario.expectations.map(target => ({
     target,
     isMeasured: isMeasurable(target),
-    formula: usesFormulas ? exactBoundsIn(model, target) : null,
+    formula: usesFormulas ? exactBoundsIn(model(), target) : null,
   }))
   const exact = blamed && evidence.get(textOf(blamed))?.exact
   const knownGaps = new Map<string, readonly Gap[]>()
@@ -118,7 +121,7 @@ export function variantRunOf(
     needed,
     cost,
     targets,
-    solvedCauses: blamed && typeof exact === 'number' ? causesByFormula(model, blamed) : null,
+    solvedCauses: blamed && typeof exact === 'number' ? causesByFormula(model(), blamed) : null,
     evidence: measure => evidence.get(textOf(measure))!,
   }
   return run

@@ -46,8 +46,6 @@ const WORSE = 1.05
 const TO_CONFIRM = { withTick: 1_000_000, without: 4_000_000 }
 /** The work of a run beside its trials. Side runs and the strata of a sample take most of it. */
 const OF_RESULT = { plain: 100_000, withPass: 600_000 }
-/** With further trials to follow, the choice takes this share of the work. */
-const TO_CHOOSE = 0.7
 
 export const isMetBy = (target: ExpectationResult, value: number): boolean => isProven(target as TargetLimit, value)
 
@@ -95,10 +93,9 @@ export class SimulatingJudge {
   async search(file: ReadDraft, goal: Goal, before: () => number): Promise<Found<Tried>> {
     const comparison = this.#comparison
     const start = { ...this.#triedOf(file, comparison.unchanged)!, unavailability: before(), isEnough: false }
-    const toChoose = goal.workload === undefined ? TO_CHOOSE : 1
     const rough = await awaitChangesToTarget(start, goal, {
       get spent(): number {
-        return comparison.spent / toChoose
+        return comparison.spent
       },
       countRead: scenario => comparison.countRead(scenario),
       judge: read => this.judge(read),
@@ -121,7 +118,6 @@ export class SimulatingJudge {
 
   /** The rough figure of a change; null if it has none. */
   async judge(read: ReadDraft): Promise<Tried | null> {
-    if (this.#run.execution.stop?.requested) this.#comparison.used = this.#comparison.whole
     const variant = await this.#comparison.add(read.scenario)
     return variant && this.#triedOf(read, variant)
   }
