@@ -127,7 +127,7 @@ describe('nines check', () => {
     async line => {
       const { json } = project()
       const timed = await json(line, { tick: 1000 })
-      expect(timed.reproduce).toMatch(/--runs \d{3}$|states=\d+$/)
+      expect(timed.reproduce).toMatch(/--runs \d{2,3}$|states=\d+$/)
       const again = await json(timed.reproduce.replace('nines check ', ''))
       const ofRuns = ({ verdict, explored: { runs, states, faults } }) => [verdict, runs, states, faults?.partition]
       expect(ofRuns(again)).toEqual(ofRuns(timed))

@@ -164,7 +164,7 @@ function repeat(subject: Subject, recipe: Recipe): FailingRun {
   return {
     subject,
     recipe,
-    timeline: { ...timelineOf(subject, host, told), lateTimers: recipe.isWalk === true },
+    timeline: { ...timelineOf(subject, host, told), lateTimers: recipe.walk !== undefined },
     violation,
   }
 }

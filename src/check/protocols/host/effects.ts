@@ -139,8 +139,10 @@ export function effectsOf(host: EffectsHost, m: number): Effects<unknown> & Exit
 }
 
 function holds(options: { readonly hold?: boolean }): boolean {
-  const { hold = false, ...rest } = options ?? {}
-  if (typeof options === 'object' && typeof hold === 'boolean' && Object.keys(rest).length === 0) return hold
+  const hold = options?.hold ?? false
+  let isValid = typeof options === 'object' && typeof hold === 'boolean'
+  for (const key in options) isValid &&= key === 'hold'
+  if (isValid) return hold
   throw new CheckError(`\`persist\` was given ${shown(options)} as its options`, 'give { hold: true }, or nothing')
 }
 

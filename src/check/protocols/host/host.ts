@@ -276,11 +276,11 @@ export class Host implements EffectsHost {
   }
 
   hold(member: number, output: HeldOutput): boolean {
-    const held = this.members[member].storage.unsynced.findLast(write => write.held !== undefined)?.held
-    if (held === undefined) return false
+    const { held } = this.members[member].storage
+    if (held === null) return false
     this.#count()
     // The result of a reply may be a part of the state, which goes on changing.
-    held.push('to' in output ? output : JSON.parse(JSON.stringify(output)))
+    held.push('to' in output ? output : { id: output.id, reply: copyData(output.reply) })
     return true
   }
 

@@ -21,6 +21,15 @@ export class MemoryStorage {
     this.#dropped = stored.dropped
   }
 
+  /** The outputs of the last write with `hold`; null if none waits. */
+  get held(): HeldOutput[] | null {
+    for (let i = this.unsynced.length - 1; i >= 0; i--) {
+      const { held } = this.unsynced[i]
+      if (held !== undefined) return held
+    }
+    return null
+  }
+
   persist(token: number, writes: readonly Write[]): void {
     this.unsynced.push({ token, writes })
   }

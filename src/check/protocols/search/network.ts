@@ -1,5 +1,6 @@
 import { digestOf } from '../host/audit.js'
 import { type Envelope, receiving } from '../host/step.js'
+import type { RandomChoices } from './random-choices.js'
 import type { Swarm } from './swarm.js'
 import type { TimedHost } from './timed-host.js'
 
@@ -20,6 +21,17 @@ const FILTERED_SHARES = [40, 80, 120]
 const DELAYED_SHARES = [0.5, 1, 1]
 /** The probability that old messages which are delivered may have arrived before. */
 const REPEAT_CHANCE = 0.5
+
+function drawFilter(random: RandomChoices): (envelope: Envelope) => boolean {
+  const salt = random.stream.uint32()
+  const byFrom = random.below(2)
+  const byTo = random.below(2)
+  const share = random.pick(FILTERED_SHARES)
+  return ({ from, to, message }) => {
+    const mixed = Math.imul(salt ^ digestOf(typeOf(message)) ^ (byFrom * from * 32 + byTo * to), 0x9e3779b1)
+    return Math.imul(mixed ^ (mixed >>> 15), 0x85ebca6b) >>> 24 < share
+  }
+}
 
 /** The links of one run, with rates of faults that the run draws. */
 export class Network {
@@ -60,20 +72,25 @@ export class Network {
     this.#cut = new Array(names.length * names.length).fill(false)
     // A fault that follows a step must be able to stop the messages of that step.
     this.#stopsInFlight = this.#overtakes && !random.chance(SPARE_CHANCE)
-    line.arrive = envelope => {
-      const delay = this.#detained.size > 0 ? this.#detained.get(envelope) : undefined
-      if (delay !== undefined) {
-        this.#detained.delete(envelope)
-        swarm.count('delay')
-        const added = delay ?? random.exponential(random.pick([8 * this.latency, timeout, 10 * timeout]))
-        line.after(added, () => line.offer(receiving(envelope)))
-      } else if (this.#apart.length > 0 && this.#apart.includes(envelope.from) !== this.#apart.includes(envelope.to)) {
-        this.#parked.push(envelope)
-      } else if (this.#stopsInFlight && envelope.from !== envelope.to && this.#stops(envelope)) {
-        this.#held.push(envelope)
-      } else {
-        line.offer(receiving(envelope))
-      }
+    line.network = this
+  }
+
+  arrive(envelope: Envelope): void {
+    const line = this.#line
+    const { random, host } = line
+    const { timeout } = host.subject
+    const delay = this.#detained.size > 0 ? this.#detained.get(envelope) : undefined
+    if (delay !== undefined) {
+      this.#detained.delete(envelope)
+      this.#swarm.count('delay')
+      const added = delay ?? random.exponential(random.pick([8 * this.latency, timeout, 10 * timeout]))
+      line.after(added, () => line.offer(receiving(envelope)))
+    } else if (this.#apart.length > 0 && this.#apart.includes(envelope.from) !== this.#apart.includes(envelope.to)) {
+      this.#parked.push(envelope)
+    } else if (this.#stopsInFlight && envelope.from !== envelope.to && this.#stops(envelope)) {
+      this.#held.push(envelope)
+    } else {
+      line.offer(receiving(envelope))
     }
   }
 
@@ -113,16 +130,8 @@ export class Network {
 
   /** Stops some types of messages on some links. Many bugs need an election that succeeds while replication fails. */
   filter(): void {
-    const { random } = this.#line
-    const salt = random.stream.uint32()
-    const byFrom = random.below(2)
-    const byTo = random.below(2)
-    const share = random.pick(FILTERED_SHARES)
     this.#swarm.count('loss')
-    this.#filter = ({ from, to, message }) => {
-      const mixed = Math.imul(salt ^ digestOf(typeOf(message)) ^ (byFrom * from * 32 + byTo * to), 0x9e3779b1)
-      return Math.imul(mixed ^ (mixed >>> 15), 0x85ebca6b) >>> 24 < share
-    }
+    this.#filter = drawFilter(this.#line.random)
   }
 
   /** Delays for long what a member has just sent to some of the others. Later messages overtake it. */
@@ -145,7 +154,7 @@ export class Network {
     this.#apart = side
     for (const envelope of this.#parked.splice(0)) {
       this.#swarm.count('delay')
-      line.after(line.random.exponential(this.latency), () => line.arrive(envelope))
+      line.after(line.random.exponential(this.latency), () => this.arrive(envelope))
     }
   }
 

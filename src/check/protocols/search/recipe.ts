@@ -1,6 +1,8 @@
 import type { Host } from '../host/host.js'
 import type { Violation } from '../host/step.js'
 
+export type WalkKind = 'random' | 'reigns' | 'turns'
+
 /** Everything that decides a run. */
 export interface Recipe {
   readonly seed: string
@@ -10,7 +12,8 @@ export interface Recipe {
   readonly depth: number
   /** Steps before the faults end; drawn unless given. */
   readonly steps?: number
-  readonly isWalk?: true
+  /** Absent for a timed run. */
+  readonly walk?: WalkKind
 }
 
 /** What a search keeps of a run. */
@@ -35,3 +38,6 @@ export interface Run extends Outcome {
   /** The number of steps that belong to the counterexample. */
   readonly told: number
 }
+
+export const inChunks = (recipes: readonly Recipe[], size: number): Recipe[][] =>
+  Array.from({ length: Math.ceil(recipes.length / size) }, (_, i) => recipes.slice(i * size, (i + 1) * size))

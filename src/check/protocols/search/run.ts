@@ -22,7 +22,7 @@ import type { Outcome, Recipe, Run } from './recipe.js'
 import { leaveOneDown, settle } from './settle.js'
 import { Swarm } from './swarm.js'
 import { START_WINDOW, TimedHost } from './timed-host.js'
-import { walk } from './walk.js'
+import { walk } from './walks/walk.js'
 
 /** Faults last for at most so many steps for each member. A run gets more if six time-outs need them. */
 const STEPS = 1000
@@ -33,9 +33,9 @@ const SLOW_SYNCS = [0.02, 0.1, 0.3]
 const SLOW_DISK_CHANCE = 0.7
 
 /** An audit takes as long as dozens of runs. */
-function isAudited({ streams, isWalk }: Recipe): boolean {
+function isAudited({ streams, walk }: Recipe): boolean {
   const [, number] = streams.at(-1)!
-  return !isWalk && (number <= 4 || number % 256 === 0)
+  return walk === undefined && (number <= 4 || number % 256 === 0)
 }
 
 /** The outcomes up to the first failure. If the search is stopped, the last runs are missing. */
@@ -65,7 +65,7 @@ export function outcomesOf(subject: Subject, recipes: readonly Recipe[], mayStop
 
 /** One run with faults, and the liveness phase after it. */
 export function execute(given: Subject, recipe: Recipe): Run {
-  if (recipe.isWalk) return walk(given, recipe)
+  if (recipe.walk !== undefined) return walk(given, recipe)
   // Some faults must outlast a wait that is far longer than the detection, such as a promotion.
   const isSlow = given.longestWait > 10 * given.timeout && recipe.streams[0][1] % 4 === 3
   const subject = isSlow ? { ...given, timeout: given.longestWait } : given

@@ -1,15 +1,15 @@
 import { SeedTree } from '../../../base/random/index.js'
 import { faultKinds, type Subject } from '../subject.js'
 import { RandomChoices } from './random-choices.js'
-import type { Outcome, Recipe } from './recipe.js'
-import { allowsWalks } from './walk.js'
-import { STEPS_OF_OVERHEAD, WalkGuide } from './walk-guide.js'
+import { inChunks, type Outcome, type Recipe } from './recipe.js'
+import { allowsWalks } from './walks/walk.js'
+import { WalkPlan } from './walks/walk-plan.js'
 
 export interface SearchOptions {
   readonly strategy: 'random' | 'pct' | 'guided'
   readonly seed: string
   readonly runs: number
-  /** Whether walks take the place of some of these runs, so that they add no time. */
+  /** Whether a search with walks ends after its early runs, which suits a test. */
   readonly savesTime?: boolean
   /** Of probabilistic concurrency testing. */
   readonly depth?: number
@@ -19,12 +19,13 @@ export interface SearchOptions {
 const BATCH = 128
 /** Runs that a thread takes at once. */
 const CHUNK = 8
-/** A batch of walks has this many chunks of this size. */
-const WALKS = { chunks: 4, chunk: 32 }
-/** After each batch of runs, walks take this share of its steps, and also the time that spared requests would have taken. */
-const SHARE_OF_WALKS = 0.5
-/** A request takes as long as this many steps of a walk if it is recorded, because each later step copies the history. */
-const STEPS_OF_RECORDED_REQUEST = 3
+/** The timed runs before the first walk. They audit the module, and give the plainest counterexamples of simple bugs. */
+const FIRST_RUNS = 16
+/** The walks of twice so many runs come with the first ones. With `savesTime` the search ends after them. */
+const EARLY_RUNS = 100
+const HEAD_START = 2
+/** Walks get the time of the requests that a module ignores. To serve one would take about so many steps. */
+const STEPS_OF_REQUEST = 12
 /** Limits of what guided search continues: longer beginnings take more time than they save. */
 const MOST_FORKS = 6
 const MOST_STEPS_BEFORE = 2000
@@ -40,13 +41,9 @@ interface CorpusEntry {
   readonly state: number
 }
 
-const inChunks = (recipes: readonly Recipe[], size: number): Recipe[][] =>
-  Array.from({ length: Math.ceil(recipes.length / size) }, (_, i) => recipes.slice(i * size, (i + 1) * size))
-
 /** Plans batches of runs and adds up their outcomes. Run n is the same for any number of runs and threads. */
 export class Search {
   runs = 0
-  walks = 0
   steps = 0
   overlaps = 0
   events = 0
@@ -73,21 +70,22 @@ export class Search {
   /** Runs that continued a lead. */
   #continued = 0
   readonly #isModule: boolean
+  /** Whether runs continue earlier ones. Beside walks, independent runs find as many bugs, unless the author guides them. */
+  readonly #continues: boolean
   readonly #lastRun: number
   /** Null for a search without walks. */
-  readonly #guide: WalkGuide | null
-  readonly #stepsOfRequest: number
-  /** The steps that walks may still take before the next runs, and those that they have taken, with their overhead. */
-  #stepsOwed = 0
-  #stepsOfWalks = 0
+  readonly #plan: WalkPlan | null
+  /** The steps of the timed runs, with those that spared requests would have taken. */
+  #stepsOfRuns = 0
+  #stepsOfEarlyRuns = 0
 
   constructor(options: SearchOptions, subject: Subject) {
     const { strategy, seed, runs, savesTime } = options
     this.#options = options
     this.#isModule = subject.module !== null
-    this.#guide = strategy === 'guided' && allowsWalks(subject) ? new WalkGuide(seed) : null
-    this.#lastRun = this.#guide !== null && savesTime ? Math.ceil(runs / (1 + SHARE_OF_WALKS)) : runs
-    this.#stepsOfRequest = subject.keepsHistory ? STEPS_OF_RECORDED_REQUEST : 1
+    this.#plan = strategy === 'guided' && allowsWalks(subject) ? new WalkPlan(seed, subject) : null
+    this.#continues = strategy === 'guided' && (this.#plan === null || subject.traits.abstractState !== undefined)
+    this.#lastRun = this.#plan !== null && savesTime ? Math.min(runs, EARLY_RUNS) : runs
     this.#random = new RandomChoices(new SeedTree(options.seed).stream('check', 'guide'))
   }
 
@@ -95,8 +93,21 @@ export class Search {
     return this.runs / this.#lastRun
   }
 
+  get walks(): number {
+    return this.#plan?.walks ?? 0
+  }
+
   get isOver(): boolean {
-    return this.failure !== null || (this.runs >= this.#lastRun && this.#stepsOwed <= 0)
+    return this.failure !== null || (this.runs >= this.#lastRun && !this.#areWalksDue)
+  }
+
+  /** The steps of the timed runs for which walks are due. Walks find most bugs sooner, so they have a head start. */
+  get #stepsToMatch(): number {
+    return Math.max(this.#stepsOfRuns, HEAD_START * this.#stepsOfEarlyRuns)
+  }
+
+  get #areWalksDue(): boolean {
+    return this.#plan?.hasCaughtUp(this.#stepsToMatch) === false
   }
 
   /**
@@ -104,26 +115,18 @@ export class Search {
    * there are leads: they would repeat the faults of a few early runs.
    */
   batch(): Recipe[][] {
-    if (this.#stepsOwed > 0) return this.#batchOfWalks()
-    const recipes = Array.from({ length: Math.min(BATCH, this.#lastRun - this.runs) }, (_, i) =>
+    if (this.#areWalksDue) return this.#plan!.batch(this.#stepsToMatch)
+    const size = this.#plan === null ? BATCH : Math.min(BATCH, Math.max(FIRST_RUNS, this.runs))
+    const recipes = Array.from({ length: Math.min(size, this.#lastRun - this.runs) }, (_, i) =>
       this.#recipe(this.runs + 1 + i, this.#isModule ? this.#continued : 0),
     )
     return inChunks(recipes, CHUNK)
   }
 
-  #batchOfWalks(): Recipe[][] {
-    const affordable = this.walks === 0 ? CHUNK : Math.ceil((this.#stepsOwed * this.walks) / this.#stepsOfWalks)
-    const length = Math.min(WALKS.chunks * WALKS.chunk, affordable)
-    return inChunks(
-      Array.from({ length }, (_, i) => this.#guide!.recipe(this.walks + 1 + i)),
-      WALKS.chunk,
-    )
-  }
-
   /** Adds the outcomes of a batch. Runs after the first failure do not count. */
   add(chunks: readonly (readonly Recipe[])[], outcomes: readonly (readonly Outcome[])[]): void {
     const recipes = chunks.flat()
-    const areWalks = recipes[0]?.isWalk === true
+    const areWalks = recipes[0]?.walk !== undefined
     if (!areWalks) this.newStates = 0
     this.isCutShort = !areWalks && outcomes.some((ofChunk, i) => ofChunk.length < chunks[i].length)
     for (const [i, outcome] of outcomes.flat().entries()) {
@@ -134,7 +137,7 @@ export class Search {
       for (const name of reached) this.reached.add(name)
       for (const omission of omissions) this.omissions.add(omission)
       for (const [kind, count] of faults.entries()) this.faults[kind] += count
-      if (areWalks) this.#addWalk(recipes[i], outcome)
+      if (areWalks) this.#plan!.add(recipes[i], outcome)
       else this.#addRun(recipes[i], outcome)
       if (violation === null) {
         if (this.passed.push(recipes[i]) > MOST_PASSED) this.passed.shift()
@@ -147,17 +150,10 @@ export class Search {
 
   #addRun(recipe: Recipe, { states, overlapped, steps, sparedRequests = 0 }: Outcome): void {
     this.runs += 1
-    const spared = sparedRequests * this.#stepsOfRequest
-    if (this.#guide !== null) this.#stepsOwed += SHARE_OF_WALKS * (steps + spared) + spared
+    this.#stepsOfRuns += steps + sparedRequests * STEPS_OF_REQUEST
+    if (this.runs <= EARLY_RUNS) this.#stepsOfEarlyRuns = this.#stepsOfRuns
     if (overlapped) this.overlaps += 1
     for (let s = 0; s < states.length; s += 2) this.#visit(recipe, states[s], states[s + 1])
-  }
-
-  #addWalk(recipe: Recipe, outcome: Outcome): void {
-    this.walks += 1
-    this.#stepsOfWalks += outcome.steps + STEPS_OF_OVERHEAD
-    this.#stepsOwed -= outcome.steps + STEPS_OF_OVERHEAD
-    this.#guide!.add(recipe, outcome)
   }
 
   #visit({ streams }: Recipe, state: number, step: number): void {
@@ -172,7 +168,7 @@ export class Search {
 
   #recipe(number: number, spentLeads: number): Recipe {
     const { strategy, seed, depth = 1 + (number % 5) } = this.#options
-    if (strategy !== 'guided' || number % 2 === 1 || spentLeads >= this.#leadCount) {
+    if (!this.#continues || number % 2 === 1 || spentLeads >= this.#leadCount) {
       return { seed, streams: [[0, number]], depth: strategy === 'pct' ? depth : 0 }
     }
     this.#continued += 1

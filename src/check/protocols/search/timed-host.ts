@@ -22,8 +22,11 @@ export class TimedHost {
   readonly actions = new ActionQueue()
   /** The time that `pauseAll` has let pass. */
   skipped = 0
-  /** What happens to a message at the end of its way. A network with faults replaces it. */
-  arrive = (envelope: Envelope): void => this.offer(receiving(envelope))
+  /**
+   * Decides what happens to a message at the end of its way; null if it arrives. It is not a function, because V8 puts a
+   * function that is assigned to a field among its old objects. That kept each ended run alive until a full collection.
+   */
+  network: { arrive(envelope: Envelope): void } | null = null
   /** By member: what waits for the end of its pause. */
   readonly #waiting: { readonly act: () => void; readonly isTimer: boolean }[][]
   /** By member: its crashes, and the end of its last sync. */
@@ -144,7 +147,7 @@ export class TimedHost {
   deliver(envelope: Envelope, delay: number): boolean {
     const link = this.link(envelope.from, envelope.to)
     const at = this.host.now + Math.ceil(delay)
-    this.actions.add(at, () => this.arrive(envelope))
+    this.actions.add(at, () => (this.network ? this.network.arrive(envelope) : this.offer(receiving(envelope))))
     this.#arrives[link] = Math.max(this.#arrives[link], at)
     return at < this.#arrives[link]
   }

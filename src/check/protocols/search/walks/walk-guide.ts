@@ -1,6 +1,6 @@
-import { SeedTree } from '../../../base/random/index.js'
-import { RandomChoices } from './random-choices.js'
-import type { Outcome, Recipe } from './recipe.js'
+import { SeedTree } from '../../../../base/random/index.js'
+import { RandomChoices } from '../random-choices.js'
+import type { Outcome, Recipe } from '../recipe.js'
 
 /** The share of walks that continue an earlier one, and the features among which the rarest is chosen for that. */
 const CONTINUED = 0.75
@@ -44,7 +44,7 @@ export class WalkGuide {
   recipe(number: number): Recipe {
     const lead = this.#features.length > 0 && this.#random.chance(CONTINUED) ? this.#chooseLead() : null
     const streams: Recipe['streams'] = lead === null ? [[0, number]] : [...lead.streams, [lead.step, number]]
-    return { seed: this.#seed, streams, depth: 0, isWalk: true }
+    return { seed: this.#seed, streams, depth: 0, walk: 'turns' }
   }
 
   add({ streams }: Recipe, { states }: Outcome): void {

@@ -1,7 +1,7 @@
-import { digestOf } from '../host/audit.js'
-import type { Host } from '../host/host.js'
-import type { Step } from '../host/step.js'
-import { typeOf } from './network.js'
+import { digestOf } from '../../host/audit.js'
+import type { Host } from '../../host/host.js'
+import type { Step } from '../../host/step.js'
+import { typeOf } from '../network.js'
 
 /** The values that are read of a state or a message, the depth of their fields, and the characters of a text. */
 const MOST_VALUES = 40
