@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest'
+import { adoptProtocol, readOwnProtocol } from '../../src/algorithms/protocols/index.js'
 import { helpOf, messageOf, type Problem, plain } from '../../src/base/diagnostics/index.js'
 import { loadScenario } from '../../src/scenario/index.js'
+import { toy } from '../support/checking.js'
 
 interface Parts {
   readonly protocol: string
@@ -117,6 +119,14 @@ describe('a fault of the author takes more members down than the protocol bears'
     ])
     expect(helpOf(problems[0])[1]).toBe('`store` cannot serve meanwhile (only liveness)')
   })
+})
+
+it.each(['down', 'keeps', 'drift'])('the budget of a module without `%s` gets a warning that names it', field => {
+  const budget = () => ({ down: 1, keeps: 'disk', drift: null, [field]: undefined })
+  const protocol = { ...toy(() => {}), budget }
+  adoptProtocol(readOwnProtocol({ protocol }, { digest: '', file: 'toy.mjs', url: '' }))
+  const problems = warned({ protocol: `{ own: { name: ${protocol.name} } }` })
+  expect(problems.map(messageOf)).toEqual([expect.stringContaining(`has no valid \`${field}\``)])
 })
 
 describe('clocks more wrong than a lease bears', () => {

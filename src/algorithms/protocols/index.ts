@@ -61,6 +61,7 @@ export {
   readOwnProtocol,
   type Setting,
   type SettingKind,
+  wrongFieldOf,
   wrongForChecking,
 } from './own-protocol.js'
 export { type MultiPaxosConfig, unsafeQuorums as unsafeMultiPaxosQuorums } from './paxos/multi/config.js'

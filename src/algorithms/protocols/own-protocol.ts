@@ -1,5 +1,5 @@
 import { suggest } from '../../base/diagnostics/index.js'
-import type { Invariant, Plain, Protocol } from './contract.js'
+import type { FaultBudget, Invariant, Plain, Protocol } from './contract.js'
 import { completeTraits, ownTraits, wrongTrait } from './own-traits.js'
 import type { Traits } from './traits.js'
 import { type ClientWorkload, type Condition, wrongWorkload } from './workload.js'
@@ -90,6 +90,14 @@ export function readOwnProtocol(
     ...(workload !== undefined && { workload: workload as ClientWorkload }),
     ...source,
   }
+}
+
+/** The first field that the `budget` of a module lacks, or gives a wrong value; null if there is none. */
+export function wrongFieldOf(budget: Partial<FaultBudget> | undefined): keyof FaultBudget | null {
+  const { down = -1, keeps, drift } = budget ?? {}
+  if (!(down >= 0)) return 'down'
+  if (keeps !== 'disk' && keeps !== 'nothing') return 'keeps'
+  return drift === null || (typeof drift === 'number' && drift >= 0) ? null : 'drift'
 }
 
 /** A message in one short line. A module need not have `describe`. */

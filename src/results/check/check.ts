@@ -220,6 +220,8 @@ export interface CounterexampleRow {
   readonly effects: readonly string[]
   /** The properties that this step breaks. All others hold. */
   readonly broken: readonly string[]
+  /** Of the two steps that applied different commands at one place of the log: the other one, from 1; else absent. */
+  readonly conflictsWith?: number
   /** True for a sync that is prompt and answers no client, which reports fold into an earlier step; else absent. */
   readonly routine?: true
   /** True for a step that a Node program does not notice, such as an acknowledgement of TCP or the timeout of a finished request, which reports leave out; else absent. */

@@ -1,4 +1,4 @@
-import { type FaultBudget, protocolFor, traitsFor } from '../../algorithms/protocols/index.js'
+import { type FaultBudget, protocolFor, traitsFor, wrongFieldOf } from '../../algorithms/protocols/index.js'
 import { isQuorum, membersOf } from '../../algorithms/quorum/index.js'
 import { type Label, listing, type Phrase, say, words } from '../../base/diagnostics/index.js'
 import { leaderStruck, natureOf, nodesStruck } from '../faults/fault-kinds.js'
@@ -33,7 +33,13 @@ export function warnOfExceededBudget(root: Root, scenario: Scenario, reading: Re
     const service = scenario.services[index]
     const budget = budgetOf(service)
     const place = entry.value.protocol?.place
-    return budget === null || place === undefined ? [] : [{ entry, service, index, budget, place }]
+    if (budget === null || place === undefined) return []
+    const wrong = wrongFieldOf(budget)
+    if (wrong === null) return [{ entry, service, index, budget, place }]
+    const help = [words("return for example `{ down: 1, keeps: 'disk', drift: null }`")]
+    const message = say`the ${'budget'} of ${entry.name} has no valid ${wrong}, so the faults of this file are not compared with it`
+    report(reading, 'S310', place, message, { help }, 'warning')
+    return []
   })
   if (tolerant.length === 0) return
   const inside = nodesInside(scenario)
@@ -208,8 +214,7 @@ function warnOfClocks(
   reading: Reading,
 ): void {
   const { drift } = budget
-  // A module may leave it out, which `check` refuses.
-  if (typeof drift !== 'number') return
+  if (drift === null) return
   for (const { name, value } of root.nodes) {
     const written = value.clock.drift
     if (written.value <= drift || !service.members.some(n => scenario.nodes[n].group === name)) continue

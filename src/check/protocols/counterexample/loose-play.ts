@@ -4,6 +4,7 @@ import { earliest, timerOf } from '../host/member.js'
 import { obstacle } from '../host/obstacle.js'
 import { isTimerStep, RESTART, START } from '../host/runtime.js'
 import { type Envelope, type Step, stepOf, type Violation } from '../host/step.js'
+import { typeOf } from '../search/network.js'
 import { settle } from '../search/settle.js'
 import { losesMessages, type Subject } from '../subject.js'
 import { Player, PROMPT, type RunTimeline } from './player.js'
@@ -104,7 +105,15 @@ function replacementOf(player: Player, old: Envelope, origin = Infinity): Envelo
       highest = score
     }
   }
-  if (best !== null || !isSegment(host, old)) return best
+  if (best !== null) return best
+  // A description changes with more than its numbers: a list has other entries, or a long text is cut at another place.
+  if (host.subject.module !== null && !host.subject.protocol.opaque) {
+    const waiting = sent
+      .slice(-LOOK_BACK)
+      .filter(one => one.deliveries === 0 && typeOf(one.message) === typeOf(old.message))
+    return waiting.find(one => one.origin === origin) ?? waiting.at(-1) ?? null
+  }
+  if (!isSegment(host, old)) return null
   // The bytes of a connection may be split at another place now.
   return (
     sent.find(envelope => envelope.origin === origin && envelope.deliveries === 0 && isSegment(host, envelope)) ?? null

@@ -10,6 +10,7 @@ import { hasResult } from '../properties/calls.js'
 import { brokenProperties, commandText } from '../properties/monitor.js'
 import type { Subject } from '../subject.js'
 import { changedFields, dataOf, timeText, undoneFields, valueText } from './changes.js'
+import { type Application, withConflict } from './conflict.js'
 import { arrivesLater, type Standstill, standstillAt, standstillText } from './delays.js'
 import { isSegment, type Played, withoutNumbers } from './loose-play.js'
 import { RowParts } from './parts-of-rows.js'
@@ -43,12 +44,14 @@ export function tell(
   const rows = narrator.withOpenStandstills(given.steps.map(step => narrator.perform(step)))
   const breaksLater = violation !== null && rows.at(-1)?.broken.includes(violation.property) !== true
   const later = breaksLater ? host.steps.slice(rows.length, rows.length + MOST_READ) : []
-  const told = withoutRepeats(later.map((step, i) => ({ step: rows.length + i + 1, ...narrator.perform(step) })))
+  const laterRows = later.map((step, i) => ({ step: rows.length + i + 1, ...narrator.perform(step) }))
+  const marked = withConflict([...rows, ...laterRows], narrator.applied)
+  const told = withoutRepeats(marked.slice(rows.length))
   const operations = narrator.operations.filter(
     ({ called }) => called <= rows.length || told.some(({ step }) => step === called),
   )
   return {
-    story: rows,
+    story: marked.slice(0, rows.length),
     ...(breaksLater && { afterFaults: { story: told, steps: host.steps.length - rows.length } }),
     ...(operations.length > 0 && { operations }),
     ending: breaksLater ? endingOf(subject, host) : [],
@@ -100,6 +103,7 @@ function endingOf(subject: Subject, host: Host): string[] {
 
 class Narrator {
   readonly operations: CounterexampleOperation[] = []
+  readonly applied: Application[] = []
   readonly #played: Played
   readonly #player: Player
   /** The place of each message among those of the run. */
@@ -338,6 +342,7 @@ class Narrator {
     const { operations } = this
     if (observation.kind === 'applied') {
       const { command, index } = observation
+      this.applied.push({ ...observation, step: steps.length })
       const write = values.get(command as number)
       return command === 0
         ? []

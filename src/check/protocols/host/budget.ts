@@ -1,4 +1,4 @@
-import type { FaultBudget } from '../../../algorithms/protocols/index.js'
+import { type FaultBudget, wrongFieldOf } from '../../../algorithms/protocols/index.js'
 import { CheckError } from '../check-error.js'
 import type { Subject } from '../subject.js'
 import { shown } from './contract.js'
@@ -39,19 +39,14 @@ const isObject = (value: unknown): value is object =>
 const isKept = (keeps: unknown): boolean => keeps === 'disk' || keeps === 'nothing'
 
 export function requireBudget(budget: FaultBudget | undefined): FaultBudget {
-  const { down = -1, keeps, drift, roles = {} } = budget ?? {}
-  const valid = {
-    down: down >= 0,
-    keeps: isKept(keeps),
-    drift: drift === null || (typeof drift === 'number' && drift >= 0),
-  }
-  const [wrong] = Object.entries(valid).find(([, isValid]) => !isValid) ?? []
-  if (wrong !== undefined) {
+  const wrong = wrongFieldOf(budget)
+  if (wrong !== null) {
     throw new CheckError(
       `\`budget\` returned ${shown(budget)}, which has no valid \`${wrong}\``,
       "return for example { down: 1, keeps: 'disk', drift: null }",
     )
   }
+  const { down, roles = {} } = budget!
   const fits = ([key, value]: [string, unknown]): boolean =>
     key === 'down' ? Number.isInteger(value) && Number(value) >= 0 : key === 'keeps' && isKept(value)
   const isValid = isObject(roles) && Object.values(roles).every(own => isObject(own) && Object.entries(own).every(fits))

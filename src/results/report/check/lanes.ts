@@ -1,9 +1,10 @@
+import { displayWidth } from '../../../base/diagnostics/index.js'
 import type { CounterexampleRow } from '../../index.js'
 import { unicode } from '../document/glyphs.js'
 import { COLUMNS, type Page } from '../document/page.js'
 import { padEnd, padStart, wrap } from '../format/width.js'
 import { withDecimals } from '../trace/event-words.js'
-import { FAULTS_END, laterFailureText, type Shown, shownRows } from './shown.js'
+import { FAULTS_END, faultText, laterFailureText, type Shown, shownRows } from './shown.js'
 
 /** A longer counterexample shows only its end. The file has all steps. */
 const MOST_ROWS = 200
@@ -44,7 +45,7 @@ export function addLanes(page: Page, found: Shown): void {
     return cells.with(2 * member, kind in faultMarks ? paint.warn(faultMarks[kind]) : dot).join('')
   }
   for (const [i, row] of rows.entries()) {
-    const { step, kind, member, event, effects, broken } = row
+    const { step, kind, member, event, effects } = row
     if (row === firstLater) page.addText(`${rule.repeat(2)} ${FAULTS_END}`, indent, paint.warn)
     if (lanes.length > 0) lanes[member] = kind === 'crash' || kind === 'pause' ? glyphs.gone : glyphs.lane
     if (i < rows.length - MOST_ROWS) continue
@@ -52,13 +53,16 @@ export function addLanes(page: Page, found: Shown): void {
       for (const line of wrap(page.safe(text), room - 2))
         page.addLine(`${' '.repeat(indent)}${lanes.join(' ')}    ${style(line)}`)
     }
-    const [first, ...rest] = wrap(page.safe(`${members[member]} ${withDecimals(event)}`), room)
-    const mark = broken.length === 0 ? paint.good(glyphs.verdict.pass) : paint.bad(glyphs.verdict.fail)
+    // Lines after the first are indented. To wrap them again would put spaces into a word that was broken.
+    const text = page.safe(`${members[member]} ${withDecimals(event)}`)
+    const [first, ...rest] = wrap(text, displayWidth(text) > room ? room - 2 : room)
+    const fault = faultText(row)
+    const mark = fault === null ? paint.good(glyphs.verdict.pass) : paint.bad(glyphs.verdict.fail)
     const head = `${sibling?.step === step ? '*' : ' '} ${padStart(String(step), widths[0])}  ${padStart(times[i], widths[1])}`
     page.addLine(`${paint.faint(head)}  ${drawn(row)}${lanes.length === 0 ? '' : ' '} ${padEnd(first, room)} ${mark}`)
-    if (rest.length > 0) below(rest.join(' '), text => text)
+    for (const line of rest) below(line, text => text)
     if (effects.length > 0) below(effects.join(', '), paint.faint)
-    if (broken.length > 0) below(`breaks ${broken.join(' and ')}`, paint.bad)
+    if (fault !== null) below(fault, paint.bad)
   }
   if (afterFaults !== undefined) page.addText(`${glyphs.verdict.fail} ${laterFailureText(found)}`, indent, paint.bad)
 }

@@ -78,6 +78,13 @@ function withCall({ effects }: CounterexampleRow, call: CounterexampleRow): Part
 const withoutLastCall = (effects: readonly string[]): readonly string[] =>
   isEffect('call', effects.at(-1)) ? effects.slice(0, -1) : effects
 
+/** What is wrong with a step; null for nothing. */
+export function faultText({ broken, conflictsWith }: CounterexampleRow): string | null {
+  const conflict = conflictsWith === undefined ? '' : `conflicts with step ${conflictsWith}`
+  if (broken.length === 0) return conflict || null
+  return `breaks ${broken.join(' and ')}${conflict && `, and ${conflict}`}`
+}
+
 /** What stands between the steps of the file and those after them. */
 export const FAULTS_END = 'no faults from here on; repeated steps are left out'
 

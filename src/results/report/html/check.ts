@@ -1,6 +1,6 @@
 import type { CheckedProperty, CheckResult, Counterexample, MutantsResult } from '../../index.js'
 import { bugCostFacts } from '../check/bug-cost.js'
-import { clientTable, FAULTS_END, laterFailureText, shownRows, withMemberNumbers } from '../check/shown.js'
+import { clientTable, FAULTS_END, faultText, laterFailureText, shownRows, withMemberNumbers } from '../check/shown.js'
 import { counterexampleFacts, exploredFacts, summaryOf } from '../check/text.js'
 import { aside, badge, code, facts, figure, folded, header, method, section, table } from '../document/html-elements.js'
 import { type Content, html } from '../drawing/markup.js'
@@ -65,12 +65,13 @@ function counterexampleSection({ file, service, replay, shorten }: CheckResult, 
   const shown = shownRows(found)
   const firstLater = shown.find(({ step }) => step > story.length)
   const rows = shown.flatMap((row): Content[][] => {
-    const { step, at, member, event, effects, broken } = row
+    const { step, at, member, event, effects } = row
+    const fault = faultText(row)
     const cells = [
       `${step}`,
       offsetText(at),
       `${members[member]} ${withDecimals(event)}`,
-      html`${effects.join(', ')} ${broken.length > 0 && html`<b>breaks ${broken.join(' and ')}</b>`}`,
+      html`${effects.join(', ')} ${fault !== null && html`<b>${fault}</b>`}`,
     ]
     return row === firstLater ? [['', '', html`<i>${FAULTS_END}</i>`, ''], cells] : [cells]
   })
