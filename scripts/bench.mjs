@@ -24,6 +24,7 @@ const BENCHMARKS = {
   protocols: [
     ['raft', '', "the Raft core, against a port of etcd's Raft"],
     ['check', '', 'schedules and states of searches'],
+    ['check-loop', '', 'the search, against a plain random loop'],
     ['check-mutants', '', 'runs and time until planted bugs are found'],
     ['check-planted', '[FOLDER]', 'the same in small protocols, also for another checkout'],
     ['check-counterexamples', '[NTH]', 'kept counterexamples after changes of the protocol'],

@@ -8,10 +8,10 @@ import { markdownTable } from '../support/markdown-table.js'
 const RUNS = 2000
 const SEED = 's0'
 
-/** The second set was written after the search was tuned on the first. To tune on it would void its score. */
+/** The second set was written before the last change of the search, and not run during it. To tune on it would void its score. */
 const SETS = {
-  tuning: ['abd', 'caspaxos', 'view-service', 'majority-lease'],
-  'held out': ['chain', 'elected-register'],
+  tuning: ['abd', 'caspaxos', 'view-service', 'majority-lease', 'chain', 'elected-register', 'raft'],
+  'held out': ['zab', 'fast-paxos'],
 }
 
 type Module = Testing.ProtocolModule<unknown, unknown, unknown>
@@ -21,11 +21,14 @@ const load = (path: string) => import(pathToFileURL(resolve(path)).href)
 const { checkProtocol, CheckFailure }: typeof Testing = await load(`${process.argv[2] ?? '.'}/dist/app/api/testing.js`)
 
 /** Null if all runs pass. */
-function runsUntilFailure({ settings, traits, members = 3 }: Planted, protocol: Module['protocol']): number | null {
+function runsUntilFailure(
+  { settings, traits, invariants, members = 3 }: Planted,
+  protocol: Module['protocol'],
+): number | null {
   const service = `{ on: m, protocol: { own: { name: ${protocol.name} } } }`
   const scenario = `version: 1\nname: planted\nhorizon: 1h\nnodes: { m: { count: ${members} } }\nservices: { g: ${service} }`
   try {
-    checkProtocol({ protocol, settings, traits }, { scenario, seed: SEED, budget: { runs: RUNS } })
+    checkProtocol({ protocol, settings, traits, invariants }, { scenario, seed: SEED, budget: { runs: RUNS } })
     return null
   } catch (error) {
     if (error instanceof CheckFailure && error.result.verdict === 'fail') return error.result.explored.runs

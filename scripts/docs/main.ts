@@ -10,7 +10,7 @@ import { glossaryPage } from './glossary.js'
 import { grafanaDashboard } from './grafana-dashboard.js'
 import { leapPage } from './leap.js'
 import { limitsPage } from './limits.js'
-import { ownProtocolPage } from './own-protocol.js'
+import { ownProtocolPage, withProtocolFiles } from './own-protocol.js'
 import { presetsPage } from './presets.js'
 import { protocolPage } from './protocols.js'
 import { resultsSchema } from './results-schema.js'
@@ -37,6 +37,7 @@ const PAGES: Readonly<Record<string, PageGenerator>> = {
   'docs/protocols/zab.md': page => protocolPage(page, 'zab'),
   'docs/protocols/vsr.md': page => protocolPage(page, 'vsr'),
   'docs/protocols/own.md': ownProtocolPage,
+  'docs/protocols/log.md': withProtocolFiles,
 }
 
 const [out, ...wanted] = process.argv.slice(2)

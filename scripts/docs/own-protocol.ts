@@ -10,9 +10,11 @@ function excerpt(name: string): string {
   return found.replace(/ \* @param[^\n]*\n/g, '')
 }
 
-export async function ownProtocolPage(page: string): Promise<string> {
-  const withExcerpts = await withBlocksOfKind(page, 'from', name => fenced('js', excerpt(name)))
-  return withBlocksOfKind(withExcerpts, 'file', name =>
+export const ownProtocolPage = async (page: string): Promise<string> =>
+  withProtocolFiles(await withBlocksOfKind(page, 'from', name => fenced('js', excerpt(name))))
+
+export function withProtocolFiles(page: string): Promise<string> {
+  return withBlocksOfKind(page, 'file', name =>
     fenced(name.endsWith('.mjs') ? 'javascript' : 'yaml', read(`docs/own-protocol/${name}`)),
   )
 }
