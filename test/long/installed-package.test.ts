@@ -156,7 +156,7 @@ describe('the package, installed from its archive', () => {
     expect(services[0].outages.count).toBeGreaterThan(sized(200, 1000))
   })
 
-  costly('passes the tests of docs/protocols/own.md', () => {
+  costly('passes the tests of docs/protocols/own.md and log.md', () => {
     cpSync(join(folder, 'node_modules/nines/docs/own-protocol'), join(folder, 'lease'), { recursive: true })
     const env = { ...process.env, NO_COLOR: '1' }
     const run = spawnSync(join(root, 'node_modules/.bin/vitest'), ['run', 'lease/'], {
@@ -164,7 +164,7 @@ describe('the package, installed from its archive', () => {
       encoding: 'utf8',
       env,
     })
-    expect(run.stdout + run.stderr).toMatch(/Tests +3 passed \(3\)/)
+    expect(run.stdout + run.stderr).toMatch(/Tests +5 passed \(5\)/)
   })
 
   it('finds the libraries that stay outside its bundle', () => {
