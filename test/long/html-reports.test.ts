@@ -1,13 +1,12 @@
-import { execFileSync, spawn } from 'node:child_process'
-import { once } from 'node:events'
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
-import { pathToFileURL } from 'node:url'
+import { execFileSync } from 'node:child_process'
+import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import {
   barriersIn,
   browsing,
   chromiumPath,
   downloaded,
+  firefoxPath,
   installed,
   layoutFaults,
   named,
@@ -170,35 +169,16 @@ describe.skipIf(chromiumPath === undefined)('in a browser', () => {
     for (const words of ['candidate · term', 'Split vote', 'MTTF', 'nines run']) expect(whole).toContain(words)
     expect(whole).not.toMatch(/Step back|Replay the same|Edit the scenario/)
   })
+})
 
-  costlyWith('firefox-esr')('Firefox draws a report and gets the same fingerprint', async () => {
-    // Playwright cannot drive Debian's Firefox. A script before the policy reports through the console instead.
-    const spy = `<script>onerror = error => dump('seen: ' + error + '\\n'); onsecuritypolicyviolation = event => onerror(event.violatedDirective)
-      addEventListener('load', () => { for (const fold of document.querySelectorAll('details')) fold.open = true })
-      setInterval(() => { const proof = document.querySelector('[data-name=proof]')?.textContent ?? ''
-        if (/^[✓✗]/.test(proof) && document.querySelector('.stage svg')) onerror(proof) }, 200)</script>`
-    writeFileSync(
-      path('spied.html'),
-      readFileSync(path(reportOf('web-shop')), 'utf8').replace('<meta http-equiv', `${spy}$&`),
-    )
-    mkdirSync(path('profile'))
-    writeFileSync(path('profile/user.js'), 'user_pref("browser.dom.window.dump.enabled", true);\n')
-    const args = [
-      '--headless',
-      '--offline',
-      '--no-remote',
-      '--profile',
-      path('profile'),
-      pathToFileURL(path('spied.html')).href,
-    ]
-    const firefox = spawn('firefox-esr', args, {
-      env: { ...process.env, HOME: path('profile') },
-      stdio: ['ignore', 'pipe', 'ignore'],
-      timeout: 120_000,
-    })
-    let output = ''
-    firefox.stdout.on('data', data => /seen: .*\n/.test((output += data)) && firefox.kill())
-    await once(firefox, 'close')
-    expect(/seen: .*/.exec(output)?.[0]).toContain('got the same fingerprint')
+describe.skipIf(firefoxPath === undefined)('in Firefox', () => {
+  const { open, nines } = browsing('Firefox')
+
+  costly('a report draws its timeline and gets the same fingerprint', async () => {
+    nines('run web-shop --trials 20 -o shop.html')
+    const page = await open('shop.html')
+    await unfold(page)
+    await page.locator('.stage svg').first().waitFor()
+    await page.getByText('got the same fingerprint').waitFor()
   })
 })

@@ -1,10 +1,17 @@
 import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { describe, expect } from 'vitest'
-import { barriersIn, browsing, chromiumPath, downloaded, layoutFaults, named } from '../app/studio/support/browser.js'
+import {
+  barriersIn,
+  browsing,
+  chromiumPath,
+  click,
+  downloaded,
+  layoutFaults,
+  named,
+} from '../app/studio/support/browser.js'
 import { costly } from '../support/costly.js'
 import { exampleNames } from '../support/pinned.js'
 
-const click = (page, name) => page.getByRole('button', { name }).first().click()
 const lineWith = (page, text) => page.locator('.cm-line', { hasText: text })
 
 describe.skipIf(chromiumPath === undefined)('a newcomer in Chromium', () => {

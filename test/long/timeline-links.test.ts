@@ -1,6 +1,16 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { describe, expect } from 'vitest'
-import { barriersIn, browsing, chromiumPath, named, textOf, unfold } from '../app/studio/support/browser.js'
+import {
+  BROWSERS,
+  barriersIn,
+  browsing,
+  chromiumPath,
+  click,
+  named,
+  textOf,
+  unfold,
+} from '../app/studio/support/browser.js'
+import { WATCHED } from '../app/studio/support/watched.js'
 import { costly } from '../support/costly.js'
 import { pinnedText } from '../support/pinned.js'
 
@@ -52,3 +62,46 @@ describe.skipIf(chromiumPath === undefined)('in a browser', () => {
     60_000,
   )
 })
+
+for (const [kind, isMissing] of BROWSERS) {
+  describe.skipIf(isMissing)(`the address of a timeline in ${kind}`, () => {
+    const { open, nines, path } = browsing(kind)
+
+    costly(
+      'opens the event on the screen, after every way of moving',
+      async () => {
+        writeFileSync(path('store.yaml'), WATCHED)
+        nines('trace store.yaml --trial 1 -o e.html')
+        const page = await open('e.html')
+        const screenOf = async one =>
+          `${await textOf(one, 'clock')} ${await textOf(one, 'found')} ${await textOf(one, 'why')}`
+        const expectShared = async () => {
+          await page.waitForTimeout(500)
+          const other = await open(`e.html${await page.evaluate(() => location.hash)}`)
+          await expect.poll(() => screenOf(other), { timeout: 20_000 }).toBe(await screenOf(page))
+          await other.close()
+        }
+        const chosen = named(page, 'chapters').locator('[aria-pressed=true]')
+        await named(page, 'chapters').getByRole('button').first().click()
+        await expectShared()
+        expect(await chosen.count()).toBe(1)
+        await click(page, 'Zoom out')
+        await named(page, 'speed').selectOption('fast')
+        await click(page, 'Play')
+        await page.getByRole('button', { name: 'Pause' }).waitFor()
+        await page.getByRole('button', { name: 'Play', exact: true }).waitFor()
+        await expectShared()
+        expect(await chosen.count()).toBe(0)
+        const before = await textOf(page, 'found')
+        await click(page, 'Record all messages')
+        await expect.poll(() => textOf(page, 'found'), { timeout: 20_000 }).not.toBe(before)
+        for (let i = 0; i < 3; i++) await click(page, /^Step$/)
+        await expectShared()
+        await named(page, 'value').fill('2s..3s')
+        await click(page, 'Replay the same faults')
+        await named(page, 'replay').getByText('does not keep this view').first().waitFor()
+      },
+      120_000,
+    )
+  })
+}

@@ -23,14 +23,25 @@ describe('an edit of the text of a scenario', () => {
       'nodes:\n  web:\n    in:\n      [a, b]\n    count: 3\n',
     ],
     ['fills an empty map', 'nodes: { web: {} }', 'nodes: { web: { count: 3, in: [a, b] } }'],
-    [
-      'overrides the keys of an extended file',
-      'extends: base.yaml\nname: x\n',
-      'extends: base.yaml\nname: x\nnodes: { web: { count: 3, in: [a, b], spread: null } }\n',
-    ],
   ])('%s', (_, before, after) => {
     expect(editedText(before, spread)).toBe(after)
     expect(editedText(after, spread)).toBe(after)
+  })
+
+  it.each([
+    ['{ spread: zones }', '{ count: 3, in: [a, b], spread: null }'],
+    ['{ count: 3 }', '{ in: [a, b] }'],
+  ])('overrides only what an extended file has: %s', (inBase, written) => {
+    const source = { file: 'own.yaml', readFile: () => ({ file: 'base.yaml', text: `nodes: { web: ${inBase} }` }) }
+    expect(editedText('extends: base.yaml\n', spread, source)).toBe(`extends: base.yaml\nnodes: { web: ${written} }\n`)
+  })
+
+  it.each([
+    ['standby:\n  manual: 45m # agreed\n  promotion: 1m\n', 'standby:\n  # agreed\n  promotion: 1m\n'],
+    ['standby:\n  manual: 45m # agreed\n', '# agreed\nstandby: {}\n'],
+    ['standby: { manual: 45m } # agreed\n', 'standby: {} # agreed\n'],
+  ])('keeps the comment of a key that it removes: %j', (before, after) => {
+    expect(editedText(before, [set('standby.manual', null)])).toBe(after)
   })
 
   const zones = 'zones:\n  a: &z { mtbf: 1y, mttr: 2h }\n  b: *z\n  c: { <<: *z, mtbf: 2y }\n'

@@ -53,6 +53,7 @@ interface PageOptions {
   /** For results whose scenario is known, but cannot run again. */
   readonly systems?: readonly PageEntry['system'][]
   readonly variantSystems?: readonly PageEntry['variantSystems'][]
+  readonly comparison?: EmbeddedScenario['comparison']
   readonly light?: boolean
   readonly refused?: readonly UnusableFile[]
 }
@@ -61,17 +62,23 @@ interface PageOptions {
 export async function renderPage(
   environment: Environment,
   results: readonly PageResult[],
-  { files = [], systems = [], variantSystems = [], traffic, light, refused }: PageOptions = {},
+  { files = [], systems = [], variantSystems = [], traffic, comparison, light, refused }: PageOptions = {},
 ): Promise<string> {
   const all: PageEntry[] = []
   for (const [i, given] of results.entries()) {
     const result = await inOrder(given)
     const file = files[i]
     const carried = file && carriedOf(file, light, environment)
-    const system = systems[i] ?? (file && systemOf(file.scenario))
+    const system = systems[i] ?? (file && systemOf(file.scenario, file.original.tree))
     // After Ctrl-C no trial runs again. Trials of another version might run to other events.
     if (file === undefined || result.format !== 'nines.run/1' || result.trials.incomplete || result.simulatedBy) {
-      all.push({ result, system, variantSystems: variantSystems[i], traffic, carried })
+      all.push({
+        result,
+        system,
+        variantSystems: variantSystems[i],
+        traffic,
+        carried: carried && { ...carried, comparison },
+      })
     } else {
       const { trafficOfRun, worstTimelines } = await import('../../simulate/study/index.js')
       all.push({

@@ -1,21 +1,14 @@
 /** What `nines run` says on standard error while it works on one scenario. */
+
 import { escapeControls } from '../../base/diagnostics/index.js'
 import type { Note, Verdict } from '../../results/index.js'
-import type { PlannedWork, Stage } from '../../simulate/study/index.js'
+import type { PlannedWork } from '../../simulate/study/index.js'
+import { type RunStage, STAGES } from '../library/stages/index.js'
 import type { Environment } from './environment.js'
 import { describeWait, paceOn } from './executing.js'
 import type { Progress } from './experiments.js'
 import { type Pace, roughTime } from './pace.js'
 import { type ProgressLine, progressOn } from './progress.js'
-
-const STAGES = {
-  'side-runs': 'simulating rare outages by importance sampling',
-  sample: 'simulating a sample of the requests',
-  result: 'computing the result',
-  advice: 'looking for changes that would help',
-  ranges: 'trying values from the ranges of the file',
-  record: 'comparing the model with the record',
-} satisfies Record<Stage | 'advice' | 'ranges' | 'record', string>
 
 /** From this many seconds on, fewer trials are offered. */
 const VERY_LONG = 60
@@ -26,7 +19,7 @@ export class RunWatcher {
   readonly #line: ProgressLine
   readonly #pace: Pace
   #progress: Progress | null = null
-  #stage: keyof typeof STAGES | null = null
+  #stage: RunStage | null = null
 
   constructor(
     environment: Environment,
@@ -71,7 +64,7 @@ export class RunWatcher {
     })
   }
 
-  begin(stage: keyof typeof STAGES): void {
+  begin(stage: RunStage): void {
     if (this.#isQuiet || stage === this.#stage) return
     this.#stage = stage
     this.#line.name(STAGES[stage])

@@ -8,9 +8,10 @@ export function attachViewers(root: HTMLElement, onViewer?: (viewer: Viewer) => 
   for (const host of root.querySelectorAll<HTMLElement>('.timeline')) {
     const viewer = new Viewer(host, dataIn(host, 'timeline')!)
     const { anchor } = host.dataset
+    onViewer?.(viewer)
     // The result of an edited scenario is gone after a reload, so its address would lead nowhere.
     if (anchor !== undefined && host.closest('#result-0') === null) linkViewer(viewer, anchor)
-    onViewer?.(viewer)
+    else viewer.markUnlinked()
   }
   for (const host of root.querySelectorAll('.sortable')) attachSorting(host)
   const save = (): void => download('result.json', `${JSON.stringify(dataIn(root, 'result'), null, 2)}\n`)

@@ -6,9 +6,10 @@ const MOST_ROWS = 4
 const VERDICTS = { pass: 'target met', fail: 'target missed', unknown: 'inconclusive' }
 
 /** What an edit did to the main figures: `99.944% → 99.977%`. Figures whose verdict changed come first. */
-export function changeOf(before: readonly Headline[], after: readonly Headline[]): Content {
+export function changeOf(before: readonly Headline[], after: readonly Headline[], cause = 'The edit'): Content {
   const pairs = after.flatMap(now => {
-    const old = before.find(({ key }) => key === now.key)
+    const alike = before.filter(({ label }) => label === now.label)
+    const old = alike.find(({ target }) => target === now.target) ?? alike[0]
     return old === undefined ? [] : [{ old, now, hasTurned: old.verdict !== now.verdict }]
   })
   if (pairs.length === 0) return null
@@ -16,7 +17,7 @@ export function changeOf(before: readonly Headline[], after: readonly Headline[]
     .filter(({ old, now, hasTurned }) => hasTurned || old.text !== now.text)
     .sort((a, b) => Number(b.hasTurned) - Number(a.hasTurned))
   if (changed.length === 0)
-    return html`<p>The edit did not change ${pairs.map(({ now }, i) => html`${i > 0 && ' or '}<code>${now.label}</code>`)}.</p>`
+    return html`<p>${cause} did not change ${pairs.map(({ now }, i) => html`${i > 0 && ' or '}<code>${now.label}</code>`)}.</p>`
   const rest = changed.length - MOST_ROWS
   const rows = changed.slice(0, MOST_ROWS).map(({ old, now }) => rowOf(old, now))
   return html`${rows}${rest > 0 && html`<p class="aside">and ${rest} more</p>`}`

@@ -14,6 +14,7 @@ export interface DiskListener {
 const TIMEOUT = 15_000
 
 const UNREACHABLE = 'The studio does not answer. It may have been ended in its terminal.'
+const UNANSWERED = 'Not saved: the studio did not answer. Save again.'
 
 /** Keeps the editor and the opened file in step. Where both have changed, it changes neither. */
 export class DiskFile {
@@ -60,6 +61,8 @@ export class DiskFile {
   save(over?: DiskState): Promise<void> {
     return this.#enqueue(async () => {
       const request: SaveRequest = { base: (over ?? this.#base).version, text: this.#listener.text() }
+      // This stays if no answer comes. The server may answer the next reading without having saved.
+      this.#refusal = UNANSWERED
       const response = await this.#send({ method: 'PUT', body: JSON.stringify(request) })
       const hasState = response.ok || response.status === 409
       this.#refusal = hasState ? '' : `Not saved: ${await response.text()}.`
@@ -89,6 +92,7 @@ export class DiskFile {
     if (scenario.text === this.#base.text) {
       this.#base = { version, text: scenario.text }
       this.#listener.load({ ...scenario, text })
+      if (this.#refusal === UNANSWERED && this.isSaved) this.#refusal = ''
     } else if (text === this.#base.text || text === scenario.text) {
       this.revert()
     }

@@ -17,10 +17,12 @@ export function addProof(article: HTMLElement, carried: EmbeddedScenario): void 
   const status = element(html`<p role="status" data-name="proof"></p>`)
   const say = (text: string): void => status.replaceChildren(text)
   const prove = async (): Promise<void> => {
-    again.disabled = true
+    // A disabled button would lose the focus of the keyboard.
+    if (again.ariaDisabled === 'true') return
+    again.ariaDisabled = 'true'
     say('Repeating the run in this browser…')
     try {
-      const found = await simulator.ask('fingerprint', carried, say)
+      const found = await simulator.ask('fingerprint', carried, { progress: say })
       say(
         found === study.fingerprint
           ? `✓ This browser repeated the run and got the same fingerprint, ${found}.`
@@ -29,7 +31,7 @@ export function addProof(article: HTMLElement, carried: EmbeddedScenario): void 
     } catch (error) {
       say(`✗ ${(error as Error).message}`)
     }
-    again.disabled = false
+    again.ariaDisabled = 'false'
   }
   const again = button('Repeat the run here', prove)
   end.append(again)

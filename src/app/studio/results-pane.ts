@@ -2,16 +2,15 @@ import type { ScenarioEdit } from '../../results/index.js'
 import type { EmbeddedScenario } from '../../results/report/html/index.js'
 import { html } from '../../results/report/timeline/index.js'
 import { changeOf } from './change.js'
+import { COMPARISON_FORM, ComparisonFields } from './comparison-fields.js'
 import { element, fill, part } from './elements.js'
 import { Simulator } from './simulator.js'
-import { attachViewersWithReplay, causesIn } from './what-if.js'
+import { attachViewersWithReplay, runIn, subjectIn } from './what-if.js'
 import type { Headline } from './worker/headlines.js'
 import type { Outcome } from './worker/jobs.js'
 
 const MODES = { run: 'Run', solve: 'Solve', compare: 'Compare', matters: 'What matters' }
 type Mode = keyof typeof MODES
-
-const FIELDS = ['path', 'values', 'by', 'target']
 
 const LAYOUT = html`<section class="answers" aria-label="Results"><div class="tools">
     <span class="group">${Object.entries(MODES).map(([mode, label]) => html`<button data-name="${mode}">${label}</button>`)}</span>
@@ -19,13 +18,10 @@ const LAYOUT = html`<section class="answers" aria-label="Results"><div class="to
     <label><input type="checkbox" data-name="live" checked> after every change</label>
     <span role="status" data-name="progress"></span></div>
   <div data-name="problems" role="status"></div><div data-name="change" role="status"></div>
-  <div class="results" role="group" aria-label="Result" tabindex="0"><form class="tools" data-name="variants" hidden>
-    <label>Vary <input data-name="path" list="paths" size="24" placeholder="the variants in the file" spellcheck="false"></label><datalist id="paths"></datalist>
-    <label>over <input data-name="values" size="12" placeholder="3, 5 or 1s..9s"></label>
-    <label>by <input data-name="by" size="14" placeholder="the first target"></label>
-    <label>to reach <input data-name="target" size="14" placeholder="the file’s target"></label><button class="primary">Compare these</button>
-    <span class="aside">To vary a second setting with the first, write the values like this: 6,7 with shop.needs=5,5</span></form>
+  <div class="results" role="group" aria-label="Result" tabindex="0">${COMPARISON_FORM}
     <pre data-name="failure" role="alert" hidden></pre><div data-name="output"></div></div></section>`
+
+const hasVariants = (text: string): boolean => /^variants:/m.test(text)
 
 /** Shows the buttons of the advice in a result, which are hidden in a page without an editor. */
 export function attachAdvice(root: HTMLElement, apply: (edits: readonly ScenarioEdit[]) => void): void {
@@ -39,6 +35,7 @@ export function attachAdvice(root: HTMLElement, apply: (edits: readonly Scenario
 export class ResultsPane {
   readonly root: HTMLElement = element(LAYOUT)
   readonly #simulator = new Simulator()
+  readonly #fields = new ComparisonFields(this.#part('variants'))
   readonly #scenario: () => EmbeddedScenario
   readonly #apply: (edits: readonly ScenarioEdit[]) => void
   #mode: Mode = 'run'
@@ -61,18 +58,19 @@ export class ResultsPane {
     }
   }
 
-  /** Starts afresh for another scenario. `flags` fill the fields of the comparison, as in `--target 99.95%`. */
-  reset(flags: readonly string[]): void {
-    const { text, study } = this.#scenario()
-    for (const name of FIELDS) this.#part(name).value = flags.find((_, i) => flags[i - 1] === `--${name}`) ?? ''
+  /** Starts afresh for another scenario. */
+  reset(): void {
+    const { text, study, comparison } = this.#scenario()
+    this.#fields.reset(comparison)
     for (const name of ['output', 'problems']) fill(this.#part(name), null)
     this.#history.clear()
-    this.start(study === undefined && /^variants:/m.test(text) ? 'compare' : 'run')
+    const compares = comparison !== undefined || (study === undefined && hasVariants(text))
+    this.start(comparison?.whatMatters ? 'matters' : compares ? 'compare' : 'run')
   }
 
   markStale(): void {
     this.stop('The scenario has changed.')
-    this.#part('output').classList.add('stale')
+    this.#greyOut()
     this.#part('change').classList.add('outdated')
   }
 
@@ -113,7 +111,7 @@ export class ResultsPane {
     this.stop('Working…')
     this.#part('stop').disabled = false
     this.#part('failure').hidden = true
-    output.classList.add('stale')
+    this.#greyOut()
     const began = performance.now()
     const progress = (text: string): void => this.#part('progress').replaceChildren(text)
     try {
@@ -122,14 +120,12 @@ export class ResultsPane {
         output.innerHTML = await this.#simulator.ask('diagram', carried)
         output.classList.remove('stale')
       }
-      const { markup, headlines } = await (mode === 'compare'
-        ? this.#compare(carried, progress)
-        : this.#simulator.ask(mode, carried, progress))
-      output.innerHTML = markup
-      output.classList.remove('stale')
-      attachViewersWithReplay(output)
-      attachAdvice(output, this.#apply)
-      this.#showChange(carried, headlines)
+      const show = (outcome: Outcome): void => this.#show(carried, outcome)
+      show(
+        await (mode === 'compare'
+          ? this.#compare(carried, progress)
+          : this.#simulator.ask(mode, carried, { progress, early: show })),
+      )
       this.stop(`Done in ${((performance.now() - began) / 1000).toFixed(1)} s.`)
     } catch (error) {
       this.showFailure((error as Error).message)
@@ -142,6 +138,21 @@ export class ResultsPane {
     return part(this.root, name)
   }
 
+  /** Advice has the new values for the text of its result. In another text they would overwrite later edits. */
+  #greyOut(): void {
+    this.#part('output').classList.add('stale')
+    for (const one of this.root.querySelectorAll<HTMLButtonElement>('button[data-apply]')) one.disabled = true
+  }
+
+  #show(carried: EmbeddedScenario, { markup, headlines }: Outcome): void {
+    const output = this.#part('output')
+    output.innerHTML = markup
+    output.classList.remove('stale')
+    attachViewersWithReplay(output)
+    attachAdvice(output, this.#apply)
+    this.#showChange(carried, headlines)
+  }
+
   #showChange(carried: EmbeddedScenario, now: readonly Headline[]): void {
     const last = this.#history.get(this.#mode)
     const before = (last?.carried === carried ? last.before : last?.now) ?? []
@@ -151,21 +162,9 @@ export class ResultsPane {
   }
 
   async #compare(carried: EmbeddedScenario, progress: (text: string) => void): Promise<Outcome> {
-    const causes = causesIn(this.#part('output'))
-    const settings = await this.#simulator.ask('settings', { carried, causes })
-    fill(
-      this.root.querySelector('datalist')!,
-      settings.map(({ path, value, label }) => html`<option value="${path}">${label ?? value}</option>`),
-    )
-    const [path, values, by, target] = FIELDS.map(name => this.#part(name))
-    const first = settings.find(({ value, label }) => /^\d+[a-z]+$/.test(value) || (label !== null && value === '1'))
-    // A first comparison shows what the fields are for.
-    if (path.value === '' && first !== undefined && !/^variants:/m.test(carried.text)) {
-      path.value = first.path
-      values.value = `${first.value},${first.value.replace(/\d+/, number => `${2 * Number(number)}`)}`
-    }
-    const vary = path.value.trim() === '' ? [] : [`${path.value.trim()}=${values.value.trim()}`]
-    const request = { vary, by: by.value.trim() || undefined, target: target.value.trim() || undefined }
-    return this.#simulator.ask('compare', { carried, ...request }, progress)
+    const result = runIn(this.#part('output'))
+    const settings = await this.#simulator.ask('settings', { carried, subject: subjectIn(result), result })
+    this.#fields.offer(settings, hasVariants(carried.text))
+    return this.#simulator.ask('compare', { carried, ...this.#fields.request }, { progress })
   }
 }

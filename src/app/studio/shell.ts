@@ -17,14 +17,14 @@ export function createFrame(controls: HTMLElement, ...views: HTMLElement[]): HTM
 /** Puts the served studio in the place of `old`. It opens with the named scenario, or else with the gallery. */
 export function showStudio(old: HTMLElement, { named, disk, starter, examples }: StudioData): void {
   const bench = new Workbench()
-  const open = (scenario: EmbeddedScenario, flags?: readonly string[]): void => {
+  const open = (scenario: EmbeddedScenario, isWritten = true): void => {
     show('Editor')
-    bench.open(scenario, flags)
+    bench.open(scenario, { isWritten })
     bench.focus()
   }
   const makers = {
     Examples: () => createGallery(starter, examples, open),
-    'New system': () => createSystemForm(open),
+    'New system': () => createSystemForm(scenario => open(scenario, false)),
     Calculator: createCalculator,
     Editor: () => bench.root,
   }
@@ -44,6 +44,8 @@ export function showStudio(old: HTMLElement, { named, disk, starter, examples }:
   }
   old.replaceWith(frame)
   if (named === null) return show('Examples')
-  open(named, examples.find(({ scenario }) => scenario.text === named.text)?.flags)
+  const example = examples.find(({ scenario }) => scenario.text === named.text)
+  // Standard input is gone when the studio ends.
+  open({ ...named, comparison: example?.scenario.comparison }, named.file !== '-')
   if (disk !== null) bench.follow(disk)
 }

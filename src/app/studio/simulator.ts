@@ -10,6 +10,12 @@ async function unpacked(): Promise<string> {
   return URL.createObjectURL(await new Response(stream, { headers: { 'content-type': 'text/javascript' } }).blob())
 }
 
+interface Listeners<Output> {
+  progress?(text: string): void
+  /** Gets an output that lacks something, before the whole one. */
+  early?(output: Output): void
+}
+
 /** A web worker that starts with its first job. Browsers block worker files under `file://`, so its script is a blob. */
 export class Simulator {
   #worker: Promise<Worker> | null = null
@@ -19,7 +25,7 @@ export class Simulator {
   ask<J extends keyof Jobs>(
     job: J,
     input: Parameters<Jobs[J]>[0],
-    onProgress?: (text: string) => void,
+    { progress, early }: Listeners<Awaited<ReturnType<Jobs[J]>>> = {},
   ): Promise<Awaited<ReturnType<Jobs[J]>>> {
     const id = ++this.#asked
     this.#worker ??= this.#start()
@@ -29,7 +35,8 @@ export class Simulator {
     )
     return new Promise((resolve, reject) => {
       this.#waiting.set(id, answer => {
-        if ('progress' in answer) return onProgress?.(answer.progress)
+        if ('progress' in answer) return progress?.(answer.progress)
+        if ('early' in answer) return early?.(answer.early as Awaited<ReturnType<Jobs[J]>>)
         this.#waiting.delete(id)
         if ('error' in answer) reject(new Error(answer.error))
         else resolve(answer.output as Awaited<ReturnType<Jobs[J]>>)

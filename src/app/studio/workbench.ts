@@ -14,14 +14,23 @@ interface OpenScenario {
   /** The scenario before any edit. */
   readonly first: EmbeddedScenario
   readonly label: string
-  /** Options of the comparison that answers its question. */
-  readonly flags: readonly string[]
+  /** The name of its download. */
+  readonly name: string
   carried: EmbeddedScenario
-  /** The text of the last download, or else the first. */
-  downloaded: string
+  /** The last text that also exists outside the page; null for none. */
+  kept: string | null
   /** Only the scenario that was read from the opened file has one, so no other can be saved there. */
   disk: DiskFile | null
 }
+
+interface OpenOptions {
+  /** For the download; by default that of the file. */
+  readonly name?: string
+  /** False for a text that exists only in the page. */
+  readonly isWritten?: boolean
+}
+
+export const stemOf = (file: string): string => (file === '-' ? 'scenario' : file.replace(/^.*[\\/]|\.ya?ml$/g, ''))
 
 /** Milliseconds between two readings of the opened file. */
 const POLL = 700
@@ -69,14 +78,16 @@ export class Workbench {
   }
 
   /** Shows a scenario. One that was open before keeps its edits. */
-  open(first: EmbeddedScenario, flags: readonly string[] = []): void {
-    if (!this.#all.some(one => one.first === first)) {
+  open(first: EmbeddedScenario, { name = `${stemOf(first.file)}.yaml`, isWritten = true }: OpenOptions = {}): void {
+    const isSame = (one: OpenScenario): boolean =>
+      one.first === first || (one.disk === null && one.name === name && one.carried.text === first.text)
+    if (!this.#all.some(isSame)) {
       const namesakes = this.#all.filter(one => one.first.file === first.file).length
       const label = namesakes === 0 ? first.file : `${first.file} (${namesakes + 1})`
-      this.#all.push({ first, label, flags, carried: first, downloaded: first.text, disk: null })
+      this.#all.push({ first, label, name, carried: first, kept: isWritten ? first.text : null, disk: null })
       this.#choice.append(new Option(label))
     }
-    this.#choice.selectedIndex = this.#all.findIndex(one => one.first === first)
+    this.#choice.selectedIndex = this.#all.findIndex(isSame)
     this.#showCurrent()
   }
 
@@ -101,7 +112,7 @@ export class Workbench {
   async apply(edits: readonly ScenarioEdit[]): Promise<void> {
     const { carried } = this.#current
     try {
-      const text = await reader.ask('edit', { text: carried.text, edits })
+      const text = await reader.ask('edit', { carried, edits })
       if (carried !== this.#current.carried) return
       this.#editor.goTo(this.#editor.replace(text))
       this.#results.scrollToTop()
@@ -127,19 +138,20 @@ export class Workbench {
   }
 
   #showCurrent(): void {
-    const { carried, flags } = this.#current
-    this.#editor.open(carried.text)
-    this.#results.reset(flags)
+    this.#editor.open(this.#current.carried.text)
+    this.#results.reset()
     this.#showSaving()
   }
 
   #acceptText(text: string): void {
-    const { carried } = this.#current
+    const { carried, first, name, disk } = this.#current
     // The options of a report's command hold until the reader edits the keys that they replace.
     const [before, after] = [carried.text, text].map(
       one => `${one.match(/^(seed|trials|precision|fidelity|traffic):.*/gm)}`,
     )
-    this.#current.carried = { ...carried, text, study: before === after ? carried.study : undefined }
+    // The commands in a result must run the edited text, and not the example or the file that it comes from.
+    const source = disk !== null ? carried : text === first.text ? first : renamed(first, name)
+    this.#current.carried = { ...source, text, study: before === after ? carried.study : undefined }
     this.#results.markStale()
     this.#showSaving()
   }
@@ -180,10 +192,12 @@ export class Workbench {
     else disk.save()
   }
 
-  #download(): void {
-    const { file, text } = this.#current.carried
-    download(`${file === '-' ? 'scenario' : file.replace(/^.*[\\/]|\.ya?ml$/g, '')}.yaml`, text)
-    this.#current.downloaded = text
+  async #download(): Promise<void> {
+    const current = this.#current
+    const { carried, name } = current
+    if (isAlone(current)) download(name, carried.text)
+    else download(name.replace(/yaml$/, 'zip'), await reader.ask('archive', { carried, name }))
+    current.kept = carried.text
     this.#showSaving()
   }
 
@@ -192,7 +206,10 @@ export class Workbench {
     const { disk, label } = current
     for (const [i, one] of this.#all.entries())
       setText(this.#choice.options[i], one.label + (isUnsaved(one) ? ' •' : ''))
-    setText(this.#part('save'), disk === null ? 'Download scenario' : 'Save')
+    setText(
+      this.#part('save'),
+      disk !== null ? 'Save' : isAlone(current) ? 'Download scenario' : 'Download scenario and its files',
+    )
     setText(this.#part('saved'), isUnsaved(current) ? 'Unsaved edits' : disk === null ? '' : 'Same as on disk')
     const noticed = disk === null ? '' : `${disk.failure} ${disk.conflict?.version}`
     if (noticed === this.#noticed) return
@@ -203,8 +220,18 @@ export class Workbench {
   }
 }
 
-const isUnsaved = ({ disk, carried, downloaded }: OpenScenario): boolean =>
-  disk === null ? carried.text !== downloaded : !disk.isSaved
+const isUnsaved = ({ disk, carried, kept }: OpenScenario): boolean =>
+  disk === null ? carried.text !== kept : !disk.isSaved
+
+/** Whether a download needs no further files. Those beside an opened one are on disk already. */
+const isAlone = ({ disk, carried }: OpenScenario): boolean => disk !== null || carried.files.length === 0
+
+/** The text of a variant is a file of its own. */
+const renamed = ({ variant: _, ...scenario }: EmbeddedScenario, file: string): EmbeddedScenario => ({
+  ...scenario,
+  file,
+  files: scenario.files.map(one => (one.from === scenario.file ? { ...one, from: file } : one)),
+})
 
 /** A screen reader announces a status again whenever it is written. */
 function setText(target: HTMLElement, text: string): void {

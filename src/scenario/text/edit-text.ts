@@ -1,4 +1,6 @@
 import {
+  type Alias,
+  type Document,
   isCollection,
   isMap,
   isNode,
@@ -7,44 +9,70 @@ import {
   type Pair,
   parseDocument,
   type Scalar,
+  visit,
   type YAMLMap,
 } from 'yaml'
 import { makeSource } from '../../base/diagnostics/index.js'
 import type { ScenarioEdit } from '../../results/index.js'
-import { valueAt, withEdit } from './edit-tree.js'
+import type { ReadFile } from '../shape/reading.js'
+import { withLostComments } from './edit-comments.js'
+import { withEditsOverBase } from './edit-extending.js'
+import { valueAt } from './edit-tree.js'
 import { parseTree } from './parse.js'
 import { flowOf, printText } from './print-tree.js'
-import { isNull, type MapTree, type Path, type Tree } from './tree.js'
+import { type MapTree, mapTree, type Path, type Tree } from './tree.js'
 
 /** Each pass parses the text, and fixes one value. */
 const MOST_PASSES = 1000
+
+/** The name of a file that extends others, and the function that reads those. */
+export interface EditedSource {
+  readonly file: string
+  readonly readFile: ReadFile
+}
+
+const ALONE: EditedSource = { file: '', readFile: () => ({ reason: 'no other files can be read here' }) }
 
 /**
  * The text of a file with edits. Comments and layout stay. A changed anchor also changes its aliases, so the text is
  * fixed until it reads as the edited tree does.
  *
- * @throws Error if the text or a value is not YAML
+ * @throws Error if the text or a value is not YAML, or if an extended file cannot be read
  */
-export function editedText(text: string, edits: readonly ScenarioEdit[]): string {
-  const wanted = edits.reduce((tree, edit) => {
-    const own = valueAt(tree, edit.path)
-    const isInherited = valueAt(tree, ['extends']) !== undefined && (own === undefined || isNull(own))
-    // A key of an extended file is removed by a null.
-    return withEdit(tree, edit.value === null && isInherited ? { ...edit, value: 'null' } : edit)
-  }, treeIn(text))
+export function editedText(text: string, edits: readonly ScenarioEdit[], { file, readFile } = ALONE): string {
+  const wanted = withEditsOverBase(treeIn(text, file), edits, readFile)
   let edited = text
   for (let pass = 0; pass < MOST_PASSES; pass++) {
-    const path = firstDifference(treeIn(edited), wanted)
+    const tree = treeIn(edited)
+    const path = firstDifference(tree, wanted)
     if (path === null) return edited
-    edited = corrected(edited, parseDocument(edited).contents as Node, wanted, path)
+    const document = parseDocument(edited)
+    const next = corrected(edited, document.contents as Node, wanted, path)
+    edited = withAliasWrittenOut(edited, document, tree, next) ?? withLostComments(edited, next)
   }
   throw new Error('the change concerns too many places in the file')
 }
 
-function treeIn(text: string): MapTree {
-  const tree = parseTree(makeSource('', text), [])
+function treeIn(text: string, file = ''): MapTree {
+  const tree = parseTree(makeSource(file, text), [])
   if (tree === null) throw new Error('the file is not YAML')
   return tree
+}
+
+/** The text with the value in place of an alias whose anchor `next` has removed; null if there is none. */
+function withAliasWrittenOut(text: string, document: Document, tree: MapTree, next: string): string | null {
+  const anchors = new Set<string | undefined>()
+  visit(parseDocument(next), { Value: (_, { anchor }) => void anchors.add(anchor) })
+  const orphans: Alias[] = []
+  visit(document, { Alias: (_, alias) => void (anchors.has(alias.source) || orphans.push(alias)) })
+  if (orphans.length === 0) return null
+  const start = startOf(orphans[0].resolve(document)!)
+  let value = ''
+  mapTree(tree, (part, path) => {
+    if (path.length > 0 && part.place.start === start) value ||= flowOf(part)
+    return null
+  })
+  return spliced(text, startOf(orphans[0]), endOf(text, orphans[0]), value)
 }
 
 const keysOf = (tree: Tree): string[] =>
@@ -76,10 +104,16 @@ function corrected(text: string, node: Node, wanted: Tree, [key, ...inner]: Path
     const entry = node.items.find(item => item.key.source === key)
     if (entry === undefined && part !== undefined) return withKey(text, node, `${printText(key)}: ${flowOf(part)}`)
     // A block without its last key would read as null, so it is replaced as a whole.
-    const staysMap = node.flow === true || node.items.length > 1
-    if (entry !== undefined && part === undefined && staysMap) return withoutKey(text, node, entry)
+    if (entry !== undefined && part === undefined && node.items.length > 1) return withoutKey(text, node, entry)
     if (entry?.value && part !== undefined) return corrected(text, entry.value, part, inner)
   }
+  const colon = text.slice(0, startOf(node)).trimEnd().length
+  const isBelowKey =
+    isCollection(node) &&
+    !node.flow &&
+    text[colon - 1] === ':' &&
+    !/#.*$/.test(text.slice(startOfLine(text, colon), colon))
+  if (isBelowKey && keysOf(wanted).length === 0) return spliced(text, colon, endOf(text, node), ` ${flowOf(wanted)}`)
   // A block list may begin in the column of its key, where no other value may.
   const indent = isCollection(node) && !node.flow ? '  ' : ''
   // An empty value may begin right after its colon.
@@ -98,10 +132,12 @@ function withKey(text: string, map: YAMLMap<Scalar, Node | null>, entry: string)
 function withoutKey(text: string, { flow, items }: YAMLMap<Scalar, Node | null>, entry: Entry): string {
   const start = startOf(entry.key)
   const end = endOfEntry(text, entry)
-  if (!flow) return spliced(text, startOfLine(text, start) - 1, endOfLine(text, end), '')
+  // The first key of an item of a list shares its line with the dash.
+  const hasOwnLine = !flow && text.slice(startOfLine(text, start), start).trim() === ''
+  if (hasOwnLine) return spliced(text, startOfLine(text, start), text.indexOf('\n', end) + 1 || text.length, '')
   const i = items.indexOf(entry)
   if (i + 1 < items.length) return spliced(text, start, startOf(items[i + 1].key), '')
-  return spliced(text, i === 0 ? start : endOfEntry(text, items[i - 1]), end, '')
+  return spliced(text, endOfEntry(text, items[i - 1]), end, '')
 }
 
 const spliced = (text: string, from: number, to: number, insert: string): string =>

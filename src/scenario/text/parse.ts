@@ -27,6 +27,7 @@ import {
 } from '../../base/diagnostics/index.js'
 import { full } from '../shape/reading.js'
 import { isNull, type MapEntry, type MapTree, type Place, type ScalarTree, spanOf, type Tree } from './tree.js'
+import { findUnclosed } from './unclosed.js'
 import { unspacedPair } from './unspaced-colon.js'
 
 /** Limits that normal files never reach. They keep the cost of hostile files low. */
@@ -132,6 +133,18 @@ function compose(parsing: Parsing, allowed: 'one' | 'several'): Document.Parsed[
   const composer = new Composer({ version: '1.2', schema: 'core', uniqueKeys: false, prettyErrors: false })
   const composed = [...composer.compose(tokens, true, parsing.source.text.length)] as Document.Parsed[]
   const errors = composed.flatMap(document => [...document.errors, ...document.warnings])
+  const unclosed = errors.length === 0 ? null : findUnclosed(tokens, Math.min(...errors.map(({ pos }) => pos[0])))
+  if (unclosed !== null) {
+    const { offset, what, closing } = unclosed
+    return refuse(
+      parsing,
+      'S100',
+      offset,
+      offset + 1,
+      `this ${what} is not closed`,
+      `end the value with \`${closing}\``,
+    )
+  }
   if (errors.length > 0) return syntaxErrors(errors, parsing)
   if (composed.some(({ directives }) => directives.yaml.explicit && directives.yaml.version !== '1.2')) {
     return refuse(parsing, 'S120', 0, 5, 'the file needs another version of YAML than 1.2', 'remove the directive')

@@ -14,7 +14,14 @@ export { whatMatters } from './influence.js'
 export { availabilityOf, lostWritesOf } from './measures.js'
 export { withDisastersByFormula } from './observing.js'
 export { affordableTrials } from './reach.js'
-export { CannotCompare, type ComparedFile, type CompareRequest, ComparisonInput, type Execution } from './request.js'
+export {
+  CannotCompare,
+  type ComparedFile,
+  type CompareRequest,
+  ComparisonInput,
+  comparisonOptionsIn,
+  type Execution,
+} from './request.js'
 export { type Mean, RoughVariant } from './rough-variant.js'
 export { unsolved } from './runner.js'
 export { trafficOfComparison } from './traffic-over-time.js'

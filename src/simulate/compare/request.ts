@@ -92,3 +92,9 @@ const FLAGS = [
   ...(['balancers', 'vary', 'points', 'scale', 'by', 'service', 'reference', 'matters', 'target', 'expect'] as const),
   ...(['fidelity', 'traffic', 'timeOnly', 'simulate', 'trials', 'maxTrials'] as const),
 ] satisfies (keyof CompareRequest)[]
+
+/** The options that decide a comparison, without any others that the object has, such as the names of outputs. */
+export const comparisonOptionsIn = (request: CompareRequest): CompareRequest =>
+  Object.fromEntries(
+    [...FLAGS, 'seed' as const].flatMap(name => (request[name] === undefined ? [] : [[name, request[name]]])),
+  )

@@ -57,6 +57,17 @@ describe('the editor and its file', () => {
     expect([...both(), disk.isSaved]).toEqual(['mine', 'mine', true])
   })
 
+  it('say that a save got no answer, also after the server answers again', async () => {
+    const { editor, disk, both } = await editing()
+    editor.text = 'mine'
+    vi.spyOn(globalThis, 'fetch').mockRejectedValueOnce(new Error('timed out'))
+    await disk.save()
+    await disk.poll()
+    expect([...both(), disk.failure]).toEqual(['mine', 'one', expect.stringContaining('Not saved')])
+    await disk.save()
+    expect([...both(), disk.failure]).toEqual(['mine', 'mine', ''])
+  })
+
   it('keep what is typed during a save', async () => {
     const { editor, disk, both } = await editing()
     editor.text = 'two'

@@ -8,6 +8,7 @@ import { replay } from '../../../src/app/studio/worker/replay.js'
 import { systemFrom } from '../../../src/app/studio/worker/system-text.js'
 import { html } from '../../../src/results/report/html/index.js'
 import { loadScenario } from '../../../src/scenario/index.js'
+import { runStudy } from '../../../src/simulate/study/index.js'
 import { costly } from '../../support/costly.js'
 import { MARKUP, WATCHED } from './support/watched.js'
 
@@ -57,6 +58,10 @@ describe('the form', () => {
     )
     expect(scenario.services[0]).toMatchObject({ id: 'web', dependsOn: [{ service: 1 }] })
     expect(scenario.expectations).toMatchObject([{ subject: 'web' }])
+  })
+
+  it('takes a target in nines', () => {
+    expect(systemFrom(formWith({ target: '4 nines' })).scenario.text).toContain('availability(web) >= 99.99%')
   })
 
   it('needs no rates of zones if there are none', () => {
@@ -119,27 +124,33 @@ describe('the settings of What if', () => {
   const namedIn = (text, rest) =>
     namedSettingsOf({ carried: { file: 'a.yaml', text, files: [] }, ...rest }).filter(({ label }) => label !== null)
 
-  it('begin with the count of the main cause, also where the file states none', () => {
+  const resultOf = text => runStudy(loadScenario(text, 'a.yaml').scenario, { workers: 1, trials: 20 })
+
+  it('begin with the count of the main cause, also where the file states none', async () => {
     const text = `version: 1
 name: Checkout
 horizon: 1y
-zones: { a: { mtbf: 1y, mttr: 2h } }
-nodes: { api: { count: 4, mtbf: 30d, mttr: 10m }, cache: { in: a, mtbf: 45d, mttr: 25m }, batch: { mtbf: 1d, mttr: 1h } }
+zones: { a: { mtbf: 1y, mttr: 1h } }
+nodes: { api: { count: 4, mtbf: 30d, mttr: 10m }, cache: { in: a, mtbf: 45d, mttr: { uniform: 20m..30m } }, batch: { mtbf: 1d, mttr: 1h } }
 services: { sessions: { on: cache }, checkout: { on: api, needs: 2, depends-on: sessions }, jobs: { on: batch } }
 `
-    const named = namedIn(text, { service: 'checkout', causes: ['cache: crash', 'zone a: power'] })
-    expect(named[0]).toEqual({ path: 'nodes.cache.count', value: '1', label: 'the number of cache nodes' })
-    expect(named.slice(1).map(({ path }) => path)).toEqual([
-      ...['nodes.cache.mttr', 'zones.a.mttr', 'nodes.api.count', 'nodes.api.mttr', 'services.checkout.needs'],
+    const named = namedIn(text, { subject: 'checkout', result: await resultOf(text) })
+    expect(named.slice(0, 4).map(({ label, value }) => `${label}: ${value}`)).toEqual([
+      ...[
+        'count of cache (default): 1',
+        'mttr of cache: { uniform: 20m..30m }',
+        'mtbf of cache: 45d',
+        'mttr of zone a: 1h',
+      ],
     ])
+    expect(named.filter(({ path }) => path.includes('batch'))).toEqual([])
   })
 
-  costly('have one MTTR for equal zones, and each can be replayed', () => {
+  costly('begin with a manual failover, have one MTTR for equal zones, and each can be replayed', async () => {
     const carried = { file: 'a.yaml', text: templateFor('a.yaml'), files: [] }
-    const named = namedIn(carried.text, { causes: ['db-1: crash', 'zone b: power', 'zone a: power'] })
-    expect(named.filter(({ path }) => path.startsWith('zones'))).toEqual([
-      { path: 'zones.*.mttr', value: '1h', label: 'the MTTR of every zone' },
-    ])
+    const named = namedIn(carried.text, { subject: 'shop', result: await resultOf(carried.text) })
+    expect(named[0]).toMatchObject({ label: 'manual of orders', value: '45m' })
+    expect(named.filter(({ path }) => /^zones\.\w|constant/.test(path))).toEqual([])
     for (const change of named)
       expect(replay({ carried, change, service: 'shop', trial: 1, origin: 0, focus: [0, 1e6] })).toContain(
         'In all of trial 1',
@@ -153,7 +164,7 @@ services: { sessions: { on: cache }, checkout: { on: api, needs: 2, depends-on: 
 
 describe('the change after an edit', () => {
   const figure = (text, verdict, interval, key = 'a') => ({
-    key,
+    target: `availability(${key}) >= 99.95%`,
     label: `availability(${key})`,
     text,
     verdict,

@@ -17,6 +17,7 @@ import {
   type ComparisonDesign,
   ComparisonInput,
   compare,
+  comparisonOptionsIn,
   designOf,
   trafficOfComparison,
   whatMatters,
@@ -116,7 +117,7 @@ async function openFiles(
 /** Only a page draws the system, so other formats do not load its code. */
 async function systemsOf({ runs }: ComparisonDesign, result: CompareResult): Promise<Map<string, SystemView>> {
   const { variantSystemsOf } = await import('../../library/system/index.js')
-  return variantSystemsOf(result, variant => runs.find(({ name }) => name === variant.name)!.scenario)
+  return variantSystemsOf(result, variant => runs.find(({ name }) => name === variant.name)!)
 }
 
 const asJson = (result: object): string => `${JSON.stringify(result, null, 2)}\n`
@@ -166,6 +167,7 @@ async function runComparison(
     html: async () =>
       renderPage(environment, [result], {
         files: files.length === 1 ? files : [],
+        comparison: result.question === 'baseline' ? undefined : comparisonOptionsIn(options),
         variantSystems: [await systemsOf(design, result)],
         traffic: trafficOfComparison(design, result),
         light: options.light,
@@ -210,7 +212,12 @@ async function influence(input: ComparisonInput, options: CompareOptions, enviro
         details: options.details,
       }),
     json: () => asJson(result),
-    html: () => renderPage(environment, [result], { files: input.files, light: options.light }),
+    html: () =>
+      renderPage(environment, [result], {
+        files: input.files,
+        comparison: { whatMatters: true },
+        light: options.light,
+      }),
     markdown: () => renderInfluenceMarkdown(result, quiet),
     csv: () => renderInfluenceCsv(result),
   }

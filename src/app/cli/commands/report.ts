@@ -1,7 +1,7 @@
 import { decodeText, escapeControls, messageOf, shellCommand, whyNotText } from '../../../base/diagnostics/index.js'
 import { chosenVariant, type RunResult, type SystemView } from '../../../results/index.js'
 import { articleOf, type PageResult } from '../../../results/report/html/index.js'
-import { loadScenario, type Scenario, scenarioDigest, withVariantName } from '../../../scenario/index.js'
+import { type LoadedScenario, loadScenario, scenarioDigest, withVariantName } from '../../../scenario/index.js'
 import type { ComparedFile } from '../../../simulate/compare/index.js'
 import { variationIn, vary } from '../../../simulate/study/index.js'
 import { upgradeResult } from '../../../stored/index.js'
@@ -43,7 +43,7 @@ export async function drawStored(
       )
     }
     files.push(typeof why === 'string' ? undefined : file)
-    systems.push(file === undefined ? storedSystem(result) : systemOf(file.scenario))
+    systems.push(file === undefined ? storedSystem(result) : systemOf(file.scenario, file.original.tree))
   }
   const variantSystems = results.map(result =>
     result.format === 'nines.compare/1' ? variantSystemsOf(result, storedScenario) : undefined,
@@ -56,14 +56,13 @@ export async function drawStored(
   return EXIT.ok
 }
 
-/** Null if it needs other files or modules. */
-const storedScenario = ({ text }: { readonly text?: string }): Scenario | null =>
-  loadScenario(`${text}`, 'stored.yaml').scenario
+/** Its scenario is null if it needs other files or modules. */
+const storedScenario = ({ text }: { readonly text?: string }): LoadedScenario => loadScenario(`${text}`, 'stored.yaml')
 
 function storedSystem(result: PageResult): SystemView | undefined {
-  const scenario =
-    result.format === 'nines.influence/1' || result.format === 'nines.solve/1' ? storedScenario(result) : null
-  return scenario === null ? undefined : systemOf(scenario)
+  if (result.format !== 'nines.influence/1' && result.format !== 'nines.solve/1') return undefined
+  const { scenario, original } = storedScenario(result)
+  return scenario === null ? undefined : systemOf(scenario, original!.tree)
 }
 
 async function resultsIn(file: string, environment: Environment): Promise<PageResult[]> {

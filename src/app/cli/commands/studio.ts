@@ -98,7 +98,11 @@ async function readExamples(environment: Environment): Promise<ShippedExample[]>
       const { command, flags } = firstCommandOf(text)
       if (needsModule || command === 'check') return []
       const scenario = embeddedScenarioOf({ file: name, at: path }, text, environment.files.readNow)
-      return { scenario, group, question: questionIn(text), flags }
+      const [vary, by, target] = ['--vary', '--by', '--target'].map(option =>
+        flags.find((_, i) => flags[i - 1] === option),
+      )
+      const comparison = command === 'compare' ? { vary: vary === undefined ? [] : [vary], by, target } : undefined
+      return { scenario: { ...scenario, comparison }, group, question: questionIn(text) }
     }),
   )
 }

@@ -28,7 +28,7 @@ export async function tracePicture(
     return emit(environment, (format === 'svg' ? renderTimelineSvg : renderPerfetto)(timeline), output)
   const carried = carriedOf(loaded, options.light, environment)
   const study = { seed, trials: options.trials ?? scenario.trials, options: vary(scenario, options).options }
-  const system = systemOf(scenario)
+  const system = systemOf(scenario, loaded.original.tree)
   const body = html`<main><article><header><h1>${timelineTitle(timeline)}</h1><p class="aside">${designName(scenario)}</p></header>
     ${timelineFigure(timeline, 'timeline')}${systemTemplates(system, [timeline])}${section('The system', systemFigure(system))}
     ${carried !== undefined && dataBlock('scenario', { ...carried, study })}</article></main>`

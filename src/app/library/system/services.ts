@@ -1,3 +1,4 @@
+import { canonicalPolicy } from '../../../algorithms/balancers/index.js'
 import { inPlural } from '../../../base/diagnostics/index.js'
 import { mean } from '../../../base/distributions/index.js'
 import { formatRounded, printAvailability, printRatio } from '../../../base/units/index.js'
@@ -18,12 +19,13 @@ import {
   type Sharding,
   silenceUntilSuspicion,
 } from '../../../scenario/index.js'
+import { type MapTree, policyWritten } from '../../../scenario/variants/index.js'
 import { singlePointsOfFailure } from '../../../solve/model/index.js'
 import { podDetailsOf } from './pods.js'
 import { queueDetailsOf } from './queues.js'
 import { replicationDetailsOf } from './replication.js'
 
-export function serviceOf(scenario: Scenario, s: number): SystemService {
+export function serviceOf(scenario: Scenario, s: number, written?: MapTree): SystemService {
   const service = scenario.services[s]
   const { id, members, pods, of, redundancy } = service
   const sets = (pods && scenario.kubernetes!.sets.filter(({ slots }) => slots.some(n => members.includes(n)))) ?? []
@@ -35,7 +37,7 @@ export function serviceOf(scenario: Scenario, s: number): SystemService {
       ...new Set(sets.flatMap(set => podDetailsOf(scenario, set))),
       service.provider && `SLA ${printAvailability(service.provider.unavailability)}`,
       service.sharding && placementText(service.sharding),
-      balancerOf(service),
+      balancerOf(service, written),
       ...failoverOf(service),
       ...standbyOf(scenario, service),
       ...replicationDetailsOf(service),
@@ -144,17 +146,20 @@ function risksOf(scenario: Scenario, s: number): string[] {
 }
 
 /** The policy, and for a product its method: `round-robin`, `envoy least-request`. */
-function balancerOf(service: Service): string | undefined {
+function balancerOf(service: Service, written?: MapTree): string | undefined {
   const { members, nearest } = service
   if (leaderAnswersAlone(service)) return undefined
   const { balancer } = service
   if (nearest) return 'to the nearest member'
   if (balancer === null || members.length === 1) return undefined
   const use = balancer.config
-  if ('policy' in use) return use.policy
+  // The file may have another name for a policy, such as `power-of-two` for `least-request`.
+  const given = written && policyWritten(written, service.id)
+  const named = (policy: string): string => (given && canonicalPolicy(given) === policy ? given : policy)
+  if ('policy' in use) return named(use.policy)
   const { policy, method, balance } = use.config
   const own = method ?? ((policy ?? balance) as { readonly by?: string } | undefined)?.by
-  return typeof own === 'string' ? `${use.name} ${own}` : use.name
+  return typeof own === 'string' ? `${use.name} ${own}` : named(use.name)
 }
 
 /** One link for each service. A hard dependency says more than a call, and a call more than a soft dependency. A fallback is shown even where it is a dependency too. */

@@ -1,13 +1,14 @@
 import { formatRate, grouped, printRatio } from '../../../base/units/index.js'
 import type { SystemFailure, SystemPod, SystemView } from '../../../results/index.js'
 import { leadService, machinesOf, type Scenario, writtenServices } from '../../../scenario/index.js'
+import type { MapTree } from '../../../scenario/variants/index.js'
 import { domainFailures, faultOf, nodeFailures } from './failures.js'
 import { queuesOf } from './queues.js'
 import { retriesOf } from './retries.js'
 import { rolesOf, serviceOf } from './services.js'
 
-/** The parts of a scenario, their places, and what depends on what. */
-export function systemOf(scenario: Scenario): SystemView {
+/** The parts of a scenario, their places, and what depends on what. With the `written` file, policies keep their names. */
+export function systemOf(scenario: Scenario, written?: MapTree): SystemView {
   const profiles: (readonly SystemFailure[])[] = []
   const places = new Map<string, number>()
   const profileOf = (failures: readonly SystemFailure[]): number => {
@@ -24,7 +25,7 @@ export function systemOf(scenario: Scenario): SystemView {
   }
   const services = writtenServices(scenario)
     .filter(({ ofFallbacks }) => !ofFallbacks)
-    .map((_, s) => serviceOf(scenario, s))
+    .map((_, s) => serviceOf(scenario, s, written))
   const roles = rolesOf(scenario)
   return {
     name: scenario.name,

@@ -11,6 +11,7 @@ async function completeName(context: CompletionContext): Promise<CompletionResul
   const name = context.matchBefore(/\$[\w.-]*/)
   if (name === null) return null
   const values = await reader.ask('values', context.state.doc.toString())
+  if (!context.explicit && values.some(({ key }) => `$${key}` === name.text)) return null
   return { from: name.from, options: values.map(({ key, text }) => ({ label: `$${key}`, detail: text })) }
 }
 
@@ -20,11 +21,13 @@ async function complete(context: CompletionContext): Promise<CompletionResult | 
   const place = context.explicit || /^[a-z]/.test(text) ? placeAfter(context.state.sliceDoc(0, from)) : null
   if (place === null) return null
   const { keys, values } = await reader.ask('help', place.path)
+  // A list beside a whole value would take the Enter after it.
+  if (place.isValue && !context.explicit && values.includes(text)) return null
   const colon = context.state.sliceDoc(context.pos, context.pos + 1) === ':' ? '' : ': '
   const options = place.isValue
     ? values.map(label => ({ label }))
     : keys.map(({ key, description }) => ({ label: key, apply: key + colon, info: description }))
-  return { from, options, validFor: /^[\w.%-]*$/ }
+  return { from, options, validFor: place.isValue ? undefined : /^[\w.%-]*$/ }
 }
 
 async function hover({ state }: EditorView, at: number): Promise<Tooltip | null> {

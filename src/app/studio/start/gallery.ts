@@ -3,13 +3,13 @@ import { html } from '../../../results/report/timeline/index.js'
 import { element } from '../elements.js'
 import { reader } from '../simulator.js'
 
-const FIRST = { question: 'Why does this small shop miss its target, and what would help?', flags: [] }
+const FIRST = { question: 'Why does this small shop miss its target, and what would help?' }
 
 /** A card for each example, with its question and its system. The search also reads the files. */
 export function createGallery(
   starter: EmbeddedScenario,
   shipped: readonly ShippedExample[],
-  open: (scenario: EmbeddedScenario, flags: readonly string[]) => void,
+  open: (scenario: EmbeddedScenario) => void,
 ): HTMLElement {
   const examples: ShippedExample[] = [{ ...FIRST, group: shipped[0].group, scenario: starter }, ...shipped]
   const root = element(
@@ -17,7 +17,7 @@ export function createGallery(
       <div class="tools"><label>Search <input type="search" placeholder="raft, backup, Kubernetes"></label><span class="aside" role="status"></span></div></div>`,
   )
   const lists = new Map<string, Element>()
-  const cards = examples.map(({ scenario, group, question, flags }) => {
+  const cards = examples.map(({ scenario, group, question }) => {
     if (!lists.has(group)) {
       const section = root.appendChild(element(html`<section><h2>${group}</h2><ul class="cards"></ul></section>`))
       lists.set(group, section.lastElementChild!)
@@ -25,7 +25,7 @@ export function createGallery(
     const card =
       element(html`<li><div class="thumbnail" aria-hidden="true"></div><button type="button">${question}</button>
       <p><code>${scenario.file}</code>${scenario === starter && html` <span class="badge pass">Start here</span>`}</p></li>`)
-    card.querySelector('button')!.onclick = () => open(scenario, flags)
+    card.querySelector('button')!.onclick = () => open(scenario)
     lists.get(group)!.append(card)
     return { scenario, card, words: `${scenario.file} ${group} ${question} ${scenario.text}`.toLowerCase() }
   })

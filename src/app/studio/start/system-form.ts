@@ -45,6 +45,18 @@ const layout = (): Markup => html`<div class="view describe"><form novalidate><h
   <button class="primary">Run it in the editor</button></form>
   <section aria-label="The scenario" data-name="written"><div data-name="drawn"></div><pre data-name="yaml"></pre></section></div>`
 
+/** Fewer nodes need fewer, until the user enters that number. Two nodes of which both are needed are worse than one. */
+function keepSpareNode(row: HTMLElement): void {
+  const [count, needs] = ['count', 'needs'].map(name => row.querySelector<HTMLInputElement>(`[name="${name}"]`)!)
+  const most = Number(needs.value)
+  count.oninput = () => {
+    if (Number(count.value) >= 1) needs.value = `${Math.max(1, Math.min(most, Math.floor(Number(count.value)) - 1))}`
+  }
+  needs.oninput = () => {
+    count.oninput = null
+  }
+}
+
 /** A short form that writes a scenario, beside its picture and its text. */
 export function createSystemForm(open: (scenario: EmbeddedScenario) => void): HTMLElement {
   const root = element(layout())
@@ -80,6 +92,7 @@ export function createSystemForm(open: (scenario: EmbeddedScenario) => void): HT
   }
   const addTier = (values: TierFields): HTMLElement => {
     const row = tiers.appendChild(element(tierRow(values)))
+    keepSpareNode(row)
     row.querySelector('button')!.onclick = () => {
       row.remove()
       write()
@@ -95,12 +108,18 @@ export function createSystemForm(open: (scenario: EmbeddedScenario) => void): HT
     addTier({ name, count: '1', needs: '1', mtbf: '60d', mttr: '30m', failover: '' }).querySelector('input')!.select()
     write()
   }
-  form.oninput = write
+  let isUnsaved = false
+  form.oninput = () => {
+    isUnsaved = true
+    write()
+  }
+  addEventListener('beforeunload', event => isUnsaved && event.preventDefault())
   form.onsubmit = async event => {
     event.preventDefault()
     const { scenario } = await write()
-    if (scenario === null) form.querySelector<HTMLElement>('[aria-invalid="true"]')?.focus()
-    else open(scenario)
+    if (scenario === null) return form.querySelector<HTMLElement>('[aria-invalid="true"]')?.focus()
+    isUnsaved = false
+    open(scenario)
   }
   for (const values of FIRST_TIERS) addTier(values)
   write()

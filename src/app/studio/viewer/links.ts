@@ -22,7 +22,10 @@ export function linkViewer(viewer: Viewer, anchor: string): void {
   let timer: number | undefined
   viewer.onChange = () => {
     clearTimeout(timer)
-    timer = window.setTimeout(() => history.replaceState(null, '', `#${fragmentOf(anchor, viewer.saved)}`), PAUSE)
+    timer = window.setTimeout(
+      () => history.replaceState(history.state, '', `#${fragmentOf(anchor, viewer.saved)}`),
+      PAUSE,
+    )
   }
   addEventListener('hashchange', () => clearTimeout(timer))
   onAnchor(anchor, viewer.host, fragment => {

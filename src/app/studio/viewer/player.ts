@@ -44,8 +44,11 @@ export class ViewerState {
     this.playing = false
     this.look(view)
     this.cursor = Math.max(this.axis.whole[0], Math.min(this.axis.whole[1], cursor))
-    const isAtCursor = event >= 0 && event < this.axis.layout.events.length && this.axis.of(event) === cursor
-    this.event = isAtCursor ? event : this.axis.eventAt(this.cursor)
+    // An address has the cursor to a tenth, so an event may lie just after it.
+    const { axis } = this
+    const fits = event >= 0 && event < axis.layout.events.length && Math.abs(axis.of(event) - cursor) <= 0.1
+    if (fits) this.event = event
+    else this.#selectAtCursor()
   }
 
   look(view: Stretch): void {
@@ -65,8 +68,7 @@ export class ViewerState {
 
   scrub(position: number): void {
     this.cursor = Math.max(this.view[0], Math.min(this.view[1], position))
-    this.event = this.axis.eventAt(this.cursor)
-    while (!this.axis.layout.isShown(this.event)) this.event--
+    this.#selectAtCursor()
   }
 
   select(event: number): void {
@@ -112,6 +114,11 @@ export class ViewerState {
   advance(milliseconds: number): void {
     this.scrub(this.cursor + (this.span * milliseconds) / CROSSING)
     if (this.cursor >= this.view[1]) this.playing = false
+  }
+
+  #selectAtCursor(): void {
+    this.event = this.axis.eventAt(this.cursor)
+    while (!this.axis.layout.isShown(this.event)) this.event--
   }
 
   #sees(position: number): boolean {

@@ -2,6 +2,7 @@ import { DAY } from '../../../base/units/index.js'
 import type { Stretch, Timeline } from '../../../results/index.js'
 import {
   Axis,
+  type Chapter,
   causesOf,
   chaptersOf,
   coverageText,
@@ -44,6 +45,12 @@ export class Viewer {
   #drawnEvent: number | null = null
   #isRequested = false
   #lastTime = 0
+  /** The turning point that the reader has chosen, while the cursor is within it. */
+  #chapter: Chapter | null = null
+  #record: ((stretch: Stretch) => void) | null = null
+  #recorded: Stretch | undefined
+  /** A view that waits for its recording. */
+  #awaited: SavedView | null = null
 
   constructor(host: HTMLElement, timeline: Timeline) {
     this.host = host
@@ -61,16 +68,31 @@ export class Viewer {
   }
 
   /** Shows another recording of the same trial, with the same zero of time. */
-  show(timeline: Timeline): void {
+  show(timeline: Timeline, stretch: Stretch): void {
     const { origin, command } = this.original
-    this.#load({ ...timeline, origin, command })
+    const awaited = this.#awaited
+    this.#load({ ...timeline, origin, command }, stretch)
+    if (`${awaited?.recorded}` === `${stretch}`) this.restore(awaited!)
+    else this.onChange()
   }
 
   get saved(): SavedView {
-    return this.#player.saved
+    return { ...this.#player.saved, recorded: this.#recorded }
+  }
+
+  /** Tells the reader that a link would not lead to this view. */
+  markUnlinked(): void {
+    this.#part('holds').after(
+      element(html`<p class="aside">The address of the page does not keep this view, so a link cannot show it.</p>`),
+    )
   }
 
   restore(saved: SavedView): void {
+    this.#awaited = null
+    if (`${saved.recorded}` !== `${this.#recorded}`) {
+      if (saved.recorded === undefined) this.#load(this.original)
+      else return this.#restoreRecording(saved, saved.recorded)
+    }
     this.#part('steps').checked = saved.bySteps
     this.#part('routine').checked = saved.showsRoutine
     this.#applySwitches()
@@ -81,10 +103,19 @@ export class Viewer {
   allowRecording(record: (stretch: Stretch, status: HTMLElement) => void): void {
     if (this.original.round === '' && this.#player.axis.layout.arrows.length === 0) return
     const status = element(html`<span role="status"></span>`)
+    this.#record = ([from, to]) => record([Math.floor(from), Math.ceil(to)], status)
     this.#part('recording').append(
-      button('Record all messages of this view', () => record(this.#player.stretch, status)),
+      button('Record all messages of this view', () => this.#record!(this.#player.stretch)),
       status,
     )
+  }
+
+  #restoreRecording(saved: SavedView, stretch: Stretch): void {
+    this.#awaited = saved
+    if (this.#record !== null) this.#record(stretch)
+    else
+      this.#part('narration').textContent =
+        'This address names recorded messages, and only a page with the simulator can record them.'
   }
 
   #part(name: string): HTMLInputElement {
@@ -97,7 +128,9 @@ export class Viewer {
     this.#list.useLayout(layout)
   }
 
-  #load(timeline: Timeline): void {
+  #load(timeline: Timeline, recorded?: Stretch): void {
+    this.#recorded = recorded
+    this.#chapter = null
     const layout = new TimelineLayout(timeline, this.#part('routine').checked)
     this.#part('routine-switch').hidden = !timeline.events.some(({ routine }) => routine)
     this.#player = new ViewerState(layout)
@@ -106,6 +139,7 @@ export class Viewer {
       const chip = button(chapter.title, () => {
         for (const other of chapters) other.setAttribute('aria-pressed', `${other === chip}`)
         this.#part('narration').textContent = chapter.text || explain(layout, chapter.from) || HINT
+        this.#chapter = chapter
         this.#act(player => player.open(chapter))
       })
       return chip
@@ -223,6 +257,7 @@ export class Viewer {
       const now = performance.now()
       player.advance(Math.min(200, now - this.#lastTime) * Number(this.#part('speed').value))
       this.#lastTime = now
+      this.onChange()
       this.#request()
     }
     const { axis, view, event, playing, stretch } = player
@@ -244,12 +279,19 @@ export class Viewer {
       `at ${offsetText(axis.timeAt(cursor) - layout.timeline.origin)} · ${duration(stretch[1] - stretch[0])} in view`
     if (this.#drawnEvent === event) return
     this.#drawnEvent = event
+    if (this.#chapter !== null && (event < this.#chapter.from || event > this.#chapter.to)) this.#leaveChapter()
     this.#part('stage').setAttribute('aria-valuenow', `${event + 1}`)
     this.#part('stage').setAttribute('aria-valuetext', event < 0 ? 'start' : sentenceOf(layout, event))
     fill(this.#part('why'), whyPanel(layout, event))
     fill(this.#part('members'), membersPanel(layout, event))
     this.#system?.show(layout, event)
     this.#list.select(event)
+  }
+
+  #leaveChapter(): void {
+    this.#chapter = null
+    for (const chip of this.#part('chapters').children) chip.setAttribute('aria-pressed', 'false')
+    this.#part('narration').textContent = HINT
   }
 
   #drawView(): Frame {

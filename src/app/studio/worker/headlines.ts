@@ -11,8 +11,8 @@ import { observed, withExactFigures } from '../../../results/report/index.js'
 
 /** A main figure of a result, to be held against the same figure after an edit. */
 export interface Headline {
-  /** Equal for figures of two results that measure the same. */
-  readonly key: string
+  /** The whole target, and what it measures, such as `latency(users, p99)`. */
+  readonly target: string
   readonly label: string
   readonly text: string
   /** Null for a figure without a target. */
@@ -37,31 +37,33 @@ const AVAILABILITY: Omit<ExpectationResult, 'subject' | 'observed'> = {
 /** A confidence interval, or the mark of a figure that has none. */
 const ASIDE = / \(([\d.]+% CI [^)]*|exact formula)\)/
 
-/** The figures that have a target. Without any, the availability of each service. */
+/** The figures that have a target. Without any, the availability of each workload and service. */
 export function headlinesOf(stored: RunResult | SolveResult): Headline[] {
   const result = stored.format === 'nines.run/1' ? withExactFigures(stored) : stored
-  const targets = result.expectations.filter(one => one.observed !== null && one.verdict !== 'not-solved')
-  const services = result.services.map(({ id, unavailability }) => ({
+  const targets = result.expectations.filter(one => one.verdict !== 'not-solved')
+  const workloads = result.format === 'nines.run/1' ? result.workloads.filter(({ requests }) => requests > 0) : []
+  const services = [...workloads, ...result.services].map(({ id, unavailability }, i) => ({
     ...AVAILABILITY,
+    ...(i < workloads.length && { metric: 'request-availability' }),
     subject: id,
     observed: unavailability,
   }))
   const all: readonly (ExpectationResult | SolvedExpectation | (typeof services)[number])[] =
     targets.length > 0 ? targets : services
-  return all.flatMap((one, i) => {
+  return all.flatMap((one): Headline | [] => {
     const { metric, subject, verdict, observed: value } = one
-    if (value === null || verdict === 'not-solved') return []
+    if (verdict === 'not-solved') return []
+    const names = { target: one.text, label: /^.*?\)/.exec(one.text)?.[0] ?? `${metric}(${subject})` }
+    // If all requests fail, there is no latency.
+    if (value === null) return { ...names, text: 'no figure', verdict, interval: null }
     const isExact = typeof value === 'number'
     const estimate: Estimate = isExact
       ? { low: value, value, high: value, level: 1, method: 'exact', basis: 'exact' }
       : value
     const asides = { yearWithoutOutage: undefined, withoutFailovers: undefined }
     const figure: ExpectationResult = { ...one, ...asides, verdict, observed: estimate, moreTrials: null }
-    const label = `${metric}(${subject})`
-    const namesakes = all.slice(0, i).filter(other => other.metric === metric && other.subject === subject)
     return {
-      key: `${label} ${namesakes.length}`,
-      label,
+      ...names,
       text: observed(figure).replace(ASIDE, ''),
       verdict: targets.length > 0 ? verdict : null,
       interval: isExact || isDecidedByFormula(figure) ? null : [estimate.low, estimate.high],

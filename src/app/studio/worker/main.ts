@@ -19,8 +19,13 @@ addEventListener('message', async ({ data: { id, job, input } }: MessageEvent<Jo
     // A running estimate takes longer with every trial. It gets at most a twentieth of the time.
     next = now + Math.max(PAUSE, 20 * (performance.now() - now))
   }
+  const reporter = {
+    progress,
+    stage: (text: string) => send({ id, progress: text }),
+    early: (output: unknown) => send({ id, early: output }),
+  }
   try {
-    send({ id, output: await jobs[job](input as never, progress) })
+    send({ id, output: await jobs[job](input as never, reporter) })
   } catch (error) {
     const { message, help = '' } = error as Error & { readonly help?: string }
     send({ id, error: help === '' ? message : `${message}\nhelp: ${help}` })

@@ -1,11 +1,10 @@
-import { helpOf, makeSource, messageOf, type Problem } from '../../../base/diagnostics/index.js'
 import type { Stretch, Timeline } from '../../../results/index.js'
 import { type EmbeddedScenario, html, timelineFigure } from '../../../results/report/html/index.js'
 import { counted } from '../../../results/report/index.js'
 import { systemTemplates } from '../../../results/report/system/index.js'
 import { duration, type Markup } from '../../../results/report/timeline/index.js'
 import { isProtocol, type Scenario } from '../../../scenario/index.js'
-import { type PathSetting, readAxis, readVariant, VARY } from '../../../scenario/variants/index.js'
+import type { PathSetting } from '../../../scenario/variants/index.js'
 import {
   outagesOfTrial,
   recordTimeline,
@@ -14,7 +13,7 @@ import {
   variationIn,
 } from '../../../simulate/study/index.js'
 import { systemOf } from '../../library/system/index.js'
-import { read } from './reading.js'
+import { readChanged } from './reading.js'
 
 /** A trial of a page's scenario. */
 export interface Trial extends Pick<Timeline, 'service' | 'trial'> {
@@ -26,33 +25,11 @@ function optionsOf({ carried: { file, study }, service, trial }: Trial): Omit<Ti
   return { ...variationIn(study?.options ?? []), seed: study?.seed, file, service, trial }
 }
 
-function scenarioOf({ carried, change }: Trial): Scenario {
-  const { scenario, original } = read(carried)
-  if (change === undefined) return scenario
-  const problems: Problem[] = []
-  const name = `${change.path}=${change.value}`
-  const varied = readAxis(makeSource('value', VARY + name), problems)
-  if (varied?.some(({ values }) => values.length > 1))
-    throw new Error('Enter one value. Write decimals with a point, as in 1.5s.')
-  const changes = varied?.map(({ key, keyPlace, values }) => ({ key, keyPlace, value: values[0].tree }))
-  const variant = changes === undefined ? null : readVariant(original, { name, changes }, problems)
-  if (variant === null) {
-    throw new Error(
-      [
-        ...problems
-          .filter(({ severity }) => severity === 'error')
-          .map(one => [messageOf(one), ...helpOf(one).filter(help => !help.includes(name))].join('; ')),
-        'A value can bring a second change: 7 with shop.needs=5',
-      ].join('\n'),
-    )
-  }
-  return variant.scenario
-}
+const scenarioOf = ({ carried, change }: Trial): Scenario => readChanged(carried, change).scenario
 
 /** All messages of a stretch. */
 export function record(asked: Trial & { readonly stretch: Stretch }): Timeline {
-  const from = Math.floor(asked.stretch[0])
-  const to = Math.ceil(asked.stretch[1])
+  const [from, to] = asked.stretch.map(Math.round)
   return recordTimeline(scenarioOf(asked), { ...optionsOf(asked), from, to })
 }
 
@@ -124,10 +101,13 @@ export function replay(asked: Required<Trial> & Pick<Timeline, 'origin' | 'focus
     const example =
       longest !== undefined &&
       figure(1, longest, 0, `${named}: the longest outage so far takes ${duration(longest.length)}`)
-    return html`<p>This change causes so many events that the replay was stopped after ${duration(after.horizon)} of ${duration(before.horizon)}. By then ${service} has <b>${now}</b>. Before, the whole trial had ${then}. The usual reason is a timeout so close to the heartbeat that one lost message causes a false alarm.</p>${example}`
+    return html`<p data-cut-short>This change causes so many events that the replay was stopped after ${duration(after.horizon)} of ${duration(before.horizon)}. By then ${service} has <b>${now}</b>. Before, the whole trial had ${then}. The usual reason is a timeout so close to the heartbeat that one lost message causes a false alarm.</p>${example}`
       .text
   }
-  const whole = html`<p>In all of trial ${trial}, ${service} now has <b>${now}</b>. Before, it had ${then}. One trial is an example; a comparison in the editor gives a verdict.</p>`
+  const limit =
+    scenarios[0].workloads.length > 0 &&
+    ' That is the time in which it is down. Requests can also fail or wait while it is up.'
+  const whole = html`<p>In all of trial ${trial}, ${service} now has <b>${now}</b>. Before, it had ${then}.${limit} One trial is only an example.</p>`
   const old = before.records.find(({ start }) => start === origin) ?? during(before, origin, focus[1] - origin)
   const { start, length } = old ?? { start: origin, length: focus[1] - origin }
   const moved = counterpart(start, before, after)

@@ -1,5 +1,13 @@
 import { helpOf, messageOf } from '../../../base/diagnostics/index.js'
-import { isNines, parseDuration, parseMeanDuration, parseNines, parseRatio, WEEK } from '../../../base/units/index.js'
+import {
+  isNines,
+  parseDuration,
+  parseMeanDuration,
+  parseNines,
+  parseRatio,
+  printAvailability,
+  WEEK,
+} from '../../../base/units/index.js'
 import type { EmbeddedScenario } from '../../../results/report/html/index.js'
 import { loadScenario } from '../../../scenario/index.js'
 import { refusalText } from './refusal.js'
@@ -115,6 +123,12 @@ function checkTarget(text: string): string | false {
   return parsed.ok ? parsed.value.complement === 0 && 'A target of 100% leaves no error budget.' : refusalText(parsed)
 }
 
+/** A file has `99.99%` for `4 nines`. */
+function asShare(target: string): string {
+  const nines = isNines(target) ? parseNines(target) : null
+  return nines?.ok ? printAvailability(nines.value.complement) : target
+}
+
 /** A text as a value of YAML, in quotes unless it is sure to be read as that text. */
 const scalarOf = (text: string): string =>
   /^[a-z]([\w .%-]*[\w%])?$/i.test(text) && !/^(true|false|null|yes|no|on|off|y|n)$/i.test(text)
@@ -159,7 +173,7 @@ function linesOf(fields: SystemFields): Line[] {
   const rented = when(
     hasProvider,
     [`  ${scalarOf(provider)}:`, 'provider'],
-    [`    availability: ${providerSla}`, 'providerSla'],
+    [`    availability: ${asShare(providerSla)}`, 'providerSla'],
   )
   const release = when(
     releaseEvery !== '',
@@ -178,7 +192,7 @@ function linesOf(fields: SystemFields): Line[] {
     ...([[''], ['nodes:'], ...nodes] as const),
     ...([[''], ['services:'], ...services, ...rented] as const),
     ...release,
-    ...([[''], ['expect:'], [`  - availability(${tiers[0].name}) >= ${target}`, 'target']] as const),
+    ...([[''], ['expect:'], [`  - availability(${tiers[0].name}) >= ${asShare(target)}`, 'target']] as const),
   ]
 }
 

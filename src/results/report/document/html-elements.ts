@@ -46,9 +46,9 @@ const plainText = (content: Content): Markup => trusted(html`${content}`.text.re
 class SectionMarkup extends Markup {
   readonly closed: Markup
 
-  constructor(title: string, content: Markup) {
+  constructor(title: string, content: Markup, isOnPaper = false) {
     super(html`<section><h2>${title}</h2>${content}</section>`.text)
-    this.closed = html`<details class="part"><summary><h2>${title}</h2></summary><section>${content}</section></details>`
+    this.closed = html`<details class="part${isOnPaper && ' on-paper'}"><summary><h2>${title}</h2></summary><section>${content}</section></details>`
   }
 }
 
@@ -56,6 +56,12 @@ class SectionMarkup extends Markup {
 export function section(title: string, ...content: readonly Content[]): Content {
   const inner = html`${content}`
   return inner.text !== '' && new SectionMarkup(title, inner)
+}
+
+/** A section that is printed even while it is folded, as those with causes and advice are. */
+export function printedSection(title: string, ...content: readonly Content[]): Content {
+  const inner = html`${content}`
+  return inner.text !== '' && new SectionMarkup(title, inner, true)
 }
 
 /** The same content, of whose sections only the titles show at first. */

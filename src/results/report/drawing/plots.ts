@@ -103,10 +103,16 @@ export function curves(
     // The label of the target stands at the end that has no names, or else further from the line.
     const [first, last] = ends.map(([height]) => Math.abs(height - y(limit?.value ?? 0)))
     const target = limit !== null && limitLine(limit, y, series.length > 1 ? left <= right : first > last)
-    const upright = marks.map(
-      ({ x, text }, i) => html`<line class="limit" x1="${x}%" x2="${x}%" y1="${TOP}" y2="${HEIGHT}"/>
-        <text class="halo" x="${x}%" dx="${x > 50 ? -6 : 6}" y="${HEIGHT / 2 + 14 * i}" text-anchor="${x > 50 ? 'end' : 'start'}">${text}</text>`,
-    )
+    const upright = marks.map(({ x, text }) => {
+      const beside = series.flatMap(({ points }) =>
+        points.filter(p => (x > 50 ? p.x <= x : p.x >= x)).map(p => y(p.value)),
+      )
+      const taken = limit === null ? beside : [...beside, y(limit.value)]
+      // The label stands above or below the curve, wherever there is more room.
+      const height = Math.min(...taken) - TOP > HEIGHT - Math.max(...taken) ? TOP + 14 : HEIGHT - 4
+      return html`<line class="limit" x1="${x}%" x2="${x}%" y1="${TOP}" y2="${HEIGHT}"/>
+        <text class="halo" x="${x}%" dx="${x > 50 ? -6 : 6}" y="${height}" text-anchor="${x > 50 ? 'end' : 'start'}">${text}</text>`
+    })
     // Paths do not take percentages, so they lie in a stretched drawing.
     return html`${target}${upright}<svg width="100%" height="${HEIGHT}" viewBox="0 0 100 ${HEIGHT}" preserveAspectRatio="none">
       ${series.map(({ points }, i) => html`<path class="band" d="${band(points)}"/><path class="curve" d="${middle(points)}" stroke-dasharray="${DASHES[i % DASHES.length]}"/>`)}</svg>

@@ -21,7 +21,7 @@ import { keptText, priceText } from '../run/loss-advice.js'
  * What would help a service, or why there is no advice.
  *
  * A change that the file can express has a `<button data-apply hidden>`. A page with an editor shows these buttons. On a
- * click it sends `{ text, edits: JSON.parse(button.dataset.apply) }` to the worker's job `edit`, with the text of its
+ * click it sends `JSON.parse(button.dataset.apply)` to the worker's job `edit`, with the scenario of its
  * editor. The job returns the new text, in which comments and layout are kept. It throws if the text is not YAML. The
  * edits of a step include those of the steps before it.
  *
@@ -43,7 +43,11 @@ export function adviceFigure(stored: Advice, most?: number, measured?: number): 
   // The advice has its own figure for the unchanged system. The page names it only where a gain would look like harm.
   const looksWorse = measured !== undefined && rows.some(({ unavailability }) => unavailability >= measured)
   const remark =
-    adviceRemark(advice, rows, looksWorse ? measured : before) + (providers === null ? '' : `. Providers ${providers}`)
+    adviceRemark(
+      advice,
+      rows.map(({ assumes: _, ...row }) => row),
+      looksWorse ? measured : before,
+    ) + (providers === null ? '' : `. Providers ${providers}`)
   return changesFigure(rows, { finding, before, target, remark, inMetric })
 }
 
@@ -74,7 +78,7 @@ export function changesFigure(
   { finding, before, target, remark, inMetric }: Changes,
 ): Content {
   const cells = rows.map(row => [
-    withNames(row.text, row.names),
+    [withNames(row.text, row.names), row.assumes !== undefined && html` <span class="aside">(${row.assumes})</span>`],
     row.meets ? html`<b class="met">${outcomeText(row, target, inMetric)}</b>` : outcomeText(row, target, inMetric),
     effectOfRow(row, before, inMetric),
     row.price ?? '',

@@ -20,6 +20,17 @@ export interface EmbeddedScenario {
   readonly variant?: string
   /** The study that the page reports. */
   readonly study?: EmbeddedStudy
+  /** The comparison that the page reports, or that answers the question of an example. */
+  readonly comparison?: EmbeddedComparison
+}
+
+/** The options of `nines compare`. A page passes on those that it does not know. */
+export interface EmbeddedComparison {
+  readonly whatMatters?: boolean
+  readonly balancers?: string
+  readonly vary?: readonly string[]
+  readonly by?: string
+  readonly target?: string
 }
 
 export interface EmbeddedFile {

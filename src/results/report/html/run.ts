@@ -1,6 +1,6 @@
 import { isAbout, type RunResult, type ServiceResult } from '../../index.js'
 import { type Blocks, factsIn, type Report } from '../document/blocks.js'
-import { code, folded, named, section } from '../document/html-elements.js'
+import { aside, code, folded, named, printedSection, section } from '../document/html-elements.js'
 import { contentOf, toHtml } from '../document/to-html.js'
 import { type Content, html } from '../drawing/markup.js'
 import { ASSUMED } from '../format/expectation.js'
@@ -11,6 +11,7 @@ import { durabilitySections } from '../run/durability-facts.js'
 import { runReport } from '../run/report.js'
 import { measuredShares, type SystemShares, serviceTable, systemFigure } from '../system/index.js'
 import { adviceFigure, hasMoreChanges, lossAdviceFigure } from './advice.js'
+import { allCauses } from './all-causes.js'
 import { durabilitySection } from './durability.js'
 import type { PageExtras } from './embedded.js'
 import { allowedFor, heatOf } from './error-budget.js'
@@ -58,12 +59,13 @@ export function runSections(result: RunResult, entry: PageExtras = {}): Content 
   ]
   const charts = [
     section('Traffic', requestFigures(result, traffic)),
-    section('More changes', hasMoreChanges([...services, ...subjects.targets]) && adviceFigures(subjects)),
+    printedSection('All causes', allCauses(subjects)),
+    printedSection('More changes', hasMoreChanges([...services, ...subjects.targets]) && adviceFigures(subjects)),
     !isAboutLoss && durability,
     section('All services', allServices(subjects)),
     section('Side by side', sideBySide(subjects)),
     section('Risks and the error budget', riskTable(subjects)),
-    section(
+    printedSection(
       'Further downtime',
       causeBars(subjects, charted.slice(isAboutLoss || isAboutRequests ? 0 : 1), MOST_CAUSES.further),
     ),
@@ -80,6 +82,8 @@ export function runSections(result: RunResult, entry: PageExtras = {}): Content 
     section(
       'The worst outage',
       timelines.length > 0 ? watching.figures : storedOutage(result.worstOutage),
+      result.services.every(({ outages }) => outages.longest === null) &&
+        aside('No service was down in these trials, so there is no outage to show as a timeline.'),
       listed.map(service => longestOutages(service, result)),
       watching.further,
     ),

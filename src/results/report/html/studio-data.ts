@@ -16,8 +16,6 @@ export interface ShippedExample {
   readonly scenario: EmbeddedScenario
   readonly group: string
   readonly question: string
-  /** The options of the command that answers the question. */
-  readonly flags: readonly string[]
 }
 
 /** The opened file at one moment. */

@@ -17,6 +17,7 @@ export const MOST_ROWS = 3
 export const NOTABLE = 0.05
 export const CUT_SHORT = 'the search was cut short, so other changes may help more'
 const TO_CONFIRM = 'only the estimate meets the target: try the change in nines compare'
+const TO_CONFIRM_BESIDE_TICK = 'without a tick, only the estimate meets the target: try that change in nines compare'
 
 /** A change as a row. Its text begins with `and` if it builds on the row above, and with `or` if it does not. */
 export interface AdviceRow extends AdvisedChange {
@@ -162,14 +163,15 @@ export function adviceRemark(
       ? null
       : `${outcome}; ${steps.length > 0 ? `after ${steps.length > 1 ? 'all steps' : 'the first change'} ` : ''}you can promise ${formatAvailability(promise)}`
   const unmet = ofPromise ?? (all.some(({ meets }) => meets) ? '' : outcome)
-  const caveat = rows.some(row => isUnconfirmed(row, target)) ? TO_CONFIRM : unmet
+  const isTicked = rows.some(({ meets }) => meets)
+  const toConfirm = isTicked ? TO_CONFIRM_BESIDE_TICK : TO_CONFIRM
+  const caveat = rows.some(row => isUnconfirmed(row, target)) ? toConfirm : unmet
   const isApart = before !== null && measured !== null && Math.abs(measured - before) > (NOTABLE / 2) * before
-  const isConfirmed = advice.metric !== undefined && rows.some(({ meets }) => meets)
+  const isConfirmed = advice.metric !== undefined && isTicked
   const judge = isConfirmed ? 'a tick means that a whole run with a new seed passed' : methodOf(trials)
   const method = isApart ? `${judge}; by that method the unchanged system has ${figure(before)}` : judge
   const parts = [...assumedBy(rows), method, why, caveat, notLargest, untried, truncated ? CUT_SHORT : '']
   if (!isBrief) return parts.filter(part => part !== '').join('; ')
-  const isTicked = rows.some(({ meets }) => meets)
   const isMisleading = isApart && rows.some(({ unavailability }) => unavailability >= measured)
   const cut = truncated && !isTicked ? CUT_SHORT : ''
   const first = [isMisleading ? method : '', untried, why, ...assumedBy(rows), ofPromise, cut, caveat, notLargest]
@@ -243,6 +245,8 @@ function sentenceFacts(
   target?: number,
   inMetric?: InMetric,
 ): Fact[] {
+  // What one change assumes stands under that change.
+  const remarked = rows.find(({ assumes }) => assumes === remark && remark !== undefined) ?? rows.at(-1)
   return rows.map((row, i) => {
     const short = `${row.text}: ${outcomeText(row, target, inMetric)}${row.chance === undefined ? '' : `, ${row.chance}`}`
     const long = `${short}, ${effectText(before, row.unavailability, inMetric)}`
@@ -252,7 +256,7 @@ function sentenceFacts(
       ...(i === 0 && { kind: 'remedy' as const }),
       label: i === 0 ? TITLE : '',
       value,
-      aside: i === rows.length - 1 ? remark : undefined,
+      aside: row === remarked ? remark : undefined,
     }
   })
 }

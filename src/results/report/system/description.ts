@@ -6,13 +6,16 @@ import { domainName, type Marks } from './marks.js'
 
 const MOST_LISTED = 12
 
-/** `4 services on 9 nodes in 2 zones`. */
-export function summaryOf({ services, nodes, domains }: SystemView): string {
+/** `4 services on 9 nodes in 2 zones`. A zone without nodes is not counted. */
+export function summaryOf({ services, nodes, domains: all }: SystemView): string {
+  const places = new Set(nodes.map(({ domain }) => domain))
+  for (const d of places) places.add(all[d]?.parent ?? -1)
+  const domains = all.filter((_, d) => places.has(d))
   if (nodes.length === 0 && services.length > 0) return `${counted(services.length, 'service')} without nodes`
   const kinds = groupedBy(domains, kindOf).map(some => counted(some.length, kindOf(some[0])))
-  const places =
+  const where =
     kinds.length === 0 ? '' : ` in ${[kinds.slice(0, -1).join(', '), kinds.at(-1)].filter(Boolean).join(' and ')}`
-  return `${services.length === 0 ? '' : `${counted(services.length, 'service')} on `}${counted(nodes.length, 'node')}${places}`
+  return `${services.length === 0 ? '' : `${counted(services.length, 'service')} on `}${counted(nodes.length, 'node')}${where}`
 }
 
 /** Counts only what a service uses. A variant in one region may leave the services of a second region in its file. */
@@ -22,10 +25,7 @@ export function captionOf(system: SystemView, subject: string): string {
   const unused = system.services.length - used.size
   if (used.size === 0 || unused === 0) return summaryOf(system)
   const nodes = [...new Set([...used].flatMap(service => service.nodes))].map(n => system.nodes[n])
-  const places = new Set(nodes.map(({ domain }) => domain))
-  for (const d of places) places.add(system.domains[d]?.parent ?? -1)
-  const domains = system.domains.filter((_, d) => places.has(d))
-  const own = summaryOf({ ...system, services: [...used], nodes, domains })
+  const own = summaryOf({ ...system, services: [...used], nodes })
   return `${own}, and ${counted(unused, 'more service')} that ${subject} does not use`
 }
 

@@ -58,18 +58,18 @@ function withHosts(card: Card, system: SystemView): Card {
   return { ...card, lines: card.lines.toSpliced(at, 0, line) }
 }
 
-/** Without a line to its nodes, a card carries their marks. It names them, unless their group has its name. */
+/** Without a line to its nodes, a card names them, unless their group has its name. Their share stands only with them. */
 function withNodes(card: Card, system: SystemView, marks: Marks): Card {
   const own = nodesOf(card, system)
   const isNamed = own.every(({ group }) => card.services.some(({ id }) => id === group))
   const ofNodes = marks.of(own)
-  const share = ofNodes.share + (card.finding?.share ?? 0)
+  const share = card.finding?.share ?? 0
   const isSinglePoint = ofNodes.isSinglePoint || card.finding?.isSinglePoint === true
   return {
     ...card,
     lines: (isNamed ? card : withHosts(card, system)).lines.map((line, i) =>
       i === 0 ? line.replace(/ nodes$/, '') : line,
     ),
-    ...((share >= LEAST_SHARE || isSinglePoint) && { finding: { share, isSinglePoint } }),
+    ...((share + ofNodes.share >= LEAST_SHARE || isSinglePoint) && { finding: { share, isSinglePoint } }),
   }
 }

@@ -177,7 +177,9 @@ function reasonsOf(layout: TimelineLayout, service: number, i: number, told = ne
   }
   const more = blamed.length - MOST_NAMED
   return [
-    ...faults.map(fault => `${fault} fails requests to ${name}.`),
+    ...faults.map(fault =>
+      fault === `provider ${name}` ? `The provider ${name} is down.` : `${fault} fails requests to ${name}.`,
+    ),
     ...(blamed.length > 0 || lacking.length === 0 || lacking.some(lane => of.includes(lane)) ? own() : []),
     ...blamed.slice(0, MOST_NAMED).map(lane => conditionText(layout, lane, i)),
     more > 0 ? `It has lost ${counted(more, 'more member')}.` : '',

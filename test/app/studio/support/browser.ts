@@ -1,4 +1,4 @@
-import { spawn, spawnSync } from 'node:child_process'
+import { type ChildProcess, spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -21,15 +21,34 @@ export function installed(name: string) {
 }
 
 export const chromiumPath = installed('chromium')
+export const firefoxPath = installed('firefox-esr')
+
+/** The browsers, each with whether it is missing. */
+export const BROWSERS = [
+  ['Chromium', chromiumPath === undefined],
+  ['Firefox', firefoxPath === undefined],
+]
+
+/** Playwright sets the colour scheme of every page, by a command that Debian's Firefox does not know yet. */
+function skipColourScheme(browser): void {
+  const session = browser._connection.toImpl(browser)._browserSession
+  const send = session.send.bind(session)
+  session.send = (command, options) => (command === 'emulation.setMediaFeaturesOverride' ? {} : send(command, options))
+}
 
 /** A browser and a folder for a suite. A console message, an error or a request for another address fails its test. */
-export function browsing() {
+export function browsing(kind = 'Chromium') {
   let browser: Browser
   let folder = ''
+  let server: ChildProcess
   const noise: string[] = []
   beforeAll(async () => {
     folder = mkdtempSync(join(tmpdir(), 'nines-pages-'))
-    browser = await (await import('playwright-core')).chromium.launch({ executablePath: chromiumPath })
+    const { chromium, firefox } = await import('playwright-core')
+    browser = await (kind === 'Firefox'
+      ? firefox.launch({ executablePath: firefoxPath, channel: 'moz-firefox' })
+      : chromium.launch({ executablePath: chromiumPath }))
+    if (kind === 'Firefox') skipColourScheme(browser)
   })
   afterEach(async () => {
     for (const context of browser.contexts()) await context.close()
@@ -44,20 +63,25 @@ export function browsing() {
     path: (name: string) => join(folder, name),
     nines: (line: string) =>
       spawnSync(process.execPath, [main, ...line.split(' ')], { cwd: folder, encoding: 'utf8', maxBuffer: 2 ** 27 }),
+    server: () => server,
     async studio(...file: string[]) {
       const child = spawn(process.execPath, [main, 'studio', ...file], { cwd: folder })
-      onTestFinished(() => void child.kill())
+      server = child
+      onTestFinished(() => void child.kill('SIGKILL'))
       return `${await once(child.stdout, 'data')}`.trim()
     },
     async open(name: string, options: BrowserContextOptions = {}) {
-      const url = name.startsWith('http') ? name : pathToFileURL(join(folder, name)).href
-      const page = await browser.newPage({ viewport: { width: 1200, height: 900 }, ...options })
+      const url = name.startsWith('http') ? name : new URL(name, pathToFileURL(`${folder}/`)).href
+      const page = await browser.newPage({
+        viewport: { width: 1200, height: 900 },
+        ...options,
+      })
       page.on('console', message => noise.push(message.text()))
       page.on('pageerror', error => noise.push(`${error.stack}`))
       page.on(
         'request',
         request =>
-          [url, `${url}/file`].includes(request.url()) ||
+          [url.split('#')[0], `${url}/file`].includes(request.url().split('#')[0]) ||
           request.url().startsWith('blob:') ||
           noise.push(request.url()),
       )
@@ -126,3 +150,15 @@ export async function layoutFaults(page: Page) {
     return faults
   })
 }
+
+export const click = (page: Page, name) => page.getByRole('button', { name }).first().click()
+
+/** Replaces the whole text of the editor. */
+export async function typeText(page: Page, text: string) {
+  await page.locator('.cm-content').press('Control+a')
+  await page.keyboard.insertText(text)
+}
+
+/** Whether the browser would ask before it leaves the page. */
+export const asksBeforeLeaving = (page: Page) =>
+  page.evaluate(() => !dispatchEvent(new Event('beforeunload', { cancelable: true })))
