@@ -138,7 +138,7 @@ function briefContent(block: Blocks[number], remarks?: readonly string[]): Conte
 }
 
 /** A line that begins with a name from the scenario keeps its spelling, so only these words get a capital. */
-const OPENING_WORD = /^(the|a|an|each|at|undecided|without|in|with|no)\b(?!-)/
+const OPENING_WORD = /^(the|a|an|each|at|undecided|inconclusive|without|in|with|no)\b(?!-)/
 
 const asSentence = (line: string): string => `${line.replace(OPENING_WORD, capitalized).replace(/\.$/, '')}.`
 

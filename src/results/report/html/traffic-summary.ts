@@ -16,7 +16,7 @@ import { type RunSubjects, wordsOf } from './run-subjects.js'
 import { loadFigures } from './traffic.js'
 import { extremes } from './traffic-words.js'
 
-const MOST_CAUSES = 6
+export const MOST_CAUSES = 6
 
 /** What each of several workloads gets, and what fails the requests of the first. */
 export function requestOverview({ workloads, targets }: RunSubjects): Content {
