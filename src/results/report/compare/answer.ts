@@ -89,10 +89,13 @@ function findingOf(result: CompareResult): Answer {
   }
   const { variant, isSure } = cheapest
   const { cost } = variant
+  // A load has no price. Of its values, the search keeps the highest that meets the target.
+  const isLoad = cost === null && result.axes.length === 1 && /\.arrivals$/.test(result.axes[0].name)
+  const best = isLoad ? `highest ${isSure ? '' : 'known '}load that meets` : `cheapest ${isSure ? '' : 'known '}way to`
   const price =
     cost === null ? '' : ` ${cost.currency ? 'for' : 'at a cost of'} ${money(cost.running, cost.currency)} a month`
   return {
-    finding: sentence`${nameIn(variant.name)} is the cheapest ${isSure ? '' : 'known '}way to ${targetLabel(result)}${butLoses(result, variant)}`,
+    finding: sentence`${nameIn(variant.name)} is the ${best} ${targetLabel(result)}${butLoses(result, variant)}`,
     figures: sentence`${figureOf(result, variant)}${price}`,
     hasTarget: true,
   }

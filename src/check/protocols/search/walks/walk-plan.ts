@@ -13,6 +13,8 @@ const SHARES: Record<'withLeader' | 'others', Record<WalkKind, number>> = {
 /** A batch has at most this many chunks. A chunk has about so many steps, and at most so many walks. */
 const CHUNKS = 4
 const CHUNK = { steps: 16_000, walks: 32 }
+/** Where no leader can follow another, a walk by reigns has few steps, and its time goes into beginning and ending it. */
+const LEAST_OF_REIGNS = 200
 
 interface Account {
   readonly kind: WalkKind
@@ -64,7 +66,7 @@ export class WalkPlan {
     const account = this.#accounts.find(({ kind }) => kind === recipe.walk)!
     this.#walks += 1
     account.walks += 1
-    account.steps += outcome.steps + STEPS_OF_OVERHEAD
+    account.steps += Math.max(outcome.steps + STEPS_OF_OVERHEAD, recipe.walk === 'reigns' ? LEAST_OF_REIGNS : 0)
     if (recipe.walk === 'turns') this.#guide.add(recipe, outcome)
   }
 
