@@ -14,6 +14,7 @@ import { mergedHistogram, type StudyTrials, subjectOf } from '../../../simulate/
 import {
   adviceByShares,
   adviceOnTarget,
+  type Found,
   type Goal,
   NO_FILE,
   noAdvice,
@@ -30,6 +31,7 @@ const MOST_TARGETS = 3
 const MARGIN = { share: 2, latency: 1.2 }
 
 const STORM = 'retries can keep an overload going, so a change with them gets no tick'
+const SLOW_WORK = 'the target may need shorter service times, which advice does not try'
 
 /** Whether the estimate misses the target, whatever its verdict is. */
 export const missesTarget = (target: ExpectationResult): boolean =>
@@ -77,7 +79,7 @@ async function adviceFor(
   const measure = scenario.expectations[t]
   const comparison = await RoughComparison.start(scenario, measure, run, share)
   const rough = comparison?.unchanged.seen(measure)?.value
-  if (comparison === null || !rough) {
+  function withoutFigures(): Advice {
     const untried = adviceByShares(file, goal, observed!.value)
     const { steps, truncated, why } = untried
     // Nothing is known of their figures, so each has that of the file as it is.
@@ -85,6 +87,7 @@ async function adviceFor(
     const alternatives = untried.alternatives.map(one => ({ ...one, unavailability: before }))
     return { target: allowed, before, steps, alternatives, truncated, why, metric }
   }
+  if (comparison === null || !rough) return withoutFigures()
 
   const mayStorm = (changed: Scenario): boolean => goal.workload !== undefined && addsStorm(changed, scenario, goal.s)
   const question: Question = {
@@ -104,10 +107,17 @@ async function adviceFor(
       return seen && { ...figuresIn(seen), meets, ...(!meets && { isEstimate: true }) }
     },
   }
-  const found = await new SimulatingJudge(question, comparison, run, share).search(file, goal, () => rough)
+  const searched = await new SimulatingJudge(question, comparison, run, share).search(file, goal, () => rough)
+  // Rough trials that have not seen the miss would promise that any change meets the target.
+  const isBlind = isMetBy(asked, rough) && rough < observed!.value / 2
+  const found = isBlind ? onlyTicked(searched) : searched
   const { steps, alternatives } = found
-  const advice = adviceOnTarget(goal, rough, found)
-  const why = advice.why || ([...steps, ...alternatives].some(({ judged }) => mayStorm(judged.scenario)) ? STORM : '')
+  const all = [...steps, ...alternatives].map(({ judged }) => judged)
+  if (isBlind && all.length === 0) return withoutFigures()
+  const advice = adviceOnTarget(goal, isBlind ? observed!.value : rough, found)
+  const staysSlow = isLatency && !all.some(({ unavailability }) => isMetBy(asked, unavailability))
+  const ofStorm = all.some(({ scenario }) => mayStorm(scenario)) ? STORM : ''
+  const why = [advice.why || ofStorm, staysSlow ? SLOW_WORK : ''].filter(Boolean).join('; ')
   const whole = { ...advice, why, metric, trials: comparison.unchanged.trials }
   if (!isLatency) return whole
   const slowShare = ({ study }: Tried['variant']): number => shareSlowerThan(study, place, threshold)
@@ -125,6 +135,13 @@ async function adviceFor(
     steps: inShares(whole.steps, steps),
     alternatives: inShares(whole.alternatives, alternatives),
   }
+}
+
+/** The changes that a whole run has confirmed. */
+function onlyTicked(found: Found<Tried>): Found<Tried> {
+  const others = found.alternatives.filter(({ judged }) => judged.meets)
+  const steps = found.steps.at(-1)?.judged.meets ? found.steps : others.splice(0, 1)
+  return { ...found, steps, alternatives: others }
 }
 
 /** Whether a change has more attempts than the file as it is, and they can keep an overload going. */

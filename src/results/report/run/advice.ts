@@ -50,7 +50,9 @@ function chosenRows({ steps, alternatives, target, before }: Advice, most: numbe
   )
   // If the steps reach the target, one screen leaves out the other alternatives that miss it.
   const isBrief = most < Infinity && steps.slice(-1).some(reaches)
-  const isNotable = (one: AdvisedChange): boolean => one.unavailability <= (1 - NOTABLE) * (before ?? Infinity)
+  // A change of which nothing is known has the figure of the file as it is.
+  const isNotable = ({ unavailability, isBound }: AdvisedChange): boolean =>
+    unavailability <= (1 - NOTABLE) * (before ?? Infinity) || (isBound === true && unavailability === before)
   const shown = alternatives.filter(one => reaches(one) || ofWaits.includes(one) || (!isBrief && isNotable(one)))
   const rows = rowsOf(steps, shown, most)
   if (ofWaits.length === 0 || shortensWaits(rows)) return rows

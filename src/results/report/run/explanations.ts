@@ -25,13 +25,14 @@ import { shardsText } from '../format/shards.js'
 import { adviceBlock, adviceRows, MOST_ROWS, shortensWaits } from './advice.js'
 import { inMetricOf } from './advice-figure.js'
 import { breakerLines } from './breaker-facts.js'
-import { causeRanking, requestCauseRanking } from './cause-rankings.js'
+import { causeRanking } from './cause-rankings.js'
 import { connectionFacts, hasConnections, isOnPods, UNEVEN_CONNECTIONS } from './connection-facts.js'
 import { downtimeIn, dualFact, longestFact, periodOf } from './facts.js'
 import { loweringText, ownerOfWait } from './failover-facts.js'
 import { maintenanceFacts } from './maintenance.js'
 import { withProviderRemark } from './provider-remark.js'
 import { queueLines } from './queue-facts.js'
+import { causeBlocks } from './request-causes.js'
 import { countPeriodOf, requestBudgetText } from './request-counts.js'
 import { isRetryStorm, retryLines } from './retry-facts.js'
 import { riskRanking, riskTableOf } from './risks.js'
@@ -312,7 +313,6 @@ export function explainWorkload(workload: WorkloadResult, context: Explained): E
   const lost = `${about}${period.mean(failed)} of ${period.counted(requests, 'request')} failed in ${period.text}${failed > 0 ? `: ${how.join(', ')}` : ''}`
   const budget = failed > 0 ? requestBudgetText(workload, target, result) : ''
   const service = result.services.find(({ id }) => id === workload.service)
-  const ranking = requestCauseRanking(workload, MOST_CAUSES)
   const ofSla = slaLines(workload, target, result)
   const isUneven = (imbalanceOf(service) ?? 1) >= UNEVEN
   // A dead member makes the load uneven too, but no policy helps a balancer that has no member to choose. A closed
@@ -341,11 +341,7 @@ export function explainWorkload(workload: WorkloadResult, context: Explained): E
       ...(ofSla.length > 0 ? [] : ofLatency),
     ],
     blocks: [
-      // Without a balancer a request fails when its service is down.
-      {
-        kind: 'ranking',
-        ...(ranking.rows.length === 0 && failed > 0 && service ? causeRanking(service, MOST_CAUSES) : ranking),
-      },
+      ...causeBlocks(workload, result, target, MOST_CAUSES),
       adviceUnder(context),
       needsHint &&
         isRetryStorm(workload, result) &&
