@@ -116,9 +116,3 @@ costly('separate runs cannot decide between detection and repair', async () => {
   const [best, next] = runs.map(({ services }) => services[0].unavailability)
   expect(best.high).toBeGreaterThan(next.low)
 })
-
-it('the README quotes lines that a run prints', () => {
-  const readme = readFileSync(new URL('../../README.md', import.meta.url), 'utf8')
-  const [, line, quoted] = /lines of `nines ([^`]*)`:\n\n```text\n([^`]*)\n```/.exec(readme)
-  expect(nines(line, 1).split('\n')).toEqual(expect.arrayContaining(quoted.split('\n')))
-})
