@@ -34,7 +34,7 @@ describe('the tiers of a service level agreement', () => {
     ['tiers: [{ below: 99%, credit: 110% }]', 'S106 at 1:31'],
     ['tiers: [{ below: 99%, credit: 10%, per: month }]', 'S101 at 1:36'],
     ['tiers: [{ below: 99% }]', 'S102 at 1:9'],
-    ['tiers: [{ below: 99%, credit: 10%', 'S100 at 1:34'],
+    ['tiers: [{ below: 99%, credit: 10%', 'S100 at 1:9'],
     [`tiers: ${'['.repeat(sized(1000, 100_000))}`, 'S111 at 1:72'],
   ])('%#: told at its place', (text, found) => {
     expect(codesOf(text)).toContain(found)

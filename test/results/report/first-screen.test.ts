@@ -105,7 +105,7 @@ workload: { users: { to: shop, arrivals: 20/s, service: 10ms, timeout: 1s } }
   }
   const page = await pageOf('a.yaml')
   const [one, two] = page
-    .split('<details class="part">')[0]
+    .split(/<details class="part[^>]*>/)[0]
     .split(/class="design[" ]/)
     .slice(1)
 
@@ -133,7 +133,7 @@ workload: { users: { to: shop, arrivals: 20/s, service: 10ms, timeout: 1s } }
 
   it('opens with the ranking and then the servers if the balancers differ', async () => {
     const balancers = await pageOf('b.yaml --balancers round-robin,least-connections --trials 3')
-    const [first] = balancers.split('<details class="part">')
+    const [first] = balancers.split(/<details class="part[^>]*>/)
     expect(first).toMatch(/<table.*<h2>All variants<.*<h2>Load and latency by server</s)
     expect(first).not.toContain('system-picture')
     const [, fast, slow] = /round-robin.*?server.*?fast 50% ([\d.]+)ms slow 50% ([\d.]+)ms/.exec(wordsIn(first))

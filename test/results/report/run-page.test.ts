@@ -33,7 +33,7 @@ async function pageOf(yaml: string, options = '') {
     answer: textOf(/class="answer">(.*?)<\/p>/.exec(markup)[1]),
     lead: textOf(/class="lead">(.*?)<\/p>/.exec(markup)[1].replaceAll('</span>', ' | ')).replaceAll('\u00a0', ' '),
     tiles: textOf(/class="tiles">(.*?)<\/ul>/.exec(markup)[1]).replaceAll('\u00a0', ' '),
-    firstScreen: textOf(markup.split('<details class="part">')[0]),
+    firstScreen: textOf(markup.split(/<details class="part[^>]*>/)[0]),
   }
 }
 
@@ -74,7 +74,7 @@ describe('the page of a missed target', async () => {
   })
 
   it('has one stacked bar, which ends beyond the error budget', () => {
-    const bars = [...markup.split('<details class="part">')[0].matchAll(/class="cause-bar">.*?<\/svg>/g)]
+    const bars = [...markup.split(/<details class="part[^>]*>/)[0].matchAll(/class="cause-bar">.*?<\/svg>/g)]
     const widths = [...bars[0][0].matchAll(/class="heat-\w"[^>]* width="([\d.]+)%/g)].map(([, width]) => Number(width))
     const limit = Number(/class="limit" x1="([\d.]+)%/.exec(bars[0][0])[1])
     expect(bars).toHaveLength(1)
@@ -145,7 +145,7 @@ it('keeps rollouts off the first screen', async () => {
   const { out } = await folder({ 'a.yaml': exampleText('careful-rollout') }).nines(
     'run a.yaml --trials 1 --format html --light',
   )
-  const [first, ...folded] = /<article.*<\/article>/s.exec(out)[0].split('<details class="part">')
+  const [first, ...folded] = /<article.*<\/article>/s.exec(out)[0].split(/<details class="part[^>]*>/)
   expect(first).not.toContain('<dt>rollout')
   expect(folded.find(part => part.includes('Rollouts, drains and scaling'))).toContain('<dt>rollout')
 })

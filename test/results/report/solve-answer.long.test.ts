@@ -122,7 +122,7 @@ describe('advice', () => {
     expect(lines).toEqual([
       'Add node 9: about 99.90%, 1/10 of the downtime',
       'or add node 19: 99.950% ✓',
-      'only the estimate meets the target: try the change in nines compare',
+      'without a tick, only the estimate meets the target: try that change in nines compare',
     ])
   })
 

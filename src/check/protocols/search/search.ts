@@ -26,6 +26,8 @@ const EARLY_RUNS = 100
 const HEAD_START = 2
 /** Walks get the time of the requests that a module ignores. To serve one would take about so many steps. */
 const STEPS_OF_REQUEST = 12
+/** That time is at most this multiple of the run's own steps, so that a module with short runs keeps a short search. */
+const MOST_SPARED = 3
 /** Limits of what guided search continues: longer beginnings take more time than they save. */
 const MOST_FORKS = 6
 const MOST_STEPS_BEFORE = 2000
@@ -150,7 +152,7 @@ export class Search {
 
   #addRun(recipe: Recipe, { states, overlapped, steps, sparedRequests = 0 }: Outcome): void {
     this.runs += 1
-    this.#stepsOfRuns += steps + sparedRequests * STEPS_OF_REQUEST
+    this.#stepsOfRuns += steps + Math.min(sparedRequests * STEPS_OF_REQUEST, MOST_SPARED * steps)
     if (this.runs <= EARLY_RUNS) this.#stepsOfEarlyRuns = this.#stepsOfRuns
     if (overlapped) this.overlaps += 1
     for (let s = 0; s < states.length; s += 2) this.#visit(recipe, states[s], states[s + 1])
