@@ -82,6 +82,7 @@ const PACKAGES: Readonly<Record<string, readonly string[]>> = {
       name => `@codemirror/${name}`,
     ),
     '@lezer/highlight',
+    'fflate',
     'zod',
   ],
 }

@@ -37,6 +37,7 @@ const COUNTED: Readonly<Record<string, readonly [most: number, reason: string]>>
   'algorithms/alerts/': [6, 'PromQL; and one message gets the name of its rule'],
   'algorithms/protocols/presets/': [3, 'the messages that a timeline hides as routine'],
   'app/cli/': [46, 'arguments, files, the manual, HTTP and the errors of Node'],
+  'app/studio/worker/named-settings.ts': [8, 'the keys of the file, and the ids of its domains'],
   'app/studio/': [9, 'the keys of the edited file; and two texts are shortened'],
   'base/diagnostics/': [8, 'JSON, the examples of codes, and the words that users look up'],
   'check/': [5, 'the names of models, and the errors and stacks of Node'],

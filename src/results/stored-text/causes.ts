@@ -28,3 +28,6 @@ export function readMechanism(
 
 /** The id of a failure, also for the slow boots that follow it. A failure mode may itself be named `boot-2`. */
 export const withoutBootStage = (id: string): string => id.replace(/(?<=\/.+)\/boot-\d+$/, '')
+
+/** Whether a cause is the outage of this provider. */
+export const isProviderCause = (label: string, provider: string): boolean => label === `provider ${provider}`

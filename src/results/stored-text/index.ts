@@ -4,6 +4,7 @@
  */
 export {
   failingOverIn,
+  isProviderCause,
   readLabel,
   readMechanism,
   serviceOfFailovers,

@@ -1,7 +1,7 @@
 import type { RunResult } from '../../../results/index.js'
 import type { EmbeddedScenario } from '../../../results/report/html/index.js'
 import { causeGroups, requestCauseGroups } from '../../../results/report/index.js'
-import { failingOverIn } from '../../../results/stored-text/index.js'
+import { failingOverIn, isProviderCause } from '../../../results/stored-text/index.js'
 import { leadService, type Scenario, servicesNeeded } from '../../../scenario/index.js'
 import { type FileSetting, type Original, settingsOf } from '../../../scenario/variants/index.js'
 import { read } from './reading.js'
@@ -65,7 +65,7 @@ function partsOfCause(id: string, { nodes, domains, services, faults }: Scenario
   return [
     ...nodes.filter(node => node.id === name).map(({ group }) => `nodes.${group}`),
     ...domains.filter(({ kind, id }) => `${kind} ${id}` === name).map(({ kind, id }) => `${kind}s.${id}`),
-    ...services.filter(({ id }) => `provider ${id}` === name).map(({ id }) => `services.${id}`),
+    ...services.filter(({ id }) => isProviderCause(name, id)).map(({ id }) => `services.${id}`),
     ...faults.filter(fault => fault.id === id).map(() => `faults.${id}`),
   ]
 }

@@ -90,7 +90,7 @@ function findingOf(result: CompareResult): Answer {
   const { variant, isSure } = cheapest
   const { cost } = variant
   // A load has no price. Of its values, the search keeps the highest that meets the target.
-  const isLoad = cost === null && result.axes.length === 1 && /\.arrivals$/.test(result.axes[0].name)
+  const isLoad = cost === null && result.axes.length === 1 && result.axes[0].name.split('.').at(-1) === 'arrivals'
   const best = isLoad ? `highest ${isSure ? '' : 'known '}load that meets` : `cheapest ${isSure ? '' : 'known '}way to`
   const price =
     cost === null ? '' : ` ${cost.currency ? 'for' : 'at a cost of'} ${money(cost.running, cost.currency)} a month`

@@ -2,6 +2,7 @@ import type { TimelineEvent } from '../../index.js'
 import {
   hasElected,
   isOfBalancer,
+  isProviderCause,
   type RaftMessageKind,
   readRaftMessage,
   stepOfRepair,
@@ -178,7 +179,7 @@ function reasonsOf(layout: TimelineLayout, service: number, i: number, told = ne
   const more = blamed.length - MOST_NAMED
   return [
     ...faults.map(fault =>
-      fault === `provider ${name}` ? `The provider ${name} is down.` : `${fault} fails requests to ${name}.`,
+      isProviderCause(fault, name) ? `The provider ${name} is down.` : `${fault} fails requests to ${name}.`,
     ),
     ...(blamed.length > 0 || lacking.length === 0 || lacking.some(lane => of.includes(lane)) ? own() : []),
     ...blamed.slice(0, MOST_NAMED).map(lane => conditionText(layout, lane, i)),

@@ -61,7 +61,10 @@ const outputsOfSolve = (result, scenario) => ({
 })
 
 function outputsOfCompare({ result, rows, design }) {
-  const variantSystems = variantSystemsOf(result, ({ name }) => design.runs.find(run => run.name === name).scenario)
+  const variantSystems = variantSystemsOf(result, ({ name }) => ({
+    scenario: design.runs.find(run => run.name === name).scenario,
+    tree: null,
+  }))
   return {
     ...inAllLooks('text', look => renderCompareText(result, look)),
     ...inAllLooks('markdown', ({ quiet }) => renderCompareMarkdown(result, quiet)),
