@@ -113,9 +113,10 @@ export class Viewer {
   #restoreRecording(saved: SavedView, stretch: Stretch): void {
     this.#awaited = saved
     if (this.#record !== null) this.#record(stretch)
-    else
+    else {
       this.#part('narration').textContent =
         'This address names recorded messages, and only a page with the simulator can record them.'
+    }
   }
 
   #part(name: string): HTMLInputElement {

@@ -1,7 +1,7 @@
 import type { Plain, Reply, Status } from '../../../algorithms/protocols/index.js'
 import { formatDuration } from '../../../base/units/index.js'
 import type { Counterexample, CounterexampleOperation, CounterexampleRow } from '../../../results/index.js'
-import { completesCall, isEffect, withoutTimeOfSending } from '../../../results/stored-text/index.js'
+import { completesCall, isEffect } from '../../../results/stored-text/index.js'
 import type { Host } from '../host/host.js'
 import { latest, type Member } from '../host/member.js'
 import { operationOf, operationText, writeText } from '../host/operation.js'
@@ -12,15 +12,14 @@ import type { Subject } from '../subject.js'
 import { changedFields, dataOf, timeText, undoneFields, valueText } from './changes.js'
 import { type Application, withConflict } from './conflict.js'
 import { arrivesLater, type Standstill, standstillAt, standstillText } from './delays.js'
-import { isSegment, type Played, withoutNumbers } from './loose-play.js'
+import { isSegment, type Played } from './loose-play.js'
 import { RowParts } from './parts-of-rows.js'
 import { Player } from './player.js'
+import { withoutRepeats } from './repeats.js'
 import { arrivalText, eventText, lossTexts, slowWriteText, statusChanges, syncText, writesText } from './wording.js'
 
-/** Of the steps after the faults, so many are looked at, and so many are told. */
+/** Of the steps after the faults, so many are looked at. */
 const MOST_READ = 2000
-const MOST_TOLD = 40
-const MOST_ALIKE = 2
 /** The most fields of a member's state that the ending shows. */
 const MOST_FIELDS = 4
 
@@ -56,30 +55,6 @@ export function tell(
     ...(operations.length > 0 && { operations }),
     ending: breaksLater ? endingOf(subject, host) : [],
   }
-}
-
-/** A group that is stuck does the same again and again. Of the steps that differ only by numbers, the first few are told. */
-function withoutRepeats(rows: readonly CounterexampleRow[]): CounterexampleRow[] {
-  const seen = new Map<string, Set<string>>()
-  const isTold: boolean[] = []
-  let count = 0
-  return rows.filter(({ member, from, kind, event, effects, routine, folded }) => {
-    if (folded) return false
-    if (isEffect('condition', effects.at(-1))) return true
-    if (routine) return isTold[member] === true
-    const text = `${withoutTimeOfSending(event)} ${effects}`
-    const shape = `${member} ${from} ${withoutNumbers(text)}`
-    const alike = seen.get(shape) ?? new Set()
-    // Messages must not crowd out the clients.
-    const isOfClient = kind === 'write' || kind === 'read' || isEffect('answer', effects.at(-1))
-    // An entry of a log that is overwritten is often the bug.
-    const isNew = effects.some(effect => isEffect('log', effect)) || (alike.size < MOST_ALIKE && !alike.has(text))
-    isTold[member] = count < (isOfClient ? MOST_TOLD : MOST_TOLD / 2) && isNew
-    if (!isTold[member]) return false
-    seen.set(shape, alike.add(text))
-    count += 1
-    return true
-  })
 }
 
 /** The status of each member, and the fields in which the members differ. */

@@ -19,8 +19,8 @@ const joins = (apart: readonly number[], { from, to }: Envelope): boolean =>
   !apart.includes(from) && !apart.includes(to)
 
 /**
- * Schedules a walk through many changes of leader. Each leader gets requests that nobody hears of, reaches some of the
- * others, or receives old messages, and is then cut off. So logs diverge, as in figure 8 of the Raft paper.
+ * Schedules a walk through many changes of leader. Each leader gets requests that no other member hears of, reaches
+ * some of the others, or receives old messages, and is then cut off. So logs diverge, as in figure 8 of the Raft paper.
  */
 export class ReignWalker implements Walker {
   readonly delaysSyncs = false
