@@ -242,7 +242,7 @@ export interface InfluenceResult extends Compared {
   readonly format: 'nines.influence/1'
   /** The scenario file. */
   readonly text: string
-  /** Number of random points. Each needs two evaluations more than there are inputs. */
+  /** Number of random points. Negligible inputs among many have fewer. */
   readonly points: number
   /** Trials of each evaluation; 0 for formulas. */
   readonly trials: number

@@ -8,7 +8,7 @@
  */
 import type { Problem } from '../../base/diagnostics/index.js'
 import { SeedTree } from '../../base/random/index.js'
-import { sobolIndices, type TrialObservation } from '../../base/statistics/decisions/index.js'
+import { type SobolIndices, sobolIndices, type TrialObservation } from '../../base/statistics/decisions/index.js'
 import {
   INFINITE_LATENCY,
   type InfluenceResult,
@@ -43,6 +43,13 @@ const MOST_NAMED = 3
 const FACTOR = 2
 const POINTS = { solved: 300, simulated: 100 }
 const FEWEST_POINTS = 20
+/**
+ * Of many inputs most are negligible, and a few points show that. The bound is a heuristic: a tenth of the least share
+ * that a report prints. With few inputs the screening would cost more than it saves.
+ */
+const SCREENING_POINTS = 30
+const NEGLIGIBLE = 0.001
+const FEW_INPUTS = 8
 /** The ends of the ranges are simulated once for this many points, which adds about a fifth to the work. */
 const POINTS_FOR_REPEAT = 10
 /** All simulated scenarios are in memory at once. */
@@ -79,6 +86,7 @@ export async function whatMatters(
 ): Promise<InfluenceResult | null> {
   const [{ scenario, original }] = input.files
   const all = inputsOf(input, factor)
+  refuseMany(input, all)
   const ends = all.flatMap(({ name, at }) =>
     [0, 1].flatMap(share => readVariant(original, { name, changes: at(share) }, [])?.scenario ?? []),
   )
@@ -86,7 +94,7 @@ export async function whatMatters(
   const needed = all.filter(one => otherwise !== null || isNeededFor(by, original, one))
   // If none is needed, the report shows that by indices of zero.
   const inputs = needed.length > 0 ? needed : all
-  requireFew(inputs)
+  if (inputs.length === 0 || inputs.length > MOST_INPUTS) throw wrongNumber(`${inputs.length}`)
   // Failed requests come first. Where none fails, the latency is left.
   const failed = otherwise && (await influenceOn(otherwise, input, inputs, factor, execution))
   const found =
@@ -118,15 +126,20 @@ async function influenceOn(
   const solvable = !simulate && request.trials === undefined && formulaFor(new Model(scenario), by) !== null
   const { seed = scenario.seed, points = solvable ? POINTS.solved : POINTS.simulated } = request
   if (points < FEWEST_POINTS) throw new CannotCompare(`--what-matters needs at least ${FEWEST_POINTS} --points`)
-  const sample = sampleOf(input, inputs, { by, seed }, points)
-  const found = await (solvable ? solveAll(sample, execution) : simulateAll(sample, input, execution))
-  if (found === 'no-formula') return influenceOn(by, input, inputs, factor, execution, true)
+  const analyse = async (varied: readonly UncertainInput[], rows: number) => {
+    const sample = sampleOf(input, inputs, varied, { by, seed }, rows)
+    const found = await (solvable ? solveAll(sample, execution) : simulateAll(sample, input, execution))
+    return found === null || found === 'no-formula' ? found : { ...found, ...indicesOf(found, sample) }
+  }
+  const isScreened = solvable && inputs.length > FEW_INPUTS && points > SCREENING_POINTS
+  const rough = await analyse(inputs, isScreened ? SCREENING_POINTS : points)
+  if (rough === null) return null
+  const kept = rough === 'no-formula' ? [] : inputs.filter((_, i) => rough.inputs[i].total.high > NEGLIGIBLE)
+  const found = isScreened && rough !== 'no-formula' ? await analyse(kept, points) : rough
+  if (rough === 'no-formula' || found === 'no-formula') return influenceOn(by, input, inputs, factor, execution, true)
   if (found === null) return null
-  const rows = Array.from({ length: points }, (_, row) => {
-    const [a, b, ...mixed] = found.values.slice(row * sample.width, (row + 1) * sample.width)
-    return { a, b, mixed }
-  })
-  const { mean, variance, noise, inputs: indices } = sobolIndices(rows, LEVEL)
+  const { mean, variance, noise } = found
+  const indices = inputs.map((one, i) => (isScreened && found.inputs[kept.indexOf(one)]) || rough.inputs[i])
   const repeats = solvable ? 1 : Math.ceil(points / POINTS_FOR_REPEAT)
   const swings = await swingsOf(original, inputs, repeats, (scenarios, width) => {
     const ends = { by, seed, width, count: scenarios.length, scenarioAt: (point: number) => scenarios[point] }
@@ -192,27 +205,49 @@ function inputsOf(input: ComparisonInput, factor: number | undefined): Uncertain
   return [...[...scaled, ...written].filter(input => !isTyped(input)), ...typed]
 }
 
-function requireFew(inputs: readonly UncertainInput[]): void {
-  if (inputs.length > 0 && inputs.length <= MOST_INPUTS) return
-  const help = 'name the inputs under `values`, or mark them as in `mtbf: { uncertain: 40d..90d }`'
-  throw new CannotCompare(`--what-matters supports 1 to ${MOST_INPUTS} inputs, and here are ${inputs.length}`, help)
+/**
+ * Each input costs several readings of the file, so this stops at the first one too many. A metric of requests, which
+ * may be chosen later, needs all inputs, and so no fewer than the usual metric.
+ */
+function refuseMany(input: ComparisonInput, all: readonly UncertainInput[]): void {
+  if (all.length <= MOST_INPUTS) return
+  const [{ scenario, original }] = input.files
+  const { by } = decidingMeasure(input, [scenario], 'never')
+  let needed = 0
+  if (all.some(one => isNeededFor(by, original, one) && ++needed > MOST_INPUTS)) throw wrongNumber('more')
 }
 
+const wrongNumber = (count: string): CannotCompare =>
+  new CannotCompare(
+    `--what-matters supports 1 to ${MOST_INPUTS} inputs, and here are ${count}`,
+    'name the inputs under `values`, or mark them as in `mtbf: { uncertain: 40d..90d }`',
+  )
+
+function indicesOf({ values }: Evaluated, { count, width }: Sample): SobolIndices {
+  const rows = Array.from({ length: count / width }, (_, row) => {
+    const [a, b, ...mixed] = values.slice(row * width, (row + 1) * width)
+    return { a, b, mixed }
+  })
+  return sobolIndices(rows, LEVEL)
+}
+
+/** @param varied the inputs that get an index. The others are drawn too. */
 function sampleOf(
   input: ComparisonInput,
   inputs: readonly UncertainInput[],
+  varied: readonly UncertainInput[],
   study: Pick<Sample, 'by' | 'seed'>,
   rows: number,
 ): Sample {
   const seeds = new SeedTree(study.seed).branch('inputs')
-  const width = inputs.length + 2
+  const width = varied.length + 2
   const scenarioAt = (point: number): Scenario => {
     const row = Math.floor(point / width)
     const column = point % width
-    const changes = inputs.flatMap(({ name, at }, i) => {
+    const changes = inputs.flatMap(one => {
       // Column 0 is the point a, column 1 is b, and column i + 2 is a with input i from b.
-      const side = column === 1 || column === i + 2 ? 'b' : 'a'
-      return at(seeds.stream(name, `${row}`, side).unit())
+      const side = column === 1 || one === varied[column - 2] ? 'b' : 'a'
+      return one.at(seeds.stream(one.name, `${row}`, side).unit())
     })
     const problems: Problem[] = []
     const read = readVariant(input.files[0].original, { name: `point ${row + 1}`, changes }, problems)

@@ -222,12 +222,31 @@ describe('what matters', () => {
   const phases =
     'mtbf: 60d, speed: { uncertain: 1..2 }, repair: { detect: { uncertain: 1m..2m }, repair: { uncertain: 1m..4m } }'
 
+  const shares = async points => (await json(`compare many.yaml --what-matters ${points}`)).inputs.map(one => one.total)
+
   costly.each(['--points 100', '--points 40 --trials 2'])('has the shares of a sum, with %s', async more => {
     files['sum.yaml'] = server('', phases)
     const { inputs, fromTrials, trials } = await json(`compare sum.yaml --what-matters ${more}`)
     expect(inputs.map(({ name }) => name.split('.').at(-1))).toEqual(['repair', 'detect', 'speed'])
     expect([0.9, 0.1, 0].map((share, i) => holds(inputs[i].total, share))).toEqual([true, true, true])
     expect(fromTrials > 0).toBe(trials > 0)
+  })
+
+  it('keeps the shares and narrows their intervals where most inputs are negligible', async () => {
+    const idle = Array.from({ length: 8 }, (_, i) => `  f${i}: { mtbf: { uncertain: 50y..99y }, for: 1s, crash: web }`)
+    files['many.yaml'] = server(`faults:\n${idle.join('\n')}`, phases)
+    const [rough, fine] = [await shares('--points 30'), await shares('--points 150')]
+    expect([0.9, 0.1].map((share, i) => holds(fine[i], share))).toEqual([true, true])
+    expect(fine[1].high - fine[1].low).toBeLessThan(rough[1].high - rough[1].low)
+    expect(fine.map(({ method }) => method.match(/\d+/)[0])).toEqual(['150', '150', ...Array(9).fill('30')])
+    expect(fine.slice(2).every(({ high }) => high <= 0.001)).toBe(true)
+  })
+
+  it('refuses too many inputs', async () => {
+    const faults = Array.from({ length: 30 }, (_, i) => `  f${i}: { mtbf: ${50 + i}d, for: ${1 + i}m, crash: web }`)
+    files['most.yaml'] = server(`faults:\n${faults.join('\n')}`)
+    const { code, err } = await nines('compare most.yaml --what-matters')
+    expect([code, err]).toEqual([2, expect.stringContaining('supports 1 to 50 inputs, and here are more')])
   })
 
   costly('scales all times where the file has no ranges, and names inputs without influence', async () => {

@@ -2,4 +2,4 @@
 export { halfWidth } from '../ratio.js'
 export { type Linearised, pooledQuantile, pooledRatio, type TrialObservation } from './linearised.js'
 export { FIRST_LOOK, kimNelsonMargin, nextLook, shareOfError, zoneFreeMargin } from './selection.js'
-export { sobolIndices } from './sobol.js'
+export { type SobolIndices, sobolIndices } from './sobol.js'
