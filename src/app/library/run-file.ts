@@ -12,7 +12,16 @@ import { atMiddle, withRanges } from './ranges/index.js'
 export interface RunFileOptions
   extends Omit<
     StudyOptions,
-    'file' | 'workers' | 'onDowntimes' | 'onTrialRows' | 'store' | 'text' | 'onPlan' | 'onStage' | 'isUnasked'
+    | 'file'
+    | 'workers'
+    | 'onDowntimes'
+    | 'onTrialRows'
+    | 'store'
+    | 'text'
+    | 'onPlan'
+    | 'onStage'
+    | 'isUnasked'
+    | 'withoutSample'
   > {
   /** Runs this entry of the file's `variants`. If the file lacks it, `problems` has an error. */
   readonly variant?: string

@@ -161,11 +161,12 @@ class Study {
     return { ...ending, ...(await continueTrials(this.#run, study, looks)) }
   }
 
-  /** Returns the trials with their requests; null if it was interrupted before those of sampled traffic were known. */
+  /** Returns the trials with their requests; null if it has ended before those of sampled traffic were known. */
   async sampleRequests(): Promise<StudyTrials | null> {
     const study = this.#trials
     this.#options.onDowntimes?.(groupDowntimesByService(this.#plan.scenario, this.#run.downtimes))
     if (!needsSecondPass(this.#plan) || study.trials.length === 0) return study
+    if (this.#options.withoutSample) return null
     const sampled = await secondPass(this.#pass, study.trials)
     if (this.#wantsRows) for (const trial of (sampled ?? study).trials) this.#reportRows(trial)
     if (sampled === null || !this.#varied.leftOut.isSampledUnasked) return sampled

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { describeShortRun, loadScenario, unsampled } from '../../../src/scenario/index.js'
+import { runStudy } from '../../../src/simulate/study/index.js'
 import { folder } from '../../support/comparing.js'
 import { scenarioOf } from '../../support/durability.js'
 import { studyOf } from '../../support/studies.js'
@@ -47,6 +48,22 @@ describe('too many requests', () => {
     await nines('run a.yaml --shard 1/1 -o part.json')
     expect(await json('merge part.json')).toEqual(await json('run a.yaml --trials 3'))
     expect(codesIn(await json('run a.yaml --dry-run'))).toContain('R446')
+  })
+
+  it('count towards the pace of a run, however short the parts of their sample are', async () => {
+    let [planned, counted] = [0, 0]
+    const onPlan = ({ events, isSample }) => (planned += isSample ? events : 0)
+    await runStudy(loadScenario(shop(), 'a.yaml').scenario, { workers: 1, onPlan, onTurn: events => (counted += events) })
+    expect(planned).toBeGreaterThan(10_000)
+    expect(counted).toBeGreaterThanOrEqual(planned)
+  })
+
+  it('get no verdict from a study without their sample, which finds the same worst outage', async () => {
+    const { scenario } = loadScenario(shop({ more: 'faults: { all: { mtbf: 20m, for: 1s..9s, crash: web } }' }), 'a.yaml')
+    const whole = await runStudy(scenario, { workers: 1 })
+    const { sampled, verdict, services } = await runStudy(scenario, { workers: 1, withoutSample: true })
+    expect([sampled, verdict]).toEqual([undefined, 'unknown'])
+    expect(services[0].outages.longest).toEqual({ ...whole.services[0].outages.longest, length: expect.any(Number) })
   })
 
   it('keep their method just within the limit', async () => {

@@ -74,8 +74,8 @@ async function traceWorst(
   const { scenario, file } = loaded
   const { seed, trials, precision, fidelity, traffic, timeOnly } = options
   const { runStudy } = await environment.experiments()
-  const result = await execute(environment, options, ({ onProgress, ...execution }) =>
-    runStudy(scenario, {
+  const result = await execute(environment, options, async ({ onProgress, ...execution }) => {
+    const found = await runStudy(scenario, {
       seed,
       trials,
       precision,
@@ -83,12 +83,14 @@ async function traceWorst(
       traffic,
       timeOnly,
       file,
+      withoutSample: true,
       ...execution,
       onProgress: ({ done, asked }) =>
         onProgress(() => `looking for the worst outage: ${done} of ${counted(asked, 'trial')}`),
-    }),
-  )
-  if (result.trials.incomplete) return EXIT.interrupted
+    })
+    return execution.stop.requested ? null : found
+  })
+  if (result === null) return EXIT.interrupted
   const service = options.service ?? tracedService(result)
   const longest = result.services.find(({ id }) => id === service)?.outages.longest
   if (service === null || !longest) {

@@ -23,6 +23,8 @@ export interface StudyOptions extends Variation {
   readonly file?: string
   /** The text of the file. The result then stores it, and the events of the worst outage, whose trial runs again. */
   readonly text?: string
+  /** True where only the outages of services are wanted. A study with sampled traffic then ends before its sample, as incomplete. */
+  readonly withoutSample?: boolean
   /** Trials that need not run again. */
   readonly store?: TrialStore
   /** Called with the figures of every service, for each trial in turn. */

@@ -2,6 +2,7 @@ import { type Plan, stride } from '../../cluster/index.js'
 import type { TrialSummary } from '../../tallies/index.js'
 import { adderOf } from '../batches/counting.js'
 import type { TrialOrBatch } from '../estimates/batch.js'
+import { leastEventsOf } from '../sampled/index.js'
 import { type FirstTrialProgress, stepsOf } from './event-budget.js'
 import type { Plans, TrialRange } from './plans.js'
 import { mustDrop, type Stop } from './stop.js'
@@ -77,10 +78,14 @@ export function localRunner({ plans, stop, begun, onTurn }: RunningStudy): Trial
       await turn()
     }
   }
-  /** Null if the work was dropped. */
-  async function inTurns<T>(steps: Iterator<unknown, T>): Promise<T | null> {
-    for (let step = steps.next(); ; step = steps.next()) {
-      onTurn?.(step.done ? 0 : stride)
+  /**
+   * Null if the work was dropped.
+   *
+   * @param least its events at least. Most tasks end before their first step, and would count as none.
+   */
+  async function inTurns<T>(steps: Iterator<unknown, T>, least: number): Promise<T | null> {
+    for (let step = steps.next(), counted = 0; ; step = steps.next(), counted += stride) {
+      onTurn?.(step.done ? Math.max(0, least - counted) : stride)
       await turn()
       if (step.done) return step.value
       if (mustDrop(stop)) return null
@@ -97,7 +102,10 @@ export function localRunner({ plans, stop, begun, onTurn }: RunningStudy): Trial
       await runEach(range, add)
       return sum
     },
-    sample: (variant, seed, task) => inTurns(taskInSteps(plans.of(variant), seed, task)),
+    sample(variant, seed, task) {
+      const base = plans.of(variant)
+      return inTurns(taskInSteps(base, seed, task), task.kind === 'sample' ? leastEventsOf(base.plan, task) : 0)
+    },
   }
 }
 
