@@ -46,6 +46,21 @@ expect: ['latency(users, p99) <= 500ms', 'request-availability(users) >= 99%']`,
   })
 })
 
+describe('a lower limit on a latency', () => {
+  it('is not missed by slow answers', async () => {
+    const printed = await printedBy(
+      'run a.yaml',
+      `horizon: 10s
+nodes: { vm: {} }
+services: { search: { on: vm, concurrency: 4 } }
+workload: { users: { to: search, arrivals: 24/s, service: 10ms } }
+expect: ['latency(users, p50) >= 500ms']`,
+    )
+    expect(printed).toContain('FAIL')
+    expect(printed).not.toContain('slow answers')
+  })
+})
+
 describe('the causes of the failures of a sample', () => {
   it('are marked as rough where the verdict needed few requests', async () => {
     const printed = await printedBy(

@@ -1,5 +1,11 @@
 /** The causes that stand under a target on requests. */
-import { type ExpectationResult, INFINITE_LATENCY, type RunResult, type WorkloadResult } from '../../index.js'
+import {
+  demandsGood,
+  type ExpectationResult,
+  INFINITE_LATENCY,
+  type RunResult,
+  type WorkloadResult,
+} from '../../index.js'
 import { type Block, factsBlock } from '../document/blocks.js'
 import { percent } from '../format/percent-text.js'
 import { causeRanking, requestCauseRanking } from './cause-rankings.js'
@@ -32,7 +38,10 @@ export function causeBlocks(
 }
 
 const isMissedByAnswers = (target: ExpectationResult | undefined): boolean =>
-  target?.metric === 'latency' && target.verdict === 'fail' && (target.observed?.value ?? 0) < INFINITE_LATENCY
+  target?.metric === 'latency' &&
+  demandsGood(target) &&
+  target.verdict === 'fail' &&
+  (target.observed?.value ?? 0) < INFINITE_LATENCY
 
 /** `; the busiest service is search, at 75%`, which tells queues from long service times. */
 function busiestText({ services }: RunResult): string {
