@@ -26,7 +26,10 @@ const EARLY_RUNS = 100
 const HEAD_START = 2
 /** Walks get the time of the requests that a module ignores. To serve one would take about so many steps. */
 const STEPS_OF_REQUEST = 12
-/** That time is at most this multiple of the run's own steps, so that a module with short runs keeps a short search. */
+/**
+ * That time is at most this multiple of the run's own steps, so that a module with short runs keeps a short search. The
+ * number is a heuristic: a larger one finds a few more bugs of Paxos, and lengthens the search of every small lease.
+ */
 const MOST_SPARED = 3
 /** Limits of what guided search continues: longer beginnings take more time than they save. */
 const MOST_FORKS = 6
