@@ -53,13 +53,20 @@ describe('too many requests', () => {
   it('count towards the pace of a run, however short the parts of their sample are', async () => {
     let [planned, counted] = [0, 0]
     const onPlan = ({ events, isSample }) => (planned += isSample ? events : 0)
-    await runStudy(loadScenario(shop(), 'a.yaml').scenario, { workers: 1, onPlan, onTurn: events => (counted += events) })
+    await runStudy(loadScenario(shop(), 'a.yaml').scenario, {
+      workers: 1,
+      onPlan,
+      onTurn: events => (counted += events),
+    })
     expect(planned).toBeGreaterThan(10_000)
     expect(counted).toBeGreaterThanOrEqual(planned)
   })
 
   it('get no verdict from a study without their sample, which finds the same worst outage', async () => {
-    const { scenario } = loadScenario(shop({ more: 'faults: { all: { mtbf: 20m, for: 1s..9s, crash: web } }' }), 'a.yaml')
+    const { scenario } = loadScenario(
+      shop({ more: 'faults: { all: { mtbf: 20m, for: 1s..9s, crash: web } }' }),
+      'a.yaml',
+    )
     const whole = await runStudy(scenario, { workers: 1 })
     const { sampled, verdict, services } = await runStudy(scenario, { workers: 1, withoutSample: true })
     expect([sampled, verdict]).toEqual([undefined, 'unknown'])
