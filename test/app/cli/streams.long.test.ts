@@ -12,11 +12,10 @@ const main = fileURLToPath(new URL('../../../dist/cli/main.js', import.meta.url)
 const dir = mkdtempSync(join(tmpdir(), 'nines-'))
 afterAll(() => rmSync(dir, { recursive: true, force: true }))
 
-// The name of the column causes a warning, so standard error is written before any work.
-writeFileSync(join(dir, 'repairs.csv'), 'minutes\n3600\n')
-const warned = 'mtbf: 30d, mttr: { empirical: { csv: repairs.csv } }'
-writeFileSync(join(dir, 'broken.yaml'), server('expect: [availability(shop) >= 99.999%]', warned))
-writeFileSync(join(dir, 'kept.yaml'), server('expect: [availability(shop) >= 99%]', warned))
+// The unused value causes a warning, so standard error is written before any work.
+const warned = target => server(`values: { unused: 1h }\nexpect: [availability(shop) >= ${target}]`)
+writeFileSync(join(dir, 'broken.yaml'), warned('99.999%'))
+writeFileSync(join(dir, 'kept.yaml'), warned('99%'))
 
 /** Runs a line of bash, in which descriptor 4 is a pipe whose reader has left. */
 function shell(line: string) {
