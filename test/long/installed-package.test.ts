@@ -97,7 +97,7 @@ costly(
       'nodenext',
       'strict.mts',
     ]
-    expect(modules).toHaveLength(5)
+    expect(modules).toHaveLength(6)
     expect(spawnSync(process.execPath, args, { cwd: folder, encoding: 'utf8' }).stdout).toBe('')
   },
   120_000,

@@ -30,6 +30,7 @@ const EXCEPTIONS: Readonly<Record<string, string>> = {
   'src/check/protocols/worker-pool.ts setInterval': 'tells worker threads that the time is over',
   'src/check/protocols/worker-pool.ts setImmediate': 'lets an interrupt in between two chunks of runs',
   'src/simulate/study/run/thread-pool.ts setInterval': 'tells worker threads of an interrupt',
+  'src/simulate/study/run/thread-pool.ts process': 'keeps an option of Node from worker threads',
   'src/simulate/study/run/trials.ts setImmediate': 'lets an interrupt in between two trials; no result depends on when',
   'src/app/testing/assert-targets.ts process': 'prints the warnings about a scenario into the output of a test',
   'src/algorithms/balancers/own/guard.ts Math.random': 'is disabled while the policy of a user runs',

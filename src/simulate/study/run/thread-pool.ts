@@ -68,6 +68,8 @@ async function start(scenarios: readonly Scenario[], workers: number, dropping: 
     minThreads: workers,
     maxThreads: workers,
     concurrentTasksPerWorker: 2,
+    // A thread inherits the options of Node, and cannot load a file under this one.
+    ...(process.execArgv.some(option => option.startsWith('--input-type')) && { execArgv: [] }),
     workerData: {
       scenarios,
       dropping,
