@@ -26,7 +26,7 @@
 export { type BatchOptions, BatchRunner, type RoughOptions } from './batch-runner.js'
 export { TrialBatches } from './batches/trial-batches.js'
 export { type BugCostOptions, bugCost } from './bug-cost/bug-cost.js'
-export { type Disasters, findDisasters } from './disasters/disasters.js'
+export { type Disaster, type Disasters, findDisasters } from './disasters/disasters.js'
 export { areBatches, trialCount } from './estimates/batch.js'
 export { byPeriod } from './estimates/by-period.js'
 export { mergedHistogram } from './estimates/index.js'

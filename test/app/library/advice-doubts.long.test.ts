@@ -51,6 +51,19 @@ expect: ["availability(shop) >= 99.9%"]`)
     expect(first.unavailability).toBeLessThan(1e-4)
   })
 
+  it('allows for two crashes at once, which its trials lack', async () => {
+    const pieces = await piecesFor(`
+nodes: { db: { count: 2, mtbf: 3000d, mttr: 3d }, web: { count: 2, mtbf: 30d, mttr: 1m } }
+services:
+  data: { on: db }
+  shop: { on: web, depends-on: data, standby: { detector: { timeout: 1s }, heartbeat: 100ms, promotion: 100ms } }
+faults: { late: { mtbf: 1y, for: 1m, delay: { between: [web-1, web-2], by: 1ms } } }
+expect: ["availability(shop) >= 99.9999999%"]`)
+    expect(pieces.length).toBeGreaterThan(0)
+    // Each database node is down for 1/1,001 of the time.
+    for (const { high } of pieces) expect(high).toBeGreaterThan(1 / 1001 ** 2)
+  })
+
   it('stays below the cap of a provider', async () => {
     const pieces = await piecesFor(byHand('{}', 'payments: { availability: 99.99% }'))
     const own = pieces.filter(({ names }) => !names.includes('payments'))

@@ -9,7 +9,7 @@ import {
   limitsLosses,
   type RunResult,
 } from '../../../results/index.js'
-import { countedUntil, type ReadDraft } from '../../../scenario/index.js'
+import { countedUntil, type Measure, type ReadDraft } from '../../../scenario/index.js'
 import {
   availabilityOf,
   lostWritesOf,
@@ -17,13 +17,20 @@ import {
   type RoughVariant,
   withDisastersByFormula,
 } from '../../../simulate/compare/index.js'
-import { type Disasters, enoughOutages, findDisasters } from '../../../simulate/study/index.js'
+import {
+  type Disaster,
+  type Disasters,
+  enoughOutages,
+  findDisasters,
+  intervalOn,
+} from '../../../simulate/study/index.js'
 import {
   adviceOf,
   downtimeTarget,
   type Goal,
   LEAST_GAIN,
   lossOptions,
+  type Piece,
   providersAlone,
   unavailabilityOf,
 } from '../../../solve/advice/index.js'
@@ -87,8 +94,8 @@ export async function adviceOnDowntime(
   const { s, target, isUnplanned } = missed
   const { result } = run
   const service = file.scenario.services[s]
-  const by = withDisastersByFormula({ ...availabilityOf(service.id), ...(isUnplanned && { unplanned: true }) })
-  const comparison = await RoughComparison.start(file.scenario, by, run, share)
+  const measure: Measure = { ...availabilityOf(service.id), ...(isUnplanned && { unplanned: true }) }
+  const comparison = await RoughComparison.start(file.scenario, withDisastersByFormula(measure), run, share)
   if (comparison === null) return null
   const { unchanged } = comparison
   const disastersOf = ({ study }: RoughVariant): Disasters => findDisasters(study.plan, s)
@@ -129,7 +136,13 @@ export async function adviceOnDowntime(
   const goal = { ...missed, causes: withDisasters(missed.causes, disastersOf(unchanged)) }
   const found = await new SimulatingJudge(question, comparison, run, share).search(file, goal, () => known().value)
   const before = known().value
-  const advice = adviceOf(file.scenario, goal, before, found, 'simulation')
+  // A whole run has its own doubts.
+  const doubted = (piece: Piece<Tried>): Piece<Tried> =>
+    run.has(piece.judged)
+      ? piece
+      : { ...piece, judged: withDoubts(piece.judged, measure, disastersOf(piece.judged.variant)) }
+  const shown = { ...found, steps: found.steps.map(doubted), alternatives: found.alternatives.map(doubted) }
+  const advice = adviceOf(file.scenario, goal, before, shown, 'simulation')
   const trials = Math.min(
     unchanged.trials,
     ...[...found.steps, ...found.alternatives].map(one => one.judged.variant.trials),
@@ -137,12 +150,22 @@ export async function adviceOnDowntime(
   return { ...advice, why: advice.why || whyByFormula(disastersOf(unchanged), before, result), trials }
 }
 
+const rareAmong = ({ each }: Disasters, trials: number): Disaster[] =>
+  each.filter(({ perTrial }) => perTrial * trials < enoughOutages)
+
+/** Raises the upper end of a rough figure by what its trials may lack, less the disasters that it has by formula. */
+function withDoubts(tried: Tried, measure: Measure, disasters: Disasters): Tried {
+  const { variant, unavailability, margin = 0, high } = tried
+  const lacked = intervalOn(variant.study, measure, 0.95)!.high - variant.seen(measure)!.high
+  const known = sum(rareAmong(disasters, variant.trials).map(one => one.unavailability))
+  return { ...tried, high: Math.min(1, Math.max(high!, unavailability + margin + lacked - known)) }
+}
+
 /** A disaster with this share of the downtime explains why the figures of advice differ from that of the run. */
 const NOTABLE_DISASTER = 0.15
 
-function whyByFormula({ each }: Disasters, before: number, { trials }: RunResult): string {
-  const rare = each.filter(({ perTrial }) => perTrial * trials.done < enoughOutages)
-  const [largest] = rare.sort((a, b) => b.unavailability - a.unavailability)
+function whyByFormula(disasters: Disasters, before: number, { trials }: RunResult): string {
+  const [largest] = rareAmong(disasters, trials.done).sort((a, b) => b.unavailability - a.unavailability)
   return largest?.unavailability >= NOTABLE_DISASTER * before
     ? `"${largest.label}" is too rare for these trials, so it counts by its rate`
     : ''
