@@ -23,6 +23,12 @@ it.each([
   ['slow: db, factor: 100', calling.replace(/workload.*/, ''), calling, ['store', 'shop']],
   ['slow: db, factor: 100', system(replicas), system(`standby: {}, ${replicas}`), ['store', 'shop']],
   [
+    'slow: db, factor: 100',
+    system('standby: {}, replication: { lag: 1ms, acks: 2, fall-back: 10s }'),
+    system(`standby: {}, ${replicas}`),
+    ['store', 'shop'],
+  ],
+  [
     'loss: { between: [db-1, db-2], probability: 90% }',
     system(replicas),
     asked.replace('needs: any', replicas),

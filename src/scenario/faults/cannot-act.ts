@@ -80,8 +80,9 @@ function whyNotSlowed(scenario: Scenario, nodes: readonly number[], s: number): 
   const slowed = new Set(nodes)
   const machines = machinesRunning(scenario, s)
   if (!machines.some(n => slowed.has(n))) return null
-  // The first member is the first primary.
-  if (awaitsReplicas(service) && (!slowed.has(machines[0]) || machines.every(n => slowed.has(n)))) return null
+  // The first member is the first primary. If that is slow too, its waits stand for that only while it cannot go on alone.
+  const keepsWaiting = (service.replication?.minAcks ?? 1) > 1 && machines.every(n => slowed.has(n))
+  if (awaitsReplicas(service) && (!slowed.has(machines[0]) || keepsWaiting)) return null
   return `slows ${service.id} down, and no simulated request waits for it; ${askForRequests(service)}`
 }
 
