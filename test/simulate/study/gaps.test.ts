@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { folder } from '../../support/comparing.js'
+import { everyNth } from '../../support/costly.js'
 
 const fileOf = text => `version: 1\nname: x\n${/^horizon/m.test(text) ? '' : 'horizon: 1y\n'}${text}\n`
 const resultOf = (command, text, others = {}) =>
@@ -100,6 +101,33 @@ describe('a value that the file does not state', () => {
     [perfect('99.99%'), 'pass'],
   ])('decides no pass (%#)', async (text, verdict) => {
     expect((await targetOf('run', text)).verdict).toBe(verdict)
+  })
+
+  const RELIABLE = 'nodes: { n: { count: 2, mtbf: 300d, mttr: 10m } }'
+  const warned = (keys: string): string => `nodes: { n: { count: 2, mttr: 10m, ${keys} } }`
+
+  // Each of these takes about 24 promotions a year or more. At 90 s they cost 6.8e-5, and the target allows 5e-5.
+  it.each(
+    everyNth(3, [
+      ['failbacks', 'nodes: { n: { count: 2, mtbf: 30d, mttr: 10m } }', 'failback: true,'],
+      ['false alarms', warned('mtbf: 300d, warning: { share: 90%, lead: 10m, false-every: 5d }'), ''],
+      ['warnings', warned('mtbf: 10d, warning: { share: 80%, lead: 10m }'), ''],
+      ['crashes of both', `${RELIABLE}\nfaults: { f: { mtbf: 10d, crash: n, for: { constant: 5s } } }`, ''],
+      ['partitions', `${RELIABLE}\nfaults: { f: { mtbf: 10d, partition: [n-1], for: { constant: 20s } } }`, ''],
+      ['pauses', `${RELIABLE}\nfaults: { f: { mtbf: 10d, pause: n-1, for: { constant: 5s } } }`, 'failback: true,'],
+      [
+        'transfers',
+        `${RELIABLE}\noperations: { a: { every: 14d, service: s, transfer: n-2 }, b: { every: 13d, service: s, transfer: n-1 } }`,
+        '',
+      ],
+    ]),
+  )('allows for the promotions after %s', async (_, parts, keys) => {
+    const file = (more: string, share: string): string =>
+      `trials: 20\n${parts}\nservices: { s: { on: n, standby: { ${keys} ${more} detector: { timeout: 3s } } } }\n${expecting(share)}`
+    expect((await targetOf('run', file('promotion: 60s..120s,', '99.995%'))).verdict).toBe('fail')
+    for (const command of ['run', 'solve'])
+      expect((await targetOf(command, file('', '99.995%'))).verdict).toBe('unknown')
+    expect((await targetOf('run', file('', '99.9%'))).verdict).toBe('pass')
   })
 
   const restarted = (retries: number): string => `horizon: 1m\ntrials: 10

@@ -24,7 +24,7 @@ import { losesAll } from '../components/fault-effect.js'
 import { copiesNeeded, resyncOf } from '../replication/awaited.js'
 import { isMemoryless, type Promotions, promotionsOf } from '../replication/promotions.js'
 import { type Stall, stallsOfStrikes, withAwaitedReplicas } from '../replication/strikes.js'
-import type { Layout } from '../structure/layout.js'
+import { type Layout, layoutOf } from '../structure/layout.js'
 import type { DelaysOf, ManualDowntime } from './delays.js'
 import { protocolTerms } from './failover-terms.js'
 import { type HandOverDowntime, handOverDistribution, handOversOf, Warned } from './hand-overs.js'
@@ -158,7 +158,7 @@ export function failoverOf(
       ? [{ reason: `${label} cuts some links only`, most: share + 2 * rate * changeTime + rate * resync }]
       : []
   })
-  const falseSuspicionRate = falseSuspicions(scenario, layout, service, silence)
+  const falseSuspicionRate = falseSuspicionsOf(scenario, service)
   const firstLeaders = isUnknown || succession.next === 'any' ? leadership.each : leadership.each.slice(0, 1)
   return {
     estimate: {
@@ -286,9 +286,11 @@ function silenceOf(service: Service): Silence {
 }
 
 /** How often a member suspects a healthy leader, per microsecond, on the worst link. */
-function falseSuspicions(scenario: Scenario, layout: Layout, { members }: Service, silence: Silence): number {
+export function falseSuspicionsOf(scenario: Scenario, service: Service): number {
+  const { members } = service
+  const silence = silenceOf(service)
   const { timeout, period, watchers } = silence
-  const links = [...new Set(linksBetween(scenario, layout, members))].map(c => scenario.network.classes[c])
+  const links = [...new Set(linksBetween(scenario, layoutOf(scenario), members))].map(c => scenario.network.classes[c])
   // A late heartbeat holds up the following ones: on a link that keeps the order, and in a sender whose timer is late.
   const delays = [
     ...links.flatMap(({ latency, overtaking }) => (overtaking ? [] : [latency])),

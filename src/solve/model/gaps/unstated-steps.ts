@@ -117,12 +117,14 @@ export function unstatedSteps(scenario: Scenario, s: number, measure: Measure, c
     const more = of.length > MOST_NAMED ? ` and ${of.length - 1} more` : ''
     return {
       id: `${step} ${mean(length)}`,
-      step: true,
       service: s,
       families: [...OF_FAILURES, ...(step === 'promotion' ? ['leader' as const] : [])],
       why: why(more === '' ? of.join(' and ') : of[0] + more, of.length),
       remedy,
-      waits: { rate, mean: mean(length), longest: quantile(length, 1), lengthens },
+      ...(rate < Infinity && {
+        step: true,
+        waits: { rate, mean: mean(length), longest: quantile(length, 1), lengthens },
+      }),
       ...(withLength && { withStartingValue: (before: Scenario) => withLength(before, of, length) }),
     }
   })

@@ -15,8 +15,11 @@ import {
   type Scenario,
   type Service,
   shapeOf,
+  standbyOf,
+  switchesOver,
   yearCountedBy,
 } from '../../../scenario/index.js'
+import { canCountPromotions } from './counted-promotions.js'
 import { hasSpareServices } from './needed.js'
 import { outageTest } from './outage-test.js'
 import { type Strike, strikesIn, strikesOn } from './strikes.js'
@@ -31,6 +34,8 @@ interface Wait extends Step {
   readonly isRough?: true
   /** Present if the service stays up meanwhile. */
   readonly isSpare?: true
+  /** Present for the promotion that ends an outage of all members, which is no failover. */
+  readonly isReturn?: true
 }
 
 /** With more strikes times members, the search for the services that are down would take too long. */
@@ -50,7 +55,7 @@ interface StepQuestion {
   counts?(step: InstantStep['step'], of: string): boolean
 }
 
-/** A step with the number of waits for it in a microsecond that counts. */
+/** A step with the number of waits for it in a microsecond that counts. The rate is infinite if it has no bound. */
 type StepRate = Pick<InstantStep, 'step' | 'of' | 'isRough'> & { readonly rate: number }
 
 export function instantStepsOf(scenario: Scenario, s: number, question: StepQuestion): StepRate[] {
@@ -87,15 +92,18 @@ export function instantStepFields(
     const isOwn = target.subject === scenario.services[s].id
     const allowed = isOwn ? unavailabilityAllowedBy(target, yearCountedBy(scenario, target)) : null
     if (!allowed) return []
-    return instantStepsOf(scenario, s, { unplanned: target.unplanned, countedRate }).map(
-      ({ step, of, rate, ...rough }): InstantStep => ({
-        target: target.text,
-        step,
-        of,
-        wholeBudget: Math.round(allowed / rate),
-        ...rough,
-      }),
-    )
+    const steps = instantStepsOf(scenario, s, { unplanned: target.unplanned, countedRate })
+    return steps
+      .filter(({ rate }) => rate < Infinity)
+      .map(
+        ({ step, of, rate, ...rough }): InstantStep => ({
+          target: target.text,
+          step,
+          of,
+          wholeBudget: Math.round(allowed / rate),
+          ...rough,
+        }),
+      )
   })
   return instantSteps.length === 0 ? {} : { instantSteps }
 }
@@ -128,17 +136,23 @@ function withFailovers(
   const service = scenario.services[s]
   const step = takeoverOf(scenario, service)
   if (step === null || service.sharding !== undefined) return waits
-  const others = waits.filter(wait => wait.step !== step)
-  const when = step === 'promotion' ? countedRate(s) : null
+  const isFailover = (wait: Wait): boolean => wait.step === step && !wait.isReturn
+  const others = waits.filter(wait => !isFailover(wait))
+  const failovers = waits.filter(isFailover)
+  const areAlike = areStruckAlike(scenario, s, failovers)
+  if (step !== 'promotion') return areAlike ? waits : [...others, ...failovers.map(roughly)]
+  // The role moves back as often as it has moved away.
+  const each = standbyOf(service)?.failback === true && !switchesOver(service) ? 2 : 1
+  const when = canCountPromotions(scenario, s) ? countedRate(s) : Infinity
   if (when !== null)
-    return [...others, { step, of: service.id, chance: 1, strike: { nodes: [], returns: 'stated', when, count: 1 } }]
-  const failovers = waits.filter(wait => wait.step === step)
-  if (areStruckAlike(scenario, s, failovers)) return waits
+    return [...others, { step, of: service.id, chance: each, strike: { nodes: [], returns: 'stated', when, count: 1 } }]
   return [
     ...others,
-    ...failovers.map((wait): Wait => ({ ...wait, isRough: true, ...(step === 'promotion' && { chance: 1 }) })),
+    ...failovers.map(wait => (areAlike ? { ...wait, chance: each * wait.chance } : roughly({ ...wait, chance: each }))),
   ]
 }
+
+const roughly = (wait: Wait): Wait => ({ ...wait, isRough: true })
 
 /** Rates that differ by less than this factor change no digit of a rough time. */
 const ALIKE = 1.01
@@ -194,6 +208,8 @@ function ownWaits(scenario: Scenario): Wait[][] {
       const chance = down.get(n) || sharding !== undefined ? 1 : lost / members.length
       const step = down.get(n) ? returnOfMembers(n) : takeovers[n] && { step: takeovers[n], of: id }
       if (step) waits[n].push({ ...step, strike, chance })
+      if (down.get(n) && takeovers[n] === 'promotion')
+        waits[n].push({ step: 'promotion', of: id, strike, chance, isReturn: true })
       const ofSpare = step || down.get(n) || of !== undefined ? undefined : returnOfMembers(n)
       if (ofSpare) waits[n].push({ ...ofSpare, strike, chance, isSpare: true })
     }
