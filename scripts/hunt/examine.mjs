@@ -25,23 +25,34 @@ function outcomeOf([strict, lenient], range, truth) {
 }
 
 /** The scenario with two targets, one on each side of its true unavailability. */
-function questionOf({ file, top }, isFirstYear) {
-  const truth = unavailabilityOf(file, top, { seed: file.name, isFirstYear })
+function questionOf({ file, top }, effort) {
+  const truth = unavailabilityOf(file, top, { seed: file.name, ...effort })
   const allowed = [truth.value / MARGIN, truth.value * MARGIN]
   const expect = allowed.map(share => `availability(${top}) >= ${(100 - 100 * Math.min(share, 0.99)).toFixed(11)}%`)
   const isKnown = truth.value > 0 && truth.error <= KNOWN_WITHIN * truth.value
   return { truth, isKnown, text: JSON.stringify({ ...file, expect }, null, 2) }
 }
 
-/**
- * The verdicts and findings of a scenario. `nines` is the product: its `loadScenario`, `solve` and `runStudy`. `solve`
- * answers for the long run and `run` for the horizon, so each has its own truth. They differ most where a standby never
- * fails back.
- */
+/** Twenty times the usual events. The oracle may have lacked a rare long outage, and its error is then too small as well. */
+const TO_CONFIRM = { events: 40_000_000 }
+
+/** The verdicts and findings of a scenario. `nines` is the product: its `loadScenario`, `solve` and `runStudy`. */
 export async function examine(nines, seed, number) {
   const generated = generate(seed, number)
+  const report = await reportOn(nines, generated, {})
+  return report.findings.length === 0 ? report : reportOn(nines, generated, TO_CONFIRM)
+}
+
+/**
+ * `solve` answers for the long run and `run` for the horizon, so each has its own truth. They differ most where a standby
+ * never fails back.
+ */
+async function reportOn(nines, generated, effort) {
   const { name } = generated.file
-  const questions = { solve: questionOf(generated, false), run: questionOf(generated, true) }
+  const questions = {
+    solve: questionOf(generated, effort),
+    run: questionOf(generated, { ...effort, isFirstYear: true }),
+  }
   const report = { name, features: generated.features, questions, findings: [] }
   if (!questions.solve.isKnown || !questions.run.isKnown) return report
   const [forSolve, forRun] = [questions.solve, questions.run].map(({ text }) =>

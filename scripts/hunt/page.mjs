@@ -21,6 +21,7 @@ Made by \`npm run hunt -- ${seed} ${reports.length}\`. Each generated scenario c
 standbys and services of services. A second simulator, which shares no code with \`nines\`, gives its true downtime: that of the long run for \`solve\`, and that of the first year for \`run\`.
 One target then allows ${MARGIN} times that downtime, and another
 ${MARGIN} times less. A scenario is left out if the standard error of its true downtime is above ${100 * KNOWN_WITHIN}%.
+A scenario with a finding is judged again, after a simulation that is up to twenty times as long.
 
 The second simulator follows the manual, so it cannot find a mistake that the manual shares. It has no consensus protocols, presets or requests.
 
