@@ -1,4 +1,5 @@
 /** Advice begins with the largest cause that the team owns, or says why it does not. */
+import { nearly } from '../../base/numerics/index.js'
 import { type CauseRow, causeRows, LARGE_CAUSE } from '../../results/index.js'
 import { type Blame, type Remedy, unavailabilityOf } from './remedies.js'
 
@@ -8,12 +9,19 @@ function rowsOf(causes: readonly Blame[]): CauseRow<{ readonly blame: Blame }>[]
   return causeRows(weighed)
 }
 
-/** The largest cause of the largest row that is not one of providers. Undefined if that row is small beside the providers. */
-export function largestOwnCause(causes: readonly Blame[]): Blame | undefined {
+/**
+ * Whether a remedy acts on the largest cause of the largest row that is not one of providers. None does if that row is
+ * small beside the providers. Equal causes all count, or their names would decide.
+ */
+export function actsOnLargestCause(causes: readonly Blame[]): (remedy: Remedy) => boolean {
   const rows = rowsOf(causes)
   const own = rows.find(({ trouble }) => trouble !== 'providers')
   const isLarge = own === rows[0] || (own?.downtime ?? 0) >= LARGE_CAUSE * unavailabilityOf(causes)
-  return isLarge ? own?.members[0].blame : undefined
+  const members = isLarge ? (own?.members ?? []) : []
+  const largest = members.filter(
+    ({ blame }) => nearly(blame.unavailability) === nearly(members[0].blame.unavailability),
+  )
+  return remedy => largest.some(({ blame }) => remedy.causes.includes(blame))
 }
 
 interface Choice {

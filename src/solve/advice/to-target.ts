@@ -15,7 +15,7 @@ import {
 } from './design.js'
 import { withFailovers } from './instructions.js'
 import { weakensData } from './keeping-data.js'
-import { largestOwnCause } from './largest-cause.js'
+import { actsOnLargestCause } from './largest-cause.js'
 import { providersAlone } from './providers.js'
 import { type Blame, type Remedy, remediesFor, removableBy } from './remedies.js'
 import type { DowntimeTarget } from './targets.js'
@@ -102,8 +102,7 @@ export function promising(from: ReadDraft, { s, workload, target, causes }: Goal
   const all = remediesFor(design, causes)
     .filter(remedy => mostGain(remedy) >= LEAST_GAIN * unavailability)
     .sort((a, b) => promise(b) - promise(a))
-  const largest = largestOwnCause(causes)
-  const first = all.filter(remedy => largest !== undefined && remedy.causes.includes(largest)).slice(0, OF_LARGEST)
+  const first = all.filter(actsOnLargestCause(causes)).slice(0, OF_LARGEST)
   return [...new Set([...first, ...all])]
 }
 
@@ -201,7 +200,7 @@ function alternativesTo<J extends Judged>(
     isMechanism(remedy.kind) && steps.some(step => step.remedy.keys.length > 1 && step.remedy.keys.includes(what))
   const others = singles.filter(piece => isNew(piece) && !isPartOfStep(piece))
   const own = others.filter(isOwn).sort((a, b) => Number(b.judged.isEnough) - Number(a.judged.isEnough))
-  const isOfLargest = actsOn(largestOwnCause(goal.causes))
+  const isOfLargest = actsOnLargest(goal.causes)
   const ofLargest = steps.some(isOfLargest) ? [] : own.filter(isOfLargest)
   const first = [...new Set([...ofLargest.slice(0, 1), ...own])].slice(0, MOST_ALTERNATIVES)
   const rented = others.filter(piece => !isOwn(piece))
@@ -272,16 +271,16 @@ function ranked<J extends Judged>(
 /** The best change for the largest cause that the team owns, unless only another change of its own is enough by itself. */
 function firstStep<J extends Judged>(pieces: readonly Piece<J>[], { causes }: Goal): Piece<J> | undefined {
   const [best] = pieces
-  const ofLargest = pieces.find(actsOn(largestOwnCause(causes)))
+  const ofLargest = pieces.find(actsOnLargest(causes))
   if (ofLargest === undefined) return best
   const isAsGood = ofLargest.judged.isEnough && !halves(ofLargest)
   return isOwn(best) && best.judged.isEnough && !isAsGood ? best : ofLargest
 }
 
-const actsOn =
-  (cause: Blame | undefined) =>
-  ({ remedy }: Piece<unknown>): boolean =>
-    cause !== undefined && remedy.causes.includes(cause)
+function actsOnLargest(causes: readonly Blame[]): (piece: Piece<unknown>) => boolean {
+  const acts = actsOnLargestCause(causes)
+  return ({ remedy }) => acts(remedy)
+}
 
 /** The causes after a step, roughly. Those that it acts on have lost its gain, but may still be what is left. */
 function lessened(causes: readonly Blame[], { remedy, judged }: Piece<Judged>, before: number): Blame[] {

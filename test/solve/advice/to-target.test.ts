@@ -34,6 +34,17 @@ describe('the steps to a target', () => {
     ])
   })
 
+  it('do not depend on the names of equal causes', () => {
+    const withNames = ([first, second, third]: string): string =>
+      file(`nodes: { pair: { count: 2, availability: 99.99%, mttr: 30m }, single: {} }
+services: { a: { on: pair, needs: 2 }, b: { on: single }, s: { depends-on: [a, b] } }
+faults:
+  ${first}: { mtbf: 1w, for: 10m, stop-process: pair-1 }
+  ${second}: { mtbf: 1w, for: 10m, stop-process: pair-2 }
+  ${third}: { mtbf: 1w, for: 10m, stop-process: single }`)
+    for (const names of ['xyz', 'yzx', 'zxy']) expect(stepsOf(withNames(names))[0]).toBe('Add a third pair node')
+  })
+
   it('join a node that gains nothing by itself with its move to another zone', () => {
     const text = file(`${zones(2)}nodes: { n: { in: a } }\nservices: { s: { on: n } }`)
     expect(stepsOf(text)).toEqual(['Add a second n node and put n-2 in zone b, if n holds no data ✓'])
