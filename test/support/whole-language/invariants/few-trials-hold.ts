@@ -15,8 +15,9 @@ function closeTargets({ services }) {
     allowed > 1e-9 && allowed < 1
       ? [{ text: `availability(${id}) >= ${(100 - 100 * allowed).toFixed(10)}%`, verdict }]
       : []
+  // No target can name the service of a call with its fallback, `a or b`.
   return services
-    .filter(({ readsOf }) => readsOf === undefined)
+    .filter(({ id, readsOf }) => readsOf === undefined && !id.includes(' '))
     .flatMap(({ id, unavailability }) => [
       ...target(id, unavailability.high * 1.2, 'pass'),
       ...target(id, unavailability.low / 1.2, 'fail'),
