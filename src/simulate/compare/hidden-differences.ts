@@ -21,6 +21,9 @@ const TRIALS = 8
 const CLEAR_FACTOR = 1.1
 const LEVEL = 0.99
 
+/** A few trials may give no interval for the highest of these. */
+const QUANTILES = [0.99, 0.9, 0.5]
+
 /** The variants that the answer calls equal to the best, or negligibly different, with the best. */
 function closeVariants({ runs, by }: ComparisonDesign, { variants, best, tied, matters }: CompareResult): number[] {
   const valueFor = (name: string | null): number => variants.find(one => one.name === name)?.estimate?.value ?? 0
@@ -93,7 +96,7 @@ export async function noteHiddenDifferences(
     ? close.map(v => tallies.get(v)!.study)
     : await simulateRequests(scenarios, seed, execution)
   const names = close.map(v => runs[v].name)
-  const measures = [...clients.map(failuresOf), ...clients.flatMap(id => [latencyOf(id, 0.99), latencyOf(id, 0.5)])]
+  const measures = [...clients.map(failuresOf), ...clients.flatMap(id => QUANTILES.map(p => latencyOf(id, p)))]
   for (const measure of measures.filter(one => textOf(one) !== textOf(by))) {
     const found = describeDifference(names, studies, measure)
     if (found !== null)
