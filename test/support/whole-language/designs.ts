@@ -140,7 +140,7 @@ const DESIGNS = {
     }),
   mongodb: () => protocol('mongodb', 10, s => ({ electionTimeoutMillis: `${s}s` })),
   kafka: () => protocol('kafka', 9, s => ({ 'broker.session.timeout.ms': `${s}s` }), { step: 1 }),
-  patroni: () => protocol('patroni', 30, s => ({ store: 'store', ttl: `${s}s` }), { ...STORE, loopWait: 10 }),
+  patroni: () => protocol('patroni', 30, s => ({ store: 'store', ttl: `${s}s` }), { ...STORE, untilTakeover: 10 }),
   'redis-sentinel': () => protocol('redis-sentinel', 5, s => ({ sentinels: 'store', 'down-after': `${s}s` }), STORE),
   keepalived: () =>
     protocol('keepalived', 1, () => ({}), {
@@ -149,7 +149,7 @@ const DESIGNS = {
       returns: 'the member of the highest priority preempts',
     }),
   'etcd-lock': () => lock('etcd-lock', 10, 'ttl'),
-  'consul-lock': () => lock('consul-lock', 15, 'ttl'),
+  'consul-lock': () => ({ ...lock('consul-lock', 15, 'ttl'), untilTakeover: 30 }),
   'kubernetes-lease': () => lock('kubernetes-lease', 15, 'lease-duration'),
 }
 
@@ -206,9 +206,10 @@ export function drawDesign(seed: string, kind?: string) {
   // A standby that has begun its promotion completes it, and the primary yields as soon as it hears of that.
   const { detector, promotion, 'clients-learn': learning = 0 } = design.settings
   const endsInPromotion = design.isStandby && (partition ?? pause ?? hang) && seconds <= detector + promotion + learning
-  // Patroni demotes a primary that wakes without its lock. Until a replica's next loop, no other one has taken over.
+  // A primary that wakes without its lock steps down. Until a replica of Patroni has its next loop, or until Consul's
+  // second `ttl` and its `lock-delay` have passed, no other one has taken over.
   const wakesAlone =
-    design.loopWait && (pause ?? hang) && seconds <= Object.values(design.settings)[0] + design.loopWait
+    design.untilTakeover && (pause ?? hang) && seconds <= Object.values(design.settings)[0] + design.untilTakeover
   const returns =
     design.returns || (endsInPromotion && 'a promotion is under way') || (wakesAlone && 'its lock has expired')
   return { ...design, returns, horizon, endsAt: seconds === null ? null : FAULT_AT + seconds, fileOf }
