@@ -30,7 +30,7 @@ function chargesIn({ product }, file, trial = 1) {
 const total = charges => charges.reduce((sum, { count }) => sum + count, 0)
 
 /** A fault changes all later draws. So a system that fails a request now and then may do so after it, and not without it. */
-const HEALTHY_TRIALS = 10
+const HEALTHY_TRIALS = 50
 
 /** If no request fails without a scripted fault, the failures with it are charged to that fault or to its failover. */
 export function causeIsCause(subject, system = drawLoadedSystem(subject.file.name)): string[] | null {
