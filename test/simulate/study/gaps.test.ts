@@ -130,6 +130,15 @@ describe('a value that the file does not state', () => {
     expect((await targetOf('run', file('', '99.9%'))).verdict).toBe('pass')
   })
 
+  // Each week has a failover, and then 5 minutes in which both are down. The promotion after these is no failover.
+  it('allows for the promotion after patches that overlap', async () => {
+    const patch = (n: number, at: string): string => `p${n}: { at: Sun ${at}, every: 1w, for: 30m, crash: n-${n} }`
+    const file = (keys: string): string => `trials: 5\nnodes: { n: { count: 2 } }
+services: { s: { on: n, standby: { ${keys} } } }\nfaults: { ${patch(1, '02:00')}, ${patch(2, '02:25')} }\n${expecting('99.928%')}`
+    expect((await targetOf('run', file('promotion: 60s..120s'))).verdict).toBe('fail')
+    expect((await targetOf('run', file(''))).verdict).toBe('unknown')
+  })
+
   const restarted = (retries: number): string => `horizon: 1m\ntrials: 10
 nodes: { web: { count: 2 } }\nservices: { s: { on: web } }
 workload: { u: { to: s, arrivals: 20/s, service: 5ms, retries: ${retries} } }

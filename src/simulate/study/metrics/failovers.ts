@@ -23,17 +23,17 @@ export function failoverQuantile(trials: readonly ServiceOrBatch[], p: number, l
   return { ...all, value: Math.max(all.value, ended.value), low: Math.max(all.low, ended.low), method }
 }
 
-const countFailovers = ({ trials }: StudyTrials, s: number): number =>
-  total(summariesOf(trials, s), summary => numberOf(failoversOf(summary)))
-
-export const failoversPerTrial = (study: StudyTrials, s: number): number =>
-  countFailovers(study, s) / trialCount(study.trials)
+export const failoversPerTrial = ({ trials }: StudyTrials, s: number): number =>
+  total(summariesOf(trials, s), summary => numberOf(failoversOf(summary))) / trialCount(trials)
 
 /** A Poisson count of this size has a standard error of a fifth. */
-const ENOUGH_FAILOVERS = 25
+const ENOUGH_OUTAGES = 25
 
-/** The failovers of a service in a microsecond; null if the trials had too few. */
-export function countedFailoverRate(study: StudyTrials, s: number): number | null {
-  const count = countFailovers(study, s)
-  return count < ENOUGH_FAILOVERS ? null : count / total(study.trials, trial => trial.measured)
+/**
+ * The outages of a service in a microsecond; null if the trials had too few. They bound the promotions of a standby, and
+ * its failovers do not: an outage of all members ends with a promotion too.
+ */
+export function countedOutageRate(study: StudyTrials, s: number): number | null {
+  const count = total(summariesOf(study.trials, s), ({ outages }) => outages)
+  return count < ENOUGH_OUTAGES ? null : count / total(study.trials, trial => trial.measured)
 }

@@ -21,7 +21,7 @@ import { decisionsOf, failoversOf, pooled, tableOf } from '../estimates/duration
 import * as estimates from '../estimates/index.js'
 import { initialTransientOf } from '../estimates/initial-transient.js'
 import { objectiveOf } from '../estimates/objectives.js'
-import { countedFailoverRate } from '../metrics/failovers.js'
+import { countedOutageRate } from '../metrics/failovers.js'
 import { withLongDraws } from '../metrics/long-draws.js'
 import { shardsDown } from '../metrics/shards.js'
 import { hasRandomOutages, variesOverTime } from '../metrics/timing-of-faults.js'
@@ -91,7 +91,7 @@ export function serviceResult(study: StudyTrials, s: number, level: number): Ser
     ...failoverFields(study.plan, s, summaries),
     ...reactionsOf(summaries),
     ...toleranceFields(scenario, s),
-    ...instantStepFields(scenario, s, other => countedFailoverRate(study, other)),
+    ...instantStepFields(scenario, s, other => countedOutageRate(study, other)),
     ...(scenario.services[s].forecastFactor && { forecastFactor: scenario.services[s].forecastFactor }),
     ...replicationFields(study, s, level),
     decision: tableOf(pooled(summaries.map(decisionsOf))),

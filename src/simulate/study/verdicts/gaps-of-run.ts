@@ -13,7 +13,7 @@ import {
   yearCountedBy,
 } from '../../../scenario/index.js'
 import { findGaps, type Gap, OF_REQUESTS } from '../../../solve/model/index.js'
-import { countedFailoverRate } from '../metrics/failovers.js'
+import { countedOutageRate } from '../metrics/failovers.js'
 import { measured } from '../metrics/metric-values.js'
 import { servicesRequested } from '../metrics/reached.js'
 import { type StudyTrials, total } from '../run/study-trials.js'
@@ -31,7 +31,7 @@ export function gapsOfRun(study: StudyTrials, measure: Measure): Gap[] {
     ...failuresBesideTime(study, measure),
     ...firstLeaderGaps(study, measure),
   ]
-  return findGaps(study.plan.scenario, measure, { gaps, countedRate: s => countedFailoverRate(study, s) })
+  return findGaps(study.plan.scenario, measure, { gaps, countedRate: s => countedOutageRate(study, s) })
 }
 
 /** Requests that no target counts must fail no more than the budget of their service allows, so their gaps touch that too. */

@@ -41,7 +41,7 @@ interface Wait extends Step {
 /** With more strikes times members, the search for the services that are down would take too long. */
 const MOST_WORK = 5_000_000
 
-/** The failovers of a service in a microsecond, or null if trials have not counted enough of them. */
+/** The outages of a service in a microsecond, or null if trials have not counted enough of them. */
 export type CountedRate = (s: number) => number | null
 
 interface StepQuestion {
@@ -68,7 +68,7 @@ export function instantStepsOf(scenario: Scenario, s: number, question: StepQues
     const times = when.filter(time => time < scenario.horizon && (hours === undefined || isOpen(hours, time)))
     return (times.length / counted) * count * chance
   }
-  // Trials count failovers at all hours, and also those of maintenance.
+  // Trials count outages at all hours, and also those of maintenance.
   const countsAll = hours === undefined && !unplanned
   const waits = waitsFor(scenario, [s, ...others], (countsAll && countedRate) || (() => null)).filter(
     wait => rateOf(wait) > 0 && (ofRequests || !wait.isSpare) && counts(wait.step, wait.of),
@@ -125,7 +125,7 @@ function waitsFor(scenario: Scenario, first: readonly number[], countedRate: Cou
 
 /**
  * Members are active equally often only if they are alike and fail at random. Patches in turn may strike the primary every
- * time, and an unreliable standby is seldom the primary. So promotions are those that trials have counted, or else one for each strike.
+ * time, and an unreliable standby is seldom the primary. So there is a promotion for each outage that trials have counted, or else for each strike.
  */
 function withFailovers(
   scenario: Scenario,
@@ -144,8 +144,10 @@ function withFailovers(
   // The role moves back as often as it has moved away.
   const each = standbyOf(service)?.failback === true && !switchesOver(service) ? 2 : 1
   const when = canCountPromotions(scenario, s) ? countedRate(s) : Infinity
-  if (when !== null)
-    return [...others, { step, of: service.id, chance: each, strike: { nodes: [], returns: 'stated', when, count: 1 } }]
+  if (when !== null) {
+    const strike: Strike = { nodes: [], returns: 'stated', when, count: 1 }
+    return [...waits.filter(wait => wait.step !== step), { step, of: service.id, chance: each, strike }]
+  }
   return [
     ...others,
     ...failovers.map(wait => (areAlike ? { ...wait, chance: each * wait.chance } : roughly({ ...wait, chance: each }))),
