@@ -90,6 +90,8 @@ describe('a value that the file does not state', () => {
   it.each([
     [pair(STANDBY, 'availability(s) >= 99.997%'), 'unknown'],
     [pair(STANDBY, 'availability(s) >= 99.99%'), 'pass'],
+    [pair('standby: { detector: phi }', 'availability(s) >= 99.999%').replace('trials: 10', 'horizon: 1h'), 'unknown'],
+    [pair('standby: { detector: phi }', 'availability(s) >= 99%').replace('trials: 10', 'horizon: 1h'), 'pass'],
     [pair(STANDBY, 'failover(s, p50) <= 1m'), 'unknown'],
     [pair(STANDBY, 'failover(s, p50) <= 3m'), 'pass'],
     [pair('stateful: true', 'outages(s) <= 5'), 'unknown'],

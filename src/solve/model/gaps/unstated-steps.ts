@@ -37,6 +37,8 @@ const RULES: Readonly<Record<InstantStep['step'], StepRule>> = {
     remedy: 'write yours',
     withLength: (scenario, ids, promotion) => ({
       ...scenario,
+      // The first primary is promoted too, and must serve before the measuring begins.
+      warmup: scenario.warmup + quantile(promotion, 1),
       services: scenario.services.map(one => (ids.includes(one.id) ? withPromotion(one, promotion) : one)),
     }),
   },

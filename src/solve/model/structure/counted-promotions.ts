@@ -11,7 +11,7 @@ import {
   type Scenario,
   switchesOver,
 } from '../../../scenario/index.js'
-import { falseSuspicionsOf } from '../failover/failover.js'
+import { falseSuspicionsOf, termsOf } from '../failover/failover.js'
 import { layoutOf } from './layout.js'
 import { askedBy } from './needed.js'
 
@@ -34,6 +34,8 @@ export function canCountPromotions(scenario: Scenario, s: number): boolean {
   // A hand-over takes as long as a promotion, unless the file states its time.
   const handsOver = preventionOf(scenario, service) !== null || hasSwitchovers(scenario, s)
   if (handsOver && !switchesOver(service)) return false
+  // A detector that learns has no formula, and so no rate of false suspicions.
+  if (typeof termsOf(scenario, layoutOf(scenario), service) === 'string') return false
   return areOnlyStopped(scenario, service.members) && falseSuspicionsOf(scenario, service) < NEGLIGIBLE_RATE
 }
 
