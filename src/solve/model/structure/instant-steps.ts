@@ -34,7 +34,7 @@ interface Wait extends Step {
   readonly isRough?: true
   /** Present if the service stays up meanwhile. */
   readonly isSpare?: true
-  /** Present for the promotion that ends an outage of all members, which is no failover. */
+  /** Present for the promotion that ends an outage of all members. */
   readonly isReturn?: true
 }
 
