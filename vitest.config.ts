@@ -63,12 +63,6 @@ const builtWorkers: Plugin = {
   },
 }
 
-/**
- * Quick tests end before most optimised code pays for its compilation, so V8 waits six times as long before it optimises.
- * Long tests lose by that. Later versions of Node count calls instead, and do not have this flag.
- */
-const optimiseLater = process.versions.node.startsWith('20.') ? ['--interrupt-budget=400000'] : []
-
 /** By its size this file would come last, and the other cores would wait minutes for its one test. */
 const LONGEST = 'generated-pages.test.ts'
 
@@ -99,7 +93,7 @@ export default defineConfig(({ mode }) => {
       // A `describe` is empty if all its tests are costly.
       passWithNoTests: true,
       // Otherwise every run against the source transforms all of it again.
-      experimental: { fsModuleCache: !usesBuild },
+      fsModuleCache: !usesBuild,
       coverage: { include: ['src/**/*.ts'], reportOnFailure: true, reporter: ['text-summary', 'html', 'json'] },
       testTimeout: timeout,
       hookTimeout: timeout,
@@ -119,7 +113,6 @@ export default defineConfig(({ mode }) => {
         '--min-semi-space-size=32',
         '--max-semi-space-size=32',
         '--no-parallel-scavenge',
-        ...(mode === 'quick' ? optimiseLater : []),
       ],
       // Otherwise every use of a package's default export passes a proxy, which makes the rules of the repository slow.
       deps: { interopDefault: false },

@@ -13,8 +13,6 @@
 //   any subset of those files would not compile.
 // - `ScenarioInput` is generated from `scenario.schema.json`, so a new key reaches it after `npm run docs`.
 // - Tests and scripts load single modules from `.cache/modules`, because they need private names.
-// - The compiler is there twice. `typescript-native` checks the types and writes the declarations. Some tests and
-//   scripts need the API of `typescript`.
 import { spawn } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { once } from 'node:events'

@@ -12,12 +12,7 @@ export function runNode(...args) {
   if (status !== 0) process.exit(status ?? 1)
 }
 
-/** Runs the native compiler on a folder that holds a tsconfig.json. `typescript` is there for its API. */
+/** Runs the compiler on a folder that holds a tsconfig.json. */
 export function compile(folder, ...options) {
-  runNode(
-    fileURLToPath(new URL('bin/tsc', import.meta.resolve('typescript-native/package.json'))),
-    '-p',
-    folder,
-    ...options,
-  )
+  runNode(fileURLToPath(new URL('bin/tsc', import.meta.resolve('typescript/package.json'))), '-p', folder, ...options)
 }

@@ -14,7 +14,7 @@ jobs:
   ci:
     runs-on: ubuntu-24.04
     # .ci/run installs Debian's browsers, which Ubuntu has only as snaps.
-    container: node:20.20.2-bookworm
+    container: node:26.15.1-bookworm
     timeout-minutes: 180
     env:
       # The nightly run leaves no test out.
@@ -36,6 +36,6 @@ jobs:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
         with:
-          node-version: 20.20.2
+          node-version: 26.15.1
       - run: npm ci && npx nines run web-shop
       - run: npm ci && npm test

@@ -47,7 +47,7 @@ function searchFinds(module: LoopSubject, seed: number): boolean {
 
 function loopFinds(module: LoopSubject, seed: number, seconds: number): boolean {
   const loop = new PlainLoop(seed)
-  for (const end = processorSeconds() + seconds; processorSeconds() < end; ) if (loop.fails(module)) return true
+  for (const end = processorSeconds() + seconds; processorSeconds() < end;) if (loop.fails(module)) return true
   return false
 }
 

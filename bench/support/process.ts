@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process'
 import { resolve } from 'node:path'
 
-/** Node 20 would read these certificates at its start. */
+/** Node would read these certificates at its start. */
 export const ENVIRONMENT = { ...process.env, NODE_EXTRA_CA_CERTS: undefined }
 
 export interface Taken {

@@ -10,7 +10,7 @@ const OPTIONS = {
   sourcemap: true,
   // As in tsconfig.json, which would be looked up again for each file.
   tsconfig: false,
-  target: 'es2022',
+  target: 'es2025',
   assumptions: { setPublicClassFields: true },
   typescript: { onlyRemoveTypeImports: true, removeClassFieldsWithoutInitializer: true },
 }

@@ -29,7 +29,6 @@ const bundle = await rolldown({
     // A pool looks for its worker beside its own file.
     'chunks/worker': 'src/simulate/study/run/worker.ts',
     'chunks/search-worker': 'src/check/protocols/search-worker.ts',
-    'chunks/hooks': 'src/base/modules/hooks.ts',
   },
   platform: 'node',
   external: id => DEPENDENCIES.some(name => id === name || id.startsWith(`${name}/`)),

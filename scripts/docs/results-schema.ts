@@ -1,7 +1,8 @@
 // The JSON Schema of results, from the types that carry them and the comments above them.
 import assert from 'node:assert/strict'
 import { readdirSync, readFileSync } from 'node:fs'
-import ts from 'typescript'
+import * as ts from 'typescript/ast'
+import { treeOf } from '../syntax-tree.mjs'
 
 const FILES = [
   ...readdirSync(new URL('../../src/results', import.meta.url), { recursive: true, encoding: 'utf8' })
@@ -25,7 +26,7 @@ type Schema = { readonly [keyword: string]: unknown }
 const shapes = new Map<string, Shape>()
 for (const file of FILES) {
   const text = readFileSync(new URL(`../../src/${file}.ts`, import.meta.url), 'utf8')
-  for (const statement of ts.createSourceFile(file, text, ts.ScriptTarget.Latest, true).statements) {
+  for (const statement of treeOf(text).statements) {
     if (!ts.isInterfaceDeclaration(statement) && !ts.isTypeAliasDeclaration(statement)) continue
     shapes.set(ALIASES[statement.name.text] ?? statement.name.text, statement)
   }
@@ -59,25 +60,25 @@ function reference(name: string): Schema {
   return { $ref: `#/$defs/${name}` }
 }
 
-const objectOf = (members: readonly ts.PropertySignature[]): Schema => ({
+const objectOf = (members: readonly ts.PropertySignatureDeclaration[]): Schema => ({
   type: 'object',
   properties: Object.fromEntries(
     members.map(one => [one.name.getText(), { ...described(one), ...schemaOf(one.type!) }]),
   ),
-  required: members.filter(({ questionToken }) => questionToken === undefined).map(({ name }) => name.getText()),
+  required: members.filter(({ postfixToken }) => postfixToken === undefined).map(({ name }) => name.getText()),
 })
 
 /** Its own fields behind those of what it extends. */
-function membersOf(shape: ts.InterfaceDeclaration): ts.PropertySignature[] {
+function membersOf(shape: ts.InterfaceDeclaration): ts.PropertySignatureDeclaration[] {
   const bases = (shape.heritageClauses ?? []).flatMap(clause => [...clause.types])
-  const own = shape.members.filter(ts.isPropertySignature)
+  const own = shape.members.filter(ts.isPropertySignatureDeclaration)
   const names = new Set(own.map(member => member.name.getText()))
   return [...bases.flatMap(picked).filter(member => !names.has(member.name.getText())), ...own]
 }
 
 /** The fields of `Base`, `Pick<Base, …>` or `Omit<Base, …>`. */
-function picked(type: ts.ExpressionWithTypeArguments | ts.TypeReferenceNode): ts.PropertySignature[] {
-  const name = ts.isTypeReferenceNode(type) ? type.typeName.getText() : type.expression.getText()
+function picked(type: ts.TypeReferenceNode): ts.PropertySignatureDeclaration[] {
+  const name = type.typeName.getText()
   if (name !== 'Pick' && name !== 'Omit') return membersOf(shapes.get(name) as ts.InterfaceDeclaration)
   const [base, keys] = type.typeArguments as unknown as [ts.TypeReferenceNode, ts.TypeNode]
   const named = new Set([...keys.getText().matchAll(/'([^']+)'/g)].map(([, key]) => key))
@@ -97,7 +98,7 @@ function schemaOf(type: ts.TypeNode): Schema {
   if (ts.isTupleTypeNode(type)) return { type: 'array' }
   if (['string', 'number', 'boolean', 'null'].includes(text)) return { type: text }
   if (ts.isLiteralTypeNode(type)) return { enum: [JSON.parse(text.replaceAll("'", '"'))] }
-  if (ts.isTypeLiteralNode(type)) return objectOf(type.members.filter(ts.isPropertySignature))
+  if (ts.isTypeLiteralNode(type)) return objectOf(type.members.filter(ts.isPropertySignatureDeclaration))
   if (ts.isUnionTypeNode(type)) {
     const options = type.types.map(schemaOf)
     return options.every(one => 'enum' in one) ? { enum: options.flatMap(one => one.enum) } : { anyOf: options }

@@ -21,7 +21,7 @@ export function generate(seed, number) {
   const random = randomOf(`${seed}/${number}`)
   const pick = (...choices) => choices[Math.floor(random() * choices.length)]
   const features = new Set()
-  for (const count = pick(2, 3, 3, 4); features.size < count; ) features.add(pick(...FEATURES))
+  for (const count = pick(2, 3, 3, 4); features.size < count;) features.add(pick(...FEATURES))
   const file = { version: 1, name: `${seed}-${number}`, horizon: '1y', nodes: {}, services: {} }
   const draft = { file, pick, chance: p => random() < p, has: feature => features.has(feature) }
 

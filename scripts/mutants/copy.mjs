@@ -14,7 +14,7 @@ export function buildCopy(files, mutants) {
   symlinkSync(resolve('node_modules'), join(COPY, 'node_modules'))
   for (const file of new Set(mutants.map(mutant => mutant.file))) {
     const own = mutants.filter(mutant => mutant.file === file)
-    writeFileSync(join(COPY, file), withSwitches(file, readFileSync(file, 'utf8'), own, { plan, log }))
+    writeFileSync(join(COPY, file), withSwitches(readFileSync(file, 'utf8'), own, { plan, log }))
   }
   execFileSync(process.execPath, ['scripts/build.mjs', '--modules'], { cwd: COPY, stdio: 'inherit' })
 }

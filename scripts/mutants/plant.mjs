@@ -1,5 +1,5 @@
 // Rewrites a source file so that each of its mutants is behind a switch.
-import { parsed } from './sample.mjs'
+import { treeOf } from '../syntax-tree.mjs'
 
 /**
  * `__on` logs that a mutant was reached, and tells whether it is switched on. It uses files and no import, so that it
@@ -43,7 +43,7 @@ function switched({ id, kind, choice }, node, text, print) {
 }
 
 /** `paths` names the file that lists the mutants that are on (`plan`), and the file for those reached (`log`). */
-export function withSwitches(file, text, mutants, paths) {
+export function withSwitches(text, mutants, paths) {
   const functions = new Set([switches(paths)])
   const print = (node, start = node.getStart()) => {
     const inside = mutants.filter(mutant => start <= mutant.start && mutant.end <= node.end)
@@ -65,5 +65,5 @@ export function withSwitches(file, text, mutants, paths) {
     }
     return printed
   }
-  return [print(parsed(file, text), 0), ...functions].join('\n')
+  return [print(treeOf(text), 0), ...functions].join('\n')
 }

@@ -1,7 +1,8 @@
 // Finds the places of the source that can be mutated, and draws a uniform sample of them.
 import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
-import ts from 'typescript'
+import * as ts from 'typescript/ast'
+import { treeOf } from '../syntax-tree.mjs'
 
 /** What an operator can become. An order gets the other boundary or is negated. */
 const OPERATORS = {
@@ -20,9 +21,7 @@ const OPERATORS = {
   '||': ['&&'],
 }
 
-export const parsed = (file, text) => ts.createSourceFile(file, text, ts.ScriptTarget.Latest, true)
-
-const isText = node => ts.isStringLiteralLike(node) || ts.isTemplateExpression(node)
+const isText = node => ts.isStringLiteralLikeNode(node) || ts.isTemplateExpression(node)
 const joinsText = node => node.operatorToken.getText() === '+' && (isText(node.left) || isText(node.right))
 const isCondition = node =>
   (ts.isIfStatement(node.parent) && node.parent.expression === node) ||
@@ -42,7 +41,7 @@ function* mutationsOf(node) {
 
 /** One mutant for each place of a file. `rank` is a random key that depends on the seed and the place. */
 export function mutantsOf(file, text, seed) {
-  const source = parsed(file, text)
+  const source = treeOf(text)
   const mutants = []
   const visit = node => {
     for (const [kind, choices] of mutationsOf(node)) {

@@ -54,7 +54,7 @@ export const stagesFor = tests => [
   {
     // These use all cores, or measure times.
     steps: [
-      { name: 'node-versions', command: 'scripts/golden-versions.sh --all; scripts/test-newest-lts.sh' },
+      { name: 'node-versions', command: 'scripts/golden-versions.sh --all; scripts/test-oldest-node.sh' },
       { name: 'windows', command: 'scripts/test-windows.sh' },
       { name: 'speed', command: benchmarks('threads', 'compare', 'pages', 'examples') },
     ],

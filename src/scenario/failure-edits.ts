@@ -1,4 +1,3 @@
-import { groupBy } from '../base/numerics/index.js'
 import { isFailureRate, printRatio } from '../base/units/index.js'
 import type { ScenarioEdit } from '../results/index.js'
 import type { Nested } from './language/domains.js'
@@ -50,7 +49,7 @@ export function writtenFailures(root: Root, tree: MapTree, family: string): read
   if (!families.has(root)) {
     families.set(
       root,
-      groupBy(failuresIn(root, tree), failure => failure.family),
+      Map.groupBy(failuresIn(root, tree), failure => failure.family),
     )
   }
   return families.get(root)!.get(family) ?? []

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { advanceAlert, bindRules, seriesNameOf } from '../../src/algorithms/alerts/index.js'
 import { main } from '../../src/app/cli/program.js'
 import { makeSource, placeholders } from '../../src/base/diagnostics/index.js'
-import { groupBy, sum } from '../../src/base/numerics/index.js'
+import { sum } from '../../src/base/numerics/index.js'
 import { readRuleFile } from '../../src/scenario/prometheus/rule-file.js'
 import { query, S, series } from '../algorithms/alerts/rules.js'
 import { fake } from '../app/cli/fake-environment.js'
@@ -236,7 +236,7 @@ describe.skipIf(lacksPromtool)('promtool', () => {
     expect(sum(loaded)).toBe(samples.length)
 
     const scraped = samples.filter(([name]) => /^(up|http_requests_total)\{/.test(name))
-    const input_series = [...groupBy(scraped, ([name]) => name)].map(([series, rows]) => ({
+    const input_series = [...Map.groupBy(scraped, ([name]) => name)].map(([series, rows]) => ({
       series,
       values: rows.map(([, value]) => `_ ${value} _`).join(' '),
     }))

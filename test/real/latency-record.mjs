@@ -31,7 +31,7 @@ function planOf(utilisation, run, seconds) {
   const draw = uniform(1000 * Math.round(100 * utilisation) + run)
   const at = []
   const work = []
-  for (let time = 0; ; ) {
+  for (let time = 0; ;) {
     time += -Math.log(draw()) * (MEAN / (SERVERS * utilisation))
     if (time > seconds * second) return { at, work }
     at.push(Math.round(time))

@@ -1,6 +1,11 @@
-import ts from 'typescript'
+import { mkdtempDisposableSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join, resolve } from 'node:path'
+import * as ts from 'typescript/ast'
+import type { Checker } from 'typescript/sync'
 import { describe, expect, it } from 'vitest'
-import { sourcesUnder, visit } from '../support/sources.js'
+import { compiler } from '../../scripts/syntax-tree.mjs'
+import { ROOT, sourcesUnder, visit } from '../support/sources.js'
 
 // Below cli, a result is a function of scenario, seed and version. These are the doors through which the machine, the
 // clock, the locale or the engine's own mathematics could come in.
@@ -47,7 +52,7 @@ describe('below cli', () => {
     )
     const used = new Set<string>()
     const breaches: string[] = []
-    for (const { path, line, what } of breachesIn(new Map(sources.map(file => [file.path, file.tree])))) {
+    for (const { path, line, what } of breachesIn(sources.map(file => file.path))) {
       const key = `${path} ${what}`
       if (key in EXCEPTIONS) used.add(key)
       else breaches.push(`${path}:${line} ${what}`)
@@ -58,8 +63,12 @@ describe('below cli', () => {
 })
 
 describe('the rule itself', () => {
-  const treeOf = (text: string) => ts.createSourceFile('x.ts', text, ts.ScriptTarget.Latest, true)
-  const found = (text: string) => breachesIn(new Map([['x.ts', treeOf(text)]])).map(({ what }) => what)
+  function found(text: string): string[] {
+    using folder = mkdtempDisposableSync(join(tmpdir(), 'nines-'))
+    const file = join(folder.path, 'x.ts')
+    writeFileSync(file, text)
+    return breachesIn([file]).map(({ what }) => what)
+  }
 
   it.each([
     ['Math.log(2)', 'Math.log'],
@@ -109,16 +118,15 @@ interface Breach {
 }
 
 /** Binds names within each file only: a name without a declaration there is a global. */
-function breachesIn(trees: ReadonlyMap<string, ts.SourceFile>): Breach[] {
-  const options: ts.CompilerOptions = { noLib: true, noResolve: true, types: [], target: ts.ScriptTarget.Latest }
-  const host: ts.CompilerHost = {
-    ...ts.createCompilerHost(options),
-    fileExists: path => trees.has(path),
-    getSourceFile: path => trees.get(path),
-  }
-  const checker = ts.createProgram([...trees.keys()], options, host).getTypeChecker()
+function breachesIn(paths: readonly string[]): Breach[] {
+  using program = compiler.createProgram(
+    paths.map(path => resolve(ROOT, path)),
+    { noLib: true, noResolve: true, types: [] },
+  )
+  const { checker } = program.getProject()
   const found: Breach[] = []
-  for (const [path, tree] of trees) {
+  for (const path of paths) {
+    const tree = program.getSourceFile(resolve(ROOT, path))
     visit(tree, node => {
       const what = breachAt(node, checker)
       if (what) found.push({ path, line: tree.getLineAndCharacterOfPosition(node.getStart(tree)).line + 1, what })
@@ -127,7 +135,7 @@ function breachesIn(trees: ReadonlyMap<string, ts.SourceFile>): Breach[] {
   return found
 }
 
-function breachAt(node: ts.Node, checker: ts.TypeChecker): string | undefined {
+function breachAt(node: ts.Node, checker: Checker): string | undefined {
   if (ts.isBinaryExpression(node)) return powerBreach(node)
   if (ts.isCallExpression(node) && ts.isPropertyAccessExpression(node.expression)) return sortBreach(node)
   if (ts.isPropertyAccessExpression(node) && BANNED_MEMBERS.has(node.name.text)) return node.name.text
@@ -168,7 +176,7 @@ function isFreeName(node: ts.Identifier): boolean {
   return named.name !== node
 }
 
-function isLocal(node: ts.Identifier, checker: ts.TypeChecker): boolean {
+function isLocal(node: ts.Identifier, checker: Checker): boolean {
   const symbol = ts.isShorthandPropertyAssignment(node.parent)
     ? checker.getShorthandAssignmentValueSymbol(node.parent)
     : checker.getSymbolAtLocation(node)

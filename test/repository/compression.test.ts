@@ -1,5 +1,5 @@
-import ts from 'typescript'
 import { describe, expect, it } from 'vitest'
+import { treeOf } from '../../scripts/syntax-tree.mjs'
 import { lineOf, sourcesUnder, visit } from '../support/sources.js'
 import { isLongBareBody, isPackedAssignment, isPackedDeclaration, isSpreadLiteral } from './support/compression.js'
 
@@ -9,7 +9,7 @@ function linesWith(file, isHabit): string[] {
   return found
 }
 
-const snippet = text => ({ path: '', tree: ts.createSourceFile('a.ts', text, ts.ScriptTarget.Latest, true) })
+const snippet = text => ({ path: '', tree: treeOf(text) })
 
 describe.each([
   ['each variable has its own declaration', isPackedDeclaration, 'const [a, b] = [1, 2]', 'const [a, b] = pair'],

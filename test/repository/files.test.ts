@@ -39,12 +39,7 @@ describe('files', () => {
     const byPath = new Map(sources.map(file => [file.path, file]))
     const alive = new Set<string>()
     const pages = ['main', 'light', 'worker/main'].map(entry => `src/app/studio/${entry}.ts`)
-    const queue = [
-      'src/app/cli/main.ts',
-      'src/base/modules/hooks.ts',
-      ...pages,
-      ...packageExports().map(entry => entry.source),
-    ]
+    const queue = ['src/app/cli/main.ts', ...pages, ...packageExports().map(entry => entry.source)]
     for (let path = queue.pop(); path !== undefined; path = queue.pop()) {
       const file = byPath.get(path)
       if (file === undefined || alive.has(path)) continue

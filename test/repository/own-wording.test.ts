@@ -1,5 +1,6 @@
-import ts from 'typescript'
+import * as ts from 'typescript/ast'
 import { describe, expect, it } from 'vitest'
+import { treeOf } from '../../scripts/syntax-tree.mjs'
 import { lineOf, type SourceFile, sourcesUnder, visit } from '../support/sources.js'
 
 // No decision reads a sentence of ours. Sentences contain the user's names, and a rewording would change the decision.
@@ -70,8 +71,7 @@ it('no code outside the listed places searches a text for words', () => {
 })
 
 describe('the rule itself', () => {
-  const count = (text: string): number =>
-    searchesIn({ path: 'x.ts', text, tree: ts.createSourceFile('x.ts', text, ts.ScriptTarget.Latest, true) }).length
+  const count = (text: string): number => searchesIn({ path: 'x.ts', text, tree: treeOf(text) }).length
 
   it.each([
     '/too large|shards/.test(lack)',
@@ -147,7 +147,7 @@ function searchesIn({ tree }: SourceFile, kinds: ReadonlySet<string> = new Set()
     if (ts.isArrayLiteralExpression(node)) return node.elements.flatMap(textsIn)
     if (ts.isTemplateExpression(node))
       return [[node.head, ...node.templateSpans.map(({ literal }) => literal)].map(({ text }) => text).join('x')]
-    return ts.isStringLiteralLike(node) ? [node.text] : []
+    return ts.isStringLiteralLikeNode(node) ? [node.text] : []
   }
   const hasWording = (node: ts.Node | undefined): boolean =>
     textsIn(node).some(text => isWording(text) && !kinds.has(text))

@@ -1,5 +1,6 @@
-import ts from 'typescript'
+import * as ts from 'typescript/ast'
 import { describe, expect, it } from 'vitest'
+import { treeOf } from '../../scripts/syntax-tree.mjs'
 import { sourcesUnder } from '../support/sources.js'
 
 /** Words that a reader must decode, each with the term of the field. */
@@ -47,7 +48,7 @@ const wordsOf = (name: string): string[] =>
 function breachesIn(tree: ts.SourceFile): string[] {
   const breaches: string[] = []
   const visit = (node: ts.Node): void => {
-    ts.forEachChild(node, visit)
+    node.forEachChild(visit)
     const { name } = node as ts.NamedDeclaration
     if (name === undefined || !ts.isMemberName(name)) return
     if (ts.isPropertyAccessExpression(node) || ts.isExportSpecifier(node)) return
@@ -71,6 +72,6 @@ describe('retired words', () => {
     ['const { said } = { said: 1 }', []],
     ['const indices = inhabited', []],
   ])('are found in `%s`: %j', (code, expected) => {
-    expect(breachesIn(ts.createSourceFile('a.ts', code, ts.ScriptTarget.Latest, true))).toEqual(expected)
+    expect(breachesIn(treeOf(code))).toEqual(expected)
   })
 })

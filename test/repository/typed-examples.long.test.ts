@@ -27,7 +27,7 @@ it('the examples of the manual pass the type checker', () => {
     expect(Math.min(modules.length, blocks.length)).toBeGreaterThan(10)
     const compilerOptions = {
       module: 'nodenext',
-      target: 'es2022',
+      target: 'es2025',
       checkJs: true,
       noEmit: true,
       // Examples leave out the checks for null that a program would have.
@@ -38,7 +38,7 @@ it('the examples of the manual pass the type checker', () => {
       paths: { vitest: [join(ROOT, 'node_modules/vitest/dist/index.d.ts')] },
     }
     writeFileSync(join(dir, 'tsconfig.json'), JSON.stringify({ compilerOptions, files: [...modules, ...blocks] }))
-    const compiler = join(ROOT, 'node_modules/typescript-native/bin/tsc')
+    const compiler = join(ROOT, 'node_modules/typescript/bin/tsc')
     const { stdout, status } = spawnSync(process.execPath, [compiler], { cwd: dir, encoding: 'utf8' })
     expect([stdout, status]).toEqual(['', 0])
   } finally {

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
   confirm,
@@ -68,9 +68,9 @@ describe('an expectation', () => {
     expect(judge(promise('>', 15), exact, duration).verdict).toBe('fail')
   })
 
-  it('never turns from pass to fail, or back, when its interval widens', () => {
+  it('never turns from pass to fail, or back, when its interval widens', async () => {
     const sorted = fc.array(fc.double({ min: 0, max: 1, noNaN: true }), { minLength: 5, maxLength: 5 })
-    fc.assert(
+    await fc.assert(
       fc.property(
         sorted,
         fc.double({ min: 0, max: 1, noNaN: true }),

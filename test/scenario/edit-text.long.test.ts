@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { parse } from 'yaml'
 import { makeSource } from '../../src/base/diagnostics/index.js'
@@ -21,10 +21,10 @@ function pathsIn(data) {
   return entries.flatMap(([name, part]) => [[name], ...pathsIn(part).map(path => [name, ...path])])
 }
 
-it('an edit gives the edited data and keeps every comment, with anchors, flow style and `extends`', () => {
+it('an edit gives the edited data and keeps every comment, with anchors, flow style and `extends`', async () => {
   const value = fc.constantFrom(null, '5m', '{ a: 5m }', '[a, b]')
   const depth = fc.constantFrom(1, 2, 3, Infinity)
-  fc.assert(
+  await fc.assert(
     fc.property(
       file,
       fc.option(file),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { renderConcise, renderGithub, renderJson, renderText } from '../../src/base/diagnostics/index.js'
 import { decodeScenario, loadScenario, printResolved, type Scenario, scenarioDigest } from '../../src/scenario/index.js'
@@ -172,9 +172,9 @@ function expectSurvives(text: string): 'runs' | 'refused' {
 }
 
 describe('a mutated scenario', () => {
-  costly('is refused with problems or is sound, and prints to what it means', { timeout: 60_000 }, () => {
+  costly('is refused with problems or is sound, and prints to what it means', { timeout: 60_000 }, async () => {
     const outcomes = { runs: 0, refused: 0 }
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...texts), fc.array(change, { minLength: 1, maxLength: 4 }), (text, changes) => {
         outcomes[expectSurvives(changes.reduce(apply, text))]++
       }),
@@ -185,8 +185,8 @@ describe('a mutated scenario', () => {
     expect(outcomes.refused).toBeGreaterThan(sized(44, 300))
   })
 
-  it('of random bytes is refused', () => {
-    fc.assert(
+  it('of random bytes is refused', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 400 }), bytes => {
         const decoded = decodeScenario(bytes, 'noise')
         const problems = decoded.ok ? loadScenario(decoded.text, 'noise').problems : [decoded.problem]
@@ -196,9 +196,9 @@ describe('a mutated scenario', () => {
     )
   })
 
-  costly('of YAML punctuation is refused', () => {
+  costly('of YAML punctuation is refused', async () => {
     const soup = fc.array(fc.constantFrom(...'{}[],:?-&*!|>\'"%@`#\n \t', ...words.slice(0, 30)), { maxLength: 60 })
-    fc.assert(
+    await fc.assert(
       fc.property(soup, tokens => expectSurvives(tokens.join('')) === 'refused'),
       { seed: 8, numRuns: 800 },
     )

@@ -16,8 +16,8 @@ function offered(line: string): string {
 }
 
 describe('a suggestion', () => {
-  costly('is accepted in place of what was typed', () => {
-    expect(checkSuggestions(150, 11)).toBeGreaterThan(20)
+  costly('is accepted in place of what was typed', async () => {
+    expect(await checkSuggestions(150, 11)).toBeGreaterThan(20)
   })
 
   it.each([

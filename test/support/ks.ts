@@ -30,7 +30,7 @@ export function ksOneSample(
   const sorted = Float64Array.from(sample).sort()
   const n = sorted.length
   let distance = 0
-  for (let first = 0; first < n; ) {
+  for (let first = 0; first < n;) {
     const x = sorted[first]
     let next = first + 1
     while (next < n && sorted[next] === x) next++
@@ -45,7 +45,7 @@ export function ksTwoSample(a: readonly number[], b: readonly number[], alpha: n
   const xs = Float64Array.from(a).sort()
   const ys = Float64Array.from(b).sort()
   let distance = 0
-  for (let i = 0, j = 0; i < xs.length && j < ys.length; ) {
+  for (let i = 0, j = 0; i < xs.length && j < ys.length;) {
     const x = Math.min(xs[i], ys[j])
     while (i < xs.length && xs[i] === x) i++
     while (j < ys.length && ys[j] === x) j++

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 
 // A property without a seed of its own would try other cases in every run.
 fc.configureGlobal({ seed: 1 })

@@ -1,7 +1,8 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { dirname, join, relative, resolve, sep } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import ts from 'typescript'
+import * as ts from 'typescript/ast'
+import { treeOf } from '../../scripts/syntax-tree.mjs'
 
 export const ROOT = resolve(dirname(fileURLToPath(import.meta.url)), '../..')
 
@@ -26,7 +27,7 @@ const parsed = new Map<string, SourceFile>()
 
 function parse(path: string): SourceFile {
   const text = readFileSync(join(ROOT, path), 'utf8')
-  const file = { path, text, tree: ts.createSourceFile(path, text, ts.ScriptTarget.Latest, true) }
+  const file = { path, text, tree: treeOf(text) }
   parsed.set(path, file)
   return file
 }
@@ -62,7 +63,7 @@ function specifierOf(node: ts.Node): string | undefined {
 }
 
 function literalText(node: ts.Node | undefined): string | undefined {
-  return node && ts.isStringLiteralLike(node) ? node.text : undefined
+  return node && ts.isStringLiteralLikeNode(node) ? node.text : undefined
 }
 
 /** The file a relative import of a `.js` leads to, or undefined for a package or a file outside. */
@@ -76,7 +77,7 @@ export function targetOf(from: string, specifier: string): string | undefined {
 
 export function visit(node: ts.Node, see: (node: ts.Node) => void): void {
   see(node)
-  ts.forEachChild(node, child => visit(child, see))
+  node.forEachChild(child => visit(child, see))
 }
 
 export function lineOf(file: SourceFile, node: ts.Node): number {

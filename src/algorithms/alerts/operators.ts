@@ -1,4 +1,4 @@
-import { groupBy, pow } from '../../base/numerics/index.js'
+import { pow } from '../../base/numerics/index.js'
 import type { BinaryExpression } from './expression.js'
 import { distinctOf, groupOf, type Labels, labelOf, NAME, withLabels, withoutName } from './labels.js'
 import { EvaluationFailure, isEmpty, MOST_SERIES, relabelled, Unsupported, type Vector } from './vector.js'
@@ -87,14 +87,14 @@ function bindPairs(
   const isSwapped = many?.side === 'right'
   const [several, one] = isSwapped ? [right, left] : [left, right]
   const [ofSeveral, ofOne] = groupsOf(expression, several, one)
-  const members = groupBy(ofOne.keys(), j => ofOne[j])
+  const members = Map.groupBy(ofOne.keys(), j => ofOne[j])
   const pairs: (readonly [number, number])[] = []
   for (const [i, group] of ofSeveral.entries()) {
     for (const j of members.get(group) ?? []) pairs.push([i, j])
     if (pairs.length > MOST_SERIES) throw new Unsupported('it matches many series with many')
   }
   const crowded = [...members.values()].filter(group => group.length > 1)
-  const rivals = many === null ? [...groupBy(pairs, ([, j]) => j).values()].filter(group => group.length > 1) : []
+  const rivals = many === null ? [...Map.groupBy(pairs, ([, j]) => j).values()].filter(group => group.length > 1) : []
   const labelsOf = ([i, j]: readonly [number, number]): Labels => {
     const own = named(several.labels[i])
     if (many !== null) return withLabels(own, Object.fromEntries(many.copied.map(l => [l, labelOf(one.labels[j], l)])))

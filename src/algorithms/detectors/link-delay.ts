@@ -28,7 +28,7 @@ export const lateBy = (latency: Distribution, x: number): number => (x < 0 ? 1 :
 /** P(delay <= x). A heartbeat is delayed by its own latency, and by every earlier one that is still on the link. */
 function delayCdf({ latency, loss }: LossyLink, heartbeat: number, x: number): number {
   let logClear = 0
-  for (let k = 1; k * heartbeat < LONGEST; ) {
+  for (let k = 1; k * heartbeat < LONGEST;) {
     const block = Math.ceil(k / SINGLE_BEATS)
     const blocking = (1 - loss) * lateBy(latency, x + (k + (block - 1) / 2) * heartbeat)
     if (blocking >= 1) return 0

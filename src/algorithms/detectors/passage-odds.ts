@@ -23,7 +23,7 @@ export function passageOdds(distribution: BeatDistribution): PassageOdds {
   f[needed - 1] += mild
   const alive = new Float64Array(needed).fill(1)
   const odds: number[] = []
-  for (let alike = 0; alike <= needed; ) {
+  for (let alike = 0; alike <= needed;) {
     scale(f)
     const before = odds.length - needed
     let same = before >= 0

@@ -135,8 +135,7 @@ export interface Effects<M> {
 
 /** A message or reply that waits for a sync. */
 export type HeldOutput =
-  | { readonly to: number; readonly message: Plain }
-  | { readonly id: number; readonly reply: Plain }
+  { readonly to: number; readonly message: Plain } | { readonly id: number; readonly reply: Plain }
 
 /** Answers of a consensus protocol to clients and operators. */
 export type Reply =

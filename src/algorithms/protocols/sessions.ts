@@ -22,8 +22,7 @@ export interface SessionEntry {
  * `stale`: older than the last request, whose answer the client has. `unknown`: the session is not open.
  */
 export type Seen =
-  | { readonly kind: 'new' | 'stale' | 'unknown' }
-  | { readonly kind: 'repeat'; readonly entry: SessionEntry }
+  { readonly kind: 'new' | 'stale' | 'unknown' } | { readonly kind: 'repeat'; readonly entry: SessionEntry }
 
 export function newSessions(): Sessions {
   return { open: [] }

@@ -79,7 +79,7 @@ function studiesOf(files: readonly ComparedFile[], seed: string | undefined): st
 }
 
 function* linesOf(bytes: Buffer): Generator<Buffer> {
-  for (let start = 0; start < bytes.length; ) {
+  for (let start = 0; start < bytes.length;) {
     const found = bytes.indexOf(NEWLINE, start)
     const end = found < 0 ? bytes.length : found
     // Git and editors on Windows may change the line breaks.

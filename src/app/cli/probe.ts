@@ -27,7 +27,7 @@ export async function secondsFor(
   now: () => number,
 ): Promise<number | null> {
   if (forecast.eventsPerTrial <= 0) return null
-  for (let events = FIRST_EVENTS; ; ) {
+  for (let events = FIRST_EVENTS; ;) {
     const affordable = Math.floor(events / forecast.eventsPerTrial)
     const whole = affordable >= 1
     const trials = whole ? Math.min(forecast.trials, affordable, PROBE_TRIALS) : STRETCHES

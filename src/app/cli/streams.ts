@@ -34,8 +34,7 @@ function guarded(
   }
   stream.on('error', fail)
   // Node's stream to a file does not notice that a disk took only a part of the text.
-  // With `bigint`, the result does not land in the buffer that misleads `realpathSync` of Node 20 after a pipe.
-  const isFile = fstatSync(stream.fd, { bigint: true }).isFile()
+  const isFile = fstatSync(stream.fd).isFile()
   return {
     isTTY: stream.isTTY,
     get columns() {

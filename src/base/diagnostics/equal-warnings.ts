@@ -1,4 +1,3 @@
-import { groupBy } from '../numerics/index.js'
 import { listing, say } from './phrase.js'
 import type { Problem } from './problem.js'
 
@@ -17,7 +16,7 @@ function contentOf(problem: Problem, index: number): string {
 
 /** Keeps the first of the warnings that differ only in a name, and lets it name the others. */
 export function mergeEqualWarnings(problems: readonly Problem[]): Problem[] {
-  const groups = groupBy([...problems.keys()], i => contentOf(problems[i], i))
+  const groups = Map.groupBy([...problems.keys()], i => contentOf(problems[i], i))
   return [...groups.values()].flatMap(indices => {
     const equal = indices.map(i => problems[i])
     const [first, ...others] = equal

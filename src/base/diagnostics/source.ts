@@ -24,7 +24,7 @@ export interface SourceText {
 /** Lines end with LF, CRLF or a lone CR, like in YAML. */
 export function makeSource(file: string, text: string): SourceText {
   const lineStarts = [0]
-  for (const lineEnd = /\n|\r(?!\n)/g; lineEnd.test(text); ) lineStarts.push(lineEnd.lastIndex)
+  for (const lineEnd = /\n|\r(?!\n)/g; lineEnd.test(text);) lineStarts.push(lineEnd.lastIndex)
   return { file, text, lineStarts }
 }
 

@@ -3,7 +3,6 @@
  * read as a log it would be up all the time.
  */
 import { type Phrase, say } from '../diagnostics/index.js'
-import { groupBy } from '../numerics/index.js'
 import { DAY, HOUR } from '../units/index.js'
 import type { Profile } from './cells.js'
 import { otherWordsIn, rankOf, wordsOf } from './column-names.js'
@@ -59,7 +58,7 @@ export function requireCertainStates(
     reading,
     column,
     entries,
-    series: [...groupBy(entries, ({ row }) => keys.map(key => cellAt(table, row, key)).join('\n')).values()],
+    series: [...Map.groupBy(entries, ({ row }) => keys.map(key => cellAt(table, row, key)).join('\n')).values()],
     others: all.filter(other => !taken.includes(other) && other.kind !== 'empty'),
     keys,
     hasDown: entries.some(({ state }) => state === 'down'),
@@ -174,7 +173,7 @@ function comeRegularly({ reading, entries, series, others }: Log): boolean {
   if (areRegular(series, longest)) return true
   const sample = entries.slice(0, SAMPLE)
   return others.some(({ index }) =>
-    areRegular([...groupBy(sample, ({ row }) => cellAt(reading.table, row, index)).values()], longest),
+    areRegular([...Map.groupBy(sample, ({ row }) => cellAt(reading.table, row, index)).values()], longest),
   )
 }
 

@@ -1,6 +1,5 @@
 /** Rows of a list that are not incidents of their own: copies, steps of one incident, or states. */
 import { listing, say, words } from '../diagnostics/index.js'
-import { groupBy } from '../numerics/index.js'
 import { SECOND } from '../units/index.js'
 import { type Profile, tallyOf } from './cells.js'
 import { rankOf } from './column-names.js'
@@ -70,7 +69,7 @@ const byStart = (a: Incident, b: Incident): number => startOf(a) - startOf(b)
  */
 function joinSteps(reading: Reading, incidents: readonly Incident[], { name, index }: Profile): Incident[] | null {
   const isNamed = rankOf('id', name) < Infinity
-  const groups = groupBy(incidents, ({ row }) => cellAt(reading.table, row, index) || `\n${row}`)
+  const groups = Map.groupBy(incidents, ({ row }) => cellAt(reading.table, row, index) || `\n${row}`)
   const repeats = incidents.length - groups.size
   if (repeats < (isNamed ? 1 : 2)) return null
   const joined: Incident[] = []

@@ -1,6 +1,5 @@
 /** Columns beside lifetimes that would change the fit: counts of parts, and names of parts that were repaired. */
 import { say } from '../diagnostics/index.js'
-import { groupBy } from '../numerics/index.js'
 import type { Profile } from './cells.js'
 import { NUMBERING, ONE_PART, unitInName, wordsOf } from './column-names.js'
 import { cellAt, type Reading, refuse } from './reading.js'
@@ -54,7 +53,7 @@ export function repairedParts(
   free: readonly Profile[],
 ): Profile | undefined {
   for (const column of free.filter(({ kind }) => kind === 'text' || kind === 'number')) {
-    const parts = [...groupBy(rows, ({ row }) => cellAt(table, row, column.index)).values()]
+    const parts = [...Map.groupBy(rows, ({ row }) => cellAt(table, row, column.index)).values()]
     const repeats = rows.length - parts.length
     const areAges = parts.every(own => {
       const ended = own.filter(({ isCensored }) => !isCensored)
@@ -87,7 +86,7 @@ export function sinceLastFailure(
   columns: readonly number[],
 ): Map<number, number> {
   const gaps = new Map<number, number>()
-  for (const own of groupBy(rows, ({ row }) => columns.map(at => cellAt(table, row, at)).join('\n')).values()) {
+  for (const own of Map.groupBy(rows, ({ row }) => columns.map(at => cellAt(table, row, at)).join('\n')).values()) {
     own.sort((a, b) => a.time - b.time || Number(a.isCensored) - Number(b.isCensored))
     for (const [i, { row, time }] of own.entries()) gaps.set(row, time - (own[i - 1]?.time ?? 0))
   }

@@ -3,7 +3,7 @@
  * is the status of today, and says nothing about the time of its row.
  */
 import { listing, type Phrase, say } from '../diagnostics/index.js'
-import { groupBy, lowerBound } from '../numerics/index.js'
+import { lowerBound } from '../numerics/index.js'
 import { HOUR, MINUTE, SECOND } from '../units/index.js'
 import { type Profile, tallyOf } from './cells.js'
 import { namesOnlyRepairs, wordsOf } from './column-names.js'
@@ -114,7 +114,7 @@ export function kindOfRows(selected: Reading, columns: Columns): 'log' | 'incide
   if (!isLong || share < 1 / 4) return 'incidents'
   // The states of one thing never overlap. Rows that cover all time may be those of things that no known column names.
   const [series] = ranked(columns.all, 'series', ['text', 'number'])
-  const bySeries = groupBy(spans, ({ row }) => (series === undefined ? '' : cellAt(table, row, series.index)))
+  const bySeries = Map.groupBy(spans, ({ row }) => (series === undefined ? '' : cellAt(table, row, series.index)))
   return share < UNBROKEN && [...bySeries.values()].some(own => coverageOf(own).overlaps) ? 'incidents' : 'unclear'
 }
 

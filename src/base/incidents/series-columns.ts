@@ -1,6 +1,5 @@
 /** Finds, by their cells, the columns that tell the series of a log apart. */
 import { say } from '../diagnostics/index.js'
-import { groupBy } from '../numerics/index.js'
 import type { Profile } from './cells.js'
 import { rankOf } from './column-names.js'
 import { cellAt, optionFor, type Reading, refuse } from './reading.js'
@@ -77,7 +76,7 @@ function downtimeOf(samples: readonly Sample[], nameOf: (sample: Sample) => stri
 
 /** Beside series, a column may describe the state, as a message does, or name the observer, as a probe's place does. */
 function roleOf(samples: readonly Sample[], column: Profile): 'series' | 'other' | 'unclear' {
-  const [wholes, parts] = [seriesOf, partOf].map(nameOf => [...groupBy(samples, nameOf).values()])
+  const [wholes, parts] = [seriesOf, partOf].map(nameOf => [...Map.groupBy(samples, nameOf).values()])
   const period = periodOf(parts)
   const downs = samples.filter(({ isDown }) => isDown).length
   const neverUp = parts.filter(own => own.every(({ isDown }) => isDown)).reduce((sum, own) => sum + own.length, 0)

@@ -1,5 +1,4 @@
 import { say, words } from '../diagnostics/index.js'
-import { groupBy } from '../numerics/index.js'
 import { type Profile, tallyOf } from './cells.js'
 import { requireCertainStates } from './certain-states.js'
 import { unitInName } from './column-names.js'
@@ -128,7 +127,7 @@ export function readStateLog(reading: Reading, columns: Columns, start: TimeColu
       .map(key => cellAt(table, row, key))
       .filter(Boolean)
       .join('/')
-  const bySeries = groupBy(changes, nameOf)
+  const bySeries = Map.groupBy(changes, nameOf)
   const planned = [...bySeries.values()].flatMap(own =>
     own.flatMap(({ at, until, row }, i): Incident[] => {
       const end = until ?? own[i + 1]?.at ?? recorded.to

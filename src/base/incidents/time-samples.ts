@@ -1,5 +1,4 @@
 /** The repair times and the up times in a list of incidents. */
-import { groupBy } from '../numerics/index.js'
 import type { FailureList } from './failure-records.js'
 import type { Incident, TimeSpan } from './incident-list.js'
 import type { LifeData, SampleKind } from './life-data.js'
@@ -52,7 +51,7 @@ export function timeSamplesOf(
   const all: readonly Part[] =
     list.kind === 'states'
       ? list.series.map(({ incidents: own, known }) => ({ incidents: own.filter(isInside), known }))
-      : [...groupBy(incidents, ({ row }) => parts.map(at => cellAt(list.table, row, at)).join('\n')).values()].map(
+      : [...Map.groupBy(incidents, ({ row }) => parts.map(at => cellAt(list.table, row, at)).join('\n')).values()].map(
           own => ({ incidents: own.sort((a, b) => startOf(a) - startOf(b)), known: [] }),
         )
   const gaps = (kind: SampleKind, endOf: (incident: Incident) => number): Growing => {

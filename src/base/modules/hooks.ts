@@ -1,17 +1,12 @@
-// Hooks for Node's loader, with which it imports TypeScript. They return what `next` does, so they serve both for
-// `module.registerHooks` and for the older `module.register`.
+// Hooks for Node's loader, with which it imports TypeScript. Node alone refuses enums and imports without an ending.
 import { existsSync, readFileSync } from 'node:fs'
-import { createRequire } from 'node:module'
+import { createRequire, type LoadHookSync, type ResolveHookSync } from 'node:module'
 import { join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { packageRoot } from './package-root.js'
 import { fileFor, isTypeScript, transformed } from './typescript.js'
 
-interface Context {
-  readonly parentURL?: string
-}
-
-/** Found before the hooks are registered, because newer versions of Node pass `require.resolve` through them too. */
+/** Found before the hooks are registered, because Node passes `require.resolve` through them too. */
 const OWN_MANIFEST = pathToFileURL(join(packageRoot(), 'package.json')).href
 
 const pathOf = (url = ''): string => (url.startsWith('file:') ? fileURLToPath(url) : '')
@@ -21,11 +16,7 @@ function isInstalled(from: string): boolean {
   return folders.some(folder => existsSync(join(folder, 'nines')))
 }
 
-export function resolve(
-  specifier: string,
-  context: Context,
-  next: (specifier: string, context?: Context) => unknown,
-): unknown {
+export const resolve: ResolveHookSync = (specifier, context, next) => {
   // An example that was copied into an empty folder gets the package that is running.
   if (/^nines(\/|$)/.test(specifier) && !isInstalled(pathOf(context.parentURL)))
     return next(specifier, { ...context, parentURL: OWN_MANIFEST })
@@ -34,7 +25,7 @@ export function resolve(
   return next(file === undefined ? specifier : pathToFileURL(file).href)
 }
 
-export function load(url: string, _context: Context, next: (url: string) => unknown): unknown {
+export const load: LoadHookSync = (url, _context, next) => {
   const file = pathOf(url)
   if (!isTypeScript(file)) return next(url)
   const source = transformed(readFileSync(file, 'utf8'), file, ['typescript'])

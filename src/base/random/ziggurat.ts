@@ -34,7 +34,7 @@ const exponentialPlace = (word: number, low: number): number =>
 function exponentialAtEdge(stream: ZigguratDraws, firstLayer: number, firstX: number): number {
   // Beyond the base an exponential starts again, so the tail is a further draw with an offset.
   let offset = 0
-  for (let layer = firstLayer, x = firstX; ; ) {
+  for (let layer = firstLayer, x = firstX; ;) {
     if (x < EXPONENTIAL_X[layer + 1]) return offset + x
     if (layer === 0) offset += EXPONENTIAL_X[1]
     else if (isUnder(EXPONENTIAL_Y, layer, stream.unit(), exp(-x))) return offset + x

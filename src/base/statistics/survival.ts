@@ -47,7 +47,7 @@ export function survivalOf(trials: readonly (readonly Lengths[])[]): Survival | 
   const ended: number[] = []
   let left = count
   let alive = 1
-  for (let s = 0, o = 0; s < single.length || o < others.length; ) {
+  for (let s = 0, o = 0; s < single.length || o < others.length;) {
     const length = Math.min(s < single.length ? single[s] : Infinity, o < others.length ? others[o].length : Infinity)
     let here = 0
     for (; s < single.length && single[s] === length; s++) here++

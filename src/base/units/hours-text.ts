@@ -50,7 +50,7 @@ export function parseHours(text: string): Parsed<Hours> {
   // Replacements keep the length, so that places in both texts are the same.
   const plain = text.replace(/[‐-―−]/g, '-').replace(/[A-Z]/g, letter => letter.toLowerCase())
   const parts: Item[][] = [[]]
-  for (let at = 0; at < plain.length; ) {
+  for (let at = 0; at < plain.length;) {
     const skipped = plain[at] === ';' ? 1 : matchAt(FILLER, plain, at)?.[0].length
     if (plain[at] === ';') parts.push([])
     const found = skipped === undefined ? itemAt(text, plain, at) : null

@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/numerics/index.js'
 import type { Position } from './machines/machine.js'
 
 /** What a search knows of an operation. */
@@ -34,7 +33,7 @@ export class Frontier implements Position {
     this.next = new Int32Array(length + 2)
     this.previous = new Int32Array(length + 2)
     const required = ops.filter(op => entries[op].end !== Infinity)
-    const optional = groupBy(
+    const optional = Map.groupBy(
       ops.filter(op => entries[op].end === Infinity),
       op => entries[op].kind,
     )

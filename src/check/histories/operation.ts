@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/numerics/index.js'
 import type { Exchange } from './reading/exchanges.js'
 import type { Value } from './value.js'
 
@@ -54,5 +53,5 @@ export function independentParts(operations: readonly Operation[]): Operation[][
       }
     }
   }
-  return [...groupBy(operations, ({ actions }) => groups.get(actions[0].key)).values()]
+  return [...Map.groupBy(operations, ({ actions }) => groups.get(actions[0].key)).values()]
 }

@@ -112,7 +112,7 @@ export class Search {
     let postponed: Frame[] = []
     // The frames of the stack below this height were postponed, and may now make optional moves.
     let resumed = 0
-    for (let pause = 0; frontier.now !== Infinity; ) {
+    for (let pause = 0; frontier.now !== Infinity;) {
       if (this.steps >= pause) {
         yield
         const bytes = this.bytes + machine.bytes() + FRAME_BYTES * (stack.length + postponed.length)

@@ -35,7 +35,7 @@ async function loadModules(): Promise<void> {
   }
 }
 
-// Each task waits, because Node 20 can abort the process if a thread with a top-level `await` is ended while it loads.
+// Each task waits, for the reason that `simulate/study/run/worker.ts` gives.
 const loaded = loadModules()
 loaded.catch(() => {})
 

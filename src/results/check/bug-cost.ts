@@ -5,8 +5,7 @@ export type BugCost = MeasuredCost | UnknownCost
 
 /** An amount in a year. If none was seen, the size of an incident is unknown, so only their number has a bound. */
 export type YearlyCost =
-  | { readonly seen: true; readonly perYear: Estimate }
-  | { readonly seen: false; readonly mostIncidents: number }
+  { readonly seen: true; readonly perYear: Estimate } | { readonly seen: false; readonly mostIncidents: number }
 
 export interface MeasuredCost {
   /** Other kinds say why there is no figure. */

@@ -1,13 +1,6 @@
 /** The sequential object that a history is compared with. */
 export type HistoryModel =
-  | 'register'
-  | 'cas-register'
-  | 'multi-register'
-  | 'append'
-  | 'queue'
-  | 'counter'
-  | 'set'
-  | 'lock'
+  'register' | 'cas-register' | 'multi-register' | 'append' | 'queue' | 'counter' | 'set' | 'lock'
 
 /** The verdict on one history, as plain data. `docs/protocols/histories.md` describes the fields. */
 export interface HistoryResult {

@@ -1,5 +1,5 @@
 /** The one grouping of causes. A row is what one change could remove. Reports, pictures and advice all read it. */
-import { groupBy, sum } from '../../base/numerics/index.js'
+import { sum } from '../../base/numerics/index.js'
 import { type ClassedCause, type Trouble, troubleOf } from './cause-kinds.js'
 
 export interface WeighedCause extends ClassedCause {
@@ -47,7 +47,7 @@ export function causeRows<Cause extends WeighedCause>(causes: readonly Cause[], 
   const whole = downtimeOf(sorted)
   // A table of risks is there to rank its incidents, and a sum of small ones would stand among the largest.
   const isTableOfRisks = sorted.every(cause => ['incidents', 'releases'].includes(troubleOf(cause)))
-  const rows = [...groupBy(sorted.slice(listed), troubleOf)].flatMap(([trouble, alike]) => {
+  const rows = [...Map.groupBy(sorted.slice(listed), troubleOf)].flatMap(([trouble, alike]) => {
     const hasOneRemedy = OF_ONE_REMEDY.includes(trouble)
     const mayBeAdded = hasOneRemedy || (trouble !== 'other' && !isTableOfRisks && sorted.length > MOST_APART)
     const ownRowFrom = Math.max(LARGE_CAUSE * whole, hasOneRemedy ? downtimeOf(alike) / 2 : 0)

@@ -1,5 +1,5 @@
 /** What happens to the requests for one shard of a service without a primary, while its links stay as they are. */
-import { groupBy, sum } from '../../base/numerics/index.js'
+import { sum } from '../../base/numerics/index.js'
 import type { Service } from '../scenario.js'
 import { replicationOf } from '../services/service-shape.js'
 import { type Coordinator, placesReachedBy, quorumsOverlap, type Reader, readersOf } from './coordinator.js'
@@ -63,7 +63,7 @@ export function coordinatorsOf(
     own: replicas.indexOf(m),
     trips: replicas.map((replica): Coordinator['trips'][number] => (replica === m ? [[], []] : tripOf(m, replica))),
   }))
-  return [...groupBy(all, one => (one.own >= 0 ? one.own : JSON.stringify(one.trips)))]
+  return [...Map.groupBy(all, one => (one.own >= 0 ? one.own : JSON.stringify(one.trips)))]
     .sort(([a], [b]) => (`${a}` < `${b}` ? -1 : 1))
     .map(([, alike]) => ({ share: alike.length / members.length, ...alike[0] }))
 }

@@ -24,7 +24,7 @@ export interface Timetable {
 export function occurrencesOf({ first, every, hours, waits }: Recurrence, until: number, from = 0): number[] {
   const times: number[] = []
   for (const start of first) {
-    for (let at = waits ? start : start + Math.max(0, Math.floor((from - start) / every)) * every; at < until; ) {
+    for (let at = waits ? start : start + Math.max(0, Math.floor((from - start) / every)) * every; at < until;) {
       const open = hours === undefined ? at : nextOpening(hours, at)
       if (open > at) {
         at = waits ? open : at + Math.ceil((open - at) / every) * every

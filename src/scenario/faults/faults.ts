@@ -48,8 +48,7 @@ export interface Repair {
 
 /** Each node with a probability, or so many nodes at random. */
 export type Victims =
-  | { readonly kind: 'each'; readonly probability: number }
-  | { readonly kind: 'count'; readonly count: number }
+  { readonly kind: 'each'; readonly probability: number } | { readonly kind: 'count'; readonly count: number }
 
 /**
  * An operator's order at given times, to a service with a replicated log (including proposals) or to a balancer.

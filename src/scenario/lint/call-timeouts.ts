@@ -1,7 +1,6 @@
 /** `optional`, `fallback` and `retries` act on a silent member only when the call times out. The request must still be awaited then. */
 import { type Phrase, say, words } from '../../base/diagnostics/index.js'
 import { quantile } from '../../base/distributions/index.js'
-import { groupBy } from '../../base/numerics/index.js'
 import { formatDuration } from '../../base/units/index.js'
 import type { Root } from '../language/root.js'
 import type { Scenario, Workload } from '../scenario.js'
@@ -66,7 +65,7 @@ const timeLeft = ({ timeout, work }: CallerLimit): number => timeout - work
 
 /** For each service, the tightest limit of all callers above it; null if no request reaches it. */
 function callerLimits(scenario: Scenario): (s: number) => CallerLimit | null {
-  const incoming = groupBy(scenario.workloads, ({ service }) => service)
+  const incoming = Map.groupBy(scenario.workloads, ({ service }) => service)
   const known = new Map<number, CallerLimit | null>()
   const limitsBy = (workload: Workload): CallerLimit[] => {
     const { id, caller, forwarded, timeout, deadline = Infinity } = workload

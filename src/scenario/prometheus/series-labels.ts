@@ -24,7 +24,7 @@ const isOutcome = (label: string): boolean => /code|status|result|outcome/.test(
 /** A text that a simple regular expression matches. For others it is a text that callers reject. */
 function exampleOf(pattern: string): string {
   let rest = pattern.replace(/\\d/g, '0').replace(/\[(\w)[^\]]*\]/g, '$1')
-  for (let before = ''; before !== rest; ) {
+  for (let before = ''; before !== rest;) {
     before = rest
     rest = rest.replace(/\((?:\?i\)|(?:\?:)?([^()|]*)[^()]*\))/, '$1')
   }

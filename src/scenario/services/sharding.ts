@@ -1,5 +1,3 @@
-import { groupBy } from '../../base/numerics/index.js'
-
 /**
  * How the data of a service is divided among its members. Members are given by their places in the service. The
  * service's `redundancy.needs` is the number of members with which every placement is up.
@@ -39,5 +37,5 @@ export const fatalLosses = ({ replicas, needs }: Sharding): number => replicas -
 
 /** Sets of members of which a shard may use one each: the domains of `spread`, or else the single members. */
 export function placementUnits({ members, sharding }: Holders): number[][] {
-  return [...groupBy(members.keys(), m => sharding?.spread?.domains[m] ?? m).values()]
+  return [...Map.groupBy(members.keys(), m => sharding?.spread?.domains[m] ?? m).values()]
 }

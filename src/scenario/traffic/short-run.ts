@@ -1,6 +1,6 @@
 /** The way to an answer where the requests of a long horizon can be neither simulated nor sampled. */
 import { mean } from '../../base/distributions/index.js'
-import { groupBy, sum } from '../../base/numerics/index.js'
+import { sum } from '../../base/numerics/index.js'
 import { formatDuration, grouped, inPercent, MINUTE, SECOND } from '../../base/units/index.js'
 import { withMetric } from '../../results/index.js'
 import { rateOf, type Timetable } from '../faults/calendar.js'
@@ -98,7 +98,7 @@ function failuresOfParts(scenario: Scenario): FailureKind[] {
       meanLength: sum(repairSteps({ duration: mode.repair.repair, repair: mode.repair }).map(mean)),
     })),
   )
-  return [...groupBy(all, ({ name }) => name).values()].map(alike => ({
+  return [...Map.groupBy(all, ({ name }) => name).values()].map(alike => ({
     ...alike[0],
     perMonth: sum(alike.map(({ perMonth }) => perMonth)),
   }))

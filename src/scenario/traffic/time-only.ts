@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/numerics/index.js'
 import { SECOND } from '../../base/units/index.js'
 import { isAbout, isOfWorkload, needsRequests } from '../../results/index.js'
 import { breaches } from '../assumptions/index.js'
@@ -17,7 +16,7 @@ export function hasUncountedFailures({ workloads, expectations }: Scenario): (wo
   const found = new Set(
     workloads.filter(({ id, caller }) => caller === undefined && counted.every(({ subject }) => subject !== id)),
   )
-  const calls = groupBy(workloads, ({ caller }) => caller)
+  const calls = Map.groupBy(workloads, ({ caller }) => caller)
   for (const { service } of found) for (const call of calls.get(service) ?? []) found.add(call)
   return workload => found.has(workload)
 }

@@ -1,5 +1,5 @@
 /** The causes of each variant: by formula, or as `run` has them. */
-import { groupBy, sum } from '../../base/numerics/index.js'
+import { sum } from '../../base/numerics/index.js'
 import {
   type CauseShare,
   type ComparedCause,
@@ -83,11 +83,11 @@ function grouped<C extends Pick<CauseShare, 'id' | 'label' | 'planned' | 'failov
   weightOf: (cause: C) => number,
 ): ComparedCause[] {
   const entries = new Map(equal.flatMap(entry => entry.ids.map(id => [id, entry] as const)))
-  return [...groupBy(causes, ({ id }) => entries.get(id) ?? id).values()].map(members => {
+  return [...Map.groupBy(causes, ({ id }) => entries.get(id) ?? id).values()].map(members => {
     const [{ id, label, planned }] = members
     const entry = entries.get(id) ?? { ids: [id], singlePoint: false }
     const own = members.flatMap(cause => cause.failovers ?? [])
-    const failovers = [...groupBy(own, ({ service }) => service)].map(([service, parts]) => ({
+    const failovers = [...Map.groupBy(own, ({ service }) => service)].map(([service, parts]) => ({
       service,
       share: sum(parts.map(({ downtime }) => downtime)),
     }))

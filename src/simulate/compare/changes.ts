@@ -1,4 +1,4 @@
-import { byText, groupBy } from '../../base/numerics/index.js'
+import { byText } from '../../base/numerics/index.js'
 import {
   type BalancerUse,
   type Fault,
@@ -53,7 +53,7 @@ function once<T>(compute: (scenario: Scenario) => T): (scenario: Scenario) => T 
   }
 }
 
-const byId = once(({ services }) => groupBy(services, ({ id }) => id))
+const byId = once(({ services }) => Map.groupBy(services, ({ id }) => id))
 
 export const hasService = (scenario: Scenario, id: string): boolean => byId(scenario).has(id)
 

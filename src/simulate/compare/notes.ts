@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/numerics/index.js'
 import { inPercent } from '../../base/units/index.js'
 import {
   countsFailed,
@@ -93,7 +92,7 @@ const CODES: Partial<Record<VariantDoubt['kind'], string>> = {
 
 /** One warning for each kind of limit, with the reason of its first variant. */
 function onLimits({ limits }: SelectionState): Note[] {
-  return [...groupBy(limits, ({ kind }) => kind)].map(([kind, all]) => {
+  return [...Map.groupBy(limits, ({ kind }) => kind)].map(([kind, all]) => {
     const names = some([...new Set(all.map(({ variant }) => variant))])
     return warning(CODES[kind] ?? 'R449', `the figures of ${names} may be wrong: ${all[0].why}`)
   })

@@ -1,5 +1,4 @@
 /** Says where the policies of a comparison send their retries to different members, since that alone can decide it. */
-import { groupBy } from '../../base/numerics/index.js'
 import type { Note } from '../../results/index.js'
 import { type BalancerUse, namedPolicy, retryRule } from '../../scenario/index.js'
 import { some } from './notes.js'
@@ -34,9 +33,9 @@ function describeRule({ balancer }: Compared): string {
 
 export function noteRetryRules(runs: readonly VariantRun[], tallies: ReadonlyMap<number, Tally>): Note[] {
   const all = runs.flatMap((run, v) => listBalancers(run, tallies.get(v)))
-  for (const [service, compared] of groupBy(all, one => one.service)) {
+  for (const [service, compared] of Map.groupBy(all, one => one.service)) {
     const policies = new Set(compared.map(({ balancer }) => namedPolicy(balancer).name))
-    const byRule = groupBy(compared, describeRule)
+    const byRule = Map.groupBy(compared, describeRule)
     if (policies.size < 2 || byRule.size < 2 || !compared.some(({ hasRetried }) => hasRetried)) continue
     const rules = [...byRule].map(([rule, same]) => `${rule} in ${some(same.map(({ variant }) => variant))}`)
     const message = `a retry to ${service} ${rules.join(', and ')}; that alone can decide the comparison, and \`retry-elsewhere\` gives textbook policies one rule`

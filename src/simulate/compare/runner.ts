@@ -5,7 +5,7 @@
  * Sampled traffic begins with a fixed number of trials. `sampled-looks.ts` says what follows while a difference is open.
  */
 
-import { groupBy, sum } from '../../base/numerics/index.js'
+import { sum } from '../../base/numerics/index.js'
 import { nextLook } from '../../base/statistics/decisions/index.js'
 import { isAbout, needsRequests, type TrialRow } from '../../results/index.js'
 import {
@@ -162,7 +162,7 @@ export class ComparisonRunner {
     const aims = open.flatMap(one =>
       narrowingsFor(one).flatMap((all, i) => all.map(aim => ({ side: one.sides[i], aim }))),
     )
-    const bySide = groupBy(aims, ({ side }) => side)
+    const bySide = Map.groupBy(aims, ({ side }) => side)
     for (const [side, own] of bySide) {
       const v = this.#sides.indexOf(side as VariantRun)
       const before = this.#tallyOf(v)!.weighted!
@@ -186,7 +186,7 @@ export class ComparisonRunner {
     let affordable: number | null = null
     let trials = 0
     let isHopeless = false
-    for (let wanted = unsolved(design); wanted.length > 0; ) {
+    for (let wanted = unsolved(design); wanted.length > 0;) {
       if (trials > 0 && this.#isStopped())
         return { stopped: this.#stop.requested ? 'interrupted' : 'limit', cutAt: trials }
       const most = maxTrials ?? affordable

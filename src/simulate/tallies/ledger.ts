@@ -269,7 +269,7 @@ function book({ tallies, open }: ServiceLedger, key: number, downtime: number): 
 /** Each window is charged by itself, so that windows, causes and phases sum to the same whole microseconds. */
 function spendPartly(ledger: ServiceLedger, from: number, to: number, failing: FailingShares): void {
   const { boundaries, windows } = ledger
-  for (let start = from; start < to; ) {
+  for (let start = from; start < to;) {
     const w = firstWindowAfter(boundaries, start)
     const isInside = w < windows.length && boundaries[w] <= start
     const end = w < windows.length ? Math.min(to, boundaries[isInside ? w + 1 : w]) : to
@@ -340,7 +340,7 @@ function countCauses(ledger: ServiceLedger, charges: OutageRecord['charges']): v
   const { causes } = ledger
   let led: CauseOutages | null = null
   let most = -1
-  for (let i = 0; i < charges.length; ) {
+  for (let i = 0; i < charges.length;) {
     const cause = charges[i].cause
     let downtime = 0
     for (; i < charges.length && charges[i].cause === cause; i++) downtime += charges[i].downtime

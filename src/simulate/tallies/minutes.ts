@@ -111,7 +111,7 @@ export function noteRequestEnded({ start, length, slots }: SlotTally, started: n
 
 /** Counts a time in which a service fails `share`. Times are absolute, and each call continues where the last ended. */
 export function countTime(tally: MinuteTally, from: number, to: number, share: number): void {
-  for (let at = from; at < to; ) {
+  for (let at = from; at < to;) {
     const slot = slotAt(tally, at)
     const length = Math.min(to, tally.start + (slot.index + 1) * MINUTE) - at
     slot.total += length

@@ -101,7 +101,7 @@ function giveMost(count: number, parts: readonly ChargePart[]): number {
 }
 
 function siftDown(heap: ChargePart[], from: number): void {
-  for (let at = from; ; ) {
+  for (let at = from; ;) {
     let next = at
     for (let child = 2 * at + 1; child <= 2 * at + 2 && child < heap.length; child++) {
       if (isFirst(heap[child], heap[next])) next = child

@@ -68,7 +68,7 @@ export function withDurabilityAdvice(
   const [first, ...others] = tried({ draft, scenario }, before)
   const kinds = [first, ...others].slice(0, MOST_KINDS).map(one => one?.kind)
   const steps: AdvisedChange[] = []
-  for (let step: Tried | undefined = first; step !== undefined; ) {
+  for (let step: Tried | undefined = first; step !== undefined;) {
     const { change }: Tried = step
     steps.push(change)
     step =

@@ -24,7 +24,7 @@ export function improvements(
   const first = search.helpful(start, candidatesFor(start, s), { share: isLarge ? 1 / 2 : 2 / 3 })
   const steps: SolvedChange[] = []
   let last = start
-  for (let [best] = first; best !== undefined; ) {
+  for (let [best] = first; best !== undefined;) {
     steps.push(best)
     last = best.solved
     if (last.unavailability <= target || steps.length === MOST_STEPS) break

@@ -1,7 +1,7 @@
 /** The table of what engineers do about each kind of cause. */
 
 import { mean } from '../../base/distributions/index.js'
-import { groupBy, sum } from '../../base/numerics/index.js'
+import { sum } from '../../base/numerics/index.js'
 import { type EqualCauses, FALSE_SUSPICION, failingOverIn, LARGE_CAUSE } from '../../results/index.js'
 import { readMechanism } from '../../results/stored-text/index.js'
 import {
@@ -102,12 +102,12 @@ export function remediesFor(design: Design, causes: readonly Blame[]): Remedy[] 
       ...settingsFor(design, cause, struckBy(cause), services, whole),
     ].map(setting => ({ setting, cause })),
   )
-  const single = [...groupBy(settings, ({ setting }) => setting.what).values()].map(same => ({
+  const single = [...Map.groupBy(settings, ({ setting }) => setting.what).values()].map(same => ({
     setting: same[0].setting,
     keys: [same[0].setting.what],
     causes: [...new Set(same.map(({ cause }) => cause))],
   }))
-  const alike = groupBy(single, ({ setting }) => setting.together?.instruction('', false) ?? setting.what)
+  const alike = Map.groupBy(single, ({ setting }) => setting.together?.instruction('', false) ?? setting.what)
   const combined = [...alike.values()]
     .map(all => triedTogether(all, whole))
     .filter(all => all.length > 0)
@@ -116,7 +116,7 @@ export function remediesFor(design: Design, causes: readonly Blame[]): Remedy[] 
     OF_REQUESTS.includes(setting.kind) && combined.some(({ keys }) => keys.includes(setting.what))
   const ofNodes = causes.filter(cause => struckBy(cause).length > 0)
   const struck = ofNodes.flatMap(cause => struckBy(cause).map(n => ({ n, cause })))
-  const byService = groupBy(struck, ({ n }) => n)
+  const byService = Map.groupBy(struck, ({ n }) => n)
   const alone = [...byService.keys()].filter(n => isSingleNode(scenario.services[n])).sort((a, b) => a - b)
   const ofAlone = new Set(alone.flatMap(n => byService.get(n)!.map(({ cause }) => cause)))
   return [
@@ -230,7 +230,7 @@ function servicesStruck({ scenario }: Design, needed: ReadonlySet<number>): (cau
     const own = [...machines.map(n => nodes[n].id), ...(set === undefined ? [] : [set.id])]
     return [...around, ...own.map(id => `node ${id}`)].map(place => ({ place, s }))
   })
-  const byPlace = groupBy(places, ({ place }) => place)
+  const byPlace = Map.groupBy(places, ({ place }) => place)
   return ({ ids: [id], fault, operation }) => {
     if (id.startsWith(OPERATION)) {
       if (operation?.kind === 'restart') return [...needed].filter(s => services[s].id === operation.of)

@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/numerics/index.js'
 import { isProven, unavailabilityAllowedBy } from '../../results/index.js'
 import { countedYear, type Expectation, type Scenario } from '../../scenario/index.js'
 
@@ -16,7 +15,7 @@ export function downtimeTarget(scenario: Scenario, s: number): DowntimeTarget | 
   if (!bySubject.has(scenario)) {
     bySubject.set(
       scenario,
-      groupBy(scenario.expectations, ({ subject }) => subject),
+      Map.groupBy(scenario.expectations, ({ subject }) => subject),
     )
   }
   const own = bySubject.get(scenario)!.get(scenario.services[s].id) ?? []

@@ -67,7 +67,7 @@ export class LevelSwap {
       asking = next
     }
     // The children of freed nodes have new parents by now, so no node further down becomes free.
-    for (let node = below; node !== 0; ) {
+    for (let node = below; node !== 0;) {
       const next = this.#links[node]
       if (this.#references[node] === 0) {
         this.#references[table.words[NODE_WORDS * node + HIGH] >> 1]--

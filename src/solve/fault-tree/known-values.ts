@@ -56,7 +56,7 @@ function isNeverKnown(parents: readonly (readonly number[])[], x: number, top: n
   const own = new Set(parents[x])
   const reachesTop = new Set([top])
   for (const parent of own) {
-    for (let node: number | undefined = parent; !reachesTop.has(node); ) {
+    for (let node: number | undefined = parent; !reachesTop.has(node);) {
       reachesTop.add(node)
       node = parents[node].find(above => !own.has(above))
       if (node === undefined) return false

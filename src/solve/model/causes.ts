@@ -1,4 +1,4 @@
-import { byText, groupBy } from '../../base/numerics/index.js'
+import { byText } from '../../base/numerics/index.js'
 import type { CausingFault, SolvedCause } from '../../results/index.js'
 import { countedYear, providerOf, readIdOf } from '../../scenario/index.js'
 import { namedFault, ofDomains, ofNodes } from './causing-fault.js'
@@ -43,7 +43,7 @@ export function causesOf(
   const parts = partsOfUnavailability(model, topEvent)
   const alone = topEvent.eachDownAndUp(new Float64Array(model.components.length))
   // As in a run, an outage of the active member that ends before its failover belongs to its fault.
-  const triggers = groupBy(triggersIn(model, s), ({ component }) => component)
+  const triggers = Map.groupBy(triggersIn(model, s), ({ component }) => component)
   const repaired = (c: number, key: 'rate' | 'unavailability'): number =>
     sum((triggers.get(c) ?? []).map(trigger => trigger.repaired[key]))
   const blamed = topEvent.components.map((c, i) => ({
@@ -71,7 +71,7 @@ const triggersIn = (model: Model, s: number): FailoverTrigger[] =>
 
 /** By the id of a component, the unavailability of the failovers between services that it sets off. */
 export function failoversByTrigger(model: Model, s: number): Map<string, number> {
-  const triggers = groupBy(triggersIn(model, s), ({ component }) => model.components[component].id)
+  const triggers = Map.groupBy(triggersIn(model, s), ({ component }) => model.components[component].id)
   return new Map([...triggers].map(([id, all]) => [id, sum(all.map(({ failedOver }) => failedOver))]))
 }
 

@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/numerics/index.js'
 import type { CausingFault } from '../../results/index.js'
 import {
   domainStruck,
@@ -71,7 +70,7 @@ export function ofNodes({ nodes }: Scenario, indices: readonly number[]): Parts 
   if (!groupsOfNodes.has(nodes)) {
     groupsOfNodes.set(
       nodes,
-      groupBy(nodes, ({ group }) => group),
+      Map.groupBy(nodes, ({ group }) => group),
     )
   }
   const ofKind = groupsOfNodes.get(nodes)!.get(kind)!.length

@@ -1,6 +1,6 @@
 /** Time-outs of products that their presets do not apply to slow or lossy links, and how often a message can miss them. */
 import { type Distribution, survivalQuantile } from '../../base/distributions/index.js'
-import { groupBy, pow, sum } from '../../base/numerics/index.js'
+import { pow, sum } from '../../base/numerics/index.js'
 import { printDuration, SECOND } from '../../base/units/index.js'
 import {
   classOfDomains,
@@ -34,7 +34,7 @@ const CLIENTS = -1
 function classesBetween(scenario: Scenario, some: readonly number[], others: readonly number[]): Hindrance[] {
   const domain = (n: number): number => scenario.nodes[n].domain
   const twoPerDomain = (nodes: readonly number[]): number[] =>
-    [...groupBy(nodes, domain).values()].flatMap(own => own.slice(0, 2))
+    [...Map.groupBy(nodes, domain).values()].flatMap(own => own.slice(0, 2))
   const receivers = twoPerDomain(others)
   const classes = twoPerDomain(some).flatMap(a =>
     receivers.flatMap(b => (a === b ? [] : [classOfDomains(scenario, domain(a), domain(b))])),

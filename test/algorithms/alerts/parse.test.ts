@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { parsePromDuration, parsePromql, promDurationOf } from '../../../src/algorithms/alerts/index.js'
 import { compileRegex } from '../../../src/algorithms/alerts/regex.js'
@@ -48,7 +48,7 @@ describe('PromQL', () => {
 })
 
 describe('a regular expression', () => {
-  it('matches what the anchored one of JavaScript matches', () => {
+  it('matches what the anchored one of JavaScript matches', async () => {
     const { pattern } = fc.letrec(tie => ({
       pattern: fc.oneof(
         { maxDepth: 3 },
@@ -58,7 +58,7 @@ describe('a regular expression', () => {
       ),
     }))
     const texts = ['', 'a', 'b', '5', '.', 'aa', 'ab', 'ba', 'a5', 'aaa', 'ab.b']
-    for (const one of fc.sample(pattern, { seed: 1, numRuns: 200 })) {
+    for (const one of await fc.sample(pattern, { seed: 1, numRuns: 200 })) {
       const [ours, theirs] = [compileRegex(one), new RegExp(`^(?:${one})$`)]
       expect([one, texts.filter(ours)]).toEqual([one, texts.filter(text => theirs.test(text))])
     }

@@ -86,7 +86,7 @@ function sentAfter<P, S, C, H>(play: Play<P, S, C, H>): number[] {
       told[i] = should
     }
     const tried: number[] = []
-    for (let again = true; again; ) {
+    for (let again = true; again;) {
       const request = { id, now, key: null, source: [127, 0, 0, 1], uri: '/', tried: [...tried] }
       const { server } = policy.pick(config, state, request, luck)
       if (server === -1) {

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 import { crc32 as zlibCrc32 } from 'node:zlib'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { jumpHash } from '../../../src/algorithms/balancers/generic/jump.js'
 import { bytesOf } from '../../../src/algorithms/balancers/hashes/bytes.js'
@@ -15,8 +15,8 @@ const spam = 'Nobody inspects the spammish repetition'
 const fox = 'The quick brown fox jumps over the lazy dog'
 
 describe('hashes', () => {
-  costly('take the bytes that an encoder gives', () => {
-    fc.assert(
+  costly('take the bytes that an encoder gives', async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: 'binary' }), text => {
         expect([...bytesOf(text)]).toEqual([...new TextEncoder().encode(text)])
       }),
@@ -59,8 +59,8 @@ describe('hashes', () => {
     expect(murmur3(bytesOf(text), seed)).toBe(hash)
   })
 
-  it('md5, as OpenSSL computes it', () => {
-    fc.assert(
+  it('md5, as OpenSSL computes it', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), bytes => {
         const digest = createHash('md5').update(bytes).digest()
         expect(md5(bytes)).toEqual([0, 4, 8, 12].map(at => digest.readUInt32LE(at)))

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { type Backend, balancerFor, balancerPolicies } from '../../../src/algorithms/balancers/index.js'
 import { SeedTree, Stream } from '../../../src/base/random/index.js'
@@ -19,8 +19,8 @@ const keyOf = (i: number) => Math.imul(i, 2654435761) >>> 0
 describe.each(balancerPolicies)('a balancer by %s', policy => {
   const balancer = balancerFor({ policy })
 
-  it('never picks an ineligible backend, and none only when none is eligible', () => {
-    fc.assert(
+  it('never picks an ineligible backend, and none only when none is eligible', async () => {
+    await fc.assert(
       fc.property(course, states => {
         const state = balancer.init(states[0].length)
         const luck = stream('eligible')
@@ -34,8 +34,8 @@ describe.each(balancerPolicies)('a balancer by %s', policy => {
     )
   })
 
-  it('goes on from a JSON copy of state and stream as from themselves, and changes nothing else', () => {
-    fc.assert(
+  it('goes on from a JSON copy of state and stream as from themselves, and changes nothing else', async () => {
+    await fc.assert(
       fc.property(course, course, (before, after) => {
         fc.pre(before[0].length === after[0].length)
         const state = balancer.init(before[0].length)

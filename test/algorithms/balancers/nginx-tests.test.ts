@@ -16,7 +16,7 @@ it.each([
   for (let id = 0; id < 30; id++) {
     const tried: number[] = []
     const now = 50e6 + id * 1000
-    for (let again = true; again; ) {
+    for (let again = true; again;) {
       const request = { ...{ id, now, key: null, source: [127, 0, 0, 1], uri: '/' }, tried: [...tried] }
       const { server } = nginx.pick(config, state, request, luck)
       nginx.tell(config, state, { kind: 'sent', server, id, now })

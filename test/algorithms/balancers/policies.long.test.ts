@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { type Backend, balancerFor } from '../../../src/algorithms/balancers/index.js'
 import { SeedTree } from '../../../src/base/random/index.js'
@@ -24,8 +24,8 @@ describe('round robin', () => {
     expect(letters(idle(5, 1, 1), 14)).toBe('aabacaaaabacaa')
   })
 
-  it('gives each exactly its weight in every round, and is back where it began', () => {
-    fc.assert(
+  it('gives each exactly its weight in every round, and is back where it began', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.integer({ min: 1, max: 30 }), { minLength: 1, maxLength: 8 }), weights => {
         const backends = idle(...weights)
         const state = balancer.init(weights.length)
@@ -47,8 +47,8 @@ describe('least connections', () => {
     inFlight: fc.integer({ min: 0, max: 20 }),
   })
 
-  it('never picks one that has more in flight for its weight than another eligible one', () => {
-    fc.assert(
+  it('never picks one that has more in flight for its weight than another eligible one', async () => {
+    await fc.assert(
       fc.property(fc.array(loaded, { minLength: 1, maxLength: 10 }), backends => {
         const picked = balancer.pick(balancer.init(backends.length), backends, 0, luck)
         fc.pre(picked !== -1)

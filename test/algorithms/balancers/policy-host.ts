@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { PolicyEvent, Request } from '../../../src/algorithms/balancers/index.js'
 import type { Stream } from '../../../src/base/random/index.js'
 import type { Subject } from './policy-subjects.js'

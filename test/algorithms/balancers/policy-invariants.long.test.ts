@@ -16,7 +16,6 @@ describe.each(subjects)('$name', subject => {
   if (subject.shares !== undefined) it(`shares requests out ${subject.shares}`, () => sharesFollowWeights(subject))
 
   if (subject.keeps !== undefined)
-    it('moves the keys of a server that leaves, hardly any other, and brings them back with it', () => {
-      movesLittle(subject)
-    })
+    it('moves the keys of a server that leaves, hardly any other, and brings them back with it', () =>
+      movesLittle(subject))
 })

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect } from 'vitest'
 import { SeedTree, Stream } from '../../../src/base/random/index.js'
 import { chiSquare, chiSquareCritical } from '../../support/chi-square.js'
@@ -13,8 +13,8 @@ const luck = (name: string) => new SeedTree('policies').stream(name)
 const plain = { endOnFailure: true } as const
 
 /** It picks who may be picked, and nobody only when nobody may be. */
-export function neverEjected(subject: Subject): void {
-  fc.assert(
+export async function neverEjected(subject: Subject): Promise<void> {
+  await fc.assert(
     fc.property(course, ({ weights, steps }) => {
       const host = new Host(subject, weights, luck('usable'))
       for (const one of steps) {
@@ -29,8 +29,8 @@ export function neverEjected(subject: Subject): void {
 }
 
 /** The same stream gives the same picks, also to one that goes on from JSON copies of state and stream at every step. */
-export function sameStreamSamePicks(subject: Subject): void {
-  fc.assert(
+export async function sameStreamSamePicks(subject: Subject): Promise<void> {
+  await fc.assert(
     fc.property(course, ({ weights, steps }) => {
       const host = new Host(subject, weights, luck('copy'))
       const twin = new Host(subject, weights, luck('copy'))
@@ -51,9 +51,9 @@ export function sameStreamSamePicks(subject: Subject): void {
 const weights = (least: number) => fc.array(fc.integer({ min: 1, max: 6 }), { minLength: least, maxLength: 5 })
 
 /** Long runs of requests, each ended before the next, are shared out by weight; also while one is away, and by new weights. */
-export function sharesFollowWeights(subject: Subject): void {
+export async function sharesFollowWeights(subject: Subject): Promise<void> {
   const n = 500
-  fc.assert(
+  await fc.assert(
     fc.property(weights(3), fc.nat({ max: 1000 }), (before, which) => {
       const host = new Host(subject, before, luck('shares'))
       const chosen = which % before.length
@@ -107,11 +107,11 @@ function shared(subject: Subject, host: Host, of: readonly number[], n: number):
 }
 
 /** Keys of those that stay are not moved when one leaves, but for a few where a table is built anew; and all come back with it. */
-export function movesLittle(subject: Subject): void {
+export async function movesLittle(subject: Subject): Promise<void> {
   const keys = 300
   let stayed = 0
   let others = 0
-  fc.assert(
+  await fc.assert(
     fc.property(weights(2), fc.nat({ max: 1000 }), (of, which) => {
       const host = new Host(subject, of, luck('moves'))
       const owners = () =>

@@ -17,72 +17,72 @@ const deafTo = (of: Subject, ...kinds: readonly string[]): Subject =>
   }))
 
 /** Which of all subjects to which an invariant applies come through it. */
-const spared = (invariant: (of: Subject) => void, mutants: readonly Subject[]): string[] =>
-  mutants.flatMap(mutant => {
-    try {
-      invariant(mutant)
-    } catch {
-      return []
-    }
-    return [mutant.name]
-  })
+async function spared(invariant: (of: Subject) => Promise<void>, mutants: readonly Subject[]): Promise<string[]> {
+  const names = []
+  for (const mutant of mutants)
+    await invariant(mutant).then(
+      () => names.push(mutant.name),
+      () => {},
+    )
+  return names
+}
 
 // One in three is enough to see that an invariant bites, and cheap.
 const some = (of: readonly Subject[]): readonly Subject[] => of.filter((_, i) => i % 3 === 0)
 const weighed = some(subjects.filter(({ shares }) => shares === 'by weight'))
 
 describe('the invariant', () => {
-  it('of those who may be picked finds who goes on sending to the dead, or to the drained', () => {
+  it('of those who may be picked finds who goes on sending to the dead, or to the drained', async () => {
     expect(
-      spared(
+      await spared(
         neverEjected,
         some(subjects).map(of => deafTo(of, 'down')),
       ),
     ).toEqual([])
     expect(
-      spared(
+      await spared(
         neverEjected,
         some(subjects).map(of => deafTo(of, 'drain')),
       ),
     ).toEqual([])
   })
 
-  it('of those who may be picked finds who never sends to one that is back', () => {
+  it('of those who may be picked finds who never sends to one that is back', async () => {
     expect(
-      spared(
+      await spared(
         neverEjected,
         some(subjects).map(of => deafTo(of, 'up')),
       ),
     ).toEqual([])
   })
 
-  it('of shares finds a weight that is wrong, and one that was changed in vain', () => {
+  it('of shares finds a weight that is wrong, and one that was changed in vain', async () => {
     const heavier = weighed.map(of => ({
       ...of,
       config: (weights: readonly number[]) => of.config(weights.map((weight, i) => (i === 0 ? 8 * weight : weight))),
     }))
-    expect(spared(sharesFollowWeights, heavier)).toEqual([])
+    expect(await spared(sharesFollowWeights, heavier)).toEqual([])
     const free = weighed.filter(({ fixedWeights }) => fixedWeights !== true)
     expect(
-      spared(
+      await spared(
         sharesFollowWeights,
         free.map(of => deafTo(of, 'weight')),
       ),
     ).toEqual([])
   })
 
-  it('of little movement finds a hash modulo, and one that does not give keys back', () => {
-    expect(spared(movesLittle, [subject(room.hashModulo, {}, { keeps: 0.7 })])).toEqual([])
+  it('of little movement finds a hash modulo, and one that does not give keys back', async () => {
+    expect(await spared(movesLittle, [subject(room.hashModulo, {}, { keeps: 0.7 })])).toEqual([])
     const consistent = subjects.filter(({ keeps }) => keeps !== undefined)
     expect(
-      spared(
+      await spared(
         movesLittle,
         consistent.map(of => deafTo(of, 'up')),
       ),
     ).toEqual([])
   })
 
-  it('of the same stream finds memory beside the state, and state that JSON does not carry', () => {
+  it('of the same stream finds memory beside the state, and state that JSON does not carry', async () => {
     const forgetful = some(subjects).map(of => {
       let calls = 0
       return broken(of, ({ pick }) => ({
@@ -92,10 +92,10 @@ describe('the invariant', () => {
         },
       }))
     })
-    expect(spared(sameStreamSamePicks, forgetful)).toEqual([])
+    expect(await spared(sameStreamSamePicks, forgetful)).toEqual([])
     const endless = some(subjects).map(of =>
       broken(of, ({ init }) => ({ init: config => Object.assign(init(config), { until: Number.POSITIVE_INFINITY }) })),
     )
-    expect(spared(sameStreamSamePicks, endless)).toEqual([])
+    expect(await spared(sameStreamSamePicks, endless)).toEqual([])
   })
 })

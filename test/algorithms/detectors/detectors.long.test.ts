@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
   type DetectorConfig,
@@ -30,8 +30,8 @@ describe.each(configs)('the contract of a detector: %j', config => {
   const detector = detectorFor(config)
   const gaps = fc.array(fc.integer({ min: 1, max: 5_000_000 }), { maxLength: 40 })
 
-  it('suspects after the last arrival, never before it, and later when heard again', () => {
-    fc.assert(
+  it('suspects after the last arrival, never before it, and later when heard again', async () => {
+    await fc.assert(
       fc.property(gaps, steps => {
         let now = 7_000
         const state = detector.init(config, period, now)
@@ -47,8 +47,8 @@ describe.each(configs)('the contract of a detector: %j', config => {
     )
   })
 
-  it('depends on differences of time only', () => {
-    fc.assert(
+  it('depends on differences of time only', async () => {
+    await fc.assert(
       fc.property(gaps, fc.integer({ min: 1, max: 2 ** 50 }), (steps, shift) => {
         const run = (start: number) => {
           const state = detector.init(config, period, start)
@@ -62,8 +62,8 @@ describe.each(configs)('the contract of a detector: %j', config => {
     )
   })
 
-  it('goes on from a JSON copy of its state as from the state', () => {
-    fc.assert(
+  it('goes on from a JSON copy of its state as from the state', async () => {
+    await fc.assert(
       fc.property(gaps, gaps, (before, after) => {
         let now = 0
         const state = detector.init(config, period, now)
@@ -218,8 +218,8 @@ describe('phi accrual', () => {
     return { state, arrivals, deadlines }
   }
 
-  it('names the first microsecond at which suspicion reaches the threshold', () => {
-    fc.assert(
+  it('names the first microsecond at which suspicion reaches the threshold', async () => {
+    await fc.assert(
       fc.property(arbitraryConfig, jitters, (config, gaps) => {
         const { state, deadlines } = fed(config, gaps)
         const deadline = deadlines[deadlines.length - 1]
@@ -231,9 +231,9 @@ describe('phi accrual', () => {
     )
   })
 
-  it('agrees with looking every microsecond', () => {
+  it('agrees with looking every microsecond', async () => {
     // Small enough to look at every one of them: a heartbeat each 2 ms.
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.integer({ min: 500, max: 3500 }), { maxLength: 30 }), tails, (gaps, tail) => {
         const config: PhiConfig = { kind: 'phi', threshold: 3, window: 8, minStdDev: 50, pause: 300, tail }
         const state = phiAccrual.init(config, 2000, 0)
@@ -247,8 +247,8 @@ describe('phi accrual', () => {
     )
   })
 
-  it('keeps the sums of its window exact, forgets the oldest, and does not learn from what it suspected', () => {
-    fc.assert(
+  it('keeps the sums of its window exact, forgets the oldest, and does not learn from what it suspected', async () => {
+    await fc.assert(
       fc.property(arbitraryConfig, jitters, (config, gaps) => {
         fc.pre(config.tail !== 'exponential')
         const { state, arrivals, deadlines } = fed(config, gaps)

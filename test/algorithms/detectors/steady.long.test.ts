@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
   type DetectorConfig,
@@ -41,8 +41,8 @@ function started(options: DetectorConfig, steps: readonly number[], start = 0) {
 }
 
 describe('a detector moved in time', () => {
-  it('goes on as if all had happened so much later', () => {
-    fc.assert(
+  it('goes on as if all had happened so much later', async () => {
+    await fc.assert(
       fc.property(config, gaps, gaps, fc.integer({ min: 0, max: 2 ** 50 }), (options, before, after, by) => {
         const detector = detectorFor(options)
         const moved = started(options, before)
@@ -62,10 +62,10 @@ describe('a detector moved in time', () => {
 })
 
 describe('what a detector remembers', () => {
-  it('is as many intervals as its deadline depends on', () => {
+  it('is as many intervals as its deadline depends on', async () => {
     expect(detectorFor({ kind: 'timeout', timeout: 5 }).memory({ kind: 'timeout', timeout: 5 })).toBe(0)
     expect(detectorFor({ kind: 'missed', beats: 2 }).memory({ kind: 'missed', beats: 2 })).toBe(0)
-    fc.assert(
+    await fc.assert(
       fc.property(config, gaps, gaps, (options, before, others) => {
         const detector = detectorFor(options)
         const memory = detector.memory(options)
@@ -80,8 +80,8 @@ describe('what a detector remembers', () => {
     )
   })
 
-  it('can be added to, as if that had been heard', () => {
-    fc.assert(
+  it('can be added to, as if that had been heard', async () => {
+    await fc.assert(
       fc.property(phiConfig, gaps, gaps, (options, before, intervals) => {
         const calm = { ...options, pause: 200_000_000 }
         const told = started(calm, before) as PhiState
@@ -147,8 +147,8 @@ function conform(
 }
 
 describe('the typical silence', () => {
-  it('is what a detector tolerates after even heartbeats, and at most six deviations more than a period', () => {
-    fc.assert(
+  it('is what a detector tolerates after even heartbeats, and at most six deviations more than a period', async () => {
+    await fc.assert(
       fc.property(config, options => {
         const state = started(options, Array(200).fill(period)) as PhiState
         const told = detectorFor(options).silence(options, period)
@@ -175,10 +175,10 @@ describe('the least silence', () => {
     }
   })
 
-  costly('is never fallen below from a settled state on, whatever is lost or late', () => {
+  costly('is never fallen below from a settled state on, whatever is lost or late', async () => {
     let cases = 0
     let looks = 0
-    fc.assert(
+    await fc.assert(
       fc.property(
         phiConfig,
         gaps,
@@ -208,8 +208,8 @@ describe('the least silence', () => {
     expect(looks).toBeGreaterThan(sized(20_000, 100_000))
   })
 
-  it('is reached: no greater one would do', () => {
-    fc.assert(
+  it('is reached: no greater one would do', async () => {
+    await fc.assert(
       fc.property(phiConfig, fc.integer({ min: 0, max: 40_000 }), (chosen, spread) => {
         // Thresholds that ask for more than the mean, deviations below the least one, no suspicion.
         const options = { ...chosen, threshold: 0.5 + chosen.threshold, minStdDev: 600_000, pause: 4_000_000 }
@@ -250,14 +250,14 @@ describe('a phi detector', () => {
     return true
   }
 
-  it('is settled exactly when no mean to come can be too small', () => {
+  it('is settled exactly when no mean to come can be too small', async () => {
     const seen = { yes: 0, no: 0 }
     const interval = fc.oneof(
       fc.constant(period),
       fc.integer({ min: 800_000, max: 1_200_000 }),
       fc.integer({ min: 0, max: 2_000_000 }),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 40 }),
         fc.array(interval, { minLength: 1, maxLength: 50 }),
@@ -289,9 +289,9 @@ describe('a phi detector', () => {
     expect(count).toBe(61)
   })
 
-  it('stays settled as long as beats come as they should, from the 64th on or with a window full of them', () => {
+  it('stays settled as long as beats come as they should, from the 64th on or with a window full of them', async () => {
     let looks = 0
-    fc.assert(
+    await fc.assert(
       fc.property(
         phiConfig,
         fc.constantFrom(1, 2, 5, 20, 64, 70, 200, 1000),

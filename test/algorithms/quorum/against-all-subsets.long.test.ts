@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
   apart,
@@ -15,8 +15,8 @@ import { sized } from '../../support/effort.js'
 import { anyQuorum, everyMember, familyOf, isEnough, perMember, settings, subsetsOf } from './all-subsets.js'
 
 describe('of every quorum system, by all sets of its members', () => {
-  costly('the members are known', () => {
-    fc.assert(
+  costly('the members are known', async () => {
+    await fc.assert(
       fc.property(anyQuorum, quorum => {
         expect(membersOf(quorum)).toEqual(everyMember(quorum))
       }),
@@ -24,8 +24,8 @@ describe('of every quorum system, by all sets of its members', () => {
     )
   })
 
-  it('a set is a quorum or not as the definition says', () => {
-    fc.assert(
+  it('a set is a quorum or not as the definition says', async () => {
+    await fc.assert(
       fc.property(anyQuorum, perMember(fc.boolean()), (quorum, has) => {
         const set = new Set(has.flatMap((is, member) => (is ? [member] : [])))
         expect(isQuorum(quorum, member => has[member])).toBe(isEnough(quorum, set))
@@ -34,8 +34,8 @@ describe('of every quorum system, by all sets of its members', () => {
     )
   })
 
-  it('a vote is won or lost as soon as it is whatever those say who were not heard', () => {
-    fc.assert(
+  it('a vote is won or lost as soon as it is whatever those say who were not heard', async () => {
+    await fc.assert(
       fc.property(anyQuorum, perMember(fc.constantFrom<Vote>(1, 0, -1)), (quorum, votes) => {
         const granted = everyMember(quorum).filter(member => votes[member] === 1)
         const open = everyMember(quorum).filter(member => votes[member] === 0)
@@ -47,8 +47,8 @@ describe('of every quorum system, by all sets of its members', () => {
     )
   })
 
-  costly('an index is committed as soon as all of some quorum have reached it', () => {
-    fc.assert(
+  costly('an index is committed as soon as all of some quorum have reached it', async () => {
+    await fc.assert(
       fc.property(anyQuorum, perMember(fc.integer({ min: 0, max: 8 })), (quorum, acked) => {
         const reached = familyOf(quorum).map(set => Math.min(Number.MAX_SAFE_INTEGER, ...set.map(m => acked[m])))
         expect(committedIndex(quorum, member => acked[member])).toBe(Math.max(...reached))
@@ -57,8 +57,8 @@ describe('of every quorum system, by all sets of its members', () => {
     )
   })
 
-  it('the minimal quorums are those of which no part is a quorum', () => {
-    fc.assert(
+  it('the minimal quorums are those of which no part is a quorum', async () => {
+    await fc.assert(
       fc.property(anyQuorum, quorum => {
         const family = familyOf(quorum)
         const minimal = family.filter(set => !family.some(part => part.length < set.length && within(part, set)))
@@ -68,9 +68,9 @@ describe('of every quorum system, by all sets of its members', () => {
     )
   })
 
-  it('two systems come apart exactly when a quorum of one misses a quorum of the other', () => {
+  it('two systems come apart exactly when a quorum of one misses a quorum of the other', async () => {
     let met = 0
-    fc.assert(
+    await fc.assert(
       fc.property(anyQuorum, anyQuorum, (a, b) => {
         // If any two miss each other, the first and all members outside it do.
         const outside = (set: readonly number[]) => new Set(everyMember(b).filter(member => !set.includes(member)))
@@ -93,8 +93,8 @@ describe('of every quorum system, by all sets of its members', () => {
     expect(met).toBeLessThan(sized(238, 950))
   })
 
-  costly('members may be down as long as no loss of so many spoils every quorum', () => {
-    fc.assert(
+  costly('members may be down as long as no loss of so many spoils every quorum', async () => {
+    await fc.assert(
       fc.property(anyQuorum, quorum => {
         const members = everyMember(quorum)
         const spoiling = subsetsOf(members).filter(

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Quorum } from '../../../src/algorithms/quorum/index.js'
 import { count, grid, joint, majority, weighted } from '../../../src/algorithms/quorum/index.js'
 

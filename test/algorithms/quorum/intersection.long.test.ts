@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { apart, count, grid, joint, majority, weighted } from '../../../src/algorithms/quorum/index.js'
 import { costly } from '../../support/costly.js'
@@ -32,8 +32,8 @@ describe('every two quorums meet', () => {
     }
   })
 
-  it('weighted ones that need more than half of all votes', () => {
-    fc.assert(
+  it('weighted ones that need more than half of all votes', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.integer({ min: 0, max: 1000 }), { minLength: 1, maxLength: 31 }), weights => {
         const votes = weights.reduce((sum, weight) => sum + weight, 0)
         fc.pre(votes > 0)
@@ -44,8 +44,8 @@ describe('every two quorums meet', () => {
     )
   })
 
-  it('reads and writes whose votes are more than all, r + w > N (Gifford 1979)', () => {
-    fc.assert(
+  it('reads and writes whose votes are more than all, r + w > N (Gifford 1979)', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.integer({ min: 1, max: 9 }), { minLength: 1, maxLength: 31 }),
         fc.double({ min: 0, max: 1, noNaN: true }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { SHOP } from '../../support/shop.js'
 import { fake, nines } from './fake-environment.js'
@@ -50,7 +50,7 @@ const mutated = fc
 describe('a damaged scenario', () => {
   it('is a run or a diagnostic with a place, never a crash', async () => {
     await fc.assert(
-      fc.asyncProperty(mutated, async text => {
+      fc.property(mutated, async text => {
         const on = fake({ files: { 'bad.yaml': text }, result: { verdict: 'pass' } })
         const code = await nines('run bad.yaml', on)
         expect([0, 2], on.err()).toContain(code)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { main } from '../../../src/app/cli/program.js'
 import { isCommandLine } from '../../support/command-lines.js'
@@ -110,7 +110,7 @@ describe('nines calc', () => {
       options: fc.array(option, { maxLength: 4 }),
     })
     await fc.assert(
-      fc.asyncProperty(given, async ({ form, operands, options }) => {
+      fc.property(given, async ({ form, operands, options }) => {
         const machine = fake({ files })
         const code = await main(
           ['calc', form, ...options.map(([name, value]) => `--${name}=${value}`), ...operands],
@@ -133,7 +133,7 @@ describe('nines calc', () => {
     )
     const words = fc.record({ promise: text, mtbf: text, mttr: text }, { requiredKeys: [] })
     await fc.assert(
-      fc.asyncProperty(words, async given => {
+      fc.property(words, async given => {
         const machine = fake()
         const args = ['calc']
         for (const name of ['mtbf', 'mttr'] as const)

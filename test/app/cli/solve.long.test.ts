@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { AnalysisLimitError } from '../../../src/app/api/analysis.js'
 import { limitIn } from '../../../src/app/cli/failure.js'
@@ -99,7 +99,7 @@ describe('nines solve, of scenarios', () => {
       .tuple(fc.nat(lines.length - 1), fc.constantFrom('', 'x', ': 0', '[', '1e999', 'inf', '99y'))
       .map(([at, what]) => lines.with(at, lines[at].replace(/[^\s:]*$/, what)).join('\n'))
     await fc.assert(
-      fc.asyncProperty(damaged, async text => {
+      fc.property(damaged, async text => {
         const on = fake({ files: { 'bad.yaml': text } })
         const code = await nines('solve bad.yaml', on)
         expect([0, 1, 2, 3], on.err()).toContain(code)

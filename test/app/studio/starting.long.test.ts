@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { templateFor } from '../../../src/app/cli/commands/init-template.js'
 import { changeOf } from '../../../src/app/studio/change.js'
@@ -91,12 +91,12 @@ describe('the form', () => {
     })
   })
 
-  it('gives a scenario without errors or a message, whatever is typed', () => {
+  it('gives a scenario without errors or a message, whatever is typed', async () => {
     const typed = fc.oneof(
       fc.string({ maxLength: 4 }),
       fc.constantFrom('1', '1h 5m', '4 nines', '0.999', 'zones', '1e3y'),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom('title', 'target', 'zones', 'zoneMtbf', ...Object.keys(tier)), typed, (key, text) => {
         const { scenario, problems } = systemFrom(formWith({ [key]: text.trim() }, { [key]: text.trim() }))
         if (scenario === null) expect(Object.keys(problems)).not.toEqual([])

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { cellsOf, findColumn, readDurations, readTable } from '../../../src/base/csv/index.js'
 
@@ -43,14 +43,14 @@ function fileOf(values: readonly number[], how: Style): string {
 }
 
 describe('a column written in any way', () => {
-  it('is read as it was meant, or refused where two meanings are left', () => {
+  it('is read as it was meant, or refused where two meanings are left', async () => {
     const of = (min: number, max: number) => fc.double({ min, max, noNaN: true })
     const values = fc.oneof(
       fc.array(of(0, 3e6), { minLength: 1, maxLength: 6 }),
       fc.array(of(1, 999), { minLength: 1, maxLength: 3 }),
     )
     const seen = { read: 0, open: 0 }
-    fc.assert(
+    await fc.assert(
       fc.property(values, style, (list, how) => {
         const table = readTable(fileOf(list, how), 'f.csv', ['hours'])
         if ('refused' in table) throw new Error(JSON.stringify(table))

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { Distribution } from '../../../src/base/distributions/index.js'
 import {
@@ -63,8 +63,8 @@ const probability = between(1e-9, 1 - 1e-9)
 const settings = { seed: 20240229, numRuns: 400, endOnFailure: true }
 
 describe('every distribution', () => {
-  it('splits probability between distribution and survival function', () => {
-    fc.assert(
+  it('splits probability between distribution and survival function', async () => {
+    await fc.assert(
       fc.property(distribution, probability, (distribution, p) => {
         const x = quantile(distribution, p)
         expect(cdf(distribution, x) + survival(distribution, x)).toBeCloseTo(1, 11)
@@ -73,8 +73,8 @@ describe('every distribution', () => {
     )
   })
 
-  it('has quantiles that are the smallest of their kind', () => {
-    fc.assert(
+  it('has quantiles that are the smallest of their kind', async () => {
+    await fc.assert(
       fc.property(distribution, probability, (distribution, p) => {
         const x = quantile(distribution, p)
         expect(cdf(distribution, x * (1 + 1e-9))).toBeGreaterThanOrEqual(p * (1 - 1e-9))
@@ -84,8 +84,8 @@ describe('every distribution', () => {
     )
   })
 
-  it('has the same quantiles counted from above', () => {
-    fc.assert(
+  it('has the same quantiles counted from above', async () => {
+    await fc.assert(
       fc.property(distribution, between(0.001, 0.999), (distribution, q) => {
         const x = survivalQuantile(distribution, q)
         expect(survival(distribution, x * (1 + 1e-9))).toBeLessThanOrEqual(q * (1 + 1e-9))
@@ -95,8 +95,8 @@ describe('every distribution', () => {
     )
   })
 
-  it('has a mean and a variance that an average over its quantiles approaches', () => {
-    fc.assert(
+  it('has a mean and a variance that an average over its quantiles approaches', async () => {
+    await fc.assert(
       fc.property(cut, distribution => {
         const n = 2000
         let sum = 0
@@ -115,8 +115,8 @@ describe('every distribution', () => {
     )
   })
 
-  costly('has a residual life in equilibrium of mean E[X^2] / 2 E[X]', () => {
-    fc.assert(
+  costly('has a residual life in equilibrium of mean E[X^2] / 2 E[X]', async () => {
+    await fc.assert(
       fc.property(distribution, distribution => {
         const n = 200
         const whole = mean(distribution)
@@ -131,8 +131,8 @@ describe('every distribution', () => {
     )
   })
 
-  it('has residual quantiles that its residual distribution function undoes', () => {
-    fc.assert(
+  it('has residual quantiles that its residual distribution function undoes', async () => {
+    await fc.assert(
       fc.property(distribution, probability, (distribution, p) => {
         expect(equilibriumCdf(distribution, equilibriumQuantile(distribution, p))).toBeCloseTo(p, 9)
       }),

@@ -109,7 +109,7 @@ const GOLDEN: readonly (readonly [name: string, count: number, f: Sample, hash: 
 describe('every function gives the bits it always gave', () => {
   it('covers every export', () => {
     // The functions for ordering and for assertions use no approximation.
-    const exact = ['assertThat', 'byText', 'lowerBound', 'nearly', 'groupBy', 'sweep']
+    const exact = ['assertThat', 'byText', 'lowerBound', 'nearly', 'sweep']
     expect([...GOLDEN.map(([name]) => name), ...exact].sort()).toEqual(Object.keys(numerics).sort())
   })
 

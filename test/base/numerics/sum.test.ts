@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { sum } from '../../../src/base/numerics/index.js'
 
@@ -15,8 +15,8 @@ describe('the compensated sum', () => {
     expect(sum([NaN, 1])).toBeNaN()
   })
 
-  it('is within a unit or two of the exact sum of any positive integers over a power of two', () => {
-    fc.assert(
+  it('is within a unit or two of the exact sum of any positive integers over a power of two', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.integer({ min: 0, max: 2 ** 31 }), { maxLength: 300 }), parts => {
         const exact = Number(parts.reduce((total, part) => total + BigInt(part), 0n)) / 1024
         expect(Math.abs(sum(parts.map(part => part / 1024)) - exact)).toBeLessThanOrEqual(exact * 2e-16)

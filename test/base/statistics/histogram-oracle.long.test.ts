@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { build, type Histogram as HdrHistogram } from 'hdr-histogram-js'
 import { describe, expect, it } from 'vitest'
 import {
@@ -54,8 +54,8 @@ const values = fc.array(value, { minLength: 1, maxLength: 60 })
 const shares = [0.01, 0.25, 0.5, 0.75, 0.9, 0.95, 0.99, 0.999]
 
 describe('a histogram against HdrHistogram', () => {
-  costly('has the same buckets, also when parts are merged', () => {
-    fc.assert(
+  costly('has the same buckets, also when parts are merged', async () => {
+    await fc.assert(
       fc.property(values, values, (a, b) => {
         const [hdr, ours] = [hdrOf(a), oursOf(a)]
         expect(ourBuckets(ours)).toEqual(hdrBuckets(hdr))
@@ -67,8 +67,8 @@ describe('a histogram against HdrHistogram', () => {
     )
   })
 
-  it('gives each quantile from the bucket from which it does, and the ends exactly', () => {
-    fc.assert(
+  it('gives each quantile from the bucket from which it does, and the ends exactly', async () => {
+    await fc.assert(
       fc.property(values, all => {
         const [hdr, ours] = [hdrOf(all), oursOf(all)]
         for (const share of shares) {

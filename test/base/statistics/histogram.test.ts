@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
   emptyHistogram,
@@ -26,8 +26,8 @@ const microseconds = fc
 const samples = fc.array(microseconds, { minLength: 1, maxLength: 200 })
 
 describe('a histogram against the sorted sample', () => {
-  it('gives every quantile within 1/256', () => {
-    fc.assert(
+  it('gives every quantile within 1/256', async () => {
+    await fc.assert(
       fc.property(samples, fc.double({ min: 0, max: 1, noNaN: true }), (values, p) => {
         const exact = sampleQuantile(values, p)
         expect(Math.abs(histogramQuantile(histogramOf(values), p) - exact)).toBeLessThanOrEqual(exact / 256)
@@ -35,8 +35,8 @@ describe('a histogram against the sorted sample', () => {
     )
   })
 
-  it('gives count, ends and mean exactly', () => {
-    fc.assert(
+  it('gives count, ends and mean exactly', async () => {
+    await fc.assert(
       fc.property(samples, values => {
         const table = histogramTable(histogramOf(values))
         const exact = quantileTable(values)
@@ -56,8 +56,8 @@ describe('a histogram against the sorted sample', () => {
 })
 
 describe('the state of a histogram', () => {
-  it('does not depend on order, on parts, or on a trip through JSON', () => {
-    fc.assert(
+  it('does not depend on order, on parts, or on a trip through JSON', async () => {
+    await fc.assert(
       fc.property(samples, samples, (a, b) => {
         const merged = histogramOf(a)
         mergeHistogram(merged, JSON.parse(JSON.stringify(histogramOf(b))))

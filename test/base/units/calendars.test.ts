@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
   addMonths,
@@ -44,8 +44,8 @@ const civilDate = fc
 
 describe('civil dates, by whole numbers alone', () => {
   // The platform's own dates are the other witness; the code under test may not use them.
-  it('number the days as the platform does', () => {
-    fc.assert(
+  it('number the days as the platform does', async () => {
+    await fc.assert(
       fc.property(civilDate, date => {
         const platform = new Date(0)
         platform.setUTCFullYear(date.year, date.month - 1, date.day)
@@ -55,8 +55,8 @@ describe('civil dates, by whole numbers alone', () => {
     )
   })
 
-  it('are read and printed back', () => {
-    fc.assert(
+  it('are read and printed back', async () => {
+    await fc.assert(
       fc.property(civilDate, date => {
         expect(parseDate(printDate(date))).toEqual({ ok: true, value: date })
       }),
@@ -115,8 +115,8 @@ describe('windows follow each other from the start, and the incomplete last one 
     expect(windowBoundaries('gregorian', 'week', 15 * DAY).map(days)).toEqual([0, 7, 14])
   })
 
-  it('have no gap and no overlap, and end within the horizon less than a window away', () => {
-    fc.assert(
+  it('have no gap and no overlap, and end within the horizon less than a window away', async () => {
+    await fc.assert(
       fc.property(
         civilDate,
         fc.constantFrom('plain', 'julian', 'gregorian' as const),

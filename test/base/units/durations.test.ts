@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
   DAY,
@@ -130,7 +130,7 @@ describe('what is no duration is refused, with the place and what to write inste
     expect(parsed.ok ? undefined : parsed.suggestion).toBe(suggestion)
   })
 
-  it('a suggestion is accepted, and every place lies in the text', () => {
+  it('a suggestion is accepted, and every place lies in the text', async () => {
     const pieces = fc.constantFrom(
       '1',
       '30',
@@ -152,7 +152,7 @@ describe('what is no duration is refused, with the place and what to write inste
       '∞',
       'us',
     )
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(pieces, { maxLength: 6 }), parts => {
         const text = parts.join('')
         const parsed = parseDuration(text)
@@ -168,8 +168,8 @@ describe('what is no duration is refused, with the place and what to write inste
     expect(parseDuration('9'.repeat(1_000_000))).toMatchObject({ ok: false, reason: 'longer than 400 characters' })
   })
 
-  it('any text at all gives a value or a refusal', () => {
-    fc.assert(
+  it('any text at all gives a value or a refusal', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.integer({ min: 0, max: 0xffff }), { maxLength: 30 }).map(units => String.fromCharCode(...units)),
         text => {
@@ -184,8 +184,8 @@ describe('what is no duration is refused, with the place and what to write inste
 })
 
 describe('printing', () => {
-  it('in full is the inverse of reading', () => {
-    fc.assert(
+  it('in full is the inverse of reading', async () => {
+    await fc.assert(
       fc.property(fc.oneof(fc.nat(), fc.integer({ min: 0, max: LONGEST_DURATION })), us => {
         expect(read(printDuration(us))).toBe(us)
       }),
@@ -196,8 +196,8 @@ describe('printing', () => {
     expect(() => printDuration(0.5)).toThrow(RangeError)
   })
 
-  it('signed steps of a clock too', () => {
-    fc.assert(
+  it('signed steps of a clock too', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: -LONGEST_DURATION, max: LONGEST_DURATION }), us => {
         expect(parseSignedDuration(printDuration(us))).toEqual({ ok: true, value: us })
       }),
@@ -231,12 +231,12 @@ describe('printing', () => {
     expect(formatDuration(us)).toBe(text)
   })
 
-  it('for a reader is off by at most half of its smaller unit', () => {
+  it('for a reader is off by at most half of its smaller unit', async () => {
     const smaller = (us: number) =>
       [YEAR, DAY, HOUR, MINUTE, SECOND, 1000, 1].find(
         unit => unit <= us && unit !== [YEAR, DAY, HOUR, MINUTE, SECOND, 1000, 1].find(u => u <= us),
       ) ?? 1
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 100 * YEAR }), us => {
         expect(Math.abs(read(formatDuration(us)) - us)).toBeLessThanOrEqual(smaller(us) / 2)
       }),

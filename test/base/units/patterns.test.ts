@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
   DRIFT_PATTERN,
@@ -17,18 +17,18 @@ import {
 // An editor that checks a file against the JSON Schema must say what `nines` says.
 const numbers = ['0', '00', '1', '12', '100', '1.0', '.5', '5.', '+3', '1,5', '', '1 2']
 const blanks = ['', '', '', ' ', '\t']
-const agree = (
+const agree = async (
   pattern: string,
   parse: (text: string) => Parsed<unknown>,
   units: readonly string[],
   more: readonly string[],
-): number => {
+): Promise<number> => {
   const expression = new RegExp(pattern)
   const word = fc.tuple(
     ...[blanks, [...numbers, ...more], blanks, units, blanks].map(words => fc.constantFrom(...words)),
   )
   let read = 0
-  fc.assert(
+  await fc.assert(
     fc.property(word, parts => {
       const text = parts.join('')
       const { ok } = parse(text)
@@ -71,7 +71,7 @@ describe('the pattern of a quantity in the schema accepts what the parser reads'
       ['', 's', 'ms', 'h', ' days', 'month', 'h 5m', 'm 5h', 's s', 'd and 2h'],
       ['-4', '0.995', '2E+1'],
     ],
-  ])('%s', (_, pattern, parse, units, more) => {
-    expect(agree(pattern, parse, units, more)).toBeGreaterThan(100)
+  ])('%s', async (_, pattern, parse, units, more) => {
+    expect(await agree(pattern, parse, units, more)).toBeGreaterThan(100)
   })
 })

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { formatRate, parseRate, parseSize, shareOf } from '../../../src/base/units/index.js'
 
@@ -18,8 +18,8 @@ describe('rates', () => {
   })
 
   // 0.7/h: 0.7 is not a double, so that dividing it rounds twice; the fraction 7/36000 is rounded once.
-  it('are the double nearest to the exact quotient', () => {
-    fc.assert(
+  it('are the double nearest to the exact quotient', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 2 ** 40 }), fc.integer({ min: 0, max: 12 }), (digits, places) => {
         const parsed = parseRate(`${digits}e-${places}/h`)
         if (!parsed.ok) throw new Error(parsed.reason)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
   formatAvailability,
@@ -60,8 +60,8 @@ describe('what is no share is refused', () => {
 const share = fc.double({ min: 0, max: 1, noNaN: true })
 
 describe('printing a share', () => {
-  costly('in full is the inverse of reading, for the share and for what is missing', () => {
-    fc.assert(
+  costly('in full is the inverse of reading, for the share and for what is missing', async () => {
+    await fc.assert(
       fc.property(share, x => {
         expect(parseRatio(printRatio(x))).toMatchObject({ ok: true, value: { value: x === 0 ? 0 : x } })
         expect(parseRatio(printAvailability(x))).toMatchObject({ ok: true, value: { complement: x === 0 ? 0 : x } })
@@ -91,8 +91,8 @@ describe('printing a share', () => {
     expect(formatAvailability(u, digits)).toBe(text)
   })
 
-  it('reads 100 % only when nothing is missing, and 0 % only when everything is', () => {
-    fc.assert(
+  it('reads 100 % only when nothing is missing, and 0 % only when everything is', async () => {
+    await fc.assert(
       fc.property(
         fc.double({ min: 5e-324, max: 1 - 2 ** -53, noNaN: true }),
         fc.integer({ min: 0, max: 20 }),

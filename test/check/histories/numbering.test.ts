@@ -1,9 +1,9 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { Numbering } from '../../../src/check/histories/machines/numbering.js'
 
-it('a numbering counts the memory of each distinct value once, with two bytes for a character', () => {
-  fc.assert(
+it('a numbering counts the memory of each distinct value once, with two bytes for a character', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.oneof(fc.nat(5), fc.string({ maxLength: 300, size: 'max' }))), values => {
       const numbering = new Numbering()
       for (const value of values) {

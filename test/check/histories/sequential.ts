@@ -1,15 +1,7 @@
 /** Sequential objects for tests. They share no code with the judge. */
 
 export type Kind =
-  | 'register'
-  | 'cas-register'
-  | 'multi-register'
-  | 'strings'
-  | 'lists'
-  | 'queue'
-  | 'set'
-  | 'counter'
-  | 'lock'
+  'register' | 'cas-register' | 'multi-register' | 'strings' | 'lists' | 'queue' | 'set' | 'counter' | 'lock'
 export type Store = Readonly<Record<string, unknown>>
 
 export interface Call {

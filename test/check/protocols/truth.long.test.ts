@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import * as twoPhase from '../../../docs/own-protocol/two-phase-commit.mjs'
 import { adoptProtocol } from '../../../src/algorithms/protocols/index.js'
@@ -73,19 +73,19 @@ describe('exhaustive search', () => {
     expect(() => search(1)).toThrow(/#2 m-3.*#2 syncs.*#2 crashes.*#2 restarts.*3 steps/s)
   })
 
-  it('numbers values as their JSON texts tell them apart', () => {
+  it('numbers values as their JSON texts tell them apart', async () => {
     const leaf = fc.constantFrom(0, 1, 0.5, '', '1', null, false, true)
     const nested = part =>
       fc.oneof(part, fc.array(part, { maxLength: 2 }), fc.record({ a: part, ab: part }, { requiredKeys: [] }))
     const catalogue = new Catalogue()
-    const values = fc.sample(nested(nested(leaf)), 3000)
+    const values = await fc.sample(nested(nested(leaf)), 3000)
     const texts = values.map(value => JSON.stringify(value))
     expect(values.map(value => JSON.stringify(catalogue.copyOf(catalogue.idOf(value))))).toEqual(texts)
     expect(catalogue.values).toHaveLength(new Set(texts).size)
   })
 
-  it('keeps lists as a set of their texts does', () => {
-    fc.assert(
+  it('keeps lists as a set of their texts does', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.array(fc.nat(4), { maxLength: 6 }), { minLength: 900 }), lists => {
         const [set, texts] = [new ListSet(), new Set()]
         return lists.every(list => set.add(list) === texts.size < texts.add(list.join()).size)

@@ -1,5 +1,5 @@
 /** Three habits that save lines and cost the reader. The formatter cannot undo them. */
-import ts from 'typescript'
+import * as ts from 'typescript/ast'
 import { visit } from '../../support/sources.js'
 
 function anyInside(root: ts.Node, matches: (node: ts.Node) => boolean): boolean {

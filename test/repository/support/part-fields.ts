@@ -1,4 +1,4 @@
-import ts from 'typescript'
+import * as ts from 'typescript/ast'
 import { type SourceFile, visit } from '../../support/sources.js'
 
 /** The interfaces to which parts of the simulated world add fields, and the names under which `World` has them. */
@@ -14,9 +14,7 @@ export function fieldsDeclaredIn({ tree }: SourceFile): string[] {
   return interfaces
     .filter(node => node.name.text in SHARED && ts.isModuleBlock(node.parent))
     .flatMap(node => {
-      const bases = (node.heritageClauses ?? []).flatMap(({ types }) =>
-        types.map(type => type.expression.getText(tree)),
-      )
+      const bases = (node.heritageClauses ?? []).flatMap(({ types }) => types.map(type => type.typeName.getText(tree)))
       const members = [node, ...bases.flatMap(named)].flatMap(of => [...of.members])
       return members.map(member => `${SHARED[node.name.text]}.${member.name?.getText(tree)}`)
     })
@@ -37,7 +35,7 @@ export function fieldsReadIn({ tree }: SourceFile): string[] {
       const of = lastName(node.expression)
       if (isShared(of)) found.add(`${of}.${node.name.text}`)
     }
-    if (ts.isParameter(node)) addAll(SHARED[node.type?.getText(tree) ?? ''], node.name)
+    if (ts.isParameterDeclaration(node)) addAll(SHARED[node.type?.getText(tree) ?? ''], node.name)
     if (ts.isVariableDeclaration(node)) addAll(lastName(node.initializer), node.name)
     if (ts.isBindingElement(node)) addAll(node.propertyName?.getText(tree), node.name)
   })

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { displayWidth } from '../../../src/base/diagnostics/index.js'
 import { YEAR } from '../../../src/base/units/index.js'
@@ -104,8 +104,8 @@ describe('text output', () => {
     expect(lines[first + 5]).toContain('3 others')
   })
 
-  costly('never exceeds 80 columns and never obeys a name', () => {
-    fc.assert(
+  costly('never exceeds 80 columns and never obeys a name', async () => {
+    await fc.assert(
       fc.property(result, fc.boolean(), (r, details) => {
         const lines = renderText(r, { details }).split('\n')
         // biome-ignore lint/suspicious/noControlCharactersInRegex: none may reach the terminal
@@ -117,8 +117,8 @@ describe('text output', () => {
     )
   })
 
-  costly('is as wide as that with commands too, when their words are short', () => {
-    fc.assert(
+  costly('is as wide as that with commands too, when their words are short', async () => {
+    await fc.assert(
       fc.property(result, fc.boolean(), (r, details) => {
         const short = { ...r, scenario: { ...r.scenario, file: 'a b.yaml', seed: "it's" } }
         const wide = renderText(short, { details }).split('\n')
@@ -128,8 +128,8 @@ describe('text output', () => {
     )
   })
 
-  costly('never reads 100 % where something is missing', () => {
-    fc.assert(
+  costly('never reads 100 % where something is missing', async () => {
+    await fc.assert(
       fc.property(unavailability, u => {
         const r = { ...webShop, expectations: [], services: [{ ...webShop.services[0], unavailability: u }] }
         const line = renderText(r, { details: true })
@@ -178,8 +178,8 @@ function expectWellFormed(xml: string): void {
 }
 
 describe('JUnit', () => {
-  it('is well formed whatever the names are', () => {
-    fc.assert(
+  it('is well formed whatever the names are', async () => {
+    await fc.assert(
       fc.property(fc.array(result, { maxLength: 2 }), rs => expectWellFormed(renderJunit(rs))),
       { numRuns: 100 },
     )
@@ -187,8 +187,8 @@ describe('JUnit', () => {
 })
 
 describe('Markdown', () => {
-  costly('keeps its tables whole: every row has as many cells as the title', () => {
-    fc.assert(
+  costly('keeps its tables whole: every row has as many cells as the title', async () => {
+    await fc.assert(
       fc.property(result, r => {
         let cells = 0
         for (const line of renderMarkdown(r).split('\n')) {

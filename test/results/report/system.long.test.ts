@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { SaxesParser } from 'saxes'
 import { describe, expect, it } from 'vitest'
 import { causesByFormula, systemOf } from '../../../src/app/library/system/index.js'
@@ -164,8 +164,8 @@ const systems = fc
   })
 
 describe('the picture of a system', () => {
-  costly('has every part once, in its domain, and nothing covers anything', () => {
-    fc.assert(
+  costly('has every part once, in its domain, and nothing covers anything', async () => {
+    await fc.assert(
       fc.property(systems, system => void expect(faultsOf(system)).toEqual([])),
       { numRuns: 30 },
     )

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect } from 'vitest'
 import { messageOf, type Problem } from '../../../src/base/diagnostics/index.js'
 import { loadScenario } from '../../../src/scenario/index.js'
@@ -54,10 +54,10 @@ const slips: readonly ((word: string) => string)[] = [
 ]
 
 /** Types samples wrong and checks that what is suggested is accepted in its place. Returns how many suggestions there were. */
-export function checkSuggestions(numRuns: number, seed: number): number {
+export async function checkSuggestions(numRuns: number, seed: number): Promise<number> {
   let made = 0
   const sample = fc.constantFrom(...Object.values(scenarios))
-  fc.assert(
+  await fc.assert(
     fc.property(sample, fc.nat(), fc.constantFrom(...slips), (text, at, slip) => {
       const parts = text.split(/([\s{}[\],]+|: )/)
       const place = 2 * (at % Math.ceil(parts.length / 2))

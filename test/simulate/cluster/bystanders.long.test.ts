@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { SECOND } from '../../../src/base/units/index.js'
 import type { Fault, FaultEffect, Scenario } from '../../../src/scenario/index.js'
@@ -65,8 +65,8 @@ const outages = ({ downtime, degraded, records }: ServiceSummary, faults: readon
 describe('under any faults', () => {
   const settings = { seed: 1, numRuns: 150 }
 
-  it('charges sum to the downtime, of each outage and in all', () => {
-    fc.assert(
+  it('charges sum to the downtime, of each outage and in all', async () => {
+    await fc.assert(
       fc.property(schedules, fc.constantFrom(0, SECOND), (faults, boot) => {
         for (const summary of runWith(boot, faults)) {
           expect(summary.charges.reduce((sum, c) => sum + c.downtime, 0)).toBe(summary.downtime)
@@ -80,27 +80,30 @@ describe('under any faults', () => {
     )
   })
 
-  costly('a fault that is charged with nothing could have stayed away: nothing else would have been different', () => {
-    fc.assert(
-      fc.property(schedules, faults => {
-        const whole = runWith(0, faults)
-        for (const [f] of faults.entries()) {
-          const rest = faults.filter((_, i) => i !== f)
-          const without = runWith(0, rest)
-          for (let s = 0; s < services; s++) {
-            if (chargedTo(whole[s], f) > 0) continue
-            const { downtime, records } = outages(whole[s], faults)
-            const expected = outages(without[s], rest)
-            expect({ downtime, records }).toEqual({ downtime: expected.downtime, records: expected.records })
+  costly(
+    'a fault that is charged with nothing could have stayed away: nothing else would have been different',
+    async () => {
+      await fc.assert(
+        fc.property(schedules, faults => {
+          const whole = runWith(0, faults)
+          for (const [f] of faults.entries()) {
+            const rest = faults.filter((_, i) => i !== f)
+            const without = runWith(0, rest)
+            for (let s = 0; s < services; s++) {
+              if (chargedTo(whole[s], f) > 0) continue
+              const { downtime, records } = outages(whole[s], faults)
+              const expected = outages(without[s], rest)
+              expect({ downtime, records }).toEqual({ downtime: expected.downtime, records: expected.records })
+            }
           }
-        }
-      }),
-      settings,
-    )
-  })
+        }),
+        settings,
+      )
+    },
+  )
 
-  costly('one that is charged made the difference, at the latest once the others were out of the way', () => {
-    fc.assert(
+  costly('one that is charged made the difference, at the latest once the others were out of the way', async () => {
+    await fc.assert(
       fc.property(schedules, faults => {
         // The downtimes under every choice of the faults.
         const under = Array.from({ length: 1 << faults.length }, (_, mask) =>

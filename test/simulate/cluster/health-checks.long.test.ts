@@ -68,7 +68,7 @@ function beginnings(what: Scenario, until: number): number[] {
   const plan = compile(what)
   const world = startWorld(plan, what.seed, 1)
   const times: number[] = []
-  for (let serial = 0; world.now - plan.from < until; ) {
+  for (let serial = 0; world.now - plan.from < until;) {
     if (world.run(undefined, 1) !== 'events') break
     const state = world.state.pools[0].health!.members[0]
     if (state.serial === serial) continue
@@ -86,7 +86,7 @@ function expectedTurns(use: CheckUse, begun: number, fails: number, back: number
   // Enough checks before it that all counters have settled.
   for (let i = 0; i < 10; i++) check.hear(use.config, state, { outcome: 'ok', took: 2 * MS }, luck)
   const turns: { at: number; what: string }[] = []
-  for (let begins = begun; begins < back + 5 * minute; ) {
+  for (let begins = begun; begins < back + 5 * minute;) {
     // It arrives a millisecond after it begins, and is answered at once.
     const silent = begins + MS >= fails && begins + MS < back
     const took = silent ? check.patience(use.config).connect : 2 * MS
@@ -235,7 +235,7 @@ describe('checks that a balancer makes', () => {
 })
 
 function* events(world: World): Generator<{ kind: number }> {
-  for (let seen = 0; world.run(undefined, 1) === 'events'; ) {
+  for (let seen = 0; world.run(undefined, 1) === 'events';) {
     const serials = world.state.pools[0].health!.members.reduce((sum, { serial }) => sum + serial, 0)
     if (serials > seen) yield { kind: CHECK_DUE }
     seen = serials

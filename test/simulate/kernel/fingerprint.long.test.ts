@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
   copyPlain,
@@ -34,9 +34,9 @@ describe('the fingerprint of plain data', () => {
     for (const [value, fingerprint] of GOLDEN) expect(fingerprintOf(value)).toBe(fingerprint)
   })
 
-  it('is the same exactly for the same data', () => {
+  it('is the same exactly for the same data', async () => {
     const plain = fc.jsonValue({ maxDepth: 4 })
-    fc.assert(
+    await fc.assert(
       fc.property(plain, plain, (x, y) => {
         const same = fc.stringify(sorted(x)) === fc.stringify(sorted(y))
         expect(fingerprintOf(x) === fingerprintOf(y)).toBe(same)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { Simulation } from '../../../src/simulate/kernel/index.js'
 import { costly } from '../../support/costly.js'
@@ -118,16 +118,16 @@ function compare(sequence: readonly Op[]): void {
 }
 
 describe('events run in the order of time, priority and sequence', () => {
-  it('as a sorted array has them, whatever is scheduled, cancelled, restored and forked', () => {
-    fc.assert(
+  it('as a sorted array has them, whatever is scheduled, cancelled, restored and forked', async () => {
+    await fc.assert(
       fc.property(ops, sequence => compare(sequence as Op[])),
       { numRuns: sized(500, 2000), seed: 20_260_101 },
     )
   })
 
-  costly('as a sorted array has them, before, while and after the queue gets buckets', () => {
+  costly('as a sorted array has them, before, while and after the queue gets buckets', async () => {
     const filling = fc.array(schedule, { minLength: 28, maxLength: 70 })
-    fc.assert(
+    await fc.assert(
       fc.property(filling, ops, ops, (first, second, third) => compare([...first, ...second, ...third] as Op[])),
       { numRuns: 80, seed: 20_260_102 },
     )

@@ -32,7 +32,7 @@ function summaryOf(
 /** A trial of a unit that begins new. */
 function newUnit(up: Distribution, down: Distribution, horizon: number, stream: Stream): ServiceSummary {
   const outages: { start: number; length: number }[] = []
-  for (let now = Math.round(sample(up, stream)); now < horizon; ) {
+  for (let now = Math.round(sample(up, stream)); now < horizon;) {
     const length = Math.max(1, Math.round(sample(down, stream)))
     outages.push({ start: now, length })
     now += length + Math.max(1, Math.round(sample(up, stream)))

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { sum } from '../../../src/base/numerics/index.js'
 import { compile } from '../../../src/simulate/cluster/index.js'
@@ -23,12 +23,12 @@ function errorIn(kinds) {
   return addUpErrors({ plan, states: [], changes, courses: [[]], sent: [1e6] }, { workload: 0 })
 }
 
-it('failures are estimated as in a stratified sample, with no less than its variance (Cochran, section 5.3)', () => {
+it('failures are estimated as in a stratified sample, with no less than its variance (Cochran, section 5.3)', async () => {
   const kind = fc.record({
     count: fc.integer({ min: 10, max: 200 }),
     failed: fc.array(fc.nat(20), { minLength: 2, maxLength: 10 }),
   })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(kind, { minLength: 1, maxLength: 4 }), kinds => {
       const error = errorIn(kinds)
       expect(error.failed).toBeCloseTo(sum(kinds.map(({ count, failed }) => count * meanOf(failed))), 6)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
   type Charge,
@@ -63,8 +63,8 @@ const canonical = (sets: readonly (readonly number[])[]) =>
   sets.map(set => [...set].sort((a, b) => a - b).join()).sort()
 
 describe('the faults to blame', () => {
-  costly('are those of the definition, on random nested structures with shared faults', () => {
-    fc.assert(
+  costly('are those of the definition, on random nested structures with shared faults', async () => {
+    await fc.assert(
       fc.property(structure, activeFaults, (s, active) => {
         const sets = blame(s, new Set(active))
         const expected = holds(s, new Set(active)) ? [] : minimalByDefinition(s, active)
@@ -74,8 +74,8 @@ describe('the faults to blame', () => {
     )
   })
 
-  it('never are a bystander, nor do they depend on the order of the parts', () => {
-    fc.assert(
+  it('never are a bystander, nor do they depend on the order of the parts', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.uniqueArray(fault, { maxLength: 3 }), { minLength: 1, maxLength: 7 }),
         fc.nat(),
@@ -142,8 +142,8 @@ describe('beyond the limit of enumeration', () => {
     expect(shares(sets).size).toBe(20)
   })
 
-  costly('every set is minimal: without it the predicate holds, with any of its faults left it does not', () => {
-    fc.assert(
+  costly('every set is minimal: without it the predicate holds, with any of its faults left it does not', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.uniqueArray(fc.nat(29), { minLength: 1, maxLength: 2 }), { minLength: 24, maxLength: 30 }),
         nodes => {

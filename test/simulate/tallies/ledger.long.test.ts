@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { OUTAGE_PHASES } from '../../../src/base/units/index.js'
 import {
@@ -57,7 +57,7 @@ function everyMicrosecond(steps: readonly Step[], tail: number): ServiceConditio
 
 function outagesOn(line: readonly ServiceCondition[]) {
   const outages: { start: number; length: number; censored: boolean }[] = []
-  for (let t = 0; t < line.length; ) {
+  for (let t = 0; t < line.length;) {
     const start = t
     while (t < line.length && !line[t].up) t++
     if (t > start) outages.push({ start, length: t - start, censored: t === line.length })
@@ -83,9 +83,9 @@ function idealShares(line: readonly ServiceCondition[]): Map<string, number> {
 }
 
 describe('the availability ledger against a look at every microsecond', () => {
-  costly('finds the same outages, downtime, degraded time and windows', () => {
+  costly('finds the same outages, downtime, degraded time and windows', async () => {
     const boundaries = [0, 7, 30, 31, 90, 200]
-    fc.assert(
+    await fc.assert(
       fc.property(course, fc.nat(10), (steps, tail) => {
         const line = everyMicrosecond(steps, tail)
         const summary = measured(steps, tail, { boundaries })
@@ -112,8 +112,8 @@ describe('the availability ledger against a look at every microsecond', () => {
 
   costly(
     'charges whole microseconds that sum to every outage and to all downtime, each within a few of its share',
-    () => {
-      fc.assert(
+    async () => {
+      await fc.assert(
         fc.property(course, fc.nat(10), (steps, tail) => {
           const line = everyMicrosecond(steps, tail)
           const summary = measured(steps, tail)
@@ -135,8 +135,8 @@ describe('the availability ledger against a look at every microsecond', () => {
     },
   )
 
-  it('counts every outage once by its leading cause, and by every cause that has a share', () => {
-    fc.assert(
+  it('counts every outage once by its leading cause, and by every cause that has a share', async () => {
+    await fc.assert(
       fc.property(course, fc.nat(10), (steps, tail) => {
         const { records, causes, outages } = measured(steps, tail)
         const led = new Map<number, number>()
@@ -155,8 +155,8 @@ describe('the availability ledger against a look at every microsecond', () => {
     )
   })
 
-  it('keeps the longest outages when it may not keep all, and loses nothing of the sums', () => {
-    fc.assert(
+  it('keeps the longest outages when it may not keep all, and loses nothing of the sums', async () => {
+    await fc.assert(
       fc.property(course, fc.nat(10), fc.nat(4), (steps, tail, keep) => {
         const all = measured(steps, tail)
         const few = measured(steps, tail, { keep })
@@ -174,8 +174,8 @@ describe('the availability ledger against a look at every microsecond', () => {
     )
   })
 
-  it('goes on from a JSON copy as from itself', () => {
-    fc.assert(
+  it('goes on from a JSON copy as from itself', async () => {
+    await fc.assert(
       fc.property(course, course, (before, after) => {
         const ledger = openLedger(from, { boundaries: [0, 50, 100], keep: 3 })
         let now = from
@@ -206,8 +206,8 @@ describe('charges over a changing set of faults', () => {
 
   costly(
     'go to a fault exactly when, at some instant, it is in a minimal set without which the service would be up',
-    () => {
-      fc.assert(
+    async () => {
+      await fc.assert(
         fc.property(nodes, fc.nat(), toggles, (blockers, k, events: Toggle[]) => {
           const needed = 1 + (k % blockers.length)
           const serves = (active: ReadonlySet<number>) =>

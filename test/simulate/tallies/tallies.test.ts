@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { histogramMean } from '../../../src/base/statistics/index.js'
 import {
@@ -19,9 +19,9 @@ import {
 } from '../../../src/simulate/tallies/index.js'
 
 describe('the ledger of a component', () => {
-  it('agrees with a look at every microsecond', () => {
+  it('agrees with a look at every microsecond', async () => {
     const steps = fc.array(fc.record({ after: fc.nat(5), up: fc.boolean() }), { maxLength: 30 })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.boolean(), steps, (first, changes) => {
         const ledger = openComponent(100, first)
         const line: boolean[] = []
@@ -135,9 +135,9 @@ describe('detection', () => {
     expect(result).toMatchObject({ detected: 0, open: 1, falseSuspicions: 0 })
   })
 
-  it('agrees with a look at every microsecond', () => {
+  it('agrees with a look at every microsecond', async () => {
     const step = fc.record({ after: fc.nat(4), watching: fc.boolean(), alive: fc.boolean(), suspected: fc.boolean() })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 40 }), steps => {
         const tally = openDetection()
         const pair = openPair()

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { DAY, HOUR, MINUTE, parseAllowance, parseRatio, SECOND } from '../../../src/base/units/index.js'
 import { allowedUnavailability, downtimeBudgets } from '../../../src/solve/calculator/budgets/index.js'
@@ -69,8 +69,8 @@ describe('and back', () => {
     expect(allowedUnavailability({ downtime: 29 * HOUR, per: 'month' }, 'gregorian', month)).toBe(1 / 24)
   })
 
-  it('budget and allowance are inverse of each other', () => {
-    fc.assert(
+  it('budget and allowance are inverse of each other', async () => {
+    await fc.assert(
       fc.property(
         fc.double({ min: 1e-12, max: 1, noNaN: true }),
         fc.constantFrom('plain', 'julian', 'gregorian' as const),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { DAY, HOUR, MINUTE } from '../../../src/base/units/index.js'
 import { cycleUnavailability, meanDownAllowed, meanUpNeeded } from '../../../src/solve/calculator/budgets/index.js'
@@ -24,9 +24,9 @@ describe('one unit in steady state', () => {
     expect(meanDownAllowed(1, DAY)).toBe(Infinity)
   })
 
-  it('two of the three give back the third', () => {
+  it('two of the three give back the third', async () => {
     const duration = fc.integer({ min: 1, max: 1e15 })
-    fc.assert(
+    await fc.assert(
       fc.property(duration, duration, (meanUp, meanDown) => {
         const u = cycleUnavailability({ meanUp, meanDown })
         // 1 - U has an absolute error of a unit in its last place, which weighs when nearly nothing is up.

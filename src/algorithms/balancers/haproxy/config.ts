@@ -54,19 +54,7 @@ export type HaproxyBalance =
  * `response-timeout`: a timeout, reported with status 504. A number: an answer of that status.
  */
 export type HaproxyRetryOn =
-  | 'conn-failure'
-  | 'empty-response'
-  | 'response-timeout'
-  | 401
-  | 403
-  | 404
-  | 408
-  | 425
-  | 500
-  | 501
-  | 502
-  | 503
-  | 504
+  'conn-failure' | 'empty-response' | 'response-timeout' | 401 | 403 | 404 | 408 | 425 | 500 | 501 | 502 | 503 | 504
 
 export interface HaproxyHashing {
   readonly type?: 'map-based' | 'consistent'

@@ -174,7 +174,7 @@ export function nextPoint(config: HaproxyConfig, state: HaproxyState, avoid: num
   }
   let avoided = { point: -1, owner: -1 }
   // A search that begins in the other ring never returns to its start. HAProxy 2.6 would loop for ever here.
-  for (let rounds = 0; rounds < 2; ) {
+  for (let rounds = 0; rounds < 2;) {
     at++
     if (at >= ring.keys.length) {
       ring = here

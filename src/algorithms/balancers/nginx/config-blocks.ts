@@ -60,7 +60,7 @@ export function directivesOf(text: string): readonly Directive[] {
 
   /** The block contains another language, whose braces are balanced. */
   function lua(): Directive[] {
-    for (let depth = 1; depth > 0; ) {
+    for (let depth = 1; depth > 0;) {
       const brace = take(/[^{}]*([{}])/y)
       if (brace === null) throw wrong('the text ends before "}"')
       depth += brace[1] === '{' ? 1 : -1

@@ -20,7 +20,7 @@ function atOnce(kind: string): typeof zab.step {
   return (config, state, input, out) => {
     zab.step(config, state, input, out)
     const { deferred } = state.outbox
-    for (let place = deferred.findIndex(step => step.kind === kind); place >= 0; ) {
+    for (let place = deferred.findIndex(step => step.kind === kind); place >= 0;) {
       const [{ term, index }] = deferred.splice(place, 1)
       if (kind.startsWith('lead-')) onLeaderSynced(config, state, out, kind, term, index)
       else onLearnerSynced(config, state, out, kind, term, index)

@@ -5,10 +5,7 @@ import type { Plain } from '../contract.js'
  * `UpdateNode`).
  */
 export type MemberChange =
-  | { readonly add: number }
-  | { readonly addLearner: number }
-  | { readonly remove: number }
-  | { readonly update: number }
+  { readonly add: number } | { readonly addLearner: number } | { readonly remove: number } | { readonly update: number }
 
 /**
  * `auto`: a change of one voter takes effect at once (4.1), a larger one by a joint configuration that ends by itself

@@ -164,14 +164,7 @@ export interface EpochStarted {
 
 /** Messages between members of the same epoch, or between members of which one lags behind. */
 export type EpochMessage =
-  | Prepare
-  | PrepareOk
-  | Commit
-  | StartViewChange
-  | DoViewChange
-  | StartView
-  | GetState
-  | NewState
+  Prepare | PrepareOk | Commit | StartViewChange | DoViewChange | StartView | GetState | NewState
 
 export type VsrMessage = EpochMessage | GetVector | Vector | Recovery | RecoveryResponse | StartEpoch | EpochStarted
 

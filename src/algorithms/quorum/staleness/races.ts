@@ -102,7 +102,7 @@ export function staleShareOf(table: RaceTable, writes: number, turnover = 0, tur
   const step = turns === null || !(turns.rate > 0) ? Infinity : TURN_STEP / turns.rate
   let share = 0
   let undecided = 1
-  for (let row = 0, turn = 0, age = 0; age < Infinity && undecided > 0; ) {
+  for (let row = 0, turn = 0, age = 0; age < Infinity && undecided > 0;) {
     const isLast = turn + 1 === affinities.length
     const rowEnd = table[row + 1]?.age ?? Infinity
     const turnEnd = isLast ? Infinity : (turn + 1) * step

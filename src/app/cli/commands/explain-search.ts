@@ -54,7 +54,7 @@ const byScore = (a: Found, b: Found): number => b.score - a.score
 /** `on-call` is also `on call`. A long word may go on, as `postgres` does; `sla` may only be plural. */
 function patternOf(asked: string): RegExp {
   const words = asked.trim().split(/[\s_-]+/)
-  const literal = words.map(word => word.replace(/[^\p{L}\d]/gu, '\\$&').replace(/\\([^$()*+./?[\\\]^{|}])/g, '$1'))
+  const literal = words.map(word => RegExp.escape(word))
   return new RegExp(`(?<![\\p{L}\\d])${literal.join('[\\s_-]')}${asked.length > 4 ? '' : 's?(?![\\p{L}\\d])'}`, 'giu')
 }
 

@@ -37,7 +37,7 @@ export async function openInput(stream: AsyncIterable<Uint8Array>): Promise<Open
 async function peek(stream: AsyncIterable<Uint8Array>): Promise<{ head: Uint8Array; all: AsyncIterable<Uint8Array> }> {
   const rest = stream[Symbol.asyncIterator]()
   const chunks: Uint8Array[] = []
-  for (let size = 0; size < HEAD_BYTES; ) {
+  for (let size = 0; size < HEAD_BYTES;) {
     const { done, value } = await rest.next()
     if (done) break
     size += value.length

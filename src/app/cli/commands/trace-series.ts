@@ -1,7 +1,6 @@
 import { seriesNameOf } from '../../../algorithms/alerts/index.js'
 import { readMoment } from '../../../base/csv/index.js'
 import { escapeControls } from '../../../base/diagnostics/index.js'
-import { groupBy } from '../../../base/numerics/index.js'
 import { DAY, dayNumber, grouped, HOUR, MILLISECOND, MINUTE, printDuration, WEEK } from '../../../base/units/index.js'
 import type { Scenario } from '../../../scenario/index.js'
 import {
@@ -95,7 +94,7 @@ const plainName = (name: string): string => name.replace(/[^\w:]|^\d/g, '_')
 /** The format requires that the series of a metric are adjacent, and so are the samples of a series. */
 function renderOpenMetrics(all: readonly RecordedSeries[], shift: number): string {
   const lines: string[] = []
-  for (const [name, series] of groupBy(all, ({ metric }) => plainName(metric.name))) {
+  for (const [name, series] of Map.groupBy(all, ({ metric }) => plainName(metric.name))) {
     const { type, help } = series[0].metric
     const family = type === 'counter' ? name.replace(/_total$/, '') : name
     lines.push(`# TYPE ${family} ${type}`, `# HELP ${family} ${help}`)

@@ -1,5 +1,5 @@
 /** The causes of a run, as the search for advice takes them. */
-import { groupBy, sum } from '../../../base/numerics/index.js'
+import { sum } from '../../../base/numerics/index.js'
 import {
   isAbout,
   isOfWorkload,
@@ -33,7 +33,7 @@ export function blamesOf(figures: CountedCauses, unavailability: number, { servi
   ]
   const shareIn = (times: readonly number[]): number => (unavailability * sum(times)) / figures.downtime
   return largestFirst(
-    [...groupBy(all, ({ id }) => entries.get(id) ?? id).values()].map(equal => ({
+    [...Map.groupBy(all, ({ id }) => entries.get(id) ?? id).values()].map(equal => ({
       ids: [...new Set(equal.map(({ id }) => id))],
       fault: singleFaultIn(entries.get(equal[0].id)),
       operation: entries.get(equal[0].id)?.operation,
@@ -70,7 +70,7 @@ export function blamesOfTarget(result: RunResult, scenario: Scenario, t: number)
 
 /** For each group of nodes, its failures, which may delay requests and fail none. */
 function slowingFaults({ nodes }: Scenario): Pick<Blame, 'ids' | 'fault'>[] {
-  return [...groupBy(nodes, ({ group }) => group)].flatMap(([kind, alike]) =>
+  return [...Map.groupBy(nodes, ({ group }) => group)].flatMap(([kind, alike]) =>
     alike[0].failures.map(({ name, effect }) => ({
       ids: alike.map(({ id }) => `${id}/${name}`),
       fault: { effect, name, strikes: 'node' as const, parts: alike.map(({ id }) => id), kind, ofKind: alike.length },

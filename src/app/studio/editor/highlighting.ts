@@ -15,7 +15,7 @@ const MARKS: Readonly<Record<string, Decoration | undefined>> = {
 function marksIn({ state, viewport }: EditorView): DecorationSet {
   const marks: Range<Decoration>[] = []
   const node = syntaxTree(state).cursor()
-  for (let enters = true; node.next(enters); ) {
+  for (let enters = true; node.next(enters);) {
     const { name, from, to } = node
     const mark = MARKS[name]
     enters = mark === undefined && to >= viewport.from

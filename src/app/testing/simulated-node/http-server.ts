@@ -1,3 +1,4 @@
+import type { EventEmitter } from 'node:events'
 import type { Timeout } from '../adapters/timers.js'
 import { type HeaderList, type IncomingMessage, OutgoingMessage, readMessages, realHttp } from './http-messages.js'
 import { Server as NetServer, type Socket, type SocketOptions } from './net.js'
@@ -230,9 +231,8 @@ class Session {
 
   #timedOut(): void {
     if (this.isUpgraded) return
-    const heard = [this.#request, this.#responses[0], this.#server].map(emitter =>
-      emitter?.emit('timeout', this.socket),
-    )
+    const emitters: (EventEmitter | null | undefined)[] = [this.#request, this.#responses[0], this.#server]
+    const heard = emitters.map(emitter => emitter?.emit('timeout', this.socket))
     if (!heard.includes(true)) this.socket.destroy()
   }
 

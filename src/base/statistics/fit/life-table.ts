@@ -17,7 +17,7 @@ export function lifeTableOf(observations: Observations): LifeTable {
     Float64Array.from(all.filter(time => time > 0)).sort(),
   )
   const table = { times: [] as number[], ended: [] as number[], censored: [] as number[] }
-  for (let e = 0, s = 0; e < ends.length || s < stops.length; ) {
+  for (let e = 0, s = 0; e < ends.length || s < stops.length;) {
     const time = Math.min(ends[e] ?? Infinity, stops[s] ?? Infinity)
     const firstEnd = e
     const firstStop = s

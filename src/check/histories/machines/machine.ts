@@ -78,7 +78,7 @@ export function someAhead<T extends Use>(
 ): boolean {
   // The same as `countWhile`, without a call for each comparison.
   let first = 0
-  for (let high = uses.length; first < high; ) {
+  for (let high = uses.length; first < high;) {
     const middle = (first + high) >> 1
     if (uses[middle].end < now) first = middle + 1
     else high = middle

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/numerics/index.js'
 import type { Use } from './machine.js'
 
 /** A use of a string. A list is a string with one line for each element. */
@@ -16,7 +15,7 @@ export interface Piece extends Use {
  */
 export function tracePieces(pieces: readonly Piece[]): number | undefined {
   const withVerb = (verb: Use['verb']) =>
-    groupBy(
+    Map.groupBy(
       pieces.filter(piece => piece.verb === verb),
       piece => piece.text,
     )
@@ -57,7 +56,7 @@ export function tracePieces(pieces: readonly Piece[]): number | undefined {
 
 /** Follows the only way to build a text. Returns false if it contradicts real time or another read. */
 function pin(text: string, last: readonly (readonly Piece[])[], deadline: number): boolean {
-  for (let end = text.length, latest = deadline; end > 0; ) {
+  for (let end = text.length, latest = deadline; end > 0;) {
     const makers = last[end]
     const piece = makers[0]
     end -= piece.text.length

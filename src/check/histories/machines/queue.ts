@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/numerics/index.js'
 import type { Operation } from '../operation.js'
 import { print } from '../value.js'
 import { byEnd, countWhile, type Machine, REFUSED, type Setting, type Use, usesOf } from './machine.js'
@@ -17,8 +16,8 @@ export function queue(operations: readonly Operation[], { shortcuts }: Setting):
   const unread = elements.of('')
   const ids = uses.map(({ value }) => elements.of(print(value)))
   const withVerb = (verb: Use['verb']): Use[] => uses.filter(use => use.verb === verb)
-  const entries = groupBy(withVerb('enqueue'), ({ op }) => ids[op])
-  const exits = groupBy(withVerb('dequeue'), ({ op }) => ids[op])
+  const entries = Map.groupBy(withVerb('enqueue'), ({ op }) => ids[op])
+  const exits = Map.groupBy(withVerb('dequeue'), ({ op }) => ids[op])
   const arrays = new Arrays(CELLS + uses.length)
   const machine: Machine = {
     initial: 0,
@@ -59,7 +58,7 @@ export function queue(operations: readonly Operation[], { shortcuts }: Setting):
   const latest = [-1]
   for (const [i, { after }] of deadlines.entries()) latest.push(Math.max(latest[i], after.start))
   const overtaken = withVerb('enqueue').some(({ op, end }) => end < latest[outlasted[op]])
-  const invented = [...groupBy(required, ({ op }) => ids[op])].some(
+  const invented = [...Map.groupBy(required, ({ op }) => ids[op])].some(
     ([id, all]) => id !== none && all.some(({ end }, i) => end < (entries.get(id)?.[i]?.start ?? Infinity)),
   )
   return {

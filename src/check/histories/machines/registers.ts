@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/numerics/index.js'
 import type { Operation } from '../operation.js'
 import { print } from '../value.js'
 import {
@@ -63,7 +62,7 @@ export function registers(operations: readonly Operation[], { initial, shortcuts
   const isLast = (id: number, position: Position): boolean =>
     !someAhead(contents[id].writes, position, 1, () => true) &&
     someAhead(contents[id].reads, position, 1, read => read.end !== Infinity)
-  const writes = groupBy(
+  const writes = Map.groupBy(
     all.map(({ use }) => use).filter(use => use.verb === 'write'),
     use => use.key,
   )

@@ -1,4 +1,4 @@
-import { byText, groupBy } from '../../../base/numerics/index.js'
+import { byText } from '../../../base/numerics/index.js'
 import type { Action, Operation } from '../operation.js'
 import { print, type Value } from '../value.js'
 import { byEnd, countWhile, type Machine, type Position, REFUSED, type Setting, someAhead } from './machine.js'
@@ -31,7 +31,7 @@ export function sequences(operations: readonly Operation[], { strings, shortcuts
   )
   const all: Piece[] = []
   for (const program of programs) for (let i = 0; i < program.length; i++) all.push(program[i])
-  const pieces = groupBy(all.sort(byEnd), piece => piece.key)
+  const pieces = Map.groupBy(all.sort(byEnd), piece => piece.key)
   const blockedAt = shortcuts ? [...pieces.values()].map(tracePieces).find(at => at !== undefined) : undefined
   if (blockedAt !== undefined)
     return { initial: 0, step: () => REFUSED, show: () => '', bytes: () => 0, impossible: true, blockedAt }
@@ -100,7 +100,7 @@ function textOf({ verb, value }: Action, strings: boolean): string {
 
 function keyOf(pieces: readonly Piece[], slot: number): Key {
   const reads = pieces.filter(({ verb }) => verb === 'read')
-  const readsOf = groupBy(reads, read => read.text)
+  const readsOf = Map.groupBy(reads, read => read.text)
   const writes = pieces.filter(({ verb }) => verb === 'write')
   return { slot, reads, readsOf, texts: [...readsOf.keys()].sort(byText), writes }
 }

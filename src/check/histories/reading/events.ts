@@ -63,7 +63,7 @@ export function* eventsIn(saved: string): Generator<Event> {
   const reader = new EdnReader(text, syntax)
   let readSimple: SimpleReader | null | undefined
   // The offset of the bracket around the events; -1 outside of one.
-  for (let open = -1; ; ) {
+  for (let open = -1; ;) {
     if (open >= 0 && !reader.continues(open)) open = -1
     if (open < 0) {
       const c = reader.peek()

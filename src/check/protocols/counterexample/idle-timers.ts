@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/numerics/index.js'
 import { guarded } from '../host/guard.js'
 import { isRuntimeTimer } from '../host/runtime.js'
 import type { Step } from '../host/step.js'
@@ -37,7 +36,7 @@ export function idleTimers(subject: Subject, { timeline, host, violation }: Play
     return true
   }
   // A timer that is left out keeps its name, so that later ones get others. Those of one purpose are best left out together.
-  for (const timers of groupBy(candidates, ({ member, text }) => `${member} ${text.replace(/-\d+$/, '')}`).values())
+  for (const timers of Map.groupBy(candidates, ({ member, text }) => `${member} ${text.replace(/-\d+$/, '')}`).values())
     if (!tryWithout(timers) && timers.length > 1) for (const timer of timers.toReversed()) tryWithout([timer])
   return idle
 }

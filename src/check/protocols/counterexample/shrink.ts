@@ -140,7 +140,7 @@ export class Shrinker {
     const long = [...this.#steps.keys()].filter(i => module !== null && gapBefore(i) > 2 * longestWait)
     for (const i of long.sort((a, b) => gapBefore(b) - gapBefore(a)).slice(0, MOST_GAPS)) {
       // The timeout may be a second or an hour, so the middle is the geometric mean. Two digits are enough.
-      for (let tooShort = longestWait / 2; ; ) {
+      for (let tooShort = longestWait / 2; ;) {
         const gap = gapBefore(i)
         const middle = Number(Math.sqrt(tooShort * gap).toPrecision(2))
         if (!(middle > tooShort && middle < gap)) break
@@ -178,7 +178,7 @@ export class Shrinker {
   }
 
   *#remove(): Generator<() => void> {
-    for (let length = Infinity; this.#steps.length < length && this.#effort > 0; ) {
+    for (let length = Infinity; this.#steps.length < length && this.#effort > 0;) {
       length = this.#steps.length
       yield* this.#removeClasses()
       for (let size = Math.max(1, length >> 1); size >= 1; size >>= 1) yield* this.#removeChunks(size)

@@ -1,5 +1,4 @@
 import type { Status, Write } from '../../../algorithms/protocols/index.js'
-import { groupBy } from '../../../base/numerics/index.js'
 import { formatDuration } from '../../../base/units/index.js'
 import { segmentIn } from '../../../results/stored-text/index.js'
 import type { Host } from '../host/host.js'
@@ -103,7 +102,7 @@ export function lossTexts(host: Host, all: readonly Envelope[], fate = 'lost'): 
   }
   const receivers = [...new Set(lost.map(({ to }) => to))]
   const wordsTo = (m: number): string[] => [...new Set(lost.filter(({ to }) => to === m).map(wordOf))]
-  return [...groupBy(receivers, m => String(wordsTo(m))).values()].map(alike => {
+  return [...Map.groupBy(receivers, m => String(wordsTo(m))).values()].map(alike => {
     const words = wordsTo(alike[0]).map(word => `\`${word}\``)
     const names = alike.map(m => host.subject.names[m])
     return `${inWords(words)} to ${inWords(names)} ${words.length > 1 ? 'are' : 'is'} ${fate}`

@@ -207,7 +207,7 @@ export function guarded<T>(work: () => T): T {
   let allowance = wasQuick ? USUAL : longest
   // A stall of the machine looks like a call that waits. But it does not strike the same call again and again.
   let waitingCall = 0
-  for (let waits = 0; waits < MOST_WAITS; ) {
+  for (let waits = 0; waits < MOST_WAITS;) {
     const began = performance.now()
     activity.deadline = began + allowance.work
     try {

@@ -1,5 +1,5 @@
 /** Why one variant is ahead of another, and whether that is worth its price. */
-import { groupBy, sum } from '../../../base/numerics/index.js'
+import { sum } from '../../../base/numerics/index.js'
 import {
   type ComparedVariant,
   type CompareResult,
@@ -114,7 +114,7 @@ function byCause(result: CompareResult, { ahead, behind }: Pair): Part[] {
   const rowsOf = (variant: ComparedVariant): ShownCause[] =>
     causesOf(result, variant).filter(({ row }) => row.ids.length > 0)
   const [before, after] = [behind, ahead].map(variant =>
-    groupBy(
+    Map.groupBy(
       rowsOf(variant).flatMap(({ row }) => row.members),
       keyOf,
     ),

@@ -1,5 +1,4 @@
 import { displayWidth, operand, shellCommand } from '../../../base/diagnostics/index.js'
-import { groupBy } from '../../../base/numerics/index.js'
 import { formatAvailability } from '../../../base/units/index.js'
 import { type Advice, type AdvisedChange, LARGE_GAIN, traitsOf } from '../../index.js'
 import { type Block, type Fact, factsBlock, type ReportFormat } from '../document/blocks.js'
@@ -189,7 +188,7 @@ const MOST_UNCHECKED = 4
 
 function uncheckedText(targets: readonly string[]): string {
   if (targets.length <= MOST_UNCHECKED) return targets.join(', ')
-  const byMetric = groupBy(targets, target => target.slice(0, target.indexOf('(')))
+  const byMetric = Map.groupBy(targets, target => target.slice(0, target.indexOf('(')))
   return [...byMetric]
     .map(([metric, all]) => (all.length === 1 ? all[0] : `${all.length} targets on ${metric}`))
     .join(', ')

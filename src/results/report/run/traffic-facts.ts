@@ -1,4 +1,4 @@
-import { groupBy, sum } from '../../../base/numerics/index.js'
+import { sum } from '../../../base/numerics/index.js'
 import type { CallResult, ServiceResult, TrafficResult, WorkloadResult } from '../../index.js'
 import type { Fact, Table } from '../document/blocks.js'
 import { quantileText } from '../format/durations.js'
@@ -82,7 +82,7 @@ export function slowestFacts(service: ServiceResult): Fact[] {
 
 /** The share of each group of nodes, where a service has several and one has several members. Its members are numbered. */
 function listGroups({ members, attempts }: TrafficResult): Fact[] {
-  const groups = [...groupBy(members, ({ id }) => id.replace(/-\d+$/, ''))]
+  const groups = [...Map.groupBy(members, ({ id }) => id.replace(/-\d+$/, ''))]
   if (groups.length < 2 || groups.length === members.length) return []
   const shares = groups.map(([name, own]) => `${name} ${percent(sum(own.map(one => one.attempts)), attempts)}`)
   return [{ label: 'by group', value: `${firstOf(shares, LIST_COLUMNS)} of attempts` }]

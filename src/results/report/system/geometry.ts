@@ -1,5 +1,4 @@
 import { displayWidth } from '../../../base/diagnostics/index.js'
-import { groupBy } from '../../../base/numerics/index.js'
 import { forTerminal } from '../format/escape.js'
 import { cut } from '../format/width.js'
 
@@ -47,7 +46,7 @@ export const largest = (values: readonly number[]): number => values.reduce((a, 
 
 /** Items with equal keys, in the order of their first appearance. */
 export function groupedBy<T>(items: readonly T[], keyOf: (item: T) => unknown): T[][] {
-  return [...groupBy(items, keyOf).values()]
+  return [...Map.groupBy(items, keyOf).values()]
 }
 
 /** A name without its numbers: equal for `shard-1` and `shard-12`. */

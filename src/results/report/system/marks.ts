@@ -41,7 +41,7 @@ function singlePointProvidersOf({ services }: SystemView, subject: string): Set<
       const lost = links.filter(({ to }) => down.has(services[to])).map(({ kind }) => kind)
       return lost.includes('hard') || lost.filter(kind => kind === 'member').length > spareMembers
     }
-    for (let known = 0; known < down.size; ) {
+    for (let known = 0; known < down.size;) {
       known = down.size
       for (const service of services) if (isDown(service)) down.add(service)
     }

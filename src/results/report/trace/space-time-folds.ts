@@ -33,7 +33,7 @@ const longestRound = 200
 export function folded(instants: readonly Instant[]): FoldedRow[] {
   const parts: FoldedRow[] = []
   const next = nextTicks(instants)
-  for (let i = 0; i < instants.length; ) {
+  for (let i = 0; i < instants.length;) {
     const { length, count } = roundsAt(instants, next, i)
     for (let k = 0; k < length; k++) parts.push({ kind: 'instant', instant: instants[i + k] })
     i += length

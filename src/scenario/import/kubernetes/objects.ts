@@ -1,5 +1,4 @@
 import { say } from '../../../base/diagnostics/index.js'
-import { groupBy } from '../../../base/numerics/index.js'
 import { Rejection, rejectTemplate } from '../place.js'
 import { at, itemsAt, merged, textAt, type YamlField } from '../yaml-fields.js'
 
@@ -65,7 +64,7 @@ export function byKind(objects: readonly KubeObject[]): ReadonlyMap<string, read
   if (!grouped.has(objects)) {
     grouped.set(
       objects,
-      groupBy(objects, ({ kind }) => kind),
+      Map.groupBy(objects, ({ kind }) => kind),
     )
   }
   return grouped.get(objects)!

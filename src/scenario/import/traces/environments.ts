@@ -1,5 +1,4 @@
 /** Staging adds no replica and no dependency to production, so one environment is imported. */
-import { groupBy } from '../../../base/numerics/index.js'
 import { type SpanNode, sizeOfAll } from './span-node.js'
 
 export interface ChosenEnvironment {
@@ -14,7 +13,7 @@ export interface ChosenEnvironment {
 /** Takes production, or else the environment with the most spans. */
 export function chooseEnvironment(roots: readonly SpanNode[]): ChosenEnvironment {
   const environmentOf = (root: SpanNode): string => servedIn(root) || (root.span.sender?.environment ?? '')
-  const sizes = [...groupBy(roots, environmentOf)]
+  const sizes = [...Map.groupBy(roots, environmentOf)]
     .filter(([name]) => name !== '')
     .map(([name, own]) => [name, sizeOfAll(own)] as const)
     .sort((a, b) => b[1] - a[1])

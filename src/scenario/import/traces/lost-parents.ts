@@ -1,5 +1,4 @@
 /** A span that was lost must not hide the calls below it, so these get the nearest parent that their trace still has. */
-import { groupBy } from '../../../base/numerics/index.js'
 import { isNamed } from './hosts.js'
 import { plainName } from './services.js'
 import { type SpanNode, treeOf } from './span-node.js'
@@ -15,7 +14,9 @@ export function adoptRoots(roots: readonly SpanNode[]): readonly SpanNode[] {
   if (roots.length === 1) return roots
   const movable = roots.filter(({ span }) => span.kind !== 'consumer' && span.link === null)
   // The children of one lost span move together, but each server has a caller of its own.
-  const families = groupBy(movable, ({ span }) => (span.kind === 'server' || span.parent === '' ? span : span.parent))
+  const families = Map.groupBy(movable, ({ span }) =>
+    span.kind === 'server' || span.parent === '' ? span : span.parent,
+  )
   if (families.size > MOST_LOST) return roots
   const trees: Trees = new Map(roots.map(root => [root, treeOf(root)]))
   const unanswered = new Set([...trees.values()].flat().filter(isUnansweredCall))

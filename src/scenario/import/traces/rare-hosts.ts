@@ -1,5 +1,4 @@
 /** Webhooks and crawlers reach any number of hosts, which name customers and would fill the scenario. */
-import { groupBy } from '../../../base/numerics/index.js'
 import type { HostNames } from './hosts.js'
 import { rareAmongMany } from './rare-values.js'
 import type { SeenCall } from './survey.js'
@@ -17,8 +16,8 @@ export interface RareHosts {
 export function rareHostsOf(calls: readonly SeenCall[], hosts: HostNames, traces: number): Map<SeenCall, RareHosts> {
   const found = new Map<SeenCall, RareHosts>()
   const untraced = calls.filter(({ peer, servers }) => peer.host !== '' && servers.size === 0)
-  for (const [id, own] of groupBy(untraced, ({ caller, peer }) => `${caller.name} ${peer.kind} ${peer.system}`)) {
-    const all = [...groupBy(own, call => hosts.resolve(call).id)]
+  for (const [id, own] of Map.groupBy(untraced, ({ caller, peer }) => `${caller.name} ${peer.kind} ${peer.system}`)) {
+    const all = [...Map.groupBy(own, call => hosts.resolve(call).id)]
     const candidates = all.filter(([, [{ peer }]]) => all.length > MOST_HOSTS || hosts.isOutside(peer.host))
     const counts = candidates.map(([host, same]) => [host, same.reduce((sum, { count }) => sum + count, 0)] as const)
     const rare = rareAmongMany(new Map(counts), traces)

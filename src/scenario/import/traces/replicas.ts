@@ -1,5 +1,4 @@
 /** How many replicas a service has. Worker processes die with their pod or host, so they are not counted. */
-import { groupBy } from '../../../base/numerics/index.js'
 import type { Sender } from './spans.js'
 
 /** The times of the first and the last span. */
@@ -26,7 +25,7 @@ export function replicasOf(lives: ReadonlyMap<Sender, Life>, environment: string
   const inEnvironment = all.filter(sender => sender.environment === environment)
   const senders = inEnvironment.length > 0 ? inEnvironment : all
   const livesOf = (unit: 'pod' | 'container' | 'host' | 'instance'): Life[] =>
-    [...groupBy(senders, sender => sender[unit])].flatMap(([name, own]) =>
+    [...Map.groupBy(senders, sender => sender[unit])].flatMap(([name, own]) =>
       name === '' ? [] : own.map(sender => lives.get(sender)!).reduce(joined),
     )
   const hosts = livesOf('host')

@@ -218,7 +218,7 @@ function mayHideErrors(node: SpanNode): boolean {
 /** A proxy knows no routes, so that of the first server behind it counts if it is stated. */
 function routeSpanOf(entry: SpanNode): TraceSpan {
   let found = entry.span
-  for (let node = entry; node.children.length === 1 && !node.span.hasRoute; ) {
+  for (let node = entry; node.children.length === 1 && !node.span.hasRoute;) {
     if (node.span.kind === 'server' && !node.span.isProxy && node.service !== entry.service) {
       break
     }

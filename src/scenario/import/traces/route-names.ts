@@ -1,5 +1,4 @@
 /** Names of routes. Paths and span names may hold values of a request, so only what is known to be safe is kept. */
-import { groupBy } from '../../../base/numerics/index.js'
 import { masked } from './common-words.js'
 import { FEW_TIMES, rareAmongMany } from './rare-values.js'
 
@@ -75,7 +74,7 @@ export function routeOfName(name: string): string {
  * @param traces the number of traces in the files
  */
 export function foldedRoutes(routes: readonly string[], traces: number): Map<string, string> {
-  const distinct = [...groupBy(routes, route => route)].map(([route, same]) => {
+  const distinct = [...Map.groupBy(routes, route => route)].map(([route, same]) => {
     const method = route.slice(0, methodIn(route).length)
     // Each word keeps the slash or the blank before it.
     const words = route.slice(method.length).split(/(?=[ /])/)
@@ -83,7 +82,7 @@ export function foldedRoutes(routes: readonly string[], traces: number): Map<str
   })
   let longer = distinct
   for (let place = 0; longer.length > 0; place++) {
-    for (const siblings of groupBy(longer, ({ words }) => words.slice(0, place).join('')).values()) {
+    for (const siblings of Map.groupBy(longer, ({ words }) => words.slice(0, place).join('')).values()) {
       const counts = new Map<string, number>()
       for (const { words, count } of siblings) counts.set(words[place], count + (counts.get(words[place]) ?? 0))
       const rare = rareAmongMany(counts, traces)

@@ -1,5 +1,4 @@
 /** Which processes are one service. */
-import { groupBy } from '../../../base/numerics/index.js'
 import { mayShareNamespace } from '../system.js'
 import type { Sender, SpanStore } from './spans.js'
 
@@ -23,10 +22,10 @@ export const plainName = (name: string): string => name.toLowerCase().replace(/[
 export function servicesOf(store: SpanStore): Map<Sender, TracedService> {
   const services = new Map<Sender, TracedService>()
   const owners = ownersOf([...store.senders])
-  for (const namesakes of groupBy(owners, ({ owner }) => `${owner.group}\n${owner.name}`).values()) {
+  for (const namesakes of Map.groupBy(owners, ({ owner }) => `${owner.group}\n${owner.name}`).values()) {
     const stated = [...new Set(namesakes.flatMap(({ sender }) => sender.namespace || []))]
     const onlyNamespace = stated.length === 1 ? stated[0] : ''
-    for (const [namespace, own] of groupBy(namesakes, ({ sender }) => sender.namespace || onlyNamespace)) {
+    for (const [namespace, own] of Map.groupBy(namesakes, ({ sender }) => sender.namespace || onlyNamespace)) {
       const service: TracedService = {
         name: own[0].owner.name,
         namespace,
@@ -58,9 +57,9 @@ interface OwnedSender {
 /** A sidecar belongs to the application in its pod, or else to the one that it names. */
 function ownersOf(senders: readonly Sender[]): OwnedSender[] {
   const applications = senders.filter(({ application }) => application === '')
-  const byPod = groupBy(applications, ({ pod, host }) => pod || host)
-  const byName = groupBy(applications, ({ name }) => plainName(name))
-  const byWorkload = groupBy(applications, ({ workload }) => workload)
+  const byPod = Map.groupBy(applications, ({ pod, host }) => pod || host)
+  const byName = Map.groupBy(applications, ({ name }) => plainName(name))
+  const byWorkload = Map.groupBy(applications, ({ workload }) => workload)
   return senders.map(sender => {
     const { application, pod, namespace, group } = sender
     if (application === '') return { sender, owner: sender }

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/numerics/index.js'
 import { chooseEnvironment } from './environments.js'
 import { needsOf, type TracedNeed } from './evidence.js'
 import { doubtsOf, type LeftOut, leftOutOf, type TracedDoubt } from './omissions.js'
@@ -53,13 +52,13 @@ export function tracedSystemOf({ store, unread }: TraceReader, known: KnownParts
   const parts = new PartLookup(new Survey(environment.roots), known, environment.name, traces)
   const found = requestsOf(environment.roots, parts)
   const requests = found.requests.length > 0 ? found.requests : found.jobs
-  const byRoute = [...groupBy(requests, ({ to }) => to).values()]
+  const byRoute = [...Map.groupBy(requests, ({ to }) => to).values()]
     .flatMap(ofEntry => {
       const labels = foldedRoutes(
         ofEntry.map(({ route }) => route),
         traces,
       )
-      return [...groupBy(ofEntry, ({ route }) => labels.get(route)!)]
+      return [...Map.groupBy(ofEntry, ({ route }) => labels.get(route)!)]
     })
     .sort((a, b) => b[1].length - a[1].length)
   return {

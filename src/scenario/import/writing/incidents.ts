@@ -2,7 +2,7 @@
 
 import { sha256 } from '@noble/hashes/sha2.js'
 import { words } from '../../../base/diagnostics/index.js'
-import { byText, expm1, groupBy, log1p, sum } from '../../../base/numerics/index.js'
+import { byText, expm1, log1p, sum } from '../../../base/numerics/index.js'
 import {
   DAY,
   formatAvailability,
@@ -152,7 +152,7 @@ function nameCause(text: string): string {
 /** The largest first. */
 function nameCauses({ causes, outages, downtime }: OutageRecord): NamedCause[] {
   if (causes.every(({ name }) => name === '')) return [{ name: 'incidents', spellings: [], outages, downtime }]
-  return [...groupBy(causes, ({ name }) => nameCause(name))]
+  return [...Map.groupBy(causes, ({ name }) => nameCause(name))]
     .map(([name, own]) => ({ ...addCauses(own), name, spellings: own.map(cause => cause.name) }))
     .sort((a, b) => b.downtime - a.downtime || byText(a.name, b.name))
 }

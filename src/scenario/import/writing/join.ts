@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/numerics/index.js'
 import { entry } from '../entry.js'
 import { figures } from '../figures.js'
 import type { ImportPlace } from '../place.js'
@@ -81,7 +80,7 @@ export function join(system: System, hasTraces: boolean): JoinedSystem {
     if (reached !== undefined) for (const unit of unitsOf(service)) homes.set(unit, homes.get(reached.unit)!)
   }
   for (const service of services) linkProduct(system, service, services, homes)
-  const proxies = [...groupBy(system.pools, ({ product }) => product)].flatMap(([product, own]) => {
+  const proxies = [...Map.groupBy(system.pools, ({ product }) => product)].flatMap(([product, own]) => {
     const behind = new Map(own.map(pool => [pool, pools.get(pool)!]))
     return linkProxy(system, product, behind, { members, homes, names })
   })

@@ -1,5 +1,4 @@
 /** Manifests seldom show who calls whom, and a service without its dependencies looks excellent. */
-import { groupBy } from '../../../base/numerics/index.js'
 import { isTool } from '../products/roles.js'
 import type { PlacedGap } from './not-modelled.js'
 import { type JoinedService, reachedFrom, unitsOf } from './service.js'
@@ -36,7 +35,7 @@ export function findMissingCalls(all: readonly JoinedService[]): PlacedGap[] {
 function unusedStoresOf(services: readonly JoinedService[]): JoinedService[] {
   const called = new Set(services.flatMap(({ dependencies }) => [...dependencies.keys()]))
   const stores = services.filter(({ product }) => product !== undefined)
-  return [...groupBy(stores, ({ product }) => product!.servers[0].product).values()].flatMap(same =>
+  return [...Map.groupBy(stores, ({ product }) => product!.servers[0].product).values()].flatMap(same =>
     same.some(store => called.has(store)) ? [] : same,
   )
 }

@@ -1,5 +1,5 @@
 /** Moves the placeholders of a draft to `values`, where a file that extends the draft can replace them. */
-import { byText, groupBy } from '../../../base/numerics/index.js'
+import { byText } from '../../../base/numerics/index.js'
 import { quantityOf } from '../../variants/index.js'
 import { entry, type OutputEntry } from '../entry.js'
 import { figures } from '../figures.js'
@@ -19,7 +19,7 @@ const leavesOf = (entries: readonly OutputEntry[], above: readonly string[] = []
 
 /** The names of those that have one. An entry that is alone in its `group` keeps its value in place. */
 export function namesOf(entries: readonly OutputEntry[]): (written: OutputEntry) => string | undefined {
-  const groups = groupBy(entries, ({ group }) => group)
+  const groups = Map.groupBy(entries, ({ group }) => group)
   return ({ name, group }) => (group === undefined || groups.get(group)!.length > 1 ? name : undefined)
 }
 
@@ -46,7 +46,7 @@ export function withNamedValues(entries: readonly OutputEntry[]): OutputEntry[] 
   const leaves = leavesOf(entries)
   const sharedName = namesOf(leaves.map(({ written }) => written))
   const single = leaves.filter(({ written }) => written.name === undefined && isGuessedFigure(written))
-  const rivals = groupBy(single, ({ path }) => nameAt(path))
+  const rivals = Map.groupBy(single, ({ path }) => nameAt(path))
   const values = new Map<string, OutputEntry>()
   const nameOf = (written: OutputEntry, path: readonly string[]): string | undefined => {
     if (written.name !== undefined || !isGuessedFigure(written)) return sharedName(written)

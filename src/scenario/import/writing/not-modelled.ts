@@ -1,6 +1,5 @@
 /** Sorts what a draft lacks into the entries of `not-modelled`, and harmless omissions. */
 import { escapeControls, lineAt, type SourceText } from '../../../base/diagnostics/index.js'
-import { groupBy } from '../../../base/numerics/index.js'
 import type { ImportPlace } from '../place.js'
 import type { ImportOmission } from '../system.js'
 import type { JoinedSystem } from './join.js'
@@ -26,9 +25,9 @@ export function gapsOf(omissions: readonly ImportOmission[], { services, service
 
 /** One item for each text and file, in the order of lines. */
 export function listed(gaps: readonly PlacedGap[], nameOf: (source: SourceText) => string): DraftGap[] {
-  return [...groupBy(gaps, ({ place }) => nameOf(place.source))].flatMap(([file, own]) => {
+  return [...Map.groupBy(gaps, ({ place }) => nameOf(place.source))].flatMap(([file, own]) => {
     const inOrder = own.toSorted((a, b) => a.place.offset - b.place.offset)
-    return [...groupBy(inOrder, ({ text }) => text)].map(([text, same]) => {
+    return [...Map.groupBy(inOrder, ({ text }) => text)].map(([text, same]) => {
       const lines = [...new Set(same.map(({ place }) => lineOf(place)))]
       // Traces are read as a stream, and their files keep no text.
       const where = same[0].place.source.text === '' ? file : `${file}:${lines.join(', ')}`
@@ -39,5 +38,5 @@ export function listed(gaps: readonly PlacedGap[], nameOf: (source: SourceText) 
 
 export function byService(gaps: readonly PlacedGap[]): Map<string, PlacedGap[]> {
   const pairs = gaps.flatMap(gap => gap.services.map(service => ({ ...gap, services: [service] })))
-  return groupBy(pairs, ({ services }) => services[0])
+  return Map.groupBy(pairs, ({ services }) => services[0])
 }

@@ -58,7 +58,7 @@ export function beginRestore(world: World, i: number, state: RestoreState, now: 
   const { restore, fails } = backup!
   const open = state.open!
   const stream = world.streams.of('backup', id)
-  if (open.copies === 0) for (open.copies = 1; stream.unit() < fails; ) open.copies++
+  if (open.copies === 0) for (open.copies = 1; stream.unit() < fails;) open.copies++
   let end = now
   for (let attempt = 0; attempt < open.copies; attempt++) end += sample(restore, stream)
   open.end = Math.min(Number.MAX_SAFE_INTEGER, Math.round(end))

@@ -7,7 +7,7 @@ import {
   survival,
   survivalQuantile,
 } from '../../../base/distributions/index.js'
-import { groupBy, sum } from '../../../base/numerics/index.js'
+import { sum } from '../../../base/numerics/index.js'
 import { YEAR } from '../../../base/units/index.js'
 import { type Scenario, standbyOf, timeOnly } from '../../../scenario/index.js'
 import { compile } from '../compile.js'
@@ -96,7 +96,7 @@ export function forcingPlanOf(scenario: Scenario, topEvent: ForcedEvent): Forcin
     const size = (kind === 'crew' ? scenario.crews! : scenario.spares!)[index].count
     return known >= 0 ? known : units.push({ kind, size, index }) - 1
   }
-  const classes = [...groupBy(forced, s => `${unitOf(s)} ${keyOf(plan.sources[s])}`).values()].map(sources => {
+  const classes = [...Map.groupBy(forced, s => `${unitOf(s)} ${keyOf(plan.sources[s])}`).values()].map(sources => {
     const source = plan.sources[sources[0]]
     const steps = stepsOf(plan, source)
     const quick = lengthsOf(steps)
@@ -129,7 +129,7 @@ function unitsOf(plan: Plan, topEvent: ForcedEvent, gates: readonly Gate[], forc
   )
   const sourcesOfNode = invert(struck, scenario.nodes.length)
   const isOwn = (s: SourceIndex): boolean => struck[s].length === 1
-  const equal = groupBy(new Set(gates.flatMap(gate => gate.nodes)), n =>
+  const equal = Map.groupBy(new Set(gates.flatMap(gate => gate.nodes)), n =>
     JSON.stringify([
       gatesOfNode[n],
       scenario.nodes[n].boot,

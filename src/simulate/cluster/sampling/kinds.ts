@@ -2,7 +2,6 @@
  * Which faults are alike for requests. A sample of a few occurrences stands for all of a kind, so faults that can differ
  * much in their harm must not share one.
  */
-import { groupBy } from '../../../base/numerics/index.js'
 import { dividesKeys, findOwnPolicy, type Scenario } from '../../../scenario/index.js'
 import type { Plan } from '../world/plan.js'
 
@@ -29,8 +28,8 @@ function nameNodes(scenario: Scenario, called: readonly number[], hasPlaces: boo
   for (const s of called)
     for (const [m, n] of services[s].members.entries()) traits[n] += describeMember(scenario, s, m)
   const names: string[] = []
-  for (const [group, ofGroup] of groupBy([...nodes.keys()], n => nodes[n].group)) {
-    const kinds = groupBy(ofGroup, n => traits[n])
+  for (const [group, ofGroup] of Map.groupBy([...nodes.keys()], n => nodes[n].group)) {
+    const kinds = Map.groupBy(ofGroup, n => traits[n])
     for (const alike of kinds.values()) for (const n of alike) names[n] = kinds.size === 1 ? group : nodes[alike[0]].id
   }
   return names

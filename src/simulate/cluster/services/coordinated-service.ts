@@ -1,5 +1,4 @@
 /** A service without a primary is up while each shard has a coordinator that reaches the clients and enough replicas. */
-import { groupBy } from '../../../base/numerics/index.js'
 import { isProtocol, needsDisks, onlyIsolates, replicasNeeded, type Service } from '../../../scenario/index.js'
 import { ascending, type ChargeSets, conjunction } from '../../tallies/index.js'
 import { blockersOf } from '../fleet/nodes.js'
@@ -52,7 +51,7 @@ function withoutCoordinator(
   const blockers = nodes.map(n => [...blockersOf(world, n), ...stallsOf(world, service, n)])
   // Members on the same side of each cut and with the same faults can stand in for each other.
   const sidesOf = (m: MemberIndex): number[] => cutting.map(source => linkFault(world, source).sides[nodes[m] + 1])
-  const kinds = [...groupBy(nodes.keys(), m => `${sidesOf(m)} ${blockers[m]}`).values()]
+  const kinds = [...Map.groupBy(nodes.keys(), m => `${sidesOf(m)} ${blockers[m]}`).values()]
   const isUp = (replicas: readonly MemberIndex[], without: ReadonlySet<number>): boolean => {
     const runs = (m: MemberIndex): boolean => blockers[m].every(source => without.has(source))
     const exchange = (a: number, b: number): boolean =>

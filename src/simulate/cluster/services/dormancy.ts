@@ -1,6 +1,5 @@
 /** Warm and cold standby: the nodes of a member age more slowly while it is neither the primary nor being promoted. */
 import { traitsFor } from '../../../algorithms/protocols/index.js'
-import { groupBy } from '../../../base/numerics/index.js'
 import { nodesByMember, type Scenario } from '../../../scenario/index.js'
 import { lifeLeft, setAgeingSpeed, speedOf } from '../faults/ageing.js'
 import type { MemberIndex, NodeIndex, ServiceIndex, SourceIndex } from '../world/indices.js'
@@ -18,7 +17,7 @@ export function dormancyOf({ services, nodes }: Scenario): DormancyPlan {
   const ofServices = services.map(({ dormancy }, s) => {
     if (dormancy === undefined) return []
     const places = nodesByMember(services, s).flatMap((own, m) => own.map(n => ({ n, m })))
-    const byNode = groupBy(places, ({ n }) => n)
+    const byNode = Map.groupBy(places, ({ n }) => n)
     for (const [n, own] of byNode) roles[n].push({ s, members: own.map(({ m }) => m) })
     return [...byNode.keys()]
   })

@@ -69,7 +69,7 @@ function memberSamplerOf(
   return (stream, shards) => {
     const members = new Int32Array(shards * replicas)
     const order = Int32Array.from(units.keys())
-    for (let at = 0; at < members.length; ) {
+    for (let at = 0; at < members.length;) {
       for (let r = 0, u = -1; r < replicas; r++) {
         u = isEven ? shuffleNext(order, r, stream) : nextUnit(ways[replicas - r], u + 1, stream)
         const unit = units[u]

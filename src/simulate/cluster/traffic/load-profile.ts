@@ -74,7 +74,7 @@ export class LoadProfile {
 
   /** Visits the bands of an interval. Successive bands with the same rates are visited separately. */
   walk(from: number, to: number, visit: (rates: Rates, from: number, to: number) => void): void {
-    for (let at = from; at < to; ) {
+    for (let at = from; at < to;) {
       const { rates, until } = this.at(at)
       const end = Math.min(to, until)
       visit(rates, at, end)

@@ -21,9 +21,7 @@ import type { Job, RequestState, WorkloadState } from './state.js'
  * wait.
  */
 export type AskOutcome =
-  | { readonly kind: 'done' }
-  | { readonly kind: 'failed' | 'again'; readonly error: string }
-  | { readonly kind: 'waits' }
+  { readonly kind: 'done' } | { readonly kind: 'failed' | 'again'; readonly error: string } | { readonly kind: 'waits' }
 
 const waits: AskOutcome = { kind: 'waits' }
 

@@ -62,7 +62,7 @@ export function keyed<T>(keyOf: (item: T) => number | string, rule: AddingRule<T
     for (const item of more) {
       const key = keyOf(item)
       let low = 0
-      for (let high = sums.length; low < high; ) {
+      for (let high = sums.length; low < high;) {
         const middle = (low + high) >>> 1
         if (keyOf(sums[middle]) < key) low = middle + 1
         else high = middle

@@ -40,7 +40,7 @@ export async function sampleByForcing(
   const kinds = outageKindsOf(plan)
   const partOf = plan.causes.map(({ id }) => kinds.partKind(id) ?? -1)
   const sample: ForcedTrials[] = []
-  for (let done = 0, more = 1, size = 1; more > 0; ) {
+  for (let done = 0, more = 1, size = 1; more > 0;) {
     const tasks: ForcedTask[] = []
     for (let at = 0; at < more; at += size)
       tasks.push({ kind: 'forced', topEvent, first: done + at + 1, count: Math.min(size, more - at), partOf })

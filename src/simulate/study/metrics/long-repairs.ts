@@ -9,7 +9,7 @@
  * A longer fault may also set off what a short one did not, such as a failover (`untilSettled`).
  */
 import { type Distribution, mean, survival } from '../../../base/distributions/index.js'
-import { groupBy, pow, sum } from '../../../base/numerics/index.js'
+import { pow, sum } from '../../../base/numerics/index.js'
 import { awaitsRepair } from '../../../base/units/index.js'
 import { hasPrimary } from '../../../scenario/index.js'
 import { neededBy } from '../../../solve/model/outage-kinds/index.js'
@@ -123,7 +123,7 @@ function byFormula(repair: Repair, { causes, times, services }: Exposed): Omit<L
 
   // An outage ends with its first repair, so it is long only if each of them can be.
   const long = awaiting.filter(({ awaits }) => awaits!.every(kind => longKinds.has(kind)))
-  const ofOutages = total([...groupBy(long, ({ awaits }) => awaits!.length)], ([parts, alike]) => {
+  const ofOutages = total([...Map.groupBy(long, ({ awaits }) => awaits!.length)], ([parts, alike]) => {
     const seen = forced ? totalOf(forced.sample, 'sideRuns') : trials * total(alike, cause => cause.perTrial)
     const outages = isSought ? draws : seen
     const source = sourceOfKind.get(alike[0].awaits!.find(kind => lacking.has(kind)))!
@@ -169,7 +169,7 @@ function byTrials(repair: Repair, s: number): number {
   const sources = [...prolongs.keys()].filter(mayCount)
   if (sources.length === 0) return 0
 
-  const equal = [...groupBy(sources, source => source.lifetime ?? source).values()]
+  const equal = [...Map.groupBy(sources, source => source.lifetime ?? source).values()]
   const perTrial = total(equal, alike => alike.length * prolongs.get(alike[0])! * occurrencesOf(plan, alike[0]))
   const lackOf = (downtime: number, count: number): number => {
     const b = Math.max(...equal.map(([source]) => lackingShare(repair, source, count)))

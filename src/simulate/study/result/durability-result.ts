@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/numerics/index.js'
 import { type ErasureCause, type ServiceResult, withMetric } from '../../../results/index.js'
 import { dataLayoutOf, storedDataOf } from '../../../scenario/index.js'
 import { namedFault } from '../../../solve/model/outage-kinds/index.js'
@@ -23,7 +22,7 @@ export function durabilityField(study: StudyTrials, s: number, level: number): P
   const all = charges?.map(([key, count]) => ({ cause: chargeOfKey(key).cause, count })) ?? seen
   const whole = total(all, one => one.count)
   const erasers = plan.dataStores.find(({ service }) => service === s)?.erasers ?? []
-  const alike = groupBy(whole === 0 ? [] : erasers, cause =>
+  const alike = Map.groupBy(whole === 0 ? [] : erasers, cause =>
     isOfPart(plan.sources[cause]) ? kindOf(plan, plan.sources[cause]) : cause,
   )
   const causes = [...alike.values()].flatMap((equal): ErasureCause[] => {

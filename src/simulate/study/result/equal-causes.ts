@@ -12,7 +12,6 @@
  * is one observation that the test treats as independent: the amount of each cause in one trial, or in one stretch of
  * its time.
  */
-import { groupBy } from '../../../base/numerics/index.js'
 import { type Amounts, exchangeableGroups } from '../../../base/statistics/index.js'
 import type { CausingFault, EqualCauses } from '../../../results/index.js'
 import {
@@ -175,7 +174,7 @@ function scriptedAlike(plan: Plan, occurred: ReadonlySet<number>): { causes: num
     .sort((a, b) => a - b)
     .map(cause => ({ cause, fault: namedFault(scenario, nodesOfDomain, sources[cause]) }))
     .filter(({ fault }) => fault.strikes === 'leader' || (fault.strikes === 'node' && fault.kind !== ''))
-  const alike = groupBy(scripted, ({ fault: { effect, name, strikes, kind, parts } }) =>
+  const alike = Map.groupBy(scripted, ({ fault: { effect, name, strikes, kind, parts } }) =>
     [effect, strikes, kind || parts[0], planned.has(name)].join(),
   )
   return [...alike.values()]
@@ -210,7 +209,7 @@ function classesOf(
   const pointsWithoutPods = needed.every(hasNoPods) ? points : singlePointsOfAny(scenario, needed, hasNoPods)
   const alike = alikeFaults(plan, '', () => {
     const keys = sources.map((source, cause) => (isOfPart(source) ? kindOf(plan, source) : cause))
-    const groups = groupBy(sources.keys(), cause => keys[cause])
+    const groups = Map.groupBy(sources.keys(), cause => keys[cause])
     return keys.map(key => groups.get(key)!)
   })
   const isNeeded = new Uint8Array(scenario.services.length)
@@ -219,7 +218,7 @@ function classesOf(
     occurred.has(cause) || sources[cause].services.some(s => isNeeded[s] === 1)
   return [...new Set([...occurred].map(cause => alike[cause] ?? []))]
     .flatMap(causes => [
-      ...groupBy(causes.filter(concerns), cause => strikesOneOf(plan, sources[cause], pointsWithoutPods)).values(),
+      ...Map.groupBy(causes.filter(concerns), cause => strikesOneOf(plan, sources[cause], pointsWithoutPods)).values(),
     ])
     .sort(([a], [b]) => a - b)
 }

@@ -1,4 +1,4 @@
-import { groupBy, sum } from '../../../base/numerics/index.js'
+import { sum } from '../../../base/numerics/index.js'
 import { grouped } from '../../../base/units/index.js'
 import type { Note, ServiceResult } from '../../../results/index.js'
 import { chargeOfKey } from '../../tallies/index.js'
@@ -11,7 +11,10 @@ import { phasesOf } from './outage.js'
 const chargesOf = ({ charges }: ForcedTrials) => charges.map(([key, downtime]) => ({ ...chargeOfKey(key), downtime }))
 
 const byCause = (charges: ReturnType<typeof chargesOf>): [number, number][] =>
-  [...groupBy(charges, ({ cause }) => cause)].map(([cause, own]) => [cause, sum(own.map(({ downtime }) => downtime))])
+  [...Map.groupBy(charges, ({ cause }) => cause)].map(([cause, own]) => [
+    cause,
+    sum(own.map(({ downtime }) => downtime)),
+  ])
 
 export function forcingField(study: StudyTrials, s: number, level: number): Pick<ServiceResult, 'forcing'> {
   const forced = forcedOf(study, s)

@@ -1,4 +1,4 @@
-import { groupBy, sum } from '../../../base/numerics/index.js'
+import { sum } from '../../../base/numerics/index.js'
 import { grouped, monthLength } from '../../../base/units/index.js'
 import type { Note, PagedCause, PagedIncidents, PagingResult } from '../../../results/index.js'
 import { alertNamesOf, type Pager, unplannedTargets } from '../../../scenario/index.js'
@@ -35,7 +35,7 @@ export function pagingResult(plan: Plan, pager: Pager, tallies: readonly PagingT
   const { scenario } = plan
   const incidents = tallies.flatMap(tally => tally.incidents)
   const allowed = objectiveOf(scenario, pager.service) ?? objectiveOf(unplannedTargets(scenario), pager.service)
-  const causes = [...groupBy(incidents, ({ cause }) => familyOf(plan, cause))].map(([label, all]) =>
+  const causes = [...Map.groupBy(incidents, ({ cause }) => familyOf(plan, cause))].map(([label, all]) =>
     causeOf(label, all),
   )
   return {

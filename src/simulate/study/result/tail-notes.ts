@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/numerics/index.js'
 import type { Note } from '../../../results/index.js'
 import { findLongDraws } from '../metrics/long-draws.js'
 import { unavailability } from '../metrics/unavailability.js'
@@ -11,7 +10,7 @@ export function tailNotes(study: StudyTrials, level: number): Note[] {
     const message = describeTail(study, s, level)
     return message === null ? [] : [{ id, message }]
   })
-  return [...groupBy(all, ({ message }) => message)].map(([message, alike]) => {
+  return [...Map.groupBy(all, ({ message }) => message)].map(([message, alike]) => {
     const services = alike.map(({ id }) => id)
     return { code: 'R401', severity: 'warning', message: `${services.join(', ')}: ${message}`, services }
   })

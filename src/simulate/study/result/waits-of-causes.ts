@@ -1,6 +1,6 @@
 /** Which part of the downtime of a fault is a failover, and which a wait for a person. Trials charge only faults and phases. */
 import { mean } from '../../../base/distributions/index.js'
-import { groupBy, sum } from '../../../base/numerics/index.js'
+import { sum } from '../../../base/numerics/index.js'
 import type { ChargePhase } from '../../../base/units/index.js'
 import type { CauseShare } from '../../../results/index.js'
 import { hasLeader, type Service, standbyOf } from '../../../scenario/index.js'
@@ -49,10 +49,10 @@ export function waitsOfCauses(
   const { plan } = study
   const isUnplannedFault = (cause: number): boolean => cause < plan.sources.length && !plan.plannedCauses.has(cause)
   const claims = claimsOf(study, s, [...chargesOf(study, s).keys()].filter(isUnplannedFault))
-  const granted = [...groupBy(claims, ({ service }) => service)].flatMap(([d, own]) =>
+  const granted = [...Map.groupBy(claims, ({ service }) => service)].flatMap(([d, own]) =>
     within(measuredTimeOf(study, d), own),
   )
-  const byCause = groupBy(granted, ({ cause }) => cause)
+  const byCause = Map.groupBy(granted, ({ cause }) => cause)
   return cause => {
     if (!isUnplannedFault(cause)) return {}
     const crew = plan.sources[cause].crew === undefined ? undefined : chargesOf(study, s).get(cause)?.crew

@@ -30,8 +30,8 @@ async function loadModules(): Promise<void> {
   for (const source of policies) await adoptPolicy(source, importModule)
 }
 
-// Node 20 aborts the whole process if a thread is ended just as a module with a top-level `await` begins. A run that
-// finishes early does end its threads while they load. So each task waits for the modules instead.
+// It is not known to be safe to end a thread just as a module with a top-level `await` begins: Node has aborted there. A
+// run that finishes early does end its threads while they load. So each task waits for the modules instead.
 const loaded = loadModules()
 loaded.catch(() => {})
 

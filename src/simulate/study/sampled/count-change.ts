@@ -40,8 +40,7 @@ const SHARE_FOR_REFILL = 1 / 8
 
 /** How stage 3 has ended. `gained` is the number of keys that its last step has fetched. */
 type Aftermath =
-  | { readonly kind: 'recovered' | 'cut' }
-  | { readonly kind: 'refilling' | 'overtaken'; readonly gained: number }
+  { readonly kind: 'recovered' | 'cut' } | { readonly kind: 'refilling' | 'overtaken'; readonly gained: number }
 
 export function* countChange(world: World, aim: ChangeAim): Steps<CountedRequests> {
   const { from, to, owns, until } = aim
@@ -70,7 +69,7 @@ function* followAftermath(world: World, run: CountedRun, aim: ChangeAim): Steps<
   const { to, owns, until, next, most } = aim
   const { full } = world.plan.sampling!
   const usualRequests = run.simulated
-  for (let keysBefore = 0, wasOver = false; ; ) {
+  for (let keysBefore = 0, wasOver = false; ;) {
     const isBack = hasRecovered(world, next)
     const keys = keysHeldByAll(world)
     const isFull = next === null || keys >= FULL * next.keys

@@ -38,7 +38,7 @@ export function divideSurvey({ scenario, sampling }: Plan, { conditions, causes,
   const partLength = 2 * Math.max(gap, full.leadIn)
   const changes: Change[] = []
   let chainStart = 0
-  for (let first = 0; first < marks.length; ) {
+  for (let first = 0; first < marks.length;) {
     const from = marks[first][0]
     const startOf = (i: number): number => marks[i]?.[0] ?? scenario.horizon
     let last = first

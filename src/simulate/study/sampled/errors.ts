@@ -1,4 +1,4 @@
-import { groupBy, log, sum } from '../../../base/numerics/index.js'
+import { log, sum } from '../../../base/numerics/index.js'
 import { arrivalCycle, hasRandomPlacement } from '../../../scenario/index.js'
 import { hasRandomFaults } from '../estimates/random-faults.js'
 import { countsIn, type RequestGroup, requestsOfClients } from './counting.js'
@@ -135,7 +135,7 @@ function findVarianceBetweenTrials(
   { draws }: AnyStratum,
   deviations: readonly number[],
 ): Pick<StratumError, 'variance' | 'dof'> | null {
-  const byTrial = [...groupBy([...deviations.keys()], i => draws[i].task.trial).values()]
+  const byTrial = [...Map.groupBy([...deviations.keys()], i => draws[i].task.trial).values()]
   const dof = byTrial.length - 1
   if (dof === 0) return null
   const means = byTrial.map(own => sum(own.map(i => deviations[i])) / draws.length)

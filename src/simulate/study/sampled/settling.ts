@@ -152,7 +152,7 @@ class WatchedRun {
     const overflows = (): number => sum(world.state.pools.map(pool => pool.overflows ?? 0))
     const overflowsBefore = overflows()
     const backlogs: number[] = []
-    for (let isRunning = true, pausedAt = world.sim.dispatched; isRunning; ) {
+    for (let isRunning = true, pausedAt = world.sim.dispatched; isRunning;) {
       const events = EVENTS_BETWEEN_LOOKS + world.state.requests.length + world.state.nodes.length
       isRunning = world.run(until, events) === 'events'
       this.watch.look(world)

@@ -1,5 +1,5 @@
 /** Scales the sample up to the trials. Each trial gets the share of each stratum that it has. */
-import { groupBy, sum } from '../../../base/numerics/index.js'
+import { sum } from '../../../base/numerics/index.js'
 import { firstSummaries, type Plan, type PoolFigures } from '../../cluster/index.js'
 import { type TrialSummary, WeightedTally, type WorkloadSummary } from '../../tallies/index.js'
 import { type AnyStratum, simulatedStrata, weighDraws } from './errors.js'
@@ -49,7 +49,7 @@ function spreadCharges({ sampling }: Plan, stratum: AnyStratum, summary: Workloa
   const { bySuspect } = stratum
   const isOutage = stratum instanceof StateStratum && stratum.hasOutage
   const kindFor = (cause: number): string => (isOutage ? '' : sampling!.kinds[cause])
-  const alike = groupBy([...bySuspect], ([cause]) => kindFor(cause))
+  const alike = Map.groupBy([...bySuspect], ([cause]) => kindFor(cause))
   const charges = summary.charges!.flatMap(({ cause, count }) => {
     const suspects = isOutage && !bySuspect.has(cause) ? undefined : alike.get(kindFor(cause))
     if (suspects === undefined) return [{ cause, count }]

@@ -54,7 +54,7 @@ export class Culprits {
  * the state, because it is called in the middle of an event. The run ends early when `look` returns false.
  */
 export function runAndLook(world: World, until: number, records: () => number, look: () => boolean): void {
-  for (let more = true, seen = records(); more; ) {
+  for (let more = true, seen = records(); more;) {
     more = world.run(until, 1) === 'events'
     if (records() === seen) continue
     seen = records()

@@ -3,7 +3,6 @@
  * those from their cut sets. `fault-groups.ts` bounds those of other faults. Causes may overlap in time, so the
  * sum of their shares is a union bound.
  */
-import { groupBy } from '../../../base/numerics/index.js'
 import { calledBy, dependenciesOf, followsPrimary, writtenIndex } from '../../../scenario/index.js'
 import {
   askedBy,
@@ -119,7 +118,7 @@ function paired(
   longRunKinds: readonly OutageKind[],
 ): (readonly [OutageKind | undefined, OutageKind])[] {
   if (trialKinds === longRunKinds) return trialKinds.map(kind => [kind, kind])
-  const byKey = groupBy([...trialKinds].reverse(), ({ key }) => key)
+  const byKey = Map.groupBy([...trialKinds].reverse(), ({ key }) => key)
   const pairs = longRunKinds.map(kind => [byKey.get(kind.key)?.pop(), kind] as const)
   const matched = new Set(pairs.map(([inTrials]) => inTrials))
   return [...pairs, ...trialKinds.flatMap(kind => (matched.has(kind) ? [] : [[kind, kind] as const]))]

@@ -3,7 +3,7 @@
  * key is among them without an entry here. The lists below name only what is known to be harmless.
  */
 import { constant, type Distribution, mixture } from '../../../base/distributions/index.js'
-import { groupBy, sum } from '../../../base/numerics/index.js'
+import { sum } from '../../../base/numerics/index.js'
 import { SECOND } from '../../../base/units/index.js'
 import {
   type ClusterNode,
@@ -294,7 +294,7 @@ function addOfSources(
 ): Map<Source, number> {
   const counts = new Map<Source, number>()
   // Equal nodes share their distribution of lifetimes.
-  for (const equal of groupBy(sources, source => source.lifetime ?? source).values()) {
+  for (const equal of Map.groupBy(sources, source => source.lifetime ?? source).values()) {
     const each = occurrencesOf(plan, equal[0])
     addOfWarning(times, plan.scenario, equal[0], each * equal.length)
     for (const source of equal) {

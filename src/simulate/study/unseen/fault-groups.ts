@@ -4,7 +4,7 @@
  */
 import { coefficientOfVariation } from '../../../base/distributions/index.js'
 import { longRepair, meanRepair } from '../../../base/distributions/renewal/index.js'
-import { groupBy, sum } from '../../../base/numerics/index.js'
+import { sum } from '../../../base/numerics/index.js'
 import { mayWait } from '../../../scenario/index.js'
 import { atLeast, type ShareAndRate } from '../../../solve/model/outage-kinds/index.js'
 import type { Plan } from '../../cluster/index.js'
@@ -80,7 +80,7 @@ function equalFaultsOf(plan: Plan): EqualFaults {
     const keyOf = ({ source: { node, services, id }, kind }: FaultProcess): string =>
       node >= 0 ? `${kind} ${services.join()} ${watching(node)}` : `${id} ${kind}`
     const leftOut = new Set(plan.withoutMaintenance ? [...plan.plannedCauses].map(cause => plan.sources[cause]) : [])
-    const all = [...groupBy([...timed.keys()], i => keyOf(timed[i])).values()]
+    const all = [...Map.groupBy([...timed.keys()], i => keyOf(timed[i])).values()]
     const alike = new Map(all.flatMap(some => (leftOut.has(timed[some[0]].source) ? [] : [[some[0], some] as const])))
     const onService = plan.scenario.services.map((): number[] => [])
     for (const first of alike.keys()) for (const s of timed[first].source.services) onService[s].push(first)

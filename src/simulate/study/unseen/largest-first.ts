@@ -48,7 +48,7 @@ export function largestFirst(all: readonly Occurrences[], { horizon, start }: Sc
   for (const occurrences of all.filter(({ share }) => share > 0).sort((a, b) => sizeOf(b) - sizeOf(a))) {
     const count = countOf(occurrences)
     // Occurrences that do not fit into a rank go on in the next one, whose limit is twice as high.
-    for (let remainingPart = 1; remainingPart > 0; ) {
+    for (let remainingPart = 1; remainingPart > 0;) {
       const room = rankLimit >= enoughOutages ? Infinity : rankLimit - rankedCount
       const part = remainingPart * count <= room ? remainingPart : room / count
       rankedCount += part * count

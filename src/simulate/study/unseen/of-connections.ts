@@ -6,7 +6,7 @@
  * Faults are taken as a Poisson process of rate λ, so 1 − e^(−λA) of the long run lies within A after a fault.
  */
 import { mean, survivalQuantile } from '../../../base/distributions/index.js'
-import { assertThat, expm1, groupBy } from '../../../base/numerics/index.js'
+import { assertThat, expm1 } from '../../../base/numerics/index.js'
 import { SECOND } from '../../../base/units/index.js'
 import {
   type ConnectedWorkload,
@@ -54,7 +54,7 @@ function disturbancesOn(plan: Plan, s: number): Disturbance[] {
   const faults = faultProcessesOf(plan).filter(({ source }) => source.services.includes(s))
   const moving = faults.filter(({ source }) => source.effect.kind !== 'errors')
 
-  const ofFaults = [...groupBy(moving, ({ kind }) => kind).values()].map((equal): Disturbance => {
+  const ofFaults = [...Map.groupBy(moving, ({ kind }) => kind).values()].map((equal): Disturbance => {
     const [{ source, trials, longRun }] = equal
     const isScheduled = source.lifetime === null
     return {

@@ -9,7 +9,7 @@
  * two nodes down for half of a trial. Then q = 1 / 1,770, and the bound of 0.5 q = 0.028% counts until 17,700 trials.
  */
 import { mean } from '../../../base/distributions/index.js'
-import { groupBy, sum, sweep } from '../../../base/numerics/index.js'
+import { sum, sweep } from '../../../base/numerics/index.js'
 import { natureOf } from '../../../scenario/index.js'
 import { IndependentMembers } from '../../../solve/model/outage-kinds/index.js'
 import type { Plan } from '../../cluster/index.js'
@@ -73,7 +73,7 @@ function shareFor(struck: readonly (readonly number[])[], vulnerableShare: Vulne
  * placement no more often. For a shard that a part of its replicas takes down, this is a heuristic.
  */
 function mostSetsPerNode(sets: readonly (readonly number[])[]): number {
-  const ofNodes = groupBy(
+  const ofNodes = Map.groupBy(
     sets.flatMap(nodes => [...new Set(nodes)]),
     node => node,
   )

@@ -5,7 +5,7 @@
  */
 
 import { mean, survival, survivalQuantile } from '../../../base/distributions/index.js'
-import { groupBy, sum } from '../../../base/numerics/index.js'
+import { sum } from '../../../base/numerics/index.js'
 import { closedTimes, type Hours, nextOpening, openShare, openTimeUntil, WEEK } from '../../../base/units/index.js'
 import { findCalendarCause } from '../../../scenario/index.js'
 import type { Plan } from '../../cluster/index.js'
@@ -69,7 +69,7 @@ function overrun(
   let begun = 0
   let overrunTime = 0
   let longest = 0
-  for (const [gap, equal] of groupBy(times, at => nextOpening(hours, at) - at)) {
+  for (const [gap, equal] of Map.groupBy(times, at => nextOpening(hours, at) - at)) {
     for (const distribution of gap === 0 ? [] : distributions) {
       const limit = Math.max(0, Math.min(horizon, mean(distribution)) + (gap - length) / distributions.length)
       const chance = survival(distribution, limit)

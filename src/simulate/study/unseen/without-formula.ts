@@ -18,7 +18,7 @@
  */
 import { mean, quantile } from '../../../base/distributions/index.js'
 import { longRepair } from '../../../base/distributions/renewal/index.js'
-import { assertThat, groupBy, sum } from '../../../base/numerics/index.js'
+import { assertThat, sum } from '../../../base/numerics/index.js'
 import { breaches } from '../../../scenario/assumptions/index.js'
 import {
   type ClusterNode,
@@ -121,7 +121,7 @@ function longestRecovery(plan: Plan, places: readonly number[]): number {
 type EqualFaults = Pick<OutageCause, 'label' | 'trials' | 'longRun' | 'ended' | 'longest'> & { readonly count: number }
 
 const byKind = (plan: Plan, faults: readonly FaultProcess[]): (FaultProcess & EqualFaults)[] =>
-  [...groupBy(faults, ({ kind }) => kind).values()].map(equal => ({
+  [...Map.groupBy(faults, ({ kind }) => kind).values()].map(equal => ({
     ...equal[0],
     label: labelOfEqual(plan, equal[0], equal.length),
     count: equal.length,

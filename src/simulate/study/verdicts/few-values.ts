@@ -47,7 +47,7 @@ function isCutOff(study: StudyTrials, target: AskedMetric): boolean {
 
 /** A quantile below that of the target, down to the median, that has an upper end; null if none has. */
 function boundedQuantile(study: StudyTrials, target: AskedMetric): number | null {
-  for (let quantile = target.quantile; quantile > MEDIAN; ) {
+  for (let quantile = target.quantile; quantile > MEDIAN;) {
     quantile = Math.max(MEDIAN, 1 - STEP * (1 - quantile))
     if (isBounded(seenAt(study, target, quantile))) return quantile
   }

@@ -3,7 +3,7 @@
  * or for a key that only the simulation knows. Such effects may add up or never end, and each trial begins without them. So each
  * single trial must have a random fault many times, and more trials do not help.
  */
-import { groupBy, log } from '../../../base/numerics/index.js'
+import { log } from '../../../base/numerics/index.js'
 import { type Estimate, largestValueOf, type MetricBounds, needsRequests, traitsOf } from '../../../results/index.js'
 import { calledBy, findOwnPolicy, simulatedOnlyKeys } from '../../../scenario/index.js'
 import { neededBy } from '../../../solve/model/outage-kinds/index.js'
@@ -22,7 +22,7 @@ const isCertain = ({ source, trials }: FaultProcess): boolean =>
 
 /** The label of the first kind of these faults that one trial has too seldom; null if there is none. */
 function findRareInTrial(plan: Plan, faults: readonly FaultProcess[]): string | null {
-  const rare = [...groupBy(faults, fault => fault.kind).values()].find(
+  const rare = [...Map.groupBy(faults, fault => fault.kind).values()].find(
     equal => !isCertain(equal[0]) && equal.length * equal[0].trials.rate * plan.scenario.horizon < enoughOutages,
   )
   return rare === undefined ? null : labelOfEqual(plan, rare[0], rare.length)

@@ -20,8 +20,7 @@ export interface PartExpression extends Node {
 
 /** An unavailability, or a mean up time and a mean outage in microseconds; `null` for a `?`. */
 export type PartValue =
-  | { readonly unavailability: number | null }
-  | { readonly meanUp: number | null; readonly meanDown: number | null }
+  { readonly unavailability: number | null } | { readonly meanUp: number | null; readonly meanDown: number | null }
 
 /** Up if all its parts are up (series), or if one is (parallel). */
 export interface GroupExpression extends Node {

@@ -1,6 +1,6 @@
 import { type Phrase, type Problem, problem, say, words } from '../../../base/diagnostics/index.js'
 import { type Incident, type IncidentList, printMoment, type TimeSpan } from '../../../base/incidents/index.js'
-import { byText, groupBy, lowerBound, sum } from '../../../base/numerics/index.js'
+import { byText, lowerBound, sum } from '../../../base/numerics/index.js'
 import { formatDuration, YEAR } from '../../../base/units/index.js'
 import type { IncidentHistory, RecordedGroup } from '../../../results/index.js'
 import { forecastYear } from './forecast.js'
@@ -248,7 +248,7 @@ function groupsIn(
   if (column === null) return []
   const nameIn = ({ incident }: Counted): string => (list.table.rows[incident.row][column] ?? '').trim()
   // People spell one cause in several ways. Its first spelling names it.
-  const groups = groupBy(counted, one => nameIn(one).normalize().toLowerCase().replace(/\s+/g, ' '))
+  const groups = Map.groupBy(counted, one => nameIn(one).normalize().toLowerCase().replace(/\s+/g, ' '))
   // The clock runs on through the maintenance of one part while another is down.
   const unexcused = (one: Counted): Counted[] =>
     maintenance.column === null
@@ -292,7 +292,7 @@ function seriesIn(
   counted: readonly Counted[],
   knownOf: readonly TimeSpan[][],
 ): RecordedGroup[] {
-  const outages = groupBy(counted, one => one.series)
+  const outages = Map.groupBy(counted, one => one.series)
   const all = series.map(({ name }, i) => ({
     name,
     own: outages.get(i) ?? [],
@@ -304,7 +304,7 @@ function seriesIn(
 
 /** The time in which the state of some series is known, and none is up. */
 function allDownIn(counted: readonly Counted[], knownOf: readonly TimeSpan[][], known: readonly TimeSpan[]): number {
-  const outages = groupBy(counted, one => one.series)
+  const outages = Map.groupBy(counted, one => one.series)
   const up = unionOf(knownOf.flatMap((own, i) => without(own, outages.get(i) ?? [])))
   return lengthOf(known) - lengthOf(up)
 }

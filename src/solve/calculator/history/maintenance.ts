@@ -1,6 +1,5 @@
 /** Whose incidents a planned row excuses: those of the parts that it names, or all if it names none. */
 import { type IncidentList, namesParts, type TimeSpan } from '../../../base/incidents/index.js'
-import { groupBy } from '../../../base/numerics/index.js'
 import type { IncidentSpan } from './partial-outages.js'
 import { unionOf, without } from './spans.js'
 
@@ -29,7 +28,7 @@ export function maintenanceOf(
       .toLowerCase()
       .split(/[,;]/)
       .map(name => name.trim())
-  const byPart = groupBy(
+  const byPart = Map.groupBy(
     planned.flatMap(span => partsIn(span.incident.row).map(part => ({ ...span, part }))),
     ({ part }) => part,
   )

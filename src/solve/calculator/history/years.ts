@@ -1,5 +1,5 @@
 /** The years of a long record, and whether its downtime has a trend. */
-import { groupBy, sum } from '../../../base/numerics/index.js'
+import { sum } from '../../../base/numerics/index.js'
 import type { RecordedMonth, RecordedYear, Trend } from '../../../results/index.js'
 
 const MONTHS = 12
@@ -38,7 +38,7 @@ export function trendIn(months: readonly RecordedMonth[]): Trend | null {
   let surplus = 0
   for (const [i, later] of values.entries()) for (let j = 0; j < i; j++) surplus += Math.sign(later - values[j])
   const term = (n: number): number => n * (n - 1) * (2 * n + 5)
-  const ties = [...groupBy(values, value => value).values()]
+  const ties = [...Map.groupBy(values, value => value).values()]
   const variance = (term(values.length) - sum(ties.map(equal => term(equal.length)))) / 18
   // One is taken off because S is a whole number.
   if (Math.abs(surplus) - 1 <= SIGNIFICANT * Math.sqrt(variance)) return 'none'

@@ -119,7 +119,7 @@ const MOST_SLICES = 150
 function slicesOf({ starts, meanLength, isConstant, within }: TimedFault): Slice[] {
   if (isConstant && 'recurs' in starts) return [{ from: 0, to: Math.round(meanLength), level: 1 }]
   const slices: Slice[] = []
-  for (let from = 0; within(from) < (1 - REST) * meanLength && slices.length < MOST_SLICES; ) {
+  for (let from = 0; within(from) < (1 - REST) * meanLength && slices.length < MOST_SLICES;) {
     const to = from + Math.ceil(WIDTH * Math.max(meanLength, from))
     slices.push({ from, to, level: (within(to) - within(from)) / (to - from) })
     from = to

@@ -74,7 +74,7 @@ export class RandomLengths {
 
   #countUpTo(time: number): number {
     let low = 0
-    for (let high = this.#starts.length; low < high; ) {
+    for (let high = this.#starts.length; low < high;) {
       const middle = (low + high) >> 1
       if (this.#starts[middle] <= time) low = middle + 1
       else high = middle

@@ -7,7 +7,7 @@ import {
   discreteSum,
 } from '../../../base/distributions/discrete/index.js'
 import { type Distribution, mean } from '../../../base/distributions/index.js'
-import { expm1, groupBy, sum } from '../../../base/numerics/index.js'
+import { expm1, sum } from '../../../base/numerics/index.js'
 import { keysWrittenByBoth, sidesOf, writesOverlap } from '../../../scenario/consistency/index.js'
 import { onlyIsolates, replicationOf, type Service } from '../../../scenario/index.js'
 import type { Component } from '../components/component.js'
@@ -47,7 +47,7 @@ export function absencesOf({ scenario, components }: Model, nodes: readonly numb
     if (!texts.has(text)) texts.set(text, texts.size)
     numbers.set(distribution, texts.get(text)!)
   }
-  const kinds = groupBy(found, one =>
+  const kinds = Map.groupBy(found, one =>
     [
       one.component.family,
       one.struck?.length ?? one.component.id,

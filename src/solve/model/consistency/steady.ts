@@ -1,6 +1,6 @@
 /** Stale reads and conflicts while all members are up. */
 import { mean } from '../../../base/distributions/index.js'
-import { byText, groupBy, sum } from '../../../base/numerics/index.js'
+import { byText, sum } from '../../../base/numerics/index.js'
 import {
   type Coordinator,
   coordinatorsOf,
@@ -83,7 +83,7 @@ function copysetsOf({ scenario: { nodes, network } }: Model, service: Service): 
   const isFlat = new Set(latencies).size === 1
   const kindOf = (m: number): string =>
     JSON.stringify([isFlat || nodes[members[m]].domain, nodes[members[m]].disk.sync])
-  const units = placementUnits(service).map(unit => [...groupBy(unit, kindOf)])
+  const units = placementUnits(service).map(unit => [...Map.groupBy(unit, kindOf)])
   let chosen = new Map<string, readonly number[]>([['', []]])
   for (const unit of units) {
     const open = [...chosen.values()].filter(some => some.length < sharding.replicas)

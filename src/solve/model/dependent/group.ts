@@ -1,7 +1,6 @@
 /** Parts that depend on each other through a crew, a stock of spares or dormancy. */
 
 import { mean } from '../../../base/distributions/index.js'
-import { groupBy } from '../../../base/numerics/index.js'
 import type { Hours } from '../../../base/units/index.js'
 import { nodesByMember, type Scenario, writtenServices } from '../../../scenario/index.js'
 import type { CalendarFault } from '../calendar/calendar-faults.js'
@@ -58,7 +57,7 @@ export function dependentSets(parts: readonly Part[], queued: ReadonlySet<number
   const rootOf = (link: string): string => (joined.has(link) ? rootOf(joined.get(link)!) : link)
   for (const [first, ...others] of parts.map(linksOf))
     for (const link of others) if (rootOf(link) !== rootOf(first)) joined.set(rootOf(link), rootOf(first))
-  return [...groupBy(parts, part => linksOf(part).map(rootOf)[0] ?? part).values()]
+  return [...Map.groupBy(parts, part => linksOf(part).map(rootOf)[0] ?? part).values()]
 }
 
 /** @param roleOf differs for parts that are equal, but must be told apart */
@@ -72,12 +71,12 @@ export function groupOf(
 
   // Parts with equal keys are lumped into one class. The members of a standby are told apart, unless all are equal and serve nothing else.
   const keys = new Map(parts.map(part => [part, `${part.member?.standby} ${roleOf(part)} ${timesOf(part)}`]))
-  const members = [...groupBy(parts, ({ member }) => member?.standby)].filter(([s]) => s !== undefined)
+  const members = [...Map.groupBy(parts, ({ member }) => member?.standby)].filter(([s]) => s !== undefined)
   for (const [s, own] of members) {
     if (own.every(part => keys.get(part) === keys.get(own[0])) && !servesOthers(scenario, s!)) continue
     for (const part of own) keys.set(part, `${s} ${part.member!.place}`)
   }
-  const classes = [...groupBy(parts, part => keys.get(part)).values()]
+  const classes = [...Map.groupBy(parts, part => keys.get(part)).values()]
 
   // The group numbers only the crews and stocks that it uses.
   const modes = classes.flatMap(([first]) => first.modes)

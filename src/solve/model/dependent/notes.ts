@@ -1,6 +1,6 @@
 /** What a solution says about crews, spares and dormancy. */
 import { mean } from '../../../base/distributions/index.js'
-import { groupBy, sum } from '../../../base/numerics/index.js'
+import { sum } from '../../../base/numerics/index.js'
 import { inPercent } from '../../../base/units/index.js'
 import type { Note, SolvedService } from '../../../results/index.js'
 import { nodesStruck } from '../../../scenario/index.js'
@@ -78,7 +78,7 @@ export function notesOnGroups(model: Model): Note[] {
       },
     ]
   })
-  return [...groupBy(all, ({ why }) => why).values()].map((alike): Note => {
+  return [...Map.groupBy(all, ({ why }) => why).values()].map((alike): Note => {
     const { id, range, code, why, hasFailovers } = alike.reduce((largest, one) =>
       one.size >= largest.size ? one : largest,
     )

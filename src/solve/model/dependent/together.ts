@@ -1,9 +1,9 @@
-import { groupBy, sum } from '../../../base/numerics/index.js'
+import { sum } from '../../../base/numerics/index.js'
 import type { Component } from '../components/component.js'
 
 /** How many times as often as independent ones these components are down together. */
 export function togetherFactor(set: readonly Component[]): number {
-  const byGroup = groupBy(
+  const byGroup = Map.groupBy(
     set.flatMap(({ dependence }) => dependence ?? []),
     ({ group }) => group,
   )

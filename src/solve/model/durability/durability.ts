@@ -1,5 +1,5 @@
 /** The chance of a year from all new in which erasures destroy data, by all methods that apply. */
-import { expm1, groupBy, log1p, pow, sum } from '../../../base/numerics/index.js'
+import { expm1, log1p, pow, sum } from '../../../base/numerics/index.js'
 import { canLoseData, fatalLosses, nodesByMember, storedDataOf } from '../../../scenario/index.js'
 import { AnalysisLimitError } from '../../bdd/index.js'
 import type { Model } from '../model.js'
@@ -127,7 +127,7 @@ function ofStore(written: DataStore, holders: readonly number[], context: Contex
 
   // Equal copysets are solved once.
   const stores = storesOfCopysets(store)
-  const alike = groupBy(stores.keys(), c => stores[c].erasures.map(one => timesOf(one) + one.members.join()).join())
+  const alike = Map.groupBy(stores.keys(), c => stores[c].erasures.map(one => timesOf(one) + one.members.join()).join())
   const work = context.work / alike.size
   const parts = [...alike.values()].map(all => ({
     count: all.length,
@@ -177,7 +177,7 @@ function ofStore(written: DataStore, holders: readonly number[], context: Contex
 function withoutIdleCrews(store: DataStore): DataStore {
   const { holders, sharding, erasures } = store
   const most = holders === sharding.replicas ? fatalLosses(sharding) - 1 : holders
-  const jobs = groupBy(erasures, ({ crew }) => crew)
+  const jobs = Map.groupBy(erasures, ({ crew }) => crew)
   const isIdle = ({ crew }: Erasure): boolean =>
     crew !== undefined &&
     crew.count >= most &&

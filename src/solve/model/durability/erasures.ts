@@ -21,8 +21,7 @@ import type { Model } from '../model.js'
 
 /** When erasures begin: after each up time, or at given times. A shock does not wait for its victims. */
 export type Onset =
-  | { readonly life: Distribution }
-  | { readonly times: readonly number[]; readonly probability: number }
+  { readonly life: Distribution } | { readonly times: readonly number[]; readonly probability: number }
 
 export interface Erasure {
   /** The id and the family of its component. */

@@ -1,5 +1,5 @@
 /** The durability of a service as results have it. */
-import { groupBy, sum } from '../../../base/numerics/index.js'
+import { sum } from '../../../base/numerics/index.js'
 import { type ErasureCause, NO_UPPER_BOUND, type SolvedDurability } from '../../../results/index.js'
 import { dataLayoutOf, storedDataOf } from '../../../scenario/index.js'
 import type { BoundedEstimate } from '../bounded-estimate.js'
@@ -34,7 +34,7 @@ export function solvedDurability(model: Model, s: number): SolvedDurability | un
 
 function causesOf({ scenario, layout }: Model, { causes, erasures }: LossOfService): ErasureCause[] {
   const whole = sum([...causes.values()])
-  return [...groupBy(erasures, ({ family }) => family)]
+  return [...Map.groupBy(erasures, ({ family }) => family)]
     .flatMap(([family, alike]): ErasureCause[] => {
       const share = (causes.get(family) ?? 0) / whole
       if (!(share > 0)) return []

@@ -1,6 +1,6 @@
 /** The chance that a shard is lost if some given holders are erased, and so many random ones beside them. */
 
-import { byText, choose, expm1, groupBy, log1p, pow, sum } from '../../../base/numerics/index.js'
+import { byText, choose, expm1, log1p, pow, sum } from '../../../base/numerics/index.js'
 import { fatalLosses, placementUnits, type Sharding } from '../../../scenario/index.js'
 import type { DataStore } from './erasures.js'
 import type { Spend } from './layers.js'
@@ -33,7 +33,7 @@ export function lossTablesOf(store: DataStore, most: number, spend: Spend): (era
     const nameOf = (i: number): string => `${sets[i].members.length} ${sets[i].shards} ${counts[i]}`
     const key = [...new Set([...erased].flatMap(m => setOf.get(m) ?? []))].map(nameOf).sort(byText).join()
     if (!known.has(key)) {
-      const kinds = [...groupBy(sets.keys(), nameOf).values()].map(([i, ...others]) => ({
+      const kinds = [...Map.groupBy(sets.keys(), nameOf).values()].map(([i, ...others]) => ({
         size: sets[i].members.length,
         shards: sets[i].shards,
         erased: counts[i],

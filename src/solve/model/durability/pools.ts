@@ -1,5 +1,5 @@
 /** The holders as pools of units that may be exchanged, so that only the number of erased ones matters. */
-import { byText, groupBy } from '../../../base/numerics/index.js'
+import { byText } from '../../../base/numerics/index.js'
 import { fatalLosses, placementUnits } from '../../../scenario/index.js'
 import { type DataStore, type Erasure, waitsFor } from './erasures.js'
 import { type Layer, layerOf, type Spend } from './layers.js'
@@ -49,14 +49,16 @@ export function poolsOf(store: DataStore, spend: Spend): Pools {
   // The queue of a crew has a formula only if the crew works for the main pool alone.
   const elsewhere = new Set(all.flatMap(one => (mains.includes(one) ? [] : one.erasures.map(({ crew }) => crew))))
   for (const crew of elsewhere) if (crew !== undefined) omitted.add(waitsFor(crew))
-  const layers = [...groupBy(own, ({ crew }) => (elsewhere.has(crew) ? undefined : crew))].flatMap(([crew, some]) => {
-    const parallel = layersOf(some, holders)
-    if (crew === undefined) return parallel
-    const triggers = parallel.flatMap(layer => layer.triggers)
-    const queue = queueOf(triggers, holders, fatalLosses(sharding), spend)
-    if (queue === null) omitted.add(waitsFor(crew))
-    return queue ?? parallel
-  })
+  const layers = [...Map.groupBy(own, ({ crew }) => (elsewhere.has(crew) ? undefined : crew))].flatMap(
+    ([crew, some]) => {
+      const parallel = layersOf(some, holders)
+      if (crew === undefined) return parallel
+      const triggers = parallel.flatMap(layer => layer.triggers)
+      const queue = queueOf(triggers, holders, fatalLosses(sharding), spend)
+      if (queue === null) omitted.add(waitsFor(crew))
+      return queue ?? parallel
+    },
+  )
 
   return {
     main: { units: Array.from({ length: holders }, (_, m) => [m]), layers },
@@ -68,14 +70,14 @@ export function poolsOf(store: DataStore, spend: Spend): Pools {
 /** Parts with equal erasures, and the nodes of equal shocks. */
 function candidatesOf(erasures: readonly Erasure[]): Candidate[] {
   const plain = erasures.filter(({ shock }) => shock === undefined)
-  const parts = groupBy(plain, ({ part }) => `${part.kind} ${part.index}`)
+  const parts = Map.groupBy(plain, ({ part }) => `${part.kind} ${part.index}`)
   const shocks = erasures.filter(({ shock }) => shock !== undefined)
   return [
-    ...[...groupBy(parts.values(), own => own.map(timesOf).join()).values()].map(alike => ({
+    ...[...Map.groupBy(parts.values(), own => own.map(timesOf).join()).values()].map(alike => ({
       units: alike.map(([{ members }]) => members),
       erasures: alike[0],
     })),
-    ...[...groupBy(shocks, ({ members }) => members.join()).values()].map(alike => ({
+    ...[...Map.groupBy(shocks, ({ members }) => members.join()).values()].map(alike => ({
       units: alike[0].members.map(m => [m]),
       erasures: alike,
     })),
@@ -96,7 +98,7 @@ function exchangeable(store: DataStore, all: readonly Candidate[], omitted: Set<
   for (const [c, { units }] of all.entries())
     for (const [u, unit] of units.entries()) for (const m of unit) around[m].push(nameOf(c, u))
   const placeOf = (unit: readonly number[], name: string): string =>
-    [...groupBy(unit, m => setOf.get(m) ?? -1)]
+    [...Map.groupBy(unit, m => setOf.get(m) ?? -1)]
       .map(([i, inside]) => {
         const others = inside.map(m => around[m].filter(other => other !== name).join()).sort(byText)
         return `${inside.length === sets[i]?.members.length ? `all of ${sets[i].shards}` : i}:${others.join(';')}`
@@ -105,7 +107,7 @@ function exchangeable(store: DataStore, all: readonly Candidate[], omitted: Set<
       .join(' ')
 
   return all.flatMap(({ units, erasures }, c) => {
-    const alike = [...groupBy(units.keys(), u => placeOf(units[u], nameOf(c, u))).values()]
+    const alike = [...Map.groupBy(units.keys(), u => placeOf(units[u], nameOf(c, u))).values()]
     if (erasures[0].shock === undefined || alike.length === 1)
       return alike.map(some => ({ units: some.map(u => units[u]), erasures }))
     omitted.add(`the victims of ${erasures[0].id}`)

@@ -3,7 +3,7 @@
  * unavailability, as that of a dependency is. It is a further basic event in the fault tree, and so is the failover of a
  * dependency that only some requests need.
  */
-import { groupBy, sum } from '../../../base/numerics/index.js'
+import { sum } from '../../../base/numerics/index.js'
 import { hasPartialDependency, isProtocol, type Scenario, servicesNeeded } from '../../../scenario/index.js'
 import type { Component, Tuning } from '../components/component.js'
 import { componentsNear } from '../components/components-by-node.js'
@@ -238,7 +238,7 @@ const cuts = (separates: (a: number, b: number) => boolean, nodes: readonly numb
 function sharedFaults(model: NestedModel, s: number, events: readonly FailoverEvent[]) {
   const { services } = model.scenario
   const needed = model.needed(s)
-  const on = groupBy(
+  const on = Map.groupBy(
     needed.flatMap(n => services[n].members.map(node => ({ node, n }))),
     ({ node }) => node,
   )

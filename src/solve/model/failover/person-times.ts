@@ -1,7 +1,7 @@
 /** The time that a person needs for a failover, and how the time of the week ties it to a failure. */
 
 import { mean, quantile, representatives } from '../../../base/distributions/index.js'
-import { groupBy, log, sum } from '../../../base/numerics/index.js'
+import { log, sum } from '../../../base/numerics/index.js'
 import { closedTimes, type Hours, longestClosed, meanWait, openShare, WEEK } from '../../../base/units/index.js'
 import { type Crew, type Fault, type ManualFailover, responsesOf, type Scenario } from '../../../scenario/index.js'
 import type { Component } from '../components/component.js'
@@ -59,10 +59,12 @@ const CLASSES_PER_E = 5
 /** Joins times that differ by less than about a fifth, and keeps their mean. */
 function merged(delays: readonly Delay[]): Delay[] {
   const possible = delays.filter(({ chance }) => chance > 0)
-  return [...groupBy(possible, ({ time }) => Math.floor(CLASSES_PER_E * log(Math.max(1, time)))).values()].map(near => {
-    const chance = sum(near.map(one => one.chance))
-    return { chance, time: sum(near.map(one => one.chance * one.time)) / chance }
-  })
+  return [...Map.groupBy(possible, ({ time }) => Math.floor(CLASSES_PER_E * log(Math.max(1, time)))).values()].map(
+    near => {
+      const chance = sum(near.map(one => one.chance))
+      return { chance, time: sum(near.map(one => one.chance * one.time)) / chance }
+    },
+  )
 }
 
 /** The index of the crew that repairs a component. */

@@ -1,6 +1,6 @@
 /** The machines that operations take away for a while. A failure in that time meets less redundancy. */
 import { constant, mean, shifted } from '../../../base/distributions/index.js'
-import { groupBy, sum } from '../../../base/numerics/index.js'
+import { sum } from '../../../base/numerics/index.js'
 import {
   type Fault,
   type KubernetesOrder,
@@ -111,12 +111,12 @@ function onMachines(scenario: Scenario, fault: Fault): Fault {
 
 function faultsOf({ nodes, horizon, restarts = [] }: Scenario, absence: Absence): Fault[] {
   const { id, times, planned } = absence
-  const pods = groupBy(
+  const pods = Map.groupBy(
     nodes.filter(({ pod }) => pod?.vacant === false),
     ({ pod }) => pod!.home,
   )
   const nameOf = (n: number): string => [nodes[n], ...(pods.get(n) ?? [])].map(({ group }) => group).join(' and ')
-  const kinds = groupBy(absence.batches, batch => batch.nodes.map(nameOf).join(', '))
+  const kinds = Map.groupBy(absence.batches, batch => batch.nodes.map(nameOf).join(', '))
   // Only for a restart are the absences themselves so certain that those beyond the horizon can count.
   const recurs = restarts.find(restart => restart.id === id)?.recurs
   let delay = 0

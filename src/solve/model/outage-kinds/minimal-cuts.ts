@@ -1,5 +1,5 @@
 /** Lists the cut sets that several services may have in common, so that each counts once among them. */
-import { groupBy, sum } from '../../../base/numerics/index.js'
+import { sum } from '../../../base/numerics/index.js'
 import { always, both, type ShareAndRate } from './chance.js'
 import type { CutKind } from './cut-kinds.js'
 import type { FailingParts } from './failures.js'
@@ -29,10 +29,10 @@ const MOST_KINDS = 3
  */
 export function identified(parts: FailingParts, subject: CutSubject, kinds: readonly CutKind[]): CutKind[] {
   const kindOf = parts.kinds.ofComponent
-  const ofKind = groupBy(subject.components, c => kindOf[c])
+  const ofKind = Map.groupBy(subject.components, c => kindOf[c])
   const partsOf = ({ shared, ofNodes }: CutKind): number[] =>
     [...new Set([...shared, ...ofNodes])].sort((a, b) => a - b)
-  return [...groupBy(kinds, kind => partsOf(kind).join()).values()].flatMap(alike => {
+  return [...Map.groupBy(kinds, kind => partsOf(kind).join()).values()].flatMap(alike => {
     const needed = partsOf(alike[0]).map(kind => ofKind.get(kind) ?? [])
     const isRest = alike.some(({ ofNodes }) => ofNodes.length > MOST_KINDS)
     if (!isRest && needed.some(components => components.every(subject.isOwn))) return alike

@@ -1,7 +1,7 @@
 /** Kinds of outages of services with redundant services as members. Counting does not cover what those share. */
 
 import { mean, quantile } from '../../../base/distributions/index.js'
-import { groupBy, sum } from '../../../base/numerics/index.js'
+import { sum } from '../../../base/numerics/index.js'
 import { meanLearning, type Scenario, type Service, silenceUntilSuspicion } from '../../../scenario/index.js'
 import { AnalysisLimitError } from '../../bdd/index.js'
 import type { Component } from '../components/component.js'
@@ -123,7 +123,7 @@ export function lossesOfMembers(
       ...(failover ? { length: Infinity, longest: Infinity } : { length: unavailability / rate, longest }),
     })),
   )
-  return [...groupBy(all, ({ key }) => key).values()].map(equal =>
+  return [...Map.groupBy(all, ({ key }) => key).values()].map(equal =>
     equal.reduce((most, loss) => (loss.rate * loss.length > most.rate * most.length ? loss : most)),
   )
 }

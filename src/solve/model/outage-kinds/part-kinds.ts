@@ -1,4 +1,4 @@
-import { groupBy, log } from '../../../base/numerics/index.js'
+import { log } from '../../../base/numerics/index.js'
 import { grouped } from '../../../base/units/index.js'
 import { type FailureMode, mayWait, type Scenario } from '../../../scenario/index.js'
 import type { CalendarFault } from '../calendar/calendar-faults.js'
@@ -101,6 +101,6 @@ function isPlain({ faults }: Scenario, component: Component, mode: FailureMode |
 /** The number of kinds behind each likeness that becomes one kind. */
 function joinedAmong(all: readonly Described[]): Map<string | null, number> {
   const kinds = [...new Map(all.map(one => [one.key, one])).values()]
-  const groups = kinds.length > MANY_KINDS ? [...groupBy(kinds, ({ likeness }) => likeness)] : []
+  const groups = kinds.length > MANY_KINDS ? [...Map.groupBy(kinds, ({ likeness }) => likeness)] : []
   return new Map(groups.flatMap(([likeness, { length }]) => (length > MANY_SIMILAR ? [[likeness, length]] : [])))
 }

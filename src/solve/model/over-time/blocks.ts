@@ -1,6 +1,5 @@
 /** The components of a top event in sets that cause outages independently of each other. */
 
-import { groupBy } from '../../../base/numerics/index.js'
 import { dependentSets, queuedCrews } from '../dependent/group.js'
 import { partsOf } from '../dependent/parts.js'
 import type { Structure } from '../structure/structure.js'
@@ -105,5 +104,5 @@ function connected(lists: readonly (readonly number[])[]): number[][] {
   }
   for (const [first, ...others] of lists)
     for (const item of others) if (rootOf(item) !== rootOf(first)) parent.set(rootOf(item), rootOf(first))
-  return [...groupBy([...new Set(lists.flat())], rootOf).values()].map(items => items.sort((a, b) => a - b))
+  return [...Map.groupBy([...new Set(lists.flat())], rootOf).values()].map(items => items.sort((a, b) => a - b))
 }

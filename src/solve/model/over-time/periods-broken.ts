@@ -5,7 +5,7 @@
  */
 
 import { exponential, mean, quantile } from '../../../base/distributions/index.js'
-import { groupBy, sum } from '../../../base/numerics/index.js'
+import { sum } from '../../../base/numerics/index.js'
 import { monthLength, YEAR, yearLength } from '../../../base/units/index.js'
 import { type Period, periodBoundaries, writtenIndex } from '../../../scenario/index.js'
 import { type BoundedEstimate, exactly, serviceBounds } from '../bounds.js'
@@ -101,7 +101,10 @@ function lengthsOf({ scenario }: Model, period: Period): { readonly length: numb
   const all = ends.slice(1).map((end, p) => end - ends[p])
   if (all.length === 0)
     return [{ length: (period === 'month' ? monthLength : yearLength)(scenario.calendar), weight: 1 }]
-  return [...groupBy(all, length => length)].map(([length, equal]) => ({ length, weight: equal.length / all.length }))
+  return [...Map.groupBy(all, length => length)].map(([length, equal]) => ({
+    length,
+    weight: equal.length / all.length,
+  }))
 }
 
 /** Two heuristics, as shares of the downtime: a margin that counts as small, and downtime whose outages need not be counted. */

@@ -1,5 +1,5 @@
 /** Without a stated `lag`, replicas get each write at once. That is the best case, so no target may pass by it. */
-import { groupBy, sum } from '../../../base/numerics/index.js'
+import { sum } from '../../../base/numerics/index.js'
 import { isAbout, isAboutData, type MetricFamily } from '../../../results/index.js'
 import { writesOverlap } from '../../../scenario/consistency/index.js'
 import {
@@ -66,7 +66,7 @@ function mostLostAtOnce(scenario: Scenario, s: number): number {
     const starts = when.kind === 'at' ? when.times : [id]
     return starts.map(start => ({ start, count: leaderStruck(effect) < 0 ? count : Math.min(1, count) }))
   })
-  const ofFaults = [...groupBy(strikes, ({ start }) => start).values()].map(together =>
+  const ofFaults = [...Map.groupBy(strikes, ({ start }) => start).values()].map(together =>
     sum(together.map(({ count }) => count)),
   )
   const ofDomains = scenario.domains.map(({ failures }, d) => (failures.length > 0 ? countIn(inside[d]) : 0))

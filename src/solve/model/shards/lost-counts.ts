@@ -1,4 +1,4 @@
-import { byText, groupBy } from '../../../base/numerics/index.js'
+import { byText } from '../../../base/numerics/index.js'
 import { type GroupChances, type MemberGroup, ownChances } from './member-groups.js'
 
 /** Distributions of the number of members that are down. Groups with equal failures are computed once. */
@@ -46,7 +46,7 @@ export class LostCounts {
   }
 
   #kindsOf(groups: readonly MemberGroup[]): [string, MemberGroup[]][] {
-    return [...groupBy(groups, group => this.keyOf(group))].sort(([a], [b]) => byText(a, b))
+    return [...Map.groupBy(groups, group => this.keyOf(group))].sort(([a], [b]) => byText(a, b))
   }
 
   /** The distribution of the sum of `count` independent numbers, by doubling. */

@@ -143,7 +143,7 @@ function precisely(
 ): BoundedChance {
   const precision = members > OF_MANY.members ? OF_MANY.precision : PRECISION
   let before = Infinity
-  for (let negligible = CUT_OFF.first * precision; ; ) {
+  for (let negligible = CUT_OFF.first * precision; ;) {
     const { value, low, high, dropped } = compute(negligible)
     if (dropped <= precision * value || negligible <= LEAST_CHANCE || (value > 0 && dropped > before / 2))
       return { value: Math.min(1, value), low: Math.min(1, low), high: Math.min(1, high) }

@@ -1,7 +1,7 @@
 /** Which victims of shocks are interchangeable in a question, so that only their number matters. */
 
 import type { Quorum } from '../../../algorithms/quorum/index.js'
-import { byText, groupBy } from '../../../base/numerics/index.js'
+import { byText } from '../../../base/numerics/index.js'
 import {
   firstQuorums,
   mayLead,
@@ -82,7 +82,7 @@ export class VictimClasses {
 
   /** Nodes with different probabilities are apart, and a component that never fails tells none apart. */
   at(probabilities: ArrayLike<number>): EqualVictims[] {
-    const found = groupBy(this.#nodes, ({ role, shocks, victim, own, shared }) => {
+    const found = Map.groupBy(this.#nodes, ({ role, shocks, victim, own, shared }) => {
       const failures = `${own.map(c => probabilities[c])} ${shared.filter(c => probabilities[c] > 0)}`
       return victim === null ? `${shocks}` : `${shocks} ${failures} ${role}`
     })

@@ -1,6 +1,6 @@
 /** Everything in a scenario that takes members away, with a rough rate. It bounds what a file leaves out, and gives no figure. */
 import { mean } from '../../../base/distributions/index.js'
-import { groupBy, sum } from '../../../base/numerics/index.js'
+import { sum } from '../../../base/numerics/index.js'
 import {
   type FailureMode,
   type Fault,
@@ -54,7 +54,7 @@ export function strikesOn(scenario: Scenario, s: number): { readonly strike: Str
     )
     byPlace.set(
       scenario,
-      groupBy(places, ({ place }) => place),
+      Map.groupBy(places, ({ place }) => place),
     )
   }
   const at = (place: string): Strike[] => (byPlace.get(scenario)!.get(place) ?? []).map(({ strike }) => strike)
@@ -95,7 +95,7 @@ function ofParts(scenario: Scenario): Strike[] {
         const when = 1 / (mean(lifetime) + mean(lengthOfRepair(repair)))
         return targets.map(target => ({ ...target, when, returns: returnAfter(effect) }))
       })
-  const groups = groupBy(nodes.keys(), n => (nodes[n].pod?.vacant ? '' : nodes[n].group))
+  const groups = Map.groupBy(nodes.keys(), n => (nodes[n].pod?.vacant ? '' : nodes[n].group))
   groups.delete('')
   return [
     ...[...groups.values()].flatMap(group => ofModes(nodes[group[0]].failures, singly(group))),

@@ -121,7 +121,7 @@ export function snapshotsHold(one: Scenario, seed: string, places = 4): number {
   const plan = compileWithMessages({ ...one, fidelity: 'leap' })
   const straight = startWorld(plan, one.seed, 1)
   const leaps: number[] = []
-  for (let before = 0; straight.run(undefined, 1) === 'events'; ) {
+  for (let before = 0; straight.run(undefined, 1) === 'events';) {
     const now = leapsOf(straight)
     if (now > before) leaps.push(straight.sim.dispatched)
     before = now

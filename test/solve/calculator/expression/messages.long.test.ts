@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { messageOf, pages, renderText } from '../../../../src/base/diagnostics/index.js'
 import { evaluate, FrequencyUnknownError, parseExpression } from '../../../../src/solve/calculator/expression/index.js'
@@ -123,14 +123,14 @@ describe('a hostile expression is refused and never overflows the stack', () => 
     expect(() => parsed.ok && evaluate(parsed.expression)).toThrow(/more than 10000 parts/)
   })
 
-  it('reads or refuses whatever is written', () => {
+  it('reads or refuses whatever is written', async () => {
     const pieces = ['99%', '0.5', 'and', 'or', 'of', '2', '3', '(', ')', ',', ':', '?', 'a', 'mtbf', 'mttr', '1d', '5m']
     const more = ['failover', 'takes', 'fails', 'every', '/y', 'nines', '\n', '€', '\u001b', '😀', 'é', '-', '.']
     const text = fc.oneof(
       fc.string({ unit: 'binary', maxLength: 40 }),
       fc.array(fc.constantFrom(...pieces, ...more), { maxLength: 16 }).map(words => words.join(' ')),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(text, written => {
         const parsed = parseExpression(written)
         if (!parsed.ok) {

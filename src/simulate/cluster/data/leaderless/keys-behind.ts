@@ -67,7 +67,7 @@ export function advanceKeys(all: KeysBehind[], period: Period): number[] {
     const replaced = share * (lasting * rates.acknowledged + turnover)
     let stale = 0
     // One piece is exact unless a repair leads to another state. What flows there is taken as even within a piece.
-    for (let at = 0; at < length; ) {
+    for (let at = 0; at < length;) {
       const piece = Math.min(length - at, isChained ? Math.max(at / 4, 0.1 / (reading + replaced)) : length)
       for (let i = 0; i < steps.length; i++) inflow[i] = share * lasting * writtenInto[i]
       for (let i = 0; i < steps.length; i++) {

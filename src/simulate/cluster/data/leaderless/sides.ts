@@ -22,7 +22,7 @@ export function meetSides(copyset: CopysetState, sides: readonly number[], class
   const meeting = { conflicts: 0, window: 0, cause: -1 }
   const { apart, members } = copyset
   for (const side of apart.length === 0 ? [] : sides) {
-    for (let met = side & -side; met !== side; ) {
+    for (let met = side & -side; met !== side;) {
       const next = side & ~met & -(side & ~met)
       const ours = onlyOn(apart, met, next)
       const theirs = onlyOn(apart, next, met)

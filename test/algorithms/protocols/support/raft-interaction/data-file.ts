@@ -11,8 +11,7 @@ export interface DataCase {
 
 /** What a file says between the outputs: lines copied as they are when it is rewritten. */
 type Piece =
-  | { readonly kind: 'text'; readonly lines: readonly string[] }
-  | { readonly kind: 'output'; readonly of: DataCase }
+  { readonly kind: 'text'; readonly lines: readonly string[] } | { readonly kind: 'output'; readonly of: DataCase }
 
 export interface DataFile {
   readonly cases: readonly DataCase[]
