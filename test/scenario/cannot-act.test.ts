@@ -44,6 +44,15 @@ it.each([
   expect(servicesInDoubt(noticing, `for: 5s, ${effect}`)).toEqual([])
 })
 
+it('names a slow replica only if it may become the primary', () => {
+  const text = system(`standby: {}, ${replicas}`)
+  expect(servicesInDoubt(text, 'for: 5s, slow: db-2, factor: 100')).toEqual([])
+  expect(servicesInDoubt(text, 'for: 5s, slow: db-2, factor: 100 }, g: { at: 1s, for: 1s, crash: db-1')).toEqual([
+    'store',
+    'shop',
+  ])
+})
+
 it.each([
   ['for: 5s, partition: [db-1, db-2, db-3]', pool],
   ['for: 5s, partition: [db-1, db-2, db-3]', system('needs: 2, stateful: false')],

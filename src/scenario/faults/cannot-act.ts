@@ -73,6 +73,14 @@ const awaitsReplicas = (service: Service): boolean => hasPrimary(service) && (se
 const askForRequests = ({ id }: Service): string =>
   `send ${id} requests with a \`workload\` or \`calls\`, and set a target on \`request-availability\``
 
+/** Whether the first member stays the primary. That is known if nothing but slowdowns happen. */
+function keepsFirstPrimary(scenario: Scenario, machines: readonly number[]): boolean {
+  const { nodes, domains, faults, operations = [], restarts = [] } = scenario
+  const failures = [...machines.map(n => nodes[n]), ...domains].flatMap(part => part.failures)
+  const kinds = [...failures.map(({ effect }) => effect), ...faults.map(({ effect }) => effect.kind)]
+  return kinds.every(kind => kind === 'slow') && operations.length + restarts.length === 0
+}
+
 /** A log waits for slow disks, and a primary for its slow replicas. Anything else is slow only for its requests. */
 function whyNotSlowed(scenario: Scenario, nodes: readonly number[], s: number): string | null {
   const service = scenario.services[s]
@@ -80,9 +88,10 @@ function whyNotSlowed(scenario: Scenario, nodes: readonly number[], s: number): 
   const slowed = new Set(nodes)
   const machines = machinesRunning(scenario, s)
   if (!machines.some(n => slowed.has(n))) return null
-  // The first member is the first primary. If that is slow too, its waits stand for that only while it cannot go on alone.
+  // The slowness of a primary itself is not simulated. It shows only if the primary must wait for replicas that are as slow.
+  const sparesPrimary = !slowed.has(machines[0]) && keepsFirstPrimary(scenario, machines)
   const keepsWaiting = (service.replication?.minAcks ?? 1) > 1 && machines.every(n => slowed.has(n))
-  if (awaitsReplicas(service) && (!slowed.has(machines[0]) || keepsWaiting)) return null
+  if (awaitsReplicas(service) && (sparesPrimary || keepsWaiting)) return null
   return `slows ${service.id} down, and no simulated request waits for it; ${askForRequests(service)}`
 }
 

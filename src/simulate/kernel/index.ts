@@ -8,7 +8,7 @@
  * schedules a foreground event there.
  *
  * Classes on the path of an event have `private` fields, which the compiler turns into assignments
- * (`useDefineForClassFields` is off). V8 knows the type of an assigned field. It checks the type of a
+ * (`useDefineForClassFields` is off). As measured with Node 20, V8 knows the type of an assigned field. It checks the type of a
  * `#field` at every read, and boxes its doubles. `Simulation` has `#fields` all the same, because programs extend it.
  *
  * Time is a whole number of microseconds. Absolute times are rounded, never single durations, so lifetimes and cadences
