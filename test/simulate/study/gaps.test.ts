@@ -141,6 +141,33 @@ services: { s: { on: n, standby: { ${keys} } } }\nfaults: { ${patch(1, '02:00')}
     expect((await targetOf('run', file(''))).verdict).toBe('unknown')
   })
 
+  const FLICKERING = 'zones: { a: { mtbf: 1d, mttr: 5s }, b: { mtbf: 1d, mttr: 5s } }'
+  const SPREAD = 'nodes: { n: { KEY count: 2, spread: zones } }\nservices: { s: { on: n } }'
+  const cut = (zone: string, at: string): string =>
+    `${zone}-cut: { at: Sun ${at}, every: 1w, for: 10s, power: ${zone} }`
+
+  // Two nodes that are each away for 125 s a day are both away for 2.1e-6 of the time.
+  it.each([
+    ['at random', `${FLICKERING}\n${SPREAD}`, '99.9999%'],
+    [
+      'in two services',
+      `${FLICKERING}\nnodes: { n: { KEY in: a }, m: { KEY in: b } }
+services: { s: { of: [x, y], stateful: false }, x: { on: n }, y: { on: m } }`,
+      '99.9999%',
+    ],
+    [
+      'by two timetables',
+      `zones: { a: {}, b: {} }\n${SPREAD}\nfaults: { ${cut('a', '02:00')}, ${cut('b', '02:01')} }`,
+      '99.99%',
+    ],
+  ])('allows for boots that overlap %s', async (_, parts, share) => {
+    const verdictOf = async (key: string, allowed: string) =>
+      (await targetOf('solve', `${parts.replaceAll('KEY', key)}\n${expecting(allowed)}`)).verdict
+    expect(await verdictOf('boot: 2m,', share)).toBe('fail')
+    expect(await verdictOf('', share)).toBe('unknown')
+    expect(await verdictOf('', '99.9%')).toBe('pass')
+  })
+
   const restarted = (retries: number): string => `horizon: 1m\ntrials: 10
 nodes: { web: { count: 2 } }\nservices: { s: { on: web } }
 workload: { u: { to: s, arrivals: 20/s, service: 5ms, retries: ${retries} } }

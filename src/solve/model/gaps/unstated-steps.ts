@@ -11,7 +11,7 @@ import {
   type Service,
   usualProcess,
 } from '../../../scenario/index.js'
-import { type CountedRate, instantStepsOf } from '../structure/instant-steps.js'
+import { type CountedRate, instantStepsOf, USUAL_BOOT } from '../structure/instant-steps.js'
 import { askedBy } from '../structure/needed.js'
 import { type Gap, OF_FAILURES } from './gap.js'
 
@@ -56,7 +56,7 @@ const RULES: Readonly<Record<InstantStep['step'], StepRule>> = {
     remedy: 'write its `protocol`, or `replication` if it has no leader',
   },
   boot: {
-    length: constant(2 * MINUTE),
+    length: constant(USUAL_BOOT),
     lengthens: true,
     why: lacks('boot'),
     remedy: 'write yours',
@@ -106,26 +106,30 @@ export function unstatedSteps(scenario: Scenario, s: number, measure: Measure, c
   const ofRequests = isOfWorkload(measure)
   const soft = isAbout(measure.metric, 'partial') ? dependenciesOf(scenario.services[s], 'soft') : []
   const called = ofRequests ? askedBy(scenario, s).flatMap(one => calledBy(scenario, one)) : []
-  const question = { unplanned: measure.unplanned, others: [...soft, ...called], ofRequests, countedRate }
+  const question = { unplanned: measure.unplanned, others: [...soft, ...called], countedRate }
   const lacksTool = scenario.services.filter(
     one => isPromotedFromOutside(one) && !isStated(scenario, one.id, 'failover'),
   )
   const isOfMysql = (step: string, of: string): boolean => step === 'promotion' && lacksTool.some(({ id }) => id === of)
   const ofMysql = lacksTool.length === 0 ? [] : instantStepsOf(scenario, s, { ...question, counts: isOfMysql })
-  const others = instantStepsOf(scenario, s, { ...question, counts: (step, of) => !isOfMysql(step, of) })
-  return [...ofMysql, ...others].map((found): Gap => {
+  const spares = ofRequests ? 'always' : undefined
+  const others = instantStepsOf(scenario, s, { ...question, spares, counts: (step, of) => !isOfMysql(step, of) })
+  const overlapping = ofRequests ? [] : instantStepsOf(scenario, s, { ...question, spares: 'overlapping' })
+  return [...ofMysql, ...others, ...overlapping].map((found): Gap => {
     const { step, of, rate } = found
     const { length, lengthens, why, remedy, withLength } = ofMysql.includes(found) ? OF_MYSQL : RULES[step]
+    // An overlap may be an outage that the figures lack altogether.
+    const isOverlap = overlapping.includes(found)
     const more = of.length > MOST_NAMED ? ` and ${of.length - 1} more` : ''
     return {
-      id: `${step} ${mean(length)}`,
+      id: `${step} ${mean(length)}${isOverlap ? ' overlap' : ''}`,
       service: s,
       families: [...OF_FAILURES, ...(step === 'promotion' ? ['leader' as const] : [])],
       why: why(more === '' ? of.join(' and ') : of[0] + more, of.length),
       remedy,
       ...(rate < Infinity && {
         step: true,
-        waits: { rate, mean: mean(length), longest: quantile(length, 1), lengthens },
+        waits: { rate, mean: mean(length), longest: quantile(length, 1), lengthens: lengthens && !isOverlap },
       }),
       ...(withLength && { withStartingValue: (before: Scenario) => withLength(before, of, length) }),
     }

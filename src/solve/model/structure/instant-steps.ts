@@ -4,7 +4,7 @@
  */
 import { mean } from '../../../base/distributions/index.js'
 import { sum } from '../../../base/numerics/index.js'
-import { isOpen, openTimeUntil } from '../../../base/units/index.js'
+import { isOpen, MINUTE, openTimeUntil } from '../../../base/units/index.js'
 import { type InstantStep, unavailabilityAllowedBy } from '../../../results/index.js'
 import {
   hasBareMembers,
@@ -22,7 +22,7 @@ import {
 import { canCountPromotions } from './counted-promotions.js'
 import { hasSpareServices } from './needed.js'
 import { outageTest } from './outage-test.js'
-import { type Strike, strikesIn, strikesOn } from './strikes.js'
+import { chanceOfOverlap, type Strike, strikesIn, strikesOn } from './strikes.js'
 
 type Step = Pick<InstantStep, 'step'> & { readonly of: string }
 
@@ -32,14 +32,17 @@ interface Wait extends Step {
   readonly chance: number
   /** Present if the chance is a guess, because nothing says how often the struck member is the active one. */
   readonly isRough?: true
-  /** Present if the service stays up meanwhile. */
-  readonly isSpare?: true
+  /** Present if the service can do without the member: the factor on `chance` that bounds the chance of an outage meanwhile. */
+  readonly overlap?: number
   /** Present for the promotion that ends an outage of all members. */
   readonly isReturn?: true
 }
 
 /** With more strikes times members, the search for the services that are down would take too long. */
 const MOST_WORK = 5_000_000
+
+/** The longest starting value of a return, which is that of a boot. */
+export const USUAL_BOOT = 2 * MINUTE
 
 /** The outages of a service in a microsecond, or null if trials have not counted enough of them. */
 export type CountedRate = (s: number) => number | null
@@ -48,8 +51,11 @@ interface StepQuestion {
   readonly unplanned?: true | undefined
   /** Further services that count as needed. */
   readonly others?: readonly number[]
-  /** True to count also the return of a member that its service can do without, because it fails some requests. */
-  readonly ofRequests?: boolean
+  /**
+   * How the return of a member counts that its service can do without: always, because it fails some requests, or alone
+   * and by its chance to overlap with the loss of another. By default it does not count.
+   */
+  readonly spares?: 'always' | 'overlapping' | undefined
   readonly countedRate?: CountedRate | undefined
   /** Chooses among the steps, by their kinds and the names of their parts. */
   counts?(step: InstantStep['step'], of: string): boolean
@@ -59,7 +65,7 @@ interface StepQuestion {
 type StepRate = Pick<InstantStep, 'step' | 'of' | 'isRough'> & { readonly rate: number }
 
 export function instantStepsOf(scenario: Scenario, s: number, question: StepQuestion): StepRate[] {
-  const { unplanned, others = [], ofRequests = false, countedRate, counts = () => true } = question
+  const { unplanned, others = [], spares, countedRate, counts = () => true } = question
   const { hours } = scenario.services[s]
   const counted = hours === undefined ? scenario.horizon : openTimeUntil(hours, scenario.horizon)
   const rateOf = ({ strike: { when, count, planned }, chance }: Wait): number => {
@@ -70,9 +76,10 @@ export function instantStepsOf(scenario: Scenario, s: number, question: StepQues
   }
   // Trials count outages at all hours, and also those of maintenance.
   const countsAll = hours === undefined && !unplanned
-  const waits = waitsFor(scenario, [s, ...others], (countsAll && countedRate) || (() => null)).filter(
-    wait => rateOf(wait) > 0 && (ofRequests || !wait.isSpare) && counts(wait.step, wait.of),
-  )
+  const waits = waitsFor(scenario, [s, ...others], (countsAll && countedRate) || (() => null))
+    .filter(({ overlap }) => spares === 'always' || (overlap !== undefined) === (spares === 'overlapping'))
+    .map(wait => (spares === 'overlapping' ? { ...wait, chance: wait.chance * wait.overlap! } : wait))
+    .filter(wait => rateOf(wait) > 0 && counts(wait.step, wait.of))
   return [...new Set(waits.map(({ step }) => step))].map((step): StepRate => {
     const own = waits.filter(wait => wait.step === step).sort((a, b) => rateOf(b) - rateOf(a))
     // The parts that one strike takes down return at the same time.
@@ -145,7 +152,7 @@ function withFailovers(
   const each = standbyOf(service)?.failback === true && !switchesOver(service) ? 2 : 1
   const when = canCountPromotions(scenario, s) ? countedRate(s) : Infinity
   if (when !== null) {
-    const strike: Strike = { nodes: [], returns: 'stated', when, count: 1 }
+    const strike: Strike = { nodes: [], returns: 'stated', when, count: 1, length: 0 }
     return [...waits.filter(wait => wait.step !== step), { step, of: service.id, chance: each, strike }]
   }
   return [
@@ -189,6 +196,7 @@ function ownWaits(scenario: Scenario): Wait[][] {
     for (const n of services.keys()) waits[n] = waitsAtWorst(scenario, n, takeovers[n])
     return waits
   }
+  const overlaps = services.map((_, n) => chanceOfOverlap(scenario, n, USUAL_BOOT))
   const servicesDown = outageTest(scenario, [...services.keys()])
   for (const strike of strikes) {
     const struck = new Set(strike.nodes)
@@ -212,8 +220,9 @@ function ownWaits(scenario: Scenario): Wait[][] {
       if (step) waits[n].push({ ...step, strike, chance })
       if (down.get(n) && takeovers[n] === 'promotion')
         waits[n].push({ step: 'promotion', of: id, strike, chance, isReturn: true })
-      const ofSpare = step || down.get(n) || of !== undefined ? undefined : returnOfMembers(n)
-      if (ofSpare) waits[n].push({ ...ofSpare, strike, chance, isSpare: true })
+      const ofSpare = down.get(n) ? undefined : returnOfMembers(n)
+      // Requests meet a member by its share, and an overlap does not depend on that.
+      if (ofSpare) waits[n].push({ ...ofSpare, strike, chance, overlap: overlaps[n](strike) / chance })
     }
   }
   return waits
@@ -223,10 +232,11 @@ function ownWaits(scenario: Scenario): Wait[][] {
 function waitsAtWorst(scenario: Scenario, s: number, takeover: InstantStep['step'] | null): Wait[] {
   const service = scenario.services[s]
   const shape = shapeOf(service)
+  const overlapOf = chanceOfOverlap(scenario, s, USUAL_BOOT)
   return strikesOn(scenario, s).flatMap(({ strike, lost }): Wait[] => {
     const step = takeover ? { step: takeover, of: service.id } : lost.length > 0 && returnOf(scenario, lost[0], strike)
     const isSpare = !takeover && shape.kind === 'pool' && memberCountOf(service) - lost.length >= shape.needs
-    return step ? [{ ...step, strike, chance: 1, isRough: true, ...(isSpare && { isSpare }) }] : []
+    return step ? [{ ...step, strike, chance: 1, isRough: true, ...(isSpare && { overlap: overlapOf(strike) }) }] : []
   })
 }
 

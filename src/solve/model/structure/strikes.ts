@@ -28,6 +28,8 @@ export interface Strike {
   readonly when: number | readonly number[]
   /** The mean number of strikes like this one in each occurrence. */
   readonly count: number
+  /** The mean time until the nodes return. It is infinite if it is not known, as with a wait for a crew. */
+  readonly length: number
   readonly planned?: true
   /** Present for a fault whose times are not known to be random, such as one that formulas have turned from a weekly date into a rate. */
   readonly mayKeepPhase?: true
@@ -74,13 +76,27 @@ export function strikesOn(scenario: Scenario, s: number): { readonly strike: Str
 
 /** How often a member of a service is lost, in a microsecond, as the mean of its members. */
 export function rateOfStrikesOn(scenario: Scenario, s: number): number {
-  const { horizon, services } = scenario
-  const rates = strikesOn(scenario, s).map(({ strike: { when, count }, lost }) => {
-    const rate = typeof when === 'number' ? when : when.filter(time => time < horizon).length / horizon
-    return rate * count * Math.max(1, lost.length)
-  })
-  return sum(rates) / Math.max(1, memberCountOf(services[s]))
+  const rates = strikesOn(scenario, s).map(
+    ({ strike, lost }) => rateOfStrike(scenario, strike) * Math.max(1, lost.length),
+  )
+  return sum(rates) / Math.max(1, memberCountOf(scenario.services[s]))
 }
+
+/**
+ * Bounds the chance that another member of a service is away when a strike ends. Each is taken to stay away `longer` than
+ * its strike. If either strike comes at random, that chance is at most the sum of the shares of time that all strikes take.
+ * Two timetables may meet every time, while the turns of one operation wait for each other.
+ */
+export function chanceOfOverlap(scenario: Scenario, s: number, longer: number): (strike: Strike) => number {
+  const strikes = strikesOn(scenario, s).map(({ strike }) => strike)
+  const isTimed = ({ when, mayKeepPhase }: Strike): boolean => typeof when !== 'number' || mayKeepPhase === true
+  const timetables = new Set(strikes.filter(isTimed).map(one => (typeof one.when === 'number' ? one : one.when)))
+  const away = sum(strikes.map(strike => rateOfStrike(scenario, strike) * (strike.length + longer) || 0))
+  return strike => (isTimed(strike) && timetables.size > 1 ? 1 : Math.min(1, away))
+}
+
+const rateOfStrike = ({ horizon }: Scenario, { when, count }: Strike): number =>
+  count * (typeof when === 'number' ? when : when.filter(time => time < horizon).length / horizon)
 
 const returnAfter = (kind: string): Strike['returns'] =>
   kind === 'power' ? 'boot' : kind === 'kill-process' ? 'supervisor' : 'stated'
@@ -91,9 +107,10 @@ function ofParts(scenario: Scenario): Strike[] {
   const ofModes = (modes: readonly FailureMode[], targets: readonly Target[]): Strike[] =>
     modes
       .filter(({ effect }) => effect !== 'slow')
-      .flatMap(({ effect, lifetime, repair }) => {
+      .flatMap(({ effect, lifetime, repair, crew, spares, page }) => {
         const when = 1 / (mean(lifetime) + mean(lengthOfRepair(repair)))
-        return targets.map(target => ({ ...target, when, returns: returnAfter(effect) }))
+        const length = (crew ?? spares ?? page) === undefined ? mean(lengthOfRepair(repair)) : Infinity
+        return targets.map(target => ({ ...target, when, length, returns: returnAfter(effect) }))
       })
   const groups = Map.groupBy(nodes.keys(), n => (nodes[n].pod?.vacant ? '' : nodes[n].group))
   groups.delete('')
@@ -112,7 +129,8 @@ function singly(nodes: readonly number[], count = 1): Target[] {
   return some.map(n => ({ nodes: [n], count: (count * nodes.length) / some.length }))
 }
 
-function ofFault(scenario: Scenario, { effect, when, duration, hits, planned, probability = 1 }: Fault): Strike[] {
+function ofFault(scenario: Scenario, fault: Fault): Strike[] {
+  const { effect, when, duration, crew, hits, planned, probability = 1 } = fault
   const targets = (): Target[] => {
     if (effect.kind === 'errors') return [{ nodes: [], service: serviceStruck(effect), count: effect.share }]
     if (effect.kind !== 'network' && !['stop', 'pause'].includes(natureOf(effect.kind))) return []
@@ -127,6 +145,8 @@ function ofFault(scenario: Scenario, { effect, when, duration, hits, planned, pr
     ...(!isRandom && { mayKeepPhase: true }),
     count: target.count * probability,
     when: when.kind === 'at' ? when.times : 1 / (mean(when.law) + mean(duration)),
+    // The victims of a shock are down together, which their single strikes do not show.
+    length: (crew ?? hits) === undefined ? mean(duration) : Infinity,
     returns: returnAfter(effect.kind),
     planned,
   }))
@@ -139,11 +159,14 @@ function ofOperations({ services, restarts = [], kubernetes }: Scenario): Strike
   const ofRestarts = restarts.flatMap(({ service, members, atOnce, down, times, planned }) => {
     const nodes = members.map(m => services[service].members[m])
     const returns = mean(down) > 0 ? 'stated' : 'start'
-    return inBatches(nodes, atOnce).map((target): Strike => ({ ...target, returns, when: times, planned }))
+    return inBatches(nodes, atOnce).map(
+      (target): Strike => ({ ...target, returns, when: times, length: mean(down), planned }),
+    )
   })
 
   const ofOrders = (kubernetes?.orders ?? []).flatMap(({ order, times, planned }) => {
     const set = order.kind === 'rollout' ? kubernetes!.sets[order.set] : undefined
+    const length = order.kind === 'rollout' ? 0 : Infinity
     const size = set === undefined ? 0 : replacedAtOnce(set)
     const targets =
       order.kind === 'drain-nodes'
@@ -151,7 +174,7 @@ function ofOperations({ services, restarts = [], kubernetes }: Scenario): Strike
         : size > 0
           ? inBatches(set!.slots.slice(0, set!.replicas), size)
           : []
-    return targets.map((target): Strike => ({ ...target, returns: 'start', when: times, planned }))
+    return targets.map((target): Strike => ({ ...target, returns: 'start', when: times, length, planned }))
   })
   return [...ofRestarts, ...ofOrders]
 }
