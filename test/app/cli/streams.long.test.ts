@@ -67,3 +67,12 @@ it('a module that ends the process does not make it pass', () => {
     stderr: expect.stringContaining('before it had a result'),
   })
 })
+
+it('an earlier Node gets one sentence in place of an answer', () => {
+  writeFileSync(join(dir, 'earlier.cjs'), "Object.defineProperty(process.versions, 'node', { value: '22.12.0' })")
+  expect(shell('"$NODE" -r "$PWD/earlier.cjs" "$MAIN" calc 99.9%')).toMatchObject({
+    status: 2,
+    stdout: '',
+    stderr: 'error: nines needs Node 26 or later, and this is Node 22.12.0\n',
+  })
+})
