@@ -51,12 +51,14 @@ function endsBatch(trial: number): boolean {
   return trial % size === 0 || trial === look
 }
 
+/** A function puts it off, because that of a large system takes as long as a few trials, and advice needs none. */
+export type Digest = string | (() => string)
+
 /** One metric of one variant: the observation of each trial, for pairing, and the interval and doubts of `run`. */
 export class Evidence {
   /** The value by formula, or null. */
   readonly exact: number | null
-  /** Equal for variants that describe the same system. */
-  readonly digest: string
+  #digest: Digest
   /** In order of trials. The later ones of a long comparison may be sums of several. */
   observations: TrialObservation[] = []
   /** The doubts of `run` about the trials so far; null if they show too little. */
@@ -75,10 +77,16 @@ export class Evidence {
   readonly #known = new Map<number, Linearised | null>()
   #doubts: { readonly trials: number; readonly found: DoubtAmounts | null } | null = null
 
-  constructor(estimator: Estimator, exact: number | null, digest: string) {
+  constructor(estimator: Estimator, exact: number | null, digest: Digest) {
     this.#estimator = estimator
     this.exact = exact
-    this.digest = digest
+    this.#digest = digest
+  }
+
+  /** Equal for variants that describe the same system. */
+  get digest(): string {
+    if (typeof this.#digest === 'function') this.#digest = this.#digest()
+    return this.#digest
   }
 
   get trials(): number {

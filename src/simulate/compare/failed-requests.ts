@@ -14,7 +14,7 @@ import { pooledRatio } from '../../base/statistics/decisions/index.js'
 import { relativeHalfWidth } from '../../base/statistics/index.js'
 import { type Estimate, INFINITE_LATENCY, ROUGH } from '../../results/index.js'
 import type { DoubtEffect } from '../study/index.js'
-import { differenceBetween, Evidence, estimateOf, trialsToSee } from './evidence.js'
+import { type Digest, differenceBetween, Evidence, estimateOf, trialsToSee } from './evidence.js'
 import { HALF_BUCKET, pooled, quantileOf } from './latencies.js'
 import type { Estimator } from './observing.js'
 import { NO_REACHES } from './sample-errors.js'
@@ -28,7 +28,7 @@ export class LatencyEvidence extends Evidence {
   readonly #quantile: number
   #beyond: { readonly share: Evidence; readonly sorted: [number, number][] } | null = null
 
-  constructor(estimator: Estimator, digest: string, quantile: number, failures = new Evidence(() => null, null, '')) {
+  constructor(estimator: Estimator, digest: Digest, quantile: number, failures = new Evidence(() => null, null, '')) {
     super(estimator, null, digest)
     this.failures = failures
     this.#quantile = quantile

@@ -88,7 +88,7 @@ export function variantRunOf(
   for (const measure of measures) {
     const formula =
       usesFormulas && !meetsUnmodelledFault(variant.scenario, measure) ? formulaFor(model(), measure) : null
-    const digest = systemDigest(toSimulate(variant.scenario, [measure], request))
+    const digest = (): string => systemDigest(toSimulate(variant.scenario, [measure], request))
     const estimator = estimatorOf(measure)
     const failed = evidence.get(textOf(failuresOf(measure.subject)))
     evidence.set(
