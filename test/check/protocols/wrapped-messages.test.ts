@@ -4,7 +4,8 @@ import { toy } from '../../support/checking.js'
 import { resultOf } from './support/workloads.js'
 
 it.each([40, 75, 100, 150])('a counterexample puts no space into a message of %i letters', length => {
-  const letters = 'Q'.repeat(length)
+  // The report names a temporary folder, which may have any Latin letter.
+  const letters = 'Ж'.repeat(length)
   const sending = toy((state, { kind }, out) => {
     if (kind === 'start' && state.self === 0) out.send(1, {})
     if (kind === 'message') state.list.push(1)
@@ -12,6 +13,6 @@ it.each([40, 75, 100, 150])('a counterexample puts no space into a message of %i
   const silent = members => members.every(({ state }) => !state?.list.length)
   const module = { protocol: { ...sending, describe: () => letters }, invariants: { silent } }
   const text = renderCheckText(resultOf(module, { budget: { runs: 5 } }))
-  expect(text).not.toMatch(/Q +Q/)
-  expect(text.match(/QQ+/g).join('')).toBe(letters)
+  expect(text).not.toMatch(/Ж +Ж/)
+  expect(text.match(/ЖЖ+/g).join('')).toBe(letters)
 })
