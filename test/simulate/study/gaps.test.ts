@@ -168,6 +168,16 @@ services: { s: { of: [x, y], stateful: false }, x: { on: n }, y: { on: m } }`,
     expect(await verdictOf('', '99.9%')).toBe('pass')
   })
 
+  // Five of six are away for (125 / 86,400)^5 × 6 = 3.8e-14 of the time, and two of them for 3.1e-5.
+  it.each([
+    [2, 'pass'],
+    [5, 'unknown'],
+  ])('allows for as many overlapping boots as an outage takes, with `needs: %i`', async (needs, verdict) => {
+    const text = `racks: { r: { count: 6, mtbf: 1d, mttr: 5s } }\nnodes: { n: { count: 6, spread: racks } }
+services: { s: { on: n, needs: ${needs} } }\n${expecting('99.999%')}`
+    expect((await targetOf('solve', text)).verdict).toBe(verdict)
+  })
+
   const restarted = (retries: number): string => `horizon: 1m\ntrials: 10
 nodes: { web: { count: 2 } }\nservices: { s: { on: web } }
 workload: { u: { to: s, arrivals: 20/s, service: 5ms, retries: ${retries} } }

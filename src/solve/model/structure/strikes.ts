@@ -13,7 +13,9 @@ import {
   type PodSet,
   rollingLimits,
   type Scenario,
+  type Service,
   serviceStruck,
+  shapeOf,
 } from '../../../scenario/index.js'
 import { layoutOf } from './layout.js'
 
@@ -83,16 +85,29 @@ export function rateOfStrikesOn(scenario: Scenario, s: number): number {
 }
 
 /**
- * Bounds the chance that another member of a service is away when a strike ends. Each is taken to stay away `longer` than
- * its strike. If either strike comes at random, that chance is at most the sum of the shares of time that all strikes take.
+ * Bounds the chance that a service lacks too many members when a strike ends. Each is taken to stay away `longer` than its
+ * strike. Let all strikes together take the share a of the time. If they are independent, m of them overlap with a chance
+ * of at most a^m / m!, because a^m has the product of each set of m shares m! times.
  * Two timetables may meet every time, while the turns of one operation wait for each other.
  */
 export function chanceOfOverlap(scenario: Scenario, s: number, longer: number): (strike: Strike) => number {
-  const strikes = strikesOn(scenario, s).map(({ strike }) => strike)
+  const found = strikesOn(scenario, s)
+  const strikes = found.map(({ strike }) => strike)
   const isTimed = ({ when, mayKeepPhase }: Strike): boolean => typeof when !== 'number' || mayKeepPhase === true
   const timetables = new Set(strikes.filter(isTimed).map(one => (typeof one.when === 'number' ? one : one.when)))
   const away = sum(strikes.map(strike => rateOfStrike(scenario, strike) * (strike.length + longer) || 0))
-  return strike => (isTimed(strike) && timetables.size > 1 ? 1 : Math.min(1, away))
+  const mostLost = found.reduce((most, { lost }) => Math.max(most, lost.length), 1)
+  const needed = timetables.size > 1 ? 1 : Math.floor(sparesOf(scenario.services[s]) / mostLost)
+  let chance = away
+  for (let m = 2; m <= needed; m++) chance *= away / m
+  return strike => (isTimed(strike) && timetables.size > 1 ? 1 : Math.min(1, chance))
+}
+
+/** The members that a plain pool can do without. For any other service it is not known, which counts as none. */
+function sparesOf(service: Service): number {
+  const shape = shapeOf(service)
+  const isPlain = shape.kind === 'pool' && service.pods === undefined
+  return isPlain ? memberCountOf(service) - shape.needs : 0
 }
 
 const rateOfStrike = ({ horizon }: Scenario, { when, count }: Strike): number =>
