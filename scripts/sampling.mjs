@@ -7,6 +7,7 @@
 //   --keep FOLDER                      where the files of bad runs go; .cache/sampling by default
 //   --kinds PATTERN                    only the kinds whose name matches, such as 'bursts|refills'
 //   --pairs                            tries the difference between each system and a worse design of it
+//   --intervals N                      also exits with 1 unless the runs have N intervals or more, and 90% of them hold
 //   --verbose                          prints and keeps every run, and says why a system has none
 import { rmSync } from 'node:fs'
 import { join, resolve } from 'node:path'
@@ -19,12 +20,13 @@ const text = { type: 'string' }
 const flag = { type: 'boolean' }
 const { values, positionals } = parseArgs({
   allowPositionals: true,
-  options: { checkout: text, truths: text, keep: text, kinds: text, pairs: flag, verbose: flag },
+  options: { checkout: text, truths: text, keep: text, kinds: text, intervals: text, pairs: flag, verbose: flag },
 })
 const [first, count] = positionals.map(Number)
-if (![first, count].every(number => Number.isInteger(number) && number >= 0)) {
+const leastIntervals = Number(values.intervals ?? 0)
+if (![first, count, leastIntervals].every(number => Number.isInteger(number) && number >= 0)) {
   console.error(
-    'usage: npm run sampling -- FIRST COUNT [--checkout FOLDER] [--truths FOLDER] [--keep FOLDER] [--kinds PATTERN] [--pairs] [--verbose]',
+    'usage: npm run sampling -- FIRST COUNT [--checkout FOLDER] [--truths FOLDER] [--keep FOLDER] [--kinds PATTERN] [--pairs] [--intervals N] [--verbose]',
   )
   process.exit(2)
 }
@@ -35,6 +37,7 @@ const options = {
   keep: folder(values.keep) ?? join(ROOT, '.cache/sampling'),
   kinds: new RegExp(values.kinds ?? ''),
   pairs: values.pairs,
+  leastIntervals,
   verbose: values.verbose,
 }
 

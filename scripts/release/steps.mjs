@@ -7,6 +7,11 @@ export const FOLDER = '.cache/release'
 const SCENARIOS_FOR_INVARIANTS = 200
 const SCENARIOS_FOR_HUNT = 60
 
+/** These seeds give more than 300 runs, also if some systems are refused. */
+const SAMPLED_SYSTEMS = '1001 240 --intervals 300'
+/** Fifty systems of the two kinds in which a full simulation can mostly tell a change from zero. */
+const SAMPLED_PAIRS = "5050 250 --pairs --kinds 'longest faults|long horizons' --intervals 20"
+
 /** An interruption costs at most one of so many parts of the tests. */
 const SHARDS = 6
 
@@ -45,9 +50,12 @@ export const stagesFor = tests => [
   {
     lanes: Math.max(2, availableParallelism() - 1),
     steps: [
-      ...shardsOf(tests.filter(test => !isOfRepository(test))),
+      // This step takes a third of the stage, so it begins first. Its stored simulations may be those of other code.
+      { name: 'sampling', command: `rm -rf .cache/sampling; npm run sampling -- ${SAMPLED_SYSTEMS} --verbose` },
       { name: 'invariants', command: `npm run invariants -- v${VERSION} ${SCENARIOS_FOR_INVARIANTS}` },
       { name: 'hunt', command: `npm run hunt -- v${VERSION} ${SCENARIOS_FOR_HUNT} --page` },
+      ...shardsOf(tests.filter(test => !isOfRepository(test))),
+      { name: 'sampled-pairs', command: `npm run sampling -- ${SAMPLED_PAIRS} --verbose` },
       { name: 'planted-bugs', command: benchmarks('check-mutants', 'check-counterexamples 16') },
     ],
   },

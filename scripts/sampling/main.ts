@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import * as own from '../../src/index.js'
 import { compareSystem } from '../../test/support/sampled-systems/compare.js'
-import { countsOf, describeRun, findingOf } from '../../test/support/sampled-systems/counts.js'
+import { countsOf, describeRun, findingOf, listFailures } from '../../test/support/sampled-systems/counts.js'
 import { generateSystem } from '../../test/support/sampled-systems/generate.js'
 import { comparePair } from '../../test/support/sampled-systems/pairs.js'
 import { storedTruth } from '../../test/support/sampled-systems/truth.js'
@@ -50,7 +50,7 @@ function printCounts(comparisons) {
   }
 }
 
-/** Returns whether no verdict was false, and no run ended in an error. */
+/** Returns whether the systems have passed. */
 export async function compareSeeds(seeds: number[], options): Promise<boolean> {
   const nines = options.checkout ? await import(pathToFileURL(join(options.checkout, 'dist/index.js')).href) : own
   const comparisons = []
@@ -59,6 +59,7 @@ export async function compareSeeds(seeds: number[], options): Promise<boolean> {
     report(comparisons.at(-1), options)
   }
   printCounts(comparisons)
-  const counts = countsOf(comparisons)
-  return counts['false PASS'] + counts['false FAIL'] + counts.errors === 0
+  const failures = listFailures(countsOf(comparisons), options.leastIntervals)
+  for (const failure of failures) console.log(failure)
+  return failures.length === 0
 }

@@ -22,6 +22,21 @@ export function countsOf(comparisons): Record<string, number> {
   ])
 }
 
+/** The intervals claim 95%. The rest allows for chance, which is two standard errors with 75 intervals. */
+const LEAST_COVERAGE = 0.9
+
+/** One interval in twenty may miss, so a few runs say nothing about their share. It is judged only with `leastIntervals`. */
+export function listFailures(counts: Record<string, number>, leastIntervals = 0): string[] {
+  const { intervals, hold } = counts
+  const failures = ['false PASS', 'false FAIL', 'errors']
+    .filter(name => counts[name] > 0)
+    .map(name => `${name}: ${counts[name]}`)
+  if (intervals < leastIntervals) failures.push(`The runs have ${intervals} intervals, and need ${leastIntervals}.`)
+  if (leastIntervals > 0 && hold < LEAST_COVERAGE * intervals)
+    failures.push(`Only ${hold} of ${intervals} intervals hold.`)
+  return failures
+}
+
 /** What is wrong with a run, or undefined. */
 export const findingOf = (run): string | undefined =>
   ['false PASS', 'false FAIL', 'unfinished', 'errors'].find(name => OF_RUNS[name](run)) ??
