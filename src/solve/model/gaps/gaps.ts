@@ -17,8 +17,8 @@ import {
   servicesReached,
   yearCountedBy,
 } from '../../../scenario/index.js'
-import type { CountedRate } from '../structure/instant-steps.js'
 import { askedBy } from '../structure/needed.js'
+import type { CountedRate } from '../structure/own-waits.js'
 import { type Gap, sentenceOf, serviceMeasured } from './gap.js'
 import { gapsWithoutRequests, leftOutGaps } from './left-out.js'
 import { perfectNodes, unstatedParts } from './unstated-parts.js'

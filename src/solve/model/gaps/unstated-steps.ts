@@ -11,8 +11,9 @@ import {
   type Service,
   usualProcess,
 } from '../../../scenario/index.js'
-import { type CountedRate, instantStepsOf, USUAL_BOOT } from '../structure/instant-steps.js'
+import { instantStepsOf, type StepRate } from '../structure/instant-steps.js'
 import { askedBy } from '../structure/needed.js'
+import { type CountedRate, USUAL_BOOT } from '../structure/own-waits.js'
 import { type Gap, OF_FAILURES } from './gap.js'
 
 interface StepRule {
@@ -106,34 +107,38 @@ export function unstatedSteps(scenario: Scenario, s: number, measure: Measure, c
   const ofRequests = isOfWorkload(measure)
   const soft = isAbout(measure.metric, 'partial') ? dependenciesOf(scenario.services[s], 'soft') : []
   const called = ofRequests ? askedBy(scenario, s).flatMap(one => calledBy(scenario, one)) : []
-  const question = { unplanned: measure.unplanned, others: [...soft, ...called], countedRate }
+  const question = { unplanned: measure.unplanned, others: [...soft, ...called], ofRequests, countedRate }
   const lacksTool = scenario.services.filter(
     one => isPromotedFromOutside(one) && !isStated(scenario, one.id, 'failover'),
   )
   const isOfMysql = (step: string, of: string): boolean => step === 'promotion' && lacksTool.some(({ id }) => id === of)
   const ofMysql = lacksTool.length === 0 ? [] : instantStepsOf(scenario, s, { ...question, counts: isOfMysql })
-  const spares = ofRequests ? 'always' : undefined
-  const others = instantStepsOf(scenario, s, { ...question, spares, counts: (step, of) => !isOfMysql(step, of) })
-  const overlapping = ofRequests ? [] : instantStepsOf(scenario, s, { ...question, spares: 'overlapping' })
-  return [...ofMysql, ...others, ...overlapping].map((found): Gap => {
-    const { step, of, rate } = found
-    const { length, lengthens, why, remedy, withLength } = ofMysql.includes(found) ? OF_MYSQL : RULES[step]
-    // An overlap may be an outage that the figures lack altogether.
-    const isOverlap = overlapping.includes(found)
+  const others = instantStepsOf(scenario, s, { ...question, counts: (step, of) => !isOfMysql(step, of) })
+  return [...ofMysql, ...others].map((found): Gap => {
+    const { step, of, reach } = found
+    const rule = ofMysql.includes(found) ? OF_MYSQL : RULES[step]
+    const { length, why, remedy, withLength } = rule
     const more = of.length > MOST_NAMED ? ` and ${of.length - 1} more` : ''
     return {
-      id: `${step} ${mean(length)}${isOverlap ? ' overlap' : ''}`,
+      id: `${step} ${mean(length)} ${reach}`,
       service: s,
       families: [...OF_FAILURES, ...(step === 'promotion' ? ['leader' as const] : [])],
       why: why(more === '' ? of.join(' and ') : of[0] + more, of.length),
       remedy,
-      ...(rate < Infinity && {
-        step: true,
-        waits: { rate, mean: mean(length), longest: quantile(length, 1), lengthens: lengthens && !isOverlap },
-      }),
+      ...boundOf(found, rule),
       ...(withLength && { withStartingValue: (before: Scenario) => withLength(before, of, length) }),
     }
   })
+}
+
+function boundOf({ reach, rate, failovers }: StepRate, rule: StepRule): Pick<Gap, 'share' | 'step' | 'waits'> {
+  if (rate === Infinity) return {}
+  const { length } = rule
+  // A failover lengthens one outage, and its failback is another. So only their share of the time is known.
+  if (reach === 'active') return { share: rate * (mean(length) + failovers) }
+  // An overlap may be an outage that the figures lack altogether.
+  const lengthens = rule.lengthens && reach === 'needed'
+  return { step: true, waits: { rate, mean: mean(length), longest: quantile(length, 1), lengthens } }
 }
 
 /** The called services that are not dependencies. Simulated requests wait for them all the same. */

@@ -4,6 +4,7 @@ import {
   hasPartialDependency,
   needsAll,
   type Scenario,
+  servicesBehind,
   servicesNeeded,
 } from '../../../scenario/index.js'
 
@@ -14,6 +15,10 @@ export function neededBy({ services }: Pick<Scenario, 'services'>, s: number): n
   const direct = directlyNeeded(services)
   return closure(s, n => direct[n])
 }
+
+/** The member services of a service, with all that they need. */
+export const neededByMembers = ({ services }: Pick<Scenario, 'services'>, s: number): number[] =>
+  servicesBehind(services, services[s].of ?? [])
 
 /** With more services, they share their diagrams and the work for advice. */
 const FEW_SERVICES = 12

@@ -1,5 +1,5 @@
 /** Everything in a scenario that takes members away, with a rough rate. It bounds what a file leaves out, and gives no figure. */
-import { mean } from '../../../base/distributions/index.js'
+import { type Distribution, mean } from '../../../base/distributions/index.js'
 import { sum } from '../../../base/numerics/index.js'
 import {
   type FailureMode,
@@ -15,6 +15,7 @@ import {
   type Scenario,
   type Service,
   serviceStruck,
+  servicesBehind,
   shapeOf,
 } from '../../../scenario/index.js'
 import { layoutOf } from './layout.js'
@@ -32,6 +33,8 @@ export interface Strike {
   readonly count: number
   /** The mean time until the nodes return. It is infinite if it is not known, as with a wait for a crew. */
   readonly length: number
+  /** The time until the repair or the end of the fault, without the wait for a crew. An operation has none. */
+  readonly leastLength?: Distribution
   readonly planned?: true
   /** Present for a fault whose times are not known to be random, such as one that formulas have turned from a weekly date into a rate. */
   readonly mayKeepPhase?: true
@@ -39,19 +42,19 @@ export interface Strike {
 
 type Target = Pick<Strike, 'nodes' | 'service' | 'count'>
 
-export function strikesIn(scenario: Scenario): Strike[] {
-  return [
-    ...ofParts(scenario),
-    ...scenario.faults.flatMap(fault => ofFault(scenario, fault)),
-    ...ofOperations(scenario),
-  ]
+const known = new WeakMap<Scenario, readonly Strike[]>()
+
+export function strikesIn(scenario: Scenario): readonly Strike[] {
+  if (!known.has(scenario)) {
+    const ofFaults = scenario.faults.flatMap(fault => ofFault(scenario, fault))
+    known.set(scenario, [...ofParts(scenario), ...ofFaults, ...ofOperations(scenario)])
+  }
+  return known.get(scenario)!
 }
 
 const byPlace = new WeakMap<Scenario, ReadonlyMap<string, readonly { readonly strike: Strike }[]>>()
 
-/** The strikes on the members of a service, each with the nodes that it takes from them. */
-export function strikesOn(scenario: Scenario, s: number): { readonly strike: Strike; readonly lost: number[] }[] {
-  const { services, nodes } = scenario
+function strikesAt(scenario: Scenario, place: string): Strike[] {
   if (!byPlace.has(scenario)) {
     const places = strikesIn(scenario).flatMap(strike =>
       [...strike.nodes.map(n => `node ${n}`), `service ${strike.service}`].map(place => ({ place, strike })),
@@ -61,7 +64,13 @@ export function strikesOn(scenario: Scenario, s: number): { readonly strike: Str
       Map.groupBy(places, ({ place }) => place),
     )
   }
-  const at = (place: string): Strike[] => (byPlace.get(scenario)!.get(place) ?? []).map(({ strike }) => strike)
+  return (byPlace.get(scenario)!.get(place) ?? []).map(({ strike }) => strike)
+}
+
+/** The strikes on the members of a service, each with the nodes that it takes from them. */
+export function strikesOn(scenario: Scenario, s: number): { readonly strike: Strike; readonly lost: number[] }[] {
+  const { services, nodes } = scenario
+  const at = (place: string): Strike[] => strikesAt(scenario, place)
   const found = new Map(
     (services[s].of ?? []).flatMap(member => at(`service ${member}`)).map(strike => [strike, [] as number[]]),
   )
@@ -74,6 +83,15 @@ export function strikesOn(scenario: Scenario, s: number): { readonly strike: Str
     }
   }
   return [...found].map(([strike, lost]) => ({ strike, lost }))
+}
+
+/** The strikes on some services, and on all that they need. */
+export function strikesBehind(scenario: Scenario, first: readonly number[]): Strike[] {
+  const found = servicesBehind(scenario.services, first).flatMap(s => [
+    ...strikesAt(scenario, `service ${s}`),
+    ...(scenario.services[s].of ? [] : strikesOn(scenario, s).map(({ strike }) => strike)),
+  ])
+  return [...new Set(found)]
 }
 
 /** How often a member of a service is lost, in a microsecond, as the mean of its members. */
@@ -91,8 +109,9 @@ export function rateOfStrikesOn(scenario: Scenario, s: number): number {
  * Two timetables may meet every time, while the turns of one operation wait for each other.
  */
 export function chanceOfOverlap(scenario: Scenario, s: number, longer: number): (strike: Strike) => number {
-  const found = strikesOn(scenario, s)
-  const strikes = found.map(({ strike }) => strike)
+  const { of } = scenario.services[s]
+  const found = of ? [] : strikesOn(scenario, s)
+  const strikes = of ? strikesBehind(scenario, of) : found.map(({ strike }) => strike)
   const isTimed = ({ when, mayKeepPhase }: Strike): boolean => typeof when !== 'number' || mayKeepPhase === true
   const timetables = new Set(strikes.filter(isTimed).map(one => (typeof one.when === 'number' ? one : one.when)))
   const away = sum(strikes.map(strike => rateOfStrike(scenario, strike) * (strike.length + longer) || 0))
@@ -125,23 +144,43 @@ function ofParts(scenario: Scenario): Strike[] {
       .flatMap(({ effect, lifetime, repair, crew, spares, page }) => {
         const when = 1 / (mean(lifetime) + mean(lengthOfRepair(repair)))
         const length = (crew ?? spares ?? page) === undefined ? mean(lengthOfRepair(repair)) : Infinity
-        return targets.map(target => ({ ...target, when, length, returns: returnAfter(effect) }))
+        const leastLength = lengthOfRepair(repair)
+        return targets.map(target => ({ ...target, when, length, leastLength, returns: returnAfter(effect) }))
       })
   const groups = Map.groupBy(nodes.keys(), n => (nodes[n].pod?.vacant ? '' : nodes[n].group))
   groups.delete('')
   return [
-    ...[...groups.values()].flatMap(group => ofModes(nodes[group[0]].failures, singly(group))),
+    ...[...groups.values()].flatMap(group => ofModes(nodes[group[0]].failures, singly(scenario, group))),
     ...domains.flatMap(({ failures }, d) => ofModes(failures, [{ nodes: nodesOfDomain[d], count: 1 }])),
   ]
 }
 
-/** In a larger group, so many nodes stand for the others. */
+/** Among more nodes that run the same services, so many stand for the others. */
 const MOST_ALONE = 8
 
 /** Each of the nodes alone. */
-function singly(nodes: readonly number[], count = 1): Target[] {
-  const some = nodes.slice(0, MOST_ALONE)
-  return some.map(n => ({ nodes: [n], count: (count * nodes.length) / some.length }))
+function singly(scenario: Scenario, nodes: readonly number[], count = 1): Target[] {
+  const alike = nodes.length > MOST_ALONE ? Map.groupBy(nodes, n => rolesOf(scenario)[n]).values() : [nodes]
+  return [...alike].flatMap(all => {
+    const some = all.slice(0, MOST_ALONE)
+    return some.map(n => ({ nodes: [n], count: (count * all.length) / some.length }))
+  })
+}
+
+const roles = new WeakMap<Scenario, readonly string[]>()
+
+/** For each node, a text that names the services which it runs or may run. */
+function rolesOf(scenario: Scenario): readonly string[] {
+  if (roles.has(scenario)) return roles.get(scenario)!
+  const { nodes, services, kubernetes } = scenario
+  const found = nodes.map(() => '')
+  for (const [s, { members, pods }] of services.entries()) {
+    const hosts = pods === undefined ? [] : kubernetes!.sets[pods.set].hosts
+    const homes = members.flatMap(n => nodes[n].pod?.home ?? [])
+    for (const n of [...members, ...hosts, ...homes]) found[n] += ` ${s}`
+  }
+  roles.set(scenario, found)
+  return found
 }
 
 function ofFault(scenario: Scenario, fault: Fault): Strike[] {
@@ -150,9 +189,10 @@ function ofFault(scenario: Scenario, fault: Fault): Strike[] {
     if (effect.kind === 'errors') return [{ nodes: [], service: serviceStruck(effect), count: effect.share }]
     if (effect.kind !== 'network' && !['stop', 'pause'].includes(natureOf(effect.kind))) return []
     const nodes = nodesStruck(scenario, effect, layoutOf(scenario).nodesOfDomain)
-    if (hits !== undefined) return singly(nodes, hits.kind === 'each' ? hits.probability : hits.count / nodes.length)
+    if (hits !== undefined)
+      return singly(scenario, nodes, hits.kind === 'each' ? hits.probability : hits.count / nodes.length)
     // Each member counts as the active one by its share, so a fault on the leader strikes every member.
-    return leaderStruck(effect) < 0 ? [{ nodes, count: 1 }] : singly(nodes)
+    return leaderStruck(effect) < 0 ? [{ nodes, count: 1 }] : singly(scenario, nodes)
   }
   const isRandom = when.kind === 'law' && when.law.kind === 'exponential' && when.hours === undefined
   return targets().map(target => ({
@@ -162,14 +202,16 @@ function ofFault(scenario: Scenario, fault: Fault): Strike[] {
     when: when.kind === 'at' ? when.times : 1 / (mean(when.law) + mean(duration)),
     // The victims of a shock are down together, which their single strikes do not show.
     length: (crew ?? hits) === undefined ? mean(duration) : Infinity,
+    leastLength: duration,
     returns: returnAfter(effect.kind),
     planned,
   }))
 }
 
-function ofOperations({ services, restarts = [], kubernetes }: Scenario): Strike[] {
+function ofOperations(scenario: Scenario): Strike[] {
+  const { services, restarts = [], kubernetes } = scenario
   const inBatches = (nodes: readonly number[], size: number): Target[] =>
-    size === 1 ? singly(nodes) : [{ nodes: nodes.slice(0, size), count: Math.ceil(nodes.length / size) }]
+    size === 1 ? singly(scenario, nodes) : batchesOf(nodes, size).map(batch => ({ nodes: batch, count: 1 }))
 
   const ofRestarts = restarts.flatMap(({ service, members, atOnce, down, times, planned }) => {
     const nodes = members.map(m => services[service].members[m])
@@ -193,6 +235,9 @@ function ofOperations({ services, restarts = [], kubernetes }: Scenario): Strike
   })
   return [...ofRestarts, ...ofOrders]
 }
+
+const batchesOf = (nodes: readonly number[], size: number): number[][] =>
+  Array.from({ length: Math.ceil(nodes.length / size) }, (_, i) => nodes.slice(i * size, (i + 1) * size))
 
 /** The pods that a rollout would lack if they took time to start. Without a probe it waits for none. */
 function replacedAtOnce({ kind, rolling, replicas, readiness, startup }: PodSet): number {
