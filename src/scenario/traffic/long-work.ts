@@ -37,6 +37,8 @@ interface Holder {
   /** The requests in a microsecond, and the share of them that one member gets while another is down. */
   readonly rate: number
   readonly share: number
+  /** The members that serve while all are up. */
+  readonly serving: number
   readonly timeout: number
 }
 
@@ -80,6 +82,7 @@ function holdersIn(scenario: Scenario): readonly Holder[] {
         queue: service.queue,
         rate: sum(asking.map(({ rate }) => rate)) / SECOND,
         share: 1 / Math.max(1, countServing(service) - 1),
+        serving: Math.max(1, countServing(service)),
         timeout: Math.min(...asking.map(({ timeout, deadline = timeout }) => Math.min(timeout, deadline))),
       },
     ]
@@ -127,8 +130,30 @@ interface Simulated {
   readonly leadIn: number
 }
 
+/** At a higher utilisation the simulations have long queues of their own. */
+const HIGHEST_UTILIZATION = 0.99
+
 /**
- * The share of time in stalls that simulations may lack, because they are too rare for them or longer than their lead-in.
+ * Adds the time in which a member works off the requests that a stall has left in its queue. At the utilisation ρ, a stall
+ * of the length D leaves the work ρD, which shrinks by 1 − ρ in a unit of time. So the two take D / (1 − ρ) together.
+ * Only the requests of the time Q / λ fit into a queue of Q, and those take ρ Q / (λ (1 − ρ)).
+ *
+ * @param stalled the share of time in stalls, without the time `age` of each
+ * @param stalls their number in a microsecond
+ */
+function withBacklog(holder: Holder, load: number, stalled: number, stalls: number, age: number): number {
+  const { works, slots, serving, queue, rate } = holder
+  const busy = (load * sum(works.map(work => slotsHeldBeyond(work, 0)))) / (serving * slots)
+  const utilization = Math.min(HIGHEST_UTILIZATION, busy)
+  const untilFull = (queue * serving) / (load * rate)
+  const ofFullQueues = stalls * (age + (untilFull * utilization) / (1 - utilization))
+  // An unlimited queue without stalls gives no number.
+  return Math.min(stalled / (1 - utilization), stalled + (ofFullQueues || 0))
+}
+
+/**
+ * The share of time in stalls and their backlogs that simulations may lack, because they are too rare for them or longer
+ * than their lead-in.
  *
  * @param harm `failure` leaves out the stalls that neither fill a queue nor reach a timeout
  */
@@ -146,11 +171,11 @@ export function unseenStalls(
     const { queue, rate, share, timeout } = holder
     const least = harm === 'failure' ? Math.min(timeout, queue / (load * rate * share)) : 0
     // A stall begins when a long request takes the last spare slot. Simulations may meet many such requests, and no stall.
-    const longRequests =
-      load * length * sum(holder.works.map(one => one.rate * survival(one.length, least * one.speed)))
-    if (longRequests * chanceOfStall(holder, load, () => least, 1) < SEEN)
-      return chanceOfStall(holder, load, () => least)
-    return chanceOfStall(holder, load, work => Math.max(least, Math.min(leadIn, seenUpTo(work))))
+    const longRequests = load * sum(holder.works.map(one => one.rate * survival(one.length, least * one.speed)))
+    const stalls = longRequests * chanceOfStall(holder, load, () => least, 1)
+    const ageOf = (work: Work): number =>
+      stalls * length < SEEN ? least : Math.max(least, Math.min(leadIn, seenUpTo(work)))
+    return withBacklog(holder, load, chanceOfStall(holder, load, ageOf), stalls, least)
   })
   return Math.min(1, sum(chances))
 }

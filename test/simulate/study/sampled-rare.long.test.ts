@@ -88,6 +88,19 @@ it('a rare class of long requests is bounded where a small sample meets none', a
   expect(target.observed.high).toBeGreaterThan(35 / 535)
 })
 
+// One comes in 100,000 s, and blocks the only slot for 10 s. Each waiting request leaves 7 ms of work, of which 0.3 s
+// are done in a second, and the wait must fall to the timeout. So 1,000 of them fail requests for 20 s more, and 100 do not.
+it.each([
+  [1000, 'unknown'],
+  [100, 'pass'],
+])('the bound of an unseen long request has the backlog in a queue of %i', async (queue, verdict) => {
+  const usual = 'usual: { share: 99.99999%, service: { constant: 7ms } }'
+  const users = `arrivals: 100/s, classes: { ${usual}, rare: { share: 0.00001%, service: { constant: 10s } } }`
+  const target = await firstTarget(oneServer(`queue: ${queue}`, users, 'request-availability(users) >= 99.975%'))
+  expect(target.verdict).toBe(verdict)
+  if (queue === 1000) expect(target.observed.high).toBeGreaterThan(30 / 100_000)
+})
+
 it('long requests that take all slots only together are bounded', async () => {
   // Four are in service on average, so all eight slots are taken for over 5% of the time (Poisson).
   const classes = '{ usual: { share: 99.99%, service: 200us }, rare: { share: 0.01%, service: 80s } }'
