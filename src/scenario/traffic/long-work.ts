@@ -31,6 +31,7 @@ interface Work {
 }
 
 interface Holder {
+  readonly service: number
   readonly works: readonly Work[]
   readonly slots: number
   readonly queue: number
@@ -77,6 +78,7 @@ function holdersIn(scenario: Scenario): readonly Holder[] {
     const works = asking.flatMap(one => worksOf(scenario, one, one.rate / SECOND, one.cancel ? one.timeout : Infinity))
     return [
       {
+        service: s,
         works,
         slots: usableSlots(service),
         queue: service.queue,
@@ -128,7 +130,12 @@ interface Simulated {
   readonly load: number
   readonly length: number
   readonly leadIn: number
+  /** The services whose stalls count; absent for all. */
+  readonly services?: readonly number[]
 }
+
+/** A request's own draws up to this many times their mean are the ordinary variation that queues are made for. */
+export const ORDINARY_WORK = 20
 
 /** At a higher utilisation the simulations have long queues of their own. */
 const HIGHEST_UTILIZATION = 0.99
@@ -155,23 +162,28 @@ function withBacklog(holder: Holder, load: number, stalled: number, stalls: numb
  * The share of time in stalls and their backlogs that simulations may lack, because they are too rare for them or longer
  * than their lead-in.
  *
- * @param harm `failure` leaves out the stalls that neither fill a queue nor reach a timeout
+ * @param harm `failure` leaves out the stalls that neither fill a queue nor reach a timeout, and `long-delay` those of
+ *   them that are also ordinary
  */
 export function unseenStalls(
   scenario: Scenario,
-  { load, length, leadIn }: Simulated,
-  harm: 'failure' | 'delay',
+  { load, length, leadIn, services }: Simulated,
+  harm: 'failure' | 'long-delay' | 'delay',
 ): number {
   const seenUpTo = (work: Work): number => {
     const expected = load * work.rate * length
     // Of a class that is rare as a whole, even the shortest requests may be missing.
     return expected <= SEEN ? 0 : survivalQuantile(work.length, SEEN / expected) / work.speed
   }
-  const chances = holdersIn(scenario).map(holder => {
-    const { queue, rate, share, timeout } = holder
-    const least = harm === 'failure' ? Math.min(timeout, queue / (load * rate * share)) : 0
+  const asked = services && new Set(services)
+  const holders = holdersIn(scenario).filter(({ service }) => asked?.has(service) ?? true)
+  const chances = holders.map(holder => {
+    const { works, queue, rate, share, timeout } = holder
+    const failure = Math.min(timeout, queue / (load * rate * share))
+    const ordinary = (ORDINARY_WORK * sum(works.map(work => slotsHeldBeyond(work, 0)))) / rate
+    const least = { failure, 'long-delay': Math.min(failure, ordinary), delay: 0 }[harm]
     // A stall begins when a long request takes the last spare slot. Simulations may meet many such requests, and no stall.
-    const longRequests = load * sum(holder.works.map(one => one.rate * survival(one.length, least * one.speed)))
+    const longRequests = load * sum(works.map(one => one.rate * survival(one.length, least * one.speed)))
     const stalls = longRequests * chanceOfStall(holder, load, () => least, 1)
     const ageOf = (work: Work): number =>
       stalls * length < SEEN ? least : Math.max(least, Math.min(leadIn, seenUpTo(work)))

@@ -10,8 +10,10 @@ import {
   isProtocol,
   keepsUpWith,
   longestRequest,
+  ORDINARY_WORK,
   type Scenario,
   serviceWithHours,
+  unseenStalls,
 } from '../../../scenario/index.js'
 import { askedBy } from '../../../solve/model/outage-kinds/index.js'
 import type { Plan } from '../../cluster/index.js'
@@ -19,7 +21,7 @@ import { trialCount } from '../estimates/batch.js'
 import { subjectOf } from '../estimates/subject.js'
 import { atWorstCount } from '../metrics/long-draws.js'
 import { measured } from '../metrics/metric-values.js'
-import type { StudyTrials } from '../run/study-trials.js'
+import { type StudyTrials, total } from '../run/study-trials.js'
 import {
   hasLightTail,
   longestDrawn,
@@ -39,8 +41,6 @@ export interface UnseenShare {
   readonly share: number
 }
 
-/** A request's own draws up to this many times their mean are the ordinary variation that queues are made for. */
-const ORDINARY = 20
 /** Requests take this many of their longest waits to settle after a change. */
 const SETTLING = 10
 
@@ -51,14 +51,14 @@ export function findUnseenWaits(study: StudyTrials, target: AskedMetric): Unseen
   if (kind !== 'workload') return []
   const counted = countedShare(scenario.services[serviceWithHours(scenario, target)])
   const all = [
-    ...ofRequests(study, place, target.level),
+    ...ofRequests(study, place, target),
     ...ofPlacements(study, place, target.level),
     ...ofShards(study, place, target.level),
   ]
   return all.flatMap(({ label, share }) => (share > 0 ? [{ label, share: share / counted }] : []))
 }
 
-function ofRequests(study: StudyTrials, w: number, level: number): UnseenShare[] {
+function ofRequests(study: StudyTrials, w: number, { metric, level }: AskedMetric): UnseenShare[] {
   const { plan, sample } = study
   const { workloads, traffic, horizon } = plan.scenario
   const asked = askedBy(plan.scenario, workloads[w].service)
@@ -72,7 +72,7 @@ function ofRequests(study: StudyTrials, w: number, level: number): UnseenShare[]
   const harmOf = ({ law, drawnFor, mayBeTooShort, holds = 1 }: RandomTime, draws: number): number => {
     if (drawnFor === 'request') {
       const simulated = Math.min(draws, sample?.simulated ?? traffic?.requests ?? Infinity)
-      return holds * meanExcess(law, Math.max(ORDINARY * mean(law), longestDrawn(law, simulated, level)), horizon)
+      return holds * meanExcess(law, Math.max(ORDINARY_WORK * mean(law), longestDrawn(law, simulated, level)), horizon)
     }
     const longest = longestDrawn(law, draws, level)
     const shortfall = mayBeTooShort ? meanShortfall(law, draws, level) : 0
@@ -84,10 +84,19 @@ function ofRequests(study: StudyTrials, w: number, level: number): UnseenShare[]
     const waiting = (draws / trialCount(study.trials)) * ((mean(law) - meanExcess(law, longest)) / horizon)
     return shortfall + excess * (waiting > 0 ? Math.min(1, (failed?.high ?? 1) / waiting) : 1)
   }
-  return randomTimesOf(plan, asked).map(time => ({
+  const shares = randomTimesOf(plan, asked).map(time => ({
     label: time.label,
     share: atWorstCount(study, time, draws => harmOf(time, draws)),
+    isOfWork: time.drawnFor === 'request',
   }))
+  // A sample has the stalls in its own interval.
+  if (traffic !== undefined) return shares
+  // Stalls also have rare classes of requests, and the backlog of a long one. The larger bound on the same draws counts.
+  const simulated = { load: 1, length: trialCount(study.trials) * horizon, leadIn: horizon, services: asked }
+  const stalls = unseenStalls(plan.scenario, simulated, metric === 'latency' ? 'long-delay' : 'failure')
+  const ofWork = shares.filter(({ isOfWork }) => isOfWork)
+  const further = stalls - total(ofWork, ({ share }) => share)
+  return further > 0 ? [...shares, { label: `the work of the requests of ${workloads[w].id}`, share: further }] : shares
 }
 
 function ofPlacements(study: StudyTrials, w: number, level: number): UnseenShare[] {
