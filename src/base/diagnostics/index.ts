@@ -9,7 +9,7 @@ export type { PaintRole } from './frame.js'
 export { commentInJson } from './json-comment.js'
 export { leftOut } from './left-out.js'
 export type { CodePage, Example } from './page.js'
-export { inPlural, inSingular, listing, type Phrase, plain, say, words } from './phrase.js'
+export { inPlural, inSingular, listing, type Phrase, plain, say, shortListing, words } from './phrase.js'
 export {
   asErrors,
   type Details,

@@ -38,6 +38,16 @@ export function listing(names: readonly string[], joint: 'or' | 'and'): Phrase {
   return parts
 }
 
+/** So many names take about two lines. */
+const MOST_LISTED = 10
+
+/** A list that may have all services of a large system. Its further names are only counted. */
+export function shortListing(names: readonly string[]): Phrase {
+  if (names.length <= MOST_LISTED) return listing(names, 'and')
+  const first = names.slice(0, MOST_LISTED).flatMap((user, i) => (i === 0 ? [{ user }] : [', ', { user }]))
+  return [...first, ` and ${names.length - MOST_LISTED} more`]
+}
+
 const longest = 60
 
 /**

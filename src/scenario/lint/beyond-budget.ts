@@ -1,6 +1,6 @@
 import { type FaultBudget, protocolFor, traitsFor, wrongFieldOf } from '../../algorithms/protocols/index.js'
 import { isQuorum, membersOf } from '../../algorithms/quorum/index.js'
-import { type Label, listing, type Phrase, say, words } from '../../base/diagnostics/index.js'
+import { type Label, listing, type Phrase, say, shortListing, words } from '../../base/diagnostics/index.js'
 import { leaderStruck, natureOf, nodesStruck } from '../faults/fault-kinds.js'
 import { nodesInside } from '../faults/nodes-inside.js'
 import type { Root } from '../language/root.js'
@@ -137,8 +137,8 @@ function warnOfLostQuorum(
       secondary: exceeded.map(({ of }) => toleranceOf(of)),
       help: [
         consequence,
-        ...(alike.length === 0 ? [] : [say`the same applies to ${listing(alike, 'and')}`]),
-        ...(milder.length === 0 ? [] : [say`${listing(milder, 'and')} cannot serve meanwhile (only liveness)`]),
+        ...(alike.length === 0 ? [] : [say`the same applies to ${shortListing(alike)}`]),
+        ...(milder.length === 0 ? [] : [say`${shortListing(milder)} cannot serve meanwhile (only liveness)`]),
         words('if the fault is intended, add `meant: true`'),
       ],
     },

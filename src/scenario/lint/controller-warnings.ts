@@ -1,4 +1,4 @@
-import { listing, say, words } from '../../base/diagnostics/index.js'
+import { say, shortListing, words } from '../../base/diagnostics/index.js'
 import { type Distribution, quantile } from '../../base/distributions/index.js'
 import { formatDuration, LONGEST_DURATION } from '../../base/units/index.js'
 import type { Root } from '../language/root.js'
@@ -178,6 +178,6 @@ function warnOfShortPreStop(
   const message = say`${name} stops listening after ${formatDuration(preStop)}, but may get requests for ${formatDuration(slow)}`
   warn('S321', place, message, [
     words('make `pre-stop` longer than `endpoint-lag`'),
-    ...(alike.length === 0 ? [] : [say`it is also too short in ${listing(alike, 'and')}`]),
+    ...(alike.length === 0 ? [] : [say`it is also too short in ${shortListing(alike)}`]),
   ])
 }
