@@ -2,8 +2,8 @@
 import { describe, expect, it } from 'vitest'
 import { loadScenario, runStudy, solve } from '../../../src/index.js'
 
-async function verdictOf(command: string, text: string, share: string) {
-  const file = `version: 1\nname: x\nhorizon: 1y\ntrials: 10\n${text}\nexpect: [availability(s) >= ${share}]\n`
+async function verdictOf(command: string, text: string, share: string, seed = 1) {
+  const file = `version: 1\nname: x\nhorizon: 1y\ntrials: 10\nseed: ${seed}\n${text}\nexpect: [availability(s) >= ${share}]\n`
   const loaded = loadScenario(file, 'a.yaml')
   const result = command === 'solve' ? solve(loaded) : await runStudy(loaded.scenario, { workers: 1 })
   return result.expectations[0].verdict
@@ -11,6 +11,7 @@ async function verdictOf(command: string, text: string, share: string) {
 
 const PAIR = 'count: 2, mtbf: 20d, mttr: 20m'
 const SOLID = 'mtbf: 900d, mttr: 1m'
+const QUICK_STANDBY = 'standby: { detector: { timeout: 2s }, promotion: 0s }'
 const FLICKER = 'mtbf: 10d, mttr: { constant: 8s }'
 
 // Each file has about 18 promotions of 90 s a year, which cost 5e-5.
@@ -48,6 +49,13 @@ services:
   east: { on: n }
   west: { on: m }
   s: { of: [east, west], standby: { detector: { timeout: 3m }, promotion: 1m } }`,
+  'of a database that both members of a standby need': `zones: { a: { ${FLICKER} }, b: {} }
+nodes: { n: { KEY in: a, ${SOLID} }, e: { in: b, ${SOLID} }, w: { in: b, ${SOLID} } }
+services:
+  db: { on: n }
+  east: { on: e, depends-on: db }
+  west: { on: w, depends-on: db }
+  s: { of: [east, west], ${QUICK_STANDBY} }`,
   'of nodes in several groups': `zones: { a: { ${FLICKER} } }
 nodes: { n: { KEY in: a, ${SOLID} }, m: { KEY in: a, ${SOLID} } }\nservices: { s: { on: [n, m] } }`,
   'beside a node that states its own': `zones: { a: { ${FLICKER} } }
@@ -93,9 +101,34 @@ operations: { patch: { every: 5d, drain-nodes: { nodes: worker, at-once: 1, down
 kubernetes: { deployments: { web: { on: worker, replicas: 2, start: 1s } } }\nservices: { s: { on: web } }`,
     '99.995%',
   ],
+  [
+    'the boot of a database, where the members wait only for their pods',
+    'boot: 2m,',
+    `zones: { a: { ${FLICKER} } }
+nodes: { n: { KEY in: a, ${SOLID} }, worker: { count: 2, boot: 1s, in: a, ${SOLID} } }
+kubernetes: { deployments: { one: { on: worker, replicas: 2 }, two: { on: worker, replicas: 2 } } }
+services:
+  db: { on: n }
+  east: { on: one, depends-on: db }
+  west: { on: two, depends-on: db }
+  s: { of: [east, west], stateful: false }`,
+    '99.99%',
+  ],
+  [
+    'the boot of a database, while the standby is down by itself',
+    'boot: 2m,',
+    `zones: { a: { ${FLICKER} }, b: {} }
+nodes: { n: { KEY in: a, ${SOLID} }, e: { in: b, ${SOLID} }, w: { in: b, mtbf: 1d, mttr: 1d } }
+services:
+  db: { on: n }
+  east: { on: e, depends-on: db }
+  west: { on: w }
+  s: { of: [east, west], ${QUICK_STANDBY} }`,
+    '99.996%',
+  ],
 ])('a run allows for %s', async (_, key, text, share) => {
   expect(await verdictOf('run', text.replace('KEY', key), share)).toBe('fail')
-  expect(await verdictOf('run', text.replace('KEY', ''), share)).toBe('unknown')
+  for (const seed of [1, 2, 3]) expect(await verdictOf('run', text.replace('KEY', ''), share, seed)).toBe('unknown')
 })
 
 // Both regions are down for 3 hours a year, so a boot overlaps with the other's outage, or precedes a failover, for seconds.

@@ -43,17 +43,22 @@ function waitsWithin(scenario: Scenario, s: number, waitsOf: (n: number) => read
   if (waiting.length === 0) return []
   const standbys = [s, ...behind].map(n => services[n]).filter(({ standby }) => standby !== undefined)
   const failovers = sum(standbys.map(waitsOfFailover))
-  const overlapOf = services[s].standby === undefined ? overlapsWithin(scenario, s) : () => 1
-  // These strikes take the whole service down, and its own waits have their returns.
+  const overlapAfter = overlapsWithin(scenario, s)
+  // These strikes take the whole service down, so it waits for every return.
   const ofAll = new Set(ownWaits(scenario)[s].flatMap(wait => (isWholeReturn(wait) ? wait.strike : [])))
   return waiting.flatMap(({ n, waits }) => {
-    const factor = overlapOf(n)
+    const struck = services[s].standby === undefined ? strikesThatDelay(scenario, n) : null
+    const factor = struck?.reduce((most, one) => Math.max(most, overlapAfter(one)), 0) ?? 1
     return waits.flatMap((wait): Wait[] => {
-      if (isWholeReturn(wait) && ofAll.has(wait.strike)) return []
+      if (isWholeReturn(wait) && ofAll.has(wait.strike)) return [wait]
       const overlap = (wait.overlap ?? 1) * factor
       if (standbys.length === 0) return [{ ...wait, overlap }]
-      if (isWholeReturn(wait)) return [{ ...asActive(wait, wait.strike, standbys), overlap }]
-      return [{ ...wait, overlap, failovers: (wait.failovers ?? 0) + failovers }]
+      if (!isWholeReturn(wait)) return [{ ...wait, overlap, failovers: (wait.failovers ?? 0) + failovers }]
+      // A failover spares the service this return only if the other members are up.
+      return [
+        { ...asActive(wait, wait.strike, standbys), overlap },
+        { ...wait, overlap: overlapAfter(wait.strike) },
+      ]
     })
   })
 }
@@ -62,17 +67,17 @@ function waitsWithin(scenario: Scenario, s: number, waitsOf: (n: number) => read
 const isWholeReturn = ({ step, overlap, failovers }: Wait): boolean =>
   (step === 'boot' || step === 'start') && overlap === undefined && failovers === undefined
 
-/** For a service behind one member of `s`, a bound on the chance that another member is down while it waits. */
-function overlapsWithin(scenario: Scenario, s: number): (n: number) => number {
+/** For a strike behind one member of `s`, a bound on the chance that another member is down when it ends. */
+function overlapsWithin(scenario: Scenario, s: number): (strike: Strike) => number {
   const members = new Map<Strike, number>()
   for (const member of scenario.services[s].of!)
     for (const strike of strikesBehind(scenario, [member])) members.set(strike, (members.get(strike) ?? 0) + 1)
   const byChance = chanceOfOverlap(scenario, s, USUAL_BOOT)
-  const chanceOf = (strike: Strike): number => ((members.get(strike) ?? 0) > 1 ? 1 : byChance(strike))
-  return n => {
-    // A service of services also waits when a dependency of its member fails.
-    const { of } = scenario.services[n]
-    const struck = of ? strikesBehind(scenario, of) : strikesOn(scenario, n).map(({ strike }) => strike)
-    return struck.reduce((most, one) => Math.max(most, chanceOf(one)), 0)
-  }
+  return strike => ((members.get(strike) ?? 0) > 1 ? 1 : byChance(strike))
+}
+
+/** A service of services also waits when a dependency of its member fails. */
+function strikesThatDelay(scenario: Scenario, n: number): Strike[] {
+  const { of } = scenario.services[n]
+  return of ? strikesBehind(scenario, of) : strikesOn(scenario, n).map(({ strike }) => strike)
 }
