@@ -41,6 +41,8 @@ export interface RandomTime {
   readonly mayBeTooShort?: boolean
   /** The share of the capacity that one draw holds up; absent for all. */
   readonly holds?: number
+  /** Whether it is the work of a request, and not the time of a message, a write or a health check. */
+  readonly isWork?: boolean
 }
 
 /** The times between faults, and the lifetimes of connections. `causes` bounds what trials have not seen of those. */
@@ -214,8 +216,9 @@ class RandomTimes {
           isAtMost: true,
         })
       }
-      const holds = OF_WORK.includes(field) ? 1 / (members * concurrency) : 1 / members
-      if (OF_WORK.includes(field) || OF_MESSAGES.includes(field)) {
+      const isWork = OF_WORK.includes(field)
+      const holds = isWork ? 1 / (members * concurrency) : 1 / members
+      if (isWork || OF_MESSAGES.includes(field)) {
         // Only some requests may draw it, such as those that miss a cache.
         const perTrial = field === 'healthCheck' ? checks : requests
         this.add({
@@ -224,6 +227,7 @@ class RandomTimes {
           drawnFor: 'request',
           perTrial,
           holds,
+          isWork,
           isAtMost: !hasLightTail(distribution),
         })
       } else {

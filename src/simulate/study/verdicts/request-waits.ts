@@ -87,7 +87,7 @@ function ofRequests(study: StudyTrials, w: number, { metric, level }: AskedMetri
   const shares = randomTimesOf(plan, asked).map(time => ({
     label: time.label,
     share: atWorstCount(study, time, draws => harmOf(time, draws)),
-    isOfWork: time.drawnFor === 'request',
+    isOfWork: time.isWork === true,
   }))
   // A sample has the stalls in its own interval.
   if (traffic !== undefined) return shares
