@@ -16,23 +16,31 @@ const LEAST_TRIALS = 3
 
 export type SideStudyOptions = Pick<StudyOptions, 'seed' | 'workers' | 'stop' | 'trialsOnly' | 'onTurn'>
 
-type RunStudy = (scenario: Scenario, options: StudyOptions) => Promise<RunResult>
+type RunStudy = (scenario: Scenario, options: StudyOptions, filled: readonly string[]) => Promise<RunResult>
 
-/** The verdicts of a study, with a pass for each target that holds with the starting values too. */
+/**
+ * The verdicts of a study, with a pass for each target that holds with the starting values too. Those can bring out
+ * further gaps, and so a further study.
+ *
+ * @param filled the reasons of the gaps that have their starting values already. Another study would only repeat this one.
+ */
 export async function decideByStartingValues(
   study: StudyTrials,
   judged: readonly JudgedWithGaps[],
   run: RunStudy,
   options: SideStudyOptions,
+  filled: readonly string[] = [],
 ): Promise<JudgedWithGaps[]> {
   const gaps = judged.flatMap(({ unstated = [] }) => unstated)
-  if (gaps.length === 0 || options.stop?.requested) return [...judged]
+  const reasons = gaps.map(({ why }) => why)
+  if (reasons.every(why => filled.includes(why)) || options.stop?.requested) return [...judged]
   const scenario = gaps.reduce((before, gap) => gap.withStartingValue!(before), withLimitOfEvents(study))
   const all = trialCount(study.trials)
   const asked = [...judged.keys()].filter(t => judged[t].unstated !== undefined)
   const verdictsAfter = async (trials: number): Promise<(ExpectationResult | undefined)[]> => {
     const traffic = scenario.traffic === undefined ? 'full' : 'sampled'
-    const result = await run(scenario, { ...options, trials, precision: 0, traffic }).catch(error => {
+    const side = { ...options, trials, precision: 0, traffic } as const
+    const result = await run(scenario, side, [...filled, ...reasons]).catch(error => {
       if (hasTooManyEvents(error)) return null
       throw error
     })

@@ -42,7 +42,12 @@ const batch = 20
  * @throws RangeError when traffic is to be left out of a scenario with expectations about requests
  * @throws KernelLimitError when a trial exceeds the scenario's limit of events
  */
-export async function runStudy(written: Scenario, asked: StudyOptions): Promise<RunResult> {
+export function runStudy(written: Scenario, asked: StudyOptions): Promise<RunResult> {
+  return runStages(written, asked, [])
+}
+
+/** @param filled see `decideByStartingValues` */
+async function runStages(written: Scenario, asked: StudyOptions, filled: readonly string[]): Promise<RunResult> {
   const options = withTrafficOfRun(written, asked)
   const varied = vary(written, options)
   let study: Study | null = null
@@ -52,7 +57,7 @@ export async function runStudy(written: Scenario, asked: StudyOptions): Promise<
     const forced = await study.addSideRuns(first)
     const ending = await study.continueOpenTargets(forced)
     const sampled = await study.sampleRequests()
-    return await study.collectResult(ending, sampled)
+    return await study.collectResult(ending, sampled, filled)
   } catch (error) {
     if (!hasTooManyEvents(error)) throw error
     throw withOffers(error, varied.scenario, options.seed ?? written.seed, 'nothing')
@@ -173,7 +178,7 @@ class Study {
     return { ...sampled, trials: withBalancerFigures(sampled.sample!.strata, sampled.trials) }
   }
 
-  async collectResult(ending: Ending, sampled: StudyTrials | null): Promise<RunResult> {
+  async collectResult(ending: Ending, sampled: StudyTrials | null, filled: readonly string[]): Promise<RunResult> {
     const { file = '<scenario>', text, trialsOnly, workers, stop, onStage, onTurn } = this.#options
     const { scenario, ...variation } = this.#varied
     onStage?.('result')
@@ -189,7 +194,7 @@ class Study {
     const { trials, sample, drawn } = sampled ?? this.#trials
     const study = studyIn(this.#plan, trials, context, { sample, drawn })
     const execution = { seed: context.seed, workers, stop, trialsOnly, onTurn }
-    const judged = await decideByStartingValues(study, judgeTargets(study, context), runStudy, execution)
+    const judged = await decideByStartingValues(study, judgeTargets(study, context), runStages, execution, filled)
     const result = this.#versions.stated(collect(this.#plan, trials, context, { sample, drawn }, judged))
     return text === undefined ? result : { ...result, text, ...findWorstOutage(scenario, result) }
   }

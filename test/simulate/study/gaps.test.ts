@@ -105,6 +105,16 @@ describe('a value that the file does not state', () => {
     expect((await targetOf('run', text)).verdict).toBe(verdict)
   })
 
+  // Nobody promotes the replica within a pause, so a pause of 10 minutes in 5 days costs 0.14%.
+  it.each([
+    ['99%', 'pass'],
+    ['99.9%', 'unknown'],
+  ])('simulates a person who promotes a replica of MySQL, for a target of %s', async (share, verdict) => {
+    const text = `horizon: 90d\ntrials: 10\nnodes: { n: { count: 2, mtbf: 900d, mttr: 2h } }
+services: { s: { on: n, protocol: mysql } }\nfaults: { f: { every: 5d, for: 10m, pause: n-1 } }\n${expecting(share)}`
+    expect((await targetOf('run', text)).verdict).toBe(verdict)
+  })
+
   const RELIABLE = 'nodes: { n: { count: 2, mtbf: 300d, mttr: 10m } }'
   const warned = (keys: string): string => `nodes: { n: { count: 2, mttr: 10m, ${keys} } }`
 

@@ -89,6 +89,7 @@ const OF_MYSQL: StepRule = {
   withLength: (scenario, ids, time) => ({
     ...scenario,
     services: scenario.services.map(one => (ids.includes(one.id) ? { ...one, manual: { fails: 1, time } } : one)),
+    statedSettings: [...(scenario.statedSettings ?? []), ...ids.map(id => `${id} failover`)],
   }),
 }
 
