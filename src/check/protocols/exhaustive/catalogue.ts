@@ -1,6 +1,9 @@
 type Fields = { [key: string]: unknown }
 
-/** Gives each distinct value of plain data a number. JSON texts would be simpler, but took most of the time of a search. */
+/**
+ * Gives each distinct value of plain data a number. JSON texts would be simpler, but took most of the time of a search.
+ * On Node 26, a search takes over twice as long with `for … in` over the copies as with `Object.keys`.
+ */
 export class Catalogue<T> {
   /** The values must not be changed. */
   readonly values: T[] = []
@@ -35,7 +38,7 @@ export class Catalogue<T> {
     } else if (Array.isArray(value)) {
       for (let i = 0; i < value.length; i++) hash = this.#hash(value[i], hash)
     } else {
-      for (const key in value) {
+      for (const key of Object.keys(value)) {
         if ((value as Fields)[key] !== undefined)
           hash = this.#hash((value as Fields)[key], mix(hash, key.charCodeAt(0)))
       }
@@ -57,12 +60,12 @@ function equal(a: unknown, b: unknown): boolean {
     return true
   }
   let fields = 0
-  for (const key in a) {
+  for (const key of Object.keys(a)) {
     const part = (a as Fields)[key]
     if (!equal(part, (b as Fields)[key])) return false
     if (part !== undefined) fields += 1
   }
-  for (const key in b) if ((b as Fields)[key] !== undefined) fields -= 1
+  for (const key of Object.keys(b)) if ((b as Fields)[key] !== undefined) fields -= 1
   return fields === 0
 }
 
@@ -70,7 +73,7 @@ function copy(value: unknown): unknown {
   if (typeof value !== 'object' || value === null) return value
   if (Array.isArray(value)) return value.map(copy)
   const fields: Fields = { ...value }
-  for (const key in value) {
+  for (const key of Object.keys(value)) {
     const part = (value as Fields)[key]
     if (typeof part === 'object' && part !== null) fields[key] = copy(part)
   }
