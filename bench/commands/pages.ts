@@ -18,6 +18,8 @@ const browser = await chromium.launch({
 
 /** Seconds of a whole process. */
 function nines(line: string): number {
+  // A command replaces no file of another kind, and text and HTML take turns here.
+  rmSync(file, { force: true })
   const start = performance.now()
   const { status, stderr } = spawnSync(process.execPath, ['dist/cli/main.js', ...line.split(' '), '-o', file], {
     encoding: 'utf8',
