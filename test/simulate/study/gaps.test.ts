@@ -222,6 +222,15 @@ workload: { u: { to: s, in: us, arrivals: 20/s, service: { constant: 5ms } } }\n
     expect(verdicts).toEqual({ bare: 'unknown', saved: 'pass' })
   })
 
+  it.each(['--vary nodes.web.mttr=1h,2h', '--vary nodes.web.mtbf=1d..60d', '--vary nodes.web.mttr=1h,2h --details'])(
+    'is named by compare %s',
+    async options => {
+      const { nines } = folder({ 'a.yaml': fileOf(shop('not-modelled: { s: [one host] }')) })
+      const { out } = await nines(`compare a.yaml --trials 5 ${options}`)
+      expect(out.replace(/\s+/g, ' ')).toMatch(/inconclusive for \w+; in \S+, s has the entry "one host"/)
+    },
+  )
+
   it('decides no ranking', async () => {
     const variants = 'variants: { far: {}, near: { nodes.web.in: us, workload.u.service: { constant: 20ms } } }'
     const ranked = network => resultOf('compare --trials 5', `${overseas(network, '1s')}\n${variants}`)

@@ -20,8 +20,6 @@ export interface Crossing {
   readonly isMetBelow: boolean
   /** The first of the targets that `missed` misses. */
   readonly broken: ComparedTarget
-  /** The points between the two. */
-  readonly undecided: readonly ComparedVariant[]
   /** The value at which its estimate reaches its threshold. */
   readonly at: string | null
 }
@@ -41,8 +39,7 @@ export function crossingsOf(result: CompareResult): Crossing[] {
     const [met, missed] = isMetBelow ? [low, high] : [high, low]
     const broken = targets.find(({ verdicts }) => verdicts.get(missed) === 'fail')!
     const between = sorted.slice(sorted.indexOf(low), sorted.indexOf(high) + 1)
-    const undecided = between.slice(1, -1)
-    return { met, missed, isMetBelow, broken, undecided, at: interpolate(axis, between, broken.target) }
+    return { met, missed, isMetBelow, broken, at: interpolate(axis, between, broken.target) }
   })
 }
 
@@ -77,13 +74,7 @@ export function crossingLines(result: CompareResult): Sentence[] {
   const again = later.map(({ met, missed, isMetBelow }) =>
     isMetBelow ? `missed at ${labelOf(result, missed)}` : `met at ${labelOf(result, met)}`,
   )
-  const doubted = first.undecided.flatMap(point =>
-    point.targets!.flatMap(({ withdrawn, why }) =>
-      withdrawn ? [[`inconclusive at ${labelOf(result, point)}: ${why}`]] : [],
-    ),
-  )
   return [
-    ...doubted.slice(0, 1),
     ...(full.length > 0 ? [sentence`saturated at ${labelOf(result, first.missed)}: ${joined(full, ', and ')}`] : []),
     ...(again.length > 0 ? [[`further on, the targets are ${again.join(', then ')}`]] : []),
   ]

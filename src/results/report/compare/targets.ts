@@ -128,13 +128,24 @@ function tallyOf(verdicts: ComparedTarget['verdicts'], style: 'marked' | 'counte
   return joined(parts, style === 'named' ? '; ' : ', ')
 }
 
-function targetLine(result: CompareResult, { target, isChecked, verdicts }: ComparedTarget): Sentence {
+/** More trials may not decide a target that a gap keeps open, so the first such variant says what to write. */
+function whyOpen({ target, verdicts }: ComparedTarget): Sentence {
+  for (const { name, targets = [] } of verdicts.keys()) {
+    const own = targets.find(({ text }) => text === target.text)
+    if (own?.withdrawn === 'pass') return sentence`; in ${nameIn(name)}, ${own.why}`
+  }
+  return []
+}
+
+function targetLine(result: CompareResult, compared: ComparedTarget): Sentence {
+  const { target, isChecked, verdicts } = compared
   const whose = result.target === null ? '' : "the file's "
   const aside = countsTime(result, target) ? ' (time, not requests)' : ''
   const head = sentence`${whose}target ${nameIn(targetText(target))}${aside}`
   if (!isChecked) return sentence`${head}: not checked, because ${target.why}`
   const isMarked = result.target === null && targetsOf(result).length === 1
-  return sentence`${head}: ${tallyOf(verdicts, isMarked ? 'marked' : result.question === 'curve' ? 'counted' : 'named')}`
+  const tally = tallyOf(verdicts, isMarked ? 'marked' : result.question === 'curve' ? 'counted' : 'named')
+  return sentence`${head}: ${tally}${whyOpen(compared)}`
 }
 
 /** The line of `--target`; none without that option. */
