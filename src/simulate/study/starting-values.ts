@@ -10,7 +10,7 @@ import { type StudyTrials, total } from './run/study-trials.js'
 import { hasTooManyEvents } from './run/too-large.js'
 import type { JudgedWithGaps } from './verdicts/with-gaps.js'
 
-/** The second study has this share of the trials, so that a run takes at most half as long again. */
+/** A study with starting values begins with this share of the trials, because a target with room to spare needs no more. */
 const SHARE_OF_TRIALS = 0.4
 const LEAST_TRIALS = 3
 
@@ -22,7 +22,7 @@ type RunStudy = (scenario: Scenario, options: StudyOptions, filled: readonly str
  * The verdicts of a study, with a pass for each target that holds with the starting values too. Those can bring out
  * further gaps, and so a further study.
  *
- * @param filled the reasons of the gaps that have their starting values already. Another study would only repeat this one.
+ * @param filled the gaps that have their starting values already. Another study would only repeat this one.
  */
 export async function decideByStartingValues(
   study: StudyTrials,
@@ -32,15 +32,15 @@ export async function decideByStartingValues(
   filled: readonly string[] = [],
 ): Promise<JudgedWithGaps[]> {
   const gaps = judged.flatMap(({ unstated = [] }) => unstated)
-  const reasons = gaps.map(({ why }) => why)
-  if (reasons.every(why => filled.includes(why)) || options.stop?.requested) return [...judged]
+  const keys = gaps.map(({ id, of = [] }) => JSON.stringify([id, of]))
+  if (keys.every(key => filled.includes(key)) || options.stop?.requested) return [...judged]
   const scenario = gaps.reduce((before, gap) => gap.withStartingValue!(before), withLimitOfEvents(study))
   const all = trialCount(study.trials)
   const asked = [...judged.keys()].filter(t => judged[t].unstated !== undefined)
   const verdictsAfter = async (trials: number): Promise<(ExpectationResult | undefined)[]> => {
     const traffic = scenario.traffic === undefined ? 'full' : 'sampled'
     const side = { ...options, trials, precision: 0, traffic } as const
-    const result = await run(scenario, side, [...filled, ...reasons]).catch(error => {
+    const result = await run(scenario, side, [...filled, ...keys]).catch(error => {
       if (hasTooManyEvents(error)) return null
       throw error
     })

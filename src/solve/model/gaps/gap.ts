@@ -8,6 +8,8 @@ import { dataSubjectOf, type Measure, type Scenario } from '../../../scenario/in
 export interface Gap {
   /** It is equal for the same gap in two variants of a file. */
   readonly id: string
+  /** The parts that lack a value, where the id leaves them out. */
+  readonly of?: readonly string[]
   /** Null if it may lie in any service. */
   readonly service: number | null
   /** The metrics that it can change. */

@@ -122,6 +122,7 @@ export function unstatedSteps(scenario: Scenario, s: number, measure: Measure, c
     const more = of.length > MOST_NAMED ? ` and ${of.length - 1} more` : ''
     return {
       id: `${step} ${mean(length)} ${reach}`,
+      of,
       service: s,
       families: [...OF_FAILURES, ...(step === 'promotion' ? ['leader' as const] : [])],
       why: why(more === '' ? of.join(' and ') : of[0] + more, of.length),
