@@ -295,6 +295,7 @@ export {
   membersForLoad,
   offeredLoad,
   peakFactor,
+  peakRate,
   refillTime,
   slowestWork,
   waitBefore,

@@ -124,6 +124,14 @@ function chanceOfStall(
 export const stallsOlderThan = (scenario: Scenario, age: number): number =>
   sum(holdersIn(scenario).map(holder => chanceOfStall(holder, peakFactor(scenario), () => age)))
 
+/** How a service fares while members are away or slow. */
+interface Strain {
+  /** The members that share its requests. */
+  readonly serving: number
+  /** The factor on the time for which a request holds a slot. */
+  readonly slowdown: number
+}
+
 /** Simulations of a steady load. */
 interface Simulated {
   /** The rate of their requests over the mean rate. */
@@ -132,6 +140,8 @@ interface Simulated {
   readonly leadIn: number
   /** The services whose stalls count; absent for all. */
   readonly services?: readonly number[]
+  /** Absent if all members are well. It gets the slots that the requests of service `s` would then occupy. */
+  readonly strainOf?: (s: number, usualSlots: number) => Strain
 }
 
 /** A request's own draws up to this many times their mean are the ordinary variation that queues are made for. */
@@ -148,14 +158,19 @@ const HIGHEST_UTILIZATION = 0.99
  * @param stalled the share of time in stalls, without the time `age` of each
  * @param stalls their number in a microsecond
  */
-function withBacklog(holder: Holder, load: number, stalled: number, stalls: number, age: number): number {
-  const { works, slots, serving, queue, rate } = holder
-  const busy = (load * sum(works.map(work => slotsHeldBeyond(work, 0)))) / (serving * slots)
-  const utilization = Math.min(HIGHEST_UTILIZATION, busy)
+function withBacklog(holder: Holder, simulated: Simulated, stalled: number, stalls: number, age: number): number {
+  const { service, works, slots, queue, rate } = holder
+  const { load, strainOf } = simulated
+  const usualSlots = load * sum(works.map(work => slotsHeldBeyond(work, 0)))
+  const strain = strainOf?.(service, usualSlots)
+  const serving = Math.min(holder.serving, strain?.serving || Infinity)
+  const slowdown = Math.max(1, strain?.slowdown || 1)
+  const utilization = Math.min(HIGHEST_UTILIZATION, (slowdown * usualSlots) / (serving * slots))
+  const slowed = slowdown * stalled
   const untilFull = (queue * serving) / (load * rate)
   const ofFullQueues = stalls * (age + (untilFull * utilization) / (1 - utilization))
   // An unlimited queue without stalls gives no number.
-  return Math.min(stalled / (1 - utilization), stalled + (ofFullQueues || 0))
+  return Math.min(slowed / (1 - utilization), slowed + (ofFullQueues || 0))
 }
 
 /**
@@ -167,9 +182,10 @@ function withBacklog(holder: Holder, load: number, stalled: number, stalls: numb
  */
 export function unseenStalls(
   scenario: Scenario,
-  { load, length, leadIn, services }: Simulated,
+  simulated: Simulated,
   harm: 'failure' | 'long-delay' | 'delay',
 ): number {
+  const { load, length, leadIn, services } = simulated
   const seenUpTo = (work: Work): number => {
     const expected = load * work.rate * length
     // Of a class that is rare as a whole, even the shortest requests may be missing.
@@ -187,7 +203,7 @@ export function unseenStalls(
     const stalls = longRequests * chanceOfStall(holder, load, () => least, 1)
     const ageOf = (work: Work): number =>
       stalls * length < SEEN ? least : Math.max(least, Math.min(leadIn, seenUpTo(work)))
-    return withBacklog(holder, load, chanceOfStall(holder, load, ageOf), stalls, least)
+    return withBacklog(holder, simulated, chanceOfStall(holder, load, ageOf), stalls, least)
   })
   return Math.min(1, sum(chances))
 }

@@ -73,7 +73,13 @@ export function shareInUnseenStalls(strata: Strata, state: StateStratum, harm: '
   const { scenario } = strata.plan
   const load = Math.max(...strata.clients.map((w, i) => state.rates[i] / scenario.workloads[w].rate || 0))
   const length = sum(state.draws.map(draw => draw.length))
-  return unseenStalls(scenario, { load, length, leadIn: state.settling!.leadIn }, harm)
+  const { leadIn, busy } = state.settling!
+  const strainOf = (s: number, usualSlots: number) => {
+    const all = sum(busy[s])
+    // If n members have equal shares of the work and the others none, this is n. Unequal shares make it less.
+    return { serving: (all * all) / sum(busy[s].map(slots => slots * slots)), slowdown: all / usualSlots }
+  }
+  return unseenStalls(scenario, { load, length, leadIn, strainOf }, harm)
 }
 
 /** Lengths within this share of each other count as equal. */

@@ -7,16 +7,12 @@ import { mean } from '../../../base/distributions/index.js'
 import {
   connectedTo,
   countedShare,
-  isProtocol,
   keepsUpWith,
   longestRequest,
   ORDINARY_WORK,
-  type Scenario,
   serviceWithHours,
-  unseenStalls,
 } from '../../../scenario/index.js'
 import { askedBy } from '../../../solve/model/outage-kinds/index.js'
-import type { Plan } from '../../cluster/index.js'
 import { trialCount } from '../estimates/batch.js'
 import { subjectOf } from '../estimates/subject.js'
 import { atWorstCount } from '../metrics/long-draws.js'
@@ -32,6 +28,7 @@ import {
   randomTimesOf,
 } from '../unseen/index.js'
 import type { AskedMetric } from './run-doubt.js'
+import { countRemainingMembers, unseenStallsOfRun } from './strained-members.js'
 import { unluckyShare } from './unlucky-connections.js'
 import { unluckyShareOfShards } from './unlucky-shards.js'
 
@@ -92,8 +89,7 @@ function ofRequests(study: StudyTrials, w: number, { metric, level }: AskedMetri
   // A sample has the stalls in its own interval.
   if (traffic !== undefined) return shares
   // Stalls also have rare classes of requests, and the backlog of a long one. The larger bound on the same draws counts.
-  const simulated = { load: 1, length: trialCount(study.trials) * horizon, leadIn: horizon, services: asked }
-  const stalls = unseenStalls(plan.scenario, simulated, metric === 'latency' ? 'long-delay' : 'failure')
+  const stalls = unseenStallsOfRun(study, asked, metric === 'latency' ? 'long-delay' : 'failure')
   const ofWork = shares.filter(({ isOfWork }) => isOfWork)
   const further = stalls - total(ofWork, ({ share }) => share)
   return further > 0 ? [...shares, { label: `the work of the requests of ${workloads[w].id}`, share: further }] : shares
@@ -116,17 +112,3 @@ function ofShards(study: StudyTrials, w: number, level: number): UnseenShare[] {
     share: unluckyShareOfShards(study, s, level),
   }))
 }
-
-/** The members that serve while the largest fault or operation lasts that leaves any. Pods can share a node, and connections a member. */
-function countRemainingMembers({ scenario, sources }: Plan, s: number): number {
-  const { members, pods, redundancy, sharding } = scenario.services[s]
-  if (pods !== undefined || sharding !== undefined || isProtocol(redundancy) || connectedTo(scenario, s).length > 0)
-    return 1
-  const own = new Set(members)
-  const struck = sources.map(({ nodes, services }) => (services.includes(s) ? nodes.filter(n => own.has(n)).length : 0))
-  const away = [...struck, ...restartsOf(scenario, s)].filter(count => count < members.length)
-  return Math.max(1, members.length - away.reduce((most, count) => Math.max(most, count), 1))
-}
-
-const restartsOf = ({ restarts = [] }: Scenario, s: number): number[] =>
-  restarts.filter(({ service }) => service === s).map(({ atOnce }) => atOnce)
