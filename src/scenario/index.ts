@@ -280,7 +280,7 @@ export {
   timeAt,
 } from './traffic/fallbacks.js'
 export { copiesCache, dividesKeys, hashesKeys, keepsKeys, routesByShard } from './traffic/key-use.js'
-export { ORDINARY_WORK, stallsOlderThan, unseenStalls } from './traffic/long-work.js'
+export { measuredStrains, ORDINARY_WORK, type Strain, stallsOlderThan, unseenStalls } from './traffic/long-work.js'
 export { uncalledDependencies } from './traffic/needed-calls.js'
 export { arrivalCycle, hasSlowPhases, LONGEST_CYCLE } from './traffic/phases.js'
 export { namedPolicy, policyTraits, retryRule } from './traffic/policy-traits.js'

@@ -102,6 +102,8 @@ function slotsHeldBeyond({ rate, length, speed, most }: Work, time: number): num
   return rate * Math.max(0, beyond(time) - beyond(most))
 }
 
+const slotsHeld = ({ works }: Holder): number => sum(works.map(work => slotsHeldBeyond(work, 0)))
+
 /**
  * @param load the rate of the requests over their mean rate
  * @param ageOf the age from which a request counts as long
@@ -124,13 +126,45 @@ function chanceOfStall(
 export const stallsOlderThan = (scenario: Scenario, age: number): number =>
   sum(holdersIn(scenario).map(holder => chanceOfStall(holder, peakFactor(scenario), () => age)))
 
-/** How a service fares while members are away or slow. */
-interface Strain {
-  /** The members that share its requests. */
+/** How some members of a service fare. */
+export interface Strain {
+  /** The share of the requests that they get. */
+  readonly share: number
+  /** Each is as busy as one of so many equal members. */
   readonly serving: number
-  /** The factor on the time for which a request holds a slot. */
+  /** The factor on the time for which a request holds a slot. Hits of a cache and faster members bring it below 1. */
   readonly slowdown: number
 }
+
+/** Members within this share of the work of the busiest one count as equal. */
+const STEP_OF_WORK = 0.1
+
+/**
+ * The strains that simulations have measured, whatever their cause: weights, keys, faults or a balancer's choices.
+ *
+ * @param busy by member, the mean number of its occupied slots
+ * @param usualSlots their sum if no request were slower than usual, or 0 to leave the speed as it is
+ */
+export function measuredStrains(busy: readonly number[], usualSlots: number): Strain[] {
+  const all = sum(busy)
+  if (!(all > 0)) return [{ share: 1, serving: Infinity, slowdown: 1 }]
+  const most = busy.reduce((a, b) => Math.max(a, b))
+  const working = busy.filter(slots => slots > 0)
+  const groups = Map.groupBy(working, slots => Math.floor((1 - slots / most) / STEP_OF_WORK))
+  return [...groups.values()].map(group => ({
+    share: sum(group) / all,
+    serving: all / group.reduce((a, b) => Math.max(a, b)),
+    slowdown: usualSlots > 0 ? all / usualSlots : 1,
+  }))
+}
+
+/** Less work than usual shortens no long request, and leaves no member less busy than if all were well. */
+const underStrain = (holder: Holder, { serving, slowdown }: Strain): Holder => ({
+  ...holder,
+  works: holder.works.map(work => ({ ...work, speed: work.speed / Math.max(1, slowdown) })),
+  share: Math.max(holder.share, 1 / serving),
+  serving: Math.min(holder.serving, serving / Math.min(1, slowdown)),
+})
 
 /** Simulations of a steady load. */
 interface Simulated {
@@ -140,8 +174,8 @@ interface Simulated {
   readonly leadIn: number
   /** The services whose stalls count; absent for all. */
   readonly services?: readonly number[]
-  /** Absent if all members are well. It gets the slots that the requests of service `s` would then occupy. */
-  readonly strainOf?: (s: number, usualSlots: number) => Strain
+  /** It gets the slots that the requests of service `s` would occupy if all members were well. */
+  readonly strainsOf: (s: number, usualSlots: number) => readonly Strain[]
 }
 
 /** A request's own draws up to this many times their mean are the ordinary variation that queues are made for. */
@@ -153,57 +187,57 @@ const HIGHEST_UTILIZATION = 0.99
 /**
  * Adds the time in which a member works off the requests that a stall has left in its queue. At the utilisation ρ, a stall
  * of the length D leaves the work ρD, which shrinks by 1 − ρ in a unit of time. So the two take D / (1 − ρ) together.
+ * A member with c slots stalls as soon as it lacks one. So it is left with at most D, which shrinks by c (1 − ρ).
  * Only the requests of the time Q / λ fit into a queue of Q, and those take ρ Q / (λ (1 − ρ)).
  *
  * @param stalled the share of time in stalls, without the time `age` of each
  * @param stalls their number in a microsecond
  */
-function withBacklog(holder: Holder, simulated: Simulated, stalled: number, stalls: number, age: number): number {
-  const { service, works, slots, queue, rate } = holder
-  const { load, strainOf } = simulated
-  const usualSlots = load * sum(works.map(work => slotsHeldBeyond(work, 0)))
-  const strain = strainOf?.(service, usualSlots)
-  const serving = Math.min(holder.serving, strain?.serving || Infinity)
-  const slowdown = Math.max(1, strain?.slowdown || 1)
-  const utilization = Math.min(HIGHEST_UTILIZATION, (slowdown * usualSlots) / (serving * slots))
-  const slowed = slowdown * stalled
+function withBacklog(holder: Holder, load: number, stalled: number, stalls: number, age: number): number {
+  const { serving, slots, queue, rate } = holder
+  const utilization = Math.min(HIGHEST_UTILIZATION, (load * slotsHeld(holder)) / (serving * slots))
+  const backlog = Math.min(1, slots * utilization) / (slots * (1 - utilization))
   const untilFull = (queue * serving) / (load * rate)
   const ofFullQueues = stalls * (age + (untilFull * utilization) / (1 - utilization))
   // An unlimited queue without stalls gives no number.
-  return Math.min(slowed / (1 - utilization), slowed + (ofFullQueues || 0))
+  return stalled + Math.min(stalled * backlog, ofFullQueues || 0)
 }
 
 /**
- * The share of time in stalls and their backlogs that simulations may lack, because they are too rare for them or longer
- * than their lead-in.
- *
- * @param harm `failure` leaves out the stalls that neither fill a queue nor reach a timeout, and `long-delay` those of
- *   them that are also ordinary
+ * `failure` leaves out the stalls that neither fill a queue nor reach a timeout, and `long-delay` those of them that are
+ * also ordinary.
  */
-export function unseenStalls(
-  scenario: Scenario,
-  simulated: Simulated,
-  harm: 'failure' | 'long-delay' | 'delay',
-): number {
-  const { load, length, leadIn, services } = simulated
+type Harm = 'failure' | 'long-delay' | 'delay'
+
+function unseenStallsOf(holder: Holder, { load, length, leadIn }: Simulated, harm: Harm): number {
+  const { works, queue, rate, share, timeout } = holder
   const seenUpTo = (work: Work): number => {
     const expected = load * work.rate * length
     // Of a class that is rare as a whole, even the shortest requests may be missing.
     return expected <= SEEN ? 0 : survivalQuantile(work.length, SEEN / expected) / work.speed
   }
-  const asked = services && new Set(services)
-  const holders = holdersIn(scenario).filter(({ service }) => asked?.has(service) ?? true)
-  const chances = holders.map(holder => {
-    const { works, queue, rate, share, timeout } = holder
-    const failure = Math.min(timeout, queue / (load * rate * share))
-    const ordinary = (ORDINARY_WORK * sum(works.map(work => slotsHeldBeyond(work, 0)))) / rate
-    const least = { failure, 'long-delay': Math.min(failure, ordinary), delay: 0 }[harm]
-    // A stall begins when a long request takes the last spare slot. Simulations may meet many such requests, and no stall.
-    const longRequests = load * sum(works.map(one => one.rate * survival(one.length, least * one.speed)))
-    const stalls = longRequests * chanceOfStall(holder, load, () => least, 1)
-    const ageOf = (work: Work): number =>
-      stalls * length < SEEN ? least : Math.max(least, Math.min(leadIn, seenUpTo(work)))
-    return withBacklog(holder, simulated, chanceOfStall(holder, load, ageOf), stalls, least)
-  })
-  return Math.min(1, sum(chances))
+  const failure = Math.min(timeout, queue / (load * rate * share))
+  const ordinary = (ORDINARY_WORK * slotsHeld(holder)) / rate
+  const least = { failure, 'long-delay': Math.min(failure, ordinary), delay: 0 }[harm]
+  // A stall begins when a long request takes the last spare slot. Simulations may meet many such requests, and no stall.
+  const longRequests = load * sum(works.map(one => one.rate * survival(one.length, least * one.speed)))
+  const stalls = longRequests * chanceOfStall(holder, load, () => least, 1)
+  const ageOf = (work: Work): number =>
+    stalls * length < SEEN ? least : Math.max(least, Math.min(leadIn, seenUpTo(work)))
+  return Math.min(1, withBacklog(holder, load, chanceOfStall(holder, load, ageOf), stalls, least))
+}
+
+/**
+ * The share of time in stalls and their backlogs that simulations may lack, because they are too rare for them or longer
+ * than their lead-in.
+ */
+export function unseenStalls(scenario: Scenario, simulated: Simulated, harm: Harm): number {
+  const { load, services, strainsOf } = simulated
+  const holders = holdersIn(scenario).filter(({ service }) => services?.includes(service) ?? true)
+  const shares = holders.flatMap(holder =>
+    strainsOf(holder.service, load * slotsHeld(holder)).map(
+      strain => strain.share * unseenStallsOf(underStrain(holder, strain), simulated, harm),
+    ),
+  )
+  return Math.min(1, sum(shares))
 }

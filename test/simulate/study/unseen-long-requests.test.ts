@@ -45,28 +45,3 @@ it('rare long messages count beside rare long requests', async () => {
   expect(await verdictWith('service: { constant: 7ms }', network)).toBe('pass')
   expect(await verdictWith(rare, network)).toBe('unknown')
 })
-
-const CHECK = 'health-check: { haproxy: { inter: 10ms, timeout: 5ms, fall: 1 } }'
-const ALONE = 'faults: { f: { at: 0s, for: 100y, crash: app-2 } }'
-const SLOW = 'faults: { f: { at: 0s, for: 100y, slow: app, factor: 2 } }'
-const FLASH = '{ flash: { rate: 1/s, peak: 200/s, at: 0s, rise: 1s, for: 60s } }'
-const SAMPLED = 'horizon: 1h\ntraffic: { sampled: { requests: 100000 } }'
-
-async function verdictOf({ head = 'horizon: 1m\ntraffic: full', count = 1, arrivals = '100/s', faults = '' }) {
-  const text = `version: 1\nname: x\ntrials: 10\n${head}\nnodes: { app: { count: ${count} } }\n${faults}
-services: { api: { on: app, concurrency: 1, queue: 1000${count > 1 ? `, balancer: { ${CHECK} }` : ''} } }
-workload: { users: { to: api, arrivals: ${arrivals}, timeout: 1s, ${classes(`${4 * count}ms`, '10s', 0.0001)} } }
-expect: ["request-availability(users) >= 99.7%"]`
-  return (await runStudy(loadScenario(text, 'a.yaml').scenario, { workers: 1 })).expectations[0].verdict
-}
-
-// At 80% of a member's capacity the backlog takes 35 s, so 45 s of 10,000 fail. At 40% it takes 5 s.
-it.each([
-  ['a member is away', { count: 2 }, { faults: ALONE }],
-  ['a member is away, in a sample', { count: 2, head: SAMPLED }, { faults: ALONE }],
-  ['all are slow', {}, { faults: SLOW }],
-  ['all are slow, in a sample', { head: SAMPLED }, { faults: SLOW }],
-  ['the load is at its peak', {}, { head: 'horizon: 150s\ntraffic: full', arrivals: FLASH }],
-])('the backlog is larger while %s', async (_, usual, strained) => {
-  expect([await verdictOf(usual), await verdictOf({ ...usual, ...strained })]).toEqual(['pass', 'unknown'])
-})

@@ -5,9 +5,12 @@ import { SECOND } from '../../../base/units/index.js'
 import {
   arrivalCycle,
   BUSY_SHARE,
+  concurrencyOf,
   hasSlowPhases,
   highestUtilization,
+  measuredStrains,
   type Scenario,
+  type Strain,
   unseenStalls,
 } from '../../../scenario/index.js'
 import { boundCalmShare } from '../unseen/index.js'
@@ -74,12 +77,13 @@ export function shareInUnseenStalls(strata: Strata, state: StateStratum, harm: '
   const load = Math.max(...strata.clients.map((w, i) => state.rates[i] / scenario.workloads[w].rate || 0))
   const length = sum(state.draws.map(draw => draw.length))
   const { leadIn, busy } = state.settling!
-  const strainOf = (s: number, usualSlots: number) => {
-    const all = sum(busy[s])
-    // If n members have equal shares of the work and the others none, this is n. Unequal shares make it less.
-    return { serving: (all * all) / sum(busy[s].map(slots => slots * slots)), slowdown: all / usualSlots }
+  const strainsOf = (s: number, usualSlots: number): Strain[] => {
+    const service = scenario.services[s]
+    // The bound gives each member the slots of the smallest.
+    const scaled = busy[s].map((slots, m) => (slots * service.concurrency) / concurrencyOf(service, m))
+    return measuredStrains(scaled, usualSlots)
   }
-  return unseenStalls(scenario, { load, length, leadIn, strainOf }, harm)
+  return unseenStalls(scenario, { load, length, leadIn, strainsOf }, harm)
 }
 
 /** Lengths within this share of each other count as equal. */

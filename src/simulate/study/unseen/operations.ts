@@ -52,6 +52,8 @@ interface OperationAsFault {
   readonly longest: number
   /** The most machines of a batch. */
   readonly members: number
+  /** When it begins, and how long all batches take; absent if it recurs. */
+  readonly schedule?: { readonly times: readonly number[]; readonly length: number }
 }
 
 /** The operations that take away the machines of these nodes. */
@@ -67,6 +69,8 @@ export function operationsTaking(scenario: Scenario, among: readonly number[]): 
     const trials = figuresAt(times.filter(time => time < scenario.horizon).length / scenario.horizon)
     const longRun = recurs === undefined ? trials : figuresAt(rateOf(recurs))
     if (longRun.rate === 0) return []
-    return [{ label: id, count: 1, trials, longRun, longest: Math.max(...lengths), members: Math.max(...struck) }]
+    const schedule = recurs === undefined ? { times, length: sum(batches.map(({ length }) => length)) } : undefined
+    const longest = Math.max(...lengths)
+    return [{ label: id, count: 1, trials, longRun, longest, members: Math.max(...struck), schedule }]
   })
 }

@@ -1,40 +1,75 @@
-/** A long request leaves a larger backlog at the peak of the load, and while other members are away or slow. */
+/** A long request leaves a larger backlog at the peak of the load, at a busier member, and while others are away or slow. */
 import { sum } from '../../../base/numerics/index.js'
 import {
   connectedTo,
   hasSlowPhases,
   isProtocol,
+  measuredStrains,
+  memberCountOf,
   peakRate,
   type Scenario,
+  type Strain,
   unseenStalls,
 } from '../../../scenario/index.js'
 import type { Plan } from '../../cluster/index.js'
 import { trialCount } from '../estimates/batch.js'
-import type { StudyTrials } from '../run/study-trials.js'
-import { operationsTaking } from '../unseen/index.js'
-import { faultsOn } from './unstated-requests.js'
+import { talliesOf } from '../metrics/traffic.js'
+import { type StudyTrials, total } from '../run/study-trials.js'
+import type { ServingState } from './member-disturbances.js'
+import { memberStatesOf } from './member-states.js'
+
+/** At this utilization the trials show that a slow member fails its requests, or that its balancer avoids it. */
+const OVERLOADED = 1.5
 
 /** The share of time in the stalls of these services that trials with all requests may lack. */
-export function unseenStallsOfRun(
-  { plan, trials }: StudyTrials,
+export const unseenStallsOfRun = (
+  study: StudyTrials,
   services: readonly number[],
   harm: 'failure' | 'long-delay',
-): number {
+): number =>
+  Math.min(
+    1,
+    total(services, s => unseenStallsOfService(study, s, harm)),
+  )
+
+/**
+ * No fault may count twice. The measured work shows the members that were away on average, so those are added again.
+ * It also shows which were slow, so a slow state goes by the numbers of requests.
+ */
+function unseenStallsOfService({ plan, trials }: StudyTrials, s: number, harm: 'failure' | 'long-delay'): number {
   const { scenario } = plan
+  const service = scenario.services[s]
+  const count = memberCountOf(service)
   const load = lastingPeak(scenario)
-  // The trials have met the requests of the mean load, so they count as shorter ones at the peak.
-  const atPeak = { load, length: (trialCount(trials) * scenario.horizon) / load, leadIn: scenario.horizon }
-  const shares = services.map(s => {
-    const faults = faultsOn(plan, s)
-    const absences = operationsTaking(scenario, scenario.services[s].members).map(({ longRun }) => longRun)
-    const strained = Math.min(1, sum([...faults, ...absences].map(({ share }) => share)))
-    const factors = faults.map(({ source: { effect } }) => (effect.kind === 'slow' ? effect.factor : 1))
-    const strain = { serving: countRemainingMembers(plan, s), slowdown: factors.reduce((a, b) => Math.max(a, b), 1) }
-    const own = { ...atPeak, services: [s] }
-    const usual = unseenStalls(scenario, own, harm)
-    return usual + strained * (unseenStalls(scenario, { ...own, strainOf: () => strain }, harm) - usual)
+  const measured = trialCount(trials) * scenario.horizon
+  const tallies = talliesOf(trials, s)
+  const busy = service.members.map((_, m) => total(tallies, ({ members }) => members[m].busy) / measured)
+  const sent = service.members.map((_, m) => total(tallies, ({ members }) => members[m].sent))
+  const { states } = memberStatesOf(plan, s)
+  const meanAway = total(states, ({ share, away }) => share * away)
+  const meanSlowdown = total(states, ({ share, slowdown }) => share * slowdown)
+  const utilization = sum(busy) / (count * service.concurrency * meanSlowdown)
+
+  const strainsIn = ({ away, slowdown }: ServingState, usualSlots: number): Strain[] => {
+    const withAway = (usual: Strain): Strain => {
+      const remaining = Math.min(count, usual.serving + meanAway) - away
+      return { ...usual, serving: Math.max(1, Math.min(usual.serving, remaining)) }
+    }
+    if (slowdown === 1 || slowdown * utilization >= OVERLOADED)
+      return measuredStrains(busy, usualSlots / load).map(withAway)
+    // The slow members may be those that get the most requests.
+    return measuredStrains(sent, 0)
+      .map(({ share, serving }) => ({ share: share * Math.max(1, count / serving), serving, slowdown }))
+      .map(withAway)
+  }
+  return total(states, state => {
+    // The trials have met the requests of the mean load, so they count as shorter ones at the peak.
+    const length = (state.share * measured) / load
+    const strainsOf = (_: number, usualSlots: number): Strain[] => strainsIn(state, usualSlots)
+    return (
+      state.share * unseenStalls(scenario, { load, length, leadIn: scenario.horizon, services: [s], strainsOf }, harm)
+    )
   })
-  return Math.min(1, sum(shares))
 }
 
 /** The most by which a rate exceeds its mean, apart from short bursts, which even out within a backlog. */
@@ -43,16 +78,10 @@ function lastingPeak({ workloads }: Scenario): number {
   return Math.max(1, ...varying.map(one => peakRate(one) / one.rate || 1))
 }
 
-/** The members that serve while the largest fault or operation lasts that leaves any. Pods can share a node, and connections a member. */
-export function countRemainingMembers({ scenario, sources }: Plan, s: number): number {
-  const { members, pods, redundancy, sharding } = scenario.services[s]
-  if (pods !== undefined || sharding !== undefined || isProtocol(redundancy) || connectedTo(scenario, s).length > 0)
-    return 1
-  const own = new Set(members)
-  const struck = sources.map(({ nodes, services }) => (services.includes(s) ? nodes.filter(n => own.has(n)).length : 0))
-  const away = [...struck, ...restartsOf(scenario, s)].filter(count => count < members.length)
-  return Math.max(1, members.length - away.reduce((most, count) => Math.max(most, count), 1))
+/** The members that serve while the most are away. Pods can share a node, and connections a member. */
+export function countRemainingMembers(plan: Plan, s: number): number {
+  const { members, pods, redundancy, sharding } = plan.scenario.services[s]
+  const isUneven = pods !== undefined || sharding !== undefined || connectedTo(plan.scenario, s).length > 0
+  if (isUneven || isProtocol(redundancy)) return 1
+  return Math.max(1, members.length - Math.max(1, memberStatesOf(plan, s).mostAway))
 }
-
-const restartsOf = ({ restarts = [] }: Scenario, s: number): number[] =>
-  restarts.filter(({ service }) => service === s).map(({ atOnce }) => atOnce)

@@ -2,7 +2,10 @@ const REGIONS = { 'between-regions': { latency: '40ms' } }
 
 const valuesOf = map => Object.values(map ?? {})
 
-/** The maps of a file that may have a key, each with the manual's starting value. They are changed in place. */
+/**
+ * The maps of a file that may have a key, each with the manual's starting value. They are changed in place. `boot` is left
+ * out: its starting value is for a loss of power alone, and the key would also lengthen every repair.
+ */
 function placesIn(file) {
   const { deployments, 'stateful-sets': statefulSets, 'replica-sets': replicaSets } = file.kubernetes ?? {}
   const each = (maps, key: string, value) => maps.filter(Boolean).map(map => ({ map, key, value }))
