@@ -97,6 +97,12 @@ it('the bound has the backlog at the peak of the load', async () => {
   expect(await allowanceOf(flash)).toBeGreaterThan(AT_80_PERCENT)
 })
 
+it('a rush does not count as slow work', async () => {
+  const rush = { count: 2, usual: '1ms', long: '900ms', head: 'horizon: 150s\ntraffic: full', arrivals: FLASH }
+  // Such a request ends before the timeout.
+  expect(await allowanceOf(rush)).toBeCloseTo(0, 12)
+})
+
 it('faults that follow each other leave two of three members', async () => {
   const apart = 'faults: { f: { at: 0s, for: 30s, crash: app-2 }, g: { at: 30s, for: 30s, crash: app-3 } }'
   expect(await allowanceOf({ more: apart })).toBeLessThan(AT_80_PERCENT / 4)

@@ -1,5 +1,6 @@
 /** A long request leaves a larger backlog at the peak of the load, at a busier member, and while others are away or slow. */
 import { sum } from '../../../base/numerics/index.js'
+import { SECOND } from '../../../base/units/index.js'
 import {
   connectedTo,
   hasSlowPhases,
@@ -36,7 +37,8 @@ export const unseenStallsOfRun = (
  * No fault may count twice. The measured work shows the members that were away on average, so those are added again.
  * It also shows which were slow, so a slow state goes by the numbers of requests.
  */
-function unseenStallsOfService({ plan, trials }: StudyTrials, s: number, harm: 'failure' | 'long-delay'): number {
+function unseenStallsOfService(study: StudyTrials, s: number, harm: 'failure' | 'long-delay'): number {
+  const { plan, trials } = study
   const { scenario } = plan
   const service = scenario.services[s]
   const count = memberCountOf(service)
@@ -45,6 +47,7 @@ function unseenStallsOfService({ plan, trials }: StudyTrials, s: number, harm: '
   const tallies = talliesOf(trials, s)
   const busy = service.members.map((_, m) => total(tallies, ({ members }) => members[m].busy) / measured)
   const sent = service.members.map((_, m) => total(tallies, ({ members }) => members[m].sent))
+  const shareOfPeak = Math.min(1, measuredLoad(study, s) / load)
   const { states } = memberStatesOf(plan, s)
   const meanAway = total(states, ({ share, away }) => share * away)
   const meanSlowdown = total(states, ({ share, slowdown }) => share * slowdown)
@@ -56,7 +59,7 @@ function unseenStallsOfService({ plan, trials }: StudyTrials, s: number, harm: '
       return { ...usual, serving: Math.max(1, Math.min(usual.serving, remaining)) }
     }
     if (slowdown === 1 || slowdown * utilization >= OVERLOADED)
-      return measuredStrains(busy, usualSlots / load).map(withAway)
+      return measuredStrains(busy, usualSlots * shareOfPeak).map(withAway)
     // The slow members may be those that get the most requests.
     return measuredStrains(sent, 0)
       .map(({ share, serving }) => ({ share: share * Math.max(1, count / serving), serving, slowdown }))
@@ -70,6 +73,13 @@ function unseenStallsOfService({ plan, trials }: StudyTrials, s: number, harm: '
       state.share * unseenStalls(scenario, { load, length, leadIn: scenario.horizon, services: [s], strainsOf }, harm)
     )
   })
+}
+
+/** The requests that came to a service, over those at its mean rate. A rush makes members busier, and no request longer. */
+function measuredLoad({ plan: { scenario }, trials }: StudyTrials, s: number): number {
+  const own = [...scenario.workloads.keys()].filter(w => scenario.workloads[w].service === s)
+  const expected = (total(own, w => scenario.workloads[w].rate) * trialCount(trials) * scenario.horizon) / SECOND
+  return total(own, w => total(trials, ({ workloads }) => workloads[w].requests)) / expected || 0
 }
 
 /** The most by which a rate exceeds its mean, apart from short bursts, which even out within a backlog. */
