@@ -56,7 +56,9 @@ afterAll(() => {
 
 function nines(...args: string[]) {
   const run = spawnSync(join(folder, 'node_modules/.bin/nines'), args, { cwd: folder, encoding: 'utf8' })
-  expect(run.stderr).toMatch(args.includes('-o') ? /^(PASS .*\nwrote .*\n)?$/ : /^$/)
+  // On a slow machine a run names its stages, each after the seconds that it has taken.
+  const messages = run.stderr.replace(/^\d+s {2}.*\n/gm, '')
+  expect(messages).toMatch(args.includes('-o') ? /^(PASS .*\nwrote .*\n)?$/ : /^$/)
   return run
 }
 
